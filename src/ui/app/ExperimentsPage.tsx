@@ -6,7 +6,7 @@ import { plainText } from '../../i18n/text.ts';
 import { Button, Kbd } from '../components/Button.tsx';
 import { RichTextView, LiveAnnouncement } from '../components/RichTextView.tsx';
 import { ExperimentResultPanel } from '../features/experiments/ResultPanel.tsx';
-import { TrialProgress, ModelLimitations, ExperimentFields, ExperimentHeader } from '../features/experiments/ExperimentRail.tsx';
+import { TrialProgress, SimulationLimitationsList, ExperimentFields, ExperimentHeader } from '../features/experiments/ExperimentRail.tsx';
 import { StatusLine } from '../features/statusLine/StatusLine.tsx';
 import { PlaybackBar } from '../features/transport/PlaybackBar.tsx';
 import { useExperimentWords, useWords } from '../state/language.tsx';
@@ -50,7 +50,7 @@ export function ExperimentsPage({ onFile, ...run }: AdjacentRunViewProps & { rea
           </div>
           <TrialRunView {...run} lanes={lanes} isPhone />
           <div className={styles.rail}>
-            <ModelLimitations />
+            <SimulationLimitationsList />
           </div>
         </div>
         {inspector}
@@ -61,7 +61,7 @@ export function ExperimentsPage({ onFile, ...run }: AdjacentRunViewProps & { rea
       <section className={styles.rail} aria-label={words.questions.one} tabIndex={-1}>
         <ExperimentHeader onFile={onFile} />
         <ExperimentFields collapsible={false} />
-        <ModelLimitations />
+        <SimulationLimitationsList />
         <TrialProgress />
       </section>
       <div className={styles.upper}>

@@ -9,7 +9,7 @@ import { findAnchorButton } from '../components/AnchoredPopover.tsx';
 import { Button, Kbd } from '../components/Button.tsx';
 import { IconButton } from '../components/Controls.tsx';
 import { LiveAnnouncement } from '../components/RichTextView.tsx';
-import { NothingAheadNotice } from '../features/transport/NothingAheadNotice.tsx';
+import { NoNextEventNotice } from '../features/transport/NothingAheadNotice.tsx';
 import { useNoticeWords, useWords } from '../state/language.tsx';
 import { usePage, usePageState } from '../state/PageProvider.tsx';
 import { noticeText } from './noticeText.ts';
@@ -62,7 +62,7 @@ function PlacedNotice({ notice }: { notice: Notice }) {
   const words = useNoticeWords();
   const { id, message } = notice;
   if (typeof message !== 'string' && message.kind === 'refused' && message.reason.kind === 'noneAhead' && findAnchorButton('step') !== null)
-    return <NothingAheadNotice notice={id} stepUnit={message.reason.grain} searched={noticeText(notice, words)} />;
+    return <NoNextEventNotice notice={id} stepUnit={message.reason.grain} searched={noticeText(notice, words)} />;
   return <NoticeLine notice={notice} />;
 }
 

@@ -75,7 +75,7 @@ function EngineFaultCard({ trouble }: { trouble: Trouble }) {
 // Each dialog is loaded when it is first opened, to keep the initial bundle small.
 const dialogs: Record<DialogName, ComponentType<{ onClose: () => void }>> = {
   newRun: lazyComponent(async () => (await import('../features/run/NewRunDialog.tsx')).NewRunDialog),
-  changeRun: lazyComponent(async () => (await import('../features/run/NewRunDialog.tsx')).ChangeRunDialog),
+  changeRun: lazyComponent(async () => (await import('../features/run/NewRunDialog.tsx')).EditRunSettingsDialog),
   partition: lazyComponent(async () => (await import('../features/faults/PartitionDialog.tsx')).PartitionDialog),
   compare: lazyComponent(async () => (await import('../features/compare/CompareDialog.tsx')).CompareDialog),
   members: lazyComponent(async () => (await import('../features/members/MembersDialog.tsx')).MembersDialog),

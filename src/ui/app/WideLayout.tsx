@@ -8,7 +8,7 @@ import { type CSSProperties, type ReactNode, Suspense } from 'react';
 import { IconButton } from '../components/Controls.tsx';
 import { LoadingFallback, LazyBoundary } from '../components/lazyComponent.tsx';
 import { ClientBar } from '../features/client/ClientBar.tsx';
-import { StatusLine, useStatusKind } from '../features/statusLine/StatusLine.tsx';
+import { StatusLine, useStatusLineKind } from '../features/statusLine/StatusLine.tsx';
 import { MiniTimeline } from '../features/transport/MiniTimeline.tsx';
 import { PlaybackBar } from '../features/transport/PlaybackBar.tsx';
 import { useWords } from '../state/language.tsx';
@@ -131,7 +131,7 @@ export function TimelineRegion({ panels, tight = false }: { panels: readonly Pan
   const usual = useLayoutState((state) => (tight || state.layout === 'tablet' ? HEIGHTS.tablet : HEIGHTS.wide));
   const folded = useLayoutState((state) => state.timelineFolded ?? state.short);
   const height = useLayoutState((state) => state.timeline) ?? usual;
-  const line = STATUS_LINE_HEIGHTS[useStatusKind()];
+  const line = STATUS_LINE_HEIGHTS[useStatusLineKind()];
   const low = useLayoutState((state) => state.short);
   const top = low ? Math.min(line, STATUS_LINE_HEIGHTS.violation) : line;
   usePublishTimelineHeight(top + (folded ? HEIGHTS.folded : height));

@@ -9,7 +9,7 @@ import { LazyBoundary, lazyComponent } from '../components/lazyComponent.tsx';
 import { ClientBar } from '../features/client/ClientBar.tsx';
 import { AutopilotBar, CrashLeaderButton, NetworkPopover, PartitionButton } from '../features/faults/FaultButtons.tsx';
 import { StagePanel } from '../features/stage/StagePanel.tsx';
-import { StatusLine, useStatusKind } from '../features/statusLine/StatusLine.tsx';
+import { StatusLine, useStatusLineKind } from '../features/statusLine/StatusLine.tsx';
 import { useWords } from '../state/language.tsx';
 import { useClusterState, usePage, usePageState } from '../state/PageProvider.tsx';
 import { useLayoutName } from '../state/layoutStore.ts';
@@ -67,7 +67,7 @@ export interface PanelProps {
 
 export function StageView() {
   const phone = useLayoutName() === 'mobile';
-  const invited = useStatusKind() === 'invitation';
+  const invited = useStatusLineKind() === 'invitation';
   const hasStory = useClusterState(hasStoryToShow);
   // A phone has no space for the toolbar beside the invitation or a story. Its menu and a long press offer the same tools.
   return <StagePanel underCaption={<AutopilotBar />} toolbarExtras={<StageExtras />} hideToolbar={phone && (invited || hasStory)} />;

@@ -35,7 +35,7 @@ import { InvariantList } from '../features/invariants/InvariantList.tsx';
 import { InvariantsPill } from '../features/invariants/InvariantsPill.tsx';
 import { StepUnitField } from '../features/transport/PlayButtons.tsx';
 import { CourseStepRail } from '../features/editor/CourseRail.tsx';
-import { RuleRail, RuleVerdictView } from '../features/editor/RuleRail.tsx';
+import { RuleExerciseRail, RuleVerdictView } from '../features/editor/RuleRail.tsx';
 import { addressBar } from '../state/address/runHistory.ts';
 import { editorStore } from '../state/editor/editorStore.ts';
 import * as files from '../state/files.ts';
@@ -234,7 +234,7 @@ describe('Write Raft', () => {
     await until(async () =>
       expect([await ruling(), page.store.getState().pending]).toEqual([expect.stringContaining(writeRaftCourseWords.rule.clean), 0]),
     );
-    const solved = await doneStages(<RuleRail />);
+    const solved = await doneStages(<RuleExerciseRail />);
 
     for (const change of [{ violation }, { violation: null, undecided: true } as const]) {
       setInvariants(({ property }) => (property === 'Linearizability' ? change : {}));
@@ -244,10 +244,13 @@ describe('Write Raft', () => {
 
     const GOOD = new RegExp(`${CHECK_MARK}|${writeRaftCourseWords.rule.headlines.right}|${writeRaftCourseWords.rule.clean}`);
     showRuleAnswer(place, place.exercise.temptingMistake);
-    const [presented, stages] = await Promise.all([html(<CoursePresentation />), doneStages(<RuleRail />)]);
+    const [presented, stages] = await Promise.all([html(<CoursePresentation />), doneStages(<RuleExerciseRail />)]);
     expect([presented, stages]).toEqual([expect.not.stringMatching(GOOD), solved - 1]);
     await until(async () => expect(await ruling()).toContain('data-verdict="wrong"'));
-    expect([await html(<CoursePresentation />), await doneStages(<RuleRail />)]).toEqual([expect.not.stringMatching(GOOD), solved - 1]);
+    expect([await html(<CoursePresentation />), await doneStages(<RuleExerciseRail />)]).toEqual([
+      expect.not.stringMatching(GOOD),
+      solved - 1,
+    ]);
   });
 });
 

@@ -10,7 +10,7 @@ import { GlossaryText } from '../../components/GlossaryText.tsx';
 import { LazyBoundary, lazyComponent, MountWhenIdle } from '../../components/lazyComponent.tsx';
 import { RichTextView, LiveAnnouncement } from '../../components/RichTextView.tsx';
 import { useAccidentalClickGuard } from '../../components/useAccidentalClickGuard.ts';
-import { HeadlineTitle, useHeadline } from '../../features/stage/StageHeadline.tsx';
+import { HeadlineTitle, useClusterHeadline } from '../../features/stage/StageHeadline.tsx';
 import { AutoSizedStage } from '../../features/stage/StagePanel.tsx';
 import { usePlayButtonAction } from '../../features/transport/usePlayButtonAction.ts';
 import { CalmPageContext, setCalmPartPreference, resetLogsOnNewRun, useIsCalmPartShown } from '../../state/calmParts.ts';
@@ -146,7 +146,7 @@ const QUIET_MS = 1000;
  * The panel `answer`, which explains the selection, replaces that text.
  */
 function NarrationColumn({ first, answer }: { first: boolean; answer: PanelDefinition | null }) {
-  const { title, detail } = useHeadline();
+  const { title, detail } = useClusterHeadline();
   const { now, first: words } = useWords().calm;
   const computers = useClusterState((state) => state.frame.nodes.length);
   const sentences = title.map(({ text }) => plainText(text));

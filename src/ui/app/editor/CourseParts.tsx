@@ -7,7 +7,7 @@ import { declarationLineRanges } from '../../../grader/course/declarations.ts';
 import { LazyBoundary } from '../../components/lazyComponent.tsx';
 import { RichTextView } from '../../components/RichTextView.tsx';
 import { UserCodeEditor } from '../../features/editor/UserCodeEditor.tsx';
-import { TextWithInlineCode, useCoursePlace } from '../../features/editor/CourseRail.tsx';
+import { TextWithInlineCode, useOpenCourseExercise } from '../../features/editor/CourseRail.tsx';
 import { SystemsWithSameMistake, RuleVerdictView } from '../../features/editor/RuleRail.tsx';
 import { useTestSummary, useTestResults } from '../../features/editor/TestList.tsx';
 import { editorStore, goToLine } from '../../state/editor/editorStore.ts';
@@ -26,7 +26,7 @@ import styles from './CourseParts.module.css';
 const READ_ONLY_LINES = [1, 1] as const;
 
 export function RuleExerciseColumn() {
-  const place = useCoursePlace();
+  const place = useOpenCourseExercise();
   const isPhone = useLayoutName() === 'mobile';
   if (place?.is !== 'rule') return null;
   return (
@@ -47,7 +47,7 @@ export function RuleExerciseColumn() {
 
 /** Shows the open rule or step in presentation mode, beside and below the stage. Each press of the clicker reveals one more thing. */
 export function CoursePresentation() {
-  const place = useCoursePlace();
+  const place = useOpenCourseExercise();
   return place === null ? null : <PresentedPlace key={place.id} place={place} />;
 }
 

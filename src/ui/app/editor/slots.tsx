@@ -28,7 +28,7 @@ export const editorSideRails: Readonly<Record<string, RailEntry>> = {
   homework: { labelKey: 'task', Rail: lazyComponent(async () => (await import('../../features/editor/HomeworkRail.tsx')).HomeworkRail) },
   rule: {
     labelKey: 'task',
-    Rail: lazyComponent(async () => (await import('../../features/editor/RuleRail.tsx')).RuleRail),
+    Rail: lazyComponent(async () => (await import('../../features/editor/RuleRail.tsx')).RuleExerciseRail),
     Code: lazyComponent(async () => (await import('./CourseParts.tsx')).RuleExerciseColumn),
   },
 };

@@ -5,7 +5,7 @@ import { nextStoryStop } from '../../../session/facts/story/storyMoments.ts';
 import { keepMomentsThatOccurred } from '../../../session/lessons/lessonAnswers.ts';
 import { lessonStepUiNeeds } from '../../../session/lessons/stepUiNeeds.ts';
 import { LessonContent } from '../../features/lesson/LessonPanel.tsx';
-import { type LessonView, useLesson } from '../../features/lesson/useLesson.ts';
+import { type OpenLessonState, useLesson } from '../../features/lesson/useLesson.ts';
 import { useLessonWords, useWords } from '../../state/language.tsx';
 import { useLessonAnnotations } from '../../state/highlights.ts';
 import {
@@ -26,7 +26,7 @@ export function GuidedLesson(place: GuidedLayoutProps) {
   return view === null ? null : <Step place={place} view={view} />;
 }
 
-function Step({ place, view }: { place: GuidedLayoutProps; view: LessonView }) {
+function Step({ place, view }: { place: GuidedLayoutProps; view: OpenLessonState }) {
   const page = usePage();
   const words = useLessonWords();
   const { label } = useWords().app.panels.lesson;
@@ -58,7 +58,7 @@ function Step({ place, view }: { place: GuidedLayoutProps; view: LessonView }) {
 }
 
 /** Renders the playback bar for the step's segment of the run, with markers for the moments that its text mentions. */
-function StepPlaybackBar({ view: { lesson, at, step } }: { view: LessonView }) {
+function StepPlaybackBar({ view: { lesson, at, step } }: { view: OpenLessonState }) {
   const page = usePage();
   const words = useLessonWords();
   const asks = useQuestionPhase(lesson.id, at) === 'asks' && step.kind === 'predict';

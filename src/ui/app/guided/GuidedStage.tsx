@@ -18,7 +18,7 @@ import { ContextMenu } from '../../components/Menu.tsx';
 import type { MenuEntry } from '../../components/menuEntry.ts';
 import { LiveAnnouncement } from '../../components/RichTextView.tsx';
 import { AutopilotBar, NetworkPopover, PartitionButton } from '../../features/faults/FaultButtons.tsx';
-import { HeadlineTitle, useHeadline } from '../../features/stage/StageHeadline.tsx';
+import { HeadlineTitle, useClusterHeadline } from '../../features/stage/StageHeadline.tsx';
 import { type NodeMenuContext, buildMessageMenu, buildNodeMenu, type StageMenu } from '../../features/stage/menus.ts';
 import { AutoSizedStage } from '../../features/stage/StagePanel.tsx';
 import { StepUnitField, StepBackButton, StepForwardButton } from '../../features/transport/PlayButtons.tsx';
@@ -107,7 +107,7 @@ function Tools({ network, onWrite }: { network: boolean } & Pick<GuidedStageProp
 
 function StageHeadline() {
   const words = useAllWords();
-  const { title } = useHeadline();
+  const { title } = useClusterHeadline();
   const alarm = useClusterState((state) => describeViolation(state, words));
   const text = alarm ?? title.map((sentence) => plainText(sentence.text)).join(' ');
   return (

@@ -7,8 +7,8 @@ import { correctAnswerOf, feedbackForAnswer, correctOptionIndexes } from '../../
 import { simulateLessonSegment } from '../../../session/lessons/lessonRun.ts';
 import type { LessonWords, PresenterWords, CoreUiWords } from '../../../i18n/catalogue.ts';
 import { plainText } from '../../../i18n/text.ts';
-import type { LessonView } from '../../features/lesson/useLesson.ts';
-import type { StoryView } from '../../features/story/StoryText.tsx';
+import type { OpenLessonState } from '../../features/lesson/useLesson.ts';
+import type { OpenStoryState } from '../../features/story/StoryText.tsx';
 import type { QuestionPhase } from '../../state/lessons/lessonNavigation.ts';
 import { pollOptionsOf, type PollOption, correctOptionIndex, type ShowOfHands, currentPoll } from '../../state/presenting/classPolls.ts';
 import type { ExpectedAnswer, SpeakerNotesContent } from '../../state/presenting/notesChannel.ts';
@@ -45,7 +45,7 @@ export interface LessonSlideProgress {
 }
 
 export function buildLessonSlide(
-  { lesson, at, step }: LessonView,
+  { lesson, at, step }: OpenLessonState,
   { phase, card, asked, ahead }: LessonSlideProgress,
   words: SlideWords,
 ): Slide {
@@ -106,7 +106,7 @@ function correctAnswerFeedback(step: PredictionLessonStep): string {
   return feedbackForAnswer(step, right, right);
 }
 
-export function buildStorySlide({ story, place, open, ended }: StoryView, { story: words, breach }: CoreUiWords): Slide {
+export function buildStorySlide({ story, place, open, ended }: OpenStoryState, { story: words, breach }: CoreUiWords): Slide {
   const slide = (title: string | null, ...text: readonly string[]): Slide => ({ title, text, beside: null });
   if (place.is === 'off' || place.is === 'changed') return slide(words[place.is].title, words[place.is].text);
   if (ended && story.ending !== null) return slide(words.saw, story.ending.saw ?? '');
@@ -130,7 +130,7 @@ interface PresentationProgress extends LessonSlideProgress {
 }
 
 export function buildLessonSpeakerNotes(
-  { lesson, at, step }: LessonView,
+  { lesson, at, step }: OpenLessonState,
   progress: PresentationProgress,
   words: SlideWords,
 ): StepSpeakerNotes {
@@ -210,7 +210,10 @@ function describeSchedule(lesson: CourseLesson, { plan, began }: PresentationPro
   return presenter.teacher.plan(at + 1, plan.parts.length, until);
 }
 
-export function buildStorySpeakerNotes({ story, rows, open, next, place }: StoryView, { story: words }: CoreUiWords): StepSpeakerNotes {
+export function buildStorySpeakerNotes(
+  { story, rows, open, next, place }: OpenStoryState,
+  { story: words }: CoreUiWords,
+): StepSpeakerNotes {
   const moments = rows.map((row) => (row.kind === 'chapter' ? row.chapter.name : row.violation.property));
   const chapter = open?.kind === 'chapter' ? open.chapter : null;
   return {

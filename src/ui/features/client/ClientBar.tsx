@@ -14,7 +14,7 @@ import { useWords } from '../../state/language.tsx';
 import { useClusterState } from '../../state/PageProvider.tsx';
 import { openDialog } from '../../state/uiStore.ts';
 import { ClientForm } from './ClientForm.tsx';
-import { type ClientBarState, useClient } from './useClient.ts';
+import { type ClientBarState, useClientBarState } from './useClient.ts';
 import requestsStyles from './Requests.module.css';
 import styles from './ClientBar.module.css';
 
@@ -149,7 +149,7 @@ function NewestRequestSummary({ request }: { request: RequestRecord }) {
 /** Lets the user act as a client of the cluster: send a read or a write to a node, and see the outcome. */
 export function ClientBar() {
   const words = useWords().client;
-  const client = useClient();
+  const client = useClientBarState();
   return (
     <div className={styles.bar}>
       <ClientForm onSend={client.send} />

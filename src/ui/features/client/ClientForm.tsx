@@ -13,8 +13,15 @@ import { PaperSectionTag } from '../../components/InlineMarks.tsx';
 import { Popover } from '../../components/Menu.tsx';
 import { pageTranslation, useWords } from '../../state/language.tsx';
 import { useCluster, useClusterState, usePage, usePageState } from '../../state/PageProvider.tsx';
-import { stampWithSession, nextSeq } from './useClient.ts';
-import { validateDraft, type DraftOperation, emptyDraft, resetDraftForNewRun, keyOfCommand, type RequestDraft } from './requestDraft.ts';
+import { stampWithSession, nextClientSequenceNumber } from './useClient.ts';
+import {
+  validateRequestDraft,
+  type RequestDraftOperation,
+  emptyRequestDraft,
+  resetDraftForNewRun,
+  keyOfCommand,
+  type RequestDraft,
+} from './requestDraft.ts';
 import styles from './ClientBar.module.css';
 
 /** Lets the user choose the read mode, which decides how (and whether) a read is linearizable (thesis §6.4). */
@@ -126,7 +133,7 @@ function Field({
   );
 }
 
-const operations: readonly DraftOperation[] = ['set', 'delete', 'cas', 'append', 'read'];
+const operations: readonly RequestDraftOperation[] = ['set', 'delete', 'cas', 'append', 'read'];
 
 /** Renders the request form: operation, arguments, target node and a Send button. A validation error appears on a line above it. */
 export function ClientForm({ onSend }: { onSend: (to: NodeId, asked: ClientRequest) => void }) {
@@ -135,7 +142,7 @@ export function ClientForm({ onSend }: { onSend: (to: NodeId, asked: ClientReque
   const cluster = useCluster();
   const nodes = useClusterState((state) => state.frame.nodes.map((node) => node.id), 'shallow');
   const leader = useClusterState((state) => currentLeader(state.frame)?.id ?? null);
-  const [draft, setDraft] = useState<RequestDraft>(emptyDraft);
+  const [draft, setDraft] = useState<RequestDraft>(emptyRequestDraft);
   const [tried, setTried] = useState(false);
   const setup = useClusterState((state) => state.openedAs);
   // Clear the draft when a lesson opens another run, since input for one task is of no use in the next.
@@ -143,7 +150,7 @@ export function ClientForm({ onSend }: { onSend: (to: NodeId, asked: ClientReque
   const [draftedIn, setDraftedIn] = useState(setup);
   if (draftedIn !== setup) {
     setDraftedIn(setup);
-    setDraft(inLesson ? emptyDraft : resetDraftForNewRun);
+    setDraft(inLesson ? emptyRequestDraft : resetDraftForNewRun);
     setTried(false);
   }
   const form = useRef<HTMLFormElement>(null);
@@ -151,7 +158,7 @@ export function ClientForm({ onSend }: { onSend: (to: NodeId, asked: ClientReque
   useSelectedKey((key, before) => setDraft((old) => (old.key === '' || old.key === before ? { ...old, key } : old)));
   useClientTool(form, (node) => setDraft((old) => ({ ...old, target: { node } })));
 
-  const checked = validateDraft(draft, leader, nodes, words);
+  const checked = validateRequestDraft(draft, leader, nodes, words);
   const problem = tried ? checked.problem : null;
   const wrongFields = tried && checked.problem !== null && checked.about === 'fields';
   const change = (part: Partial<RequestDraft>) => setDraft((old) => ({ ...old, ...part }));
@@ -195,7 +202,7 @@ export function ClientForm({ onSend }: { onSend: (to: NodeId, asked: ClientReque
         className={styles.field}
         data-operation={draft.operation}
         value={draft.operation}
-        onChange={(event) => change({ operation: event.target.value as DraftOperation })}
+        onChange={(event) => change({ operation: event.target.value as RequestDraftOperation })}
       >
         {operations.map((value) => (
           <option key={value} value={value}>
@@ -262,7 +269,7 @@ function useClientTool(form: RefObject<HTMLFormElement | null>, onNode: (node: N
 /** Lets the user send requests anonymously or as a named client, whose commands are numbered and take effect only once (thesis §6.3). */
 function SessionField({ client, reads, onChange }: { client: ClientId; reads: boolean; onChange: (client: ClientId) => void }) {
   const words = useWords().client.session;
-  const seq = useClusterState((state) => (client === '' ? 0 : nextSeq(client, state.frame)));
+  const seq = useClusterState((state) => (client === '' ? 0 : nextClientSequenceNumber(client, state.frame)));
   const named = client !== '' && !reads;
   return (
     <Popover

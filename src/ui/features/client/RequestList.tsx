@@ -6,7 +6,7 @@ import { useCluster, useClusterState } from '../../state/PageProvider.tsx';
 import { useWords } from '../../state/language.tsx';
 import { RedirectButton, RequestStateIcon, RetryMenu, wasDeduplicated } from './ClientBar.tsx';
 import styles from './Requests.module.css';
-import { type ClientBarState, useClient } from './useClient.ts';
+import { type ClientBarState, useClientBarState } from './useClient.ts';
 
 const MAX_LISTED_REQUESTS = 60;
 
@@ -24,7 +24,7 @@ export function RequestList({ client }: { client: ClientBarState }) {
 /** Renders the requests that the user sent by hand as a section of a panel. Renders nothing if there are none. */
 export function ManualRequestsSection() {
   const words = useWords().client;
-  const client = useClient();
+  const client = useClientBarState();
   if (client.requests.length === 0) return null;
   return (
     <section className={styles.list} aria-label={words.byHand}>

@@ -5,14 +5,14 @@ import type { CoreUiWords } from '../../../i18n/catalogue.ts';
 import type { SendableRequest } from './useClient.ts';
 
 /** The operations that the client bar's form offers. */
-export type DraftOperation = 'set' | 'delete' | 'cas' | 'append' | 'read';
+export type RequestDraftOperation = 'set' | 'delete' | 'cas' | 'append' | 'read';
 
 /** The node to send a request to. `'leader'` means whichever node is the newest leader at the time of sending. */
 export type RequestTarget = 'leader' | { readonly node: NodeId };
 
 /** The contents of the client bar's form, before validation. */
 export interface RequestDraft {
-  readonly operation: DraftOperation;
+  readonly operation: RequestDraftOperation;
   readonly key: string;
   readonly value: string;
   /** The value that a compare-and-set expects the key to hold. Ignored if `expectAbsent` is set. */
@@ -25,7 +25,7 @@ export interface RequestDraft {
   readonly target: RequestTarget;
 }
 
-export const emptyDraft: RequestDraft = {
+export const emptyRequestDraft: RequestDraft = {
   operation: 'set',
   key: '',
   value: '',
@@ -38,11 +38,11 @@ export const emptyDraft: RequestDraft = {
 
 /** Returns the draft to carry over into another run. Its target and session are reset, since they referred to the old run. */
 export function resetDraftForNewRun(draft: RequestDraft): RequestDraft {
-  return { ...draft, client: emptyDraft.client, target: emptyDraft.target };
+  return { ...draft, client: emptyRequestDraft.client, target: emptyRequestDraft.target };
 }
 
 /** Returns the state machine command for a draft that writes, or null for a read. */
-export function draftCommand(draft: RequestDraft): DictCommand | null {
+export function requestDraftToCommand(draft: RequestDraft): DictCommand | null {
   const { key, value } = draft;
   switch (draft.operation) {
     case 'set':
@@ -62,19 +62,19 @@ export function draftCommand(draft: RequestDraft): DictCommand | null {
  * The result of validating a draft: either the request (not yet stamped with a session) and its target, or a message that says
  * why it can't be sent.
  */
-export type DraftValidation =
+export type RequestDraftValidation =
   | { readonly to: NodeId; readonly asked: SendableRequest; readonly problem: null }
   /** `about` says which part of the form the user has to correct. */
   | { readonly problem: string; readonly about: 'fields' | 'target' };
 
 /** Validates the form and resolves its target to a node. */
-export function validateDraft(
+export function validateRequestDraft(
   draft: RequestDraft,
   leader: NodeId | null,
   nodes: readonly NodeId[],
   words: CoreUiWords['client'],
-): DraftValidation {
-  const command = draftCommand(draft);
+): RequestDraftValidation {
+  const command = requestDraftToCommand(draft);
   // A read has no command, so validate its key as the key of a delete. The rules for keys are the same.
   const problem = validateDictCommand(command ?? { delete: draft.key });
   if (problem !== null) return { problem: words.problem(problem), about: 'fields' };

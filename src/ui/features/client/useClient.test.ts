@@ -2,8 +2,8 @@ import { describe, expect, it } from 'vitest';
 import { makeFrame, makeNodeFrame } from '../../../session/facts/frame.testkit.ts';
 import type { RequestRecord } from '../../../trace/event.ts';
 import { clientRequestFormWords } from '../../../i18n/en/clientWords.ts';
-import { stampWithSession, nextSeq } from './useClient.ts';
-import { validateDraft, draftCommand, emptyDraft, resetDraftForNewRun, keyOfCommand } from './requestDraft.ts';
+import { stampWithSession, nextClientSequenceNumber } from './useClient.ts';
+import { validateRequestDraft, requestDraftToCommand, emptyRequestDraft, resetDraftForNewRun, keyOfCommand } from './requestDraft.ts';
 
 const fate = { id: 1, to: 'S1', submittedAt: 0, status: 'ok', result: null, reason: null, leader: null, resolvedAt: 0 } as const;
 const sent = (seq: number): RequestRecord => ({ ...fate, op: 'propose', command: { set: ['x', '1'], client: 'alice', seq } });
@@ -12,10 +12,10 @@ describe('a client session', () => {
   const applied = makeNodeFrame('S1', { sessions: new Map([['alice', { seq: 4, result: null, usedAt: 9, expired: false }]]) });
 
   it('counts on from what was sent and from what the cluster has applied', () => {
-    expect(nextSeq('alice', makeFrame([makeNodeFrame('S1')]))).toBe(1);
-    expect(nextSeq('alice', makeFrame([applied], { requests: [sent(2)] }))).toBe(5);
-    expect(nextSeq('alice', makeFrame([applied], { requests: [sent(7)] }))).toBe(8);
-    expect(nextSeq('bob', makeFrame([applied], { requests: [sent(7)] }))).toBe(1);
+    expect(nextClientSequenceNumber('alice', makeFrame([makeNodeFrame('S1')]))).toBe(1);
+    expect(nextClientSequenceNumber('alice', makeFrame([applied], { requests: [sent(2)] }))).toBe(5);
+    expect(nextClientSequenceNumber('alice', makeFrame([applied], { requests: [sent(7)] }))).toBe(8);
+    expect(nextClientSequenceNumber('bob', makeFrame([applied], { requests: [sent(7)] }))).toBe(1);
   });
 
   it('stamps a command, or leaves it alone without a name', () => {
@@ -25,7 +25,7 @@ describe('a client session', () => {
   });
 });
 
-const draft = { ...emptyDraft, key: 'x', value: '7' };
+const draft = { ...emptyRequestDraft, key: 'x', value: '7' };
 const nodes = ['S1', 'S2'];
 
 describe('the client bar', () => {
@@ -34,33 +34,33 @@ describe('the client bar', () => {
   });
 
   it('makes a command of each operation', () => {
-    expect(draftCommand(draft)).toEqual({ set: ['x', '7'] });
-    expect(draftCommand({ ...draft, operation: 'delete' })).toEqual({ delete: 'x' });
-    expect(draftCommand({ ...draft, operation: 'append' })).toEqual({ append: ['x', '7'] });
-    expect(draftCommand({ ...draft, operation: 'cas', expected: '5' })).toEqual({ cas: ['x', '5', '7'] });
+    expect(requestDraftToCommand(draft)).toEqual({ set: ['x', '7'] });
+    expect(requestDraftToCommand({ ...draft, operation: 'delete' })).toEqual({ delete: 'x' });
+    expect(requestDraftToCommand({ ...draft, operation: 'append' })).toEqual({ append: ['x', '7'] });
+    expect(requestDraftToCommand({ ...draft, operation: 'cas', expected: '5' })).toEqual({ cas: ['x', '5', '7'] });
   });
 
   it('tells an absent key from the empty text in a compare-and-set', () => {
-    expect(draftCommand({ ...draft, operation: 'cas', expected: '' })).toEqual({ cas: ['x', '', '7'] });
-    expect(draftCommand({ ...draft, operation: 'cas', expected: '5', expectAbsent: true })).toEqual({
+    expect(requestDraftToCommand({ ...draft, operation: 'cas', expected: '' })).toEqual({ cas: ['x', '', '7'] });
+    expect(requestDraftToCommand({ ...draft, operation: 'cas', expected: '5', expectAbsent: true })).toEqual({
       cas: ['x', null, '7'],
     });
   });
 
   it('sends to whoever leads now, or to the node that was chosen', () => {
-    expect(validateDraft(draft, 'S2', nodes, clientRequestFormWords)).toMatchObject({ to: 'S2', problem: null });
-    expect(validateDraft({ ...draft, target: { node: 'S1' } }, 'S2', nodes, clientRequestFormWords)).toMatchObject({ to: 'S1' });
-    expect(validateDraft({ ...draft, target: { node: 'S1' } }, null, nodes, clientRequestFormWords)).toMatchObject({ to: 'S1' });
+    expect(validateRequestDraft(draft, 'S2', nodes, clientRequestFormWords)).toMatchObject({ to: 'S2', problem: null });
+    expect(validateRequestDraft({ ...draft, target: { node: 'S1' } }, 'S2', nodes, clientRequestFormWords)).toMatchObject({ to: 'S1' });
+    expect(validateRequestDraft({ ...draft, target: { node: 'S1' } }, null, nodes, clientRequestFormWords)).toMatchObject({ to: 'S1' });
   });
 
   it('reads by the chosen way, and checks the key as well', () => {
     const read = { ...draft, operation: 'read', mode: 'lease' } as const;
-    expect(validateDraft(read, 'S2', nodes, clientRequestFormWords)).toEqual({
+    expect(validateRequestDraft(read, 'S2', nodes, clientRequestFormWords)).toEqual({
       to: 'S2',
       asked: { op: 'read', key: 'x', mode: 'lease' },
       problem: null,
     });
-    expect(validateDraft({ ...read, key: '' }, 'S2', nodes, clientRequestFormWords)).toMatchObject({ about: 'fields' });
+    expect(validateRequestDraft({ ...read, key: '' }, 'S2', nodes, clientRequestFormWords)).toMatchObject({ about: 'fields' });
   });
 
   it('takes the key of whatever an entry does', () => {
@@ -74,12 +74,12 @@ describe('the client bar', () => {
   });
 
   it('says why it can’t send', () => {
-    expect(validateDraft({ ...draft, key: '' }, 'S1', nodes, clientRequestFormWords)).toEqual({
+    expect(validateRequestDraft({ ...draft, key: '' }, 'S1', nodes, clientRequestFormWords)).toEqual({
       problem: 'The key is empty; give it a name, such as x.',
       about: 'fields',
     });
-    expect(validateDraft(draft, null, nodes, clientRequestFormWords).problem).toContain('no leader right now');
-    expect(validateDraft(draft, null, nodes, clientRequestFormWords)).toMatchObject({ about: 'target' });
-    expect(validateDraft({ ...draft, target: { node: 'S9' } }, 'S1', nodes, clientRequestFormWords).problem).toContain('no node S9');
+    expect(validateRequestDraft(draft, null, nodes, clientRequestFormWords).problem).toContain('no leader right now');
+    expect(validateRequestDraft(draft, null, nodes, clientRequestFormWords)).toMatchObject({ about: 'target' });
+    expect(validateRequestDraft({ ...draft, target: { node: 'S9' } }, 'S1', nodes, clientRequestFormWords).problem).toContain('no node S9');
   });
 });

@@ -21,7 +21,7 @@ export interface ClientBarState {
 }
 
 /** Returns the client bar's state for the current cluster. */
-export function useClient(): ClientBarState {
+export function useClientBarState(): ClientBarState {
   const cluster = useCluster();
   const requests = useClusterState((state) => state.frame.requests, 'shallow');
   const acting = useClusterState((state) => state.frame.operations);
@@ -76,11 +76,11 @@ export type SendableRequest = Extract<ClientRequest, { op: 'propose' | 'read' }>
  * leaves the command unchanged.
  */
 export function stampWithSession(command: DictCommand, client: ClientId, frame: Pick<Frame, 'nodes' | 'requests'>): DictCommand {
-  return client === '' ? command : { ...command, client, seq: nextSeq(client, frame) };
+  return client === '' ? command : { ...command, client, seq: nextClientSequenceNumber(client, frame) };
 }
 
 /** Returns a client's next sequence number: one more than the highest that it has sent or that any node has applied. */
-export function nextSeq(client: ClientId, { nodes, requests }: Pick<Frame, 'nodes' | 'requests'>): number {
+export function nextClientSequenceNumber(client: ClientId, { nodes, requests }: Pick<Frame, 'nodes' | 'requests'>): number {
   let last = 0;
   for (const { sessions } of nodes) last = Math.max(last, sessions.get(client)?.seq ?? 0);
   for (const request of requests) {

@@ -14,7 +14,15 @@ import { selectClientOperation, useUiState } from '../../state/uiStore.ts';
 import { useElementSize } from '../../state/useElementSize.ts';
 import styles from './ClientLanes.module.css';
 import { useCommandForbiddenReason } from '../../components/forbiddenCommands.ts';
-import { type WindowSpan, type OperationBarLayout, type TimeScale, timeToX, layOutBars, findNearestBar, axisTicks } from './laneLayout.ts';
+import {
+  type LaneTimeSpan,
+  type OperationBarLayout,
+  type TimeScale,
+  timeToX,
+  layOutOperationBars,
+  findNearestOperationBar,
+  axisTicks,
+} from './laneLayout.ts';
 
 const HEADER_WIDTH = 76;
 const LANE_HEIGHT = 52;
@@ -24,7 +32,7 @@ const BAR = { top: 10, height: 14 } as const;
 const RIGHT_MARGIN = 12;
 
 /** Renders one lane per client, with the current time at the right edge. The lanes scroll with the clock. */
-export function ClientLanes({ span }: { span: WindowSpan }) {
+export function ClientLanes({ span }: { span: LaneTimeSpan }) {
   const words = useOnDemandWords().clients;
   const field = useRef<HTMLDivElement>(null);
   const box = useElementSize(field);
@@ -65,7 +73,7 @@ function ScrollingLanes({
   height,
   lanes,
 }: {
-  span: WindowSpan;
+  span: LaneTimeSpan;
   width: number;
   height: number;
   lanes: readonly (readonly ClientOperation[])[];
@@ -77,7 +85,7 @@ function ScrollingLanes({
   const group = useRef<SVGGElement>(null);
   const clip = useId();
   const scale = useMemo<TimeScale>(() => ({ now, span, width }), [now, span, width]);
-  const bars = lanes.map((lane) => layOutBars(lane, scale, labels));
+  const bars = lanes.map((lane) => layOutOperationBars(lane, scale, labels));
   const tries = requestAttemptsByOperation(
     bars.flatMap((lane) => lane.map(({ operation }) => operation)),
     events,
@@ -141,7 +149,7 @@ function Lane({
         height={LANE_HEIGHT}
         className={styles.lane}
         onClick={(event) => {
-          pick(findNearestBar(bars, pointerPositionIn(event.currentTarget, event).x - scale.width));
+          pick(findNearestOperationBar(bars, pointerPositionIn(event.currentTarget, event).x - scale.width));
         }}
       />
       <line x1={-scale.width} x2={scale.width * 2} y1={BAR.top + BAR.height / 2} y2={BAR.top + BAR.height / 2} className={styles.rest} />

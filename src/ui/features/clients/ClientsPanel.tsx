@@ -10,7 +10,7 @@ import { useOnDemandWords } from '../../state/language.tsx';
 import { useCluster, useClusterState, usePage } from '../../state/PageProvider.tsx';
 import { openDialog, useUiState } from '../../state/uiStore.ts';
 import { ClientLanes } from './ClientLanes.tsx';
-import { windowSpansMs, type WindowSpan } from './laneLayout.ts';
+import { laneTimeSpansMs, type LaneTimeSpan } from './laneLayout.ts';
 import styles from './ClientsPanel.module.css';
 
 /** Shows the selected operation: its request, each attempt with the node it went to, and the reply. */
@@ -93,7 +93,7 @@ export function ClientsPanel({ manualRequests }: { manualRequests: ReactNode }) 
   const words = useOnDemandWords().clients;
   const page = usePage();
   const cluster = useCluster();
-  const [span, setSpan] = useState<WindowSpan>(2000);
+  const [span, setSpan] = useState<LaneTimeSpan>(2000);
   const any = useClusterState((state) => state.frame.clients.length > 0);
   const acting = useClusterState((state) => state.frame.clients.some(({ phase }) => phase !== 'stopped'));
   return (
@@ -112,8 +112,8 @@ export function ClientsPanel({ manualRequests }: { manualRequests: ReactNode }) 
           <SegmentedControl
             label={words.timeShown}
             value={String(span)}
-            options={windowSpansMs.map((ms) => ({ value: String(ms), ...words.span(ms) }))}
-            onChange={(value) => setSpan(windowSpansMs.find((each) => String(each) === value) ?? span)}
+            options={laneTimeSpansMs.map((ms) => ({ value: String(ms), ...words.span(ms) }))}
+            onChange={(value) => setSpan(laneTimeSpansMs.find((each) => String(each) === value) ?? span)}
           />
         )}
       </div>

@@ -22,15 +22,15 @@ export interface ClientFormValues {
   readonly loss: string;
 }
 
-export type ClientField = keyof ClientFormValues;
+export type ClientFormFieldName = keyof ClientFormValues;
 
 /** The result of validating the Add client form. */
 export interface ClientFormValidation {
   /** The parsed settings, or null if there are errors. */
   readonly settings: AutoClientSettings | null;
-  readonly errors: readonly FormFieldError<ClientField>[];
+  readonly errors: readonly FormFieldError<ClientFormFieldName>[];
   /** Remarks on values that are allowed but probably unintended. */
-  readonly warnings: readonly FormFieldError<ClientField>[];
+  readonly warnings: readonly FormFieldError<ClientFormFieldName>[];
 }
 
 const MS_BOUNDS: NumberBounds = { low: 0, high: 60_000, whole: false, unit: ' ms' };
@@ -64,7 +64,7 @@ export function validateClientForm(
   { clients }: Pick<Frame, 'clients'>,
   { forms, clients: { form: words } }: Pick<CoreUiWords, 'forms'> & Pick<OnDemandWords, 'clients'>,
 ): ClientFormValidation {
-  const remarks = new FormValidator<ClientField>(forms);
+  const remarks = new FormValidator<ClientFormFieldName>(forms);
   const name = form.name.trim();
   const acting = clients.some(({ id, phase }) => id === name && phase !== 'stopped');
   const key = form.key.trim();
@@ -80,7 +80,7 @@ export function validateClientForm(
     remarks.errors.push({ field: 'think', text: words.standsStill });
   }
   const { errors } = remarks;
-  const warnings: FormFieldError<ClientField>[] = [];
+  const warnings: FormFieldError<ClientFormFieldName>[] = [];
   if (timeoutMs <= 2 * latencyMs[1]) {
     warnings.push({ field: 'timeout', text: words.alwaysLate(2 * latencyMs[1]) });
   }

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { ClientOperation } from '../../../trace/client.ts';
 import { clientOperationLabels } from '../../../i18n/en/operationWords.ts';
-import { axisTicks, findNearestBar, layOutBars, pickFittingLabel, timeToX } from './laneLayout.ts';
+import { axisTicks, findNearestOperationBar, layOutOperationBars, pickFittingLabel, timeToX } from './laneLayout.ts';
 
 const operation = (number: number, begunAt: number, endedAt: number | null): ClientOperation => ({
   client: 'c1',
@@ -14,7 +14,7 @@ const operation = (number: number, begunAt: number, endedAt: number | null): Cli
   requests: [],
   attempts: 1,
 });
-const bars = (of: readonly ClientOperation[]) => layOutBars(of, scale, clientOperationLabels);
+const bars = (of: readonly ClientOperation[]) => layOutOperationBars(of, scale, clientOperationLabels);
 const scale = { now: 3000, span: 2000, width: 400 };
 const all = [operation(1, 100, 900), operation(2, 800, 1200), operation(3, 2000, 2500), operation(4, 2900, null)];
 
@@ -40,10 +40,10 @@ describe('lanes', () => {
 
   it('find the interval that a pointer means, though it is thin', () => {
     const shown = bars(all);
-    expect(findNearestBar(shown, 250)?.operation.number).toBe(3);
-    expect(findNearestBar(shown, 310)?.operation.number).toBe(3);
-    expect(findNearestBar(shown, 399)?.operation.number).toBe(4);
-    expect(findNearestBar([], 10)).toBeNull();
+    expect(findNearestOperationBar(shown, 250)?.operation.number).toBe(3);
+    expect(findNearestOperationBar(shown, 310)?.operation.number).toBe(3);
+    expect(findNearestOperationBar(shown, 399)?.operation.number).toBe(4);
+    expect(findNearestOperationBar([], 10)).toBeNull();
   });
 
   it('have an axis of round moments from the run’s beginning on', () => {

@@ -3,8 +3,8 @@ import type { ClientOperation } from '../../../trace/client.ts';
 import type { VirtualMs } from '../../../trace/ids.ts';
 
 /** The choices for how much virtual time the lanes show, in ms. */
-export const windowSpansMs = [500, 2000, 5000, 20_000] as const;
-export type WindowSpan = (typeof windowSpansMs)[number];
+export const laneTimeSpansMs = [500, 2000, 5000, 20_000] as const;
+export type LaneTimeSpan = (typeof laneTimeSpansMs)[number];
 
 /** The position of one client operation in its lane, in px. */
 export interface OperationBarLayout {
@@ -37,7 +37,7 @@ export function timeToX(time: VirtualMs, { now, span, width }: TimeScale): numbe
  * Lays out those operations of one client that fall in the visible window, oldest first. `labels` returns an operation's possible
  * labels, longest first.
  */
-export function layOutBars(
+export function layOutOperationBars(
   operations: readonly ClientOperation[],
   scale: TimeScale,
   labels: (operation: ClientOperation) => readonly string[],
@@ -60,7 +60,7 @@ export function pickFittingLabel(labels: readonly string[], availableWidth: numb
 }
 
 /** Returns the bar under `x`, or else the nearest one. Null if there are no bars. */
-export function findNearestBar(bars: readonly OperationBarLayout[], x: number): OperationBarLayout | null {
+export function findNearestOperationBar(bars: readonly OperationBarLayout[], x: number): OperationBarLayout | null {
   const away = (bar: OperationBarLayout): number => Math.max(bar.x - x, x - bar.x - bar.width, 0);
   return bars.reduce<OperationBarLayout | null>((best, bar) => (best === null || away(bar) <= away(best) ? bar : best), null);
 }

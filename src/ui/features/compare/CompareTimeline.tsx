@@ -14,8 +14,8 @@ import { timelineOf } from '../../state/timelineStore.ts';
 import { type MeasuredSize, useElementSize } from '../../state/useElementSize.ts';
 import { onThemeChange, type CanvasPalette, readCanvasPalette } from '../../viz/canvasPalette.ts';
 import { useComparisonLabels } from './ComparePanel.tsx';
-import { type CompareRow, paintAxis, paintCommands, paintPlayhead, paintRow } from './paintCompare.ts';
-import { pxToAxis, AXIS_HEIGHT, rowBoxes, visibleSpan, DEFAULT_WINDOW_MS } from './compareLayout.ts';
+import { type ClusterTimelineRow, paintAxis, paintSharedCommandFlags, paintPlayhead, paintClusterTimelineRow } from './paintCompare.ts';
+import { pxToAxis, AXIS_HEIGHT, timelineRowBounds, visibleTimeSpan, DEFAULT_VISIBLE_TIME_MS } from './compareLayout.ts';
 import styles from './CompareTimeline.module.css';
 
 /**
@@ -29,7 +29,7 @@ export function CompareTimeline({ second, gutter }: { second: ClusterHandle; gut
   const sides = useComparisonLabels(second);
   const slider = useRef<HTMLDivElement>(null);
   const canvas = useRef<HTMLCanvasElement>(null);
-  const view = useRef({ windowMs: DEFAULT_WINDOW_MS });
+  const view = useRef({ windowMs: DEFAULT_VISIBLE_TIME_MS });
   const box = useElementSize(slider);
   useEffect(() => {
     if (box === null || canvas.current === null || slider.current === null) return undefined;
@@ -41,7 +41,7 @@ export function CompareTimeline({ second, gutter }: { second: ClusterHandle; gut
     const [row] = rowsOf(page, second, box, gutter, view.current.windowMs);
     goTo(page, pxToAxis(row.box, row.span, px));
   };
-  const [a, b] = box === null ? [null, null] : rowBoxes(box.width, box.height, gutter);
+  const [a, b] = box === null ? [null, null] : timelineRowBounds(box.width, box.height, gutter);
   return (
     <PlayheadSlider ref={slider} className={styles.timeline} aria-label={playhead} onScrub={scrub}>
       <canvas ref={canvas} className={styles.canvas} aria-hidden />
@@ -72,8 +72,8 @@ function rowsOf(
   box: MeasuredSize,
   gutter: number,
   windowMs: number,
-): readonly [CompareRow, CompareRow] {
-  const [upper, lower] = rowBoxes(box.width, box.height, gutter);
+): readonly [ClusterTimelineRow, ClusterTimelineRow] {
+  const [upper, lower] = timelineRowBounds(box.width, box.height, gutter);
   const facts = (of: ClusterHandle) => {
     const state = of.store.getState();
     return { timeline: timelineOf(of), cursor: cursorAxisPosition(state, clock.now()), end: recordedEndPosition(state) };
@@ -82,13 +82,13 @@ function rowsOf(
   if (timelineAxisOf(first.store.getState()) === 'time') {
     const start = Math.min(a.timeline.start, b.timeline.start);
     const end = Math.max(a.end, b.end);
-    const span = visibleSpan(start, end, a.cursor, windowMs);
+    const span = visibleTimeSpan(start, end, a.cursor, windowMs);
     return [
       { ...a, end: Math.max(a.end, a.cursor), box: upper, span },
       { ...b, end: Math.max(b.end, b.cursor), box: lower, span },
     ];
   }
-  const own = (of: typeof a) => visibleSpan(of.timeline.start, of.end, of.cursor, Infinity);
+  const own = (of: typeof a) => visibleTimeSpan(of.timeline.start, of.end, of.cursor, Infinity);
   return [
     { ...a, box: upper, span: own(a) },
     { ...b, box: lower, span: own(b) },
@@ -115,9 +115,9 @@ function paint(
   const timed = timelineAxisOf(page.first.store.getState()) === 'time';
   ctx.clearRect(0, 0, box.width, box.height);
   if (timed) paintAxis(ctx, palette, a, box.height);
-  paintCommands(ctx, palette, a, timed ? b.box.bottom : a.box.bottom, words.timeline.flag);
-  paintRow(ctx, palette, a, words.timeline.leads);
-  paintRow(ctx, palette, b, words.timeline.leads);
+  paintSharedCommandFlags(ctx, palette, a, timed ? b.box.bottom : a.box.bottom, words.timeline.flag);
+  paintClusterTimelineRow(ctx, palette, a, words.timeline.leads);
+  paintClusterTimelineRow(ctx, palette, b, words.timeline.leads);
   paintPlayhead(ctx, palette, a, 2, timed ? box.height - AXIS_HEIGHT + 4 : a.box.bottom);
   if (!timed) paintPlayhead(ctx, palette, b, b.box.top, b.box.bottom);
 }

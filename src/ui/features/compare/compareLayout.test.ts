@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { NodeRoleSegment, Timeline } from '../../../session/facts/timeline/timelineData.ts';
-import { pxToAxis, axisToPx, findLeaderPeriods, rowBoxes, visibleSpan, axisTicks } from './compareLayout.ts';
+import { pxToAxis, axisToPx, findLeaderPeriods, timelineRowBounds, visibleTimeSpan, axisTicks } from './compareLayout.ts';
 
 const leads = (lane: number, term: number, from: number, to: number | null): NodeRoleSegment => ({
   lane,
@@ -16,22 +16,22 @@ const timeline = (...all: NodeRoleSegment[]): Timeline =>
 
 describe('the comparison’s timeline', () => {
   it('shows a short run whole, and a long one around its cursor', () => {
-    expect(visibleSpan(0, 800, 100, 3000)).toEqual([0, 800]);
-    expect(visibleSpan(0, 10_000, 0, 3000)).toEqual([0, 3000]);
-    expect(visibleSpan(0, 10_000, 10_000, 3000)).toEqual([7000, 10_000]);
-    const [from, to] = visibleSpan(0, 10_000, 5000, 3000);
+    expect(visibleTimeSpan(0, 800, 100, 3000)).toEqual([0, 800]);
+    expect(visibleTimeSpan(0, 10_000, 0, 3000)).toEqual([0, 3000]);
+    expect(visibleTimeSpan(0, 10_000, 10_000, 3000)).toEqual([7000, 10_000]);
+    const [from, to] = visibleTimeSpan(0, 10_000, 5000, 3000);
     expect(to - from).toBe(3000);
     expect(from < 5000 && 5000 < to).toBe(true);
   });
 
   it('maps places to px and back', () => {
-    const [box] = rowBoxes(900, 186, 120);
+    const [box] = timelineRowBounds(900, 186, 120);
     expect(axisToPx(box, [0, 100], 0)).toBe(120);
     expect(pxToAxis(box, [0, 100], axisToPx(box, [0, 100], 37))).toBeCloseTo(37, 9);
   });
 
   it('has room for two rows that don’t touch', () => {
-    const [a, b] = rowBoxes(900, 186, 120);
+    const [a, b] = timelineRowBounds(900, 186, 120);
     expect(b.top).toBeGreaterThan(a.bottom);
     expect(b.bottom).toBeLessThan(186);
   });
@@ -58,7 +58,7 @@ describe('the comparison’s timeline', () => {
   });
 
   it('puts round numbers on the axis', () => {
-    const [box] = rowBoxes(900, 186, 120);
+    const [box] = timelineRowBounds(900, 186, 120);
     expect(axisTicks(box, [130, 930], 80)).toEqual([200, 300, 400, 500, 600, 700, 800, 900]);
   });
 });

@@ -6,7 +6,7 @@ import type { NodeRoleSegment, Timeline } from '../../../session/facts/timeline/
 export type AxisSpan = readonly [from: number, to: number];
 
 /** The edges of one cluster's row, in px. */
-export interface RowBox {
+export interface TimelineRowBounds {
   readonly left: number;
   readonly right: number;
   readonly top: number;
@@ -18,22 +18,22 @@ const FLAGS_HEIGHT = 18;
 const GAP = 10;
 
 /** Returns the boxes of both rows in an area of the given size, leaving `gutter` px free on the left. */
-export function rowBoxes(width: number, height: number, gutter: number): readonly [RowBox, RowBox] {
+export function timelineRowBounds(width: number, height: number, gutter: number): readonly [TimelineRowBounds, TimelineRowBounds] {
   const usable = height - AXIS_HEIGHT - FLAGS_HEIGHT - GAP;
   const tall = Math.max(20, usable / 2);
-  const box = (top: number): RowBox => ({ left: gutter, right: width - 16, top, bottom: top + tall });
+  const box = (top: number): TimelineRowBounds => ({ left: gutter, right: width - 16, top, bottom: top + tall });
   return [box(FLAGS_HEIGHT), box(FLAGS_HEIGHT + tall + GAP)];
 }
 
 /** The amount of virtual time that is visible before zooming. Longer runs are shown in part, with the cursor near the right edge. */
-export const DEFAULT_WINDOW_MS = 3000;
+export const DEFAULT_VISIBLE_TIME_MS = 3000;
 const LOOKAHEAD_FRACTION = 0.2;
 
 /**
  * Returns the range to show of a run that spans `start` to `end`: all of it if it fits in `windowMs`, or else a window around the
  * cursor.
  */
-export function visibleSpan(start: number, end: number, cursor: number, windowMs: number): AxisSpan {
+export function visibleTimeSpan(start: number, end: number, cursor: number, windowMs: number): AxisSpan {
   const from = Math.min(start, cursor);
   const to = Math.max(end, cursor, from + 1);
   if (to - from <= windowMs) return [from, to];
@@ -41,12 +41,12 @@ export function visibleSpan(start: number, end: number, cursor: number, windowMs
   return [right - windowMs, right];
 }
 
-export function axisToPx({ left, right }: RowBox, [from, to]: AxisSpan, at: number): number {
+export function axisToPx({ left, right }: TimelineRowBounds, [from, to]: AxisSpan, at: number): number {
   return left + ((at - from) / (to - from)) * (right - left);
 }
 
 /** Converts an x position in px to a position on the axis, clamped to the visible range. */
-export function pxToAxis({ left, right }: RowBox, [from, to]: AxisSpan, px: number): number {
+export function pxToAxis({ left, right }: TimelineRowBounds, [from, to]: AxisSpan, px: number): number {
   return from + Math.min(1, Math.max(0, (px - left) / (right - left))) * (to - from);
 }
 
@@ -89,7 +89,7 @@ function mergeLeaderSegments(segments: readonly NodeRoleSegment[]): LeaderSpan[]
 const STEPS = [1, 2, 5, 10, 20, 50, 100, 200, 500, 1000, 2000, 5000, 10_000, 20_000, 60_000, 300_000, 1_200_000];
 
 /** Returns round axis positions that are at least `minGapPx` apart. */
-export function axisTicks(box: RowBox, span: AxisSpan, minGapPx: number): number[] {
+export function axisTicks(box: TimelineRowBounds, span: AxisSpan, minGapPx: number): number[] {
   const perPx = (span[1] - span[0]) / Math.max(1, box.right - box.left);
   const step = STEPS.find((each) => each / perPx >= minGapPx) ?? STEPS.at(-1) ?? 1;
   const first = Math.ceil(span[0] / step) * step;

@@ -3,15 +3,15 @@
 
 import type { CommandMark, Timeline } from '../../../session/facts/timeline/timelineData.ts';
 import { canvasColorsOf, type CanvasPalette } from '../../viz/canvasPalette.ts';
-import { type AxisSpan, type RowBox, AXIS_HEIGHT, axisToPx, findLeaderPeriods, axisTicks } from './compareLayout.ts';
+import { type AxisSpan, type TimelineRowBounds, AXIS_HEIGHT, axisToPx, findLeaderPeriods, axisTicks } from './compareLayout.ts';
 
 const BAND_HEIGHT = 16;
 const MIN_TICK_GAP_PX = 84;
 
 /** The data needed to draw one cluster's row. */
-export interface CompareRow {
+export interface ClusterTimelineRow {
   readonly timeline: Timeline;
-  readonly box: RowBox;
+  readonly box: TimelineRowBounds;
   readonly span: AxisSpan;
   readonly cursor: number;
   /** The axis position up to which this run has been simulated. */
@@ -22,7 +22,12 @@ export interface CompareRow {
 type LeaderLabel = (node: string, term: number) => string;
 
 /** Draws one cluster's row: leadership bands, and marks for elections, commits and crashes. */
-export function paintRow(ctx: CanvasRenderingContext2D, palette: CanvasPalette, row: CompareRow, leads: LeaderLabel): void {
+export function paintClusterTimelineRow(
+  ctx: CanvasRenderingContext2D,
+  palette: CanvasPalette,
+  row: ClusterTimelineRow,
+  leads: LeaderLabel,
+): void {
   const { box, span, cursor } = row;
   ctx.save();
   ctx.beginPath();
@@ -39,14 +44,14 @@ export function paintRow(ctx: CanvasRenderingContext2D, palette: CanvasPalette, 
   ctx.restore();
 }
 
-function bandTop({ top, bottom }: RowBox): number {
+function bandTop({ top, bottom }: TimelineRowBounds): number {
   return Math.round((top + bottom) / 2 - BAND_HEIGHT / 2 + 3);
 }
 
 function paintLeaderPeriods(
   ctx: CanvasRenderingContext2D,
   palette: CanvasPalette,
-  { timeline, box, span, end }: CompareRow,
+  { timeline, box, span, end }: ClusterTimelineRow,
   leads: LeaderLabel,
 ): void {
   const y = bandTop(box);
@@ -72,7 +77,7 @@ function paintLeaderPeriods(
   }
 }
 
-function paintMarks(ctx: CanvasRenderingContext2D, palette: CanvasPalette, { timeline, box, span }: CompareRow): void {
+function paintMarks(ctx: CanvasRenderingContext2D, palette: CanvasPalette, { timeline, box, span }: ClusterTimelineRow): void {
   const y = bandTop(box);
   for (const { at, term } of timeline.elections) {
     const x = axisToPx(box, span, at);
@@ -104,10 +109,10 @@ function paintMarks(ctx: CanvasRenderingContext2D, palette: CanvasPalette, { tim
 }
 
 /** Draws a flag for each command. Both runs get the same commands, so they are drawn only once. */
-export function paintCommands(
+export function paintSharedCommandFlags(
   ctx: CanvasRenderingContext2D,
   palette: CanvasPalette,
-  { timeline, box, span }: CompareRow,
+  { timeline, box, span }: ClusterTimelineRow,
   bottom: number,
   labelOf: (flag: CommandMark) => string,
 ): void {
@@ -144,7 +149,7 @@ function truncateToWidth(ctx: CanvasRenderingContext2D, text: string, maxWidth: 
 }
 
 /** Draws the grid lines and the axis labels, in seconds, under both rows. */
-export function paintAxis(ctx: CanvasRenderingContext2D, palette: CanvasPalette, { box, span }: CompareRow, height: number): void {
+export function paintAxis(ctx: CanvasRenderingContext2D, palette: CanvasPalette, { box, span }: ClusterTimelineRow, height: number): void {
   ctx.font = `11px ${palette.fontData}`;
   ctx.textBaseline = 'middle';
   ctx.textAlign = 'center';
@@ -164,7 +169,7 @@ export function paintAxis(ctx: CanvasRenderingContext2D, palette: CanvasPalette,
 export function paintPlayhead(
   ctx: CanvasRenderingContext2D,
   palette: CanvasPalette,
-  { box, span, cursor }: CompareRow,
+  { box, span, cursor }: ClusterTimelineRow,
   from: number,
   to: number,
 ): void {

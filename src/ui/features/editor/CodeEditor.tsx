@@ -10,13 +10,13 @@ import { createPortal } from 'react-dom';
 import type { EditorLineMark } from '../../state/editor/editorStore.ts';
 import { useEditorWords } from '../../state/language.tsx';
 import styles from './CodeEditor.module.css';
-import { type MountedLineMark, setMarksEffect } from './editorMarks.ts';
+import { type MountedLineMark, setLineMarksEffect } from './editorMarks.ts';
 import {
-  minimalChange,
+  computeMinimalTextEdit,
   createEditorExtensions,
   foldEffectsExcept,
-  programmaticChange,
-  highlightLine,
+  programmaticEditAnnotation,
+  syntaxHighlightLine,
   unfoldEffectsAt,
 } from './editorSetup.ts';
 
@@ -85,12 +85,12 @@ export function CodeEditor({
     const extensions = [
       createEditorExtensions({ words, label, numbered: look === 'file', readOnly: onChange === undefined, fixed: readOnlyLines }),
       EditorView.updateListener.of(({ docChanged, transactions, state }) => {
-        if (docChanged && !transactions.some((each) => each.annotation(programmaticChange))) changed(state.doc.toString());
+        if (docChanged && !transactions.some((each) => each.annotation(programmaticEditAnnotation))) changed(state.doc.toString());
       }),
     ];
     const before = savedEditorStates.get(name);
     if (before === undefined) return new EditorView({ parent, state: EditorState.create({ doc: text, extensions }) });
-    const { state } = before.state.update({ effects: [StateEffect.reconfigure.of(extensions), setMarksEffect.of([])] });
+    const { state } = before.state.update({ effects: [StateEffect.reconfigure.of(extensions), setLineMarksEffect.of([])] });
     return new EditorView({ parent, state, scrollTo: before.scroll });
   });
   useLayoutEffect(() => {
@@ -105,7 +105,10 @@ export function CodeEditor({
   useLayoutEffect(() => {
     const now = view?.state.doc.toString() ?? text;
     if (now !== text)
-      view?.dispatch({ changes: minimalChange(now, text), annotations: [programmaticChange.of(true), isolateHistory.of('full')] });
+      view?.dispatch({
+        changes: computeMinimalTextEdit(now, text),
+        annotations: [programmaticEditAnnotation.of(true), isolateHistory.of('full')],
+      });
   }, [view, text]);
   useLayoutEffect(() => {
     if (unfolded !== undefined) view?.dispatch({ effects: foldEffectsExcept(view.state, unfolded) });
@@ -113,7 +116,7 @@ export function CodeEditor({
   useImperativeHandle<EditorHandle | null, EditorHandle | null>(ref, () => view && createEditorHandle(view), [view]);
 
   const placed = useMountedMarks(marks);
-  useLayoutEffect(() => view?.dispatch({ effects: setMarksEffect.of(placed) }), [view, placed]);
+  useLayoutEffect(() => view?.dispatch({ effects: setLineMarksEffect.of(placed) }), [view, placed]);
   return (
     <div
       ref={place}
@@ -181,7 +184,7 @@ function OffscreenLineButtons({ view, marks }: { view: EditorView; marks: readon
 
 /** Renders one line of code with syntax highlighting, without an editor. */
 export function HighlightedLine({ text }: { text: string }) {
-  const pieces = useMemo(() => highlightLine(text), [text]);
+  const pieces = useMemo(() => syntaxHighlightLine(text), [text]);
   return (
     <span className={styles.still}>
       {pieces.map((piece, i) => (

@@ -21,11 +21,11 @@ import { useAllWords, useEditorWords } from '../../state/language.tsx';
 import { useCluster, useClusterState, usePage, usePageState } from '../../state/PageProvider.tsx';
 import styles from './UserCodeEditor.module.css';
 import { MessageIcon } from './LineValues.tsx';
-import { firstViolation, findStoppingEvent } from './tracedLines.ts';
-import type { EditorMarks } from './useEditorMarks.tsx';
+import { firstViolation, findCodeErrorEvent } from './tracedLines.ts';
+import type { EditorAnnotations } from './useEditorMarks.tsx';
 
 /** Pauses playback, seeks to an event and selects it, so that the editor shows the lines that it ran. Does nothing if there is no event. */
-export function seekToStep(page: PageController, cluster: ClusterHandle, event: EventId | null | undefined): void {
+export function seekToHandlerEvent(page: PageController, cluster: ClusterHandle, event: EventId | null | undefined): void {
   if (event === null || event === undefined) return;
   page.pause();
   cluster.seekEvent(event);
@@ -39,12 +39,12 @@ const SUGGESTED_EDIT_LINE = 'term <= node.currentTerm';
  * Renders the bar above the editor. It says which node ran which handler and when, with buttons for the handler's previous and
  * next call. If no step is shown, it suggests something to try.
  */
-export function StepBar({
+export function HandlerStepBar({
   shown: { run, ranOtherCode },
   short = false,
   children,
 }: {
-  shown: EditorMarks;
+  shown: EditorAnnotations;
   short?: boolean;
   children?: ReactNode;
 }) {
@@ -69,7 +69,7 @@ export function StepBar({
         label={words[to](run.trace.node)}
         shortcut={to === 'earlier' ? 'Alt+↑' : 'Alt+↓'}
         disabledReason={run[to] === null ? words.none[to] : null}
-        onClick={() => seekToStep(page, cluster, run[to])}
+        onClick={() => seekToHandlerEvent(page, cluster, run[to])}
       >
         <Icon size={15} />
       </IconButton>
@@ -83,7 +83,7 @@ export function StepBar({
           <p className={styles.breach} title={plainText(sentence)}>
             <strong className={styles.bad}>{violation.property}</strong> <RichTextView text={sentence} noLinks />
           </p>
-          {!isThere && !short && <Button onClick={() => seekToStep(page, cluster, violation.event)}>{words.goThere}</Button>}
+          {!isThere && !short && <Button onClick={() => seekToHandlerEvent(page, cluster, violation.event)}>{words.goThere}</Button>}
         </>
       );
     }
@@ -149,7 +149,7 @@ export function RunningCodeStatus() {
     return frame.nodes.filter(({ id }) => runsUserCode(id) && runningSourceOf(page, id, frame.eventCount) === text).map(({ id }) => id);
   }, 'shallow');
   const diagnosticLine = useEditorSyncState(({ checked }) => checked?.slips[0]?.line ?? null);
-  const line = useClusterState((state) => findStoppingEvent(state)?.slip?.line ?? null);
+  const line = useClusterState((state) => findCodeErrorEvent(state)?.slip?.line ?? null);
   const problem = busy ? null : refused ? diagnosticLine : (line ?? diagnosticLine);
   if (rule) return null;
   const isRed = !busy && !refused && stopped.length > 0;

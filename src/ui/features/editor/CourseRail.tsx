@@ -28,7 +28,7 @@ import styles from './CourseRail.module.css';
 import { TestList, useTestSummary, useTestResults } from './TestList.tsx';
 
 /** Returns the course task that is open in the editor, or null if the open code isn't part of the course. */
-export function useCoursePlace(): CourseExercise | null {
+export function useOpenCourseExercise(): CourseExercise | null {
   return findCourseExercise(useEditorState(({ open }) => open?.place));
 }
 
@@ -123,7 +123,7 @@ interface TaskRailProps {
  * Renders what single-rule exercises and course steps have in common: header, task text, hints and navigation. Use the task's id
  * as the React `key`.
  */
-export function TaskRail({ place, positionLabel, task, isSolved, children }: TaskRailProps) {
+export function ExerciseInstructionsRail({ place, positionLabel, task, isSolved, children }: TaskRailProps) {
   const page = usePage();
   const words = useWriteWords().rail;
   const hints = Math.min(task.hints.length, useExerciseProgress()[place.id]?.hints ?? 0);
@@ -185,7 +185,7 @@ export function TaskRail({ place, positionLabel, task, isSolved, children }: Tas
 
 /** Renders the rail for a course step. Renders nothing if the open code isn't a course step. */
 export function CourseStepRail() {
-  const place = useCoursePlace();
+  const place = useOpenCourseExercise();
   return place?.is === 'step' ? <OpenStep key={place.id} place={place} step={place.step} /> : null;
 }
 
@@ -195,11 +195,11 @@ function OpenStep({ place, step }: { place: CourseExercise; step: BuiltInCourseS
   const steps = stepsOfCoursePart(step.part);
   const beside = steps.length === 1 ? '' : words.rail.step(steps.indexOf(step) + 1, steps.length);
   return (
-    <TaskRail place={place} positionLabel={beside} task={words.steps[step.id]} isSolved={result?.kind === 'passed'}>
+    <ExerciseInstructionsRail place={place} positionLabel={beside} task={words.steps[step.id]} isSolved={result?.kind === 'passed'}>
       <UserNodesSelector isOne={usesBuiltInPeers(step.part)} />
       <GradingWarning />
       <TestList stage={step.part} />
-    </TaskRail>
+    </ExerciseInstructionsRail>
   );
 }
 

@@ -106,7 +106,7 @@ interface LineValuesProps {
 }
 
 /** Returns whether there is anything to show beside an executed line. */
-export function hasValuesToShow({ marks, rounds }: TracedLine): boolean {
+export function hasInlineValues({ marks, rounds }: TracedLine): boolean {
   return rounds > 1 || marks.some((mark) => mark.kind !== 'branched' && (mark.kind !== 'called' || mark.values.length > 0));
 }
 
@@ -114,7 +114,7 @@ export function hasValuesToShow({ marks, rounds }: TracedLine): boolean {
  * Shows the values that an executed line used, with buttons to step through its loop iterations. Hidden from screen readers,
  * which get the same information from `StepAnnouncer`.
  */
-export function LineValues({ traced: { marks: all, round, rounds, isChosen, decided }, outcome, density, onRound }: LineValuesProps) {
+export function InlineLineValues({ traced: { marks: all, round, rounds, isChosen, decided }, outcome, density, onRound }: LineValuesProps) {
   const { lane: words } = useEditorWords();
   const marks = all.filter(({ kind }) => kind !== 'branched');
   const settled = marks.findLast(({ kind }) => kind === 'compared' || kind === 'tested');

@@ -10,11 +10,11 @@ import { type OpenEditorDocument, useEditorState } from '../../state/editor/edit
 import { useEditorWords } from '../../state/language.tsx';
 import { useLayoutState } from '../../state/layoutStore.ts';
 import { type EditorHandle, HighlightedLine } from './CodeEditor.tsx';
-import { EditorNotices, StepBar } from './CodeStatus.tsx';
-import { AnnotatedEditor, StepAnnouncer } from './UserCodeEditor.tsx';
-import { findNodeFields } from './editorSetup.ts';
+import { EditorNotices, HandlerStepBar } from './CodeStatus.tsx';
+import { AnnotatedEditor, ExecutedLinesAnnouncer } from './UserCodeEditor.tsx';
+import { findNodeFieldCompletions } from './editorSetup.ts';
 import styles from './PhoneEditor.module.css';
-import { type EditorMarks, useEditorMarks } from './useEditorMarks.tsx';
+import { type EditorAnnotations, useEditorAnnotations } from './useEditorMarks.tsx';
 
 /**
  * Renders the phone's code view. `stage` is shown above the code, unless the user asked for the whole file or the keyboard needs
@@ -24,7 +24,7 @@ export function PhoneEditor({ stage }: { stage: ReactNode }) {
   const { phone: words } = useEditorWords();
   const open = useEditorState((state) => state.open);
   const goal = useEditorState((state) => state.lineRequest);
-  const shown = useEditorMarks('brief');
+  const shown = useEditorAnnotations('brief');
   const [whole, setWhole] = useState(false);
   const [edited, setEdited] = useState<number | null>(null);
   const [editor, setEditor] = useState<EditorHandle | null>(null);
@@ -33,11 +33,11 @@ export function PhoneEditor({ stage }: { stage: ReactNode }) {
   if (open === null) return null;
   const isWhole = whole || typing;
   const strip = (
-    <StepBar shown={shown} short>
+    <HandlerStepBar shown={shown} short>
       <IconButton label={isWhole ? words.withStage : words.whole} onClick={() => setWhole(!isWhole)}>
         {isWhole ? <List size={16} /> : <TextSearch size={16} />}
       </IconButton>
-    </StepBar>
+    </HandlerStepBar>
   );
   const hasLines = !isWhole && (edited !== null || shown.marks.some(({ tone }) => tone === 'ran' || tone === 'decided'));
   return (
@@ -48,7 +48,7 @@ export function PhoneEditor({ stage }: { stage: ReactNode }) {
           {strip}
           <EditorNotices open={open} />
           <ExecutedLines shown={shown} edited={edited} onEdit={setEdited} />
-          <StepAnnouncer shown={shown} />
+          <ExecutedLinesAnnouncer shown={shown} />
         </div>
       ) : (
         <div
@@ -79,7 +79,7 @@ function ExecutedLines({
   edited,
   onEdit,
 }: {
-  shown: EditorMarks;
+  shown: EditorAnnotations;
   edited: number | null;
   onEdit: (line: number) => void;
 }) {
@@ -120,7 +120,7 @@ function SingleLineEditor({
 }: {
   open: OpenEditorDocument;
   line: number;
-  shown: EditorMarks;
+  shown: EditorAnnotations;
   onDone: () => void;
 }) {
   const { phone: words } = useEditorWords();
@@ -171,7 +171,7 @@ const SYMBOL_KEYS = ['(', ')', '{', '}', '.', '=', '<', '>', '!', '&&', '||', '[
 function KeyRow({ onKey }: { onKey: (text: string) => void }) {
   const { phone: words } = useEditorWords();
   const text = useEditorState((state) => state.text);
-  const [keys] = useState(() => [...SYMBOL_KEYS, ...findNodeFields(text).map((field) => `node.${field}`)]);
+  const [keys] = useState(() => [...SYMBOL_KEYS, ...findNodeFieldCompletions(text).map((field) => `node.${field}`)]);
   return (
     // Keep the focus in the text field, or the keyboard would close.
     <div className={styles.keys} role="group" aria-label={words.keys} onMouseDown={(event) => event.preventDefault()}>

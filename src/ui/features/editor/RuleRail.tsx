@@ -14,13 +14,13 @@ import { useClusterState, usePage } from '../../state/PageProvider.tsx';
 import { getRuleGrader, useRuleVerdict } from '../../state/editor/ruleVerdicts.ts';
 import { type RuleExerciseRef, ruleExerciseIds } from '../../state/editor/exercises.ts';
 import styles from './CourseRail.module.css';
-import { TaskRail, useCoursePlace } from './CourseRail.tsx';
+import { ExerciseInstructionsRail, useOpenCourseExercise } from './CourseRail.tsx';
 
 /**
  * Returns an exercise's verdict and the case that illustrates it. That is the case on the stage, unless the rule is wrong but
  * gets that case right; then it is the first failing case of the table.
  */
-export function useRuleResult({ id, exercise }: RuleExerciseRef) {
+export function useRuleExerciseVerdict({ id, exercise }: RuleExerciseRef) {
   const page = usePage();
   useEffect(() => void getRuleGrader(page), [page]);
   const { verdict, scene, text, isStale } = useRuleVerdict(id);
@@ -32,19 +32,19 @@ export function useRuleResult({ id, exercise }: RuleExerciseRef) {
 }
 
 /** Renders the rail for a single-rule exercise. Renders nothing if the open code isn't one. */
-export function RuleRail() {
-  const place = useCoursePlace();
+export function RuleExerciseRail() {
+  const place = useOpenCourseExercise();
   return place?.is === 'rule' ? <OpenRule key={place.id} place={place} /> : null;
 }
 
 function OpenRule({ place }: { place: RuleExerciseRef }) {
   const { rules, rule: words } = useWriteWords();
-  const { verdict, isStale, told, at } = useRuleResult(place);
+  const { verdict, isStale, told, at } = useRuleExerciseVerdict(place);
   const task = rules[place.exercise.rule];
   const numbers = told === null ? {} : ruleArgumentsByName(place.exercise, told.args);
   const beside = words.place(ruleExerciseIds.indexOf(place.id) + 1, ruleExerciseIds.length);
   return (
-    <TaskRail place={place} positionLabel={beside} task={task} isSolved={!isStale && verdict?.is === 'right'}>
+    <ExerciseInstructionsRail place={place} positionLabel={beside} task={task} isSolved={!isStale && verdict?.is === 'right'}>
       <section className={styles.numbers}>
         <h3>{words.inHand(at)}</h3>
         <dl>
@@ -59,7 +59,7 @@ function OpenRule({ place }: { place: RuleExerciseRef }) {
           ))}
         </dl>
       </section>
-    </TaskRail>
+    </ExerciseInstructionsRail>
   );
 }
 
@@ -69,7 +69,7 @@ const verdictIcons = { unwritten: PencilLine, broken: PencilLine, slip: Triangle
 export function RuleVerdictView({ place }: { place: RuleExerciseRef }) {
   const page = usePage();
   const { rules, rule: words, slip, testList } = useWriteWords();
-  const { verdict, text, isStale, told, mistake, at } = useRuleResult(place);
+  const { verdict, text, isStale, told, mistake, at } = useRuleExerciseVerdict(place);
   const { exercise } = place;
   const task = rules[exercise.rule];
   const isClean = useClusterState(({ frame }) => summarizeInvariants(frame.invariants, false).state === 'holds');
@@ -116,7 +116,7 @@ export function RuleVerdictView({ place }: { place: RuleExerciseRef }) {
 /** Lists the real systems that made the user's mistake. Shown only if the user's function behaves like that mistake in every case. */
 export function SystemsWithSameMistake({ place }: { place: RuleExerciseRef }) {
   const words = useWriteWords().rule;
-  const { mistake, isStale } = useRuleResult(place);
+  const { mistake, isStale } = useRuleExerciseVerdict(place);
   const seenIn = mistake?.seenIn ?? [];
   if (seenIn.length === 0) return null;
   return (

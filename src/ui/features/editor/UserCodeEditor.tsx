@@ -9,10 +9,10 @@ import { useEditorSyncState } from '../../state/editor/editorSync.ts';
 import { useEditorWords } from '../../state/language.tsx';
 import { useCluster, usePage } from '../../state/PageProvider.tsx';
 import { CodeEditor, type CodeEditorProps, type EditorHandle } from './CodeEditor.tsx';
-import { EditorNotices, seekToStep, StepBar } from './CodeStatus.tsx';
+import { EditorNotices, seekToHandlerEvent, HandlerStepBar } from './CodeStatus.tsx';
 import styles from './UserCodeEditor.module.css';
-import { stepOutcomeOf, executedRangeAround } from './tracedLines.ts';
-import { type EditorMarks, useEditorMarks } from './useEditorMarks.tsx';
+import { handlerOutcomeOf, executedLineRangeAround } from './tracedLines.ts';
+import { type EditorAnnotations, useEditorAnnotations } from './useEditorMarks.tsx';
 
 /** In code with at least this many lines, functions that didn't run are folded. */
 const MIN_LINES_TO_FOLD = 400;
@@ -22,16 +22,16 @@ type UserCodeEditorProps = Pick<CodeEditorProps, 'look' | 'readOnlyLines' | 'unf
 
 /** Renders the annotated editor for wide screens, with the step bar above it. */
 export function UserCodeEditor(props: UserCodeEditorProps) {
-  const shown = useEditorMarks('wide');
+  const shown = useEditorAnnotations('wide');
   return (
     <AnnotatedEditor shown={shown} {...props}>
-      {props.look !== 'rule' && <StepBar shown={shown} />}
+      {props.look !== 'rule' && <HandlerStepBar shown={shown} />}
     </AnnotatedEditor>
   );
 }
 
 interface AnnotatedEditorProps extends UserCodeEditorProps {
-  readonly shown: EditorMarks;
+  readonly shown: EditorAnnotations;
   readonly onEditor?: (editor: EditorHandle | null) => void;
   /** Content to render above the editor. */
   readonly children?: ReactNode;
@@ -57,7 +57,7 @@ export function AnnotatedEditor({ shown, onEditor, children, unfolded, ...props 
   const line = marks.find(({ tone }) => tone === 'blamed')?.line ?? shown.mainLine;
   const follow = useEffectEvent(() => {
     if (line !== undefined && editor !== null && (stepped.current || !editor.hasFocus()))
-      editor.revealLine(line, executedRangeAround(traced, line));
+      editor.revealLine(line, executedLineRangeAround(traced, line));
     stepped.current = false;
   });
   useEffect(() => follow(), [editor, line, run?.event]);
@@ -91,17 +91,17 @@ export function AnnotatedEditor({ shown, onEditor, children, unfolded, ...props 
           {...props}
         />
       </div>
-      <StepAnnouncer shown={shown} />
+      <ExecutedLinesAnnouncer shown={shown} />
     </div>
   );
 }
 
 /** Announces the current diagnostic to screen readers or, if there is none, the step's lines in execution order. */
-export function StepAnnouncer({ shown: { run, traced } }: { shown: EditorMarks }) {
+export function ExecutedLinesAnnouncer({ shown: { run, traced } }: { shown: EditorAnnotations }) {
   const { spoken: words } = useEditorWords();
   const diagnostic =
     useEditorSyncState(({ checked }) => (checked?.runs === false ? checked.slips[0] : undefined)) ?? run?.trace.slip ?? null;
-  const step = run === null || traced.length === 0 ? '' : words.trace(run.trace, stepOutcomeOf(run.trace));
+  const step = run === null || traced.length === 0 ? '' : words.trace(run.trace, handlerOutcomeOf(run.trace));
   return <LiveAnnouncement text={diagnostic === null ? step : words.slip(diagnostic)} minIntervalMs={QUIET_MS} />;
 }
 
@@ -109,7 +109,7 @@ export function StepAnnouncer({ shown: { run, traced } }: { shown: EditorMarks }
  * Installs the code shortcuts, which work inside and outside the editor. Returns a flag that is set when a shortcut moves to
  * another step.
  */
-function useCodeKeys(editor: EditorHandle | null, { run, marks, stepIteration }: EditorMarks): RefObject<boolean> {
+function useCodeKeys(editor: EditorHandle | null, { run, marks, stepIteration }: EditorAnnotations): RefObject<boolean> {
   const page = usePage();
   const cluster = useCluster();
   const stepped = useRef(false);
@@ -129,7 +129,7 @@ function useCodeKeys(editor: EditorHandle | null, { run, marks, stepIteration }:
     if (key !== 'ArrowUp' && key !== 'ArrowDown') return null;
     return () => {
       stepped.current = true;
-      seekToStep(page, cluster, key === 'ArrowUp' ? run.earlier : run.later);
+      seekToHandlerEvent(page, cluster, key === 'ArrowUp' ? run.earlier : run.later);
     };
   });
   useEffect(() => {

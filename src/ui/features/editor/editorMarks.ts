@@ -57,13 +57,13 @@ interface MarkDecorations {
 }
 
 /** The CodeMirror effect that replaces all line marks. */
-export const setMarksEffect = StateEffect.define<readonly MountedLineMark[]>();
+export const setLineMarksEffect = StateEffect.define<readonly MountedLineMark[]>();
 
 /** Holds the marks' decorations. During edits they move with their lines until new marks are set. */
 const marksField = StateField.define<MarkDecorations>({
   create: () => ({ decorations: Decoration.none, bars: RangeSet.empty }),
   update: (before, { effects, changes, state }) => {
-    const marks = effects.findLast((effect) => effect.is(setMarksEffect));
+    const marks = effects.findLast((effect) => effect.is(setLineMarksEffect));
     if (marks !== undefined) return buildDecorations(state, marks.value);
     return changes.empty ? before : { decorations: before.decorations.map(changes), bars: before.bars.map(changes) };
   },

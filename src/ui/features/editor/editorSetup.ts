@@ -38,7 +38,7 @@ import { lineMarksExtension } from './editorMarks.ts';
 type EditorWords = CatalogueChunkWords<'editor'>;
 
 /** Marks a transaction as made by the page rather than typed by the user. */
-export const programmaticChange = Annotation.define<true>();
+export const programmaticEditAnnotation = Annotation.define<true>();
 
 /** Highlights syntax with font weights and greys only, because colours are reserved for Raft terms. */
 const monochromeHighlightStyle = HighlightStyle.define([
@@ -48,7 +48,7 @@ const monochromeHighlightStyle = HighlightStyle.define([
 ]);
 
 /** Splits a single line of code into tokens, each with the CSS class (`look`) that it would have in the editor. */
-export function highlightLine(line: string): { readonly text: string; readonly look: string }[] {
+export function syntaxHighlightLine(line: string): { readonly text: string; readonly look: string }[] {
   const tokens: { text: string; look: string }[] = [];
   highlightCode(
     line,
@@ -73,12 +73,12 @@ const nodeApiCompletions: CompletionSource = (context) => {
   const known = [...NODE_API_MEMBERS, ...NODE_STATE_FIELD_DOCS].map(toCompletion);
   const options = typed.text.startsWith('function')
     ? NODE_HANDLER_DOCS.filter(({ name }) => !text.includes(`function ${name}(`)).map(toCompletion)
-    : findNodeFields(text).map((label) => known.find((each) => each.label === label) ?? { label });
+    : findNodeFieldCompletions(text).map((label) => known.find((each) => each.label === label) ?? { label });
   return { from, options, validFor: /^\w*$/ };
 };
 
 /** Returns the names that can follow `node.`: the state fields that the code declares or assigns, and the members that every node has. */
-export function findNodeFields(text: string): string[] {
+export function findNodeFieldCompletions(text: string): string[] {
   const declared = [...text.matchAll(/\b(?:persistent|volatile)State\b[^=\n]*=\s*\{([^]*?)\n\}/g)].flatMap(([, body = '']) => [
     ...body.matchAll(/^ {1,4}(\w+):/gm),
   ]);
@@ -96,7 +96,7 @@ function readOnlyLinesExtension([head, tail]: readonly [number, number]): Extens
   const given = Decoration.mark({ class: 'cm-given' });
   return [
     EditorState.transactionFilter.of((transaction) => {
-      if (transaction.annotation(programmaticChange) === true) return transaction;
+      if (transaction.annotation(programmaticEditAnnotation) === true) return transaction;
       const [from, to] = body(transaction.startState.doc);
       const within = (at: number): number => Math.max(from, Math.min(to, at));
       if (!transaction.docChanged) {
@@ -222,7 +222,7 @@ export function unfoldEffectsAt(state: EditorState, at: number): StateEffect<unk
  * Returns the smallest single replacement that turns `before` into `after`, so that the cursor, folds and marks outside it stay
  * in place.
  */
-export function minimalChange(before: string, after: string): { from: number; to: number; insert: string } {
+export function computeMinimalTextEdit(before: string, after: string): { from: number; to: number; insert: string } {
   const maxCommon = Math.min(before.length, after.length);
   let head = 0;
   while (head < maxCommon && before[head] === after[head]) head += 1;

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import type { Message } from '../../../raft/messages.ts';
 import type { ExecutedLineAction, CodeTrace } from '../../../trace/userCodeReport.ts';
-import { mainLineOf, stepOutcomeOf, executedRangeAround, buildTracedLines, blameEditedLine } from './tracedLines.ts';
+import { lineToScrollTo, handlerOutcomeOf, executedLineRangeAround, buildTracedLines, blameEditedLine } from './tracedLines.ts';
 
 const tested = (line: number, round = 1): ExecutedLineAction => ({
   kind: 'tested',
@@ -35,17 +35,17 @@ it('shows the round that decided, and turns the lines of one loop together', () 
 });
 
 it('says what came of a decision only where that is certain', () => {
-  expect(stepOutcomeOf(traceOf([tested(5), { kind: 'sent', line: 6, round: 1, message: refusal }], 0))).toBe('refuses');
-  expect(stepOutcomeOf(traceOf([tested(5)], 0))).toBe('ignores');
-  expect(stepOutcomeOf(traceOf([tested(5), tested(9)], 0))).toBeNull();
-  expect(stepOutcomeOf(traceOf([set(2), tested(5)], 1))).toBeNull();
+  expect(handlerOutcomeOf(traceOf([tested(5), { kind: 'sent', line: 6, round: 1, message: refusal }], 0))).toBe('refuses');
+  expect(handlerOutcomeOf(traceOf([tested(5)], 0))).toBe('ignores');
+  expect(handlerOutcomeOf(traceOf([tested(5), tested(9)], 0))).toBeNull();
+  expect(handlerOutcomeOf(traceOf([set(2), tested(5)], 1))).toBeNull();
 });
 
 it('brings into sight what the step did, rather than a last question that changed nothing', () => {
-  expect(mainLineOf(traceOf([tested(5), set(6)], 0))).toBe(5);
+  expect(lineToScrollTo(traceOf([tested(5), set(6)], 0))).toBe(5);
   const trace = traceOf([set(2), set(6), tested(50)], 2);
-  expect(mainLineOf(trace)).toBe(6);
-  expect(executedRangeAround(buildTracedLines(trace, {}), 6)).toEqual([2, 6]);
+  expect(lineToScrollTo(trace)).toBe(6);
+  expect(executedLineRangeAround(buildTracedLines(trace, {}), 6)).toEqual([2, 6]);
 });
 
 it('suspects a changed line only if it is the only one that ran', () => {

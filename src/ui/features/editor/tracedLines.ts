@@ -25,7 +25,7 @@ export function firstViolation({ frame }: Pick<ClusterView, 'frame'>): Violation
 }
 
 /** Returns the earliest event in which an error in user code stopped a node that is still down, or null if there is none. */
-export function findStoppingEvent({ frame, events }: Pick<ClusterView, 'frame' | 'events'>): TraceEvent | null {
+export function findCodeErrorEvent({ frame, events }: Pick<ClusterView, 'frame' | 'events'>): TraceEvent | null {
   const stopped = frame.nodes.filter(({ status, error }) => status === 'down' && error !== null);
   const found = stopped.flatMap(
     ({ id }) => findEventBackward(events, frame.eventCount, ({ node, slip }) => node === id && slip !== undefined) ?? [],
@@ -38,7 +38,7 @@ export function findStoppingEvent({ frame, events }: Pick<ClusterView, 'frame' |
  * that ran user code. During playback, only a selection or a failure is chosen.
  * @param follows true if the user paused or stepped to this moment, which then takes precedence over an earlier failure
  */
-export function chooseStepToShow(state: ClusterView, playing: boolean, follows: boolean): EventId | Envelope | null {
+export function chooseEventToAnnotate(state: ClusterView, playing: boolean, follows: boolean): EventId | Envelope | null {
   const { selection, events, frame, setup } = state;
   if (selection?.kind === 'event') return selection.event;
   if (selection?.kind === 'message') {
@@ -46,7 +46,7 @@ export function chooseStepToShow(state: ClusterView, playing: boolean, follows: 
     return frame.inFlight.find(isIt) ?? events.findLast(({ sent }) => sent.some(isIt))?.sent.find(isIt) ?? null;
   }
   const chosen = selection?.kind === 'node' ? selection.node : null;
-  const failure = findStoppingEvent(state)?.id ?? firstViolation(state)?.event ?? null;
+  const failure = findCodeErrorEvent(state)?.id ?? firstViolation(state)?.event ?? null;
   if (playing || (failure !== null && (failure === frame.eventCount || (!follows && chosen === null)))) return failure;
   const isMeant = (node: NodeId | null): boolean =>
     node !== null && (chosen === null ? setup.cluster.code?.nodes?.includes(node) !== false : node === chosen);
@@ -61,7 +61,7 @@ function runsCode({ kind, command, sent }: TraceEvent): boolean {
  * Builds the query for the handler run behind an event or message. A disk event runs no code but releases messages, so the query
  * is for the step that created the first of them.
  */
-export function handlerQueryOf({ events }: Pick<ClusterView, 'events'>, subject: EventId | Envelope): HandlerTraceQuery {
+export function handlerTraceQueryOf({ events }: Pick<ClusterView, 'events'>, subject: EventId | Envelope): HandlerTraceQuery {
   if (typeof subject === 'object') return { message: subject };
   const event = eventAt(events, subject);
   const [message] = event?.kind === 'disk' ? event.sent : [];
@@ -84,13 +84,13 @@ export interface TracedLine {
  * The loop iterations that the user chose, keyed by how often a line ran. The lines of one loop run equally often, so they change
  * iteration together.
  */
-export type ChosenIterations = Readonly<Record<number, number>>;
+export type ChosenLoopIterations = Readonly<Record<number, number>>;
 
 /**
  * Returns a step's lines in execution order. Unless the user chose an iteration, each line shows the deciding iteration, or else
  * its last.
  */
-export function buildTracedLines({ lines, marks, decided, slip }: CodeTrace, chosen: ChosenIterations): TracedLine[] {
+export function buildTracedLines({ lines, marks, decided, slip }: CodeTrace, chosen: ChosenLoopIterations): TracedLine[] {
   const deciding = decided === null || slip !== null ? undefined : marks[decided];
   const decidingRounds = lines.find(({ line }) => line === deciding?.line)?.rounds;
   return lines.map(({ line, rounds }) => {
@@ -118,12 +118,12 @@ export function blameEditedLine(lines: readonly TracedLine[], changed: readonly 
 }
 
 /** A one-word description of what a node did as the result of a step's deciding line. */
-export type StepOutcome = 'votes' | 'refuses' | 'accepts' | 'ignores' | 'leads';
+export type HandlerOutcome = 'votes' | 'refuses' | 'accepts' | 'ignores' | 'leads';
 
 const isSideEffect = ({ kind }: ExecutedLineAction): boolean => kind === 'sent' || kind === 'set' || kind === 'did';
 
 /** Classifies the result of a step's deciding line. Returns null if no single word describes it. */
-export function stepOutcomeOf({ lines, marks, decided, slip, cut }: CodeTrace): StepOutcome | null {
+export function handlerOutcomeOf({ lines, marks, decided, slip, cut }: CodeTrace): HandlerOutcome | null {
   if (decided === null || slip !== null || cut) return null;
   const sideEffects = marks.slice(decided).filter(isSideEffect);
   if (sideEffects.some((mark) => mark.kind === 'set' && mark.field === 'role' && mark.to.text.includes('leader'))) return 'leads';
@@ -136,13 +136,13 @@ export function stepOutcomeOf({ lines, marks, decided, slip, cut }: CodeTrace): 
 }
 
 /** Returns the line to scroll to: the deciding line, or the line of the step's last side effect if none follows the decision. */
-export function mainLineOf({ marks, decided, lines }: CodeTrace): number | undefined {
+export function lineToScrollTo({ marks, decided, lines }: CodeTrace): number | undefined {
   const last = marks.findLastIndex(isSideEffect);
   return (marks[decided !== null && (last < 0 || last > decided) ? decided : last] ?? lines.at(-1))?.line;
 }
 
 /** Returns the range of executed lines around `line` that has no long gap. This is usually the enclosing function. */
-export function executedRangeAround(lines: readonly TracedLine[], line: number): [from: number, to: number] {
+export function executedLineRangeAround(lines: readonly TracedLine[], line: number): [from: number, to: number] {
   const GAP = 6;
   const numbers = lines.map((each) => each.line).toSorted((a, b) => a - b);
   const from = numbers.reduceRight((first, each) => (each < first && first - each <= GAP ? each : first), line);

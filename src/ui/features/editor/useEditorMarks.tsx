@@ -19,41 +19,43 @@ import { changedLineNumbers } from '../../../base/lineDiff.ts';
 import { runningSourceOf, useEditorSyncState } from '../../state/editor/editorSync.ts';
 import { useEditorWords } from '../../state/language.tsx';
 import { useCluster, useClusterState, usePage, usePageState } from '../../state/PageProvider.tsx';
-import { hasValuesToShow, LineValues } from './LineValues.tsx';
+import { hasInlineValues, InlineLineValues } from './LineValues.tsx';
 import { DiagnosticNote } from './DiagnosticNote.tsx';
 import {
-  mainLineOf,
-  type ChosenIterations,
+  lineToScrollTo,
+  type ChosenLoopIterations,
   firstViolation,
   blameEditedLine,
-  stepOutcomeOf,
-  handlerQueryOf,
-  findStoppingEvent,
-  chooseStepToShow,
+  handlerOutcomeOf,
+  handlerTraceQueryOf,
+  findCodeErrorEvent,
+  chooseEventToAnnotate,
   type TracedLine,
   buildTracedLines,
 } from './tracedLines.ts';
 
 /** The handler run that the editor shows, with the event in which it ran. */
-export interface ShownStep extends HandlerExecutionTrace {
+export interface DisplayedHandlerTrace extends HandlerExecutionTrace {
   /** The event as it was in the traced run. Null if it is too far from the cursor to be available. */
   readonly traceEvent: TraceEvent | null;
 }
 
 /** Asks the engine to replay the step being shown with tracing. The previous result stays visible until the new one arrives. */
-function useHandlerRun(): { readonly run: ShownStep | null; readonly waits: boolean } {
+function useHandlerRun(): { readonly run: DisplayedHandlerTrace | null; readonly waits: boolean } {
   const page = usePage();
   const cluster = useCluster();
   const playing = usePageState((state) => state.playing);
   const remadeAt = useEditorSyncState((state) => state.rerunAtEvent);
-  const subject = useClusterState((state) => chooseStepToShow(state, playing, state.frame.eventCount !== remadeAt));
+  const subject = useClusterState((state) => chooseEventToAnnotate(state, playing, state.frame.eventCount !== remadeAt));
   // Event ids are only unique within a run and branch, so both are part of the request's identity.
   const setup = useClusterState((state) => state.setup);
   const branch = useClusterState((state) => state.frame.branch);
   const id = typeof subject === 'object' && subject !== null ? `message ${subject.id}` : subject;
   const asked = useMemo(() => ({ id, setup, branch }), [id, setup, branch]);
-  const [answer, setAnswer] = useState<{ readonly asked: unknown; readonly run: ShownStep | null } | null>(null);
-  const ask = useEffectEvent(async () => (subject === null ? null : cluster.handlerRun(handlerQueryOf(cluster.store.getState(), subject))));
+  const [answer, setAnswer] = useState<{ readonly asked: unknown; readonly run: DisplayedHandlerTrace | null } | null>(null);
+  const ask = useEffectEvent(async () =>
+    subject === null ? null : cluster.handlerRun(handlerTraceQueryOf(cluster.store.getState(), subject)),
+  );
   useEffect(() => {
     let isWanted = true;
     void runMarkingPageBusy(page.store, async () => {
@@ -69,9 +71,9 @@ function useHandlerRun(): { readonly run: ShownStep | null; readonly waits: bool
 }
 
 /** Everything that the editor shows in addition to the code itself. */
-export interface EditorMarks {
+export interface EditorAnnotations {
   /** The step being shown, or null if there is none. */
-  readonly run: ShownStep | null;
+  readonly run: DisplayedHandlerTrace | null;
   /** True if the step ran different code from what is in the editor. */
   readonly ranOtherCode: boolean;
   /** The lines that the step ran. Empty if it ran different code. */
@@ -86,35 +88,35 @@ export interface EditorMarks {
   readonly stepIteration: (line: number, by: -1 | 1) => void;
 }
 
-const NO_ROUNDS: ChosenIterations = {};
+const NO_ROUNDS: ChosenLoopIterations = {};
 
 /** Returns the annotations for the open code. `density` limits how many values are shown beside each line. */
-export function useEditorMarks(density: 'wide' | 'brief'): EditorMarks {
+export function useEditorAnnotations(density: 'wide' | 'brief'): EditorAnnotations {
   const page = usePage();
   const words = useEditorWords();
   const text = useEditorState((state) => state.text);
   const given = useEditorState((state) => state.marks);
   const checked = useEditorSyncState((state) => state.checked);
   const busy = useEditorSyncState((state) => state.busy);
-  const stopping = useClusterState(findStoppingEvent);
+  const stopping = useClusterState(findCodeErrorEvent);
   const { run, waits } = useHandlerRun();
   const start = useEditorState(({ open }) => open?.start ?? '');
   const breaks = useClusterState((state) => run !== null && firstViolation(state)?.event === run.event);
   const [choice, setChoice] = useState({ run, rounds: NO_ROUNDS });
   const rounds = choice.run === run ? choice.rounds : NO_ROUNDS;
 
-  const fresh = useMemo((): EditorMarks => {
+  const fresh = useMemo((): EditorAnnotations => {
     const trace = run?.trace.text === text ? run.trace : null;
     const all: readonly TracedLine[] =
       trace === null || [...given.values()].some(({ alone }) => alone) ? [] : buildTracedLines(trace, rounds);
     const traced = breaks ? blameEditedLine(all, changedLineNumbers(start, text)) : all;
-    const outcome = trace === null || traced !== all ? null : stepOutcomeOf(trace);
+    const outcome = trace === null || traced !== all ? null : handlerOutcomeOf(trace);
     const choose = (of: TracedLine, round: number): void =>
       setChoice({ run, rounds: { ...rounds, [of.rounds]: Math.max(1, Math.min(of.rounds, round)) } });
     const ran = traced.map((each): EditorLineMark => {
       const outcomeText = trace === null || outcome === null ? null : words.lane.outcome(trace.node, outcome);
-      const lane = hasValuesToShow(each) ? (
-        <LineValues traced={each} outcome={outcomeText} density={density} onRound={(to) => choose(each, to)} />
+      const lane = hasInlineValues(each) ? (
+        <InlineLineValues traced={each} outcome={outcomeText} density={density} onRound={(to) => choose(each, to)} />
       ) : undefined;
       return { line: each.line, tone: each.decided ? 'decided' : 'ran', lane };
     });
@@ -133,7 +135,11 @@ export function useEditorMarks(density: 'wide' | 'brief'): EditorMarks {
       ranOtherCode: run !== null && trace === null && !waits,
       traced,
       mainLine:
-        trace === null || all.length === 0 ? undefined : traced === all ? mainLineOf(trace) : traced.find(({ decided }) => decided)?.line,
+        trace === null || all.length === 0
+          ? undefined
+          : traced === all
+            ? lineToScrollTo(trace)
+            : traced.find(({ decided }) => decided)?.line,
       marks: mergeMarksByLine([
         ...ran,
         ...[...given.values()].flatMap(({ lines }) => lines),

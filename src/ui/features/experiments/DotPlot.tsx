@@ -9,20 +9,20 @@ import { pointerPositionIn } from '../../state/highlights.ts';
 import { pixelRatio, useReducedMotion } from '../../state/layoutStore.ts';
 import { useElementSize } from '../../state/useElementSize.ts';
 import { onThemeChange, readCanvasPalette } from '../../viz/canvasPalette.ts';
-import { noTrialEnded, paintPlot } from './paintPlot.ts';
+import { allTrialsTimedOut, paintPlot } from './paintPlot.ts';
 import {
   dotAfterKeyPress,
-  nearestDot,
+  nearestTrialDot,
   minPlotWidth,
   dotForTrial,
-  type PositionedDot,
-  type PlotForm,
+  type PositionedTrialDot,
+  type PlotChartType,
   computePlotGeometry,
   type PlotGeometry,
 } from './plotGeometry.ts';
 import styles from './Experiments.module.css';
 
-export function DotPlot({ form }: { form: PlotForm }) {
+export function DotPlot({ form }: { form: PlotChartType }) {
   const words = useExperimentWords();
   const plan = useExperiment((state) => state.plan);
   const columns = useExperiment((state) => state.columns);
@@ -33,7 +33,7 @@ export function DotPlot({ form }: { form: PlotForm }) {
     const plotted = { plan, columns, answer };
     return box && computePlotGeometry(plotted, form, Math.max(box.width, minPlotWidth(plotted, form)), box.height);
   }, [plan, columns, answer, form, box]);
-  const never = answer.columns.findLastIndex(noTrialEnded);
+  const never = answer.columns.findLastIndex(allTrialsTimedOut);
   const summary = answer.columns[never];
   return (
     <>
@@ -75,8 +75,9 @@ function InteractivePlot({ geometry }: { geometry: PlotGeometry }) {
 
   const chosen = played && dotForTrial(geometry, played);
   const at = pointed && dotForTrial(geometry, pointed);
-  const dotUnderPointer = (event: MouseEvent): PositionedDot | null => nearestDot(geometry, pointerPositionIn(event.currentTarget, event));
-  const choose = (found: PositionedDot | null): void => void (found && selectTrial(page, found.dot, autoplay));
+  const dotUnderPointer = (event: MouseEvent): PositionedTrialDot | null =>
+    nearestTrialDot(geometry, pointerPositionIn(event.currentTarget, event));
+  const choose = (found: PositionedTrialDot | null): void => void (found && selectTrial(page, found.dot, autoplay));
   const onKey = (event: KeyboardEvent): void => {
     if (event.altKey || event.ctrlKey || event.metaKey) return;
     const next = dotAfterKeyPress(geometry, at ?? chosen, event.key, event.shiftKey);
@@ -128,7 +129,7 @@ function DotMarker({
   text,
   isChosen = false,
 }: {
-  at: PositionedDot;
+  at: PositionedTrialDot;
   geometry: PlotGeometry;
   text: string | null;
   isChosen?: boolean;

@@ -210,7 +210,7 @@ function FieldRow({ field, value }: { field: ExperimentInputField; value: Experi
 }
 
 /** Lists what the experiment's model leaves out, compared with a real cluster. */
-export function ModelLimitations() {
+export function SimulationLimitationsList() {
   const words = useExperimentWords();
   const leavesOut = words.leftOut(useExperiment((state) => state.plan));
   return (

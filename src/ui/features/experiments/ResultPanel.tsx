@@ -12,14 +12,14 @@ import { LiveAnnouncement } from '../../components/RichTextView.tsx';
 import { useExperimentWords } from '../../state/language.tsx';
 import { experimentStore, setExperimentSystem, useExperiment } from '../../state/experiments/experimentStore.ts';
 import { usePage } from '../../state/PageProvider.tsx';
-import { RESULT_EXPORT_FORMATS, downloadResult } from './exportResult.ts';
+import { RESULT_EXPORT_FORMATS, downloadExperimentResult } from './exportResult.ts';
 import { DotPlot, StatisticsTable } from './DotPlot.tsx';
-import { SystemConfigDialog } from './SystemConfigDialog.tsx';
+import { RealSystemConfigDialog } from './SystemConfigDialog.tsx';
 import { CURVE_DASHES } from './paintPlot.ts';
-import type { PlotForm } from './plotGeometry.ts';
+import type { PlotChartType } from './plotGeometry.ts';
 import styles from './Experiments.module.css';
 
-type ResultView = PlotForm | 'table';
+type ResultView = PlotChartType | 'table';
 
 export function ExperimentResultPanel() {
   const words = useExperimentWords();
@@ -68,7 +68,7 @@ export function ExperimentResultPanel() {
   );
 }
 
-function ExportButtons({ form }: { form: PlotForm }) {
+function ExportButtons({ form }: { form: PlotChartType }) {
   const page = usePage();
   const words = useExperimentWords();
   const [open, setOpen] = useState<'flags' | { readonly link: string } | null>(null);
@@ -100,7 +100,7 @@ function ExportButtons({ form }: { form: PlotForm }) {
           ...words.save[format],
           disabledReason: isInvalid ? words.save.invalid : isComplete || format === 'json' ? null : words.save.incomplete,
           run: () =>
-            void downloadResult(format, form, words).catch((error: unknown) =>
+            void downloadExperimentResult(format, form, words).catch((error: unknown) =>
               page.notify('bad', words.save.failed(error instanceof Error ? error.message : String(error))),
             ),
         }))}
@@ -113,7 +113,7 @@ function ExportButtons({ form }: { form: PlotForm }) {
         {words.link.button}
       </Button>
       <Suspense>
-        {open === 'flags' && <SystemConfigDialog system={system} onClose={close} />}
+        {open === 'flags' && <RealSystemConfigDialog system={system} onClose={close} />}
         {open !== null && open !== 'flags' && (
           <Dialog title={words.link.title} detail={words.link.detail} onClose={close}>
             <LinkField link={open.link} />

@@ -14,7 +14,7 @@ import { pageTranslation, useExperimentWords } from '../../state/language.tsx';
 import { setExperimentSystem, useExperiment } from '../../state/experiments/experimentStore.ts';
 import styles from './Experiments.module.css';
 
-export function SystemConfigDialog({ system, onClose }: { system: ModelledRaftSystem; onClose: () => void }) {
+export function RealSystemConfigDialog({ system, onClose }: { system: ModelledRaftSystem; onClose: () => void }) {
   const words = useExperimentWords();
   const plan = useExperiment((state) => state.plan);
   const result = useExperiment((state) => state.answer);

@@ -13,7 +13,7 @@ import { type CanvasPalette, type DrawingContext, readCanvasPalette } from '../.
 import { createSvgElement } from '../../viz/svgElement.ts';
 import { SvgContext } from '../../viz/svgContext.ts';
 import { paintPlot, type PlotPaintContext, wrapText } from './paintPlot.ts';
-import { type PlotForm, computePlotGeometry } from './plotGeometry.ts';
+import { type PlotChartType, computePlotGeometry } from './plotGeometry.ts';
 
 export const RESULT_EXPORT_FORMATS = ['csv', 'svg', 'png', 'json'] as const;
 
@@ -23,9 +23,9 @@ const SHEET = { width: 1100, plot: 520, margin: 24, sharpness: 2 };
  * Downloads the current experiment's result in the given format, or its definition if the format is `json`.
  * @throws Error if the browser can't draw the image
  */
-export async function downloadResult(
+export async function downloadExperimentResult(
   format: (typeof RESULT_EXPORT_FORMATS)[number],
-  form: PlotForm,
+  form: PlotChartType,
   words: CatalogueChunkWords<'numbers'>,
 ): Promise<void> {
   const state = experimentStore.getState();
@@ -85,7 +85,7 @@ function lightPalette(): CanvasPalette {
  */
 function layOutSheet(
   state: ExperimentState,
-  form: PlotForm,
+  form: PlotChartType,
   measuringContext: PlotPaintContext,
 ): { readonly height: number; draw(pen: DrawingContext): void } {
   const { palette, words } = measuringContext;

@@ -5,7 +5,7 @@ import type { CatalogueChunkWords } from '../../../i18n/catalogue.ts';
 import { advisedColumn } from '../../state/experiments/experimentStore.ts';
 import type { CanvasPalette, DrawingContext } from '../../viz/canvasPalette.ts';
 import type { Point } from '../../viz/geometry.ts';
-import { variesOnlyTimeout, type PlotGeometry, quantileToY } from './plotGeometry.ts';
+import { variesOnlyElectionTimeout, type PlotGeometry, quantileToY } from './plotGeometry.ts';
 
 /** The drawing surface, colours and texts with which a plot is painted. */
 export interface PlotPaintContext {
@@ -92,7 +92,7 @@ function paintBackground(context: PlotPaintContext, geometry: PlotGeometry): voi
   const advised = answer.advice.kind === 'compare' ? null : advisedColumn(answer);
   for (const { column, x } of visibleColumns) {
     const summary = answer.columns[column];
-    if (column !== advised && !noTrialEnded(summary)) continue;
+    if (column !== advised && !allTrialsTimedOut(summary)) continue;
     pen.fillStyle = column === advised ? palette.subtle : palette.recessed;
     pen.fillRect(x - spread / 2 - 4, box.top - 4, spread + 8, box.bottom - box.top + 4);
   }
@@ -106,7 +106,7 @@ function paintBackground(context: PlotPaintContext, geometry: PlotGeometry): voi
 }
 
 /** Returns whether a column has trials and all of them gave up waiting. */
-export function noTrialEnded(summary: ColumnTrialStatistics | undefined): boolean {
+export function allTrialsTimedOut(summary: ColumnTrialStatistics | undefined): boolean {
   return summary !== undefined && summary.dots > 0 && summary.never === summary.dots;
 }
 
@@ -160,7 +160,7 @@ function paintPercentiles(context: PlotPaintContext, geometry: PlotGeometry): vo
 function paintLabels(context: PlotPaintContext, geometry: PlotGeometry): void {
   const { pen, palette, words } = context;
   const { visibleColumns, answer, plan, box, pitch, isNarrow, width } = geometry;
-  const isNumber = variesOnlyTimeout(geometry);
+  const isNumber = variesOnlyElectionTimeout(geometry);
   const measure = words.measures[plan.question.measure];
   for (const { column, x } of visibleColumns) {
     const summary = answer.columns[column];
@@ -242,7 +242,7 @@ function paintCurves(context: PlotPaintContext, geometry: PlotGeometry): void {
     });
   }
   const names = columns.map(
-    (_, column) => words.column(plan, column) + (noTrialEnded(answer.columns[column]) ? `: ${words.time(null)}` : ''),
+    (_, column) => words.column(plan, column) + (allTrialsTimedOut(answer.columns[column]) ? `: ${words.time(null)}` : ''),
   );
   pen.font = `11px ${palette.fontUi}`;
   const key = box.right - 12 - Math.max(...names.map((name) => pen.measureText(name).width));

@@ -8,12 +8,12 @@ import type { TrialId } from '../../../session/experiments/trialProtocol.ts';
 import { advisedColumn, type ExperimentState } from '../../state/experiments/experimentStore.ts';
 import type { Box, Point } from '../../viz/geometry.ts';
 
-export type PlotForm = 'dots' | 'curves';
+export type PlotChartType = 'dots' | 'curves';
 export type PlotData = Pick<ExperimentState, 'plan' | 'columns' | 'answer'>;
 
 /** A plot's data together with its layout in px. */
 export interface PlotGeometry extends PlotData {
-  readonly form: PlotForm;
+  readonly form: PlotChartType;
   readonly width: number;
   readonly height: number;
   readonly isNarrow: boolean;
@@ -42,7 +42,7 @@ const MIN_COLUMN_PITCH = { number: 36, words: 52 };
 const OVERFLOW_OFFSET = 9;
 
 /** Returns whether the columns differ only in their election timeout, and each timeout is a single number. */
-export function variesOnlyTimeout({ plan }: PlotData): boolean {
+export function variesOnlyElectionTimeout({ plan }: PlotData): boolean {
   return plan.question.varies.join() === 'timeoutMs' && plan.columns.every(({ settings }) => typeof settings.timeoutMs === 'number');
 }
 
@@ -50,11 +50,11 @@ export function variesOnlyTimeout({ plan }: PlotData): boolean {
  * Returns the width in px below which the plot has to scroll sideways. Returns 0 for plots that always fit: curves, and timeout
  * columns, of which a narrow plot shows only seven.
  */
-export function minPlotWidth(data: PlotData, form: PlotForm): number {
-  return form === 'curves' || variesOnlyTimeout(data) ? 0 : 60 + MIN_COLUMN_PITCH.words * data.plan.columns.length;
+export function minPlotWidth(data: PlotData, form: PlotChartType): number {
+  return form === 'curves' || variesOnlyElectionTimeout(data) ? 0 : 60 + MIN_COLUMN_PITCH.words * data.plan.columns.length;
 }
 
-export function computePlotGeometry(data: PlotData, form: PlotForm, width: number, height: number): PlotGeometry {
+export function computePlotGeometry(data: PlotData, form: PlotChartType, width: number, height: number): PlotGeometry {
   const { plan, columns, answer } = data;
   const isNarrow = width < NARROW_WIDTH;
   const hasFigure = answer.columns.some(({ figure }) => figure !== null);
@@ -69,7 +69,7 @@ export function computePlotGeometry(data: PlotData, form: PlotForm, width: numbe
   const timeToPx = (ms: number): number => scale(ms);
   const visibleColumns = layOutColumns(data, box, form);
   const pitch = Math.min(box.right - box.left, ...visibleColumns.slice(1).map(({ x }, i) => x - (visibleColumns[i]?.x ?? 0)));
-  const spread = Math.min(variesOnlyTimeout(data) ? 34 : 96, 0.7 * pitch);
+  const spread = Math.min(variesOnlyElectionTimeout(data) ? 34 : 96, 0.7 * pitch);
   const middles = new Map(visibleColumns.map(({ column, x }) => [column, x]));
   const positionOf = ({ column, number, ms }: ExperimentTrial, rank: number): Point => {
     const isBeyond = ms === null || ms > answer.axisMs;
@@ -91,7 +91,7 @@ function jitter(number: number): number {
   return (Math.imul(mixed ^ (mixed >>> 15), 0x85ebca6b) >>> 0) / 2 ** 32;
 }
 
-function timeScale({ plan, columns, answer: { axisMs } }: PlotData, range: readonly [number, number], form: PlotForm) {
+function timeScale({ plan, columns, answer: { axisMs } }: PlotData, range: readonly [number, number], form: PlotChartType) {
   const maxTicks = Math.abs(range[1] - range[0]) / (form === 'curves' ? 90 : 60);
   if (plan.question.scale === 'linear') {
     const scale = scaleLinear([0, axisMs], range).clamp(true);
@@ -110,12 +110,12 @@ function timeScale({ plan, columns, answer: { axisMs } }: PlotData, range: reado
   return { scale: (ms: number) => scale(Math.max(low, ms)), ticks: ticks.filter((ms) => ms >= 0.999 * low && ms <= 1.001 * axisMs) };
 }
 
-function layOutColumns(data: PlotData, { left, right }: Box, form: PlotForm): PlotGeometry['visibleColumns'] {
+function layOutColumns(data: PlotData, { left, right }: Box, form: PlotChartType): PlotGeometry['visibleColumns'] {
   const { plan, answer } = data;
   const all = [...plan.columns.keys()];
   const evenly = (columns: readonly number[]) =>
     columns.map((column, i) => ({ column, x: left + ((i + 0.5) * (right - left)) / columns.length }));
-  if (form === 'curves' || !variesOnlyTimeout(data) || all.length < 2) return evenly(all);
+  if (form === 'curves' || !variesOnlyElectionTimeout(data) || all.length < 2) return evenly(all);
   if ((right - left) / all.length < MIN_COLUMN_PITCH.number) return evenly(sampleColumns(all, [advisedColumn(answer), plan.usual]));
   const timeouts = plan.columns.map(({ settings }) => Number(settings.timeoutMs));
   const scale = scaleLog([timeouts[0] ?? 1, timeouts.at(-1) ?? 1], [left + 30, right - 30]);
@@ -134,27 +134,27 @@ function sampleColumns(all: readonly number[], named: readonly (number | null)[]
   return [...kept, ...others].sort((a, b) => a - b);
 }
 
-export interface PositionedDot extends Point {
+export interface PositionedTrialDot extends Point {
   readonly dot: ExperimentTrial;
   readonly rank: number;
 }
 
 /** Returns the dot at index `rank` of a sorted column, with its position. Null if there is none or the column isn't drawn. */
-export function dotAtRank(geometry: PlotGeometry, column: number, rank: number): PositionedDot | null {
+export function trialDotAtRank(geometry: PlotGeometry, column: number, rank: number): PositionedTrialDot | null {
   const dot = geometry.visibleColumns.some((each) => each.column === column) ? geometry.columns[column]?.[rank] : undefined;
   return dot === undefined ? null : { dot, rank, ...geometry.positionOf(dot, rank) };
 }
 
 /** Returns the dot of a trial, with its position. Null if the trial hasn't finished yet or its column isn't drawn. */
-export function dotForTrial(geometry: PlotGeometry, { column, number }: TrialId): PositionedDot | null {
-  return dotAtRank(geometry, column, geometry.columns[column]?.findIndex((dot) => dot.number === number) ?? -1);
+export function dotForTrial(geometry: PlotGeometry, { column, number }: TrialId): PositionedTrialDot | null {
+  return trialDotAtRank(geometry, column, geometry.columns[column]?.findIndex((dot) => dot.number === number) ?? -1);
 }
 
 /** The maximum distance in px between the pointer and the dot that it selects. */
 const MAX_POINTER_DISTANCE = 40;
 
-export function nearestDot(geometry: PlotGeometry, { x, y }: Point): PositionedDot | null {
-  let [nearest, smallest]: [PositionedDot | null, number] = [null, MAX_POINTER_DISTANCE];
+export function nearestTrialDot(geometry: PlotGeometry, { x, y }: Point): PositionedTrialDot | null {
+  let [nearest, smallest]: [PositionedTrialDot | null, number] = [null, MAX_POINTER_DISTANCE];
   for (const { column, x: middle } of geometry.visibleColumns) {
     if (geometry.form === 'dots' && Math.abs(middle - x) > geometry.spread / 2 + MAX_POINTER_DISTANCE) continue;
     for (const [rank, dot] of (geometry.columns[column] ?? []).entries()) {
@@ -173,10 +173,10 @@ export function nearestDot(geometry: PlotGeometry, { x, y }: Point): PositionedD
  */
 export function dotAfterKeyPress(
   geometry: PlotGeometry,
-  from: PositionedDot | null,
+  from: PositionedTrialDot | null,
   key: string,
   isFine: boolean,
-): PositionedDot | null | undefined {
+): PositionedTrialDot | null | undefined {
   const { visibleColumns, columns, answer } = geometry;
   const column = from?.dot.column ?? advisedColumn(answer) ?? visibleColumns[0]?.column ?? 0;
   const sizeOf = (of: number): number => columns[of]?.length ?? 0;
@@ -185,9 +185,9 @@ export function dotAfterKeyPress(
   const across = { ArrowLeft: -1, ArrowRight: 1 }[key];
   if (across !== undefined) {
     const next = visibleColumns[visibleColumns.findIndex((each) => each.column === column) + across]?.column ?? column;
-    return dotAtRank(geometry, next, Math.min(sizeOf(next) - 1, Math.round((rank / Math.max(1, size)) * sizeOf(next))));
+    return trialDotAtRank(geometry, next, Math.min(sizeOf(next) - 1, Math.round((rank / Math.max(1, size)) * sizeOf(next))));
   }
   const step = isFine ? 1 : Math.ceil(size / 50);
   const by = { ArrowUp: step, ArrowDown: -step, PageUp: 5 * step, PageDown: -5 * step, End: size, Home: -size }[key];
-  return by === undefined ? undefined : dotAtRank(geometry, column, Math.max(0, Math.min(size - 1, rank + by)));
+  return by === undefined ? undefined : trialDotAtRank(geometry, column, Math.max(0, Math.min(size - 1, rank + by)));
 }

@@ -188,7 +188,7 @@ function Sentence({ text, node }: { text: RichText; node: NodeId | null }) {
   );
 }
 
-function FoldRow({ fold, future, onUnfold }: { fold: HeartbeatFold; future: boolean; onUnfold: () => void }) {
+function FoldRow({ fold, future, onUnfold }: { fold: CollapsedHeartbeatsRow; future: boolean; onUnfold: () => void }) {
   const words = useOnDemandWords().feed;
   return (
     <button type="button" className={`${styles.row} ${styles.fold}`} data-future={future} title={words.unfold} onClick={onUnfold}>
@@ -224,7 +224,7 @@ export interface FeedFilter {
 }
 
 /** A feed row that summarises consecutive heartbeat events. */
-export interface HeartbeatFold {
+export interface CollapsedHeartbeatsRow {
   readonly kind: 'fold';
   readonly first: TraceEvent;
   readonly last: TraceEvent;
@@ -238,7 +238,7 @@ export interface HeartbeatFold {
 
 export type FeedRow =
   | { readonly kind: 'event'; readonly event: TraceEvent }
-  | HeartbeatFold
+  | CollapsedHeartbeatsRow
   /** The divider between the events up to the cursor and the recorded events after it. */
   | { readonly kind: 'cursor' };
 
@@ -276,7 +276,7 @@ export function buildFeedRows(events: readonly TraceEvent[], eventCount: EventId
   return rows;
 }
 
-function foldOf(run: readonly TraceEvent[]): HeartbeatFold | null {
+function foldOf(run: readonly TraceEvent[]): CollapsedHeartbeatsRow | null {
   const first = run[0];
   const last = run.at(-1);
   if (first === undefined || last === undefined) return null;

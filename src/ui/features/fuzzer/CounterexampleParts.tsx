@@ -18,13 +18,13 @@ import { downloadScenario, scenarioFileName, copyToClipboard } from '../../state
 import { loadWords } from '../../state/language.tsx';
 import { useClusterState, usePage, usePageState } from '../../state/PageProvider.tsx';
 import { showTab } from '../../state/uiStore.ts';
-import { fuzzStore, showCounterexample, showWithPaperRules, useFuzzStore } from './fuzzStore.ts';
+import { fuzzStore, showCounterexample, replayWithCorrectRules, useFuzzStore } from './fuzzStore.ts';
 import styles from './CounterexampleParts.module.css';
 
 export const useFuzzWords = () => use(loadWords('hunt'));
 
 /** The numbered badge of a counterexample's key moment. The rail, the code editor and the timeline all use the same numbers. */
-export function MomentNumber({ number, small = false }: { number: number; small?: boolean }) {
+export function KeyMomentBadge({ number, small = false }: { number: number; small?: boolean }) {
   return (
     <span className={styles.number} data-small={small || undefined}>
       {number}
@@ -75,7 +75,7 @@ export function KeyMomentList({ counterexample }: { counterexample: FuzzCountere
               aria-current={at === moment}
               onClick={() => void go(moment)}
             >
-              <MomentNumber number={i + 1} />
+              <KeyMomentBadge number={i + 1} />
               <span>
                 <span className={styles.title}>
                   <RichTextView text={title} noLinks />
@@ -94,7 +94,7 @@ export function KeyMomentList({ counterexample }: { counterexample: FuzzCountere
 }
 
 /** Shows which real implementations had the same bug, and which random run the counterexample was shrunk from. */
-export function CounterexampleNotes({ counterexample }: { counterexample: FuzzCounterexample }) {
+export function CounterexampleBackground({ counterexample }: { counterexample: FuzzCounterexample }) {
   const words = useFuzzWords();
   const { bugs, nodes } = counterexample.run.cluster;
   const bug = findKnownBug(counterexample.similarBug ?? bugs[0] ?? '');
@@ -144,7 +144,7 @@ export function CompareWithPaperButtons({ counterexample }: { counterexample: Fu
   const { bugs, code } = counterexample.run.cluster;
   if (bugs.length === 0 && code === undefined) return null;
   const toggle = async (): Promise<void> => {
-    if ((await show()) && !usesPaperRules) await showWithPaperRules(page, counterexample, words.find.withoutTitle(counterexample));
+    if ((await show()) && !usesPaperRules) await replayWithCorrectRules(page, counterexample, words.find.withoutTitle(counterexample));
   };
   const compare = async (): Promise<void> => {
     if (await show()) await page.compare(code === undefined ? { bugs: [] } : { bugs: [], core: true });

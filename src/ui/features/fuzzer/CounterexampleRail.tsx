@@ -17,9 +17,9 @@ import { useClusterState, usePage } from '../../state/PageProvider.tsx';
 import { showTab, uiStore } from '../../state/uiStore.ts';
 import { getBackgroundFuzzer, backgroundFuzzStore, useBackgroundFuzz } from './backgroundFuzzer.ts';
 import {
-  CounterexampleNotes,
+  CounterexampleBackground,
   ExportCounterexampleMenu,
-  MomentNumber,
+  KeyMomentBadge,
   KeyMomentList,
   CompareWithPaperButtons,
   PlayCounterexampleButton,
@@ -193,7 +193,7 @@ function CounterexampleDetails({ counterexample }: { counterexample: FuzzCounter
         <ExportCounterexampleMenu counterexample={counterexample} label={words.find.share} />
       </div>
       {usesPaperRules && <p className={styles.without}>{words.find.isWithout}</p>}
-      <CounterexampleNotes counterexample={counterexample} />
+      <CounterexampleBackground counterexample={counterexample} />
     </>
   );
 }
@@ -221,7 +221,7 @@ function SaveAsTestButton({ counterexample }: { counterexample: FuzzCounterexamp
 function lineMarks({ moments, blame }: FuzzCounterexample): EditorLineMark[] {
   const lines = new Set([...moments.map(({ line }) => line), blame?.line ?? null].filter((line) => line !== null));
   return [...lines].map((line) => {
-    const numbers = moments.flatMap((moment, i) => (moment.line === line ? [<MomentNumber key={i} number={i + 1} small />] : []));
+    const numbers = moments.flatMap((moment, i) => (moment.line === line ? [<KeyMomentBadge key={i} number={i + 1} small />] : []));
     const isBlamed = line === blame?.line;
     return {
       line,
@@ -239,7 +239,7 @@ function LineMarksLegend({ counterexample }: { counterexample: FuzzCounterexampl
       {counterexample.moments.map(({ part, line }, i) =>
         line === null ? null : (
           <Fragment key={i}>
-            <MomentNumber number={i + 1} small />
+            <KeyMomentBadge number={i + 1} small />
             <span>{words.parts[part]}</span>
           </Fragment>
         ),

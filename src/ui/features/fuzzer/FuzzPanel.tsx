@@ -21,7 +21,7 @@ import { RichTextView, LiveAnnouncement } from '../../components/RichTextView.ts
 import { useIsResultStale } from '../../state/editor/staleness.ts';
 import { useClusterState, usePage } from '../../state/PageProvider.tsx';
 import {
-  CounterexampleNotes,
+  CounterexampleBackground,
   ExportCounterexampleMenu,
   KeyMomentList,
   CompareWithPaperButtons,
@@ -207,7 +207,7 @@ function CounterexampleDetails({ counterexample, note }: { counterexample: FuzzC
       </div>
       {staged?.usesPaperRules === true && <p className={styles.text}>{words.find.isWithout}</p>}
       <KeyMomentList counterexample={counterexample} />
-      <CounterexampleNotes counterexample={counterexample} />
+      <CounterexampleBackground counterexample={counterexample} />
       {note !== null && <p className={styles.text}>{note}</p>}
     </>
   );

@@ -16,7 +16,7 @@ import { isCodeTrusted } from '../../../session/page/code/consent.ts';
 import { startJob } from '../../../session/sandbox/jobs.ts';
 import type { ClusterUserCode } from '../../../trace/run.ts';
 import { type ResultForSource, useIsResultStale } from '../../state/editor/staleness.ts';
-import { updateStagedCounterexample, reuseIfSameCounterexample } from './fuzzStore.ts';
+import { updateShownCounterexample, reuseIfSameCounterexample } from './fuzzStore.ts';
 
 /** The fuzzer works in rounds of a few seconds, each with its own seed, so that little work is lost when it is interrupted. */
 const ROUND_EVENTS = 300_000;
@@ -166,7 +166,7 @@ class BackgroundFuzzer {
       stillFails: rechecked !== null && known.counterexample !== null,
       fixed: result === null ? counterexample : null,
     });
-    updateStagedCounterexample(rechecked);
+    updateShownCounterexample(rechecked);
   }
 }
 

@@ -152,7 +152,7 @@ export async function showCounterexample(page: PageController, counterexample: F
 }
 
 /** Replays the steps of the counterexample on the stage with the paper's rules, in place of the bug or the user's code. */
-export async function showWithPaperRules(page: PageController, counterexample: FuzzCounterexample, title: string): Promise<void> {
+export async function replayWithCorrectRules(page: PageController, counterexample: FuzzCounterexample, title: string): Promise<void> {
   page.endComparison();
   if (!(await openKeepingStaged(page, () => page.rerun({ bugs: [], core: true }, title)))) return;
   setStaged({ counterexample, usesPaperRules: true });
@@ -163,7 +163,7 @@ export async function showWithPaperRules(page: PageController, counterexample: F
  * Updates the counterexample on the stage after the editor has rerun it with changed code. Null means that its steps no longer
  * fail, which removes its key moments.
  */
-export function updateStagedCounterexample(counterexample: FuzzCounterexample | null): void {
+export function updateShownCounterexample(counterexample: FuzzCounterexample | null): void {
   const { staged } = fuzzStore.getState();
   if (staged !== null)
     setStaged(

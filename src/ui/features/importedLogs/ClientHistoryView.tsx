@@ -152,13 +152,13 @@ function HistoryOverview({ history }: { history: ImportedClientHistory }) {
 }
 
 /** The client history being shown, and all histories in the logs. */
-export interface SelectedHistory {
+export interface SelectedClientHistory {
   readonly all: readonly ImportedClientHistory[];
   readonly history: ImportedClientHistory;
 }
 
 /** Returns the client history that the selected line belongs to, or null if the logs contain no client operations. */
-export function useSelectedHistory(): SelectedHistory | null {
+export function useSelectedClientHistory(): SelectedClientHistory | null {
   const { read } = useOpenLogs();
   const place = useImportedLogsState((state) => state.selectedLine);
   const all = useMemo(() => groupClientHistories(read), [read]);
@@ -168,11 +168,11 @@ export function useSelectedHistory(): SelectedHistory | null {
 
 /** Shows a client history in the wide layout: its chart, the linearizability result, the log text and an overview. */
 export function ClientHistoryView() {
-  const shown = useSelectedHistory();
+  const shown = useSelectedClientHistory();
   if (shown === null) return null;
   return (
     <main className={styles.view}>
-      <HistoryChartSection {...shown} />
+      <ClientHistoryChartSection {...shown} />
       <div className={styles.side}>
         <LinearizabilityResult history={shown.history} />
         <LogTextPanel />
@@ -183,7 +183,7 @@ export function ClientHistoryView() {
 }
 
 /** Renders a history's chart with a headline that states the result, a selector for the key and a legend. */
-export function HistoryChartSection({ all, history }: SelectedHistory) {
+export function ClientHistoryChartSection({ all, history }: SelectedClientHistory) {
   const words = useImportedLogWords();
   const { trace, verdicts } = useOpenLogs().read;
   const { found } = history;

@@ -38,7 +38,7 @@ export function EventHeadline() {
 }
 
 /** Draws every node in its state at the selected line, and the messages of that line. Anything that the logs don't reveal is dotted. */
-export function ClusterAtLine() {
+export function ClusterAtLogLine() {
   const area = useRef<HTMLDivElement>(null);
   const box = useElementSize(area);
   const logs = useOpenLogs();

@@ -28,11 +28,11 @@ import { useLayoutName } from '../../state/layoutStore.ts';
 import { ImportedRoleIcon } from './EventMark.tsx';
 import { LogLineLink } from './LogLineLink.tsx';
 import { useNodeNames } from './useNodeNames.ts';
-import { useStateAtSelectedLine, useSelectedTime } from './useSelectedLine.ts';
-import { HistoryChartSection, LinearizabilityResult, ClientHistoryView, useSelectedHistory } from './ClientHistoryView.tsx';
+import { useStateAtSelectedLine, useSelectedLineTimestamp } from './useSelectedLine.ts';
+import { ClientHistoryChartSection, LinearizabilityResult, ClientHistoryView, useSelectedClientHistory } from './ClientHistoryView.tsx';
 import { LogTimeline } from './LogTimeline.tsx';
-import { LeaderReportView, EvidenceLines } from './leader/LeaderReportView.tsx';
-import { EventHeadline, InferredRaftLogs, ClusterAtLine } from './ClusterAtLine.tsx';
+import { LeaderReportView, EvidenceLogLines } from './leader/LeaderReportView.tsx';
+import { EventHeadline, InferredRaftLogs, ClusterAtLogLine } from './ClusterAtLine.tsx';
 import { formatLogTime } from './logTimelineGeometry.ts';
 import { ReplayElectionsButton } from './ElectionReplay.tsx';
 import { LogTextPanel } from './LogTextPanel.tsx';
@@ -108,7 +108,7 @@ function EventStepper() {
   const hasRun = useLayoutName() === 'mobile';
   const isBeside = useImportedLogsState((state) => state.showsRun);
   const { trace, axis } = logs.read;
-  const time = useSelectedTime();
+  const time = useSelectedLineTimestamp();
   return (
     <div className={styles.steps}>
       <IconButton label={words.steps.back} shortcut="←" onClick={() => stepLogEvent(-1)}>
@@ -294,7 +294,7 @@ function WideLayout({ run }: { run: ReactNode }) {
       <main className={styles.beside}>
         <LogTextPanel />
         <div className={styles.nodes}>
-          <ClusterAtLine />
+          <ClusterAtLogLine />
         </div>
         {run}
         <TimelineSection />
@@ -312,10 +312,10 @@ function WideLayout({ run }: { run: ReactNode }) {
           ))}
         </div>
         {view === 'leader' && answer !== null && <LeaderReportView choice={answer} />}
-        {view === 'text' && <ClusterAtLine />}
+        {view === 'text' && <ClusterAtLogLine />}
         {view === 'verdicts' && <CheckResults />}
       </div>
-      {view === 'leader' && answer !== null ? <EvidenceLines choice={answer} /> : <LogTextPanel />}
+      {view === 'leader' && answer !== null ? <EvidenceLogLines choice={answer} /> : <LogTextPanel />}
       {view === 'text' && (
         <div className={styles.side}>
           <InferredRaftLogs />
@@ -330,7 +330,7 @@ function WideLayout({ run }: { run: ReactNode }) {
 /** Renders the phone layout, which shows one tab at a time. */
 function PhoneLayout({ run }: { run: ReactNode }) {
   const words = useImportedLogWords().tabs;
-  const shown = useSelectedHistory();
+  const shown = useSelectedClientHistory();
   const { trace } = useOpenLogs().read;
   const hasNodes = trace.lanes.length > 0;
   const answer = useImportedLogsState((state) => state.leaderSelection);
@@ -350,10 +350,10 @@ function PhoneLayout({ run }: { run: ReactNode }) {
       {hasNodes && (tab === 'text' || tab === 'lanes') && <EventHeadline />}
       {tab === 'leader' && answer !== null && <LeaderReportView choice={answer} />}
       {tab === 'text' && <LogTextPanel />}
-      {tab === 'picture' && <ClusterAtLine />}
+      {tab === 'picture' && <ClusterAtLogLine />}
       {tab === 'lanes' && <TimelineSection />}
       {tab === 'run' && run}
-      {tab === 'history' && shown !== null && <HistoryChartSection {...shown} />}
+      {tab === 'history' && shown !== null && <ClientHistoryChartSection {...shown} />}
       {tab === 'verdicts' && (hasNodes || shown === null ? <CheckResults /> : <LinearizabilityResult history={shown.history} />)}
     </main>
   );

@@ -9,19 +9,19 @@ import { useElementSize } from '../../state/useElementSize.ts';
 import { onThemeChange, readCanvasPalette } from '../../viz/canvasPalette.ts';
 import { ImportedRoleIcon } from './EventMark.tsx';
 import { useNodeNames } from './useNodeNames.ts';
-import { useStateAtSelectedLine, useSelectedTime } from './useSelectedLine.ts';
+import { useStateAtSelectedLine, useSelectedLineTimestamp } from './useSelectedLine.ts';
 import { paintLogTimeline } from './paintLogTimeline.ts';
 import {
   xToAxis,
   type AxisRange,
-  findEventNear,
-  clampRange,
+  findEventNearPointer,
+  clampAxisRange,
   type LogTimelineScene,
   logTimelineLayout,
-  scrollRangeTo,
-  rowY,
+  scrollAxisRangeTo,
+  laneCenterY,
   fullAxisRange,
-  zoomRange,
+  zoomAxisRange,
 } from './logTimelineGeometry.ts';
 import styles from './LogTimeline.module.css';
 
@@ -34,7 +34,7 @@ export function LogTimeline() {
   const logs = useOpenLogs();
   const words = useImportedLogWords();
   const { label } = useNodeNames();
-  const time = useSelectedTime();
+  const time = useSelectedLineTimestamp();
   const { known, lanes, event: moment, cluster } = useStateAtSelectedLine();
   const area = useRef<HTMLDivElement>(null);
   const canvas = useRef<HTMLCanvasElement>(null);
@@ -48,7 +48,7 @@ export function LogTimeline() {
   const [last, setLast] = useState(moment);
   if (last !== moment) {
     setLast(moment);
-    const shown = scrollRangeTo(view, at, whole);
+    const shown = scrollAxisRangeTo(view, at, whole);
     if (shown !== view) setView(shown);
   }
   const answer = useImportedLogsState((state) =>
@@ -86,8 +86,8 @@ export function LogTimeline() {
   const drag = useRef<{ readonly x: number; readonly view: AxisRange; moved: boolean } | null>(null);
   const onKeyDown = (event: KeyboardEvent): void => {
     if (event.ctrlKey || event.metaKey || event.altKey) return;
-    if (event.key === '+' || event.key === '=') setView(zoomRange(view, ZOOM_STEP, at, whole));
-    else if (event.key === '-') setView(zoomRange(view, 1 / ZOOM_STEP, at, whole));
+    if (event.key === '+' || event.key === '=') setView(zoomAxisRange(view, ZOOM_STEP, at, whole));
+    else if (event.key === '-') setView(zoomAxisRange(view, 1 / ZOOM_STEP, at, whole));
     else if (event.key === '0') setView(whole);
     else return;
     event.preventDefault();
@@ -103,7 +103,9 @@ export function LogTimeline() {
       onKeyDown={onKeyDown}
       onWheel={(event) => {
         if (scene !== null)
-          setView(zoomRange(view, Math.exp(-event.deltaY / 300), xToAxis(scene, pointerPositionIn(event.currentTarget, event).x), whole));
+          setView(
+            zoomAxisRange(view, Math.exp(-event.deltaY / 300), xToAxis(scene, pointerPositionIn(event.currentTarget, event).x), whole),
+          );
       }}
       onPointerDown={(event) => {
         if (event.button !== 0) return;
@@ -116,12 +118,12 @@ export function LogTimeline() {
         if (Math.abs(x - drag.current.x) > CLICK_PX) drag.current.moved = true;
         if (!drag.current.moved) return;
         const by = xToAxis(scene, drag.current.x) - xToAxis(scene, x);
-        setView(clampRange({ from: drag.current.view.from + by, to: drag.current.view.to + by }, whole));
+        setView(clampAxisRange({ from: drag.current.view.from + by, to: drag.current.view.to + by }, whole));
       }}
       onPointerCancel={() => (drag.current = null)}
       onPointerUp={(event) => {
         const { x, y } = pointerPositionIn(event.currentTarget, event);
-        if (drag.current?.moved === false && scene !== null) selectLogEvent(findEventNear(scene, x, y));
+        if (drag.current?.moved === false && scene !== null) selectLogEvent(findEventNearPointer(scene, x, y));
         drag.current = null;
       }}
     >
@@ -131,7 +133,7 @@ export function LogTimeline() {
           const state = known[lane];
           const { pitch, left } = scene.layout;
           return (
-            <p key={lane} className={styles.head} style={{ top: rowY(scene, row) - pitch / 2, height: pitch, width: left - 14 }}>
+            <p key={lane} className={styles.head} style={{ top: laneCenterY(scene, row) - pitch / 2, height: pitch, width: left - 14 }}>
               {pitch > 13 && <ImportedRoleIcon role={state?.role ?? null} term={state?.term ?? null} />}
               <span className="clip" title={scene.names[row]}>
                 {scene.names[row]}

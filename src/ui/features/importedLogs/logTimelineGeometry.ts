@@ -35,7 +35,7 @@ export function logTimelineLayout(width: number, height: number, names: readonly
 }
 
 /** Returns the y position of the centre of the lane in row `row`, in px. */
-export function rowY({ layout }: LogTimelineScene, row: number): number {
+export function laneCenterY({ layout }: LogTimelineScene, row: number): number {
   return layout.lanes[row] ?? -100;
 }
 
@@ -71,30 +71,30 @@ export function fullAxisRange(logs: ImportedLogs, lanes: readonly number[]): Axi
 }
 
 /** Zooms a view around the axis position `at`, which stays in place. A `factor` above 1 zooms in. */
-export function zoomRange({ from, to }: AxisRange, factor: number, at: number, whole: AxisRange): AxisRange {
+export function zoomAxisRange({ from, to }: AxisRange, factor: number, at: number, whole: AxisRange): AxisRange {
   const min = (whole.to - whole.from) / 1e6;
   const span = Math.min(whole.to - whole.from, Math.max(min, (to - from) / factor));
   const start = at - ((at - from) / (to - from)) * span;
-  return clampRange({ from: start, to: start + span }, whole);
+  return clampAxisRange({ from: start, to: start + span }, whole);
 }
 
 /** Shifts a view so that it lies within `whole`. */
-export function clampRange({ from, to }: AxisRange, whole: AxisRange): AxisRange {
+export function clampAxisRange({ from, to }: AxisRange, whole: AxisRange): AxisRange {
   const move = Math.max(0, whole.from - from) - Math.max(0, to - whole.to);
   return { from: from + move, to: to + move };
 }
 
 /** Returns the view unchanged if it contains the axis position `at`, and otherwise centres it there. */
-export function scrollRangeTo(view: AxisRange, at: number, whole: AxisRange): AxisRange {
+export function scrollAxisRangeTo(view: AxisRange, at: number, whole: AxisRange): AxisRange {
   if (at >= view.from && at <= view.to) return view;
   const half = (view.to - view.from) / 2;
-  return clampRange({ from: at - half, to: at + half }, whole);
+  return clampAxisRange({ from: at - half, to: at + half }, whole);
 }
 
 /** Returns the index of the event nearest to a pointer, on the nearest lane. Null if none is within 40 px. */
-export function findEventNear(scene: LogTimelineScene, x: number, y: number): number | null {
+export function findEventNearPointer(scene: LogTimelineScene, x: number, y: number): number | null {
   const { logs, lanes } = scene;
-  const row = lanes.reduce((best, _, i) => (Math.abs(rowY(scene, i) - y) < Math.abs(rowY(scene, best) - y) ? i : best), 0);
+  const row = lanes.reduce((best, _, i) => (Math.abs(laneCenterY(scene, i) - y) < Math.abs(laneCenterY(scene, best) - y) ? i : best), 0);
   let found: number | null = null;
   let nearest = 40;
   logs.read.trace.events.forEach(({ lane }, i) => {

@@ -21,7 +21,7 @@ import {
   paintMessageLines,
   ELECTION_MARK_OFFSET,
 } from '../../viz/lanePainting.ts';
-import { type LogTimelineScene, rowY, axisToX, lifetimeEndOf, logAxisTicks, formatLogTime } from './logTimelineGeometry.ts';
+import { type LogTimelineScene, laneCenterY, axisToX, lifetimeEndOf, logAxisTicks, formatLogTime } from './logTimelineGeometry.ts';
 
 interface LogPaintContext extends LanePaintContext {
   readonly words: ImportedLogWords;
@@ -111,7 +111,7 @@ function paintDelays(brush: LogPaintContext, scene: LogTimelineScene): void {
     const isOne =
       kind === 'chore' || (kind === 'slowSync' && count === 1) || (kind === 'lateHeartbeat' && count < Math.max(3, scene.lanes.length));
     if (!isOne || ms === null) continue;
-    const [from, to, y] = [axisToX(scene, at), axisToX(scene, at + ms), rowY(scene, scene.names.indexOf(who[0] ?? '')) + 11];
+    const [from, to, y] = [axisToX(scene, at), axisToX(scene, at + ms), laneCenterY(scene, scene.names.indexOf(who[0] ?? '')) + 11];
     ctx.fillStyle = palette.foreground;
     ctx.fillRect(from, y - 1.5, Math.max(3, to - from), 3);
     if (to < (labelledTo.get(y) ?? 0)) continue;
@@ -126,7 +126,7 @@ function paintLane(brush: LogPaintContext, scene: LogTimelineScene, row: number)
   const { logs, layout, view } = scene;
   const { spans = [], lives = [] } = logs.read.trace.lanes[scene.lanes[row] ?? -1] ?? {};
   const { at } = logs.read.axis;
-  const y = rowY(scene, row);
+  const y = laneCenterY(scene, row);
   const ends = lives.map((life) => ({ from: at[life.from] ?? 0, to: lifetimeEndOf(logs, life) }));
   // The role is unknown before the first process lifetime, between two lifetimes, and after the last.
   let known = view.from;
@@ -136,7 +136,10 @@ function paintLane(brush: LogPaintContext, scene: LogTimelineScene, row: number)
   }
   for (const { role, term, from: first, to: last } of spans) {
     const begin = at[first] ?? 0;
-    const [from, to] = [axisToX(scene, begin), axisToX(scene, (last === null ? ends.find((life) => life.to >= begin)?.to : at[last]) ?? begin)];
+    const [from, to] = [
+      axisToX(scene, begin),
+      axisToX(scene, (last === null ? ends.find((life) => life.to >= begin)?.to : at[last]) ?? begin),
+    ];
     if (
       !paintRoleStretch(brush, layout, { form: role, term: term ?? 0, from, to, y }) ||
       role !== 'leader' ||
@@ -157,11 +160,11 @@ function paintMarks(brush: LanePaintContext, scene: LogTimelineScene): void {
     const [x, row] = [axisToX(scene, logs.read.axis.at[i] ?? 0), lanes.indexOf(event.lane)];
     if (row < 0 || x < layout.left - 5 || x > layout.width) return;
     if (logs.violationAt(event) === 'breaks') paintViolation(brush, layout, x);
-    if (event.kind === 'timeout') paintElectionMark(brush, x, rowY(scene, row) - ELECTION_MARK_OFFSET, brush.palette.foreground);
+    if (event.kind === 'timeout') paintElectionMark(brush, x, laneCenterY(scene, row) - ELECTION_MARK_OFFSET, brush.palette.foreground);
     else if (event.kind === 'transfer')
-      paintMilestone(brush, { kind: 'handover', term: logs.termAt(i) ?? 0 }, x, rowY(scene, row) - ELECTION_MARK_OFFSET);
+      paintMilestone(brush, { kind: 'handover', term: logs.termAt(i) ?? 0 }, x, laneCenterY(scene, row) - ELECTION_MARK_OFFSET);
     else if (event.kind === 'start' || event.kind === 'stop')
-      paintStatusMark(brush, event.kind === 'stop' ? 'stopped' : 'start', x, rowY(scene, row));
+      paintStatusMark(brush, event.kind === 'stop' ? 'stopped' : 'start', x, laneCenterY(scene, row));
   });
 }
 
@@ -197,8 +200,8 @@ function messageLineOf(
   const [x0, x1, y0, y1] = [
     axisToX(scene, axis.at[first] ?? 0),
     axisToX(scene, axis.at[received ?? first] ?? 0),
-    rowY(scene, fromRow),
-    rowY(scene, toRow),
+    laneCenterY(scene, fromRow),
+    laneCenterY(scene, toRow),
   ];
   if (x1 + STUB_LENGTH_PX < scene.layout.left || x0 > scene.layout.width) return null;
   const way = { term: term ?? 0, x0, y0, x1, y1 };

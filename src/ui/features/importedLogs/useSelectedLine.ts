@@ -4,7 +4,7 @@ import type { InferredNodeState } from '../../../importers/knownState.ts';
 import { useImportedLogsState, useOpenLogs } from '../../state/importedLogs/importedLogsStore.ts';
 
 /** The state of an imported cluster at the selected log line. */
-export interface StateAtLine {
+export interface ClusterStateAtLine {
   /** The index of the last event at or before the selected line, in the merged order of all files. -1 if there is none. */
   readonly event: number;
   /** The known state of each lane's node at that point. */
@@ -15,7 +15,7 @@ export interface StateAtLine {
 }
 
 /** Returns the cluster's state as far as the logs reveal it at the selected line. */
-export function useStateAtSelectedLine(): StateAtLine {
+export function useStateAtSelectedLine(): ClusterStateAtLine {
   const logs = useOpenLogs();
   const place = useImportedLogsState((state) => state.selectedLine);
   const event = logs.momentAt(place);
@@ -30,7 +30,7 @@ export function useStateAtSelectedLine(): StateAtLine {
  * Returns the selected line's timestamp if the line is a Raft event or is evidence for the selected statement. Otherwise returns
  * that of the last event before it. Null if unknown.
  */
-export function useSelectedTime(): number | null {
+export function useSelectedLineTimestamp(): number | null {
   const logs = useOpenLogs();
   return useImportedLogsState(({ selectedLine, leaderSelection }) => {
     const behind = leaderSelection?.sentence?.lines.find(({ file, line }) => file === selectedLine.file && line === selectedLine.line);

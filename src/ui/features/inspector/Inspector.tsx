@@ -19,7 +19,14 @@ import { useIsCalmPage } from '../../state/calmParts.ts';
 import { useDownloadSchedule } from '../../state/files.ts';
 import { useAllWords, useWords } from '../../state/language.tsx';
 import { useCluster, useClusterState } from '../../state/PageProvider.tsx';
-import { FactTable, MissingSelection, InspectorHeader, MessageRows, TermValue, ExplanationView } from './InspectorParts.tsx';
+import {
+  FieldValueTable,
+  MissingSelectionNotice,
+  InspectorHeader,
+  ClickableMessageList,
+  ColoredTermNumber,
+  ExplanationView,
+} from './InspectorParts.tsx';
 import { MessageInspector } from './MessageInspector.tsx';
 import { NodeInspector } from './NodeInspector.tsx';
 import styles from './Inspector.module.css';
@@ -36,7 +43,7 @@ function EntryInspector({ id, index }: { id: NodeId; index: LogIndex }) {
   const why = useMemo(() => (node === null ? null : explainEntry(frame, events, node, index)), [frame, events, node, index]);
   const waiting = useMemo(() => requestsWaitingForEntry(id, index, { events, frame }), [id, index, events, frame]);
   const kicker = labels.kicker(index, id);
-  if (node === null || why === null) return <MissingSelection kicker={kicker} {...labels.gone(index, id)} />;
+  if (node === null || why === null) return <MissingSelectionNotice kicker={kicker} {...labels.gone(index, id)} />;
   const entry = logEntryAt(node, index);
   const title = entry === null ? labels.inSnapshot(index) : labels.title(words.command(entry.command), entry.term);
   return (
@@ -57,14 +64,14 @@ function EntryInspector({ id, index }: { id: NodeId; index: LogIndex }) {
       </div>
       {entry !== null && (
         <div className={styles.block}>
-          <FactTable
+          <FieldValueTable
             title={labels.index(index)}
             columns={[labels.there, labels.term]}
             rows={locateEntryOnNodes(frame, node, index).map((place) => ({
               label: place.node,
               values: [
                 labels.holds[place.holds],
-                place.term === null || place.holds === 'snapshot' ? null : <TermValue key="t" term={place.term} />,
+                place.term === null || place.holds === 'snapshot' ? null : <ColoredTermNumber key="t" term={place.term} />,
               ],
             }))}
           />
@@ -92,7 +99,7 @@ function LinkInspector({ a, b }: { a: NodeId; b: NodeId }) {
         actions={<LinkActions a={a} b={b} there={there} back={back} />}
       />
       <div className={styles.block}>
-        <FactTable
+        <FieldValueTable
           title={labels.direction}
           columns={[`${a} → ${b}`, `${b} → ${a}`]}
           rows={[
@@ -165,7 +172,11 @@ function LinkMessages({ frame, a, b }: { frame: Frame; a: NodeId; b: NodeId }) {
   if (useIsCalmPage() || messages.length === 0) return null;
   return (
     <section className={styles.block} aria-label={labels.messages}>
-      <MessageRows title={labels.messagesTitle} messages={messages} renderDetail={({ message }) => `${message.from} → ${message.to}`} />
+      <ClickableMessageList
+        title={labels.messagesTitle}
+        messages={messages}
+        renderDetail={({ message }) => `${message.from} → ${message.to}`}
+      />
     </section>
   );
 }
@@ -175,7 +186,7 @@ function SentMessages({ sent }: { sent: readonly Envelope[] }) {
   const { event: labels } = useAllWords().inspector;
   return (
     <section aria-label={labels.sentLabel}>
-      <MessageRows
+      <ClickableMessageList
         title={labels.sent}
         messages={sent}
         renderDetail={({ lost, message }) => (
@@ -195,7 +206,7 @@ function EventInspector({ id }: { id: EventId }) {
   const happened = useClusterState((state) => id <= state.frame.eventCount);
   const event = eventAt(events, id);
   if (event === null) {
-    return <MissingSelection {...labels.gone(id)} />;
+    return <MissingSelectionNotice {...labels.gone(id)} />;
   }
   return (
     <>
@@ -245,7 +256,7 @@ function LatestDecisionInspector() {
   const count = useClusterState((state) => state.frame.eventCount);
   const event = useMemo(() => findEventBackward(events, count, (each) => significanceOf(each) === 'decision'), [events, count]);
   if (event === null) {
-    return <MissingSelection {...latest.none} />;
+    return <MissingSelectionNotice {...latest.none} />;
   }
   return <EventBody event={event} kicker={latest.kicker(event.time)} />;
 }

@@ -57,7 +57,7 @@ export function InspectorHeader({
 }
 
 /** Renders the notice that the selected item doesn't exist at the current moment of the run. */
-export function MissingSelection({ kicker, title, text }: { kicker: string; title: string; text: string }) {
+export function MissingSelectionNotice({ kicker, title, text }: { kicker: string; title: string; text: string }) {
   return (
     <>
       <InspectorHeader kicker={kicker} title={title} />
@@ -66,7 +66,7 @@ export function MissingSelection({ kicker, title, text }: { kicker: string; titl
   );
 }
 
-export interface FactRow {
+export interface FieldValueRow {
   readonly label: string;
   /** One value per column. Null is shown as a dash. */
   readonly values: readonly ReactNode[];
@@ -75,7 +75,15 @@ export interface FactRow {
 }
 
 /** Renders a table with one row per field and one or more columns of values. With more than three columns, the labels get less space. */
-export function FactTable({ title, columns, rows }: { title: string; columns: readonly ReactNode[]; rows: readonly FactRow[] }) {
+export function FieldValueTable({
+  title,
+  columns,
+  rows,
+}: {
+  title: string;
+  columns: readonly ReactNode[];
+  rows: readonly FieldValueRow[];
+}) {
   return (
     <table aria-label={title} className={columns.length > 3 ? `${factTableStyles.table} ${factTableStyles.narrow}` : factTableStyles.table}>
       <thead>
@@ -113,7 +121,7 @@ export function FactTable({ title, columns, rows }: { title: string; columns: re
 }
 
 /** Renders a term number, underlined in the term's colour. */
-export function TermValue({ term }: { term: Term }) {
+export function ColoredTermNumber({ term }: { term: Term }) {
   return (
     <span className={factTableStyles.term} style={termColorVars(term)}>
       {term}
@@ -146,7 +154,7 @@ function PlayheadText({ text }: { text: (now: VirtualMs) => string }) {
 }
 
 /** Renders a list of messages, each followed by a short detail. Clicking a row selects its message. */
-export function MessageRows({
+export function ClickableMessageList({
   title,
   messages,
   renderDetail,

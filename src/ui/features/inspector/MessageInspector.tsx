@@ -9,7 +9,15 @@ import { Button } from '../../components/Button.tsx';
 import { useCluster, useClusterState } from '../../state/PageProvider.tsx';
 import { useDryRun } from '../../state/useDryRun.ts';
 import { useAllWords } from '../../state/language.tsx';
-import { Countdown, type FactRow, FactTable, MissingSelection, InspectorHeader, TermValue, ExplanationView } from './InspectorParts.tsx';
+import {
+  Countdown,
+  type FieldValueRow,
+  FieldValueTable,
+  MissingSelectionNotice,
+  InspectorHeader,
+  ColoredTermNumber,
+  ExplanationView,
+} from './InspectorParts.tsx';
 import styles from './Inspector.module.css';
 
 /** Explains one message: its delivery status, its fields, why it was sent, and how its receiver reacts to it. */
@@ -30,7 +38,7 @@ export function MessageInspector({ id }: { id: MessageId }) {
   }, [events, found, id]);
   const dryRuns = useDryRun(hypothetical);
   if (found === null) {
-    return <MissingSelection {...labels.gone(id)} />;
+    return <MissingSelectionNotice {...labels.gone(id)} />;
   }
   const { envelope, fate } = found;
   const why = explainMessage(frame, events, envelope, fate, { arrival: dryRuns?.[0] ?? null, again: dryRuns?.[1] ?? null });
@@ -48,7 +56,7 @@ export function MessageInspector({ id }: { id: MessageId }) {
         </div>
       )}
       <div className={styles.block}>
-        <FactTable
+        <FieldValueTable
           title={labels.fields}
           columns={['']}
           rows={messages.fields(message).map(({ name, value, hint }) => ({
@@ -181,23 +189,23 @@ function PairTables({ frame, left, right }: { frame: Frame; left: NodeFrame; rig
       <strong>{node.id}</strong> {labels.role(node, frame)}
     </>
   );
-  const both = (label: string, value: (node: NodeFrame) => FactRow['values'][number]): FactRow => ({
+  const both = (label: string, value: (node: NodeFrame) => FieldValueRow['values'][number]): FieldValueRow => ({
     label,
     values: [value(left), value(right)],
   });
   return (
     <>
-      <FactTable
+      <FieldValueTable
         title={words.persistent}
         columns={[head(left), head(right)]}
         rows={[
-          both('currentTerm', (node) => <TermValue term={node.currentTerm} />),
+          both('currentTerm', (node) => <ColoredTermNumber term={node.currentTerm} />),
           both('votedFor', (node) => node.votedFor),
           both(words.logOnDisk, words.diskLog),
           both(words.logNotFsynced, (node) => (node.status === 'down' ? null : words.memoryLog(node))),
         ]}
       />
-      <FactTable
+      <FieldValueTable
         title={words.volatile}
         columns={['', '']}
         rows={[
@@ -215,12 +223,12 @@ function LeaderRows({ left, right }: { left: NodeFrame; right: NodeFrame }) {
   const leader = left.role === 'leader' ? left : right.role === 'leader' ? right : null;
   if (leader === null) return null;
   const peer = leader === left ? right : left;
-  const row = (label: string, value: (of: NodeFrame, about: NodeFrame) => string | number | null): FactRow => ({
+  const row = (label: string, value: (of: NodeFrame, about: NodeFrame) => string | number | null): FieldValueRow => ({
     label,
     values: [value(left, right), value(right, left)],
   });
   return (
-    <FactTable
+    <FieldValueTable
       title={words.leaderFor(peer.id)}
       columns={['', '']}
       rows={[

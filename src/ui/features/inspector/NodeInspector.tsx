@@ -22,7 +22,7 @@ import { useCluster, useClusterState, usePage, usePageState } from '../../state/
 import { useFrameIgnoringTimers } from '../../state/timelineStore.ts';
 import { selectAndAskWhy, openDialog, useUiState } from '../../state/uiStore.ts';
 import { useDryRun } from '../../state/useDryRun.ts';
-import { Countdown, MissingSelection, InspectorHeader, MessageRows, ExplanationView } from './InspectorParts.tsx';
+import { Countdown, MissingSelectionNotice, InspectorHeader, ClickableMessageList, ExplanationView } from './InspectorParts.tsx';
 import { NodeStateTables } from './NodeStateTables.tsx';
 import inspectorStyles from './Inspector.module.css';
 import styles from './NodeInspector.module.css';
@@ -124,7 +124,7 @@ export function NodeInspector({ id }: { id: NodeId }) {
   const selection = useClusterState((state) => state.selection);
   const wanted = useUiState(({ chosenQuestion }) => (chosenQuestion?.about === selection ? chosenQuestion.question : null));
   const want = (question: string) => selectAndAskWhy(cluster, { kind: 'node', node: id }, question);
-  if (node === null || whys === null) return <MissingSelection kicker={labels.kicker} title={id} text={labels.gone} />;
+  if (node === null || whys === null) return <MissingSelectionNotice kicker={labels.kicker} title={id} text={labels.gone} />;
   const why = whys.find((each) => whyQuestionKeyOf(each) === wanted) ?? whys[0];
   return (
     <>
@@ -214,7 +214,7 @@ function IncomingMessages({ frame, node }: { frame: Frame; node: NodeId }) {
   if (messages.length === 0) return null;
   return (
     <section className={inspectorStyles.block} aria-label={words.title(node, messages.length)}>
-      <MessageRows
+      <ClickableMessageList
         title={words.title(node, messages.length)}
         messages={messages.slice(0, MAX_INCOMING_MESSAGES)}
         renderDetail={({ message, deliverAt }) => words.when(message.from, deliverAt === null ? null : deliverAt - frame.time)}

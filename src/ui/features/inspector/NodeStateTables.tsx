@@ -10,7 +10,7 @@ import type { VirtualMs } from '../../../trace/ids.ts';
 import type { CoreUiWords } from '../../../i18n/catalogue.ts';
 import { useAllWords, useOnDemandWords } from '../../state/language.tsx';
 import { useClusterState } from '../../state/PageProvider.tsx';
-import { ElapsedMs, Countdown, type FactRow, FactTable, TermValue } from './InspectorParts.tsx';
+import { ElapsedMs, Countdown, type FieldValueRow, FieldValueTable, ColoredTermNumber } from './InspectorParts.tsx';
 import styles from './FactTable.module.css';
 
 /**
@@ -24,7 +24,7 @@ function DutiesTable({ node, time }: { node: NodeFrame; time: VirtualMs }) {
     node.role === 'leader'
       ? leaderRows(words, node, time, checkQuorum)
       : followerRows(words, node, time, checkQuorum ? electionTimeoutMs[0] : null);
-  return rows.length === 0 ? null : <FactTable title={words.title} columns={['']} rows={rows} />;
+  return rows.length === 0 ? null : <FieldValueTable title={words.title} columns={['']} rows={rows} />;
 }
 
 type Duties = CoreUiWords['inspector']['duties'];
@@ -34,8 +34,8 @@ function leaderRows(
   { leaseUntil, quorumDeadline, transfer, change }: NodeFrame,
   time: VirtualMs,
   checkQuorum: boolean,
-): FactRow[] {
-  const rows: FactRow[] = [];
+): FieldValueRow[] {
+  const rows: FieldValueRow[] = [];
   if (checkQuorum) {
     const held = leaseUntil !== null && leaseUntil > time;
     rows.push({
@@ -76,9 +76,9 @@ function leaderRows(
  * Returns the rows for a node that isn't leader. `ignoreVotesMs` is how long it ignores vote requests after hearing from a
  * leader, or null if CheckQuorum is off.
  */
-function followerRows(words: Duties, node: NodeFrame, time: VirtualMs, ignoreVotesMs: number | null): FactRow[] {
+function followerRows(words: Duties, node: NodeFrame, time: VirtualMs, ignoreVotesMs: number | null): FieldValueRow[] {
   const { leaderHeardAt, transfer } = node;
-  const rows: FactRow[] = [];
+  const rows: FieldValueRow[] = [];
   if (leaderHeardAt !== null)
     rows.push({ label: words.leaderHeard, values: [<ElapsedMs key="h" since={leaderHeardAt} format={words.msAgo} />] });
   if (node.timerRunsFreely && node.leaderId !== null && node.electionAt !== null) {
@@ -101,15 +101,15 @@ export function NodeStateTables({ node, time }: { node: NodeFrame; time: Virtual
   const up = node.status !== 'down';
   return (
     <>
-      <FactTable
+      <FieldValueTable
         title={words.persistent}
         columns={[words.onDisk, up ? words.notFsynced : '']}
         rows={[
           {
             label: 'currentTerm',
             values: [
-              <TermValue key="t" term={node.diskTerm} />,
-              up && node.currentTerm !== node.diskTerm ? <TermValue key="m" term={node.currentTerm} /> : '',
+              <ColoredTermNumber key="t" term={node.diskTerm} />,
+              up && node.currentTerm !== node.diskTerm ? <ColoredTermNumber key="m" term={node.currentTerm} /> : '',
             ],
           },
           {
@@ -123,7 +123,7 @@ export function NodeStateTables({ node, time }: { node: NodeFrame; time: Virtual
         ]}
       />
       {up && (
-        <FactTable
+        <FieldValueTable
           title={words.volatile}
           columns={['', '']}
           rows={[
@@ -154,13 +154,13 @@ function LeaderTable({ node }: { node: NodeFrame }) {
   });
   if (peers.length === 0) return null;
   const short = peers.length > 4;
-  const row = (label: string, hint: string, value: (progress: (typeof peers)[number][1]) => ReactNode): FactRow => ({
+  const row = (label: string, hint: string, value: (progress: (typeof peers)[number][1]) => ReactNode): FieldValueRow => ({
     label,
     hint,
     values: peers.map(([, progress]) => value(progress)),
   });
   return (
-    <FactTable
+    <FieldValueTable
       title={words.leader}
       columns={peers.map(([id]) => (
         <strong key={id}>{id}</strong>
@@ -182,7 +182,7 @@ function LeaderTable({ node }: { node: NodeFrame }) {
 function VotesTable({ node }: { node: NodeFrame }) {
   const words = useAllWords().inspector.state;
   return (
-    <FactTable
+    <FieldValueTable
       title={node.role === 'candidate' ? words.candidate : words.preCandidate}
       columns={[words.needs(votesForMajority(node.config))]}
       rows={allVoters(node.config).map((id) => ({ label: words.voteOf(id), values: [words.vote(node.votes[id])] }))}
@@ -195,7 +195,7 @@ function ReadsTable({ node }: { node: NodeFrame }) {
   const words = useAllWords().inspector.reads;
   if (node.reads.length === 0) return null;
   return (
-    <FactTable
+    <FieldValueTable
       title={words.title}
       columns={[words.atIndex, words.confirmed]}
       rows={node.reads.map(({ request, key, mode, readIndex, round }) => ({
@@ -217,7 +217,7 @@ function SessionsTable({ node: { sessions } }: { node: NodeFrame }) {
   const newest = [...sessions].sort(([, a], [, b]) => b.usedAt - a.usedAt);
   const more = newest.length - MAX_LISTED_SESSIONS;
   return (
-    <FactTable
+    <FieldValueTable
       title={words.title}
       columns={[words.last, words.returned, words.entry]}
       rows={[
@@ -238,7 +238,7 @@ function ConfigTable({ node }: { node: NodeFrame }) {
   const { members } = useOnDemandWords();
   const { config, index, committed } = membershipSeenByNode(node);
   return (
-    <FactTable
+    <FieldValueTable
       title={words.title}
       columns={[<span key="s">{words.since(index, committed)}</span>]}
       rows={[
@@ -265,16 +265,16 @@ function SnapshotTable({ node: { snapshot, snapshotDurable, snapshotIndex, snaps
       values: [
         <span key="i">
           {words.indexAndTerm(snapshotIndex)}
-          <TermValue term={snapshotTerm} />
+          <ColoredTermNumber term={snapshotTerm} />
         </span>,
       ],
     },
   ];
-  if (snapshot === null) return <FactTable title={words.title} columns={['']} rows={rows} />;
+  if (snapshot === null) return <FieldValueTable title={words.title} columns={['']} rows={rows} />;
   const { bytes, keys, sessions, config } = snapshot;
   const row = (label: string, value: string) => ({ label, values: [<span key="v">{value}</span>] });
   return (
-    <FactTable
+    <FieldValueTable
       title={words.title}
       columns={['']}
       rows={[
@@ -294,7 +294,7 @@ function IncomingSnapshotTable({ node: { incoming } }: { node: NodeFrame }) {
   if (incoming === null) return null;
   const { leader, lastIncludedIndex, lastIncludedTerm, bytes, total } = incoming;
   return (
-    <FactTable
+    <FieldValueTable
       title={words.incoming}
       columns={[words.from(leader)]}
       rows={[
@@ -303,7 +303,7 @@ function IncomingSnapshotTable({ node: { incoming } }: { node: NodeFrame }) {
           values: [
             <span key="i">
               {words.indexAndTerm(lastIncludedIndex)}
-              <TermValue term={lastIncludedTerm} />
+              <ColoredTermNumber term={lastIncludedTerm} />
             </span>,
           ],
         },

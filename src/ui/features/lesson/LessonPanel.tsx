@@ -45,12 +45,12 @@ import { skipToOutcome } from '../../state/storyNavigation.ts';
 import { showOverlayPage } from '../../state/uiStore.ts';
 import { PredictionStepView } from './Prediction.tsx';
 import { RevealStepView } from './Reveal.tsx';
-import { type LessonView, useDrawnLogOverlay, useLesson } from './useLesson.ts';
+import { type OpenLessonState, usePredictedLogOverlay, useLesson } from './useLesson.ts';
 import styles from './LessonPanel.module.css';
 import body from './StepBody.module.css';
 
 /** Shows the lesson's name, the current step and the estimated time left. */
-function LessonHead({ view: { lesson, at }, card }: { view: LessonView; card: boolean }) {
+function LessonHead({ view: { lesson, at }, card }: { view: OpenLessonState; card: boolean }) {
   const page = usePage();
   const words = useLessonWords();
   const { bar } = useWords().app;
@@ -88,7 +88,7 @@ function LessonHead({ view: { lesson, at }, card }: { view: LessonView; card: bo
 }
 
 /** Renders the navigation buttons (back, replay, skip and continue), which keep their positions from step to step. */
-function LessonFoot({ view }: { view: LessonView }) {
+function LessonFoot({ view }: { view: OpenLessonState }) {
   const page = usePage();
   const words = useLessonWords();
   const { lesson, at, step } = view;
@@ -144,7 +144,7 @@ function LessonFoot({ view }: { view: LessonView }) {
 }
 
 /** Returns whether the step's task has been completed, now or earlier: the right observation chosen, or the goal reached. */
-function useDone({ lesson, at, step }: LessonView): boolean {
+function useDone({ lesson, at, step }: OpenLessonState): boolean {
   const { followUpTries } = useLessonAttempt(lesson.id, at);
   const before = useCourseProgress()[lesson.id]?.done.includes(at) === true;
   const reached = useClusterState((state) => step.kind === 'do' && isPracticeStepDone(step, conditionContextOf(state)));
@@ -227,7 +227,7 @@ function CardFoot({ lesson }: { lesson: CourseLesson }) {
 }
 
 /** Renders a hands-on step: goals that are ticked as the user reaches them, the number of actions taken, and buttons for help. */
-function PracticeStep({ view: { lesson, at }, step }: { view: LessonView; step: TaskLessonStep }) {
+function PracticeStep({ view: { lesson, at }, step }: { view: OpenLessonState; step: TaskLessonStep }) {
   const page = usePage();
   const words = useLessonWords();
   const { help } = useLessonAttempt(lesson.id, at);
@@ -290,7 +290,7 @@ function PracticeStep({ view: { lesson, at }, step }: { view: LessonView; step: 
 }
 
 /** Renders a step's text and question according to its kind. */
-function StepBody({ view }: { view: LessonView }) {
+function StepBody({ view }: { view: OpenLessonState }) {
   const words = useLessonWords();
   const { step } = view;
   switch (step.kind) {
@@ -335,12 +335,12 @@ export function LessonPanel() {
 }
 
 /** Renders the current step's text and buttons. In the calm layout, the top bar replaces the lesson's header. */
-export function LessonContent({ view }: { view: LessonView }) {
+export function LessonContent({ view }: { view: OpenLessonState }) {
   const page = usePage();
   const { lesson, at } = view;
   const card = useIsSummaryShown(lesson.id);
   const phase = useQuestionPhase(lesson.id, at);
-  useDrawnLogOverlay(view);
+  usePredictedLogOverlay(view);
   const { showsFollowUp } = useLessonAttempt(lesson.id, at);
   const words = useLessonWords();
   const calm = useIsCalmPage();

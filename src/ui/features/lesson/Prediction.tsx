@@ -13,7 +13,7 @@ import { updateLessonAttempt, useLessonAttempt, useQuestionPhase } from '../../s
 import { useCluster, useClusterState } from '../../state/PageProvider.tsx';
 import { PredictionOutcome } from './PredictionOutcome.tsx';
 import { AnswerOptions } from './AnswerOptions.tsx';
-import type { LessonView } from './useLesson.ts';
+import type { OpenLessonState } from './useLesson.ts';
 import styles from './Prediction.module.css';
 import stepBodyStyles from './StepBody.module.css';
 import { NumberInputs } from './NumberInputs.tsx';
@@ -112,7 +112,7 @@ function useTerms(id: NodeId): readonly number[] {
 }
 
 /** Shows a prediction question and, once the run plays on, its outcome. */
-export function PredictionStepView({ view: { lesson, at }, step }: { view: LessonView; step: PredictionLessonStep }) {
+export function PredictionStepView({ view: { lesson, at }, step }: { view: OpenLessonState; step: PredictionLessonStep }) {
   const { answer } = useLessonAttempt(lesson.id, at);
   const phase = useQuestionPhase(lesson.id, at);
   const heading = useId();

@@ -30,7 +30,7 @@ import { useCluster, useClusterState, usePage } from '../../state/PageProvider.t
 import { timelineOf, useTimelineState } from '../../state/timelineStore.ts';
 import { PredictionOutcome } from './PredictionOutcome.tsx';
 import { AnswerOptions } from './AnswerOptions.tsx';
-import type { LessonView } from './useLesson.ts';
+import type { OpenLessonState } from './useLesson.ts';
 import styles from './Reveal.module.css';
 import body from './StepBody.module.css';
 
@@ -86,7 +86,7 @@ function RuleMarkers({ rules }: { rules: readonly RevealedRaftRule[] }) {
 }
 
 /** Shows the outcome of the preceding prediction and then, on a separate page, asks what the user observed. */
-export function RevealStepView({ view: { lesson, at }, step }: { view: LessonView; step: RevealAnswerLessonStep }) {
+export function RevealStepView({ view: { lesson, at }, step }: { view: OpenLessonState; step: RevealAnswerLessonStep }) {
   const asked = lesson.steps[at - 1];
   const { answer } = useLessonAttempt(lesson.id, at - 1);
   const plays = useQuestionPhase(lesson.id, at) === 'plays';

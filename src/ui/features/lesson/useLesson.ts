@@ -8,7 +8,7 @@ import { useClusterState } from '../../state/PageProvider.tsx';
 import { setPredictedLog } from '../../state/highlights.ts';
 
 /** The open lesson and its current step. */
-export interface LessonView {
+export interface OpenLessonState {
   readonly lesson: CourseLesson;
   /** The index of the current step, from 0. */
   readonly at: number;
@@ -16,7 +16,7 @@ export interface LessonView {
 }
 
 /** Returns the lesson that the current run belongs to, or null if there is none. */
-export function useLesson(): LessonView | null {
+export function useLesson(): OpenLessonState | null {
   const id = useClusterState(({ story }) => story?.lesson?.id ?? null);
   const at = useClusterState(({ story }) => story?.lesson?.step ?? 0);
   const lesson = id === null ? null : findLesson(id);
@@ -28,7 +28,7 @@ export function useLesson(): LessonView | null {
  * Mirrors the log that the user draws as an answer into the Logs panel, under the node's real log. It stays there after the
  * reveal, for comparison.
  */
-export function useDrawnLogOverlay({ lesson, at, step }: LessonView): void {
+export function usePredictedLogOverlay({ lesson, at, step }: OpenLessonState): void {
   const question = step.kind === 'reveal' ? at - 1 : at;
   const asked = lesson.steps[question];
   const node = asked?.kind === 'predict' && asked.asks.by === 'drawing' ? asked.asks.node : null;

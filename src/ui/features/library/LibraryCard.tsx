@@ -55,14 +55,14 @@ export const TimelineThumbnail = memo(function Picture({ paths, small = false, p
 });
 
 /** Opens a library item, either from the start or, with `resume`, where the user left it. */
-export type OpenItemHandler = (item: LibraryItem, resume: boolean) => void;
+export type OpenLibraryRunHandler = (item: LibraryItem, resume: boolean) => void;
 
 interface CardProps {
   readonly item: LibraryItem;
   readonly mark: StoryBookmark | undefined;
   /** True for the one card that is in the tab order. The arrow keys lead to the others. */
   readonly current: boolean;
-  readonly onOpen: OpenItemHandler;
+  readonly onOpen: OpenLibraryRunHandler;
 }
 
 /** Renders a run's card: its thumbnail, summary, difficulty and duration, and how much of it the user has seen. */
@@ -94,7 +94,7 @@ export const LibraryCard = memo(function Card({ item, mark, current, onOpen }: C
           <span className={styles.meta}>
             <DifficultyLevel level={item.level} />{' '}
             {minutes !== undefined && <span title={library.minutesTitle}>{library.minutes(minutes)}</span>}{' '}
-            <PaperSectionTag sections={item.cites} /> <ProgressBadge mark={mark} />
+            <PaperSectionTag sections={item.cites} /> <StoryProgressBadge mark={mark} />
           </span>
           {item.seenIn !== null && <span className={styles.seenIn}>{zoo.seenIn(item.seenIn)}</span>}
         </span>
@@ -114,7 +114,7 @@ export function ViolatedPropertyTag({ property }: { property: string }) {
 }
 
 /** Shows that a run has been seen to its end, or which chapter was reached. Renders nothing if it was never opened. */
-export function ProgressBadge({ mark }: { mark: StoryBookmark | undefined }) {
+export function StoryProgressBadge({ mark }: { mark: StoryBookmark | undefined }) {
   const words = useLibraryWords().library;
   if (mark === undefined) return null;
   if (!mark.seen) return <span className={styles.seen}>{words.chapter(mark.chapter, mark.of)}</span>;

@@ -12,8 +12,8 @@ import { usePage } from '../../state/PageProvider.tsx';
 import { useLayoutName } from '../../state/layoutStore.ts';
 import { type StoryBookmarks, useBookmarks } from '../../state/storyNavigation.ts';
 import { showOverlayPage } from '../../state/uiStore.ts';
-import { DifficultyLevel, LibraryCard, type OpenItemHandler } from './LibraryCard.tsx';
-import { LibrarySuggestions, ContinueCard, LibraryNav } from './LibrarySidebars.tsx';
+import { DifficultyLevel, LibraryCard, type OpenLibraryRunHandler } from './LibraryCard.tsx';
+import { LibrarySuggestions, ContinueStoryCard, LibraryNav } from './LibrarySidebars.tsx';
 import { type LibraryItem, type LibrarySection, buildLibrarySections } from './librarySections.ts';
 import { RecentRuns, useSavedRuns } from './RecentRuns.tsx';
 import styles from './LibraryPage.module.css';
@@ -24,7 +24,7 @@ interface CardSectionProps {
   readonly marks: StoryBookmarks;
   /** The key of the card that is in the tab order. */
   readonly current: string | null;
-  readonly onOpen: OpenItemHandler;
+  readonly onOpen: OpenLibraryRunHandler;
 }
 
 /** Renders one section of the library, or the search results. */
@@ -148,7 +148,10 @@ export function LibraryPage({ onFile }: { onFile: () => void }) {
   const cards = sections.flatMap(({ items }) => items);
   const current = cards.find(({ key }) => key === chosen) ?? cards[0] ?? null;
 
-  const open = useMemo<OpenItemHandler>(() => (item, resume) => void openBuiltInRun(page, words, item.offered, resume), [page, words]);
+  const open = useMemo<OpenLibraryRunHandler>(
+    () => (item, resume) => void openBuiltInRun(page, words, item.offered, resume),
+    [page, words],
+  );
   const focusCard = () => list.current?.querySelector<HTMLElement>('[data-card][tabindex="0"]')?.focus({ preventScroll: true });
   // Focus a card, so that the arrow keys work immediately.
   useEffect(focusCard, []);
@@ -196,7 +199,7 @@ export function LibraryPage({ onFile }: { onFile: () => void }) {
         </header>
         {layout !== 'desktop' && hits === null && (
           <div className={styles.goOn}>
-            <ContinueCard steps={steps} marks={marks} onOpen={open} />
+            <ContinueStoryCard steps={steps} marks={marks} onOpen={open} />
           </div>
         )}
         <RecentRuns keeping={keeping} rows={rows} query={searchText} />

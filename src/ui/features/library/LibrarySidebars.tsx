@@ -11,8 +11,8 @@ import { useLibraryWords } from '../../state/language.tsx';
 import { usePage } from '../../state/PageProvider.tsx';
 import type { StoryBookmarks } from '../../state/storyNavigation.ts';
 import { showOverlayPage } from '../../state/uiStore.ts';
-import { ViolatedPropertyTag, DifficultyLevel, type OpenItemHandler, TimelineThumbnail, ProgressBadge } from './LibraryCard.tsx';
-import { daysAgo, findLastUnfinished, type LibraryItem, type LibrarySection, findNextUnseen } from './librarySections.ts';
+import { ViolatedPropertyTag, DifficultyLevel, type OpenLibraryRunHandler, TimelineThumbnail, StoryProgressBadge } from './LibraryCard.tsx';
+import { daysAgo, findLastUnfinishedRun, type LibraryItem, type LibrarySection, findNextUnseenRun } from './librarySections.ts';
 import styles from './LibrarySidebars.module.css';
 
 const levels: readonly StoryLevel[] = [1, 2, 3];
@@ -121,18 +121,18 @@ function Row({
  * Offers to resume the most recent unfinished story, or else to open the next unseen run of the course. Renders nothing if all
  * have been seen.
  */
-export function ContinueCard({
+export function ContinueStoryCard({
   steps,
   marks,
   onOpen,
 }: {
   steps: readonly LibrarySection[];
   marks: StoryBookmarks;
-  onOpen: OpenItemHandler;
+  onOpen: OpenLibraryRunHandler;
 }) {
   const words = useLibraryWords().library.goOn;
-  const left = findLastUnfinished(steps, marks);
-  const item = left?.item ?? findNextUnseen(steps, marks);
+  const left = findLastUnfinishedRun(steps, marks);
+  const item = left?.item ?? findNextUnseenRun(steps, marks);
   if (item === null) return null;
   const title = left !== null ? words.title : Object.keys(marks).length === 0 ? words.first : words.next;
   return (
@@ -167,7 +167,7 @@ const SUGGESTED_COMPARISONS = 2;
 interface LibrarySuggestionsProps {
   readonly steps: readonly LibrarySection[];
   readonly marks: StoryBookmarks;
-  readonly onOpen: OpenItemHandler;
+  readonly onOpen: OpenLibraryRunHandler;
   readonly onGo: (id: string) => void;
 }
 
@@ -197,14 +197,14 @@ export function LibrarySuggestions({ steps, marks, onOpen, onGo }: LibrarySugges
   };
   return (
     <>
-      <ContinueCard steps={steps} marks={marks} onOpen={onOpen} />
+      <ContinueStoryCard steps={steps} marks={marks} onOpen={onOpen} />
       {few('zoo', SUGGESTED_BUGS, words.mistakes)}
       {few('sideBySide', SUGGESTED_COMPARISONS, null)}
     </>
   );
 }
 
-function CompactCard({ item, marks, onOpen }: { item: LibraryItem; marks: StoryBookmarks; onOpen: OpenItemHandler }) {
+function CompactCard({ item, marks, onOpen }: { item: LibraryItem; marks: StoryBookmarks; onOpen: OpenLibraryRunHandler }) {
   return (
     <li>
       <button type="button" className={styles.short} onClick={(event) => onOpen(item, event.shiftKey)}>
@@ -217,7 +217,7 @@ function CompactCard({ item, marks, onOpen }: { item: LibraryItem; marks: StoryB
             <ViolatedPropertyTag key={property} property={property} />
           ))}
           {item.breaks.length === 0 && <span className={styles.asideDescription}>{item.summary}</span>}{' '}
-          <ProgressBadge mark={marks[item.key]} />
+          <StoryProgressBadge mark={marks[item.key]} />
         </span>
       </button>
     </li>

@@ -108,7 +108,7 @@ export function buildLibrarySections(words: LibraryWords): LibrarySection[] {
 }
 
 /** Returns the most recently visited run that wasn't seen to its end, or null if there is none. */
-export function findLastUnfinished(
+export function findLastUnfinishedRun(
   steps: readonly LibrarySection[],
   marks: StoryBookmarks,
 ): { readonly item: LibraryItem; readonly mark: StoryBookmark } | null {
@@ -122,7 +122,7 @@ export function findLastUnfinished(
 }
 
 /** Returns the first run of the course that hasn't been seen to its end, or null if all have. */
-export function findNextUnseen(steps: readonly LibrarySection[], marks: StoryBookmarks): LibraryItem | null {
+export function findNextUnseenRun(steps: readonly LibrarySection[], marks: StoryBookmarks): LibraryItem | null {
   const course = steps.flatMap(({ number, items }) => (number === null ? [] : items));
   return course.find(({ key }) => marks[key]?.seen !== true) ?? null;
 }

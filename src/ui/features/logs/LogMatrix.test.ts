@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import { makeEntries, makeFrame, makeNodeFrame } from '../../../session/facts/frame.testkit.ts';
-import { moveSelection } from './LogMatrix.tsx';
+import { moveLogCellSelection } from './LogMatrix.tsx';
 
 const frame = makeFrame([
   makeNodeFrame('S1', { entries: makeEntries([1, 1, 1]) }),
   makeNodeFrame('S2'),
   makeNodeFrame('S3', { role: 'leader', snapshotIndex: 1, entries: makeEntries([1], 1), commitIndex: 2 }),
 ]);
-const press = (key: string, node: string, index: number) => moveSelection(frame, { node, index }, key, 10);
+const press = (key: string, node: string, index: number) => moveLogCellSelection(frame, { node, index }, key, 10);
 
 describe('walking through the entries', () => {
   it('goes along a row and stops at its ends', () => {
@@ -26,12 +26,12 @@ describe('walking through the entries', () => {
   });
 
   it('begins at the leader’s newest committed entry', () => {
-    expect(moveSelection(frame, null, 'ArrowLeft', 10)).toEqual({ node: 'S3', index: 2 });
-    expect(moveSelection(makeFrame([makeNodeFrame('S1', { entries: makeEntries([1, 1, 1]) })]), null, 'End', 10)).toEqual({
+    expect(moveLogCellSelection(frame, null, 'ArrowLeft', 10)).toEqual({ node: 'S3', index: 2 });
+    expect(moveLogCellSelection(makeFrame([makeNodeFrame('S1', { entries: makeEntries([1, 1, 1]) })]), null, 'End', 10)).toEqual({
       node: 'S1',
       index: 3,
     });
-    expect(moveSelection(makeFrame([makeNodeFrame('S1')]), null, 'ArrowLeft', 10)).toBeNull();
+    expect(moveLogCellSelection(makeFrame([makeNodeFrame('S1')]), null, 'ArrowLeft', 10)).toBeNull();
   });
 
   it('leaves every other key alone', () => {

@@ -27,20 +27,27 @@ import { useCluster, useClusterState } from '../../state/PageProvider.tsx';
 import { pointerPositionIn, usePredictedLog, useLessonAnnotations } from '../../state/highlights.ts';
 import { layoutStore } from '../../state/layoutStore.ts';
 import {
-  logColumnsOf,
-  type ColumnWindow,
-  columnWindow,
+  logColumnRangeOf,
+  type VisibleLogColumns,
+  visibleLogColumns,
   columnX,
-  scrollLeftToFollow,
+  scrollLeftFollowingCommit,
   logIndexAtX,
   xAfterColumn,
-  type LogColumns,
+  type LogColumnRange,
   type MatrixSizes,
-  scrollLeftToReveal,
+  scrollLeftForCell,
 } from './geometry.ts';
 import { LogLegend } from './LogLegend.tsx';
-import { visibleLegendItems, legendSampleTerms, buildMatrixModel, encodeRowStatuses, selectedColumns, showsNoOp } from './matrixModel.ts';
-import { ColumnHeaders, MatrixOverlay } from './MatrixOverlay.tsx';
+import {
+  visibleLegendItems,
+  termsForLegendSwatches,
+  buildLogMatrixModel,
+  encodeLogCellStatuses,
+  selectedLogColumns,
+  showsNoOp,
+} from './matrixModel.ts';
+import { LogIndexHeaderRow, MatrixOverlay } from './MatrixOverlay.tsx';
 import { MatrixRow } from './MatrixRow.tsx';
 import styles from './LogMatrix.module.css';
 
@@ -70,16 +77,16 @@ export function LogMatrix({
   const drawn = usePredictedLog();
   const drawnAt = drawn === null ? -1 : frame.nodes.findIndex(({ id }) => id === drawn.node);
   const axis = useAxis(frame.nodes, drawn?.terms.length ?? 0);
-  const model = useMemo(() => buildMatrixModel(frame, sizes, words.need, view, axis), [frame, sizes, words, view, axis]);
+  const model = useMemo(() => buildLogMatrixModel(frame, sizes, words.need, view, axis), [frame, sizes, words, view, axis]);
   // A lesson's annotations can extend past the end of the logs.
   const [annotationEnd, setAnnotationEnd] = useState(0);
   const width = Math.max(model.width, annotationEnd);
   const scroll = useMatrixScroll(axis, sizes, width, model.commit, annotationEnd);
   const { first, last } = scroll.columns;
-  const rows = frame.nodes.map((node) => encodeRowStatuses(frame, node, first, last));
+  const rows = frame.nodes.map((node) => encodeLogCellStatuses(frame, node, first, last));
   const leader = view === 'leader' ? model.leader : null;
   // Read from the store's frame, because messages in flight can change while the nodes stay the same.
-  const band = useClusterState((state) => selectedColumns(state.frame, state.selection), 'shallow');
+  const band = useClusterState((state) => selectedLogColumns(state.frame, state.selection), 'shallow');
   const events = useMatrixEvents(frame, axis, sizes, scroll.reveal);
   const rowsHeight = (frame.nodes.length + (drawnAt === -1 ? 0 : 1)) * sizes.rowPitch;
   const height = sizes.columnHeaderHeight + rowsHeight + sizes.footerHeight;
@@ -127,7 +134,7 @@ export function LogMatrix({
                 }}
               />
             )}
-            <ColumnHeaders
+            <LogIndexHeaderRow
               plain={plain}
               frame={frame}
               view={view}
@@ -174,7 +181,7 @@ export function LogMatrix({
       <LogLegend
         items={visibleLegendItems(frame, rows, leader !== null && frame.nodes.length > 1)}
         term={model.leader?.currentTerm ?? highestTerm(frame)}
-        terms={legendSampleTerms(frame, rows, first)}
+        terms={termsForLegendSwatches(frame, rows, first)}
         noOp={showsNoOp(frame, first, last)}
       />
     </>
@@ -185,8 +192,8 @@ export function LogMatrix({
  * Returns the range of columns, as the same object for as long as it is unchanged. `drawn` is the length of the log that the user
  * has predicted in a lesson.
  */
-function useAxis(nodes: readonly NodeFrame[], drawn: number): LogColumns {
-  const { base, last: end, hasSnapshot } = logColumnsOf(nodes);
+function useAxis(nodes: readonly NodeFrame[], drawn: number): LogColumnRange {
+  const { base, last: end, hasSnapshot } = logColumnRangeOf(nodes);
   const last = Math.max(end, drawn + 1);
   return useMemo(() => ({ base, last, hasSnapshot }), [base, last, hasSnapshot]);
 }
@@ -195,7 +202,7 @@ function useAxis(nodes: readonly NodeFrame[], drawn: number): LogColumns {
  * Returns the handlers for selecting by click or key, hovering, and dragging sideways. Hovering moves the highlight directly in
  * the DOM, without a React render.
  */
-function useMatrixEvents(frame: Frame, axis: LogColumns, sizes: MatrixSizes, reveal: (index: number) => void) {
+function useMatrixEvents(frame: Frame, axis: LogColumnRange, sizes: MatrixSizes, reveal: (index: number) => void) {
   const cluster = useCluster();
   const hoverBand = useRef<HTMLDivElement>(null);
   const pan = useDragPan();
@@ -226,7 +233,7 @@ function useMatrixEvents(frame: Frame, axis: LogColumns, sizes: MatrixSizes, rev
       const { selection } = cluster.store.getState();
       const from: CellPosition | null = selection?.kind === 'entry' ? selection : null;
       const page = Math.floor((event.currentTarget.clientWidth - sizes.rowHeaderWidth) / sizes.column);
-      const to = moveSelection(frame, from, event.key, page);
+      const to = moveLogCellSelection(frame, from, event.key, page);
       if (to === null) return;
       event.preventDefault();
       event.stopPropagation();
@@ -296,13 +303,13 @@ export interface CellPosition {
  * Returns the cell to select when a navigation key is pressed with `from` selected. `page` is the number of columns that Page Up
  * and Page Down move. Null if the key isn't a navigation key, or if there is no entry to select.
  */
-export function moveSelection(frame: Frame, from: CellPosition | null, key: string, page: number): CellPosition | null {
+export function moveLogCellSelection(frame: Frame, from: CellPosition | null, key: string, page: number): CellPosition | null {
   const step = stepOf(key, page);
   if (step === null) return null;
   const at = from === null ? -1 : frame.nodes.findIndex((node) => node.id === from.node);
   if (from === null || at < 0) {
     const start = initialCell(frame);
-    return start === null || Number.isFinite(step.columns) ? start : moveSelection(frame, start, key, page);
+    return start === null || Number.isFinite(step.columns) ? start : moveLogCellSelection(frame, start, key, page);
   }
   if (step.rows === 0) return nearestCell(frame.nodes[at], from.index + step.columns);
   for (let row = at + step.rows; row >= 0 && row < frame.nodes.length; row += step.rows) {
@@ -357,9 +364,9 @@ function nearestCell(node: NodeFrame | undefined, index: number): CellPosition |
 
 // The scroll state of the log matrix. The matrix follows the commit line until the user scrolls it.
 
-export interface MatrixScroll {
+export interface LogMatrixScrollState {
   readonly scroller: RefObject<HTMLDivElement | null>;
-  readonly columns: ColumnWindow;
+  readonly columns: VisibleLogColumns;
   readonly following: boolean;
   readonly follow: () => void;
   readonly onScroll: () => void;
@@ -371,19 +378,19 @@ export interface MatrixScroll {
 const ROUNDING_PX = 2;
 
 function useMatrixScroll(
-  axis: LogColumns,
+  axis: LogColumnRange,
   sizes: MatrixSizes,
   contentWidth: number,
   commit: LogIndex,
   /** The right edge of a lesson's annotations in px, which is kept in view. 0 if there are none. */
   annotationEnd: number,
-): MatrixScroll {
+): LogMatrixScrollState {
   const scroller = useRef<HTMLDivElement>(null);
   const expected = useRef(0);
   const [following, setFollowing] = useState(true);
   const [scrollLeft, setScrollLeft] = useState(0);
   const width = useAxisWidth(scroller, sizes.rowHeaderWidth);
-  const columns = columnWindow(axis, sizes, scrollLeft, width);
+  const columns = visibleLogColumns(axis, sizes, scrollLeft, width);
 
   const moveTo = useCallback((left: number) => {
     const element = scroller.current;
@@ -395,14 +402,14 @@ function useMatrixScroll(
 
   const line = xAfterColumn(axis, sizes, commit);
   useLayoutEffect(() => {
-    if (following && width > 0) moveTo(Math.max(scrollLeftToFollow(line, contentWidth, width), annotationEnd - width));
+    if (following && width > 0) moveTo(Math.max(scrollLeftFollowingCommit(line, contentWidth, width), annotationEnd - width));
   }, [following, line, contentWidth, annotationEnd, width, moveTo]);
 
   const onScroll = () => {
     const left = scroller.current?.scrollLeft ?? 0;
     if (Math.abs(left - expected.current) > ROUNDING_PX) setFollowing(false);
     expected.current = left;
-    const next = columnWindow(axis, sizes, left, width);
+    const next = visibleLogColumns(axis, sizes, left, width);
     if (next.first !== columns.first || next.last !== columns.last || next.firstVisible !== columns.firstVisible) {
       setScrollLeft(left);
     }
@@ -410,7 +417,7 @@ function useMatrixScroll(
 
   const reveal = (index: LogIndex) => {
     const left = scroller.current?.scrollLeft ?? 0;
-    const target = scrollLeftToReveal(axis, sizes, index, left, width);
+    const target = scrollLeftForCell(axis, sizes, index, left, width);
     if (target === left) return;
     setFollowing(false);
     moveTo(target);

@@ -8,8 +8,8 @@ import { OneShotAnimation, type StyleAnimation } from '../../components/Animated
 import { termColorVars } from '../../components/termColors.ts';
 import { useAllWords } from '../../state/language.tsx';
 import type { AnimationGate } from '../../state/motion.ts';
-import { columnX, xAfterColumn, type LogColumns, type MatrixSizes, TERM_ONLY_CELL_WIDTH } from './geometry.ts';
-import { decodeCellStatus } from './matrixModel.ts';
+import { columnX, xAfterColumn, type LogColumnRange, type MatrixSizes, TERM_ONLY_CELL_WIDTH } from './geometry.ts';
+import { decodeLogCellStatus } from './matrixModel.ts';
 import logCellStyles from './LogCell.module.css';
 import styles from './LogRow.module.css';
 
@@ -131,7 +131,7 @@ function TruncatedCells({
 
 export interface LogCellsProps {
   node: NodeFrame;
-  axis: LogColumns;
+  axis: LogColumnRange;
   sizes: MatrixSizes;
   first: LogIndex;
   last: LogIndex;
@@ -151,7 +151,7 @@ export const LogCells = memo(function LogCells(props: LogCellsProps) {
   const cells = [];
   for (let index = first; index <= last; index += 1) {
     const entry = logEntryAt(node, index);
-    const fate = decodeCellStatus(statuses, index - first);
+    const fate = decodeLogCellStatus(statuses, index - first);
     if (entry === null || fate === null) continue;
     cells.push(
       <LogCell
@@ -213,7 +213,7 @@ function sameCells(before: LogCellsProps, now: LogCellsProps): boolean {
 }
 
 /** Returns the extent of the line that runs from the start of the log to the end of the last applied entry. */
-function appliedSpan(axis: LogColumns, sizes: MatrixSizes, applied: LogIndex): { left: number; width: number } {
+function appliedSpan(axis: LogColumnRange, sizes: MatrixSizes, applied: LogIndex): { left: number; width: number } {
   const left = axis.hasSnapshot ? 0 : columnX(axis, sizes, axis.base + 1);
   return { left, width: Math.max(8, xAfterColumn(axis, sizes, applied) - left) };
 }
@@ -222,7 +222,7 @@ function appliedSpan(axis: LogColumns, sizes: MatrixSizes, applied: LogIndex): {
 const WIDE_SNAPSHOT_PX = 150;
 
 /** Renders the block that replaces the compacted entries, from the left edge to the snapshot's last index. */
-function Snapshot({ node, axis, sizes }: { node: NodeFrame; axis: LogColumns; sizes: MatrixSizes }) {
+function Snapshot({ node, axis, sizes }: { node: NodeFrame; axis: LogColumnRange; sizes: MatrixSizes }) {
   const words = useAllWords().logs;
   const width = columnX(axis, sizes, node.snapshotIndex + 1) - (sizes.column - sizes.cell) - 1;
   // An exported image may start at a column after the snapshot.

@@ -11,13 +11,13 @@ import { termColorVars } from '../../components/termColors.ts';
 import { useAllWords, useLessonWords } from '../../state/language.tsx';
 import { useClusterState } from '../../state/PageProvider.tsx';
 import type { PredictedLog, LessonAnnotations } from '../../state/highlights.ts';
-import { columnX, xAfterColumn, type LogColumns, type MatrixSizes } from './geometry.ts';
+import { columnX, xAfterColumn, type LogColumnRange, type MatrixSizes } from './geometry.ts';
 import { LogCellContent } from './LogRow.tsx';
 import styles from './LogsLessonLayer.module.css';
 
 interface MatrixLayout {
   readonly frame: Frame;
-  readonly axis: LogColumns;
+  readonly axis: LogColumnRange;
   readonly sizes: MatrixSizes;
   /** The height of the commit line, in px. */
   readonly height: number;
@@ -154,7 +154,7 @@ export function PredictedLogRow({
 }: {
   drawn: PredictedLog;
   node: NodeFrame;
-  axis: LogColumns;
+  axis: LogColumnRange;
   sizes: MatrixSizes;
 }) {
   const words = useAllWords().logs;

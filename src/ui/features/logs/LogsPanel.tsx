@@ -6,7 +6,7 @@ import { currentLeader } from '../../../session/facts/clusterFacts.ts';
 import type { ReplicaCountingMode } from '../../../session/facts/entryCopies.ts';
 import { GlossaryWord } from '../../components/GlossaryText.tsx';
 import { useLayoutName, useMediaQuery } from '../../state/layoutStore.ts';
-import { logColumnsOf, chooseCellWidth, matrixSizesFor } from './geometry.ts';
+import { logColumnRangeOf, chooseCellWidth, matrixSizesFor } from './geometry.ts';
 import { LogMatrix } from './LogMatrix.tsx';
 import styles from './LogsPanel.module.css';
 import { useElementSize } from '../../state/useElementSize.ts';
@@ -34,7 +34,7 @@ export function LogsPanel() {
   const narrow = mobile || layout === 'laptop';
   const count = frame.nodes.length;
   const panel = useRef<HTMLElement>(null);
-  const { base, last, hasSnapshot } = logColumnsOf(frame.nodes);
+  const { base, last, hasSnapshot } = logColumnRangeOf(frame.nodes);
   // The snapshot slot, if there is one, counts as one more column below.
   const width = useElementSize(panel)?.width ?? 0;
   // If no entry has a command, allow narrow cells that show only the term, so that more entries fit.

@@ -9,22 +9,28 @@ import { useAllWords } from '../../state/language.tsx';
 import type { AnimationGate } from '../../state/motion.ts';
 import { useClusterState } from '../../state/PageProvider.tsx';
 import { useFrameIgnoringTimers } from '../../state/timelineStore.ts';
-import type { logColumnsOf, chooseCellWidth, MatrixSizes, matrixSizesFor } from './geometry.ts';
+import type { logColumnRangeOf, chooseCellWidth, MatrixSizes, matrixSizesFor } from './geometry.ts';
 import type { LogLegend } from './LogLegend.tsx';
-import type { visibleLegendItems, legendSampleTerms, MatrixModel, buildMatrixModel, encodeRowStatuses } from './matrixModel.ts';
-import type { ColumnHeaders, MatrixOverlay } from './MatrixOverlay.tsx';
+import type {
+  visibleLegendItems,
+  termsForLegendSwatches,
+  LogMatrixModel,
+  buildLogMatrixModel,
+  encodeLogCellStatuses,
+} from './matrixModel.ts';
+import type { LogIndexHeaderRow, MatrixOverlay } from './MatrixOverlay.tsx';
 import type { MatrixRow } from './MatrixRow.tsx';
 import styles from './LogsPicture.module.css';
 
 /** The Logs panel's components and helpers. They are passed in, because they are part of the panel's lazily loaded chunk. */
 interface LogMatrixParts extends MatrixLayoutFunctions {
   readonly visibleLegendItems: typeof visibleLegendItems;
-  readonly legendSampleTerms: typeof legendSampleTerms;
+  readonly legendSampleTerms: typeof termsForLegendSwatches;
   readonly LogLegend: typeof LogLegend;
-  readonly ColumnHeaders: typeof ColumnHeaders;
+  readonly ColumnHeaders: typeof LogIndexHeaderRow;
   readonly MatrixOverlay: typeof MatrixOverlay;
   readonly MatrixRow: typeof MatrixRow;
-  readonly encodeRowStatuses: typeof encodeRowStatuses;
+  readonly encodeRowStatuses: typeof encodeLogCellStatuses;
 }
 
 const NO_MOTION: AnimationGate = { open: false };
@@ -97,14 +103,14 @@ export function LogsPicture({
 
 /** The log matrix's layout functions. They are passed in, because they are part of the Logs panel's lazily loaded chunk. */
 export interface MatrixLayoutFunctions {
-  readonly logColumnsOf: typeof logColumnsOf;
+  readonly logColumnsOf: typeof logColumnRangeOf;
   readonly chooseCellWidth: typeof chooseCellWidth;
-  readonly buildMatrixModel: typeof buildMatrixModel;
+  readonly buildMatrixModel: typeof buildLogMatrixModel;
   readonly matrixSizesFor: typeof matrixSizesFor;
 }
 
 export interface LogsPictureLayout {
-  readonly model: MatrixModel;
+  readonly model: LogMatrixModel;
   readonly sizes: MatrixSizes;
   /** The number of log indexes left out before the first column. `after` counts those after the last. */
   readonly before: number;
@@ -124,9 +130,9 @@ export function layOutLogsPicture(
   const all = logColumnsOf(frame.nodes);
   const sizes = matrixSizesFor(frame.nodes.length, chooseCellWidth(width, all.last - all.base + (all.hasSnapshot ? 1 : 0), false), 'tall');
   const maxColumns = Math.floor((width - sizes.rowHeaderWidth) / sizes.column);
-  const modelOf = (base: LogIndex, last: LogIndex): MatrixModel =>
+  const modelOf = (base: LogIndex, last: LogIndex): LogMatrixModel =>
     buildMatrixModel(frame, sizes, formatCommitBlocker, 'leader', { base, last, hasSnapshot: all.hasSnapshot && base === all.base });
-  const fits = (model: MatrixModel): boolean => sizes.rowHeaderWidth + model.width <= width;
+  const fits = (model: LogMatrixModel): boolean => sizes.rowHeaderWidth + model.width <= width;
   // The latest start that still includes the last committed entry.
   const latest = Math.max(all.base, highestCommittedIndex(frame) - 1);
   let base = Math.min(latest, Math.max(all.base, all.last - maxColumns));

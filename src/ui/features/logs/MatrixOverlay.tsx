@@ -8,8 +8,8 @@ import { type ReplicaCountingMode, votersOf } from '../../../session/facts/entry
 import type { DoomedEntryBlock } from '../../../session/facts/logFacts.ts';
 import { termColorVars } from '../../components/termColors.ts';
 import { useAllWords } from '../../state/language.tsx';
-import { columnX, type LogColumns, type MatrixSizes } from './geometry.ts';
-import { doomedBracketX, encodeCopies, type MatrixModel } from './matrixModel.ts';
+import { columnX, type LogColumnRange, type MatrixSizes } from './geometry.ts';
+import { doomedEntriesBracketX, encodeVotersHoldingEntry, type LogMatrixModel } from './matrixModel.ts';
 import styles from './MatrixOverlay.module.css';
 import logMatrixStyles from './LogMatrix.module.css';
 
@@ -79,7 +79,7 @@ export function MatrixOverlay({
   drawnAt,
 }: {
   frame: Frame;
-  model: MatrixModel;
+  model: LogMatrixModel;
   sizes: MatrixSizes;
   height: number;
   /** The row under which the user's predicted log is inserted, or -1 if there is none. */
@@ -113,7 +113,7 @@ export function MatrixOverlay({
             key={`${run.fromRow} ${run.from}`}
             run={run}
             term={node === undefined ? 0 : (logEntryAt(node, run.from)?.term ?? 0)}
-            x={doomedBracketX(model.axis, sizes, run)}
+            x={doomedEntriesBracketX(model.axis, sizes, run)}
             top={rowTop(run.fromRow)}
             height={rowTop(run.toRow) - rowTop(run.fromRow) + sizes.cellHeight}
             words={{ top: Math.floor((run.toRow - run.fromRow) / 2) * sizes.rowPitch, height: sizes.cellHeight }}
@@ -174,7 +174,7 @@ function CopyIndicators({ copies }: { copies: string }) {
  * Renders the header row of the log matrix: each log index, and which voters have its entry. `view` selects between the leader's
  * knowledge and the real state of the disks.
  */
-export function ColumnHeaders({
+export function LogIndexHeaderRow({
   frame,
   view,
   leader,
@@ -187,7 +187,7 @@ export function ColumnHeaders({
   frame: Frame;
   view: ReplicaCountingMode;
   leader: NodeFrame | null;
-  axis: LogColumns;
+  axis: LogColumnRange;
   sizes: MatrixSizes;
   first: LogIndex;
   last: LogIndex;
@@ -198,7 +198,7 @@ export function ColumnHeaders({
   const known = view === 'leader' ? leader : null;
   const heads = [];
   for (let index = first; index <= last; index += 1) {
-    const copies = encodeCopies(frame, index, known === null ? 'disks' : 'leader');
+    const copies = encodeVotersHoldingEntry(frame, index, known === null ? 'disks' : 'leader');
     heads.push(
       <ColumnHeader
         key={index}

@@ -12,9 +12,9 @@ import { termColorVars } from '../../components/termColors.ts';
 import { useAllWords } from '../../state/language.tsx';
 import type { AnimationGate } from '../../state/motion.ts';
 import { useCluster } from '../../state/PageProvider.tsx';
-import { type ColumnWindow, columnX, type LogColumns, type MatrixSizes } from './geometry.ts';
+import { type VisibleLogColumns, columnX, type LogColumnRange, type MatrixSizes } from './geometry.ts';
 import { LogCells } from './LogRow.tsx';
-import { violatingIndexes } from './matrixModel.ts';
+import { violatingEntryIndexes } from './matrixModel.ts';
 import styles from './MatrixRow.module.css';
 import logMatrixStyles from './LogMatrix.module.css';
 
@@ -68,7 +68,7 @@ interface MarkProps {
   leader: NodeId;
   term: Term;
   peer: NodeId;
-  axis: LogColumns;
+  axis: LogColumnRange;
   sizes: MatrixSizes;
 }
 
@@ -157,9 +157,9 @@ export function MatrixRow({
   frame: Frame;
   node: NodeFrame;
   leader: NodeFrame | null;
-  axis: LogColumns;
+  axis: LogColumnRange;
   sizes: MatrixSizes;
-  columns: ColumnWindow;
+  columns: VisibleLogColumns;
   statuses: string;
   selection: ClusterSelection | null;
   gate: AnimationGate;
@@ -191,7 +191,7 @@ export function MatrixRow({
           last={columns.last}
           statuses={statuses}
           selected={selection?.kind === 'entry' && selection.node === node.id ? selection.index : null}
-          broken={violatingIndexes(frame, node.id)}
+          broken={violatingEntryIndexes(frame, node.id)}
           gate={gate}
         />
         {leader !== null && progress !== undefined && (

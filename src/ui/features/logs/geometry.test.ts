@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest';
 import { makeEntries, makeNodeFrame } from '../../../session/facts/frame.testkit.ts';
 import {
-  logColumnsOf,
+  logColumnRangeOf,
   chooseCellWidth,
-  columnWindow,
+  visibleLogColumns,
   columnX,
-  scrollLeftToFollow,
+  scrollLeftFollowingCommit,
   logIndexAtX,
   xAfterColumn,
-  scrollLeftToReveal,
+  scrollLeftForCell,
   matrixSizesFor,
 } from './geometry.ts';
 
@@ -28,8 +28,8 @@ describe('the axis', () => {
   it('begins after what every node has compacted and ends with the next free slot', () => {
     const compacted = makeNodeFrame('S1', { snapshotIndex: 12, entries: makeEntries([1, 1], 12) });
     const older = makeNodeFrame('S2', { snapshotIndex: 4, entries: makeEntries([1], 4) });
-    expect(logColumnsOf([compacted, older])).toEqual({ base: 4, last: 15, hasSnapshot: true });
-    expect(logColumnsOf([makeNodeFrame('S1')])).toEqual({ base: 0, last: 1, hasSnapshot: false });
+    expect(logColumnRangeOf([compacted, older])).toEqual({ base: 4, last: 15, hasSnapshot: true });
+    expect(logColumnRangeOf([makeNodeFrame('S1')])).toEqual({ base: 0, last: 1, hasSnapshot: false });
   });
 
   it('puts the first column after the snapshot slot, and at the left end without one', () => {
@@ -59,7 +59,7 @@ describe('the axis', () => {
 describe('the columns in the document', () => {
   it('cover the view and little more, wherever a long log is scrolled', () => {
     for (const scrollLeft of [0, 1, 43, 44, 4_321, 219_999, 439_000]) {
-      const { first, last, firstVisible } = columnWindow(long, sizes, scrollLeft, 430);
+      const { first, last, firstVisible } = visibleLogColumns(long, sizes, scrollLeft, 430);
       expect(columnX(long, sizes, first)).toBeLessThanOrEqual(Math.max(scrollLeft, columnX(long, sizes, 1)));
       expect(columnX(long, sizes, last + 1)).toBeGreaterThanOrEqual(Math.min(scrollLeft + 430, columnX(long, sizes, long.last + 1)));
       expect(last - first).toBeLessThan(35);
@@ -68,35 +68,35 @@ describe('the columns in the document', () => {
   });
 
   it('stay within the log', () => {
-    expect(columnWindow(axis, sizes, 0, 2_000)).toMatchObject({ first: 13, last: 20 });
+    expect(visibleLogColumns(axis, sizes, 0, 2_000)).toMatchObject({ first: 13, last: 20 });
   });
 
   it('change seldom while scrolling', () => {
     const seen = new Set<number>();
-    for (let x = 10_000; x < 10_000 + 44 * 40; x += 1) seen.add(columnWindow(long, sizes, x, 430).first);
+    for (let x = 10_000; x < 10_000 + 44 * 40; x += 1) seen.add(visibleLogColumns(long, sizes, x, 430).first);
     expect(seen.size).toBeLessThanOrEqual(12);
   });
 });
 
 describe('following the commit line', () => {
   it('shows the end of a log that is hardly longer than the line', () => {
-    expect(scrollLeftToFollow(1_000, 1_100, 400)).toBe(700);
+    expect(scrollLeftFollowingCommit(1_000, 1_100, 400)).toBe(700);
   });
 
   it('keeps the line in the middle when much lies beyond it', () => {
-    expect(scrollLeftToFollow(1_000, 50_000, 400)).toBe(800);
+    expect(scrollLeftFollowingCommit(1_000, 50_000, 400)).toBe(800);
   });
 
   it('does not scroll what fits', () => {
-    expect(scrollLeftToFollow(100, 300, 400)).toBe(0);
+    expect(scrollLeftFollowingCommit(100, 300, 400)).toBe(0);
   });
 });
 
 describe('revealing a cell', () => {
   it('scrolls only when it is out of view', () => {
-    expect(scrollLeftToReveal(long, sizes, 50, 44 * 45, 440)).toBe(44 * 45);
-    expect(scrollLeftToReveal(long, sizes, 50, 44 * 60, 440)).toBe(columnX(long, sizes, 49));
-    expect(scrollLeftToReveal(long, sizes, 100, 0, 440)).toBe(columnX(long, sizes, 102) - 440);
-    expect(scrollLeftToReveal(long, sizes, 1, 500, 440)).toBe(0);
+    expect(scrollLeftForCell(long, sizes, 50, 44 * 45, 440)).toBe(44 * 45);
+    expect(scrollLeftForCell(long, sizes, 50, 44 * 60, 440)).toBe(columnX(long, sizes, 49));
+    expect(scrollLeftForCell(long, sizes, 100, 0, 440)).toBe(columnX(long, sizes, 102) - 440);
+    expect(scrollLeftForCell(long, sizes, 1, 500, 440)).toBe(0);
   });
 });

@@ -53,10 +53,10 @@ export function chooseCellWidth(width: number, columns: number, narrow: boolean,
  * The height class of the browser window. `tall` allows the full row spacing. `low` is typical of a projector, where five rows
  * must be as compact as possible.
  */
-export type WindowHeight = 'tall' | 'usual' | 'low';
+export type WindowHeightClass = 'tall' | 'usual' | 'low';
 
 /** Returns the dimensions of the log matrix. Rows are closer together for more nodes and in lower windows. */
-export function matrixSizesFor(nodes: number, cell: number, window: WindowHeight): MatrixSizes {
+export function matrixSizesFor(nodes: number, cell: number, window: WindowHeightClass): MatrixSizes {
   return {
     rowHeaderWidth: ROW_HEADER_WIDTH,
     snapshot: 42,
@@ -69,7 +69,7 @@ export function matrixSizesFor(nodes: number, cell: number, window: WindowHeight
   };
 }
 
-function pitchFor(nodes: number, window: WindowHeight): number {
+function pitchFor(nodes: number, window: WindowHeightClass): number {
   if (nodes <= 3) return 61;
   if (window === 'low') return 46;
   if (nodes <= 5) return window === 'tall' ? 61 : 51;
@@ -77,7 +77,7 @@ function pitchFor(nodes: number, window: WindowHeight): number {
 }
 
 /** The range of log indexes that the matrix has columns for. */
-export interface LogColumns {
+export interface LogColumnRange {
   /** The index before the first column. Every node has compacted its log up to here. */
   readonly base: LogIndex;
   /** The index of the last column, which is the next free slot of the longest log. */
@@ -87,7 +87,7 @@ export interface LogColumns {
 }
 
 /** Returns the range of columns needed to show the logs of all these nodes. */
-export function logColumnsOf(nodes: readonly NodeFrame[]): LogColumns {
+export function logColumnRangeOf(nodes: readonly NodeFrame[]): LogColumnRange {
   const base = nodes.length === 0 ? 0 : Math.min(...nodes.map((node) => node.snapshotIndex));
   return {
     base,
@@ -97,24 +97,24 @@ export function logColumnsOf(nodes: readonly NodeFrame[]): LogColumns {
 }
 
 /** Returns the x of the left edge of the cell for `index`. */
-export function columnX(axis: LogColumns, sizes: MatrixSizes, index: LogIndex): number {
+export function columnX(axis: LogColumnRange, sizes: MatrixSizes, index: LogIndex): number {
   return (axis.hasSnapshot ? sizes.snapshot : MARGIN) + (index - axis.base - 1) * sizes.column;
 }
 
 /** Returns the x of a vertical line just after the cell for `index`, such as the commit line. */
-export function xAfterColumn(axis: LogColumns, sizes: MatrixSizes, index: LogIndex): number {
+export function xAfterColumn(axis: LogColumnRange, sizes: MatrixSizes, index: LogIndex): number {
   return columnX(axis, sizes, index + 1) - 2.25;
 }
 
 /** Returns the log index of the column at `x`, or null if `x` is outside the columns. */
-export function logIndexAtX(axis: LogColumns, sizes: MatrixSizes, x: number): LogIndex | null {
+export function logIndexAtX(axis: LogColumnRange, sizes: MatrixSizes, x: number): LogIndex | null {
   const start = columnX(axis, sizes, axis.base + 1);
   const index = axis.base + 1 + Math.floor((x - start) / sizes.column);
   return index <= axis.base || index > axis.last ? null : index;
 }
 
 /** The columns of the log matrix to render at the current scroll position. */
-export interface ColumnWindow {
+export interface VisibleLogColumns {
   /** The first column to render. The range extends a little past both edges of the visible area. */
   readonly first: LogIndex;
   readonly last: LogIndex;
@@ -127,7 +127,7 @@ const WINDOW_STEP = 4;
 const OVERSCAN_COLUMNS = 6;
 
 /** Returns the columns to render when the matrix is scrolled by `scrollLeft` px and `width` px of it are visible. */
-export function columnWindow(axis: LogColumns, sizes: MatrixSizes, scrollLeft: number, width: number): ColumnWindow {
+export function visibleLogColumns(axis: LogColumnRange, sizes: MatrixSizes, scrollLeft: number, width: number): VisibleLogColumns {
   const start = columnX(axis, sizes, axis.base + 1);
   const left = (scrollLeft - start) / sizes.column;
   const right = (scrollLeft + width - start) / sizes.column;
@@ -145,14 +145,14 @@ export function columnWindow(axis: LogColumns, sizes: MatrixSizes, scrollLeft: n
  * Returns the scroll position for following the commit line. It shows as much as possible after the line, while keeping at least
  * half of the view for the entries before it.
  */
-export function scrollLeftToFollow(lineAt: number, contentWidth: number, width: number): number {
+export function scrollLeftFollowingCommit(lineAt: number, contentWidth: number, width: number): number {
   const showEnd = contentWidth - width;
   const keepHistory = lineAt - width / 2;
   return Math.max(0, Math.round(Math.min(showEnd, keepHistory)));
 }
 
 /** Returns the scroll position that brings the cell for `index` into view, or the current position if it is already visible. */
-export function scrollLeftToReveal(axis: LogColumns, sizes: MatrixSizes, index: LogIndex, scrollLeft: number, width: number): number {
+export function scrollLeftForCell(axis: LogColumnRange, sizes: MatrixSizes, index: LogIndex, scrollLeft: number, width: number): number {
   const left = columnX(axis, sizes, index);
   if (left < scrollLeft) return Math.max(0, left - sizes.column);
   if (left + sizes.column > scrollLeft + width) return left + 2 * sizes.column - width;

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { makeEntries, makeFrame, makeNodeFrame } from '../../../session/facts/frame.testkit.ts';
-import { decodeCellStatus, visibleLegendItems, encodeRowStatuses } from './matrixModel.ts';
+import { decodeLogCellStatus, visibleLegendItems, encodeLogCellStatuses } from './matrixModel.ts';
 
 const leader = makeNodeFrame('S1', {
   role: 'leader',
@@ -15,19 +15,19 @@ const frame = makeFrame([leader, slowDisk, stray]);
 
 describe('the cells of a row', () => {
   it('are one letter a column, blank where there is nothing', () => {
-    expect(encodeRowStatuses(frame, leader, 1, 5)).toBe('ccdm ');
-    expect(encodeRowStatuses(frame, slowDisk, 1, 3)).toBe('ch ');
-    expect(encodeRowStatuses(frame, stray, 1, 3)).toBe('cx ');
+    expect(encodeLogCellStatuses(frame, leader, 1, 5)).toBe('ccdm ');
+    expect(encodeLogCellStatuses(frame, slowDisk, 1, 3)).toBe('ch ');
+    expect(encodeLogCellStatuses(frame, stray, 1, 3)).toBe('cx ');
   });
 
   it('are blank under a snapshot, which is drawn as one', () => {
     const compacted = makeNodeFrame('S1', { snapshotIndex: 2, snapshotTerm: 1, entries: makeEntries([1], 2), commitIndex: 3 });
-    expect(encodeRowStatuses(makeFrame([compacted]), compacted, 1, 4)).toBe('  c ');
+    expect(encodeLogCellStatuses(makeFrame([compacted]), compacted, 1, 4)).toBe('  c ');
   });
 
   it('can be read back', () => {
-    expect([0, 1, 2].map((at) => decodeCellStatus('hx ', at))).toEqual(['committedHere', 'doomed', null]);
-    expect(decodeCellStatus('c', 5)).toBeNull();
+    expect([0, 1, 2].map((at) => decodeLogCellStatus('hx ', at))).toEqual(['committedHere', 'doomed', null]);
+    expect(decodeLogCellStatus('c', 5)).toBeNull();
   });
 });
 

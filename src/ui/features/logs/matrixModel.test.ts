@@ -3,7 +3,7 @@ import { makeEntries, makeFrame, makeNodeFrame } from '../../../session/facts/fr
 import type { Envelope } from '../../../trace/event.ts';
 import { logMatrixWords } from '../../../i18n/en/logWords.ts';
 import { columnX, matrixSizesFor } from './geometry.ts';
-import { violatingIndexes, encodeCopies, buildMatrixModel, selectedColumns } from './matrixModel.ts';
+import { violatingEntryIndexes, encodeVotersHoldingEntry, buildLogMatrixModel, selectedLogColumns } from './matrixModel.ts';
 
 const sizes = matrixSizesFor(3, 41, 'tall');
 const leader = makeNodeFrame('S1', { role: 'leader', currentTerm: 3, entries: makeEntries([1, 3]), commitIndex: 1 });
@@ -12,24 +12,24 @@ const frame = makeFrame([leader, other, makeNodeFrame('S3')]);
 
 describe('the matrix', () => {
   it('has its line after the committed index and says what the next one needs', () => {
-    const model = buildMatrixModel(frame, sizes, logMatrixWords.need, 'leader');
+    const model = buildLogMatrixModel(frame, sizes, logMatrixWords.need, 'leader');
     expect(model.commit).toBe(1);
     expect(model.commitCaption).toBe('needs 1 more');
     expect(model.leader?.id).toBe('S1');
   });
 
   it('is wide enough for every column and for the notes beside the last ones', () => {
-    const model = buildMatrixModel(frame, sizes, logMatrixWords.need, 'leader');
+    const model = buildLogMatrixModel(frame, sizes, logMatrixWords.need, 'leader');
     expect(model.axis.last).toBe(4);
     expect(model.width).toBeGreaterThanOrEqual(columnX(model.axis, sizes, 5));
     expect(model.width).toBeGreaterThan(columnX(model.axis, sizes, 4) + 90);
   });
 
   it('has pips where somebody has an entry, and none beyond', () => {
-    expect(encodeCopies(frame, 1, 'disks')).toBe('110');
-    expect(encodeCopies(frame, 2, 'disks')).toBe('100');
-    expect(encodeCopies(frame, 1, 'leader')).toBe('100');
-    expect(encodeCopies(frame, 4, 'disks')).toBe('');
+    expect(encodeVotersHoldingEntry(frame, 1, 'disks')).toBe('110');
+    expect(encodeVotersHoldingEntry(frame, 2, 'disks')).toBe('100');
+    expect(encodeVotersHoldingEntry(frame, 1, 'leader')).toBe('100');
+    expect(encodeVotersHoldingEntry(frame, 4, 'disks')).toBe('');
   });
 });
 
@@ -49,16 +49,16 @@ describe('highlights', () => {
 
   it('are of a selected entry, or of the entries a selected message carries', () => {
     const flying = makeFrame([leader], { inFlight: [envelope] });
-    expect(selectedColumns(flying, { kind: 'entry', node: 'S1', index: 7 })).toEqual([7, 7]);
-    expect(selectedColumns(flying, { kind: 'message', message: 9 })).toEqual([1, 2]);
+    expect(selectedLogColumns(flying, { kind: 'entry', node: 'S1', index: 7 })).toEqual([7, 7]);
+    expect(selectedLogColumns(flying, { kind: 'message', message: 9 })).toEqual([1, 2]);
   });
 
   it('are none for anything else', () => {
     const heartbeat = makeFrame([leader], { inFlight: [{ ...envelope, message: { ...message, entries: [] } }] });
-    expect(selectedColumns(heartbeat, { kind: 'message', message: 9 })).toBeNull();
-    expect(selectedColumns(heartbeat, { kind: 'message', message: 8 })).toBeNull();
-    expect(selectedColumns(heartbeat, { kind: 'node', node: 'S1' })).toBeNull();
-    expect(selectedColumns(heartbeat, null)).toBeNull();
+    expect(selectedLogColumns(heartbeat, { kind: 'message', message: 9 })).toBeNull();
+    expect(selectedLogColumns(heartbeat, { kind: 'message', message: 8 })).toBeNull();
+    expect(selectedLogColumns(heartbeat, { kind: 'node', node: 'S1' })).toBeNull();
+    expect(selectedLogColumns(heartbeat, null)).toBeNull();
   });
 
   it('mark the entries that broke an invariant, on the nodes it names', () => {
@@ -77,7 +77,7 @@ describe('highlights', () => {
         { ...status, violation: null },
       ],
     });
-    expect(violatingIndexes(broken, 'S2')).toBe('2');
-    expect(violatingIndexes(broken, 'S1')).toBe('');
+    expect(violatingEntryIndexes(broken, 'S2')).toBe('2');
+    expect(violatingEntryIndexes(broken, 'S1')).toBe('');
   });
 });

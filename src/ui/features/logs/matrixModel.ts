@@ -16,11 +16,11 @@ import {
 } from '../../../session/facts/clusterFacts.ts';
 import { findCommitBlocker, type CommitBlocker, votersHoldingEntry, type ReplicaCountingMode } from '../../../session/facts/entryCopies.ts';
 import { type DoomedEntryBlock, findDoomedEntryBlocks } from '../../../session/facts/logFacts.ts';
-import { logColumnsOf, columnX, xAfterColumn, type LogColumns, type MatrixSizes } from './geometry.ts';
+import { logColumnRangeOf, columnX, xAfterColumn, type LogColumnRange, type MatrixSizes } from './geometry.ts';
 
 /** Everything that the log matrix draws apart from its cells. Computed once per frame. */
-export interface MatrixModel {
-  readonly axis: LogColumns;
+export interface LogMatrixModel {
+  readonly axis: LogColumnRange;
   readonly commit: LogIndex;
   /** The x of the commit line. */
   readonly commitLineX: number;
@@ -42,13 +42,13 @@ const NEED_PX_PER_CHARACTER = 5.6;
  * Computes the log matrix's commit line, notes and total width for a frame. `formatCommitBlocker` writes the commit line's
  * caption, whose length affects the width. `view` selects between the leader's knowledge and the real state of the disks.
  */
-export function buildMatrixModel(
+export function buildLogMatrixModel(
   frame: Frame,
   sizes: MatrixSizes,
   formatCommitBlocker: (need: CommitBlocker) => string,
   view: ReplicaCountingMode,
-  axis: LogColumns = logColumnsOf(frame.nodes),
-): MatrixModel {
+  axis: LogColumnRange = logColumnRangeOf(frame.nodes),
+): LogMatrixModel {
   const commit = highestCommittedIndex(frame);
   const line = xAfterColumn(axis, sizes, commit);
   const need = formatCommitBlocker(findCommitBlocker(frame, view));
@@ -58,7 +58,7 @@ export function buildMatrixModel(
   const ends = [
     columnX(axis, sizes, axis.last + 1),
     line + 8 + need.length * NEED_PX_PER_CHARACTER,
-    ...runs.map((run) => doomedBracketX(axis, sizes, run) + DOOM_NOTE_PX),
+    ...runs.map((run) => doomedEntriesBracketX(axis, sizes, run) + DOOM_NOTE_PX),
   ];
   return {
     axis,
@@ -73,12 +73,12 @@ export function buildMatrixModel(
 }
 
 /** Returns the x of the bracket that marks a block of entries that will be overwritten. It is just after the last of them. */
-export function doomedBracketX(axis: LogColumns, sizes: MatrixSizes, run: DoomedEntryBlock): number {
+export function doomedEntriesBracketX(axis: LogColumnRange, sizes: MatrixSizes, run: DoomedEntryBlock): number {
   return columnX(axis, sizes, run.to + 1) + 2;
 }
 
 /** Returns one character per voter: `1` if it has the entry at `index`, else `0`. Returns an empty string if no node has an entry there. */
-export function encodeCopies(frame: Frame, index: LogIndex, view: ReplicaCountingMode): string {
+export function encodeVotersHoldingEntry(frame: Frame, index: LogIndex, view: ReplicaCountingMode): string {
   const some = index <= highestCommittedIndex(frame) || frame.nodes.some((node) => logEntryAt(node, index) !== null);
   if (!some) return '';
   return votersHoldingEntry(frame, index, view)
@@ -90,7 +90,7 @@ export function encodeCopies(frame: Frame, index: LogIndex, view: ReplicaCountin
  * Returns the range of columns to highlight: that of the selected entry, or of the entries in the selected AppendEntries message
  * while it is in flight. Null for any other selection.
  */
-export function selectedColumns(frame: Frame, selection: ClusterSelection | null): readonly [from: LogIndex, to: LogIndex] | null {
+export function selectedLogColumns(frame: Frame, selection: ClusterSelection | null): readonly [from: LogIndex, to: LogIndex] | null {
   if (selection?.kind === 'entry') return [selection.index, selection.index];
   if (selection?.kind !== 'message') return null;
   const message = frame.inFlight.find((envelope) => envelope.id === selection.message)?.message;
@@ -101,7 +101,7 @@ export function selectedColumns(frame: Frame, selection: ClusterSelection | null
 }
 
 /** Returns the comma-separated indexes of the node's entries that are involved in an invariant violation. */
-export function violatingIndexes(frame: Frame, node: NodeId): string {
+export function violatingEntryIndexes(frame: Frame, node: NodeId): string {
   const indexes = new Set<LogIndex>();
   for (const { violation } of frame.invariants) {
     if (violation !== null && violation.index !== null && violation.nodes.includes(node)) indexes.add(violation.index);
@@ -129,7 +129,7 @@ const byLetter = new Map<string, LogCellStatus>(
  * Encodes the status of a node's log entries from index `first` to `last` as a string, one letter per index. A space means that
  * the entry doesn't exist or has been compacted.
  */
-export function encodeRowStatuses(frame: Frame, node: NodeFrame, first: LogIndex, last: LogIndex): string {
+export function encodeLogCellStatuses(frame: Frame, node: NodeFrame, first: LogIndex, last: LogIndex): string {
   const end = lastLogIndex(node);
   let statuses = '';
   for (let index = first; index <= last; index += 1) {
@@ -139,7 +139,7 @@ export function encodeRowStatuses(frame: Frame, node: NodeFrame, first: LogIndex
 }
 
 /** Returns the cell status at position `at` of a string from `encodeRowStatuses`, or null if there is no entry there. */
-export function decodeCellStatus(statuses: string, at: number): LogCellStatus | null {
+export function decodeLogCellStatus(statuses: string, at: number): LogCellStatus | null {
   return byLetter.get(statuses[at] ?? ' ') ?? null;
 }
 
@@ -168,7 +168,7 @@ const legendOrder: readonly LogLegendItem[] = [
  * Returns, for each cell status, the term of the first rendered entry with that status. The legend uses it to colour its samples
  * like cells that are on screen. `rows` start at log index `from`.
  */
-export function legendSampleTerms(frame: Frame, rows: readonly string[], from: LogIndex): ReadonlyMap<LogLegendItem, Term> {
+export function termsForLegendSwatches(frame: Frame, rows: readonly string[], from: LogIndex): ReadonlyMap<LogLegendItem, Term> {
   const terms = new Map<LogLegendItem, Term>();
   for (const [i, node] of frame.nodes.entries()) {
     for (const [at, letter] of Array.from(rows[i] ?? '').entries()) {

@@ -20,16 +20,16 @@ import {
   countChangedSettings,
   type RunFormValidation,
   initialRunForm,
-  findMatchingPreset,
+  findMatchingTimingPreset,
   timingPresets,
-  type RunFormSource,
+  type RunFormPrefillSource,
   type RunForm,
   validateRunForm,
 } from './runForm.ts';
 import styles from './NewRunDialog.module.css';
 
 /** The props that every section of the New run form receives. */
-export interface RunFormPartProps {
+export interface RunFormSectionProps {
   form: RunForm;
   checked: RunFormValidation;
   change: (is: Partial<RunForm>) => void;
@@ -40,7 +40,7 @@ function randomSeed(): string {
   return String(crypto.getRandomValues(new Uint32Array(1))[0] ?? 1);
 }
 
-function SeedPart({ form, checked, change }: RunFormPartProps) {
+function SeedPart({ form, checked, change }: RunFormSectionProps) {
   const { fields, anotherSeed } = useOnDemandWords().run;
   return (
     <section className={styles.part}>
@@ -60,8 +60,8 @@ function SeedPart({ form, checked, change }: RunFormPartProps) {
 }
 
 /** Renders the timing presets and the individual timing fields. */
-function TimingPart({ form, checked, change }: RunFormPartProps) {
-  const preset = findMatchingPreset(form);
+function TimingPart({ form, checked, change }: RunFormSectionProps) {
+  const preset = findMatchingTimingPreset(form);
   const { run: words } = useOnDemandWords();
   const names = [...timingPresets.map(({ name }) => name), 'custom'] as const;
   const shown = preset?.name ?? 'custom';
@@ -108,7 +108,7 @@ function TimingPart({ form, checked, change }: RunFormPartProps) {
 }
 
 /** Renders the fields for message loss, duplication and reordering. */
-function NetworkPart({ form, checked, change }: RunFormPartProps) {
+function NetworkPart({ form, checked, change }: RunFormSectionProps) {
   const { run: words } = useOnDemandWords();
   return (
     <section className={styles.part}>
@@ -138,7 +138,7 @@ function NetworkPart({ form, checked, change }: RunFormPartProps) {
 }
 
 /** Renders a switch for each known bug. The section starts collapsed unless a bug is enabled. */
-function BugsPart({ form, change }: RunFormPartProps) {
+function BugsPart({ form, change }: RunFormSectionProps) {
   const { bugs: words } = useOnDemandWords().run;
   const { bugs } = form;
   const [open] = useState(bugs.length > 0);
@@ -167,7 +167,7 @@ function BugsPart({ form, change }: RunFormPartProps) {
 }
 
 /** Renders the fields for Raft's options and limits. */
-function RaftPart({ form, checked, change }: RunFormPartProps) {
+function RaftPart({ form, checked, change }: RunFormSectionProps) {
   const { run: words } = useOnDemandWords();
   return (
     <section className={styles.part}>
@@ -191,12 +191,12 @@ const sizes = Array.from({ length: 9 }, (_, i) => ({ value: String(i + 1), label
 let lastForm: RunForm | null = null;
 
 /** Renders the New run dialog with all settings expanded and filled in from the current run. */
-export function ChangeRunDialog({ onClose }: { onClose: () => void }) {
+export function EditRunSettingsDialog({ onClose }: { onClose: () => void }) {
   return <NewRunDialog onClose={onClose} basis="present" />;
 }
 
 /** Asks for the number of nodes and, on request, for all other settings. The old run stays until the new one has started. */
-export function NewRunDialog({ onClose, basis }: { onClose: () => void; basis?: RunFormSource }) {
+export function NewRunDialog({ onClose, basis }: { onClose: () => void; basis?: RunFormPrefillSource }) {
   const page = usePage();
   const cluster = useCluster();
   const words = useWords();
@@ -205,13 +205,13 @@ export function NewRunDialog({ onClose, basis }: { onClose: () => void; basis?: 
   const { newRun } = words.moments;
   const previousForm = basis === undefined ? lastForm : null;
   const [more, setMore] = useState(basis !== undefined);
-  const [beginning, setBeginning] = useState<RunFormSource | ''>(previousForm === null ? (basis ?? 'defaults') : '');
+  const [beginning, setBeginning] = useState<RunFormPrefillSource | ''>(previousForm === null ? (basis ?? 'defaults') : '');
   const [form, setForm] = useState(() => previousForm ?? initialRunForm(basis ?? 'defaults', cluster.store.getState().setup));
   const stays = useStore(
     getAutosaver(page).runs.store,
     ({ currentRunId, rows, refused }) => refused === null && rows.some(({ id }) => id === currentRunId),
   );
-  const beginFrom = (chosen: RunFormSource) => {
+  const beginFrom = (chosen: RunFormPrefillSource) => {
     setBeginning(chosen);
     setForm(initialRunForm(chosen, cluster.store.getState().setup));
   };
@@ -224,7 +224,7 @@ export function NewRunDialog({ onClose, basis }: { onClose: () => void; basis?: 
     lastForm = { ...form, bugs: [] };
     onClose();
     // The raftos lab is about the nodes' terminals, for which the calm layout has no tab, so open that panel.
-    const lab = findMatchingPreset(form)?.name === 'raftos' && !layoutStore.getState().everything;
+    const lab = findMatchingTimingPreset(form)?.name === 'raftos' && !layoutStore.getState().everything;
     page
       .newRun(checked.setup)
       .then(() => lab && showTab('right', 'console'))

@@ -3,7 +3,7 @@ import { firstVisitSetup } from '../../../session/page/initialRun.ts';
 import { defaultRaftOptions } from '../../../trace/run.ts';
 import { englishWords } from '../../../i18n/en/en.ts';
 import { optionsToDraft } from '../../state/formDrafts.ts';
-import { initialRunForm, formOfSetup, findMatchingPreset, timingPresets, type RunForm, validateRunForm } from './runForm.ts';
+import { initialRunForm, setupToRunForm, findMatchingTimingPreset, timingPresets, type RunForm, validateRunForm } from './runForm.ts';
 
 const ms = (low: number, high: number) => ({ low: String(low), high: String(high) });
 const good: RunForm = {
@@ -27,7 +27,7 @@ const warnings = (is: Partial<RunForm>) => validateRunForm({ ...good, ...is }, e
 test('bugs of the zoo are of the setup, and stay in the form', () => {
   const { setup } = validateRunForm({ ...good, bugs: ['half-is-enough'] }, englishWords);
   expect(setup?.cluster.bugs).toEqual(['half-is-enough']);
-  expect(setup === null ? null : formOfSetup(setup).bugs).toEqual(['half-is-enough']);
+  expect(setup === null ? null : setupToRunForm(setup).bugs).toEqual(['half-is-enough']);
 });
 
 test('a new run begins from the defaults whatever run is at hand, or like that one, and never with its bugs', () => {
@@ -36,8 +36,8 @@ test('a new run begins from the defaults whatever run is at hand, or like that o
     englishWords,
   );
   if (setup === null) throw new Error('the form is good');
-  expect(initialRunForm('defaults', setup)).toEqual(formOfSetup(firstVisitSetup));
-  expect(initialRunForm('present', setup)).toEqual({ ...formOfSetup(setup), bugs: [] });
+  expect(initialRunForm('defaults', setup)).toEqual(setupToRunForm(firstVisitSetup));
+  expect(initialRunForm('present', setup)).toEqual({ ...setupToRunForm(setup), bugs: [] });
 });
 
 test('a good form becomes a setup, and the setup the same form again', () => {
@@ -53,7 +53,7 @@ test('a good form becomes a setup, and the setup the same form again', () => {
       options: { heartbeatMs: 50, maxEntriesPerAppend: null, maxInflightAppends: 4, fastBacktracking: false },
     },
   });
-  if (setup !== null) expect(formOfSetup(setup)).toEqual(good);
+  if (setup !== null) expect(setupToRunForm(setup)).toEqual(good);
 });
 
 test('an error says where, what was expected and what was found', () => {
@@ -102,8 +102,8 @@ test('every preset is valid without a warning, and is recognised again', () => {
   for (const preset of timingPresets) {
     const form = { ...good, ...preset.timing };
     expect(validateRunForm(form, englishWords)).toMatchObject({ errors: [], warnings: [] });
-    expect(findMatchingPreset(form)).toBe(preset);
+    expect(findMatchingTimingPreset(form)).toBe(preset);
   }
-  expect(findMatchingPreset(formOfSetup(firstVisitSetup))?.name).toBe('playground');
-  expect(findMatchingPreset({ ...good, heartbeat: '51' })).toBeNull();
+  expect(findMatchingTimingPreset(setupToRunForm(firstVisitSetup))?.name).toBe('playground');
+  expect(findMatchingTimingPreset({ ...good, heartbeat: '51' })).toBeNull();
 });

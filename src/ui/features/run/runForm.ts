@@ -39,20 +39,20 @@ export interface RunForm extends TimingFields {
   readonly bugs: readonly string[];
 }
 
-export type RunField = Exclude<keyof RunForm, 'options' | 'bugs'> | OptionKey;
+export type RunFormFieldName = Exclude<keyof RunForm, 'options' | 'bugs'> | OptionKey;
 
 const percent = (probability: number): string => String(Math.round(probability * 10_000) / 100);
 
 /** The source of the form's initial values: the page's default run, which follows the paper, or the current run (`'present'`). */
-export type RunFormSource = 'defaults' | 'present';
+export type RunFormPrefillSource = 'defaults' | 'present';
 
 /** Returns the initial form. Bugs always start disabled, so that nobody carries one into a new run unawares. */
-export function initialRunForm(beginning: RunFormSource, present: RunSetup): RunForm {
-  return { ...formOfSetup(beginning === 'present' ? present : firstVisitSetup), bugs: [] };
+export function initialRunForm(beginning: RunFormPrefillSource, present: RunSetup): RunForm {
+  return { ...setupToRunForm(beginning === 'present' ? present : firstVisitSetup), bugs: [] };
 }
 
 /** Returns the form filled in with a run's settings. The run's history isn't carried over. */
-export function formOfSetup({ seed, cluster, network, disk }: RunSetup): RunForm {
+export function setupToRunForm({ seed, cluster, network, disk }: RunSetup): RunForm {
   const { options } = cluster;
   return {
     size: String(Math.min(9, cluster.nodes.length)),
@@ -75,7 +75,7 @@ export function formOfSetup({ seed, cluster, network, disk }: RunSetup): RunForm
  */
 export function countChangedSettings(form: RunForm): number {
   const settings = ({ options, ...rest }: RunForm): Record<string, unknown> => ({ ...rest, ...options, size: null });
-  const usual = settings(formOfSetup(firstVisitSetup));
+  const usual = settings(setupToRunForm(firstVisitSetup));
   return Object.entries(settings(form)).filter(([name, value]) => JSON.stringify(value) !== JSON.stringify(usual[name])).length;
 }
 
@@ -108,35 +108,35 @@ const sameTiming = (a: TimingFields, b: TimingFields): boolean =>
   (['election', 'latency', 'fsync'] as const).every((key) => a[key].low === b[key].low && a[key].high === b[key].high);
 
 /** Returns the preset that matches the form's timings, or null if they are custom. */
-export function findMatchingPreset(form: RunForm): TimingPreset | null {
+export function findMatchingTimingPreset(form: RunForm): TimingPreset | null {
   return timingPresets.find((preset) => sameTiming(preset.timing, form)) ?? null;
 }
 
 // An error or warning about one field of the New run form.
 
-export type RunFormRemark = Remark<RunField>;
+export type RunFormValidationMessage = Remark<RunFormFieldName>;
 
 /** The result of validating the New run form. */
 export interface RunFormValidation {
   /** The parsed setup, or null if there are errors. */
   readonly setup: RunSetup | null;
-  readonly errors: readonly RunFormRemark[];
+  readonly errors: readonly RunFormValidationMessage[];
   /** Remarks on values that are allowed but probably unintended. */
-  readonly warnings: readonly RunFormRemark[];
+  readonly warnings: readonly RunFormValidationMessage[];
 }
 
 export const MAX_CLUSTER_SIZE = 9;
 export const MAX_SEED = Number.MAX_SAFE_INTEGER;
 /** The largest duration that the form accepts. A minute is longer than anyone would wait for a timeout in front of a screen. */
-export const MAX_DURATION_MS = 60_000;
+export const MAX_TIMING_FIELD_MS = 60_000;
 
 const count = (high: number): NumberBounds => ({ low: 1, high, whole: true, unit: '' });
-const msFrom = (low: number): NumberBounds => ({ low, high: MAX_DURATION_MS, whole: false, unit: ' ms' });
+const msFrom = (low: number): NumberBounds => ({ low, high: MAX_TIMING_FIELD_MS, whole: false, unit: ' ms' });
 const percentBounds: NumberBounds = { low: 0, high: 100, whole: false, unit: ' %' };
 
 /** Validates every field and, if there are no errors, returns the new run's setup. */
 export function validateRunForm(form: RunForm, words: FirstWords & OnDemandWords): RunFormValidation {
-  const remarks = new FormValidator<RunField>(words.forms);
+  const remarks = new FormValidator<RunFormFieldName>(words.forms);
   const { fields } = words.run;
   const size = remarks.number('size', fields.size.label, form.size, count(MAX_CLUSTER_SIZE));
   const seed = remarks.number('seed', fields.seed.label, form.seed, { low: 0, high: MAX_SEED, whole: true, unit: '' });
@@ -175,9 +175,9 @@ interface FormNumbers {
 function warningsOf(
   { size, election, heartbeat, latency, fsync, loss }: FormNumbers,
   words: OnDemandWords['run']['warnings'],
-): RunFormRemark[] {
-  const warnings: RunFormRemark[] = [];
-  const warn = (field: RunField, text: string) => warnings.push({ field, text });
+): RunFormValidationMessage[] {
+  const warnings: RunFormValidationMessage[] = [];
+  const warn = (field: RunFormFieldName, text: string) => warnings.push({ field, text });
   const [shortest, longest] = election;
   const round = 2 * latency[1] + fsync[1];
   if (heartbeat >= shortest) {

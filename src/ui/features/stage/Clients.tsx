@@ -5,12 +5,12 @@ import type { NodeId } from '../../../raft/types.ts';
 import { promptIconPath } from '../../viz/glyphPaths.ts';
 import { type ManualClientPlacement, REQUEST_LABEL_HEIGHT } from '../../viz/labels/clientPlaces.ts';
 import styles from './Clients.module.css';
-import type { RequestLabel } from './requestLabels.ts';
+import type { ManualRequestLabel } from './requestLabels.ts';
 
 export interface ManualClientMarkProps {
   readonly node: NodeId;
   readonly place: ManualClientPlacement;
-  readonly lines: readonly RequestLabel[];
+  readonly lines: readonly ManualRequestLabel[];
 }
 
 /** Draws the manual requests to one node: a terminal icon with an arrow to the node, and each request's command and outcome. */

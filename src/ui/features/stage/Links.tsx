@@ -6,7 +6,7 @@ import { halfArrowPath } from '../../viz/glyphPaths.ts';
 import { lerpPoint, segmentIntersection, distance, type Segment, shortenSegment } from '../../viz/geometry.ts';
 import styles from './Links.module.css';
 
-export interface LinksProps {
+export interface NetworkLinksProps {
   readonly links: readonly NodePair[];
   /** The comma-separated ids of the nodes that are in no configuration. Their links are marked as unused. */
   readonly outside: string;
@@ -20,7 +20,7 @@ export interface LinksProps {
 const CUT_GAP = 18;
 
 /** Draws every link: a thin line if it works, and a dotted line with a gap if it is cut. */
-export const Links = memo(function Links({ links, outside, cut, lines, gap, selected }: LinksProps) {
+export const NetworkLinks = memo(function Links({ links, outside, cut, lines, gap, selected }: NetworkLinksProps) {
   const unused = new Set(outside.split(','));
   return links.map((link) => {
     const shown = shortenSegment(link.line, gap, gap);

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { makeFrame } from '../../../session/facts/frame.testkit.ts';
 import { defaultNetworkSettings } from '../../../trace/run.ts';
 import { appendEntries, testEnvelope, traceEvent } from '../../../trace/event.testkit.ts';
-import { lossCrossOpacity, lossDisplayMs, findRecentLosses } from './LostMessageMark.tsx';
+import { lostMessageCrossOpacity, lostMessageDisplayMs, findRecentLostMessages } from './LostMessageMark.tsx';
 
 const network = { ...defaultNetworkSettings, latencyMs: [20, 20] as const };
 const at = (time: number, eventCount: number) => makeFrame([], { time, eventCount, network });
@@ -11,22 +11,22 @@ const lost = (id: number, sentAt: number) => testEnvelope(appendEntries(), { id,
 describe('lost messages', () => {
   it('are seen travelling to their loss, then for a while', () => {
     const events = [traceEvent({ id: 1, time: 0, sent: [lost(7, 0)] })];
-    expect(findRecentLosses(events, at(5, 1), 6)).toMatchObject([{ id: 7, progress: 0.55, lostAt: 11 }]);
-    expect(findRecentLosses(events, at(16, 1), 6)).toHaveLength(1);
-    expect(findRecentLosses(events, at(18, 1), 6)).toHaveLength(0);
+    expect(findRecentLostMessages(events, at(5, 1), 6)).toMatchObject([{ id: 7, progress: 0.55, lostAt: 11 }]);
+    expect(findRecentLostMessages(events, at(16, 1), 6)).toHaveLength(1);
+    expect(findRecentLostMessages(events, at(18, 1), 6)).toHaveLength(0);
   });
 
   it('are only those of events that have happened', () => {
     const events = [traceEvent({ id: 5, time: 0, sent: [lost(7, 0)] }), traceEvent({ id: 6, time: 4, sent: [lost(8, 4)] })];
-    expect(findRecentLosses(events, at(4, 5), 6).map(({ id }) => id)).toEqual([7]);
-    expect(findRecentLosses(events, at(4, 6), 6).map(({ id }) => id)).toEqual([7, 8]);
+    expect(findRecentLostMessages(events, at(4, 5), 6).map(({ id }) => id)).toEqual([7]);
+    expect(findRecentLostMessages(events, at(4, 6), 6).map(({ id }) => id)).toEqual([7, 8]);
   });
 
   it('show where they were dropped, and those that nobody was there to hear', () => {
     const envelope = testEnvelope(appendEntries(), { id: 3, sentAt: 0, deliverAt: 20 });
     const drop = traceEvent({ id: 1, time: 5, kind: 'command', command: { type: 'drop', message: 3 }, message: envelope });
     const unheard = traceEvent({ id: 2, time: 6, kind: 'lost', message: { ...envelope, id: 4 } });
-    expect(findRecentLosses([drop, unheard], at(6, 2), 6)).toMatchObject([
+    expect(findRecentLostMessages([drop, unheard], at(6, 2), 6)).toMatchObject([
       { id: 3, progress: 0.25 },
       { id: 4, progress: 1 },
     ]);
@@ -35,20 +35,20 @@ describe('lost messages', () => {
   it('of a manual run, where time stands still, stay for four events', () => {
     const manual = { ...network, mode: 'manual' as const };
     const events = [1, 2, 3, 4, 5].map((id) => traceEvent({ id, time: 0, sent: id === 1 ? [{ ...lost(7, 0), deliverAt: 0 }] : [] }));
-    const shown = (eventCount: number) => findRecentLosses(events, makeFrame([], { time: 0, eventCount, network: manual }), 6);
+    const shown = (eventCount: number) => findRecentLostMessages(events, makeFrame([], { time: 0, eventCount, network: manual }), 6);
     expect(shown(4)).toHaveLength(1);
     expect(shown(5)).toHaveLength(0);
   });
 
   it('leave one cross where many died on the same way', () => {
     const events = [1, 2, 3].map((id) => traceEvent({ id, time: id, sent: [lost(10 + id, id)] }));
-    expect(findRecentLosses(events, at(16, 3), 50).map(({ id }) => id)).toEqual([13]);
+    expect(findRecentLostMessages(events, at(16, 3), 50).map(({ id }) => id)).toEqual([13]);
   });
 });
 
 it('a cross stays 600 ms of real time, within bounds, holding before it fades', () => {
-  expect(lossDisplayMs(network, 1 / 20)).toBe(30);
-  expect(lossDisplayMs(network, 1 / 1000)).toBe(6);
-  expect(lossDisplayMs(network, Infinity)).toBe(240);
-  expect([100, 104, 106, 108].map((now) => lossCrossOpacity(now, 100, 8))).toEqual([1, 1, 0.5, 0]);
+  expect(lostMessageDisplayMs(network, 1 / 20)).toBe(30);
+  expect(lostMessageDisplayMs(network, 1 / 1000)).toBe(6);
+  expect(lostMessageDisplayMs(network, Infinity)).toBe(240);
+  expect([100, 104, 106, 108].map((now) => lostMessageCrossOpacity(now, 100, 8))).toEqual([1, 1, 0.5, 0]);
 });

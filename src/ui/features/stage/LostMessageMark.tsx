@@ -10,7 +10,7 @@ import { useWords } from '../../state/language.tsx';
 import { useClockAnimation } from '../../state/motion.ts';
 import { chevronAheadPath, crossPath, messageGlyphRadius } from '../../viz/glyphPaths.ts';
 import { LOST_MESSAGE_PROGRESS, messageProgressAt, type MessageTrack } from '../../viz/messageTracks.ts';
-import { MessageGlyph, positionOnTrack } from './MessageMark.tsx';
+import { MessageGlyph, moveMessageAlongTrack } from './MessageMark.tsx';
 import styles from './Message.module.css';
 import { placeTrail } from './MessageTrail.tsx';
 
@@ -36,11 +36,11 @@ export const LostMessageMark = memo(
     useClockAnimation((now) => {
       const dead = reducedMotion || now >= lost.lostAt;
       const progress = dead ? lost.progress : Math.min(lost.progress, messageProgressAt(lost.envelope, now));
-      positionOnTrack(head.current, track, progress);
+      moveMessageAlongTrack(head.current, track, progress);
       placeTrail(trail.current, track, progress - (dead ? 2 : reach + 3) / track.length);
       if (root.current === null) return;
       root.current.dataset['dead'] = String(dead);
-      root.current.style.opacity = dead ? lossCrossOpacity(now, lost.lostAt, holdMs).toFixed(2) : '';
+      root.current.style.opacity = dead ? lostMessageCrossOpacity(now, lost.lostAt, holdMs).toFixed(2) : '';
     });
     return (
       <g ref={root} data-testid={`lost-${lost.id}`} className={styles.lost} style={termColorVars(senderTerm(message))}>
@@ -87,7 +87,7 @@ const CROSS_MANUAL_EVENTS = 4;
  * Returns how long the cross of a lost message stays visible, in virtual ms. That is 600 ms of real time at the given speed,
  * limited to between 0.3 and 12 times the mean latency.
  */
-export function lossDisplayMs(network: Frame['network'], speed: number): number {
+export function lostMessageDisplayMs(network: Frame['network'], speed: number): number {
   const latency = Math.max(1, (network.latencyMs[0] + network.latencyMs[1]) / 2);
   return Math.min(12 * latency, Math.max(0.3 * latency, CROSS_REAL_MS * speed));
 }
@@ -96,7 +96,7 @@ export function lossDisplayMs(network: Frame['network'], speed: number): number 
  * Returns the lost messages to draw at the cursor, oldest first: those still travelling to the point of their loss, and those
  * lost within the last `holdMs`. Where crosses would cover each other, only the newest is returned.
  */
-export function findRecentLosses(events: readonly TraceEvent[], frame: Frame, holdMs: number): LostMessage[] {
+export function findRecentLostMessages(events: readonly TraceEvent[], frame: Frame, holdMs: number): LostMessage[] {
   const { time: now, eventCount } = frame;
   const found: LostMessage[] = [];
   const ended = new Set<string>();
@@ -140,7 +140,7 @@ function lossesOf(event: TraceEvent): LostMessage[] {
 }
 
 /** Returns the opacity of a lost message's cross. It is opaque for the first half of `holdMs` and fades out during the second. */
-export function lossCrossOpacity(now: VirtualMs, lostAt: VirtualMs, holdMs: number): number {
+export function lostMessageCrossOpacity(now: VirtualMs, lostAt: VirtualMs, holdMs: number): number {
   const share = (now - lostAt) / holdMs;
   return Math.min(1, Math.max(0, 2 - 2 * share));
 }

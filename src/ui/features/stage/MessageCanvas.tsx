@@ -8,15 +8,15 @@ import { pixelRatio } from '../../state/layoutStore.ts';
 import { onThemeChange } from '../../viz/canvasPalette.ts';
 import type { StageGeometry } from '../../viz/ring.ts';
 import { pointOnTrack, messageProgressAt } from '../../viz/messageTracks.ts';
-import { linkTrackOf, type LinkTracks } from './linkTracks.ts';
-import { trailEnd, groupIntoTrails } from './MessageTrail.tsx';
+import { linkMessageTrackOf, type LinkMessageTracks } from './linkTracks.ts';
+import { messageTrailEnd, groupMessagesIntoTrails } from './MessageTrail.tsx';
 import { MessageSpriteCache, MAX_SPRITE_RADIUS } from './messageSprites.ts';
 import styles from './MessageCanvas.module.css';
 
 export interface MessageCanvasProps {
   readonly geometry: StageGeometry;
   readonly messages: readonly Envelope[];
-  readonly tracks: LinkTracks;
+  readonly tracks: LinkMessageTracks;
   readonly stationary: ReadonlyMap<number, number>;
   /**
    * Whether the run is timed. If so, a message without an arrival time is drawn as held. In a manual run, no message has an
@@ -36,9 +36,9 @@ export function MessageCanvas({ geometry, messages, tracks, stationary, timed, p
   const zoom = pixelRatio();
   const ratio = geometry.scale * zoom;
   const box = canvasBounds(tracks, ratio);
-  const trails = [...groupIntoTrails(messages, tracks).values()];
+  const trails = [...groupMessagesIntoTrails(messages, tracks).values()];
   const marks = messages.flatMap((envelope) => {
-    const way = linkTrackOf(tracks, envelope.message);
+    const way = linkMessageTrackOf(tracks, envelope.message);
     return way === null ? [] : [{ envelope, track: way.track }];
   });
   const draw = (now: number): void => {
@@ -52,7 +52,7 @@ export function MessageCanvas({ geometry, messages, tracks, stationary, timed, p
     context.lineWidth = 1.5;
     for (const trail of trails) {
       const { track } = trail.way;
-      const end = pointOnTrack(track, Math.max(0, trailEnd(trail, stationary, now)));
+      const end = pointOnTrack(track, Math.max(0, messageTrailEnd(trail, stationary, now)));
       context.strokeStyle = sprites.resolveColor(termColors(trail.term).line);
       context.beginPath();
       context.moveTo(track.a.x, track.a.y);
@@ -97,7 +97,7 @@ export function MessageCanvas({ geometry, messages, tracks, stationary, timed, p
  * Returns the part of the stage that messages can cover, in whole device px. The canvas is no larger than this, because the
  * browser composites all of it in every frame.
  */
-function canvasBounds(tracks: LinkTracks, ratio: number): { left: number; top: number; width: number; height: number } {
+function canvasBounds(tracks: LinkMessageTracks, ratio: number): { left: number; top: number; width: number; height: number } {
   const ends = [...tracks.values()].flatMap(({ track }) => [track.a, track.b]);
   const span = (values: readonly number[]): [from: number, size: number] => {
     if (values.length === 0) return [0, 0];

@@ -16,7 +16,7 @@ import { chooseMessageLabelSides, messageLabelOffset } from '../../viz/labels/me
 import { estimateTextWidth } from '../../viz/labels/textWidth.ts';
 import type { Box } from '../../viz/geometry.ts';
 import { pointOnTrack, messageProgressAt, type MessageTrack } from '../../viz/messageTracks.ts';
-import { linkTrackOf, type LinkTracks } from './linkTracks.ts';
+import { linkMessageTrackOf, type LinkMessageTracks } from './linkTracks.ts';
 import styles from './Message.module.css';
 
 /** Draws a message's symbol, including its entries or its snapshot index. Entries have the colours of their own terms. */
@@ -89,7 +89,7 @@ export interface MessageMarkProps {
 }
 
 /** Moves a message's SVG group to `progress`, a fraction of its track. */
-export function positionOnTrack(head: SVGGElement | null, track: MessageTrack, progress: number): void {
+export function moveMessageAlongTrack(head: SVGGElement | null, track: MessageTrack, progress: number): void {
   const { x, y } = pointOnTrack(track, progress);
   head?.setAttribute('transform', `translate(${x.toFixed(2)} ${y.toFixed(2)})`);
 }
@@ -103,7 +103,7 @@ export const MessageMark = memo(function MessageMark(props: MessageMarkProps) {
   const reach = messageGlyphRadius(message);
   const root = useRef<SVGGElement>(null);
   const head = useRef<SVGGElement>(null);
-  useClockAnimation((now) => positionOnTrack(head.current, track, fixedProgress ?? messageProgressAt(envelope, now)));
+  useClockAnimation((now) => moveMessageAlongTrack(head.current, track, fixedProgress ?? messageProgressAt(envelope, now)));
   useFocusHandoff(root, message.to);
   return (
     <g
@@ -186,13 +186,13 @@ type Sides = ReadonlyMap<number, 1 | -1>;
 export function useMessageLabelSides(
   messages: readonly Envelope[],
   labels: ReadonlyMap<number, MessageLabel>,
-  ways: LinkTracks,
+  ways: LinkMessageTracks,
   taken: readonly Box[],
 ): Sides {
-  const known = useRef<{ readonly ways: LinkTracks; readonly sides: Sides }>({ ways, sides: new Map() });
+  const known = useRef<{ readonly ways: LinkMessageTracks; readonly sides: Sides }>({ ways, sides: new Map() });
   const labelled = messages.flatMap(({ id, message, sentAt, deliverAt }) => {
     const label = labels.get(id);
-    const way = linkTrackOf(ways, message);
+    const way = linkMessageTrackOf(ways, message);
     if (label === undefined || way === null) return [];
     const wide = Math.max(estimateTextWidth(label.text, { size: 12, strong: true }), estimateTextWidth(label.detail ?? '', { size: 11 }));
     return [

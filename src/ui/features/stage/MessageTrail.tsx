@@ -7,7 +7,7 @@ import { termColorVars } from '../../components/termColors.ts';
 import { useClockAnimation } from '../../state/motion.ts';
 import { messageGlyphRadius } from '../../viz/glyphPaths.ts';
 import { pointOnTrack, messageProgressAt, type MessageTrack } from '../../viz/messageTracks.ts';
-import { type LinkTrack, linkTrackOf, type LinkTracks } from './linkTracks.ts';
+import { type LinkMessageTrack, linkMessageTrackOf, type LinkMessageTracks } from './linkTracks.ts';
 import styles from './Message.module.css';
 
 /** Moves the end of a trail to `progress`, a fraction of the track. */
@@ -18,7 +18,7 @@ export function placeTrail(trail: SVGLineElement | null, track: MessageTrack, pr
 }
 
 interface TrailGroup {
-  readonly way: LinkTrack;
+  readonly way: LinkMessageTrack;
   readonly term: number;
   readonly messages: Envelope[];
 }
@@ -27,11 +27,11 @@ interface TrailGroup {
  * Groups messages into trails, the lines drawn behind them. Messages with the same sender, receiver and term would draw over each
  * other, so they share one trail.
  */
-export function groupIntoTrails(messages: readonly Envelope[], tracks: LinkTracks): ReadonlyMap<string, TrailGroup> {
+export function groupMessagesIntoTrails(messages: readonly Envelope[], tracks: LinkMessageTracks): ReadonlyMap<string, TrailGroup> {
   const trails = new Map<string, TrailGroup>();
   for (const envelope of messages) {
     const { message } = envelope;
-    const way = linkTrackOf(tracks, message);
+    const way = linkMessageTrackOf(tracks, message);
     if (way === null) continue;
     const term = senderTerm(message);
     const key = `${message.from}\n${message.to}\n${term}`;
@@ -43,7 +43,7 @@ export function groupIntoTrails(messages: readonly Envelope[], tracks: LinkTrack
 }
 
 /** Returns where a trail ends, as a fraction of its track: just behind the message that has travelled furthest. */
-export function trailEnd({ way, messages }: TrailGroup, stationary: ReadonlyMap<number, number>, now: VirtualMs): number {
+export function messageTrailEnd({ way, messages }: TrailGroup, stationary: ReadonlyMap<number, number>, now: VirtualMs): number {
   return Math.max(
     ...messages.map(
       (envelope) =>
@@ -56,6 +56,6 @@ export function trailEnd({ way, messages }: TrailGroup, stationary: ReadonlyMap<
 export function MessageTrail({ trail, stationary }: { trail: TrailGroup; stationary: ReadonlyMap<number, number> }) {
   const line = useRef<SVGLineElement>(null);
   const { track } = trail.way;
-  useClockAnimation((now) => placeTrail(line.current, track, trailEnd(trail, stationary, now)));
+  useClockAnimation((now) => placeTrail(line.current, track, messageTrailEnd(trail, stationary, now)));
   return <line ref={line} x1={track.a.x} y1={track.a.y} className={styles.trail} style={termColorVars(trail.term)} />;
 }

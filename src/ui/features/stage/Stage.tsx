@@ -29,12 +29,12 @@ import type { Point } from '../../viz/geometry.ts';
 import { type PlacedNode, type StageGeometry, layoutStage } from '../../viz/ring.ts';
 import { messageSpeedOn } from '../../viz/messageTracks.ts';
 import { useStageLabelLayout } from './useStageLabelLayout.ts';
-import { shouldUseCanvas } from './canvasThreshold.ts';
+import { shouldUseMessageCanvas } from './canvasThreshold.ts';
 import { CutLines, MessageDragOverlay, CutDragOverlay, useCutLines } from './CutLines.tsx';
-import { Links } from './Links.tsx';
+import { NetworkLinks } from './Links.tsx';
 import { HatchPatterns } from './HatchPatterns.tsx';
-import { linkTrackOf, buildLinkTracks, placeStationaryMessages } from './linkTracks.ts';
-import { lossDisplayMs, findRecentLosses } from './LostMessageMark.tsx';
+import { linkMessageTrackOf, buildLinkMessageTracks, placeStationaryMessages } from './linkTracks.ts';
+import { lostMessageDisplayMs, findRecentLostMessages } from './LostMessageMark.tsx';
 import type { StageMenu } from './menus.ts';
 import type { MessageCanvasProps } from './MessageCanvas.tsx';
 import { StartingNodeMark } from './NodeMark.tsx';
@@ -44,11 +44,11 @@ import {
   elementCenter,
   type CutLineDrag,
   StageGestures,
-  type StageTarget,
-  stageTargetOf,
+  type StagePointerTarget,
+  stagePointerTargetOf,
 } from './stageGestures.ts';
 import { ManualClientsLayer, LegendLayer, LostMessagesLayer, MessagesLayer, NodesLayer } from './StageLayers.tsx';
-import { useStageActions } from './useStageActions.ts';
+import { useStageGestureHandlers } from './useStageActions.ts';
 import styles from './Stage.module.css';
 
 const RELAYOUT_MS = 240;
@@ -112,12 +112,12 @@ export function Stage({ widthPx, heightPx }: { widthPx: number; heightPx: number
     [widthPx, heightPx, names, squares],
   );
   const geometry = useRelayout(target, reducedMotion);
-  const tracks = useMemo(() => buildLinkTracks(geometry), [geometry]);
+  const tracks = useMemo(() => buildLinkMessageTracks(geometry), [geometry]);
   const views = useNodeViews(frame, events);
   const cuts = useCutLines(frame, events, geometry);
   const places = useStageLabelLayout(frame, geometry, cuts.picture);
-  const holdMs = lossDisplayMs(frame.network, speed);
-  const lost = findRecentLosses(events, frame, holdMs);
+  const holdMs = lostMessageDisplayMs(frame.network, speed);
+  const lost = findRecentLostMessages(events, frame, holdMs);
   const stationary = placeStationaryMessages(frame.inFlight, tracks, reducedMotion);
   const outside = views
     .filter(({ membership }) => membership === 'outside')
@@ -127,14 +127,14 @@ export function Stage({ widthPx, heightPx }: { widthPx: number; heightPx: number
   const onCanvas = Canvas !== null;
   // Messages move themselves on each clock tick. This empty subscription only lets the fastest one set the frame rate.
   const paces = [...frame.inFlight, ...lost.map(({ envelope }) => envelope)].map((envelope) => {
-    const way = linkTrackOf(tracks, envelope.message);
+    const way = linkMessageTrackOf(tracks, envelope.message);
     return reducedMotion || way === null ? 0 : messageSpeedOn(way.track, envelope);
   });
   useClockAnimation(() => undefined, geometry.scale * Math.max(0, ...paces));
 
   const free = useClusterState(isFreePlayRun);
   const explainsLinks = useIsCalmPage() && free;
-  const actions = useStageActions({ svg, geometry, tracks, cuts, stationary, onCanvas, tool, explainsLinks, openMenu });
+  const actions = useStageGestureHandlers({ svg, geometry, tracks, cuts, stationary, onCanvas, tool, explainsLinks, openMenu });
   const { slice, drag, handlers } = useStageGestures(actions);
   if (frame.nodes.length === 0) return null;
   const inSvg = onCanvas ? selectedMessage(frame, selection) : frame.inFlight;
@@ -165,7 +165,7 @@ export function Stage({ widthPx, heightPx }: { widthPx: number; heightPx: number
         onKeyDown={createKeyHandler(actions.onClick)}
       >
         <HatchPatterns />
-        <Links
+        <NetworkLinks
           links={cuts.links}
           outside={outside}
           cut={cuts.cut}
@@ -239,7 +239,7 @@ function useShowsMiniLogs(): boolean {
 function useMessageCanvas(count: number, playing: boolean): ComponentType<MessageCanvasProps> | null {
   const [Canvas, setCanvas] = useState<ComponentType<MessageCanvasProps> | null>(null);
   const was = useRef(false);
-  const usesCanvas = (was.current = shouldUseCanvas(count, playing, was.current));
+  const usesCanvas = (was.current = shouldUseMessageCanvas(count, playing, was.current));
   useEffect(() => {
     if (usesCanvas) import('./MessageCanvas.tsx').then(({ MessageCanvas }) => setCanvas(() => MessageCanvas)).catch(() => undefined);
   }, [usesCanvas]);
@@ -281,13 +281,13 @@ const FOCUS_STEPS: Readonly<Record<string, number>> = { ArrowRight: 1, ArrowDown
  * Returns the stage's key handler. The arrow keys move the focus among nodes or among messages, and Enter and Space act as a
  * click. It applies only to elements focused by keyboard, so after a mouse click these keys still control playback.
  */
-function createKeyHandler(press: (target: StageTarget, client: Point, alt: boolean) => void) {
+function createKeyHandler(press: (target: StagePointerTarget, client: Point, alt: boolean) => void) {
   return (event: KeyboardEvent<SVGSVGElement>) => {
     const mark = event.target;
     if (!(mark instanceof SVGElement) || !mark.matches('[data-focus]') || !reachedByKeyboard(mark)) return;
     if (event.ctrlKey || event.metaKey || event.shiftKey) return;
     if (event.key === 'Enter' || event.key === ' ') {
-      press(stageTargetOf(mark), elementCenter(mark), event.altKey);
+      press(stagePointerTargetOf(mark), elementCenter(mark), event.altKey);
       event.preventDefault();
       return;
     }

@@ -39,7 +39,7 @@ export function HeadlineTitle({ title, explained = false }: Pick<ReturnType<Firs
 }
 
 /** Returns the headline for the current frame: a title that summarises the cluster's state, and a line of detail. */
-export function useHeadline(): ReturnType<FirstWords['headline']> {
+export function useClusterHeadline(): ReturnType<FirstWords['headline']> {
   const calm = useIsCalmPage();
   // Select the facts as a JSON string, so that the many frames with the same headline cause no render.
   const facts = useClusterState((state) =>
@@ -85,7 +85,7 @@ const LINE_PX = 36;
 
 /** Renders the headline and its line of detail, and announces changes to screen readers. */
 export function StageHeadline() {
-  const { title, detail } = useHeadline();
+  const { title, detail } = useClusterHeadline();
   const titleText = title.map(({ text }) => plainText(text)).join(' ');
   const fullText = `${titleText} ${plainText(detail)}`;
   const heading = useRef<HTMLHeadingElement>(null);

@@ -24,9 +24,9 @@ import { type Box, boxesOverlap, type Point } from '../../viz/geometry.ts';
 import type { StageGeometry } from '../../viz/ring.ts';
 import { ManualClientMark } from './Clients.tsx';
 import type { StageLabelLayout } from './useStageLabelLayout.ts';
-import { linkTrackOf, type LinkTracks } from './linkTracks.ts';
+import { linkMessageTrackOf, type LinkMessageTracks } from './linkTracks.ts';
 import { LostMessageMark, type LostMessage } from './LostMessageMark.tsx';
-import { MessageTrail, groupIntoTrails } from './MessageTrail.tsx';
+import { MessageTrail, groupMessagesIntoTrails } from './MessageTrail.tsx';
 import { MessageMark, useMessageLabelSides } from './MessageMark.tsx';
 import { NodeMark } from './NodeMark.tsx';
 import styles from './StageLayers.module.css';
@@ -182,7 +182,7 @@ export function MessagesLayer({
 }: {
   frame: Frame;
   messages: readonly Envelope[];
-  tracks: LinkTracks;
+  tracks: LinkMessageTracks;
   stationary: ReadonlyMap<number, number>;
   selection: ClusterSelection | null;
   paused: boolean;
@@ -204,11 +204,11 @@ export function MessagesLayer({
   const sides = useMessageLabelSides(messages, labels, tracks, taken);
   return (
     <g role="group" aria-label={words.messages}>
-      {[...groupIntoTrails(messages, tracks)].map(([key, trail]) => (
+      {[...groupMessagesIntoTrails(messages, tracks)].map(([key, trail]) => (
         <MessageTrail key={key} trail={trail} stationary={stationary} />
       ))}
       {messages.map((envelope) => {
-        const way = linkTrackOf(tracks, envelope.message);
+        const way = linkMessageTrackOf(tracks, envelope.message);
         if (way === null) return null;
         return (
           <MessageMark
@@ -237,12 +237,12 @@ export function LostMessagesLayer({
   reducedMotion,
 }: {
   lost: readonly LostMessage[];
-  tracks: LinkTracks;
+  tracks: LinkMessageTracks;
   holdMs: number;
   reducedMotion: boolean;
 }) {
   return lost.map((each) => {
-    const way = linkTrackOf(tracks, each.envelope.message);
+    const way = linkMessageTrackOf(tracks, each.envelope.message);
     return way === null ? null : (
       <LostMessageMark key={each.id} lost={each} track={way.track} holdMs={holdMs} reducedMotion={reducedMotion} />
     );

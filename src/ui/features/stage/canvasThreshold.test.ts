@@ -1,16 +1,16 @@
 import { expect, it } from 'vitest';
-import { shouldUseCanvas } from './canvasThreshold.ts';
+import { shouldUseMessageCanvas } from './canvasThreshold.ts';
 
 /** How often the stage switches between SVG and canvas while time plays through these counts. */
 function switches(counts: readonly number[]): number {
   let crowd = false;
-  return counts.filter((count) => crowd !== (crowd = shouldUseCanvas(count, true, crowd))).length;
+  return counts.filter((count) => crowd !== (crowd = shouldUseMessageCanvas(count, true, crowd))).length;
 }
 
 it('keeps the messages of five nodes in SVG, and draws 200 on the canvas while time plays', () => {
   for (const wasCrowd of [false, true]) {
-    expect(shouldUseCanvas(8, true, wasCrowd)).toBe(false);
-    expect(shouldUseCanvas(200, true, wasCrowd)).toBe(true);
+    expect(shouldUseMessageCanvas(8, true, wasCrowd)).toBe(false);
+    expect(shouldUseMessageCanvas(200, true, wasCrowd)).toBe(true);
   }
 });
 
@@ -19,6 +19,6 @@ it('switches at most once while a heartbeat of nine nodes comes and goes, around
 });
 
 it('goes back to SVG on pause, unless there are too many for that', () => {
-  expect(shouldUseCanvas(200, false, true)).toBe(false);
-  expect(shouldUseCanvas(1000, false, false)).toBe(true);
+  expect(shouldUseMessageCanvas(200, false, true)).toBe(false);
+  expect(shouldUseMessageCanvas(1000, false, false)).toBe(true);
 });

@@ -10,6 +10,6 @@ const PLAYING_THRESHOLDS = { from: 24, until: 12 };
 const PAUSED_THRESHOLD = 300;
 
 /** Returns whether `count` messages should be drawn on the canvas. `usedCanvas` is the previous result. */
-export function shouldUseCanvas(count: number, playing: boolean, usedCanvas: boolean): boolean {
+export function shouldUseMessageCanvas(count: number, playing: boolean, usedCanvas: boolean): boolean {
   return count > (playing ? (usedCanvas ? PLAYING_THRESHOLDS.until : PLAYING_THRESHOLDS.from) : PAUSED_THRESHOLD);
 }

@@ -1,17 +1,17 @@
 import { expect, it } from 'vitest';
 import { appendEntries, testEnvelope } from '../../../trace/event.testkit.ts';
 import { layoutStage } from '../../viz/ring.ts';
-import { linkTrackOf, buildLinkTracks, placeStationaryMessages } from './linkTracks.ts';
+import { linkMessageTrackOf, buildLinkMessageTracks, placeStationaryMessages } from './linkTracks.ts';
 
-const ways = buildLinkTracks(layoutStage(520, 520, ['S1', 'S2', 'S3', 'S4', 'S5']));
+const ways = buildLinkMessageTracks(layoutStage(520, 520, ['S1', 'S2', 'S3', 'S4', 'S5']));
 const message = (id: number, deliverAt: number | null, to = 'S2') => testEnvelope(appendEntries({ from: 'S3', to }), { id, deliverAt });
 
 it('has a way for each direction, and knows which side looks out', () => {
   expect(ways.size).toBe(20);
   // Clockwise along the ring, out of it is on the left.
-  expect(linkTrackOf(ways, { from: 'S1', to: 'S2' })?.outward).toBe(-1);
-  expect(linkTrackOf(ways, { from: 'S2', to: 'S1' })?.outward).toBe(1);
-  expect(linkTrackOf(ways, { from: 'S1', to: 'S9' })).toBeNull();
+  expect(linkMessageTrackOf(ways, { from: 'S1', to: 'S2' })?.outward).toBe(-1);
+  expect(linkMessageTrackOf(ways, { from: 'S2', to: 'S1' })?.outward).toBe(1);
+  expect(linkMessageTrackOf(ways, { from: 'S1', to: 'S9' })).toBeNull();
 });
 
 it('stands held messages side by side, the oldest in front', () => {

@@ -6,17 +6,17 @@ import type { StageGeometry } from '../../viz/ring.ts';
 import { type MessageTrack, trackBetween, waitingMessageProgress } from '../../viz/messageTracks.ts';
 
 /** The path that messages follow in one direction of a link. */
-export interface LinkTrack {
+export interface LinkMessageTrack {
   readonly track: MessageTrack;
   /** The side of the track that faces out of the ring: 1 is to the right of the direction of travel, -1 to the left. */
   readonly outward: 1 | -1;
 }
 
-export type LinkTracks = ReadonlyMap<string, LinkTrack>;
+export type LinkMessageTracks = ReadonlyMap<string, LinkMessageTrack>;
 
 /** Computes a track for each direction of each link, keyed by `from-to`. */
-export function buildLinkTracks({ nodes, disc, centre }: StageGeometry): LinkTracks {
-  const tracks = new Map<string, LinkTrack>();
+export function buildLinkMessageTracks({ nodes, disc, centre }: StageGeometry): LinkMessageTracks {
+  const tracks = new Map<string, LinkMessageTrack>();
   for (const from of nodes) {
     for (const to of nodes) {
       if (from === to) continue;
@@ -32,7 +32,10 @@ export function buildLinkTracks({ nodes, disc, centre }: StageGeometry): LinkTra
 }
 
 /** Returns the track from a message's sender to its receiver, or null if either isn't on the stage. */
-export function linkTrackOf(tracks: LinkTracks, { from, to }: { readonly from: NodeId; readonly to: NodeId }): LinkTrack | null {
+export function linkMessageTrackOf(
+  tracks: LinkMessageTracks,
+  { from, to }: { readonly from: NodeId; readonly to: NodeId },
+): LinkMessageTrack | null {
   return tracks.get(linkKey(from, to)) ?? null;
 }
 
@@ -40,7 +43,11 @@ export function linkTrackOf(tracks: LinkTracks, { from, to }: { readonly from: N
  * Returns the fixed positions of the messages that have no arrival time, by message id, as fractions of their tracks. They queue
  * up around the middle of the track. With `all`, every message gets a fixed position, for reduced motion.
  */
-export function placeStationaryMessages(messages: readonly Envelope[], tracks: LinkTracks, all: boolean): ReadonlyMap<number, number> {
+export function placeStationaryMessages(
+  messages: readonly Envelope[],
+  tracks: LinkMessageTracks,
+  all: boolean,
+): ReadonlyMap<number, number> {
   const byTrack = new Map<string, Envelope[]>();
   for (const envelope of messages) {
     if (!all && envelope.deliverAt !== null) continue;

@@ -8,7 +8,7 @@ import { appendEntries, testEnvelope } from '../../../trace/event.testkit.ts';
 import { englishWords } from '../../../i18n/en/en.ts';
 import type { MenuEntry } from '../../components/menuEntry.ts';
 import type { NodePair } from '../../viz/cutLines.ts';
-import { buildLinkMenu, buildMessageMenu, buildNodeMenu, commandLocations } from './menus.ts';
+import { buildLinkMenu, buildMessageMenu, buildNodeMenu, uiLocationsByCommand } from './menus.ts';
 
 const log = { entries: makeEntries([1, 1]), commitIndex: 2, leaderId: 'S1' };
 const nodes = [
@@ -48,7 +48,7 @@ describe('the menus of the stage', () => {
       select: () => undefined,
     };
     clickAll(menu(cluster as unknown as ClusterHandle));
-    const wanted = Object.entries(commandLocations).flatMap(([kind, place]) => (place === name ? [kind] : []));
+    const wanted = Object.entries(uiLocationsByCommand).flatMap(([kind, place]) => (place === name ? [kind] : []));
     expect(wanted.length).toBeGreaterThan(0);
     expect(wanted.filter((kind) => !given.includes(kind))).toEqual([]);
   });

@@ -24,7 +24,7 @@ export interface StageMenu {
  * checks the three context menus against this table. `tools` means a button, a dialog or the client bar. `scenarios` means that
  * only scenario steps issue the command.
  */
-export const commandLocations: Readonly<Record<CommandType, 'nodeMenu' | 'linkMenu' | 'messageMenu' | 'tools' | 'scenarios'>> = {
+export const uiLocationsByCommand: Readonly<Record<CommandType, 'nodeMenu' | 'linkMenu' | 'messageMenu' | 'tools' | 'scenarios'>> = {
   crash: 'nodeMenu',
   restart: 'nodeMenu',
   pause: 'nodeMenu',

@@ -7,7 +7,7 @@ import type { CoreUiWords } from '../../../i18n/catalogue.ts';
 import { estimateTextWidth } from '../../viz/labels/textWidth.ts';
 
 /** The label for one manually sent request on the stage: its command and outcome, shortened to fit. */
-export interface RequestLabel {
+export interface ManualRequestLabel {
   readonly id: RequestId;
   readonly command: string;
   /** The unshortened command, for the tooltip. */
@@ -23,7 +23,7 @@ const WIDTH_STEP = 30;
 const MIN_WIDTH = 90;
 
 /** Returns a width in px that fits all of these labels. */
-export function requestLabelsWidth(lines: readonly RequestLabel[]): number {
+export function requestLabelsWidth(lines: readonly ManualRequestLabel[]): number {
   const widest = Math.max(
     ...lines.map((line) => Math.max(estimateTextWidth(line.command, COMMAND_FONT), estimateTextWidth(line.outcome, OUTCOME_FONT))),
   );
@@ -42,7 +42,7 @@ const MAX_VALUE_CHARS = 7;
 const MAX_OUTCOME_CHARS = 22;
 
 /** Builds the label of one request. `calm` selects the simpler wording of the calm page. */
-export function requestLabel(request: RequestRecord, words: CoreUiWords['stage']['request'], calm: boolean): RequestLabel {
+export function requestLabel(request: RequestRecord, words: CoreUiWords['stage']['request'], calm: boolean): ManualRequestLabel {
   const fullCommand = words.asked(request);
   const outcome = truncateText(
     words.outcome(request, (value) => truncateText(value, MAX_VALUE_CHARS), calm),

@@ -41,8 +41,8 @@ export interface StageGestureDelegate {
   /** Returns the message that the canvas draws at a point, or null if there is none. */
   readonly messageAt: (point: Point) => MessageId | null;
   readonly findDraggable: (message: MessageId) => { readonly envelope: Envelope; readonly track: MessageTrack } | null;
-  readonly onClick: (target: StageTarget, client: Point, alt: boolean) => void;
-  readonly onContextMenu: (target: StageTarget, client: Point) => void;
+  readonly onClick: (target: StagePointerTarget, client: Point, alt: boolean) => void;
+  readonly onContextMenu: (target: StagePointerTarget, client: Point) => void;
   readonly onCutDrawn: (slice: CutLineDrag) => void;
   /** Called when the user starts to drag a message. Playback must pause during the drag. */
   readonly onDragStart: () => void;
@@ -51,7 +51,7 @@ export interface StageGestureDelegate {
 
 interface Press {
   readonly pointer: number;
-  readonly target: StageTarget;
+  readonly target: StagePointerTarget;
   readonly client: Point;
   readonly alt: boolean;
   readonly timer: number | null;
@@ -134,7 +134,7 @@ export class StageGestures {
 
   /** Handles the clicks of screen readers, which come without pointer events. */
   readonly click = (event: StageMouse): void => {
-    if (event.detail === 0) this.#delegate().onClick(stageTargetOf(event.target), elementCenter(event.target), event.altKey);
+    if (event.detail === 0) this.#delegate().onClick(stagePointerTargetOf(event.target), elementCenter(event.target), event.altKey);
   };
 
   /** Keeps a mouse click from focusing an element of the stage, so that the page's keyboard shortcuts still work afterwards. */
@@ -172,8 +172,8 @@ export class StageGestures {
     return isCutting ? { a: at, b: at, line: null } : null;
   }
 
-  #findTarget(event: StageMouse): StageTarget {
-    const target = stageTargetOf(event.target);
+  #findTarget(event: StageMouse): StagePointerTarget {
+    const target = stagePointerTargetOf(event.target);
     if (target.kind !== 'empty' && target.kind !== 'link') return target;
     const delegate = this.#delegate();
     const message = delegate.messageAt(delegate.toStage(clientPoint(event)));
@@ -210,7 +210,7 @@ export function elementCenter(target: EventTarget | null): Point {
 
 // The element of the stage that a pointer or key event applies to.
 
-export type StageTarget =
+export type StagePointerTarget =
   | { readonly kind: 'node'; readonly node: NodeId; readonly restart: boolean }
   | { readonly kind: 'message'; readonly message: MessageId }
   | { readonly kind: 'link'; readonly key: string }
@@ -223,7 +223,7 @@ export type StageTarget =
   | { readonly kind: 'empty' };
 
 /** Identifies the element of the stage that a DOM element belongs to, from the data attributes of it and its ancestors. */
-export function stageTargetOf(element: EventTarget | null): StageTarget {
+export function stagePointerTargetOf(element: EventTarget | null): StagePointerTarget {
   if (!(element instanceof Element)) return { kind: 'empty' };
   if (element.closest('[data-requests]') !== null) return { kind: 'requests' };
   const marked = element.closest<SVGElement>('[data-message],[data-node],[data-handle],[data-link],[data-client]');

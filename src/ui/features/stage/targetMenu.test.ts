@@ -3,7 +3,7 @@ import { makeFrame } from '../../../session/facts/frame.testkit.ts';
 import type { RunCommand } from '../../../trace/command.ts';
 import { englishWords } from '../../../i18n/en/en.ts';
 import type { StageMenu } from './menus.ts';
-import type { StageTarget } from './stageGestures.ts';
+import type { StagePointerTarget } from './stageGestures.ts';
 import { openStageContextMenu } from './targetMenu.ts';
 
 it.each([
@@ -17,7 +17,7 @@ it.each([
     words: englishWords,
     scene: { cuts: { picture: { lines: [] }, links: [] }, openMenu: (menu: StageMenu) => menus.push(menu) },
   } as unknown as Parameters<typeof openStageContextMenu>[0];
-  openStageContextMenu(context, target as StageTarget, { x: 0, y: 0 });
+  openStageContextMenu(context, target as StagePointerTarget, { x: 0, y: 0 });
   for (const entry of menus.flatMap(({ entries }) => entries)) if (entry !== 'separator' && entry.gives === type) entry.run();
   expect(sent).toEqual([type]);
 });

@@ -12,7 +12,7 @@ import { bothDirections } from '../../viz/cutLines.ts';
 import type { Point } from '../../viz/geometry.ts';
 import type { useCutLines } from './CutLines.tsx';
 import { buildLinkMenu, type NodeMenuContext, buildMessageMenu, buildNodeMenu, type StageMenu } from './menus.ts';
-import type { StageTarget } from './stageGestures.ts';
+import type { StagePointerTarget } from './stageGestures.ts';
 
 interface MenuScene {
   readonly cuts: ReturnType<typeof useCutLines>;
@@ -30,7 +30,7 @@ interface MenuContext {
  * Opens the context menu for a node, client, message, link or cut line at a point of the window. Does nothing for a target
  * without a menu.
  */
-export function openStageContextMenu({ page, cluster, words, scene }: MenuContext, target: StageTarget, at: Point): void {
+export function openStageContextMenu({ page, cluster, words, scene }: MenuContext, target: StagePointerTarget, at: Point): void {
   // Open a follow-up menu one frame later, after the first has closed and restored the focus.
   const openNext: NodeMenuContext['openNext'] = (label, entries) =>
     animationFrameLoop.onFrame('dom', () => scene.openMenu({ at, label, entries }));
@@ -41,7 +41,7 @@ export function openStageContextMenu({ page, cluster, words, scene }: MenuContex
 function menuFor(
   page: PageController,
   cluster: ClusterHandle,
-  target: StageTarget,
+  target: StagePointerTarget,
   { cuts }: MenuScene,
   tools: NodeMenuContext,
 ): Omit<StageMenu, 'at'> | null {

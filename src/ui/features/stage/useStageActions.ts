@@ -15,18 +15,18 @@ import { findNearestWithin, type Point } from '../../viz/geometry.ts';
 import type { StageGeometry } from '../../viz/ring.ts';
 import { pointOnTrack, messageProgressAt } from '../../viz/messageTracks.ts';
 import type { useCutLines } from './CutLines.tsx';
-import { linkTrackOf, type LinkTracks } from './linkTracks.ts';
+import { linkMessageTrackOf, type LinkMessageTracks } from './linkTracks.ts';
 import type { StageMenu } from './menus.ts';
-import type { StageGestureDelegate, MessageDrag, CutLineDrag, StageTarget } from './stageGestures.ts';
+import type { StageGestureDelegate, MessageDrag, CutLineDrag, StagePointerTarget } from './stageGestures.ts';
 
 /** The hit radius of a message on the canvas, for a mouse and for touch. Matches the SVG values in Message.module.css. */
 const CANVAS_HIT_RADIUS = { fine: 12, coarse: 22 };
 
 /** The current layout and state of the stage, as needed to interpret a gesture. */
-export interface StageScene {
+export interface StageGestureContext {
   readonly svg: RefObject<SVGSVGElement | null>;
   readonly geometry: StageGeometry;
-  readonly tracks: LinkTracks;
+  readonly tracks: LinkMessageTracks;
   readonly cuts: ReturnType<typeof useCutLines>;
   readonly stationary: ReadonlyMap<number, number>;
   readonly onCanvas: boolean;
@@ -37,7 +37,7 @@ export interface StageScene {
 }
 
 /** Returns the delegate that carries out the gestures recognised by `StageGestures`. */
-export function useStageActions(scene: StageScene): StageGestureDelegate {
+export function useStageGestureHandlers(scene: StageGestureContext): StageGestureDelegate {
   const page = usePage();
   const cluster = useCluster();
   const words = useWords();
@@ -55,7 +55,7 @@ export function useStageActions(scene: StageScene): StageGestureDelegate {
     if (!scene.onCanvas) return null;
     const now = page.clock.now();
     const marks = cluster.store.getState().frame.inFlight.flatMap((envelope) => {
-      const linkTrack = linkTrackOf(tracks, envelope.message);
+      const linkTrack = linkMessageTrackOf(tracks, envelope.message);
       return linkTrack === null
         ? []
         : [[envelope.id, pointOnTrack(linkTrack.track, scene.stationary.get(envelope.id) ?? messageProgressAt(envelope, now))] as const];
@@ -63,7 +63,7 @@ export function useStageActions(scene: StageScene): StageGestureDelegate {
     return findNearestWithin(point, marks, matchMedia('(pointer: coarse)').matches ? CANVAS_HIT_RADIUS.coarse : CANVAS_HIT_RADIUS.fine);
   };
 
-  const menu = (target: StageTarget, at: Point) =>
+  const menu = (target: StagePointerTarget, at: Point) =>
     void import('./targetMenu.ts').then(({ openStageContextMenu: openTargetMenu }) =>
       openTargetMenu({ page, cluster, words, scene }, target, at),
     );
@@ -84,7 +84,7 @@ export function useStageActions(scene: StageScene): StageGestureDelegate {
     messageAt,
     findDraggable: (id) => {
       const envelope = inFlight(id);
-      const linkTrack = envelope === undefined ? null : linkTrackOf(tracks, envelope.message);
+      const linkTrack = envelope === undefined ? null : linkMessageTrackOf(tracks, envelope.message);
       return envelope === undefined || linkTrack === null ? null : { envelope, track: linkTrack.track };
     },
     onClick: (target, at, alt) => {
@@ -105,9 +105,9 @@ export function useStageActions(scene: StageScene): StageGestureDelegate {
 
 function handleClick(
   cluster: ClusterHandle,
-  target: StageTarget,
+  target: StagePointerTarget,
   alt: boolean,
-  { cuts, tool, explainsLinks }: StageScene,
+  { cuts, tool, explainsLinks }: StageGestureContext,
   openMenu: () => void,
 ): void {
   switch (target.kind) {

@@ -14,14 +14,18 @@ import {
 import { CUT_CAPTION_SIZE, placeCutCaptions } from '../../viz/labels/cutCaptions.ts';
 import { boxAround, type Box, type Point } from '../../viz/geometry.ts';
 import { occupiedBoxes, type StageGeometry } from '../../viz/ring.ts';
-import { type RequestLabel, requestLabelsWidth, requestLabel, recentManualRequests } from './requestLabels.ts';
+import { type ManualRequestLabel, requestLabelsWidth, requestLabel, recentManualRequests } from './requestLabels.ts';
 
 /** The positions of the labels that come and go on the stage: automatic clients, captions of cuts, and manual requests. */
 export interface StageLabelLayout {
   readonly autoClients: readonly AutoClientPlacement[];
   readonly cutCaptions: readonly (Point | null)[];
   /** The nodes that recently received manual requests, each with its labels and their position. */
-  readonly clients: readonly { readonly node: NodeId; readonly lines: readonly RequestLabel[]; readonly place: ManualClientPlacement }[];
+  readonly clients: readonly {
+    readonly node: NodeId;
+    readonly lines: readonly ManualRequestLabel[];
+    readonly place: ManualClientPlacement;
+  }[];
   /** The bounding boxes of everything placed so far, including the nodes and their labels. Moving labels avoid them. */
   readonly taken: readonly Box[];
 }

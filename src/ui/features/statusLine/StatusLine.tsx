@@ -134,7 +134,7 @@ const CurrentEventSummary = lazyComponent(async () => (await currentEventModule)
 const ViolationBar = lazyComponent(async () => (await violationBar).ViolationBar);
 
 /** Returns what the status line shows for this cluster: the first-visit invitation, a violation, or the current event. */
-export function useStatusKind(): StatusLineKind {
+export function useStatusLineKind(): StatusLineKind {
   const invites = useStatusLine((state) => state.invites);
   const folded = useStatusLine((state) => state.folded);
   const compared = usePageState((state) => state.second !== null);
@@ -146,7 +146,7 @@ export function useStatusKind(): StatusLineKind {
  * `row` across the whole page, `half` under one of two compared clusters, or `phone` under the stage on a phone.
  */
 export function StatusLine({ place = 'row' }: { place?: 'row' | 'half' | 'phone' }) {
-  const kind = useStatusKind();
+  const kind = useStatusLineKind();
   useDismissInvitation();
   return (
     <div className={styles.status} data-slot={kind} data-place={place}>

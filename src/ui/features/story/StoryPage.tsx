@@ -12,14 +12,14 @@ import { RichTextView } from '../../components/RichTextView.tsx';
 import { useAllWords } from '../../state/language.tsx';
 import { useClusterState, usePage, usePageState } from '../../state/PageProvider.tsx';
 import { goToNextChapter, goToPreviousChapter, restartStory } from '../../state/storyNavigation.ts';
-import { ChapterText, StoryEnding, StoryFoot, StoryHead, StoryText, type StoryView, useStory } from './StoryText.tsx';
+import { ChapterText, StoryEnding, StoryNavButtons, StoryHead, StoryChapterList, type OpenStoryState, useStory } from './StoryText.tsx';
 import styles from './StoryPage.module.css';
 
 /** The distance that a finger must travel to count as a swipe, in px. */
 const MIN_SWIPE_PX = 48;
 
 /** Shows a story one chapter at a time in the calm layout. A sideways swipe changes the chapter. */
-export function StoryPage({ view }: { view: StoryView }) {
+export function StoryPage({ view }: { view: OpenStoryState }) {
   const page = usePage();
   const { story, place, open, ended } = view;
   const pressed = useRef(0);
@@ -40,7 +40,7 @@ export function StoryPage({ view }: { view: StoryView }) {
   );
 }
 
-function PageText({ view }: { view: StoryView }) {
+function PageText({ view }: { view: OpenStoryState }) {
   const words = useAllWords().story;
   const { story, place, open, ended } = view;
   if (place.is === 'off' || place.is === 'changed')
@@ -62,7 +62,7 @@ function PageText({ view }: { view: StoryView }) {
 }
 
 /** Lists the properties violated so far in this chapter, or in the whole run if it has no chapters. */
-function ChapterViolations({ view: { story, place, open } }: { view: StoryView }) {
+function ChapterViolations({ view: { story, place, open } }: { view: OpenStoryState }) {
   const { first } = usePage();
   const { story: words, breach } = useAllWords();
   const before = open?.kind === 'chapter' ? story.chapters[story.chapters.indexOf(open.chapter) - 1] : story.chapters.at(-1);
@@ -82,7 +82,7 @@ function ChapterViolations({ view: { story, place, open } }: { view: StoryView }
   ));
 }
 
-function PageButtons({ view: { place, reachedLastStop, ended, story } }: { view: StoryView }) {
+function PageButtons({ view: { place, reachedLastStop, ended, story } }: { view: OpenStoryState }) {
   const page = usePage();
   const words = useAllWords().story;
   const playing = usePageState((state) => state.playing);
@@ -146,10 +146,10 @@ export function StoryStrip() {
         <ChevronUp size={18} aria-hidden />
       </button>
       {open && (
-        <Dialog title={view.story.name ?? words.untitled} onClose={() => setOpen(false)} footer={<StoryFoot view={view} />}>
+        <Dialog title={view.story.name ?? words.untitled} onClose={() => setOpen(false)} footer={<StoryNavButtons view={view} />}>
           <div className={styles.sheet}>
             <StoryHead view={view} titled={false} />
-            <StoryText view={view} />
+            <StoryChapterList view={view} />
           </div>
         </Dialog>
       )}
@@ -159,7 +159,7 @@ export function StoryStrip() {
 
 /** Returns the strip's contents for the current position: a chapter letter, a name and one line of text. */
 function summarizePosition(
-  { open, place, ended, story }: StoryView,
+  { open, place, ended, story }: OpenStoryState,
   { story: words, breach }: CoreUiWords,
 ): { letter: string | null; name: string; line: string } {
   if (place.is === 'off' || place.is === 'changed') return { letter: null, name: words[place.is].title, line: words[place.is].text };

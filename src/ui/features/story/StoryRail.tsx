@@ -6,7 +6,7 @@ import { setPresenting, useMediaQuery } from '../../state/layoutStore.ts';
 import { setStoryCollapsed, storyRailStore } from '../../state/storyNavigation.ts';
 import { usePageState } from '../../state/PageProvider.tsx';
 import { useAllWords } from '../../state/language.tsx';
-import { StoryFoot, StoryHead, StoryText, type StoryView, StoryProgress, useStory } from './StoryText.tsx';
+import { StoryNavButtons, StoryHead, StoryChapterList, type OpenStoryState, StoryProgress, useStory } from './StoryText.tsx';
 import styles from './StoryRail.module.css';
 
 /** Shows the story to the left of the stage, or a narrow strip with the progress if the rail is folded. */
@@ -31,14 +31,14 @@ export function StoryRail() {
           </IconButton>
           <StoryHead view={view} />
         </header>
-        <StoryText view={view} />
+        <StoryChapterList view={view} />
       </div>
-      <StoryFoot view={view} />
+      <StoryNavButtons view={view} />
     </div>
   );
 }
 
-function FoldedRail({ view }: { view: StoryView }) {
+function FoldedRail({ view }: { view: OpenStoryState }) {
   const words = useAllWords().story;
   const { rows, open, story } = view;
   const name = open?.kind === 'chapter' ? open.chapter.name : (open?.violation.property ?? story.name ?? words.untitled);

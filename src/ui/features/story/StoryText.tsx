@@ -123,7 +123,7 @@ async function openSuggestedRun(page: PageController, words: FirstWords, chosen:
 }
 
 /** A story and the user's current position in it. */
-export interface StoryView {
+export interface OpenStoryState {
   readonly story: RunStory;
   readonly rows: readonly StoryOutlineRow[];
   readonly place: StoryPosition;
@@ -141,7 +141,7 @@ export interface StoryView {
  * Returns the current run's story and the position in it, or null if the run has no story. Re-renders only when the position
  * changes, not on every frame.
  */
-export function useStory(): StoryView | null {
+export function useStory(): OpenStoryState | null {
   const story = useClusterState((state) => state.story);
   const rows = useMemo(() => (story === null ? [] : storyOutlineRows(story)), [story]);
   const place = useClusterState(({ frame }) => (story === null ? null : storyPosition(story, frame, rows)), 'shallow');
@@ -157,7 +157,7 @@ export function useStory(): StoryView | null {
  * Lists a story's chapters and violations with the current one expanded, followed by the ending. If the run has left the story,
  * shows a way back.
  */
-export function StoryText({ view }: { view: StoryView }) {
+export function StoryChapterList({ view }: { view: OpenStoryState }) {
   const { rows, place, story, ended, open } = view;
   const words = useAllWords().story;
   return (
@@ -213,7 +213,7 @@ function Row({ row, open }: { row: StoryOutlineRow; open: boolean }) {
 }
 
 /** Shows a notice if the current run has diverged from the story, with a button to return. */
-function OffStoryNotice({ view: { place } }: { view: StoryView }) {
+function OffStoryNotice({ view: { place } }: { view: OpenStoryState }) {
   const page = usePage();
   const words = useAllWords().story;
   if (place.is !== 'off' && place.is !== 'changed') return null;
@@ -231,7 +231,7 @@ function OffStoryNotice({ view: { place } }: { view: StoryView }) {
 }
 
 /** Shows the progress through a story as one tick per chapter or violation: passed, current or ahead. */
-export function StoryProgress({ view: { rows, open, place, next, ended }, upright = false }: { view: StoryView; upright?: boolean }) {
+export function StoryProgress({ view: { rows, open, place, next, ended }, upright = false }: { view: OpenStoryState; upright?: boolean }) {
   if (rows.length === 0) return null;
   const isOnStory = place.is === 'in' || place.is === 'over' || place.is === 'between';
   const ahead = next === null ? rows.length : rows.indexOf(next);
@@ -248,7 +248,7 @@ export function StoryProgress({ view: { rows, open, place, next, ended }, uprigh
  * Renders a story's header: its source, its name (if `titled`) and the progress. For a known bug, it also quotes the rule that
  * the paper prescribes.
  */
-export function StoryHead({ view, titled = true }: { view: StoryView; titled?: boolean }) {
+export function StoryHead({ view, titled = true }: { view: OpenStoryState; titled?: boolean }) {
   const words = useAllWords().story;
   const name = useClusterState((state) => state.setup.cluster.bugs[0] ?? null);
   const bug = name === null ? null : findKnownBug(name);
@@ -291,7 +291,7 @@ function PaperRule({ rule, seenIn }: { rule: string; seenIn: string }) {
 }
 
 /** Renders a story's buttons: back, and the next chapter by name or, at the end, replay. */
-export function StoryFoot({ view: { place, next, reachedLastStop, ended, story } }: { view: StoryView }) {
+export function StoryNavButtons({ view: { place, next, reachedLastStop, ended, story } }: { view: OpenStoryState }) {
   const page = usePage();
   const words = useAllWords().story;
   const playing = usePageState((state) => state.playing);

@@ -20,7 +20,7 @@ import { type LaneLayout, layoutLanes } from '../../viz/lanePainting.ts';
 import { paintTimeline } from './paintTimeline.ts';
 import { TimelineController } from './timelineController.ts';
 import { TimelineSceneBuilder } from './timelineScene.ts';
-import { visibleTimelineRanges, type TimelineView, createTimelineView } from './timelineView.ts';
+import { visibleTimelineRanges, type TimelineZoomTransform, createTimelineZoomTransform } from './timelineView.ts';
 import styles from './Timeline.module.css';
 
 /** Renders each node's name and current role icon at the left end of its lane. */
@@ -229,11 +229,11 @@ export function drawTimelineImage(
 }
 
 /** Returns the range for an exported image. Most of the empty space after the end of the run is cut off. */
-function imageViewOf(cluster: ClusterHandle, layout: LaneLayout, cursor: number): TimelineView {
+function imageViewOf(cluster: ClusterHandle, layout: LaneLayout, cursor: number): TimelineZoomTransform {
   const end = Math.max(recordedEndPosition(cluster.store.getState()), cursor);
   const start = timelineOf(cluster).start;
   const [from, latest] = visibleTimelineRanges.get(cluster) ?? [start, Math.max(end, start + 1)];
   const to = Math.min(latest, from + Math.max(MIN_EXPORTED_FRACTION * (latest - from), 1.04 * (end - from)));
   const k = (layout.right - layout.left) / (to - from);
-  return createTimelineView(k, layout.left - from * k);
+  return createTimelineZoomTransform(k, layout.left - from * k);
 }

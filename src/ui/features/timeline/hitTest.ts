@@ -2,7 +2,7 @@
 import type { TimelineHoverTarget } from '../../../session/facts/timeline/timelineDescriptions.ts';
 import type { TimelineMessage } from '../../../session/facts/timeline/timelineData.ts';
 import { ELECTION_MARK_OFFSET } from '../../viz/lanePainting.ts';
-import { commitBoxHalfWidth, formatCommitRange, milestoneOffset, MANUAL_TICK_HEIGHT } from './paintMarks.ts';
+import { commitLabelHalfWidth, formatCommitRange, milestoneMarkYOffset, MANUAL_STEP_TICK_HEIGHT } from './paintMarks.ts';
 import { isMessageVisible, messageStrokeOf } from './paintMessages.ts';
 import { laneY, type TimelineScene, violationPosition } from './timelineScene.ts';
 import { FLAG_LABEL_GAP } from './timelineLabels.ts';
@@ -17,7 +17,7 @@ const LINE_HIT_RADIUS = 4;
  * Returns the topmost item of the timeline at a point, or null if there is none. The point is in px from the timeline's top left
  * corner.
  */
-export function hitTest(scene: TimelineScene, x: number, y: number): TimelineHoverTarget | null {
+export function hitTestTimeline(scene: TimelineScene, x: number, y: number): TimelineHoverTarget | null {
   const { layout } = scene;
   if (x < layout.left - MARK_HIT_RADIUS || x > layout.width || y > layout.lanesBottom) return null;
   const chapter = hitChapter(scene, x, y);
@@ -50,7 +50,7 @@ function hitFlag(scene: TimelineScene, x: number, y: number): TimelineHoverTarge
 }
 
 function hitManualStep(scene: TimelineScene, x: number, y: number): TimelineHoverTarget | null {
-  if (y < scene.layout.lanesTop - 2 * MANUAL_TICK_HEIGHT) return null;
+  if (y < scene.layout.lanesTop - 2 * MANUAL_STEP_TICK_HEIGHT) return null;
   const near = scene.timeline.manualSteps.find(({ at }) => Math.abs(scene.view.applyX(at) - x) <= 3);
   return near === undefined ? null : { kind: 'event', event: near.event };
 }
@@ -66,10 +66,10 @@ function hitMark(scene: TimelineScene, x: number, y: number): TimelineHoverTarge
   const { commits, elections, milestones, status } = scene.timeline;
   const near = (at: number, lane: number, up: number, reach: number): boolean =>
     Math.abs(scene.view.applyX(at) - x) <= reach && Math.abs(laneY(scene, lane) - up - y) <= MARK_HIT_RADIUS;
-  const commit = commits.findLast(({ at, lane, from, to }) => near(at, lane, 0, commitBoxHalfWidth(formatCommitRange(from, to)) + 1));
+  const commit = commits.findLast(({ at, lane, from, to }) => near(at, lane, 0, commitLabelHalfWidth(formatCommitRange(from, to)) + 1));
   const election = elections.findLast(({ at, lane }) => near(at, lane, ELECTION_MARK_OFFSET, MARK_HIT_RADIUS));
   const change = status.findLast(({ at, lane }) => near(at, lane, 0, MARK_HIT_RADIUS));
-  const milestone = milestones.findLast(({ at, lane, kind }) => near(at, lane, milestoneOffset(kind), MARK_HIT_RADIUS));
+  const milestone = milestones.findLast(({ at, lane, kind }) => near(at, lane, milestoneMarkYOffset(kind), MARK_HIT_RADIUS));
   const found = change ?? election ?? milestone ?? commit;
   return found === undefined ? null : { kind: 'event', event: found.event };
 }

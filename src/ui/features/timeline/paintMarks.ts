@@ -19,7 +19,7 @@ import { truncateFlagLabel, FLAG_LABEL_GAP, type PlacedFlag } from './timelineLa
 const COMMIT_GAP = 3;
 
 /** Paints all marks on the timeline's lanes: commits, milestones, crashes and restarts, elections and violations. */
-export function paintMarks(paintContext: TimelinePaintContext, scene: TimelineScene): void {
+export function paintLaneEventMarks(paintContext: TimelinePaintContext, scene: TimelineScene): void {
   paintCommits(paintContext, scene);
   paintMilestones(paintContext, scene);
   paintStatus(paintContext, scene);
@@ -33,7 +33,7 @@ export function formatCommitRange(from: number, to: number): string {
 }
 
 /** Returns half the width of the box around a commit label, in px. */
-export function commitBoxHalfWidth(label: string): number {
+export function commitLabelHalfWidth(label: string): number {
   return label.length * 3.1 + 2.5;
 }
 
@@ -45,7 +45,7 @@ function paintCommits({ ctx, palette, seen }: TimelinePaintContext, scene: Timel
   ctx.textBaseline = 'middle';
   for (const commit of scene.timeline.commits) {
     const label = formatCommitRange(commit.from, commit.to);
-    const wide = commitBoxHalfWidth(label);
+    const wide = commitLabelHalfWidth(label);
     const px = scene.view.applyX(commit.at);
     // Skip a box that would overlap the previous one. Decide this before checking visibility, so that panning doesn't change
     // which boxes are shown.
@@ -157,7 +157,7 @@ const legendKinds: Record<NodeMilestoneMark['kind'], TimelineMarkKind> = {
  * Returns how far above its lane a milestone mark is drawn, in px. Pre-votes and leadership transfers are above the lane, and the
  * others on it.
  */
-export function milestoneOffset(kind: NodeMilestoneMark['kind']): number {
+export function milestoneMarkYOffset(kind: NodeMilestoneMark['kind']): number {
   return kind === 'preVote' || kind === 'handover' ? MARK_OFFSET : 0;
 }
 
@@ -173,15 +173,15 @@ function paintMilestones(paintContext: TimelinePaintContext, scene: TimelineScen
     ends.set(mark.lane, px + 5);
     if (!isInView(scene, mark.at)) continue;
     paintContext.seen.add(legendKinds[mark.kind]);
-    paintMilestone(paintContext, mark, px, laneY(scene, mark.lane) - milestoneOffset(mark.kind));
+    paintMilestone(paintContext, mark, px, laneY(scene, mark.lane) - milestoneMarkYOffset(mark.kind));
   }
 }
 
 /** The height in px of the tick that marks a manual step, such as delivering one message. */
-export const MANUAL_TICK_HEIGHT = 4;
+export const MANUAL_STEP_TICK_HEIGHT = 4;
 
 /** Paints a dotted vertical line from each command's flag down through the lanes. */
-export function paintCommandLines({ ctx, palette }: TimelinePaintContext, scene: TimelineScene): void {
+export function paintCommandFlagPoles({ ctx, palette }: TimelinePaintContext, scene: TimelineScene): void {
   ctx.strokeStyle = palette.guideLine;
   ctx.lineWidth = 1;
   ctx.setLineDash([1, 3]);
@@ -242,7 +242,7 @@ export function paintManualSteps({ ctx, palette }: TimelinePaintContext, scene: 
     if (!isInView(scene, at)) continue;
     ctx.globalAlpha = at > scene.cursor ? 0.4 : 1;
     ctx.fillStyle = command.type === 'drop' ? palette.error : palette.guideLine;
-    ctx.fillRect(Math.round(scene.view.applyX(at)), lanesTop - MANUAL_TICK_HEIGHT, 1, MANUAL_TICK_HEIGHT);
+    ctx.fillRect(Math.round(scene.view.applyX(at)), lanesTop - MANUAL_STEP_TICK_HEIGHT, 1, MANUAL_STEP_TICK_HEIGHT);
   }
   ctx.globalAlpha = 1;
 }

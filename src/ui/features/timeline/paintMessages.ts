@@ -31,7 +31,7 @@ export function isMessageEmphasized(message: TimelineMessage, filter: TimelineMe
  * Returns whether a lost message gets a red cross. Under the `causes` filter, heartbeats and their replies don't, because they
  * would fill the timeline with red.
  */
-export function showsLossCross(message: TimelineMessage, filter: TimelineMessageFilter): boolean {
+export function showsLostMessageCross(message: TimelineMessage, filter: TimelineMessageFilter): boolean {
   const routine = message.category === 'heartbeat' || message.category === 'heartbeatAck';
   return filter !== 'causes' || !routine;
 }
@@ -77,7 +77,7 @@ export function paintMessages(paintContext: TimelinePaintContext, scene: Timelin
   const [strong, faint, crosses]: [MessageStroke[], MessageStroke[], MessageStroke[]] = [[], [], []];
   for (const { message, line } of merged) {
     (isMessageEmphasized(message, scene.filter) ? strong : faint).push(line);
-    if (line.endsInLoss && showsLossCross(message, scene.filter)) crosses.push(line);
+    if (line.endsInLoss && showsLostMessageCross(message, scene.filter)) crosses.push(line);
   }
   ctx.globalAlpha = fadedOpacity(palette.faintOpacity, found.length);
   paintMessageLines(paintContext, faint, 1);

@@ -16,9 +16,9 @@ import {
   type PositionedAxisTick,
   ELECTION_MARK_OFFSET,
 } from '../../viz/lanePainting.ts';
-import { paintCommandLines, paintCommandFlags, paintMarks, paintManualSteps } from './paintMarks.ts';
+import { paintCommandFlagPoles, paintCommandFlags, paintLaneEventMarks, paintManualSteps } from './paintMarks.ts';
 import { isInView, laneY, type TimelinePaintContext, type TimelineScene } from './timelineScene.ts';
-import { CHAPTER_DISC_SIZE, type PlacedChapter } from './timelineLabels.ts';
+import { CHAPTER_MARKER_SIZE, type PlacedChapter } from './timelineLabels.ts';
 import { paintMessages } from './paintMessages.ts';
 
 /** Clears the canvas and paints a timeline scene, back to front. */
@@ -39,11 +39,11 @@ export function paintTimeline(paintContext: TimelinePaintContext, scene: Timelin
   shadeFuture(paintContext, scene, 1);
   paintGrid(paintContext, layout, places);
   paintSelectedLane(paintContext, scene);
-  paintCommandLines(paintContext, scene);
+  paintCommandFlagPoles(paintContext, scene);
   paintMessages(paintContext, scene);
   ctx.restore();
   paintLanes(paintContext, scene);
-  paintMarks(paintContext, scene);
+  paintLaneEventMarks(paintContext, scene);
   // Shade the future a second time, translucently, so that its recorded events are visible but faint.
   shadeFuture(paintContext, scene, 0.64);
   paintEarlierEventsHint(paintContext, scene);
@@ -52,7 +52,7 @@ export function paintTimeline(paintContext: TimelinePaintContext, scene: Timelin
   paintChapters(paintContext, scene);
   paintManualSteps(paintContext, scene);
   paintCommandFlags(paintContext, scene);
-  paintPlayhead(paintContext, layout, playheadOf(scene));
+  paintPlayhead(paintContext, layout, playheadPositionAndLabel(scene));
   ctx.save();
   ctx.beginPath();
   ctx.rect(layout.left - 5, 0, layout.width - layout.left + 5, layout.lanesBottom + 1);
@@ -61,7 +61,7 @@ export function paintTimeline(paintContext: TimelinePaintContext, scene: Timelin
   paintRuleEvents(paintContext, scene);
   paintNumberedEvents(paintContext, scene);
   ctx.restore();
-  paintAxis(paintContext, layout, places, playheadOf(scene));
+  paintAxis(paintContext, layout, places, playheadPositionAndLabel(scene));
 }
 
 function paintLanes(paintContext: TimelinePaintContext, scene: TimelineScene): void {
@@ -191,9 +191,9 @@ function paintChapter(
   ctx.globalAlpha = current ? 1 : 0.6;
   ctx.fillRect(x, y + 10, Math.max(2, to - x - 3), current ? 2 : 1);
   ctx.globalAlpha = 1;
-  const middle = x + CHAPTER_DISC_SIZE / 2;
+  const middle = x + CHAPTER_MARKER_SIZE / 2;
   ctx.beginPath();
-  ctx.arc(middle, y, CHAPTER_DISC_SIZE / 2 - 0.5, 0, 2 * Math.PI);
+  ctx.arc(middle, y, CHAPTER_MARKER_SIZE / 2 - 0.5, 0, 2 * Math.PI);
   ctx.fillStyle = current ? palette.foreground : palette.background;
   ctx.fill();
   ctx.strokeStyle = current ? palette.foreground : palette.guideLine;
@@ -207,7 +207,7 @@ function paintChapter(
   ctx.textAlign = 'left';
   ctx.font = `${current ? 600 : 400} 11px ${palette.fontUi}`;
   ctx.fillStyle = current ? palette.foreground : ahead ? palette.textMuted : palette.textSecondary;
-  ctx.fillText(label, x + CHAPTER_DISC_SIZE + 5, y + 0.5);
+  ctx.fillText(label, x + CHAPTER_MARKER_SIZE + 5, y + 0.5);
 }
 
 // The radius of a point on the path of causes. The path is painted over everything else, and dotted after the playhead.
@@ -335,6 +335,6 @@ function paintEarlierEventsHint({ ctx, palette, words }: TimelinePaintContext, s
 }
 
 /** Returns the playhead's x position and its label: the time in seconds, or the event number in a manual run. */
-export function playheadOf({ timeline, view, cursor }: TimelineScene): AxisPlayhead {
+export function playheadPositionAndLabel({ timeline, view, cursor }: TimelineScene): AxisPlayhead {
   return { px: view.applyX(cursor), text: timeline.axis === 'time' ? formatMsAsSeconds(cursor) : `#${Math.round(cursor)}` };
 }

@@ -24,23 +24,23 @@ import { type TimelineMarkKind, setVisibleMarkKinds, timelineStore } from '../..
 import { onThemeChange, type CanvasPalette, readCanvasPalette } from '../../viz/canvasPalette.ts';
 import { type LaneLayout, playheadLabelSpan } from '../../viz/lanePainting.ts';
 import { attachTimelineGestures, playheadKeyAction, type TimelineGestures } from './timelineGestures.ts';
-import { hitTest } from './hitTest.ts';
-import { paintTimeline, playheadOf } from './paintTimeline.ts';
+import { hitTestTimeline } from './hitTest.ts';
+import { paintTimeline, playheadPositionAndLabel } from './paintTimeline.ts';
 import { TimelineSceneBuilder, type TimelineScene } from './timelineScene.ts';
 import {
-  clampView,
-  viewForRange,
+  clampTimelineViewport,
+  viewportForAxisRange,
   followPlayhead,
-  initialView,
+  initialTimelineViewport,
   panToCursor,
-  revealCursor,
-  scaleLimits,
+  panCursorIntoView,
+  timelineZoomLimits,
   visibleTimelineRanges,
   scaleToFitStory,
-  type TimelineView,
+  type TimelineZoomTransform,
   defaultTimelineScale,
-  createTimelineView,
-  zoomView,
+  createTimelineZoomTransform,
+  zoomTimelineViewport,
 } from './timelineView.ts';
 
 /** The DOM elements that `TimelineController` draws on and listens to. */
@@ -69,7 +69,7 @@ export class TimelineController {
   readonly #widths = new Map<string, number>();
   #layout: LaneLayout;
   #palette: CanvasPalette;
-  #view: TimelineView | null = null;
+  #view: TimelineZoomTransform | null = null;
   #scene: TimelineScene | null = null;
   /** Identifies the run being shown. When it changes, the view is reset. */
   #openedRun: unknown = null;
@@ -90,7 +90,7 @@ export class TimelineController {
     this.#palette = readCanvasPalette(el.canvas);
     this.#scenes = new TimelineSceneBuilder(cluster, words.timeline);
     this.#gestures = attachTimelineGestures(el, {
-      view: () => this.#view ?? createTimelineView(1, 0),
+      view: () => this.#view ?? createTimelineZoomTransform(1, 0),
       limits: () => this.#limits(),
       onView: (view) => this.#userMoved(view),
       onBusy: (busy) => {
@@ -120,10 +120,15 @@ export class TimelineController {
     // Keep the right edge fixed, because that is where new events appear.
     if (this.#view !== null && !this.#fitRequestedRange()) {
       if (this.#userScale || this.#cluster.store.getState().story === null)
-        this.#setView(createTimelineView(this.#view.k, this.#view.x + layout.right - before.right));
+        this.#setView(createTimelineZoomTransform(this.#view.k, this.#view.x + layout.right - before.right));
       else
         this.#setView(
-          initialView(this.#defaultScale(this.#page.store.getState().speed), layout, this.#scene?.timeline.start ?? 0, this.#cursor()),
+          initialTimelineViewport(
+            this.#defaultScale(this.#page.store.getState().speed),
+            layout,
+            this.#scene?.timeline.start ?? 0,
+            this.#cursor(),
+          ),
         );
     }
     this.#gestures.applyLimits();
@@ -136,7 +141,7 @@ export class TimelineController {
     const { left, right } = this.#layout;
     const px = this.#view.applyX(this.#cursor());
     this.#userScale = true;
-    this.#setView(zoomView(this.#view, factor, px >= left && px <= right ? px : (left + right) / 2, this.#limits()));
+    this.#setView(zoomTimelineViewport(this.#view, factor, px >= left && px <= right ? px : (left + right) / 2, this.#limits()));
     this.#draw(null);
   }
 
@@ -145,7 +150,7 @@ export class TimelineController {
     this.#userScale = true;
     const state = this.#cluster.store.getState();
     const start = this.#scene?.timeline.start ?? 0;
-    this.#setView(viewForRange(this.#layout, start, Math.max(recordedEndPosition(state), this.#cursor()), this.#limits()));
+    this.#setView(viewportForAxisRange(this.#layout, start, Math.max(recordedEndPosition(state), this.#cursor()), this.#limits()));
     this.#draw(null);
   }
 
@@ -154,7 +159,7 @@ export class TimelineController {
     const { stretch } = timelineStore.getState();
     if (stretch === null) return false;
     this.#userScale = true;
-    this.#setView(viewForRange(this.#layout, ...stretch, this.#limits()));
+    this.#setView(viewportForAxisRange(this.#layout, ...stretch, this.#limits()));
     return true;
   }
 
@@ -202,7 +207,7 @@ export class TimelineController {
   }
 
   #limits(): [number, number] {
-    return scaleLimits(timelineAxisOf(this.#cluster.store.getState()), this.#layout);
+    return timelineZoomLimits(timelineAxisOf(this.#cluster.store.getState()), this.#layout);
   }
 
   #cursor(): number {
@@ -210,16 +215,16 @@ export class TimelineController {
     return this.#scrubPosition ?? cursorAxisPosition(state, this.#page.clock.now());
   }
 
-  #setView(view: TimelineView): void {
+  #setView(view: TimelineZoomTransform): void {
     const knownEnd = Math.max(recordedEndPosition(this.#cluster.store.getState()), this.#cursor());
-    this.#view = clampView(view, this.#layout, knownEnd);
+    this.#view = clampTimelineViewport(view, this.#layout, knownEnd);
     this.#gestures.syncView(this.#view);
   }
 
-  #userMoved(view: TimelineView): void {
+  #userMoved(view: TimelineZoomTransform): void {
     if (this.#view !== null && Math.abs(view.k - this.#view.k) > 1e-9 * view.k) this.#userScale = true;
     const knownEnd = Math.max(recordedEndPosition(this.#cluster.store.getState()), this.#cursor());
-    this.#view = clampView(view, this.#layout, knownEnd);
+    this.#view = clampTimelineViewport(view, this.#layout, knownEnd);
     const px = this.#view.applyX(this.#cursor());
     this.#following = px >= this.#layout.left && px <= this.#layout.right;
     this.#hover(null);
@@ -230,8 +235,8 @@ export class TimelineController {
     if (this.#userScale || this.#view === null) return;
     const k = this.#defaultScale(speed);
     const start = this.#scene?.timeline.start ?? 0;
-    if (this.#following) this.#setView(initialView(k, this.#layout, start, this.#cursor()));
-    else this.#setView(zoomView(this.#view, k / this.#view.k, this.#view.applyX(this.#cursor()), this.#limits()));
+    if (this.#following) this.#setView(initialTimelineViewport(k, this.#layout, start, this.#cursor()));
+    else this.#setView(zoomTimelineViewport(this.#view, k / this.#view.k, this.#view.applyX(this.#cursor()), this.#limits()));
   }
 
   #defaultScale(speed: number): number {
@@ -250,7 +255,7 @@ export class TimelineController {
    * Returns the view for the next repaint: the initial view for a newly opened run, or else the current view, moved to follow the
    * playhead.
    */
-  #moveView(cursor: number): TimelineView {
+  #moveView(cursor: number): TimelineZoomTransform {
     const state = this.#cluster.store.getState();
     const { playing, speed } = this.#page.store.getState();
     const start = this.#scene?.timeline.start ?? 0;
@@ -260,19 +265,19 @@ export class TimelineController {
       this.#userScale = false;
       const k = this.#defaultScale(speed);
       this.#gestures.applyLimits();
-      if (!this.#fitRequestedRange()) this.#setView(initialView(k, this.#layout, Math.min(start, cursor), cursor));
+      if (!this.#fitRequestedRange()) this.#setView(initialTimelineViewport(k, this.#layout, Math.min(start, cursor), cursor));
     } else if (cursor !== this.#lastCursor && this.#scrubPosition === null && !this.#inGesture) {
       if (playing && this.#following) this.#setView(followPlayhead(this.#view, this.#layout, cursor));
       else if (!playing) this.#revealCursor(cursor, recordedEndPosition(state));
     }
     this.#lastCursor = cursor;
-    return this.#view ?? createTimelineView(1, 0);
+    return this.#view ?? createTimelineZoomTransform(1, 0);
   }
 
   /** Brings the playhead into view after a seek or a step while paused. */
   #revealCursor(cursor: number, knownEnd: number): void {
     if (this.#view === null) return;
-    const next = revealCursor(this.#view, this.#layout, cursor);
+    const next = panCursorIntoView(this.#view, this.#layout, cursor);
     if (next !== this.#view) this.#setView(cursor >= knownEnd ? panToCursor(next, this.#layout, cursor) : next);
   }
 
@@ -299,7 +304,7 @@ export class TimelineController {
 
   #placeHandle(scene: TimelineScene): void {
     const { handle } = this.#el;
-    const [from, to] = playheadLabelSpan(scene.layout, playheadOf(scene));
+    const [from, to] = playheadLabelSpan(scene.layout, playheadPositionAndLabel(scene));
     handle.style.transform = `translateX(${(from + to) / 2}px)`;
     if (this.#page.store.getState().playing) return;
     handle.setAttribute('aria-valuenow', String(Math.round(scene.cursor)));
@@ -333,7 +338,7 @@ export class TimelineController {
 
   #click(x: number, y: number): void {
     if (this.#scene === null || this.#view === null || x < this.#layout.left || y > this.#layout.lanesBottom) return;
-    const hit = hitTest(this.#scene, x, y);
+    const hit = hitTestTimeline(this.#scene, x, y);
     if (hit?.kind === 'message') this.#cluster.select({ kind: 'message', message: hit.message.envelope.id });
     else if (hit?.kind === 'event') this.#cluster.select({ kind: 'event', event: hit.event });
     else if (hit?.kind === 'chapter') goToStoryMoment(this.#page, hit.chapter.until);
@@ -353,7 +358,7 @@ export class TimelineController {
 
   #hover(point: { readonly x: number; readonly y: number } | null): void {
     const scene = this.#scene;
-    const hit = point === null || scene === null ? null : hitTest(scene, point.x, point.y);
+    const hit = point === null || scene === null ? null : hitTestTimeline(scene, point.x, point.y);
     this.#el.surface.dataset['over'] = hit === null ? '' : hit.kind;
     const facts =
       hit === null || point === null || scene === null

@@ -5,7 +5,7 @@ import type { PageController } from '../../../session/contract/page.ts';
 import { pointerPositionIn } from '../../state/highlights.ts';
 import { layoutStore } from '../../state/layoutStore.ts';
 import { stepBack, stepForward } from '../../state/stepping.ts';
-import { type TimelineView, createTimelineView } from './timelineView.ts';
+import { type TimelineZoomTransform, createTimelineZoomTransform } from './timelineView.ts';
 
 // The elements of the timeline that receive pointer input.
 
@@ -18,10 +18,10 @@ export interface TimelineGestureTargets {
 
 /** The callbacks through which the timeline's gestures read the current view and report the user's input. */
 export interface TimelineGestureHandlers {
-  view(): TimelineView;
+  view(): TimelineZoomTransform;
   limits(): readonly [number, number];
   /** Called when the user has zoomed or panned. `onBusy` reports the start and end of such a gesture. */
-  onView(view: TimelineView): void;
+  onView(view: TimelineZoomTransform): void;
   onBusy(busy: boolean): void;
   onScrub(px: number): void;
   onScrubEnd(): void;
@@ -32,7 +32,7 @@ export interface TimelineGestureHandlers {
 /** The handle returned by `attachTimelineGestures`, for keeping d3-zoom in step with the timeline and for removing the listeners. */
 export interface TimelineGestures {
   /** Reports a change of the view that didn't come from a gesture, so that the next gesture starts from it. */
-  syncView(view: TimelineView): void;
+  syncView(view: TimelineZoomTransform): void;
   /** Reads the zoom limits again and applies them. */
   applyLimits(): void;
   destroy(): void;
@@ -67,10 +67,10 @@ export function attachTimelineGestures({ surface, axis }: TimelineGestureTargets
   );
   attachScrubbing(axis, surface, on, options);
 
-  function syncView(view: TimelineView): void {
+  function syncView(view: TimelineZoomTransform): void {
     // d3 stores its transform on the element, and starts the next gesture from it.
     const s = pageZoom();
-    select(surface).property('__zoom', createTimelineView(view.k * s, view.x * s));
+    select(surface).property('__zoom', createTimelineZoomTransform(view.k * s, view.x * s));
   }
   return {
     syncView,
@@ -101,7 +101,7 @@ function createZoomBehavior(surface: HTMLElement, on: TimelineGestureHandlers): 
       .on('start', () => on.onBusy(true))
       .on('end', () => on.onBusy(false))
       .on('zoom', ({ transform, sourceEvent }: D3ZoomEvent<HTMLElement, unknown>) => {
-        if (sourceEvent !== null) on.onView(createTimelineView(transform.k / pageZoom(), transform.x / pageZoom()));
+        if (sourceEvent !== null) on.onView(createTimelineZoomTransform(transform.k / pageZoom(), transform.x / pageZoom()));
       })
   );
 }
@@ -110,12 +110,12 @@ function isSideways(event: Event): boolean {
   return event instanceof WheelEvent && (event.shiftKey || Math.abs(event.deltaX) > Math.abs(event.deltaY));
 }
 
-function panByWheel(event: WheelEvent, on: TimelineGestureHandlers, syncView: (view: TimelineView) => void): void {
+function panByWheel(event: WheelEvent, on: TimelineGestureHandlers, syncView: (view: TimelineZoomTransform) => void): void {
   if (!isSideways(event)) return;
   event.preventDefault();
   const by = Math.abs(event.deltaX) > Math.abs(event.deltaY) ? event.deltaX : event.deltaY;
   const { k, x } = on.view();
-  on.onView(createTimelineView(k, x - by));
+  on.onView(createTimelineZoomTransform(k, x - by));
   syncView(on.view());
 }
 

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import type { ChapterSpan } from '../../../session/facts/story/chapterSpans.ts';
 import { layoutLanes } from '../../viz/lanePainting.ts';
-import { CHAPTER_DISC_SIZE, placeChapters } from './timelineLabels.ts';
-import { initialView, scaleToFitStory } from './timelineView.ts';
+import { CHAPTER_MARKER_SIZE, placeChapters } from './timelineLabels.ts';
+import { initialTimelineViewport, scaleToFitStory } from './timelineView.ts';
 
 const layout = layoutLanes(1064, 184, 5, true);
 const chapter = (letter: string, from: number, to: number): ChapterSpan => ({
@@ -15,19 +15,19 @@ const chapter = (letter: string, from: number, to: number): ChapterSpan => ({
 });
 const widthOf = (label: string) => label.length * 6;
 const place = (spans: readonly ChapterSpan[], k: number, cursor = 0) =>
-  placeChapters(spans, initialView(k, layout, 0, cursor), layout, widthOf);
+  placeChapters(spans, initialTimelineViewport(k, layout, 0, cursor), layout, widthOf);
 
 describe('a story’s chapters on the timeline', () => {
   it('stand where they begin, with their names cut to their room', () => {
     const [a, b] = place([chapter('a', 0, 300), chapter('b', 300, 400)], 1);
     expect([a?.x, a?.to, a?.label]).toEqual([layout.left, layout.left + 300, 'The chapter that is called a']);
     expect(b?.label).toMatch(/^The chap.*…$/);
-    expect(widthOf(b?.label ?? '')).toBeLessThan(100 - CHAPTER_DISC_SIZE);
+    expect(widthOf(b?.label ?? '')).toBeLessThan(100 - CHAPTER_MARKER_SIZE);
   });
 
   it('stand beside each other when they end in the same moment', () => {
     const places = place([chapter('a', 0, 1), chapter('b', 1, 1), chapter('c', 1, 500)], 1);
-    for (const [i, each] of places.slice(1).entries()) expect(each.x).toBeGreaterThanOrEqual((places[i]?.x ?? 0) + CHAPTER_DISC_SIZE);
+    for (const [i, each] of places.slice(1).entries()) expect(each.x).toBeGreaterThanOrEqual((places[i]?.x ?? 0) + CHAPTER_MARKER_SIZE);
   });
 
   it('keep their names in view when their beginning has left it', () => {

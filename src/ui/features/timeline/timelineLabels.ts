@@ -2,7 +2,7 @@
 import type { ChapterSpan } from '../../../session/facts/story/chapterSpans.ts';
 import type { CommandMark } from '../../../session/facts/timeline/timelineData.ts';
 import type { LaneLayout } from '../../viz/lanePainting.ts';
-import type { TimelineView } from './timelineView.ts';
+import type { TimelineZoomTransform } from './timelineView.ts';
 
 /** A command's flag above the timeline, with its row and the space available for its label. */
 export interface PlacedFlag {
@@ -81,7 +81,7 @@ export interface PlacedChapter {
   readonly label: string;
 }
 
-export const CHAPTER_DISC_SIZE = 15;
+export const CHAPTER_MARKER_SIZE = 15;
 const GAP = 5;
 const CHAPTER_GAP = 6;
 /** The current chapter's name is bold, which makes it wider than measured by this factor. */
@@ -95,27 +95,29 @@ const MIN_CHAPTER_LABEL_WIDTH = 26;
  */
 export function placeChapters(
   chapters: readonly ChapterSpan[],
-  view: TimelineView,
+  view: TimelineZoomTransform,
   layout: LaneLayout,
   widthOf: (label: string) => number,
 ): PlacedChapter[] {
-  const inView = chapters.filter(({ from, to }) => view.applyX(to) >= layout.left && view.applyX(from) <= layout.right - CHAPTER_DISC_SIZE);
+  const inView = chapters.filter(
+    ({ from, to }) => view.applyX(to) >= layout.left && view.applyX(from) <= layout.right - CHAPTER_MARKER_SIZE,
+  );
   let free = layout.left;
   const starts = inView.map(({ from }) => {
     const x = Math.max(free, view.applyX(from));
-    free = x + CHAPTER_DISC_SIZE + 2;
+    free = x + CHAPTER_MARKER_SIZE + 2;
     return x;
   });
   return inView.map((chapter, i) => {
     const x = starts[i] ?? layout.left;
-    const to = Math.min(starts[i + 1] ?? Math.max(view.applyX(chapter.to), x + CHAPTER_DISC_SIZE), layout.right);
+    const to = Math.min(starts[i + 1] ?? Math.max(view.applyX(chapter.to), x + CHAPTER_MARKER_SIZE), layout.right);
     return {
       chapter,
       x,
       to,
       label: fittedName(
         chapter.name,
-        (to - CHAPTER_GAP - x - CHAPTER_DISC_SIZE - GAP) / (chapter.current ? BOLD_WIDTH_FACTOR : 1),
+        (to - CHAPTER_GAP - x - CHAPTER_MARKER_SIZE - GAP) / (chapter.current ? BOLD_WIDTH_FACTOR : 1),
         widthOf,
       ),
     };

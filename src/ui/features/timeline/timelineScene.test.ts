@@ -3,15 +3,15 @@ import type { CommandMark } from '../../../session/facts/timeline/timelineData.t
 import { layoutLanes } from '../../viz/lanePainting.ts';
 import { truncateFlagLabel, placeFlags } from './timelineLabels.ts';
 import {
-  clampView,
-  viewForRange,
+  clampTimelineViewport,
+  viewportForAxisRange,
   followPlayhead,
-  initialView,
-  revealCursor,
-  scaleLimits,
+  initialTimelineViewport,
+  panCursorIntoView,
+  timelineZoomLimits,
   defaultTimelineScale,
-  createTimelineView,
-  zoomView,
+  createTimelineZoomTransform,
+  zoomTimelineViewport,
 } from './timelineView.ts';
 
 const flag = (at: number): CommandMark => ({
@@ -76,36 +76,36 @@ const playhead = layout.left + 0.92 * (layout.right - layout.left);
 
 describe('following the playhead', () => {
   it('lets it run to its place, then slides the picture', () => {
-    const view = initialView(1, layout, 0, 0);
+    const view = initialTimelineViewport(1, layout, 0, 0);
     expect(followPlayhead(view, layout, 500)).toBe(view);
     expect(followPlayhead(view, layout, 5000).applyX(5000)).toBeCloseTo(playhead);
   });
 
   it('fetches it from wherever a jump has put it', () => {
-    const view = initialView(1, layout, 0, 0);
-    expect(revealCursor(view, layout, 9000).applyX(9000)).toBeLessThan(layout.right);
-    expect(revealCursor(initialView(1, layout, 0, 9000), layout, 10).applyX(10)).toBeGreaterThan(layout.left);
-    expect(revealCursor(view, layout, 100)).toBe(view);
+    const view = initialTimelineViewport(1, layout, 0, 0);
+    expect(panCursorIntoView(view, layout, 9000).applyX(9000)).toBeLessThan(layout.right);
+    expect(panCursorIntoView(initialTimelineViewport(1, layout, 0, 9000), layout, 10).applyX(10)).toBeGreaterThan(layout.left);
+    expect(panCursorIntoView(view, layout, 100)).toBe(view);
   });
 });
 
 describe('zoom', () => {
   it('keeps what is under the pointer, within the limits', () => {
-    const view = createTimelineView(0.5, 30);
-    const limits = scaleLimits('time', layout);
-    const near = zoomView(view, 3, 700, limits);
+    const view = createTimelineZoomTransform(0.5, 30);
+    const limits = timelineZoomLimits('time', layout);
+    const near = zoomTimelineViewport(view, 3, 700, limits);
     expect(near.invertX(700)).toBeCloseTo(view.invertX(700));
-    expect(zoomView(view, 1e9, 700, limits).k).toBe(limits[1]);
-    expect(zoomView(view, 1e-9, 700, limits).k).toBe(limits[0]);
+    expect(zoomTimelineViewport(view, 1e9, 700, limits).k).toBe(limits[1]);
+    expect(zoomTimelineViewport(view, 1e-9, 700, limits).k).toBe(limits[0]);
   });
 
   it('can show a whole run, and never loses it', () => {
-    const limits = scaleLimits('time', layout);
-    const all = viewForRange(layout, 0, 40_000, limits);
+    const limits = timelineZoomLimits('time', layout);
+    const all = viewportForAxisRange(layout, 0, 40_000, limits);
     expect(all.applyX(0)).toBeGreaterThanOrEqual(layout.left);
     expect(all.applyX(40_000)).toBeLessThanOrEqual(layout.right);
-    expect(clampView(createTimelineView(1, -1e9), layout, 1000).applyX(1000)).toBeGreaterThan(layout.left);
-    expect(clampView(createTimelineView(1, 1e9), layout, 1000).applyX(0)).toBeLessThan(layout.right);
+    expect(clampTimelineViewport(createTimelineZoomTransform(1, -1e9), layout, 1000).applyX(1000)).toBeGreaterThan(layout.left);
+    expect(clampTimelineViewport(createTimelineZoomTransform(1, 1e9), layout, 1000).applyX(0)).toBeLessThan(layout.right);
   });
 
   it('suits the speed', () => {

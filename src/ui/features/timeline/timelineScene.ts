@@ -22,14 +22,14 @@ import type { Violation } from '../../../trace/verdict.ts';
 import type { CoreUiWords } from '../../../i18n/catalogue.ts';
 import { type TimelineMarkKind, type TimelineMessageFilter, timelineOf, timelineStore } from '../../state/timelineStore.ts';
 import type { LanePaintContext, LaneLayout } from '../../viz/lanePainting.ts';
-import type { TimelineView } from './timelineView.ts';
+import type { TimelineZoomTransform } from './timelineView.ts';
 import { type PlacedFlag, placeFlags, type PlacedChapter, placeChapters } from './timelineLabels.ts';
 
 /** Everything needed to paint one frame of the timeline, and to find what lies under the pointer. */
 export interface TimelineScene {
   readonly timeline: Timeline;
   readonly layout: LaneLayout;
-  readonly view: TimelineView;
+  readonly view: TimelineZoomTransform;
   /** The playhead's position on the axis. */
   readonly cursor: number;
   /** The furthest position on the axis to which the run has been simulated. */
@@ -112,7 +112,7 @@ export class TimelineSceneBuilder {
     this.#words = words;
   }
 
-  build(layout: LaneLayout, view: TimelineView, cursor: number, widthOf: (label: string) => number): TimelineScene {
+  build(layout: LaneLayout, view: TimelineZoomTransform, cursor: number, widthOf: (label: string) => number): TimelineScene {
     const state = this.#cluster.store.getState();
     const timeline = timelineOf(this.#cluster);
     const { filter, stretch, rule, numbered } = timelineStore.getState();

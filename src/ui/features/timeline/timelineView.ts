@@ -5,10 +5,10 @@ import type { TimelineAxis } from '../../../session/facts/timeline/timelineData.
 import type { LaneLayout } from '../../viz/lanePainting.ts';
 
 /** The timeline's zoom and pan, as a d3 transform. `applyX` converts a position on the axis to px, and `invertX` converts back. */
-export type TimelineView = ZoomTransform;
+export type TimelineZoomTransform = ZoomTransform;
 
 /** Creates a timeline view with a scale of `k` px per unit of the axis, and with position 0 at `x` px. */
-export function createTimelineView(k: number, x: number): TimelineView {
+export function createTimelineZoomTransform(k: number, x: number): TimelineZoomTransform {
   return new ZoomTransform(k, x, 0);
 }
 
@@ -19,7 +19,7 @@ export const visibleTimelineRanges = new WeakMap<ClusterHandle, readonly [from: 
 const PLAYHEAD_FRACTION = 0.92;
 
 /** Returns the minimum and maximum zoom, in px per unit of the axis. */
-export function scaleLimits(axis: TimelineAxis, layout: LaneLayout): [number, number] {
+export function timelineZoomLimits(axis: TimelineAxis, layout: LaneLayout): [number, number] {
   const width = Math.max(1, layout.right - layout.left);
   return axis === 'time' ? [width / 300_000, 80] : [width / 6000, 90];
 }
@@ -46,26 +46,31 @@ export function scaleToFitStory(axis: TimelineAxis, baseScale: number, layout: L
 }
 
 /** Pans the view so that `cursor` is at the given fraction of the timeline's width. */
-export function panToCursor(view: TimelineView, layout: LaneLayout, cursor: number, share = PLAYHEAD_FRACTION): TimelineView {
+export function panToCursor(
+  view: TimelineZoomTransform,
+  layout: LaneLayout,
+  cursor: number,
+  share = PLAYHEAD_FRACTION,
+): TimelineZoomTransform {
   const px = layout.left + share * (layout.right - layout.left);
-  return createTimelineView(view.k, px - cursor * view.k);
+  return createTimelineZoomTransform(view.k, px - cursor * view.k);
 }
 
 /** Returns the view for a newly opened run. The run's start is at the left edge, unless the view has to pan to show the cursor. */
-export function initialView(k: number, layout: LaneLayout, start: number, cursor: number): TimelineView {
-  const atStart = createTimelineView(k, layout.left - start * k);
+export function initialTimelineViewport(k: number, layout: LaneLayout, start: number, cursor: number): TimelineZoomTransform {
+  const atStart = createTimelineZoomTransform(k, layout.left - start * k);
   return followPlayhead(atStart, layout, cursor);
 }
 
 /** Pans the view, if necessary, so that the playhead is visible and no further right than its playback position. */
-export function followPlayhead(view: TimelineView, layout: LaneLayout, cursor: number): TimelineView {
+export function followPlayhead(view: TimelineZoomTransform, layout: LaneLayout, cursor: number): TimelineZoomTransform {
   const px = view.applyX(cursor);
   const maxX = layout.left + PLAYHEAD_FRACTION * (layout.right - layout.left);
   return px > maxX || px < layout.left ? panToCursor(view, layout, cursor) : view;
 }
 
 /** Pans the view if the cursor has jumped out of sight, leaving some space beyond it in the direction of the jump. */
-export function revealCursor(view: TimelineView, layout: LaneLayout, cursor: number): TimelineView {
+export function panCursorIntoView(view: TimelineZoomTransform, layout: LaneLayout, cursor: number): TimelineZoomTransform {
   const px = view.applyX(cursor);
   if (px > layout.right) return panToCursor(view, layout, cursor, 0.8);
   if (px < layout.left) return panToCursor(view, layout, cursor, 0.2);
@@ -73,22 +78,32 @@ export function revealCursor(view: TimelineView, layout: LaneLayout, cursor: num
 }
 
 /** Limits panning, so that the end of the recorded run can't leave the view on the left and no blank space appears before its start. */
-export function clampView(view: TimelineView, layout: LaneLayout, knownEnd: number): TimelineView {
+export function clampTimelineViewport(view: TimelineZoomTransform, layout: LaneLayout, knownEnd: number): TimelineZoomTransform {
   const width = layout.right - layout.left;
   const maxX = layout.left;
   const minX = layout.left + 0.08 * width - knownEnd * view.k;
-  return createTimelineView(view.k, Math.min(maxX, Math.max(Math.min(minX, maxX), view.x)));
+  return createTimelineZoomTransform(view.k, Math.min(maxX, Math.max(Math.min(minX, maxX), view.x)));
 }
 
 /** Returns a view that shows everything from `start` to `end`, as far as the zoom limits allow. */
-export function viewForRange(layout: LaneLayout, start: number, end: number, limits: readonly [number, number]): TimelineView {
+export function viewportForAxisRange(
+  layout: LaneLayout,
+  start: number,
+  end: number,
+  limits: readonly [number, number],
+): TimelineZoomTransform {
   const width = 0.94 * (layout.right - layout.left);
   const k = Math.min(limits[1], Math.max(limits[0], width / Math.max(1e-6, end - start)));
-  return createTimelineView(k, layout.left - start * k + 0.02 * width);
+  return createTimelineZoomTransform(k, layout.left - start * k + 0.02 * width);
 }
 
 /** Zooms a view by `factor` within the given limits, keeping the point at `px` fixed. */
-export function zoomView(view: TimelineView, factor: number, px: number, [low, high]: readonly [number, number]): TimelineView {
+export function zoomTimelineViewport(
+  view: TimelineZoomTransform,
+  factor: number,
+  px: number,
+  [low, high]: readonly [number, number],
+): TimelineZoomTransform {
   const k = Math.min(high, Math.max(low, view.k * factor));
-  return createTimelineView(k, px - view.invertX(px) * k);
+  return createTimelineZoomTransform(k, px - view.invertX(px) * k);
 }

@@ -128,7 +128,7 @@ export interface MiniTimelineBounds {
 }
 
 /** One term's section of the mini timeline, from `from` to `to` in px. */
-export interface TermBand {
+export interface TimelineTermBand {
   readonly from: number;
   readonly to: number;
   readonly term: Term;
@@ -159,7 +159,7 @@ export function layOutTermBands(
   box: MiniTimelineBounds,
   span: readonly [number, number],
   termText: (term: Term) => string,
-): TermBand[] {
+): TimelineTermBand[] {
   let lastLabelEnd = -Infinity;
   return timeline.terms.map(({ at, term }, i) => {
     const from = Math.max(box.left, axisToMiniTimelineX(box, span, at));

@@ -15,7 +15,7 @@ const AUTO_DISMISS_MS = 4000;
  * Tells the user that a step found no matching event, and closes after a few seconds. If the cluster has a healthy leader, the
  * notice gives that as the reason and may offer to crash it. Otherwise it shows `searched`, which says how far the step looked.
  */
-export function NothingAheadNotice({ notice, stepUnit, searched }: { notice: number; stepUnit: StepUnit; searched: string }) {
+export function NoNextEventNotice({ notice, stepUnit, searched }: { notice: number; stepUnit: StepUnit; searched: string }) {
   const page = usePage();
   const words = useWords();
   const [hovered, setHovered] = useState(false);

@@ -135,7 +135,7 @@ function LeaderStrip({ report: { changes, firstLeader, until } }: { report: Lead
 }
 
 /** Shows the log lines that support each numbered statement of the report, or the full log text around the selected one. */
-export function EvidenceLines({ choice }: { choice: LeaderChangeSelection }) {
+export function EvidenceLogLines({ choice }: { choice: LeaderChangeSelection }) {
   const logs = useOpenLogs();
   const words = useImportedLogWords().lostLeader.lines;
   const { files } = logs.read.trace;

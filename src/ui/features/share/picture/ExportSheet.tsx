@@ -6,7 +6,7 @@ import { LazyBoundary } from '../../../components/lazyComponent.tsx';
 import { MAX_QR_BYTES, encodeQrCode, type QrCodePath } from '../QrCode.tsx';
 import styles from './ExportSheet.module.css';
 
-export interface ExportSheetProps {
+export interface OffscreenImageContentProps {
   readonly parts: ExportableViews;
   readonly shows: ImageContentKind;
   readonly theme: Theme;
@@ -24,7 +24,16 @@ export interface ExportSheetProps {
 const STAGE_SIZE = { width: 700, height: 500 };
 
 /** Renders the contents of an exported image off screen, so that the browser's layout can be converted to SVG. */
-export const ExportSheet = memo(function Sheet({ parts, shows, theme, name, time, address, code, onDrawn }: ExportSheetProps) {
+export const OffscreenImageContent = memo(function Sheet({
+  parts,
+  shows,
+  theme,
+  name,
+  time,
+  address,
+  code,
+  onDrawn,
+}: OffscreenImageContentProps) {
   const sheet = useRef<HTMLDivElement>(null);
   useEffect(() => {
     const element = sheet.current;
@@ -41,7 +50,7 @@ export const ExportSheet = memo(function Sheet({ parts, shows, theme, name, time
       className={styles.sheet}
       data-theme={theme}
       data-shows={shows}
-      style={{ width: SHEET_WIDTHS[shows], '--scale': 1 } as CSSProperties}
+      style={{ width: IMAGE_LAYOUT_WIDTHS[shows], '--scale': 1 } as CSSProperties}
       inert
       aria-hidden
     >
@@ -70,8 +79,8 @@ export const ExportSheet = memo(function Sheet({ parts, shows, theme, name, time
   );
 });
 
-function SheetContent({ parts: { Stage, Logs, Timeline }, shows }: Pick<ExportSheetProps, 'parts' | 'shows'>) {
-  const width = SHEET_WIDTHS[shows];
+function SheetContent({ parts: { Stage, Logs, Timeline }, shows }: Pick<OffscreenImageContentProps, 'parts' | 'shows'>) {
+  const width = IMAGE_LAYOUT_WIDTHS[shows];
   switch (shows) {
     case 'stage':
       return (
@@ -150,4 +159,4 @@ export type ImageContentKind = (typeof imageContentKinds)[number];
 export type Theme = 'light' | 'dark';
 
 /** The layout width for each kind of image, in CSS px. At these widths, the text is as large as on a slide. */
-export const SHEET_WIDTHS: Readonly<Record<ImageContentKind, number>> = { stage: 800, logs: 800, timeline: 1200, whole: 1360 };
+export const IMAGE_LAYOUT_WIDTHS: Readonly<Record<ImageContentKind, number>> = { stage: 800, logs: 800, timeline: 1200, whole: 1360 };

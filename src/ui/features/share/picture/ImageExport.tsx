@@ -15,8 +15,8 @@ import {
   fitQrCode,
   type ImageContentKind,
   type ExportableViews,
-  SHEET_WIDTHS,
-  ExportSheet,
+  IMAGE_LAYOUT_WIDTHS,
+  OffscreenImageContent,
   imageContentKinds,
   type Theme,
 } from './ExportSheet.tsx';
@@ -109,7 +109,7 @@ export function ImageExport({ link, held, parts }: ImageExportProps) {
     setWidth(parseWidth(next) ?? width);
     setStatusText(null);
   };
-  const code = useMemo(() => (choice.code ? fitQrCode(link, SHEET_WIDTHS[shows], width) : null), [choice.code, link, shows, width]);
+  const code = useMemo(() => (choice.code ? fitQrCode(link, IMAGE_LAYOUT_WIDTHS[shows], width) : null), [choice.code, link, shows, width]);
   const onDrawn = useCallback(
     (sheet: HTMLElement) => {
       const drawn = captureSvgImage(sheet, { width, run, description: describe(sheet.querySelector('h2')?.textContent ?? '') });
@@ -157,7 +157,7 @@ export function ImageExport({ link, held, parts }: ImageExportProps) {
           <figcaption>{fileOf(format)}</figcaption>
         </figure>
       </div>
-      <ExportSheet
+      <OffscreenImageContent
         parts={parts}
         shows={shows}
         theme={theme}

@@ -10,7 +10,7 @@
  */
 import type { Box } from '../../../viz/geometry.ts';
 import { type SvgAttributes, createSvgElement } from '../../../viz/svgElement.ts';
-import { type SvgPaint, parsePaint, parseStripes, copySvgElement, fontAttributesOf } from './inlineSvgStyles.ts';
+import { type SvgPaint, parseSvgPaint, parseStripeGradient, copySvgElement, fontAttributesOf } from './inlineSvgStyles.ts';
 
 /** Converts `root` and its descendants to an SVG element whose viewBox is the size of `root` in px. */
 export function domToSvg(root: HTMLElement): SVGElement {
@@ -65,9 +65,9 @@ class DomToSvgConverter {
 
   #background(place: Box, style: CSSStyleDeclaration, into: Element): void {
     const round = radiusOf(place, style);
-    const background = parsePaint(style.backgroundColor);
+    const background = parseSvgPaint(style.backgroundColor);
     if (background !== null) into.append(createSvgElement('rect', { ...rectOf(place, 0), rx: round, ...fillOf(background) }));
-    const stripes = parseStripes(style.backgroundImage);
+    const stripes = parseStripeGradient(style.backgroundImage);
     if (stripes !== null) {
       const { paint, width, pitch, rotation } = stripes;
       const id = `stripes-${this.#defs.childElementCount}`;
@@ -83,7 +83,7 @@ class DomToSvgConverter {
       into.append(createSvgElement('rect', { ...rectOf(place, 0), rx: round, fill: `url(#${id})` }));
     }
     drawBorders(place, style, round, into);
-    const outline = parsePaint(style.outlineColor);
+    const outline = parseSvgPaint(style.outlineColor);
     const width = Number.parseFloat(style.outlineWidth);
     if (style.outlineStyle === 'none' || outline === null || width === 0) return;
     const out = Number.parseFloat(style.outlineOffset) + width / 2;
@@ -110,7 +110,7 @@ class DomToSvgConverter {
       const box = this.#placeOf(place);
       const middle = (box.top + box.bottom) / 2;
       if (middle < clip.top || middle > clip.bottom || box.left >= clip.right || box.right <= clip.left) continue;
-      const color = parsePaint(style.color);
+      const color = parseSvgPaint(style.color);
       const written = node.data.slice(from, this.#visibleEnd(node, from, to, style, clip.right)).trimEnd();
       const first = written.search(/\S/);
       if (color === null || first < 0) continue;
@@ -122,7 +122,7 @@ class DomToSvgConverter {
         y: box.top + this.#ascentOf(style),
         ...fontAttributesOf(style, this.#family),
       };
-      const halo = parsePaint(style.webkitTextStrokeColor);
+      const halo = parseSvgPaint(style.webkitTextStrokeColor);
       const around = Number.parseFloat(style.webkitTextStrokeWidth);
       if (halo !== null && around > 0)
         into.append(createSvgElement('text', { ...type, fill: 'none', ...strokeOf(halo, around), 'stroke-linejoin': 'round' }, text));
@@ -198,7 +198,7 @@ function drawBorders(place: Box, style: CSSStyleDeclaration, round: number, into
   const [first] = edges;
   if (first === undefined || edges.every(({ width }) => width === 0)) return;
   if (edges.every(({ look, colour, width }) => look === first.look && colour === first.colour && width === first.width)) {
-    const paint = parsePaint(first.colour);
+    const paint = parseSvgPaint(first.colour);
     const { width, look } = first;
     if (paint === null) return;
     const dash = look === 'dashed' ? { 'stroke-dasharray': `${2 * width} ${1.6 * width}` } : {};
@@ -214,7 +214,7 @@ function drawBorders(place: Box, style: CSSStyleDeclaration, round: number, into
     return;
   }
   for (const { side, look, colour, width } of edges) {
-    const paint = parsePaint(colour);
+    const paint = parseSvgPaint(colour);
     if (paint === null || width === 0) continue;
     // A double border is two thin lines with an equally thin gap.
     const lines = look === 'double' ? [width / 6, (5 * width) / 6] : [width / 2];

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { parsePaint, parseStripes } from './inlineSvgStyles.ts';
+import { parseSvgPaint, parseStripeGradient } from './inlineSvgStyles.ts';
 
 it.each([
   ['rgb(58, 110, 165)', { colour: '#3a6ea5', opacity: 1 }],
@@ -10,14 +10,14 @@ it.each([
   ['rgba(0, 0, 0, 0)', null],
   ['none', null],
 ])('%s is a colour that every program knows', (computed, paint) => {
-  expect(parsePaint(computed)).toEqual(paint);
+  expect(parseSvgPaint(computed)).toEqual(paint);
 });
 
 it('a hatched ground becomes stripes of the same slant, width and pitch', () => {
   const hatched =
     'repeating-linear-gradient(-45deg, color(srgb 0.2 0.4 0.6 / 0.62) 0px, color(srgb 0.2 0.4 0.6 / 0.62) 1.75px, rgba(0, 0, 0, 0) 1.75px, rgba(0, 0, 0, 0) 5.5px)';
-  expect(parseStripes(hatched)).toEqual({ paint: { colour: '#336699', opacity: 0.62 }, width: 1.75, pitch: 5.5, rotation: -135 });
+  expect(parseStripeGradient(hatched)).toEqual({ paint: { colour: '#336699', opacity: 0.62 }, width: 1.75, pitch: 5.5, rotation: -135 });
   const dashed = 'repeating-linear-gradient(rgb(27, 28, 31) 0px, rgb(27, 28, 31) 5px, rgba(0, 0, 0, 0) 5px, rgba(0, 0, 0, 0) 9px)';
-  expect(parseStripes(dashed)).toMatchObject({ width: 5, pitch: 9, rotation: 90 });
-  expect(parseStripes('none')).toBeNull();
+  expect(parseStripeGradient(dashed)).toMatchObject({ width: 5, pitch: 9, rotation: 90 });
+  expect(parseStripeGradient('none')).toBeNull();
 });

@@ -92,14 +92,14 @@ function geometryAttributesOf(element: Element): SvgAttributes {
 }
 
 function fillAttributesOf(style: CSSStyleDeclaration): { fill: string; 'fill-opacity'?: number } {
-  const paint = parsePaint(style.fill);
+  const paint = parseSvgPaint(style.fill);
   if (paint === null) return { fill: 'none' };
   const opacity = paint.opacity * Number(style.fillOpacity);
   return { fill: paint.colour, ...(opacity === 1 ? {} : { 'fill-opacity': opacity }) };
 }
 
 function strokeAttributesOf(style: CSSStyleDeclaration): SvgAttributes {
-  const paint = parsePaint(style.stroke);
+  const paint = parseSvgPaint(style.stroke);
   const width = Number.parseFloat(style.strokeWidth);
   if (paint === null || width === 0) return {};
   const opacity = paint.opacity * Number(style.strokeOpacity);
@@ -123,7 +123,7 @@ export interface SvgPaint {
 }
 
 /** Parses a computed CSS colour or pattern reference. Returns null if it paints nothing. */
-export function parsePaint(computed: string): SvgPaint | null {
+export function parseSvgPaint(computed: string): SvgPaint | null {
   const named = /^url\(["']?#([^"')]+)["']?\)/.exec(computed);
   if (named !== null) return { colour: `url(#${named[1]})`, opacity: 1 };
   const numbers = (computed.match(/[\d.]+(?:e-\d+)?/g) ?? []).map(Number);
@@ -154,9 +154,9 @@ export interface StripePattern {
  * Parses a computed background such as `repeating-linear-gradient(-45deg, rgb(1, 2, 3) 0px, rgb(1, 2, 3) 1.75px, rgba(0, 0, 0, 0)
  * 1.75px, …)` into a stripe pattern. Returns null for any other background.
  */
-export function parseStripes(background: string): StripePattern | null {
+export function parseStripeGradient(background: string): StripePattern | null {
   const [, angle = '180', inner = ''] = /^repeating-linear-gradient\((?:(-?[\d.]+)deg, ?)?(.*)\)/.exec(background) ?? [];
-  const paint = parsePaint(/(?:rgba?|color)\([^)]*\)/.exec(inner)?.[0] ?? '');
+  const paint = parseSvgPaint(/(?:rgba?|color)\([^)]*\)/.exec(inner)?.[0] ?? '');
   const stops = [...inner.matchAll(/([\d.]+)px/g)].map(([, px]) => Number(px));
   const [, width, ...others] = stops;
   const pitch = others.at(-1);
