@@ -9,7 +9,7 @@ import { TopBarPopover } from '../components/AnchoredPopover.tsx';
 import { Kbd } from '../components/Button.tsx';
 import { GlossaryDefinition } from '../components/GlossaryDefinition.tsx';
 import explainedStyles from '../components/Explained.module.css';
-import { loadWords, useOnDemandWords } from '../state/language.tsx';
+import { loadWords, useLazyDialogWords } from '../state/language.tsx';
 import { uiStore } from '../state/uiStore.ts';
 import {
   type GlossaryTermId,
@@ -25,7 +25,7 @@ import styles from './CommandPalette.module.css';
 
 /** Returns the palette's items for `query`. They refer to the cluster's state at the time the palette was opened. */
 function usePaletteItems(query: string, explain: (word: GlossaryTermId) => void): readonly PaletteItemGroup[] {
-  const asked = useOnDemandWords();
+  const asked = useLazyDialogWords();
   const pageTools = useActionContext();
   const [tools] = useState(() => ({ ...pageTools, asked }));
   const [frame] = useState(() => tools.cluster.store.getState().frame);
@@ -53,7 +53,7 @@ function usePaletteItems(query: string, explain: (word: GlossaryTermId) => void)
 
 /** Renders the search field and its results, and runs the item that the user picks. */
 export function CommandPalette({ onClose }: { onClose: () => void }) {
-  const { find: words } = useOnDemandWords();
+  const { find: words } = useLazyDialogWords();
   const listId = useId();
   const [query, setQuery] = useState('');
   const [at, setAt] = useState(0);

@@ -16,8 +16,8 @@ import { BranchMenu, VirtualTimeDisplay, BackToNowButton } from '../features/tra
 import { SpeedControl } from '../features/transport/SpeedControl.tsx';
 import { useWords } from '../state/language.tsx';
 import { ClusterProvider, usePage, usePageState, useStateOfCluster } from '../state/PageProvider.tsx';
-import type { LayoutName } from '../state/layoutStore.ts';
-import { openDialog, showCompareSide, useUiState } from '../state/uiStore.ts';
+import type { LayoutBreakpoint } from '../state/layoutStore.ts';
+import { openDialog, showPhoneComparisonTab, useUiState } from '../state/uiStore.ts';
 import { ErrorBoundary } from './ErrorBoundary.tsx';
 import { OverlayPanel } from './OverlayPanel.tsx';
 import { panelsInDock, isPanelAvailable, type PanelDefinition, phoneTabPanels, phonePanelLabels } from './panel.ts';
@@ -41,7 +41,7 @@ function CompareTransport() {
 
 interface CompareProps {
   readonly second: ClusterHandle;
-  readonly layout: Exclude<LayoutName, 'mobile'>;
+  readonly layout: Exclude<LayoutBreakpoint, 'mobile'>;
   readonly panels: readonly PanelDefinition[];
 }
 
@@ -126,7 +126,7 @@ export function ComparisonSideSwitch({ second, panels }: { second: ClusterHandle
           { value: 'b', label: `B ${b}`, title: b },
           ...phoneTabPanels(panels, 'comparison').map((panel) => ({ value: panel.id, label: phonePanelLabels(panel, words).label })),
         ]}
-        onChange={showCompareSide}
+        onChange={showPhoneComparisonTab}
       />
     </div>
   );

@@ -3,7 +3,7 @@ import { Button } from '../components/Button.tsx';
 import { daysAgo } from '../features/library/librarySections.ts';
 import { TimelineThumbnail } from '../features/library/LibraryCard.tsx';
 import { useSavedRuns } from '../features/library/RecentRuns.tsx';
-import { useAllWords, useOnDemandWords, useLibraryWords, useNoticeWords } from '../state/language.tsx';
+import { useAllWords, useLazyDialogWords, useLibraryWords, useNoticeWords } from '../state/language.tsx';
 import { useClusterState, usePage } from '../state/PageProvider.tsx';
 import { openDialog, showOverlayPage } from '../state/uiStore.ts';
 import styles from './EmptyLogsPlaceholder.module.css';
@@ -12,7 +12,7 @@ const MAX_RECENT_RUNS = 4;
 
 /** Shows the current run's settings and the most recent saved runs. */
 export function EmptyRaftLogsPlaceholder() {
-  const { emptyLogs: words, fields } = useOnDemandWords().run;
+  const { emptyLogs: words, fields } = useLazyDialogWords().run;
   const { logs } = useAllWords();
   const { seed, cluster } = useClusterState((state) => state.setup);
   const { size, network, fsyncMs } = useClusterState(

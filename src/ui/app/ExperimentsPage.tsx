@@ -12,7 +12,7 @@ import { PlaybackBar } from '../features/transport/PlaybackBar.tsx';
 import { useExperimentWords, useWords } from '../state/language.tsx';
 import { attachExperimentPage, openTrialOnStage, useExperiment } from '../state/experiments/experimentStore.ts';
 import { useClusterState, usePage, usePageState } from '../state/PageProvider.tsx';
-import { useLayoutName } from '../state/layoutStore.ts';
+import { useLayoutBreakpoint } from '../state/layoutStore.ts';
 import { useTimelineState } from '../state/timelineStore.ts';
 import { ErrorBoundary } from './ErrorBoundary.tsx';
 import type { AdjacentRunViewProps } from './ImportedLogsPage.tsx';
@@ -25,7 +25,7 @@ import styles from './ExperimentsPage.module.css';
 export function ExperimentsPage({ onFile, ...run }: AdjacentRunViewProps & { readonly onFile: () => void }) {
   const page = usePage();
   const words = useExperimentWords();
-  const isPhone = useLayoutName() === 'mobile';
+  const isPhone = useLayoutBreakpoint() === 'mobile';
   const hasRun = useExperiment(({ played }) => played !== null);
   const lanes = useExperiment(({ plan }) => Math.min(TIMELINE_SIZE.lanes, Math.max(...plan.columns.map(({ settings }) => settings.nodes))));
   useEffect(() => attachExperimentPage(page), [page]);

@@ -3,10 +3,10 @@ import { useStore } from 'zustand';
 import { offlineStatusStore } from '../../session/offline/offlineStatus.ts';
 import { Button, Kbd } from '../components/Button.tsx';
 import { Dialog } from '../components/Dialog.tsx';
-import { useOnDemandWords, useNoticeWords, useWords } from '../state/language.tsx';
+import { useLazyDialogWords, useNoticeWords, useWords } from '../state/language.tsx';
 import { switchToNewerVersion } from '../state/siteUpdates.ts';
 import { usePage } from '../state/PageProvider.tsx';
-import { showInvitation } from '../state/statusLineStore.ts';
+import { showFirstVisitInvitation } from '../state/statusLineStore.ts';
 import { type PageActionGroup, allPageActions, shortcutLabel } from './actions.ts';
 import styles from './HelpDialog.module.css';
 
@@ -15,7 +15,7 @@ const groups: readonly PageActionGroup[] = ['time', 'nodes', 'network', 'page'];
 /** Explains the keyboard shortcuts, the pointer gestures and how to read the stage. */
 export function HelpDialog({ onClose }: { onClose: () => void }) {
   const { actions: words } = useWords();
-  const { help } = useOnDemandWords();
+  const { help } = useLazyDialogWords();
   return (
     <Dialog
       title={help.title}
@@ -27,7 +27,7 @@ export function HelpDialog({ onClose }: { onClose: () => void }) {
         <Button
           onClick={() => {
             onClose();
-            showInvitation();
+            showFirstVisitInvitation();
           }}
         >
           {words.names.waysIn}
@@ -80,7 +80,7 @@ export function HelpDialog({ onClose }: { onClose: () => void }) {
 function OfflineSection({ className }: { className: string | undefined }) {
   const page = usePage();
   const notices = useNoticeWords();
-  const { help } = useOnDemandWords();
+  const { help } = useLazyDialogWords();
   const { worksOffline, hasUpdate } = useStore(offlineStatusStore);
   if (!worksOffline) return null;
   return (

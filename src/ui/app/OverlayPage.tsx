@@ -11,7 +11,7 @@ import type { OverlayPageName } from '../state/address/historyEntry.ts';
 import { focusWithoutRing } from '../state/focus.ts';
 import { useWords } from '../state/language.tsx';
 import { usePage } from '../state/PageProvider.tsx';
-import { useLayoutName } from '../state/layoutStore.ts';
+import { useLayoutBreakpoint } from '../state/layoutStore.ts';
 import { showOverlayPage, uiStore } from '../state/uiStore.ts';
 import { ErrorBoundary } from './ErrorBoundary.tsx';
 import type { AdjacentRunViewProps } from './ImportedLogsPage.tsx';
@@ -25,7 +25,7 @@ import styles from './OverlayPage.module.css';
  */
 export function OverlayPage({ shows, panels }: { shows: OverlayPageName; panels: readonly PanelDefinition[] }) {
   const page = usePage();
-  const layout = useLayoutName();
+  const layout = useLayoutBreakpoint();
   const words = useWords();
   const files = useRunFiles();
   const root = useRef<HTMLDivElement>(null);

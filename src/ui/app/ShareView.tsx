@@ -7,7 +7,7 @@ import { LogsPicture } from '../features/logs/LogsPicture.tsx';
 import type { ExportableViews } from '../features/share/picture/ExportSheet.tsx';
 import { ShareDialog } from '../features/share/ShareDialog.tsx';
 import { TimelinePicture } from '../features/timeline/TimelinePicture.tsx';
-import { useOnDemandWords } from '../state/language.tsx';
+import { useLazyDialogWords } from '../state/language.tsx';
 
 interface LogsProps {
   readonly width: number;
@@ -17,7 +17,7 @@ const Logs = lazy(async () => {
   const parts = await import('./LogsView.tsx');
   return {
     default: function Logs({ width }: LogsProps) {
-      return <LogsPicture width={width} formatOmitted={useOnDemandWords().pictures.cut} parts={parts} />;
+      return <LogsPicture width={width} formatOmitted={useLazyDialogWords().pictures.cut} parts={parts} />;
     },
   };
 });

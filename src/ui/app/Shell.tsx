@@ -11,7 +11,7 @@ import { StageHeadline } from '../features/stage/StageHeadline.tsx';
 import { Stage } from '../features/stage/Stage.tsx';
 import { isChunkLoadError, useWords } from '../state/language.tsx';
 import { useClusterState, usePage, usePageState } from '../state/PageProvider.tsx';
-import { useLayoutName, useLayoutState } from '../state/layoutStore.ts';
+import { useLayoutBreakpoint, useLayoutState } from '../state/layoutStore.ts';
 import { trackBookmarks } from '../state/storyNavigation.ts';
 import { type DialogName, openDialog, useUiState } from '../state/uiStore.ts';
 import { CalmLayout } from './calm/CalmLayout.tsx';
@@ -205,7 +205,7 @@ function DeferredParts() {
 /** Renders the current layout, overlay page or presentation, with dialogs and notices above it. */
 export function Shell() {
   const page = usePage();
-  const layout = useLayoutName();
+  const layout = useLayoutBreakpoint();
   const over = useUiState((state) => state.overlayPage);
   const presenting = useLayoutState((state) => state.presenting);
   // A comparison always uses the full layout.

@@ -13,7 +13,7 @@ import { MiniTimeline } from '../features/transport/MiniTimeline.tsx';
 import { PlaybackBar } from '../features/transport/PlaybackBar.tsx';
 import { useWords } from '../state/language.tsx';
 import { usePageState } from '../state/PageProvider.tsx';
-import { type LayoutName, setLayoutPreferences, useLayoutState } from '../state/layoutStore.ts';
+import { type LayoutBreakpoint, setLayoutPreferences, useLayoutState } from '../state/layoutStore.ts';
 import { showTab, useUiState } from '../state/uiStore.ts';
 import type { StatusLineKind } from '../state/statusLineStore.ts';
 import { usePublishTimelineHeight } from './calm/CalmFrame.tsx';
@@ -165,7 +165,7 @@ export function TimelineRegion({ panels, tight = false }: { panels: readonly Pan
 const DEFAULT_STAGE_SHARE = 0.55;
 
 interface WideProps {
-  readonly layout: Exclude<LayoutName, 'mobile'>;
+  readonly layout: Exclude<LayoutBreakpoint, 'mobile'>;
   readonly panels: readonly PanelDefinition[];
 }
 

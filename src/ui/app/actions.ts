@@ -14,10 +14,10 @@ import type { FirstWords } from '../../i18n/catalogue.ts';
 import type { RunFileActions } from '../features/run/useRunFiles.ts';
 import { addNode, sendCommandAndNotify, stopClients } from '../state/clusterActions.ts';
 import { setPresenting } from '../state/layoutStore.ts';
-import { shiftStepUnit, nextSpeed, stepBack, stepForward } from '../state/stepping.ts';
-import { skipToOutcome, goToNextChapter, goToPreviousChapter, togglePlayOrRestart } from '../state/storyNavigation.ts';
+import { shiftStepUnit, nextPlaybackSpeed, stepBack, stepForward } from '../state/stepping.ts';
+import { skipToLessonOutcome, goToNextChapter, goToPreviousChapter, togglePlayOrRestart } from '../state/storyNavigation.ts';
 import { type DialogName, showOverlayPage, showTab, uiStore } from '../state/uiStore.ts';
-import { collapseStatusLine, showInvitation } from '../state/statusLineStore.ts';
+import { collapseStatusLine, showFirstVisitInvitation } from '../state/statusLineStore.ts';
 import { toggleFullLayout, toggleLogsPanel, toggleTimeline } from './layoutToggles.ts';
 
 /** Returns the selected node, or the node of the selected entry or event. Null if a message, a link or nothing is selected. */
@@ -121,11 +121,11 @@ function handleEscape(page: PageController, cluster: ClusterHandle): void {
 }
 
 function stepSpeed(page: PageController, direction: -1 | 1): void {
-  page.setSpeed(nextSpeed(page.store.getState().speed, direction));
+  page.setSpeed(nextPlaybackSpeed(page.store.getState().speed, direction));
 }
 
 const timeActions: readonly PageAction[] = [
-  { id: 'toggle', group: 'time', keys: ['Space'], run: ({ page }) => (skipToOutcome(page) ? undefined : togglePlayOrRestart(page)) },
+  { id: 'toggle', group: 'time', keys: ['Space'], run: ({ page }) => (skipToLessonOutcome(page) ? undefined : togglePlayOrRestart(page)) },
   { id: 'stepForward', group: 'time', keys: ['ArrowRight'], keysLabel: '→', run: ({ page }) => stepForward(page) },
   { id: 'stepBack', group: 'time', keys: ['ArrowLeft'], keysLabel: '←', run: ({ page }) => stepBack(page) },
   {
@@ -329,7 +329,7 @@ const pageActions: readonly PageAction[] = [
     only: 'phone',
     run: (tools) => tools.openDialog('palette'),
   },
-  { id: 'waysIn', group: 'page', keys: [], run: () => showInvitation() },
+  { id: 'waysIn', group: 'page', keys: [], run: () => showFirstVisitInvitation() },
   { id: 'marks', group: 'page', keys: ['?'], run: (tools) => tools.openDialog(uiStore.getState().overlayPage === null ? 'marks' : 'help') },
   { id: 'help', group: 'page', keys: [], run: (tools) => tools.openDialog('help') },
   { id: 'themeSystem', group: 'page', keys: [], run: ({ page }) => page.setTheme('system') },

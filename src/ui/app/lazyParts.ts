@@ -43,12 +43,12 @@ export function startUpdateChecks(page: PageController): void {
  * which rules the user has seen.
  */
 export function startOpenRunWatchers(page: PageController): void {
-  import('../state/address/runHistory.ts').then(({ RunHistory }) => new RunHistory(page)).catch(() => undefined);
+  import('../state/address/runHistory.ts').then(({ RunHistory: BrowserHistorySync }) => new RunHistory(page)).catch(() => undefined);
   import('../state/unsavedWarning.ts').then(({ warnIfUnsaved: warnUnkept }) => warnUnkept(page)).catch(() => undefined);
   // No rule can have fired before the first event, so delay the download until then.
   const stop = page.first.store.subscribe(({ frame }) => {
     if (frame.eventCount === 0) return;
     stop();
-    import('../state/rulesSeen.ts').then(({ recordRulesSeen: keepRulesSeen }) => keepRulesSeen(page)).catch(() => undefined);
+    import('../state/rulesSeen.ts').then(({ recordSeenRaftRules: keepRulesSeen }) => keepRulesSeen(page)).catch(() => undefined);
   });
 }

@@ -10,7 +10,7 @@ import { partitionPresets, planPartition } from '../../session/facts/partitionSh
 import type { RunCommand } from '../../trace/command.ts';
 import type { EventId, VirtualMs } from '../../trace/ids.ts';
 import type { OnDemandWords } from '../../i18n/catalogue.ts';
-import { autoOpenCalmPart, setCalmPartPreference } from '../state/calmParts.ts';
+import { autoOpenLayoutSection, setLayoutSectionPreference } from '../state/calmParts.ts';
 import { sendCommandAndNotify } from '../state/clusterActions.ts';
 import { layoutStore, setLayoutPreferences, textSizes } from '../state/layoutStore.ts';
 import { playbackSpeeds } from '../state/stepping.ts';
@@ -173,7 +173,7 @@ function panelItems({ cluster, asked: { find } }: PaletteContext): PaletteItem[]
 function spoilerItems(tools: PaletteContext): PaletteItem[] {
   const { knows, properties } = tools.asked.find;
   const showKnows = (): void => {
-    setCalmPartPreference('knows', true);
+    setLayoutSectionPreference('knows', true);
     panelDefinitions.filter(({ id }) => id === 'logs').forEach(reveal);
   };
   return [
@@ -187,7 +187,7 @@ function reveal({ id, dock, phone }: PanelDefinition): void {
   const { layout, everything } = layoutStore.getState();
   showOverlayPage(null);
   if (layout === 'mobile') return showTab('phone', phone !== null && 'under' in phone ? phone.under : id);
-  if (!everything) setCalmPartPreference(dock === 'time' ? 'timeline' : 'logs', true);
+  if (!everything) setLayoutSectionPreference(dock === 'time' ? 'timeline' : 'logs', true);
   if (dock === 'time') setLayoutPreferences({ timelineFolded: false });
   else showTab('right', id);
 }
@@ -234,7 +234,7 @@ function commandItem({ page, cluster, asked }: PaletteContext, command: RunComma
     id: JSON.stringify(command),
     label: asked.find.command(command),
     run: () => {
-      if (command.type === 'propose') autoOpenCalmPart('logs');
+      if (command.type === 'propose') autoOpenLayoutSection('logs');
       void sendCommandAndNotify(page, cluster, command);
     },
   };

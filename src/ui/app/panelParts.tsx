@@ -12,7 +12,7 @@ import { StagePanel } from '../features/stage/StagePanel.tsx';
 import { StatusLine, useStatusLineKind } from '../features/statusLine/StatusLine.tsx';
 import { useWords } from '../state/language.tsx';
 import { useClusterState, usePage, usePageState } from '../state/PageProvider.tsx';
-import { useLayoutName } from '../state/layoutStore.ts';
+import { useLayoutBreakpoint } from '../state/layoutStore.ts';
 import { useUiState } from '../state/uiStore.ts';
 import { useActionMenu } from './useActionMenu.ts';
 import styles from './MobileLayout.module.css';
@@ -66,7 +66,7 @@ export interface PanelProps {
 }
 
 export function StageView() {
-  const phone = useLayoutName() === 'mobile';
+  const phone = useLayoutBreakpoint() === 'mobile';
   const invited = useStatusLineKind() === 'invitation';
   const hasStory = useClusterState(hasStoryToShow);
   // A phone has no space for the toolbar beside the invitation or a story. Its menu and a long press offer the same tools.

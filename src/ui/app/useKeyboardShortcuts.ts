@@ -1,8 +1,8 @@
 // Handles the page's keyboard shortcuts: one global listener matches key presses against the list in actions.ts.
 
 import { useEffect } from 'react';
-import { reachedByKeyboard, watchFocus } from '../state/focus.ts';
-import { handleTypeAhead, uiStore } from '../state/uiStore.ts';
+import { wasFocusedByKeyboard, watchFocus } from '../state/focus.ts';
+import { bufferKeysForDialog, uiStore } from '../state/uiStore.ts';
 import { type PageAction, allPageActions } from './actions.ts';
 import { useActionContext } from './useActionContext.ts';
 
@@ -23,7 +23,7 @@ function describeFocus(target: EventTarget | null): FocusedElementKeyHandling {
     inWindow: target.closest(POPUP_SELECTOR) !== null,
     takesKeys: target.closest(KEY_CONSUMER_SELECTOR) !== null,
     // A clicked button keeps the focus without a focus ring. Space should then toggle playback, not click the button again.
-    pressable: target.closest('button,a,summary,[role=button],[role=tab]') !== null && reachedByKeyboard(target),
+    pressable: target.closest('button,a,summary,[role=button],[role=tab]') !== null && wasFocusedByKeyboard(target),
   };
 }
 
@@ -37,7 +37,7 @@ export function useKeyboardShortcuts(): void {
       const focus = describeFocus(event.target);
       if (uiStore.getState().dialog !== null && !focus.inWindow) {
         event.preventDefault();
-        handleTypeAhead(event);
+        bufferKeysForDialog(event);
         return;
       }
       const action = matchShortcutAction(event);
@@ -52,7 +52,7 @@ export function useKeyboardShortcuts(): void {
     // Space would open the menu of a button that was focused by a click. Intercept it and treat it as a shortcut.
     const onSpace = (event: KeyboardEvent) => {
       const button = event.target instanceof Element ? event.target.closest('[aria-haspopup]') : null;
-      if (event.key !== ' ' || button === null || reachedByKeyboard(button)) return;
+      if (event.key !== ' ' || button === null || wasFocusedByKeyboard(button)) return;
       event.stopPropagation();
       onKey(event);
     };

@@ -36,12 +36,12 @@ import { InvariantsPill } from '../features/invariants/InvariantsPill.tsx';
 import { StepUnitField } from '../features/transport/PlayButtons.tsx';
 import { CourseStepRail } from '../features/editor/CourseRail.tsx';
 import { RuleExerciseRail, RuleVerdictView } from '../features/editor/RuleRail.tsx';
-import { addressBar } from '../state/address/runHistory.ts';
+import { browserHistoryWriter } from '../state/address/runHistory.ts';
 import { editorStore } from '../state/editor/editorStore.ts';
 import * as files from '../state/files.ts';
 import { WordsProvider } from '../state/language.tsx';
 import { PageProvider } from '../state/PageProvider.tsx';
-import { openExercise, showRuleAnswer, showSolution } from '../state/editor/openExercise.ts';
+import { openExercise, showRuleExerciseSolution, showExerciseSolution } from '../state/editor/openExercise.ts';
 import {
   findCourseExercise,
   saveExerciseProgress,
@@ -190,7 +190,7 @@ describe('a hunt without a find', () => {
 
 describe('Write Raft', () => {
   beforeEach(() => {
-    vi.spyOn(addressBar, 'replaceHash').mockReturnValue();
+    vi.spyOn(browserHistoryWriter, 'replaceHash').mockReturnValue();
     vi.spyOn(jobs, 'startJob').mockImplementation((job, input) =>
       Promise.resolve({ is: 'done', result: runToCompletion((sandboxJobsByName[job] as SandboxJob)(input as never, () => 0)) as never }),
     );
@@ -211,7 +211,7 @@ describe('Write Raft', () => {
     await expectFailure();
     expect([await doneStages(<CourseStepRail />), exerciseProgressOf(place.id)?.done]).toEqual([0, false]);
 
-    showSolution(place);
+    showExerciseSolution(place);
     await until(async () => expect(await presented()).toMatch(GOOD));
     expect(await doneStages(<CourseStepRail />)).toBe(1);
     saveExerciseProgress('vote', { done: false });
@@ -230,7 +230,7 @@ describe('Write Raft', () => {
     const ruling = (): Promise<string> => html(<RuleVerdictView place={place} />);
     for (const id of ruleExerciseIds) saveExerciseProgress(id, { done: id !== place.id });
     await openExercise(page, place.id);
-    showSolution(place);
+    showExerciseSolution(place);
     await until(async () =>
       expect([await ruling(), page.store.getState().pending]).toEqual([expect.stringContaining(writeRaftCourseWords.rule.clean), 0]),
     );
@@ -243,7 +243,7 @@ describe('Write Raft', () => {
     }
 
     const GOOD = new RegExp(`${CHECK_MARK}|${writeRaftCourseWords.rule.headlines.right}|${writeRaftCourseWords.rule.clean}`);
-    showRuleAnswer(place, place.exercise.temptingMistake);
+    showRuleExerciseSolution(place, place.exercise.temptingMistake);
     const [presented, stages] = await Promise.all([html(<CoursePresentation />), doneStages(<RuleExerciseRail />)]);
     expect([presented, stages]).toEqual([expect.not.stringMatching(GOOD), solved - 1]);
     await until(async () => expect(await ruling()).toContain('data-verdict="wrong"'));

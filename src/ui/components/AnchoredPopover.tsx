@@ -5,7 +5,7 @@
 import { Popover as Radix } from 'radix-ui';
 import { type ReactNode, useMemo } from 'react';
 import { preventAutoFocus } from '../state/focus.ts';
-import { useLayoutName } from '../state/layoutStore.ts';
+import { useLayoutBreakpoint } from '../state/layoutStore.ts';
 import { Dialog } from './Dialog.tsx';
 import styles from './AnchoredPopover.module.css';
 
@@ -73,7 +73,7 @@ interface TopBarPopoverProps extends Pick<AnchoredPopoverProps, 'anchor' | 'cove
 
 /** Renders a modal popover at a button of the top bar. On a phone it is a bottom sheet instead. */
 export function TopBarPopover({ title, width, children, ...at }: TopBarPopoverProps) {
-  return useLayoutName() === 'mobile' ? (
+  return useLayoutBreakpoint() === 'mobile' ? (
     <Dialog title={title} width={767} onClose={at.onClose}>
       {children}
     </Dialog>

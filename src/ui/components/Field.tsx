@@ -3,8 +3,8 @@
 import { Switch as Radix } from 'radix-ui';
 import { type ReactNode, useId } from 'react';
 import type { ClusterOptionDescriptor } from '../../session/facts/optionTable.ts';
-import type { FormFieldError, RangeInput } from '../state/formDrafts.ts';
-import { useOnDemandWords, useWords } from '../state/language.tsx';
+import type { FormFieldError, NumberRangeDraft } from '../state/formDrafts.ts';
+import { useLazyDialogWords, useWords } from '../state/language.tsx';
 import { SegmentedControl } from './Controls.tsx';
 import { PaperSectionTag } from './InlineMarks.tsx';
 import styles from './Field.module.css';
@@ -167,8 +167,8 @@ export function RangeField({
   onChange,
   ...frame
 }: FieldProps & {
-  value: RangeInput;
-  onChange: (value: RangeInput) => void;
+  value: NumberRangeDraft;
+  onChange: (value: NumberRangeDraft) => void;
 }) {
   const words = useWords().forms;
   const id = useId();
@@ -217,7 +217,7 @@ export function ClusterOptionField({
   errors: readonly FormFieldError[];
   onChange: (value: boolean | string) => void;
 }) {
-  const { options: words } = useOnDemandWords();
+  const { options: words } = useLazyDialogWords();
   const { key, section } = entry;
   const { label } = words.table[key];
   const sentence = (

@@ -4,7 +4,7 @@ import type { ReactNode } from 'react';
 import type { Role } from '../../raft/types.ts';
 import { nodesForGlossaryTerm } from '../../session/facts/ruleFacts.ts';
 import type { OnDemandWords } from '../../i18n/catalogue.ts';
-import { useOnDemandWords } from '../state/language.tsx';
+import { useLazyDialogWords } from '../state/language.tsx';
 import { useClusterState } from '../state/PageProvider.tsx';
 import { diamondPath } from '../viz/glyphPaths.ts';
 import { timelineLegendIcon } from './TimelineLegend.tsx';
@@ -72,7 +72,7 @@ function GlossaryIcon({ what }: { what: GlossaryKey }) {
  * current value.
  */
 export function GlossaryDefinition({ what, now }: { what: keyof OnDemandWords['glossary']['terms']; now: string | null }) {
-  const { terms, now: nowIs, nodes: formatNodes } = useOnDemandWords().glossary;
+  const { terms, now: nowIs, nodes: formatNodes } = useLazyDialogWords().glossary;
   const { name, sentence, sections, where } = terms[what];
   const nodes = useClusterState(({ frame }) => nodesForGlossaryTerm(what, frame), 'shallow');
   return (

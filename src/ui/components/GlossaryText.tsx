@@ -2,8 +2,8 @@
 
 import { type ReactNode, Suspense, useEffect, useMemo, useRef, useState } from 'react';
 import type { OnDemandWords } from '../../i18n/catalogue.ts';
-import { reachedByKeyboard } from '../state/focus.ts';
-import { useOnDemandWords } from '../state/language.tsx';
+import { wasFocusedByKeyboard } from '../state/focus.ts';
+import { useLazyDialogWords } from '../state/language.tsx';
 import { LazyBoundary, lazyComponent } from './lazyComponent.tsx';
 import { Popover } from './Menu.tsx';
 import styles from './Explained.module.css';
@@ -63,7 +63,7 @@ export function GlossaryWord({ entry, currentValue = null, inText = false, child
             if (pointerType === 'mouse') setOpenAfter(false, LEAVE_MS)();
           }}
           onFocus={({ currentTarget }) => {
-            if (reachedByKeyboard(currentTarget)) setOpenNow(true);
+            if (wasFocusedByKeyboard(currentTarget)) setOpenNow(true);
           }}
           onBlur={() => setOpenNow(false)}
         >
@@ -90,7 +90,7 @@ export function GlossaryText({ text }: { text: string }) {
 }
 
 function GlossarySegments({ text }: { text: string }) {
-  const { terms } = useOnDemandWords().glossary;
+  const { terms } = useLazyDialogWords().glossary;
   const parts = useMemo(() => splitByGlossaryWords(text, terms), [text, terms]);
   return parts.map(({ text: part, entry }, i) =>
     entry === null ? (

@@ -3,9 +3,9 @@
 import { Check, Copy, Send } from 'lucide-react';
 import { type RefObject, useEffect, useRef, useState } from 'react';
 import { copyToClipboard } from '../state/files.ts';
-import { useOnDemandWords, useWords } from '../state/language.tsx';
+import { useLazyDialogWords, useWords } from '../state/language.tsx';
 import { useClusterState } from '../state/PageProvider.tsx';
-import { useLayoutName } from '../state/layoutStore.ts';
+import { useLayoutBreakpoint } from '../state/layoutStore.ts';
 import { Button } from './Button.tsx';
 import styles from './LinkField.module.css';
 
@@ -15,7 +15,7 @@ import styles from './LinkField.module.css';
  * keyboard.
  */
 export function useCopyToClipboard(text: string, field: RefObject<HTMLInputElement | HTMLTextAreaElement | null>) {
-  const { share: words } = useOnDemandWords();
+  const { share: words } = useLazyDialogWords();
   const [last, setLast] = useState<{ readonly text: string; readonly copied: boolean } | null>(null);
   const copy = async (): Promise<void> => {
     try {
@@ -37,9 +37,9 @@ export function useCopyToClipboard(text: string, field: RefObject<HTMLInputEleme
  */
 export function LinkField({ link }: { link: string }) {
   const { app } = useWords();
-  const { share: words } = useOnDemandWords();
+  const { share: words } = useLazyDialogWords();
   const title = useClusterState((state) => state.title);
-  const onPhone = useLayoutName() === 'mobile';
+  const onPhone = useLayoutBreakpoint() === 'mobile';
   const field = useRef<HTMLInputElement>(null);
   const { copied, copy, buttonLabel } = useCopyToClipboard(link, field);
   useEffect(() => {

@@ -5,8 +5,8 @@ import type { OptionComparisonPreset } from '../../scenarios/comparisons.ts';
 import type { ClusterHandle } from '../../session/contract/cluster.ts';
 import type { PageController } from '../../session/contract/page.ts';
 import type { FirstWords, CoreUiWords } from '../../i18n/catalogue.ts';
-import { pageTranslation } from './language.tsx';
-import { beginBookmark } from './storyNavigation.ts';
+import { translateToPageLanguage } from './language.tsx';
+import { beginStoryBookmark } from './storyNavigation.ts';
 
 /** Identifies a library scenario, a known bug's scenario or a preset comparison by its file name. */
 export type BuiltInRunId = { readonly scenario: string } | { readonly bug: string } | { readonly comparison: string };
@@ -35,8 +35,8 @@ export async function openBuiltInRun(page: PageController, words: FirstWords, ru
     page.notify('bad', words.story.notFound(name));
     return false;
   }
-  const text = translatedStory(english, pageTranslation);
-  const bookmark = beginBookmark(builtInRunKey(runId), text);
+  const text = translatedStory(english, translateToPageLanguage);
+  const bookmark = beginStoryBookmark(builtInRunKey(runId), text);
   if (!(await page.openScenario(text, name))) return false;
   if (options !== undefined) await page.compare({ options });
   if (resume && bookmark?.seen === false) page.first.seekEvent(bookmark.from.event, bookmark.from.time);

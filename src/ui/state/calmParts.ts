@@ -12,34 +12,34 @@ import { layoutStore, setLayoutPreferences } from './layoutStore.ts';
  * An optional part of the calm page. Besides `logs` and `timeline`, `knows` is the leader's view of the followers' logs, and
  * `ways` is the invitation with ways to get started.
  */
-export type CalmPart = RememberedPart | 'ways';
+export type OptionalLayoutSection = RememberedPart | 'ways';
 type RememberedPart = keyof typeof preferenceKeys;
 
 const preferenceKeys = { logs: 'calmLogs', timeline: 'calmTimeline', knows: 'calmKnows' } as const;
 
-const partsStore = createStore<Readonly<Record<CalmPart, boolean>>>(() => ({
+const partsStore = createStore<Readonly<Record<OptionalLayoutSection, boolean>>>(() => ({
   logs: false,
   timeline: layoutStore.getState().calmTimeline === true,
   knows: layoutStore.getState().calmKnows === true,
   ways: false,
 }));
 
-export function useIsCalmPartShown(part: CalmPart): boolean {
+export function useLayoutSectionShown(part: OptionalLayoutSection): boolean {
   return useStore(partsStore, (shown) => shown[part]);
 }
 
-export function isCalmPartShown(part: CalmPart): boolean {
+export function isLayoutSectionShown(part: OptionalLayoutSection): boolean {
   return partsStore.getState()[part];
 }
 
 /** Opens or closes a part at the user's request, and saves that as their preference. */
-export function setCalmPartPreference(part: RememberedPart, shown: boolean): void {
+export function setLayoutSectionPreference(part: RememberedPart, shown: boolean): void {
   partsStore.setState({ [part]: shown });
   setLayoutPreferences({ [preferenceKeys[part]]: shown });
 }
 
 /** Opens or closes a part without changing the user's saved preference. */
-export function showCalmPart(part: CalmPart, shown = true): void {
+export function showLayoutSection(part: OptionalLayoutSection, shown = true): void {
   partsStore.setState({ [part]: shown });
 }
 
@@ -47,14 +47,14 @@ export function showCalmPart(part: CalmPart, shown = true): void {
  * Opens a part because the user has just done something that it helps with, such as a write for the logs. Does nothing in the
  * full layout, or if the user has closed that part before.
  */
-export function autoOpenCalmPart(part: RememberedPart): void {
+export function autoOpenLayoutSection(part: RememberedPart): void {
   const layout = layoutStore.getState();
-  if (!layout.everything && layout[preferenceKeys[part]] !== false && !isCalmPartShown(part)) setCalmPartPreference(part, true);
+  if (!layout.everything && layout[preferenceKeys[part]] !== false && !isLayoutSectionShown(part)) setLayoutSectionPreference(part, true);
 }
 
 /** Resets the visibility of the logs whenever another run is opened. Returns a function that unsubscribes. */
 export function resetLogsOnNewRun({ first: { store } }: PageController): () => void {
-  if (!isCalmPartShown('logs')) resetLogsVisibility(store.getState());
+  if (!isLayoutSectionShown('logs')) resetLogsVisibility(store.getState());
   return store.subscribe((now, before) => {
     if (now.setup !== before.setup) resetLogsVisibility(now);
   });
@@ -62,7 +62,7 @@ export function resetLogsOnNewRun({ first: { store } }: PageController): () => v
 
 /** Shows the logs only if the user wants them and the run already has a request, so that they never open empty. */
 function resetLogsVisibility({ frame }: ClusterState): void {
-  showCalmPart('logs', layoutStore.getState().calmLogs === true && frame.requests.length > 0);
+  showLayoutSection('logs', layoutStore.getState().calmLogs === true && frame.requests.length > 0);
 }
 
 /** True for components inside the calm page, which then show fewer marks and numbers, and use plainer words. */

@@ -36,7 +36,7 @@ export function showClientHistory(cluster: ClusterHandle, id: ClientId | null): 
 }
 
 /** Resolves to the command's request once it is no longer pending, or to null if the user rewinds to before the command. */
-export function waitForReply(cluster: ClusterHandle, { event, request }: CommandResultIds): Promise<RequestRecord | null> {
+export function waitForRequestReply(cluster: ClusterHandle, { event, request }: CommandResultIds): Promise<RequestRecord | null> {
   return new Promise((answer) => {
     const look = (): void => {
       const { frame } = cluster.store.getState();
@@ -57,7 +57,7 @@ export function waitForReply(cluster: ClusterHandle, { event, request }: Command
 export async function sendCommandAndNotify(page: PageController, cluster: ClusterHandle, command: RunCommand): Promise<void> {
   const result = await cluster.command(command);
   if (result === null || (command.type !== 'change' && command.type !== 'transfer')) return;
-  const answer = await waitForReply(cluster, result);
+  const answer = await waitForRequestReply(cluster, result);
   if (answer?.status === 'refused') {
     const { describeClientRequestRefusal: refusalOf } = await import('../../session/facts/members/requestRefusal.ts');
     page.notify('info', { kind: 'requestRefused', ...refusalOf(answer, cluster.store.getState().events) });

@@ -40,7 +40,7 @@ export async function copyToClipboard(
  * Returns a function that downloads the run up to the cursor as a manual schedule: a scenario with one step for each delivery.
  * Given an event, it exports only the steps that led to that event.
  */
-export function useDownloadSchedule(): (event: EventId | null) => void {
+export function useDownloadManualScenario(): (event: EventId | null) => void {
   const page = usePage();
   const cluster = useCluster();
   const words = useWords().schedule;

@@ -5,8 +5,8 @@ import { isBookmark } from './storyNavigation.ts';
 import { isLessonProgress } from './lessons/lessonNavigation.ts';
 import { isPollList } from './presenting/classPolls.ts';
 import { parseLayoutPreferences } from './layoutStore.ts';
-import { parseRulesSeen } from './rulesSeen.ts';
-import { type EntriesByKey, validEntriesOf } from './persistentStore.ts';
+import { parseSeenRaftRules } from './rulesSeen.ts';
+import { type ReadonlyStringMap, filterValidMapEntries } from './persistentStore.ts';
 
 const { local } = JSON.parse(readFileSync(new URL('../../session/page/storage/testFirstStore.json', import.meta.url), 'utf8')) as {
   readonly local: Readonly<Record<string, string>>;
@@ -14,10 +14,10 @@ const { local } = JSON.parse(readFileSync(new URL('../../session/page/storage/te
 const kept = (name: string): unknown => JSON.parse(local[`raft-playground.${name}`] ?? 'null');
 
 const readers: Readonly<Record<string, (all: unknown) => unknown>> = {
-  lessons: (all) => validEntriesOf(all, isLessonProgress),
-  hands: (all) => validEntriesOf(all, isPollList),
-  stories: (all): EntriesByKey<unknown> => validEntriesOf(all, isBookmark),
-  rules: (all) => [...parseRulesSeen(all)],
+  lessons: (all) => filterValidMapEntries(all, isLessonProgress),
+  hands: (all) => filterValidMapEntries(all, isPollList),
+  stories: (all): ReadonlyStringMap<unknown> => filterValidMapEntries(all, isBookmark),
+  rules: (all) => [...parseSeenRaftRules(all)],
   room: parseLayoutPreferences,
 };
 

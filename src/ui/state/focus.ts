@@ -41,7 +41,7 @@ export function watchFocus(): () => void {
 }
 
 /** Returns true if `element` has the focus and got it by keyboard, not by pointer. */
-export function reachedByKeyboard(element: Element): boolean {
+export function wasFocusedByKeyboard(element: Element): boolean {
   return current?.element === element && current.byKey && document.activeElement === element;
 }
 

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import { defaultRaftOptions } from '../../trace/run.ts';
 import { englishWords } from '../../i18n/en/en.ts';
-import { optionsToDraft, FormValidator, type OptionKey, draftToOptions } from './formDrafts.ts';
+import { raftOptionsToDraft, FormValidator, type EditableRaftOptionKey, draftToRaftOptions } from './formDrafts.ts';
 
-const read = (is: Partial<Record<OptionKey, boolean | string>>) => {
-  const remarks = new FormValidator<OptionKey>(englishWords.forms);
-  const options = draftToOptions({ ...optionsToDraft(defaultRaftOptions), ...is }, remarks, englishWords.options);
+const read = (is: Partial<Record<EditableRaftOptionKey, boolean | string>>) => {
+  const remarks = new FormValidator<EditableRaftOptionKey>(englishWords.forms);
+  const options = draftToRaftOptions({ ...raftOptionsToDraft(defaultRaftOptions), ...is }, remarks, englishWords.options);
   return { options, errors: remarks.errors.map(({ text }) => text) };
 };
 
@@ -22,9 +22,13 @@ describe('options as typed', () => {
       membership: 'single',
       clockDriftBound: 0.125,
     };
-    const remarks = new FormValidator<OptionKey>(englishWords.forms);
+    const remarks = new FormValidator<EditableRaftOptionKey>(englishWords.forms);
     expect(
-      draftToOptions(optionsToDraft({ ...defaultRaftOptions, ...rest } as typeof defaultRaftOptions), remarks, englishWords.options),
+      draftToRaftOptions(
+        raftOptionsToDraft({ ...defaultRaftOptions, ...rest } as typeof defaultRaftOptions),
+        remarks,
+        englishWords.options,
+      ),
     ).toEqual(rest);
     expect(remarks.errors).toEqual([]);
   });

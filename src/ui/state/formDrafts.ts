@@ -7,13 +7,13 @@ import { clusterOptionTable, type ClusterOptionDescriptor } from '../../session/
 import type { OnDemandWords, CoreUiWords } from '../../i18n/catalogue.ts';
 
 /** The two ends of a numeric range, as the user typed them. */
-export interface RangeInput {
+export interface NumberRangeDraft {
   readonly low: string;
   readonly high: string;
 }
 
 /** Converts a numeric range to the text of its two fields. */
-export function toRangeInput([low, high]: readonly [number, number]): RangeInput {
+export function toRangeInput([low, high]: readonly [number, number]): NumberRangeDraft {
   return { low: String(low), high: String(high) };
 }
 
@@ -61,7 +61,7 @@ export class FormValidator<F extends string> {
     return Number.NaN;
   }
 
-  range(field: F, where: string, text: RangeInput, bounds: NumberBounds): [number, number] {
+  range(field: F, where: string, text: NumberRangeDraft, bounds: NumberBounds): [number, number] {
     const low = this.number(field, this.#words.lowest(where), text.low, bounds);
     const high = this.number(field, this.#words.highest(where), text.high, bounds);
     if (low > high) this.errors.push({ field, text: this.#words.lowAboveHigh(where, low, high) });
@@ -76,14 +76,14 @@ export class FormValidator<F extends string> {
 }
 
 /** The name of a Raft option that the form can edit. */
-export type OptionKey = ClusterOptionDescriptor['key'];
+export type EditableRaftOptionKey = ClusterOptionDescriptor['key'];
 /** The form's values by option: a boolean for a switch, and the typed text for everything else. */
-export type OptionsDraft = Readonly<Record<OptionKey, boolean | string>>;
+export type RaftOptionsDraft = Readonly<Record<EditableRaftOptionKey, boolean | string>>;
 
 const DRIFT = { low: 0, high: 90, whole: false, unit: ' %' };
 
 /** Returns an option's value as its field displays it. */
-export function optionFieldValue(entry: ClusterOptionDescriptor, options: RaftOptions): boolean | string {
+export function raftOptionFieldValue(entry: ClusterOptionDescriptor, options: RaftOptions): boolean | string {
   switch (entry.kind) {
     case 'switch':
       return options[entry.key];
@@ -99,14 +99,14 @@ export function optionFieldValue(entry: ClusterOptionDescriptor, options: RaftOp
 }
 
 /** Returns the form's values for `options`. */
-export function optionsToDraft(options: RaftOptions): OptionsDraft {
-  return Object.fromEntries(clusterOptionTable.map((entry) => [entry.key, optionFieldValue(entry, options)])) as OptionsDraft;
+export function raftOptionsToDraft(options: RaftOptions): RaftOptionsDraft {
+  return Object.fromEntries(clusterOptionTable.map((entry) => [entry.key, raftOptionFieldValue(entry, options)])) as RaftOptionsDraft;
 }
 
 /** Converts the form's values to Raft options. An invalid number is reported to `validator` and becomes NaN. */
-export function draftToOptions(
-  draft: OptionsDraft,
-  validator: Pick<FormValidator<OptionKey>, 'number' | 'limit'>,
+export function draftToRaftOptions(
+  draft: RaftOptionsDraft,
+  validator: Pick<FormValidator<EditableRaftOptionKey>, 'number' | 'limit'>,
   words: OnDemandWords['options'],
 ): Omit<RaftOptions, 'electionTimeoutMs' | 'heartbeatMs'> {
   const values = clusterOptionTable.map((entry) => {

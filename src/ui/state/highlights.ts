@@ -77,7 +77,7 @@ function selectorOf(what: ClusterSelection): string | null {
 }
 
 /** Returns a function that selects the node, entry, message or event that a sentence mentions. For an event it also seeks to that event. */
-export function useSelectMention(): (named: Exclude<RichTextLinkTarget, { term: number }>) => void {
+export function useSelectMentionedItem(): (named: Exclude<RichTextLinkTarget, { term: number }>) => void {
   const cluster = useCluster();
   return useCallback(
     (named) => {

@@ -39,13 +39,13 @@ export async function loadTranslation(): Promise<void> {
 }
 
 /** Translates a text of a lesson, story, rule, invariant or bug into the page's language. Falls back to the English text. */
-export const pageTranslation = (english: string): string => translation(english) ?? english;
+export const translateToPageLanguage = (english: string): string => translation(english) ?? english;
 
 /**
  * Returns the messages for dialogs and other parts that open on demand. Like the hooks below, it suspends until its catalogue has
  * loaded.
  */
-export const useOnDemandWords = () => use(loadWords('asked'));
+export const useLazyDialogWords = () => use(loadWords('asked'));
 export const useNoticeWords = () => use(loadWords('notices'));
 export const useLessonWords = () => use(loadWords('teaching')).lesson;
 export const usePresenterWords = () => use(loadWords('teaching')).presenter;
@@ -53,7 +53,7 @@ export const useHomeworkWords = () => use(loadWords('teaching')).homework;
 export const useImportedLogWords = () => use(loadWords('foreign'));
 export const useExperimentWords = () => use(loadWords('numbers'));
 export const useEditorWords = () => use(loadWords('editor'));
-export const useWriteWords = () => use(loadWords('write'));
+export const useWriteRaftWords = () => use(loadWords('write'));
 
 /** The `name` given to errors from a lazily loaded chunk that couldn't be fetched. */
 const CHUNK_ERROR_NAME = 'MissingPart';

@@ -15,12 +15,12 @@ import { asRecord, PersistentStore } from './persistentStore.ts';
 export type TextSize = 100 | 125 | 150;
 export const textSizes: readonly TextSize[] = [100, 125, 150];
 
-export type LayoutName = 'mobile' | 'tablet' | 'laptop' | 'desktop';
+export type LayoutBreakpoint = 'mobile' | 'tablet' | 'laptop' | 'desktop';
 
-export interface PageMetrics {
+export interface PageScaleAndLayout {
   /** Window px per page px. */
   readonly scale: number;
-  readonly layout: LayoutName;
+  readonly layout: LayoutBreakpoint;
   /** True if the page is so short that collapsible parts start out collapsed. */
   readonly short: boolean;
 }
@@ -36,7 +36,7 @@ const PHONE_BREAKPOINT = 768;
 const SHORT_PAGE_HEIGHT = 640;
 
 /** Computes the scale and layout for a window of the given size in px. */
-export function computePageMetrics(width: number, height: number, textSize: TextSize): PageMetrics {
+export function computeScaleAndLayout(width: number, height: number, textSize: TextSize): PageScaleAndLayout {
   const ofWindow = Math.max(1, Math.min(width / UNSCALED_MAX.width, height / UNSCALED_MAX.height));
   const maxScale = Math.min(width / (width < PHONE_BREAKPOINT ? MIN_PAGE_SIZE.phone : MIN_PAGE_SIZE.wide), height / MIN_PAGE_SIZE.height);
   const scale = Math.max(1, Math.min((ofWindow * textSize) / 100, maxScale));
@@ -58,7 +58,7 @@ function presentationScale(width: number, height: number): number {
  * Picks the layout for a size in page px. The tablet layout stacks the stage above the logs and needs height, so a short page,
  * such as one zoomed to 200 %, gets the laptop layout instead.
  */
-function layoutOf(width: number, height: number): LayoutName {
+function layoutOf(width: number, height: number): LayoutBreakpoint {
   if (width >= 1280) return 'desktop';
   if (width >= 1024) return 'laptop';
   if (height < SHORT_PAGE_HEIGHT && width >= 640) return 'laptop';
@@ -109,7 +109,7 @@ const savedPreferences = new PersistentStore<LayoutPreferences>(localStorageSlot
 // must be saved before anything else is.
 if (!hasStoredData()) savedPreferences.change(() => ({ everything: false }));
 
-interface LayoutState extends LayoutPreferences, PageMetrics {
+interface LayoutState extends LayoutPreferences, PageScaleAndLayout {
   /** True in presentation mode, which shows little and makes it large. It survives a reload but isn't saved as a preference. */
   readonly presenting: boolean;
 }
@@ -124,7 +124,7 @@ export function useLayoutState<T>(selector: (state: LayoutState) => T): T {
   return useStore(layoutStore, selector);
 }
 
-export function useLayoutName(): LayoutName {
+export function useLayoutBreakpoint(): LayoutBreakpoint {
   return useLayoutState((state) => state.layout);
 }
 
@@ -154,7 +154,7 @@ function clampSize(which: ResizablePanel, size: number): number {
 /** Updates the scale and layout whenever the window is resized. Returns a function that stops this. */
 export function watchWindowSize(): () => void {
   const measure = (): void => layoutStore.setState(({ textSize, presenting }) => measureWindow(textSize, presenting));
-  const show = ({ scale }: PageMetrics): void => document.documentElement.style.setProperty('--scale', String(scale));
+  const show = ({ scale }: PageScaleAndLayout): void => document.documentElement.style.setProperty('--scale', String(scale));
   measure();
   show(layoutStore.getState());
   window.addEventListener('resize', measure);
@@ -170,9 +170,9 @@ export function pixelRatio(): number {
   return (window.devicePixelRatio || 1) * layoutStore.getState().scale;
 }
 
-function measureWindow(textSize: TextSize, presenting: boolean): PageMetrics {
+function measureWindow(textSize: TextSize, presenting: boolean): PageScaleAndLayout {
   if (typeof innerWidth === 'undefined') return { scale: 1, layout: 'desktop', short: false };
-  const metrics = computePageMetrics(innerWidth, innerHeight, textSize);
+  const metrics = computeScaleAndLayout(innerWidth, innerHeight, textSize);
   // Only the scale changes, so that the layout hidden behind the presentation stays as it was.
   return presenting ? { ...metrics, scale: presentationScale(innerWidth, innerHeight) } : metrics;
 }

@@ -8,11 +8,11 @@ import { usePage, usePageState } from './PageProvider.tsx';
 import { useReducedMotion } from './layoutStore.ts';
 
 /** Returns a gate that is open if the change to `frame` should be animated. It stays closed for users who prefer reduced motion. */
-export function useAnimationGate(frame: Frame): AnimationGate {
+export function useLogAnimationGate(frame: Frame): LogAnimationGate {
   const still = useReducedMotion();
   const playing = usePageState((state) => state.playing);
   const last = useRef(frame);
-  const gate = useRef<AnimationGate>({ open: false });
+  const gate = useRef<LogAnimationGate>({ open: false });
   if (last.current !== frame) {
     gate.current.open = !still && shouldAnimate(last.current, frame, playing);
     last.current = frame;
@@ -21,7 +21,7 @@ export function useAnimationGate(frame: Frame): AnimationGate {
 }
 
 /** The fields of a frame that locate it in the run. */
-export type FramePosition = Pick<Frame, 'eventCount' | 'branch'>;
+export type FramePositionInRun = Pick<Frame, 'eventCount' | 'branch'>;
 
 // More events than this between two frames mean a jump, or playback too fast to follow.
 const MAX_ANIMATED_EVENTS = 40;
@@ -30,21 +30,21 @@ const MAX_ANIMATED_EVENTS = 40;
  * Returns true if the change between two frames should be animated: a few events forward during playback, or a single step while
  * paused. Going back or switching branches is never animated.
  */
-export function shouldAnimate(before: FramePosition, now: FramePosition, playing: boolean): boolean {
+export function shouldAnimate(before: FramePositionInRun, now: FramePositionInRun, playing: boolean): boolean {
   const steps = now.eventCount - before.eventCount;
   if (before.branch !== now.branch || steps < 1) return false;
   return playing ? steps <= MAX_ANIMATED_EVENTS : steps === 1;
 }
 
 /** Tells log cells whether to animate a change. The log matrix sets it before the cells render. */
-export interface AnimationGate {
+export interface LogAnimationGate {
   open: boolean;
 }
 
 // Clock-driven animation writes directly to the DOM and bypasses React.
 
 /** The `pace` for a number that counts up or down. It gives ten updates a second, which is as fast as anyone reads. */
-export const COUNTER_PACE = 0;
+export const COUNTER_UPDATE_RATE = 0;
 
 /**
  * Calls `place` with the virtual time on every tick of the playback clock. It is also called after every render, before the

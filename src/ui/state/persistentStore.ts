@@ -36,16 +36,16 @@ export class PersistentStore<T> {
   }
 }
 
-export type EntriesByKey<V> = Readonly<Record<string, V>>;
+export type ReadonlyStringMap<V> = Readonly<Record<string, V>>;
 
 /** A saved map whose entries are validated and updated one at a time. */
 export class PersistentMap<V> {
-  readonly store: StoreApi<EntriesByKey<V>>;
-  readonly #all: PersistentStore<EntriesByKey<V>>;
+  readonly store: StoreApi<ReadonlyStringMap<V>>;
+  readonly #all: PersistentStore<ReadonlyStringMap<V>>;
   readonly #isEntry: (value: unknown) => value is V;
 
   constructor(storage: CrossTabStringSlot, isEntry: (value: unknown) => value is V) {
-    this.#all = new PersistentStore(storage, (saved) => validEntriesOf(saved, isEntry));
+    this.#all = new PersistentStore(storage, (saved) => filterValidMapEntries(saved, isEntry));
     this.store = this.#all.store;
     this.#isEntry = isEntry;
   }
@@ -64,7 +64,7 @@ export class PersistentMap<V> {
   }
 }
 
-export function validEntriesOf<V>(saved: unknown, isEntry: (value: unknown) => value is V): EntriesByKey<V> {
+export function filterValidMapEntries<V>(saved: unknown, isEntry: (value: unknown) => value is V): ReadonlyStringMap<V> {
   return Object.fromEntries(Object.entries(asRecord(saved)).filter((entry): entry is [string, V] => isEntry(entry[1])));
 }
 

@@ -12,7 +12,7 @@ import { PersistentStore } from './persistentStore.ts';
 type RulesSeen = ReadonlySet<RuleId>;
 
 /** Parses the saved list of rule ids. Unknown ids and malformed data are ignored. */
-export function parseRulesSeen(saved: unknown): RulesSeen {
+export function parseSeenRaftRules(saved: unknown): RulesSeen {
   return new Set(listIn(saved).filter(isRule));
 }
 
@@ -24,14 +24,14 @@ function isRule(value: unknown): value is RuleId {
   return typeof value === 'string' && Object.hasOwn(ruleDescriptions, value);
 }
 
-const seen = new PersistentStore<RulesSeen>(localStorageSlot('rules'), parseRulesSeen);
+const seen = new PersistentStore<RulesSeen>(localStorageSlot('rules'), parseSeenRaftRules);
 
-export function useRulesSeen(): RulesSeen {
+export function useSeenRaftRules(): RulesSeen {
   return useStore(seen.store);
 }
 
 /** Starts recording the rules that have fired in the displayed run. */
-export function recordRulesSeen({ first }: PageController): void {
+export function recordSeenRaftRules({ first }: PageController): void {
   const take = (firings: FiringStatsByRule): void => {
     const known = seen.store.getState();
     const fresh = Object.keys(firings).filter((rule) => isRule(rule) && !known.has(rule));

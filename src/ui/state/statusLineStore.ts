@@ -5,7 +5,7 @@ import type { ClusterState } from '../../session/contract/cluster.ts';
 import { latestViolation } from '../../session/facts/brokenInvariants.ts';
 import { localStorageSlot } from '../../session/page/storage/deviceStorage.ts';
 import type { EventId } from '../../trace/ids.ts';
-import { showCalmPart } from './calmParts.ts';
+import { showLayoutSection } from './calmParts.ts';
 
 /**
  * The state of the status line between the stage and the timeline. The line shows the invitation to get started, a violation, or
@@ -45,13 +45,13 @@ export function violationAtPlayhead({ frame }: Pick<ClusterState, 'frame'>): Eve
   return event === frame.eventCount ? event : null;
 }
 
-export function showInvitation(): void {
+export function showFirstVisitInvitation(): void {
   statusLineStore.setState({ invites: true });
-  showCalmPart('ways');
+  showLayoutSection('ways');
 }
 
 /** Hides the invitation, and doesn't offer it on later visits from this device. */
-export function dismissInvitation(): void {
+export function dismissFirstVisitInvitation(): void {
   if (!statusLineStore.getState().invites) return;
   statusLineStore.setState({ invites: false });
   invited.write('yes');
@@ -59,6 +59,6 @@ export function dismissInvitation(): void {
 
 /** Shrinks the status line to its normal height, by dismissing the invitation or collapsing the current violation. */
 export function collapseStatusLine(state: Pick<ClusterState, 'frame'>): void {
-  if (statusLineStore.getState().invites) dismissInvitation();
+  if (statusLineStore.getState().invites) dismissFirstVisitInvitation();
   else statusLineStore.setState({ folded: violationAtPlayhead(state) });
 }

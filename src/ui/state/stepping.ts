@@ -6,7 +6,7 @@ import { createStore } from 'zustand/vanilla';
 import type { PageController } from '../../session/contract/page.ts';
 import { isFreePlayRun } from '../../session/facts/story/storyMoments.ts';
 import { type StepUnit, stepUnits } from '../../trace/stepUnit.ts';
-import { autoOpenCalmPart } from './calmParts.ts';
+import { autoOpenLayoutSection } from './calmParts.ts';
 
 const stepStore = createStore<{ readonly grain: StepUnit }>(() => ({ grain: 'auto' }));
 
@@ -35,7 +35,7 @@ export function stepForward(page: PageController): void {
 
 export function stepBack(page: PageController): void {
   const state = page.first.store.getState();
-  if (isFreePlayRun(state) && state.frame.eventCount > 0) autoOpenCalmPart('timeline');
+  if (isFreePlayRun(state) && state.frame.eventCount > 0) autoOpenLayoutSection('timeline');
   const { grain } = stepStore.getState();
   if (grain === 'event') page.stepBack();
   else page.stepBackTo(grain);
@@ -65,7 +65,7 @@ export const playbackSpeeds: readonly number[] = [
  * Returns the next slower (−1) or faster (1) speed in `playbackSpeeds`, or `speed` itself if there is none. `speed` needn't be in
  * the list.
  */
-export function nextSpeed(speed: number, direction: -1 | 1): number {
+export function nextPlaybackSpeed(speed: number, direction: -1 | 1): number {
   const tolerance = 1e-9;
   const found =
     direction === 1

@@ -5,8 +5,8 @@ import { makeFrame } from '../../session/facts/frame.testkit.ts';
 import { lessonStepToSavedRun, simulateLessonSegment } from '../../session/lessons/lessonRun.ts';
 import { createPlaygroundPage } from '../../session/page/playgroundPage.ts';
 import { FakeBrowser, waitForEngines } from '../../session/page/fakeBrowser.testkit.ts';
-import { validEntriesOf } from './persistentStore.ts';
-import { type StoryBookmark, bookmarkOf, skipToOutcome, isBookmark } from './storyNavigation.ts';
+import { filterValidMapEntries } from './persistentStore.ts';
+import { type StoryBookmark, bookmarkOf, skipToLessonOutcome, isBookmark } from './storyNavigation.ts';
 
 it('jumps to the end of an outcome right after Again, before the engine has gone back', async () => {
   const lesson = courseLessons.find(({ id }) => id === 'first-election');
@@ -15,11 +15,11 @@ it('jumps to the end of an outcome right after Again, before the engine has gone
   const segment = simulateLessonSegment(step.run, step.at, step.until);
   const page = createPlaygroundPage(new FakeBrowser());
   await page.openSavedRun(lessonStepToSavedRun({ lesson, at: 3, segment, shown: 'outcome', ended: true }));
-  expect(skipToOutcome(page)).toBe(false);
+  expect(skipToLessonOutcome(page)).toBe(false);
 
   page.first.seekEvent(segment.from, step.at);
   page.play();
-  expect(skipToOutcome(page)).toBe(true);
+  expect(skipToLessonOutcome(page)).toBe(true);
   await waitForEngines();
   expect(page.first.store.getState().frame).toMatchObject({ eventCount: segment.to, time: segment.time });
 });
@@ -61,7 +61,7 @@ describe('where a story was left', () => {
 describe('what was kept', () => {
   it('is read as far as it makes sense', () => {
     const good = at(4);
-    expect(validEntriesOf({ 'scenario/a': good, b: { ...good, from: 3 }, c: { ...good, of: null }, d: 7 }, isBookmark)).toEqual({
+    expect(filterValidMapEntries({ 'scenario/a': good, b: { ...good, from: 3 }, c: { ...good, of: null }, d: 7 }, isBookmark)).toEqual({
       'scenario/a': good,
     });
   });

@@ -10,7 +10,7 @@ import { adjacentStoryRows, storyPosition, storyOutlineRows, type StoryPosition 
 import { hasReachedMoment, isOnStoryBranch, nextStoryStop, isHomeworkRun } from '../../session/facts/story/storyMoments.ts';
 import { localStorageSlot, inheritedPerTabSlot } from '../../session/page/storage/deviceStorage.ts';
 import type { StoryMoment } from '../../trace/scenario.ts';
-import { type EntriesByKey, PersistentMap } from './persistentStore.ts';
+import { type ReadonlyStringMap, PersistentMap } from './persistentStore.ts';
 
 /** The state of the story panel that isn't part of the run. */
 interface StoryRailState {
@@ -54,7 +54,7 @@ export function togglePlayOrRestart(page: PageController): void {
 }
 
 /** Skips to the end if the outcome of a lesson's question is playing. Returns whether it did. */
-export function skipToOutcome(page: PageController): boolean {
+export function skipToLessonOutcome(page: PageController): boolean {
   const { story, frame } = page.first.store.getState();
   // Include the end event itself, because just after *Again* the frame is still there.
   const inOutcome = story?.lesson?.outcome === true && isOnStoryBranch(story, frame) && frame.eventCount <= story.end.event;
@@ -102,7 +102,7 @@ export function goToPreviousChapter(page: PageController): void {
  * Returns true if the story's ending should be shown: the run is past all chapters, or it is at the end of the last one and the
  * user has `asked` to continue.
  */
-export function isEndingOpen({ is }: StoryPosition, isAtLastStop: boolean, asked: boolean): boolean {
+export function isStoryEndingShown({ is }: StoryPosition, isAtLastStop: boolean, asked: boolean): boolean {
   return is === 'over' || (is === 'in' && isAtLastStop && asked);
 }
 
@@ -119,7 +119,7 @@ export interface StoryBookmark {
   readonly at: number;
 }
 
-export type StoryBookmarks = EntriesByKey<StoryBookmark>;
+export type StoryBookmarks = ReadonlyStringMap<StoryBookmark>;
 
 /**
  * Returns the bookmark for the current position. Null if there is no story, nothing has been played yet, or the user has left the
@@ -170,14 +170,14 @@ export function useBookmarks(): StoryBookmarks {
  * Declares that the story with this document is about to open, so that its progress is saved under `key`. Returns its existing
  * bookmark, if any.
  */
-export function beginBookmark(key: string, document: string): StoryBookmark | null {
+export function beginStoryBookmark(key: string, document: string): StoryBookmark | null {
   open = { key, document };
   openStoryStorage.write(`${key}\n${document}`);
   return bookmarks.store.getState()[key] ?? null;
 }
 
 /** Returns the key of the built-in story that is open. Null if no story is open, or it isn't a built-in one. */
-export function openBuiltInStoryKey({ story }: Pick<ClusterState, 'story'>): string | null {
+export function currentStoryKey({ story }: Pick<ClusterState, 'story'>): string | null {
   return open !== null && story?.document === open.document ? open.key : null;
 }
 

@@ -106,7 +106,7 @@ export function setVisibleMarkKinds(seen: ReadonlySet<TimelineMarkKind>): void {
  * Returns the latest frame in which the nodes, the cuts or the violations changed. Changes to timers and heartbeat timestamps are
  * ignored, so a component that uses this doesn't re-render with every heartbeat.
  */
-export function useFrameIgnoringTimers(): Frame {
+export function useFrameIgnoringHeartbeats(): Frame {
   const { store } = useCluster();
   const held = useClusterState(significantState, 'shallow');
   // `held` only triggers the recomputation; the frame is read from the store.

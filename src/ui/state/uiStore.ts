@@ -6,11 +6,11 @@ import type { ClientId } from '../../raft/types.ts';
 import type { ClusterHandle, ClusterSelection } from '../../session/contract/cluster.ts';
 import { localStorageSlot } from '../../session/page/storage/deviceStorage.ts';
 import { initialHistoryEntry, type OverlayPageName } from './address/historyEntry.ts';
-import { autoOpenCalmPart, isCalmPartShown, showCalmPart } from './calmParts.ts';
+import { autoOpenLayoutSection, isLayoutSectionShown, showLayoutSection } from './calmParts.ts';
 import { layoutStore, setLayoutPreferences } from './layoutStore.ts';
 
 /** An area of the layout that has tabs. */
-export type TabArea = 'left' | 'right' | 'phone';
+export type TabbedLayoutArea = 'left' | 'right' | 'phone';
 export type DialogName =
   | 'newRun'
   | 'changeRun'
@@ -26,11 +26,11 @@ export type DialogName =
   | 'share'
   | 'reading';
 /** The view of a comparison on a phone: cluster `a` or `b`, or the id of a panel that compares them. */
-export type CompareSide = 'a' | 'b' | (string & {});
+export type PhoneComparisonTab = 'a' | 'b' | (string & {});
 
 interface UiState {
   /** The id of the selected panel in each tab area. Null selects the first. */
-  readonly tabs: Readonly<Record<TabArea, string | null>>;
+  readonly tabs: Readonly<Record<TabbedLayoutArea, string | null>>;
   readonly dialog: DialogName | null;
   /** Characters typed after a dialog was requested and before it finished loading. */
   readonly typedAhead: string;
@@ -38,7 +38,7 @@ interface UiState {
   readonly overlayPage: OverlayPageName | null;
   /** True if the overlay page shows the run beside its own content. */
   readonly showsRunBeside: boolean;
-  readonly compareSide: CompareSide;
+  readonly compareSide: PhoneComparisonTab;
   /** The operation of an automatic client whose attempts are displayed. */
   readonly operation: { readonly client: ClientId; readonly number: number } | null;
   /** The node whose worker is starting. The stage already reserves a place for it. */
@@ -81,9 +81,9 @@ export function useUiState<T>(selector: (state: UiState) => T): T {
 }
 
 /** Selects a tab. For the right-hand column, also opens the column if it is closed or collapsed. */
-export function showTab(place: TabArea, panel: string): void {
+export function showTab(place: TabbedLayoutArea, panel: string): void {
   if (place === 'right') {
-    showCalmPart('logs');
+    showLayoutSection('logs');
     if (layoutStore.getState().rightFolded) setLayoutPreferences({ rightFolded: false });
   }
   const tabs = { ...uiStore.getState().tabs, [place]: panel };
@@ -95,7 +95,7 @@ export function showTab(place: TabArea, panel: string): void {
 export function currentSidePanel(): string | null {
   const { right } = uiStore.getState().tabs;
   if (layoutStore.getState().everything) return right;
-  return isCalmPartShown('logs') ? (right ?? 'logs') : null;
+  return isLayoutSectionShown('logs') ? (right ?? 'logs') : null;
 }
 
 /** Selects `about`, and opens the inspector's answer to `question`. */
@@ -103,14 +103,14 @@ export function selectAndAskWhy(cluster: ClusterHandle, about: ClusterSelection,
   cluster.select(about);
   uiStore.setState({ chosenQuestion: { about: cluster.store.getState().selection, question } });
   // The answers to these questions refer to the leader's view of the logs: copy counts and nextIndex.
-  if (question === 'waits' || question === 'behind') autoOpenCalmPart('knows');
+  if (question === 'waits' || question === 'behind') autoOpenLayoutSection('knows');
 }
 
 export function selectClientOperation(operation: UiState['operation']): void {
   uiStore.setState({ operation });
 }
 
-export function showCompareSide(compareSide: CompareSide): void {
+export function showPhoneComparisonTab(compareSide: PhoneComparisonTab): void {
   uiStore.setState({ compareSide });
 }
 
@@ -120,7 +120,7 @@ export function openDialog(dialog: DialogName | null): void {
 }
 
 /** Handles a key pressed while the requested dialog is still loading. Escape cancels the dialog, and characters are buffered for it. */
-export function handleTypeAhead({ key, ctrlKey, metaKey }: Pick<KeyboardEvent, 'key' | 'ctrlKey' | 'metaKey'>): void {
+export function bufferKeysForDialog({ key, ctrlKey, metaKey }: Pick<KeyboardEvent, 'key' | 'ctrlKey' | 'metaKey'>): void {
   if (key === 'Escape') openDialog(null);
   else if (key === '?' && uiStore.getState().dialog === 'marks') openDialog('help');
   else if (key.length === 1 && !ctrlKey && !metaKey) uiStore.setState(({ typedAhead }) => ({ typedAhead: typedAhead + key }));

@@ -3,7 +3,7 @@
 
 import { type ReactNode, useLayoutEffect } from 'react';
 import { useWords } from '../../state/language.tsx';
-import type { LayoutName } from '../../state/layoutStore.ts';
+import type { LayoutBreakpoint } from '../../state/layoutStore.ts';
 import styles from './CalmFrame.module.css';
 
 /**
@@ -22,7 +22,7 @@ export function usePublishTimelineHeight(px: number): void {
 const HEIGHTS = { strip: 80, lanes: 196 } as const;
 
 export interface CalmLayoutGridProps {
-  readonly layout: Exclude<LayoutName, 'mobile'>;
+  readonly layout: Exclude<LayoutBreakpoint, 'mobile'>;
   readonly bar: ReactNode;
   /** The text column. It must be a landmark with its own accessible name. */
   readonly column: ReactNode;

@@ -13,10 +13,10 @@ import { useAccidentalClickGuard } from '../../components/useAccidentalClickGuar
 import { HeadlineTitle, useClusterHeadline } from '../../features/stage/StageHeadline.tsx';
 import { AutoSizedStage } from '../../features/stage/StagePanel.tsx';
 import { usePlayButtonAction } from '../../features/transport/usePlayButtonAction.ts';
-import { CalmPageContext, setCalmPartPreference, resetLogsOnNewRun, useIsCalmPartShown } from '../../state/calmParts.ts';
+import { CalmPageContext, setLayoutSectionPreference, resetLogsOnNewRun, useLayoutSectionShown } from '../../state/calmParts.ts';
 import { useWords } from '../../state/language.tsx';
 import { useClusterState, usePage, usePageState } from '../../state/PageProvider.tsx';
-import type { LayoutName } from '../../state/layoutStore.ts';
+import type { LayoutBreakpoint } from '../../state/layoutStore.ts';
 import { togglePlayOrRestart } from '../../state/storyNavigation.ts';
 import { openDialog } from '../../state/uiStore.ts';
 import type { TopBarAction } from '../actions.ts';
@@ -188,7 +188,7 @@ function NarrationColumn({ first, answer }: { first: boolean; answer: PanelDefin
 }
 
 interface CalmProps {
-  readonly layout: Exclude<LayoutName, 'mobile'>;
+  readonly layout: Exclude<LayoutBreakpoint, 'mobile'>;
   readonly panels: readonly PanelDefinition[];
 }
 
@@ -215,8 +215,8 @@ function FreePlay({ layout, panels }: CalmProps) {
   const typing = usePageState((state) => state.tool === 'client');
   const [over = null] = useAvailablePanels(panelsInDock(panels, 'over'));
   const answer = typing ? null : over;
-  const logs = useIsCalmPartShown('logs');
-  const lanes = useIsCalmPartShown('timeline');
+  const logs = useLayoutSectionShown('logs');
+  const lanes = useLayoutSectionShown('timeline');
   return (
     <CalmLayoutGrid
       layout={layout}
@@ -262,7 +262,7 @@ function LogsButton() {
       look="quiet"
       className={styles.logs}
       title={words.openTitle}
-      onClick={({ detail }) => detail < 2 && setCalmPartPreference('logs', true)}
+      onClick={({ detail }) => detail < 2 && setLayoutSectionPreference('logs', true)}
     >
       {words.open}
       <PanelRight size={15} aria-hidden />

@@ -11,7 +11,7 @@ import { StepUnitField, StepBackButton, StepForwardButton } from '../../features
 import { MiniTimeline } from '../../features/transport/MiniTimeline.tsx';
 import { BranchMenu } from '../../features/transport/PlaybackBar.tsx';
 import { SpeedControl } from '../../features/transport/SpeedControl.tsx';
-import { autoOpenCalmPart, setCalmPartPreference, useIsCalmPartShown } from '../../state/calmParts.ts';
+import { autoOpenLayoutSection, setLayoutSectionPreference, useLayoutSectionShown } from '../../state/calmParts.ts';
 import { useWords } from '../../state/language.tsx';
 import { setStepUnit, useStepUnit } from '../../state/stepping.ts';
 import { messageFilters, setMessageFilter, useTimelineState } from '../../state/timelineStore.ts';
@@ -30,7 +30,7 @@ export function CalmSidePanel({ panels }: { panels: readonly PanelDefinition[] }
     present,
     useUiState((state) => state.tabs.right),
   );
-  const knows = useIsCalmPartShown('knows');
+  const knows = useLayoutSectionShown('knows');
   if (shown === null) return null;
   const { label } = shown.words(all);
   return (
@@ -52,7 +52,7 @@ export function CalmSidePanel({ panels }: { panels: readonly PanelDefinition[] }
               ...words.knows,
               checked: knows,
               run: () => {
-                setCalmPartPreference('knows', !knows);
+                setLayoutSectionPreference('knows', !knows);
                 showTab('right', 'logs');
               },
             },
@@ -66,7 +66,7 @@ export function CalmSidePanel({ panels }: { panels: readonly PanelDefinition[] }
         <IconButton
           label={words.logs.close}
           shortcut="Shift+L"
-          onClick={({ detail }) => detail < 2 && setCalmPartPreference('logs', false)}
+          onClick={({ detail }) => detail < 2 && setLayoutSectionPreference('logs', false)}
         >
           <X size={16} aria-hidden />
         </IconButton>
@@ -84,11 +84,11 @@ export function CollapsedTimelineStrip() {
   return (
     <div className={styles.strip}>
       {/* Expand only on pointer up, because the strip must stay in place while it is dragged. */}
-      <div className={styles.line} data-mark="time" onPointerUp={() => autoOpenCalmPart('timeline')}>
+      <div className={styles.line} data-mark="time" onPointerUp={() => autoOpenLayoutSection('timeline')}>
         <MiniTimeline />
       </div>
       <BranchMenu />
-      <Button look="quiet" title={words.openTitle} onClick={() => setCalmPartPreference('timeline', true)}>
+      <Button look="quiet" title={words.openTitle} onClick={() => setLayoutSectionPreference('timeline', true)}>
         {words.open}
         <PanelBottom size={15} aria-hidden />
       </Button>
@@ -115,7 +115,7 @@ export function CalmTimeline({ panels }: { panels: readonly PanelDefinition[] })
       ))}
       <div className={styles.corner}>
         <BranchMenu />
-        <IconButton label={words.close} shortcut="Shift+T" onClick={() => setCalmPartPreference('timeline', false)}>
+        <IconButton label={words.close} shortcut="Shift+T" onClick={() => setLayoutSectionPreference('timeline', false)}>
           <X size={16} aria-hidden />
         </IconButton>
       </div>

@@ -17,7 +17,7 @@ import { ClientBar } from '../../features/client/ClientBar.tsx';
 import { AutopilotBar } from '../../features/faults/FaultButtons.tsx';
 import { SkipWaitButton, ViolationBar } from '../../features/statusLine/CurrentEvent.tsx';
 import { FirstVisitInvitation } from '../../features/statusLine/StatusLine.tsx';
-import { autoOpenCalmPart, showCalmPart, useIsCalmPartShown } from '../../state/calmParts.ts';
+import { autoOpenLayoutSection, showLayoutSection, useLayoutSectionShown } from '../../state/calmParts.ts';
 import { useAllWords } from '../../state/language.tsx';
 import { useCluster, useClusterState, usePage, usePageState } from '../../state/PageProvider.tsx';
 import { selectAndAskWhy } from '../../state/uiStore.ts';
@@ -199,7 +199,7 @@ function ActionButton({ offer }: { offer: SuggestedAction }) {
   const Icon = icons[kind];
   const act = () => {
     if (command !== null) void cluster.command(command);
-    if (kind === 'write') autoOpenCalmPart('logs');
+    if (kind === 'write') autoOpenLayoutSection('logs');
   };
   return (
     <div className={styles.row}>
@@ -265,11 +265,11 @@ function ActiveToolPanel() {
 
 /** Shows the invitation with ways to get started, after the user has asked for it and until playback starts. */
 function GettingStarted() {
-  const asked = useIsCalmPartShown('ways');
+  const asked = useLayoutSectionShown('ways');
   const invites = useStatusLine((state) => state.invites);
   const playing = usePageState((state) => state.playing);
   useEffect(() => {
-    if (playing) showCalmPart('ways', false);
+    if (playing) showLayoutSection('ways', false);
   }, [playing]);
   if (!asked || !invites) return null;
   return (

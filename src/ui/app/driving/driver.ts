@@ -9,7 +9,7 @@ import { SCENARIO_VERSION, type ScenarioDocument } from '../../../trace/scenario
 import { describeCommandRefusal } from '../../../i18n/en/refusals.ts';
 import { plainText } from '../../../i18n/text.ts';
 import { openUrlHash } from '../../state/address/openAddress.ts';
-import { shareHashOf } from '../../state/address/shareLinks.ts';
+import { shareUrlHashOf } from '../../state/address/shareLinks.ts';
 import { currentFrame, toDriverClusterState } from './driverState.ts';
 import { withCodeConsent, runOrThrowNotice, waitUntilIdle } from './pageCalls.ts';
 import { ScenarioStepPlayer } from './stepPlayer.ts';
@@ -57,7 +57,7 @@ export function createAutomationDriver(page: PageController): PlaygroundDriver {
       ),
     changeCode: (text) => act(() => runOrThrowNotice(page, () => withCodeConsent(page, true, () => replaceCode(page, text)))),
     handlerRun: (event) => call(() => page.first.handlerRun({ event })),
-    link: () => call(() => shareHashOf(page, { branches: false, moment: true, view: false })),
+    link: () => call(() => shareUrlHashOf(page, { branches: false, moment: true, view: false })),
     scenario: () => call(() => page.first.exportScenario()),
   };
 }

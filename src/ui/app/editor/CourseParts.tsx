@@ -11,11 +11,11 @@ import { TextWithInlineCode, useOpenCourseExercise } from '../../features/editor
 import { SystemsWithSameMistake, RuleVerdictView } from '../../features/editor/RuleRail.tsx';
 import { useTestSummary, useTestResults } from '../../features/editor/TestList.tsx';
 import { editorStore, goToLine } from '../../state/editor/editorStore.ts';
-import { useWriteWords } from '../../state/language.tsx';
+import { useWriteRaftWords } from '../../state/language.tsx';
 import { usePage } from '../../state/PageProvider.tsx';
-import { overrideClicker } from '../../state/presenting/presentation.ts';
-import { useLayoutName } from '../../state/layoutStore.ts';
-import { openExercise, showRuleAnswer, showSolution } from '../../state/editor/openExercise.ts';
+import { overrideSlideNavigation } from '../../state/presenting/presentation.ts';
+import { useLayoutBreakpoint } from '../../state/layoutStore.ts';
+import { openExercise, showRuleExerciseSolution, showExerciseSolution } from '../../state/editor/openExercise.ts';
 import { getTestRunner, displayedTestOf } from '../../state/editor/testResults.ts';
 import { getRuleGrader } from '../../state/editor/ruleVerdicts.ts';
 import { type CourseExercise, adjacentExerciseId } from '../../state/editor/exercises.ts';
@@ -27,7 +27,7 @@ const READ_ONLY_LINES = [1, 1] as const;
 
 export function RuleExerciseColumn() {
   const place = useOpenCourseExercise();
-  const isPhone = useLayoutName() === 'mobile';
+  const isPhone = useLayoutBreakpoint() === 'mobile';
   if (place?.is !== 'rule') return null;
   return (
     <div className={styles.rule}>
@@ -63,17 +63,21 @@ interface ClickerStep {
  */
 function useClickerSteps(place: CourseExercise): readonly ClickerStep[] {
   const page = usePage();
-  const words = useWriteWords();
-  const solution = { act: () => showSolution(place) };
+  const words = useWriteRaftWords();
+  const solution = { act: () => showExerciseSolution(place) };
   if (place.is === 'step') {
     return [{ act: () => void getTestRunner(page).play() }, ...words.steps[place.step.id].hints.map((hint) => ({ hint })), solution];
   }
-  return [{ act: () => showRuleAnswer(place, place.exercise.temptingMistake) }, { act: () => void getRuleGrader(page).play() }, solution];
+  return [
+    { act: () => showRuleExerciseSolution(place, place.exercise.temptingMistake) },
+    { act: () => void getRuleGrader(page).play() },
+    solution,
+  ];
 }
 
 function PresentedPlace({ place }: { place: CourseExercise }) {
   const page = usePage();
-  const words = useWriteWords();
+  const words = useWriteRaftWords();
   const beats = useClickerSteps(place);
   const [undos, setUndos] = useState<readonly ((() => void) | void)[]>([]);
   useEffect(() => {
@@ -81,7 +85,7 @@ function PresentedPlace({ place }: { place: CourseExercise }) {
       const id = adjacentExerciseId(place.id, by);
       if (id !== null) await openExercise(page, id);
     };
-    return overrideClicker({
+    return overrideSlideNavigation({
       next: () => (undos.length < beats.length ? setUndos([...undos, beats[undos.length]?.act?.()]) : go(1)),
       previous: () => {
         if (undos.length === 0) return go(-1);
@@ -132,7 +136,7 @@ function PresentedPlace({ place }: { place: CourseExercise }) {
 }
 
 function PresentedTest() {
-  const words = useWriteWords();
+  const words = useWriteRaftWords();
   const state = useTestResults();
   const { says } = useTestSummary();
   const open = displayedTestOf(state);

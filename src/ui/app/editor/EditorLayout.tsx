@@ -12,12 +12,12 @@ import { PhoneEditor } from '../../features/editor/PhoneEditor.tsx';
 import { CodeFileMenu } from '../../features/editor/CodeFileMenu.tsx';
 import { StagePanel } from '../../features/stage/StagePanel.tsx';
 import { useEditorState } from '../../state/editor/editorStore.ts';
-import { getEditorSync } from '../../state/editor/editorSync.ts';
+import { getEditorRunSync } from '../../state/editor/editorSync.ts';
 import { useEditorWords, useWords } from '../../state/language.tsx';
 import { useClusterState, usePage } from '../../state/PageProvider.tsx';
-import { type LayoutName, useMediaQuery, useLayoutState } from '../../state/layoutStore.ts';
+import { type LayoutBreakpoint, useMediaQuery, useLayoutState } from '../../state/layoutStore.ts';
 import { showTab, useUiState } from '../../state/uiStore.ts';
-import { dismissInvitation } from '../../state/statusLineStore.ts';
+import { dismissFirstVisitInvitation } from '../../state/statusLineStore.ts';
 import { DockedPanelColumn, TimelineRegion } from '../WideLayout.tsx';
 import { OverlayPanel } from '../lazyParts.ts';
 import { MobileLayout } from '../MobileLayout.tsx';
@@ -93,12 +93,12 @@ function Statuses() {
   );
 }
 
-export function EditorLayout({ layout }: { layout: LayoutName }) {
+export function EditorLayout({ layout }: { layout: LayoutBreakpoint }) {
   const page = usePage();
   const panels = usePanels(layout === 'mobile');
-  useLayoutEffect(() => void getEditorSync(page), [page]);
+  useLayoutEffect(() => void getEditorRunSync(page), [page]);
   // A user who has opened the editor no longer needs the invitation to get started.
-  useEffect(dismissInvitation, []);
+  useEffect(dismissFirstVisitInvitation, []);
   if (layout === 'mobile') return <MobileLayout panels={panels} chip={<CodeFileMenu />} foot={<Statuses />} />;
   return <WideEditorLayout layout={layout} panels={panels} />;
 }
@@ -116,7 +116,7 @@ function useShowsInspector(): boolean {
   return phone === 'inspector' || (right !== null && right !== 'code');
 }
 
-function WideEditorLayout({ layout, panels }: { layout: Exclude<LayoutName, 'mobile'>; panels: readonly PanelDefinition[] }) {
+function WideEditorLayout({ layout, panels }: { layout: Exclude<LayoutBreakpoint, 'mobile'>; panels: readonly PanelDefinition[] }) {
   const words = useWords();
   const share = useLayoutState((state) => state.stageShare) ?? DEFAULT_STAGE_SHARE;
   const inspector = useLayoutState((state) => state.inspector) ?? DEFAULT_INSPECTOR_WIDTH;

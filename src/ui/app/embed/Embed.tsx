@@ -12,12 +12,12 @@ import { useStory } from '../../features/story/StoryText.tsx';
 import { PlayButtons } from '../../features/transport/PlayButtons.tsx';
 import { MiniTimeline } from '../../features/transport/MiniTimeline.tsx';
 import { openUrlHash } from '../../state/address/openAddress.ts';
-import { shareHashOf, currentShortAddress } from '../../state/address/shareLinks.ts';
+import { shareUrlHashOf, currentShortUrlHash } from '../../state/address/shareLinks.ts';
 import { type EmbedPanel, parseEmbedOptions } from '../../state/embed/embedOptions.ts';
 import { loadWords, useWords } from '../../state/language.tsx';
 import { useClusterState, usePage, usePageState } from '../../state/PageProvider.tsx';
 import { goToStoryMoment } from '../../state/storyNavigation.ts';
-import { useFrameIgnoringTimers } from '../../state/timelineStore.ts';
+import { useFrameIgnoringHeartbeats } from '../../state/timelineStore.ts';
 import { useElementSize } from '../../state/useElementSize.ts';
 import { App } from '../App.tsx';
 import { Logo } from '../TopBarParts.tsx';
@@ -55,7 +55,7 @@ function fullPageUrl(page: PageController): string {
   const whole = location.origin + location.pathname;
   return page.toSavedRun() === null
     ? whole
-    : whole + shareHashOf(page, { branches: true, moment: true, view: currentShortAddress(page) === null });
+    : whole + shareUrlHashOf(page, { branches: true, moment: true, view: currentShortUrlHash(page) === null });
 }
 
 /** Renders the row of playback controls and chapter buttons. `strip` adds a one-line timeline, for embeds without the timeline panel. */
@@ -107,7 +107,7 @@ const Logs = lazy(async () => {
   const { logColumnsOf, LogMatrix, matrixSizesFor } = await import('../LogsView.tsx');
   return {
     default: function Logs() {
-      const frame = useFrameIgnoringTimers();
+      const frame = useFrameIgnoringHeartbeats();
       const place = useRef<HTMLDivElement>(null);
       const height = useElementSize(place)?.height ?? 0;
       const count = frame.nodes.length;

@@ -11,10 +11,10 @@ import { Menu } from '../../components/Menu.tsx';
 import type { MenuEntry } from '../../components/menuEntry.ts';
 import { ClientBar } from '../../features/client/ClientBar.tsx';
 import { LogsPanel } from '../../features/logs/LogsPanel.tsx';
-import { type CalmPart, isCalmPartShown, showCalmPart, useIsCalmPartShown } from '../../state/calmParts.ts';
+import { type OptionalLayoutSection, isLayoutSectionShown, showLayoutSection, useLayoutSectionShown } from '../../state/calmParts.ts';
 import { useAllWords } from '../../state/language.tsx';
 import { usePage, usePageState } from '../../state/PageProvider.tsx';
-import { type LayoutName, setPresenting, useMediaQuery } from '../../state/layoutStore.ts';
+import { type LayoutBreakpoint, setPresenting, useMediaQuery } from '../../state/layoutStore.ts';
 import { openDialog, showTab, uiStore, useUiState } from '../../state/uiStore.ts';
 import { MinimalTopBar } from '../TopBarParts.tsx';
 import { CalmLayoutGrid } from '../calm/CalmFrame.tsx';
@@ -135,7 +135,7 @@ function StepProgress({ head: { at, of, chapters } }: { head: GuidedHeader }) {
 }
 
 export interface GuidedLayoutProps {
-  readonly layout: LayoutName;
+  readonly layout: LayoutBreakpoint;
   readonly panels: readonly PanelDefinition[];
 }
 
@@ -187,11 +187,11 @@ export function GuidedLayoutGrid({
     ...(head.more ?? []),
     ...(needs.client && needs.tools ? [] : [{ label: words.told.allTools, checked: free, run: () => setFree(!free) }]),
     ...views.map((panel) => ({ label: panel.words(words).label, checked: open && panel === view, run: () => showSide(panel.id, phone) })),
-    ...(open && view?.id === 'logs' ? [{ ...words.calm.knows, checked: known, run: () => showCalmPart('knows', !known) }] : []),
-    ...(phone ? [] : [{ label: words.app.panels.timeline.label, checked: lanes, run: () => showCalmPart('timeline', !lanes) }]),
+    ...(open && view?.id === 'logs' ? [{ ...words.calm.knows, checked: known, run: () => showLayoutSection('knows', !known) }] : []),
+    ...(phone ? [] : [{ label: words.app.panels.timeline.label, checked: lanes, run: () => showLayoutSection('timeline', !lanes) }]),
   ];
   const opener = (
-    <Button look="quiet" onClick={() => showCalmPart('logs')}>
+    <Button look="quiet" onClick={() => showLayoutSection('logs')}>
       {viewName}
       <PanelRight size={15} aria-hidden />
     </Button>
@@ -248,20 +248,20 @@ export function GuidedLayoutGrid({
 function showSide(panel: string, phone: boolean): void {
   showTab('right', panel);
   if (phone) showTab('phone', 'logs');
-  showCalmPart('logs', !phone);
+  showLayoutSection('logs', !phone);
 }
 
 /**
  * Returns whether a part of the calm page is visible. Each lesson or story (`name`) starts with it set to `shown`, and the
  * previous state is restored afterwards.
  */
-function useTemporaryPart(part: CalmPart, shown: boolean, name: string): boolean {
+function useTemporaryPart(part: OptionalLayoutSection, shown: boolean, name: string): boolean {
   useLayoutEffect(() => {
-    const before = isCalmPartShown(part);
-    showCalmPart(part, shown);
-    return () => showCalmPart(part, before);
+    const before = isLayoutSectionShown(part);
+    showLayoutSection(part, shown);
+    return () => showLayoutSection(part, before);
   }, [part, shown, name]);
-  return useIsCalmPartShown(part);
+  return useLayoutSectionShown(part);
 }
 
 /**
@@ -271,7 +271,7 @@ function useTemporaryPart(part: CalmPart, shown: boolean, name: string): boolean
 function useScene(scene: string, side: LessonStepUiNeeds['side'], phone: boolean) {
   const page = usePage();
   const [freeIn, setFreeIn] = useState<string | null>(null);
-  const beside = useIsCalmPartShown('logs');
+  const beside = useLayoutSectionShown('logs');
   const instead = useUiState(({ tabs }) => ![null, 'stage', 'inspector'].includes(tabs.phone));
   const writes = usePageState((state) => state.tool === 'client');
   useLayoutEffect(() => {
@@ -281,17 +281,17 @@ function useScene(scene: string, side: LessonStepUiNeeds['side'], phone: boolean
     showTab('phone', 'stage');
     if (special) showTab('right', side);
     // A link may have asked for a particular panel.
-    showCalmPart('logs', !phone && (side !== null || (uiStore.getState().tabs.right ?? 'logs') !== 'logs'));
+    showLayoutSection('logs', !phone && (side !== null || (uiStore.getState().tabs.right ?? 'logs') !== 'logs'));
     return () => {
       // Don't leave a special panel, such as the RaftOS lab's console, open for the next run.
       if (special && page.first.store.getState().title !== title) showTab('right', 'logs');
-      showCalmPart('logs', false);
+      showLayoutSection('logs', false);
     };
   }, [page, scene, side, phone]);
   useLayoutEffect(() => {
     if (!writes) return;
     if (phone) showTab('phone', 'logs');
-    else showCalmPart('logs');
+    else showLayoutSection('logs');
   }, [writes, phone]);
   return { open: phone ? instead : beside, free: freeIn === scene, setFree: (free: boolean) => setFreeIn(free ? scene : null) };
 }
@@ -306,7 +306,7 @@ function SidePanelView({ view, data, client, closes }: { view: PanelDefinition; 
       {closes && (
         <header>
           <h2>{label}</h2>
-          <IconButton label={words.told.closeSide(label)} onClick={() => showCalmPart('logs', false)}>
+          <IconButton label={words.told.closeSide(label)} onClick={() => showLayoutSection('logs', false)}>
             <X size={16} aria-hidden />
           </IconButton>
         </header>

@@ -9,12 +9,12 @@ import { type OpenLessonState, useLesson } from '../../features/lesson/useLesson
 import { useLessonWords, useWords } from '../../state/language.tsx';
 import { useLessonAnnotations } from '../../state/highlights.ts';
 import {
-  revealOutcome,
+  revealPredictionOutcome,
   lessonKindOf,
   replayLessonStep,
   resetLessonStep,
-  useIsSummaryShown,
-  useQuestionPhase,
+  useLessonSummaryShown,
+  useLessonQuestionPhase,
 } from '../../state/lessons/lessonNavigation.ts';
 import { useClusterState, usePage, usePageState } from '../../state/PageProvider.tsx';
 import { GuidedLayoutGrid, type GuidedLayoutProps } from './GuidedFrame.tsx';
@@ -31,7 +31,7 @@ function Step({ place, view }: { place: GuidedLayoutProps; view: OpenLessonState
   const words = useLessonWords();
   const { label } = useWords().app.panels.lesson;
   const { lesson, at, step } = view;
-  const card = useIsSummaryShown(lesson.id);
+  const card = useLessonSummaryShown(lesson.id);
   const kind = lessonKindOf(lesson.id);
   const needs = useMemo(() => lessonStepUiNeeds(lesson, at), [lesson, at]);
   // In a challenge or a find-the-bug exercise, showing only some panels would hint at where to look.
@@ -61,13 +61,17 @@ function Step({ place, view }: { place: GuidedLayoutProps; view: OpenLessonState
 function StepPlaybackBar({ view: { lesson, at, step } }: { view: OpenLessonState }) {
   const page = usePage();
   const words = useLessonWords();
-  const asks = useQuestionPhase(lesson.id, at) === 'asks' && step.kind === 'predict';
+  const asks = useLessonQuestionPhase(lesson.id, at) === 'asks' && step.kind === 'predict';
   const playing = usePageState((state) => state.playing);
   const over = useClusterState((state) => nextStoryStop(state) === null);
   const rules = useLessonAnnotations()?.rules ?? [];
   const moments = useClusterState(({ events }) => keepMomentsThatOccurred(rules, events), 'shallow');
   const instead = asks
-    ? { children: words.justWatch, icon: <Play size={13} fill="currentColor" />, onClick: () => void revealOutcome(page, lesson, at) }
+    ? {
+        children: words.justWatch,
+        icon: <Play size={13} fill="currentColor" />,
+        onClick: () => void revealPredictionOutcome(page, lesson, at),
+      }
     : { children: words.again, icon: <RotateCcw size={14} />, onClick: () => replayLessonStep(page) };
   return (
     <SegmentPlaybackBar

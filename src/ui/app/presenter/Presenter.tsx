@@ -18,10 +18,10 @@ import { VirtualTimeDisplay } from '../../features/transport/PlaybackBar.tsx';
 import { useEditorState } from '../../state/editor/editorStore.ts';
 import { focusWithoutRing } from '../../state/focus.ts';
 import { useAllWords, useLessonWords, usePresenterWords, useWords } from '../../state/language.tsx';
-import { useIsSummaryShown, useQuestionPhase } from '../../state/lessons/lessonNavigation.ts';
+import { useLessonSummaryShown, useLessonQuestionPhase } from '../../state/lessons/lessonNavigation.ts';
 import { ClusterProvider, useClusterState, usePage, usePageState } from '../../state/PageProvider.tsx';
 import { pollKeyOf, usePolls } from '../../state/presenting/classPolls.ts';
-import { type SpeakerNotesContent, openPresenterEndpoint, type PresenterEndpoint } from '../../state/presenting/notesChannel.ts';
+import { type SpeakerNotesContent, openPresenterWindowChannel, type PresenterWindowChannel } from '../../state/presenting/notesChannel.ts';
 import {
   beginPresentation,
   endPresentation,
@@ -30,7 +30,7 @@ import {
   handlePresenterKey,
   usePresentationState,
 } from '../../state/presenting/presentation.ts';
-import { useFrameIgnoringTimers } from '../../state/timelineStore.ts';
+import { useFrameIgnoringHeartbeats } from '../../state/timelineStore.ts';
 import { uiStore } from '../../state/uiStore.ts';
 import { useElementSize } from '../../state/useElementSize.ts';
 import { panelsInDock, type PanelDefinition } from '../panel.ts';
@@ -113,7 +113,7 @@ const [TERM, HEAD, GAP] = [20, 92, 3];
 /** Renders the logs as stored on disk. The leader's view of them is too much detail for a lecture. */
 function Logs({ parts: { logColumnsOf, chooseCellWidth, matrixSizesFor, LogMatrix } }: { parts: LogParts }) {
   const words = useWords().app.panels.logs;
-  const frame = useFrameIgnoringTimers();
+  const frame = useFrameIgnoringHeartbeats();
   const place = useRef<HTMLElement>(null);
   const { base, last, hasSnapshot } = logColumnsOf(frame.nodes);
   const count = frame.nodes.length;
@@ -247,8 +247,8 @@ function useLessonContent(): PresentedContent | null {
   const view = useLesson();
   const [lesson, at, step] = [view?.lesson ?? null, view?.at ?? 0, view?.step ?? null];
   const id = lesson?.id ?? '';
-  const phase = useQuestionPhase(id, at);
-  const card = useIsSummaryShown(id);
+  const phase = useLessonQuestionPhase(id, at);
+  const card = useLessonSummaryShown(id);
   const asked = usePresentationState((state) => state.asked);
   const began = usePresentationState((state) => state.began);
   const plan = usePresentationState((state) => state.plan);
@@ -293,7 +293,7 @@ function notesChannelId(): string {
 function usePresenterControls({ title }: Slide, told: StepSpeakerNotes): () => void {
   const page = usePage();
   const words = usePresenterWords();
-  const line = useRef<PresenterEndpoint | null>(null);
+  const line = useRef<PresenterWindowChannel | null>(null);
   const shown = useRef<SpeakerNotesContent | null>(null);
   const id = useRef('');
   const openNotes = useCallback(() => {
@@ -307,7 +307,7 @@ function usePresenterControls({ title }: Slide, told: StepSpeakerNotes): () => v
   useLayoutEffect(() => {
     id.current = notesChannelId();
     const open = (): void => {
-      line.current = openPresenterEndpoint(id.current, (key) => handlePresenterKey(page, key, openNotes));
+      line.current = openPresenterWindowChannel(id.current, (key) => handlePresenterKey(page, key, openNotes));
       if (shown.current !== null) line.current.show(shown.current);
     };
     const close = (): void => {

@@ -10,9 +10,9 @@ import { Button } from '../../components/Button.tsx';
 import { PaperSectionTag } from '../../components/InlineMarks.tsx';
 import { useLesson } from '../../features/lesson/useLesson.ts';
 import { usePresenterWords } from '../../state/language.tsx';
-import { useGoalPreviews, useRevealAnnotations } from '../../state/lessons/lessonNavigation.ts';
+import { useGoalPreviews, useRevealStepAnnotations } from '../../state/lessons/lessonNavigation.ts';
 import { useClusterState, usePage } from '../../state/PageProvider.tsx';
-import { setHandCount, pollKeyOf, usePolls, currentPoll } from '../../state/presenting/classPolls.ts';
+import { setPollHandCount, pollKeyOf, usePolls, currentPoll } from '../../state/presenting/classPolls.ts';
 import { performPresenterAction, usePresentationState } from '../../state/presenting/presentation.ts';
 import type { SlideAside, Slide } from './slide.ts';
 import styles from './SlideView.module.css';
@@ -43,7 +43,7 @@ function AnswersToCount({ answers, right }: AnswersToCountProps) {
   const counting = usePresentationState((state) => state.counting);
   const maxHands = Math.max(1, ...hands);
   const count = (answer: number, by: number): void =>
-    setHandCount(question, { answer, of: answers.length, began }, (hands[answer] ?? 0) + by);
+    setPollHandCount(question, { answer, of: answers.length, began }, (hands[answer] ?? 0) + by);
   return (
     <ul className={styles.answers} data-many={answers.length > 4 || undefined}>
       {answers.map((text, i) => {
@@ -138,7 +138,7 @@ function SlideAsideView({ beside }: { beside: SlideAside }) {
 function Rules({ step }: { step: RevealAnswerLessonStep }) {
   const rules = useMemo(() => evaluateRevealedRules(step), [step]);
   const gone = useMemo(() => findTruncatedLogEntries(step), [step]);
-  useRevealAnnotations(rules, gone);
+  useRevealStepAnnotations(rules, gone);
   return (
     <ol className={styles.rules}>
       {rules.map(({ event, left, sign, right, names, so, cites }) => (

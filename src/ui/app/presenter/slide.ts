@@ -9,9 +9,15 @@ import type { LessonWords, PresenterWords, CoreUiWords } from '../../../i18n/cat
 import { plainText } from '../../../i18n/text.ts';
 import type { OpenLessonState } from '../../features/lesson/useLesson.ts';
 import type { OpenStoryState } from '../../features/story/StoryText.tsx';
-import type { QuestionPhase } from '../../state/lessons/lessonNavigation.ts';
-import { pollOptionsOf, type PollOption, correctOptionIndex, type ShowOfHands, currentPoll } from '../../state/presenting/classPolls.ts';
-import type { ExpectedAnswer, SpeakerNotesContent } from '../../state/presenting/notesChannel.ts';
+import type { LessonQuestionPhase } from '../../state/lessons/lessonNavigation.ts';
+import {
+  pollOptionsOf,
+  type PollOption,
+  correctOptionIndex,
+  type ShowOfHandsPoll,
+  currentPoll,
+} from '../../state/presenting/classPolls.ts';
+import type { AnticipatedStudentAnswer, SpeakerNotesContent } from '../../state/presenting/notesChannel.ts';
 import { isQuestionShown } from '../../state/presenting/presentation.ts';
 
 export interface Slide {
@@ -36,7 +42,7 @@ export interface SlideWords {
 
 /** How far the presentation has advanced within a lesson step. */
 export interface LessonSlideProgress {
-  readonly phase: QuestionPhase;
+  readonly phase: LessonQuestionPhase;
   readonly card: boolean;
   /** The id of the question whose introduction is over, so that the question itself is shown. Null if there is none. */
   readonly asked: string | null;
@@ -124,7 +130,7 @@ export type StepSpeakerNotes = Pick<
 >;
 
 interface PresentationProgress extends LessonSlideProgress {
-  readonly votes: readonly ShowOfHands[];
+  readonly votes: readonly ShowOfHandsPoll[];
   readonly began: number;
   readonly plan: LecturePlan | null;
 }
@@ -170,7 +176,7 @@ function stepTitle(step: CourseLesson['steps'][number], { lesson }: SlideWords):
 }
 
 /** Returns the answers that students are likely to give, each with its feedback. */
-function expectedAnswers(step: PredictionLessonStep, words: SlideWords): readonly ExpectedAnswer[] {
+function expectedAnswers(step: PredictionLessonStep, words: SlideWords): readonly AnticipatedStudentAnswer[] {
   const right = correctAnswerOf(step);
   const place = correctOptionIndex(step);
   // No anticipated mistake is an empty list, so this answer gets the default feedback.

@@ -11,7 +11,7 @@ import { ruleByReadMode } from '../../../session/facts/readModeRules.ts';
 import { Button } from '../../components/Button.tsx';
 import { PaperSectionTag } from '../../components/InlineMarks.tsx';
 import { Popover } from '../../components/Menu.tsx';
-import { pageTranslation, useWords } from '../../state/language.tsx';
+import { translateToPageLanguage, useWords } from '../../state/language.tsx';
 import { useCluster, useClusterState, usePage, usePageState } from '../../state/PageProvider.tsx';
 import { stampWithSession, nextClientSequenceNumber } from './useClient.ts';
 import {
@@ -33,7 +33,7 @@ function ModeField({ mode, onChange }: { mode: ReadMode; onChange: (mode: ReadMo
       aria-label={words.read}
       className={styles.field}
       data-mode
-      title={`${pageTranslation(rule.sentence)} ${rule.section}`}
+      title={`${translateToPageLanguage(rule.sentence)} ${rule.section}`}
       value={mode}
       onChange={(event) => onChange(event.target.value as ReadMode)}
     >

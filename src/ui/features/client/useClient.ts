@@ -7,8 +7,8 @@ import type { Frame } from '../../../session/contract/frame.ts';
 import { type RecentClientOperations, autoClientRequestIds } from '../../../session/contract/clientOperations.ts';
 import type { RequestRecord } from '../../../trace/event.ts';
 import { toRequestCommand } from '../../../trace/request.ts';
-import { autoOpenCalmPart } from '../../state/calmParts.ts';
-import { waitForReply } from '../../state/clusterActions.ts';
+import { autoOpenLayoutSection } from '../../state/calmParts.ts';
+import { waitForRequestReply } from '../../state/clusterActions.ts';
 import { useCluster, useClusterState } from '../../state/PageProvider.tsx';
 
 /** The requests that the user has sent by hand, and the operations for sending more. */
@@ -55,11 +55,11 @@ export async function sendWithRedirects(
   asked: ClientRequest,
   shouldFollow: () => boolean,
 ): Promise<void> {
-  autoOpenCalmPart('logs');
+  autoOpenLayoutSection('logs');
   let next: NodeId | null = to;
   for (let hops = 0; next !== null && hops <= MAX_REDIRECTS; hops += 1) {
     const result = await cluster.command(toRequestCommand(asked, next));
-    const answer = result === null ? null : await waitForReply(cluster, result);
+    const answer = result === null ? null : await waitForRequestReply(cluster, result);
     next = answer !== null && shouldFollow() ? leaderNamedIn(answer) : null;
   }
 }

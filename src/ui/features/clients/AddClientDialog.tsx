@@ -9,7 +9,7 @@ import { SegmentedControl } from '../../components/Controls.tsx';
 import { Dialog } from '../../components/Dialog.tsx';
 import { NumberField, RangeField, type ValidationMessages, Switch } from '../../components/Field.tsx';
 import { PaperSectionTag } from '../../components/InlineMarks.tsx';
-import { pageTranslation, useOnDemandWords, useWords } from '../../state/language.tsx';
+import { translateToPageLanguage, useLazyDialogWords, useWords } from '../../state/language.tsx';
 import { useCluster, useClusterState } from '../../state/PageProvider.tsx';
 import { showTab } from '../../state/uiStore.ts';
 import styles from './AddClientDialog.module.css';
@@ -28,7 +28,7 @@ interface ClientFormPartProps {
 /** Lets the user configure an automatic client (its workload and its timing) and start it. */
 export function AddClientDialog({ onClose }: { onClose: () => void }) {
   const { forms } = useWords();
-  const { clients } = useOnDemandWords();
+  const { clients } = useLazyDialogWords();
   const { form: words, add } = clients;
   const cluster = useCluster();
   const { frame } = cluster.store.getState();
@@ -71,7 +71,7 @@ export function AddClientDialog({ onClose }: { onClose: () => void }) {
 
 /** Renders the fields for the client's name, its writes and reads, and whether it uses a session. */
 function WorkloadFields({ form, checked, change }: ClientFormPartProps) {
-  const words = useOnDemandWords().clients.form;
+  const words = useLazyDialogWords().clients.form;
   return (
     <div className={styles.part}>
       <TextField {...words.name} value={form.name} remarks={messagesForField(checked, 'name')} onChange={(name) => change({ name })} />
@@ -115,20 +115,20 @@ function WorkloadFields({ form, checked, change }: ClientFormPartProps) {
 }
 
 function ReadModeDescription({ reads }: { reads: ClientFormValues['reads'] }) {
-  const words = useOnDemandWords().clients.form;
+  const words = useLazyDialogWords().clients.form;
   const id = reads === 'never' ? null : ruleByReadMode[reads];
   if (id === null) return <p className={styles.sentence}>{words.onlyWrites}</p>;
   const rule = ruleDescriptions[id];
   return (
     <p className={styles.sentence}>
-      {words.everySecond} {pageTranslation(rule.sentence)} <PaperSectionTag sections={[rule.section]} />
+      {words.everySecond} {translateToPageLanguage(rule.sentence)} <PaperSectionTag sections={[rule.section]} />
     </p>
   );
 }
 
 /** Renders the fields for the client's think time and timeout, and for the latency and loss of its link to the nodes. */
 function TimingFields({ form, checked, change }: ClientFormPartProps) {
-  const words = useOnDemandWords().clients.form;
+  const words = useLazyDialogWords().clients.form;
   return (
     <div className={styles.part}>
       <RangeField

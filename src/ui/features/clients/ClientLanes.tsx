@@ -5,8 +5,8 @@ import { type KeyboardEvent, useId, useMemo, useRef } from 'react';
 import { requestAttemptsByOperation, type RequestAttempt } from '../../../session/facts/requestAttempts.ts';
 import type { AutoClientState, ClientOperation } from '../../../trace/client.ts';
 import { IconButton } from '../../components/Controls.tsx';
-import { reachedByKeyboard } from '../../state/focus.ts';
-import { useOnDemandWords } from '../../state/language.tsx';
+import { wasFocusedByKeyboard } from '../../state/focus.ts';
+import { useLazyDialogWords } from '../../state/language.tsx';
 import { useClockAnimation } from '../../state/motion.ts';
 import { useCluster, useClusterState } from '../../state/PageProvider.tsx';
 import { pointerPositionIn } from '../../state/highlights.ts';
@@ -33,7 +33,7 @@ const RIGHT_MARGIN = 12;
 
 /** Renders one lane per client, with the current time at the right edge. The lanes scroll with the clock. */
 export function ClientLanes({ span }: { span: LaneTimeSpan }) {
-  const words = useOnDemandWords().clients;
+  const words = useLazyDialogWords().clients;
   const field = useRef<HTMLDivElement>(null);
   const box = useElementSize(field);
   const clients = useClusterState((state) => state.frame.clients);
@@ -78,7 +78,7 @@ function ScrollingLanes({
   height: number;
   lanes: readonly (readonly ClientOperation[])[];
 }) {
-  const { labels } = useOnDemandWords().clients;
+  const { labels } = useLazyDialogWords().clients;
   const now = useClusterState((state) => state.frame.time);
   const events = useClusterState((state) => state.events);
   const until = useClusterState((state) => state.frame.eventCount);
@@ -181,10 +181,10 @@ interface OperationBarProps {
 function OperationBar({ bar, scale, tries, chosen, tabbable, onPick }: OperationBarProps) {
   const { operation, x, width, label } = bar;
   const { number, outcome, asks } = operation;
-  const spoken = useOnDemandWords().clients.interval(operation);
+  const spoken = useLazyDialogWords().clients.interval(operation);
   const onKeyDown = (event: KeyboardEvent<SVGGElement>): void => {
     // A clicked bar keeps the focus without showing it. In that case, leave the keys to the page's shortcuts.
-    if (!reachedByKeyboard(event.currentTarget)) return;
+    if (!wasFocusedByKeyboard(event.currentTarget)) return;
     const step = { ArrowLeft: -1, ArrowRight: 1 }[event.key];
     if (step === undefined && event.key !== 'Enter' && event.key !== ' ') return;
     event.preventDefault();
@@ -244,7 +244,7 @@ function neighbour(interval: SVGGElement, step: number): SVGGElement | null {
 
 /** Renders a lane's header: the client's name, whether it uses a session, and a button that stops it. */
 function LaneHead({ client, top, height, width }: { client: AutoClientState; top: number; height: number; width: number }) {
-  const words = useOnDemandWords().clients;
+  const words = useLazyDialogWords().clients;
   const cluster = useCluster();
   const forbiddenReason = useCommandForbiddenReason('stopClient');
   const { id, phase, settings } = client;

@@ -6,7 +6,7 @@ import { requestAttemptsByOperation, type RequestAttempt } from '../../../sessio
 import { Button } from '../../components/Button.tsx';
 import { SegmentedControl } from '../../components/Controls.tsx';
 import { stopClients } from '../../state/clusterActions.ts';
-import { useOnDemandWords } from '../../state/language.tsx';
+import { useLazyDialogWords } from '../../state/language.tsx';
 import { useCluster, useClusterState, usePage } from '../../state/PageProvider.tsx';
 import { openDialog, useUiState } from '../../state/uiStore.ts';
 import { ClientLanes } from './ClientLanes.tsx';
@@ -15,7 +15,7 @@ import styles from './ClientsPanel.module.css';
 
 /** Shows the selected operation: its request, each attempt with the node it went to, and the reply. */
 function OperationDetail() {
-  const words = useOnDemandWords().clients;
+  const words = useLazyDialogWords().clients;
   const chosen = useUiState((state) => state.operation);
   const operation = useClusterState(({ frame }) =>
     frame.operations.list.find(({ client, number }) => client === chosen?.client && number === chosen.number),
@@ -57,7 +57,7 @@ function OperationDetail() {
 }
 
 function AttemptRow({ of }: { of: RequestAttempt }) {
-  const words = useOnDemandWords().clients;
+  const words = useLazyDialogWords().clients;
   const { attempt, node, sentAt, sentBy, endedAt, outcome } = of;
   const cluster = useCluster();
   return (
@@ -90,7 +90,7 @@ function formatSeconds(time: number): string {
  * below the lanes.
  */
 export function ClientsPanel({ manualRequests }: { manualRequests: ReactNode }) {
-  const words = useOnDemandWords().clients;
+  const words = useLazyDialogWords().clients;
   const page = usePage();
   const cluster = useCluster();
   const [span, setSpan] = useState<LaneTimeSpan>(2000);

@@ -5,7 +5,7 @@ import { clientAdvancesVirtualTime } from '../../../simulation/clients.ts';
 import { type AutoClientSettings, defaultAutoClientSettings } from '../../../trace/client.ts';
 import { NODE_ID_MAX } from '../../../trace/inputLimits.ts';
 import type { OnDemandWords, CoreUiWords } from '../../../i18n/catalogue.ts';
-import { type FormFieldError, FormValidator, type NumberBounds, type RangeInput, toRangeInput } from '../../state/formDrafts.ts';
+import { type FormFieldError, FormValidator, type NumberBounds, type NumberRangeDraft, toRangeInput } from '../../state/formDrafts.ts';
 
 /** The fields of the Add client form as typed, before validation. Numbers are kept as strings. */
 export interface ClientFormValues {
@@ -15,8 +15,8 @@ export interface ClientFormValues {
   /** The read mode, or `'never'` for a client that only writes. */
   readonly reads: ReadMode | 'never';
   readonly session: boolean;
-  readonly think: RangeInput;
-  readonly latency: RangeInput;
+  readonly think: NumberRangeDraft;
+  readonly latency: NumberRangeDraft;
   readonly timeout: string;
   /** Message loss, in percent. */
   readonly loss: string;

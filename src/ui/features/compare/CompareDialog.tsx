@@ -8,14 +8,14 @@ import { Button } from '../../components/Button.tsx';
 import { Dialog } from '../../components/Dialog.tsx';
 import { ClusterOptionField, Switch } from '../../components/Field.tsx';
 import {
-  optionsToDraft,
-  optionFieldValue,
+  raftOptionsToDraft,
+  raftOptionFieldValue,
   FormValidator,
-  type OptionsDraft,
-  type OptionKey,
-  draftToOptions,
+  type RaftOptionsDraft,
+  type EditableRaftOptionKey,
+  draftToRaftOptions,
 } from '../../state/formDrafts.ts';
-import { pageTranslation, useOnDemandWords, useWords } from '../../state/language.tsx';
+import { translateToPageLanguage, useLazyDialogWords, useWords } from '../../state/language.tsx';
 import { openBuiltInRun } from '../../state/builtInRuns.ts';
 import { usePage } from '../../state/PageProvider.tsx';
 import styles from './CompareDialog.module.css';
@@ -33,8 +33,8 @@ function BuiltInComparisons({ onChosen }: { onChosen: () => void }) {
       {optionComparisonPresets.map((comparison) => (
         <li key={comparison.id}>
           <button type="button" className={styles.comparison} onClick={() => show(comparison.id)}>
-            <span className={styles.name}>{pageTranslation(comparison.name)}</span>
-            <span className={styles.description}>{pageTranslation(comparison.description)}</span>
+            <span className={styles.name}>{translateToPageLanguage(comparison.name)}</span>
+            <span className={styles.description}>{translateToPageLanguage(comparison.description)}</span>
           </button>
         </li>
       ))}
@@ -45,17 +45,17 @@ function BuiltInComparisons({ onChosen }: { onChosen: () => void }) {
 /** Lets the user choose the options and bugs in which the second cluster differs from the first. */
 export function CompareDialog({ onClose }: { onClose: () => void }) {
   const page = usePage();
-  const { compare, options: optionWords } = useOnDemandWords();
+  const { compare, options: optionWords } = useLazyDialogWords();
   const { forms } = useWords();
   const words = compare.dialog;
   const { setup } = page.first.store.getState();
   const derived = page.store.getState().second?.store.getState().derived;
   const { options, bugs } = setup.cluster;
-  const [draft, setDraft] = useState<OptionsDraft>(() => optionsToDraft({ ...options, ...derived?.change.options }));
+  const [draft, setDraft] = useState<RaftOptionsDraft>(() => raftOptionsToDraft({ ...options, ...derived?.change.options }));
   const [enabledBugs, setEnabledBugs] = useState(derived?.change.bugs ?? bugs);
   const fixed = bugs.filter((bug) => !enabledBugs.includes(bug));
-  const remarks = new FormValidator<OptionKey>(forms);
-  const wanted = draftToOptions(draft, remarks, optionWords);
+  const remarks = new FormValidator<EditableRaftOptionKey>(forms);
+  const wanted = draftToRaftOptions(draft, remarks, optionWords);
   const differing = clusterOptionTable.filter(({ key }) => wanted[key] !== options[key]);
   const start = () => {
     onClose();
@@ -104,7 +104,10 @@ export function CompareDialog({ onClose }: { onClose: () => void }) {
             {differing.includes(entry) && (
               <p className={styles.here}>
                 {words.here(optionWords.value(entry, options))}{' '}
-                <button type="button" onClick={() => setDraft((before) => ({ ...before, [entry.key]: optionFieldValue(entry, options) }))}>
+                <button
+                  type="button"
+                  onClick={() => setDraft((before) => ({ ...before, [entry.key]: raftOptionFieldValue(entry, options) }))}
+                >
                   {words.leave}
                 </button>
               </p>

@@ -10,7 +10,7 @@ import { IconButton } from '../../components/Controls.tsx';
 import { PaperSectionTag } from '../../components/InlineMarks.tsx';
 import { LiveAnnouncement } from '../../components/RichTextView.tsx';
 import { termColors } from '../../components/termColors.ts';
-import { useOnDemandWords } from '../../state/language.tsx';
+import { useLazyDialogWords } from '../../state/language.tsx';
 import { useCluster, useClusterState, usePage, useStateOfCluster } from '../../state/PageProvider.tsx';
 import styles from './ComparePanel.module.css';
 
@@ -19,7 +19,7 @@ const QUIET_MS = 2000;
 /** Shows the metrics of both clusters so far, with differences emphasised. */
 function MetricsTable({ second }: { second: ClusterHandle }) {
   const cluster = useCluster();
-  const words = useOnDemandWords().compare.figures;
+  const words = useLazyDialogWords().compare.figures;
   // Re-render only when a metric changes, which most frames don't do.
   useClusterState((state) => metricsCacheKey(state.frame));
   useStateOfCluster(second, (state) => metricsCacheKey(state.frame));
@@ -54,7 +54,7 @@ function MetricsTable({ second }: { second: ClusterHandle }) {
 
 /** Renders one metric. Terms and leaders get their term's colour. */
 function Cell({ value }: { value: ComparisonMetricValue }) {
-  const words = useOnDemandWords().compare.figures;
+  const words = useLazyDialogWords().compare.figures;
   return <td style={'term' in value ? { color: termColors(value.term).ink } : undefined}>{words.value(value)}</td>;
 }
 
@@ -63,7 +63,7 @@ function Cell({ value }: { value: ComparisonMetricValue }) {
  * the first cluster's context.
  */
 export function useComparisonLabels(second: ClusterHandle): { readonly subject: string; readonly a: string; readonly b: string } {
-  const words = useOnDemandWords().compare;
+  const words = useLazyDialogWords().compare;
   const a = useClusterState((state) => state.setup);
   const b = useStateOfCluster(second, (state) => state.setup);
   const differences = diffSetups(a, b);
@@ -76,7 +76,7 @@ export function useComparisonLabels(second: ClusterHandle): { readonly subject: 
  */
 export function ComparePanel({ second, onChange, exports }: { second: ClusterHandle; onChange: () => void; exports: ReactNode }) {
   const page = usePage();
-  const { compare, options } = useOnDemandWords();
+  const { compare, options } = useLazyDialogWords();
   const words = compare.panel;
   const { subject } = useComparisonLabels(second);
   const a = useClusterState((state) => state.setup.cluster.options);
@@ -111,7 +111,7 @@ export function ComparePanel({ second, onChange, exports }: { second: ClusterHan
 
 /** Lists the commands up to the cursor that cluster A accepted but cluster B refused. */
 function RefusedCommands({ second }: { second: ClusterHandle }) {
-  const words = useOnDemandWords().compare.panel;
+  const words = useLazyDialogWords().compare.panel;
   const refused = useStateOfCluster(second, (state) => state.derived?.refused ?? []);
   const now = useClusterState((state) => state.frame.moment.commands);
   const refusedSoFar = refused.filter(({ index }) => index < now);

@@ -7,7 +7,7 @@ import { timelineAxisOf, cursorAxisPosition, recordedEndPosition } from '../../.
 import { animationFrameLoop, oncePerFrame } from '../../../session/page/frameLoop.ts';
 import type { CoreUiWords } from '../../../i18n/catalogue.ts';
 import { PlayheadSlider } from '../../components/Slider.tsx';
-import { useAllWords, useOnDemandWords } from '../../state/language.tsx';
+import { useAllWords, useLazyDialogWords } from '../../state/language.tsx';
 import { usePage } from '../../state/PageProvider.tsx';
 import { pixelRatio } from '../../state/layoutStore.ts';
 import { timelineOf } from '../../state/timelineStore.ts';
@@ -25,7 +25,7 @@ import styles from './CompareTimeline.module.css';
 export function CompareTimeline({ second, gutter }: { second: ClusterHandle; gutter: number }) {
   const page = usePage();
   const words = useAllWords();
-  const { playhead } = useOnDemandWords().compare;
+  const { playhead } = useLazyDialogWords().compare;
   const sides = useComparisonLabels(second);
   const slider = useRef<HTMLDivElement>(null);
   const canvas = useRef<HTMLCanvasElement>(null);
@@ -174,7 +174,7 @@ function attachCanvas(all: TimelineCanvasContext): () => void {
 
 /** Explains the symbols on the comparison's timeline. */
 export function CompareLegend() {
-  const words = useOnDemandWords().compare.key;
+  const words = useLazyDialogWords().compare.key;
   return (
     <ul className={styles.key} aria-label={words.label}>
       <li>

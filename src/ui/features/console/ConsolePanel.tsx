@@ -17,7 +17,7 @@ import { Button } from '../../components/Button.tsx';
 import { SegmentedControl } from '../../components/Controls.tsx';
 import { RichTextView } from '../../components/RichTextView.tsx';
 import { copyToClipboard, downloadTextFile } from '../../state/files.ts';
-import { useOnDemandWords, useWords } from '../../state/language.tsx';
+import { useLazyDialogWords, useWords } from '../../state/language.tsx';
 import { useCluster, useClusterState, usePage } from '../../state/PageProvider.tsx';
 import { useMediaQuery } from '../../state/layoutStore.ts';
 import styles from './ConsolePanel.module.css';
@@ -91,7 +91,7 @@ export function ConsolePanel() {
   const names = useClusterState((state) => state.frame.nodes.map((node) => node.id), 'shallow');
   const selected = useClusterState(({ selection }) => (selection?.kind === 'node' ? selection.node : null));
   const narrow = useMediaQuery('(max-width: 767px)');
-  const words = useOnDemandWords().console;
+  const words = useLazyDialogWords().console;
   const [view, setView] = useState<ConsoleView>('tail');
   const [picked, setPicked] = useState<NodeId | 'all'>('all');
   const few = names.length <= MAX_SIDE_BY_SIDE && !narrow;
@@ -149,7 +149,7 @@ function useConsoles(): ConsoleLinesByNode {
 
 /** Shows one node's console, with the newest line at the bottom. */
 const TailColumn = memo(function TailColumn({ id, lines }: { id: NodeId; lines: readonly ConsoleLine[] }) {
-  const words = useOnDemandWords().console;
+  const words = useLazyDialogWords().console;
   const status = useClusterState(({ frame }) => {
     const node = frame.nodes.find((each) => each.id === id);
     return node === undefined ? '' : words.status(node, isStaleLeader(node, frame));
@@ -170,7 +170,7 @@ const TailColumn = memo(function TailColumn({ id, lines }: { id: NodeId; lines: 
 
 function Line({ line }: { line: ConsoleLine | undefined }) {
   const cluster = useCluster();
-  const words = useOnDemandWords().console;
+  const words = useLazyDialogWords().console;
   if (line === undefined) return null;
   return (
     <div className={styles.line} data-tone={line.tone} onDoubleClick={() => cluster.select({ kind: 'event', event: line.event })}>
@@ -188,7 +188,7 @@ function formatConsoleTime(time: VirtualMs): string {
 /** Shows one file of a node: first the part that is on disk, then the part that a crash would lose. */
 function FileView({ id, name }: { id: NodeId; name: NodeFileName }) {
   const node = useClusterState(({ frame }) => frame.nodes.find((each) => each.id === id) ?? null);
-  const words = useOnDemandWords().console;
+  const words = useLazyDialogWords().console;
   if (node === null) return null;
   const file = buildNodeStateFile(node, name);
   const hasBothParts = file.volatile.length > 0 && file.durable.length > 0;
@@ -230,7 +230,7 @@ function FileLine({ file, index, divider }: { file: NodeStateFile; index: number
 function FileActions({ file }: { file: NodeStateFile }) {
   const page = usePage();
   const { ui } = useWords();
-  const words = useOnDemandWords().console;
+  const words = useLazyDialogWords().console;
   const text = formatNodeStateFile(file, words.notOnDisk);
   const copy = async (): Promise<void> => {
     try {

@@ -10,7 +10,7 @@ import { rulesBeyondFigure2, figure2Boxes, isFigure2Rule, rulesWithExampleRun } 
 import { fewestActionsToSolve } from '../../../session/lessons/practice.ts';
 import { Button } from '../../components/Button.tsx';
 import { LazyBoundary } from '../../components/lazyComponent.tsx';
-import { pageTranslation, useOnDemandWords, useLessonWords, usePresenterWords } from '../../state/language.tsx';
+import { translateToPageLanguage, useLazyDialogWords, useLessonWords, usePresenterWords } from '../../state/language.tsx';
 import {
   clearCourseProgress,
   type CourseProgress,
@@ -21,8 +21,8 @@ import {
 import { usePage } from '../../state/PageProvider.tsx';
 import { clearPolls } from '../../state/presenting/classPolls.ts';
 import { startLecture } from '../../state/presenting/presentation.ts';
-import { useLayoutName } from '../../state/layoutStore.ts';
-import { useRulesSeen } from '../../state/rulesSeen.ts';
+import { useLayoutBreakpoint } from '../../state/layoutStore.ts';
+import { useSeenRaftRules } from '../../state/rulesSeen.ts';
 import { showOverlayPage } from '../../state/uiStore.ts';
 import { clearExerciseProgress, useExerciseProgress } from '../../state/editor/exercises.ts';
 import styles from './CoursePage.module.css';
@@ -54,8 +54,8 @@ function RuleCoverage() {
 }
 
 function RuleCoverageGroups() {
-  const { coverage, rules: short } = useOnDemandWords().figure2;
-  const seen = useRulesSeen();
+  const { coverage, rules: short } = useLazyDialogWords().figure2;
+  const seen = useSeenRaftRules();
   const count = (rules: readonly RuleId[]): number => rules.filter((rule) => seen.has(rule)).length;
   return (
     <section aria-label={coverage.title}>
@@ -72,7 +72,7 @@ function RuleCoverageGroups() {
                   <i
                     key={rule}
                     data-seen={seen.has(rule) || undefined}
-                    title={isFigure2Rule(rule) ? short[rule] : pageTranslation(ruleDescriptions[rule].sentence)}
+                    title={isFigure2Rule(rule) ? short[rule] : translateToPageLanguage(ruleDescriptions[rule].sentence)}
                   />
                 ))}
               </span>
@@ -183,7 +183,7 @@ const GROUP_ENDS = [3, 7, 12, 14, Infinity];
 export function CoursePage() {
   const page = usePage();
   const words = useLessonWords().course;
-  const layout = useLayoutName();
+  const layout = useLayoutBreakpoint();
   const progress = useCourseProgress();
   const list = useRef<HTMLElement>(null);
   const written = Object.entries(useExerciseProgress()).flatMap(([id, { done }]) => (done ? [id] : []));

@@ -4,7 +4,7 @@ import { stepsOfCoursePart } from '../../../grader/course/courseSteps.ts';
 import { ruleExercises } from '../../../grader/rules/ruleExercises.ts';
 import { courseParts } from '../../../grader/testList.ts';
 import { Button } from '../../components/Button.tsx';
-import { useLessonWords, useWriteWords } from '../../state/language.tsx';
+import { useLessonWords, useWriteRaftWords } from '../../state/language.tsx';
 import { usePage } from '../../state/PageProvider.tsx';
 import { firstUnsolvedExercise, ruleExerciseIds, useExerciseProgress } from '../../state/editor/exercises.ts';
 import styles from './CoursePage.module.css';
@@ -16,7 +16,7 @@ function useOpenTask(): (id: string) => void {
 }
 
 export function WriteRaftSection() {
-  const { title, list: words, stages, tests, rules } = useWriteWords();
+  const { title, list: words, stages, tests, rules } = useWriteRaftWords();
   const { course } = useLessonWords();
   const progress = useExerciseProgress();
   const open = useOpenTask();
@@ -83,7 +83,7 @@ export function WriteRaftSection() {
 
 /** Renders a button for the top of the page that scrolls down to the "Write Raft" section. */
 export function JumpToWriteRaftButton() {
-  const { list: words } = useWriteWords();
+  const { list: words } = useWriteRaftWords();
   const goThere = (): void => {
     const head = document.getElementById('write-raft');
     head?.scrollIntoView({ block: 'start' });

@@ -19,10 +19,10 @@ import { NodeName } from '../../components/InlineMarks.tsx';
 import { RichTextView } from '../../components/RichTextView.tsx';
 import { useIsCalmPage } from '../../state/calmParts.ts';
 import { useAllWords } from '../../state/language.tsx';
-import { type AnimationGate, useAnimationGate } from '../../state/motion.ts';
+import { type LogAnimationGate, useLogAnimationGate } from '../../state/motion.ts';
 import { useClusterState } from '../../state/PageProvider.tsx';
-import { useLayoutName } from '../../state/layoutStore.ts';
-import { useFrameIgnoringTimers } from '../../state/timelineStore.ts';
+import { useLayoutBreakpoint } from '../../state/layoutStore.ts';
+import { useFrameIgnoringHeartbeats } from '../../state/timelineStore.ts';
 import styles from './DictPanel.module.css';
 
 const ROW_PX = 20;
@@ -32,10 +32,10 @@ const MAX_UNVIRTUALIZED_ROWS = 100;
 /** Shows the key-value data that each node has built by applying its log, with a column per node and a row per key. */
 export function DictPanel() {
   const words = useAllWords().dict;
-  const frame = useFrameIgnoringTimers();
+  const frame = useFrameIgnoringHeartbeats();
   const table = useDictTable(frame);
-  const gate = useAnimationGate(frame);
-  const mobile = useLayoutName() === 'mobile';
+  const gate = useLogAnimationGate(frame);
+  const mobile = useLayoutBreakpoint() === 'mobile';
   const scroller = useRef<HTMLDivElement>(null);
   const shared = mobile || table.columns.length > 5;
   const restored = useClusterState(restoredSnapshotIndexes, 'shallow');
@@ -84,7 +84,7 @@ function VirtualRows({
 }: {
   table: KeyValueTable;
   shared: boolean;
-  gate: AnimationGate;
+  gate: LogAnimationGate;
   scroller: RefObject<HTMLDivElement | null>;
 }) {
   const rows = useVirtualizer({
@@ -203,7 +203,7 @@ interface DictRowProps {
   cells: readonly DictCellValue[];
   /** Shows the key once at the left instead of in every cell. */
   shared: boolean;
-  gate: AnimationGate;
+  gate: LogAnimationGate;
   style?: CSSProperties;
 }
 
@@ -233,7 +233,7 @@ function sameCell(a: DictCellValue, b: DictCellValue | undefined): boolean {
   return a.node === b?.node && a.down === b.down && a.value === b.value && a.mark === b.mark;
 }
 
-function DictCell({ name, cell, shared, gate }: { name: string; cell: DictCellValue; shared: boolean; gate: AnimationGate }) {
+function DictCell({ name, cell, shared, gate }: { name: string; cell: DictCellValue; shared: boolean; gate: LogAnimationGate }) {
   const [shown, setShown] = useState(cell.value);
   const [flashing, setFlashing] = useState(false);
   if (shown !== cell.value) {

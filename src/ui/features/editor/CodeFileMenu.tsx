@@ -8,9 +8,9 @@ import { Menu } from '../../components/Menu.tsx';
 import type { MenuEntry } from '../../components/menuEntry.ts';
 import { chooseFiles } from '../../state/files.ts';
 import { type OpenEditorDocument, useEditorState } from '../../state/editor/editorStore.ts';
-import { MY_RAFT_DOCUMENT } from '../../state/editor/savedSources.ts';
+import { MY_RAFT_DOCUMENT_NAME } from '../../state/editor/savedSources.ts';
 import { openCodeFile, downloadSource, leaveEditor, openEditor, copyToMyRaft } from '../../state/editor/openEditor.ts';
-import { GUEST_DOCUMENT } from '../../state/editor/editorSync.ts';
+import { SHARED_CODE_DOCUMENT_NAME } from '../../state/editor/editorSync.ts';
 import { useEditorWords } from '../../state/language.tsx';
 import { useClusterState, usePage } from '../../state/PageProvider.tsx';
 import { CodeDiffView } from './CodeConsentDialog.tsx';
@@ -41,10 +41,10 @@ export function CodeFileMenu() {
     { label: words.download, run: () => void downloadSource(open) },
     { label: words.open, run: () => chooseFiles(([chosen]) => void (chosen && openCodeFile(page, chosen))) },
     'separator',
-    ...(open.name === MY_RAFT_DOCUMENT ? [] : others),
+    ...(open.name === MY_RAFT_DOCUMENT_NAME ? [] : others),
     { label: words.leave, detail: words.leaveDetail, run: () => void leaveEditor(page) },
   ];
-  const name = open.file ?? (open.name === GUEST_DOCUMENT ? words.guestFile : file);
+  const name = open.file ?? (open.name === SHARED_CODE_DOCUMENT_NAME ? words.guestFile : file);
   return (
     <>
       <Menu

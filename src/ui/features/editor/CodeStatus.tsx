@@ -14,9 +14,15 @@ import { Button } from '../../components/Button.tsx';
 import { IconButton } from '../../components/Controls.tsx';
 import { Menu } from '../../components/Menu.tsx';
 import { goToLine, type OpenEditorDocument, useEditorState } from '../../state/editor/editorStore.ts';
-import { MY_RAFT_DOCUMENT } from '../../state/editor/savedSources.ts';
+import { MY_RAFT_DOCUMENT_NAME } from '../../state/editor/savedSources.ts';
 import { downloadSource, openEditor } from '../../state/editor/openEditor.ts';
-import { GUEST_DOCUMENT, codeChangesInRun, runningSourceOf, useEditorSyncState, getEditorSync } from '../../state/editor/editorSync.ts';
+import {
+  SHARED_CODE_DOCUMENT_NAME,
+  codeChangesInRun,
+  codeRunningOnNode,
+  useEditorSyncState,
+  getEditorRunSync,
+} from '../../state/editor/editorSync.ts';
 import { useAllWords, useEditorWords } from '../../state/language.tsx';
 import { useCluster, useClusterState, usePage, usePageState } from '../../state/PageProvider.tsx';
 import styles from './UserCodeEditor.module.css';
@@ -59,7 +65,7 @@ export function HandlerStepBar({
   const isThere = useClusterState(({ frame }) => frame.eventCount === violation?.event);
   const selected = useClusterState(({ selection }) => selection?.kind === 'event' || selection?.kind === 'message');
   const firstTry = useEditorState(({ open, text }) =>
-    open?.name === MY_RAFT_DOCUMENT && text === open.start
+    open?.name === MY_RAFT_DOCUMENT_NAME && text === open.start
       ? text.split('\n').findIndex((line) => line.includes(SUGGESTED_EDIT_LINE)) + 1
       : 0,
   );
@@ -146,7 +152,7 @@ export function RunningCodeStatus() {
   );
   const running = useClusterState(({ frame, setup }) => {
     const runsUserCode = (id: string): boolean => setup.cluster.code?.nodes?.includes(id) !== false;
-    return frame.nodes.filter(({ id }) => runsUserCode(id) && runningSourceOf(page, id, frame.eventCount) === text).map(({ id }) => id);
+    return frame.nodes.filter(({ id }) => runsUserCode(id) && codeRunningOnNode(page, id, frame.eventCount) === text).map(({ id }) => id);
   }, 'shallow');
   const diagnosticLine = useEditorSyncState(({ checked }) => checked?.slips[0]?.line ?? null);
   const line = useClusterState((state) => findCodeErrorEvent(state)?.slip?.line ?? null);
@@ -187,10 +193,10 @@ export function ApplyFromNowMenu() {
   const waiting = useClusterState(({ frame, setup: { cluster } }) => {
     const isRemade = codeChangesInRun(page).length === 0;
     const ids = frame.nodes.map(({ id }) => id).filter((id) => cluster.code?.nodes?.includes(id) !== false);
-    return ids.filter((id) => isRemade || runningSourceOf(page, id) !== text);
+    return ids.filter((id) => isRemade || codeRunningOnNode(page, id) !== text);
   }, 'shallow');
   if (!offered || waiting.length === 0) return null;
-  const give = (nodes?: readonly string[]) => () => void getEditorSync(page).applyFromNowOn(nodes);
+  const give = (nodes?: readonly string[]) => () => void getEditorRunSync(page).applyFromNowOn(nodes);
   return (
     <Menu
       label={words.label}
@@ -214,7 +220,7 @@ export function EditorNotices({ open }: { open: OpenEditorDocument }) {
   const { remarks: words } = useEditorWords();
   const saved = useStore(open.kept.store, (state) => state.saved);
   const text = useEditorState((state) => state.text);
-  const ran = useClusterState(() => runningSourceOf(page));
+  const ran = useClusterState(() => codeRunningOnNode(page));
   const isSettled = useEditorSyncState(({ busy, checked }) => !busy && checked?.text === text && checked.runs);
   return (
     <>
@@ -224,7 +230,7 @@ export function EditorNotices({ open }: { open: OpenEditorDocument }) {
           <Button onClick={() => void downloadSource(open)}>{words.download}</Button>
         </div>
       )}
-      {open.name === GUEST_DOCUMENT && (
+      {open.name === SHARED_CODE_DOCUMENT_NAME && (
         <div className={styles.remark}>
           <p>{words.guest}</p>
           <Button look="quiet" onClick={() => void openEditor(page)}>
@@ -235,7 +241,7 @@ export function EditorNotices({ open }: { open: OpenEditorDocument }) {
       {isSettled && ran !== undefined && ran !== text && open.remakes !== false && (
         <div className={styles.remark}>
           <p>{words.earlier}</p>
-          <Button onClick={() => getEditorSync(page).rerunNow()}>{words.runThis}</Button>
+          <Button onClick={() => getEditorRunSync(page).rerunNow()}>{words.runThis}</Button>
           <Button look="quiet" onClick={() => open.kept.replace(ran, 'version')}>
             {words.backToThat}
           </Button>

@@ -9,12 +9,12 @@ import { courseParts } from '../../../grader/testList.ts';
 import { Button } from '../../components/Button.tsx';
 import { IconButton, SegmentedControl } from '../../components/Controls.tsx';
 import { editorStore, showEditorRail, useEditorState } from '../../state/editor/editorStore.ts';
-import { useWriteWords } from '../../state/language.tsx';
+import { useWriteRaftWords } from '../../state/language.tsx';
 import { useClusterState, usePage } from '../../state/PageProvider.tsx';
 import { setPresenting } from '../../state/layoutStore.ts';
 import { showOverlayPage, showTab } from '../../state/uiStore.ts';
-import { openExercise, showSolution } from '../../state/editor/openExercise.ts';
-import { getTestRunner, STUDENT_NODE } from '../../state/editor/testResults.ts';
+import { openExercise, showExerciseSolution } from '../../state/editor/openExercise.ts';
+import { getTestRunner, STUDENT_CODE_NODE_ID } from '../../state/editor/testResults.ts';
 import {
   type CourseExercise,
   findCourseExercise,
@@ -53,7 +53,7 @@ export function RailLayout({ head, foot, children }: { head: ReactNode; foot?: R
 /** Renders a button that resets the editor to the starter code. A notice then offers to undo the reset. */
 export function ResetCodeButton() {
   const page = usePage();
-  const words = useWriteWords().rail;
+  const words = useWriteRaftWords().rail;
   const reset = (): void => {
     const { open, text } = editorStore.getState();
     if (open === null || text === open.start) return;
@@ -69,7 +69,7 @@ export function ResetCodeButton() {
 
 function CourseHead({ place, positionLabel, isSolved }: Pick<TaskRailProps, 'place' | 'positionLabel' | 'isSolved'>) {
   const page = usePage();
-  const { title, rail: words, list, tests } = useWriteWords();
+  const { title, rail: words, list, tests } = useWriteRaftWords();
   const progress = useExerciseProgress();
   const stages = [
     { name: list.oneRule, places: ruleExerciseIds },
@@ -125,7 +125,7 @@ interface TaskRailProps {
  */
 export function ExerciseInstructionsRail({ place, positionLabel, task, isSolved, children }: TaskRailProps) {
   const page = usePage();
-  const words = useWriteWords().rail;
+  const words = useWriteRaftWords().rail;
   const hints = Math.min(task.hints.length, useExerciseProgress()[place.id]?.hints ?? 0);
   const [undo, setUndo] = useState<{ readonly run: () => void } | null>(null);
   const [asked, setAsked] = useState(0);
@@ -136,7 +136,7 @@ export function ExerciseInstructionsRail({ place, positionLabel, task, isSolved,
   const [before, after] = [adjacentExerciseId(place.id, -1), adjacentExerciseId(place.id, 1)];
   const help = (): void => {
     if (hints < task.hints.length) saveExerciseProgress(place.id, { hints: hints + 1 });
-    else setUndo({ run: showSolution(place) });
+    else setUndo({ run: showExerciseSolution(place) });
     setAsked(asked + 1);
   };
   const goToNext = (): void => (after === null ? showOverlayPage('course') : void openExercise(page, after));
@@ -190,7 +190,7 @@ export function CourseStepRail() {
 }
 
 function OpenStep({ place, step }: { place: CourseExercise; step: BuiltInCourseStep }) {
-  const words = useWriteWords();
+  const words = useWriteRaftWords();
   const { result } = useTestResults();
   const steps = stepsOfCoursePart(step.part);
   const beside = steps.length === 1 ? '' : words.rail.step(steps.indexOf(step) + 1, steps.length);
@@ -209,10 +209,10 @@ function OpenStep({ place, step }: { place: CourseExercise; step: BuiltInCourseS
  */
 function UserNodesSelector({ isOne }: { isOne: boolean }) {
   const page = usePage();
-  const words = useWriteWords().cluster;
+  const words = useWriteRaftWords().cluster;
   const title = useClusterState((state) => state.title);
   const options = [
-    ...(isOne ? [{ value: 'one', label: words.one(STUDENT_NODE) } as const] : []),
+    ...(isOne ? [{ value: 'one', label: words.one(STUDENT_CODE_NODE_ID) } as const] : []),
     { value: 'all', label: words.all } as const,
   ];
   const value = options.find(({ label }) => label === title)?.value ?? '';
@@ -229,7 +229,7 @@ function UserNodesSelector({ isOne }: { isOne: boolean }) {
 
 /** Shows a warning if grading failed for a reason that no single test reports, such as code that hangs. */
 export function GradingWarning() {
-  const words = useWriteWords();
+  const words = useWriteRaftWords();
   const { result } = useTestResults();
   return result?.kind === 'evades' || result?.kind === 'stuck' ? <p className={styles.warning}>{words.unjudged(result)}</p> : null;
 }
@@ -237,7 +237,7 @@ export function GradingWarning() {
 /** Renders the rail that lists all tests, for code that is written outside the course. */
 export function TestsRail() {
   const page = usePage();
-  const { testList, tests, rail: words } = useWriteWords();
+  const { testList, tests, rail: words } = useWriteRaftWords();
   const { summary } = useTestResults();
   const testSummary = useTestSummary();
   const close = (): void => {

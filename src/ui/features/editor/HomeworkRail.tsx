@@ -10,7 +10,7 @@ import { Button } from '../../components/Button.tsx';
 import { LinkField } from '../../components/LinkField.tsx';
 import { useEditorState } from '../../state/editor/editorStore.ts';
 import { usePastedAnswers, pageUrlWithHash } from '../../state/homework/openHomework.ts';
-import { useWriteWords } from '../../state/language.tsx';
+import { useWriteRaftWords } from '../../state/language.tsx';
 import { showOverlayPage } from '../../state/uiStore.ts';
 import { codeHomeworkOf } from '../../state/editor/testResults.ts';
 import styles from './CourseRail.module.css';
@@ -18,7 +18,7 @@ import { TextWithInlineCode, RailLayout, ResetCodeButton, GradingWarning } from 
 import { TestList, useTestSummary } from './TestList.tsx';
 
 export function HomeworkRail() {
-  const words = useWriteWords().homework;
+  const words = useWriteRaftWords().homework;
   const place = useEditorState(({ open }) => open?.place);
   const homework = codeHomeworkOf(place);
   if (homework === null) return null;
@@ -53,7 +53,7 @@ function TestSummaryLine() {
 }
 
 function SubmitForm({ task }: { task: CodeTask }) {
-  const words = useWriteWords().homework;
+  const words = useWriteRaftWords().homework;
   const code = useEditorState((state) => state.text);
   const [name, setName] = useState('');
   const [submitted, setSubmitted] = useState<CodeAnswer | null>(null);
@@ -95,7 +95,7 @@ function SubmitForm({ task }: { task: CodeTask }) {
 }
 
 function SubmissionResult({ answer }: { answer: CodeAnswer }) {
-  const words = useWriteWords().homework;
+  const words = useWriteRaftWords().homework;
   const isChanged = useEditorState(({ text }) => text !== answer.code);
   const { codeBatch } = usePastedAnswers();
   return (

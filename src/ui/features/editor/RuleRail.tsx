@@ -9,7 +9,7 @@ import type { ObservedRuleCall } from '../../../grader/rules/ruleFailure.ts';
 import { summarizeInvariants } from '../../../session/facts/invariantsPill.ts';
 import { RichTextView } from '../../components/RichTextView.tsx';
 import { setEditorMarks } from '../../state/editor/editorStore.ts';
-import { useWriteWords } from '../../state/language.tsx';
+import { useWriteRaftWords } from '../../state/language.tsx';
 import { useClusterState, usePage } from '../../state/PageProvider.tsx';
 import { getRuleGrader, useRuleVerdict } from '../../state/editor/ruleVerdicts.ts';
 import { type RuleExerciseRef, ruleExerciseIds } from '../../state/editor/exercises.ts';
@@ -38,7 +38,7 @@ export function RuleExerciseRail() {
 }
 
 function OpenRule({ place }: { place: RuleExerciseRef }) {
-  const { rules, rule: words } = useWriteWords();
+  const { rules, rule: words } = useWriteRaftWords();
   const { verdict, isStale, told, at } = useRuleExerciseVerdict(place);
   const task = rules[place.exercise.rule];
   const numbers = told === null ? {} : ruleArgumentsByName(place.exercise, told.args);
@@ -68,7 +68,7 @@ const verdictIcons = { unwritten: PencilLine, broken: PencilLine, slip: Triangle
 /** Shows the verdict on the user's rule function. Also annotates its `return` line with the value returned in the example case. */
 export function RuleVerdictView({ place }: { place: RuleExerciseRef }) {
   const page = usePage();
-  const { rules, rule: words, slip, testList } = useWriteWords();
+  const { rules, rule: words, slip, testList } = useWriteRaftWords();
   const { verdict, text, isStale, told, mistake, at } = useRuleExerciseVerdict(place);
   const { exercise } = place;
   const task = rules[exercise.rule];
@@ -115,7 +115,7 @@ export function RuleVerdictView({ place }: { place: RuleExerciseRef }) {
 
 /** Lists the real systems that made the user's mistake. Shown only if the user's function behaves like that mistake in every case. */
 export function SystemsWithSameMistake({ place }: { place: RuleExerciseRef }) {
-  const words = useWriteWords().rule;
+  const words = useWriteRaftWords().rule;
   const { mistake, isStale } = useRuleExerciseVerdict(place);
   const seenIn = mistake?.seenIn ?? [];
   if (seenIn.length === 0) return null;

@@ -19,15 +19,15 @@ import { RichTextView } from '../../components/RichTextView.tsx';
 import { goToLine, showEditorRail, useEditorState } from '../../state/editor/editorStore.ts';
 import { deleteRegressionTest, useRegressionTests } from '../../state/editor/regressionTests.ts';
 import { useEditorSyncState } from '../../state/editor/editorSync.ts';
-import { useWriteWords } from '../../state/language.tsx';
+import { useWriteRaftWords } from '../../state/language.tsx';
 import { useClusterState, usePage } from '../../state/PageProvider.tsx';
-import { useLayoutName, useMediaQuery } from '../../state/layoutStore.ts';
+import { useLayoutBreakpoint, useMediaQuery } from '../../state/layoutStore.ts';
 import { showTab } from '../../state/uiStore.ts';
 import {
   getTestRunner,
   testKeyOf,
   displayedTestOf,
-  railOfExercise,
+  testsRailOfExercise,
   coursePartOfExercise,
   useEditorTestResults,
 } from '../../state/editor/testResults.ts';
@@ -50,7 +50,9 @@ function statusOf(verdict: TestVerdict | undefined, isStale: boolean): TestStatu
 
 function StatusMark({ status }: { status: TestStatus }) {
   const Mark = statusIcons[status];
-  return <Mark className={styles.mark} data-status={status} size={14} role="img" aria-label={useWriteWords().testList.status[status]} />;
+  return (
+    <Mark className={styles.mark} data-status={status} size={14} role="img" aria-label={useWriteRaftWords().testList.status[status]} />
+  );
 }
 
 /** Returns the current test results. Also starts grading the editor's code on every change, for as long as the page is open. */
@@ -62,7 +64,7 @@ export function useTestResults() {
 
 /** Returns the overall test status of the code in the editor, with a one-sentence summary. */
 export function useTestSummary(): { readonly status: TestStatus; readonly says: string } {
-  const { testList: words, tests, unjudged } = useWriteWords();
+  const { testList: words, tests, unjudged } = useWriteRaftWords();
   const { result, summary, isStale } = useTestResults();
   const text = useEditorState((state) => state.text);
   const hasLong = useEditorState(({ open }) => coursePartOfExercise(open?.place) === 'holdOut');
@@ -81,7 +83,7 @@ const listed = (tests: readonly GraderTestId[]): readonly ListedTest[] => tests.
 
 /** Lists the tests for one part of the course. The last part lists all tests, in groups. */
 export function TestList({ stage }: { stage: CoursePart }) {
-  const { testList: words, tests, rail } = useWriteWords();
+  const { testList: words, tests, rail } = useWriteRaftWords();
   const { verdicts, isStale } = useTestResults();
   const isLow = useMediaQuery('(max-height: 760px) and (min-width: 768px)');
   const waits = useEditorSyncState(({ checked }) => checked?.runs === false);
@@ -110,7 +112,7 @@ export function TestList({ stage }: { stage: CoursePart }) {
  * labelled with the number of passing tests.
  */
 function Group({ name, tests }: { name: string | null; tests: readonly ListedTest[] }) {
-  const words = useWriteWords().testList;
+  const words = useWriteRaftWords().testList;
   const { verdicts, isStale } = useEditorTestResults();
   const [isOpen, setOpen] = useState(false);
   // Choose the rows by their last known status, even if it is stale, so that nothing moves while the user types.
@@ -139,7 +141,7 @@ function Group({ name, tests }: { name: string | null; tests: readonly ListedTes
 
 function Rows({ tests }: { tests: readonly ListedTest[] }) {
   const page = usePage();
-  const words = useWriteWords().tests;
+  const words = useWriteRaftWords().tests;
   const state = useEditorTestResults();
   const open = displayedTestOf(state);
   return (
@@ -185,7 +187,7 @@ function Rows({ tests }: { tests: readonly ListedTest[] }) {
 }
 
 function RemoveTestButton({ name }: { name: string }) {
-  const words = useWriteWords().testList;
+  const words = useWriteRaftWords().testList;
   const text = useEditorState(({ open }) => open?.name ?? '');
   const test = useRegressionTests(text).find((each) => each.name === name);
   return (
@@ -198,8 +200,8 @@ function RemoveTestButton({ name }: { name: string }) {
 /** Explains a test failure (expected and actual behaviour), with buttons to play the failing run and go to the line at fault. */
 function FailureDetails({ verdict, isStale }: { verdict: TestVerdict; isStale: boolean }) {
   const page = usePage();
-  const { tests, testList: words } = useWriteWords();
-  const isPhone = useLayoutName() === 'mobile';
+  const { tests, testList: words } = useWriteRaftWords();
+  const isPhone = useLayoutBreakpoint() === 'mobile';
   const isStart = useEditorState(({ open, text }) => open?.place !== undefined && open.start === text);
   const place = useRef<HTMLDivElement>(null);
   // Don't scroll while the starter code is unchanged, so that the user reads the task first.
@@ -245,7 +247,7 @@ export function TestsStatus() {
   const place = useEditorState(({ open }) => open?.place);
   if (isRule || gradedSource === null) return null;
   const open = (): void => {
-    showEditorRail(railOfExercise(place));
+    showEditorRail(testsRailOfExercise(place));
     showTab('phone', 'rail');
   };
   return (

@@ -16,7 +16,7 @@ import type { Diagnostic } from '../../../trace/userCodeReport.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
 import { type EditorLineMark, useEditorState } from '../../state/editor/editorStore.ts';
 import { changedLineNumbers } from '../../../base/lineDiff.ts';
-import { runningSourceOf, useEditorSyncState } from '../../state/editor/editorSync.ts';
+import { codeRunningOnNode, useEditorSyncState } from '../../state/editor/editorSync.ts';
 import { useEditorWords } from '../../state/language.tsx';
 import { useCluster, useClusterState, usePage, usePageState } from '../../state/PageProvider.tsx';
 import { hasInlineValues, InlineLineValues } from './LineValues.tsx';
@@ -125,7 +125,7 @@ export function useEditorAnnotations(density: 'wide' | 'brief'): EditorAnnotatio
       if (checked.stuck === true) diagnosticMarks.push(diagnosticMark(null, text, 'blamed', { refused: true }));
       else diagnosticMarks.push(...checked.slips.map((slip) => diagnosticMark(slip, text, 'warn', { refused: !checked.runs })));
     }
-    const stop = stopping?.slip !== undefined && runningSourceOf(page, stopping.node, stopping.id) === text ? stopping : null;
+    const stop = stopping?.slip !== undefined && codeRunningOnNode(page, stopping.node, stopping.id) === text ? stopping : null;
     if (stop?.slip !== undefined && stop.node !== null)
       diagnosticMarks.push(diagnosticMark(stop.slip, text, 'blamed', { stopped: { node: stop.node, isDown: true } }));
     else if (trace !== null && trace.slip !== null)

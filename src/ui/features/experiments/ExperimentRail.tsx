@@ -18,12 +18,12 @@ import { switchExperiment } from '../../../session/experiments/experimentInput.t
 import { Button } from '../../components/Button.tsx';
 import { Menu } from '../../components/Menu.tsx';
 import type { MenuEntry } from '../../components/menuEntry.ts';
-import { pageTranslation, useExperimentWords } from '../../state/language.tsx';
+import { translateToPageLanguage, useExperimentWords } from '../../state/language.tsx';
 import {
   startExperiment,
   experimentStore,
   resumeTrials,
-  markFieldInvalid,
+  markExperimentFieldInvalid,
   setExperimentField,
   setExperimentSystem,
   stopTrials,
@@ -38,7 +38,7 @@ export function ExperimentHeader({ onFile }: { onFile: () => void }) {
     const all = Object.keys(builtInExperimentJson).flatMap((id) => {
       const other = assertDefined(builtInExperiment(id), id);
       const run = (): void => startExperiment(switchExperiment(experimentStore.getState().input, id));
-      return { published: reproducesPublication(other), label: pageTranslation(other.name), checked: id === source, run };
+      return { published: reproducesPublication(other), label: translateToPageLanguage(other.name), checked: id === source, run };
     });
     return [
       ...all.filter(({ published }) => !published),
@@ -50,8 +50,8 @@ export function ExperimentHeader({ onFile }: { onFile: () => void }) {
   };
   return (
     <header className={styles.question}>
-      <h2>{pageTranslation(question.name)}</h2>
-      {question.description !== null && <p>{pageTranslation(question.description)}</p>}
+      <h2>{translateToPageLanguage(question.name)}</h2>
+      {question.description !== null && <p>{translateToPageLanguage(question.description)}</p>}
       <Menu
         label={words.label}
         align="start"
@@ -99,7 +99,7 @@ export function ExperimentFields({ collapsible }: { collapsible: boolean }) {
           )}
           {question.fields.map((field) => (
             <span key={field.name}>
-              {pageTranslation(field.label)} <b>{words.value(field.name, valueOf(field))}</b>{' '}
+              {translateToPageLanguage(field.label)} <b>{words.value(field.name, valueOf(field))}</b>{' '}
             </span>
           ))}
         </span>
@@ -155,7 +155,7 @@ function FieldRow({ field, value }: { field: ExperimentInputField; value: Experi
     if (typed !== null && applyText(typed)) setTyped(null);
   };
   const isWrong = isValidated && typed !== null && parseExperimentFieldInput(field, typed) === null;
-  useEffect(() => (isWrong ? markFieldInvalid(field.name) : undefined), [isWrong, field.name]);
+  useEffect(() => (isWrong ? markExperimentFieldInvalid(field.name) : undefined), [isWrong, field.name]);
   const onlyPauses = useExperiment(({ plan }) => field.name === 'stallMs' && plan.columns[0]?.settings.timers === 'hashicorp');
   const defaultHint = onlyPauses ? words.fields.onlyPauses : words.fields.hints[field.name];
   const meaning = origin === 'logs' && field.name === 'roundTripMs' ? words.fields.loggedRoundTrip : defaultHint;
@@ -166,7 +166,7 @@ function FieldRow({ field, value }: { field: ExperimentInputField; value: Experi
   return (
     <div className={styles.field}>
       <label htmlFor={id}>
-        {pageTranslation(field.label)} {origin !== undefined && <small data-origin={origin}>{words.fields.origins[origin]}</small>}
+        {translateToPageLanguage(field.label)} {origin !== undefined && <small data-origin={origin}>{words.fields.origins[origin]}</small>}
       </label>
       {choices === null ? (
         <input
@@ -217,7 +217,7 @@ export function SimulationLimitationsList() {
     <section className={styles.leftOut}>
       <h3>{words.leavesOut}</h3>
       {(leavesOut.length > 0 ? leavesOut : [words.alwaysLeftOut]).map((sentence, i) => (
-        <p key={i}>{pageTranslation(sentence)}</p>
+        <p key={i}>{translateToPageLanguage(sentence)}</p>
       ))}
     </section>
   );

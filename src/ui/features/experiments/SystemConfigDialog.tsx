@@ -10,7 +10,7 @@ import { Button } from '../../components/Button.tsx';
 import { SegmentedControl } from '../../components/Controls.tsx';
 import { Dialog } from '../../components/Dialog.tsx';
 import { useCopyToClipboard } from '../../components/LinkField.tsx';
-import { pageTranslation, useExperimentWords } from '../../state/language.tsx';
+import { translateToPageLanguage, useExperimentWords } from '../../state/language.tsx';
 import { setExperimentSystem, useExperiment } from '../../state/experiments/experimentStore.ts';
 import styles from './Experiments.module.css';
 
@@ -67,7 +67,7 @@ export function RealSystemConfigDialog({ system, onClose }: { system: ModelledRa
         ))}
         {config !== null && (
           <p>
-            <strong>{words.leavesOut}:</strong> {words.leftOut(plan).map(pageTranslation).join(' ')}
+            <strong>{words.leavesOut}:</strong> {words.leftOut(plan).map(translateToPageLanguage).join(' ')}
           </p>
         )}
       </div>

@@ -13,8 +13,8 @@ import type { RichText } from '../../../i18n/text.ts';
 import { Button } from '../../components/Button.tsx';
 import { PaperSectionTag } from '../../components/InlineMarks.tsx';
 import { RichTextView } from '../../components/RichTextView.tsx';
-import { useAllWords, useOnDemandWords } from '../../state/language.tsx';
-import { COUNTER_PACE, useClockAnimation } from '../../state/motion.ts';
+import { useAllWords, useLazyDialogWords } from '../../state/language.tsx';
+import { COUNTER_UPDATE_RATE, useClockAnimation } from '../../state/motion.ts';
 import { useCluster, useClusterState } from '../../state/PageProvider.tsx';
 import styles from './EventFeed.module.css';
 
@@ -23,7 +23,7 @@ import styles from './EventFeed.module.css';
  * the cursor are greyed out.
  */
 export function EventFeed() {
-  const words = useOnDemandWords().feed;
+  const words = useLazyDialogWords().feed;
   const [filter, setFilter] = useState<FeedFilter>({ node: null, decisionsOnly: false, foldHeartbeats: true });
   const names = useClusterState((state) => state.frame.nodes.map((node) => node.id), 'shallow');
   return (
@@ -76,7 +76,7 @@ const ROW_PX = 26;
  * following.
  */
 function FeedList({ filter, onUnfold }: { filter: FeedFilter; onUnfold: () => void }) {
-  const words = useOnDemandWords().feed;
+  const words = useLazyDialogWords().feed;
   const events = useClusterState((state) => state.events);
   const eventCount = useClusterState((state) => state.frame.eventCount);
   const rows = useMemo(() => buildFeedRows(events, eventCount, filter), [events, eventCount, filter]);
@@ -189,7 +189,7 @@ function Sentence({ text, node }: { text: RichText; node: NodeId | null }) {
 }
 
 function FoldRow({ fold, future, onUnfold }: { fold: CollapsedHeartbeatsRow; future: boolean; onUnfold: () => void }) {
-  const words = useOnDemandWords().feed;
+  const words = useLazyDialogWords().feed;
   return (
     <button type="button" className={`${styles.row} ${styles.fold}`} data-future={future} title={words.unfold} onClick={onUnfold}>
       <span className={styles.time}>{seconds(fold.first.time)}</span>
@@ -206,7 +206,7 @@ function CursorRow() {
   const ref = useRef<HTMLSpanElement>(null);
   useClockAnimation((now) => {
     if (ref.current !== null) ref.current.textContent = seconds(now);
-  }, COUNTER_PACE);
+  }, COUNTER_UPDATE_RATE);
   return (
     <div className={styles.cursor}>
       <span ref={ref} />

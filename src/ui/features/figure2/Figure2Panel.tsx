@@ -24,7 +24,7 @@ import { Button } from '../../components/Button.tsx';
 import { IconButton } from '../../components/Controls.tsx';
 import { PaperSectionTag } from '../../components/InlineMarks.tsx';
 import { RichTextView } from '../../components/RichTextView.tsx';
-import { pageTranslation, useAllWords, useOnDemandWords } from '../../state/language.tsx';
+import { translateToPageLanguage, useAllWords, useLazyDialogWords } from '../../state/language.tsx';
 import { openBuiltInRun } from '../../state/builtInRuns.ts';
 import { useCluster, useClusterState, usePage, usePageState } from '../../state/PageProvider.tsx';
 import { highlightRuleEvents, useTimelineState } from '../../state/timelineStore.ts';
@@ -32,11 +32,11 @@ import styles from './Figure2Panel.module.css';
 
 /** Shows one rule in detail: its wording, its latest decision with the values compared, and what happens if it is implemented wrongly. */
 function RuleDetail({ rule, chosen }: { rule: RuleId | null; chosen: boolean }) {
-  const words = useOnDemandWords().figure2;
+  const words = useLazyDialogWords().figure2;
   const firing = useClusterState(({ frame }) => (rule === null ? null : (frame.firings[rule] ?? null)), 'shallow');
   if (rule === null) return <footer className={styles.foot}>{words.begin}</footer>;
   const { section } = ruleDescriptions[rule];
-  const sentence = pageTranslation(ruleDescriptions[rule].sentence);
+  const sentence = translateToPageLanguage(ruleDescriptions[rule].sentence);
   return (
     <footer className={styles.foot} aria-label={sentence}>
       <p className={styles.sentence}>
@@ -53,7 +53,7 @@ function RuleDetail({ rule, chosen }: { rule: RuleId | null; chosen: boolean }) 
 function NeverFired({ rule }: { rule: RuleId }) {
   const page = usePage();
   const words = useAllWords();
-  const { figure2 } = useOnDemandWords();
+  const { figure2 } = useLazyDialogWords();
   const run = exampleScenariosByRule[rule];
   return (
     <>
@@ -67,7 +67,7 @@ function NeverFired({ rule }: { rule: RuleId }) {
 function LastFiring({ rule, firing: { event: id, time } }: { rule: RuleId; firing: RuleFiringStats }) {
   const page = usePage();
   const cluster = useCluster();
-  const words = useOnDemandWords().figure2;
+  const words = useLazyDialogWords().figure2;
   const { ruled } = useAllWords();
   const events = useClusterState((state) => state.events);
   const timed = useClusterState((state) => timelineAxisOf(state) === 'time');
@@ -110,7 +110,7 @@ function LastFiring({ rule, firing: { event: id, time } }: { rule: RuleId; firin
  * bug breaks.
  */
 function RuleBugs({ rule, firing }: { rule: RuleId; firing: RuleFiringStats | null }) {
-  const words = useOnDemandWords().figure2;
+  const words = useLazyDialogWords().figure2;
   const bugs = bugsOverridingRule(rule);
   if (bugs.length === 0) return null;
   const label = firing === null ? words.wrong : words.off;
@@ -129,7 +129,7 @@ function RuleBugs({ rule, firing }: { rule: RuleId; firing: RuleFiringStats | nu
 function RuleBugItem({ bug, event }: { bug: KnownRaftBug; event: EventId | null }) {
   const page = usePage();
   const words = useAllWords();
-  const { figure2 } = useOnDemandWords();
+  const { figure2 } = useLazyDialogWords();
   const on = useClusterState(({ setup }) => setup.cluster.bugs);
   const alone = usePageState(({ second }) => second === null);
   const isOn = on.includes(bug.name);
@@ -137,7 +137,7 @@ function RuleBugItem({ bug, event }: { bug: KnownRaftBug; event: EventId | null 
   return (
     <li className={styles.bug}>
       <p>
-        {figure2.bug(bug.number, pageTranslation(bug.does))} {words.zoo.breaksSentence(bug.breaks)}
+        {figure2.bug(bug.number, translateToPageLanguage(bug.does))} {words.zoo.breaksSentence(bug.breaks)}
       </p>
       {isOn && <p className={styles.here}>{figure2.offAlready}</p>}
       {other !== undefined && (
@@ -176,7 +176,7 @@ function useEventWithBug(event: EventId | null, bug: string): TraceEvent | null 
 
 /** Lists the rules of Figure 2, showing which one decided the last event, when each last fired, and how often. */
 export function Figure2Panel() {
-  const words = useOnDemandWords().figure2;
+  const words = useLazyDialogWords().figure2;
   const chosen = useTimelineState(({ rule }) => rule);
   const playing = usePageState((state) => state.playing);
   const lit = useClusterState(({ events, frame }) => {
@@ -233,7 +233,7 @@ interface RuleRowProps {
 
 /** Renders one rule with when it last fired and how often. A click selects it. */
 const RuleRow = memo(function RuleRow({ rule, lit, chosen }: RuleRowProps) {
-  const words = useOnDemandWords().figure2;
+  const words = useLazyDialogWords().figure2;
   const times = useClusterState(({ frame }) => frame.firings[rule]?.times ?? 0);
   const last = useClusterState((state) => {
     const { firings, eventCount, time } = state.frame;
@@ -252,7 +252,7 @@ const RuleRow = memo(function RuleRow({ rule, lit, chosen }: RuleRowProps) {
         data-never={last === null || undefined}
         onClick={() => highlightRuleEvents(chosen ? null : rule)}
       >
-        <span>{isFigure2Rule(rule) ? words.rules[rule] : pageTranslation(ruleDescriptions[rule].sentence)}</span>
+        <span>{isFigure2Rule(rule) ? words.rules[rule] : translateToPageLanguage(ruleDescriptions[rule].sentence)}</span>
         <span className={styles.last}>{last ?? words.never}</span>
         <span className={styles.times} aria-hidden>
           {times > 0 && times}

@@ -15,7 +15,7 @@ import {
 import { isCodeTrusted } from '../../../session/page/code/consent.ts';
 import { startJob } from '../../../session/sandbox/jobs.ts';
 import type { ClusterUserCode } from '../../../trace/run.ts';
-import { type ResultForSource, useIsResultStale } from '../../state/editor/staleness.ts';
+import { type ResultWithGradedCode, useIsResultStale } from '../../state/editor/staleness.ts';
 import { updateShownCounterexample, reuseIfSameCounterexample } from './fuzzStore.ts';
 
 /** The fuzzer works in rounds of a few seconds, each with its own seed, so that little work is lost when it is interrupted. */
@@ -27,7 +27,7 @@ const START_DELAY_MS = 700;
 const MAX_STUCK_ROUNDS = 2;
 
 /** The background fuzzer's results, together with the source code that they apply to. */
-interface BackgroundFuzzState extends ResultForSource {
+interface BackgroundFuzzState extends ResultWithGradedCode {
   /**
    * `checking`: the current or last fixed counterexample is being replayed with changed code. `resting`: the budget is spent, or
    * a counterexample was found.

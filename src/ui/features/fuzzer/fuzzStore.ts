@@ -17,7 +17,7 @@ import { counterexampleToSavedRun } from '../../../session/links/counterexampleL
 import { trustCode } from '../../../session/page/code/consent.ts';
 import { type JobOutcome, startJob } from '../../../session/sandbox/jobs.ts';
 import type { RunSetup } from '../../../trace/run.ts';
-import type { ResultForSource } from '../../state/editor/staleness.ts';
+import type { ResultWithGradedCode } from '../../state/editor/staleness.ts';
 import { timelineStore } from '../../state/timelineStore.ts';
 
 export interface FuzzFormValues {
@@ -27,7 +27,7 @@ export interface FuzzFormValues {
 }
 
 /** A running or finished fuzz test that was started from the panel. */
-export interface FuzzTestState extends ResultForSource {
+export interface FuzzTestState extends ResultWithGradedCode {
   readonly choice: FuzzFormValues;
   readonly seed: number;
   /** The latest progress report. Null until the first one arrives. */
@@ -178,5 +178,5 @@ export async function returnToPreviousRun(page: PageController): Promise<void> {
   page.endComparison();
   if ((await page.openSavedRun(previousRun)) !== null || previousRun.setup.cluster.code === undefined) return;
   // The user may have edited the code in the meantime, so rerun with the editor's current source.
-  (await import('../../state/editor/editorSync.ts')).getEditorSync(page).rerunNow();
+  (await import('../../state/editor/editorSync.ts')).getEditorRunSync(page).rerunNow();
 }

@@ -19,7 +19,7 @@ import { LinkField } from '../../components/LinkField.tsx';
 import { downloadTextFile } from '../../state/files.ts';
 import { clearSavedAnswers, gradeCodeAnswers, gradesSavedStore, stopGrading } from '../../state/homework/classGrading.ts';
 import { openHomeworkLink, usePastedAnswers, pageUrlWithHash } from '../../state/homework/openHomework.ts';
-import { useHomeworkWords, useWriteWords } from '../../state/language.tsx';
+import { useHomeworkWords, useWriteRaftWords } from '../../state/language.tsx';
 import { usePage } from '../../state/PageProvider.tsx';
 import styles from './HomeworkPage.module.css';
 
@@ -30,7 +30,7 @@ const draftStore = createStore<CodeTask>(() => ({ title: '', text: '', stage: 'v
 export function CodeTaskForm({ kinds }: { kinds: ReactNode }) {
   const page = usePage();
   const { form } = useHomeworkWords();
-  const words = useWriteWords().homework;
+  const words = useWriteRaftWords().homework;
   const draft = useStore(draftStore);
   const [copied, setCopied] = useState<string | null>(null);
   const link = writeCodeTaskLink({ ...draft, title: draft.title.trim() || words.asked(draft.stage), text: draft.text.trim() });
@@ -95,7 +95,7 @@ const VERSION = String(import.meta.env.PLAYGROUND_VERSION);
 /** Shows a batch of submitted code as a table, with controls for grading it and exporting the results as CSV. */
 export function CodeSubmissionsTable({ batch }: { batch: ClassCodeAnswers }) {
   const { answers } = useHomeworkWords();
-  const words = useWriteWords().homework;
+  const words = useWriteRaftWords().homework;
   const { progress } = usePastedAnswers();
   const { isSaved } = useStore(gradesSavedStore);
   const { task, terms } = batch;
@@ -198,7 +198,7 @@ export function CodeSubmissionsTable({ batch }: { batch: ClassCodeAnswers }) {
 /** Renders one submission. `retry` grades it again, and is null while that isn't possible. */
 function SubmissionRow({ row, retry }: { row: CodeAnswerRow; retry: (() => void) | null }) {
   const page = usePage();
-  const words = useWriteWords().homework;
+  const words = useWriteRaftWords().homework;
   const { verdict, answer, link } = row;
   const name = words.name(row);
   const isOpen = ['notYet', 'outOfMemory', 'notRun'].includes(verdict.kind);

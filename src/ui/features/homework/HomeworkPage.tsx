@@ -42,7 +42,7 @@ import {
 } from '../../state/homework/openHomework.ts';
 import { useHomeworkWords } from '../../state/language.tsx';
 import { usePage } from '../../state/PageProvider.tsx';
-import { useLayoutName } from '../../state/layoutStore.ts';
+import { useLayoutBreakpoint } from '../../state/layoutStore.ts';
 import { showOverlayPage } from '../../state/uiStore.ts';
 import styles from './HomeworkPage.module.css';
 
@@ -427,7 +427,7 @@ export function HomeworkPage() {
     </div>
   );
   return (
-    <div className={styles.page} data-layout={useLayoutName()}>
+    <div className={styles.page} data-layout={useLayoutBreakpoint()}>
       <LazyBoundary fallback={<div aria-busy="true" />}>
         {kind === 'code' ? <CodeTaskForm kinds={kinds} /> : draft !== null && <TaskForm draft={draft} kinds={kinds} />}
       </LazyBoundary>

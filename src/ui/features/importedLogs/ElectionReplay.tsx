@@ -8,22 +8,22 @@ import { Button } from '../../components/Button.tsx';
 import { IconButton } from '../../components/Controls.tsx';
 import { termColorVars } from '../../components/termColors.ts';
 import {
-  type ReplayedLogs,
+  type LogsWithSimulatedRun,
   replayLogsInSimulator,
   selectLogEvent,
   showRunBesideLogs,
   useImportedLogsState,
   useOpenLogs,
-  explainReplayStop,
+  explainReplayDivergence,
 } from '../../state/importedLogs/importedLogsStore.ts';
 import { useImportedLogWords } from '../../state/language.tsx';
 import { useClusterState, usePage } from '../../state/PageProvider.tsx';
-import { useLayoutName } from '../../state/layoutStore.ts';
+import { useLayoutBreakpoint } from '../../state/layoutStore.ts';
 import { LogLineLink } from './LogLineLink.tsx';
 import styles from './ElectionReplay.module.css';
 
 /** Returns the replay details if the current run is a replay of the open logs, and null otherwise. */
-function useElectionReplay(): ReplayedLogs | null {
+function useElectionReplay(): LogsWithSimulatedRun | null {
   const played = useImportedLogsState((state) => state.replay);
   const logs = useImportedLogsState((state) => state.logs);
   const document = useClusterState((state) => state.story?.document ?? null);
@@ -67,7 +67,7 @@ function reveal(item: HTMLElement | null): void {
   item?.scrollIntoView({ block: 'nearest', inline: 'nearest' });
 }
 
-function ElectionList({ played }: { played: ReplayedLogs }) {
+function ElectionList({ played }: { played: LogsWithSimulatedRun }) {
   const page = usePage();
   const logs = useOpenLogs();
   const words = useImportedLogWords();
@@ -79,7 +79,7 @@ function ElectionList({ played }: { played: ReplayedLogs }) {
     page.seekTime(followed.counted[i] ?? 0);
     selectLogEvent(story.elections[i]?.at ?? null);
   };
-  const stopped = explainReplayStop(played, words);
+  const stopped = explainReplayDivergence(played, words);
   const election = story.elections[now];
   const at = logs.event(election?.at ?? null);
   return (
@@ -118,7 +118,7 @@ function ElectionList({ played }: { played: ReplayedLogs }) {
 export function SimulatedRunHeader({ children }: { children: ReactNode }) {
   const words = useImportedLogWords().played;
   const title = useClusterState((state) => state.title) ?? words.own;
-  const isPhone = useLayoutName() === 'mobile';
+  const isPhone = useLayoutBreakpoint() === 'mobile';
   return (
     <header className={styles.head}>
       <h2 className="clip" title={title}>

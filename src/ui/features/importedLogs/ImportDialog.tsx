@@ -11,10 +11,10 @@ import { Button } from '../../components/Button.tsx';
 import { Dialog } from '../../components/Dialog.tsx';
 import {
   cancelLogImport,
-  editParseExpression,
-  lastExpressionStorage,
+  editLogParsingRegex,
+  lastParsingRegexStorage,
   reimportFileAs,
-  reimportRange,
+  reimportLogRange,
 } from '../../state/importedLogs/importLogFiles.ts';
 import { type LogImportState, useImportedLogsState } from '../../state/importedLogs/importedLogsStore.ts';
 import { useImportedLogWords } from '../../state/language.tsx';
@@ -43,7 +43,7 @@ function RangeForm({ whole, offered }: OversizedLogs) {
       className={styles.form}
       onSubmit={(event) => {
         event.preventDefault();
-        if (range !== null) reimportRange(range);
+        if (range !== null) reimportLogRange(range);
       }}
     >
       <label>
@@ -80,7 +80,7 @@ const PREVIEW_DELAY_MS = 150;
  */
 function ExpressionForm({ file, before, onDone }: { file: File; before: string | undefined; onDone: (expression: string) => void }) {
   const words = useImportedLogWords();
-  const [source, setSource] = useState(() => before ?? lastExpressionStorage.read() ?? DEFAULT_EXPRESSION);
+  const [source, setSource] = useState(() => before ?? lastParsingRegexStorage.read() ?? DEFAULT_EXPRESSION);
   const fault = validateLogRegex(source);
   const { trial, slowAt } = useExpressionPreview(file, fault === null ? source : null);
   const { expression } = words.reading;
@@ -205,7 +205,7 @@ export function ImportDialog() {
         onClose={cancelLogImport}
         footer={
           <>
-            <Button onClick={() => editParseExpression(null)}>{back}</Button>
+            <Button onClick={() => editLogParsingRegex(null)}>{back}</Button>
             <Button look="strong" type="submit" form={EXPRESSION_FORM}>
               {read}
             </Button>
@@ -306,7 +306,7 @@ function FileState({ intake: { files, choices, signs, done, state }, number }: {
           <FormatSelect
             name={file.name}
             format={format}
-            onChange={(next) => (next === 'expression' ? editParseExpression(number) : reimportFileAs(number, { format: next }))}
+            onChange={(next) => (next === 'expression' ? editLogParsingRegex(number) : reimportFileAs(number, { format: next }))}
           />
           {signature !== null && signature.format === format && (
             <>
@@ -320,7 +320,7 @@ function FileState({ intake: { files, choices, signs, done, state }, number }: {
           )}
           {format === null && warning?.kind !== 'empty' && <span>{reading.unknown}</span>}
           {(format === null || format === 'expression') && (
-            <button type="button" className={styles.express} onClick={() => editParseExpression(number)}>
+            <button type="button" className={styles.express} onClick={() => editLogParsingRegex(number)}>
               {reading.express}
             </button>
           )}

@@ -10,9 +10,9 @@ import { IconButton, SegmentedControl } from '../../components/Controls.tsx';
 import { termColors } from '../../components/termColors.ts';
 import { showImportSettings } from '../../state/importedLogs/importLogFiles.ts';
 import {
-  updateLeaderSelection,
+  updateLeaderReportSelection,
   importedLogsStore,
-  numberedStatementsOf,
+  statementsCitingLogLines,
   showSurroundingLines,
   showRunBesideLogs,
   selectLogCluster,
@@ -24,7 +24,7 @@ import {
   useOpenLogs,
 } from '../../state/importedLogs/importedLogsStore.ts';
 import { useImportedLogWords } from '../../state/language.tsx';
-import { useLayoutName } from '../../state/layoutStore.ts';
+import { useLayoutBreakpoint } from '../../state/layoutStore.ts';
 import { ImportedRoleIcon } from './EventMark.tsx';
 import { LogLineLink } from './LogLineLink.tsx';
 import { useNodeNames } from './useNodeNames.ts';
@@ -69,10 +69,10 @@ function handleReportKey({ key, target }: KeyboardEvent): boolean {
   if (key.toLowerCase() === 'a') showSurroundingLines(!leaderSelection.showsAllLines);
   else if ((key === 'Enter' && !isOnControl) || (key === '/' && !leaderSelection.showsAllLines)) showSurroundingLines(true);
   else if (/^[1-9]$/.test(key))
-    updateLeaderSelection({ sentence: numberedStatementsOf(leaderSelection)[Number(key) - 1] ?? leaderSelection.sentence });
+    updateLeaderReportSelection({ sentence: statementsCitingLogLines(leaderSelection)[Number(key) - 1] ?? leaderSelection.sentence });
   else if ((key === 'ArrowDown' || key === 'ArrowUp') && !leaderSelection.showsAllLines) {
     const change = changes[changes.findIndex((each) => each === leaderSelection.change) + (key === 'ArrowDown' ? 1 : -1)];
-    if (change !== undefined) updateLeaderSelection({ change, sentence: null });
+    if (change !== undefined) updateLeaderReportSelection({ change, sentence: null });
   } else return false;
   return true;
 }
@@ -105,7 +105,7 @@ function EventStepper() {
   const words = useImportedLogWords();
   const { event: at, cluster } = useStateAtSelectedLine();
   // On a phone, the simulated run has a separate tab.
-  const hasRun = useLayoutName() === 'mobile';
+  const hasRun = useLayoutBreakpoint() === 'mobile';
   const isBeside = useImportedLogsState((state) => state.showsRun);
   const { trace, axis } = logs.read;
   const time = useSelectedLineTimestamp();
@@ -247,7 +247,7 @@ function ViolationItem({ found }: { found: LogViolation }) {
  * simulated run, which the user can show beside the logs.
  */
 export function ImportedLogsView({ run }: { run: ReactNode }) {
-  const layout = useLayoutName();
+  const layout = useLayoutBreakpoint();
   const { trace } = useOpenLogs().read;
   useLogKeys();
   const isHistory = trace.lanes.length + trace.why.length === 0;

@@ -3,7 +3,7 @@ import type { ReactNode } from 'react';
 import type { LineRef } from '../../../importers/references.ts';
 import { selectLogLine, selectLogsTab, useOpenLogs } from '../../state/importedLogs/importedLogsStore.ts';
 import { useImportedLogWords } from '../../state/language.tsx';
-import { useLayoutName } from '../../state/layoutStore.ts';
+import { useLayoutBreakpoint } from '../../state/layoutStore.ts';
 import textColumnStyles from './LogTextPanel.module.css';
 
 /**
@@ -13,7 +13,7 @@ import textColumnStyles from './LogTextPanel.module.css';
 export function LogLineLink({ to, children }: { to: LineRef; children?: ReactNode }) {
   const words = useImportedLogWords();
   const { trace } = useOpenLogs().read;
-  const isPhone = useLayoutName() === 'mobile';
+  const isPhone = useLayoutBreakpoint() === 'mobile';
   const go = (): void => {
     selectLogLine(to);
     if (isPhone) selectLogsTab('text');

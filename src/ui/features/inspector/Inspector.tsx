@@ -16,7 +16,7 @@ import type { EventId } from '../../../trace/ids.ts';
 import { Button } from '../../components/Button.tsx';
 import { RichTextView } from '../../components/RichTextView.tsx';
 import { useIsCalmPage } from '../../state/calmParts.ts';
-import { useDownloadSchedule } from '../../state/files.ts';
+import { useDownloadManualScenario } from '../../state/files.ts';
 import { useAllWords, useWords } from '../../state/language.tsx';
 import { useCluster, useClusterState } from '../../state/PageProvider.tsx';
 import {
@@ -219,7 +219,7 @@ function EventInspector({ id }: { id: EventId }) {
 /** Renders a button that downloads a scenario with only the steps that led to this event. */
 function SaveCausesButton({ id }: { id: EventId }) {
   const words = useAllWords().schedule;
-  const schedule = useDownloadSchedule();
+  const schedule = useDownloadManualScenario();
   return (
     <div className={styles.block}>
       <Button look="quiet" title={words.ledToTitle} onClick={() => schedule(id)}>

@@ -14,9 +14,9 @@ import { RichTextView } from '../../components/RichTextView.tsx';
 import { termColorVars } from '../../components/termColors.ts';
 import { useIsCalmPage } from '../../state/calmParts.ts';
 import { useAllWords } from '../../state/language.tsx';
-import { COUNTER_PACE, useClockAnimation } from '../../state/motion.ts';
+import { COUNTER_UPDATE_RATE, useClockAnimation } from '../../state/motion.ts';
 import { useCluster, useClusterState } from '../../state/PageProvider.tsx';
-import { useSelectMention } from '../../state/highlights.ts';
+import { useSelectMentionedItem } from '../../state/highlights.ts';
 import { showTab } from '../../state/uiStore.ts';
 import inspectorStyles from './Inspector.module.css';
 import factTableStyles from './FactTable.module.css';
@@ -149,7 +149,7 @@ function PlayheadText({ text }: { text: (now: VirtualMs) => string }) {
   useClockAnimation((now) => {
     const written = text(now);
     if (ref.current !== null && ref.current.textContent !== written) ref.current.textContent = written;
-  }, COUNTER_PACE);
+  }, COUNTER_UPDATE_RATE);
   return <span ref={ref} />;
 }
 
@@ -199,7 +199,7 @@ function CauseChain({ links }: { links: readonly CauseChainLink[] }) {
 
 function CauseChainRow({ link }: { link: CauseChainLink }) {
   const { inspector, why } = useAllWords();
-  const go = useSelectMention();
+  const go = useSelectMentionedItem();
   const target = targetOf(link);
   const content = (
     <>

@@ -19,7 +19,7 @@ import { useIsCalmPage } from '../../state/calmParts.ts';
 import { sendCommandAndNotify } from '../../state/clusterActions.ts';
 import { useAllWords } from '../../state/language.tsx';
 import { useCluster, useClusterState, usePage, usePageState } from '../../state/PageProvider.tsx';
-import { useFrameIgnoringTimers } from '../../state/timelineStore.ts';
+import { useFrameIgnoringHeartbeats } from '../../state/timelineStore.ts';
 import { selectAndAskWhy, openDialog, useUiState } from '../../state/uiStore.ts';
 import { useDryRun } from '../../state/useDryRun.ts';
 import { Countdown, MissingSelectionNotice, InspectorHeader, ClickableMessageList, ExplanationView } from './InspectorParts.tsx';
@@ -290,7 +290,7 @@ function MemberMenu({ node }: { node: NodeFrame }) {
   const page = usePage();
   const cluster = useCluster();
   const words = useAllWords().memberActions;
-  const actions = memberActionsOf(useFrameIgnoringTimers(), node).filter(({ id }) => id !== 'transfer');
+  const actions = memberActionsOf(useFrameIgnoringHeartbeats(), node).filter(({ id }) => id !== 'transfer');
   return (
     <Menu
       label={words.membershipOf(node.id)}
@@ -323,7 +323,7 @@ function LeadershipTransferControl({ node }: { node: NodeFrame }) {
   const page = usePage();
   const cluster = useCluster();
   const words = useAllWords().memberActions;
-  const frame = useFrameIgnoringTimers();
+  const frame = useFrameIgnoringHeartbeats();
   const transfer = memberActionsOf(frame, node).find(({ id }) => id === 'transfer');
   if (node.role !== 'leader' || transfer !== undefined) {
     const { command = null, reason = null } = transfer ?? {};

@@ -8,7 +8,7 @@ import { votesForMajority } from '../../../session/facts/clusterFacts.ts';
 import { membershipSeenByNode, voterSetsOf, membershipStatus } from '../../../session/facts/members/memberFacts.ts';
 import type { VirtualMs } from '../../../trace/ids.ts';
 import type { CoreUiWords } from '../../../i18n/catalogue.ts';
-import { useAllWords, useOnDemandWords } from '../../state/language.tsx';
+import { useAllWords, useLazyDialogWords } from '../../state/language.tsx';
 import { useClusterState } from '../../state/PageProvider.tsx';
 import { ElapsedMs, Countdown, type FieldValueRow, FieldValueTable, ColoredTermNumber } from './InspectorParts.tsx';
 import styles from './FactTable.module.css';
@@ -235,7 +235,7 @@ function SessionsTable({ node: { sessions } }: { node: NodeFrame }) {
 /** Shows the configuration that the node uses: its log index, whether it is committed, and the majority of each voter set (paper §6). */
 function ConfigTable({ node }: { node: NodeFrame }) {
   const { config: words } = useAllWords().inspector;
-  const { members } = useOnDemandWords();
+  const { members } = useLazyDialogWords();
   const { config, index, committed } = membershipSeenByNode(node);
   return (
     <FieldValueTable

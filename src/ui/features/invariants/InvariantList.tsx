@@ -4,7 +4,7 @@ import type { InvariantStatus } from '../../../session/contract/frame.ts';
 import { Button } from '../../components/Button.tsx';
 import { RichTextView } from '../../components/RichTextView.tsx';
 import { useCluster, useClusterState, usePage } from '../../state/PageProvider.tsx';
-import { pageTranslation, useAllWords } from '../../state/language.tsx';
+import { translateToPageLanguage, useAllWords } from '../../state/language.tsx';
 import styles from './InvariantList.module.css';
 
 function InvariantRow({ invariant, onGo }: { invariant: InvariantStatus; onGo: () => void }) {
@@ -26,7 +26,7 @@ function InvariantRow({ invariant, onGo }: { invariant: InvariantStatus; onGo: (
             </span>
           ))}
         </p>
-        <p className={styles.sentence}>{pageTranslation(invariant.sentence)}</p>
+        <p className={styles.sentence}>{translateToPageLanguage(invariant.sentence)}</p>
         {verdict === 'undecided' && <p className={styles.sentence}>{words.whyUndecided}</p>}
         {violation !== null && (
           <>

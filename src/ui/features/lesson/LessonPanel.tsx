@@ -19,7 +19,7 @@ import { useIsCalmPage } from '../../state/calmParts.ts';
 import { useLessonWords, useWords } from '../../state/language.tsx';
 import {
   updateLessonAttempt,
-  revealOutcome,
+  revealPredictionOutcome,
   setLessonCollapsed,
   goToLessonStep,
   type LessonHelpLevel,
@@ -32,16 +32,16 @@ import {
   resetLessonStep,
   playStepSolution,
   useLessonAttempt,
-  useIsSummaryShown,
+  useLessonSummaryShown,
   useIsLessonCollapsed,
   useGoalPreviews,
-  useQuestionPhase,
+  useLessonQuestionPhase,
   useCourseProgress,
 } from '../../state/lessons/lessonNavigation.ts';
 import { openBuiltInRun } from '../../state/builtInRuns.ts';
 import { useClusterState, usePage } from '../../state/PageProvider.tsx';
 import { setPresenting } from '../../state/layoutStore.ts';
-import { skipToOutcome } from '../../state/storyNavigation.ts';
+import { skipToLessonOutcome } from '../../state/storyNavigation.ts';
 import { showOverlayPage } from '../../state/uiStore.ts';
 import { PredictionStepView } from './Prediction.tsx';
 import { RevealStepView } from './Reveal.tsx';
@@ -94,7 +94,7 @@ function LessonFoot({ view }: { view: OpenLessonState }) {
   const { lesson, at, step } = view;
   const { answer, showsFollowUp } = useLessonAttempt(lesson.id, at);
   const done = useDone(view);
-  const phase = useQuestionPhase(lesson.id, at);
+  const phase = useLessonQuestionPhase(lesson.id, at);
   const asks = step.kind === 'predict' && phase === 'asks';
   const plays = phase === 'plays';
   const sawAhead = step.kind === 'reveal' && step.saw.length > 0 && !showsFollowUp;
@@ -103,7 +103,7 @@ function LessonFoot({ view }: { view: OpenLessonState }) {
   const open = asks ? answer === null : !plays && !sawAhead && !done;
   const last = at + 1 === lesson.steps.length && !sawAhead;
   const proceed = (): void => {
-    if (asks) void revealOutcome(page, lesson, at);
+    if (asks) void revealPredictionOutcome(page, lesson, at);
     else if (sawAhead) updateLessonAttempt(lesson.id, at, { showsFollowUp: true });
     else void goToNextLessonStep(page, lesson, at, true);
   };
@@ -338,8 +338,8 @@ export function LessonPanel() {
 export function LessonContent({ view }: { view: OpenLessonState }) {
   const page = usePage();
   const { lesson, at } = view;
-  const card = useIsSummaryShown(lesson.id);
-  const phase = useQuestionPhase(lesson.id, at);
+  const card = useLessonSummaryShown(lesson.id);
+  const phase = useLessonQuestionPhase(lesson.id, at);
   usePredictedLogOverlay(view);
   const { showsFollowUp } = useLessonAttempt(lesson.id, at);
   const words = useLessonWords();
@@ -355,7 +355,7 @@ export function LessonContent({ view }: { view: OpenLessonState }) {
         page={[lesson.id, at, card, phase, showsFollowUp].join()}
         focused
         footer={card ? <CardFoot lesson={lesson} /> : <LessonFoot view={view} />}
-        onClick={() => skipToOutcome(page)}
+        onClick={() => skipToLessonOutcome(page)}
       >
         {card ? <LessonSummary lesson={lesson} /> : <StepBody key={`${lesson.id} ${at}`} view={view} />}
       </ReadingPane>

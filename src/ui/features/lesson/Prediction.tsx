@@ -9,7 +9,7 @@ import { Button } from '../../components/Button.tsx';
 import { GlossaryText } from '../../components/GlossaryText.tsx';
 import { termColors, termColorVars } from '../../components/termColors.ts';
 import { useLessonWords } from '../../state/language.tsx';
-import { updateLessonAttempt, useLessonAttempt, useQuestionPhase } from '../../state/lessons/lessonNavigation.ts';
+import { updateLessonAttempt, useLessonAttempt, useLessonQuestionPhase } from '../../state/lessons/lessonNavigation.ts';
 import { useCluster, useClusterState } from '../../state/PageProvider.tsx';
 import { PredictionOutcome } from './PredictionOutcome.tsx';
 import { AnswerOptions } from './AnswerOptions.tsx';
@@ -114,7 +114,7 @@ function useTerms(id: NodeId): readonly number[] {
 /** Shows a prediction question and, once the run plays on, its outcome. */
 export function PredictionStepView({ view: { lesson, at }, step }: { view: OpenLessonState; step: PredictionLessonStep }) {
   const { answer } = useLessonAttempt(lesson.id, at);
-  const phase = useQuestionPhase(lesson.id, at);
+  const phase = useLessonQuestionPhase(lesson.id, at);
   const heading = useId();
   const answered = (given: LessonAnswer | null): void => updateLessonAttempt(lesson.id, at, { answer: given });
   if (phase !== 'asks') return <PredictionOutcome asked={step} answer={answer} plays={phase === 'plays'} />;

@@ -23,8 +23,8 @@ import {
   updateLessonAttempt,
   replayLessonStep,
   useLessonAttempt,
-  useQuestionPhase,
-  useRevealAnnotations,
+  useLessonQuestionPhase,
+  useRevealStepAnnotations,
 } from '../../state/lessons/lessonNavigation.ts';
 import { useCluster, useClusterState, usePage } from '../../state/PageProvider.tsx';
 import { timelineOf, useTimelineState } from '../../state/timelineStore.ts';
@@ -89,7 +89,7 @@ function RuleMarkers({ rules }: { rules: readonly RevealedRaftRule[] }) {
 export function RevealStepView({ view: { lesson, at }, step }: { view: OpenLessonState; step: RevealAnswerLessonStep }) {
   const asked = lesson.steps[at - 1];
   const { answer } = useLessonAttempt(lesson.id, at - 1);
-  const plays = useQuestionPhase(lesson.id, at) === 'plays';
+  const plays = useLessonQuestionPhase(lesson.id, at) === 'plays';
   const rules = useMemo(() => evaluateRevealedRules(step), [step]);
   const { showsFollowUp } = useLessonAttempt(lesson.id, at);
   if (asked?.kind !== 'predict') return null;
@@ -129,7 +129,7 @@ function RevealHighlights({
   // If the user drew a log, it is shown beside the actual log, which says more than marking removed entries.
   const isDrawn = asked.asks.by === 'drawing';
   const gone = useMemo(() => (isDrawn ? [] : findTruncatedLogEntries(step)), [step, isDrawn]);
-  useRevealAnnotations(rules, gone);
+  useRevealStepAnnotations(rules, gone);
   return <RuleMarkers rules={rules} />;
 }
 

@@ -3,7 +3,7 @@
 import { useEffect } from 'react';
 import type { CourseLesson } from '../../../scenarios/course.ts';
 import type { LessonStep } from '../../../scenarios/lesson/lessonDocument.ts';
-import { findLesson, useLessonAttempt, useQuestionPhase } from '../../state/lessons/lessonNavigation.ts';
+import { findLesson, useLessonAttempt, useLessonQuestionPhase } from '../../state/lessons/lessonNavigation.ts';
 import { useClusterState } from '../../state/PageProvider.tsx';
 import { setPredictedLog } from '../../state/highlights.ts';
 
@@ -33,7 +33,7 @@ export function usePredictedLogOverlay({ lesson, at, step }: OpenLessonState): v
   const asked = lesson.steps[question];
   const node = asked?.kind === 'predict' && asked.asks.by === 'drawing' ? asked.asks.node : null;
   const { answer } = useLessonAttempt(lesson.id, question);
-  const open = useQuestionPhase(lesson.id, at) === 'asks';
+  const open = useLessonQuestionPhase(lesson.id, at) === 'asks';
   useEffect(() => {
     if (node === null || (!open && answer === null)) return;
     setPredictedLog({ node, terms: answer !== null && 'numbers' in answer ? answer.numbers : [], open });

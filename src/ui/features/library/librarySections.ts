@@ -8,7 +8,7 @@ import { knownBugScenarios } from '../../../scenarios/scenarioZoo.ts';
 import { translateStory } from '../../../scenarios/translation.ts';
 import type { ScenarioDocument, StoryLevel } from '../../../trace/scenario.ts';
 import type { LibraryWords } from '../../../i18n/catalogue.ts';
-import { pageTranslation } from '../../state/language.tsx';
+import { translateToPageLanguage } from '../../state/language.tsx';
 import { builtInRunKey, type BuiltInRunId } from '../../state/builtInRuns.ts';
 import type { StoryBookmark, StoryBookmarks } from '../../state/storyNavigation.ts';
 
@@ -55,7 +55,7 @@ function itemOf(words: LibraryWords, { offered, text, number = null, breaks = []
     level = 1,
     chapters = [],
     ending,
-  } = JSON.parse(translateStory(text, pageTranslation)) as ScenarioDocument;
+  } = JSON.parse(translateStory(text, translateToPageLanguage)) as ScenarioDocument;
   const displayName = number === null ? name : words.library.bugName(name);
   const sections = cites.flatMap((section) => [section, ...words.sections(section).map(({ label }) => label)]);
   const chapterTexts = [...chapters.flatMap((chapter) => [chapter.name, ...[chapter.text].flat()]), ending?.saw ?? ''];
@@ -82,14 +82,14 @@ export function buildLibrarySections(words: LibraryWords): LibrarySection[] {
   const { zoo, zooDetail, sideBySide, sideBySideDetail } = words.library;
   const course = scenarioLibraryTopics.map(({ title, scenarios }, i) => ({
     id: title,
-    title: pageTranslation(title),
+    title: translateToPageLanguage(title),
     number: i + 1,
     detail: null,
     items: scenarios.map(({ id, text, breaks }) => itemOf(words, { offered: { scenario: id }, text, breaks })),
   }));
   const bugs = knownBugScenarios.map(({ id, text }) => {
     const bug = bugZoo.find(({ name }) => name === id);
-    const also = `${bug === undefined ? '' : pageTranslation(bug.does)} ${bug?.seenIn ?? ''}`;
+    const also = `${bug === undefined ? '' : translateToPageLanguage(bug.does)} ${bug?.seenIn ?? ''}`;
     return itemOf(words, {
       offered: { bug: id },
       text,

@@ -5,14 +5,14 @@ import { tolerableNodeFailures } from '../../../session/facts/faultTolerance.ts'
 import { currentLeader } from '../../../session/facts/clusterFacts.ts';
 import type { ReplicaCountingMode } from '../../../session/facts/entryCopies.ts';
 import { GlossaryWord } from '../../components/GlossaryText.tsx';
-import { useLayoutName, useMediaQuery } from '../../state/layoutStore.ts';
+import { useLayoutBreakpoint, useMediaQuery } from '../../state/layoutStore.ts';
 import { logColumnRangeOf, chooseCellWidth, matrixSizesFor } from './geometry.ts';
 import { LogMatrix } from './LogMatrix.tsx';
 import styles from './LogsPanel.module.css';
 import { useElementSize } from '../../state/useElementSize.ts';
-import { useFrameIgnoringTimers } from '../../state/timelineStore.ts';
+import { useFrameIgnoringHeartbeats } from '../../state/timelineStore.ts';
 import { useAllWords } from '../../state/language.tsx';
-import { useIsCalmPage, useIsCalmPartShown } from '../../state/calmParts.ts';
+import { useIsCalmPage, useLayoutSectionShown } from '../../state/calmParts.ts';
 
 /** The padding on each side of the matrix, in px. */
 const PADDING = 16;
@@ -25,9 +25,9 @@ const FULL_HEADER_PX = 490;
  */
 export function LogsPanel() {
   const words = useAllWords().logs;
-  const frame = useFrameIgnoringTimers();
+  const frame = useFrameIgnoringHeartbeats();
   const [chosen, setChosen] = useState<ReplicaCountingMode>('leader');
-  const layout = useLayoutName();
+  const layout = useLayoutBreakpoint();
   const mobile = layout === 'mobile';
   const tall = useMediaQuery('(min-height: 960px)');
   const low = useMediaQuery('(max-height: 767px)');
@@ -41,7 +41,7 @@ export function LogsPanel() {
   const termsSuffice = useIsCalmPage() && frame.nodes.every(({ entries }) => entries.every(({ command }) => command === null));
   const cell = chooseCellWidth(width - 2 * PADDING, last - base + (hasSnapshot ? 1 : 0), narrow, termsSuffice);
   const height = tall ? 'tall' : low ? 'low' : 'usual';
-  const knows = useIsCalmPartShown('knows');
+  const knows = useLayoutSectionShown('knows');
   // In the calm layout, the surrounding frame shows the title.
   const calm = useIsCalmPage();
   const plain = calm && !knows;

@@ -6,9 +6,9 @@ import type { Frame } from '../../../session/contract/frame.ts';
 import { highestCommittedIndex, highestTerm } from '../../../session/facts/clusterFacts.ts';
 import type { CommitBlocker } from '../../../session/facts/entryCopies.ts';
 import { useAllWords } from '../../state/language.tsx';
-import type { AnimationGate } from '../../state/motion.ts';
+import type { LogAnimationGate } from '../../state/motion.ts';
 import { useClusterState } from '../../state/PageProvider.tsx';
-import { useFrameIgnoringTimers } from '../../state/timelineStore.ts';
+import { useFrameIgnoringHeartbeats } from '../../state/timelineStore.ts';
 import type { logColumnRangeOf, chooseCellWidth, MatrixSizes, matrixSizesFor } from './geometry.ts';
 import type { LogLegend } from './LogLegend.tsx';
 import type {
@@ -33,7 +33,7 @@ interface LogMatrixParts extends MatrixLayoutFunctions {
   readonly encodeRowStatuses: typeof encodeLogCellStatuses;
 }
 
-const NO_MOTION: AnimationGate = { open: false };
+const NO_MOTION: LogAnimationGate = { open: false };
 
 /**
  * Renders the log matrix at a fixed width in px, without scrolling. `formatOmitted` writes the caption that says how many indexes
@@ -50,7 +50,7 @@ export function LogsPicture({
 }) {
   const { visibleLegendItems, legendSampleTerms, LogLegend, ColumnHeaders, MatrixOverlay, MatrixRow, encodeRowStatuses } = parts;
   const { logs: words } = useAllWords();
-  const frame = useFrameIgnoringTimers();
+  const frame = useFrameIgnoringHeartbeats();
   const selection = useClusterState((state) => state.selection);
   const { model, sizes, before, after } = useMemo(() => layOutLogsPicture(frame, width, words.need, parts), [frame, width, words, parts]);
   const { axis, leader } = model;

@@ -17,8 +17,8 @@ import { Button } from '../../components/Button.tsx';
 import { Dialog } from '../../components/Dialog.tsx';
 import { RichTextView } from '../../components/RichTextView.tsx';
 import { SegmentedControl } from '../../components/Controls.tsx';
-import { addNode, waitForReply } from '../../state/clusterActions.ts';
-import { useOnDemandWords, useWords } from '../../state/language.tsx';
+import { addNode, waitForRequestReply } from '../../state/clusterActions.ts';
+import { useLazyDialogWords, useWords } from '../../state/language.tsx';
 import { useCluster, useClusterState, usePage } from '../../state/PageProvider.tsx';
 import { useUiState } from '../../state/uiStore.ts';
 import styles from './MembersDialog.module.css';
@@ -31,7 +31,7 @@ const memberRoles: readonly MemberRole[] = ['voter', 'learner', 'out'];
  */
 export function MembersDialog({ onClose }: { onClose: () => void }) {
   const { app } = useWords();
-  const words = useOnDemandWords().members;
+  const words = useLazyDialogWords().members;
   const page = usePage();
   const cluster = useCluster();
   const frame = useClusterState((state) => state.frame);
@@ -57,7 +57,7 @@ export function MembersDialog({ onClose }: { onClose: () => void }) {
     if (result === null) return;
     const request = cluster.store.getState().frame.requests.find(({ id }) => id === result.request);
     if (request?.status !== 'refused') onClose();
-    const answer = await waitForReply(cluster, result);
+    const answer = await waitForRequestReply(cluster, result);
     if (answer?.status !== 'refused') return;
     // An immediate refusal is shown in the dialog. A later one, such as for a node that never caught up, becomes a notice,
     // because the dialog has closed.
@@ -120,7 +120,7 @@ export function MembersDialog({ onClose }: { onClose: () => void }) {
 
 /** Previews a membership change: a summary, and the majorities needed at each step. */
 function PlanView({ plan, option }: { plan: ConfigChangePlan; option: RaftOptions['membership'] }) {
-  const words = useOnDemandWords().members;
+  const words = useLazyDialogWords().members;
   const { kind, steps } = plan;
   return (
     <section className={styles.plan} aria-label={words.willHappen} aria-live="polite" data-kind={kind}>

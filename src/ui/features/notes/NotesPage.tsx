@@ -6,10 +6,10 @@ import type { PresenterWords } from '../../../i18n/catalogue.ts';
 import { Button, Kbd } from '../../components/Button.tsx';
 import { loadWords } from '../../state/language.tsx';
 import {
-  type ExpectedAnswer,
+  type AnticipatedStudentAnswer,
   type SpeakerNotesContent,
-  openNotesEndpoint,
-  type MessageToNotes,
+  openNotesWindowChannel,
+  type MessageToNotesWindow,
 } from '../../state/presenting/notesChannel.ts';
 import styles from './NotesPage.module.css';
 
@@ -20,11 +20,11 @@ type TeacherWords = PresenterWords['teacher'];
  * the presentation window.
  */
 function NotesPage({ id, words }: { id: string; words: TeacherWords }) {
-  const [message, setMessage] = useState<MessageToNotes | null>(null);
-  const [line, setLine] = useState<ReturnType<typeof openNotesEndpoint> | null>(null);
+  const [message, setMessage] = useState<MessageToNotesWindow | null>(null);
+  const [line, setLine] = useState<ReturnType<typeof openNotesWindowChannel> | null>(null);
   const lost = usePresentationClosed(message);
   useEffect(() => {
-    const end = openNotesEndpoint(id, setMessage);
+    const end = openNotesWindowChannel(id, setMessage);
     setLine(end);
     const stop = new AbortController();
     window.addEventListener('keydown', (event) => onKey(event, end.press), { signal: stop.signal });
@@ -108,7 +108,7 @@ function SpeakerNotes({ notes: { title, say, advice, answers, votes }, words }: 
   );
 }
 
-function Answer({ answer: { mark, text, heard, right }, words }: { answer: ExpectedAnswer; words: TeacherWords }) {
+function Answer({ answer: { mark, text, heard, right }, words }: { answer: AnticipatedStudentAnswer; words: TeacherWords }) {
   return (
     <tr data-right={right || undefined}>
       <th scope="row">{words.answer(mark, right)}</th>
@@ -156,7 +156,7 @@ function useNow(): number {
 }
 
 /** Polls whether the presentation window has closed, since it can do so without sending a message. */
-function usePresentationClosed(message: MessageToNotes | null): boolean {
+function usePresentationClosed(message: MessageToNotesWindow | null): boolean {
   const [lost, setLost] = useState(false);
   useEffect(() => {
     const timer = setInterval(() => setLost((window.opener as Window | null)?.closed === true), 1000);

@@ -11,7 +11,7 @@ import { TopBarPopover } from '../../components/AnchoredPopover.tsx';
 import { Button } from '../../components/Button.tsx';
 import { IconButton, SegmentedControl } from '../../components/Controls.tsx';
 import { ChoiceField, FieldNote, NumberField, ClusterOptionField, RangeField, Switch } from '../../components/Field.tsx';
-import { pageTranslation, useOnDemandWords, useWords } from '../../state/language.tsx';
+import { translateToPageLanguage, useLazyDialogWords, useWords } from '../../state/language.tsx';
 import { useCluster, usePage } from '../../state/PageProvider.tsx';
 import { layoutStore } from '../../state/layoutStore.ts';
 import { showTab } from '../../state/uiStore.ts';
@@ -41,7 +41,7 @@ function randomSeed(): string {
 }
 
 function SeedPart({ form, checked, change }: RunFormSectionProps) {
-  const { fields, anotherSeed } = useOnDemandWords().run;
+  const { fields, anotherSeed } = useLazyDialogWords().run;
   return (
     <section className={styles.part}>
       <NumberField
@@ -62,7 +62,7 @@ function SeedPart({ form, checked, change }: RunFormSectionProps) {
 /** Renders the timing presets and the individual timing fields. */
 function TimingPart({ form, checked, change }: RunFormSectionProps) {
   const preset = findMatchingTimingPreset(form);
-  const { run: words } = useOnDemandWords();
+  const { run: words } = useLazyDialogWords();
   const names = [...timingPresets.map(({ name }) => name), 'custom'] as const;
   const shown = preset?.name ?? 'custom';
   return (
@@ -109,7 +109,7 @@ function TimingPart({ form, checked, change }: RunFormSectionProps) {
 
 /** Renders the fields for message loss, duplication and reordering. */
 function NetworkPart({ form, checked, change }: RunFormSectionProps) {
-  const { run: words } = useOnDemandWords();
+  const { run: words } = useLazyDialogWords();
   return (
     <section className={styles.part}>
       <h3>{words.network}</h3>
@@ -139,7 +139,7 @@ function NetworkPart({ form, checked, change }: RunFormSectionProps) {
 
 /** Renders a switch for each known bug. The section starts collapsed unless a bug is enabled. */
 function BugsPart({ form, change }: RunFormSectionProps) {
-  const { bugs: words } = useOnDemandWords().run;
+  const { bugs: words } = useLazyDialogWords().run;
   const { bugs } = form;
   const [open] = useState(bugs.length > 0);
   return (
@@ -155,7 +155,7 @@ function BugsPart({ form, change }: RunFormSectionProps) {
             <Switch
               key={name}
               label={`${number} ${name}`}
-              detail={words.detail(pageTranslation(does), breaks)}
+              detail={words.detail(translateToPageLanguage(does), breaks)}
               checked={bugs.includes(name)}
               onChange={(on) => change({ bugs: on ? [...bugs, name] : bugs.filter((each) => each !== name) })}
             />
@@ -168,7 +168,7 @@ function BugsPart({ form, change }: RunFormSectionProps) {
 
 /** Renders the fields for Raft's options and limits. */
 function RaftPart({ form, checked, change }: RunFormSectionProps) {
-  const { run: words } = useOnDemandWords();
+  const { run: words } = useLazyDialogWords();
   return (
     <section className={styles.part}>
       <h3>{words.raft}</h3>
@@ -200,7 +200,7 @@ export function NewRunDialog({ onClose, basis }: { onClose: () => void; basis?: 
   const page = usePage();
   const cluster = useCluster();
   const words = useWords();
-  const asked = useOnDemandWords();
+  const asked = useLazyDialogWords();
   const { run } = asked;
   const { newRun } = words.moments;
   const previousForm = basis === undefined ? lastForm : null;

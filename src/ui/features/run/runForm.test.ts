@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { firstVisitSetup } from '../../../session/page/initialRun.ts';
 import { defaultRaftOptions } from '../../../trace/run.ts';
 import { englishWords } from '../../../i18n/en/en.ts';
-import { optionsToDraft } from '../../state/formDrafts.ts';
+import { raftOptionsToDraft } from '../../state/formDrafts.ts';
 import { initialRunForm, setupToRunForm, findMatchingTimingPreset, timingPresets, type RunForm, validateRunForm } from './runForm.ts';
 
 const ms = (low: number, high: number) => ({ low: String(low), high: String(high) });
@@ -16,7 +16,7 @@ const good: RunForm = {
   loss: '0',
   duplicate: '2.5',
   reorder: true,
-  options: optionsToDraft({ ...defaultRaftOptions, fastBacktracking: false, maxInflightAppends: 4 }),
+  options: raftOptionsToDraft({ ...defaultRaftOptions, fastBacktracking: false, maxInflightAppends: 4 }),
   bugs: [],
 };
 const { forms, run: runWords } = englishWords;

@@ -5,23 +5,23 @@ import { firstVisitSetup } from '../../../session/page/initialRun.ts';
 import { emptyClusterSetup, type RunSetup } from '../../../trace/run.ts';
 import type { OnDemandWords, FirstWords } from '../../../i18n/catalogue.ts';
 import {
-  optionsToDraft,
+  raftOptionsToDraft,
   type FormFieldError as Remark,
   FormValidator,
   type NumberBounds,
-  type OptionsDraft,
-  type OptionKey,
-  draftToOptions,
-  type RangeInput,
+  type RaftOptionsDraft,
+  type EditableRaftOptionKey,
+  draftToRaftOptions,
+  type NumberRangeDraft,
   toRangeInput,
 } from '../../state/formDrafts.ts';
 
 /** The timing fields that a preset sets together, all in ms. */
 export interface TimingFields {
-  readonly election: RangeInput;
+  readonly election: NumberRangeDraft;
   readonly heartbeat: string;
-  readonly latency: RangeInput;
-  readonly fsync: RangeInput;
+  readonly latency: NumberRangeDraft;
+  readonly fsync: NumberRangeDraft;
 }
 
 /** The fields of the New run form as typed, before validation. */
@@ -34,12 +34,12 @@ export interface RunForm extends TimingFields {
   readonly duplicate: string;
   readonly reorder: boolean;
   /** The Raft options, as typed. */
-  readonly options: OptionsDraft;
+  readonly options: RaftOptionsDraft;
   /** The names of the enabled known bugs. */
   readonly bugs: readonly string[];
 }
 
-export type RunFormFieldName = Exclude<keyof RunForm, 'options' | 'bugs'> | OptionKey;
+export type RunFormFieldName = Exclude<keyof RunForm, 'options' | 'bugs'> | EditableRaftOptionKey;
 
 const percent = (probability: number): string => String(Math.round(probability * 10_000) / 100);
 
@@ -64,7 +64,7 @@ export function setupToRunForm({ seed, cluster, network, disk }: RunSetup): RunF
     loss: percent(network.loss),
     duplicate: percent(network.duplicate),
     reorder: network.reorder,
-    options: optionsToDraft(options),
+    options: raftOptionsToDraft(options),
     bugs: cluster.bugs,
   };
 }
@@ -146,7 +146,7 @@ export function validateRunForm(form: RunForm, words: FirstWords & OnDemandWords
   const fsync = remarks.range('fsync', fields.fsync.label, form.fsync, msFrom(0));
   const loss = remarks.number('loss', fields.loss.label, form.loss, percentBounds);
   const duplicate = remarks.number('duplicate', fields.duplicate.label, form.duplicate, percentBounds);
-  const options = draftToOptions(form.options, remarks, words.options);
+  const options = draftToRaftOptions(form.options, remarks, words.options);
   const { errors } = remarks;
   const warnings = warningsOf({ size, election, heartbeat, latency, fsync, loss }, words.run.warnings);
   if (errors.length > 0) return { setup: null, errors, warnings };

@@ -3,7 +3,7 @@
 import { useMemo, useState } from 'react';
 import { encode } from 'uqr';
 import { Dialog } from '../../components/Dialog.tsx';
-import { useOnDemandWords } from '../../state/language.tsx';
+import { useLazyDialogWords } from '../../state/language.tsx';
 import { layoutStore } from '../../state/layoutStore.ts';
 import styles from './QrCode.module.css';
 
@@ -14,7 +14,7 @@ const MARGIN = 48;
 
 /** Shows a link as a QR code, with a button that enlarges it to fill the page, for example in a lecture room. */
 export function QrCode({ link }: { link: string }) {
-  const { code: words, length } = useOnDemandWords().share;
+  const { code: words, length } = useLazyDialogWords().share;
   const [large, setLarge] = useState(false);
   const code = useMemo(() => (link.length > MAX_QR_BYTES ? null : encodeQrCode(link)), [link]);
   if (code === null) return <p className={styles.none}>{length.noCode(link.length)}</p>;

@@ -12,10 +12,10 @@ import { Button } from '../../components/Button.tsx';
 import { Dialog, type DialogCoveredArea } from '../../components/Dialog.tsx';
 import { LazyBoundary } from '../../components/lazyComponent.tsx';
 import { LinkField, useCopyToClipboard } from '../../components/LinkField.tsx';
-import { addressBar } from '../../state/address/runHistory.ts';
-import { shareHashOf, type ShareLinkOptions, currentShortAddress } from '../../state/address/shareLinks.ts';
+import { browserHistoryWriter } from '../../state/address/runHistory.ts';
+import { shareUrlHashOf, type ShareLinkOptions, currentShortUrlHash } from '../../state/address/shareLinks.ts';
 import { buildEmbedSnippet, type EmbedPanel, embedPanels, defaultEmbedOptions } from '../../state/embed/embedOptions.ts';
-import { useOnDemandWords, useWords } from '../../state/language.tsx';
+import { useLazyDialogWords, useWords } from '../../state/language.tsx';
 import { useClusterState, usePage } from '../../state/PageProvider.tsx';
 import { layoutStore } from '../../state/layoutStore.ts';
 import { currentSidePanel } from '../../state/uiStore.ts';
@@ -32,7 +32,7 @@ const MAX_LINK_LENGTH = 2000;
  * none to leave out.
  */
 function LinkLengthMeter({ link, withoutBranches }: { link: string; withoutBranches: number | null }) {
-  const words = useOnDemandWords().share.length;
+  const words = useLazyDialogWords().share.length;
   const long = link.length > MAX_LINK_LENGTH;
   const said = long ? words.tooLong : link.length <= MAX_QR_BYTES ? words.fits : null;
   return (
@@ -50,7 +50,7 @@ function LinkLengthMeter({ link, withoutBranches }: { link: string; withoutBranc
 /** Shows the HTML that embeds this run in another page, and lets the user choose its panels. */
 function EmbedSnippet({ link }: { link: string }) {
   const { app } = useWords();
-  const words = useOnDemandWords().embed;
+  const words = useLazyDialogWords().embed;
   const title = useClusterState((state) => state.title) ?? app.name;
   const [panels, setPanels] = useState(defaultEmbedOptions.panels);
   const field = useRef<HTMLTextAreaElement>(null);
@@ -113,7 +113,7 @@ interface LinkPartsTableProps {
 function LinkPartsTable({ held, onChange, named, lengthOf }: LinkPartsTableProps) {
   const page = usePage();
   const words = useWords();
-  const { share } = useOnDemandWords();
+  const { share } = useLazyDialogWords();
   const { frame } = page.first.store.getState();
   const contents = describeLinkParts(page, words, share);
   const rows = order.filter((part) => part !== 'branches' || frame.branches.length > 1);
@@ -195,7 +195,7 @@ function describeLinkParts(
   const panel = Object.entries(app.panels).find(([id]) => id === currentSidePanel())?.[1].label ?? null;
   return {
     run:
-      currentShortAddress(page) !== null && title !== null
+      currentShortUrlHash(page) !== null && title !== null
         ? words.offered(title)
         : words.run(setup.seed, setup.cluster.nodes.length, commandCount),
     branches: words.branches(frame.branches, frame.branch),
@@ -234,16 +234,16 @@ function rightColumnBounds(): DialogCoveredArea | null {
 /** Shares the current run as a link. The dialog covers the right column, so that the stage stays visible. */
 export function ShareDialog({ onClose, pictured }: { onClose: () => void; pictured: ExportableViews }) {
   const page = usePage();
-  const { share: words } = useOnDemandWords();
+  const { share: words } = useLazyDialogWords();
   const [bounds] = useState(rightColumnBounds);
-  const [held, setHeld] = useState<ShareLinkOptions>(() => ({ branches: true, moment: true, view: currentShortAddress(page) === null }));
+  const [held, setHeld] = useState<ShareLinkOptions>(() => ({ branches: true, moment: true, view: currentShortUrlHash(page) === null }));
   const linkOf = useMemo(() => {
     const [base = ''] = location.href.split('#');
-    return (parts: ShareLinkOptions): string => base + shareHashOf(page, parts);
+    return (parts: ShareLinkOptions): string => base + shareUrlHashOf(page, parts);
   }, [page]);
   const link = linkOf(held);
   // Put the link in the address bar, so that it can be copied from there too.
-  useEffect(() => addressBar.replaceHash(new URL(link).hash), [link]);
+  useEffect(() => browserHistoryWriter.replaceHash(new URL(link).hash), [link]);
   const several = page.first.store.getState().frame.branches.length > 1;
   return (
     <Dialog title={words.title} detail={words.detail} onClose={onClose} {...(bounds === null ? {} : { over: bounds })}>

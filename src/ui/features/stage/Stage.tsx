@@ -17,10 +17,10 @@ import { animationFrameLoop } from '../../../session/page/frameLoop.ts';
 import type { Envelope, TraceEvent } from '../../../trace/event.ts';
 import { LazyBoundary, lazyComponent } from '../../components/lazyComponent.tsx';
 import { ContextMenu } from '../../components/Menu.tsx';
-import { useIsCalmPage, useIsCalmPartShown } from '../../state/calmParts.ts';
-import { focusWithoutRing, reachedByKeyboard } from '../../state/focus.ts';
+import { useIsCalmPage, useLayoutSectionShown } from '../../state/calmParts.ts';
+import { focusWithoutRing, wasFocusedByKeyboard } from '../../state/focus.ts';
 import { useWords } from '../../state/language.tsx';
-import { useClockAnimation, useAnimationGate } from '../../state/motion.ts';
+import { useClockAnimation, useLogAnimationGate } from '../../state/motion.ts';
 import { useClusterState, usePageState } from '../../state/PageProvider.tsx';
 import { useLessonAnnotations } from '../../state/highlights.ts';
 import { useReducedMotion, useLayoutState } from '../../state/layoutStore.ts';
@@ -100,7 +100,7 @@ export function Stage({ widthPx, heightPx }: { widthPx: number; heightPx: number
   const speed = usePageState((state) => state.speed);
   const marks = useLessonAnnotations();
   const reducedMotion = useReducedMotion();
-  const gate = useAnimationGate(frame);
+  const gate = useLogAnimationGate(frame);
   const { menu, openMenu, closeMenu } = useStageMenu();
   const svg = useRef<SVGSVGElement>(null);
 
@@ -226,7 +226,7 @@ export function Stage({ widthPx, heightPx }: { widthPx: number; heightPx: number
  */
 function useShowsMiniLogs(): boolean {
   const closed = useLayoutState((state) => state.calmLogs === false);
-  const shown = useIsCalmPartShown('logs');
+  const shown = useLayoutSectionShown('logs');
   const inStory = useClusterState((state) => state.story !== null);
   const other = useUiState(({ tabs }) => (tabs.right ?? 'logs') !== 'logs');
   return !useIsCalmPage() || (shown ? inStory && other : closed || inStory);
@@ -284,7 +284,7 @@ const FOCUS_STEPS: Readonly<Record<string, number>> = { ArrowRight: 1, ArrowDown
 function createKeyHandler(press: (target: StagePointerTarget, client: Point, alt: boolean) => void) {
   return (event: KeyboardEvent<SVGSVGElement>) => {
     const mark = event.target;
-    if (!(mark instanceof SVGElement) || !mark.matches('[data-focus]') || !reachedByKeyboard(mark)) return;
+    if (!(mark instanceof SVGElement) || !mark.matches('[data-focus]') || !wasFocusedByKeyboard(mark)) return;
     if (event.ctrlKey || event.metaKey || event.shiftKey) return;
     if (event.key === 'Enter' || event.key === ' ') {
       press(stagePointerTargetOf(mark), elementCenter(mark), event.altKey);

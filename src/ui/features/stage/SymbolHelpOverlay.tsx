@@ -8,7 +8,7 @@ import { runAfterNextPaint } from '../../../session/page/frameLoop.ts';
 import type { OnDemandWords } from '../../../i18n/catalogue.ts';
 import { Button, Kbd } from '../../components/Button.tsx';
 import { preventAutoFocus } from '../../state/focus.ts';
-import { useOnDemandWords } from '../../state/language.tsx';
+import { useLazyDialogWords } from '../../state/language.tsx';
 import { pointerPositionIn } from '../../state/highlights.ts';
 import { openDialog } from '../../state/uiStore.ts';
 import { useClusterState, usePageState } from '../../state/PageProvider.tsx';
@@ -39,7 +39,7 @@ const marks: readonly (readonly [HelpSymbol, selector: string, across: number])[
 const MAX_CALLOUTS = 8;
 
 export function SymbolHelpOverlay({ onClose }: { onClose: () => void }) {
-  const { help } = useOnDemandWords();
+  const { help } = useLazyDialogWords();
   const [sheet, setSheet] = useState<HTMLElement | null>(null);
   const callouts = useCallouts(sheet);
   const showKeys = () => openDialog('help');

@@ -9,7 +9,7 @@ import { showClientHistory } from '../../state/clusterActions.ts';
 import { useWords } from '../../state/language.tsx';
 import { useCluster, usePage } from '../../state/PageProvider.tsx';
 import { pointerPositionIn } from '../../state/highlights.ts';
-import { skipToOutcome } from '../../state/storyNavigation.ts';
+import { skipToLessonOutcome } from '../../state/storyNavigation.ts';
 import { bothDirections, linksCrossedBy, type CutState, type NodePair } from '../../viz/cutLines.ts';
 import { findNearestWithin, type Point } from '../../viz/geometry.ts';
 import type { StageGeometry } from '../../viz/ring.ts';
@@ -88,7 +88,7 @@ export function useStageGestureHandlers(scene: StageGestureContext): StageGestur
       return envelope === undefined || linkTrack === null ? null : { envelope, track: linkTrack.track };
     },
     onClick: (target, at, alt) => {
-      if (!skipToOutcome(page)) handleClick(cluster, target, alt, scene, () => menu(target, at));
+      if (!skipToLessonOutcome(page)) handleClick(cluster, target, alt, scene, () => menu(target, at));
     },
     onContextMenu: menu,
     onCutDrawn: slice,

@@ -10,7 +10,7 @@ import { LoadingFallback, lazyComponent } from '../../components/lazyComponent.t
 import { useWords } from '../../state/language.tsx';
 import { openBuiltInRun } from '../../state/builtInRuns.ts';
 import { useClusterState, usePage, usePageState } from '../../state/PageProvider.tsx';
-import { dismissInvitation, statusLineKindOf, type StatusLineKind, useStatusLine } from '../../state/statusLineStore.ts';
+import { dismissFirstVisitInvitation, statusLineKindOf, type StatusLineKind, useStatusLine } from '../../state/statusLineStore.ts';
 import { diamondPath } from '../../viz/glyphPaths.ts';
 import styles from './StatusLine.module.css';
 
@@ -21,12 +21,12 @@ const invitationChoices: readonly InvitationChoice[] = ['election', 'oldLeader',
 
 async function startWith(page: PageController, words: FirstWords, way: InvitationChoice): Promise<void> {
   if (way === 'oldLeader') {
-    dismissInvitation();
+    dismissFirstVisitInvitation();
     await openBuiltInRun(page, words, { scenario: 'old-leader-returns' });
     return;
   }
   await ensureFreshRun(page);
-  dismissInvitation();
+  dismissFirstVisitInvitation();
   // For "break it", skip ahead to the first election, because there is nothing to break without a leader.
   if (way === 'election' || (await page.stepTo('election'))) page.play();
 }
@@ -60,7 +60,7 @@ export function FirstVisitInvitation() {
           </button>
         );
       })}
-      <IconButton label={words.putAway} className={styles.away} onClick={() => dismissInvitation()}>
+      <IconButton label={words.putAway} className={styles.away} onClick={() => dismissFirstVisitInvitation()}>
         <X size={16} />
       </IconButton>
     </section>
@@ -168,6 +168,6 @@ function useDismissInvitation(): void {
   const playing = usePageState((state) => state.playing);
   const begun = useClusterState(({ story, frame }) => story !== null || frame.eventCount > 0);
   useEffect(() => {
-    if (playing || begun) dismissInvitation();
+    if (playing || begun) dismissFirstVisitInvitation();
   }, [playing, begun]);
 }

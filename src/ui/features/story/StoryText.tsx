@@ -22,13 +22,13 @@ import { Button, Kbd } from '../../components/Button.tsx';
 import { PaperSectionTag } from '../../components/InlineMarks.tsx';
 import { RichTextView } from '../../components/RichTextView.tsx';
 import { useIsCalmPage } from '../../state/calmParts.ts';
-import { pageTranslation, useAllWords } from '../../state/language.tsx';
+import { translateToPageLanguage, useAllWords } from '../../state/language.tsx';
 import { openBuiltInRun, rerunWithoutBugs } from '../../state/builtInRuns.ts';
 import { useClusterState, usePage, usePageState } from '../../state/PageProvider.tsx';
 import { useHighlightOnHover } from '../../state/highlights.ts';
 import {
   goToStoryMoment,
-  isEndingOpen,
+  isStoryEndingShown,
   isAtLastStoryStop,
   goToNextChapter,
   goToPreviousChapter,
@@ -149,7 +149,7 @@ export function useStory(): OpenStoryState | null {
   const toldOut = useClusterState(isAtLastStoryStop);
   const asked = useStore(storyRailStore, ({ ending }) => ending === story);
   if (story === null || place === null) return null;
-  const ended = isEndingOpen(place, toldOut, asked);
+  const ended = isStoryEndingShown(place, toldOut, asked);
   return { story, rows, place, next, reachedLastStop: toldOut, ended, open: place.is === 'in' && !ended ? place.row : null };
 }
 
@@ -272,7 +272,7 @@ export function StoryHead({ view, titled = true }: { view: OpenStoryState; title
       {titled && <h2 className={styles.title}>{story.name ?? words.untitled}</h2>}
       {!calm && <StoryProgress view={view} />}
       {intro && story.description !== null && <p className={styles.intro}>{story.description}</p>}
-      {bug !== null && rule !== null && intro && <PaperRule rule={pageTranslation(rule.sentence)} seenIn={bug.seenIn} />}
+      {bug !== null && rule !== null && intro && <PaperRule rule={translateToPageLanguage(rule.sentence)} seenIn={bug.seenIn} />}
     </div>
   );
 }

@@ -13,7 +13,7 @@ import { TimelineLegend, MessageFilterControl } from '../../components/TimelineL
 import { NodeName, RoleIcon } from '../../components/InlineMarks.tsx';
 import { useAllWords } from '../../state/language.tsx';
 import { useCluster, useClusterState, usePage, usePageState } from '../../state/PageProvider.tsx';
-import { timelineOf, useFrameIgnoringTimers } from '../../state/timelineStore.ts';
+import { timelineOf, useFrameIgnoringHeartbeats } from '../../state/timelineStore.ts';
 import { useElementSize } from '../../state/useElementSize.ts';
 import type { CanvasPalette, DrawingContext } from '../../viz/canvasPalette.ts';
 import { type LaneLayout, layoutLanes } from '../../viz/lanePainting.ts';
@@ -27,7 +27,7 @@ import styles from './Timeline.module.css';
 function LaneLabels({ layout }: { layout: LaneLayout }) {
   const cluster = useCluster();
   const words = useAllWords().timeline;
-  const frame = useFrameIgnoringTimers();
+  const frame = useFrameIgnoringHeartbeats();
   const selected = useClusterState(({ selection }) => (selection?.kind === 'node' || selection?.kind === 'entry' ? selection.node : null));
   // Narrow lanes have space only for the names, and very narrow ones only for some of the names.
   const tight = layout.pitch < 13;

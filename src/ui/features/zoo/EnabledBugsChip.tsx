@@ -7,7 +7,7 @@ import { Button } from '../../components/Button.tsx';
 import { Popover } from '../../components/Menu.tsx';
 import { PaperSectionTag } from '../../components/InlineMarks.tsx';
 import { useCluster, useClusterState, usePage, usePageState } from '../../state/PageProvider.tsx';
-import { pageTranslation, useWords } from '../../state/language.tsx';
+import { translateToPageLanguage, useWords } from '../../state/language.tsx';
 import { compareWithoutBugs, rerunWithoutBugs } from '../../state/builtInRuns.ts';
 import { showTab } from '../../state/uiStore.ts';
 import styles from './EnabledBugsChip.module.css';
@@ -73,11 +73,11 @@ function BugDescription({ bug: { number, does, breaks, seenIn, rule } }: { bug: 
     <section className={styles.about}>
       <h2>
         <span className={styles.number}>{number}</span>
-        {words.node(pageTranslation(does))}
+        {words.node(translateToPageLanguage(does))}
       </h2>
       {paper !== null && (
         <p className={styles.rule}>
-          {words.rule(pageTranslation(paper.sentence))} <PaperSectionTag sections={[paper.section]} />
+          {words.rule(translateToPageLanguage(paper.sentence))} <PaperSectionTag sections={[paper.section]} />
         </p>
       )}
       <p>{words.breaksSentence(breaks)}</p>

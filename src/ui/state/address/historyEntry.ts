@@ -10,23 +10,23 @@ const overlayPageNames = ['library', 'course', 'foreign', 'homework', 'numbers']
 
 export type OverlayPageName = (typeof overlayPageNames)[number];
 /** The screen that the page shows: the run, the run in presentation mode (`room`), or an overlay page. */
-export type ScreenName = 'run' | 'room' | OverlayPageName;
+export type AppScreenName = 'run' | 'room' | OverlayPageName;
 
 const screenNames: readonly unknown[] = ['run', 'room', ...overlayPageNames];
 
-export interface HistoryEntry {
+export interface BrowserHistoryEntry {
   /** An id that is shared by all history entries of the same run. */
   readonly run: string;
-  readonly shows: ScreenName;
+  readonly shows: AppScreenName;
   /** How many entries back the same run was shown on its own. 0 if there is no such entry to go back to. */
   readonly above: number;
 }
 
 /** Parses `history.state`. Returns null if this page didn't write it. */
-export function parseHistoryEntry(state: unknown): HistoryEntry | null {
+export function parseHistoryEntry(state: unknown): BrowserHistoryEntry | null {
   if (typeof state !== 'object' || state === null) return null;
   // Entries from earlier versions have only `run`.
-  const { run, shows = 'run', above = 0 } = state as Partial<HistoryEntry>;
+  const { run, shows = 'run', above = 0 } = state as Partial<BrowserHistoryEntry>;
   return typeof run === 'string' && screenNames.includes(shows) && Number.isInteger(above) ? { run, shows, above } : null;
 }
 

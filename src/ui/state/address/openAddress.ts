@@ -14,7 +14,7 @@ import type { OnDemandWords } from '../../../i18n/catalogue.ts';
 import { loadWords } from '../language.tsx';
 import { builtInRunKey, parseBuiltInRunKey, type BuiltInRunId, openBuiltInRun } from '../builtInRuns.ts';
 import { showTab } from '../uiStore.ts';
-import { parseShortAddress, currentShortAddress } from './shareLinks.ts';
+import { parseShortUrlHash, currentShortUrlHash } from './shareLinks.ts';
 
 /**
  * Opens what `hash` names and returns whether that succeeded. On failure the current run stays open, and a notice explains why,
@@ -22,14 +22,14 @@ import { parseShortAddress, currentShortAddress } from './shareLinks.ts';
  */
 export async function openUrlHash(page: PageController, hash: string): Promise<boolean> {
   const kind = linkKindOf(hash);
-  if (kind === 'q' || /^#ask(=|$)/.test(hash)) return (await import('../experiments/experimentStore.ts')).openExperimentHash(page, hash);
+  if (kind === 'q' || /^#ask(=|$)/.test(hash)) return (await import('../experiments/experimentStore.ts')).openExperimentFromUrl(page, hash);
   if (kind !== null && kind !== 'r') return (await import('../homework/openHomework.ts')).openHomeworkLink(page, hash);
   if (isLinkHash(hash)) return openLink(page, hash);
   const [, talk] = /^#talk=(\d{1,3})$/.exec(hash) ?? [];
   if (talk !== undefined) return (await import('../presenting/presentation.ts')).openLectureByLength(page, talk);
   const [write, place] = /^#write(?:=(.+))?$/.exec(hash) ?? [];
   if (write !== undefined) return (await import('../editor/openEditor.ts')).openEditorAt(page, place ?? null);
-  const named = parseShortAddress(hash);
+  const named = parseShortUrlHash(hash);
   if (named === null) return false;
   return 'lesson' in named.offered ? openStep(page, named.offered.lesson, named.at) : openRun(page, named.offered, named.at);
 }
@@ -58,7 +58,7 @@ async function openRun(page: PageController, runId: BuiltInRunId, at: string | n
 
 /** Returns true if this built-in run is already open and unchanged, so that seeking is enough. */
 function isAlreadyOpen(page: PageController, runId: BuiltInRunId): boolean {
-  const shown = currentShortAddress(page)?.offered;
+  const shown = currentShortUrlHash(page)?.offered;
   return (
     shown !== undefined &&
     !('lesson' in shown) &&

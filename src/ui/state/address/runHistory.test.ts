@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { AddressBar, MAX_HISTORY_WRITES, HISTORY_RATE_WINDOW_MS } from './runHistory.ts';
-import type { HistoryEntry } from './historyEntry.ts';
+import { RateLimitedHistoryWriter, MAX_HISTORY_WRITES, HISTORY_RATE_WINDOW_MS } from './runHistory.ts';
+import type { BrowserHistoryEntry } from './historyEntry.ts';
 
 /** As WebKit counts them. */
 const WEBKIT_MOST = 100;
@@ -8,9 +8,9 @@ const WEBKIT_MOST = 100;
 /** Addresses of the browser's history, and when each change was made. */
 let entries: string[];
 let changes: number[];
-let bar: AddressBar;
+let bar: RateLimitedHistoryWriter;
 
-const entry: HistoryEntry = { run: 'a', shows: 'run', above: 0 };
+const entry: BrowserHistoryEntry = { run: 'a', shows: 'run', above: 0 };
 
 function changed(): void {
   changes.push(performance.now());
@@ -22,7 +22,7 @@ beforeEach(() => {
   vi.useFakeTimers();
   entries = ['/'];
   changes = [];
-  bar = new AddressBar();
+  bar = new RateLimitedHistoryWriter();
   vi.stubGlobal('location', { pathname: '/', search: '' });
   vi.stubGlobal('history', {
     state: entry,

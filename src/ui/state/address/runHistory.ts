@@ -14,7 +14,7 @@ import { type RunWithViewSettings, openRunWithView, captureRunWithView } from '.
 import { loadWords } from '../language.tsx';
 import { setPresenting, layoutStore } from '../layoutStore.ts';
 import { openDialog, showOverlayPage, uiStore } from '../uiStore.ts';
-import { parseHistoryEntry, type HistoryEntry, type ScreenName } from './historyEntry.ts';
+import { parseHistoryEntry, type BrowserHistoryEntry, type AppScreenName } from './historyEntry.ts';
 import { openUrlHash } from './openAddress.ts';
 import { addressBarHash } from './shareLinks.ts';
 
@@ -22,12 +22,12 @@ import { addressBarHash } from './shareLinks.ts';
 const MAX_CACHED_RUNS = 20;
 
 /** Keeps the browser's history and the open run in step, in both directions. */
-export class RunHistory {
+export class BrowserHistorySync {
   readonly #page: PageController;
   /** The runs that the user has left, by their id in the history. The most recent comes last. */
   readonly #cachedRuns = new Map<string, RunWithViewSettings>();
   /** The current history entry. `#hash` is its URL from the `#` on. */
-  #entry: HistoryEntry;
+  #entry: BrowserHistoryEntry;
   #hash = '';
   #runs = 0;
   /** True while Back or Forward is being handled. The run being opened then already has an entry. */
@@ -55,14 +55,14 @@ export class RunHistory {
     page.store.subscribe(follow);
     watchScreen(() => this.#onScreenChanged());
     window.addEventListener('popstate', ({ state }) => {
-      addressBar.discardPending();
+      browserHistoryWriter.discardPending();
       this.#navigation = this.#navigation.then(() => this.#moveTo(parseHistoryEntry(state)));
     });
     if (missed || this.#entry.shows === 'foreign') this.#navigation = this.#moveTo(there);
     else this.#onScreenChanged();
   }
 
-  #newRun(shows: ScreenName = 'run'): HistoryEntry {
+  #newRun(shows: AppScreenName = 'run'): BrowserHistoryEntry {
     this.#runs += 1;
     return { run: `${Date.now().toString(36)}.${this.#runs}`, shows, above: 0 };
   }
@@ -99,7 +99,7 @@ export class RunHistory {
     const shows = currentScreen();
     this.#entry = this.#newRun(shows === 'room' || uiStore.getState().showsRunBeside ? shows : 'run');
     this.#hash = addressBarHash(this.#page) ?? '';
-    addressBar.push(this.#entry, this.#hash);
+    browserHistoryWriter.push(this.#entry, this.#hash);
   }
 
   /** Updates the history after an overlay page or a presentation has opened or closed. */
@@ -111,16 +111,16 @@ export class RunHistory {
     if (shows !== 'run') {
       this.#returning = false;
       this.#entry = { run, shows, above: before !== 'run' && above === 0 ? 0 : above + 1 };
-      addressBar.push(this.#entry, addressBar.hash);
+      browserHistoryWriter.push(this.#entry, browserHistoryWriter.hash);
     } else if (before === 'numbers' && (above === 0 || (this.#showsTrial && this.#page.store.getState().second !== null))) {
       // The experiment keeps its entry and URL, and the displayed run gets an entry of its own.
       this.#showsTrial = false;
       this.#entry = this.#newRun();
       this.#hash = addressBarHash(this.#page) ?? '';
-      addressBar.push(this.#entry, this.#hash);
+      browserHistoryWriter.push(this.#entry, this.#hash);
     } else if (above === 0) {
       this.#entry = { run, shows, above };
-      this.#write(addressBar.hash);
+      this.#write(browserHistoryWriter.hash);
     } else if (!this.#returning) {
       this.#returning = true;
       history.go(-above);
@@ -132,16 +132,16 @@ export class RunHistory {
     if (this.#isNavigating || this.#changing || this.#page.store.getState().playing || this.#page.first.store.getState().story === null)
       return;
     const address = currentHash(this.#page);
-    if (address !== null && address !== addressBar.hash) this.#write(address);
+    if (address !== null && address !== browserHistoryWriter.hash) this.#write(address);
   }
 
   #write(hash: string): void {
     this.#hash = hash;
-    addressBar.replace(this.#entry, hash);
+    browserHistoryWriter.replace(this.#entry, hash);
   }
 
   /** Handles Back, Forward or an edited URL. `entry` is null for a URL that the user typed or clicked. */
-  async #moveTo(entry: HistoryEntry | null): Promise<void> {
+  async #moveTo(entry: BrowserHistoryEntry | null): Promise<void> {
     const there = parseHistoryEntry(history.state);
     // The user has navigated again in the meantime.
     if (entry?.run !== there?.run || entry?.shows !== there?.shows) return;
@@ -160,7 +160,7 @@ export class RunHistory {
     this.#write(isOpen ? hash : this.#hash);
   }
 
-  async #show({ shows }: HistoryEntry): Promise<void> {
+  async #show({ shows }: BrowserHistoryEntry): Promise<void> {
     // After a reload, imported logs must be read again first.
     const isThere =
       shows !== 'foreign' ||
@@ -170,12 +170,12 @@ export class RunHistory {
     showScreen(isThere ? shows : 'run');
   }
 
-  async #changeRun(entry: HistoryEntry | null, hash: string): Promise<boolean> {
+  async #changeRun(entry: BrowserHistoryEntry | null, hash: string): Promise<boolean> {
     this.#cacheCurrentRun();
     return runMarkingPageBusy(this.#page.store, () => this.#open(entry, hash)).catch(() => false);
   }
 
-  async #open(entry: HistoryEntry | null, hash: string): Promise<boolean> {
+  async #open(entry: BrowserHistoryEntry | null, hash: string): Promise<boolean> {
     const left = entry === null ? undefined : this.#cachedRuns.get(entry.run);
     if (left === undefined) {
       const isNamed = hash.length > 1;
@@ -205,11 +205,11 @@ function isSameRun(a: SavedRun | null, b: SavedRun | null): boolean {
 }
 
 /** Returns the name of the current screen. */
-function currentScreen(): ScreenName {
+function currentScreen(): AppScreenName {
   return uiStore.getState().overlayPage ?? (layoutStore.getState().presenting ? 'room' : 'run');
 }
 
-function showScreen(shows: ScreenName): void {
+function showScreen(shows: AppScreenName): void {
   if (shows === currentScreen()) return;
   setPresenting(shows === 'room');
   showOverlayPage(shows === 'room' || shows === 'run' ? null : shows);
@@ -228,7 +228,7 @@ export const HISTORY_RATE_WINDOW_MS = 10_000;
 export const MAX_HISTORY_WRITES = 80;
 
 interface Change {
-  readonly entry: HistoryEntry | null;
+  readonly entry: BrowserHistoryEntry | null;
   /** The URL from the `#` on. */
   readonly hash: string;
   /** True to push a new entry, false to replace the current one. */
@@ -239,7 +239,7 @@ interface Change {
  * Makes all of the page's writes to the browser's history, with a rate limit. A change over the limit is delayed, and a later
  * change replaces it.
  */
-export class AddressBar {
+export class RateLimitedHistoryWriter {
   /** The times of the recent writes, oldest first. */
   readonly #writeTimes: number[] = [];
   #waiting: Change | null = null;
@@ -251,11 +251,11 @@ export class AddressBar {
   }
 
   /** Adds a history entry. Of several entries pushed while over the rate limit, only the last is written. */
-  push(entry: HistoryEntry, hash: string): void {
+  push(entry: BrowserHistoryEntry, hash: string): void {
     this.#change({ entry, hash, isNew: true });
   }
 
-  replace(entry: HistoryEntry | null, hash: string): void {
+  replace(entry: BrowserHistoryEntry | null, hash: string): void {
     this.#change({ entry, hash, isNew: this.#waiting?.isNew === true });
   }
 
@@ -292,4 +292,4 @@ export class AddressBar {
   }
 }
 
-export const addressBar = new AddressBar();
+export const browserHistoryWriter = new RateLimitedHistoryWriter();

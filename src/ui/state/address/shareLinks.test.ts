@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { formatShortAddress, parseShortAddress } from './shareLinks.ts';
+import { formatShortUrlHash, parseShortUrlHash } from './shareLinks.ts';
 
 it.each([
   ['#scenario=figure-7', { offered: { scenario: 'figure-7' }, at: null }],
@@ -8,10 +8,10 @@ it.each([
   ['#comparison=pre-vote', { offered: { comparison: 'pre-vote' }, at: null }],
   ['#lesson=figure-8&at=3', { offered: { lesson: 'figure-8' }, at: '3' }],
 ])('%s names what comes with the page', (address, named) => {
-  expect(parseShortAddress(address)).toEqual(named);
-  expect(formatShortAddress(named)).toBe(address);
+  expect(parseShortUrlHash(address)).toEqual(named);
+  expect(formatShortUrlHash(named)).toBe(address);
 });
 
 it.each(['', '#', '#scenario=', '#top', '#at=c', '#v1.r.AAAA'])('%j names none', (address) => {
-  expect(parseShortAddress(address)).toBeNull();
+  expect(parseShortUrlHash(address)).toBeNull();
 });

@@ -13,14 +13,14 @@ import { assertDefined } from '../../../base/assert.ts';
 import { singleBranch } from '../../../session/contract/singleBranch.ts';
 import { editorUrlHash, editorStore } from '../editor/editorStore.ts';
 import { parseBuiltInRunKey, type BuiltInRunId } from '../builtInRuns.ts';
-import { openBuiltInStoryKey } from '../storyNavigation.ts';
+import { currentStoryKey } from '../storyNavigation.ts';
 import { currentSidePanel } from '../uiStore.ts';
 
 /**
  * The contents of a short URL hash that names a built-in run or lesson, such as `#scenario=figure-8-overwritten&at=c` or
  * `#lesson=figure-8&at=3`.
  */
-export interface ShortAddress {
+export interface ShortUrlHash {
   readonly offered: BuiltInRunId | LessonRef;
   /** The position: a chapter's letter, an event number, a time such as `1.25s`, or a lesson step counted from 1. Null for the start. */
   readonly at: string | null;
@@ -32,13 +32,13 @@ export interface LessonRef {
 }
 
 /** Formats a short address as a URL hash, including the `#`. */
-export function formatShortAddress({ offered, at }: ShortAddress): string {
+export function formatShortUrlHash({ offered, at }: ShortUrlHash): string {
   const [[kind, name] = []] = Object.entries(offered);
   return `#${kind}=${name}${at === null ? '' : `&at=${at}`}`;
 }
 
 /** Parses a URL hash as a short address. Returns null if it isn't one. */
-export function parseShortAddress(hash: string): ShortAddress | null {
+export function parseShortUrlHash(hash: string): ShortUrlHash | null {
   const params = new URLSearchParams(hash.slice(1));
   const at = params.get('at');
   const [scenario, bug, comparison, lesson] = ['scenario', 'bug', 'comparison', 'lesson'].map((kind) => params.get(kind) ?? '');
@@ -56,7 +56,7 @@ export interface ShareLinkOptions {
 }
 
 /** Returns the address of the current lesson step. Null if no lesson is open, or the user has acted in the step or played past its end. */
-function currentStepAddress(page: PageController): ShortAddress | null {
+function currentStepAddress(page: PageController): ShortUrlHash | null {
   const { story, frame } = page.first.store.getState();
   if (story?.lesson === undefined || !isOnStoryBranch(story, frame) || isPastMoment(frame, story.end)) return null;
   return { offered: { lesson: story.lesson.id }, at: String(story.lesson.step + 1) };
@@ -66,10 +66,10 @@ function currentStepAddress(page: PageController): ShortAddress | null {
  * Returns the short address of the exact current moment. Null unless the run is an unchanged built-in run, or is at the start of
  * an unchanged lesson step.
  */
-export function currentShortAddress(page: PageController): ShortAddress | null {
+export function currentShortUrlHash(page: PageController): ShortUrlHash | null {
   const { story, frame } = page.first.store.getState();
   if (story?.lesson !== undefined) return frame.eventCount === story.lesson.begins.event ? currentStepAddress(page) : null;
-  const key = openBuiltInStoryKey({ story });
+  const key = currentStoryKey({ story });
   const offered = key === null ? null : parseBuiltInRunKey(key);
   if (offered === null || story === null || !isOnStoryBranch(story, frame) || isPastMoment(frame, story.end)) return null;
   const chapter = storyOutlineRows(story).find(
@@ -85,14 +85,14 @@ export function currentShortAddress(page: PageController): ShortAddress | null {
  */
 export function addressBarHash(page: PageController): string | null {
   const step = currentStepAddress(page);
-  if (step !== null) return formatShortAddress(step);
+  if (step !== null) return formatShortUrlHash(step);
   const { code } = page.first.store.getState().setup.cluster;
   if (code !== undefined) return editorStore.getState().open?.kept.isKnownSource(code.text) === true ? editorUrlHash() : null;
-  const named = currentShortAddress(page);
+  const named = currentShortUrlHash(page);
   const { story, frame } = page.first.store.getState();
   if (named === null || story === null) return null;
   const reached = storyOutlineRows(story).findLast((row) => row.kind === 'chapter' && hasReachedMoment(frame, row.at));
-  return formatShortAddress({ ...named, at: reached?.kind === 'chapter' ? reached.letter : null });
+  return formatShortUrlHash({ ...named, at: reached?.kind === 'chapter' ? reached.letter : null });
 }
 
 /** Returns the current position as an event number, or as a time if time has passed since that event. */
@@ -107,22 +107,22 @@ function timeText(time: VirtualMs): string {
 }
 
 /** Returns a URL hash for sharing the current run: a short one if that can express `parts`, or else the encoded run. */
-export function shareHashOf(page: PageController, parts: ShareLinkOptions): string {
-  const named = currentShortAddress(page);
+export function shareUrlHashOf(page: PageController, parts: ShareLinkOptions): string {
+  const named = currentShortUrlHash(page);
   const { branches } = page.first.store.getState().frame;
   if (named !== null && !parts.view && (!parts.branches || branches.length === 1)) {
-    return formatShortAddress(parts.moment ? named : { ...named, at: null });
+    return formatShortUrlHash(parts.moment ? named : { ...named, at: null });
   }
   return encodedRunHashOf(page, parts);
 }
 
 /** Returns a URL hash that always encodes the whole run, so that it opens the same even if the built-in runs change. */
 export function encodedRunHashOf(page: PageController, parts: ShareLinkOptions): string {
-  return writeRunLink(linkContentsOf(page, parts));
+  return writeRunLink(runLinkContentsOf(page, parts));
 }
 
 /** Collects the contents of a link to the current run, with the requested parts. */
-export function linkContentsOf(page: PageController, { branches, moment, view }: ShareLinkOptions): RunLinkContents {
+export function runLinkContentsOf(page: PageController, { branches, moment, view }: ShareLinkOptions): RunLinkContents {
   const run = page.toSavedRun();
   if (run === null) throw new Error('a run is on show');
   const { frame, events, story } = page.first.store.getState();
@@ -134,6 +134,6 @@ export function linkContentsOf(page: PageController, { branches, moment, view }:
     run: { ...run, story: null, ...(branches ? {} : singleBranch(shown)), ...(moment ? {} : { events: 0, time: 0 }) },
     made: { core: RUN_VERSION, seen: moment ? fingerprintRun(frame, events) : null },
     view: view ? { ...captureViewSettings(page), panel: currentSidePanel() } : null,
-    told: openBuiltInStoryKey({ story }),
+    told: currentStoryKey({ story }),
   };
 }

@@ -6,7 +6,7 @@ import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import { showTab } from '../uiStore.ts';
-import { type SavedSource, getSavedSource, MY_RAFT_DOCUMENT } from './savedSources.ts';
+import { type SavedCodeDocument, getSavedCodeDocument, MY_RAFT_DOCUMENT_NAME } from './savedSources.ts';
 
 export interface EditorLineMark {
   /** Counted from 1. */
@@ -24,7 +24,7 @@ export interface EditorLineMark {
   readonly columns?: readonly [from: number, to: number];
 }
 
-export interface EditorMarkSet {
+export interface EditorLineMarkSet {
   readonly lines: readonly EditorLineMark[];
   /** Replaces the event's description in the strip above the source. */
   readonly head?: ReactNode;
@@ -47,7 +47,7 @@ export interface EditorDocumentSpec {
 }
 
 export interface OpenEditorDocument extends EditorDocumentSpec {
-  readonly kept: SavedSource;
+  readonly kept: SavedCodeDocument;
 }
 
 interface EditorStoreState {
@@ -60,7 +60,7 @@ interface EditorStoreState {
   /** The visible rail, as an id from app/editor/slots.tsx. */
   readonly rail: string | null;
   /** Line marks by the feature that set them, newest last. */
-  readonly marks: ReadonlyMap<string, EditorMarkSet>;
+  readonly marks: ReadonlyMap<string, EditorLineMarkSet>;
   /** A request to move the cursor to a line. Each request is a new object, so that the same line can be requested twice. */
   readonly lineRequest: { readonly line: number } | null;
   /** Plays the failing test when the user presses Ctrl+Enter. Null if no test fails. */
@@ -87,8 +87,8 @@ let stopFollowing = (): void => undefined;
  * Opens a document in the editor. Call this before opening a run with its source: a run with unknown source is treated as someone
  * else's code.
  */
-export function openEditorDocument(text: EditorDocumentSpec): SavedSource {
-  const kept = getSavedSource(text.name, text.start);
+export function openEditorDocument(text: EditorDocumentSpec): SavedCodeDocument {
+  const kept = getSavedCodeDocument(text.name, text.start);
   const isOther = editorStore.getState().open?.kept !== kept;
   stopFollowing();
   kept.setInitialSource(text.start);
@@ -105,7 +105,7 @@ export function openEditorDocument(text: EditorDocumentSpec): SavedSource {
 export function editorUrlHash(): string | null {
   const { open } = editorStore.getState();
   if (open?.place !== undefined) return `#write=${open.place}`;
-  return open?.name === MY_RAFT_DOCUMENT ? '#write' : null;
+  return open?.name === MY_RAFT_DOCUMENT_NAME ? '#write' : null;
 }
 
 /** Shows a rail beside the stage. Null gives its space to the stage. */
@@ -114,7 +114,7 @@ export function showEditorRail(rail: string | null): void {
 }
 
 /** Replaces the line marks of `owner`. Null removes them. */
-export function setEditorMarks(owner: string, marks: EditorMarkSet | null): void {
+export function setEditorMarks(owner: string, marks: EditorLineMarkSet | null): void {
   const all = new Map(editorStore.getState().marks);
   if (!all.delete(owner) && marks === null) return;
   editorStore.setState({ marks: marks === null ? all : all.set(owner, marks) });
@@ -128,6 +128,6 @@ export function goToLine(line: number): void {
 }
 
 /** Sets the function that plays the failing test, or null if no test fails. */
-export function setPlayFailedTest(play: (() => void) | null): void {
+export function setFailedTestPlayer(play: (() => void) | null): void {
   editorStore.setState({ playFailedTest: play });
 }

@@ -20,10 +20,10 @@ import { startJob } from '../../../session/sandbox/jobs.ts';
 import type { Diagnostic } from '../../../trace/userCodeReport.ts';
 import { changedLineRange } from '../../../base/lineDiff.ts';
 import type { EventId } from '../../../trace/ids.ts';
-import { addressBar } from '../address/runHistory.ts';
+import { browserHistoryWriter } from '../address/runHistory.ts';
 import { asRecord } from '../persistentStore.ts';
 import { editorUrlHash, editorStore, openEditorDocument, showEditorRail, type EditorDocumentSpec } from './editorStore.ts';
-import { getSavedSource, MY_RAFT_DOCUMENT } from './savedSources.ts';
+import { getSavedCodeDocument, MY_RAFT_DOCUMENT_NAME } from './savedSources.ts';
 
 /** The delay after the last keystroke. Checking the source and rerunning take the rest of half a second. */
 const DEBOUNCE_MS = 350;
@@ -39,11 +39,11 @@ function debounceFor(before: string, text: string): number {
   return text.split('\n', line).at(-1)?.endsWith('node.') === true ? COMPLETION_DEBOUNCE_MS : DEBOUNCE_MS;
 }
 
-export const myRaftDocument: EditorDocumentSpec = { name: MY_RAFT_DOCUMENT, start: WHOLE_RAFT };
+export const myRaftDocument: EditorDocumentSpec = { name: MY_RAFT_DOCUMENT_NAME, start: WHOLE_RAFT };
 /** The name of the document for source that came with a run and isn't the user's. */
-export const GUEST_DOCUMENT = 'guest';
+export const SHARED_CODE_DOCUMENT_NAME = 'guest';
 
-export interface CheckedSource {
+export interface CodeLoadCheckResult {
   readonly text: string;
   /** False if the source can't be loaded, in which case the nodes keep their current code. */
   readonly runs: boolean;
@@ -54,7 +54,7 @@ export interface CheckedSource {
 
 interface EditorSyncState {
   /** The result of the latest check. Null if the open document hasn't been checked yet. */
-  readonly checked: CheckedSource | null;
+  readonly checked: CodeLoadCheckResult | null;
   /** True while a change is being checked or applied to the run. */
   readonly busy: boolean;
   /** The run's source before the last change, for as long as that change can still be applied "from now on" instead. */
@@ -82,7 +82,7 @@ export function codeChangesInRun(
 }
 
 /** Returns the source that `node` was running at `event`. Without those arguments, returns the latest source given to any node. */
-export function runningSourceOf(page: PageController, node: NodeId | null = null, event: EventId = Infinity): string | undefined {
+export function codeRunningOnNode(page: PageController, node: NodeId | null = null, event: EventId = Infinity): string | undefined {
   const given = codeChangesInRun(page).findLast(({ nodes, after }) => after < event && (node === null || nodes?.includes(node) !== false));
   return given?.text ?? page.first.store.getState().setup.cluster.code?.text;
 }
@@ -96,7 +96,7 @@ function loadLastDocument(): { readonly text: EditorDocumentSpec; readonly rail:
     const { name, start } = asRecord(text);
     if (typeof name !== 'string' || typeof start !== 'string') return null;
     return {
-      text: name === MY_RAFT_DOCUMENT ? myRaftDocument : (text as EditorDocumentSpec),
+      text: name === MY_RAFT_DOCUMENT_NAME ? myRaftDocument : (text as EditorDocumentSpec),
       rail: typeof rail === 'string' ? rail : null,
     };
   } catch {
@@ -164,16 +164,16 @@ class EditorSync {
 
   /** Opens the document that a newly opened run's source belongs to: one of the user's, or else the guest document. */
   #adopt(): void {
-    const text = runningSourceOf(this.#page);
+    const text = codeRunningOnNode(this.#page);
     editorSyncStore.setState({ previousSource: null, rerunAtEvent: null });
     if (text === undefined) return;
     const known = [...this.#recentDocuments, { text: myRaftDocument, rail: null }].filter(({ text: { name, start } }) =>
-      getSavedSource(name, start).isKnownSource(text),
+      getSavedCodeDocument(name, start).isKnownSource(text),
     );
-    const entry = known.find((each) => each.text.name !== GUEST_DOCUMENT) ?? known[0];
+    const entry = known.find((each) => each.text.name !== SHARED_CODE_DOCUMENT_NAME) ?? known[0];
     if (entry === undefined) {
-      getSavedSource(GUEST_DOCUMENT, text).replace(text, 'link');
-      openEditorDocument({ name: GUEST_DOCUMENT, start: text });
+      getSavedCodeDocument(SHARED_CODE_DOCUMENT_NAME, text).replace(text, 'link');
+      openEditorDocument({ name: SHARED_CODE_DOCUMENT_NAME, start: text });
       showEditorRail(null);
     } else if (entry.text.name !== editorStore.getState().open?.name) {
       openEditorDocument(entry.text);
@@ -204,11 +204,11 @@ class EditorSync {
     const { code } = this.#page.first.store.getState().setup.cluster;
     if (open === null || code === undefined) return;
     const known = editorSyncStore.getState().checked;
-    const checked = known?.text === text && known.stuck === undefined ? known : await checkInSandbox(text, code.rule, signal);
+    const checked = known?.text === text && known.stuck === undefined ? known : await checkCodeInSandbox(text, code.rule, signal);
     if (signal.aborted) return;
     editorSyncStore.setState({ checked });
     if (!checked.runs) return;
-    const had = runningSourceOf(this.#page);
+    const had = codeRunningOnNode(this.#page);
     const before = open.kept.beforeLastChange();
     if (remakes && open.remakes !== false && (had !== text || code.text !== text)) {
       const end = await (await this.#page.code()).remake({ ...code, text });
@@ -220,7 +220,7 @@ class EditorSync {
         rerunAtEvent: remadeAt,
       });
       // A link in the address bar no longer describes this run.
-      addressBar.replaceHash(editorUrlHash() ?? '');
+      browserHistoryWriter.replaceHash(editorUrlHash() ?? '');
     }
     open.kept.markAsRun(text);
     if (!signal.aborted) editorStore.setState({ lastValidSource: text });
@@ -228,7 +228,7 @@ class EditorSync {
 }
 
 /** Checks whether `text` loads, and returns its diagnostics. Loading runs its top-level code, so this happens in the sandbox. */
-export async function checkInSandbox(text: string, rule: string | undefined, signal?: AbortSignal): Promise<CheckedSource> {
+export async function checkCodeInSandbox(text: string, rule: string | undefined, signal?: AbortSignal): Promise<CodeLoadCheckResult> {
   await openTabs.ready;
   trustCode(text);
   const end = isCodeTrusted(text) ? await startJob('checkCode', { text, rule }, signal && { signal }) : null;
@@ -238,7 +238,7 @@ export async function checkInSandbox(text: string, rule: string | undefined, sig
 const syncs = new WeakMap<PageController, EditorSync>();
 
 /** Returns the page's `EditorSync`. The first call starts it, and from then on edits are applied to the page's run. */
-export function getEditorSync(page: PageController): EditorSync {
+export function getEditorRunSync(page: PageController): EditorSync {
   const sync = syncs.get(page) ?? new EditorSync(page);
   syncs.set(page, sync);
   return sync;

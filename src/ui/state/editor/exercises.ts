@@ -8,7 +8,7 @@ import type { LearnerCodeByStep } from '../../../grader/course/stepSources.ts';
 import type { DeclarationsByName } from '../../../grader/course/declarations.ts';
 import { type ExerciseRuleName, findRuleExercise, type RuleExercise, ruleExercises } from '../../../grader/rules/ruleExercises.ts';
 import { localStorageSlot } from '../../../session/page/storage/deviceStorage.ts';
-import { type EntriesByKey, asRecord, PersistentMap } from '../persistentStore.ts';
+import { type ReadonlyStringMap, asRecord, PersistentMap } from '../persistentStore.ts';
 
 export interface RuleExerciseRef {
   readonly is: 'rule';
@@ -62,7 +62,7 @@ function isExerciseProgress(value: unknown): value is ExerciseProgress {
 
 const savedProgress = new PersistentMap<ExerciseProgress>(localStorageSlot('write'), isExerciseProgress);
 
-export function useExerciseProgress(): EntriesByKey<ExerciseProgress> {
+export function useExerciseProgress(): ReadonlyStringMap<ExerciseProgress> {
   return useStore(savedProgress.store);
 }
 
@@ -86,7 +86,7 @@ export function clearExerciseProgress(): void {
 /** Returns the first of `ids` that hasn't been passed, or the first of all if every one has. */
 export function firstUnsolvedExercise(
   ids: readonly string[],
-  progress: EntriesByKey<ExerciseProgress> = savedProgress.store.getState(),
+  progress: ReadonlyStringMap<ExerciseProgress> = savedProgress.store.getState(),
 ): string {
   return ids.find((id) => progress[id]?.done !== true) ?? ids[0] ?? '';
 }

@@ -13,8 +13,8 @@ import { downloadTextFile } from '../files.ts';
 import { showOverlayPage, showTab } from '../uiStore.ts';
 import { waitForPendingPreviews } from './previewRuns.ts';
 import { editorStore, type OpenEditorDocument, openEditorDocument, showEditorRail, type EditorDocumentSpec } from './editorStore.ts';
-import { getSavedSource, MY_RAFT_DOCUMENT } from './savedSources.ts';
-import { checkInSandbox, myRaftDocument, getEditorSync } from './editorSync.ts';
+import { getSavedCodeDocument, MY_RAFT_DOCUMENT_NAME } from './savedSources.ts';
+import { checkCodeInSandbox, myRaftDocument, getEditorRunSync } from './editorSync.ts';
 
 /** The run without user code that was open before the editor, restored on leaving. */
 let runBeforeEditor: SavedRun | null = null;
@@ -41,13 +41,13 @@ export function openEditor(page: PageController, text: EditorDocumentSpec = myRa
 async function openRun(page: PageController, toOpen: EditorDocumentSpec): Promise<boolean> {
   await waitForPendingPreviews();
   if (!hasCode(page)) runBeforeEditor = page.toSavedRun();
-  getEditorSync(page);
+  getEditorRunSync(page);
   showEditorRail(null);
   const saved = openEditorDocument(toOpen);
   const { text: now, versions } = saved.store.getState();
   // The saved source may be half-written. If it doesn't load, run the latest version that did.
   const earlier = versions.find((version) => version.ran && isCodeTrusted(version.text))?.text ?? WHOLE_RAFT;
-  const text = now === WHOLE_RAFT || (await checkInSandbox(now, undefined)).runs || hasCodeCrashedTab(now) ? now : earlier;
+  const text = now === WHOLE_RAFT || (await checkCodeInSandbox(now, undefined)).runs || hasCodeCrashedTab(now) ? now : earlier;
   for (const each of new Set([text, WHOLE_RAFT])) {
     trustCode(each);
     saved.markAsRun(each);
@@ -71,7 +71,7 @@ export async function leaveEditor(page: PageController): Promise<void> {
 
 /** Copies the open document's source into the user's own Raft and opens that. Its previous source is kept as a version. */
 export async function copyToMyRaft(page: PageController): Promise<void> {
-  getSavedSource(MY_RAFT_DOCUMENT, WHOLE_RAFT).replace(editorStore.getState().text, 'link');
+  getSavedCodeDocument(MY_RAFT_DOCUMENT_NAME, WHOLE_RAFT).replace(editorStore.getState().text, 'link');
   await openEditor(page);
 }
 
@@ -102,7 +102,7 @@ export async function openCodeFile(page: PageController, file: File): Promise<vo
   if (read === null || read.includes('\0')) return page.notify('bad', words.noText(name));
   if (read.trim() === '') return page.notify('bad', words.empty(name));
   const open = hasCode(page) ? editorStore.getState().open : null;
-  const saved = open?.kept ?? getSavedSource(MY_RAFT_DOCUMENT, WHOLE_RAFT);
+  const saved = open?.kept ?? getSavedCodeDocument(MY_RAFT_DOCUMENT_NAME, WHOLE_RAFT);
   const before = saved.store.getState().text;
   saved.replace(normalizePastedCode(read), 'file');
   if (open === null) await openEditor(page);
@@ -116,7 +116,7 @@ export async function openCodeFile(page: PageController, file: File): Promise<vo
 export async function showWatchedFile(page: PageController, file: string, read: string): Promise<void> {
   const text = normalizePastedCode(read);
   const name = 'watched';
-  getSavedSource(name, text).replace(text, 'file');
+  getSavedCodeDocument(name, text).replace(text, 'file');
   // If the document is already open, keep the rail and run that the user has chosen.
   if (!hasCode(page) || editorStore.getState().open?.name !== name) await openEditor(page, { name, start: text, file });
 }

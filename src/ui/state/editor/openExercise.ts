@@ -18,13 +18,13 @@ import { linkKindOf } from '../../../session/links/link.ts';
 import { LinkError } from '../../../session/links/linkContents.ts';
 import { runMarkingPageBusy } from '../../../session/page/busy.ts';
 import { hasCodeCrashedTab } from '../../../session/page/code/consent.ts';
-import { addressBar } from '../address/runHistory.ts';
+import { browserHistoryWriter } from '../address/runHistory.ts';
 import { editorStore, goToLine, openEditorDocument, showEditorRail, type EditorDocumentSpec } from './editorStore.ts';
-import { getSavedSource } from './savedSources.ts';
-import { checkInSandbox, getEditorSync } from './editorSync.ts';
+import { getSavedCodeDocument } from './savedSources.ts';
+import { checkCodeInSandbox, getEditorRunSync } from './editorSync.ts';
 import { loadWords } from '../language.tsx';
 import { showOverlayPage, showTab } from '../uiStore.ts';
-import { getTestRunner, railOfExercise, buildDemoRun } from './testResults.ts';
+import { getTestRunner, testsRailOfExercise, buildDemoRun } from './testResults.ts';
 import { getRuleGrader } from './ruleVerdicts.ts';
 import { createDemoCluster, waitForPendingPreviews, showPreviewRun } from './previewRuns.ts';
 import {
@@ -57,7 +57,7 @@ export function openExercise(page: PageController, id: string): Promise<boolean>
 }
 
 async function openRule(page: PageController, { id, exercise }: RuleExerciseRef): Promise<boolean> {
-  getEditorSync(page);
+  getEditorRunSync(page);
   openEditorDocument({ name: id, start: wrapInRuleSignature(exercise, ''), file: `${exercise.rule}.js`, place: id, remakes: false });
   showEditorRail('rule');
   const isOpen = await getRuleGrader(page).begin();
@@ -69,19 +69,19 @@ async function openStep(page: PageController, { id, step }: Extract<CourseExerci
   const start = starterSourceOfStep(step, savedStepSolutions());
   const before = exerciseProgressOf(id)?.start ?? start;
   const name = `step/${id}`;
-  const saved = getSavedSource(name, before);
+  const saved = getSavedCodeDocument(name, before);
   saved.replace(rebaseOntoNewStarter(saved.store.getState().text, before, start), 'version');
   saveExerciseProgress(id, { start });
   return openWithCluster(page, { name, start, place: id }, step.functions);
 }
 
 async function openWithCluster(page: PageController, toOpen: EditorDocumentSpec, writes: readonly string[]): Promise<boolean> {
-  getEditorSync(page);
+  getEditorRunSync(page);
   const saved = openEditorDocument(toOpen);
-  showEditorRail(railOfExercise(toOpen.place));
+  showEditorRail(testsRailOfExercise(toOpen.place));
   const { text: now } = saved.store.getState();
   // The saved source may be half-written. If it doesn't load, run the initial source instead.
-  const text = now === toOpen.start || (await checkInSandbox(now, undefined)).runs || hasCodeCrashedTab(now) ? now : toOpen.start;
+  const text = now === toOpen.start || (await checkCodeInSandbox(now, undefined)).runs || hasCodeCrashedTab(now) ? now : toOpen.start;
   // A second click on Next may have opened another document during the check.
   if (editorStore.getState().open?.kept !== saved) return false;
   saved.markAsRun(text);
@@ -127,13 +127,13 @@ async function openAnswer(page: PageController, place: string): Promise<boolean>
   const { name, code, task } = readCodeAnswerLink(`#${place}`);
   const title = (await loadWords('write')).homework.answerOf(name);
   if (!(await showPreviewRun(page, createDemoCluster(title, { text: code }, 'S1', task.stage === 'snapshots'), false))) return false;
-  getEditorSync(page);
+  getEditorRunSync(page);
   const saved = openEditorDocument({ name: documentNameOf('answer', place), start: code, place });
   // The verdict must be about the submitted code, so replace any edits made to it since.
   saved.replace(code, 'link');
   saved.markAsRun(code);
   showEditorRail('homework');
-  addressBar.replaceHash(`#write=${place}`);
+  browserHistoryWriter.replaceHash(`#write=${place}`);
   getTestRunner(page);
   return true;
 }
@@ -146,12 +146,12 @@ function replaceSource(textOf: (start: string) => string): () => void {
 }
 
 /** Fills the rule's function in the editor with `body`. Returns a function that restores the previous source. */
-export function showRuleAnswer({ exercise }: RuleExerciseRef, body: string): () => void {
+export function showRuleExerciseSolution({ exercise }: RuleExerciseRef, body: string): () => void {
   return replaceSource(() => wrapInRuleSignature(exercise, body));
 }
 
-export function showSolution(place: CourseExercise): () => void {
+export function showExerciseSolution(place: CourseExercise): () => void {
   return place.is === 'rule'
-    ? showRuleAnswer(place, place.exercise.solution)
+    ? showRuleExerciseSolution(place, place.exercise.solution)
     : replaceSource((start) => solutionSourceOfStep(place.step, start));
 }

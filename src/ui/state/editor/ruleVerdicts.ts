@@ -6,8 +6,8 @@ import type { PageController } from '../../../session/contract/page.ts';
 import { runMarkingPageBusy } from '../../../session/page/busy.ts';
 import { isCodeTrusted, trustCode } from '../../../session/page/code/consent.ts';
 import { startJob } from '../../../session/sandbox/jobs.ts';
-import { editorStore, setPlayFailedTest } from './editorStore.ts';
-import { type ResultForSource, useIsResultStale } from './staleness.ts';
+import { editorStore, setFailedTestPlayer } from './editorStore.ts';
+import { type ResultWithGradedCode, useIsResultStale } from './staleness.ts';
 import { loadWords } from '../language.tsx';
 import { isPreviewShown, playPreviewRun, showPreviewRun, type PreviewRun } from './previewRuns.ts';
 import { findCourseExercise, saveExerciseProgress, type RuleExerciseRef } from './exercises.ts';
@@ -15,7 +15,7 @@ import { findCourseExercise, saveExerciseProgress, type RuleExerciseRef } from '
 /** The delay after a keystroke: longer than the gap between two keys, and shorter than the pause between two words. */
 const DEBOUNCE_MS = 140;
 
-interface RuleState extends ResultForSource {
+interface RuleState extends ResultWithGradedCode {
   /** The id of the exercise that the other fields refer to. */
   readonly place: string | null;
   /** The latest verdict, or null if there is none yet. `stuck` means that the code didn't return and was terminated. */
@@ -81,7 +81,7 @@ class LiveRuleGrader {
       const onVerdict = (verdict: NonNullable<RuleState['verdict']>): void => {
         ruleStore.setState({ verdict, text });
         if (verdict.is === 'right') saveExerciseProgress(place.id, { done: true });
-        setPlayFailedTest(verdict.is === 'wrong' ? () => void this.play() : null);
+        setFailedTestPlayer(verdict.is === 'wrong' ? () => void this.play() : null);
         if (!('scene' in verdict)) return resolve(false);
         if (verdict.scene.name !== shown) resolve(runMarkingPageBusy(this.#page.store, () => this.#show(verdict.scene, signal)));
         shown = verdict.scene.name;

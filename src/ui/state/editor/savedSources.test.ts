@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { CrossTabStringSlot } from '../../../session/page/storage/deviceStorage.ts';
 import { normalizePastedCode } from '../../../userCode/pastedCode.ts';
-import { SavedSource } from './savedSources.ts';
+import { SavedCodeDocument } from './savedSources.ts';
 import { changedLineNumbers } from '../../../base/lineDiff.ts';
 
 const START = Array.from({ length: 20 }, (_, i) => `line ${i + 1}`).join('\n');
@@ -15,7 +15,7 @@ class Device {
   readonly #listeners: { readonly tab: object; readonly hear: (text: string | null) => void }[] = [];
 
   /** `session` outlives a reload of the same tab; null: the browser forbids it. A tab that is `asleep` hears nothing. */
-  open(session: Map<string, string> | null = new Map(), asleep = false): SavedSource {
+  open(session: Map<string, string> | null = new Map(), asleep = false): SavedCodeDocument {
     const tab = {};
     const place = (key: string): CrossTabStringSlot => ({
       read: () => this.kept.get(key) ?? null,
@@ -31,12 +31,16 @@ class Device {
       },
     });
     const spare = { read: () => session?.get('text') ?? null, write: (text: string) => session?.set('text', text) !== undefined };
-    return new SavedSource(START, { text: place('text'), versions: place('versions'), ran: place('ran'), spare }, () => (this.now += 1));
+    return new SavedCodeDocument(
+      START,
+      { text: place('text'), versions: place('versions'), ran: place('ran'), spare },
+      () => (this.now += 1),
+    );
   }
 }
 
-const textOf = (kept: SavedSource): string => kept.store.getState().text;
-const versionsOf = (kept: SavedSource): string[] => kept.store.getState().versions.map(({ text }) => text);
+const textOf = (kept: SavedCodeDocument): string => kept.store.getState().text;
+const versionsOf = (kept: SavedCodeDocument): string[] => kept.store.getState().versions.map(({ text }) => text);
 
 describe('a text', () => {
   it('is there after every key, with nothing else called, even when it is empty', () => {

@@ -20,31 +20,31 @@ import { asRecord } from '../persistentStore.ts';
 import { firstChangedLine } from '../../../base/lineDiff.ts';
 
 /** The name of the document that holds the user's own Raft, outside any exercise. */
-export const MY_RAFT_DOCUMENT = 'mine';
+export const MY_RAFT_DOCUMENT_NAME = 'mine';
 
 const replacements = ['reset', 'file', 'version', 'solution', 'link', 'tab'] as const;
 /** The reason why a document's whole source was replaced. */
-export type SourceReplaceReason = (typeof replacements)[number];
+export type CodeReplacementReason = (typeof replacements)[number];
 
-export interface SourceVersion {
+export interface EarlierCodeVersion {
   readonly text: string;
   /** When this version was replaced, in ms since 1970. */
   readonly until: number;
   /** The change that followed this version: the number of the line that was edited, or the reason why the whole source was replaced. */
-  readonly before: number | SourceReplaceReason;
+  readonly before: number | CodeReplacementReason;
   /** True if nodes have run this version. */
   readonly ran: boolean;
 }
 
-export interface SavedSourceState {
+export interface SavedCodeDocumentState {
   readonly text: string;
   /** Earlier versions, newest first. */
-  readonly versions: readonly SourceVersion[];
+  readonly versions: readonly EarlierCodeVersion[];
   /** Where the source is saved: on the device, only in this tab because the device's storage is full, or nowhere. */
   readonly saved: 'device' | 'tab' | 'nowhere';
 }
 
-export interface SourceStorages {
+export interface CodeDocumentStorageSlots {
   readonly text: CrossTabStringSlot;
   readonly versions: StoredStringSlot;
   /** Hashes of the sources that nodes have run. */
@@ -65,9 +65,9 @@ const VERSION_LIMITS = { count: 40, characters: 150_000 } as const;
 const MAX_RUN_HASHES = 300;
 
 /** One document's source and version history, saved on every change and synchronised across tabs. */
-export class SavedSource {
-  readonly store: StoreApi<SavedSourceState>;
-  readonly #storages: SourceStorages;
+export class SavedCodeDocument {
+  readonly store: StoreApi<SavedCodeDocumentState>;
+  readonly #storages: CodeDocumentStorageSlots;
   readonly #now: () => number;
   /** The raw value that this tab last read from or wrote to the device's storage. */
   #seen: string | null;
@@ -75,13 +75,13 @@ export class SavedSource {
   /** An in-memory copy of the hashes in `SourceStorages.ran`, in case storage refuses them. */
   #ran: readonly string[] = [];
 
-  constructor(start: string, places: SourceStorages, now: () => number = Date.now) {
+  constructor(start: string, places: CodeDocumentStorageSlots, now: () => number = Date.now) {
     this.#storages = places;
     this.#now = now;
     this.#seen = places.text.read();
     const spare = parseSource(places.spare.read());
     const text = spare ?? parseSource(this.#seen) ?? start;
-    this.store = createStore<SavedSourceState>(() => ({
+    this.store = createStore<SavedCodeDocumentState>(() => ({
       text,
       versions: parseVersions(places.versions.read()),
       saved: spare === null ? 'device' : 'tab',
@@ -109,7 +109,7 @@ export class SavedSource {
   }
 
   /** Replaces the whole source. The previous source becomes the newest version. */
-  replace(text: string, why: SourceReplaceReason): void {
+  replace(text: string, why: CodeReplacementReason): void {
     const before = this.store.getState().text;
     if (text === before) return;
     this.#addVersion(before, why);
@@ -137,14 +137,14 @@ export class SavedSource {
    * Returns the version before the last change. It prefers versions that nodes have run, to skip half-written ones. Null if there
    * was no change.
    */
-  beforeLastChange(): SourceVersion | null {
+  beforeLastChange(): EarlierCodeVersion | null {
     const { text, versions } = this.store.getState();
     const others = versions.filter((version) => version.text !== text);
     return others.find(({ ran }) => ran) ?? others[0] ?? null;
   }
 
-  #addVersion(text: string, before: SourceVersion['before']): void {
-    const version: SourceVersion = { text, until: this.#now(), before, ran: this.#runHashes().includes(hashOf(text)) };
+  #addVersion(text: string, before: EarlierCodeVersion['before']): void {
+    const version: EarlierCodeVersion = { text, until: this.#now(), before, ran: this.#runHashes().includes(hashOf(text)) };
     // Merge both lists: another tab may have added versions, and storage may lack the long ones.
     const known = [...this.store.getState().versions, ...parseVersions(this.#storages.versions.read())].toSorted(
       (a, b) => b.until - a.until,
@@ -190,13 +190,13 @@ export class SavedSource {
   }
 }
 
-const documents = new Map<string, SavedSource>();
+const documents = new Map<string, SavedCodeDocument>();
 
 /** Returns the document with this name, creating it on first use. `start` is its source until the user edits it. */
-export function getSavedSource(name: string, start: string): SavedSource {
+export function getSavedCodeDocument(name: string, start: string): SavedCodeDocument {
   const kept =
     documents.get(name) ??
-    new SavedSource(start, {
+    new SavedCodeDocument(start, {
       text: localStorageSlot(`text.${name}`),
       versions: localStorageSlot(`versions.${name}`),
       ran: localStorageSlot(`ran.${name}`),
@@ -225,9 +225,9 @@ function parseSource(kept: string | null): string | null {
   return typeof text === 'string' ? text : null;
 }
 
-function parseVersions(kept: string | null): SourceVersion[] {
+function parseVersions(kept: string | null): EarlierCodeVersion[] {
   const all = parseJsonOrNull(kept);
-  return (Array.isArray(all) ? all : []).flatMap((each): SourceVersion[] => {
+  return (Array.isArray(all) ? all : []).flatMap((each): EarlierCodeVersion[] => {
     const { text, until, before, ran } = asRecord(each);
     if (typeof text !== 'string' || typeof until !== 'number') return [];
     const known = typeof before === 'number' ? before : replacements.find((why) => why === before);

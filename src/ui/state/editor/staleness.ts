@@ -4,11 +4,11 @@
  */
 import { useEditorState } from './editorStore.ts';
 
-export interface ResultForSource {
+export interface ResultWithGradedCode {
   /** The source that was graded, or null if there is no verdict about the editor's code. */
   readonly text: string | null;
 }
 
-export function useIsResultStale({ text }: ResultForSource): boolean {
+export function useIsResultStale({ text }: ResultWithGradedCode): boolean {
   return useEditorState((desk) => text !== null && desk.open !== null && text !== desk.text);
 }

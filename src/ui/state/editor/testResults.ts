@@ -25,16 +25,16 @@ import { linkKindOf } from '../../../session/links/link.ts';
 import { runMarkingPageBusy } from '../../../session/page/busy.ts';
 import { isCodeTrusted } from '../../../session/page/code/consent.ts';
 import { startJob } from '../../../session/sandbox/jobs.ts';
-import { editorStore, setEditorMarks, setPlayFailedTest } from './editorStore.ts';
+import { editorStore, setEditorMarks, setFailedTestPlayer } from './editorStore.ts';
 import { regressionTestStore } from './regressionTests.ts';
-import { type ResultForSource, useIsResultStale } from './staleness.ts';
+import { type ResultWithGradedCode, useIsResultStale } from './staleness.ts';
 import { editorSyncStore } from './editorSync.ts';
 import { loadWords } from '../language.tsx';
 import { createDemoCluster, isPreviewShown, isPreviewUntouched, playPreviewRun, showPreviewRun, type PreviewRun } from './previewRuns.ts';
 import { findCourseExercise, saveExerciseProgress } from './exercises.ts';
 
 /** The node that runs the student's code while the others run the built-in Raft. */
-export const STUDENT_NODE = 'S2';
+export const STUDENT_CODE_NODE_ID = 'S2';
 
 export interface CodeHomework {
   readonly task: CodeTask;
@@ -68,14 +68,14 @@ export function coursePartOfExercise(place: string | undefined): CoursePart {
  * Returns the rail that lists an exercise's tests. The fuzzer runs beside every rail except `course`, where the Raft isn't
  * complete yet.
  */
-export function railOfExercise(place: string | undefined): 'tests' | 'homework' | 'course' | 'holdOut' {
+export function testsRailOfExercise(place: string | undefined): 'tests' | 'homework' | 'course' | 'holdOut' {
   if (place === undefined) return 'tests';
   return codeHomeworkOf(place) !== null ? 'homework' : coursePartOfExercise(place) === 'holdOut' ? 'holdOut' : 'course';
 }
 
 export const testKeyOf = ({ test, name }: Pick<TestVerdict, 'test' | 'name'>): string => (name === undefined ? test : `${test} ${name}`);
 
-interface TestResultsState extends ResultForSource {
+interface TestResultsState extends ResultWithGradedCode {
   /** The name of the document that was tested. */
   readonly of: string | null;
   /** The verdicts for `text`, by `testKeyOf`. */
@@ -122,11 +122,11 @@ export async function buildDemoRun(text: string, all = false): Promise<PreviewRu
   const step = place?.is === 'step' ? place.step : null;
   const isOne = step !== null && usesBuiltInPeers(step.part) && !all;
   const { cluster } = await loadWords('write');
-  const code = { text, ...(isOne && { nodes: [STUDENT_NODE] }) };
+  const code = { text, ...(isOne && { nodes: [STUDENT_CODE_NODE_ID] }) };
   return createDemoCluster(
-    isOne ? cluster.one(STUDENT_NODE) : cluster.all,
+    isOne ? cluster.one(STUDENT_CODE_NODE_ID) : cluster.all,
     code,
-    step?.leads === true ? STUDENT_NODE : 'S1',
+    step?.leads === true ? STUDENT_CODE_NODE_ID : 'S1',
     coursePartOfExercise(open?.place) === 'snapshots',
   );
 }
@@ -197,7 +197,7 @@ class LiveTestRunner {
     const stage = coursePartOfExercise(open.place);
     const isOne = findCourseExercise(open.place) !== null && usesBuiltInPeers(stage);
     return {
-      code: { text: checked.text, ...(isOne && { nodes: [STUDENT_NODE] }) },
+      code: { text: checked.text, ...(isOne && { nodes: [STUDENT_CODE_NODE_ID] }) },
       ...(stage !== 'holdOut' && { stages: [stage] }),
       kept: regressionTestStore.getState()[open.name] ?? [],
       // The long tests take seconds of CPU time, so run them only when their results are visible.
@@ -212,7 +212,7 @@ class LiveTestRunner {
       this.#lastRequest = '';
       this.#stagedSource = editorStore.getState().text;
       verdictStore.setState({ ...initialState, of: name });
-      setPlayFailedTest(null);
+      setFailedTestPlayer(null);
       this.#markFailingLine();
     }
     const request = this.#request();
@@ -252,7 +252,7 @@ class LiveTestRunner {
     const result: CodeTestResult =
       end.is === 'done' ? summarizeTestVerdicts(coursePartOfExercise(open.place), text, all) : { kind: 'stuck' };
     verdictStore.setState({ text, verdicts: new Map(all.map((verdict) => [testKeyOf(verdict), verdict])), result, summary });
-    setPlayFailedTest(result.kind === 'notYet' ? () => void this.play() : null);
+    setFailedTestPlayer(result.kind === 'notYet' ? () => void this.play() : null);
     const place = findCourseExercise(open.place);
     if (result.kind === 'passed' && place?.is === 'step')
       saveExerciseProgress(place.id, { done: true, written: extractLearnerDeclarations(place.step, open.start, text) });
@@ -275,7 +275,7 @@ class LiveTestRunner {
     const run = await runOfTest(displayedTestOf(state));
     const { cluster } = await loadWords('write');
     if (verdictStore.getState().of !== state.of) return;
-    const isAtWork = [cluster.all, cluster.one(STUDENT_NODE)].includes(this.#page.toSavedRun()?.title ?? '');
+    const isAtWork = [cluster.all, cluster.one(STUDENT_CODE_NODE_ID)].includes(this.#page.toSavedRun()?.title ?? '');
     if (run !== null && !isPreviewShown(this.#page, run)) await this.#show(() => showPreviewRun(this.#page, run));
     else if (run === null && !isAtWork) await this.showDemoRun(false);
   }

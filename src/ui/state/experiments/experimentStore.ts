@@ -31,7 +31,7 @@ import type { TrialId } from '../../../session/experiments/trialProtocol.ts';
 import { ExperimentRunner, TrialRunLoader } from '../../../session/experiments/trialWorkers.ts';
 import { runMarkingPageBusy } from '../../../session/page/busy.ts';
 import { singleBranch } from '../../../session/contract/singleBranch.ts';
-import { addressBar } from '../address/runHistory.ts';
+import { browserHistoryWriter } from '../address/runHistory.ts';
 import { loadWords } from '../language.tsx';
 import { timelineStore } from '../timelineStore.ts';
 import { showOverlayPage, uiStore } from '../uiStore.ts';
@@ -116,14 +116,14 @@ export function setExperimentSystem(system: ModelledRaftSystem | null): void {
 }
 
 /** Marks a field as holding invalid text. Returns a function that removes the mark. */
-export function markFieldInvalid(name: ExperimentSettingName): () => void {
+export function markExperimentFieldInvalid(name: ExperimentSettingName): () => void {
   experimentStore.setState(({ invalid }) => ({ invalid: [...invalid, name] }));
   return () => experimentStore.setState(({ invalid }) => ({ invalid: invalid.filter((other) => other !== name) }));
 }
 
 function activate(page: PageController): void {
   const { input, count } = experimentStore.getState();
-  addressBar.replaceHash(experimentHash(input));
+  browserHistoryWriter.replaceHash(experimentHash(input));
   if (count === 'waiting') resumeTrials();
   if (input.trial !== null) void showTrial(page, input.trial, false);
   else if (count !== 'waiting') showExampleTrial();
@@ -168,7 +168,7 @@ function publishTrials(count: ExperimentState['count']): void {
 }
 
 /** Returns the index of the column that the advice recommends. Null if it recommends none. */
-export function advisedColumn({ advice }: ExperimentResult): number | null {
+export function recommendedColumnIndex({ advice }: ExperimentResult): number | null {
   return 'column' in advice ? advice.column : null;
 }
 
@@ -177,7 +177,8 @@ function showExampleTrial(): void {
   const { input, answer, columns, plan } = experimentStore.getState();
   if (activePage === null || input.trial !== null) return;
   const { advice } = answer;
-  const exampleColumn = advice.kind === 'freshRead' ? advice.stalest : advice.kind === 'fewElections' ? plan.usual : advisedColumn(answer);
+  const exampleColumn =
+    advice.kind === 'freshRead' ? advice.stalest : advice.kind === 'fewElections' ? plan.usual : recommendedColumnIndex(answer);
   const columnTrials = columns[exampleColumn ?? (advice.kind === 'belowMinimum' ? advice.best : 0)] ?? [];
   const trial = columnTrials[Math.floor(0.96 * columnTrials.length)];
   // A trial that never ended has a run that is too long to open without being asked.
@@ -188,7 +189,7 @@ function showExampleTrial(): void {
 export function selectTrial(page: PageController, { column, number }: TrialId, autoplay: boolean): Promise<void> {
   const input = { ...experimentStore.getState().input, trial: { column, number } };
   experimentStore.setState({ input });
-  addressBar.replaceHash(experimentHash(input));
+  browserHistoryWriter.replaceHash(experimentHash(input));
   return showTrial(page, input.trial, autoplay);
 }
 
@@ -260,7 +261,7 @@ export async function openTrialOnStage(page: PageController): Promise<void> {
  */
 export function attachExperimentPage(page: PageController): () => void {
   // After Back, Forward or a reload, the URL hash may name a different experiment.
-  const { hash } = addressBar;
+  const { hash } = browserHistoryWriter;
   if (!isHashOutdated && isExperimentHash(hash) && hash !== experimentHash(experimentStore.getState().input))
     void startFromHash(page, hash);
   isHashOutdated = false;
@@ -301,7 +302,7 @@ async function startFromHash(page: PageController, hash: string): Promise<boolea
  * Opens the experiments page with the experiment in a URL hash. Returns true if the hash is valid and the page already has a run
  * underneath.
  */
-export async function openExperimentHash(page: PageController, hash: string): Promise<boolean> {
+export async function openExperimentFromUrl(page: PageController, hash: string): Promise<boolean> {
   if (!(await startFromHash(page, hash))) return false;
   showOverlayPage('numbers');
   return page.toSavedRun() !== null;

@@ -28,7 +28,7 @@ import { LinkError } from '../../../session/links/linkContents.ts';
 import { nodeIdsAfterCommands } from '../../../session/links/version1.ts';
 import { localStorageSlot } from '../../../session/page/storage/deviceStorage.ts';
 import type { HomeworkWords } from '../../../i18n/catalogue.ts';
-import { linkContentsOf } from '../address/shareLinks.ts';
+import { runLinkContentsOf } from '../address/shareLinks.ts';
 import { loadWords } from '../language.tsx';
 
 /**
@@ -71,7 +71,7 @@ async function open(page: PageController, make: () => SavedRun | null): Promise<
 export function currentHomeworkRun(page: PageController): HomeworkRun | null {
   if (page.toSavedRun() === null) return null;
   return truncateRunAtCursor(
-    linkContentsOf(page, { branches: false, moment: true, view: false }),
+    runLinkContentsOf(page, { branches: false, moment: true, view: false }),
     page.first.store.getState().frame.moment.commands,
   );
 }
@@ -83,7 +83,7 @@ export function pageUrlWithHash(hash: string): string {
 }
 
 /** The most recently graded answers. They are kept while the teacher views one of them. */
-export interface PastedAnswers {
+export interface PastedStudentAnswers {
   /** The pasted text. */
   readonly text: string;
   /** The grades. Null if nothing has been graded yet, or new answers are being pasted. */
@@ -99,9 +99,15 @@ export interface PastedAnswers {
 /** Grading yields to the browser after this many real ms. */
 const TIME_SLICE_MS = 30;
 
-export const pastedAnswersStore = createStore<PastedAnswers>(() => ({ text: '', batch: null, codeBatch: null, tookMs: 0, progress: null }));
+export const pastedAnswersStore = createStore<PastedStudentAnswers>(() => ({
+  text: '',
+  batch: null,
+  codeBatch: null,
+  tookMs: 0,
+  progress: null,
+}));
 
-export function usePastedAnswers(): PastedAnswers {
+export function usePastedAnswers(): PastedStudentAnswers {
   return useStore(pastedAnswersStore);
 }
 

@@ -260,16 +260,16 @@ function reimport(changed: Partial<LogImportRequest> = {}): void {
 
 /** Parses the files again, with other format settings for the file at index `file`. */
 export function reimportFileAs(file: number, choice: LogFormatChoice): void {
-  if (choice.expression !== undefined) lastExpressionStorage.write(choice.expression);
+  if (choice.expression !== undefined) lastParsingRegexStorage.write(choice.expression);
   reimport({ choices: importedLogsStore.getState().importState?.choices.map((before, i) => (i === file ? choice : before)) ?? [] });
 }
 
-export function reimportRange(range: LogSelectionRange): void {
+export function reimportLogRange(range: LogSelectionRange): void {
   reimport({ range });
 }
 
 /** Opens the form for a custom parsing expression for the file at index `file`. Null closes the form. */
-export function editParseExpression(file: number | null): void {
+export function editLogParsingRegex(file: number | null): void {
   const { importState } = importedLogsStore.getState();
   if (importState === null) return;
   // Cancel the import in progress, which would close the dialog when it finishes.
@@ -299,7 +299,7 @@ export function showImportSettings(expressing: number | null = null): void {
 }
 
 /** Saves the most recently used parsing expression on this device. */
-export const lastExpressionStorage = localStorageSlot('log-expression');
+export const lastParsingRegexStorage = localStorageSlot('log-expression');
 
 async function firstLines(file: File): Promise<string[]> {
   const head = new Uint8Array(await file.slice(0, FORMAT_DETECTION_BYTES).arrayBuffer());

@@ -43,7 +43,7 @@ export interface LogImportState extends LogImportRequest {
 }
 
 /** Imported logs together with the simulated run that reproduces their elections. */
-export interface ReplayedLogs {
+export interface LogsWithSimulatedRun {
   readonly logs: ImportedLogs;
   readonly story: LoggedElectionHistory;
   readonly followed: ElectionReplay;
@@ -68,7 +68,7 @@ interface ImportedLogsState {
   /** The leader change being explained. Null if the logs describe no cluster. */
   readonly leaderSelection: LeaderChangeSelection | null;
   /** The most recent replay of logs in the simulator. */
-  readonly replay: ReplayedLogs | null;
+  readonly replay: LogsWithSimulatedRun | null;
 }
 
 export const importedLogsStore = createStore<ImportedLogsState>(() => ({
@@ -129,11 +129,11 @@ export function openParsedLogs(read: LogImportData, wanted: LogImportRequest): v
     leaderSelection: answer,
     selectedLine: place === undefined || place === null ? { file: 0, line: 1 } : { file: place.file, line: place.line },
   });
-  if (isAnswered) updateLeaderSelection({});
+  if (isAnswered) updateLeaderReportSelection({});
 }
 
 /** Selects a report, a leader change or a sentence of its explanation, and moves to the corresponding line. */
-export function updateLeaderSelection(chosen: Partial<LeaderChangeSelection>): void {
+export function updateLeaderReportSelection(chosen: Partial<LeaderChangeSelection>): void {
   const { leaderSelection: before } = importedLogsStore.getState();
   if (before === null) return;
   const answer = { ...before, ...chosen };
@@ -215,7 +215,7 @@ function defaultSelection(reports: readonly LeaderChangeReport[]): LeaderChangeS
 }
 
 /** Returns the sentences of the explanation that cite log lines, in the order in which they are numbered. */
-export function numberedStatementsOf({ report, change }: LeaderChangeSelection): LeaderLossStatement[] {
+export function statementsCitingLogLines({ report, change }: LeaderChangeSelection): LeaderLossStatement[] {
   const first = change !== undefined || report.twoLeaders.length > 0 || report.firstLeader === null ? [] : [report.firstLeader];
   const own = change === undefined ? [] : [...change.went, ...change.wasnt];
   return [...first, ...report.twoLeaders, ...own, ...report.closeCalls, ...report.remarks].filter(({ lines }) => lines.length > 0);
@@ -224,7 +224,7 @@ export function numberedStatementsOf({ report, change }: LeaderChangeSelection):
 /** Returns the line to select: the first line of the selected sentence, or else the line of the outcome. */
 function lineOfSelection(choice: LeaderChangeSelection): LineRef | undefined {
   const { sentence, change } = choice;
-  const outcome = change?.went.find(({ kind }) => kind === 'elected') ?? change?.went.at(-1) ?? numberedStatementsOf(choice)[0];
+  const outcome = change?.went.find(({ kind }) => kind === 'elected') ?? change?.went.at(-1) ?? statementsCitingLogLines(choice)[0];
   return sentence?.lines[0] ?? outcome?.lines.at(-1);
 }
 
@@ -251,7 +251,7 @@ export async function replayLogsInSimulator(page: PageController, words: Importe
   }
   // Other logs were opened in the meantime.
   if (importedLogsStore.getState().logs !== logs) return;
-  const stopped = explainReplayStop({ logs, story, followed }, words);
+  const stopped = explainReplayDivergence({ logs, story, followed }, words);
   if (followed.ends.length === 0) return page.notify('info', stopped ?? words.played.noElection);
   const title = words.played.name(words.title(logs.read.trace.files));
   const document = JSON.stringify(buildReplayScenario(story, followed, title, stopped, words));
@@ -259,7 +259,10 @@ export async function replayLogsInSimulator(page: PageController, words: Importe
 }
 
 /** Says from which line the simulated run stops matching the logs, and why. Null if it matches to the end. */
-export function explainReplayStop({ logs, story, followed }: Omit<ReplayedLogs, 'document'>, words: ImportedLogWords): string | null {
+export function explainReplayDivergence(
+  { logs, story, followed }: Omit<LogsWithSimulatedRun, 'document'>,
+  words: ImportedLogWords,
+): string | null {
   const where = (event: number): string => {
     const at = logs.event(event);
     return at === null ? '' : words.place(logs.read.trace, at);

@@ -1,5 +1,5 @@
 import { beforeEach, expect, it } from 'vitest';
-import { validEntriesOf } from '../persistentStore.ts';
+import { filterValidMapEntries } from '../persistentStore.ts';
 import { clearCourseProgress, isLessonProgress, saveLessonProgress, lessonProgressOf } from './lessonNavigation.ts';
 
 beforeEach(clearCourseProgress);
@@ -16,5 +16,5 @@ it('keeps which steps were done, the last one looked at, and the fewest actions'
 it('reads what it can of what somebody has kept', () => {
   const good = { done: [0, 1], step: 2, finished: false, at: 7 };
   const bad = { a: { ...good, done: 'all' }, b: { ...good, step: -1 }, c: null, d: { ...good, actions: 1.5 }, e: { ...good, at: 'now' } };
-  expect(validEntriesOf({ good, ...bad }, isLessonProgress)).toEqual({ good });
+  expect(filterValidMapEntries({ good, ...bad }, isLessonProgress)).toEqual({ good });
 });

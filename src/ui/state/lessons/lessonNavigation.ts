@@ -19,11 +19,11 @@ import {
 } from '../../../session/lessons/lessonRun.ts';
 import { unmetGoalPreviews, type UnmetGoalPreview } from '../../../session/lessons/practice.ts';
 import { localStorageSlot } from '../../../session/page/storage/deviceStorage.ts';
-import { pageTranslation } from '../language.tsx';
+import { translateToPageLanguage } from '../language.tsx';
 import { useClusterState } from '../PageProvider.tsx';
 import { setLessonAnnotations } from '../highlights.ts';
 import { layoutStore } from '../layoutStore.ts';
-import { type EntriesByKey, PersistentMap } from '../persistentStore.ts';
+import { type ReadonlyStringMap, PersistentMap } from '../persistentStore.ts';
 import { goToStoryMoment } from '../storyNavigation.ts';
 import { showTab, uiStore } from '../uiStore.ts';
 
@@ -41,7 +41,7 @@ export interface LessonProgress {
   readonly at: number;
 }
 
-export type CourseProgress = EntriesByKey<LessonProgress>;
+export type CourseProgress = ReadonlyStringMap<LessonProgress>;
 
 const lessons = new PersistentMap<LessonProgress>(localStorageSlot('lessons'), isLessonProgress);
 
@@ -146,12 +146,12 @@ export function clearLessonAttempts(lesson: string, step: number | null): void {
   });
 }
 
-export function useIsSummaryShown(lesson: string): boolean {
+export function useLessonSummaryShown(lesson: string): boolean {
   return useStore(store, ({ card }) => card === lesson);
 }
 
 /** Returns true if the lesson's summary card is shown. */
-export function isSummaryShown(lesson: string): boolean {
+export function isLessonSummaryShown(lesson: string): boolean {
   return store.getState().card === lesson;
 }
 
@@ -176,7 +176,7 @@ export const lessonsByKind = {
 export type LessonKind = keyof typeof lessonsByKind;
 
 function inPageLanguage(lesson: CourseLesson): CourseLesson {
-  return translateLesson(lesson, pageTranslation);
+  return translateLesson(lesson, translateToPageLanguage);
 }
 
 export function findLesson(id: string): CourseLesson | null {
@@ -244,7 +244,7 @@ export async function goToNextLessonStep(page: PageController, lesson: CourseLes
 }
 
 /** Closes a prediction question and plays its outcome, in the following reveal step if there is one. */
-export async function revealOutcome(page: PageController, lesson: CourseLesson, at: number): Promise<void> {
+export async function revealPredictionOutcome(page: PageController, lesson: CourseLesson, at: number): Promise<void> {
   const reveals = lesson.steps[at + 1]?.kind === 'reveal';
   updateLessonAttempt(lesson.id, at, { isRevealed: true, isExplained: false });
   if (reveals) {
@@ -298,10 +298,10 @@ async function open(page: PageController, step: OpenLessonStepOptions): Promise<
 }
 
 /** The phase of a lesson's question: waiting for an answer (`asks`), playing the outcome (`plays`), or showing the explanation (`told`). */
-export type QuestionPhase = 'asks' | 'plays' | 'told';
+export type LessonQuestionPhase = 'asks' | 'plays' | 'told';
 
 /** Returns the phase of the current step, and records in its attempt when the explanation has been reached. */
-export function useQuestionPhase(lesson: string, at: number): QuestionPhase {
+export function useLessonQuestionPhase(lesson: string, at: number): LessonQuestionPhase {
   const { isExplained } = useLessonAttempt(lesson, at);
   const phase = useClusterState(phaseNow);
   useEffect(() => {
@@ -310,13 +310,13 @@ export function useQuestionPhase(lesson: string, at: number): QuestionPhase {
   return phase;
 }
 
-function phaseNow({ story }: ClusterState): QuestionPhase {
+function phaseNow({ story }: ClusterState): LessonQuestionPhase {
   if (story?.lesson?.outcome !== true) return 'asks';
   return story.lesson.told === true ? 'told' : 'plays';
 }
 
 /** Marks in the panels where `rules` fired and which entries were removed, for as long as the component is mounted. */
-export function useRevealAnnotations(rules: readonly RevealedRaftRule[], gone: readonly TruncatedLogEntry[]): void {
+export function useRevealStepAnnotations(rules: readonly RevealedRaftRule[], gone: readonly TruncatedLogEntry[]): void {
   useEffect(() => {
     setLessonAnnotations({ ghosts: [], rules, gone });
     return () => setLessonAnnotations(null);

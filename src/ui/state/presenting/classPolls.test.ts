@@ -1,17 +1,17 @@
 import { beforeEach, expect, it } from 'vitest';
-import { validEntriesOf } from '../persistentStore.ts';
-import { isPollList, setHandCount, clearPolls, startNewPoll, currentPoll, pollsFor } from './classPolls.ts';
+import { filterValidMapEntries } from '../persistentStore.ts';
+import { isPollList, setPollHandCount, clearPolls, startNewPoll, currentPoll, pollsFor } from './classPolls.ts';
 
 beforeEach(clearPolls);
 const began = Date.now() - 1000;
 
 it('counts hands by answer, and keeps the vote before beside the next', () => {
-  setHandCount('figure-8 1', { answer: 0, of: 3, began }, 17);
-  setHandCount('figure-8 1', { answer: 2, of: 3, began }, 5000);
+  setPollHandCount('figure-8 1', { answer: 0, of: 3, began }, 17);
+  setPollHandCount('figure-8 1', { answer: 2, of: 3, began }, 5000);
   expect(currentPoll(pollsFor('figure-8 1'), began)?.hands).toEqual([17, 0, 999]);
   startNewPoll('figure-8 1', began);
   startNewPoll('figure-8 1', began);
-  setHandCount('figure-8 1', { answer: 1, of: 3, began }, 4);
+  setPollHandCount('figure-8 1', { answer: 1, of: 3, began }, 4);
   expect(pollsFor('figure-8 1').map(({ hands }) => hands)).toEqual([
     [17, 0, 999],
     [0, 4, 0],
@@ -19,12 +19,12 @@ it('counts hands by answer, and keeps the vote before beside the next', () => {
 });
 
 it('begins anew for another class', () => {
-  setHandCount('figure-8 1', { answer: 0, of: 2, began }, 3);
+  setPollHandCount('figure-8 1', { answer: 0, of: 2, began }, 3);
   const later = Date.now() + 1;
   expect(currentPoll(pollsFor('figure-8 1'), later)).toBeNull();
 });
 
 it('reads what it can of what somebody has kept', () => {
   const good = [{ at: 7, hands: [1, 2] }];
-  expect(validEntriesOf({ good, a: 'x', b: [{ at: 7 }], c: [{ at: 7, hands: [-1] }], d: [null] }, isPollList)).toEqual({ good });
+  expect(filterValidMapEntries({ good, a: 'x', b: [{ at: 7 }], c: [{ at: 7, hands: [-1] }], d: [null] }, isPollList)).toEqual({ good });
 });

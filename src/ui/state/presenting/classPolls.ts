@@ -8,7 +8,7 @@ import { localStorageSlot } from '../../../session/page/storage/deviceStorage.ts
 import { PersistentMap } from '../persistentStore.ts';
 
 /** The result of one poll by show of hands. */
-export interface ShowOfHands {
+export interface ShowOfHandsPoll {
   /** When the poll began, in ms since 1970. */
   readonly at: number;
   /** The number of hands for each option, in the options' order. */
@@ -16,52 +16,54 @@ export interface ShowOfHands {
 }
 
 /** The largest count for one option, more than any class has. */
-export const MAX_HANDS = 999;
+export const MAX_POLL_HAND_COUNT = 999;
 const MAX_SAVED_POLLS = 8;
 
 /** The polls for each question, newest last. Keys look like `figure-8 1`. */
-const votes = new PersistentMap<readonly ShowOfHands[]>(localStorageSlot('hands'), isPollList);
+const votes = new PersistentMap<readonly ShowOfHandsPoll[]>(localStorageSlot('hands'), isPollList);
 
 export function pollKeyOf(lesson: string, step: number): string {
   return `${lesson} ${step}`;
 }
 
-export function isPollList(value: unknown): value is readonly ShowOfHands[] {
+export function isPollList(value: unknown): value is readonly ShowOfHandsPoll[] {
   return Array.isArray(value) && value.every(isPoll);
 }
 
-function isPoll(value: unknown): value is ShowOfHands {
+function isPoll(value: unknown): value is ShowOfHandsPoll {
   if (typeof value !== 'object' || value === null) return false;
-  const { at, hands } = value as Partial<Record<keyof ShowOfHands, unknown>>;
-  const isCount = (each: unknown): boolean => Number.isInteger(each) && Number(each) >= 0 && Number(each) <= MAX_HANDS;
+  const { at, hands } = value as Partial<Record<keyof ShowOfHandsPoll, unknown>>;
+  const isCount = (each: unknown): boolean => Number.isInteger(each) && Number(each) >= 0 && Number(each) <= MAX_POLL_HAND_COUNT;
   return typeof at === 'number' && Array.isArray(hands) && hands.every(isCount);
 }
 
-const none: readonly ShowOfHands[] = [];
+const none: readonly ShowOfHandsPoll[] = [];
 
-export function usePolls(question: string): readonly ShowOfHands[] {
+export function usePolls(question: string): readonly ShowOfHandsPoll[] {
   return useStore(votes.store, (all) => all[question] ?? none);
 }
 
-export function pollsFor(question: string): readonly ShowOfHands[] {
+export function pollsFor(question: string): readonly ShowOfHandsPoll[] {
   return votes.store.getState()[question] ?? none;
 }
 
 /** Returns the latest poll if it belongs to the presentation that started at `began`, or else null. */
-export function currentPoll(counted: readonly ShowOfHands[], began: number): ShowOfHands | null {
+export function currentPoll(counted: readonly ShowOfHandsPoll[], began: number): ShowOfHandsPoll | null {
   const last = counted.at(-1);
   return last !== undefined && last.at >= began ? last : null;
 }
 
 /** Sets the number of hands for one option in the current poll, and starts a poll if there is none. */
-export function setHandCount(
+export function setPollHandCount(
   question: string,
   { answer, of, began }: { readonly answer: number; readonly of: number; readonly began: number },
   hands: number,
 ): void {
   put(question, (before) => {
     const now = currentPoll(before, began);
-    const counted = Array.from({ length: of }, (_, i) => (i === answer ? Math.max(0, Math.min(MAX_HANDS, hands)) : (now?.hands[i] ?? 0)));
+    const counted = Array.from({ length: of }, (_, i) =>
+      i === answer ? Math.max(0, Math.min(MAX_POLL_HAND_COUNT, hands)) : (now?.hands[i] ?? 0),
+    );
     return [...(now === null ? before : before.slice(0, -1)), { at: now?.at ?? Date.now(), hands: counted }];
   });
 }
@@ -78,7 +80,7 @@ export function clearPolls(): void {
   votes.clear();
 }
 
-function put(question: string, make: (before: readonly ShowOfHands[]) => readonly ShowOfHands[]): void {
+function put(question: string, make: (before: readonly ShowOfHandsPoll[]) => readonly ShowOfHandsPoll[]): void {
   votes.put(question, (before = none) => make(before).slice(-MAX_SAVED_POLLS));
 }
 

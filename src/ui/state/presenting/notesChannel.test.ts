@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { type SpeakerNotesContent, openNotesEndpoint, openPresenterEndpoint, type MessageToNotes } from './notesChannel.ts';
+import { type SpeakerNotesContent, openNotesWindowChannel, openPresenterWindowChannel, type MessageToNotesWindow } from './notesChannel.ts';
 
 const notes: SpeakerNotesContent = {
   name: 'Lesson 11',
@@ -20,10 +20,10 @@ const notes: SpeakerNotesContent = {
 
 it('tells notes that open late what is on show, hears their keys, and says when it ends', async () => {
   const keys: string[] = [];
-  const told: MessageToNotes[] = [];
-  const room = openPresenterEndpoint('one', (key) => keys.push(key));
+  const told: MessageToNotesWindow[] = [];
+  const room = openPresenterWindowChannel('one', (key) => keys.push(key));
   room.show(notes);
-  const late = openNotesEndpoint('one', (each) => told.push(each));
+  const late = openNotesWindowChannel('one', (each) => told.push(each));
   await expect.poll(() => told).toEqual([{ is: 'notes', notes }]);
   late.press('PageDown');
   await expect.poll(() => keys).toEqual(['PageDown']);
@@ -33,9 +33,9 @@ it('tells notes that open late what is on show, hears their keys, and says when 
 });
 
 it('keeps two presentations apart', async () => {
-  const [one, other]: MessageToNotes[][] = [[], []];
-  const rooms = ['one', 'other'].map((id) => openPresenterEndpoint(id, () => undefined));
-  const ends = [openNotesEndpoint('one', (each) => one?.push(each)), openNotesEndpoint('other', (each) => other?.push(each))];
+  const [one, other]: MessageToNotesWindow[][] = [[], []];
+  const rooms = ['one', 'other'].map((id) => openPresenterWindowChannel(id, () => undefined));
+  const ends = [openNotesWindowChannel('one', (each) => one?.push(each)), openNotesWindowChannel('other', (each) => other?.push(each))];
   rooms[0]?.show(notes);
   rooms[1]?.show({ ...notes, name: 'Lesson 12' });
   await expect.poll(() => [one?.length, other?.length]).not.toContain(0);

@@ -4,7 +4,7 @@
  */
 
 /** An answer that a student may give: its number (`mark`), its text, the feedback for it (`heard`), and whether it is correct. */
-export interface ExpectedAnswer {
+export interface AnticipatedStudentAnswer {
   readonly mark: string;
   readonly text: string;
   readonly heard: string;
@@ -18,7 +18,7 @@ export interface SpeakerNotesContent {
   readonly title: string | null;
   /** The paragraphs for the teacher to say. */
   readonly say: readonly string[];
-  readonly answers: readonly ExpectedAnswer[];
+  readonly answers: readonly AnticipatedStudentAnswer[];
   /** A suggestion for what to do with the class now, or null to simply continue. */
   readonly advice: string | null;
   /** The results of the polls on this question, newest first. */
@@ -36,12 +36,12 @@ export interface SpeakerNotesContent {
   readonly theme: 'light' | 'dark';
 }
 
-export type MessageToNotes = { readonly is: 'notes'; readonly notes: SpeakerNotesContent } | { readonly is: 'gone' };
-export type MessageFromNotes = { readonly is: 'hello' } | { readonly is: 'key'; readonly key: string };
+export type MessageToNotesWindow = { readonly is: 'notes'; readonly notes: SpeakerNotesContent } | { readonly is: 'gone' };
+export type MessageFromNotesWindow = { readonly is: 'hello' } | { readonly is: 'key'; readonly key: string };
 
 const channelName = (id: string): string => `raft-playground.notes.${id}`;
 
-export interface PresenterEndpoint {
+export interface PresenterWindowChannel {
   show(notes: SpeakerNotesContent): void;
   /** Tells the notes window that the presentation has ended, and closes the channel. */
   close(): void;
@@ -51,14 +51,14 @@ export interface PresenterEndpoint {
  * Opens the presentation window's end of the channel. A notes window that connects later receives the latest notes. `onKey` is
  * called for keys pressed in that window.
  */
-export function openPresenterEndpoint(id: string, onKey: (key: string) => void): PresenterEndpoint {
+export function openPresenterWindowChannel(id: string, onKey: (key: string) => void): PresenterWindowChannel {
   const channel = new BroadcastChannel(channelName(id));
-  let last: MessageToNotes | null = null;
-  const send = (message: MessageToNotes): void => {
+  let last: MessageToNotesWindow | null = null;
+  const send = (message: MessageToNotesWindow): void => {
     last = message;
     channel.postMessage(message);
   };
-  channel.onmessage = ({ data }: MessageEvent<MessageFromNotes>) => {
+  channel.onmessage = ({ data }: MessageEvent<MessageFromNotesWindow>) => {
     if (data.is === 'key') onKey(data.key);
     else if (last !== null) channel.postMessage(last);
   };
@@ -71,16 +71,16 @@ export function openPresenterEndpoint(id: string, onKey: (key: string) => void):
   };
 }
 
-export interface NotesEndpoint {
+export interface NotesWindowChannel {
   readonly press: (key: string) => void;
   readonly close: () => void;
 }
 
 /** Opens the notes window's end of the channel, and immediately requests the current notes. */
-export function openNotesEndpoint(id: string, onMessage: (message: MessageToNotes) => void): NotesEndpoint {
+export function openNotesWindowChannel(id: string, onMessage: (message: MessageToNotesWindow) => void): NotesWindowChannel {
   const channel = new BroadcastChannel(channelName(id));
-  const send = (message: MessageFromNotes): void => channel.postMessage(message);
-  channel.onmessage = ({ data }: MessageEvent<MessageToNotes>) => onMessage(data);
+  const send = (message: MessageFromNotesWindow): void => channel.postMessage(message);
+  channel.onmessage = ({ data }: MessageEvent<MessageToNotesWindow>) => onMessage(data);
   send({ is: 'hello' });
   return { press: (key) => send({ is: 'key', key }), close: () => channel.close() };
 }

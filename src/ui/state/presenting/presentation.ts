@@ -15,10 +15,10 @@ import { loadWords } from '../language.tsx';
 import {
   lessonAttemptOf,
   updateLessonAttempt,
-  revealOutcome,
+  revealPredictionOutcome,
   clearLessonAttempts,
   goToLessonStep,
-  isSummaryShown,
+  isLessonSummaryShown,
   lessonAfter,
   findLesson,
   goToNextLessonStep,
@@ -31,7 +31,7 @@ import { setPresenting } from '../layoutStore.ts';
 import { stepBack, stepForward } from '../stepping.ts';
 import { goToNextChapter, goToPreviousChapter } from '../storyNavigation.ts';
 import { showOverlayPage } from '../uiStore.ts';
-import { pollOptionsOf, setHandCount, pollKeyOf, startNewPoll } from './classPolls.ts';
+import { pollOptionsOf, setPollHandCount, pollKeyOf, startNewPoll } from './classPolls.ts';
 
 /**
  * An action that a key triggers in presentation mode. The keys are those that clickers send, digits for counting hands, and a few
@@ -157,7 +157,7 @@ export function beginPresentation(page: PageController): void {
   presentationStore.setState({ began: resumed?.began ?? Date.now(), asked: null, counting: null, blank: false });
   resumed = null;
   const shown = currentLessonStep(page);
-  if (shown === null || isSummaryShown(shown.lesson.id)) return;
+  if (shown === null || isLessonSummaryShown(shown.lesson.id)) return;
   clearLessonAttempts(shown.lesson.id, null);
   const asks = page.first.store.getState().story?.lesson?.asks === true;
   if (shown.step.kind === 'predict' && !asks) void goToLessonStep(page, shown.lesson, shown.at);
@@ -227,7 +227,7 @@ function handlePollAction(act: PresenterAction, question: string, of: number): b
   const { counting, began } = presentationStore.getState();
   const type = (answer: number, typed: string): void => {
     presentationStore.setState({ counting: { answer, typed } });
-    setHandCount(question, { answer, of, began }, Number(typed));
+    setPollHandCount(question, { answer, of, began }, Number(typed));
   };
   if (act.is === 'answer') presentationStore.setState({ counting: { answer: act.answer, typed: '' } });
   else if (act.is === 'digit' && counting !== null) type(counting.answer, `${counting.typed}${act.digit}`.slice(-3));
@@ -266,7 +266,7 @@ type ClickerHandlers = Readonly<Record<'next' | 'previous', () => Promise<void> 
 let clicker: ClickerHandlers | null = null;
 
 /** Routes Next and Previous to `moves`. Returns a function that restores the default behaviour. */
-export function overrideClicker(moves: ClickerHandlers): () => void {
+export function overrideSlideNavigation(moves: ClickerHandlers): () => void {
   clicker = moves;
   return () => {
     if (clicker === moves) clicker = null;
@@ -302,14 +302,14 @@ function again(page: PageController): void {
 
 async function nextInLesson(page: PageController, shown: ShownStep): Promise<void> {
   const { lesson, at, step } = shown;
-  if (isSummaryShown(lesson.id)) {
+  if (isLessonSummaryShown(lesson.id)) {
     const ahead = nextLessonInLecture(lesson.id, presentationStore.getState().plan);
     if (ahead !== null) await beginLesson(page, ahead.id);
     return;
   }
   const { isRevealed, help } = lessonAttemptOf(lesson.id, at);
   if (step.kind === 'predict' && !isRevealed) {
-    if (isPollOpen(shown)) return revealOutcome(page, lesson, at);
+    if (isPollOpen(shown)) return revealPredictionOutcome(page, lesson, at);
     presentationStore.setState({ asked: pollKeyOf(lesson.id, at) });
     return;
   }
@@ -325,7 +325,7 @@ async function nextInLesson(page: PageController, shown: ShownStep): Promise<voi
 
 async function previousInLesson(page: PageController, { lesson, at, step }: ShownStep): Promise<void> {
   const { isRevealed, help } = lessonAttemptOf(lesson.id, at);
-  if (isSummaryShown(lesson.id)) return goToLessonStep(page, lesson, at);
+  if (isLessonSummaryShown(lesson.id)) return goToLessonStep(page, lesson, at);
   if (step.kind === 'predict' && isRevealed) return askAgain(page, lesson, at);
   if (step.kind === 'predict' && step.words !== '' && presentationStore.getState().asked === pollKeyOf(lesson.id, at)) {
     presentationStore.setState({ asked: null });

@@ -17,15 +17,15 @@ import { termColorVars } from '../../../components/termColors.ts';
 import { chooseFiles, copyToClipboard } from '../../../state/files.ts';
 import { addDroppedLogFiles, addLogFiles } from '../../../state/importedLogs/importLogFiles.ts';
 import {
-  updateLeaderSelection,
+  updateLeaderReportSelection,
   type LeaderChangeSelection,
-  numberedStatementsOf,
+  statementsCitingLogLines,
   selectLogLine,
   showSurroundingLines,
   useOpenLogs,
 } from '../../../state/importedLogs/importedLogsStore.ts';
 import { useImportedLogWords } from '../../../state/language.tsx';
-import { useLayoutName } from '../../../state/layoutStore.ts';
+import { useLayoutBreakpoint } from '../../../state/layoutStore.ts';
 import { EventIcon } from '../EventMark.tsx';
 import { useNodeNames } from '../useNodeNames.ts';
 import { formatLogTime } from '../logTimelineGeometry.ts';
@@ -98,7 +98,7 @@ function ChangeRow({ choice, group }: { choice: LeaderChangeSelection; group: re
       type="button"
       className={styles.change}
       aria-pressed={change === choice.change}
-      onClick={() => updateLeaderSelection({ change, sentence: null })}
+      onClick={() => updateLeaderReportSelection({ change, sentence: null })}
     >
       <span className={styles.when}>{choice.report.isTimed ? formatLogTime(logs, change.at, false) : ''}</span>{' '}
       <span className={styles.fromTo}>{words.fromTo(change)}</span> <span>{group.length > 1 ? words.group(group) : words.why(change)}</span>{' '}
@@ -161,7 +161,7 @@ export function EvidenceLogLines({ choice }: { choice: LeaderChangeSelection }) 
       ) : (
         <>
           <ol>
-            {numberedStatementsOf(choice).map((statement, i) => (
+            {statementsCitingLogLines(choice).map((statement, i) => (
               <li
                 key={i}
                 ref={statement === choice.sentence ? chosen : null}
@@ -194,7 +194,7 @@ function StatementLines({ statement }: { statement: LeaderLossStatement }) {
         const text = logs.text(line);
         const time = event === null ? line.at : event.time;
         const choose = (): void => {
-          updateLeaderSelection({ sentence: statement });
+          updateLeaderReportSelection({ sentence: statement });
           selectLogLine(line);
         };
         return (
@@ -218,7 +218,7 @@ function StatementLines({ statement }: { statement: LeaderLossStatement }) {
 export function LeaderReportView({ choice }: { choice: LeaderChangeSelection }) {
   const { lostLeader: words, lostEntries } = useImportedLogWords();
   const { verdicts } = useOpenLogs().read;
-  const isPhone = useLayoutName() === 'mobile';
+  const isPhone = useLayoutBreakpoint() === 'mobile';
   const { report, change } = choice;
   const { firstLeader, twoLeaders, closeCalls, clocksApartMs } = report;
   const section = (title: string, statements: readonly LeaderLossStatement[]): ReactNode =>
@@ -263,7 +263,7 @@ function StatementItem({
   children?: ReactNode;
 }) {
   const words = useImportedLogWords().lostLeader;
-  const isPhone = useLayoutName() === 'mobile';
+  const isPhone = useLayoutBreakpoint() === 'mobile';
   const isChosen = choice.sentence === statement;
   if (statement.lines.length === 0) {
     return (
@@ -278,9 +278,9 @@ function StatementItem({
         type="button"
         className={styles.sentence}
         aria-pressed={isChosen}
-        onClick={() => updateLeaderSelection({ sentence: isChosen ? null : statement })}
+        onClick={() => updateLeaderReportSelection({ sentence: isChosen ? null : statement })}
       >
-        <span className={styles.number}>{numberedStatementsOf(choice).indexOf(statement) + 1}</span>{' '}
+        <span className={styles.number}>{statementsCitingLogLines(choice).indexOf(statement) + 1}</span>{' '}
         {children ?? words.statement(statement)}
       </button>
       {isPhone && isChosen && <StatementLines statement={statement} />}

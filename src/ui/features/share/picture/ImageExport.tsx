@@ -9,7 +9,7 @@ import { Button } from '../../../components/Button.tsx';
 import { SegmentedControl } from '../../../components/Controls.tsx';
 import { encodedRunHashOf, type ShareLinkOptions } from '../../../state/address/shareLinks.ts';
 import { runFileName, downloadBlob, copyToClipboard } from '../../../state/files.ts';
-import { useAllWords, useOnDemandWords } from '../../../state/language.tsx';
+import { useAllWords, useLazyDialogWords } from '../../../state/language.tsx';
 import { usePage } from '../../../state/PageProvider.tsx';
 import {
   fitQrCode,
@@ -32,7 +32,7 @@ interface ImageSettingsFormProps {
 }
 
 function ImageSettingsForm({ choice, onChange, height }: ImageSettingsFormProps) {
-  const words = useOnDemandWords().pictures;
+  const words = useLazyDialogWords().pictures;
   const isWidth = parseWidth(choice) !== null;
   return (
     <div className={styles.choices}>
@@ -95,7 +95,7 @@ interface ImageExportProps {
 
 /** Lets the user preview, download or copy an image of the current moment, with the run embedded in it. */
 export function ImageExport({ link, held, parts }: ImageExportProps) {
-  const words = useOnDemandWords().pictures;
+  const words = useLazyDialogWords().pictures;
   const { run, name, time, describe, fileOf } = useImageMetadata(held);
   const [choice, setChoice] = useState<ImageSettings>(defaultImageSettings);
   const [picture, setPicture] = useState<SvgImage | null>(null);
@@ -184,7 +184,7 @@ function shortAddressOf(link: string, opensAt: (address: string) => string): str
 function useImageMetadata(held: ShareLinkOptions) {
   const page = usePage();
   const all = useAllWords();
-  const words = useOnDemandWords().pictures;
+  const words = useLazyDialogWords().pictures;
   return useMemo(() => {
     const state = page.first.store.getState();
     const { title, setup } = state;
