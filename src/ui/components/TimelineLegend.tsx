@@ -3,7 +3,7 @@
 import type { ReactNode } from 'react';
 import { useWords } from '../state/language.tsx';
 import { type TimelineMarkKind, messageFilters, setMessageFilter, useTimelineState } from '../state/timelineStore.ts';
-import { boltPath } from '../viz/glyphPaths.ts';
+import { lightningBoltIconPath } from '../viz/glyphPaths.ts';
 import { SegmentedControl } from './Controls.tsx';
 import { GlossaryWord } from './GlossaryText.tsx';
 import styles from './TimelineLegend.module.css';
@@ -101,7 +101,7 @@ const legendEntries: readonly LegendEntry[] = [
     kinds: ['handover'],
     glyph: (
       <LegendIcon width={9}>
-        <path d={boltPath} transform="translate(4.5 7) scale(.6)" fill={grey} />
+        <path d={lightningBoltIconPath} transform="translate(4.5 7) scale(.6)" fill={grey} />
       </LegendIcon>
     ),
   },

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import type { LinkEnd } from '../../trace/command.ts';
 import { boxesOverlap, type Segment } from './geometry.ts';
-import { allLinks, linksCrossedBy, layoutCuts, cutStatesByLink, splitAtOpenLinks } from './cutLines.ts';
+import { allLinks, linksCrossedBy, layoutNetworkCuts, cutDirectionsByLink, splitAtUncutLinks } from './cutLines.ts';
 import { CUT_CAPTION_SIZE, placeCutCaptions } from './labels/cutCaptions.ts';
-import { occupiedBoxes, layoutStage } from './ring.ts';
+import { nodeAndLabelBoxes, layoutStage } from './ring.ts';
 
 const ids = ['S1', 'S2', 'S3', 'S4', 'S5'];
 const geometry = layoutStage(520, 520, ids);
@@ -13,7 +13,7 @@ function parted(...groups: string[][]): LinkEnd[] {
   const home = (id: string) => groups.findIndex((group) => group.includes(id));
   return ids.flatMap((from) => ids.filter((to) => home(from) !== home(to)).map((to) => ({ from, to })));
 }
-const picture = (cuts: LinkEnd[], ...drawn: Segment[]) => layoutCuts(geometry, cutStatesByLink(links, cuts), drawn);
+const picture = (cuts: LinkEnd[], ...drawn: Segment[]) => layoutNetworkCuts(geometry, cutDirectionsByLink(links, cuts), drawn);
 const both = (a: string, b: string): LinkEnd[] => [
   { from: a, to: b },
   { from: b, to: a },
@@ -21,7 +21,7 @@ const both = (a: string, b: string): LinkEnd[] => [
 
 describe('cuts', () => {
   it('knows which directions of which links are cut', () => {
-    const states = cutStatesByLink(links, [...both('S1', 'S2'), { from: 'S3', to: 'S2' }, { from: 'S4', to: 'S5' }]);
+    const states = cutDirectionsByLink(links, [...both('S1', 'S2'), { from: 'S3', to: 'S2' }, { from: 'S4', to: 'S5' }]);
     expect(Object.fromEntries(states)).toEqual({ 'S1-S2': 'both', 'S2-S3': 'ba', 'S4-S5': 'ab' });
   });
 
@@ -49,7 +49,7 @@ describe('cuts', () => {
     expect(lines[0]?.crosses).toHaveLength(6);
     const [line] = lines;
     const open = links.filter((link) => link.key === 'S2-S3').map((link) => link.line);
-    expect(line === undefined ? [] : splitAtOpenLinks(line, open, 30)).toHaveLength(2);
+    expect(line === undefined ? [] : splitAtUncutLinks(line, open, 30)).toHaveLength(2);
   });
 
   it('draws several lines for several groups', () => {
@@ -78,7 +78,7 @@ describe('cuts', () => {
   });
 
   it('keeps ends and notes of lines clear of labels and discs', () => {
-    const taken = occupiedBoxes(geometry);
+    const taken = nodeAndLabelBoxes(geometry);
     for (const group of [
       ['S1', 'S2'],
       ['S2', 'S3'],
@@ -108,7 +108,7 @@ describe('cuts', () => {
     const wide = layoutStage(791, 518, ids);
     const stage = { left: 0, top: 0, right: wide.width, bottom: wide.height };
     expect(
-      placeCutCaptions([{ a: { x: 386, y: 455 }, b: { x: 484, y: 153 } }], { stage, taken: occupiedBoxes(wide), lines: [] }),
+      placeCutCaptions([{ a: { x: 386, y: 455 }, b: { x: 484, y: 153 } }], { stage, taken: nodeAndLabelBoxes(wide), lines: [] }),
     ).not.toContain(null);
   });
 

@@ -9,10 +9,10 @@
 import type { NodeId } from '../../raft/types.ts';
 import type { LinkEnd } from '../../trace/command.ts';
 import { lerpPoint, segmentIntersection, distance, boxesOverlap, type Point, type Segment } from './geometry.ts';
-import { occupiedBoxes, type StageGeometry } from './ring.ts';
+import { nodeAndLabelBoxes, type StageGeometry } from './ring.ts';
 
 /** The link between two nodes, covering both directions. `a` comes before `b` in cluster order. */
-export interface NodePair {
+export interface LinkedNodePair {
   readonly key: string;
   readonly a: NodeId;
   readonly b: NodeId;
@@ -21,7 +21,7 @@ export interface NodePair {
 }
 
 /** Which directions of a link are cut: both, only from `a` to `b`, or only from `b` to `a`. */
-export type CutState = 'both' | 'ab' | 'ba';
+export type LinkCutDirection = 'both' | 'ab' | 'ba';
 
 /** A line on the stage that marks the links it crosses as cut. */
 export interface CutLine extends Segment {
@@ -30,7 +30,7 @@ export interface CutLine extends Segment {
 }
 
 /** The lines and strokes that together show all cut links. */
-export interface CutDrawing {
+export interface NetworkCutDrawing {
   readonly lines: readonly CutLine[];
   /** The keys of the cut links that no line crosses. Each gets a short stroke. */
   readonly strokes: readonly string[];
@@ -42,15 +42,15 @@ export function linkKey(a: NodeId, b: NodeId): string {
 }
 
 /** Returns one link for every pair of nodes on the stage. */
-export function allLinks(geometry: StageGeometry): NodePair[] {
+export function allLinks(geometry: StageGeometry): LinkedNodePair[] {
   const { nodes } = geometry;
   return nodes.flatMap((a, i) => nodes.slice(i + 1).map((b) => ({ key: linkKey(a.id, b.id), a: a.id, b: b.id, line: { a, b } })));
 }
 
 /** Returns the cut directions of each cut link, by link key. Intact links are omitted. */
-export function cutStatesByLink(links: readonly NodePair[], cuts: readonly LinkEnd[]): Map<string, CutState> {
+export function cutDirectionsByLink(links: readonly LinkedNodePair[], cuts: readonly LinkEnd[]): Map<string, LinkCutDirection> {
   const ends = new Set(cuts.map(({ from, to }) => linkKey(from, to)));
-  const states = new Map<string, CutState>();
+  const states = new Map<string, LinkCutDirection>();
   for (const { key, a, b } of links) {
     const there = ends.has(linkKey(a, b));
     const back = ends.has(linkKey(b, a));
@@ -60,7 +60,7 @@ export function cutStatesByLink(links: readonly NodePair[], cuts: readonly LinkE
 }
 
 /** Returns the keys of the links that `line` crosses. */
-export function linksCrossedBy(line: Segment, links: readonly NodePair[]): string[] {
+export function linksCrossedBy(line: Segment, links: readonly LinkedNodePair[]): string[] {
   return links.filter((link) => segmentIntersection(link.line, line) !== null).map((link) => link.key);
 }
 
@@ -68,7 +68,11 @@ export function linksCrossedBy(line: Segment, links: readonly NodePair[]): strin
  * Chooses how to draw the cut links: first the user's `drawn` lines that still match (newest first), then lines between groups of
  * nodes, then strokes.
  */
-export function layoutCuts(geometry: StageGeometry, cut: ReadonlyMap<string, CutState>, drawn: readonly Segment[]): CutDrawing {
+export function layoutNetworkCuts(
+  geometry: StageGeometry,
+  cut: ReadonlyMap<string, LinkCutDirection>,
+  drawn: readonly Segment[],
+): NetworkCutDrawing {
   if (cut.size === 0) return { lines: [], strokes: [] };
   const links = allLinks(geometry);
   const left = new Set(cut.keys());
@@ -90,13 +94,13 @@ export function layoutCuts(geometry: StageGeometry, cut: ReadonlyMap<string, Cut
 }
 
 /** Returns whether a user's line still matches the cuts: at most one of its links has been healed, and at least half are still cut. */
-function matchesCuts(line: CutLine, cut: ReadonlyMap<string, CutState>): boolean {
+function matchesCuts(line: CutLine, cut: ReadonlyMap<string, LinkCutDirection>): boolean {
   const cutCount = line.crosses.filter((key) => cut.has(key)).length;
   return cutCount >= 1 && cutCount >= line.crosses.length - 1 && cutCount * 2 >= line.crosses.length;
 }
 
 /** Returns whether the line crosses every cut link, and at least 60 % of the links that it crosses are cut. */
-function isPartlyHealedPartition(line: CutLine, cut: ReadonlyMap<string, CutState>): boolean {
+function isPartlyHealedPartition(line: CutLine, cut: ReadonlyMap<string, LinkCutDirection>): boolean {
   return cut.size >= 0.6 * line.crosses.length && [...cut.keys()].every((key) => line.crosses.includes(key));
 }
 
@@ -104,7 +108,11 @@ function isPartlyHealedPartition(line: CutLine, cut: ReadonlyMap<string, CutStat
  * Greedily picks lines whose links are all cut in both directions, while a line covers at least two more links. The remaining
  * links become strokes.
  */
-function coverWithLines(candidates: readonly CutLine[], cut: ReadonlyMap<string, CutState>, uncovered: ReadonlySet<string>): CutDrawing {
+function coverWithLines(
+  candidates: readonly CutLine[],
+  cut: ReadonlyMap<string, LinkCutDirection>,
+  uncovered: ReadonlySet<string>,
+): NetworkCutDrawing {
   const left = new Set(uncovered);
   const lines: CutLine[] = [];
   for (;;) {
@@ -119,7 +127,7 @@ function coverWithLines(candidates: readonly CutLine[], cut: ReadonlyMap<string,
 }
 
 /** Returns one line for every way to split the ring into two groups of adjacent nodes. */
-function groupLines(geometry: StageGeometry, links: readonly NodePair[]): CutLine[] {
+function groupLines(geometry: StageGeometry, links: readonly LinkedNodePair[]): CutLine[] {
   const n = geometry.nodes.length;
   const lines: CutLine[] = [];
   for (let size = 1; size <= n / 2; size += 1) {
@@ -137,7 +145,7 @@ function groupLines(geometry: StageGeometry, links: readonly NodePair[]): CutLin
  * Returns the line that separates the `size` nodes starting at index `first` from the others. Null if no such line crosses all
  * the links between them.
  */
-function groupLine(geometry: StageGeometry, links: readonly NodePair[], first: number, size: number): CutLine | null {
+function groupLine(geometry: StageGeometry, links: readonly LinkedNodePair[], first: number, size: number): CutLine | null {
   const { nodes, centre, rx, ry } = geometry;
   const n = nodes.length;
   const group = new Set(Array.from({ length: size }, (_, i) => nodes[(first + i) % n]?.id));
@@ -172,7 +180,7 @@ function groupLine(geometry: StageGeometry, links: readonly NodePair[], first: n
 const OVERHANG_LENGTHS: readonly number[] = [92, 70, 46, 28];
 
 function extendLineEnd(from: Point, direction: Point, geometry: StageGeometry): Point {
-  const taken = occupiedBoxes(geometry);
+  const taken = nodeAndLabelBoxes(geometry);
   const ends = OVERHANG_LENGTHS.map((run) => clampToStage({ x: from.x + direction.x * run, y: from.y + direction.y * run }, geometry));
   const free = ends.find(
     ({ x, y }) => !taken.some((box) => boxesOverlap(box, { left: x - 10, top: y - 10, right: x + 10, bottom: y + 10 })),
@@ -186,7 +194,7 @@ function clampToStage({ x, y }: Point, { width, height }: StageGeometry): Point 
 }
 
 /** Splits `line` into segments, leaving a gap of `gap` px wherever it crosses one of `openLinks`. */
-export function splitAtOpenLinks(line: Segment, openLinks: readonly Segment[], gap: number): Segment[] {
+export function splitAtUncutLinks(line: Segment, openLinks: readonly Segment[], gap: number): Segment[] {
   const length = distance(line.a, line.b);
   if (length === 0) return [];
   const half = gap / 2 / length;
@@ -205,7 +213,7 @@ export function splitAtOpenLinks(line: Segment, openLinks: readonly Segment[], g
 }
 
 /** Returns both directions of the link between two nodes. */
-export function bothDirections(a: NodeId, b: NodeId): LinkEnd[] {
+export function bothLinkDirections(a: NodeId, b: NodeId): LinkEnd[] {
   return [
     { from: a, to: b },
     { from: b, to: a },

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { segmentIntersection, findNearestWithin, projectOntoLine, shortenSegment } from './geometry.ts';
+import { segmentIntersection, findNearestWithinRadius, projectOntoLine, shortenSegment } from './geometry.ts';
 
 const line = { a: { x: 0, y: 0 }, b: { x: 10, y: 0 } };
 
@@ -24,6 +24,6 @@ it('picks the nearest mark within reach', () => {
     ['far', { x: 9, y: 0 }],
     ['near', { x: 2, y: 0 }],
   ];
-  expect(findNearestWithin({ x: 0, y: 0 }, marks, 10)).toBe('near');
-  expect(findNearestWithin({ x: 0, y: 0 }, marks, 1)).toBeNull();
+  expect(findNearestWithinRadius({ x: 0, y: 0 }, marks, 10)).toBe('near');
+  expect(findNearestWithinRadius({ x: 0, y: 0 }, marks, 1)).toBeNull();
 });

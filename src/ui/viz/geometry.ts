@@ -85,12 +85,12 @@ export function boxAround({ x, y }: Point, radius: number): Box {
 }
 
 /** Returns the area of `box` that lies outside `bounds`. */
-export function areaOutside(box: Box, bounds: Box): number {
+export function boxAreaOutsideBounds(box: Box, bounds: Box): number {
   return (box.right - box.left) * (box.bottom - box.top) - overlapArea(box, bounds);
 }
 
 /** Returns the length of the part of a segment that lies inside a box. */
-export function lengthInsideBox({ a, b }: Segment, { left, top, right, bottom }: Box): number {
+export function segmentLengthInsideBox({ a, b }: Segment, { left, top, right, bottom }: Box): number {
   let from = 0;
   let to = 1;
   for (const [start, delta, low, high] of [
@@ -112,7 +112,7 @@ export function lengthInsideBox({ a, b }: Segment, { left, top, right, bottom }:
  * Returns the key of the item nearest to `point`, or null if none is within `radius`. This is the hit test for shapes that are
  * too numerous to have their own DOM elements.
  */
-export function findNearestWithin<K>(point: Point, items: Iterable<readonly [K, Point]>, radius: number): K | null {
+export function findNearestWithinRadius<K>(point: Point, items: Iterable<readonly [K, Point]>, radius: number): K | null {
   let best: K | null = null;
   let nearest = radius;
   for (const [key, at] of items) {

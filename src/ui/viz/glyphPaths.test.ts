@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { Message } from '../../raft/messages.ts';
-import { glyphBadgeNumber, legendEntries } from './glyphPaths.ts';
+import { messageBadgeNumber, messageLegendEntries } from './glyphPaths.ts';
 
 const append: Message = {
   type: 'AppendEntries',
@@ -17,9 +17,9 @@ const full: Message = { ...append, entries: [{ index: 1, term: 1, command: null 
 const vote: Message = { type: 'RequestVoteReply', from: 'S1', to: 'S2', term: 1, forTerm: 1, voteGranted: true };
 
 it('names only what is on screen, each once, in a fixed order', () => {
-  expect(legendEntries([append, vote, full, append], true)).toEqual(['granted', 'entries', 'heartbeat', 'lost']);
-  expect(legendEntries([{ ...vote, voteGranted: false }], false)).toEqual(['denied']);
-  expect(legendEntries([], false)).toEqual([]);
+  expect(messageLegendEntries([append, vote, full, append], true)).toEqual(['granted', 'entries', 'heartbeat', 'lost']);
+  expect(messageLegendEntries([{ ...vote, voteGranted: false }], false)).toEqual(['denied']);
+  expect(messageLegendEntries([], false)).toEqual([]);
 });
 
 const chunk: Message = {
@@ -39,16 +39,16 @@ it('tells what is not real yet from what is, and a chunk from a whole snapshot',
   const preVote: Message = { type: 'PreVote', from: 'S1', to: 'S2', term: 2, round: 1, lastLogIndex: 0, lastLogTerm: 0 };
   const yes: Message = { type: 'PreVoteReply', from: 'S2', to: 'S1', term: 1, forTerm: 2, round: 1, voteGranted: true };
   const now: Message = { type: 'TimeoutNow', from: 'S1', to: 'S2', term: 1 };
-  expect(legendEntries([chunk, { ...chunk, done: true }, preVote, yes, now], false)).toEqual([
+  expect(messageLegendEntries([chunk, { ...chunk, done: true }, preVote, yes, now], false)).toEqual([
     'preRequest',
     'preGranted',
     'timeoutNow',
     'snapshot',
     'chunk',
   ]);
-  expect(legendEntries([{ ...chunk, offset: 40, done: true }], false)).toEqual(['chunk']);
+  expect(messageLegendEntries([{ ...chunk, offset: 40, done: true }], false)).toEqual(['chunk']);
 });
 
 it('writes on a glyph how much it carries', () => {
-  expect([append, full, chunk, vote].map(glyphBadgeNumber)).toEqual([null, 1, 12, null]);
+  expect([append, full, chunk, vote].map(messageBadgeNumber)).toEqual([null, 1, 12, null]);
 });

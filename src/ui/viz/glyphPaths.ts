@@ -12,7 +12,7 @@ export function diamondPath(radius: number): string {
 }
 
 /** The corners of a 12 × 20 lightning bolt, the glyph of a TimeoutNow message. */
-export const boltCorners = [
+export const lightningBoltCorners = [
   [2.4, -10],
   [-6, 2],
   [-0.6, 2],
@@ -21,19 +21,20 @@ export const boltCorners = [
   [0.6, -2],
 ] as const;
 /** The lightning bolt of a TimeoutNow message, as path data. */
-export const boltPath = `M${boltCorners.map((corner) => corner.join(' ')).join('L')}Z`;
+export const lightningBoltIconPath = `M${lightningBoltCorners.map((corner) => corner.join(' ')).join('L')}Z`;
 
 /** A 24 × 20 page, the glyph of a snapshot. With its spine it matches the snapshot cell in the log view. */
-export const snapshotPath =
+export const snapshotIconPath =
   'M-10.5 -10H10.5A1.5 1.5 0 0 1 12 -8.5V8.5A1.5 1.5 0 0 1 10.5 10H-10.5A1.5 1.5 0 0 1 -12 8.5V-8.5A1.5 1.5 0 0 1 -10.5 -10Z';
 
 /** The two vertical lines along the left edge of the snapshot glyph. */
-export const snapshotSpinePath = 'M-8.6 -6.5V6.5M-5.8 -6.5V6.5';
+export const snapshotIconSpinePath = 'M-8.6 -6.5V6.5M-5.8 -6.5V6.5';
 
 /** A smaller page, the glyph of one chunk of a snapshot. */
-export const chunkPath = 'M-7.5 -7.5H6.5A1.5 1.5 0 0 1 8 -6V7A1.5 1.5 0 0 1 6.5 8.5H-7.5A1.5 1.5 0 0 1 -9 7V-6A1.5 1.5 0 0 1 -7.5 -7.5Z';
+export const snapshotChunkIconPath =
+  'M-7.5 -7.5H6.5A1.5 1.5 0 0 1 8 -6V7A1.5 1.5 0 0 1 6.5 8.5H-7.5A1.5 1.5 0 0 1 -9 7V-6A1.5 1.5 0 0 1 -7.5 -7.5Z';
 /** The edges of further pages, drawn behind the chunk glyph. */
-export const chunkStackPath = 'M-6.4 -9.6H8.6A1.7 1.7 0 0 1 10.2 -8V5.8M-4 -11.6H10.6A1.7 1.7 0 0 1 12.2 -10V3.6';
+export const snapshotChunkStackPath = 'M-6.4 -9.6H8.6A1.7 1.7 0 0 1 10.2 -8V5.8M-4 -11.6H10.6A1.7 1.7 0 0 1 12.2 -10V3.6';
 
 /** A check mark, drawn for example on a granted vote. */
 export const checkMarkPath = 'M-3.1 .2L-.9 2.5L3.2 -2.3';
@@ -50,7 +51,7 @@ export const chevronPath = 'M0 -4.4L4.6 0L0 4.4';
  * Returns the path of a chevron `ahead` px in front of a glyph that travels in direction `angle` (degrees). The rotation is built
  * into the path, because a separate transform would cost time in every frame.
  */
-export function chevronAheadPath(ahead: number, angle: number): string {
+export function directionChevronPath(ahead: number, angle: number): string {
   const cos = Math.cos((angle * Math.PI) / 180);
   const sin = Math.sin((angle * Math.PI) / 180);
   const at = (along: number, across: number) =>
@@ -62,10 +63,10 @@ export function chevronAheadPath(ahead: number, angle: number): string {
 export const powerIconPath = 'M0 -5.2V-.6M-3.4 -3.3A4.6 4.6 0 1 0 3.4 -3.3';
 
 /** A command prompt, drawn inside the 22 × 18 terminal icon of a client. */
-export const promptIconPath = 'M-6.5 -3.4L-3 0L-6.5 3.4M-1 3.8H4.5';
+export const terminalPromptIconPath = 'M-6.5 -3.4L-3 0L-6.5 3.4M-1 3.8H4.5';
 
 /** Half an arrow with its tip at the origin, pointing left. It marks the direction that still works on a link that is cut one way. */
-export const halfArrowPath = 'M13 0H0L8.5 -6.6';
+export const oneWayArrowPath = 'M13 0H0L8.5 -6.6';
 
 /** Two vertical bars, which mark a frozen node. */
 export const pauseIconPath = 'M-4 -5V5M4 -5V5';
@@ -112,9 +113,9 @@ export const messageGlyphParts: Readonly<Record<MessageKind, readonly (readonly 
   preRequest: [['unreal', diamondPath(7.5)]],
   preGranted: [['unreal', diamondPath(8.5)], ['stroke', checkMarkPath]],
   preDenied: [['unreal', diamondPath(8)], ['stroke', crossPath(2.2)]],
-  snapshot: [['solid', snapshotPath], ['spine', snapshotSpinePath]],
-  chunk: [['stroke', chunkStackPath], ['solid', chunkPath]],
-  timeoutNow: [['solid', boltPath]],
+  snapshot: [['solid', snapshotIconPath], ['spine', snapshotIconSpinePath]],
+  chunk: [['stroke', snapshotChunkStackPath], ['solid', snapshotChunkIconPath]],
+  timeoutNow: [['solid', lightningBoltIconPath]],
   entries: [['solid', 'M-4-5.5H4Q5.5-5.5 5.5-4V4Q5.5 5.5 4 5.5H-4Q-5.5 5.5-5.5 4V-4Q-5.5-5.5-4-5.5Z']],
   heartbeat: [['solid', 3.5]],
   ack: [['hollow', 4.5]],
@@ -125,13 +126,13 @@ export const messageGlyphParts: Readonly<Record<MessageKind, readonly (readonly 
  * Returns the stacked squares that represent an AppendEntries message's entries, from back to front. There are at most three, for
  * the first, middle and last entry. Each is drawn at (x, −x).
  */
-export function entrySquaresOf(entries: readonly Entry[]): readonly { readonly term: Term; readonly x: number }[] {
+export function appendEntriesSquaresOf(entries: readonly Entry[]): readonly { readonly term: Term; readonly x: number }[] {
   const shown = entries.length <= 3 ? entries : entries.filter((_, i) => i === 0 || i === entries.length >> 1 || i === entries.length - 1);
   return shown.map(({ term }, i) => ({ term, x: (i - (shown.length - 1) / 2) * 3 }));
 }
 
 /** Returns the number printed on a message's glyph: its entry count, or a snapshot's last included index. Null if it has none. */
-export function glyphBadgeNumber(message: Message): number | null {
+export function messageBadgeNumber(message: Message): number | null {
   if (message.type === 'AppendEntries') return message.entries.length === 0 ? null : message.entries.length;
   return message.type === 'InstallSnapshot' ? message.lastIncludedIndex : null;
 }
@@ -155,7 +156,7 @@ const legendOrder: readonly MessageLegendSymbol[] = [
 ];
 
 /** Returns the legend entries for the messages on screen, in a fixed order. */
-export function legendEntries(messages: readonly Message[], anyLost: boolean): readonly MessageLegendSymbol[] {
+export function messageLegendEntries(messages: readonly Message[], anyLost: boolean): readonly MessageLegendSymbol[] {
   const shown = new Set<MessageLegendSymbol>(messages.map(messageKind));
   if (anyLost) shown.add('lost');
   return legendOrder.filter((mark) => shown.has(mark));
@@ -182,7 +183,7 @@ export function glyphRadius(kind: MessageKind, entries: number): number {
     case 'timeoutNow':
       return 7;
     case 'entries':
-      return 6 + 3 * (entrySquareCount(entries) - 1);
+      return 6 + 3 * (appendEntriesSquareCount(entries) - 1);
     case 'heartbeat':
       return 3.5;
     case 'ack':
@@ -194,10 +195,10 @@ export function glyphRadius(kind: MessageKind, entries: number): number {
 
 /** Returns how far this message's glyph extends from its centre along its direction of travel, in px. */
 export function messageGlyphRadius(message: Message): number {
-  return glyphRadius(messageKind(message), glyphBadgeNumber(message) ?? 0);
+  return glyphRadius(messageKind(message), messageBadgeNumber(message) ?? 0);
 }
 
 /** Returns how many stacked squares (1 to 3) represent this many entries. */
-export function entrySquareCount(entries: number): number {
+export function appendEntriesSquareCount(entries: number): number {
   return Math.min(3, Math.max(1, entries));
 }

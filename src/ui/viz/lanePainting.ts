@@ -4,7 +4,7 @@
 import type { Role, Term } from '../../raft/types.ts';
 import type { NodeMilestoneMark, ProcessStatusMark } from '../../session/facts/timeline/timelineData.ts';
 import { canvasColorsOf, type CanvasPalette, type DrawingContext } from './canvasPalette.ts';
-import { boltCorners } from './glyphPaths.ts';
+import { lightningBoltCorners } from './glyphPaths.ts';
 
 /** The drawing context and palette that every lane-painting function takes. */
 export interface LanePaintContext {
@@ -35,7 +35,7 @@ interface RoleStretch {
 }
 
 /** Paints one stretch of a lane in the style of its role. Returns whether any of it is visible. */
-export function paintRoleStretch(
+export function paintNodeRoleSegment(
   brush: LanePaintContext,
   { left, right, bar }: LaneLayout,
   { form, term, from, to, y }: RoleStretch,
@@ -61,7 +61,7 @@ export function paintRoleStretch(
 }
 
 /** The line of one message on the timeline, from where it was sent (x0, y0) to where it ends (x1, y1). */
-export interface MessageLine {
+export interface TimelineMessageLine {
   readonly term: Term;
   readonly x0: number;
   readonly y0: number;
@@ -75,11 +75,11 @@ export interface MessageLine {
  */
 export function paintMessageLines(
   { ctx, palette }: LanePaintContext,
-  messageLines: Iterable<MessageLine>,
+  messageLines: Iterable<TimelineMessageLine>,
   width: number,
   color?: string,
 ): void {
-  const byColor = new Map<string, MessageLine[]>();
+  const byColor = new Map<string, TimelineMessageLine[]>();
   for (const messageLine of messageLines) {
     const line = color ?? canvasColorsOf(palette, messageLine.term).line;
     if (byColor.get(line)?.push(messageLine) === undefined) byColor.set(line, [messageLine]);
@@ -176,7 +176,7 @@ export function fillRoundedRect(ctx: DrawingContext, x: number, y: number, w: nu
 }
 
 /** Paints the marker for a node's crash, start, freeze or resumption, centred on (x, y). */
-export function paintStatusMark({ ctx, palette }: LanePaintContext, kind: ProcessStatusMark['kind'], x: number, y: number): void {
+export function paintProcessStatusMark({ ctx, palette }: LanePaintContext, kind: ProcessStatusMark['kind'], x: number, y: number): void {
   ctx.beginPath();
   switch (kind) {
     case 'crash':
@@ -237,7 +237,7 @@ export function paintOutlinedText({ ctx, palette }: LanePaintContext, text: stri
 }
 
 /** Paints the marker for a pre-vote, snapshot, configuration change or leadership transfer, centred on (x, y). */
-export function paintMilestone(
+export function paintNodeMilestoneMark(
   { ctx, palette }: LanePaintContext,
   { kind, term }: Pick<NodeMilestoneMark, 'kind' | 'term'>,
   x: number,
@@ -280,7 +280,7 @@ export function paintMilestone(
       ctx.lineWidth = 3;
       ctx.strokeStyle = palette.background;
       ctx.fillStyle = line;
-      for (const [x, y] of boltCorners) ctx.lineTo(x, y);
+      for (const [x, y] of lightningBoltCorners) ctx.lineTo(x, y);
       ctx.closePath();
       ctx.stroke();
       ctx.fill();
@@ -379,7 +379,7 @@ export interface PositionedAxisTick {
 }
 
 /** The playhead's x coordinate, and the time label shown for it on the axis. */
-export interface AxisPlayhead {
+export interface PlayheadPositionAndLabel {
   readonly px: number;
   readonly text: string;
 }
@@ -403,9 +403,9 @@ export function paintAxis(
   { ctx, palette }: LanePaintContext,
   layout: LaneLayout,
   ticks: readonly PositionedAxisTick[],
-  playhead: AxisPlayhead | null,
+  playhead: PlayheadPositionAndLabel | null,
 ): void {
-  const [from, to] = playhead === null ? [0, 0] : playheadLabelSpan(layout, playhead);
+  const [from, to] = playhead === null ? [0, 0] : playheadLabelXRange(layout, playhead);
   ctx.textAlign = 'center';
   ctx.textBaseline = 'middle';
   for (const { px, label, isStrong } of ticks) {
@@ -421,16 +421,19 @@ export function paintAxis(
  * Returns the horizontal extent of the playhead's time label, in px. The label stays visible even when the playhead is scrolled
  * out of view.
  */
-export function playheadLabelSpan({ left, right, width }: LaneLayout, { px, text }: AxisPlayhead): [from: number, to: number] {
+export function playheadLabelXRange(
+  { left, right, width }: LaneLayout,
+  { px, text }: PlayheadPositionAndLabel,
+): [from: number, to: number] {
   const half = text.length * 3.35 + 7;
   const middle = Math.min(right, width - half - 2, Math.max(left + PILL_INSET, px));
   return [middle - half, middle + half];
 }
 
 /** Paints the playhead as a line across the lanes, with its time in a label on the axis. */
-export function paintPlayhead({ ctx, palette }: LanePaintContext, layout: LaneLayout, playhead: AxisPlayhead): void {
+export function paintPlayhead({ ctx, palette }: LanePaintContext, layout: LaneLayout, playhead: PlayheadPositionAndLabel): void {
   const { px, text } = playhead;
-  const [from, to] = playheadLabelSpan(layout, playhead);
+  const [from, to] = playheadLabelXRange(layout, playhead);
   const visible = px >= layout.left - 1 && px <= layout.right + 1;
   ctx.fillStyle = palette.foreground;
   const top = layout.axis - PILL_HEIGHT / 2;

@@ -6,11 +6,11 @@ import type { VirtualMs } from '../../trace/ids.ts';
 import { lerpPoint, distance, type Point, projectOntoLine, type Segment } from './geometry.ts';
 
 /** How far to the right of its link a message travels, so that the two directions don't overlap. */
-export const TRACK_OFFSET = 6.5;
+export const MESSAGE_TRACK_SIDE_OFFSET = 6.5;
 /** The fraction of its track that a lost message travels before it stops. */
-export const LOST_MESSAGE_PROGRESS = 0.55;
+export const LOST_MESSAGE_STOP_FRACTION = 0.55;
 /** Dragging a message further than this from its track drops it. */
-export const DRAG_TO_DROP_DISTANCE = 40;
+export const MESSAGE_DROP_DRAG_DISTANCE = 40;
 
 /** The straight path along which a message moves on the stage, from `a` to `b`. */
 export interface MessageTrack extends Segment {
@@ -23,14 +23,14 @@ export interface MessageTrack extends Segment {
  * Returns the track from the node at `from` to the node at `to`. It stops `gap` short of both centres, and is shifted to the
  * right of the direction of travel.
  */
-export function trackBetween(from: Point, to: Point, gap: number): MessageTrack {
+export function messageTrackBetween(from: Point, to: Point, gap: number): MessageTrack {
   const full = distance(from, to) || 1;
   const ux = (to.x - from.x) / full;
   const uy = (to.y - from.y) / full;
   const free = Math.min(gap, full * 0.45);
   const at = (along: number): Point => ({
-    x: from.x + ux * along - uy * TRACK_OFFSET,
-    y: from.y + uy * along + ux * TRACK_OFFSET,
+    x: from.x + ux * along - uy * MESSAGE_TRACK_SIDE_OFFSET,
+    y: from.y + uy * along + ux * MESSAGE_TRACK_SIDE_OFFSET,
   });
   return {
     a: at(free),
@@ -53,7 +53,7 @@ export function messageProgressAt({ sentAt, deliverAt }: Pick<Envelope, 'sentAt'
 }
 
 /** Returns a message's speed along its track, in stage units per virtual ms. */
-export function messageSpeedOn(track: MessageTrack, { sentAt, deliverAt }: Pick<Envelope, 'sentAt' | 'deliverAt'>): number {
+export function messageSpeedOnTrack(track: MessageTrack, { sentAt, deliverAt }: Pick<Envelope, 'sentAt' | 'deliverAt'>): number {
   return deliverAt === null || deliverAt <= sentAt ? 0 : track.length / (deliverAt - sentAt);
 }
 
@@ -61,7 +61,7 @@ export function messageSpeedOn(track: MessageTrack, { sentAt, deliverAt }: Pick<
  * Returns the position (0 to 1) of message `index` among `count` that await manual delivery on a track of the given length. They
  * are spread out so that each can be grabbed.
  */
-export function waitingMessageProgress(index: number, count: number, length: number): number {
+export function waitingMessagePosition(index: number, count: number, length: number): number {
   const pitch = Math.min(24, (length - 16) / Math.max(1, count));
   const progress = 0.5 + ((index - (count - 1) / 2) * pitch) / length;
   return Math.min(1, Math.max(0, progress));
@@ -78,7 +78,7 @@ export function messageDragOutcome(
   now: VirtualMs,
 ): MessageDragOutcome {
   const { t, off } = projectOntoLine(point, track);
-  if (Math.abs(off) > DRAG_TO_DROP_DISTANCE) return { kind: 'drop' };
+  if (Math.abs(off) > MESSAGE_DROP_DRAG_DISTANCE) return { kind: 'drop' };
   const { sentAt, deliverAt } = envelope;
   const progress = messageProgressAt(envelope, now);
   if (deliverAt === null || now <= sentAt || t > progress - 0.02) return { kind: 'none' };

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { distance, areaOutside, boxesOverlap, overlapArea } from './geometry.ts';
-import { occupiedBoxes, layoutStage } from './ring.ts';
-import { messageDragOutcome, pointOnTrack, messageProgressAt, trackBetween, waitingMessageProgress } from './messageTracks.ts';
+import { distance, boxAreaOutsideBounds, boxesOverlap, overlapArea } from './geometry.ts';
+import { nodeAndLabelBoxes, layoutStage } from './ring.ts';
+import { messageDragOutcome, pointOnTrack, messageProgressAt, messageTrackBetween, waitingMessagePosition } from './messageTracks.ts';
 
 const ids = (n: number) => Array.from({ length: n }, (_, i) => `S${i + 1}`);
 
@@ -38,10 +38,10 @@ describe('the ring', () => {
       const geometry = layoutStage(w, h, ids(n));
       const { nodes, width, height, disc } = geometry;
       const stage = { left: 0, top: 0, right: width, bottom: height };
-      const boxes = occupiedBoxes(geometry);
+      const boxes = nodeAndLabelBoxes(geometry);
       for (const [i, node] of nodes.entries()) {
         for (const other of nodes.slice(i + 1)) expect(distance(node, other)).toBeGreaterThan(2 * disc + 4);
-        expect(areaOutside(node.label.box, stage), `${n} at ${w}×${h}: ${node.id} leaves the stage`).toBeLessThan(1);
+        expect(boxAreaOutsideBounds(node.label.box, stage), `${n} at ${w}×${h}: ${node.id} leaves the stage`).toBeLessThan(1);
         const met = boxes.filter((box) => box !== node.label.box && overlapArea(box, node.label.box) > 1);
         expect(met, `${n} at ${w}×${h}: ${node.id} meets others`).toEqual([]);
       }
@@ -66,13 +66,13 @@ describe('the ring', () => {
   });
 });
 
-const track = trackBetween({ x: 0, y: 0 }, { x: 200, y: 0 }, 40);
+const track = messageTrackBetween({ x: 0, y: 0 }, { x: 200, y: 0 }, 40);
 
 describe('a message’s way', () => {
   it('keeps clear of the discs and to the right of the link', () => {
     expect(track.a).toEqual({ x: 40, y: 6.5 });
     expect(track.b).toEqual({ x: 160, y: 6.5 });
-    expect(trackBetween({ x: 200, y: 0 }, { x: 0, y: 0 }, 40).a.y).toBeCloseTo(-6.5);
+    expect(messageTrackBetween({ x: 200, y: 0 }, { x: 0, y: 0 }, 40).a.y).toBeCloseTo(-6.5);
     expect(track.angle).toBe(0);
     expect(pointOnTrack(track, 0.5)).toEqual({ x: 100, y: 6.5 });
   });
@@ -85,10 +85,10 @@ describe('a message’s way', () => {
   });
 
   it('has room for messages that wait side by side', () => {
-    expect(waitingMessageProgress(0, 1, 120)).toBe(0.5);
-    const three = [0, 1, 2].map((i) => waitingMessageProgress(i, 3, 120) * 120);
+    expect(waitingMessagePosition(0, 1, 120)).toBe(0.5);
+    const three = [0, 1, 2].map((i) => waitingMessagePosition(i, 3, 120) * 120);
     expect(three).toEqual([36, 60, 84]);
-    const many = Array.from({ length: 40 }, (_, i) => waitingMessageProgress(i, 40, 120));
+    const many = Array.from({ length: 40 }, (_, i) => waitingMessagePosition(i, 40, 120));
     expect(Math.min(...many)).toBeGreaterThanOrEqual(0);
     expect(Math.max(...many)).toBeLessThanOrEqual(1);
   });

@@ -129,7 +129,7 @@ function layoutRing(
 }
 
 /** Returns the boxes covered by the nodes and their labels, which other text should avoid. */
-export function occupiedBoxes({ nodes, disc }: StageGeometry): Box[] {
+export function nodeAndLabelBoxes({ nodes, disc }: StageGeometry): Box[] {
   return nodes.flatMap((node) => [node.label.box, boxAround(node, disc + 9)]);
 }
 

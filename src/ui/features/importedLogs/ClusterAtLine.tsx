@@ -14,7 +14,7 @@ import { NODE_NAME_FONT } from '../../viz/labels/nodeLabels.ts';
 import { truncateToWidth, truncateMiddleToWidth, estimateTextWidth } from '../../viz/labels/textWidth.ts';
 import type { Point } from '../../viz/geometry.ts';
 import { type PlacedNode, layoutStage, type StageGeometry } from '../../viz/ring.ts';
-import { pointOnTrack, trackBetween } from '../../viz/messageTracks.ts';
+import { pointOnTrack, messageTrackBetween } from '../../viz/messageTracks.ts';
 import { messageIconKindOf, ImportedRoleIcon } from './EventMark.tsx';
 import { useNodeNames } from './useNodeNames.ts';
 import { useStateAtSelectedLine } from './useSelectedLine.ts';
@@ -152,7 +152,7 @@ function MessageLine({
   disc: number;
 }) {
   if (from === undefined || to === undefined) return null;
-  const track = trackBetween(from, to, disc + 12);
+  const track = messageTrackBetween(from, to, disc + 12);
   const middle = pointOnTrack(track, 0.5);
   const isWhole = message.sent !== null && message.received !== null;
   return (

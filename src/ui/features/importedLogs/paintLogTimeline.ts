@@ -6,16 +6,16 @@ import type { ImportedLogWords } from '../../../i18n/catalogue.ts';
 import { statementsCitingLogLines } from '../../state/importedLogs/importedLogsStore.ts';
 import { canvasColorsOf } from '../../viz/canvasPalette.ts';
 import {
-  type AxisPlayhead,
+  type PlayheadPositionAndLabel,
   paintOutlinedText,
   type LanePaintContext,
-  type MessageLine,
+  type TimelineMessageLine,
   paintAxis,
   paintGrid,
-  paintMilestone,
+  paintNodeMilestoneMark,
   paintPlayhead,
-  paintRoleStretch,
-  paintStatusMark,
+  paintNodeRoleSegment,
+  paintProcessStatusMark,
   paintElectionMark,
   paintViolation,
   paintMessageLines,
@@ -57,7 +57,7 @@ export function paintLogTimeline(brush: LogPaintContext, scene: LogTimelineScene
   paintAxis(brush, layout, ticks, playhead);
 }
 
-function playheadOf(scene: LogTimelineScene): AxisPlayhead | null {
+function playheadOf(scene: LogTimelineScene): PlayheadPositionAndLabel | null {
   const { logs, moment, time } = scene;
   const { axis } = logs.read;
   const at = axis.at[moment];
@@ -131,7 +131,7 @@ function paintLane(brush: LogPaintContext, scene: LogTimelineScene, row: number)
   // The role is unknown before the first process lifetime, between two lifetimes, and after the last.
   let known = view.from;
   for (const { from, to } of [...ends, { from: view.to, to: view.to }]) {
-    paintRoleStretch(brush, layout, { form: null, term: 0, from: axisToX(scene, known), to: axisToX(scene, from), y });
+    paintNodeRoleSegment(brush, layout, { form: null, term: 0, from: axisToX(scene, known), to: axisToX(scene, from), y });
     known = Math.max(known, to);
   }
   for (const { role, term, from: first, to: last } of spans) {
@@ -141,7 +141,7 @@ function paintLane(brush: LogPaintContext, scene: LogTimelineScene, row: number)
       axisToX(scene, (last === null ? ends.find((life) => life.to >= begin)?.to : at[last]) ?? begin),
     ];
     if (
-      !paintRoleStretch(brush, layout, { form: role, term: term ?? 0, from, to, y }) ||
+      !paintNodeRoleSegment(brush, layout, { form: role, term: term ?? 0, from, to, y }) ||
       role !== 'leader' ||
       term === null ||
       layout.pitch < 20
@@ -162,9 +162,9 @@ function paintMarks(brush: LanePaintContext, scene: LogTimelineScene): void {
     if (logs.violationAt(event) === 'breaks') paintViolation(brush, layout, x);
     if (event.kind === 'timeout') paintElectionMark(brush, x, laneCenterY(scene, row) - ELECTION_MARK_OFFSET, brush.palette.foreground);
     else if (event.kind === 'transfer')
-      paintMilestone(brush, { kind: 'handover', term: logs.termAt(i) ?? 0 }, x, laneCenterY(scene, row) - ELECTION_MARK_OFFSET);
+      paintNodeMilestoneMark(brush, { kind: 'handover', term: logs.termAt(i) ?? 0 }, x, laneCenterY(scene, row) - ELECTION_MARK_OFFSET);
     else if (event.kind === 'start' || event.kind === 'stop')
-      paintStatusMark(brush, event.kind === 'stop' ? 'stopped' : 'start', x, laneCenterY(scene, row));
+      paintProcessStatusMark(brush, event.kind === 'stop' ? 'stopped' : 'start', x, laneCenterY(scene, row));
   });
 }
 
@@ -173,8 +173,8 @@ function paintMessages(brush: LanePaintContext, scene: LogTimelineScene): void {
   const { trace } = scene.logs.read;
   const rows = new Map(scene.lanes.map((lane, row) => [trace.lanes[lane]?.node, row]));
   for (const isWhole of [false, true]) {
-    const ways = new Map<string, MessageLine>();
-    const selected: MessageLine[] = [];
+    const ways = new Map<string, TimelineMessageLine>();
+    const selected: TimelineMessageLine[] = [];
     for (const message of trace.messages) {
       const way = isWhole === (message.sent !== null && message.received !== null) ? messageLineOf(scene, message, rows) : null;
       if (way === null) continue;
@@ -193,7 +193,7 @@ function messageLineOf(
   scene: LogTimelineScene,
   { from, to, term, sent, received }: ImportedMessage,
   rows: ReadonlyMap<string | undefined, number>,
-): MessageLine | null {
+): TimelineMessageLine | null {
   const { trace, axis } = scene.logs.read;
   const [fromRow, toRow, first] = [rows.get(from), rows.get(to), sent ?? received ?? -1];
   if (fromRow === undefined || toRow === undefined || !scene.lanes.includes(trace.events[first]?.lane ?? -1)) return null;

@@ -6,7 +6,7 @@ import { type AutoClientDisplayData, buildAutoClientDisplays } from '../../../se
 import { useWords } from '../../state/language.tsx';
 import { useClockAnimation } from '../../state/motion.ts';
 import { useClusterState } from '../../state/PageProvider.tsx';
-import { checkMarkPath, chevronPath, crossPath, promptIconPath } from '../../viz/glyphPaths.ts';
+import { checkMarkPath, chevronPath, crossPath, terminalPromptIconPath } from '../../viz/glyphPaths.ts';
 import {
   AUTO_CLIENT_MAX_CHARS,
   AUTO_CLIENT_LINE_OFFSETS,
@@ -15,7 +15,7 @@ import {
   clientToNodeSegment,
 } from '../../viz/labels/clientPlaces.ts';
 import type { PlacedNode, StageGeometry } from '../../viz/ring.ts';
-import { LOST_MESSAGE_PROGRESS, messageSpeedOn, messageProgressAt } from '../../viz/messageTracks.ts';
+import { LOST_MESSAGE_STOP_FRACTION, messageSpeedOnTrack, messageProgressAt } from '../../viz/messageTracks.ts';
 import { truncateText } from './requestLabels.ts';
 import styles from './AutoClientsLayer.module.css';
 
@@ -55,7 +55,7 @@ const AutoClientMark = memo(
         <ClientConnection {...props} />
         <rect {...hitAreaOf(place)} className={styles.reach} />
         <rect x={terminal.x - 11} y={terminal.y - 9} width={22} height={18} rx={3} className={styles.terminal} />
-        <path d={promptIconPath} className={styles.prompt} transform={`translate(${terminal.x} ${terminal.y})`} />
+        <path d={terminalPromptIconPath} className={styles.prompt} transform={`translate(${terminal.x} ${terminal.y})`} />
         <g textAnchor={text.anchor}>
           <text x={nameX} y={terminal.y + 4.5} className={styles.name}>
             {truncateText(view.id, 10)}
@@ -94,17 +94,17 @@ function ClientConnection({ view, place, node, geometry, reducedMotion }: AutoCl
   const pace =
     reducedMotion || track === null || journey === null
       ? 0
-      : geometry.scale * messageSpeedOn(track, { sentAt: journey.from, deliverAt: journey.to });
+      : geometry.scale * messageSpeedOnTrack(track, { sentAt: journey.from, deliverAt: journey.to });
   useClockAnimation((now) => {
     if (head.current === null || track === null || journey === null) return;
     const arrived = messageProgressAt({ sentAt: journey.from, deliverAt: journey.to }, now);
     const progress = journey.lost
-      ? Math.min(LOST_MESSAGE_PROGRESS, reducedMotion ? LOST_MESSAGE_PROGRESS : arrived)
+      ? Math.min(LOST_MESSAGE_STOP_FRACTION, reducedMotion ? LOST_MESSAGE_STOP_FRACTION : arrived)
       : reducedMotion
         ? 0.5
         : arrived;
     head.current.setAttribute('transform', `translate(${(progress * track.length).toFixed(2)} 0)`);
-    head.current.dataset['dead'] = String(journey.lost && (reducedMotion || arrived >= LOST_MESSAGE_PROGRESS));
+    head.current.dataset['dead'] = String(journey.lost && (reducedMotion || arrived >= LOST_MESSAGE_STOP_FRACTION));
   }, pace);
   if (segment === null || track === null) return null;
   return (

@@ -2,7 +2,7 @@
 
 import { memo } from 'react';
 import type { NodeId } from '../../../raft/types.ts';
-import { promptIconPath } from '../../viz/glyphPaths.ts';
+import { terminalPromptIconPath } from '../../viz/glyphPaths.ts';
 import { type ManualClientPlacement, REQUEST_LABEL_HEIGHT } from '../../viz/labels/clientPlaces.ts';
 import styles from './Clients.module.css';
 import type { ManualRequestLabel } from './requestLabels.ts';
@@ -24,7 +24,7 @@ export const ManualClientMark = memo(
         <line x1={arrow.from.x} y1={arrow.from.y} x2={arrow.to.x} y2={arrow.to.y} className={styles.arrow} />
         <path d="M-5 -4.4L0 0L-5 4.4" className={styles.arrow} transform={`translate(${arrow.to.x} ${arrow.to.y}) rotate(${angle})`} />
         <rect x={terminal.x - 11} y={terminal.y - 9} width={22} height={18} rx={3} className={styles.terminal} data-requests />
-        <path d={promptIconPath} className={styles.prompt} transform={`translate(${terminal.x} ${terminal.y})`} />
+        <path d={terminalPromptIconPath} className={styles.prompt} transform={`translate(${terminal.x} ${terminal.y})`} />
         {!place.hasLabel && <title>{lines.map((line) => `${line.fullCommand}: ${line.outcome}`).join('\n')}</title>}
         {place.hasLabel &&
           lines.map((line, i) => (

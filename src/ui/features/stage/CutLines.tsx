@@ -8,13 +8,13 @@ import { useWords } from '../../state/language.tsx';
 import {
   allLinks,
   linksCrossedBy,
-  type CutDrawing,
-  layoutCuts,
-  type CutState,
-  cutStatesByLink,
-  splitAtOpenLinks,
+  type NetworkCutDrawing,
+  layoutNetworkCuts,
+  type LinkCutDirection,
+  cutDirectionsByLink,
+  splitAtUncutLinks,
   linkKey,
-  type NodePair,
+  type LinkedNodePair,
 } from '../../viz/cutLines.ts';
 import { crossPath } from '../../viz/glyphPaths.ts';
 import { distance, type Point, type Segment, shortenSegment } from '../../viz/geometry.ts';
@@ -23,9 +23,9 @@ import type { MessageDrag, CutLineDrag } from './stageGestures.ts';
 import styles from './Links.module.css';
 
 export interface CutLinesProps {
-  readonly picture: CutDrawing;
-  readonly links: readonly NodePair[];
-  readonly cut: ReadonlyMap<string, CutState>;
+  readonly picture: NetworkCutDrawing;
+  readonly links: readonly LinkedNodePair[];
+  readonly cut: ReadonlyMap<string, LinkCutDirection>;
   /** The time at which each line's links were cut, or null if that event is no longer loaded. */
   readonly cutTimes: readonly (VirtualMs | null)[];
   /** The position of each line's caption, or null if there is no space for it. */
@@ -49,7 +49,7 @@ export const CutLines = memo(function CutLines({ picture, links, cut, cutTimes, 
         const place = captionPositions[i] ?? null;
         return (
           <g key={line.crosses.join()}>
-            {splitAtOpenLinks(line, open, HEALED_LINK_GAP).map((piece, j, all) => (
+            {splitAtUncutLinks(line, open, HEALED_LINK_GAP).map((piece, j, all) => (
               <CutSegment key={j} piece={piece} stopA={j > 0} stopB={j < all.length - 1} />
             ))}
             <Handle line={line} end="a" index={i} />
@@ -162,10 +162,10 @@ export function useCutLines(frame: Frame, events: readonly TraceEvent[], geometr
   const [drawn, setDrawn] = useState<readonly Segment[]>([]);
   const { cuts, eventCount } = frame;
   const links = useMemo(() => allLinks(geometry), [geometry]);
-  const cut = useMemo(() => cutStatesByLink(links, cuts), [links, cuts]);
+  const cut = useMemo(() => cutDirectionsByLink(links, cuts), [links, cuts]);
   const picture = useMemo(
     () =>
-      layoutCuts(
+      layoutNetworkCuts(
         geometry,
         cut,
         drawn.map((line) => mapSegment(line, (point) => fromRing(point, geometry))),
@@ -185,12 +185,12 @@ export function useCutLines(frame: Frame, events: readonly TraceEvent[], geometr
 
 /** Returns the time at which each line was cut. The events are searched only when the cuts change. */
 function useCutTimes(
-  picture: CutDrawing,
+  picture: NetworkCutDrawing,
   events: readonly TraceEvent[],
   eventCount: number,
   cuts: Frame['cuts'],
 ): readonly (VirtualMs | null)[] {
-  const known = useRef<{ picture: CutDrawing; cuts: Frame['cuts']; times: readonly (VirtualMs | null)[] } | null>(null);
+  const known = useRef<{ picture: NetworkCutDrawing; cuts: Frame['cuts']; times: readonly (VirtualMs | null)[] } | null>(null);
   if (known.current?.picture !== picture || known.current.cuts !== cuts) {
     const times = picture.lines.map((line) => findCutTime(events, eventCount, new Set(line.crosses)));
     known.current = { picture, cuts, times };

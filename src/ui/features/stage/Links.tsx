@@ -1,16 +1,16 @@
 // Draws the links between the nodes on the stage.
 
 import { memo } from 'react';
-import type { CutState, NodePair } from '../../viz/cutLines.ts';
-import { halfArrowPath } from '../../viz/glyphPaths.ts';
+import type { LinkCutDirection, LinkedNodePair } from '../../viz/cutLines.ts';
+import { oneWayArrowPath } from '../../viz/glyphPaths.ts';
 import { lerpPoint, segmentIntersection, distance, type Segment, shortenSegment } from '../../viz/geometry.ts';
 import styles from './Links.module.css';
 
 export interface NetworkLinksProps {
-  readonly links: readonly NodePair[];
+  readonly links: readonly LinkedNodePair[];
   /** The comma-separated ids of the nodes that are in no configuration. Their links are marked as unused. */
   readonly outside: string;
-  readonly cut: ReadonlyMap<string, CutState>;
+  readonly cut: ReadonlyMap<string, LinkCutDirection>;
   /** The cut lines. A cut link is drawn with a gap where one of them crosses it. */
   readonly lines: readonly Segment[];
   readonly gap: number;
@@ -41,7 +41,7 @@ export const NetworkLinks = memo(function Links({ links, outside, cut, lines, ga
   });
 });
 
-function LinkLine({ line, state, lines }: { line: Segment; state: CutState | null; lines: readonly Segment[] }) {
+function LinkLine({ line, state, lines }: { line: Segment; state: LinkCutDirection | null; lines: readonly Segment[] }) {
   if (state === null) return <Line line={line} className={styles.open} />;
   const t = cutPositionOnLink(line, lines);
   const half = CUT_GAP / 2 / Math.max(CUT_GAP, distance(line.a, line.b));
@@ -71,7 +71,9 @@ function HalfArrow({ line, t, toA }: { line: Segment; t: number; toA: boolean })
   const length = distance(line.a, line.b);
   const at = lerpPoint(line.a, line.b, t + ((toA ? 1 : -1) * 11) / length);
   const angle = (Math.atan2(line.b.y - line.a.y, line.b.x - line.a.x) * 180) / Math.PI;
-  return <path d={halfArrowPath} className={styles.arrow} transform={`translate(${at.x} ${at.y}) rotate(${toA ? angle : angle + 180})`} />;
+  return (
+    <path d={oneWayArrowPath} className={styles.arrow} transform={`translate(${at.x} ${at.y}) rotate(${toA ? angle : angle + 180})`} />
+  );
 }
 
 function Line({ line, className }: { line: Segment; className: string | undefined }) {

@@ -8,8 +8,8 @@ import type { MessageId, VirtualMs } from '../../../trace/ids.ts';
 import { termColorVars } from '../../components/termColors.ts';
 import { useWords } from '../../state/language.tsx';
 import { useClockAnimation } from '../../state/motion.ts';
-import { chevronAheadPath, crossPath, messageGlyphRadius } from '../../viz/glyphPaths.ts';
-import { LOST_MESSAGE_PROGRESS, messageProgressAt, type MessageTrack } from '../../viz/messageTracks.ts';
+import { directionChevronPath, crossPath, messageGlyphRadius } from '../../viz/glyphPaths.ts';
+import { LOST_MESSAGE_STOP_FRACTION, messageProgressAt, type MessageTrack } from '../../viz/messageTracks.ts';
 import { MessageGlyph, moveMessageAlongTrack } from './MessageMark.tsx';
 import styles from './Message.module.css';
 import { placeTrail } from './MessageTrail.tsx';
@@ -47,7 +47,7 @@ export const LostMessageMark = memo(
         <line ref={trail} x1={track.a.x} y1={track.a.y} className={styles.trail} />
         <g ref={head}>
           <g className={styles.alive}>
-            <path d={chevronAheadPath(reach + 3.5, track.angle)} className={styles.chevron} />
+            <path d={directionChevronPath(reach + 3.5, track.angle)} className={styles.chevron} />
             <MessageGlyph message={message} />
           </g>
           <g className={styles.dead}>
@@ -128,7 +128,12 @@ function lossesOf(event: TraceEvent): LostMessage[] {
     .filter((envelope) => envelope.lost !== null)
     .map((envelope) => {
       const travel = (envelope.deliverAt ?? envelope.sentAt) - envelope.sentAt;
-      return { id: envelope.id, envelope, progress: LOST_MESSAGE_PROGRESS, lostAt: envelope.sentAt + LOST_MESSAGE_PROGRESS * travel };
+      return {
+        id: envelope.id,
+        envelope,
+        progress: LOST_MESSAGE_STOP_FRACTION,
+        lostAt: envelope.sentAt + LOST_MESSAGE_STOP_FRACTION * travel,
+      };
     });
   const { message: envelope } = event;
   if (envelope === null) return losses;

@@ -11,7 +11,13 @@ import { MessageShape } from '../../components/StageShapes.tsx';
 import { termColors, termColorVars } from '../../components/termColors.ts';
 import { useWords } from '../../state/language.tsx';
 import { useClockAnimation } from '../../state/motion.ts';
-import { chevronAheadPath, glyphBadgeNumber, heldMessageRingPath, messageGlyphRadius, entrySquaresOf } from '../../viz/glyphPaths.ts';
+import {
+  directionChevronPath,
+  messageBadgeNumber,
+  heldMessageRingPath,
+  messageGlyphRadius,
+  appendEntriesSquaresOf,
+} from '../../viz/glyphPaths.ts';
 import { chooseMessageLabelSides, messageLabelOffset } from '../../viz/labels/messageSides.ts';
 import { estimateTextWidth } from '../../viz/labels/textWidth.ts';
 import type { Box } from '../../viz/geometry.ts';
@@ -33,7 +39,7 @@ export function MessageGlyph({ message }: { message: Message }): ReactNode {
 
 /** Draws the last index of the snapshot that a message carries. */
 function SnapshotIndex({ message, x }: { message: Message; x: number }) {
-  const index = glyphBadgeNumber(message) ?? 0;
+  const index = messageBadgeNumber(message) ?? 0;
   return (
     <text x={x} y={3.8} className={styles.pageNumber} style={{ fontSize: index > 999 ? 7 : index > 99 ? 8 : undefined }}>
       {index}
@@ -43,7 +49,7 @@ function SnapshotIndex({ message, x }: { message: Message; x: number }) {
 
 /** Draws a message's entries as a stack of up to three squares. The newest is in front and shows the number of entries. */
 function Entries({ entries }: { entries: readonly Entry[] }) {
-  const stack = entrySquaresOf(entries);
+  const stack = appendEntriesSquaresOf(entries);
   return stack.map(({ term, x }, i) => {
     const { fill, line, on } = termColors(term);
     return (
@@ -123,7 +129,7 @@ export const MessageMark = memo(function MessageMark(props: MessageMarkProps) {
         <circle r={12} className={styles.reach} />
         {selected && <circle r={12.5} className={styles.selected} />}
         <circle r={15} className={styles.focus} />
-        <path d={chevronAheadPath(selected ? 15.5 : reach + 3.5, track.angle)} className={styles.chevron} />
+        <path d={directionChevronPath(selected ? 15.5 : reach + 3.5, track.angle)} className={styles.chevron} />
         {envelope.copyOf !== null && (
           <path d={`M${-reach - 2.5} 0h-5`} className={styles.copy} transform={`rotate(${track.angle.toFixed(2)})`} />
         )}

@@ -27,7 +27,7 @@ import { useReducedMotion, useLayoutState } from '../../state/layoutStore.ts';
 import { useUiState } from '../../state/uiStore.ts';
 import type { Point } from '../../viz/geometry.ts';
 import { type PlacedNode, type StageGeometry, layoutStage } from '../../viz/ring.ts';
-import { messageSpeedOn } from '../../viz/messageTracks.ts';
+import { messageSpeedOnTrack } from '../../viz/messageTracks.ts';
 import { useStageLabelLayout } from './useStageLabelLayout.ts';
 import { shouldUseMessageCanvas } from './canvasThreshold.ts';
 import { CutLines, MessageDragOverlay, CutDragOverlay, useCutLines } from './CutLines.tsx';
@@ -128,7 +128,7 @@ export function Stage({ widthPx, heightPx }: { widthPx: number; heightPx: number
   // Messages move themselves on each clock tick. This empty subscription only lets the fastest one set the frame rate.
   const paces = [...frame.inFlight, ...lost.map(({ envelope }) => envelope)].map((envelope) => {
     const way = linkMessageTrackOf(tracks, envelope.message);
-    return reducedMotion || way === null ? 0 : messageSpeedOn(way.track, envelope);
+    return reducedMotion || way === null ? 0 : messageSpeedOnTrack(way.track, envelope);
   });
   useClockAnimation(() => undefined, geometry.scale * Math.max(0, ...paces));
 

@@ -10,15 +10,15 @@ import type { Envelope } from '../../../trace/event.ts';
 import { useIsCalmPage } from '../../state/calmParts.ts';
 import { useWords } from '../../state/language.tsx';
 import {
-  boltPath,
+  lightningBoltIconPath,
   checkMarkPath,
-  chunkPath,
-  chunkStackPath,
+  snapshotChunkIconPath,
+  snapshotChunkStackPath,
   crossPath,
   diamondPath,
-  legendEntries,
-  snapshotPath,
-  snapshotSpinePath,
+  messageLegendEntries,
+  snapshotIconPath,
+  snapshotIconSpinePath,
 } from '../../viz/glyphPaths.ts';
 import { type Box, boxesOverlap, type Point } from '../../viz/geometry.ts';
 import type { StageGeometry } from '../../viz/ring.ts';
@@ -108,19 +108,19 @@ function LegendSymbol({ mark }: { mark: MessageLegendSymbol }): ReactNode {
     case 'snapshot':
       return (
         <g transform="scale(.66)">
-          <path d={snapshotPath} className={styles.solid} />
-          <path d={snapshotSpinePath} className={styles.spine} />
+          <path d={snapshotIconPath} className={styles.solid} />
+          <path d={snapshotIconSpinePath} className={styles.spine} />
         </g>
       );
     case 'chunk':
       return (
         <g transform="scale(.72)">
-          <path d={chunkStackPath} className={styles.hollow} />
-          <path d={chunkPath} className={styles.solid} />
+          <path d={snapshotChunkStackPath} className={styles.hollow} />
+          <path d={snapshotChunkIconPath} className={styles.solid} />
         </g>
       );
     case 'timeoutNow':
-      return <path d={boltPath} className={styles.solid} transform="scale(.75)" />;
+      return <path d={lightningBoltIconPath} className={styles.solid} transform="scale(.75)" />;
     case 'entries':
       return <rect x={-5.5} y={-5.5} width={11} height={11} rx={1.5} className={styles.solid} />;
     case 'heartbeat':
@@ -271,6 +271,6 @@ export function LegendLayer({
 }) {
   const below = useIsCalmPage();
   const slots = useMemo(() => legendSlots(geometry.centre, taken, below ? geometry.height : null), [geometry, taken, below]);
-  const marks = legendEntries(messages, lost).slice(0, slots.length);
+  const marks = messageLegendEntries(messages, lost).slice(0, slots.length);
   return geometry.narrow && !below ? null : <Legend marks={below ? marks.toReversed() : marks} slots={slots} />;
 }

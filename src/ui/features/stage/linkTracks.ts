@@ -3,7 +3,7 @@ import type { NodeId } from '../../../raft/types.ts';
 import type { Envelope } from '../../../trace/event.ts';
 import { linkKey } from '../../viz/cutLines.ts';
 import type { StageGeometry } from '../../viz/ring.ts';
-import { type MessageTrack, trackBetween, waitingMessageProgress } from '../../viz/messageTracks.ts';
+import { type MessageTrack, messageTrackBetween, waitingMessagePosition } from '../../viz/messageTracks.ts';
 
 /** The path that messages follow in one direction of a link. */
 export interface LinkMessageTrack {
@@ -20,7 +20,7 @@ export function buildLinkMessageTracks({ nodes, disc, centre }: StageGeometry): 
   for (const from of nodes) {
     for (const to of nodes) {
       if (from === to) continue;
-      const track = trackBetween(from, to, disc + 14);
+      const track = messageTrackBetween(from, to, disc + 14);
       const mx = (track.a.x + track.b.x) / 2 - centre.x;
       const my = (track.a.y + track.b.y) / 2 - centre.y;
       const dx = track.b.x - track.a.x;
@@ -58,7 +58,7 @@ export function placeStationaryMessages(
   for (const [key, waiting] of byTrack) {
     const length = tracks.get(key)?.track.length ?? 1;
     // The oldest message is nearest to its receiver.
-    waiting.forEach(({ id }, i) => places.set(id, waitingMessageProgress(waiting.length - 1 - i, waiting.length, length)));
+    waiting.forEach(({ id }, i) => places.set(id, waitingMessagePosition(waiting.length - 1 - i, waiting.length, length)));
   }
   return places;
 }

@@ -9,7 +9,7 @@ import type { CommandType, LinkEnd, RunCommand, NodeSlownessSettings } from '../
 import type { Envelope } from '../../../trace/event.ts';
 import type { MenuAction, MenuEntry } from '../../components/menuEntry.ts';
 import { sendCommandAndNotify } from '../../state/clusterActions.ts';
-import { bothDirections, type CutState, type NodePair } from '../../viz/cutLines.ts';
+import { bothLinkDirections, type LinkCutDirection, type LinkedNodePair } from '../../viz/cutLines.ts';
 import type { Point } from '../../viz/geometry.ts';
 
 /** An open context menu of the stage, with its position in window coordinates. */
@@ -82,7 +82,7 @@ export function buildNodeMenu(page: PageController, cluster: ClusterHandle, node
   const give = (type: 'crash' | 'restart' | 'pause' | 'resume' | 'campaign' | 'heartbeat') => commandAction(cluster, { type, node: id });
   const notUpReason = status === 'up' ? null : reasons[status];
   const { nodes, cuts } = cluster.store.getState().frame;
-  const links = nodes.filter((other) => other.id !== id).flatMap((other) => bothDirections(id, other.id));
+  const links = nodes.filter((other) => other.id !== id).flatMap((other) => bothLinkDirections(id, other.id));
   const isolated = links.length > 0 && links.every((link) => isCut(cuts, link));
   return [
     status === 'down'
@@ -191,8 +191,8 @@ export function buildMessageMenu(
 export function buildLinkMenu(
   cluster: ClusterHandle,
   { menu, reasons }: CoreUiWords['stage'],
-  { a, b }: NodePair,
-  state: CutState | null,
+  { a, b }: LinkedNodePair,
+  state: LinkCutDirection | null,
 ): MenuEntry[] {
   const cut = (links: readonly LinkEnd[]) => () => void cluster.command({ type: 'cut', links });
   const ab = { from: a, to: b };

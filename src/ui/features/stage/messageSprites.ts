@@ -11,12 +11,12 @@ import type { Envelope } from '../../../trace/event.ts';
 import { termColors, type TermColors } from '../../components/termColors.ts';
 import {
   chevronPath,
-  glyphBadgeNumber,
+  messageBadgeNumber,
   type GlyphPartStyle,
   messageGlyphParts,
   heldMessageRingPath,
   messageGlyphRadius,
-  entrySquaresOf,
+  appendEntriesSquaresOf,
 } from '../../viz/glyphPaths.ts';
 import type { Point } from '../../viz/geometry.ts';
 
@@ -106,8 +106,8 @@ export class MessageSpriteCache {
   #appearanceKey(message: Message): string {
     let look = this.#appearanceKeys.get(message);
     if (look === undefined) {
-      const terms = message.type === 'AppendEntries' ? entrySquaresOf(message.entries).map(({ term }) => term) : [];
-      this.#appearanceKeys.set(message, (look = [messageKind(message), senderTerm(message), glyphBadgeNumber(message), ...terms].join()));
+      const terms = message.type === 'AppendEntries' ? appendEntriesSquaresOf(message.entries).map(({ term }) => term) : [];
+      this.#appearanceKeys.set(message, (look = [messageKind(message), senderTerm(message), messageBadgeNumber(message), ...terms].join()));
     }
     return look;
   }
@@ -136,9 +136,9 @@ export class MessageSpriteCache {
 
   #drawGlyph(context: CanvasRenderingContext2D, message: Message, colors: TermColors): void {
     const kind = messageKind(message);
-    const number = glyphBadgeNumber(message);
+    const number = messageBadgeNumber(message);
     if (message.type === 'AppendEntries' && number !== null) {
-      const stack = entrySquaresOf(message.entries);
+      const stack = appendEntriesSquaresOf(message.entries);
       for (const [i, { term, x }] of stack.entries()) {
         const { fill, line, on } = termColors(term);
         const square = new Path2D();

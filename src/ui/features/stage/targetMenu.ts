@@ -8,7 +8,7 @@ import type { PageController } from '../../../session/contract/page.ts';
 import { runAfterNextPaint, animationFrameLoop } from '../../../session/page/frameLoop.ts';
 import { showClientHistory } from '../../state/clusterActions.ts';
 import { showTab } from '../../state/uiStore.ts';
-import { bothDirections } from '../../viz/cutLines.ts';
+import { bothLinkDirections } from '../../viz/cutLines.ts';
 import type { Point } from '../../viz/geometry.ts';
 import type { useCutLines } from './CutLines.tsx';
 import { buildLinkMenu, type NodeMenuContext, buildMessageMenu, buildNodeMenu, type StageMenu } from './menus.ts';
@@ -85,7 +85,9 @@ function menuFor(
             gives: 'heal',
             run: () => {
               const keys = new Set(cuts.picture.lines[target.line]?.crosses);
-              const links = cuts.links.filter(({ key }) => keys.has(key) && cuts.cut.has(key)).flatMap(({ a, b }) => bothDirections(a, b));
+              const links = cuts.links
+                .filter(({ key }) => keys.has(key) && cuts.cut.has(key))
+                .flatMap(({ a, b }) => bothLinkDirections(a, b));
               void cluster.command({ type: 'heal', links });
             },
           },

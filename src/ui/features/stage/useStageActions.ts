@@ -10,8 +10,8 @@ import { useWords } from '../../state/language.tsx';
 import { useCluster, usePage } from '../../state/PageProvider.tsx';
 import { pointerPositionIn } from '../../state/highlights.ts';
 import { skipToLessonOutcome } from '../../state/storyNavigation.ts';
-import { bothDirections, linksCrossedBy, type CutState, type NodePair } from '../../viz/cutLines.ts';
-import { findNearestWithin, type Point } from '../../viz/geometry.ts';
+import { bothLinkDirections, linksCrossedBy, type LinkCutDirection, type LinkedNodePair } from '../../viz/cutLines.ts';
+import { findNearestWithinRadius, type Point } from '../../viz/geometry.ts';
 import type { StageGeometry } from '../../viz/ring.ts';
 import { pointOnTrack, messageProgressAt } from '../../viz/messageTracks.ts';
 import type { useCutLines } from './CutLines.tsx';
@@ -60,7 +60,11 @@ export function useStageGestureHandlers(scene: StageGestureContext): StageGestur
         ? []
         : [[envelope.id, pointOnTrack(linkTrack.track, scene.stationary.get(envelope.id) ?? messageProgressAt(envelope, now))] as const];
     });
-    return findNearestWithin(point, marks, matchMedia('(pointer: coarse)').matches ? CANVAS_HIT_RADIUS.coarse : CANVAS_HIT_RADIUS.fine);
+    return findNearestWithinRadius(
+      point,
+      marks,
+      matchMedia('(pointer: coarse)').matches ? CANVAS_HIT_RADIUS.coarse : CANVAS_HIT_RADIUS.fine,
+    );
   };
 
   const menu = (target: StagePointerTarget, at: Point) =>
@@ -122,7 +126,7 @@ function handleClick(
     case 'link': {
       const link = cuts.links.find(({ key }) => key === target.key);
       if (link === undefined) return;
-      if (cuts.cut.has(link.key)) void cluster.command({ type: 'heal', links: bothDirections(link.a, link.b) });
+      if (cuts.cut.has(link.key)) void cluster.command({ type: 'heal', links: bothLinkDirections(link.a, link.b) });
       else if (explainsLinks) cluster.select({ kind: 'link', a: link.a, b: link.b });
       else openMenu();
       return;
@@ -153,13 +157,14 @@ function finishMessageDrag(cluster: ClusterHandle, drag: MessageDrag | null): vo
  * `before`, which the line crossed before it was moved, are healed if it no longer crosses them.
  */
 export function commandsForCutLine(
-  links: readonly NodePair[],
-  cut: ReadonlyMap<string, CutState>,
+  links: readonly LinkedNodePair[],
+  cut: ReadonlyMap<string, LinkCutDirection>,
   crossed: readonly string[],
   before: readonly string[],
 ): RunCommand[] {
   const now = new Set(crossed);
-  const ends = (wanted: (link: NodePair) => boolean): LinkEnd[] => links.filter(wanted).flatMap(({ a, b }) => bothDirections(a, b));
+  const ends = (wanted: (link: LinkedNodePair) => boolean): LinkEnd[] =>
+    links.filter(wanted).flatMap(({ a, b }) => bothLinkDirections(a, b));
   const added = ends(({ key }) => now.has(key) && cut.get(key) !== 'both' && !before.includes(key));
   const healed = ends(({ key }) => before.includes(key) && !now.has(key) && cut.has(key));
   return [

@@ -4,7 +4,7 @@ import type { NodeId } from '../../../raft/types.ts';
 import type { Frame } from '../../../session/contract/frame.ts';
 import { useIsCalmPage } from '../../state/calmParts.ts';
 import { useWords } from '../../state/language.tsx';
-import type { CutDrawing } from '../../viz/cutLines.ts';
+import type { NetworkCutDrawing } from '../../viz/cutLines.ts';
 import {
   type AutoClientPlacement,
   placeAutoClients,
@@ -13,7 +13,7 @@ import {
 } from '../../viz/labels/clientPlaces.ts';
 import { CUT_CAPTION_SIZE, placeCutCaptions } from '../../viz/labels/cutCaptions.ts';
 import { boxAround, type Box, type Point } from '../../viz/geometry.ts';
-import { occupiedBoxes, type StageGeometry } from '../../viz/ring.ts';
+import { nodeAndLabelBoxes, type StageGeometry } from '../../viz/ring.ts';
 import { type ManualRequestLabel, requestLabelsWidth, requestLabel, recentManualRequests } from './requestLabels.ts';
 
 /** The positions of the labels that come and go on the stage: automatic clients, captions of cuts, and manual requests. */
@@ -36,14 +36,14 @@ const CUT_HANDLE_RADIUS = 8;
  * Positions the labels that come and go on the stage. Those that stay longest are placed first: nodes, then automatic clients,
  * captions of cuts, and manual requests. A new label therefore never displaces a longer-lived one.
  */
-export function useStageLabelLayout(frame: Frame, geometry: StageGeometry, { lines }: CutDrawing): StageLabelLayout {
+export function useStageLabelLayout(frame: Frame, geometry: StageGeometry, { lines }: NetworkCutDrawing): StageLabelLayout {
   const words = useWords().stage.request;
   const calm = useIsCalmPage();
   const autoClients = useMemo(() => placeAutoClients(frame.clients.length, geometry), [frame.clients.length, geometry]);
   const { notes, ground } = useMemo(() => {
     const stage = { left: 0, top: 0, right: geometry.width, bottom: geometry.height };
     const before = [
-      ...occupiedBoxes(geometry),
+      ...nodeAndLabelBoxes(geometry),
       ...autoClients.map(({ box }) => box),
       ...lines.flatMap(({ a, b }) => [boxAround(a, CUT_HANDLE_RADIUS), boxAround(b, CUT_HANDLE_RADIUS)]),
     ];

@@ -7,8 +7,8 @@ import { canvasColorsOf } from '../../viz/canvasPalette.ts';
 import {
   fillRoundedRect,
   paintOutlinedText,
-  paintMilestone,
-  paintStatusMark,
+  paintNodeMilestoneMark,
+  paintProcessStatusMark,
   paintElectionMark,
   paintViolation,
   ELECTION_MARK_OFFSET,
@@ -67,7 +67,7 @@ function paintCommits({ ctx, palette, seen }: TimelinePaintContext, scene: Timel
 function paintStatus({ ctx, palette, seen }: TimelinePaintContext, scene: TimelineScene): void {
   for (const mark of scene.timeline.status) {
     if (!isInView(scene, mark.at)) continue;
-    paintStatusMark({ ctx, palette }, mark.kind, scene.view.applyX(mark.at), laneY(scene, mark.lane));
+    paintProcessStatusMark({ ctx, palette }, mark.kind, scene.view.applyX(mark.at), laneY(scene, mark.lane));
     if (mark.kind === 'crash' || mark.kind === 'stopped') seen.add('crash');
     if (mark.kind === 'restart') seen.add('restart');
   }
@@ -173,7 +173,7 @@ function paintMilestones(paintContext: TimelinePaintContext, scene: TimelineScen
     ends.set(mark.lane, px + 5);
     if (!isInView(scene, mark.at)) continue;
     paintContext.seen.add(legendKinds[mark.kind]);
-    paintMilestone(paintContext, mark, px, laneY(scene, mark.lane) - milestoneMarkYOffset(mark.kind));
+    paintNodeMilestoneMark(paintContext, mark, px, laneY(scene, mark.lane) - milestoneMarkYOffset(mark.kind));
   }
 }
 

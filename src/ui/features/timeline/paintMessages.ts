@@ -4,7 +4,7 @@
 import { drawnMessagePathFraction } from '../../../session/facts/timeline/timelineCauses.ts';
 import type { TimelineMessage } from '../../../session/facts/timeline/timelineData.ts';
 import type { TimelineMessageFilter } from '../../state/timelineStore.ts';
-import { addCrossToPath, type MessageLine, paintMessageLines } from '../../viz/lanePainting.ts';
+import { addCrossToPath, type TimelineMessageLine, paintMessageLines } from '../../viz/lanePainting.ts';
 import { laneY, type TimelinePaintContext, type TimelineScene } from './timelineScene.ts';
 
 /** With more visible lines than this, lines that nearly coincide are merged. */
@@ -40,7 +40,7 @@ export function showsLostMessageCross(message: TimelineMessage, filter: Timeline
  * The line of a message on the timeline. It stops short if the message is lost or still in flight. `endsInLoss` is true if it
  * ends at the point of the loss.
  */
-export interface MessageStroke extends MessageLine {
+export interface MessageStroke extends TimelineMessageLine {
   readonly endsInLoss: boolean;
 }
 

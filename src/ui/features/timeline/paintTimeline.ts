@@ -5,13 +5,13 @@ import { formatMsAsSeconds } from '../../../base/numberFormat.ts';
 import type { CauseEdge, CausePoint } from '../../../session/facts/timeline/timelineCauses.ts';
 import {
   addCrossToPath,
-  type AxisPlayhead,
+  type PlayheadPositionAndLabel,
   fillRoundedRect,
   paintOutlinedText,
   paintAxis,
   paintGrid,
   paintPlayhead,
-  paintRoleStretch,
+  paintNodeRoleSegment,
   paintElectionMark,
   type PositionedAxisTick,
   ELECTION_MARK_OFFSET,
@@ -71,7 +71,7 @@ function paintLanes(paintContext: TimelinePaintContext, scene: TimelineScene): v
       const form = role === 'leader' && old ? 'oldLeader' : role;
       paintContext.ctx.globalAlpha = paused ? 0.35 : 1;
       if (
-        !paintRoleStretch(paintContext, layout, {
+        !paintNodeRoleSegment(paintContext, layout, {
           form,
           term,
           from: view.applyX(from),
@@ -335,6 +335,6 @@ function paintEarlierEventsHint({ ctx, palette, words }: TimelinePaintContext, s
 }
 
 /** Returns the playhead's x position and its label: the time in seconds, or the event number in a manual run. */
-export function playheadPositionAndLabel({ timeline, view, cursor }: TimelineScene): AxisPlayhead {
+export function playheadPositionAndLabel({ timeline, view, cursor }: TimelineScene): PlayheadPositionAndLabel {
   return { px: view.applyX(cursor), text: timeline.axis === 'time' ? formatMsAsSeconds(cursor) : `#${Math.round(cursor)}` };
 }

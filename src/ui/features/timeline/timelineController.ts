@@ -22,7 +22,7 @@ import { goToStoryMoment } from '../../state/storyNavigation.ts';
 import { pixelRatio } from '../../state/layoutStore.ts';
 import { type TimelineMarkKind, setVisibleMarkKinds, timelineStore } from '../../state/timelineStore.ts';
 import { onThemeChange, type CanvasPalette, readCanvasPalette } from '../../viz/canvasPalette.ts';
-import { type LaneLayout, playheadLabelSpan } from '../../viz/lanePainting.ts';
+import { type LaneLayout, playheadLabelXRange } from '../../viz/lanePainting.ts';
 import { attachTimelineGestures, playheadKeyAction, type TimelineGestures } from './timelineGestures.ts';
 import { hitTestTimeline } from './hitTest.ts';
 import { paintTimeline, playheadPositionAndLabel } from './paintTimeline.ts';
@@ -304,7 +304,7 @@ export class TimelineController {
 
   #placeHandle(scene: TimelineScene): void {
     const { handle } = this.#el;
-    const [from, to] = playheadLabelSpan(scene.layout, playheadPositionAndLabel(scene));
+    const [from, to] = playheadLabelXRange(scene.layout, playheadPositionAndLabel(scene));
     handle.style.transform = `translateX(${(from + to) / 2}px)`;
     if (this.#page.store.getState().playing) return;
     handle.setAttribute('aria-valuenow', String(Math.round(scene.cursor)));

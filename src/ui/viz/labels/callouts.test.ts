@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { boxAround, areaOutside, boxesOverlap } from '../geometry.ts';
+import { boxAround, boxAreaOutsideBounds, boxesOverlap } from '../geometry.ts';
 import { placeCallouts } from './callouts.ts';
 
 const points = [100, 220, 340].flatMap((x) => [300, 420].map((y) => ({ x, y })));
@@ -12,7 +12,9 @@ it('puts each note on the page, clear of the marks and of the other notes', () =
   expect(notes.map(({ line }) => line.a)).toEqual(points);
   const boxes = notes.map(({ box }) => box);
   expect(
-    boxes.filter((box, i) => areaOutside(box, page) > 0 || [...marks, ...boxes.slice(i + 1)].some((other) => boxesOverlap(box, other))),
+    boxes.filter(
+      (box, i) => boxAreaOutsideBounds(box, page) > 0 || [...marks, ...boxes.slice(i + 1)].some((other) => boxesOverlap(box, other)),
+    ),
   ).toEqual([]);
 });
 

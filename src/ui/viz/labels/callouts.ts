@@ -7,8 +7,8 @@ import {
   type Box,
   segmentIntersection,
   distance,
-  lengthInsideBox,
-  areaOutside,
+  segmentLengthInsideBox,
+  boxAreaOutsideBounds,
   boxesOverlap,
   type Point,
   type Segment,
@@ -45,7 +45,7 @@ export function placeCallouts<Mark>(wanted: readonly { mark: Mark; at: readonly 
   for (const { mark, at } of wanted) {
     const [best] = at
       .flatMap((point) => candidatesAround(mark, point))
-      .filter((spot) => areaOutside(spot.box, space.page) < 1 && callouts.every((other) => areApart(spot, other)))
+      .filter((spot) => boxAreaOutsideBounds(spot.box, space.page) < 1 && callouts.every((other) => areApart(spot, other)))
       .map((spot) => ({ spot, cost: costOf(spot, callouts, space) }))
       .sort((a, b) => a.cost - b.cost);
     if (best !== undefined) callouts.push(best.spot);
@@ -69,12 +69,14 @@ function candidatesAround<Mark>(mark: Mark, a: Point): Callout<Mark>[] {
 function areApart(one: Callout<unknown>, other: Callout<unknown>): boolean {
   const { left, top, right, bottom } = one.box;
   const wider = { left: left - 8, top: top - 8, right: right + 8, bottom: bottom + 8 };
-  return !boxesOverlap(wider, other.box) && lengthInsideBox(one.line, other.box) === 0 && lengthInsideBox(other.line, wider) === 0;
+  return (
+    !boxesOverlap(wider, other.box) && segmentLengthInsideBox(one.line, other.box) === 0 && segmentLengthInsideBox(other.line, wider) === 0
+  );
 }
 
 /** Scores a callout's position, where lower is better. The unit is one px of pointer line. */
 function costOf({ box, line }: Callout<unknown>, callouts: readonly Callout<unknown>[], { marks, rest }: CalloutSpace): number {
-  const onMarks = marks.reduce((sum, mark) => sum + overlapArea(box, mark) + 2 * lengthInsideBox(line, mark), 0);
+  const onMarks = marks.reduce((sum, mark) => sum + overlapArea(box, mark) + 2 * segmentLengthInsideBox(line, mark), 0);
   const onRest = rest.reduce((sum, other) => sum + overlapArea(box, other) / 20, 0);
   const tangled = callouts.filter(
     (other) => segmentIntersection(line, other.line) !== null || boxesOverlap(boxAround(line.a, 35), boxAround(other.line.a, 35)),

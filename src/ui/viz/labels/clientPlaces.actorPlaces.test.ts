@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { boxesOverlap } from '../geometry.ts';
-import { occupiedBoxes, layoutStage } from '../ring.ts';
+import { nodeAndLabelBoxes, layoutStage } from '../ring.ts';
 import { placeAutoClients, clientMessageTrack, clientToNodeSegment } from './clientPlaces.ts';
 
 const ids = (count: number) => Array.from({ length: count }, (_, i) => `S${i + 1}`);
@@ -29,7 +29,7 @@ it('the first two cover no node and no label', () => {
   for (const size of [3, 5, 7]) {
     const geometry = layoutStage(760, 520, ids(size));
     for (const { box } of placeAutoClients(2, geometry))
-      expect(occupiedBoxes(geometry).filter((other) => boxesOverlap(box, other))).toEqual([]);
+      expect(nodeAndLabelBoxes(geometry).filter((other) => boxesOverlap(box, other))).toEqual([]);
   }
 });
 

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { boxesOverlap } from '../geometry.ts';
-import { occupiedBoxes, layoutStage } from '../ring.ts';
+import { nodeAndLabelBoxes, layoutStage } from '../ring.ts';
 import { placeManualClients } from './clientPlaces.ts';
 
 const ids = ['S1', 'S2', 'S3', 'S4', 'S5'];
@@ -15,7 +15,7 @@ it.each([
     const geometry = layoutStage(width, height, ids);
     const ground = {
       stage: { left: 0, top: 0, right: geometry.width, bottom: geometry.height },
-      taken: occupiedBoxes(geometry),
+      taken: nodeAndLabelBoxes(geometry),
       lines: [],
     };
     const askers = geometry.nodes.map((node) => ({ node, width: 90, requests: 1 }));

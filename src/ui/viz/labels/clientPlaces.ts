@@ -4,15 +4,15 @@
 import {
   type Box,
   distance,
-  lengthInsideBox,
-  areaOutside,
+  segmentLengthInsideBox,
+  boxAreaOutsideBounds,
   boxesOverlap,
   type Point,
   type Segment,
   overlapArea,
   shortenSegment,
 } from '../geometry.ts';
-import { type PlacedNode, occupiedBoxes, type StageGeometry } from '../ring.ts';
+import { type PlacedNode, nodeAndLabelBoxes, type StageGeometry } from '../ring.ts';
 import type { MessageTrack } from '../messageTracks.ts';
 import type { TextAnchor } from './nodeLabels.ts';
 import { type LabelCandidate, placementCost, type LabelObstacles } from './labelSolver.ts';
@@ -53,7 +53,9 @@ export function placeManualClients(
   const taken = [...obstacles.taken];
   return clients.map((client) => {
     const spots = candidatePlacements(client, geometry, taken);
-    const free = spots.filter((spot) => areaOutside(spot.box, obstacles.stage) < 1 && taken.every((box) => !boxesOverlap(box, spot.box)));
+    const free = spots.filter(
+      (spot) => boxAreaOutsideBounds(spot.box, obstacles.stage) < 1 && taken.every((box) => !boxesOverlap(box, spot.box)),
+    );
     // Also avoid the node's links, since the request will cause messages to travel along them.
     const lines = [...obstacles.lines, ...geometry.nodes.filter((b) => b !== client.node).map((b) => ({ a: client.node, b }))];
     const place = cheapestPlacement(free.length > 0 ? free : spots.map(withoutLabel), { ...obstacles, taken, lines });
@@ -95,7 +97,10 @@ function candidatePlacements(client: ManualClient, geometry: StageGeometry, take
       const arrow = shortenSegment({ a: terminal, b: node }, 15, disc + 11);
       const over = taken.reduce(
         (sum, box) =>
-          sum + (boxesOverlap(box, { left: node.x, top: node.y, right: node.x + 1, bottom: node.y + 1 }) ? 0 : lengthInsideBox(arrow, box)),
+          sum +
+          (boxesOverlap(box, { left: node.x, top: node.y, right: node.x + 1, bottom: node.y + 1 })
+            ? 0
+            : segmentLengthInsideBox(arrow, box)),
         0,
       );
       const penalty = distance(terminal, preferred) * 0.5 + away * 0.2 + ARROW_OVERLAP_COST * over;
@@ -190,7 +195,7 @@ const LEGEND_BOX: Box = { left: 0, top: 0, right: 128, bottom: 160 };
  * the others.
  */
 export function placeAutoClients(count: number, geometry: StageGeometry): AutoClientPlacement[] {
-  const taken = occupiedBoxes(geometry);
+  const taken = nodeAndLabelBoxes(geometry);
   const free = ({ box }: AutoClientPlacement, placed: readonly AutoClientPlacement[]): boolean =>
     [...taken, ...placed.map((other) => other.box)].every((other) => !boxesOverlap(box, other));
   const placed: AutoClientPlacement[] = [];

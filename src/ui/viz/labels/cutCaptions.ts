@@ -1,5 +1,5 @@
 /** Positions the captions of the lines that show cut links on the stage. */
-import { lerpPoint, lengthInsideBox, type Point, type Segment } from '../geometry.ts';
+import { lerpPoint, segmentLengthInsideBox, type Point, type Segment } from '../geometry.ts';
 import { type LabelCandidate, placementCost, type LabelObstacles } from './labelSolver.ts';
 
 /** The size, in px, of the two-line caption of a cut line, which says when it was cut and how many links it cuts. */
@@ -18,7 +18,7 @@ export function placeCutCaptions(lines: readonly Segment[], obstacles: LabelObst
     const costs = spots.map(
       (spot) =>
         placementCost(spot, { ...obstacles, lines: [], taken }) +
-        lines.reduce((sum, each) => sum + CUT_LINE_OVERLAP_COST * lengthInsideBox(each, spot.box), 0),
+        lines.reduce((sum, each) => sum + CUT_LINE_OVERLAP_COST * segmentLengthInsideBox(each, spot.box), 0),
     );
     const minCost = Math.min(...costs);
     const best = spots[costs.indexOf(minCost)];

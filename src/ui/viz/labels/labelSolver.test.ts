@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { boxesOverlap } from '../geometry.ts';
-import { pointOnTrack, trackBetween } from '../messageTracks.ts';
+import { pointOnTrack, messageTrackBetween } from '../messageTracks.ts';
 import { chooseMessageLabelSides, messageLabelOffset, type LabelledMessage } from './messageSides.ts';
 import { type LabelCandidate, type LabelObstacles, solveLabelPlacement } from './labelSolver.ts';
 import { truncateMiddleToWidth, estimateTextWidth } from './textWidth.ts';
@@ -40,7 +40,7 @@ describe('the solver', () => {
 });
 
 describe('words beside messages', () => {
-  const track = trackBetween({ x: 0, y: 100 }, { x: 300, y: 100 }, 20);
+  const track = messageTrackBetween({ x: 0, y: 100 }, { x: 300, y: 100 }, 20);
   const refusal = (id: number): LabelledMessage => ({ id, track, sentAt: 0, deliverAt: 10, outward: 1, wide: 60, lines: 2 });
   const boxOf = (side: 1 | -1) => {
     const { x, y } = messageLabelOffset(track, side, 2);

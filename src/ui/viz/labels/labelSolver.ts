@@ -6,7 +6,7 @@
 // example, the first one moves to its next best. Nothing is random, so equal input gives equal output and labels don't jump
 // between frames.
 
-import { type Box, lengthInsideBox, areaOutside, type Segment, overlapArea } from '../geometry.ts';
+import { type Box, segmentLengthInsideBox, boxAreaOutsideBounds, type Segment, overlapArea } from '../geometry.ts';
 
 /** A position that a label could take. */
 export interface LabelCandidate {
@@ -32,8 +32,10 @@ const MAX_PASSES = 6;
 
 /** Returns the cost of a candidate position among fixed obstacles, where lower is better. */
 export function placementCost(spot: LabelCandidate, { stage, taken, lines }: LabelObstacles): number {
-  const crossed = lines.reduce((sum, line) => sum + lengthInsideBox(line, spot.box), 0);
-  return spot.penalty + overlapCost(spot.box, taken) + OFF_STAGE_AREA_COST * areaOutside(spot.box, stage) + LINE_CROSSING_COST * crossed;
+  const crossed = lines.reduce((sum, line) => sum + segmentLengthInsideBox(line, spot.box), 0);
+  return (
+    spot.penalty + overlapCost(spot.box, taken) + OFF_STAGE_AREA_COST * boxAreaOutsideBounds(spot.box, stage) + LINE_CROSSING_COST * crossed
+  );
 }
 
 function overlapCost(box: Box, others: readonly Box[]): number {

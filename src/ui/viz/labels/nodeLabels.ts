@@ -1,6 +1,6 @@
 /** Positions each node's label on the stage, outside the ring where possible and clear of other nodes and labels. */
 import type { NodeId } from '../../../raft/types.ts';
-import { boxAround, type Box, areaOutside, boxesOverlap, type Point, type Segment, overlapArea } from '../geometry.ts';
+import { boxAround, type Box, boxAreaOutsideBounds, boxesOverlap, type Point, type Segment, overlapArea } from '../geometry.ts';
 import { type LabelCandidate, solveLabelPlacement } from './labelSolver.ts';
 import { estimateTextWidth } from './textWidth.ts';
 
@@ -85,7 +85,7 @@ export function placeNodeLabels(nodes: readonly RingNode[], constraints: NodeLab
   });
   const boxes = chosen.map(({ box }) => box);
   const clear = boxes.every(
-    (box, i) => areaOutside(box, stage) < 1 && [...discs, ...boxes.slice(i + 1)].every((other) => overlapArea(box, other) < 1),
+    (box, i) => boxAreaOutsideBounds(box, stage) < 1 && [...discs, ...boxes.slice(i + 1)].every((other) => overlapArea(box, other) < 1),
   );
   const places = chosen.map((spot, i) =>
     finalizePlacement(
