@@ -33,9 +33,8 @@ it.each(invalidChanges)('names step and field: %j', (path, value, facts) => {
 });
 
 it('words each kind of error as a sentence', () => {
-  expect(
-    oneMessagePerKind(invalidChanges.map(([path, value]) => rejectionMessage(() => readLesson(with_(path, value))))),
-  ).toMatchInlineSnapshot(`
+  expect(oneMessagePerKind(invalidChanges.map(([path, value]) => rejectionMessage(() => readLesson(with_(path, value))))))
+    .toMatchInlineSnapshot(`
     "steps[0].kind: expected one of "show", "predict", "reveal", "do" or "play", found "watch"
     steps[0].words: expected the words of a step of at most 60 words, found 61 words
     steps[1].until: expected a time not before 15, where the step begins, found 3
@@ -54,5 +53,7 @@ it('refuses a reveal without its prediction', () => {
     path: 'steps[1].until',
     found: '"until"',
   });
-  expect(rejectionMessage(() => readLesson(with_(['steps', 1], { kind: 'play', run: 'first' })))).toMatchInlineSnapshot(`"steps[2]: expected a step of kind "predict" before one of kind "reveal", found play"`);
+  expect(rejectionMessage(() => readLesson(with_(['steps', 1], { kind: 'play', run: 'first' })))).toMatchInlineSnapshot(
+    `"steps[2]: expected a step of kind "predict" before one of kind "reveal", found play"`,
+  );
 });

@@ -34,7 +34,7 @@ export class AutopilotController {
 
   /** Loads the autopilot's module on demand, and starts it unless the pace has changed meanwhile. */
   async #start(pace: AutopilotFaultRate, seed: number, longestTimeoutMs: VirtualMs): Promise<void> {
-    const { Autopilot: RandomFaultAutopilot } = await import('./autopilot.ts');
-    if (this.#page.store.getState().autopilot === pace) this.#autopilot = new Autopilot(seed, pace, longestTimeoutMs);
+    const { RandomFaultAutopilot } = await import('./autopilot.ts');
+    if (this.#page.store.getState().autopilot === pace) this.#autopilot = new RandomFaultAutopilot(seed, pace, longestTimeoutMs);
   }
 }

@@ -124,9 +124,9 @@ export class FirstCluster extends EngineBackedCluster {
   /** Returns the manager of runs with user code, loading its module on first use. */
   async code(): Promise<UserCodeEngineRouter> {
     this.#code ??= import('./code/codeRuns.ts').then(
-      async ({ UserCodeRuns: UserCodeEngineRouter }) => {
-        await UserCodeRuns.ready;
-        return (this.#code = new UserCodeRuns({
+      async ({ UserCodeEngineRouter }) => {
+        await UserCodeEngineRouter.ready;
+        return (this.#code = new UserCodeEngineRouter({
           page: this.page,
           supervisor: this.#supervisor,
           startRegularEngine: this.#delegate.startEngine,

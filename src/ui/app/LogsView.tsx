@@ -9,16 +9,12 @@ import { useClusterState, usePageState } from '../state/PageProvider.tsx';
 
 // These re-exports serve views that draw the logs at their own size: exported images, embedded pages and the presenter. As a
 // separate chunk they would add to every visitor's download.
-export {
-  visibleLegendItems,
-  termsForLegendSwatches as legendSampleTerms,
-  encodeLogCellStatuses as encodeRowStatuses,
-} from '../features/logs/matrixModel.ts';
-export { logColumnRangeOf as logColumnsOf, chooseCellWidth, matrixSizesFor } from '../features/logs/geometry.ts';
+export { visibleLegendItems, termsForLegendSwatches, encodeLogCellStatuses } from '../features/logs/matrixModel.ts';
+export { logColumnRangeOf, chooseCellWidth, matrixSizesFor } from '../features/logs/geometry.ts';
 export { LogLegend } from '../features/logs/LogLegend.tsx';
 export { LogMatrix } from '../features/logs/LogMatrix.tsx';
-export { LogIndexHeaderRow as ColumnHeaders } from '../features/logs/MatrixOverlay.tsx';
-export { buildLogMatrixModel as buildMatrixModel } from '../features/logs/matrixModel.ts';
+export { LogIndexHeaderRow } from '../features/logs/MatrixOverlay.tsx';
+export { buildLogMatrixModel } from '../features/logs/matrixModel.ts';
 export { MatrixOverlay } from '../features/logs/MatrixOverlay.tsx';
 export { MatrixRow } from '../features/logs/MatrixRow.tsx';
 

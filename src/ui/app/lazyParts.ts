@@ -43,7 +43,7 @@ export function startUpdateChecks(page: PageController): void {
  * which rules the user has seen.
  */
 export function startOpenRunWatchers(page: PageController): void {
-  import('../state/address/runHistory.ts').then(({ RunHistory: BrowserHistorySync }) => new RunHistory(page)).catch(() => undefined);
+  import('../state/address/runHistory.ts').then(({ BrowserHistorySync }) => new BrowserHistorySync(page)).catch(() => undefined);
   import('../state/unsavedWarning.ts').then(({ warnIfUnsaved: warnUnkept }) => warnUnkept(page)).catch(() => undefined);
   // No rule can have fired before the first event, so delay the download until then.
   const stop = page.first.store.subscribe(({ frame }) => {

@@ -104,14 +104,14 @@ const PITCH = { min: 42, max: 51 } as const;
 
 /** Shows every node's log as stored on its disk, with rows as tall as the space allows. */
 const Logs = lazy(async () => {
-  const { logColumnsOf, LogMatrix, matrixSizesFor } = await import('../LogsView.tsx');
+  const { logColumnRangeOf, LogMatrix, matrixSizesFor } = await import('../LogsView.tsx');
   return {
     default: function Logs() {
       const frame = useFrameIgnoringHeartbeats();
       const place = useRef<HTMLDivElement>(null);
       const height = useElementSize(place)?.height ?? 0;
       const count = frame.nodes.length;
-      const { base, last } = logColumnsOf(frame.nodes);
+      const { base, last } = logColumnRangeOf(frame.nodes);
       const cell = last - base <= FEW ? CELL.few : CELL.many;
       const sizes = useMemo(() => {
         const usual = matrixSizesFor(count, cell, 'usual');

@@ -88,7 +88,9 @@ it('words each kind of error as a sentence', () => {
 });
 
 it('a run without chapters says so', () => {
-  expect(rejectionMessage(() => order({ type: 'chapter', chapter: 'a' }, []))).toMatchInlineSnapshot(`"message.chapter: expected a run that has chapters, found one without"`);
+  expect(rejectionMessage(() => order({ type: 'chapter', chapter: 'a' }, []))).toMatchInlineSnapshot(
+    `"message.chapter: expected a run that has chapters, found one without"`,
+  );
 });
 
 it('what no JSON could hold is refused as well', () => {

@@ -111,11 +111,11 @@ const MAX_TWO_LINE_ROWS = 6;
 const [TERM, HEAD, GAP] = [20, 92, 3];
 
 /** Renders the logs as stored on disk. The leader's view of them is too much detail for a lecture. */
-function Logs({ parts: { logColumnsOf, chooseCellWidth, matrixSizesFor, LogMatrix } }: { parts: LogParts }) {
+function Logs({ parts: { logColumnRangeOf, chooseCellWidth, matrixSizesFor, LogMatrix } }: { parts: LogParts }) {
   const words = useWords().app.panels.logs;
   const frame = useFrameIgnoringHeartbeats();
   const place = useRef<HTMLElement>(null);
-  const { base, last, hasSnapshot } = logColumnsOf(frame.nodes);
+  const { base, last, hasSnapshot } = logColumnRangeOf(frame.nodes);
   const count = frame.nodes.length;
   const width = (useElementSize(place)?.width ?? 0) - 2 * PADDING;
   const columns = last - base + (hasSnapshot ? 1 : 0);

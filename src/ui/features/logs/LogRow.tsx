@@ -135,7 +135,7 @@ export interface LogCellsProps {
   sizes: MatrixSizes;
   first: LogIndex;
   last: LogIndex;
-  /** The status of each cell from index `first` on, one letter per column (see `encodeRowStatuses`). */
+  /** The status of each cell from index `first` on, one letter per column (see `encodeLogCellStatuses`). */
   statuses: string;
   selected: LogIndex | null;
   /** The comma-separated indexes of this node's entries that are involved in an invariant violation. */

@@ -9,7 +9,7 @@ const WIDTH = 760;
 const log = (length: number): number[] => Array.from({ length }, () => 1);
 const pictured = (length: number, commitIndex: number) => {
   const nodes = ['S1', 'S2', 'S3'].map((id) => makeNodeFrame(id, { entries: makeEntries(log(length)), commitIndex, durableIndex: length }));
-  return layOutLogsPicture(makeFrame(nodes), WIDTH, logMatrixWords.need, { ...geometry, buildMatrixModel: buildLogMatrixModel });
+  return layOutLogsPicture(makeFrame(nodes), WIDTH, logMatrixWords.need, { ...geometry, buildLogMatrixModel });
 };
 
 it('logs that have room are there whole', () => {

@@ -25,12 +25,12 @@ import styles from './LogsPicture.module.css';
 /** The Logs panel's components and helpers. They are passed in, because they are part of the panel's lazily loaded chunk. */
 interface LogMatrixParts extends MatrixLayoutFunctions {
   readonly visibleLegendItems: typeof visibleLegendItems;
-  readonly legendSampleTerms: typeof termsForLegendSwatches;
+  readonly termsForLegendSwatches: typeof termsForLegendSwatches;
   readonly LogLegend: typeof LogLegend;
-  readonly ColumnHeaders: typeof LogIndexHeaderRow;
+  readonly LogIndexHeaderRow: typeof LogIndexHeaderRow;
   readonly MatrixOverlay: typeof MatrixOverlay;
   readonly MatrixRow: typeof MatrixRow;
-  readonly encodeRowStatuses: typeof encodeLogCellStatuses;
+  readonly encodeLogCellStatuses: typeof encodeLogCellStatuses;
 }
 
 const NO_MOTION: LogAnimationGate = { open: false };
@@ -48,14 +48,15 @@ export function LogsPicture({
   formatOmitted: (before: number, after: number) => string;
   parts: LogMatrixParts;
 }) {
-  const { visibleLegendItems, legendSampleTerms, LogLegend, ColumnHeaders, MatrixOverlay, MatrixRow, encodeRowStatuses } = parts;
+  const { visibleLegendItems, termsForLegendSwatches, LogLegend, LogIndexHeaderRow, MatrixOverlay, MatrixRow, encodeLogCellStatuses } =
+    parts;
   const { logs: words } = useAllWords();
   const frame = useFrameIgnoringHeartbeats();
   const selection = useClusterState((state) => state.selection);
   const { model, sizes, before, after } = useMemo(() => layOutLogsPicture(frame, width, words.need, parts), [frame, width, words, parts]);
   const { axis, leader } = model;
   const [first, last] = [axis.base + 1, axis.last];
-  const rows = frame.nodes.map((node) => encodeRowStatuses(frame, node, first, last));
+  const rows = frame.nodes.map((node) => encodeLogCellStatuses(frame, node, first, last));
   const height = sizes.columnHeaderHeight + frame.nodes.length * sizes.rowPitch + sizes.footerHeight;
   return (
     // Without the hidden overflow, the sticky row headers would stick to the window's edge.
@@ -64,7 +65,7 @@ export function LogsPicture({
         className={styles.canvas}
         style={{ height, '--head': `${sizes.rowHeaderWidth}px`, '--cell-height': `${sizes.cellHeight}px` } as CSSProperties}
       >
-        <ColumnHeaders
+        <LogIndexHeaderRow
           frame={frame}
           view={leader === null ? 'disks' : 'leader'}
           leader={leader}
@@ -94,7 +95,7 @@ export function LogsPicture({
         <LogLegend
           items={visibleLegendItems(frame, rows, leader !== null && frame.nodes.length > 1)}
           term={leader?.currentTerm ?? highestTerm(frame)}
-          terms={legendSampleTerms(frame, rows, first)}
+          terms={termsForLegendSwatches(frame, rows, first)}
         />
       </div>
     </div>
@@ -103,9 +104,9 @@ export function LogsPicture({
 
 /** The log matrix's layout functions. They are passed in, because they are part of the Logs panel's lazily loaded chunk. */
 export interface MatrixLayoutFunctions {
-  readonly logColumnsOf: typeof logColumnRangeOf;
+  readonly logColumnRangeOf: typeof logColumnRangeOf;
   readonly chooseCellWidth: typeof chooseCellWidth;
-  readonly buildMatrixModel: typeof buildLogMatrixModel;
+  readonly buildLogMatrixModel: typeof buildLogMatrixModel;
   readonly matrixSizesFor: typeof matrixSizesFor;
 }
 
@@ -125,13 +126,13 @@ export function layOutLogsPicture(
   frame: Frame,
   width: number,
   formatCommitBlocker: (need: CommitBlocker) => string,
-  { logColumnsOf, chooseCellWidth, buildMatrixModel, matrixSizesFor }: MatrixLayoutFunctions,
+  { logColumnRangeOf, chooseCellWidth, buildLogMatrixModel, matrixSizesFor }: MatrixLayoutFunctions,
 ): LogsPictureLayout {
-  const all = logColumnsOf(frame.nodes);
+  const all = logColumnRangeOf(frame.nodes);
   const sizes = matrixSizesFor(frame.nodes.length, chooseCellWidth(width, all.last - all.base + (all.hasSnapshot ? 1 : 0), false), 'tall');
   const maxColumns = Math.floor((width - sizes.rowHeaderWidth) / sizes.column);
   const modelOf = (base: LogIndex, last: LogIndex): LogMatrixModel =>
-    buildMatrixModel(frame, sizes, formatCommitBlocker, 'leader', { base, last, hasSnapshot: all.hasSnapshot && base === all.base });
+    buildLogMatrixModel(frame, sizes, formatCommitBlocker, 'leader', { base, last, hasSnapshot: all.hasSnapshot && base === all.base });
   const fits = (model: LogMatrixModel): boolean => sizes.rowHeaderWidth + model.width <= width;
   // The latest start that still includes the last committed entry.
   const latest = Math.max(all.base, highestCommittedIndex(frame) - 1);

@@ -138,7 +138,7 @@ export function encodeLogCellStatuses(frame: Frame, node: NodeFrame, first: LogI
   return statuses;
 }
 
-/** Returns the cell status at position `at` of a string from `encodeRowStatuses`, or null if there is no entry there. */
+/** Returns the cell status at position `at` of a string from `encodeLogCellStatuses`, or null if there is no entry there. */
 export function decodeLogCellStatus(statuses: string, at: number): LogCellStatus | null {
   return byLetter.get(statuses[at] ?? ' ') ?? null;
 }

@@ -11,7 +11,7 @@ import { setStepUnit, stepBack, stepForward, useStepUnit } from '../../state/ste
 import { togglePlayOrRestart } from '../../state/storyNavigation.ts';
 import { usePlayButtonAction } from './usePlayButtonAction.ts';
 import styles from './PlayButtons.module.css';
-import grainControlStyles from './GrainControl.module.css';
+import stepUnitStyles from './GrainControl.module.css';
 
 /**
  * The props of the playback buttons. Set `hideShortcuts` where the page doesn't handle keyboard shortcuts, so that tooltips don't
@@ -104,12 +104,12 @@ export function StepUnitControl() {
   const stepUnit = useStepUnit();
   const reason = useStepUnitDisabledReason();
   return (
-    <div className={grainControlStyles.grain}>
-      <div className={grainControlStyles.all}>
-        <span className={grainControlStyles.label}>{words.label}</span>
+    <div className={stepUnitStyles.grain}>
+      <div className={stepUnitStyles.all}>
+        <span className={stepUnitStyles.label}>{words.label}</span>
         <StepUnitButtons />
       </div>
-      <div className={grainControlStyles.menu}>
+      <div className={stepUnitStyles.menu}>
         <Menu
           label={words.label}
           align="start"
@@ -134,8 +134,8 @@ export function StepUnitControl() {
 export function StepUnitField() {
   const { grain: words } = useWords().transport;
   return (
-    <div className={grainControlStyles.choice}>
-      <span className={grainControlStyles.label}>{words.label}</span>
+    <div className={stepUnitStyles.choice}>
+      <span className={stepUnitStyles.label}>{words.label}</span>
       <StepUnitButtons />
     </div>
   );
@@ -146,7 +146,7 @@ function StepUnitButtons() {
   const stepUnit = useStepUnit();
   const reason = useStepUnitDisabledReason();
   return (
-    <div className={grainControlStyles.row} role="group" aria-label={words.label}>
+    <div className={stepUnitStyles.row} role="group" aria-label={words.label}>
       {stepUnits.map((each) => {
         const disabledReason = reason(each);
         return (
