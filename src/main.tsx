@@ -33,7 +33,7 @@ void start(rootElement);
 function exposeDriver(page: PageController): void {
   let driver: Promise<PlaygroundDriver> | null = null;
   const playground = {
-    get: () => (driver ??= import('./ui/app/driving/driver.ts').then(({ createAutomationDriver: driverOf }) => driverOf(page))),
+    get: () => (driver ??= import('./ui/app/driving/driver.ts').then(({ createAutomationDriver }) => createAutomationDriver(page))),
   };
   Object.defineProperties(window, { playground });
 }

@@ -37,8 +37,8 @@ async function pageRows(folder: string, rounds: number): Promise<BenchRow[]> {
   execFileSync(process.execPath, ['tools/build.mjs'], { cwd: folder, stdio: ['ignore', 'ignore', 'inherit'] });
   const urlOf = async (site?: string): Promise<string> => `http://127.0.0.1:${await serveSite({ port: 0, host: '127.0.0.1' }, site)}/`;
   // Imported lazily, because a static import would load Playwright into every measured process.
-  const { measureWebPageMetrics: measurePageCosts } = await import('./pageBench.ts');
-  const pairs = await measureAlternately([await urlOf(), await urlOf(join(folder, 'dist'))], rounds, measurePageCosts);
+  const { measureWebPageMetrics } = await import('./pageBench.ts');
+  const pairs = await measureAlternately([await urlOf(), await urlOf(join(folder, 'dist'))], rounds, measureWebPageMetrics);
   return (pairs[0]?.[0] ?? []).map(({ label, unit }, i) =>
     comparisonRow(
       label,

@@ -202,7 +202,7 @@ function sandboxRows({ replayMs, framesPerSecond, frameMs }: UserCodeBenchResult
 
 async function browserRows(sections: ReadonlySet<string>): Promise<BenchRow[]> {
   // Imported lazily, because Playwright would add to the memory use that other sections measure.
-  const { benchUserCode, benchWorkerHost, launchBrowser, benchmarkWebPage: pageRows } = await import('./pageBench.ts');
+  const { benchUserCode, benchWorkerHost, launchBrowser, benchmarkWebPage } = await import('./pageBench.ts');
   const browser = await launchBrowser();
   const rows: BenchRow[] = [];
   if (sections.has('workers')) {
@@ -213,7 +213,7 @@ async function browserRows(sections: ReadonlySet<string>): Promise<BenchRow[]> {
       baseline: `bare round trips in the same page ${formatRoundedCount(roundTripsPerSecond)}: ${Math.round((100 * eventsPerSecond) / roundTripsPerSecond)} %`,
     });
   }
-  if (sections.has('page')) rows.push(...(await pageRows(browser)));
+  if (sections.has('page')) rows.push(...(await benchmarkWebPage(browser)));
   if (sections.has('sandbox')) rows.push(...sandboxRows(await benchUserCode(browser)));
   await browser.close();
   return rows;

@@ -20,17 +20,17 @@ export interface BundledScenarioOrLesson {
  * `#bug=ID`.
  */
 export async function bundledScenarios(): Promise<(BundledScenarioOrLesson & { readonly text: string; readonly kind: string })[]> {
-  const { libraryScenarios: library } = await import('../../scenarios/library.ts');
-  const { knownBugScenarios: zooScenarios } = await import('../../scenarios/scenarioZoo.ts');
-  const { optionComparisonPresets: comparisons } = await import('../../scenarios/comparisons.ts');
-  return Object.entries({ scenario: library, bug: zooScenarios, comparison: comparisons }).flatMap(([kind, items]) =>
-    items.map(({ id, name, text }) => ({ id, name, text, kind })),
+  const { libraryScenarios } = await import('../../scenarios/library.ts');
+  const { knownBugScenarios } = await import('../../scenarios/scenarioZoo.ts');
+  const { optionComparisonPresets } = await import('../../scenarios/comparisons.ts');
+  return Object.entries({ scenario: libraryScenarios, bug: knownBugScenarios, comparison: optionComparisonPresets }).flatMap(
+    ([kind, items]) => items.map(({ id, name, text }) => ({ id, name, text, kind })),
   );
 }
 
 export async function bundledLessons(): Promise<LessonWithId[]> {
-  const { courseLessons: course, challengeLessons: challenges, findTheBugLessons: findTheBug } = await import('../../scenarios/course.ts');
-  return [...course, ...challenges, ...findTheBug];
+  const { courseLessons, challengeLessons, findTheBugLessons } = await import('../../scenarios/course.ts');
+  return [...courseLessons, ...challengeLessons, ...findTheBugLessons];
 }
 
 /** Returns whether an argument could be a bundled item's id. An existing file wins, so that a new id never hides a user's file. */

@@ -90,8 +90,8 @@ export class Engine {
    * @throws RequestRefusedError if the run can't be reproduced
    */
   async reopen(run: SavedRun): Promise<EngineUpdate> {
-    const { replaySavedRunBranches: prepareKept } = await import('./prepareSavedRun.ts');
-    const { histories, shown, divergence } = await prepareKept(run, this.work);
+    const { replaySavedRunBranches } = await import('./prepareSavedRun.ts');
+    const { histories, shown, divergence } = await replaySavedRunBranches(run, this.work);
     const remarks: EngineNotice[] = divergence === null ? [] : [{ tone: 'info', fact: { kind: 'playsDifferently', ...divergence } }];
     return { ...this.showBranches(run, histories, shown), remarks };
   }
@@ -359,9 +359,9 @@ function simulationAt(simulation: Simulation, time: VirtualMs, commands: readonl
 async function findRefusal(simulation: Simulation, command: RunCommand): Promise<EngineRefusalReason | null> {
   const refused = simulation.checkCommand(command);
   if (refused !== null) return refused;
-  const { whyCommandNotExportable: whyUntellable } = await import('../../scenarios/exportable.ts');
+  const { whyCommandNotExportable } = await import('../../scenarios/exportable.ts');
   const { setup, observed } = simulation;
   const ids = observed.map(({ id }) => id);
-  const documentError = whyUntellable(command, ids, setup.network.mode);
+  const documentError = whyCommandNotExportable(command, ids, setup.network.mode);
   return documentError === null ? null : { kind: 'document', defect: documentError };
 }

@@ -76,8 +76,8 @@ async function dispatchRequest(
     return { call, exported: await (await loadScenarioDocuments()).exportManualScenarioText(engine, request.event) };
   if (request.op === 'played') return { call, played: engine.playedRun() };
   if (request.op === 'foresee') {
-    const { dryRunHypotheticalInput: foresee } = await loadDryRun();
-    return { call, foreseen: request.what.map((each) => foresee(engine.simulation, each, request.time)) };
+    const { dryRunHypotheticalInput } = await loadDryRun();
+    return { call, foreseen: request.what.map((each) => dryRunHypotheticalInput(engine.simulation, each, request.time)) };
   }
   if (request.op === 'eventWith')
     return { call, other: (await loadDryRun()).replayEventWithBug(engine.history, request.event, request.bug) };

@@ -97,10 +97,9 @@ export async function exportManualScenarioText(engine: Engine, event: EventId | 
     throw new RequestRefusedError({ kind: 'longSchedule', events: endEvents, most: MAX_SCHEDULE_EVENTS });
   }
   if (event !== null && event > endEvents) throw new RequestRefusedError({ kind: 'notYet', event });
-  const { buildCausalSchedule: coneScheduleOf, buildExplicitEventSchedule: scheduleOf } =
-    await import('../../scenarios/schedule/schedule.ts');
+  const { buildCausalSchedule, buildExplicitEventSchedule } = await import('../../scenarios/schedule/schedule.ts');
   const makeWorld: ScenarioEnvironmentFactory = (setup, commands) => createSameThreadSimulation(setup, { commands });
-  const { document } = event === null ? scheduleOf(exported, makeWorld) : coneScheduleOf(exported, event, makeWorld);
+  const { document } = event === null ? buildExplicitEventSchedule(exported, makeWorld) : buildCausalSchedule(exported, event, makeWorld);
   return formatScenarioJson(document);
 }
 

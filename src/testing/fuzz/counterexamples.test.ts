@@ -30,10 +30,10 @@ import { onlyInFullTier, sampleForTestTier, chooseByTestTier } from '../sweep.ts
 
 allowUserCode(createUserCodeProgram);
 
-const { runFuzzer: hunt } = hunts;
+const { runFuzzer } = hunts;
 
 function found(target: FuzzTargetSpec, budget: FuzzBudget = {}, lens = createLineBlameContext()): FuzzCounterexample {
-  return assertDefined(runToCompletion(hunt(target, 1, { events: 600_000, polish: 0, ...budget }, lens)).counterexample, 'a find');
+  return assertDefined(runToCompletion(runFuzzer(target, 1, { events: 600_000, polish: 0, ...budget }, lens)).counterexample, 'a find');
 }
 
 function violatedBy(text: string): string[] {
@@ -88,7 +88,10 @@ describe('a bug of the zoo', () => {
   it('isn’t found without the trouble that it needs, and a given cluster stays as it is', () => {
     const bugs = ['returns-with-empty-disk'];
     const runs = chooseByTestTier(8, 40);
-    expect(runToCompletion(hunt({ bugs, faults: ['partitions', 'messages'] }, 1, { runs }))).toMatchObject({ runs, counterexample: null });
+    expect(runToCompletion(runFuzzer({ bugs, faults: ['partitions', 'messages'] }, 1, { runs }))).toMatchObject({
+      runs,
+      counterexample: null,
+    });
     const setup = { cluster: emptyClusterSetup(4, { preVote: true }), network: defaultNetworkSettings, disk: defaultDiskSettings };
     const { nodes, options } = found({ bugs, setup }).run.cluster;
     expect([nodes.length, options]).toEqual([4, setup.cluster.options]);
@@ -140,7 +143,7 @@ describe('somebody’s code', () => {
       1,
     ),
   )('is never condemned when it’s right: %s', (_name, text) => {
-    expect(runToCompletion(hunt({ code: { text } }, 3, { events: chooseByTestTier(1000, 12_000) })).counterexample).toBeNull();
+    expect(runToCompletion(runFuzzer({ code: { text } }, 3, { events: chooseByTestTier(1000, 12_000) })).counterexample).toBeNull();
   });
 });
 
@@ -164,7 +167,7 @@ describe('the command', () => {
     const polish = chooseByTestTier({ polish: 0 }, {});
     const spy = vi
       .spyOn(hunts, 'runFuzzer')
-      .mockImplementation((target, seed, budget, lens) => hunt(target, seed, { ...budget, ...polish }, lens));
+      .mockImplementation((target, seed, budget, lens) => runFuzzer(target, seed, { ...budget, ...polish }, lens));
     onTestFinished(() => spy.mockRestore());
     const { text } = withText('isFree && isUpToDate', 'isFree').code;
     const { code, out, said } = await call(

@@ -33,7 +33,7 @@ function usePaletteItems(query: string, explain: (word: GlossaryTermId) => void)
   const [library, setLibrary] = useState<readonly PaletteItem[] | null>(null);
   useEffect(() => {
     Promise.all([import('./paletteLibraryItems.ts'), loadWords('library')]).then(
-      ([{ libraryPaletteItems: openables }, words]) => setLibrary(openables(tools, { ...tools.words, ...words })),
+      ([{ libraryPaletteItems }, words]) => setLibrary(libraryPaletteItems(tools, { ...tools.words, ...words })),
       // If the library can't be loaded, the other items remain searchable.
       () => setLibrary([]),
     );

@@ -141,7 +141,7 @@ function useCliFiles(files: RunFileActions): void {
   useEffect(() => {
     if (!new URLSearchParams(location.search).has('handed')) return;
     import('../state/cliFiles.ts')
-      .then(({ openCliFiles: openHanded }) => openHanded(page, files.openFiles))
+      .then(({ openCliFiles }) => openCliFiles(page, files.openFiles))
       .catch(() => page.notify('bad', notHanded));
   }, [files, page, notHanded]);
 }

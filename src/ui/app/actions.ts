@@ -288,7 +288,7 @@ const pageActions: readonly PageAction[] = [
     keysLabel: 'Shift W',
     menu: 'runs',
     icon: { Icon: Code, px: 15, alone: true },
-    run: ({ page }) => void import('../state/editor/openEditor.ts').then(({ openEditor: openWrite }) => openWrite(page)),
+    run: ({ page }) => void import('../state/editor/openEditor.ts').then(({ openEditor }) => openEditor(page)),
   },
   { id: 'numbers', group: 'page', keys: ['Shift+n'], keysLabel: 'Shift N', menu: 'runs', run: () => showOverlayPage('numbers') },
   { id: 'lesson', group: 'page', keys: ['q'], when: isLessonRun, run: (tools) => tools.focusLesson() },

@@ -44,11 +44,11 @@ export function startUpdateChecks(page: PageController): void {
  */
 export function startOpenRunWatchers(page: PageController): void {
   import('../state/address/runHistory.ts').then(({ BrowserHistorySync }) => new BrowserHistorySync(page)).catch(() => undefined);
-  import('../state/unsavedWarning.ts').then(({ warnIfUnsaved: warnUnkept }) => warnUnkept(page)).catch(() => undefined);
+  import('../state/unsavedWarning.ts').then(({ warnIfUnsaved }) => warnIfUnsaved(page)).catch(() => undefined);
   // No rule can have fired before the first event, so delay the download until then.
   const stop = page.first.store.subscribe(({ frame }) => {
     if (frame.eventCount === 0) return;
     stop();
-    import('../state/rulesSeen.ts').then(({ recordSeenRaftRules: keepRulesSeen }) => keepRulesSeen(page)).catch(() => undefined);
+    import('../state/rulesSeen.ts').then(({ recordSeenRaftRules }) => recordSeenRaftRules(page)).catch(() => undefined);
   });
 }

@@ -46,8 +46,8 @@ const listeners = new Set<() => void>();
 /** Loads the code for menus and popovers, once. If loading fails, the next call tries again. */
 export async function loadPopupComponents(): Promise<void> {
   loading ??= import('./OverlayParts.tsx').then(
-    ({ MenuImpl: MenuParts, ContextMenuImpl: ContextMenuParts, PopoverImpl: PopoverParts }) => {
-      overlays = { MenuImpl: MenuParts, ContextMenuImpl: ContextMenuParts, PopoverImpl: PopoverParts };
+    ({ MenuImpl, ContextMenuImpl, PopoverImpl }) => {
+      overlays = { MenuImpl, ContextMenuImpl, PopoverImpl };
       for (const listener of listeners) listener();
     },
     () => {

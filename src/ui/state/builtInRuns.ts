@@ -27,7 +27,7 @@ export function parseBuiltInRunKey(key: string): BuiltInRunId | null {
 
 /** Opens a built-in run, paused at its start or, with `resume`, at its bookmark. Returns false and shows a notice if it can't be opened. */
 export async function openBuiltInRun(page: PageController, words: FirstWords, runId: BuiltInRunId, resume = false): Promise<boolean> {
-  const [{ name, text: english, options }, { translateStory: translatedStory }] = await Promise.all([
+  const [{ name, text: english, options }, { translateStory }] = await Promise.all([
     loadBuiltInRun(runId),
     import('../../scenarios/translation.ts'),
   ]);
@@ -35,7 +35,7 @@ export async function openBuiltInRun(page: PageController, words: FirstWords, ru
     page.notify('bad', words.story.notFound(name));
     return false;
   }
-  const text = translatedStory(english, translateToPageLanguage);
+  const text = translateStory(english, translateToPageLanguage);
   const bookmark = beginStoryBookmark(builtInRunKey(runId), text);
   if (!(await page.openScenario(text, name))) return false;
   if (options !== undefined) await page.compare({ options });
@@ -51,15 +51,15 @@ interface BuiltInRun {
 
 async function loadBuiltInRun(runId: BuiltInRunId): Promise<BuiltInRun> {
   if ('scenario' in runId) {
-    const { libraryScenarios: library } = await import('../../scenarios/library.ts');
-    return { name: runId.scenario, ...library.find(({ id }) => id === runId.scenario) };
+    const { libraryScenarios } = await import('../../scenarios/library.ts');
+    return { name: runId.scenario, ...libraryScenarios.find(({ id }) => id === runId.scenario) };
   }
   if ('bug' in runId) {
-    const { knownBugScenarios: zooScenarios } = await import('../../scenarios/scenarioZoo.ts');
-    return { name: runId.bug, ...zooScenarios.find(({ id }) => id === runId.bug) };
+    const { knownBugScenarios } = await import('../../scenarios/scenarioZoo.ts');
+    return { name: runId.bug, ...knownBugScenarios.find(({ id }) => id === runId.bug) };
   }
-  const { optionComparisonPresets: comparisons } = await import('../../scenarios/comparisons.ts');
-  return { name: runId.comparison, ...comparisons.find(({ id }) => id === runId.comparison) };
+  const { optionComparisonPresets } = await import('../../scenarios/comparisons.ts');
+  return { name: runId.comparison, ...optionComparisonPresets.find(({ id }) => id === runId.comparison) };
 }
 
 /** Plays the same seed and commands again with all bugs disabled, and shows a notice with a button that re-enables them. */

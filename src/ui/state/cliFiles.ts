@@ -19,14 +19,14 @@ export async function openCliFiles(page: PageController, open: (files: readonly 
  * connection drops.
  */
 async function followWatchedFile(page: PageController): Promise<void> {
-  const { showWatchedFile: followFile } = await import('./editor/openEditor.ts');
+  const { showWatchedFile } = await import('./editor/openEditor.ts');
   return new Promise((_, failed) => {
     const source = new EventSource('./handed/watched');
     // Handle updates in order: the first must open a run before the second can change it.
     let shown = Promise.resolve();
     source.addEventListener('message', ({ data }: MessageEvent<string>) => {
       const { name, text } = JSON.parse(data) as { readonly name: string; readonly text: string };
-      shown = shown.then(() => followFile(page, name, text)).catch(failed);
+      shown = shown.then(() => showWatchedFile(page, name, text)).catch(failed);
     });
     source.addEventListener('error', failed);
   });

@@ -59,8 +59,8 @@ export async function sendCommandAndNotify(page: PageController, cluster: Cluste
   if (result === null || (command.type !== 'change' && command.type !== 'transfer')) return;
   const answer = await waitForRequestReply(cluster, result);
   if (answer?.status === 'refused') {
-    const { describeClientRequestRefusal: refusalOf } = await import('../../session/facts/members/requestRefusal.ts');
-    page.notify('info', { kind: 'requestRefused', ...refusalOf(answer, cluster.store.getState().events) });
+    const { describeClientRequestRefusal } = await import('../../session/facts/members/requestRefusal.ts');
+    page.notify('info', { kind: 'requestRefused', ...describeClientRequestRefusal(answer, cluster.store.getState().events) });
   } else if (answer?.status === 'unknown') page.notify('info', { kind: 'outcomeUnknown', node: answer.to, reason: answer.reason });
 }
 

@@ -12,8 +12,8 @@ async function visit(kept: Record<string, string>) {
   };
   vi.stubGlobal('localStorage', storage);
   vi.resetModules();
-  const { layoutStore: roomStore, setLayoutPreferences: setRoom } = await import('./layoutStore.ts');
-  return { everything: roomStore.getState().everything, setRoom };
+  const { layoutStore, setLayoutPreferences } = await import('./layoutStore.ts');
+  return { everything: layoutStore.getState().everything, setRoom: setLayoutPreferences };
 }
 
 it('a newcomer gets the calm page on every visit, until they show everything', async () => {

@@ -26,8 +26,8 @@ async function handlePreview({ text, expression }: Extract<LogWorkerRequest, { r
 
 /** Imports the replay code on demand, because it includes the simulator, which few imports need. */
 async function handleReplay({ story }: Extract<LogWorkerRequest, { readonly kind: 'follow' }>): Promise<void> {
-  const { replayElections: followed } = await import('../replay/replayElections.ts');
-  post({ followed: followed(story) });
+  const { replayElections } = await import('../replay/replayElections.ts');
+  post({ followed: replayElections(story) });
 }
 
 async function handleImport({ files, choices, range }: Extract<LogWorkerRequest, { readonly kind: 'read' }>): Promise<void> {

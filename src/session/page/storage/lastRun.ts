@@ -12,8 +12,8 @@ const lastRunId = inheritedPerTabSlot('run');
 export const openLastRun: InitialRunSource = async (page) => {
   const id = lastRunId.read() ?? '';
   if (id === '') return false;
-  const { getAutosaver: keepingOf } = await import('./autosave.ts');
-  return keepingOf(page).openLast(id);
+  const { getAutosaver } = await import('./autosave.ts');
+  return getAutosaver(page).openLast(id);
 };
 
 /**

@@ -121,9 +121,9 @@ export class SavedRunCollection {
   async exportText(id: string): Promise<string | null> {
     const saved = await this.read(id);
     if (saved !== null && 'run' in saved) {
-      const { savedRunToScenarioText: keptText } = await import('../../engine/exportSavedRun.ts');
+      const { savedRunToScenarioText } = await import('../../engine/exportSavedRun.ts');
       try {
-        return keptText(saved.run);
+        return savedRunToScenarioText(saved.run);
       } catch {
         // The run can't be replayed, so fall back to the raw data.
       }

@@ -12,7 +12,7 @@ import styles from './CoursePage.module.css';
 /** Returns a function that opens a course task in the editor. The editor and the grader are loaded only then. */
 function useOpenTask(): (id: string) => void {
   const page = usePage();
-  return (id) => void import('../../state/editor/openExercise.ts').then(({ openExercise: openPlace }) => openPlace(page, id));
+  return (id) => void import('../../state/editor/openExercise.ts').then(({ openExercise }) => openExercise(page, id));
 }
 
 export function WriteRaftSection() {

@@ -183,8 +183,8 @@ function LessonSummary({ lesson: { card } }: { lesson: CourseLesson }) {
           <p>{ask.text}</p>
           <Button
             onClick={() =>
-              void import('../../state/experiments/experimentStore.ts').then(({ openExperimentFromLesson: askFromLesson }) =>
-                askFromLesson(ask),
+              void import('../../state/experiments/experimentStore.ts').then(({ openExperimentFromLesson }) =>
+                openExperimentFromLesson(ask),
               )
             }
           >

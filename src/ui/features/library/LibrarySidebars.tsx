@@ -84,8 +84,8 @@ export function LibraryNav({ steps, savedRunCount, marks, currentSection, onGo, 
 }
 
 async function openLogs(page: PageController): Promise<void> {
-  const { restoreImportedLogs: logsAgain } = await import('../../state/importedLogs/importLogFiles.ts');
-  if (await logsAgain(page)) showOverlayPage('foreign');
+  const { restoreImportedLogs } = await import('../../state/importedLogs/importLogFiles.ts');
+  if (await restoreImportedLogs(page)) showOverlayPage('foreign');
 }
 
 function Row({

@@ -93,8 +93,8 @@ async function copy(page: PageController, cluster: ClusterHandle, words: FileWor
 }
 
 async function testOf(scenario: string): Promise<string> {
-  const { scenarioToPlaywrightTest: playwrightTest } = await import('../../../session/driving/playwrightExport.ts');
-  return playwrightTest(JSON.parse(scenario) as ScenarioDocument);
+  const { scenarioToPlaywrightTest } = await import('../../../session/driving/playwrightExport.ts');
+  return scenarioToPlaywrightTest(JSON.parse(scenario) as ScenarioDocument);
 }
 
 /** The actions for opening files and for exporting the current run. Failures are shown as notices. */

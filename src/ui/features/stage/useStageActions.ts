@@ -68,9 +68,7 @@ export function useStageGestureHandlers(scene: StageGestureContext): StageGestur
   };
 
   const menu = (target: StagePointerTarget, at: Point) =>
-    void import('./targetMenu.ts').then(({ openStageContextMenu: openTargetMenu }) =>
-      openTargetMenu({ page, cluster, words, scene }, target, at),
-    );
+    void import('./targetMenu.ts').then(({ openStageContextMenu }) => openStageContextMenu({ page, cluster, words, scene }, target, at));
 
   const slice = (drawn: CutLineDrag) => {
     const before = drawn.line === null ? null : (cuts.picture.lines[drawn.line] ?? null);

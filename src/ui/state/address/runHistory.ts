@@ -165,7 +165,7 @@ export class BrowserHistorySync {
     const isThere =
       shows !== 'foreign' ||
       (await import('../importedLogs/importLogFiles.ts')
-        .then(({ restoreImportedLogs: logsAgain }) => logsAgain(this.#page))
+        .then(({ restoreImportedLogs }) => restoreImportedLogs(this.#page))
         .catch(() => false));
     showScreen(isThere ? shows : 'run');
   }

@@ -115,11 +115,11 @@ export function usePastedAnswers(): PastedStudentAnswers {
 export const codeAnswersStorage = { text: localStorageSlot('codeAnswers'), grades: localStorageSlot('codeGrades') };
 
 async function readCodeAnswers(text: string): Promise<ClassCodeAnswers | null> {
-  const [{ parseClassCodeAnswers: codeBatchOf }, { withSavedGrades }] = await Promise.all([
+  const [{ parseClassCodeAnswers }, { withSavedGrades }] = await Promise.all([
     import('../../../session/homework/codeBatch.ts'),
     import('../../../session/homework/savedGrades.ts'),
   ]);
-  const batch = codeBatchOf(text, null);
+  const batch = parseClassCodeAnswers(text, null);
   return batch && withSavedGrades(codeAnswersStorage.grades, batch);
 }
 

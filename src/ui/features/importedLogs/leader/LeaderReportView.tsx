@@ -320,7 +320,7 @@ function CloseCalls({ choice }: { choice: LeaderChangeSelection }) {
 function TimeoutExperimentOffer({ choice: { report, change } }: { choice: LeaderChangeSelection }) {
   const words = useImportedLogWords().lostLeader.otherTimeout(report, change);
   const ask = (): void =>
-    void import('../../../state/experiments/experimentStore.ts').then(({ openExperimentFromLogs: askAboutLogs }) => askAboutLogs(report));
+    void import('../../../state/experiments/experimentStore.ts').then(({ openExperimentFromLogs }) => openExperimentFromLogs(report));
   return (
     <p className={styles.otherTimeout}>
       {words.text} <Button onClick={ask}>{words.ask}</Button>
