@@ -23,7 +23,7 @@ export function assertFail(message: string): never {
 }
 
 /**
- * Throws an `AssertionError` saying that `what` is missing. Use `value ?? throwMissing(…)` in hot paths, where `assertDefined`
+ * Throws an `AssertionError` saying that `what` is missing. Use `value ?? throwMissingValue(…)` in hot paths, where `assertDefined`
  * would build an interpolated message on every call.
  */
 export function throwMissingValue(what: string): never {

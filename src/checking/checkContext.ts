@@ -1,5 +1,5 @@
 // Defines the inputs of the invariant checks: `PreviousNodeState`, which records a node as it was before the current event, and
-// `CheckContext`, which gives access to the whole cluster and its history.
+// `InvariantCheckContext`, which gives access to the whole cluster and its history.
 
 import type { LogIndex, NodeId, Role, Term } from '../raft/types.ts';
 import type { ObservedNode } from '../trace/event.ts';
@@ -79,7 +79,7 @@ export class PreviousNodeState {
   }
 }
 
-/** Returns true if the node's term, vote, role, indexes, configuration and last entry are all unchanged since `recordMemory`. */
+/** Returns true if the node's term, vote, role, indexes, configuration and last entry are all unchanged since `rememberNodeMemory`. */
 export function isMemoryUnchanged(previous: PreviousNodeState, node: ObservedNodeMemory): boolean {
   const { log } = node;
   return (
@@ -95,7 +95,7 @@ export function isMemoryUnchanged(previous: PreviousNodeState, node: ObservedNod
   );
 }
 
-/** Returns true if the term, vote, snapshot index and last entry on the disk are all unchanged since `recordDisk`. */
+/** Returns true if the term, vote, snapshot index and last entry on the disk are all unchanged since `rememberNodeDisk`. */
 export function isDiskUnchanged(previous: PreviousNodeState, disk: ObservedDisk): boolean {
   const { log } = disk;
   return (

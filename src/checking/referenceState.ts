@@ -143,7 +143,7 @@ export function summarizeStoredValue(value: DictValue | undefined): StoredValueS
   return typeof value === 'string' ? value : { length: value.length, last: value[value.length - 1] };
 }
 
-/** Returns true if `value` matches a summary made by `summarizeValue`. O(1). */
+/** Returns true if `value` matches a summary made by `summarizeStoredValue`. O(1). */
 export function matchesValueSummary(value: DictValue | undefined, summary: StoredValueSummary | null): boolean {
   if (summary === null || typeof summary === 'string') return (value ?? null) === summary;
   if (value === undefined || typeof value === 'string') return false;

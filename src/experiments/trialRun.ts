@@ -32,7 +32,7 @@ export interface ElectionWithoutWinner {
   readonly by: 'split' | 'behind' | 'late' | 'kept';
 }
 
-/** A summary of the elections since `TrialRun.watchElections` was called. */
+/** A summary of the elections since `TrialCluster.watchElections` was called. */
 export interface ElectionHistory {
   /** The time until the first node started an election. Null if none did. */
   readonly waitedMs: number | null;

@@ -131,7 +131,7 @@ function selectTimeoutColumns(columns: readonly ColumnWithSettings[], atMost: nu
   return columns.slice(Math.max(0, end - atMost), end);
 }
 
-/** A one-word summary of a `TrialReason`, by which trials are counted and labelled. */
+/** A one-word summary of a `TrialTimeExplanation`, by which trials are counted and labelled. */
 export type TrialExplanationCategory =
   | Exclude<TrialTimeExplanation['kind'], 'failover' | 'stall' | 'write' | 'rollingRestart' | 'read'>
   | ('firstTry' | 'splitVote' | 'oldLog' | 'lateVotes' | 'leaderKept')

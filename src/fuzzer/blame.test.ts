@@ -3,7 +3,7 @@ import type { CodeTrace, ExecutedLineAction } from '../trace/userCodeReport.ts';
 import { findFaultyEditLine, lineOfDivergence, lineOfKeyMoment, lineOfVolatileField } from './blame.ts';
 import type { DivergenceFromPaper, ComparedStepOutput } from './fuzzTypes.ts';
 
-describe('findFaultyChange', () => {
+describe('findFaultyEditLine', () => {
   const CORRECT = 'a b c d e f g h';
   const sourceOf = (lines: string): string => lines.replaceAll(' ', '\n');
 

@@ -48,7 +48,7 @@ export interface FuzzBudget {
 
 /**
  * The strategies (arms) among which the fuzzer divides its budget. `again` branches off from a promising moment of an earlier
- * run; `FUZZ_ARMS` describes the others.
+ * run; `FUZZ_STRATEGIES` describes the others.
  */
 export type BudgetedFuzzStrategy = 'stories' | 'again' | 'swarm' | 'liveness' | 'hands' | 'broad' | 'slow' | 'reported';
 

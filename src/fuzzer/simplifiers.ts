@@ -224,7 +224,7 @@ function withoutNodes(candidate: ShrinkCandidate, removed: readonly NodeId[]): S
 
 // A prepared start state holds the disks as they were at some moment, and replaces the moves that led up to that moment.
 
-/** The longest log that a prepared start state may have. `simplifyStartState` removes most of its entries later. */
+/** The longest log that a prepared start state may have. `shrinkInitialState` removes most of its entries later. */
 const MAX_PREPARED_LOG_LENGTH = 100;
 
 /**

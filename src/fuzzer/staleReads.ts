@@ -39,7 +39,7 @@ export function proposeWriteAndWait(run: CheckedRun, to: NodeId): boolean {
   return isOk();
 }
 
-/** Asks node `to` for the key that `writeAndWait` writes, using a random read mode that must be linearizable. */
+/** Asks node `to` for the key that `proposeWriteAndWait` writes, using a random read mode that must be linearizable. */
 export function sendLinearizableRead(run: CheckedRun, prng: Prng, to: NodeId): void {
   const modes: readonly ReadMode[] = usesLeaseReads(run.simulation.setup) ? ['lease', 'readIndex'] : ['readIndex'];
   run.injectFault({ type: 'read', to, key: KEY, mode: pickRandomElement(prng, modes) });

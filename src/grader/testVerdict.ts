@@ -46,7 +46,7 @@ export interface TestVerdict {
   readonly finding: TestFailureDetail | null;
 }
 
-/** The severities of a test finding, from mildest to worst. `TestFinding.harm` explains them. */
+/** The severities of a test finding, from mildest to worst. `TestFailureDetail.harm` explains them. */
 export const findingSeverities = ['differs', 'noProgress', 'unsafe', 'losesData'] as const;
 export type FindingSeverity = (typeof findingSeverities)[number];
 

@@ -2,7 +2,7 @@
  * Runs a simulation on a host whose nodes answer asynchronously, such as nodes in Web Workers.
  *
  * The simulation decides which event comes next, the host runs the node's step, and the outcome goes back to the simulation. To
- * use several cores, `driveUntil` starts steps early if nothing can still change their input. For example, when a leader's
+ * use several cores, `runUntilTimeAsync` starts steps early if nothing can still change their input. For example, when a leader's
  * heartbeats are about to reach S2 and S3, both workers can handle them at once. The outcomes are still consumed in the
  * simulation's order, so the speed of the threads never affects the trace.
  */

@@ -1,5 +1,5 @@
 /**
- * Lists the page's languages and picks one for the user. To add a language, create a folder that exports a `Language`, and add a
+ * Lists the page's languages and picks one for the user. To add a language, create a folder that exports a `LanguageCatalogueLoaders`, and add a
  * line here.
  */
 import type { LanguageCatalogueLoaders } from './catalogue.ts';

@@ -31,7 +31,7 @@ const MAGIC_BYTES = [
   ['journal', 0, 'LPKSHHRH'],
 ] as const;
 
-/** An archive or compression format, or the limit that an archive exceeded (see `archiveLimitMarker`). */
+/** An archive or compression format, or the limit that an archive exceeded (see `archiveLimitExceededMarker`). */
 export type ArchiveKind = (typeof MAGIC_BYTES)[number][0];
 
 /** Returns the kind of archive that `bytes` start with, or null if they aren't an archive. */

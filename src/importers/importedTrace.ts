@@ -26,7 +26,7 @@ export interface ImportedFile {
   /** The number of the first line that was read. This is 1 unless only a part of the file was read. */
   readonly firstLine: number;
   readonly encoding: TextEncoding;
-  /** Copied from the file's format; see `LineFormat.isServerLog`. */
+  /** Copied from the file's format; see `LogFormatDefinition.isServerLog`. */
   readonly isServerLog: boolean;
   /** For a client history: whether the file starts with the history's first operation. */
   readonly beginning: 'there' | 'missing' | 'unknown';

@@ -40,7 +40,7 @@ const ZONE_SEARCH_BYTES = 8192;
 /** Matches the heading that `tail` and `head` print above each file's lines. */
 const FILE_HEADING = /^==> (?:.*[/\\])?([^/\\]+) <==$/;
 
-/** Reads one file into a `LogRecorder`. Call `read` on every file first, and then `end` on each. */
+/** Reads one file into a `ParsedEventCollector`. Call `read` on every file first, and then `end` on each. */
 export class LogFileReader {
   readonly record: ParsedEventCollector;
   /** Undefined if the file can't be read in any format. */
@@ -75,7 +75,7 @@ export class LogFileReader {
     return this.#layout?.isNewestFirst === true ? -1 : 1;
   }
 
-  /** The file's input to `shareTimeZones`, which must run before `read`. Undefined unless the file is a server log. */
+  /** The file's input to `inferMissingTimeZones`, which must run before `read`. Undefined unless the file is a server log. */
   get timeZoneInfo(): FileTimeZoneInfo | undefined {
     const [layout, format, { bytes }] = [this.#layout, this.format, this.#source];
     if (layout === undefined || format?.isServerLog !== true) return undefined;

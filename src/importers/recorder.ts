@@ -1,5 +1,5 @@
-// Defines the interface between the importer and the log formats. A format implements `LineFormat`, and reports the events,
-// client operations and problems that it finds in a file to that file's `LogRecorder`.
+// Defines the interface between the importer and the log formats. A format implements `LogFormatDefinition`, and reports the events,
+// client operations and problems that it finds in a file to that file's `ParsedEventCollector`.
 
 import type { NodeId, Term } from '../raft/types.ts';
 import type { TraceStateCheckResult } from './checks/traceStates.ts';
@@ -34,7 +34,7 @@ export interface MessageEndpoint {
   readonly isSendLogged?: boolean;
 }
 
-/** An event before merging. Unlike in an `ImportedEvent`, `sends` and `receives` are indexes into `SharedImportState.endpoints`. */
+/** An event before merging. Unlike in an `ImportedEvent`, `sends` and `receives` are indexes into `CrossFileImportState.endpoints`. */
 export interface ImportedEventDraft {
   readonly file: number;
   readonly line: number;
@@ -285,7 +285,7 @@ export interface DetectableFormat extends LogFormatDefinition {
   readonly signature: RegExp;
 }
 
-/** Parses the lines of one file, and reports what it finds to a `LogRecorder`. */
+/** Parses the lines of one file, and reports what it finds to a `ParsedEventCollector`. */
 export interface LogLineParser {
   /** Parses one line, whose wrapper has already been removed. */
   line(text: string): void;

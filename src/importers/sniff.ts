@@ -31,7 +31,7 @@ export const FORMAT_DETECTION_BYTES = 1 << 16;
 
 /** Only this many characters of a line are searched. Signatures occur near the start, and a pattern can be slow on a huge line. */
 const MAX_SIGNATURE_OFFSET = 2000;
-/** A cheap filter for lines beyond the first `SNIFFED_BYTES`. Only lines that match it are unwrapped and tested. */
+/** A cheap filter for lines beyond the first `FORMAT_DETECTION_BYTES`. Only lines that match it are unwrapped and tested. */
 const CANDIDATE_LINE = /raft|etcd| term |:invoke|\d [A-Z]{3}[A-Z\d] |"nid/i;
 
 /** Matches the lines of each format that matter most to the checks. */
@@ -47,7 +47,7 @@ export function detectSignificantLineFormat(text: string): LogFormatId | undefin
     : undefined;
 }
 
-/** Returns the lines in the first `SNIFFED_BYTES` of a file. */
+/** Returns the lines in the first `FORMAT_DETECTION_BYTES` of a file. */
 export function firstLinesOfFile(bytes: Uint8Array, decode: TextDecodeFunction): string[] {
   return decode(bytes.subarray(0, FORMAT_DETECTION_BYTES), detectEncoding(bytes)).split(/\r?\n/);
 }

@@ -52,7 +52,7 @@ export class TimeZoneResolver {
 
 const hasZone = ({ zone, ms }: Timestamp): boolean => typeof zone === 'number' && timestampCompletenessOf(ms) === 'date';
 
-/** The information about one file that `shareTimeZones` needs. */
+/** The information about one file that `inferMissingTimeZones` needs. */
 export interface FileTimeZoneInfo {
   readonly zone: TimeZoneResolver;
   /** Returns the timestamps of the file's first and last lines, without any inferred zone. */

@@ -1,5 +1,5 @@
 /**
- * Turns a `NodeMachine` into the state space of a whole cluster, for the model checker in stateSearch.ts.
+ * Turns a `ExplorableNodeMachine` into the state space of a whole cluster, for the model checker in stateSearch.ts.
  *
  * A state is a row of interned ids: one per node state, one per inbox, and one for the ghost state (facts that no node knows,
  * such as which entries were ever committed). With three nodes the row is:
@@ -38,7 +38,7 @@ interface GhostState extends UsedSearchBudget {
   readonly committed: readonly CommittedModelEntry[];
 }
 
-/** A `NodeAction` whose node and messages are replaced by interned ids. `to[i]` is the bundle of messages for node i, or −1 for none. */
+/** A `NodeTransition` whose node and messages are replaced by interned ids. `to[i]` is the bundle of messages for node i, or −1 for none. */
 interface InternedAction {
   readonly label: string;
   readonly node: number;

@@ -13,7 +13,7 @@ const fresh = machine.initial(0);
 
 it('knows of every field of a node whether it decides what the node does', () => {
   const fields = Object.keys(fresh.memory).sort();
-  // A new field of RaftNode goes into coreNodeKey and `decisive`, or with its reason into `ignored`.
+  // A new field of RaftNode goes into realNodeStateKey and `decisive`, or with its reason into `ignored`.
   expect([...stateKeyNodeFields, ...Object.keys(stateKeyIgnoredFields)].sort()).toEqual(fields);
 });
 

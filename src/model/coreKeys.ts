@@ -2,7 +2,7 @@
 // "core").
 //
 // Two nodes have the same key if they agree on everything that affects their future behaviour. Clocks, random generators, request
-// and write ids, round counters and client-only data are left out, and listed in `ignoredNodeFields`. coreKeys.test.ts fails when
+// and write ids, round counters and client-only data are left out, and listed in `stateKeyIgnoredFields`. coreKeys.test.ts fails when
 // the core gains a field that is in neither list, because the search would silently overlook it.
 
 import { AssertionError } from '../base/assert.ts';
@@ -94,7 +94,7 @@ export function realMessageStateKey(message: Message): string {
   }
 }
 
-/** For each message type, the fields that `coreMessageKey` reads and those that it deliberately ignores. */
+/** For each message type, the fields that `realMessageStateKey` reads and those that it deliberately ignores. */
 export const stateKeyMessageFields: Readonly<Partial<Record<MessageType, { read: readonly string[]; ignored: readonly string[] }>>> = {
   RequestVote: { read: ['lastLogIndex', 'lastLogTerm'], ignored: ['transfer'] },
   RequestVoteReply: { read: ['forTerm', 'voteGranted'], ignored: [] },

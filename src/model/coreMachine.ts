@@ -1,4 +1,4 @@
-// Adapts the real Raft implementation (`step` in src/raft/node.ts, plus a disk) to the model checker's `NodeMachine` interface.
+// Adapts the real Raft implementation (`step` in src/raft/node.ts, plus a disk) to the model checker's `ExplorableNodeMachine` interface.
 // The clock stays at 0 and any timer may fire at any point, so the search covers every order of events that any timing could
 // produce.
 
@@ -42,7 +42,7 @@ export interface RealRaftSearchBounds extends ModelBounds {
 
 type CoreAction = NodeTransition<RealNodeWithDisk, Message>;
 
-/** Returns a `NodeMachine` that runs the real Raft implementation with `rules`, limited by `bounds`. */
+/** Returns a `ExplorableNodeMachine` that runs the real Raft implementation with `rules`, limited by `bounds`. */
 export function createRealRaftMachine(
   bounds: RealRaftSearchBounds,
   rules: Rules = paperRules,

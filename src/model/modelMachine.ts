@@ -14,7 +14,7 @@ import {
 
 // The adapter comes first: keys, renaming and views. The protocol itself follows further down.
 
-/** Returns a `NodeMachine` that runs the abstract model with `rules`, limited by `bounds`. */
+/** Returns a `ExplorableNodeMachine` that runs the abstract model with `rules`, limited by `bounds`. */
 export function createAbstractRaftMachine(
   bounds: ModelBounds,
   rules: ModelRules = correctModelRules,

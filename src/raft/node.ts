@@ -1,6 +1,6 @@
 /**
  * The entry points of the Raft implementation: `createNode` and `step`. The design is sans-I/O. A node is plain data, `step`
- * mutates it in response to one input, and the returned `Outcome` lists the messages to send and the writes to perform. Time and
+ * mutates it in response to one input, and the returned `NodeStepEffects` lists the messages to send and the writes to perform. Time and
  * randomness are passed in, so every step is deterministic.
  */
 import { unreachable } from '../base/assert.ts';

@@ -1,4 +1,4 @@
-/** Collects the effects of one step (messages, client replies, notes and changes to persistent state), and turns them into an `Outcome`. */
+/** Collects the effects of one step (messages, client replies, notes and changes to persistent state), and turns them into an `NodeStepEffects`. */
 import { lastIndex, truncateFrom } from './log.ts';
 import type { Note } from './notes.ts';
 import type { Rules } from './rules.ts';
@@ -83,7 +83,7 @@ export function addNote(step: Pick<StepInProgress, 'notes'>, reason: Note): void
   else step.notes.push(reason);
 }
 
-/** Returns the step's `Outcome`, including disk writes for any persistent state that changed. */
+/** Returns the step's `NodeStepEffects`, including disk writes for any persistent state that changed. */
 export function finishStep(step: StepInProgress): NodeStepEffects {
   const persist =
     step.hardStateChanged || step.appendedFrom !== null || step.truncatedFrom !== null || step.snapshot !== null

@@ -96,7 +96,7 @@ export interface FailureReasonFormatter {
   violation(detail: ViolationDetail): string;
 }
 
-/** A `ReasonFormatter` that returns only each reason's `kind`, for callers that don't need the text. */
+/** A `FailureReasonFormatter` that returns only each reason's `kind`, for callers that don't need the text. */
 export const reasonKindOnlyFormatter: FailureReasonFormatter = {
   reply: ({ kind }) => kind,
   idle: ({ kind }) => kind,

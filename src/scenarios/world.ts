@@ -28,7 +28,7 @@ export interface ScenarioRunEnvironment extends SteppableSimulation {
   readonly traceHash: () => string;
 }
 
-/** Thrown when a scenario step can't be completed. The runner turns it into a `StepReport`. */
+/** Thrown when a scenario step can't be completed. The runner turns it into a `ScenarioStepProblem`. */
 export class StepFailure extends Error {
   override readonly name = 'StepFailure';
   readonly fault: StepFailureReason;

@@ -5,7 +5,7 @@ import type { NodeId, RequestId } from '../raft/types.ts';
 import type { AutoClientState } from '../trace/client.ts';
 import type { EventId, VirtualMs } from '../trace/ids.ts';
 
-/** The mutable state of an automatic client: the public `ClientActor` fields, plus those that only the simulation needs. */
+/** The mutable state of an automatic client: the public `AutoClientState` fields, plus those that only the simulation needs. */
 export interface SimulatedClient extends AutoClientState {
   phase: AutoClientState['phase'];
   target: NodeId;

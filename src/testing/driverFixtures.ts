@@ -71,7 +71,7 @@ export function manualNetworkScenario(
 
 const ON_TIMEOUT = 'export function onElectionTimeout(node) {';
 
-/** Returns the built-in Raft source with `statement` inserted at the start of `onElectionTimeout`, on line `ELECTION_TIMEOUT_LINE`. */
+/** Returns the built-in Raft source with `statement` inserted at the start of `onElectionTimeout`, on line `TIMEOUT_HANDLER_SOURCE_LINE`. */
 export const injectIntoTimeoutHandler = (statement: string): string => WHOLE_RAFT.replace(ON_TIMEOUT, `${ON_TIMEOUT} ${statement}`);
 export const TIMEOUT_HANDLER_SOURCE_LINE = WHOLE_RAFT.split('\n').findIndex((line) => line.includes(ON_TIMEOUT)) + 1;
 

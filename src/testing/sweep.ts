@@ -18,7 +18,7 @@ export function sampleForTestTier<T>(list: readonly T[], which: number | ((item:
   return chooseByTestTier(sample, list);
 }
 
-/** Registers a test or a group in the full tier only, so that the quick tier has no skipped test: `fullOnly(it)('name', body)`. */
+/** Registers a test or a group in the full tier only, so that the quick tier has no skipped test: `onlyInFullTier(it)('name', body)`. */
 export function onlyInFullTier<Register extends (...args: never[]) => unknown>(register: Register): Register {
   return isFull ? register : ((() => undefined) as unknown as Register);
 }

@@ -74,7 +74,7 @@ export class SourceInstrumenter {
   readonly #scopes: LexicalScope[] = [];
   /** For the top level and each enclosing function, whether an inner function assigns to one of its variables. */
   readonly #assignedWithin = [false];
-  /** The value that `runtimeState.line` will have when the code being emitted runs. */
+  /** The value that `runtimeCheckState.line` will have when the code being emitted runs. */
   #line = 0;
 
   constructor(source: string) {

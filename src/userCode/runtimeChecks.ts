@@ -37,9 +37,9 @@ export interface RuntimeCheckSite {
   readonly modifiedField: string | null;
   /** The diagnostic to throw whenever execution reaches this site, such as for an undefined variable. */
   readonly slip: Diagnostic | null;
-  /** For a loop, the value of `runtimeState.clock` when it was last entered. */
+  /** For a loop, the value of `runtimeCheckState.clock` when it was last entered. */
   beganAt: number;
-  /** The value of `runtimeState.clock` at the loop's latest iteration, or at the latest modification made here. */
+  /** The value of `runtimeCheckState.clock` at the loop's latest iteration, or at the latest modification made here. */
   lastActiveAt: number;
 }
 

@@ -10,9 +10,9 @@
  *
  * 1. `startProcess` builds `node` from the state that the source declares, and fills in what is on disk.
  * 2. The handlers change `node`, and syncState.ts copies the standard Raft fields to `memory`.
- * 3. After every step, `storeProcess` packs all of `node` into `memory.own`. Log entries are left out, because `memory.log` has
+ * 3. After every step, `storeUserNodeProcess` packs all of `node` into `memory.own`. Log entries are left out, because `memory.log` has
  *    them.
- * 4. Given any copy of `memory`, on any thread, `restoreProcess` unpacks an identical `node`.
+ * 4. Given any copy of `memory`, on any thread, `restoreUserNodeProcess` unpacks an identical `node`.
  *
  * The live process is therefore only a cache, and going back in time works for user code as it does for the built-in core.
  */
@@ -129,7 +129,7 @@ export function startUserNodeProcess(
 }
 
 /**
- * Rebuilds a process from the state that `storeProcess` left in `memory`. `codeChanged` is true if a different source stored that
+ * Rebuilds a process from the state that `storeUserNodeProcess` left in `memory`. `codeChanged` is true if a different source stored that
  * state.
  * @throws UserCodeError
  */

@@ -79,7 +79,7 @@ function recordCommit(
 
 /**
  * Checks that the entries a node has newly applied are the committed ones, and that it applied them in order. Skips entries that
- * it committed in the same step, since `checkCommitted` has just compared those.
+ * it committed in the same step, since `checkCommittedEntriesAgree` has just compared those.
  */
 export function checkAppliedEntriesCommitted(
   context: InvariantCheckContext,

@@ -56,7 +56,7 @@ class Told {
 
 const entry = (index: number, term: number, command: Command) => ({ index, term, command });
 
-describe('ClientHistory', () => {
+describe('ClientHistoryChecker', () => {
   it('takes requests for invocations and replies for returns', () => {
     const told = new Told()
       .ask({ set: ['x', '1'] })

@@ -164,7 +164,7 @@ function uncommittedEntries({ nodes }: ClusterSetup, committed: LogIndex): Entry
   return [...entries.values()];
 }
 
-// Conversion of a run's requests, entries and replies to the calls and answers of `dictModel` (paper §8).
+// Conversion of a run's requests, entries and replies to the calls and answers of `dictSequentialSpec` (paper §8).
 
 /** Returns the dictionary call that a request makes. Null if it makes none, or is a local read, which needn't be linearizable. */
 function callOf(record: RequestRecord): DictCall | null {

@@ -18,7 +18,7 @@
  * the frontier.
  *
  * An operation whose outcome is unknown may take effect at any later time, or never, so it is kept until every remaining position
- * has used it. The search is exponential in the worst case and is bounded by `HistoryLimits`. Reaching a limit can make the
+ * has used it. The search is exponential in the worst case and is bounded by `LinearizabilityCostLimits`. Reaching a limit can make the
  * verdict "unknown", but never causes a false violation.
  */
 import { assertDefined } from '../../base/assert.ts';
@@ -58,7 +58,7 @@ const COMPACT_INTERVAL = 32;
 const FORCE_COMPACT_AT = 512;
 /** The budgets of the quick searches tried before the full one, in positions. Each search gets one more position per stored return. */
 const QUICK_SEARCH_BUDGETS = [100, 3_000];
-/** The size above which a `SearchSpace` is replaced with a fresh one, to free its caches. */
+/** The size above which a `InternedTransitionCache` is replaced with a fresh one, to free its caches. */
 const MAX_SPACE_SIZE = 20_000;
 
 /** An incremental linearizability check for the possibly concurrent operations on one key. */

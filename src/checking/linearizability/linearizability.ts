@@ -159,7 +159,7 @@ class PerKeyChecker<Call> implements LinearizabilityChecker<Call> {
 }
 
 // The fast path for one key. While its operations don't overlap, the current state is enough to check each answer. The full
-// search (`KeyHistory`) takes over as soon as two operations overlap, a write's outcome is unknown, or an answer doesn't fit.
+// search (`SingleKeyHistoryChecker`) takes over as soon as two operations overlap, a write's outcome is unknown, or an answer doesn't fit.
 
 class KeyChecker<Call> {
   readonly #model: SequentialSpecification<Call>;

@@ -100,7 +100,7 @@ export function keyOfCall(call: DictCall): string {
   return unreachable(call);
 }
 
-/** Encodes a dictionary value as a state of `dictModel`. This is also the answer of a read that finds the value. */
+/** Encodes a dictionary value as a state of `dictSequentialSpec`. This is also the answer of a read that finds the value. */
 export function encodeKeyState(value: DictValue | null): string | null {
   if (value === null) return null;
   if (typeof value === 'string') return `s${value}`;
@@ -146,7 +146,7 @@ function appendToList(list: string, item: string): string {
   return `l${lengthOf(list) + 1}:${hashDigest(hash)}`;
 }
 
-/** Decodes a state of `dictModel` for a violation report: absent, a string, or the length of a list. */
+/** Decodes a state of `dictSequentialSpec` for a violation report: absent, a string, or the length of a list. */
 export function decodeKeyState(state: string | null): KeyContentSummary {
   if (state === null) return { absent: true };
   return state.startsWith('s') ? { text: state.slice(1) } : { items: lengthOf(state) };

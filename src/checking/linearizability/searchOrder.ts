@@ -1,5 +1,5 @@
-// The two searches that keyHistory.ts runs over the operations on one key. `advanceFrontier` finds every reachable position, so
-// that older operations can be dropped. `PathSearch` finds a single order that explains all answers. Both skip positions that
+// The two searches that keyHistory.ts runs over the operations on one key. `advanceSearchFrontier` finds every reachable position, so
+// that older operations can be dropped. `DepthFirstOrderSearch` finds a single order that explains all answers. Both skip positions that
 // they have already visited (Wing & Gong's search with Lowe's memoisation).
 
 import { assertDefined } from '../../base/assert.ts';

@@ -74,7 +74,7 @@ function isSubset(a: InternedNumberSet, b: InternedNumberSet): boolean {
 
 // Interning of states, calls and answers, and the cache of the model's transitions.
 
-/** The result of one call in one state: the next state and the answer, both as their numbers in a `SearchSpace`. */
+/** The result of one call in one state: the next state and the answer, both as their numbers in a `InternedTransitionCache`. */
 export interface ModelTransition {
   readonly next: number;
   readonly answer: number;
@@ -154,7 +154,7 @@ export class InternedTransitionCache<Call> {
 
 // Search positions: the object's state, and which operations have taken effect without having returned.
 
-/** One operation in the history of a key. `what` is the call itself; `call` and `answer` are numbers in the key's `SearchSpace`. */
+/** One operation in the history of a key. `what` is the call itself; `call` and `answer` are numbers in the key's `InternedTransitionCache`. */
 export interface KeyOperation<Call> {
   /** The operation's sequence number, in order of invocation. */
   readonly number: number;
@@ -188,17 +188,17 @@ export interface PartialLinearization {
 
 const ANSWERS_MAX = 2 ** 21;
 
-/** Packs an operation's number and its answer's number into one element of `SearchPosition.done`. */
+/** Packs an operation's number and its answer's number into one element of `PartialLinearization.done`. */
 export function packOperationAndAnswer(operation: number, answer: number): number {
   return operation * ANSWERS_MAX + answer;
 }
 
-/** Returns the operation's number from an element made by `packDoneElement`. */
+/** Returns the operation's number from an element made by `packOperationAndAnswer`. */
 export function unpackOperationNumber(element: number): number {
   return Math.floor(element / ANSWERS_MAX);
 }
 
-/** Returns the answer's number from an element made by `packDoneElement`. */
+/** Returns the answer's number from an element made by `packOperationAndAnswer`. */
 export function unpackAnswerNumber(element: number): number {
   return element % ANSWERS_MAX;
 }
@@ -209,7 +209,7 @@ export function findLinearizedOperation(done: InternedNumberSet, operation: numb
   return null;
 }
 
-/** Converts a search position from the numbering of one `SearchSpace` to that of another. */
+/** Converts a search position from the numbering of one `InternedTransitionCache` to that of another. */
 export function renumberPartialLinearization<Call>(
   from: InternedTransitionCache<Call>,
   to: InternedTransitionCache<Call>,

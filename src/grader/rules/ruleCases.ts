@@ -40,7 +40,7 @@ export class UnusableRuleReturnValue {
 }
 
 /**
- * Calls a rule and returns its result, or an `InvalidRuleResult` if the core couldn't use it.
+ * Calls a rule and returns its result, or an `UnusableRuleReturnValue` if the core couldn't use it.
  * @throws UserCodeError for any other error in the learner's code
  */
 export function callRuleImplementation(userRule: RuleImplementation, args: readonly unknown[]): unknown {

@@ -5,7 +5,7 @@
  *
  * For example, this case checks that a candidate wins with one of two other votes:
  *
- *   defineCase({ size: 3 }, (c) => {
+ *   defineSpecTestCase({ size: 3 }, (c) => {
  *     c.connectOnly('S2', 'S1');
  *     c.startElection('S2');
  *     c.deliverInFlight(2); // the request, then the reply

@@ -2,8 +2,8 @@
  * Computes and applies diffs of a node's memory, so that the thread running the simulation can keep a mirror of a node that lives
  * in a worker.
  *
- * After each step the worker calls `computePatch`, which compares the node with a baseline from the previous step, and posts the
- * patch with the step's outcome. The other thread calls `applyPatch` on its mirror. For example, a follower that only resets its
+ * After each step the worker calls `computeNodeMemoryPatch`, which compares the node with a baseline from the previous step, and posts the
+ * patch with the step's outcome. The other thread calls `applyNodeMemoryPatch` on its mirror. For example, a follower that only resets its
  * election timer sends little more than the new `electionDeadline`.
  *
  * With the built-in Raft, patches omit the log and the snapshot. Those change only through the disk writes in the outcome, so the
@@ -127,7 +127,7 @@ export interface PatchBaseline {
   snapshot: Snapshot | null | undefined;
 }
 
-/** Returns a baseline of the node's current memory, for `computePatch`. */
+/** Returns a baseline of the node's current memory, for `computeNodeMemoryPatch`. */
 export function createPatchBaseline(node: RaftNode): PatchBaseline {
   const scalars = Object.fromEntries(SCALARS.map((field) => [field, node[field]]));
   return {

@@ -1,7 +1,7 @@
 /** Splits the English catalogue into parts that the page loads separately, each when it is first needed. */
 import type { TranslationLookup } from '../../scenarios/translation.ts';
 
-/** The English catalogue, as one loader for each part. Its type is the `Language` that every translation has to match. */
+/** The English catalogue, as one loader for each part. Its type is the `LanguageCatalogueLoaders` that every translation has to match. */
 export const englishCatalogueLoaders = {
   /** Messages needed for the first render. */
   first: async () => (await import('./first.ts')).firstWords,

@@ -10,7 +10,7 @@ import { nodeCommaList } from './nouns.ts';
 export interface GlossaryEntry {
   readonly name: string;
   readonly sentence: string;
-  /** The sources, in the notation that `sectionLabel` parses: `P5.1` is §5.1 of the paper, and `T9.6` is §9.6 of the dissertation. */
+  /** The sources, in the notation that `formatPaperCitation` parses: `P5.1` is §5.1 of the paper, and `T9.6` is §9.6 of the dissertation. */
   readonly sections: readonly string[];
   /** Describes where and how the page shows this concept. */
   readonly where?: string;

@@ -106,7 +106,7 @@ export function describeConfigMembers({ voters, votersOutgoing, learners }: Conf
   return joinTexts([nodeGroups(halves), ...learners.map((id) => say`+${node(id)}`)]);
 }
 
-/** Returns the result of `configMembersText` as a plain string. */
+/** Returns the result of `describeConfigMembers` as a plain string. */
 export function formatConfigMembers(config: Configuration): string {
   return plainText(describeConfigMembers(config));
 }

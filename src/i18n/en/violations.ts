@@ -2,7 +2,7 @@
  * Describes how an invariant was violated, in one sentence that includes the values compared.
  *
  * There are two wordings. `describeViolation` is exact and prints entries and data as JSON, and scenario results and reports use
- * it. `explainViolation` is for the page, and replaces the most common of those sentences with plainer ones.
+ * it. `explainInvariantViolation` is for the page, and replaces the most common of those sentences with plainer ones.
  */
 import { unreachable } from '../../base/assert.ts';
 import type { Command, Configuration, DictCommand, DictValue, Entry, NodeId } from '../../raft/types.ts';

@@ -61,7 +61,7 @@ function pseudoLocalize(value: unknown): unknown {
   if (Array.isArray(value)) return value.map(pseudoLocalize);
   if (typeof value === 'function') return (...args: unknown[]) => pseudoLocalize((value as (...all: unknown[]) => unknown)(...args));
   if (typeof value !== 'object' || value === null) return value;
-  // In a `ReferencePart`, only the displayed text is changed. The reference must stay intact.
+  // In a `RichTextLink`, only the displayed text is changed. The reference must stay intact.
   const isReference = 'names' in value && 'text' in value;
   return Object.fromEntries(
     Object.entries(value).map(([key, inner]) => [

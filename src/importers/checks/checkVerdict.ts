@@ -187,7 +187,7 @@ export interface TraceStateViolation {
   readonly lines: readonly LineRef[];
 }
 
-/** Describes a `StateViolation`: the rule that was broken and the nodes involved. */
+/** Describes a `TraceStateViolation`: the rule that was broken and the nodes involved. */
 export type TraceStateViolationDetail = { readonly nodes: readonly NodeId[] } &
   /** `recorded` means that the run that wrote the trace had itself reported a violation of this invariant. */
   (
@@ -198,7 +198,7 @@ export type TraceStateViolationDetail = { readonly nodes: readonly NodeId[] } &
     | { readonly is: 'dictsDiffer' | 'configsDiffer' | 'commitsWithoutQuorum' | 'matchFell' | 'matchNotOnDisk'; readonly index: LogIndex }
   );
 
-/** The part of a trace that `linesOfViolation` needs. */
+/** The part of a trace that `logLinesProvingViolation` needs. */
 interface TraceLineRefs {
   readonly events: readonly LineRef[];
   readonly operations: readonly { readonly asked: LineRef; readonly answered: LineRef | null }[];

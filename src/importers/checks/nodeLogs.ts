@@ -1,5 +1,5 @@
 // Tracks each node's Raft log, term, role and commit index through an imported trace, and passes only the facts that are certain
-// to `LogRuleChecker`.
+// to `RaftLogSafetyChecker`.
 //
 // A field that a line omits is normally unchanged, but that can't always be trusted:
 //
@@ -30,7 +30,7 @@ interface Candidacy {
   readonly asked: Set<NodeId>;
 }
 
-/** Derives each node's certain state from its events, and reports it to a `LogRuleChecker`. Pass all events to `add` in order. */
+/** Derives each node's certain state from its events, and reports it to a `RaftLogSafetyChecker`. Pass all events to `add` in order. */
 export class NodeLogTracker {
   readonly #trace: ImportedTrace;
   readonly #firstUnread: readonly number[];

@@ -53,7 +53,7 @@ export class LogLineRegex {
   readonly #groups: number;
   readonly #namesNodes: boolean;
 
-  /** @throws SyntaxError if `source` isn't a valid regular expression; call `validateExpression` first */
+  /** @throws SyntaxError if `source` isn't a valid regular expression; call `validateLogRegex` first */
   constructor(source: string) {
     this.#pattern = new RegExp(toJavaScriptSyntax(source), 'dg');
     this.#groups = LOG_REGEX_GROUP_NAMES.filter((group) => source.includes(`<${group}>`)).length;

@@ -7,9 +7,9 @@
  * 1. `buildEvidenceIndexes` indexes the relevant lines, such as slow syncs, signals and connection errors.
  * 2. `findTenures` works out who led when, and `findLeaderLosses` where each tenure ended.
  * 3. Each loss is tested against the cause rules, in the order of `rules`.
- * 4. `estimateLeaderGap` bounds the time without a leader.
+ * 4. `estimateLeaderlessPeriod` bounds the time without a leader.
  *
- * For example, suppose the leader logs a 3 s disk sync that spans the time in which its followers timed out. `leaderDiskSlow`
+ * For example, suppose the leader logs a 3 s disk sync that spans the time in which its followers timed out. `diagnoseSlowLeaderDisk`
  * then reports the cause `disk`. It is certain only if the leader logged other lines during the sync, because a frozen process
  * would also report a slow sync. See docs/operate/leader-loss.md.
  */

@@ -341,7 +341,7 @@ export const diagnoseMajorityMissing: LeaderLossCauseDetector = (context) => {
   };
 };
 
-/** Cause rule: a weaker form of `majorityMissing`, for when the logs explain only some of the missing members. It is never certain. */
+/** Cause rule: a weaker form of `diagnoseMajorityMissing`, for when the logs explain only some of the missing members. It is never certain. */
 export const diagnoseSomeMembersMissing: LeaderLossCauseDetector = (context) => {
   const [newest] = context.quorumLost === undefined ? [] : diagnoseMissingMembers(context);
   return newest && { ...newest, certain: false, wasnt: [] };

@@ -1,7 +1,7 @@
 /** Gives each member of a cluster a single name, whether lines refer to it by id, address or host. */
 import type { LeaderReportMember } from './leaderReport.ts';
 
-/** A member in the `Roster`, with all the ids, addresses and hosts by which lines refer to it. */
+/** A member in the `MemberNameResolver`, with all the ids, addresses and hosts by which lines refer to it. */
 interface ListedMember extends LeaderReportMember {
   readonly ids: string[];
   hasLog: boolean;

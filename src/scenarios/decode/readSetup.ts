@@ -345,7 +345,7 @@ export function readDiskSettings(input: JsonValueWithPath): DiskSettings {
   return mode === 'manual' ? { fsyncMs, mode } : { fsyncMs };
 }
 
-/** The top-level keys of a document that `readSetup` reads. */
+/** The top-level keys of a document that `readRunSetup` reads. */
 export const RUN_SETUP_JSON_KEYS = listUnionMembers<keyof RunSetup>({ seed: true, cluster: true, network: true, disk: true });
 const SEED = { low: Number.MIN_SAFE_INTEGER, high: Number.MAX_SAFE_INTEGER };
 

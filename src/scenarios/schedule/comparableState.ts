@@ -33,7 +33,7 @@ export function comparableStateOf(simulation: Simulation, includeClocks: boolean
 
 /**
  * Returns a node's status, memory, disk and pending writes as a string that can be compared. If the schedule numbers its requests
- * differently from the run, pass `Schedule.requests` to map them back.
+ * differently from the run, pass `ExplicitEventSchedule.requests` to map them back.
  */
 export function comparableNodeStateOf(
   simulation: Simulation,

@@ -12,7 +12,7 @@
 // A schedule is built in three stages:
 //
 // 1. record.ts replays the run and records each event with its context.
-// 2. This file selects the events. `buildSchedule` takes them all. `buildCausalSchedule` takes only those that one event depends
+// 2. This file selects the events. `buildExplicitEventSchedule` takes them all. `buildCausalSchedule` takes only those that one event depends
 //    on, its *causal cone*. The cone of S1's win above has no `drop`: the message to S3 simply stays in flight.
 // 3. write.ts turns the selected events into steps.
 //
@@ -40,7 +40,7 @@ import { causalConeOf } from './causalCone.ts';
 /** A run to convert to a schedule, with its title and the number of events to include. */
 export type SchedulableRun = Pick<ExportedRun, 'run' | 'title' | 'endEvents'>;
 
-/** Creates a fresh `ScenarioWorld` with this setup, whose simulation replays the given commands as it advances. */
+/** Creates a fresh `ScenarioRunEnvironment` with this setup, whose simulation replays the given commands as it advances. */
 export type ScenarioEnvironmentFactory = (setup: RunSetup, commands: readonly RecordedCommand[]) => ScenarioRunEnvironment;
 
 /** A run rewritten as a manual-mode scenario in which every delivery, loss and timer is an explicit step. */

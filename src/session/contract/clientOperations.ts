@@ -17,7 +17,7 @@ export interface RecentClientOperations {
 
 export const emptyClientOperations: RecentClientOperations = { first: 0, list: [] };
 
-/** The difference between two `OperationsFrame`s. `first` and `count` give the range of the new one. */
+/** The difference between two `RecentClientOperations`s. `first` and `count` give the range of the new one. */
 export interface ClientOperationsDelta {
   readonly first: number;
   readonly count: number;
@@ -31,7 +31,7 @@ export function toClientFrame(client: AutoClientState): AutoClientState {
   return { id, settings, phase, target, wakeAt, timeoutAt, operation, request };
 }
 
-/** Returns the last `MAX_FRAME_OPERATIONS` operations. The objects are not copied, so unchanged ones keep their identity. */
+/** Returns the last `MAX_RECENT_CLIENT_OPERATIONS` operations. The objects are not copied, so unchanged ones keep their identity. */
 export function newestClientOperations(all: readonly ClientOperation[]): RecentClientOperations {
   const first = Math.max(0, all.length - MAX_RECENT_CLIENT_OPERATIONS);
   return { first, list: all.slice(first) };
@@ -47,7 +47,7 @@ export function diffClientOperations(before: RecentClientOperations, after: Rece
 }
 
 /**
- * Applies a delta from `diffOperations` to the operations that the page holds.
+ * Applies a delta from `diffClientOperations` to the operations that the page holds.
  * @throws if `held` lacks an operation that the delta treats as unchanged
  */
 export function applyClientOperationsDelta(

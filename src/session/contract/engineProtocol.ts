@@ -1,6 +1,6 @@
 // The message protocol between the page and the engine, which runs the simulation in a Web Worker.
 //
-// The page sends an `EngineCall` with a call number, and the engine answers calls in order, each with one final `EngineReply`
+// The page sends an `NumberedEngineRequest` with a call number, and the engine answers calls in order, each with one final `EngineReply`
 // carrying that number. A slow call may send `progress` replies first, and an `EngineCancel` can abort it. Most replies are an
 // `EngineUpdate`, which holds only what changed since the previous update, so the page must apply every update in order. For
 // example:
@@ -63,7 +63,7 @@ export type EngineRequest =
   | { readonly op: 'reopen'; readonly run: SavedRun }
   /**
    * Rebuilds `run` with the code in `setup` and moves to `moment`. `plans` has one plan per branch, or is null if the engine must
-   * compute them. See `PlayedRun` for `endInInstant`.
+   * compute them. See `RunSimulatedSoFar` for `endInInstant`.
    */
   | {
       readonly op: 'remake';
@@ -75,7 +75,7 @@ export type EngineRequest =
     }
   /** Sent after a `lost` reply, so that the engine records the lost node processes in the run. */
   | { readonly op: 'tend' }
-  /** Returns the whole current branch as a `PlayedRun`. */
+  /** Returns the whole current branch as a `RunSimulatedSoFar`. */
   | { readonly op: 'played' }
   /** Exports the run up to the cursor as a scenario document, with `told` as its narration. */
   | { readonly op: 'export'; readonly told: ResolvedStory | null }

@@ -4,8 +4,8 @@
 //
 // The moment being shown is called the cursor, and the engine is in one of two states:
 //
-// - Live: the nodes run on the host, normally one worker each, and playing produces new events (`LiveNodes`).
-// - Replaying: the cursor is at a recorded moment, which is recomputed on this thread from the nearest checkpoint (`ShownRun`).
+// - Live: the nodes run on the host, normally one worker each, and playing produces new events (`LiveNodeWorkers`).
+// - Replaying: the cursor is at a recorded moment, which is recomputed on this thread from the nearest checkpoint (`SeekableRun`).
 //
 // Seeking switches to replaying. Playing or applying a command hands the replayed state back to the host. For example, if the
 // user seeks to event 40 of 100 and crashes a node, the engine starts a new branch after event 40 and keeps the old one.

@@ -53,7 +53,7 @@ function nextWrite({ requests, operations }: Frame): readonly [key: string, valu
 
 /** A "why?" question that the page suggests, and the node or entry that it is about. */
 export interface SuggestedWhyQuestion {
-  /** The question's key, as returned by `questionKeyOf`. */
+  /** The question's key, as returned by `whyQuestionKeyOf`. */
   readonly kind: 'thinksItLeads' | 'notElected' | 'waits' | 'committed' | 'leads' | 'down';
   readonly about: Extract<ClusterSelection, { readonly kind: 'node' | 'entry' }>;
   /** True if the question is about a candidate that cannot win. */

@@ -32,7 +32,7 @@ export interface CodeAnswerRow {
    * course's solution.
    */
   readonly same: { readonly as: string | null } | null;
-  /** The row that is counted in place of this one. This depends on the grades, so `markDuplicates` sets it when the rows are displayed. */
+  /** The row that is counted in place of this one. This depends on the grades, so `markDuplicateSubmissions` sets it when the rows are displayed. */
   readonly duplicateOf?: DuplicateSubmissionRef;
 }
 
@@ -88,7 +88,7 @@ export function parseClassCodeAnswers(text: string, given: CodeTask | null): Cla
 type CodeTotal = 'students' | 'passed' | 'notYet' | 'notJudged' | 'invalid' | 'notCounted';
 
 /**
- * Counts a class's results by outcome, for the page and the command line. `rows` must have been through `markDuplicates`, so that
+ * Counts a class's results by outcome, for the page and the command line. `rows` must have been through `markDuplicateSubmissions`, so that
  * each student is counted once.
  */
 export function classCodeResultTotals(rows: readonly CodeAnswerRow[]): Record<CodeTotal, number> {

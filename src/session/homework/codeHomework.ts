@@ -79,7 +79,7 @@ export function gradingRequestForTask({ stage }: CodeTask, source: string): Grad
 export type CodeTestResult =
   /**
    * `first` is the first failed test, or else the first that did not pass. `of` excludes the tests counted in `skipped` and
-   * `leftOut` (see `TestTally`); older saved grades lack those two fields.
+   * `leftOut` (see `TestStatusCounts`); older saved grades lack those two fields.
    */
   | {
       readonly kind: 'passed' | 'notYet';

@@ -9,7 +9,7 @@ export interface HomeworkResultRow {
   /** The name in the link, if it differs from the name in the table. */
   readonly linkNames: string | null;
   readonly verdict: { readonly kind: string };
-  /** The row that is counted in place of this one. Set by `markDuplicates`, and absent if this row is counted. */
+  /** The row that is counted in place of this one. Set by `markDuplicateSubmissions`, and absent if this row is counted. */
   readonly duplicateOf?: DuplicateSubmissionRef;
 }
 
@@ -43,7 +43,7 @@ export function markDuplicateSubmissions<Row extends HomeworkResultRow>(rows: re
   });
 }
 
-/** Returns whether a row from `markDuplicates` is counted in the totals. */
+/** Returns whether a row from `markDuplicateSubmissions` is counted in the totals. */
 export function isCountedSubmission({ duplicateOf }: HomeworkResultRow): boolean {
   return duplicateOf === undefined;
 }

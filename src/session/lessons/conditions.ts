@@ -101,7 +101,7 @@ export function matchEventPattern(event: TraceEvent, { node, note, command, mess
  * Returns whether `actual` matches the pattern `expected`. Primitives must be equal, arrays match element by element, and objects
  * match on the keys that the pattern names. The keys `least`, `most`, `not` and `in` are operators:
  *
- *   matchesExpected({ term: { least: 2 } }, { term: 3, role: 'leader' }) // → true
+ *   matchesExpectedPattern({ term: { least: 2 } }, { term: 3, role: 'leader' }) // → true
  */
 export function matchesExpectedPattern(expected: ConditionValuePattern, actual: unknown): boolean {
   if (Array.isArray(expected)) {

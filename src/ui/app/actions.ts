@@ -62,7 +62,7 @@ interface ActionEntry {
   readonly id: PageActionId;
   readonly group: PageActionGroup;
   /**
-   * Shortcuts in the form that `matchAction` compares: a key's name, optionally prefixed with `Shift+` or `Mod+`. Empty if the
+   * Shortcuts in the form that `matchShortcutAction` compares: a key's name, optionally prefixed with `Shift+` or `Mod+`. Empty if the
    * action has none.
    */
   readonly keys: readonly string[];

@@ -1,4 +1,4 @@
-// Defines the `Panel` type and the helpers that select panels for a layout. The list itself is in panels.ts, so that lazily
+// Defines the `PanelDefinition` type and the helpers that select panels for a layout. The list itself is in panels.ts, so that lazily
 // loaded layouts can import this file without it.
 
 import type { LucideIcon } from 'lucide-react';

@@ -31,7 +31,7 @@ export function loadWords<Part extends CatalogueChunkName>(part: Part): Promise<
 let translation: CatalogueChunkWords<'documents'> = (english) => english;
 
 /**
- * Loads the translations of lessons and stories. It runs before anything is opened, so that `pageTranslation` can be synchronous.
+ * Loads the translations of lessons and stories. It runs before anything is opened, so that `translateToPageLanguage` can be synchronous.
  * English needs no download.
  */
 export async function loadTranslation(): Promise<void> {

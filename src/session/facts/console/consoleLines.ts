@@ -228,7 +228,7 @@ export interface ConsoleLineBuilder {
   read(events: readonly TraceEvent[], frame: Frame): ConsoleLinesByNode;
 }
 
-/** Creates a `ConsoleReader` that has not read any events yet. */
+/** Creates a `ConsoleLineBuilder` that has not read any events yet. */
 export function createConsoleLineBuilder(): ConsoleLineBuilder {
   let lines = new Map<NodeId, readonly ConsoleLine[]>();
   let beliefs = new Map<NodeId, BelievedLeader>();

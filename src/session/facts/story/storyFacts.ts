@@ -45,7 +45,7 @@ export function storyOutlineRows({ chapters, violations }: RunStory): readonly S
   return [...violationRows, ...chapterRows].sort((a, b) => a.at.event - b.at.event);
 }
 
-/** Locates the cursor within a story. Pass `rows` to avoid computing `storyRows` again. */
+/** Locates the cursor within a story. Pass `rows` to avoid computing `storyOutlineRows` again. */
 export function storyPosition(
   story: RunStory,
   frame: Pick<Frame, 'eventCount' | 'time' | 'branch' | 'branches'>,

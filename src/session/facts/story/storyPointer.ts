@@ -1,4 +1,4 @@
-/** Converts a story's reference to a node, log entry or link into a `Selection`, so that the page can highlight it. */
+/** Converts a story's reference to a node, log entry or link into a `ClusterSelection`, so that the page can highlight it. */
 import type { StoryPointer } from '../../../trace/scenario.ts';
 import type { ClusterSelection } from '../../contract/cluster.ts';
 

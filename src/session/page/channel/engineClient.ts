@@ -97,7 +97,7 @@ export interface EngineClient {
   handlerRun(of: HandlerTraceQuery): Promise<HandlerExecutionTrace | null>;
   /** Sends a query from a test or another program that controls the page. */
   inspect(question: EngineQuery): Promise<EngineQueryResult>;
-  /** Counts one beat of the page's watchdog timer (`WATCHDOG_BEAT_MS`). `inTime` is false if the beat came late or the page is hidden. */
+  /** Counts one beat of the page's watchdog timer (`WATCHDOG_TICK_INTERVAL_MS`). `inTime` is false if the beat came late or the page is hidden. */
   beat(inTime: boolean): void;
   /** Clears the silent state, and doubles the time before the engine is reported as silent again. */
   wait(): void;

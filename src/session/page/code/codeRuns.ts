@@ -40,7 +40,7 @@ interface SupervisedEngine {
   reportDeath(reason: string): void;
 }
 
-/** The callbacks and objects that `UserCodeRuns` needs from the first cluster. */
+/** The callbacks and objects that `UserCodeEngineRouter` needs from the first cluster. */
 export interface UserCodeRouterDelegate {
   readonly page: PageController;
   readonly supervisor: SupervisedEngine;

@@ -31,7 +31,7 @@ export interface RestorableDeletedRun extends UnvalidatedRunMetadata {
   readonly text: string | null;
 }
 
-/** The browser services that `SavedRuns` depends on. Tests supply fakes. */
+/** The browser services that `SavedRunCollection` depends on. Tests supply fakes. */
 export interface SavedRunsDependencies {
   readonly storage: RunStorage;
   readonly tabs: TabBroadcast;

@@ -38,7 +38,7 @@ function isTallyCorrect({ value }: SupportingFactCheck, is: (id: NodeId) => bool
   );
 }
 
-/** Builds the check for a before-and-after value of a what-if. `checkWhatIf` verifies that the predicted state really results. */
+/** Builds the check for a before-and-after value of a what-if. `checkWhatIfPrediction` verifies that the predicted state really results. */
 const checkBeforeAndAfter =
   (of: (state: DryRunNodeState) => ExplanationCheckOperand): FactVerifier =>
   (fact, now, about) =>

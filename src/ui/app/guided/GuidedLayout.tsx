@@ -1,6 +1,6 @@
 /**
  * The guided layout, the variant of the calm page for lessons, stories and homework tasks. It decides what each of them puts into
- * `GuidedFrame`.
+ * `GuidedLayoutGrid`.
  */
 import type { LessonSidePanel } from '../../../scenarios/lesson/lessonDocument.ts';
 import type { RunStory } from '../../../session/contract/runStory.ts';

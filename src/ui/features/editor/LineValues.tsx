@@ -112,7 +112,7 @@ export function hasInlineValues({ marks, rounds }: TracedLine): boolean {
 
 /**
  * Shows the values that an executed line used, with buttons to step through its loop iterations. Hidden from screen readers,
- * which get the same information from `StepAnnouncer`.
+ * which get the same information from `ExecutedLinesAnnouncer`.
  */
 export function InlineLineValues({ traced: { marks: all, round, rounds, isChosen, decided }, outcome, density, onRound }: LineValuesProps) {
   const { lane: words } = useEditorWords();

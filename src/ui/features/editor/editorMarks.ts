@@ -123,7 +123,7 @@ function buildLineMetrics({ state: { doc }, viewport }: EditorView): DecorationS
   return Decoration.set(lines);
 }
 
-/** The CodeMirror extension that draws the marks given to `setMarksEffect`, and the hanging indents. */
+/** The CodeMirror extension that draws the marks given to `setLineMarksEffect`, and the hanging indents. */
 export const lineMarksExtension: Extension = [
   marksField,
   lineMetricsPlugin,

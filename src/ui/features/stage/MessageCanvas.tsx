@@ -27,7 +27,7 @@ export interface MessageCanvasProps {
 }
 
 /**
- * Draws messages and their trails on a canvas over the stage. The canvas ignores pointer events: `useStageActions` finds the
+ * Draws messages and their trails on a canvas over the stage. The canvas ignores pointer events: `useStageGestureHandlers` finds the
  * message under the pointer.
  */
 export function MessageCanvas({ geometry, messages, tracks, stationary, timed, playing }: MessageCanvasProps) {

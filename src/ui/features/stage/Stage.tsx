@@ -5,7 +5,7 @@
 // messages in flight, a canvas draws them instead (see canvasThreshold.ts).
 //
 // Nodes, messages and links have no event handlers of their own. They identify themselves with data attributes, `StageGestures`
-// recognises clicks and drags on the root element, and `useStageActions` turns those into selections and commands.
+// recognises clicks and drags on the root element, and `useStageGestureHandlers` turns those into selections and commands.
 
 import { type ComponentType, type KeyboardEvent, useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import type { NodeId } from '../../../raft/types.ts';

@@ -1,6 +1,6 @@
 // Builds the timeline's scene, the data needed to paint one frame.
 //
-// Positions "on the axis" are virtual ms in a timed run and event numbers in a manual run. A `TimelineView` maps them to px: with
+// Positions "on the axis" are virtual ms in a timed run and event numbers in a manual run. A `TimelineZoomTransform` maps them to px: with
 // k = 2 and x = 100, position 50 is drawn at 2 × 50 + 100 = 200 px. Painting and hit testing use the same scene, so they agree on
 // where things are.
 

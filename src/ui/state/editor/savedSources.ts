@@ -72,7 +72,7 @@ export class SavedCodeDocument {
   /** The raw value that this tab last read from or wrote to the device's storage. */
   #seen: string | null;
   #typing: { readonly line: number; readonly at: number } | null = null;
-  /** An in-memory copy of the hashes in `SourceStorages.ran`, in case storage refuses them. */
+  /** An in-memory copy of the hashes in `CodeDocumentStorageSlots.ran`, in case storage refuses them. */
   #ran: readonly string[] = [];
 
   constructor(start: string, places: CodeDocumentStorageSlots, now: () => number = Date.now) {
