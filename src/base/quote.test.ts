@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { didYouMean, findClosestSpelling } from './spelling.ts';
-import { escapeAndTruncate, quoteForMessage, formatQuotedList } from './quote.ts';
+import { quoteForMessage, formatQuotedList } from './quote.ts';
+import { escapeAndTruncate } from './escapeText.ts';
 
 describe('quote', () => {
   it('spells out what cannot be seen or would be obeyed', () => {

@@ -22,7 +22,7 @@ import {
   thumbnailSize,
 } from '../session/facts/thumbnail.ts';
 import { TimelineBuilder } from '../session/facts/timeline/timelineBuilder.ts';
-import { estimateStoryMinutes } from '../session/facts/story/playbackSpeed.ts';
+import { estimateStoryMinutes } from '../session/facts/story/storyDuration.ts';
 import type { RecordedCommand } from '../trace/command.ts';
 import type { TraceEvent } from '../trace/event.ts';
 import type { RunSetup } from '../trace/run.ts';

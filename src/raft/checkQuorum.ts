@@ -5,7 +5,7 @@
 import { keepsKnownLeader } from './hashicorpTimers.ts';
 import { majorityHeardAt } from './leadership.ts';
 import { note } from './notes.ts';
-import { allVoters } from './quorum.ts';
+import { allVoters } from './members.ts';
 import { becomeFollower, quorumTimeoutMs } from './roles.ts';
 import type { StickinessFacts } from './rules.ts';
 import { addNote, type StepInProgress } from './step.ts';

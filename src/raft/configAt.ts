@@ -3,7 +3,7 @@
  * (paper §6).
  */
 import { entryAt } from './log.ts';
-import { otherMembers } from './quorum.ts';
+import { otherMembers } from './members.ts';
 import type { Rules } from './rules.ts';
 import { decodeSnapshotState } from './snapshotState.ts';
 import type { RaftNode } from './state.ts';

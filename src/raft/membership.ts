@@ -15,7 +15,7 @@ import { beginHeartbeatRound } from './leadership.ts';
 import { lastIndex, termAt } from './log.ts';
 import { note } from './notes.ts';
 import type { CatchUpFailureReason, RequestFailureReason } from './failureReasons.ts';
-import { otherMembers } from './quorum.ts';
+import { otherMembers } from './members.ts';
 import { appendEntry, broadcastHeartbeat, sendAppendEntriesNow, replicateToAll } from './replication.ts';
 import { becomeFollower, createFollowerProgress } from './roles.ts';
 import type { RuleId } from './ruleDescriptions.ts';

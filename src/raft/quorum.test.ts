@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { allVoters, hasQuorum, otherMembers, quorumIndex } from './quorum.ts';
+import { hasQuorum, quorumIndex } from './quorum.ts';
+import { allVoters, otherMembers } from './members.ts';
 import { paperRules } from './rules.ts';
 import type { Configuration, NodeId } from './types.ts';
 

@@ -9,7 +9,7 @@
 import { confirmedHeartbeatRound, leaseStartedAt } from './leadership.ts';
 import { termAt } from './log.ts';
 import { note, type NoteValuesByKind } from './notes.ts';
-import { allVoters } from './quorum.ts';
+import { allVoters } from './members.ts';
 import { broadcastHeartbeat, propose } from './replication.ts';
 import { refuseUnlessLeader } from './rejections.ts';
 import type { RuleId } from './ruleDescriptions.ts';

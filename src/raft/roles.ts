@@ -5,7 +5,7 @@ import { nextDurationMs } from '../base/prng.ts';
 import { replicationTargets, needsElectionTimer } from './configAt.ts';
 import { entryAt, lastIndex } from './log.ts';
 import { note } from './notes.ts';
-import { allVoters } from './quorum.ts';
+import { allVoters } from './members.ts';
 import type { ElectionTimerTrigger } from './rules.ts';
 import type { FollowerProgress, RaftNode } from './state.ts';
 import { addNote, replyToClient, type StepInProgress } from './step.ts';

@@ -1,6 +1,6 @@
 // Implements the `expect` step of a scenario, which compares a partial description of the cluster's state with the actual state.
 
-import { escapeAndTruncate } from '../base/quote.ts';
+import { escapeAndTruncate } from '../base/escapeText.ts';
 import type { Json, ScenarioState } from '../trace/scenario.ts';
 import { childJsonPath } from './decode/reader.ts';
 

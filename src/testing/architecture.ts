@@ -104,7 +104,7 @@ const workerOnlyFolders = [
 ];
 const workerOnlyExceptions: readonly { path: string; why: string }[] = [
   { path: 'src/raft/ruleDescriptions.ts', why: 'sentences of the paper, which the page quotes' },
-  { path: 'src/raft/quorum.ts', why: 'lists the voters of a configuration' },
+  { path: 'src/raft/members.ts', why: 'lists the voters of a configuration' },
   { path: 'src/raft/upToDate.ts', why: 'compares two logs, as the mark of an endless election does' },
   { path: 'src/hosts/worker/watchdogTimer.ts', why: 'tells a beat in time from one that came late, on every thread that waits' },
 ];

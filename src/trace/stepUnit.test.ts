@@ -1,7 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { type Note, note } from '../raft/notes.ts';
 import type { TraceEvent } from './event.ts';
-import { type StepUnit, stepUnits, significanceOf, stepStopsAt } from './stepUnit.ts';
+import { type StepUnit, stepUnits, stepStopsAt } from './stepUnit.ts';
+import { significanceOf } from './eventSignificance.ts';
 import { appendEntries, appendEntriesReply, testEnvelope, noOpEntries, traceEvent } from './event.testkit.ts';
 
 const event = (...notes: Pick<Note, 'what' | 'values'>[]): TraceEvent =>

@@ -1,8 +1,8 @@
-// Decides where the Step button stops in a run, and which events are routine enough to skip.
+// Decides where the Step button stops in a run.
 
-import type { Note, NoteKind } from '../raft/notes.ts';
 import type { Term } from '../raft/types.ts';
 import type { TraceEvent } from './event.ts';
+import { significanceOf } from './eventSignificance.ts';
 
 /**
  * The units by which the user can step through a run. After `auto`, they go from fine to coarse.
@@ -58,75 +58,4 @@ export function pickAutoStepStop(near: readonly TraceEvent[]): TraceEvent | unde
 /** Returns the term of the election that `event` starts, or 0 if it starts none. */
 export function startedElectionTerm({ notes }: TraceEvent): Term {
   return Math.max(0, ...notes.map((note) => (note.what === 'electionStarted' ? note.values.term : 0)));
-}
-
-/**
- * How significant an event is to a user. `heartbeat`: routine traffic of an idle leader or its followers. `decision`: a command,
- * a failure, or a rule that could have decided otherwise. `step`: a consequence of earlier decisions.
- */
-export type EventSignificance = 'heartbeat' | 'step' | 'decision';
-
-/** Classifies `event` as a routine heartbeat, an ordinary step or a decision. */
-export function significanceOf(event: TraceEvent): EventSignificance {
-  if (event.stall !== undefined) return 'step';
-  if (event.kind === 'command' || event.error !== null) return 'decision';
-  if (event.notes.some(isDecisionNote)) return 'decision';
-  return isHeartbeat(event) ? 'heartbeat' : 'step';
-}
-
-function isHeartbeat(event: TraceEvent): boolean {
-  const message = event.message?.message;
-  switch (event.kind) {
-    case 'timer':
-      return event.notes.every((note) => note.what === 'heartbeatSent') && !event.sent.some(carriesEntries);
-    case 'deliver':
-      return event.notes.every(isIdleNote) && message?.type.startsWith('AppendEntries') === true;
-    case 'lost':
-    case 'inbox':
-      return message?.type === 'AppendEntries' && message.entries.length === 0;
-    case 'disk':
-    case 'command':
-    case 'client':
-      return false;
-  }
-}
-
-function carriesEntries({ message }: TraceEvent['sent'][number]): boolean {
-  return message.type === 'AppendEntries' && message.entries.length > 0;
-}
-
-function isIdleNote(note: Note): boolean {
-  return note.what === 'heartbeatAccepted' || note.what === 'ackStale' || note.what === 'ackedLess';
-}
-
-/** The kinds of notes that don't indicate a decision. */
-const minorNoteKinds: ReadonlySet<NoteKind> = new Set([
-  'voteVoid',
-  'leaderKnown',
-  'voteCounted',
-  'replyIgnored',
-  'heartbeatSent',
-  'heartbeatAccepted',
-  'contactChecked',
-  'answeredAheadOfDisk',
-  'appended',
-  'ackedLess',
-  'proposed',
-  'durable',
-  'matchAdvanced',
-  'ackStale',
-  'applied',
-  'preVoteCounted',
-  'sentAgain',
-  'logKept',
-  'chunkTaken',
-  'snapshotStale',
-  'readStarted',
-  'sessionOpened',
-]);
-
-function isDecisionNote(note: Note): boolean {
-  if (note.what === 'snapshotSent') return note.values.offset === 0;
-  if (note.what === 'commitAdvanced') return note.values.copies !== null;
-  return !minorNoteKinds.has(note.what);
 }

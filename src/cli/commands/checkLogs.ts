@@ -4,7 +4,7 @@ import { statSync } from 'node:fs';
 import { join } from 'node:path';
 import { buffer } from 'node:stream/consumers';
 import { createContext, Script } from 'node:vm';
-import { escapeAndTruncate } from '../../base/quote.ts';
+import { escapeAndTruncate } from '../../base/escapeText.ts';
 import { logImporterWords, importDialogWords } from '../../i18n/en/importerWords.ts';
 import { checkImportedTrace } from '../../importers/checks/checkImportedTrace.ts';
 import { overallLogOutcome } from '../../importers/checks/coverage.ts';

@@ -1,6 +1,6 @@
 /** `raft-playground experiment`: measures a cluster over many simulated trials. docs/operate/experiments.md */
 import { didYouMean } from '../../base/spelling.ts';
-import { escapeAndTruncate } from '../../base/quote.ts';
+import { escapeAndTruncate } from '../../base/escapeText.ts';
 import { summarizeTrials, type ExperimentResult } from '../../experiments/experimentResult.ts';
 import { type ExperimentPlan, planExperiment, runTrial } from '../../experiments/trials.ts';
 import { builtInExperimentJson } from '../../experiments/builtInExperiments.ts';

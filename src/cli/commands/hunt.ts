@@ -1,7 +1,7 @@
 /** `raft-playground hunt`: fuzzes a target, reduces the first counterexample, and prints it. docs/implement/fuzzing.md */
 import type { FuzzProgress } from '../../fuzzer/fuzzTypes.ts';
 import { formatWithCommas } from '../../base/numberFormat.ts';
-import { escapeAndTruncate } from '../../base/quote.ts';
+import { escapeAndTruncate } from '../../base/escapeText.ts';
 import { bugZoo } from '../../bugs/zoo.ts';
 import { runFuzzer } from '../../fuzzer/fuzzer.ts';
 import {

@@ -1,6 +1,6 @@
 /** Reads and writes the files that the user names, so that every command reports file errors in the same way. */
 import { existsSync, readFileSync, statSync } from 'node:fs';
-import { escapeAndTruncate } from '../../base/quote.ts';
+import { escapeAndTruncate } from '../../base/escapeText.ts';
 import { decodeFileBytes } from '../../session/importedLogs/decodeBytes.ts';
 import { errorMessage, UsageError } from '../parser/usageError.ts';
 import { resolveUserPath } from './invocation.ts';

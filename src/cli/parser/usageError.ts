@@ -1,5 +1,5 @@
 /** Errors that a command reports with one message and exit code 2, without a stack trace. */
-import { escapeAndTruncate } from '../../base/quote.ts';
+import { escapeAndTruncate } from '../../base/escapeText.ts';
 
 /** The user's input is wrong, or the machine refuses something, such as a port or a file. */
 export class UsageError extends Error {

@@ -1,7 +1,7 @@
 /** Formats the result of `experiment` as text or JSON. */
 import { assertDefined } from '../../base/assert.ts';
 import { formatWithCommas } from '../../base/numberFormat.ts';
-import { escapeAndTruncate } from '../../base/quote.ts';
+import { escapeAndTruncate } from '../../base/escapeText.ts';
 import type { ExperimentResult } from '../../experiments/experimentResult.ts';
 import type { ExperimentPlan } from '../../experiments/trials.ts';
 import { builtInExperiment, builtInExperimentJson } from '../../experiments/builtInExperiments.ts';

@@ -1,5 +1,5 @@
 /** Formats the grades of answers that are runs. Answers that are code are printed by ../userCode/gradeClass.ts. */
-import { escapeAndTruncate } from '../../base/quote.ts';
+import { escapeAndTruncate } from '../../base/escapeText.ts';
 import { homeworkWords as words } from '../../i18n/en/homeworkWords.ts';
 import { type GradedClassSubmissions, classResultTotals } from '../../session/homework/batch.ts';
 import { isCountedSubmission } from '../../session/homework/duplicates.ts';

@@ -14,7 +14,7 @@ import { correctAnswerOf, evaluateRevealedRules, feedbackForAnswer, correctOptio
 import { simulateLessonActions, simulateLessonSegment } from '../../session/lessons/lessonRun.ts';
 import { fewestActionsToSolve, goalStatus, isPracticeStepDone } from '../../session/lessons/practice.ts';
 import type { TraceEvent } from '../../trace/event.ts';
-import { significanceOf } from '../../trace/stepUnit.ts';
+import { significanceOf } from '../../trace/eventSignificance.ts';
 
 export function formatLessonLines({ number, name, steps }: Lesson): string[] {
   return [`${number} ${name}`, ...steps.flatMap((step, i) => ['', `${i + 1} ${step.kind}, ${whenOf(step)}`, ...linesOf(step)])];

@@ -1,6 +1,6 @@
 /** Formats the result of `check-logs`: the JSON document, and the same findings as sentences. */
 import { countWithNoun } from '../../i18n/en/nouns.ts';
-import { escapeAndTruncate } from '../../base/quote.ts';
+import { escapeAndTruncate } from '../../base/escapeText.ts';
 import { logImporterWords } from '../../i18n/en/importerWords.ts';
 import { lostLeaderWords as leaderWords } from '../../i18n/en/lostLeader.ts';
 import { type LogCheckVerdict, logLinesProvingViolation } from '../../importers/checks/checkVerdict.ts';

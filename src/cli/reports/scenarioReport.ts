@@ -1,7 +1,7 @@
 /** Formats the outcome of the command `scenario` as text. */
 import { countWithNoun } from '../../i18n/en/nouns.ts';
 import { formatWithCommas } from '../../base/numberFormat.ts';
-import { escapeAndTruncate } from '../../base/quote.ts';
+import { escapeAndTruncate } from '../../base/escapeText.ts';
 import {
   MAX_REPORT_LINE_LENGTH,
   formatScenarioStepProblem,

@@ -1,5 +1,5 @@
 /** Formats the verdicts on a user's Raft as text or JSON, and a failed test's run as a link or a scenario. */
-import { escapeAndTruncate } from '../../base/quote.ts';
+import { escapeAndTruncate } from '../../base/escapeText.ts';
 import { startInlineRun, runToEventCount } from '../../hosts/inline/inlineHost.ts';
 import { isSpecTest, coursePartOfTest } from '../../grader/testList.ts';
 import { type CodeGradeResult, countTestStatuses, type TestFailureDetail, type TestVerdict } from '../../grader/testVerdict.ts';

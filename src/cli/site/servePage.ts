@@ -1,5 +1,5 @@
 /** Starts the page's server for a command, prints its address, and opens the browser. */
-import { escapeAndTruncate } from '../../base/quote.ts';
+import { escapeAndTruncate } from '../../base/escapeText.ts';
 import type { CloneOrPackageBehavior } from '../parser/command.ts';
 import type { OptionValues } from '../parser/options.ts';
 import { errorMessage, UsageError } from '../parser/usageError.ts';

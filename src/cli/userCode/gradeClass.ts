@@ -1,5 +1,5 @@
 /** Implements `homework --run-code`. It grades code submissions one at a time, and prints each row as soon as it is final. */
-import { escapeAndTruncate } from '../../base/quote.ts';
+import { escapeAndTruncate } from '../../base/escapeText.ts';
 import { homeworkWords as words } from '../../i18n/en/homeworkWords.ts';
 import { writeRaftCourseWords } from '../../i18n/en/writeRaftWords.ts';
 import { formatCsv } from '../../session/homework/submissions.ts';

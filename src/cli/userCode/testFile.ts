@@ -2,7 +2,7 @@
  * Runs the tests of one source file inside the child process of `raft-playground test` (codeProcess.ts), and sends the output to the
  * parent.
  */
-import { escapeAndTruncate } from '../../base/quote.ts';
+import { escapeAndTruncate } from '../../base/escapeText.ts';
 import { allowUserCode } from '../../hosts/nodeProgram.ts';
 import { gradeUserCode } from '../../grader/gradeCode.ts';
 import type { GradeRequest } from '../../grader/testVerdict.ts';

@@ -2,7 +2,7 @@
  * Implements `test --exec`, which tests a program in any language. There are no source lines to blame, so a failure shows the lines that
  * the program read and wrote.
  */
-import { escapeAndTruncate } from '../../base/quote.ts';
+import { escapeAndTruncate } from '../../base/escapeText.ts';
 import { gradeUserCode } from '../../grader/gradeCode.ts';
 import { allowUserCode } from '../../hosts/nodeProgram.ts';
 import { formatCodeDiagnostic } from '../../i18n/en/diagnostics.ts';

@@ -6,7 +6,8 @@ import type { MessageId } from '../../trace/ids.ts';
 import type { SpecTestIdOfPart } from '../testList.ts';
 import { logTermsRepeated } from './electionCases.ts';
 import { lateMessageCommitCases, awaitFollowerLogAck, replicateTo, establishLeader, makeCandidateHearLeader } from './replicationCases.ts';
-import { defineSpecTestCase, type SpecTestCluster, type SpecTestCase, TESTED_NODE } from './specCluster.ts';
+import { type SpecTestCluster, TESTED_NODE } from './specCluster.ts';
+import { defineSpecTestCase, type SpecTestCase } from './specTestCase.ts';
 import { commandsForLogTerms } from './specSetup.ts';
 
 function expectNoOldCommit(c: SpecTestCluster): void {

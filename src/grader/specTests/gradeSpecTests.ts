@@ -21,7 +21,8 @@ import { snapshotCases } from './snapshotCases.ts';
 import { persistenceCases } from './persistenceCases.ts';
 import { stressCases } from './stressCases.ts';
 import { replicateTo, replicationCases, establishLeader, logRepairCases } from './replicationCases.ts';
-import { SpecTestCluster, type SpecTestCase, TESTED_NODE } from './specCluster.ts';
+import { SpecTestCluster, TESTED_NODE } from './specCluster.ts';
+import type { SpecTestCase } from './specTestCase.ts';
 import { commandsForLogTerms } from './specSetup.ts';
 
 /** The test cases of every spec test, by test id. */

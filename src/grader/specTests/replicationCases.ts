@@ -7,7 +7,9 @@ import type { NodeId, Term } from '../../raft/types.ts';
 import type { SpecTestIdOfPart } from '../testList.ts';
 import type { FindingSeverity } from '../testVerdict.ts';
 import { expectSentToAll } from './electionCases.ts';
-import { isSameList, defineSpecTestCase, type SpecTestCluster, type SpecTestCase, TESTED_NODE } from './specCluster.ts';
+import { type SpecTestCluster, TESTED_NODE } from './specCluster.ts';
+import { isSameJson } from '../../base/sameJson.ts';
+import { defineSpecTestCase, type SpecTestCase } from './specTestCase.ts';
 
 /** Elects `leader`, and runs until its first messages as leader have been answered. A failure here counts as a setup failure. */
 export function establishLeader(c: SpecTestCluster, leader: NodeId, voters?: NodeId[]): void {
@@ -256,7 +258,7 @@ function expectConsistencyCheck(c: SpecTestCluster): void {
   c.write('S1', 'x');
   c.deliverInFlight();
   const log = c.log(TESTED_NODE);
-  if (!isSameList(log, c.log('S1').slice(0, log.length))) c.expectLog(TESTED_NODE, before);
+  if (!isSameJson(log, c.log('S1').slice(0, log.length))) c.expectLog(TESTED_NODE, before);
 }
 
 function expectLogRepaired(c: SpecTestCluster): void {

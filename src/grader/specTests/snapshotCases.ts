@@ -3,7 +3,8 @@ import type { NodeId } from '../../raft/types.ts';
 import type { SpecTestIdOfPart } from '../testList.ts';
 import { expectVoteDecision, logTermsRepeated } from './electionCases.ts';
 import { replicateTo, establishLeader, commitCommands, numberedCommands } from './replicationCases.ts';
-import { defineSpecTestCase, type SpecTestCluster, type SpecTestCase, TESTED_NODE } from './specCluster.ts';
+import { type SpecTestCluster, TESTED_NODE } from './specCluster.ts';
+import { defineSpecTestCase, type SpecTestCase } from './specTestCase.ts';
 
 /** Asks a node to take a snapshot, and returns its snapshot index afterwards. */
 function requestSnapshot(c: SpecTestCluster, node: NodeId): number {

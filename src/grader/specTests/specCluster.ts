@@ -2,29 +2,20 @@
  * Provides the scripted cluster in which spec tests run. A test decides which timer fires, which nodes are connected and which
  * message arrives late, and then asserts on the nodes' state. Real nodes produce all messages, and no assertion reads their
  * fields, so verdicts don't depend on the user's message format.
- *
- * For example, this case checks that a candidate wins with one of two other votes:
- *
- *   defineSpecTestCase({ size: 3 }, (c) => {
- *     c.connectOnly('S2', 'S1');
- *     c.startElection('S2');
- *     c.deliverInFlight(2); // the request, then the reply
- *     c.expectRole('S2', 'leader');
- *   });
  */
 import { assertDefined } from '../../base/assert.ts';
 import type { NodeId, Role, Term } from '../../raft/types.ts';
-import type { Envelope, ObservedNode, TraceEvent } from '../../trace/event.ts';
+import type { Envelope, TraceEvent } from '../../trace/event.ts';
 import type { EventId, MessageId } from '../../trace/ids.ts';
-import { defaultRaftOptions } from '../../trace/run.ts';
 import { valueAppendedByEntry, type ProgramUnderTest, GraderTestRun, TEST_APPEND_KEY } from '../testRun.ts';
 import type { FindingSeverity, TestFailureDetail, TestExpectationMismatch, TestSkipReason } from '../testVerdict.ts';
-import { commandsForLogTerms, SPEC_TEST_LATENCY_MS, buildSpecRunSetup, type SpecTestSetup } from './specSetup.ts';
+import { commandsForLogTerms, SPEC_TEST_LATENCY_MS, buildSpecRunSetup, type SpecTestSetup, withShorterTimers } from './specSetup.ts';
+import { type SpecNodeState, SpecStateHistory } from './stateHistory.ts';
+import { isSameJson } from '../../base/sameJson.ts';
 
-/** One case of a spec test: the cluster that it starts with, and the script that drives it. */
-export interface SpecTestCase {
+/** How the cluster of a spec test case starts. */
+export interface SpecClusterOptions {
   readonly setup: SpecTestSetup;
-  readonly play: (cluster: SpecTestCluster) => void;
   /**
    * Marks a special kind of case:
    * - `amongOurs`: it runs among built-in nodes, because it needs a leader to do something that the user's leader might never do.
@@ -34,32 +25,10 @@ export interface SpecTestCase {
   readonly is?: 'amongOurs' | 'remark' | 'whole';
 }
 
-export function defineSpecTestCase(setup: SpecTestSetup, play: SpecTestCase['play'], is?: SpecTestCase['is']): SpecTestCase {
-  return is === undefined ? { setup, play } : { setup, play, is };
-}
-
 /** The node whose behaviour the spec tests examine. In a mixed cluster it is the only one that runs user code. */
 export const TESTED_NODE = 'S2';
 
 const MAX_EVENTS = 20_000;
-
-type NodeState = NonNullable<ObservedNode['node']>;
-
-/** Reduces each aspect of a node's state to one value, to find the event in which that aspect changed. */
-const aspects = {
-  role: (node: NodeState) => node.role,
-  log: (node: NodeState) => node.log.entries.length + 1000 * (node.log.entries.at(-1)?.term ?? 0),
-  commit: (node: NodeState) => node.commitIndex + node.lastApplied,
-};
-const aspectByMismatch: Partial<Record<TestExpectationMismatch['kind'], keyof typeof aspects>> = {
-  role: 'role',
-  elected: 'role',
-  log: 'log',
-  entryTerm: 'log',
-  applied: 'commit',
-  committed: 'commit',
-  commitIndex: 'commit',
-};
 
 /** The kinds of mismatch that can result from a candidate skipping terms, and so not being in the term that the test intended. */
 const termDependentMismatches: readonly TestExpectationMismatch['kind'][] = [
@@ -72,19 +41,11 @@ const termDependentMismatches: readonly TestExpectationMismatch['kind'][] = [
   'timer',
 ];
 
-interface StateAfterEvent {
-  readonly event: EventId;
-  readonly role: string;
-  readonly log: number;
-  readonly commit: number;
-}
-
 /** A simulated cluster that a spec test drives step by step, with assertions on the nodes' state. */
 export class SpecTestCluster extends GraderTestRun {
   readonly ids: readonly NodeId[];
   readonly #testsAllNodes: boolean;
-  /** The state of each node after each event that it handled. */
-  readonly #history = new Map<NodeId, StateAfterEvent[]>();
+  readonly #history = new SpecStateHistory();
   /** The last event before the behaviour under test. Only later state changes are blamed for a mismatch. */
   #setupEnd: EventId = 0;
   #connectedGroup: string;
@@ -104,7 +65,7 @@ export class SpecTestCluster extends GraderTestRun {
   #steppedDown: NodeId | null = null;
   #intercept: ((envelope: Envelope) => void) | null = null;
 
-  constructor({ setup, is }: SpecTestCase, subject: ProgramUnderTest) {
+  constructor({ setup, is }: SpecClusterOptions, subject: ProgramUnderTest) {
     super(buildSpecRunSetup(setup), subject, MAX_EVENTS);
     this.ids = this.simulation.setup.cluster.voters;
     this.#connectedGroup = this.ids.join();
@@ -132,15 +93,12 @@ export class SpecTestCluster extends GraderTestRun {
 
   #recordState(id: NodeId, event: EventId): void {
     const { node } = this.observe(id);
-    if (node === null) return;
-    const moments = this.#history.get(id) ?? [];
-    moments.push({ event, role: aspects.role(node), log: aspects.log(node), commit: aspects.commit(node) });
-    this.#history.set(id, moments);
+    if (node !== null) this.#history.record(id, event, node);
   }
 
   // Queries
 
-  node(id: NodeId): NodeState {
+  node(id: NodeId): SpecNodeState {
     return assertDefined(this.observe(id).node, id);
   }
 
@@ -416,12 +374,7 @@ export class SpecTestCluster extends GraderTestRun {
    */
   override createFinding(...given: Parameters<GraderTestRun['createFinding']>): TestFailureDetail {
     const finding = super.createFinding(...given);
-    const { run } = finding;
-    const heartbeatMs = Math.max(defaultRaftOptions.heartbeatMs, this.now + SPEC_TEST_LATENCY_MS);
-    if (heartbeatMs >= run.cluster.options.heartbeatMs) return finding;
-    const low = Math.max(defaultRaftOptions.electionTimeoutMs[0], heartbeatMs + defaultRaftOptions.heartbeatMs);
-    const options = { ...run.cluster.options, heartbeatMs, electionTimeoutMs: [low, 2 * low] as const };
-    return { ...finding, run: { ...run, cluster: { ...run.cluster, options } } };
+    return { ...finding, run: withShorterTimers(finding.run, this.now) };
   }
 
   /** Runs the setup of a test. A failure inside `prepare` is another test's subject, so this test waits instead of failing. */
@@ -464,12 +417,8 @@ export class SpecTestCluster extends GraderTestRun {
   /** Creates a finding that blames the event in which the mismatched state last changed, or else the node's latest event. */
   #blame(mismatch: TestExpectationMismatch & { readonly node: NodeId }, severity: FindingSeverity): TestFailureDetail {
     const node = this.#testsAllNodes || this.isInSetup ? mismatch.node : TESTED_NODE;
-    const moments = this.#history.get(node) ?? [];
-    const aspect = node === mismatch.node ? aspectByMismatch[mismatch.kind] : undefined;
-    const changed = moments.findLast(
-      (moment, i) => aspect !== undefined && moment.event > this.#setupEnd && moment[aspect] !== moments[i - 1]?.[aspect],
-    );
-    return this.createFinding(mismatch, severity, { event: (changed ?? moments.at(-1))?.event ?? 0, node });
+    const changed = node === mismatch.node ? this.#history.latestChange(node, mismatch.kind, this.#setupEnd) : null;
+    return this.createFinding(mismatch, severity, { event: changed ?? this.#history.latestEvent(node), node });
   }
 
   expectRole(node: NodeId, wanted: Role): void {
@@ -493,12 +442,12 @@ export class SpecTestCluster extends GraderTestRun {
 
   expectLog(node: NodeId, wanted: readonly string[], severity?: FindingSeverity): void {
     const got = this.log(node);
-    if (!isSameList(got, wanted)) this.failWithMismatch({ kind: 'log', node, wanted, got }, severity);
+    if (!isSameJson(got, wanted)) this.failWithMismatch({ kind: 'log', node, wanted, got }, severity);
   }
 
   expectApplied(node: NodeId, wanted: readonly string[], severity?: FindingSeverity): void {
     const got = this.appliedValues(node);
-    if (!isSameList(got, wanted)) this.failWithMismatch({ kind: 'applied', node, wanted, got: [...got] }, severity);
+    if (!isSameJson(got, wanted)) this.failWithMismatch({ kind: 'applied', node, wanted, got: [...got] }, severity);
   }
 
   expectCommitted(node: NodeId, command: string, wanted: boolean, severity: FindingSeverity = wanted ? 'noProgress' : 'differs'): void {
@@ -510,7 +459,7 @@ export class SpecTestCluster extends GraderTestRun {
   /** Runs the leader until the given nodes have its log, and asserts that they do. */
   expectReplicated(leader: NodeId, ...nodes: NodeId[]): void {
     const wanted = this.log(leader);
-    this.heartbeatUntil(leader, () => nodes.every((id) => isSameList(this.log(id), wanted)));
+    this.heartbeatUntil(leader, () => nodes.every((id) => isSameJson(this.log(id), wanted)));
     const { entries } = this.node(leader).log;
     for (const node of nodes) {
       this.expectLog(node, wanted, 'noProgress');
@@ -535,7 +484,7 @@ export class SpecTestCluster extends GraderTestRun {
     const { electionDeadline, currentTerm } = this.node(node);
     const restarted = electionDeadline !== before;
     if (restarted === wanted) return;
-    const at = { event: this.#history.get(node)?.at(-1)?.event ?? 0, node };
+    const at = { event: this.#history.latestEvent(node), node };
     if (wanted) {
       // The code may leave the timer running and ignore it when it fires, which has the same effect.
       const preVotes = this.#preVotes;
@@ -545,9 +494,4 @@ export class SpecTestCluster extends GraderTestRun {
     this.#skipIfExcused('timer');
     this.fail({ kind: 'timer', node, wanted }, 'differs', at);
   }
-}
-
-/** Returns whether two lists have the same strings in the same order. */
-export function isSameList(some: readonly string[], others: readonly string[]): boolean {
-  return some.length === others.length && some.every((each, i) => each === others[i]);
 }

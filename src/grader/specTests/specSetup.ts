@@ -1,6 +1,6 @@
 /** Builds the cluster that a spec test starts with, from a short description of each node's log, term and vote. */
 import type { Entry, NodeId, RaftOptions, Term } from '../../raft/types.ts';
-import { defaultDiskSettings, defaultNetworkSettings, emptyClusterSetup, type RunSetup } from '../../trace/run.ts';
+import { defaultDiskSettings, defaultNetworkSettings, defaultRaftOptions, emptyClusterSetup, type RunSetup } from '../../trace/run.ts';
 import { TEST_APPEND_KEY } from '../testRun.ts';
 
 /** The initial state of the nodes in a spec test. */
@@ -58,4 +58,13 @@ export function buildSpecRunSetup({
     network: { ...defaultNetworkSettings, latencyMs: [SPEC_TEST_LATENCY_MS, SPEC_TEST_LATENCY_MS] },
     disk: defaultDiskSettings,
   };
+}
+
+/** Returns the run with timers as close to the defaults as possible, but long enough that none fires before virtual time `now`. */
+export function withShorterTimers<R extends RunSetup>(run: R, now: number): R {
+  const heartbeatMs = Math.max(defaultRaftOptions.heartbeatMs, now + SPEC_TEST_LATENCY_MS);
+  if (heartbeatMs >= run.cluster.options.heartbeatMs) return run;
+  const low = Math.max(defaultRaftOptions.electionTimeoutMs[0], heartbeatMs + defaultRaftOptions.heartbeatMs);
+  const options = { ...run.cluster.options, heartbeatMs, electionTimeoutMs: [low, 2 * low] as const };
+  return { ...run, cluster: { ...run.cluster, options } };
 }

@@ -3,7 +3,8 @@ import type { NodeId } from '../../raft/types.ts';
 import type { SpecTestIdOfPart } from '../testList.ts';
 import { logTermsRepeated } from './electionCases.ts';
 import { replicateTo, establishLeader, commitCommands, numberedCommands } from './replicationCases.ts';
-import { defineSpecTestCase, type SpecTestCase, TESTED_NODE } from './specCluster.ts';
+import { TESTED_NODE } from './specCluster.ts';
+import { defineSpecTestCase, type SpecTestCase } from './specTestCase.ts';
 
 function defineClusterCase(setup: SpecTestCase['setup'], play: SpecTestCase['play']): SpecTestCase {
   return defineSpecTestCase(setup, play, 'whole');

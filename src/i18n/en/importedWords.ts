@@ -2,7 +2,7 @@
 // history of client operations.
 
 import { formatWithCommas } from '../../base/numberFormat.ts';
-import { escapeAndTruncate } from '../../base/quote.ts';
+import { escapeAndTruncate } from '../../base/escapeText.ts';
 import type { DictCall } from '../../checking/linearizability/objectModel.ts';
 import type { LogCheckVerdict } from '../../importers/checks/checkVerdict.ts';
 import type { LogCheckOutcome } from '../../importers/checks/coverage.ts';

@@ -1,7 +1,8 @@
 // Defines the messages about importing and checking other systems' logs that the page and the command line share.
 
 import { formatWithCommas } from '../../base/numberFormat.ts';
-import { escapeAndTruncate, quoteForMessage, formatQuotedList } from '../../base/quote.ts';
+import { quoteForMessage, formatQuotedList } from '../../base/quote.ts';
+import { escapeAndTruncate } from '../../base/escapeText.ts';
 import { ARCHIVE_LIMITS } from '../../importers/archiveKind.ts';
 import type {
   LogCheckId,

@@ -2,7 +2,7 @@
  * Narrates a simulated run that replays the elections and crashes found in imported logs. Wherever the replay has to guess, the
  * narration says so.
  */
-import { escapeAndTruncate } from '../../base/quote.ts';
+import { escapeAndTruncate } from '../../base/escapeText.ts';
 import type { ElectionReplayDeviation, ElectionReplay } from '../../session/importedLogs/replay/replayElections.ts';
 import type {
   NodeDownAtElection,

@@ -6,7 +6,7 @@
  * is only probable. The sentences for single statements and causes are in lostLeaderClauses.ts.
  */
 import { formatWithCommas } from '../../base/numberFormat.ts';
-import { escapeAndTruncate } from '../../base/quote.ts';
+import { escapeAndTruncate } from '../../base/escapeText.ts';
 import { timestampCompletenessOf } from '../../importers/timestamps.ts';
 import {
   isInitialElection,

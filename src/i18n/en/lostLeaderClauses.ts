@@ -3,7 +3,7 @@
  * clause for each possible cause.
  */
 import { formatWithCommas } from '../../base/numberFormat.ts';
-import { escapeAndTruncate } from '../../base/quote.ts';
+import { escapeAndTruncate } from '../../base/escapeText.ts';
 import type { LeaderChange, LeaderLossStatement, LeaderLossCause, LeaderLossStatementKind } from '../../importers/why/leaderReport.ts';
 import { plainText } from '../text.ts';
 import { pluralize, spellNumber, joinWithAnd } from './nouns.ts';

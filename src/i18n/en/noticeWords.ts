@@ -11,13 +11,8 @@ import { plainText } from '../text.ts';
 import { describeRunCommand } from './commandWords.ts';
 import { membershipActionWords } from './actionWords.ts';
 import { capitalize, joinWithAnd, nodes, formatTimelinePosition } from './nouns.ts';
-import {
-  formatFailureReason,
-  describeCommandRefusal,
-  describeRequestFailure,
-  describeRequestRefusal,
-  describeScenarioStepFailure,
-} from './refusals.ts';
+import { formatFailureReason, describeCommandRefusal, describeRequestFailure, describeRequestRefusal } from './refusals.ts';
+import { describeScenarioStepFailure } from './stepFailures.ts';
 import { playbackWords } from './transportWords.ts';
 
 export const noticeWords = {

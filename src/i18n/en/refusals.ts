@@ -1,8 +1,7 @@
-// Explains why something was refused or failed: a run command, a scenario step, a client's request, or a run that reached a limit.
+// Explains why something was refused or failed: a run command, a client's request, or a run that reached a limit.
 
 import { formatWithCommas } from '../../base/numberFormat.ts';
 import type { RequestFailureReason } from '../../raft/failureReasons.ts';
-import type { StepFailureReason } from '../../scenarios/decodedScenario.ts';
 import type { RefusalOrErrorMessage, EngineRefusalReason, ClientRequestRefusal } from '../../session/contract/refusalReason.ts';
 import type { RefusedSettingName } from '../../trace/command.ts';
 import type { StepUnit } from '../../trace/stepUnit.ts';
@@ -125,21 +124,6 @@ export function describeCommandRefusal(of: EngineRefusalReason): RichText {
 /** Formats the reason for a failure, for use after a colon. A reason that is already a string is returned unchanged. */
 export function formatFailureReason(why: RefusalOrErrorMessage): string {
   return typeof why === 'string' ? why : plainText(describeCommandRefusal(why));
-}
-
-/** Reasons why a scenario step failed. Each continues a sentence that begins with the step, such as `Step 3`. */
-const stepFailures: SentenceBuildersByKind<StepFailureReason> = {
-  unsupported: (of) => say`was left out. ${describeCommandRefusal(of.refusal)}`,
-  fewerEvents: (of) => say`finds only ${of.done} of ${of.count} events: nothing else is due`,
-  cannotWait: (of) =>
-    say`can’t leave virtual time at ${of.until} ms after ${of.count} events: ${of.until < of.now ? `it is ${of.now} ms by then` : `another is due at ${String(of.next)} ms`}`,
-  tooManyEvents: (of) => say`is where the run ends. ${of.most} events have happened, the most that a scenario can have.`,
-  limit: (of) => say`is where the run ends. ${describeCommandRefusal(of.limit)}`,
-};
-
-/** Explains why a scenario step failed. The caller puts the subject, such as `Step 3`, in front. */
-export function describeScenarioStepFailure(fault: StepFailureReason): RichText {
-  return buildSentenceForKind(stepFailures, fault);
 }
 
 // Reasons why a client's request failed, each as a clause: `S2 is not the leader; ask S5` (paper §8).

@@ -1,9 +1,9 @@
 /** Formats the problems found while running a scenario as lines of text, for the terminal and for the errors of a Playwright test. */
-import { escapeAndTruncate } from '../../base/quote.ts';
+import { escapeAndTruncate } from '../../base/escapeText.ts';
 import type { NodeException, ScenarioStepProblem, VacuousExpectation } from '../../scenarios/runner.ts';
 import type { ScenarioState } from '../../trace/scenario.ts';
 import { plainText } from '../text.ts';
-import { describeScenarioStepFailure } from './refusals.ts';
+import { describeScenarioStepFailure } from './stepFailures.ts';
 import { formatCodeDiagnostic } from './diagnostics.ts';
 import { englishScenarioReasonFormatter } from './scenarioReasons.ts';
 

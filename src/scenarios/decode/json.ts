@@ -2,7 +2,8 @@
  * A JSON parser (RFC 8259, plus comments) that reports errors with line and column. `JSON.parse` isn't used because its messages
  * differ between engines and sometimes lack a position, and because it silently accepts duplicate keys.
  */
-import { escapeAndTruncate, quoteForMessage } from '../../base/quote.ts';
+import { quoteForMessage } from '../../base/quote.ts';
+import { escapeAndTruncate } from '../../base/escapeText.ts';
 import type { Json } from '../../trace/scenario.ts';
 import { describeJsonValue, ScenarioError } from './reader.ts';
 

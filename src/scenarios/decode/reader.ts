@@ -5,7 +5,8 @@
 // never decrease, node ids must exist, one action per step) and because the wording of the errors matters.
 
 import { didYouMean } from '../../base/spelling.ts';
-import { escapeAndTruncate, quoteForMessage, formatQuotedList } from '../../base/quote.ts';
+import { quoteForMessage, formatQuotedList } from '../../base/quote.ts';
+import { escapeAndTruncate } from '../../base/escapeText.ts';
 import type { NodeId } from '../../raft/types.ts';
 import { NODE_ID_MAX } from '../../trace/inputLimits.ts';
 import type { Json } from '../../trace/scenario.ts';

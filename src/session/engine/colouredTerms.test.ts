@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import { currentLeader } from '../facts/clusterFacts.ts';
-import { initialTermColorSlots, colorTermsInOrder, mergeTermColorSlots } from '../facts/termColorSlots.ts';
+import { mergeTermColorSlots } from '../facts/termColorSlots.ts';
+import { initialTermColorSlots, colorTermsInOrder } from '../facts/assignTermColors.ts';
 import { TestPage } from './page.testkit.ts';
 
 it('through 30 elections, the newest seven terms with a leader have a colour each, and keep it', async () => {

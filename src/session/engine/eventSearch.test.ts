@@ -1,7 +1,8 @@
 import { beforeEach, expect, it } from 'vitest';
 import { reasonKindOnlyFormatter } from '../../scenarios/decodedScenario.ts';
 import { knownBugScenarios } from '../../scenarios/scenarioZoo.ts';
-import { type StepUnit, significanceOf } from '../../trace/stepUnit.ts';
+import type { StepUnit } from '../../trace/stepUnit.ts';
+import { significanceOf } from '../../trace/eventSignificance.ts';
 import { RequestRefusedError } from './cancellableWork.ts';
 import { openScenario } from './scenarioDocuments.ts';
 import { TestPage } from './page.testkit.ts';

@@ -10,14 +10,8 @@ import type { Simulation } from '../../simulation/simulation.ts';
 import type { SimulationState } from '../../simulation/simulationState.ts';
 import type { RecordedCommand } from '../../trace/command.ts';
 import type { TraceEvent } from '../../trace/event.ts';
-import {
-  pickAutoStepStop,
-  type StepUnit,
-  significanceOf,
-  AUTO_STEP_RANGE_HEARTBEATS,
-  stepStopsAt,
-  startedElectionTerm,
-} from '../../trace/stepUnit.ts';
+import { pickAutoStepStop, type StepUnit, AUTO_STEP_RANGE_HEARTBEATS, stepStopsAt, startedElectionTerm } from '../../trace/stepUnit.ts';
+import { significanceOf } from '../../trace/eventSignificance.ts';
 import type { EventId, VirtualMs } from '../../trace/ids.ts';
 import type { WorkProgress } from '../../trace/workProgress.ts';
 import type { BranchHistory } from './history.ts';

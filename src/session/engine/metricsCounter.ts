@@ -9,7 +9,8 @@ import type { TraceEvent } from '../../trace/event.ts';
 import type { VirtualMs } from '../../trace/ids.ts';
 import { ruleFiredByNote, type RuleFiringStats, type FiringStatsByRule } from '../../trace/noteRanking.ts';
 import type { RunMetrics } from '../contract/comparison.ts';
-import { initialTermColorSlots, type TermColorSlots, assignTermColor } from '../facts/termColorSlots.ts';
+import type { TermColorSlots } from '../facts/termColorSlots.ts';
+import { initialTermColorSlots, assignTermColor } from '../facts/assignTermColors.ts';
 import { isMajority, computeLeadership } from '../facts/whoLeads.ts';
 import { leaderDetectionInputOf } from './leadershipInput.ts';
 

@@ -3,7 +3,8 @@ import { note } from '../../raft/notes.ts';
 import type { ClientRequest } from '../../raft/types.ts';
 import type { ClientRequestStatusFields, RequestRecord, TraceEvent } from '../../trace/event.ts';
 import { traceEvent } from '../../trace/event.testkit.ts';
-import { eventAt, findEventForward, findEventBackward, logIndexOfRequest, summarizeClientRequest } from './eventWindow.ts';
+import { eventAt, logIndexOfRequest, summarizeClientRequest } from './eventWindow.ts';
+import { findEventForward, findEventBackward } from './findEvents.ts';
 
 describe('finding an event', () => {
   // The window need not begin with the first event of the run.

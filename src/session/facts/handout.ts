@@ -3,7 +3,7 @@ import type { Entry, LogIndex, NodeId, Term } from '../../raft/types.ts';
 import { applyDiskWrite, createInitialDisk } from '../../simulation/disk.ts';
 import type { EventId } from '../../trace/ids.ts';
 import type { NodeRoleChange } from '../contract/dryRun.ts';
-import { initialTermColorSlots, assignTermColor } from './termColorSlots.ts';
+import { initialTermColorSlots, assignTermColor } from './assignTermColors.ts';
 import type { TimelineClusterState } from './timeline/timelineData.ts';
 
 /** One node's state and on-disk log, as printed on the handout. */

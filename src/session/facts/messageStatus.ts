@@ -2,7 +2,8 @@
 import type { Envelope, TraceEvent } from '../../trace/event.ts';
 import type { MessageId } from '../../trace/ids.ts';
 import type { Frame } from '../contract/frame.ts';
-import { type EventWindow, findEventForward, findEventBackward } from './eventWindow.ts';
+import type { EventWindow } from './eventWindow.ts';
+import { findEventForward, findEventBackward } from './findEvents.ts';
 
 /**
  * Where a message is at the cursor. `inbox` means that it is queued at a paused node, and `removed` that a command took it off

@@ -8,7 +8,8 @@ import type { ClientOperation, AutoClientStep } from '../../trace/client.ts';
 import type { RequestRecord, TraceEvent } from '../../trace/event.ts';
 import type { EventId, VirtualMs } from '../../trace/ids.ts';
 import type { ClusterState } from '../contract/cluster.ts';
-import { findEventForward, logIndexOfRequest } from './eventWindow.ts';
+import { logIndexOfRequest } from './eventWindow.ts';
+import { findEventForward } from './findEvents.ts';
 import { findDoomedEntryBlocks } from './logFacts.ts';
 
 // One attempt at a client operation: the request that was sent, and its outcome (paper §8, dissertation §6.3).

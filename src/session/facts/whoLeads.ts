@@ -9,7 +9,7 @@
 //
 // The decision uses only the state at one moment, so a past moment gives the same answer as it did live.
 
-import { allVoters, otherMembers } from '../../raft/quorum.ts';
+import { allVoters, otherMembers } from '../../raft/members.ts';
 import type { Configuration, NodeId, Role, Term } from '../../raft/types.ts';
 import type { LinkEnd } from '../../trace/command.ts';
 

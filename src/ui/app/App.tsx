@@ -3,7 +3,7 @@
  * and shows a skeleton while the engine starts or an error if it fails to.
  */
 import { type ReactNode, useEffect, useLayoutEffect, useMemo } from 'react';
-import { escapeAndTruncate } from '../../base/quote.ts';
+import { escapeAndTruncate } from '../../base/escapeText.ts';
 import type { PageController } from '../../session/contract/page.ts';
 import type { PageState } from '../../session/contract/pageState.ts';
 import { documentTitleFacts } from '../../session/facts/clusterFacts.ts';

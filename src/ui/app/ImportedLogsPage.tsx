@@ -1,7 +1,8 @@
 // The page that shows log files imported from another system, optionally with the playground's own run beside them.
 
 import { type ReactNode, useEffect, useMemo } from 'react';
-import { colorTermsInOrder, mergeTermColorSlots, TERM_COLOR_COUNT } from '../../session/facts/termColorSlots.ts';
+import { mergeTermColorSlots, TERM_COLOR_COUNT } from '../../session/facts/termColorSlots.ts';
+import { colorTermsInOrder } from '../../session/facts/assignTermColors.ts';
 import { termsWithLeader } from '../../session/importedLogs/logs.ts';
 import { useTermColors } from '../components/termColors.ts';
 import { ImportedLogsView } from '../features/importedLogs/ImportedLogsView.tsx';

@@ -1,5 +1,5 @@
 /** Turns a notice into text that is safe to display. */
-import { escapeAndTruncate } from '../../base/quote.ts';
+import { escapeAndTruncate } from '../../base/escapeText.ts';
 import type { Notice } from '../../session/contract/pageState.ts';
 import type { NoticeWords } from '../../i18n/catalogue.ts';
 

@@ -1,6 +1,5 @@
-/** Sliders for a single value, for a range, and for the playback position. */
+/** Sliders for a single value and for the playback position. */
 import type { ComponentProps, KeyboardEvent, PointerEvent } from 'react';
-import { useWords } from '../state/language.tsx';
 import { usePage } from '../state/PageProvider.tsx';
 import { pointerPositionIn } from '../state/highlights.ts';
 import { stepBack, stepForward } from '../state/stepping.ts';
@@ -11,9 +10,9 @@ import type { SliderTrackProps } from './SliderTrack.tsx';
 // Every value slider is inside a popover, so the slider library can be loaded after the page.
 const LazyTrack = lazyComponent(async () => (await import('./SliderTrack.tsx')).SliderTrack);
 
-type CommonSliderProps = Omit<SliderTrackProps, 'thumbs' | 'values' | 'onChange' | 'onCommit'>;
+export type CommonSliderProps = Omit<SliderTrackProps, 'thumbs' | 'values' | 'onChange' | 'onCommit'>;
 
-function Track(props: SliderTrackProps) {
+export function Track(props: SliderTrackProps) {
   return (
     <LazyBoundary fallback={<div className={styles.root} />}>
       <LazyTrack {...props} />
@@ -44,29 +43,6 @@ export function Slider({
 }
 
 export type SliderRange = readonly [low: number, high: number];
-
-/** Renders a slider with two handles, for the minimum and maximum of a range. */
-export function RangeSlider({
-  value,
-  onChange,
-  onCommit,
-  ...rest
-}: CommonSliderProps & {
-  value: SliderRange;
-  onChange: (value: SliderRange) => void;
-  onCommit?: (value: SliderRange) => void;
-}) {
-  const words = useWords().forms;
-  return (
-    <Track
-      {...rest}
-      thumbs={[words.lowest(rest.label), words.highest(rest.label)]}
-      values={[...value]}
-      onChange={([low = value[0], high = value[1]]) => onChange([low, high])}
-      onCommit={([low = value[0], high = value[1]]) => onCommit?.([low, high])}
-    />
-  );
-}
 
 /**
  * Wraps a drawing of the run's time axis so that it works as a slider: dragging scrubs, and the arrow keys step. `onScrub`

@@ -1,7 +1,7 @@
 // Validates form input while the user types. Converts between the fields' text and numbers or Raft options, and collects an error
 // message for each invalid field.
 
-import { escapeAndTruncate } from '../../base/quote.ts';
+import { escapeAndTruncate } from '../../base/escapeText.ts';
 import type { RaftOptions } from '../../raft/types.ts';
 import { clusterOptionTable, type ClusterOptionDescriptor } from '../../session/facts/optionTable.ts';
 import type { OnDemandWords, CoreUiWords } from '../../i18n/catalogue.ts';

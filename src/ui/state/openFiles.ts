@@ -1,7 +1,7 @@
 // Detects and opens files other than scenarios: user code, images with an embedded run, saved runs, experiments, homework answers
 // and other systems' logs.
 
-import { escapeAndTruncate } from '../../base/quote.ts';
+import { escapeAndTruncate } from '../../base/escapeText.ts';
 import type { PageController } from '../../session/contract/page.ts';
 import { readFileText } from '../../session/importedLogs/decodeBytes.ts';
 import { findSubmissions } from '../../session/homework/submissions.ts';

@@ -91,13 +91,8 @@ function describeCommand(event: TraceEvent, command: RunCommand): EventSentence 
       );
     case 'addNode':
       return sentenceWithReason(say`${node(command.node)} starts with an empty disk`, 'it isn’t a member yet');
-    case 'startClient': {
-      const { does, key, session } = command.settings;
-      return sentenceWithReason(
-        `${command.client} starts sending requests`,
-        `${does} on ${truncateText(key, 24)}, ${session ? 'in a session' : 'without a session'}`,
-      );
-    }
+    case 'startClient':
+      return describeClientStart(command);
     case 'stopClient':
       return eventSentence(`${command.client} stops sending requests`);
     case 'deliver':
@@ -171,6 +166,14 @@ function describeEnvironmentCommand(
     default:
       return unreachable(command);
   }
+}
+
+function describeClientStart({ client, settings }: Extract<RunCommand, { type: 'startClient' }>): EventSentence {
+  const { does, key, session } = settings;
+  return sentenceWithReason(
+    `${client} starts sending requests`,
+    `${does} on ${truncateText(key, 24)}, ${session ? 'in a session' : 'without a session'}`,
+  );
 }
 
 function timer({ node: id, which }: Extract<RunCommand, { type: 'timer' }>): EventSentence {

@@ -2,7 +2,7 @@
  * Chooses the most important thing to say about a cluster at one moment, such as who leads or who is campaigning, for the
  * headline above the cluster diagram. The result is data, which the i18n layer puts into words.
  */
-import { allVoters } from '../../../raft/quorum.ts';
+import { allVoters } from '../../../raft/members.ts';
 import type { NodeId, RaftOptions, Term } from '../../../raft/types.ts';
 import type { VirtualMs } from '../../../trace/ids.ts';
 import type { Frame, NodeFrame } from '../../contract/frame.ts';

@@ -1,6 +1,5 @@
-/** Chooses the speed at which a run is played, and estimates how long a story takes to watch. */
+/** Chooses the speed at which a run is played. */
 import type { RunSetup } from '../../../trace/run.ts';
-import type { StoryMoment, ParsedStory } from '../../../trace/scenario.ts';
 import { MAX_PLAYBACK_SPEED, MIN_PLAYBACK_SPEED } from '../../contract/pageState.ts';
 
 /** At the default speed, an average election timeout takes this many real ms, long enough to see whose timer fires first. */
@@ -31,15 +30,4 @@ export function roundSpeed(speed: number): number {
 /** Returns how many real ms each event is displayed at this speed in manual mode, where virtual time does not advance. */
 export function eventDisplayMs(speed: number): number {
   return speed === Infinity ? 0 : Math.min(EVENT_DISPLAY_MS.max, Math.max(EVENT_DISPLAY_MS.min, NOMINAL_EVENT_MS / speed));
-}
-
-/** A relaxed reading speed that leaves time to watch the animation. */
-const WORDS_PER_MINUTE = 180;
-
-/** Estimates the whole minutes needed to play a story up to `end` at its initial speed and to read its text. At least 1. */
-export function estimateStoryMinutes(setup: RunSetup, { speed, chapters, ending }: ParsedStory, end: StoryMoment): number {
-  const at = speed ?? defaultPlaybackSpeed(setup);
-  const playingMs = setup.network.mode === 'manual' ? end.event * eventDisplayMs(at) : end.time / at;
-  const text = [...chapters.flatMap((chapter) => [chapter.name, ...chapter.text]), ending?.saw ?? ''].join(' ');
-  return Math.max(1, Math.round(playingMs / 60_000 + text.split(/\s+/).length / WORDS_PER_MINUTE));
 }

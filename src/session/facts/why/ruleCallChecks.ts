@@ -8,7 +8,7 @@ import type { NoteKind, NoteValuesByKind } from '../../../raft/notes.ts';
 import type { RuleId } from '../../../raft/ruleDescriptions.ts';
 import { paperRules, type Rules } from '../../../raft/rules.ts';
 import type { DryRunResult } from '../../contract/dryRun.ts';
-import { findEventDecisionNote } from '../eventWindow.ts';
+import { findEventDecisionNote } from '../findEvents.ts';
 import {
   buildNumberComparison,
   type ExplanationEvidenceCheck,

@@ -2,7 +2,7 @@
 
 import { rulesWithBugs } from '../../../bugs/registry.ts';
 import type { Message } from '../../../raft/messages.ts';
-import { allVoters } from '../../../raft/quorum.ts';
+import { allVoters } from '../../../raft/members.ts';
 import { paperRules } from '../../../raft/rules.ts';
 import type { ClientId, Entry, LogIndex, NodeId, Term } from '../../../raft/types.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
@@ -23,16 +23,12 @@ import {
   votesForMajority,
 } from '../clusterFacts.ts';
 import { countVotes } from '../entryCopies.ts';
-import { type EventWindow, findEventForward, lastEventWithNote, findEventDecisionNote } from '../eventWindow.ts';
+import type { EventWindow } from '../eventWindow.ts';
+import { findEventForward, lastEventWithNote, findEventDecisionNote } from '../findEvents.ts';
 import { displayedClusterMembership } from '../members/memberFacts.ts';
-import {
-  acknowledgesEntry,
-  deliverableMessages,
-  buildCauseChain,
-  expectedArrivalCauseLinks,
-  eventCauseLink,
-  isWaitingInInbox,
-} from './causeChain.ts';
+import { buildCauseChain, eventCauseLink } from './causeChain.ts';
+import { expectedArrivalCauseLinks } from './commitProspects.ts';
+import { acknowledgesEntry, deliverableMessages, isWaitingInInbox } from './commitProspects.ts';
 import { buildSupportingFactCheck, buildNumberComparison, buildRaftRuleCheck } from './check.ts';
 import { makeExplanation } from './whatIf.ts';
 import type {

@@ -2,17 +2,20 @@
 // Also explains nodes that are paused or down (paper §5.2, §5.3, §5.4.1, §7).
 
 import { rulesWithBugs } from '../../../bugs/registry.ts';
-import { allVoters } from '../../../raft/quorum.ts';
+import { allVoters } from '../../../raft/members.ts';
 import { paperRules } from '../../../raft/rules.ts';
 import type { LogIndex, NodeId } from '../../../raft/types.ts';
 import type { Frame, NodeFrame } from '../../contract/frame.ts';
 import { highestCommittedIndex, highestTerm, isLinkCut, lastLogIndex, currentLeader, findNode, termAt } from '../clusterFacts.ts';
 import { countVotes } from '../entryCopies.ts';
-import { type EventWindow, findEventBackward, lastEventWithNote, findEventDecisionNote } from '../eventWindow.ts';
+import type { EventWindow } from '../eventWindow.ts';
+import { findEventBackward, lastEventWithNote, findEventDecisionNote } from '../findEvents.ts';
 import { firstToTimeOut } from '../headline/electionFacts.ts';
 import { displayedClusterMembership } from '../members/memberFacts.ts';
 import { isUp } from '../whoLeads.ts';
-import { deliverableMessages, canCommunicate, buildCauseChain, expectedArrivalCauseLinks } from './causeChain.ts';
+import { buildCauseChain } from './causeChain.ts';
+import { expectedArrivalCauseLinks } from './commitProspects.ts';
+import { deliverableMessages, canCommunicate } from './commitProspects.ts';
 import { type ExplanationEvidenceCheck, buildSupportingFactCheck, buildNumberComparison, buildRaftRuleCheck } from './check.ts';
 import { makeExplanation } from './whatIf.ts';
 import { messageCarriesEntry } from './whyEntry.ts';

@@ -3,7 +3,7 @@
 
 import type { Message } from '../../../raft/messages.ts';
 import type { Note, NoteKind } from '../../../raft/notes.ts';
-import { allVoters } from '../../../raft/quorum.ts';
+import { allVoters } from '../../../raft/members.ts';
 import type { LogIndex, NodeId } from '../../../raft/types.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
 import type { Frame, NodeFrame, LeaderTransferFrame } from '../../contract/frame.ts';
@@ -18,18 +18,13 @@ import {
   findNode,
 } from '../clusterFacts.ts';
 import { countVotes, type VoteCount } from '../entryCopies.ts';
-import { type EventWindow, findEventBackward, lastEventWithNote, findEventDecisionNote } from '../eventWindow.ts';
+import type { EventWindow } from '../eventWindow.ts';
+import { findEventBackward, lastEventWithNote, findEventDecisionNote } from '../findEvents.ts';
 import { displayedClusterMembership, membershipStatus } from '../members/memberFacts.ts';
 import { quorumReachabilityOf } from '../whoLeads.ts';
-import {
-  deliverableMessages,
-  canCommunicate,
-  buildCauseChain,
-  expectedArrivalCauseLinks,
-  highestCommittableIndex,
-  isWaitingInInbox,
-  explainEvent,
-} from './causeChain.ts';
+import { buildCauseChain, explainEvent } from './causeChain.ts';
+import { expectedArrivalCauseLinks } from './commitProspects.ts';
+import { deliverableMessages, canCommunicate, highestCommittableIndex, isWaitingInInbox } from './commitProspects.ts';
 import { buildSupportingFactCheck, buildNumberComparison, buildRaftRuleCheck } from './check.ts';
 import { makeExplanation } from './whatIf.ts';
 import { entryReplicationByVoter, entryWorthExplaining, explainEntry } from './whyEntry.ts';

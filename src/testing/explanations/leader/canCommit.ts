@@ -6,7 +6,7 @@ import { rulesWithBugs } from '../../../bugs/registry.ts';
 import type { Message } from '../../../raft/messages.ts';
 import type { NodeInput } from '../../../raft/contract.ts';
 import { stepRaftNode } from '../../../raft/node.ts';
-import { allVoters } from '../../../raft/quorum.ts';
+import { allVoters } from '../../../raft/members.ts';
 import type { NodeId } from '../../../raft/types.ts';
 import { toLocalTime } from '../../../simulation/clock.ts';
 import { isCut } from '../../../simulation/network.ts';

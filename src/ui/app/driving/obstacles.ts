@@ -1,5 +1,5 @@
 /** Describes what may be keeping a cluster from making progress. The test driver puts these lines into the error when a wait fails. */
-import { escapeAndTruncate } from '../../../base/quote.ts';
+import { escapeAndTruncate } from '../../../base/escapeText.ts';
 import type { NodeId } from '../../../raft/types.ts';
 import type { Frame } from '../../../session/contract/frame.ts';
 import type { HiddenClusterFaults } from '../../../session/contract/inspection.ts';

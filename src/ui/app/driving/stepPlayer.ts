@@ -15,7 +15,7 @@ import { queryEngine, branchAtCursor } from '../../../session/driving/engineAcce
 import type { RecordedCommand, RunCommand } from '../../../trace/command.ts';
 import type { EventId } from '../../../trace/ids.ts';
 import type { Json, ScenarioState, StepDocument } from '../../../trace/scenario.ts';
-import { describeScenarioStepFailure } from '../../../i18n/en/refusals.ts';
+import { describeScenarioStepFailure } from '../../../i18n/en/stepFailures.ts';
 import { englishScenarioReasonFormatter } from '../../../i18n/en/scenarioReasons.ts';
 import { plainText } from '../../../i18n/text.ts';
 import { currentFrame } from './driverState.ts';

@@ -2,7 +2,7 @@
  * Implements the test driver's `playToEnd` and `checkProperties`. The verdict is "holds" only if the whole run has been played
  * and every check reached a conclusion.
  */
-import { escapeAndTruncate } from '../../../base/quote.ts';
+import { escapeAndTruncate } from '../../../base/escapeText.ts';
 import { parseJson } from '../../../scenarios/decode/json.ts';
 import { setupToScenarioFields } from '../../../scenarios/export/writeRun.ts';
 import type { RunPropertyEvidence } from '../../../session/contract/inspection.ts';

@@ -3,7 +3,7 @@
  * waited for and what may have prevented it.
  */
 import { assertDefined } from '../../../base/assert.ts';
-import { escapeAndTruncate } from '../../../base/quote.ts';
+import { escapeAndTruncate } from '../../../base/escapeText.ts';
 import type { NodeId, RequestId } from '../../../raft/types.ts';
 import { describeJsonValue, readKnownNodeId } from '../../../scenarios/decode/reader.ts';
 import type { CommandResultIds } from '../../../session/contract/engineProtocol.ts';

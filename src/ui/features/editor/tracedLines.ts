@@ -10,7 +10,8 @@
 import type { NodeId } from '../../../raft/types.ts';
 import type { ClusterState } from '../../../session/contract/cluster.ts';
 import type { HandlerTraceQuery } from '../../../session/contract/pageCode.ts';
-import { eventAt, findEventBackward } from '../../../session/facts/eventWindow.ts';
+import { eventAt } from '../../../session/facts/eventWindow.ts';
+import { findEventBackward } from '../../../session/facts/findEvents.ts';
 import { messageKind } from '../../../session/facts/messageKind.ts';
 import type { ExecutedLineAction, CodeTrace } from '../../../trace/userCodeReport.ts';
 import type { Envelope, TraceEvent } from '../../../trace/event.ts';

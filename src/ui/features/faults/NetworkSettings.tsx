@@ -1,7 +1,8 @@
 /** The content of the network popover: controls for latency, message loss, duplication, reordering and fsync time. */
 import { useState, type ReactNode } from 'react';
 import type { LinkSettings } from '../../../trace/command.ts';
-import { RangeSlider, Slider, type SliderRange } from '../../components/Slider.tsx';
+import { Slider, type SliderRange } from '../../components/Slider.tsx';
+import { RangeSlider } from '../../components/RangeSlider.tsx';
 import { Switch } from '../../components/Field.tsx';
 import { useCommandForbiddenReason } from '../../components/forbiddenCommands.ts';
 import { useCluster, useClusterState } from '../../state/PageProvider.tsx';

@@ -6,7 +6,7 @@ import { memo, useEffect, useMemo, useRef, useState } from 'react';
 import { ruleDescriptions } from '../../../raft/ruleDescriptions.ts';
 import type { NodeId } from '../../../raft/types.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
-import { type EventSignificance, significanceOf } from '../../../trace/stepUnit.ts';
+import { type EventSignificance, significanceOf } from '../../../trace/eventSignificance.ts';
 import type { EventId, VirtualMs } from '../../../trace/ids.ts';
 import { decidingRuleOf } from '../../../trace/noteRanking.ts';
 import type { RichText } from '../../../i18n/text.ts';

@@ -2,7 +2,7 @@
 // snapshots and client sessions.
 
 import type { ReactNode } from 'react';
-import { allVoters } from '../../../raft/quorum.ts';
+import { allVoters } from '../../../raft/members.ts';
 import type { NodeFrame } from '../../../session/contract/frame.ts';
 import { votesForMajority } from '../../../session/facts/clusterFacts.ts';
 import { membershipSeenByNode, voterSetsOf, membershipStatus } from '../../../session/facts/members/memberFacts.ts';

@@ -3,7 +3,7 @@
 import { Check, CircleAlert } from 'lucide-react';
 import { type CSSProperties, memo } from 'react';
 import { sketches } from 'virtual:sketches';
-import { colorTermsInOrder } from '../../../session/facts/termColorSlots.ts';
+import { colorTermsInOrder } from '../../../session/facts/assignTermColors.ts';
 import { type ThumbnailSvgPath, thumbnailSize } from '../../../session/facts/thumbnail.ts';
 import type { StoryLevel } from '../../../trace/scenario.ts';
 import { PaperSectionTag } from '../../components/InlineMarks.tsx';

@@ -1,6 +1,6 @@
 /** Opens files and pasted text, and exports the current run as a file or to the clipboard. Nothing leaves the user's machine. */
 import { useMemo } from 'react';
-import { escapeAndTruncate } from '../../../base/quote.ts';
+import { escapeAndTruncate } from '../../../base/escapeText.ts';
 import { EngineCallCancelledError, errorToFailure } from '../../../session/page/channel/engineClient.ts';
 import type { ClusterHandle } from '../../../session/contract/cluster.ts';
 import type { PageController } from '../../../session/contract/page.ts';

@@ -7,13 +7,8 @@ import { useWords } from '../../state/language.tsx';
 import { useClockAnimation } from '../../state/motion.ts';
 import { useClusterState } from '../../state/PageProvider.tsx';
 import { checkMarkPath, chevronPath, crossPath, terminalPromptIconPath } from '../../viz/glyphPaths.ts';
-import {
-  AUTO_CLIENT_MAX_CHARS,
-  AUTO_CLIENT_LINE_OFFSETS,
-  type AutoClientPlacement,
-  clientMessageTrack,
-  clientToNodeSegment,
-} from '../../viz/labels/clientPlaces.ts';
+import { AUTO_CLIENT_MAX_CHARS, AUTO_CLIENT_LINE_OFFSETS, type AutoClientPlacement } from '../../viz/labels/clientPlaces.ts';
+import { clientMessageTrack, clientToNodeSegment } from '../../viz/labels/clientTracks.ts';
 import type { PlacedNode, StageGeometry } from '../../viz/ring.ts';
 import { LOST_MESSAGE_STOP_FRACTION, messageSpeedOnTrack, messageProgressAt } from '../../viz/messageTracks.ts';
 import { truncateText } from './requestLabels.ts';

@@ -11,7 +11,7 @@ import { setStepUnit, stepBack, stepForward, useStepUnit } from '../../state/ste
 import { togglePlayOrRestart } from '../../state/storyNavigation.ts';
 import { usePlayButtonAction } from './usePlayButtonAction.ts';
 import styles from './PlayButtons.module.css';
-import stepUnitStyles from './GrainControl.module.css';
+import stepUnitStyles from './StepUnitControl.module.css';
 
 /**
  * The props of the playback buttons. Set `hideShortcuts` where the page doesn't handle keyboard shortcuts, so that tooltips don't

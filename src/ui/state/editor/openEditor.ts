@@ -1,5 +1,5 @@
 /** Opens and leaves the Write Raft editor, from a button, a URL, an opened file or a watched file. Also downloads its source. */
-import { escapeAndTruncate } from '../../../base/quote.ts';
+import { escapeAndTruncate } from '../../../base/escapeText.ts';
 import { WHOLE_RAFT } from '../../../userCode/sources/wholeRaft.ts';
 import type { SavedRun } from '../../../session/contract/engineProtocol.ts';
 import type { PageController } from '../../../session/contract/page.ts';

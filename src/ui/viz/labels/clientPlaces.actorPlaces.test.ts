@@ -1,7 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { boxesOverlap } from '../geometry.ts';
 import { nodeAndLabelBoxes, layoutStage } from '../ring.ts';
-import { placeAutoClients, clientMessageTrack, clientToNodeSegment } from './clientPlaces.ts';
+import { placeAutoClients } from './clientPlaces.ts';
+import { clientMessageTrack, clientToNodeSegment } from './clientTracks.ts';
 
 const ids = (count: number) => Array.from({ length: count }, (_, i) => `S${i + 1}`);
 const stages = [

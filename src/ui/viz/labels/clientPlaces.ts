@@ -13,7 +13,6 @@ import {
   shortenSegment,
 } from '../geometry.ts';
 import { type PlacedNode, nodeAndLabelBoxes, type StageGeometry } from '../ring.ts';
-import type { MessageTrack } from '../messageTracks.ts';
 import type { TextAnchor } from './nodeLabels.ts';
 import { type LabelCandidate, placementCost, type LabelObstacles } from './labelSolver.ts';
 
@@ -208,17 +207,6 @@ export function placeAutoClients(count: number, geometry: StageGeometry): AutoCl
     placed.push(!whole.hasLabel || free(whole, placed) ? whole : bestOf(false));
   }
   return placed;
-}
-
-/** Returns the segment from an automatic client's icon to the node that it is talking to. */
-export function clientToNodeSegment({ terminal }: AutoClientPlacement, node: PlacedNode, { disc }: StageGeometry): Segment {
-  return shortenSegment({ a: terminal, b: node }, 17, disc + 11);
-}
-
-/** Converts the segment between a client and a node into a message track. Pass `isReply` for the direction from the node to the client. */
-export function clientMessageTrack({ a, b }: Segment, isReply: boolean): MessageTrack {
-  const [from, to] = isReply ? [b, a] : [a, b];
-  return { a: from, b: to, length: distance(from, to), angle: (Math.atan2(to.y - from.y, to.x - from.x) * 180) / Math.PI };
 }
 
 function edgeCandidates({ width, height, narrow }: StageGeometry, hasLabel: boolean): AutoClientPlacement[] {

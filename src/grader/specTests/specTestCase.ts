@@ -1,0 +1,23 @@
+/**
+ * Defines the cases of spec tests. Each is a script that drives a `SpecTestCluster`.
+ *
+ * For example, this case checks that a candidate wins with one of two other votes:
+ *
+ *   defineSpecTestCase({ size: 3 }, (c) => {
+ *     c.connectOnly('S2', 'S1');
+ *     c.startElection('S2');
+ *     c.deliverInFlight(2); // the request, then the reply
+ *     c.expectRole('S2', 'leader');
+ *   });
+ */
+import type { SpecTestSetup } from './specSetup.ts';
+import type { SpecClusterOptions, SpecTestCluster } from './specCluster.ts';
+
+/** One case of a spec test: the cluster that it starts with, and the script that drives it. */
+export interface SpecTestCase extends SpecClusterOptions {
+  readonly play: (cluster: SpecTestCluster) => void;
+}
+
+export function defineSpecTestCase(setup: SpecTestSetup, play: SpecTestCase['play'], is?: SpecTestCase['is']): SpecTestCase {
+  return is === undefined ? { setup, play } : { setup, play, is };
+}
