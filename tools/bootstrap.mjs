@@ -100,7 +100,7 @@ export async function ensureInstalled(folder = root) {
     const code = await npmCi(folder);
     if (code !== 0) {
       release();
-      giveUp(`\`npm ci\` failed with exit code ${code}; its own words are above. Once that is mended, run the command again.`);
+      giveUp(`\`npm ci\` failed with exit code ${code}; its output is above. Fix that, and run the command again.`);
     }
     writeStamp(folder);
   } finally {

@@ -41,7 +41,7 @@ export const fuzzScenarioParserCommand = defineCommand(
     }
     const { refused, read, ran, calledOff } = count;
     print(
-      `${refused + read + ran + calledOff} documents: ${refused} refused, ${read} read, ${ran} run to their end, ${calledOff} called off; ` +
+      `${refused + read + ran + calledOff} documents: ${refused} refused, ${read} read, ${ran} run to their end, ${calledOff} cancelled; ` +
         `${totalEvents} events; at most ${Math.round(longestSlice.ms)} ms without a pause (document ${longestSlice.document}); ${findings} findings\n`,
     );
     return findings > 0 ? EXIT_CODES.failed : EXIT_CODES.ok;

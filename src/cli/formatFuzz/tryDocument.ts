@@ -52,7 +52,7 @@ export function tryFuzzedScenario(text: string, { events, clock }: ScenarioFuzzL
   };
   const done = (ending: ScenarioFuzzOutcome['ending'], eventCount = 0): ScenarioFuzzOutcome => {
     endSlice(since);
-    if (longestSliceMs > MAX_SLICE_MS) findings.push(`nothing could be called off for ${Math.round(longestSliceMs)} ms`);
+    if (longestSliceMs > MAX_SLICE_MS) findings.push(`the run could not be cancelled for ${Math.round(longestSliceMs)} ms`);
     return { ending, findings, longestSliceMs, events: eventCount };
   };
   let since = started;

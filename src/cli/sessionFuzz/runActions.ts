@@ -47,10 +47,10 @@ export async function fuzzUserActions({ first, last, shard, shards }: SeedRange,
 }
 
 async function reportFailure(result: UserActionFuzzResult, shrinks: boolean, terminal: Terminal): Promise<void> {
-  terminal.print(`\nseed ${result.seed}: ${result.difference ?? ''}\n  ${subcommandLaunchPrefix('fuzz')} --acts ${result.seed}\n`);
+  terminal.print(`\nseed ${result.seed}: ${result.difference ?? ''}\n  ${subcommandLaunchPrefix('fuzz')} --actions ${result.seed}\n`);
   if (!shrinks) return;
   const { actions, difference } = await shrinkActions(result);
-  terminal.print(`\n${actions.length} of ${result.actions.length} acts are enough: ${difference ?? ''}\n`);
+  terminal.print(`\n${actions.length} of ${result.actions.length} actions are enough: ${difference ?? ''}\n`);
   for (const action of actions) terminal.print(`  ${JSON.stringify(action)}\n`);
 }
 

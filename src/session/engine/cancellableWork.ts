@@ -112,7 +112,7 @@ export class CancellableWork {
   }
 
   #throwIfCancelled(): void {
-    if (this.#call !== null && this.#cancelledCalls.has(this.#call)) throw new WorkCancelledError('called off');
+    if (this.#call !== null && this.#cancelledCalls.has(this.#call)) throw new WorkCancelledError('cancelled');
   }
 }
 
