@@ -116,7 +116,7 @@ test('code that throws is named with its line, and its run does not hold', { tag
   await cluster.step({ expect: { time: 50, inFlight: [] } });
 });
 
-test('the names that are kept for tests of the page are on it', { tag: '@full' }, async ({ cluster }) => {
+test('every documented test id is on the page', { tag: '@full' }, async ({ cluster }) => {
   const { page } = cluster;
   const manual = await readFile(new URL('../docs/implement/playwright.md', import.meta.url), 'utf8');
   const rows = (manual.split('| `data-testid`')[1] ?? '').split('\n').filter((line) => line.startsWith('| `'));

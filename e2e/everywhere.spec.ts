@@ -48,7 +48,7 @@ test.describe('a newcomer', () => {
     await playStory(await Visitor.arrive(page), shippedStory('scenario/raftos-lab'), '10×');
   });
 
-  test('breaks one line of a working Raft, sees what that breaks and why, and mends it', { tag: '@full' }, async ({ page }) => {
+  test('breaks one line of a working Raft, sees what that breaks and why, and fixes it', { tag: '@full' }, async ({ page }) => {
     const desk = await EditorPageObject.prepare(page);
     const playground = await Playground.openCalm(page);
     await page.getByRole('button', { name: 'Write Raft' }).click();

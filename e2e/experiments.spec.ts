@@ -15,7 +15,7 @@ test.use({ everything: true });
 const ownAddress = experimentHash(createExperimentInput(smallExperiment));
 
 test(
-  'a dropped question is answered; a dot plays and tells why; Back and Esc lead to the reader’s own run',
+  'a dropped question is answered; a trial plays and shows why; Back and Esc lead to the reader’s own run',
   { tag: '@full' },
   async ({ page }) => {
     await page.emulateMedia({ reducedMotion: 'no-preference' });
@@ -56,7 +56,7 @@ test(
   },
 );
 
-test('a link gives the same dots on any number of workers, and its pictures hold the question', { tag: '@full' }, async ({ page }) => {
+test('a link gives the same trials on any number of workers, and its pictures hold the question', { tag: '@full' }, async ({ page }) => {
   await page.addInitScript(() => Object.defineProperty(navigator, 'hardwareConcurrency', { value: 4 }));
   const playground = await Playground.openCalm(page, `./${ownAddress}`);
   const desk = new ExperimentsPageObject(page);

@@ -11,7 +11,7 @@ test.use({ everything: true });
 test.describe('a new visitor', () => {
   test.use({ everything: false });
 
-  test('hunts for a bug of the zoo, and is shown the run that it breaks', async ({ page }) => {
+  test('fuzzes a bug of the zoo, and is shown the failing run', async ({ page }) => {
     const playground = await Playground.openCalm(page);
     await playground.find('fuzzing', /^Hunt for a bug/);
     const panel = page.getByTestId('hunt');
@@ -26,7 +26,7 @@ test.describe('a new visitor', () => {
 });
 
 test(
-  'a hunt finds a bug of the zoo, and its run opens with the mistake, without it, and side by side',
+  'fuzzing finds a bug of the zoo, and its run opens with the mistake, without it, and side by side',
   { tag: '@full' },
   async ({ page }) => {
     test.slow();
@@ -77,7 +77,7 @@ test(
 /** A round's budget, in which the broken line is found. Budgets count events, so that is so on every machine. */
 const HUNT_EVENTS = 20_000;
 
-test('the background hunt names the line that was broken, and says when it is mended', { tag: '@full' }, async ({ page }) => {
+test('the background fuzzer names the broken line, and says when it is fixed', { tag: '@full' }, async ({ page }) => {
   test.slow();
   const desk = await EditorPageObject.open(page, HUNT_EVENTS);
   await desk.toFirstLeader();

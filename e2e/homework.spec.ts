@@ -19,7 +19,7 @@ test.use({ everything: true });
 // Text from a stranger is text.
 const NAME = 'Ben <b>Osei</b>';
 
-test('a task from this run, done on a phone, comes back as a link and is judged', { tag: '@full' }, async ({ page, browser, baseURL }) => {
+test('a task from this run, done on a phone, comes back as a link and is graded', { tag: '@full' }, async ({ page, browser, baseURL }) => {
   test.slow();
   const playground = await Playground.open(page);
   const leader = await playground.elect();

@@ -51,7 +51,7 @@ async function tabTo(page: Page, name: string): Promise<void> {
   await expect(wanted).toBeFocused();
 }
 
-test('by what people believe: told what is right in it, shown again, helped to the end', async ({ page }) => {
+test('with common misconceptions: gets feedback, a replay, and help to the end', async ({ page }) => {
   test.slow();
   const playground = await Playground.openCalm(page);
   await begin(playground, /First election/);

@@ -90,7 +90,7 @@ test('in every view what is to be touched is large enough, and axe finds nothing
   }
 });
 
-test('a question’s fields fold to their labelled values, and a tap on a dot tells its run', { tag: '@full' }, async ({ page }) => {
+test('a question’s fields fold to their labelled values, and a tap on a dot shows its run', { tag: '@full' }, async ({ page }) => {
   await Playground.openCalm(page, `./${experimentHash(createExperimentInput(smallExperiment))}`);
   const desk = new ExperimentsPageObject(page);
   await desk.waitForResult();

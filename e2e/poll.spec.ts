@@ -91,7 +91,7 @@ test.describe('with everything shown', { tag: '@full' }, () => {
     });
   });
 
-  test('time stands still behind the partition window; the autopilot makes trouble until it is stopped', async ({ page }) => {
+  test('time stands still behind the partition window; the autopilot injects faults until stopped', async ({ page }) => {
     const playground = await Playground.open(page);
     await playground.chooseFromMoreTools('Autopilot: wild');
     await expect(playground.playButton('Pause')).toBeVisible();

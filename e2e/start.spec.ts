@@ -10,7 +10,7 @@ const happened = (page: Page) => page.getByRole('group', { name: 'What just happ
 const stepBy = (page: Page, grain: string) =>
   page.getByRole('group', { name: 'step by' }).getByRole('button', { name: grain, exact: true }).click();
 
-test('a step goes as far as its grain says, and Why goes with it', async ({ page }) => {
+test('a step goes as far as the step unit says, and Why follows', async ({ page }) => {
   await keepNotices(page);
   const playground = await (await CalmPage.open(page)).showEverything();
   await stepBy(page, 'decision');

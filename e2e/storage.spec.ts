@@ -69,7 +69,7 @@ test.describe('with everything shown', { tag: '@full' }, () => {
     expect(await shown(playground)).toEqual(there);
   });
 
-  test('a comparison with a client that acts is there again, and goes on', async ({ page }) => {
+  test('a comparison with an automatic client is restored, and continues', async ({ page }) => {
     await keepNotices(page);
     const playground = await Playground.open(page);
     await playground.elect();

@@ -36,7 +36,7 @@ test('an address opens a story at a chapter; the reader leaves it by an action, 
 test.describe('with everything shown', { tag: '@full' }, () => {
   test.use({ everything: true });
 
-  test('Figure 8 is told in chapters: play to (a), go on, jump to (c), act, return, and to the end', async ({ page }) => {
+  test('Figure 8 plays in chapters: play to (a), go on, jump to (c), act, return, and to the end', async ({ page }) => {
     test.slow();
     await page.emulateMedia({ reducedMotion: 'no-preference' });
     const playground = await open(page, /^Figure 8: an entry on a majority/);

@@ -163,7 +163,7 @@ test(
 );
 
 test(
-  'an engine whose worker is lost, in whatever way, is told; its run opens in another as it was, or is saved and left',
+  'an engine whose worker is lost, in any way, is reported; its run opens in another as it was, or is saved and left',
   { tag: '@full' },
   async ({ page }) => {
     test.slow();

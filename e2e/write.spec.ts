@@ -46,7 +46,7 @@ test('a message shows the lines that made it, to eyes, keys and screen readers',
   await expect(playground.inspector).toBeVisible();
 });
 
-test('slips get their line, the nodes go on, and a change can begin now', { tag: '@full' }, async ({ page }) => {
+test('errors show their line, the nodes go on, and a change can begin now', { tag: '@full' }, async ({ page }) => {
   const desk = await EditorPageObject.open(page);
   const { playground, diagnostic, whoRuns } = desk;
   await desk.toFirstLeader();

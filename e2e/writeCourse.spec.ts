@@ -10,7 +10,7 @@ import { writeRaftCourseWords } from '../src/i18n/en/writeRaftWords.ts';
 
 test.use({ everything: true });
 
-test('one rule: a wrong answer shows its harm and who had it, the right one the same run clean', { tag: '@full' }, async ({ page }) => {
+test('one rule: a wrong answer shows its failure and who had it, the right one a clean rerun', { tag: '@full' }, async ({ page }) => {
   const desk = await EditorPageObject.prepare(page);
   await page.goto('./#write=rule/followerCommit');
   const verdict = page.locator('[data-verdict]');

@@ -50,7 +50,7 @@ describe('the figures of a column', () => {
     expect(columns[1]).toMatchObject({ half: 101, p95: 191, longest: 9000, never: 0, beyond: 1 });
   });
 
-  it('advise the longest timeout that is at most 15 % above the best, once there are 200 dots', () => {
+  it('advise the longest timeout that is at most 15 % above the best, once there are 200 trials', () => {
     const ms = (column: number): number => [300, 100, 110, 114, 116][column] ?? 200;
     expect(summarizeTrials(plan, dots(ms)).advice).toMatchObject({ kind: 'timeout', column: 3, shorter: 'gainsLittle' });
     expect(summarizeTrials(plan, dots(ms, 199)).advice).toEqual({ kind: 'counting' });

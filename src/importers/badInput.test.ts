@@ -63,7 +63,7 @@ describe('a text', () => {
     expect(trace.warnings).toEqual([{ kind: 'clocksDiffer', file: 1, line: 1, count: 1, ms: 800 }]);
   });
 
-  it('is told by what stands in it', () => {
+  it('has its format detected', () => {
     const found = detectFormat(sampleBytes('etcd-text/n1.log'), decode);
     expect(found).toMatchObject({ format: 'etcd', line: 2 });
     expect(found?.text.slice(found.from, found.to)).toBe('I | etcdmain:');
@@ -116,7 +116,7 @@ function mutated(lines: readonly string[], prng: Prng): Uint8Array {
   return bytes;
 }
 
-it(`reads and judges ${RUNS} broken texts, and keeps no more than they hold`, () => {
+it(`reads and checks ${RUNS} broken texts, and keeps no more than they hold`, () => {
   const prng = createPrng(1, 0x666f72);
   const samples = names.map((name) => new TextDecoder().decode(sampleBytes(name)).split('\n'));
   for (const files of loadExcerpts().values()) samples.push(files.flatMap(([, text]) => text.split('\n')));

@@ -25,7 +25,7 @@ const LINES = `17:44:19.100 [node-1] starting
 const SOURCE = String.raw`^(?<time>\S+)|\[(?<node>[\w-]+)\]|term (?<term>\d+)|(?:became|now) (?<role>\w+)|(?<message>\w+) (?:=> (?<to>\S+)|<= (?<from>\S+))`;
 
 describe('an expression of the user’s own', () => {
-  it('finds its groups in any order, and what they tell is shown and judged as of any format', () => {
+  it('finds its groups in any order, and their matches are shown and checked like any format', () => {
     const trace = readWith(SOURCE, LINES);
     expect(trace.files).toMatchObject([{ format: 'expression', told: 5, clock: 'day', resolution: 1 }]);
     expect(describeSpans(trace, 'node-1')).toEqual(['candidate 2 @2', 'leader 2 @5']);
@@ -39,7 +39,7 @@ describe('an expression of the user’s own', () => {
     expect(checkResults(trace)['electionSafety']).toBe(2);
   });
 
-  it('doesn’t make anybody lead a term of which only its number is told', () => {
+  it('doesn’t make anybody lead a term when only its number is logged', () => {
     const trace = readWith(String.raw`(?<node>S\d)|(?<role>leader)|term (?<term>\d+)`, 'S1 leader, term 1\nS1 term 2\n');
     expect(describeSpans(trace, 'S1')).toEqual(['leader 1 @1', 'null 2 @2']);
   });
@@ -50,7 +50,7 @@ describe('an expression of the user’s own', () => {
     expect(readWith('(?<term>\\d*)', 'dear diary\n').events).toEqual([]);
   });
 
-  it('is told what is wrong with it', () => {
+  it('is rejected with a reason if invalid', () => {
     expect(validateLogRegex(SOURCE)).toBeNull();
     expect(validateLogRegex('(?<term>')).toEqual({ fault: 'invalid', why: 'Unterminated group' });
     expect(validateLogRegex('(?<trem>.)')).toEqual({ fault: 'unknownGroup', group: 'trem', meant: 'term' });

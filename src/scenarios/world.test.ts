@@ -67,7 +67,7 @@ describe('matching', () => {
     expect(ids(filter)).toEqual(taken);
   });
 
-  it('counts from the end that it is told to', () => {
+  it('counts from the requested end', () => {
     expect(ids({ count: 2 })).toEqual([1, 2]);
     expect(ids({ count: 0 })).toEqual([]);
     expect(ids({ newest: true })).toEqual([4, 3, 2, 1]);

@@ -62,7 +62,7 @@ it('time that runs on stops before what is due, however little is missing', () =
   }
 });
 
-it('virtual time stays on whole microseconds, whatever it is told to run to', () => {
+it('virtual time stays on whole microseconds, whatever the target time', () => {
   const driver = new SimulationDriver(testRunSetup());
   for (let i = 0; i < 100; i += 1) {
     driver.runFor(1 / 3);

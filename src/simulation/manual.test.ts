@@ -48,7 +48,7 @@ describe('manual mode', () => {
     expect(driver.node('S2').commitIndex).toBe(1);
   });
 
-  it('moves clocks when told, and still fires no timer', () => {
+  it('moves clocks on command, and still fires no timer', () => {
     const driver = manual();
     driver.apply({ type: 'advance', node: 'S1', byMs: 5000 });
     driver.apply({ type: 'advance', node: null, byMs: 100 });
@@ -84,7 +84,7 @@ describe('manual mode', () => {
     ]);
   });
 
-  it('lets virtual time pass when told, and with it every clock; nothing happens by that', () => {
+  it('lets virtual time pass on request, and with it every clock; nothing happens by that', () => {
     const driver = manual();
     driver.apply({ type: 'clockRate', node: 'S2', rate: 2 });
     driver.simulation.advanceManualTime(5000);

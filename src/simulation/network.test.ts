@@ -46,7 +46,7 @@ describe('a link', () => {
     for (const time of arrivals(sendMany(50, {}))) expect(Math.round(time * 1000) / 1000).toBe(time);
   });
 
-  it('loses about as many as it is told to', () => {
+  it('loses about the configured share', () => {
     const lost = sendMany(10_000, { loss: 0.2 }).filter((envelope) => envelope.lost === 'loss').length;
     // Standard deviation: 40.
     expect(Math.abs(lost - 2000)).toBeLessThan(160);
@@ -54,7 +54,7 @@ describe('a link', () => {
     expect(sendMany(100, { loss: 1 }).every(({ lost: why }) => why === 'loss')).toBe(true);
   });
 
-  it('duplicates about as many as it is told to, also lost ones, and each copy takes its own time', () => {
+  it('duplicates about the configured share, also lost ones, and each copy takes its own time', () => {
     const sent = sendMany(10_000, { duplicate: 0.1, loss: 0.5 });
     const copies = sent.filter(({ copyOf }) => copyOf !== null);
     expect(Math.abs(copies.length - 1000)).toBeLessThan(120);

@@ -69,7 +69,7 @@ describe('a process that pauses', () => {
     expect(driver.observed(leader)).toMatchObject({ status: 'paused', slow: { stall: null } });
   });
 
-  it('pauses after a restart too, and stops at once when it is told to', () => {
+  it('pauses after a restart too, and stops at once on command', () => {
     const { driver, leader } = slowLeader(PAUSES);
     while (driver.observed(leader).status === 'up') driver.step(Infinity);
     driver.apply({ type: 'crash', node: leader });

@@ -121,7 +121,7 @@ describe('the wall between the page and its workers', () => {
     expect(page(text)).toMatchObject([{ rule: 'wall', path: 'src/session/page/a.ts', line: 1 }]);
   });
 
-  test('is crossed wherever the way leads, and the way is told', () => {
+  test('is crossed by indirect imports, and the path is reported', () => {
     const rest = { 'src/session/page/b.ts': `import './c.ts';`, 'src/session/page/c.ts': `import '../../checking/checker.ts';` };
     expect(page(`import './b.ts';`, rest)).toEqual([
       {

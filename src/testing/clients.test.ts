@@ -97,7 +97,7 @@ describe('a client', () => {
     expect(bench.violations).toContain('Linearizability');
   });
 
-  it('reads in between when told to, and is told the truth', () => {
+  it('reads in between if configured, and gets correct values', () => {
     const bench = new Bench();
     for (const reads of ['log', 'readIndex'] as const) bench.start(`c-${reads}`, { reads });
     bench.run(5000);

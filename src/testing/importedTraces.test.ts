@@ -111,7 +111,7 @@ describe('check-logs', () => {
     return { code, out, err };
   };
 
-  it('ends with 0 where nothing is violated, 1 where something is, 2 where there is nothing to judge', async () => {
+  it('ends with 0 where nothing is violated, 1 where something is, 2 where there is nothing to check', async () => {
     const good = await run(...[1, 2, 3].map((i) => join(samples, 'etcd-text', `n${i}.log`)));
     expect(good.code).toBe(0);
     expect(good.err).not.toContain('note:');

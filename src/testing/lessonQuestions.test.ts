@@ -64,7 +64,7 @@ describe.each(sampleForTestTier(questions, 8))('%s', (_question, lesson, step, a
   });
 });
 
-it('the same moment in a run of one’s own is judged', async () => {
+it('a user’s own run shows the answer at that moment', async () => {
   const [lesson] = courseLessons;
   const step = lesson?.steps[4];
   if (lesson === undefined || step?.kind !== 'predict') throw new Error('lesson 1 ends with a question');

@@ -103,7 +103,7 @@ test.each<[string, ScenarioDocument]>([
   expect([reports, state.violations, ok]).toEqual([[], [], true]);
 });
 
-test('a read through the log whose leader stops leading was told to be of unknown outcome', () => {
+test('a read through the log whose leader stops leading was reported with an unknown outcome', () => {
   const steps = [
     { campaign: 'S1' },
     { settle: true },

@@ -27,7 +27,7 @@ describe.each(sampleForTestTier(libraryScenarios, 12).map((each) => [each.id, ea
       expect(decodeScenario(text).steps.some(({ kind }) => kind === 'expect')).toBe(true);
     });
 
-    it('can be told in a line and in a paragraph', () => {
+    it('has a short name and a description', () => {
       expect(name.length).toBeLessThan(60);
       expect(description).toMatch(/[.)]$|\d$/);
     });

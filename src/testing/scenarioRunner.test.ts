@@ -137,7 +137,7 @@ describe('settle and quiesce', () => {
 });
 
 describe('requests', () => {
-  it('are told in order, with what became of them', () => {
+  it('are reported in order, with their outcomes', () => {
     const outcome = play([
       ...elect,
       { propose: { to: 'S2', set: ['x', '0'] } },
@@ -294,7 +294,7 @@ describe('a step that cannot be done', () => {
     expect(reports).toMatchObject([{ kind: 'failed', step: 1 }]);
   });
 
-  it('that has nothing to do is told and does no harm', () => {
+  it('that has nothing to do is reported, not failed', () => {
     const { reports, ok } = play([{ crash: 'S1' }, { crash: 'S1' }, { deliver: {} }]);
     expect(ok).toBe(true);
     expect(reports).toEqual([

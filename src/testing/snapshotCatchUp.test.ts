@@ -172,7 +172,7 @@ describe('while writes outrun the replication window', () => {
   });
 });
 
-describe('the log that is kept is bounded', () => {
+describe('the retained log is bounded', () => {
   it('for a follower that is slower than the writes', () => {
     const slowly = (rules: Rules): BusyCluster =>
       new BusyCluster({ options: { snapshotChunkBytes: 64, maxEntriesPerAppend: 1, maxInflightAppends: 1 }, rules })

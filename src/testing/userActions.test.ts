@@ -9,7 +9,7 @@ import { chooseByTestTier } from './sweep.ts';
 const SLICES = chooseByTestTier(1, 10);
 const SEQUENCES = chooseByTestTier(3, 25);
 
-describe('random acts at the engine', () => {
+describe('random user actions', () => {
   it.each(Array.from({ length: SLICES }, (_, i) => 1 + i * SEQUENCES))(
     `make a run that is the same when it is opened again, event by event (${SEQUENCES} sequences from %i)`,
     async (first) => {

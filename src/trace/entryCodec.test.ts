@@ -21,7 +21,7 @@ it('an entry travels once, and is the same object ever after', () => {
   expect(here.encode([...entries.slice(998), entry(1001)])).toEqual([[999, 1000], entry(1001)]);
 });
 
-it('whatever is told is heard: logs that part, gaps, entries that were forgotten, in both directions (5,000 lists)', () => {
+it('decodes what was encoded: logs that part, gaps, entries that were forgotten, in both directions (5,000 lists)', () => {
   const prng = createPrng(9);
   const ends = [new DeduplicatingEntryCodec(), new DeduplicatingEntryCodec()] as const;
   const logs = [log(40), log(3), [entry(900), entry(901)]];

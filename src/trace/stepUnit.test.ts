@@ -23,7 +23,7 @@ const campaigns = event({ what: 'electionStarted', values: { term: 2, timeoutMs:
 const commits = (copies: number | null) =>
   event({ what: 'commitAdvanced', values: { from: 1, to: 2, copies, needed: copies, leaderCommit: null, proven: null } });
 
-it('a step stops at what its grain is about', () => {
+it('a step stops at the events of its unit', () => {
   expect(stopping(event({ what: 'heartbeatAccepted', values: { leader: 'S1', term: 1 } }))).toEqual(['event']);
   expect(stopping(event({ what: 'becameLeader', values: { term: 2, votes: 2, needed: 2 } }))).toEqual(['event', 'decision', 'election']);
   expect(stopping(commits(2))).toEqual(['event', 'decision', 'commit']);

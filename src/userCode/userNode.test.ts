@@ -263,7 +263,7 @@ describe('what is said of a step', () => {
     expect(trace?.marks[trace.decided ?? -1]).toMatchObject({ text: 'lastLogTerm === myLastTerm', result: false });
   });
 
-  it('counts rounds, keeps what is printed, and ends with the slip', () => {
+  it('counts rounds, keeps what is printed, and ends with the error', () => {
     const text = editReferenceRaft(
       '  node.currentTerm += 1;',
       "  console.log('at', node.id);\n  for (let i = 0; ; i += 1) node.n = i; /*!*/",

@@ -317,7 +317,7 @@ describe('Commit Rule', () => {
     expect(without('S2', 'S3')).toEqual([]);
   });
 
-  it('judges a leader that steps down in the step in which it commits', () => {
+  it('checks a leader that steps down in the step in which it commits', () => {
     const found = clusterWithLeader().event('S1', (node) => {
       commitUpTo(node, 3);
       node.role = 'follower';

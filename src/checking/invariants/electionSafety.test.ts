@@ -333,7 +333,7 @@ describe('One Vote', () => {
     expect(violatedProperties(watch.event('S2', (node) => becomeFollower(node, 1, 'S3')))).toEqual(['One Vote']);
   });
 
-  it('is told once, though memory and disk both come to show it', () => {
+  it('is reported once, though memory and disk both come to show it', () => {
     const watch = new CheckedCluster([{ term: 1, votedFor: 'S1' }, {}, {}]);
     watch.event('S1', (node) => becomeFollower(node, 1, 'S3'));
     watch.fsync('S1');
@@ -348,7 +348,7 @@ describe('One Vote', () => {
     expect(violatedProperties(watch.event('S2', (node) => becomeFollower(node, 1, 'S3')))).toEqual(['One Vote']);
   });
 
-  it('is kept in the next term by nobody, and void there', () => {
+  it('does not carry over into the next term', () => {
     const watch = new CheckedCluster([{}, {}, {}]);
     watch.event('S2', (node) => becomeFollower(node, 1, 'S1'));
     watch.event('S2', (node) => becomeFollower(node, 2, null));

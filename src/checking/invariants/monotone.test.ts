@@ -177,7 +177,7 @@ describe('State Order', () => {
     expect(broken(clusterWithLeader(), (node) => node.log.entries.push(makeEntry(4, 1)))).toEqual(['State Order']);
   });
 
-  it('is broken by an entry that slips out of the middle', () => {
+  it('is broken by an entry removed from the middle', () => {
     expect(broken(clusterWithLeader(), (node) => node.log.entries.splice(1, 1))).toContain('State Order');
   });
 

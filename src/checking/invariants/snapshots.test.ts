@@ -55,7 +55,7 @@ describe('what a snapshot holds', () => {
     expect(watch.thorough.violations).toEqual([]);
   });
 
-  it('is told when it differs, whoever was first', () => {
+  it('is reported when it differs, whoever was first', () => {
     const watch = started();
     watch.event('S1', (node) => compactUpTo(node, 2, 1));
     const found = watch.event('S2', (node) => {

@@ -77,7 +77,7 @@ describe('stale reads', () => {
     expect([copy.staleReads.count, watch.quick.staleReads.count]).toEqual([1, 2]);
   });
 
-  it('are judged by what was committed in that copy’s run', () => {
+  it('are checked against what was committed in that copy’s run', () => {
     const watch = started();
     const copy = watch.quick.clone();
     watch.event('S1', (node) => {

@@ -252,7 +252,7 @@ describe('a command of a session', () => {
     expect([mayHold(late, ['a', 'b']), mayHold(late, ['b', 'a'])]).toEqual([true, false]);
   });
 
-  it('is not judged when the number stands for two commands', () => {
+  it('is not checked when the number stands for two commands', () => {
     const told = new Told().ask(append).ask({ append: ['x', 'b'], client: 'c', seq: 1 });
     expect(told.reply(1, 'ok', 1)).toEqual([]);
     expect(told.reply(2, 'ok', 1)).toEqual([]);

@@ -277,7 +277,7 @@ describe('histories by hand, each with its nearest wrong one', () => {
     expect(found).toMatchObject({ key: 'x', operation: { id: 1, call: set('a') }, answer: null, prefix: 2 });
   });
 
-  it('keeps keys apart, and begins each as it is told', () => {
+  it('keeps keys apart, and starts each from its given state', () => {
     const check = createLinearizabilityChecker(dictSequentialSpec, { startOf: (key) => encodeKeyState(key === 'x' ? 'old' : null) });
     check.invoke(1, 'y', { delete: 'y' });
     play(check, [

@@ -34,7 +34,7 @@ const slipsIn = (verdicts: readonly TestVerdict[]) => verdicts.filter(({ finding
 describe.each(sampleForTestTier(courseSteps, 2))('$id', (step) => {
   const start = starterSourceOfStep(step, {});
 
-  it('begins with a text that runs without a slip, and fails a test', () => {
+  it('begins with code that runs without diagnostics, and fails a test', () => {
     const verdicts = unpassed(step.part, start);
     expect(checkUserCode(start)).toMatchObject({ runs: true, slips: [] });
     expect(slipsIn(verdicts)).toEqual([]);

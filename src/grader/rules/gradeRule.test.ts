@@ -41,7 +41,7 @@ describe.each(sampleForTestTier(exercises, 3))('$rule', (exercise) => {
     expect(verdictOn(rule, solution)).toMatchObject({ is: 'right', scene: { failure: null, call: { isRight: true } } });
   });
 
-  it('knows the tempting answer by name, and shows its harm in a known run', () => {
+  it('knows the tempting answer by name, and shows its failure in a known run', () => {
     const { table, scene, fuzzProgress } = wrong(rule, temptingMistake);
     expect([table.mistake === null, scene.failure === null, scene.call?.isRight, fuzzProgress]).toEqual([false, false, false, null]);
   });
@@ -52,7 +52,7 @@ describe.each(sampleForTestTier(exercises, 3))('$rule', (exercise) => {
     expect(tables.map((table) => table.wrong?.isRight)).toEqual(mistakes.map(() => false));
   });
 
-  it('shows the harm of its mistakes at once', () => {
+  it('shows a failing known run for its mistakes', () => {
     // The core keeps its voters in a set, and a candidate that hears no to a copy of its request has the yes already.
     const real = mistakes.filter(({ name }) => name !== 'twice' && name !== 'once');
     expect(
@@ -102,7 +102,7 @@ it.each(
   expect(wrong(rule, body).table.mistake).toBeNull();
 });
 
-it('doesn’t call a rule right that agrees with the whole table and does harm in a known run', () => {
+it('doesn’t call a rule right that agrees with the whole table and fails in a known run', () => {
   const exercise = findRuleExercise('quorumSize') as RuleExercise;
   const cases = vi.spyOn(exercise, 'cases', 'get').mockReturnValue([[3], [5]]);
   onTestFinished(() => cases.mockRestore());
@@ -127,14 +127,14 @@ it('names the case, by the names that the learner sees', () => {
   expect(ruleArgumentsByName(exercise, scene.call?.args ?? [])).toEqual({ leaderCommit: 4, lastNew: 2, lastIndex: 4 });
 });
 
-it('takes half a node for a wrong answer, and a throw or a loop for a slip', () => {
+it('takes half a node for a wrong answer, and a throw or a loop for an error', () => {
   expect(wrong('quorumSize', 'return voters / 2 + 1;').table.wrong).toMatchObject({ args: [3], gives: '2.5', wanted: '2' });
   expect(verdictOn('quorumSize', 'return voter + 1;')).toMatchObject({ is: expect.stringMatching(/slip|broken/) });
   expect(verdictOn('quorumSize', 'while (voters > 0);\nreturn 1;')).toMatchObject({ is: 'slip', slip: { kind: 'endlessLoop', line: 2 } });
   expect(verdictOn('quorumSize', 'return (')).toEqual({ is: 'broken' });
 });
 
-it('hunts where no known run shows harm, and says so when there is none', () => {
+it('fuzzes when no known run fails, and says so when it finds no failure', () => {
   const found = wrong('quorumSize', 'return voters === 3 ? 1 : Math.floor(voters / 2) + 1;', { events: 60_000, polish: 0 });
   expect(found).toMatchObject({
     scene: { name: null, failure: { kind: 'fuzzed' }, call: { isRight: false } },

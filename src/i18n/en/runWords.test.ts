@@ -40,11 +40,11 @@ describe('a change of members, in words', () => {
   });
 });
 
-test('each option is told in a sentence or two', () => {
+test('each option is described in a sentence or two', () => {
   for (const { key } of clusterOptionTable) expect(raftOptionWords.table[key].sentence).toMatch(/^[A-Z][^.]*\.( [A-Z][^.]*\.)?$/);
 });
 
-test('values are told as a reader says them', () => {
+test('values are formatted as a reader says them', () => {
   const changed = { ...defaultRaftOptions, membership: 'single', maxInflightAppends: 4 } as const;
   const told = Object.fromEntries(clusterOptionTable.map((entry) => [entry.key, raftOptionWords.value(entry, changed)]));
   expect(told).toMatchObject({

@@ -229,7 +229,7 @@ describe('a request by hand', () => {
   });
 });
 
-describe('a client that acts by itself', () => {
+describe('an automatic client', () => {
   const operation = {
     client: 'c1',
     number: 3,

@@ -155,7 +155,7 @@ describe('a node that is added', () => {
     expect(told(220)).toMatchInlineSnapshot(`"S6 hasn’t heard of any term yet (0.200 s – 0.250 s)."`);
   });
 
-  it('is not told of before, and then without the stretch', () => {
+  it('is not mentioned before, and then without the stretch', () => {
     expect(summary(grown, 150)).not.toContain('S6');
     expect(summary(grown, 300)).toContain('S6 hasn’t heard of any term yet, paused. ');
   });

@@ -260,7 +260,7 @@ const chapter = (change: object) => ({ name: 'S1 leads', text: 'It has two votes
 const chapters = (...list: object[]) => ({ chapters: list });
 
 describe('the story of a document', () => {
-  it('is empty where nothing is told', () => {
+  it('is empty when none is given', () => {
     expect(decodeScenario(document({})).story).toEqual({ cites: [], level: null, speed: null, chapters: [], ending: null });
   });
 

@@ -21,14 +21,14 @@ const operation = (number: number, attempts = 1): ClientOperation => ({
 });
 const all = Array.from({ length: MAX_RECENT_CLIENT_OPERATIONS + 3 }, (_, i) => operation(i + 1));
 
-describe('operations that are told to the page', () => {
+describe('operations that are sent to the page', () => {
   it('are the newest, with their place among all', () => {
     const held = newestClientOperations(all);
     expect([held.first, held.list.length]).toEqual([3, MAX_RECENT_CLIENT_OPERATIONS]);
     expect(held.list.at(-1)?.number).toBe(MAX_RECENT_CLIENT_OPERATIONS + 3);
   });
 
-  it('are told once: afterwards only what changed, and what is new', () => {
+  it('are sent once: afterwards only what changed, and what is new', () => {
     const before = newestClientOperations(all.slice(0, 5));
     const again = all.slice(0, 6);
     again[4] = operation(5, 2);
@@ -37,7 +37,7 @@ describe('operations that are told to the page', () => {
     expect(applyClientOperationsDelta(before, delta).list).toEqual(again);
   });
 
-  it('move on with the run: the oldest are dropped without being told again', () => {
+  it('move on with the run: the oldest are dropped without being sent again', () => {
     const before = newestClientOperations(all.slice(0, MAX_RECENT_CLIENT_OPERATIONS));
     const after = newestClientOperations(all);
     const delta = diffClientOperations(before, after);
@@ -52,7 +52,7 @@ describe('operations that are told to the page', () => {
     expect(applyClientOperationsDelta(before, diffClientOperations(before, emptyClientOperations))).toEqual(emptyClientOperations);
   });
 
-  it('are missed when they were never told', () => {
+  it('cause an error if they were never sent', () => {
     expect(() => applyClientOperationsDelta(emptyClientOperations, { first: 0, count: 1, changed: [] })).toThrow('operation 0');
   });
 });

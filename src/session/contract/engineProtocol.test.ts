@@ -28,7 +28,7 @@ const entriesIn = ({ events }: EngineUpdate | EncodedUpdate): number =>
   JSON.stringify(events).match(/\{"index":\d+,"term":\d+,"command":/g)?.length ?? 0;
 
 it.each(chooseByTestTier([20], [null, 20]))(
-  'what is told is heard, and each entry travels once (snapshots after %s entries)',
+  'updates arrive intact, and each entry travels once (snapshots after %s entries)',
   async (threshold) => {
     const [engine, page] = [new EngineUpdateCodec(), new EngineUpdateCodec()];
     let whole = 0;

@@ -91,7 +91,7 @@ describe('what takes long', () => {
     expect(desk.heard).toEqual([]);
   });
 
-  it('a scenario that is called off leaves the run that was there', async () => {
+  it('cancelling a scenario leaves the previous run in place', async () => {
     const before = await desk.shown();
     const answer = await desk.ask({ op: 'scenario', text: endless }, 40);
     expect(answer).toMatchObject({ cancelled: true });
@@ -112,7 +112,7 @@ describe('what takes long', () => {
       ] as const,
       2,
     ),
-  )('%s: called off, the moment that was shown stays, and what comes next is as if nothing had been', async (_what, first, long) => {
+  )('%s: when cancelled, the displayed moment stays, and later requests are not affected', async (_what, first, long) => {
     const other = await played();
     const ask = async (one: Desk): Promise<unknown[]> => {
       const answers = [];
@@ -139,7 +139,7 @@ describe('what takes long', () => {
     expect(await ask(desk)).toEqual(await ask(other));
   });
 
-  it('a call that is called off before its turn is not begun', async () => {
+  it('a call that is cancelled while queued never starts', async () => {
     const first = desk.ask({ op: 'seekTime', time: 1000 });
     const second = desk.ask({ op: 'scenario', text: endless });
     desk.engine.work.cancel(7);

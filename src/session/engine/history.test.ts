@@ -47,7 +47,7 @@ function busy(): Simulation {
   return simulation;
 }
 
-test('a kept state is given back whole, as often as it is wanted', () => {
+test('a saved state is restored in full, any number of times', () => {
   const simulation = busy();
   const kept = compactCheckpointState(simulation.checkpoint(), new ListChunkDeduplicator());
   const wanted = simulation.checkpoint();
@@ -58,7 +58,7 @@ test('a kept state is given back whole, as often as it is wanted', () => {
   expect(Simulation.restore(kept()).checkpoint()).toEqual(wanted);
 });
 
-test('what two lists have in common is kept once', () => {
+test('what two lists have in common is stored once', () => {
   const pieces = new ListChunkDeduplicator();
   const items = Array.from({ length: 300 }, (_, i) => ({ i }));
   const before = pieces.intern(items);

@@ -169,7 +169,7 @@ describe('a process that is lost while nothing is asked of it', () => {
   });
 });
 
-it('a run that the page has kept opens in another engine as it was, with its branches', async () => {
+it('a run that the page has saved opens in another engine as it was, with its branches', async () => {
   const keeper = new RunRecorder();
   const take = (update: Parameters<TestPage['applyUpdate']>[0]): void => {
     page.applyUpdate(update);

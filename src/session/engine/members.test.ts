@@ -46,7 +46,7 @@ it('ends the process of a node that another branch had added', async () => {
   expect(page.host.running).toEqual(['S1', 'S2', 'S3']);
 });
 
-describe('what the screen is told of', () => {
+describe('what the page receives about', () => {
   it('a snapshot: how far, how large, and what is in it', async () => {
     const page = await led();
     const { id } = page.leader;

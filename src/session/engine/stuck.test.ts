@@ -28,7 +28,7 @@ it.each(otherwiseStalled)('%s isn’t said to lack a leader that it could have',
 describe.each(bugZoo.filter(({ name, breaks }) => breaks === 'Liveness' && !otherwiseStalled.includes(name)).map(({ name }) => [name]))(
   '%s',
   (name) => {
-    it('ends with nobody leading although somebody could, and is not told beforehand', async () => {
+    it('ends with nobody leading although somebody could, and is not reported earlier', async () => {
       const { page, told } = await atEnd(name, [name]);
       const found = detectStuckElection(page.state.frame, page.state.setup.cluster.options);
       expect(found?.could).not.toEqual([]);

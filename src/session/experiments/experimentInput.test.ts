@@ -30,7 +30,7 @@ describe('a question’s address', () => {
     expect(() => parseExperimentHash('#ask=nothing')).toThrow(/nothing/);
   });
 
-  it('holds the numbers, the chosen dot, where each number is from, and a teacher’s own question', () => {
+  it('holds the numbers, the chosen trial, where each number is from, and a teacher’s own question', () => {
     const changed: ExperimentInput = {
       ...createExperimentInput('election-timeout'),
       values: { writeMs: [1, 10] },
@@ -91,7 +91,7 @@ describe('the next question', () => {
   });
 });
 
-describe('counting dots', () => {
+describe('running trials', () => {
   const plan = planCappedExperiment(createExperimentInput(own));
   const inOrder = (dots: readonly ExperimentTrial[]): ExperimentTrial[] =>
     dots.toSorted((a, b) => a.number - b.number || a.column - b.column);
@@ -116,7 +116,7 @@ describe('counting dots', () => {
     return { start, step };
   }
 
-  it.each([1, 2, 7])('gives the same dots on %i threads, also when it’s stopped on the way', (threads) => {
+  it.each([1, 2, 7])('gives the same trials on %i threads, also when it’s stopped on the way', (threads) => {
     const { start, step } = bench();
     const count = new ExperimentRunner(plan, start);
     const told: boolean[] = [];
@@ -131,7 +131,7 @@ describe('counting dots', () => {
     expect(inOrder(count.trials)).toEqual([...runTrials(plan)]);
   });
 
-  it('makes no more dots than the page can draw', () => {
+  it('plans no more trials than the page can draw', () => {
     const { columns, question } = planCappedExperiment(createExperimentInput({ ...own, times: 100_000 }));
     expect(columns.length * question.times).toBe(100_000);
   });

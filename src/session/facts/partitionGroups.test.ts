@@ -68,7 +68,7 @@ test('isolation leaves one node alone', () => {
   expect(listPartitionGroups(nodes, isolateNode(nodes, 'S3'))).toEqual([['S1', 'S2', 'S4', 'S5'], ['S3']]);
 });
 
-test('a group’s weight is told in voters', () => {
+test('a group’s weight is counted in voters', () => {
   expect(countPartitionGroupVoters(['S1', 'S2', 'S3'], nodes)).toEqual({ have: 3, of: 5, majority: true });
   expect(countPartitionGroupVoters(['S1', 'S2'], nodes.slice(0, 4))).toEqual({ have: 2, of: 4, majority: false });
 });

@@ -147,7 +147,7 @@ describe('where a message is', () => {
   const fate = (events: readonly TraceEvent[], envelope: Envelope, is: Partial<Frame> = {}) =>
     messageDeliveryStatus({ ...frame, inFlight: [], eventCount: 9, ...is }, events, envelope).kind;
 
-  it('is told by the events up to the cursor', () => {
+  it('is derived from the events up to the cursor', () => {
     expect(fate([timer, refused], request)).toBe('delivered');
     expect(fate([timer, refused], request, { eventCount: 1 })).toBe('inFlight');
     expect(fate([timer, refused], request, { eventCount: 0 })).toBe('notSent');

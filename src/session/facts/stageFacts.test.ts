@@ -99,7 +99,7 @@ describe('a node on the stage', () => {
   });
 });
 
-it('is told to be first only while nobody leads, and only if it is up', () => {
+it('is marked as first only while nobody leads, and only if it is up', () => {
   const nodes = [
     makeNodeFrame('S1', { electionAt: 255 }),
     makeNodeFrame('S2', { electionAt: 187 }),

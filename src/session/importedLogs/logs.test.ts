@@ -19,7 +19,7 @@ const logs = new ImportedLogs({
 const n1 = (line: number): LineRef => ({ file: 0, line });
 const rolesAt = (place: LineRef): unknown[] => logs.knownAt(logs.momentAt(place)).map(({ role, term }) => [role, term]);
 
-it('knows at a line what all files had told by then, forwards and back', () => {
+it('knows at a line what all files had logged by then, forwards and back', () => {
   const lane = trace.lanes.findIndex(({ label }) => label === 'n1');
   const elected = rolesAt(n1(165));
   expect(elected[lane]).toEqual(['leader', 4]);

@@ -20,7 +20,7 @@ async function troubled(seed: number, ms = chooseByTestTier(3000, 20_000)): Prom
   return { page, done };
 }
 
-it('breaks and mends, and the cluster survives it', async () => {
+it('injects and repairs faults, and the cluster survives it', async () => {
   const { page, done } = await troubled(4, 20_000);
   const kinds = new Set(done.map(({ type }) => type));
   for (const kind of ['propose', 'crash', 'restart', 'heal'] as const) expect(kinds).toContain(kind);

@@ -3,7 +3,7 @@ import { threeNodeSetup } from '../engine/page.testkit.ts';
 import { createPlaygroundPage } from './playgroundPage.ts';
 import { FakeBrowser } from './fakeBrowser.testkit.ts';
 
-it('makes trouble while time plays, until it is stopped or another run is shown', async () => {
+it('injects faults while time plays, until it is stopped or another run is shown', async () => {
   const bench = new FakeBrowser();
   const page = createPlaygroundPage(bench);
   await page.newRun(threeNodeSetup);

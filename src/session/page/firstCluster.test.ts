@@ -170,7 +170,7 @@ it('an engine that dies while it plays stops the clock', async () => {
 });
 
 describe('a process that is lost', () => {
-  it('is told with its reason, the run plays on, and it can be restarted from the message', async () => {
+  it('is reported with its reason, the run plays on, and it can be restarted from the message', async () => {
     page.setSpeed(1);
     page.play();
     newest().lose('S2', 'its worker gave no answer for 4 seconds');

@@ -52,7 +52,7 @@ it('is the same run with the same branches, at the same moment', async () => {
   expect(shown(other).frame.branches).toHaveLength(2);
 });
 
-it('has what it told, and where it stands in that', async () => {
+it('includes its story and the position in it', async () => {
   await page.openScenario(await page.first.exportScenario(), 'told.json');
   const other = createPlaygroundPage(new FakeBrowser());
   await other.openSavedRun(stored(page));

@@ -82,7 +82,7 @@ it('takes nothing back of what a scenario does', async () => {
   expect(said()).toMatchObject({ kind: 'backIn' });
 });
 
-it('takes acts of one moment back one by one, and a cut with the healing before it', async () => {
+it('undoes actions of one moment one by one, and a cut with the healing before it', async () => {
   const link = { from: 'S1', to: 'S2' };
   await give({ type: 'cut', links: [link] });
   await give({ type: 'crash', node: 'S1' });

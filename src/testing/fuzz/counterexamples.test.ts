@@ -85,7 +85,7 @@ describe('a bug of the zoo', () => {
     ).toBeNull();
   });
 
-  it('isn’t found without the trouble that it needs, and a given cluster stays as it is', () => {
+  it('isn’t found without the faults it needs, and a given cluster stays as it is', () => {
     const bugs = ['returns-with-empty-disk'];
     const runs = chooseByTestTier(8, 40);
     expect(runToCompletion(runFuzzer({ bugs, faults: ['partitions', 'messages'] }, 1, { runs }))).toMatchObject({
@@ -99,7 +99,7 @@ describe('a bug of the zoo', () => {
 });
 
 describe('somebody’s code', () => {
-  it('has the changed line blamed, which follows the text until the find is mended', () => {
+  it('blames the changed line, and tracks it through edits until the bug is fixed', () => {
     const { code } = withText('isFree && isUpToDate', 'isFree');
     const find = found({ code });
     const line = lineWith(WHOLE_RAFT, 'isFree && isUpToDate');

@@ -60,7 +60,7 @@ it('hunt has no verdict when a run failed and its scenario does not', async () =
   expect(await huntedIn({ cluster: { nodes: ['S1', 'S2'], bugs: ['half-is-enough'] } }, '--runs', '3')).toEqual(NO_VERDICT);
 });
 
-it('a find isn’t fixed by code with which its steps don’t end, or can’t be checked', () => {
+it('a counterexample isn’t fixed if its steps don’t end or can’t be checked', () => {
   allowUserCode(createUserCodeProgram);
   const steps = [{ campaign: 'S1' }, { settle: true } as const];
   const scenario = { version: 1, network: { mode: 'manual' }, cluster: { nodes: ['S1', 'S2'] }, steps } as const;
@@ -73,7 +73,7 @@ it('a find isn’t fixed by code with which its steps don’t end, or can’t be
   expect(again(WHOLE_RAFT)).toBe('unknown');
 });
 
-it('a kept test doesn’t pass when linearizability is undecided', () => {
+it('a regression test doesn’t pass when linearizability is undecided', () => {
   allowUserCode(createUserCodeProgram);
   const scenario = { version: 1, cluster: { nodes: ['S1', 'S2'] }, steps: [{ campaign: 'S1' }, { run: 100 }] } as const;
   const kept = [{ name: 'Kept', find: { scenario, wait: null, property: 'Linearizability' } }];

@@ -156,7 +156,7 @@ describe('a verdict', () => {
     expect(judgement()).toEqual(judgement());
   });
 
-  test('tells a slip of the pen once', () => {
+  test('reports a coding error once', () => {
     const judgement = judged(applySourceReplacements(WHOLE_RAFT, ['node.votes.add(from)', 'node.votes.push(from)']));
     expect(failed(judgement)).toMatchObject([{ finding: { mismatch: { kind: 'stopped' }, line: 82 } }]);
   });
@@ -176,7 +176,7 @@ test('the first stages pass while the later functions are unwritten', () => {
   expect(judgement.verdicts.filter(({ status }) => status !== 'passed')).toEqual([]);
 });
 
-test('a kept run fails until its mistake is mended', () => {
+test('a regression test fails until its bug is fixed', () => {
   const text = mistake('votes for all who ask');
   const { counterexample } = runToCompletion(runFuzzer({ code: { text } }, 1, { polish: 0 }));
   const kept = [{ name: 'two votes', find: counterexample?.kept ?? expect.unreachable() }];

@@ -161,7 +161,7 @@ describe('among our nodes, code with other messages', () => {
       ] as const,
       1,
     ),
-  )('skips what can’t be judged, and says why: %s, %s', (style, stage, id, difference) => {
+  )('skips what can’t be graded, and says why: %s, %s', (style, stage, id, difference) => {
     const judgement = amongOurs(raftsByCodingStyle[style], stage);
     expect(verdictOn(judgement, id)).toMatchObject({ status: 'skipped', finding: { mismatch: { kind: 'otherFormat', ...difference } } });
     expect(countTestStatuses(judgement.verdicts)).toMatchObject({ failed: 0, waiting: 0 });
@@ -262,7 +262,7 @@ describe('what is legal excuses no mistake', () => {
   });
 });
 
-describe('a failure claims the harm that its run shows', () => {
+describe('a failure has the kind that its run shows', () => {
   test.each(
     sampleForTestTier(
       [
@@ -279,7 +279,7 @@ describe('a failure claims the harm that its run shows', () => {
     expect(verdictOn(judged(wrong(does), stage), id).finding?.harm).toBe(harm);
   });
 
-  test('a remark doesn’t repeat the harm that breaking the whole rule can do', () => {
+  test('a remark doesn’t repeat the consequences of breaking the whole rule', () => {
     const remark = verdictOn(judged(legal('frees the vote for itself when it has lost'), 'forgotten'), 'followingKeepsVote');
     const failure = verdictOn(judged(wrong('frees its vote when it follows'), 'forgotten'), 'followingKeepsVote');
     const [, harmOfBreaking] = specTestWords.followingKeepsVote;

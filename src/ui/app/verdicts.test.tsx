@@ -137,7 +137,7 @@ describe('the invariants', () => {
   });
 });
 
-describe('a hunt without a find', () => {
+describe('fuzzing with no counterexample', () => {
   const clean: FuzzProgress = { phase: 'done', runs: 10, incomplete: 0, unreproduced: 0, events: 1000, arms: [], counterexample: null };
   const weak = [{ incomplete: 5 }, { unreproduced: 1 }];
   const NOTHING_WRONG = new RegExp(`${CHECK_MARK}|nothing (wrong|(had )?broken)`, 'i');
@@ -180,7 +180,7 @@ describe('a hunt without a find', () => {
   it.each([
     [null, true],
     ['unknown', false],
-  ])('in the background, when the steps of a find come to %s, calls it fixed: %s', async (findAgain, isFixed) => {
+  ])('in the background, when a counterexample’s rerun is %s, calls it fixed: %s', async (findAgain, isFixed) => {
     const { counterexample } = runToCompletion(runFuzzer({ bugs: ['half-is-enough'] }, 1, { polish: 0 }));
     await inBackground(`${findAgain}`, 'wrong', { hunt: { ...clean, counterexample } });
     await inBackground(`${findAgain}`, 'changed', { hunt: clean, findAgain });

@@ -29,6 +29,6 @@ it('a newcomer gets the calm page on every visit, until they show everything', a
 it.each([
   ['theme', 'dark'],
   ['room', '{"textSize":125}'],
-])('a browser that has kept its %s from an earlier version opens with everything', async (name, text) => {
+])('a browser that has saved its %s from an earlier version opens with everything', async (name, text) => {
   expect((await visit({ [`raft-playground.${name}`]: text })).everything).toBe(true);
 });

@@ -58,7 +58,7 @@ describe('where a story was left', () => {
   });
 });
 
-describe('what was kept', () => {
+describe('saved progress', () => {
   it('is read as far as it makes sense', () => {
     const good = at(4);
     expect(filterValidMapEntries({ 'scenario/a': good, b: { ...good, from: 3 }, c: { ...good, of: null }, d: 7 }, isBookmark)).toEqual({

@@ -102,7 +102,7 @@ describe('why a message', () => {
     expect(answer?.remark).toBeNull();
   });
 
-  it('is judged by the numbers of then, not by those of now', async () => {
+  it('is explained with the values at that time, not the current ones', async () => {
     const stage = await playExampleCluster();
     await stage.command({ type: 'heartbeat', node: 'S5' });
     await stage.command({ type: 'campaign', node: 'S1' });

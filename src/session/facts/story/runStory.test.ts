@@ -88,7 +88,7 @@ describe('a run that tells a story', () => {
     }
   });
 
-  it('is exported with the run, as far as it was told', async () => {
+  it('is exported with the run, as far as it was played', async () => {
     const chapters = () => state().story?.chapters ?? [];
     for (const text of [timed, libraryScenarios.find(({ id }) => id === 'figure-8-overwritten')?.text ?? '']) {
       await open(text);
@@ -122,7 +122,7 @@ describe('a run that tells a story', () => {
     expect([at(), place()]).toEqual([end, 'c']);
   });
 
-  it('is no longer told by the same run with something changed', async () => {
+  it('no longer applies when the run is repeated with a change', async () => {
     await open(knownBugScenarios[0]?.text ?? '');
     await page.rerun({ bugs: [] }, null);
     expect(place()).toBe('changed');

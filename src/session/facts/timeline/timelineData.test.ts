@@ -278,7 +278,7 @@ describe('marks', () => {
     expect(timeline.commits).toEqual([{ lane: 0, at: 2, term: 3, from: 15, to: 18, event: 3 }]);
   });
 
-  it('leave out what a client asks that acts by itself', () => {
+  it('leave out the requests of an automatic client', () => {
     const asks = { type: 'propose', to: 'S1', command: { set: ['x', '1'] } } as const;
     const timeline = buildTestTimeline(
       makeEvents([{ kind: 'client', node: null }, commandEvent(asks, 5, { cause: 1 }), commandEvent(asks, 6)]),

@@ -101,7 +101,7 @@ describe.each([1, 2, 3])('run %i', (seed) => {
   const { events, changes, seen } = wildRun(seed);
   const run = setup(seed);
 
-  it('is told event by event as the nodes have it', () => {
+  it('matches the nodes’ state event by event', () => {
     expect(new Set(seen.flat().map(({ status }) => status)).size).toBe(3);
     expect(seen.flat().some(({ old }) => old)).toBe(true);
     const builder = new TimelineBuilder();
@@ -117,7 +117,7 @@ describe.each([1, 2, 3])('run %i', (seed) => {
     }
   });
 
-  it('is told from the middle as it is from the start', () => {
+  it('is the same built from the middle or the start', () => {
     let told = 0;
     for (const share of [0.2, 0.5, 0.8, 0.95]) {
       const first = Math.floor(share * events.length);

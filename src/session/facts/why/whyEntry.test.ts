@@ -29,7 +29,7 @@ describe('the copies a leader counts', () => {
 });
 
 describe('where an entry stands', () => {
-  it('is told per node: disk, memory, another entry, none, snapshot', () => {
+  it('is reported per node: disk, memory, another entry, none, snapshot', () => {
     const holds = (id: string, index: number, frame = exampleFrame()) =>
       locateEntryOnNodes(frame, at(frame, id), index).map((place) => place.holds);
     expect(holds('S5', 19)).toEqual(['none', 'memory', 'none', 'none', 'disk']);

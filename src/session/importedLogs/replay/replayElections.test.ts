@@ -125,7 +125,7 @@ it('an election that Raft doesn’t allow isn’t followed, nor what comes after
   expect([both.elections.map(({ term }) => term), both.twoLeaders]).toEqual([[1], { term: 2, at: 2 }]);
 });
 
-it('of many elections those around the selected line are told', () => {
+it('of many elections those around the selected line are replayed', () => {
   const trace = raftLines(...Array.from({ length: 50 }, (_, i) => leader(1000 * i, i % 2 === 0 ? 'A' : 'B', i + 1, [])));
   const terms = (moment: number): unknown[] => {
     const { elections, before, after } = told(trace, moment);
@@ -138,7 +138,7 @@ it('of many elections those around the selected line are told', () => {
   ]);
 });
 
-it('names that can’t be names here, and terms out of nowhere, harm nobody', () => {
+it('tolerates invalid node names and terms that appear out of nowhere', () => {
   const long = 'member-of-the-cluster-in-the-second-room-';
   const named = (names: readonly string[]): readonly string[] =>
     told(raftLines(...names.map((name, i) => leader(1000 * i, name, i + 1, [])))).nodes;

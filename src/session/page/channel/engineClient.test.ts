@@ -51,7 +51,7 @@ it('goes on after a question that failed', async () => {
 
 const endless = JSON.stringify({ version: 1, cluster: { nodes: ['S1', 'S2', 'S3'] }, steps: [{ run: 1e9 }] });
 
-it('what takes long is on show until it is called off, which changes nothing but a sentence', async () => {
+it('a slow request is shown until it is cancelled, which changes nothing but a notice', async () => {
   const bench = new FakeBrowser();
   // Each look at the engine's clock takes longer than a piece of its work.
   bench.line.tickMs = 60;

@@ -199,7 +199,7 @@ it('writes once things have come to rest, and now and then while time plays', as
   expect(browser.writes).toBe(before + 2);
 });
 
-it('another run has another row, the same run the same, and what was left is kept as it was left', async () => {
+it('another run has another row, the same run the same, and a run is saved as it was left', async () => {
   const { page, keeping } = browser.tab();
   await page.newRun(threeNodeSetup);
   await pass(1000);
@@ -229,7 +229,7 @@ it('of two tabs with one run the later one goes on with a copy', async () => {
   expect(names()).toEqual(['1', '2']);
 });
 
-it('the run of a first visit isn’t kept until something happens', async () => {
+it('the run of a first visit isn’t saved until something happens', async () => {
   const { page } = browser.tab();
   await page.newRun(firstVisitSetup);
   await pass(1000);
@@ -291,7 +291,7 @@ async function filled(others: number) {
   return tab;
 }
 
-it('on a full disk everything stays that was kept before', async () => {
+it('on a full disk everything saved earlier remains', async () => {
   const { page, keeping } = await filled(3);
   const before = [...browser.rows.keys()];
   browser.refuses = new DOMException('full', 'QuotaExceededError');
@@ -367,7 +367,7 @@ it('what another version has written is listed apart, and can be saved, deleted 
   expect(browser.rows.get('z')).toEqual(later);
 });
 
-it('says from where on a run plays differently than when it was kept', async () => {
+it('says from where on a run plays differently than when it was saved', async () => {
   const { page, close } = browser.tab();
   await page.newRun(threeNodeSetup);
   for (let steps = 0; steps < 100; steps += 1) {

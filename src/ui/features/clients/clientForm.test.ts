@@ -48,7 +48,7 @@ describe('the form of a client', () => {
     expect(errors.map((error) => error.text).join()).toContain(text);
   });
 
-  it('warns of a time-out that always comes, and of a name that acts already', () => {
+  it('warns of a time-out that always comes, and of a name already in use', () => {
     expect(validateClientForm({ ...form, timeout: '20' }, none, englishWords).warnings).toMatchObject([{ field: 'timeout' }]);
     expect(validateClientForm({ ...form, name: 'c1' }, { clients: [client('c1')] }, englishWords).warnings).toMatchObject([
       { field: 'name' },

@@ -84,7 +84,7 @@ test('a range whose lowest is above its highest is refused in words', () => {
   expect(validateRunForm({ ...good, latency: { low: '50', high: '20' } }, englishWords).setup).toBeNull();
 });
 
-test('all errors are told at once', () => {
+test('all errors are reported at once', () => {
   expect(errors({ size: 'x', seed: 'y', heartbeat: 'z' })).toHaveLength(3);
 });
 

@@ -13,7 +13,7 @@ it('keeps which steps were done, the last one looked at, and the fewest actions'
   expect(lessonProgressOf('figure-7')).toBeNull();
 });
 
-it('reads what it can of what somebody has kept', () => {
+it('reads only the valid entries of saved progress', () => {
   const good = { done: [0, 1], step: 2, finished: false, at: 7 };
   const bad = { a: { ...good, done: 'all' }, b: { ...good, step: -1 }, c: null, d: { ...good, actions: 1.5 }, e: { ...good, at: 'now' } };
   expect(filterValidMapEntries({ good, ...bad }, isLessonProgress)).toEqual({ good });

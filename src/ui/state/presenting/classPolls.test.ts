@@ -24,7 +24,7 @@ it('begins anew for another class', () => {
   expect(currentPoll(pollsFor('figure-8 1'), later)).toBeNull();
 });
 
-it('reads what it can of what somebody has kept', () => {
+it('reads only the valid entries of saved polls', () => {
   const good = [{ at: 7, hands: [1, 2] }];
   expect(filterValidMapEntries({ good, a: 'x', b: [{ at: 7 }], c: [{ at: 7, hands: [-1] }], d: [null] }, isPollList)).toEqual({ good });
 });
