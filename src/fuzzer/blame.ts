@@ -31,8 +31,8 @@ const MAX_CHANGE_LINES = 4;
 const MAX_SOURCE_LINES = 1500;
 
 /**
- * Blames the one change in `code`, relative to a correct source, whose reversal makes the saved counterexample pass. Null if
- * there is no such change.
+ * Finds the line to blame for a fuzzer counterexample. It compares the user's `code` with a correct source, and looks for the one
+ * change whose reversal makes the saved counterexample pass. Null if there is no such change.
  */
 export function blameLineByReverting(
   saved: SavedCounterexample,
@@ -106,8 +106,9 @@ function findWriter({ marks }: CodeTrace, aspect: ComparedStepOutput): ExecutedL
 }
 
 /**
- * Returns the line of user code to show for a key moment other than the mistake itself: the line that raised an error, else the
- * line that wrote the state that `divergence` concerns, else the line that made the step's decision. Null if there is none.
+ * Returns the line of user code to show for one of the events highlighted in a fuzzer counterexample, other than the mistake
+ * itself. This is the line that raised an error, else the line that wrote the state that `divergence` concerns, else the line
+ * that made the step's decision. Null if there is none.
  */
 export function lineOfKeyMoment(trace: CodeTrace, divergence: DivergenceFromPaper | null): number | null {
   const { marks, decided, slip } = trace;
@@ -134,9 +135,9 @@ const checkPatterns: Readonly<Record<PaperConditionKind, RegExp>> = {
 };
 
 /**
- * Returns the line of user code to blame for a step that diverged from the paper. In order of preference, this is the line at
- * which the code returned, the condition that corresponds to `referenceCheck` (or, if that is null, the line that wrote the wrong
- * value), and the first line of the handler that lacks such a line.
+ * Returns the line of user code to blame for a step that diverged from the Raft paper. In order of preference, this is the line
+ * at which the code returned, the condition that corresponds to `referenceCheck` (or, if that is null, the line that wrote the
+ * wrong value), and the first line of the handler that lacks such a line.
  */
 export function lineOfDivergence(
   trace: CodeTrace,
@@ -157,8 +158,8 @@ export function lineOfDivergence(
 }
 
 /**
- * Returns the line (from 1) that declares the field for `aspect` in `volatileState`, for blaming a field that should have
- * survived a crash. Null if it isn't declared there.
+ * Returns the line (from 1) at which the user's Raft code declares the field for `aspect` in its `volatileState`. Used to point
+ * at a field that should have survived a crash. Null if it isn't declared there.
  */
 export function lineOfVolatileField(source: string, aspect: ComparedStepOutput): number | null {
   const lines = source.split('\n');

@@ -1,6 +1,6 @@
 /**
  * Checks liveness under load: every connected member must catch up while writes continue (paper §5.3 and §7, dissertation
- * §4.2.1). Also generates the runs of the fuzzer's `load` arm, which end with this check.
+ * §4.2.1). Also generates the runs for the fuzzer's `load` strategy, which end with this check.
  *
  * The other liveness checks stop the clients first, so they miss a follower that only catches up once the writes end. This check
  * writes at a fixed rate, regardless of the replies. No protocol can keep up with every rate, so the rate is derived from the
@@ -145,8 +145,8 @@ function write(run: CheckedRun, to: NodeId): void {
 const STREAM = 0x6c6f_6164;
 
 /**
- * Generates and executes the run for `seed` in the `load` arm: a node falls behind a compacted log and must catch up while writes
- * continue. `start` creates the run from the generated setup.
+ * Generates and executes the run for `seed` with the fuzzer's `load` strategy: a node falls behind a compacted log and must catch
+ * up while writes continue. `start` creates the run from the generated starting configuration.
  */
 export function runWriteLoadStrategy(
   seed: number,

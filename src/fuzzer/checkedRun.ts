@@ -1,6 +1,6 @@
 /**
- * Extends the simulation harness for fuzzing: it records the first failure, limits the number of events, filters the injected faults
- * and notes where nodes diverge from the paper.
+ * Extends the simulation harness for fuzzing: it records the first failure, limits the number of events, filters the injected
+ * faults, and records where nodes behave differently from the Raft paper.
  */
 import { SimulationHarness } from '../hosts/inline/harness.ts';
 import { BuiltInRaftProgram, type NodeProgram, createNodeProgram } from '../hosts/nodeProgram.ts';
@@ -40,7 +40,7 @@ export const DEFAULT_MAX_RUN_EVENTS = 200_000;
  */
 export const MAX_REPLAY_EVENTS = 60_000;
 
-/** Controls which faults may be injected into a checked run, and which failures end it. */
+/** Controls which faults may be injected into a fuzz run (`CheckedRun`), and which failures end it. */
 export interface CheckedRunOptions {
   readonly maxEvents?: number;
   /** Returns the command to apply in place of an injected fault, or null to skip it. */

@@ -1,6 +1,7 @@
 /**
- * Turns a shrunk scenario into the counterexample that the user sees. Replays the scenario, picks up to three key moments that
- * explain the failure, and for user code finds the line to blame and a known bug that behaves the same way.
+ * Turns a failing scenario that the fuzzer has minimised into the counterexample that the user sees. Replays the scenario, picks
+ * up to three key moments that explain the failure, and for user code finds the line to blame and a known bug that behaves the
+ * same way.
  */
 import { assertDefined } from '../base/assert.ts';
 import type { Resumable } from '../base/resumable.ts';
@@ -45,8 +46,9 @@ interface RecordedEvent {
 }
 
 /**
- * Replays `steps` from `setup` and builds the counterexample with its key moments. The steps must reproduce the failure
- * `expected`. With a `blameContext`, also names the responsible lines of user code. Yields between expensive parts.
+ * Replays `steps` from the starting configuration `setup`, and builds the counterexample with the few events that explain it. The
+ * steps must reproduce the failure `expected`. With a `blameContext`, also names the responsible lines of user code. Yields
+ * between expensive parts.
  */
 export function* explainCounterexample(
   target: FuzzTarget,

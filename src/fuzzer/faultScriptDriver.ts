@@ -16,8 +16,8 @@ import type { CheckedRun } from './checkedRun.ts';
 const MAX_WAIT_TIMEOUTS = 12;
 
 /**
- * Drives a run on behalf of a fault script. Commands that the target forbids, or that aren't applicable at the moment, are
- * silently skipped.
+ * Drives a run on behalf of one of the fuzzer's scripted fault sequences. Commands that are forbidden for the implementation
+ * being fuzzed, or that aren't applicable at the moment, are silently skipped.
  */
 export class FaultScriptDriver {
   readonly run: CheckedRun;

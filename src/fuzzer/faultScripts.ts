@@ -331,8 +331,8 @@ function powerCut(driver: FaultScriptDriver, leader: NodeId): void {
 }
 
 /**
- * A fault script that forces other nodes to start elections while `leader` may still serve reads from its lease. One of them may
- * not have heard from the leader for a whole lease (dissertation §6.4.1).
+ * A scripted sequence of faults for the fuzzer, which forces other nodes to start elections while `leader` may still serve reads
+ * from its lease. One of them may not have heard from the leader for a whole lease (dissertation §6.4.1).
  */
 export function forceElectionDuringLease(driver: FaultScriptDriver, leader: NodeId): void {
   driver.inject({ type: 'network', link: null, settings: { latencyMs: [0, driver.minTimeout / 50], loss: 0 } });

@@ -27,14 +27,14 @@ import { type DetectedFailure, type CheckedRunOptions, type LivenessCheckStart, 
  * - `broad`: long runs with all kinds of faults, on up to seven nodes.
  * - `swarm`: short runs on few nodes, each leaving out whole kinds of commands.
  * - `liveness`: shorter swarm runs, after which a majority must elect a leader.
- * - `stories`: fault scripts, which are the sequences that known bugs needed.
+ * - `stories`: scripted sequences of faults that were needed to trigger known bugs.
  * - `hands`: like `swarm`, but also triggers elections, completes disk writes and drains inboxes manually, regardless of the
  *   clocks.
  * - `slow`: like `swarm`, on nodes with slow disks, pauses and busy machines.
- * - `reported`: one fault script for a reported bug, in a cluster built for it.
+ * - `reported`: one scripted sequence of faults for a reported bug, in a cluster built for it.
  * - `load`: a node falls behind a compacted log and must catch up while writes continue.
- * - `hashicorp`: the seed's own arm, with the option `hashicorpTimers`. No seed selects this arm by itself, so it doesn't change
- *   any seed's run.
+ * - `hashicorp`: the strategy that the seed would select anyway, with the option `hashicorpTimers`. No seed selects `hashicorp`
+ *   by itself, so it doesn't change any seed's run.
  */
 export const FUZZ_STRATEGIES = ['broad', 'swarm', 'liveness', 'stories', 'hands', 'slow', 'reported', 'load', 'hashicorp'] as const;
 export type FuzzStrategy = (typeof FUZZ_STRATEGIES)[number];
@@ -144,7 +144,7 @@ function runReportedBugArm(seed: number, options: FuzzRunOptions): CheckedRun {
   return driver.run;
 }
 
-/** Generates and executes the run for `seed` in the given arm, including its final liveness check if it has one. */
+/** Generates and executes the fuzz run for `seed` with the strategy `arm`, including the run's final liveness check if it has one. */
 export function runFuzzStrategy(seed: number, arm: FuzzStrategy, options: FuzzRunOptions): CheckedRun {
   if (arm === 'hashicorp') {
     const { bugs = [], adaptSetup } = options;
@@ -181,8 +181,8 @@ export function runFuzzStrategy(seed: number, arm: FuzzStrategy, options: FuzzRu
 }
 
 /**
- * Executes the fault phase of the run for `seed` in the `hands` arm, which triggers timers, disk writes and inboxes manually. The
- * faults are left unrepaired.
+ * Executes the fault-injection phase of the fuzz run for `seed` under the `hands` strategy, which uses explicit commands to fire
+ * timers, complete disk writes and process queued inputs. The faults are left unrepaired.
  */
 export function runManualTimingFaults(seed: number, options: FuzzRunOptions): CheckedRun {
   const prng = createPrng(seed, STREAM.hands);
@@ -198,8 +198,8 @@ export function runManualTimingFaults(seed: number, options: FuzzRunOptions): Ch
 }
 
 /**
- * Executes the fault phase of the run for `seed` in the `slow` arm, in which nodes get slow disks, pauses and busy machines. The
- * faults are left unrepaired.
+ * Executes the fault phase of the fuzz run for `seed` under the fuzzer's `slow` strategy, in which nodes get slow disks, pauses
+ * and busy machines. The faults are left unrepaired.
  */
 export function runSlowNodeFaults(seed: number, options: FuzzRunOptions): CheckedRun {
   const prng = createPrng(seed, STREAM.slow);
@@ -258,8 +258,8 @@ function startRun(generated: RunSetup, options: FuzzRunOptions): CheckedRun {
 }
 
 /**
- * Executes the fault phase of the run for `seed` in the `broad` arm, which mixes all kinds of faults and requests. The faults are
- * left unrepaired.
+ * Executes the fault phase of the fuzz run for `seed` with the `broad` strategy, which mixes all kinds of faults and requests.
+ * The faults are left unrepaired.
  */
 export function runMixedFaults(seed: number, options: FuzzRunOptions = {}): CheckedRun {
   const { events = 1500 } = options;

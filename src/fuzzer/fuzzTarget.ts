@@ -1,5 +1,6 @@
 /**
- * Configures the fuzzer for one target: which clusters to generate, which faults to inject, and which failures to report.
+ * Configures the fuzzer for the Raft implementation under test: which clusters to generate, which faults to inject, and which
+ * failures to report.
  */
 import { rulesWithBugs } from '../bugs/registry.ts';
 import { paperRules, type Rules } from '../raft/rules.ts';
@@ -62,8 +63,8 @@ const faultOfCommand: Readonly<Record<CommandType, FaultCategory | null>> = {
 };
 
 /**
- * Builds the fuzzer's configuration from a description of the target. A user's complete Raft gets no membership changes, and gets
- * snapshots only if it implements them.
+ * Builds the fuzzer's configuration from a description of the Raft implementation to test. A user's complete Raft gets no
+ * membership changes, and gets snapshots only if it implements them.
  * @throws RangeError for an unknown bug name
  */
 export function createFuzzTarget(spec: FuzzTargetSpec): FuzzTarget {
@@ -141,7 +142,10 @@ function supportsSnapshots({ text }: ClusterUserCode): boolean {
   return /\bonSnapshot\b/.test(text) && /\bonInstallSnapshot\b/.test(text);
 }
 
-/** Creates a run with the same setup in which every node is the built-in Raft with the paper's rules, without user code or bugs. */
+/**
+ * Creates a run from the starting configuration `setup` in which every node is the built-in Raft with the paper's rules, without
+ * user code or bugs.
+ */
 export function createCorrectRaftRun(setup: RunSetup): CheckedRun {
   const { code: _code, ...cluster } = setup.cluster;
   return new CheckedRun({ ...setup, cluster: { ...cluster, bugs: [] } }, paperRules, [], { skipNeedlessRepairs: true });

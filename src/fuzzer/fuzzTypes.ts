@@ -47,12 +47,12 @@ export interface FuzzBudget {
 }
 
 /**
- * The strategies (arms) among which the fuzzer divides its budget. `again` branches off from a promising moment of an earlier
- * run; `FUZZ_STRATEGIES` describes the others.
+ * The strategies among which the fuzzer divides its budget. `again` continues an earlier run differently from a promising point;
+ * `FUZZ_STRATEGIES` describes the others.
  */
 export type BudgetedFuzzStrategy = 'stories' | 'again' | 'swarm' | 'liveness' | 'hands' | 'broad' | 'slow' | 'reported';
 
-/** Counts the runs of a fuzz test, to judge how much it means that no counterexample was found. */
+/** Counts of the runs in a fuzz test. They show how much confidence to place in a result without a counterexample. */
 export interface FuzzRunCounts {
   readonly runs: number;
   /** The number of runs that were abandoned as too long, or whose linearizability couldn't be decided. */
@@ -189,8 +189,8 @@ export type ComparedStepOutput =
   | 'timer';
 
 /**
- * The first aspect in which a node's step differs from what the paper prescribes. `is` holds the node's value and `paper` the
- * expected one.
+ * The first aspect in which a node's step differs from what the Raft paper prescribes. `is` holds the node's value and `paper`
+ * the expected one.
  */
 export interface DivergenceFromPaper {
   readonly aspect: ComparedStepOutput;

@@ -32,8 +32,9 @@ interface ArmRecord {
 }
 
 /**
- * A multi-armed bandit that divides the fuzzer's events among its strategies (arms). An arm that earns rewards gets up to three
- * times its base share. No arm gets less than half of its share, because rewards only hint at where the bug is.
+ * A multi-armed bandit that divides the fuzzer's budget of simulated events among its strategies (arms). An arm that earns
+ * rewards gets up to three times its base share. No arm gets less than half of its share, because rewards only hint at where the
+ * bug is.
  */
 export class FuzzStrategyBandit {
   readonly #arms: ArmRecord[] = (Object.keys(BASE_SHARES) as BudgetedFuzzStrategy[]).map((arm) => ({
@@ -80,7 +81,10 @@ const MAX_TRIES = 6;
 /** Later events aren't added to the corpus, because every branch has to replay the run up to its event. */
 const MAX_BRANCH_EVENT = 2500;
 
-/** A bounded pool of promising moments from earlier runs. When it is full, a new entry replaces a random one. */
+/**
+ * A bounded pool of promising points in earlier fuzz runs, from which new runs can branch off. When it is full, a new entry
+ * replaces a random one.
+ */
 export class Corpus {
   readonly #entries: CorpusEntry[] = [];
 

@@ -30,8 +30,9 @@ const MAX_REFERENCE_EVENTS = 50_000;
 /**
  * Isolates a random majority that is able to elect a leader, and reports a failure if it doesn't elect one in time.
  *
- * The majority normally gets fast messages, fast disks and accurate clocks. With a replaced rule, half of the checks keep the
- * run's slow conditions instead, and a failure counts only if the paper's rules elect a leader quickly from the same state.
+ * The majority normally gets fast messages, fast disks and accurate clocks. If one Raft rule has been replaced, half of the
+ * checks keep the run's slow conditions instead, and a failure counts only if the paper's rules elect a leader quickly from the
+ * same state.
  */
 export function requireLeaderInRandomMajority(run: CheckedRun, prng: Prng): void {
   const { simulation } = run;

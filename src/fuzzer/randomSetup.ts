@@ -1,6 +1,6 @@
 /**
- * Generates the random setup of a fuzz run: cluster size, Raft options, network and disk. The choices include both ordinary and
- * extreme values.
+ * Generates the random starting configuration of a fuzz run: cluster size, Raft options, network and disk. The choices include
+ * both ordinary and extreme values.
  */
 import type { Prng } from '../base/prng.ts';
 import type { NodeId } from '../raft/types.ts';
@@ -45,15 +45,15 @@ function randomCluster(prng: Prng, sizes: readonly number[]): ClusterSetup {
 }
 
 /**
- * Returns whether a fuzz run with this setup makes lease reads. Its faults must then keep all clocks within the drift bound, on
- * which leases rely (dissertation §6.4.1).
+ * Returns whether a fuzz run with this starting configuration makes lease reads. Its faults must then keep all clocks within the
+ * drift bound, on which leases rely (dissertation §6.4.1).
  */
 export function usesLeaseReads({ cluster }: RunSetup): boolean {
   return cluster.options.checkQuorum && cluster.options.clockDriftBound > 0;
 }
 
 /**
- * Returns a random cluster, network and disk for the run with `seed`. `prng` should be freshly seeded, so that the setup depends
+ * Returns a random cluster, network and disk for the run with `seed`. `prng` should be freshly seeded, so that the result depends
  * only on the seed.
  */
 export function randomRunSetup(prng: Prng, seed: number, sizes: readonly number[] = ANY_SIZE): RunSetup {

@@ -1,4 +1,7 @@
-/** Converts a shrunk run into a readable scenario, and replays such a saved counterexample with the same or with different user code. */
+/**
+ * Converts a failing run that the fuzzer has minimised into a readable scenario, and replays such a saved counterexample with the
+ * same or with different user code.
+ */
 import type { Resumable } from '../base/resumable.ts';
 import { decodeScenario } from '../scenarios/decode/decode.ts';
 import { runToScenarioDocument } from '../scenarios/export/export.ts';
@@ -84,8 +87,8 @@ export function playCounterexampleSteps({ scenario, wait }: Omit<SavedCounterexa
 }
 
 /**
- * Converts a shrunk candidate into the steps of a saved counterexample, as few as still reproduce the failure `expected`. Null if
- * the failure doesn't occur when the candidate is played as a scenario.
+ * Converts a shrunk failing fuzz run (the candidate) into the steps of a saved counterexample, as few as still reproduce the
+ * failure `expected`. Null if the failure doesn't occur when the candidate is played as a scenario.
  */
 export function* toCounterexampleSteps(
   target: FuzzTarget,

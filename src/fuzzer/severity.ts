@@ -1,4 +1,4 @@
-/** Ranks failures by severity, and recognises the violations that don't count as failures in user code. */
+/** Ranks the fuzzer's failures by severity, and recognises the violations that don't count as failures in user code. */
 import type { Violation } from '../trace/verdict.ts';
 import type { FailureKind } from './fuzzTypes.ts';
 

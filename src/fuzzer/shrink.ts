@@ -50,14 +50,14 @@ const LIVENESS_BUDGET_FACTOR = 3;
 /** Shrinking yields to its caller after about this many events. */
 const EVENTS_PER_YIELD = 2000;
 
-/** Returns whether two failures violate the same property with the same severity. */
+/** Returns whether two failures found by the fuzzer violate the same property with the same severity. */
 export function isSameFailure(failure: FailureKind, expected: FailureKind): boolean {
   return violatedPropertyName(failure) === violatedPropertyName(expected) && fuzzFailureSeverity(failure) === fuzzFailureSeverity(expected);
 }
 
 /**
- * Creates a fresh run for reproducing the failure `expected`. If that failure has the highest severity, the run ignores all other
- * failures, so that a milder one on the way doesn't end it early.
+ * Creates a fresh run in which the fuzzer tries to reproduce the failure `expected` while shrinking it. If that failure has the
+ * highest severity, the run ignores all other failures, so that a milder one on the way doesn't end it early.
  */
 export function createReproductionRun(
   target: FuzzTarget,
@@ -77,9 +77,9 @@ export function createReproductionRun(
 }
 
 /**
- * Returns the smallest candidate found within the budget that fails in the same way as `failed` and passes with the paper's
- * rules. Null if not even the original run meets these conditions. Yields regularly, with the number of events spent since the
- * previous yield.
+ * Shrinks a failing fuzz run. Returns the smallest variant found within the budget that fails in the same way as `failed` and
+ * passes with the paper's rules. Null if not even the original run meets these conditions. Yields regularly, with the number of
+ * events spent since the previous yield.
  */
 export function* shrinkFailedRun(target: FuzzTarget, failed: FailedRun): Resumable<number, ShrinkCandidate | null> {
   const { finding } = failed;

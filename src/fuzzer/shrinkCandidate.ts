@@ -45,7 +45,10 @@ export interface FailedRun {
   readonly waiting: LivenessCheckStart | null;
 }
 
-/** Converts a failed run into a candidate that keeps its timed network and applies its commands at their original times. */
+/**
+ * Converts a failed fuzzer run into a starting point for minimising it, which keeps the run's simulated message delays and
+ * applies its commands at their original times.
+ */
 export function toTimedShrinkCandidate({
   run: { commands: all, version: _version, ...setup },
   finding,
@@ -58,8 +61,8 @@ export function toTimedShrinkCandidate({
 }
 
 /**
- * Converts a failed run into two candidates with a manual network and manual disks, in which every delivery, timeout and disk
- * write is an explicit move. The first has only the events that caused the failure. The second has all events up to the failure.
+ * Converts a failed run into two starting points for the shrinker, in which every delivery, timeout and disk write is an explicit
+ * step. The first has only the events that caused the failure. The second has all events up to the failure.
  */
 export function toManualShrinkCandidates({ run, finding: { event, harm } }: FailedRun, rules: Rules): ShrinkCandidate[] {
   const { commands, version: _version, ...setup } = run;
@@ -112,8 +115,9 @@ function commandFor(happening: EventWithScheduleContext): RunCommand | null {
 }
 
 /**
- * Plays `candidate` on `run`, which must be a fresh run of its setup, until the first failure. Returns the moves that could be
- * applied, updated to what actually happened. `afterMove` is called after each of them.
+ * Replays `candidate`, a simplified version of a failing fuzz run, until the first failure. `run` must be a fresh run with the
+ * candidate's starting configuration. Returns the candidate's steps (moves) that could be applied, updated to what actually
+ * happened. `afterMove` is called after each of them.
  */
 export function playShrinkCandidate(run: CheckedRun, candidate: ShrinkCandidate, afterMove?: () => void): ShrinkCandidateMove[] {
   const applied =
@@ -122,7 +126,7 @@ export function playShrinkCandidate(run: CheckedRun, candidate: ShrinkCandidate,
   return applied;
 }
 
-/** Continues `run` until it reaches the liveness goal, and reports a failure to `run` if it doesn't. */
+/** Continues `run` until it reaches the liveness `goal`, such as electing a leader, and reports a failure to `run` if it doesn't. */
 export function checkLivenessGoal(run: CheckedRun, goal: LivenessGoal): void {
   if (goal.for === 'leader') return requireLeaderInMajority(run, goal.core);
   if (goal.for === 'catchUp') return void requireFollowersCatchUp(run, goal);

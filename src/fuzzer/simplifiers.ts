@@ -1,5 +1,5 @@
 /**
- * The simplification passes of the shrinker. Each takes a failing candidate and proposes variants that are simpler in one
+ * The passes by which the fuzzer shrinks a failing run. Each takes a failing run and proposes variants that are simpler in one
  * respect. shrink.ts replays them to see which still fail.
  */
 import { isSameJson } from '../base/sameJson.ts';
@@ -17,7 +17,7 @@ import {
 import { playShrinkCandidate, type ShrinkCandidate, type ShrinkCandidateMove } from './shrinkCandidate.ts';
 import type { CheckedRun } from './checkedRun.ts';
 
-/** Proposes simpler variants of a shrink candidate, the most aggressive first. */
+/** Proposes simpler variants of a failing fuzz run that is being shrunk, the most aggressive first. */
 export type ShrinkPass = (candidate: ShrinkCandidate) => Iterable<ShrinkCandidate>;
 
 const isManual = ({ setup }: ShrinkCandidate): boolean => setup.network.mode === 'manual';
@@ -28,8 +28,9 @@ function withCluster(candidate: ShrinkCandidate, change: Partial<RunSetup['clust
 }
 
 /**
- * Proposes keeping only the moves that change a node's state, and the moves that send the messages that those deliver. This
- * removes the heartbeats that make up most of a long run. `run` must be a fresh run of the candidate's setup.
+ * Proposes a shorter failing run that keeps only the steps that change a node's state, and the steps that send the messages that
+ * those deliver. This removes the heartbeats that make up most of a long run. `run` must be a fresh run from the starting
+ * configuration of `candidate`.
  */
 export function* shrinkByDroppingRoutine(candidate: ShrinkCandidate, run: CheckedRun): Iterable<ShrinkCandidate> {
   if (!isManual(candidate) || candidate.moves.length < 20) return;
@@ -61,8 +62,8 @@ export function* shrinkByDroppingRoutine(candidate: ShrinkCandidate, run: Checke
 }
 
 /**
- * Proposes making every disk write durable immediately, which removes the `write` moves. Then proposes the same for all but one
- * section of the run.
+ * Proposes simpler variants of a failing fuzz run: first making every disk write durable immediately, which removes the explicit
+ * `write` steps, and then the same for all but one section of the run.
  */
 export function* shrinkToInstantDisks(candidate: ShrinkCandidate): Iterable<ShrinkCandidate> {
   if (!isManual(candidate) || candidate.setup.disk.mode !== 'manual') return;
@@ -87,8 +88,8 @@ export function* shrinkToInstantDisks(candidate: ShrinkCandidate): Iterable<Shri
 }
 
 /**
- * Proposes resetting the Raft options, the membership, the network and the disk to their defaults. For a user's complete Raft,
- * the defaults are limited to what Figure 2 covers.
+ * Proposes simplifying a failing run by resetting the Raft options, the membership, the network and the disk to their defaults.
+ * For a user's complete Raft, the defaults are limited to what Figure 2 covers.
  */
 export function* shrinkToDefaultOptions(candidate: ShrinkCandidate): Iterable<ShrinkCandidate> {
   const { setup } = candidate;
@@ -125,8 +126,8 @@ function scaleTimes(candidate: ShrinkCandidate, factor: number): ShrinkCandidate
 }
 
 /**
- * Proposes simpler timing: all moves at time 0, no delay between two consecutive moves, or a delay that is a round number of
- * milliseconds.
+ * A pass for shrinking a failing fuzz run. Proposes simpler timing: all actions at time 0, no delay between two consecutive
+ * actions, or a delay that is a round number of milliseconds.
  */
 export function* shrinkMoveDelays(candidate: ShrinkCandidate): Iterable<ShrinkCandidate> {
   const times = [...new Set([0, ...candidate.moves.map(({ at }) => at), ...(isManual(candidate) ? [] : [candidate.until])])];
@@ -151,8 +152,8 @@ export function* shrinkMoveDelays(candidate: ShrinkCandidate): Iterable<ShrinkCa
 }
 
 /**
- * Proposes simplifying one move at a time: a message is delivered without a duplicate, a proposal becomes a plain write of `x`,
- * or a `timer` command becomes `campaign`.
+ * Proposes simpler versions of a failing fuzz run, each with one step changed: a message is delivered without a duplicate, a
+ * proposal becomes a plain write of `x`, or a `timer` command becomes `campaign`.
  */
 export function* shrinkEachMove(candidate: ShrinkCandidate): Iterable<ShrinkCandidate> {
   const replaced = (at: number, move: ShrinkCandidateMove): ShrinkCandidate => ({ ...candidate, moves: candidate.moves.with(at, move) });
@@ -172,8 +173,8 @@ export function* shrinkEachMove(candidate: ShrinkCandidate): Iterable<ShrinkCand
 }
 
 /**
- * Proposes removing two nodes (it takes two to be sure of a smaller majority) or one, starting with the least involved. The last
- * nodes are renamed to fill the gaps.
+ * Proposes simplifying a failing run by removing two nodes (it takes two to be sure of a smaller majority) or one, starting with
+ * the least involved. The last nodes are renamed to fill the gaps.
  */
 export function* shrinkClusterSize(candidate: ShrinkCandidate): Iterable<ShrinkCandidate> {
   const { nodes, code } = candidate.setup.cluster;
@@ -228,9 +229,9 @@ function withoutNodes(candidate: ShrinkCandidate, removed: readonly NodeId[]): S
 const MAX_PREPARED_LOG_LENGTH = 100;
 
 /**
- * Proposes replacing the first moves of a candidate with the terms, votes and logs that they leave on the disks, trying the
- * latest moment first. Uses only moments before any violation, so that no start state already contains the failure. `run` must be
- * a fresh run of the candidate's setup.
+ * A pass for shrinking a failing fuzz run (`candidate`). Proposes replacing its first actions with the terms, votes and logs that
+ * they leave on the disks, trying the longest prefix first. Uses only prefixes that end before any violation, so that no start
+ * state already contains the failure. `run` must be a fresh run from the candidate's starting configuration.
  */
 export function* shrinkPrefixIntoSetup(candidate: ShrinkCandidate, run: CheckedRun): Iterable<ShrinkCandidate> {
   const starts: (ShrinkCandidate | null)[] = [];
@@ -342,7 +343,10 @@ class UncompactedLogs {
   }
 }
 
-/** Proposes simpler versions of a prepared start state: entries removed from every log, lower terms, and plain commands. */
+/**
+ * Proposes simpler versions of the node states from which a failing run starts: entries removed from every log, lower terms, and
+ * plain commands.
+ */
 export function* shrinkInitialState(candidate: ShrinkCandidate): Iterable<ShrinkCandidate> {
   const { nodes } = candidate.setup.cluster;
   const changed = (change: (node: InitialNodeState) => InitialNodeState): ShrinkCandidate =>

@@ -12,7 +12,8 @@ import { provokeStaleLeaderRead } from './staleReads.ts';
 export const SMALL_CLUSTER_SIZES: readonly number[] = [3, 3, 3, 3, 4, 5];
 
 /**
- * Says for every command type whether a swarm run may leave it out (`optional`), always allows it, or never generates it.
+ * Says for every command type whether a swarm run (a fuzz run that uses a random subset of the command types) may leave it out
+ * (`optional`), always allows it, or never generates it.
  *
  * Add a new command type both here and to `randomCommand.ts`; a test checks that the two agree. Add it at the end, or every seed
  * would produce a different run.
@@ -56,7 +57,10 @@ export const swarmCommandPolicy: Readonly<Record<CommandType, 'optional' | 'alwa
 const OPTIONAL_COMMANDS = (Object.keys(swarmCommandPolicy) as CommandType[]).filter((kind) => swarmCommandPolicy[kind] === 'optional');
 const MAX_DRAWS = 20;
 
-/** The commands that one swarm run may use. The numbers are the probabilities of each kind of action per step. */
+/**
+ * The commands that one fuzz run may use in swarm testing, where each run gets its own random subset. The numbers are the
+ * probabilities of each kind of action per step.
+ */
 export interface SwarmCommandMix {
   /** The command types that this run leaves out. */
   readonly excludedCommands: ReadonlySet<CommandType>;
@@ -68,7 +72,10 @@ export interface SwarmCommandMix {
   readonly manualCommands: number;
 }
 
-/** Returns a random mix that leaves out each optional command type with probability ½. Repairs are never left out. */
+/**
+ * Returns a random choice of command types for one fuzzer run (swarm testing), leaving out each optional type with probability ½.
+ * Commands that repair faults are never left out.
+ */
 export function randomSwarmCommandMix(prng: Prng): SwarmCommandMix {
   return {
     excludedCommands: new Set(OPTIONAL_COMMANDS.filter(() => randomChance(prng, 0.5))),
@@ -79,7 +86,10 @@ export function randomSwarmCommandMix(prng: Prng): SwarmCommandMix {
   };
 }
 
-/** Continues `run` for about `events` more events, or until it fails, injecting random commands from `mix`. */
+/**
+ * Continues the fuzzer's `run` for about `events` more events, or until it fails, injecting random commands from `mix`, this
+ * run's selection of command types (swarm testing).
+ */
 export function runSwarmFuzzing(run: CheckedRun, prng: Prng, mix: SwarmCommandMix, events: number): void {
   const { simulation } = run;
   const { faults, requests, staleLeaderProbes, manualCommands } = mix;
