@@ -22,8 +22,8 @@ let bytesLeft = 0;
 let chargedBytes: WeakMap<object, number> | null = null;
 
 /**
- * Resets the allocation budget at the start of a step. Correct code may copy its log a few times per entry, so the budget grows
- * with the square of `logLength`.
+ * Resets the limit on how much memory user code may allocate, at the start of a node's step. Correct code may copy its log a few
+ * times per entry, so the budget grows with the square of `logLength`.
  */
 export function resetAllocationBudget(logLength: number): void {
   bytesLeft = MEMORY_LIMIT_MB * MB + 4 * ITEM_BYTES * logLength ** 2;
@@ -39,8 +39,8 @@ function estimateBytes(value: unknown): number {
 }
 
 /**
- * Deducts the size of a new value, or the growth of a known one, from the step's allocation budget. Returns false if the budget
- * is exceeded.
+ * Deducts the size of a value that user code created, or the growth of one already counted, from the memory that the code may
+ * allocate in one step. Returns false if that budget is exceeded.
  */
 export function chargeAllocationBudget(value: unknown): boolean {
   let bytes = estimateBytes(value);
@@ -55,8 +55,8 @@ export function chargeAllocationBudget(value: unknown): boolean {
 }
 
 /**
- * Deducts the size of an array that is about to be built from the items of `source` from the step's allocation budget. Returns
- * false if the budget is exceeded.
+ * Deducts the size of an array that is about to be built from the items of `source` from the memory that user code may still
+ * allocate in this step. Returns false if that budget is exceeded.
  */
 export function chargeArrayCopyAllocation(source: unknown): boolean {
   const count = source instanceof Map || source instanceof Set ? source.size : (source as { length?: unknown } | null | undefined)?.length;

@@ -1,7 +1,7 @@
 /**
- * Infers the notes that explain a step of user code, by comparing the node's state before and after it. The built-in core writes
- * such notes itself, and the page turns them into sentences. A note cites a rule of the paper only if the code followed that
- * rule; otherwise the note is `unlikePaper`.
+ * Infers the notes (recorded reasons for a node's decisions) that explain a step of user code, by comparing the node's state
+ * before and after it. The built-in Raft writes such notes itself, and the page turns them into sentences. A note cites a rule of
+ * the paper only if the code followed that rule; otherwise the note is `unlikePaper`.
  */
 import type { NodeInput } from '../raft/contract.ts';
 import { entryAt, lastIndex, lastTerm, termAt } from '../raft/log.ts';
@@ -31,7 +31,7 @@ interface StateBefore {
   readonly matchIndex: LogIndex;
 }
 
-/** Records a node's state before a step, so that `inferNotes` can tell what the step changed. */
+/** Records a node's state before a step, so that `inferNotes` can tell what the step changed and explain the node's decisions. */
 export function captureStateBeforeStep(memory: RaftNode, inbound: Message | null): StateBefore {
   const { role, currentTerm, votedFor, leaderId, commitIndex, lastApplied, log } = memory;
   const at = inbound?.type === 'AppendEntries' ? inbound.prevLogIndex : inbound?.type === 'InstallSnapshot' ? inbound.lastIncludedIndex : 0;
@@ -60,7 +60,10 @@ interface NoteContext {
   readonly notes: Note[];
 }
 
-/** Returns the notes that explain a finished step of user code, such as why a vote was granted or an entry committed. */
+/**
+ * Infers the decisions (`Note`s) that a user's Raft code made while handling one input, such as why a vote was granted or an
+ * entry committed.
+ */
 export function inferNotes(step: UserStepEffectCollector, before: StateBefore, input: NodeInput): readonly Note[] {
   const { inbound } = step;
   const { memory } = step.process;

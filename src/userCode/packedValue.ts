@@ -12,15 +12,15 @@
 import type { PackedValue } from '../raft/state.ts';
 
 /**
- * The frozen objects that the top level of a source created, indexed by object and by name. They are packed by name instead of
- * being copied.
+ * The frozen objects that the top level of user code created, indexed by object and by name. When a node's state is serialised,
+ * they are stored by name instead of being copied.
  */
 export interface TopLevelConstants {
   readonly names: ReadonlyMap<unknown, string>;
   readonly values: ReadonlyMap<string, unknown>;
 }
 
-/** An empty table of top-level constants, for packing values that don't refer to any source. */
+/** An empty table of user code's top-level constants, for serialising values that don't refer to any user source. */
 export const NO_TOP_LEVEL_CONSTANTS: TopLevelConstants = { names: new Map(), values: new Map() };
 
 /**

@@ -11,7 +11,7 @@ import { chargeArrayCopyAllocation, chargeAllocationBudget, MEMORY_LIMIT_MB, res
 import { isFrozenBuiltIn } from './frozenBuiltIns.ts';
 import { truncateText, formatAsJsLiteral } from './describeValue.ts';
 
-/** An error in user code. Its `slip` field holds the diagnostic, which hosts copy into the trace event. */
+/** An error in user code. Its `slip` field holds the details to show to the user, which are copied into the run's event. */
 export class UserCodeError extends Error {
   override readonly name = 'UserCodeError';
   readonly slip: Diagnostic;
@@ -47,8 +47,8 @@ export interface RuntimeCheckSite {
 const MAX_CALL_DEPTH = 2000;
 
 /**
- * The mutable state of the runtime checks on this thread. Instrumented code sees it as `$$`, and generated source refers to
- * `line` and `loading` by name.
+ * The mutable state of the checks that guard user code while it runs on this thread. The instrumented user code sees this object
+ * as `$$`, and generated source refers to its fields `line` and `loading` by name.
  */
 export const runtimeCheckState = {
   line: 0,
@@ -123,7 +123,7 @@ function toUserCodeError(error: unknown): UserCodeError {
   return new UserCodeError({ kind: 'threw', says: truncateText(says.replace(/\$\$\w+(\([^)]*\))?/g, '…'), 200), line });
 }
 
-/** Returns the line that last modified this field of the node while handling the current input, or null if none is known. */
+/** Returns the line of user code that last modified this field of the node while handling the current input, or null if none is known. */
 export function lastLineThatModified(field: string): number | null {
   let last: RuntimeCheckSite | null = null;
   for (const site of runtimeCheckState.sites)
@@ -148,8 +148,8 @@ function throwBudgetExhausted(at: RuntimeCheckSite): never {
 }
 
 /**
- * Maps each object that was frozen when its source was loaded to its path from the top level, such as `cache.items`, for
- * diagnostics. The path is empty if the object has no name.
+ * Maps each object that was frozen when the user's code was loaded to its path from that code's top level, such as `cache.items`,
+ * for use in error messages. The path is empty if the object has no name.
  */
 export const topLevelObjectNames = new WeakMap<object, string>();
 

@@ -370,8 +370,8 @@ export function traceNextEvent(simulation: Simulation): CodeTrace | null {
 }
 
 /**
- * Replays `run` up to `event`, and traces the user code in that event. Returns null if it runs none. The thread must have called
- * `allowUserCode`.
+ * Replays `run` up to `event`, and traces the user code in that event. Returns null if the event runs no user code. The thread
+ * must have called `allowUserCode`.
  */
 export function traceUserCodeAt(run: Run, event: EventId): CodeTrace | null {
   const { simulation, host } = startInlineRun(run, run.commands);

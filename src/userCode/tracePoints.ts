@@ -10,7 +10,10 @@ import type { Function as FunctionNode, Node } from '@babel/types';
 import { identifierNameOf, SourceInstrumenter } from './instrument.ts';
 import { stripParensAndCasts, childSyntaxNodesOf, isFunctionSyntaxNode, syntaxNodeStartLine, bindingPatternIdentifiers } from './scopes.ts';
 
-/** Describes a trace point: its line, and what the instrumenter knows about the syntax there. */
+/**
+ * Describes a place in user code at which execution is recorded for line-by-line tracing: its line, and what the instrumenter
+ * knows about the syntax there.
+ */
 export type InstrumentedTracePoint = { readonly line: number } & (
   | { readonly is: 'statement'; readonly lines: readonly number[] }
   /** `names` lists the variables that the function's parameters bind. */
@@ -74,8 +77,8 @@ function endsInReturn(node: Node): boolean {
 }
 
 /**
- * An instrumenter that inserts trace points as well as runtime checks. It appends a description of each point to the array passed
- * to its constructor.
+ * Rewrites user code to insert trace points (calls that record what each line does) as well as runtime checks. It appends a
+ * description of each point to the array passed to its constructor.
  */
 export class TracingInstrumenter extends SourceInstrumenter {
   readonly #points: InstrumentedTracePoint[];

@@ -90,8 +90,8 @@ export function createUserCodeProgram(code: ClusterUserCode, rules: Rules): Node
 }
 
 /**
- * Checks user source without running any node, and returns its load error or its warnings. The source is a complete Raft unless
- * `rule` is given. This executes the top level of the source.
+ * Checks user source without running any node, and returns its load error or its warnings. The source is a complete Raft
+ * implementation, or a single Raft rule if `rule` is given. This executes the top level of the source.
  */
 export function checkUserCode(source: string, rule?: string): UserSourceCheckResult {
   try {

@@ -11,8 +11,8 @@ import { packUserValue, isSamePackedValue, unpackUserValue, type TopLevelConstan
 import { isWholeNumber, isRecord, isString } from '../base/typeGuards.ts';
 
 /**
- * A standard log entry that was created by user code. `written` holds the packed original; it is absent if the original had only
- * a term, a command and perhaps an index.
+ * A log entry that user code created, converted to the simulator's standard form. `written` holds the user's original object in
+ * serialised form; it is absent if the original had only a term, a command and perhaps an index.
  */
 export interface UserLogEntry extends Entry {
   readonly written?: PackedValue;

@@ -30,7 +30,7 @@ import { NO_TOP_LEVEL_CONSTANTS, packUserValue, unpackUserValue } from './packed
  */
 type UserMessage = Message & { readonly filled?: number; readonly extra?: PackedValue };
 
-/** Returns whether a message was sent by user code, as opposed to the built-in core. */
+/** Returns whether a message was sent by user code, as opposed to the built-in Raft. */
 export function isFromUserCode({ filled }: Pick<UserMessage, 'filled' | 'type'> | UnvalidatedUserObject): boolean {
   return filled !== undefined;
 }

@@ -1,6 +1,6 @@
 /**
  * Runs a user's complete Raft implementation as a simulated node. It dispatches each input to the user's handlers, implements the
- * methods that they call on `node`, and returns the same kind of outcome as the built-in core.
+ * methods that they call on `node`, and returns the same kind of outcome as the built-in Raft.
  */
 import { nextFloat } from '../base/prng.ts';
 import type { NodeInput, NodeStepEffects } from '../raft/contract.ts';
@@ -39,7 +39,7 @@ export interface UserStepObserver {
   onAction(what: 'resetElectionTimer' | 'apply' | 'save' | 'restore' | 'random', value?: unknown): void;
 }
 
-/** Holds the observer of the step that is being traced, or null if none is. */
+/** Holds the observer that records the execution of user code in the step being traced, or null if no step is being traced. */
 export const activeStepObserver = { current: null as UserStepObserver | null };
 
 /**
@@ -146,8 +146,8 @@ function createStep(process: UserProcess, now: LocalMs, inbound: Message | null)
 }
 
 /**
- * Switches a node from the built-in core to user code. Either the core has just created the node from `start`, or `start` is null
- * and the core has been running it, in which case it becomes a follower.
+ * Switches a node from the built-in Raft to user code. Either the built-in Raft has just created the node from `start`, or
+ * `start` is null and the built-in Raft has been running the node, which then becomes a follower.
  * @throws UserCodeError
  */
 export function switchToUserCode(

@@ -94,9 +94,9 @@ export interface UserStepEffectCollector {
 }
 
 /**
- * Creates the process for a node that begins to run user code. Either the core has just created `memory` from the disk in
- * `start`, or `start` is null and the core has been running the node. After a restart, only fields that the source declares
- * persistent keep their values.
+ * Creates the process for a node that begins to run user code. Either the built-in Raft has just created `memory` from the disk
+ * in `start`, or `start` is null and the built-in Raft has been running the node. After a restart, only fields that the source
+ * declares persistent keep their values.
  * @throws UserCodeError
  */
 export function startUserNodeProcess(
@@ -129,8 +129,8 @@ export function startUserNodeProcess(
 }
 
 /**
- * Rebuilds a process from the state that `storeUserNodeProcess` left in `memory`. `codeChanged` is true if a different source stored that
- * state.
+ * Rebuilds the process of a node that runs user code, from the state that `storeUserNodeProcess` left in `memory`. `codeChanged`
+ * is true if a different version of the code stored that state.
  * @throws UserCodeError
  */
 export function restoreUserNodeProcess(memory: RaftNode, module: UserRaftModule, nodePrototype: object, codeChanged: boolean): UserProcess {
@@ -196,8 +196,8 @@ export function storeUserNodeProcess(process: UserProcess): void {
 }
 
 /**
- * Calls `packing`, and converts a `NotSerializableError` into a diagnostic with a line number. `place` names the value being
- * packed: 'node', 'message' or the path of a log entry.
+ * Calls `packing`, which serialises a value from user code, and converts a `NotSerializableError` into an error for the user,
+ * with a line number. `place` names the value: 'node', 'message' or the path of a log entry.
  */
 export function packOrThrowDiagnostic<Result>(process: UserProcess, packing: () => Result, place = 'node'): Result {
   try {
@@ -212,8 +212,8 @@ export function packOrThrowDiagnostic<Result>(process: UserProcess, packing: () 
 }
 
 /**
- * Returns the line that gave a field of the node its value: the last modification in this step, or the declaration if the node
- * has just started. Null if unknown.
+ * Returns the line of user code that gave a field of the node its value: the last modification in this step, or the declaration
+ * if the node has just started. Null if unknown.
  */
 export function lineThatSetField({ module, memory }: UserProcess, field: string): number | null {
   return lastLineThatModified(field) ?? (memory.own === undefined ? (module.lines.get(field) ?? null) : null);

@@ -1,5 +1,5 @@
 /**
- * Wraps a user's function so that it can replace one rule of raft/rules.ts. Its results are validated, so the built-in core only
+ * Wraps a user's function so that it can replace one rule of raft/rules.ts. Its results are validated, so the built-in Raft only
  * receives values that it can work with.
  */
 import { paperRules, type Rules } from '../raft/rules.ts';
