@@ -1,6 +1,6 @@
 /**
- * Detects whether user code's messages differ from those of the built-in core. If they do, a failure in a mixed cluster proves
- * nothing about the code: it may be waiting for a field that built-in nodes never send.
+ * Detects whether user code's messages differ from those of the built-in Raft. If they do, a failure in a cluster that mixes the
+ * two proves nothing about the code: it may be waiting for a field that built-in nodes never send.
  */
 import { nonStandardMessageFields } from '../userCode/userMessages.ts';
 import { type ProgramUnderTest, TestEndedSignal } from './testRun.ts';
@@ -14,8 +14,8 @@ import type { MessageFormatDifference, TestFailureDetail } from './testVerdict.t
 const SUPPLIED_FIELDS = ['candidateId', 'leaderId'];
 
 /**
- * Returns how the code's messages differ from the built-in core's, or null if they don't. It observes test cases that produce
- * every kind of request, both accepted and rejected. `onAllNodes` must run the user code on every node.
+ * Returns how the messages of user code differ from those of the built-in Raft, or null if they don't. It observes test cases
+ * that produce every kind of request, both accepted and rejected. `onAllNodes` must run the user code on every node.
  */
 export function detectMessageFormatDifference(onAllNodes: ProgramUnderTest, takesSnapshots: boolean): MessageFormatDifference | null {
   const fields = new Set<string>();
@@ -38,7 +38,10 @@ export function detectMessageFormatDifference(onAllNodes: ProgramUnderTest, take
   return preVotes || fields.size > 0 ? { fields: [...fields], preVotes } : null;
 }
 
-/** Converts a failure in a mixed cluster into a finding which says that the test was skipped because the message formats differ. */
+/**
+ * Converts a test failure in a cluster that mixes the user's nodes with built-in ones into a result which says that the test was
+ * skipped, because their message formats differ.
+ */
 export function skipForMessageFormat(
   { scene, run, event, node }: TestFailureDetail,
   difference: MessageFormatDifference,

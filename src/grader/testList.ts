@@ -4,15 +4,15 @@
  */
 
 /**
- * The parts of the course, in order. The ids are public (`--stage`): 'stand' and 'vote' cover elections, 'copy' and 'repair'
- * replication, 'forgotten' entries from earlier terms, and 'holdOut' stress tests.
+ * The parts of "Write Raft", the course in which students implement Raft, in order. The ids are public (`--stage`): 'stand' and
+ * 'vote' cover elections, 'copy' and 'repair' replication, 'forgotten' entries from earlier terms, and 'holdOut' stress tests.
  */
 export const courseParts = ['stand', 'vote', 'copy', 'repair', 'forgotten', 'disk', 'snapshots', 'holdOut'] as const;
 export type CoursePart = (typeof courseParts)[number];
 
 /**
- * The spec tests of each part of the course. A spec test checks one sentence of Raft's specification, and needs only the
- * functions written in its own part and earlier ones.
+ * The spec tests of each part of the course "Write Raft". A spec test checks one sentence of Raft's specification, and needs only
+ * the functions written in its own part and earlier ones.
  */
 export const specTestsByPart = {
   stand: [
@@ -109,9 +109,9 @@ export const specTestsByPart = {
   holdOut: ['leaderStays', 'everySize', 'largeNumbers', 'manyAtOnce', 'twiceAndBackwards', 'cutIntoGroups', 'catchesUpUnasked'],
 } as const satisfies Record<CoursePart, readonly string[]>;
 
-/** The id of a spec test that belongs to the given part of the course. */
+/** The id of a test against the Raft specification that belongs to the given section of the programming course. */
 export type SpecTestIdOfPart<S extends CoursePart> = (typeof specTestsByPart)[S][number];
-/** The id of a spec test, which checks one sentence of Raft's specification. */
+/** The id of a spec test, which checks user code against one sentence of Raft's specification. */
 export type SpecTestId = SpecTestIdOfPart<CoursePart>;
 
 /** The names of the tests in the Raft lab of MIT 6.5840, grouped by the lab's parts. */
@@ -153,7 +153,10 @@ export type GraderTestId = SpecTestId | LabTestId | (typeof determinismAndFuzzTe
 /** The tests that take seconds instead of milliseconds. They belong to the last part of the course, after its spec tests. */
 export const longRunningTests: readonly GraderTestId[] = [...Object.values(labTestsByPart).flat(), ...determinismAndFuzzTests];
 
-/** Returns the part of the course that a test belongs to. Every test other than a spec test belongs to the last part. */
+/**
+ * Returns the part of the course "Write Raft" that a test belongs to. Every test other than a spec test (a short test of one
+ * statement of Raft's specification) belongs to the last part.
+ */
 export function coursePartOfTest(test: GraderTestId): CoursePart {
   return courseParts.find((part) => (specTestsByPart[part] as readonly string[]).includes(test)) ?? 'holdOut';
 }

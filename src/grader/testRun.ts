@@ -1,6 +1,6 @@
 /**
  * Provides the base class for the simulated run of one grader test. It checks every invariant after every event, limits the
- * number of events, and ends the test with a finding when something goes wrong.
+ * number of events, and ends the test with a description of the failure when something goes wrong.
  */
 import { assertDefined } from '../base/assert.ts';
 import { SimulationHarness } from '../hosts/inline/harness.ts';
@@ -18,7 +18,7 @@ import type { ViolationDetail, Violation } from '../trace/verdict.ts';
 import { type FindingSeverity, findingSeverities, type TestFailureDetail, type TestExpectationMismatch } from './testVerdict.ts';
 
 /**
- * The Raft implementation that a test runs: user code, or the built-in core if `code` is absent. It is compiled once and shared
+ * The Raft implementation that a test runs: user code, or the built-in Raft if `code` is absent. It is compiled once and shared
  * by all runs.
  */
 export interface ProgramUnderTest {
@@ -35,8 +35,8 @@ export interface ProgramUnderTest {
 export const TEST_APPEND_KEY = 'list';
 
 /**
- * Thrown to end a test early with a finding. It doesn't extend `Error`, because capturing a stack trace would take longer than
- * most tests.
+ * Thrown to end a grader test early, with the details of what went wrong. It doesn't extend `Error`, because capturing a stack
+ * trace would take longer than most tests.
  */
 export class TestEndedSignal {
   readonly finding: TestFailureDetail;
@@ -46,7 +46,7 @@ export class TestEndedSignal {
   }
 }
 
-/** Returns whether the first severity is worse than the second. */
+/** Returns whether the first severity of a test failure is worse than the second. */
 export function isMoreSevere(severity: FindingSeverity, than: FindingSeverity): boolean {
   return findingSeverities.indexOf(severity) > findingSeverities.indexOf(than);
 }
@@ -70,7 +70,10 @@ export function severityOfViolation({ detail }: Violation): FindingSeverity {
   return showsDataLoss(detail) ? 'losesData' : 'unsafe';
 }
 
-/** Returns the value that a log entry appends to the tests' list. Returns null for any other entry, such as a new leader's no-op. */
+/**
+ * Returns the value that a log entry appends to the list that the grader's tests write to. Returns null for any other entry, such
+ * as a new leader's no-op.
+ */
 export function valueAppendedByEntry({ command }: Pick<Entry, 'command'>): string | null {
   const append: unknown = (command as { readonly append?: unknown } | null | undefined)?.append;
   return Array.isArray(append) ? String(append[1]) : null;
@@ -82,8 +85,8 @@ interface BlamedEvent {
 }
 
 /**
- * The simulated cluster of one grader test, with invariant checking and an event limit. Spec tests and lab tests extend it with
- * their own operations.
+ * The simulated cluster of one grader test, with invariant checking and an event limit. The two kinds of grader test, spec tests
+ * (of one statement of Raft's specification) and lab tests, extend it with their own operations.
  */
 export class GraderTestRun {
   readonly simulation: Simulation;

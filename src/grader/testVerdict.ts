@@ -46,11 +46,11 @@ export interface TestVerdict {
   readonly finding: TestFailureDetail | null;
 }
 
-/** The severities of a test finding, from mildest to worst. `TestFailureDetail.harm` explains them. */
+/** The severities that the grader can give a failed test, from mildest to worst. `TestFailureDetail.harm` explains them. */
 export const findingSeverities = ['differs', 'noProgress', 'unsafe', 'losesData'] as const;
 export type FindingSeverity = (typeof findingSeverities)[number];
 
-/** What went wrong in a test, with the run that shows it and the event, node and line to blame. */
+/** What went wrong in a grader test, with the run that shows it and the event, node and line to blame. */
 export interface TestFailureDetail {
   readonly mismatch: TestExpectationMismatch;
   /** The 0-based index of the test case within its test. */
@@ -90,8 +90,8 @@ export interface CodeGradeResult {
 }
 
 /**
- * The number of tests with each status. `remarks` is a subset of `passed`. `leftOut` counts tests skipped because the code has no
- * snapshots, which aren't included in `skipped`.
+ * The number of the grader's tests with each status. `remarks` counts those among `passed` that passed with a remark. `leftOut`
+ * counts tests skipped because the code has no snapshots, which aren't included in `skipped`.
  */
 export type TestStatusCounts = Readonly<Record<TestVerdict['status'] | 'remarks' | 'leftOut', number>>;
 
@@ -114,7 +114,7 @@ export type TestSkipReason =
   | 'sendsNoSnapshot'
   | 'needsOwnEntries';
 
-/** How the messages of user code differ from those of the built-in core. */
+/** How the messages of user code differ from those of the built-in Raft. */
 export interface MessageFormatDifference {
   /** The fields that the built-in core neither sends nor reads. */
   readonly fields: readonly string[];

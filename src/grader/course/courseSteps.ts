@@ -4,7 +4,7 @@
  */
 import type { CoursePart } from '../testList.ts';
 
-/** One step of the course: the functions that the learner writes or fixes, and the state in which they start. */
+/** One step of the "Write Raft" course: the functions that the learner writes or fixes, and what their code looks like at the start. */
 export interface CourseStep {
   readonly id: string;
   readonly part: CoursePart;
@@ -54,7 +54,7 @@ export type CourseStepId = (typeof courseSteps)[number]['id'];
 /** A step from `courseSteps`, whose id is known at compile time. */
 export type BuiltInCourseStep = CourseStep & { readonly id: CourseStepId };
 
-/** Returns the course step with this id, or null if there is none. */
+/** Returns the step of the "Write Raft" course with this id, or null if there is none. */
 export function findCourseStep(id: string): BuiltInCourseStep | null {
   return courseSteps.find((step) => step.id === id) ?? null;
 }

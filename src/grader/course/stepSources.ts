@@ -15,7 +15,7 @@ import {
   filterDeclarations,
 } from './declarations.ts';
 
-/** The declarations that the learner wrote in each step they have passed, by step id. */
+/** The code (top-level declarations) that the learner wrote in each step of the "Write Raft" course that they have passed, by step id. */
 export type LearnerCodeByStep = Readonly<Record<string, DeclarationsByName | undefined>>;
 
 /**
@@ -76,7 +76,7 @@ const plantedBugs: Readonly<Record<string, readonly (readonly [was: RegExp, is: 
   ],
 };
 
-/** Returns the source of the reference Raft that passes this part of the course. */
+/** Returns the source of the reference Raft that passes the tests of the given part of the course "Write Raft". */
 export function coursePartSolutionSource(part: CoursePart): string {
   return part === 'snapshots' ? SNAPSHOT_RAFT_SOURCE : part === 'disk' ? MANUAL_SAVE_RAFT_SOURCE : WHOLE_RAFT;
 }
@@ -138,14 +138,17 @@ function keepSnapshotCompatible(learnerCode: DeclarationsByName): DeclarationsBy
   return fit;
 }
 
-/** Returns the source that a step starts with, given what the learner wrote in earlier steps. */
+/** Returns the source code that a step of the programming course starts with, given what the learner wrote in earlier steps. */
 export function starterSourceOfStep(step: CourseStep, written: LearnerCodeByStep): string {
   const learnerCode = carriedOverInto(step, written);
   const gaps = filterDeclarations(unsolvedFunctionsOf(step), (name) => step.startsAs !== 'flawedUnlessWritten' || !(name in learnerCode));
   return replaceDeclarations(baseSource(step.part), { ...learnerCode, ...gaps });
 }
 
-/** Returns a step's starter source with the step's functions replaced by their reference versions. */
+/**
+ * Returns the solution to a step of the course "Write Raft": the step's starter source, with the functions that the learner must
+ * write replaced by their reference versions.
+ */
 export function solutionSourceOfStep({ part, functions }: CourseStep, start: string): string {
   const reference = splitDeclarations(coursePartSolutionSource(part));
   return replaceDeclarations(
@@ -155,8 +158,8 @@ export function solutionSourceOfStep({ part, functions }: CourseStep, start: str
 }
 
 /**
- * Extracts the declarations that carry over to later steps from a source that has passed: the step's functions, and anything else
- * that the learner added or changed.
+ * Extracts the declarations that carry over to later course steps from a learner's source that has passed a step's tests: the
+ * step's functions, and anything else that the learner added or changed.
  */
 export function extractLearnerDeclarations({ functions, startsAs }: CourseStep, start: string, source: string): DeclarationsByName {
   const given = splitDeclarations(start);
@@ -166,8 +169,8 @@ export function extractLearnerDeclarations({ functions, startsAs }: CourseStep, 
 }
 
 /**
- * Updates the learner's source for a step after its starter source has changed, because they edited an earlier step. Declarations
- * that they haven't touched in this step are updated, and the rest are kept.
+ * Updates a learner's source for a course step after the step's starter code has changed, because the learner edited an earlier
+ * step. Declarations that they haven't touched in this step are updated, and the rest are kept.
  */
 export function rebaseOntoNewStarter(source: string, startBefore: string, start: string): string {
   if (source === startBefore) return start;
@@ -180,8 +183,8 @@ export function rebaseOntoNewStarter(source: string, startBefore: string, start:
 }
 
 /**
- * Returns the starter source for homework on a whole part of the course, with all of the part's stubs and planted bugs at once.
- * The last part means a complete Raft, so every function that the course has a stub for is a stub.
+ * Returns the starter source for homework on a whole part of the "Write Raft" course, with all of the part's stubs and planted
+ * bugs at once. The last part asks for a complete Raft, so there every function that the course has a stub for is a stub.
  */
 export function coursePartStarterSource(part: CoursePart): string {
   if (part !== 'holdOut')
@@ -194,8 +197,8 @@ export function coursePartStarterSource(part: CoursePart): string {
 }
 
 /**
- * Returns whether the source sets `savesByHand = true`. Without that line state is saved automatically, and the disk part of the
- * course has nothing to test.
+ * Returns whether a student's source sets `savesByHand = true`. Without that line state is saved automatically, and the part of
+ * the "Write Raft" course about persistence has nothing to test.
  */
 export function declaresManualSave(source: string): boolean {
   return /=\s*true\s*;?$/.test(splitDeclarations(source)['savesByHand'] ?? '');

@@ -101,8 +101,8 @@ class GradingPass {
 }
 
 /**
- * Creates the message handler of the grader thread. The handler throws if the recorded replies don't match the run that the
- * grader simulates.
+ * Creates the message handler of the grader thread, which checks the outputs of a student's code that runs in another thread. The
+ * handler throws if those recorded outputs don't match the run that the grader simulates.
  */
 export function createGraderThreadHandler(): (message: GraderThreadMessage) => GraderReport | null {
   let request: GradeRequest | null = null;

@@ -24,14 +24,15 @@ export interface SubmittedCodeFeatures {
 }
 
 /**
- * A message to the submission thread. A request starts a pass through the tests, and null continues it. The reply is the next
- * batch of lines.
+ * A message to the thread that runs a student's code for grading. A request starts a pass through the tests, and null continues
+ * it. The reply is the next batch of JSON lines that describe what the nodes did.
  */
 export type SubmissionThreadMessage = GradeRequest | null;
 
 /**
- * A message to the grader thread. A request starts a pass through the tests, and a string is the next batch of lines. The reply
- * is a `GraderReport`, or null until the tests are finished.
+ * A message to the thread that decides the verdicts on a student's code. A request starts a pass through the tests, and a string
+ * is the next batch of output lines from the thread that runs the code. The reply is a `GraderReport`, or null until the tests
+ * are finished.
  */
 export type GraderThreadMessage = GradeRequest | string;
 
@@ -50,8 +51,8 @@ export function formatNodeInputLabel(node: NodeId, input: NodeInput | NodeStartP
 }
 
 /**
- * Builds a code inspector from the traits that the submission thread reported. It can't blame lines, because that would mean
- * running the code.
+ * Builds the object through which the grader asks about a student's code, from the features reported by the thread that runs the
+ * code. That object can't attribute a failure to a line, because that would mean running the code.
  */
 export function codeInspectorFromFeatures({ snapshots, keepsMore }: SubmittedCodeFeatures): UserCodeInspector {
   return { takesSnapshots: () => snapshots, keepsMore: () => keepsMore, lens: null };

@@ -1,4 +1,7 @@
-/** Provides the entry point for a worker or process that runs one side of homework grading. */
+/**
+ * Provides the entry point for a worker or process that does one of the two jobs in homework grading: running the student's code,
+ * or checking its output.
+ */
 import { lockDownThread, createSubmissionThreadHandler } from './submissionSide.ts';
 import { createGraderThreadHandler } from './graderSide.ts';
 

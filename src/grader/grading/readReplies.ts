@@ -15,12 +15,12 @@ import type { Entry } from '../../raft/types.ts';
 import type { Diagnostic } from '../../trace/userCodeReport.ts';
 import type { SubmittedCodeFeatures } from './gradingProtocol.ts';
 
-/** Thrown when the submission thread sends a line that no real node could have produced. */
+/** Thrown when the thread that runs a student's code sends the grader a line that no real node could have produced. */
 export class BadReplyError extends Error {
   override readonly name = 'BadReplyError';
 }
 
-/** A user node's validated reply to one input: either an error, or its state changes and outcome. */
+/** The validated reply of a node that runs a student's code to one input: either an error, or its state changes and outcome. */
 export type UserNodeReply =
   | { readonly error: string; readonly slip: Diagnostic | undefined }
   /** `runs` is true if the user code has loaded. `outcome` is null for the reply to a start. */
@@ -138,8 +138,8 @@ function pickValidFields(given: Fields, checks: Readonly<Record<string, Check>>)
 }
 
 /**
- * Reads and validates one batch of node replies from the submission thread. Every method throws `BadReplyError` for a line that
- * is malformed or unexpected.
+ * Reads and validates one batch of node replies from the thread that runs the student's code. Every method throws `BadReplyError`
+ * for a line that is malformed or unexpected.
  */
 export class ReplyReader {
   readonly #lines: readonly string[];

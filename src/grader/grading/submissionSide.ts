@@ -90,7 +90,10 @@ function traitsOf(text: string): SubmittedCodeFeatures {
   return { snapshots, savesByHand, keepsMore: javaScriptInspector.keepsMore?.(text) ?? false };
 }
 
-/** Creates the message handler of the submission thread. Each call runs the tests further, and returns the next batch of reply lines. */
+/**
+ * Creates the message handler of the thread that executes a student's submitted code. Each call runs the tests further, and
+ * returns the next batch of reply lines for the grading thread.
+ */
 export function createSubmissionThreadHandler(): (request: SubmissionThreadMessage) => string {
   const writer = new ReplyWriter();
   let tests: Resumable<unknown, unknown> | null = null;

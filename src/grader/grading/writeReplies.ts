@@ -8,7 +8,7 @@ import type { Entry } from '../../raft/types.ts';
 /** The size limit for one batch. A larger one could exhaust the memory of the page, which relays it. */
 const MAX_BATCH_CHARACTERS = 100_000_000;
 
-/** Collects the replies of user nodes as lines of JSON, and hands them out in batches. */
+/** Collects the outputs of nodes that run a student's code as lines of JSON, and hands them out in batches for the grader thread. */
 export class ReplyWriter {
   /** True once any node has stopped because it used too much memory. */
   isOutOfMemory = false;

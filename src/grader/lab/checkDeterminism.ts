@@ -1,4 +1,4 @@
-/** Checks that user code is deterministic, by replaying a run of one test of the MIT lab. */
+/** Checks that user code is deterministic, by replaying a run of one of the tests modelled on MIT's Raft lab. */
 import type { Resumable } from '../../base/resumable.ts';
 import { InlineHost, restoreInlineRun, runOneEvent } from '../../hosts/inline/inlineHost.ts';
 import { Simulation } from '../../simulation/simulation.ts';

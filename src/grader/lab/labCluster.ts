@@ -28,7 +28,7 @@ export const LAB_SNAPSHOT_INTERVAL = 10;
 const GRACE_PERIOD = { ms: 10_000, msPerEntry: 300 };
 const MAX_EVENTS = 400_000;
 
-/** The cluster size and network conditions that an MIT lab test starts with. */
+/** The cluster size and network conditions at the start of one of the grader's tests that are modelled on MIT's Raft labs. */
 export interface LabSetup {
   readonly size: number;
   readonly unreliable?: boolean;

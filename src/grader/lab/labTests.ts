@@ -1,6 +1,6 @@
 /**
  * Ports the tests of the Raft lab of MIT 6.5840 (2025), parts 3A to 3D, under their original names. They grade user code, and
- * also test the built-in core.
+ * also test the built-in Raft.
  */
 import type { LabTestId } from '../testList.ts';
 import { LAB_ELECTION_TIMEOUT_MS, type LabCluster, type LabSetup, type MitLabGoroutine, LAB_SNAPSHOT_INTERVAL } from './labCluster.ts';

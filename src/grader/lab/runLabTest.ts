@@ -1,4 +1,4 @@
-/** Runs one test of the MIT lab. */
+/** Runs one test, modelled on MIT's distributed systems course lab on Raft, against a user's code. */
 import type { Resumable } from '../../base/resumable.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import { type ProgramUnderTest, TestEndedSignal } from '../testRun.ts';

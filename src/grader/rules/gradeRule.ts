@@ -1,6 +1,7 @@
 /**
  * Grades a learner's implementation of a single Raft rule. It compares the function with the reference on a table of cases, and
- * then looks for a run that shows the consequence of any difference. It executes user code, so the page runs it as a sandbox job.
+ * then looks for a run that shows the consequence of any difference. It executes user code, so the page runs it as a background
+ * job in an isolated worker.
  */
 import { assertDefined } from '../../base/assert.ts';
 import type { Resumable } from '../../base/resumable.ts';
@@ -17,7 +18,7 @@ import { type RuleTestScore, runRuleTestCases, type RuleImplementation } from '.
 import { findRuleExercise, type RuleExercise } from './ruleExercises.ts';
 import { type ObservedRuleCall, findInstructiveRuleCall, findScenarioFailingRule, type FailureCausedByRule } from './ruleFailure.ts';
 
-/** Asks to grade a learner's source, `text`, as the implementation of `rule`. */
+/** Asks to grade a learner's source, `text`, as the implementation of the Raft rule `rule`. */
 export interface RuleGradeRequest {
   readonly rule: string;
   readonly text: string;
@@ -25,7 +26,7 @@ export interface RuleGradeRequest {
   readonly shown: string | null;
 }
 
-/** A run that illustrates the verdict on a rule, to be shown on the stage. */
+/** A run that illustrates the verdict on a student's implementation of a Raft rule, to be shown in the cluster diagram. */
 export interface RuleExampleRun {
   /** The name of the known run, or null if the fuzzer found this one. */
   readonly name: string | null;
@@ -56,7 +57,7 @@ export type RuleVerdict =
       readonly fuzzProgress: WrongRuleFuzzProgress | null;
     };
 
-/** The progress of fuzzing for a run in which a wrong rule causes a failure. */
+/** The progress of the fuzzer's search for a run in which a learner's incorrect Raft rule causes a failure. */
 export interface WrongRuleFuzzProgress {
   readonly runs: number;
   readonly isOver: boolean;
@@ -77,8 +78,8 @@ const WITHOUT_PRE_VOTE = { cluster: emptyClusterSetup(5), network: defaultNetwor
 const RUNS_PER_UPDATE = 50;
 
 /**
- * Grades a learner's implementation of one rule. If the rule is wrong but no known run shows a failure, it yields provisional
- * verdicts while the fuzzer looks for one. The thread must have called `allowUserCode`.
+ * Grades a learner's implementation of one Raft rule. If the rule is wrong but none of the predefined scenarios shows a failure,
+ * it yields provisional verdicts while the fuzzer looks for one. The thread must have called `allowUserCode`.
  */
 export function* gradeRule(request: RuleGradeRequest, budget = FUZZ_BUDGET): Resumable<RuleVerdict | null, RuleVerdict> {
   const exercise = assertDefined(findRuleExercise(request.rule), `the rule ${request.rule}`);

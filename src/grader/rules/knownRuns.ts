@@ -1,6 +1,6 @@
 /**
- * Lists the scenarios in which a learner's rule is tried. They are imported one by one instead of as the whole library, because
- * everything imported here is bundled into the sandbox's script.
+ * Lists the scenarios in which a learner's implementation of one Raft rule is tried. They are imported one by one instead of as
+ * the whole library, because everything imported here is bundled into the sandbox's script.
  */
 import { assertDefined } from '../../base/assert.ts';
 import addNode from '../../scenarios/library/add-node.json' with { type: 'json' };
@@ -142,7 +142,7 @@ const extraRuns: Readonly<Record<string, ScenarioDocument>> = {
   },
 };
 
-/** Returns the scenario document of a known run, as the JSON that a file would contain. */
+/** Returns the scenario of the built-in example run with this name, as the JSON that a file would contain. */
 export function exampleRunScenarioJson(name: string): string {
   return JSON.stringify(assertDefined(libraryRuns[name] ?? extraRuns[name], `the run ${name}`));
 }

@@ -1,10 +1,13 @@
-/** Compares a learner's implementation of a rule with the reference implementation, case by case. */
+/** Compares a learner's implementation of a single Raft rule with the reference implementation, case by case. */
 import { UserCodeError } from '../../userCode/runtimeChecks.ts';
 import { paperRules } from '../../raft/rules.ts';
 import type { Json } from '../../trace/scenario.ts';
 import type { RuleExercise } from './ruleExercises.ts';
 
-/** An implementation of a Raft rule with untyped arguments, as the core calls it. A learner's version may throw `UserCodeError`. */
+/**
+ * A function that implements one Raft rule, with untyped arguments, as the built-in Raft calls it. A learner's version may throw
+ * `UserCodeError`.
+ */
 export type RuleImplementation = (...args: readonly unknown[]) => unknown;
 
 /** One call of a rule: its arguments, the learner's result and the expected result. */
@@ -17,7 +20,10 @@ export interface RuleTestCaseResult {
   readonly isRight: boolean;
 }
 
-/** Summarises how a learner's rule did on the exercise's cases: it got `right` cases correct, out of `of`. */
+/**
+ * Summarises how a student's implementation of one Raft rule did on the exercise's test cases: it got `right` cases correct, out
+ * of `of`.
+ */
 export interface RuleTestScore {
   readonly right: number;
   readonly of: number;
@@ -30,7 +36,10 @@ export interface RuleTestScore {
 /** The maximum length of a formatted result, in characters. */
 const MAX_VALUE_LENGTH = 120;
 
-/** Stands in for a rule's result that the core can't use, such as a quorum of 2.5 nodes. It counts as an ordinary wrong result. */
+/**
+ * Stands in for a result of a learner's Raft rule that the built-in Raft can't use, such as a quorum of 2.5 nodes. It counts as
+ * an ordinary wrong result.
+ */
 export class UnusableRuleReturnValue {
   readonly text: string;
 
@@ -40,7 +49,8 @@ export class UnusableRuleReturnValue {
 }
 
 /**
- * Calls a rule and returns its result, or an `UnusableRuleReturnValue` if the core couldn't use it.
+ * Calls a learner's implementation of one Raft rule and returns its result, or an `UnusableRuleReturnValue` if the built-in Raft
+ * couldn't use that result.
  * @throws UserCodeError for any other error in the learner's code
  */
 export function callRuleImplementation(userRule: RuleImplementation, args: readonly unknown[]): unknown {
@@ -53,7 +63,8 @@ export function callRuleImplementation(userRule: RuleImplementation, args: reado
 }
 
 /**
- * Runs a rule on all cases of an exercise, and compares it with the reference and with the known mistakes.
+ * Runs the user's implementation of one Raft rule on all test cases of an exercise, and compares it with the correct rule and
+ * with the known mistakes.
  * @throws UserCodeError
  */
 export function runRuleTestCases(exercise: RuleExercise, userRule: RuleImplementation): RuleTestScore {
@@ -73,7 +84,10 @@ export function runRuleTestCases(exercise: RuleExercise, userRule: RuleImplement
   };
 }
 
-/** Compares a rule's result for the given arguments with that of the reference implementation. */
+/**
+ * Compares what a learner's implementation of one Raft rule returns for the given arguments with the result of the reference
+ * implementation.
+ */
 export function compareRuleWithReference(exercise: RuleExercise, args: readonly unknown[], result: unknown): RuleTestCaseResult {
   const wanted = (paperRules[exercise.rule] as RuleImplementation)(...args);
   return {
@@ -95,7 +109,7 @@ function normalizedResult({ normalize }: RuleExercise, result: unknown, args: re
   return toLiteral(normalize === undefined ? result : (normalize as RuleImplementation)(result, ...args));
 }
 
-/** Formats a rule's argument or result as a JavaScript literal, truncated if it is long. */
+/** Formats an argument or result of a Raft rule function as a JavaScript literal, truncated if it is long. */
 export function formatRuleValue(value: unknown): string {
   const text = toLiteral(value);
   return text.length > MAX_VALUE_LENGTH ? `${text.slice(0, MAX_VALUE_LENGTH)}…` : text;

@@ -1,6 +1,6 @@
 /**
- * Shows the consequences of a learner's rule. Each known scenario is run once with that rule and once with the reference rule,
- * and the two runs are compared.
+ * Shows the consequences of a learner's implementation of one Raft rule. Each predefined scenario is run once with that rule and
+ * once with the reference rule, and the two runs are compared.
  */
 import { assertDefined } from '../../base/assert.ts';
 import { SimulationHarness } from '../../hosts/inline/harness.ts';
@@ -41,13 +41,13 @@ export type FailureCausedByRule =
   /** This node commits nothing, although it does with the reference rule. */
   | { readonly kind: 'behind'; readonly node: NodeId };
 
-/** A call of a rule that occurred during a run, with the node and event that made it. */
+/** One call of a Raft rule's function that occurred during a run, with the node and event that made it. */
 export interface ObservedRuleCall extends RuleTestCaseResult {
   readonly node: NodeId;
   readonly event: EventId;
 }
 
-/** The result of running one known scenario with a learner's rule. */
+/** The result of running one of an exercise's predefined scenarios with the Raft rule that a learner wrote. */
 export interface RuleScenarioOutcome {
   /** The scenario's name in knownRuns.ts. */
   readonly name: string;
@@ -99,7 +99,10 @@ function compareWithReference(exercise: RuleExercise, userRule: RuleImplementati
   return { name, run: actual.run, events: actual.events, call: actual.call, failure: failureOf(actual, reference) };
 }
 
-/** Replays a fuzzer counterexample up to `event`, and returns the most instructive call of the rule in it, or null if there was none. */
+/**
+ * Replays a fuzzer counterexample up to `event`, and returns the most instructive call in it of the Raft rule that the user
+ * wrote, or null if there was none.
+ */
 export function findInstructiveRuleCall(
   exercise: RuleExercise,
   userRule: RuleImplementation,

@@ -1,6 +1,6 @@
 /**
- * Defines the spec tests for the course part "The forgotten rule": entries, replies and state from an earlier term must not count
- * in a later one (paper §5.4.2 and Figure 8).
+ * Defines the tests of a learner's Raft for the course part "The forgotten rule": entries, replies and state from an earlier term
+ * must not count in a later one (paper §5.4.2 and Figure 8).
  */
 import type { MessageId } from '../../trace/ids.ts';
 import type { SpecTestIdOfPart } from '../testList.ts';

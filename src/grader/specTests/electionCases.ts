@@ -1,6 +1,6 @@
 /**
- * Defines the spec tests for elections: starting one and counting votes (the part 'stand'), and granting votes (the part 'vote').
- * Unless a test is about comparing logs, the candidate's log is ahead in both term and length.
+ * Defines the tests of a learner's Raft for elections: starting one and counting votes (the course part 'stand'), and granting
+ * votes (the course part 'vote'). Unless a test is about comparing logs, the candidate's log is ahead in both term and length.
  */
 import type { NodeId, Term } from '../../raft/types.ts';
 import type { SpecTestIdOfPart } from '../testList.ts';
@@ -102,7 +102,7 @@ export function logTermsRepeated(count: number, term: Term): Term[] {
   return Array.from({ length: count }, () => term);
 }
 
-/** The test cases for the candidate's side of an election, by spec test. */
+/** The test cases that check the candidate's side of an election in a learner's Raft, keyed by the test that they belong to. */
 export const candidateCases: Record<SpecTestIdOfPart<'stand'>, readonly SpecTestCase[]> = {
   standsOnTimeout: [
     ...[0, 9].map((term) =>
@@ -222,7 +222,10 @@ export const candidateCases: Record<SpecTestIdOfPart<'stand'>, readonly SpecTest
 /** A setup in which S2's log is behind those of S1 and S3. */
 const s2Behind: SpecTestSetup = { logs: [[1], [], [1]] };
 
-/** The test cases for the voter's side of an election, by spec test. */
+/**
+ * The test cases for the voter's side of an election, grouped by the spec test (a test of one statement of Raft's specification)
+ * that they belong to.
+ */
 export const voterCases: Record<SpecTestIdOfPart<'vote'>, readonly SpecTestCase[]> = {
   takesHigherTerm: [
     // The term must be adopted even from a candidate that can't win. Otherwise two such nodes could stay ahead of the only one that can.

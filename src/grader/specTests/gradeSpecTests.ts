@@ -1,13 +1,14 @@
 /**
- * Runs the spec tests, and decides which failures to blame on the code.
+ * Runs the tests of user code against the Raft specification, and decides which failures to blame on the code.
  *
  * One wrong line usually breaks many tests, but only the test of the rule that it violates should fail. The others are reported
- * as waiting. Each test case is therefore classified by how it went wrong, and the worst case decides its test. For example, if a
- * voter never grants its vote, `firstGetsVote` fails, while `copiesCommands` waits because its setup can't elect a leader.
+ * as waiting for that fix. Each test case is therefore classified by how it went wrong, and the worst case decides its test. For
+ * example, if a voter never grants its vote, `firstGetsVote` fails, while `copiesCommands` waits because its setup can't elect a
+ * leader.
  *
- * A doubtful failure is checked with further runs. If the case passes with S2 among built-in nodes, the mistake is in a function
- * that another node ran. If it passes once all nodes use the code's message format, or if the prepared disk lacks fields that the
- * code needs, it doesn't count against the code.
+ * A doubtful failure is checked with further runs. If the case passes when only node S2 runs the user's code and the rest run the
+ * built-in Raft, the mistake is in a function that another node ran. If it passes once all nodes use the code's message format,
+ * or if the disk contents that the test starts with lack fields that the code needs, it doesn't count against the code.
  */
 import type { Resumable } from '../../base/resumable.ts';
 import type { UserLogEntry } from '../../userCode/userEntries.ts';
@@ -37,7 +38,7 @@ export const specCasesByTest: Readonly<Record<SpecTestId, readonly SpecTestCase[
   ...stressCases,
 };
 
-/** Records that user code's messages differ from the built-in core's, with the program for retesting it without built-in nodes. */
+/** Records that user code's messages differ from the built-in Raft's, with the program for retesting it without built-in nodes. */
 export interface MessageFormatFallback {
   readonly difference: MessageFormatDifference;
   /** The same user code, set to run on all nodes. */
@@ -45,8 +46,8 @@ export interface MessageFormatFallback {
 }
 
 /**
- * Everything that the spec tests need to know about the code under test. `subject` is the program being graded. `amongOurs`
- * returns the same code on S2 only, with built-in nodes around it, which may be the same program.
+ * Everything that the tests against Raft's specification need to know about the code under test. `subject` is the program being
+ * graded. `amongOurs` returns the same code on S2 only, with built-in nodes around it; that may be the same program as `subject`.
  */
 export interface SpecTestContext {
   readonly subject: ProgramUnderTest;
@@ -310,7 +311,10 @@ function* waitsForOtherPart(played: Map<SpecTestId, CaseResult | null>, context:
   return false;
 }
 
-/** Runs the given spec tests and returns their verdicts. Yields after every test case, so that the caller can pause or cancel. */
+/**
+ * Runs the given tests of user code against statements of the Raft specification, and returns their verdicts. Yields after every
+ * test case, so that the caller can pause or cancel.
+ */
 export function* gradeSpecTests(tests: readonly SpecTestId[], context: SpecTestContext): Resumable<null, TestVerdict[]> {
   const played = yield* runSpecTests(tests, context);
   const blamed = findTestToBlame(played);

@@ -1,6 +1,6 @@
 /**
- * Defines the spec tests for persistence. They start with empty nodes instead of prepared disks, so that they depend only on
- * what the code saves.
+ * Defines the grader's tests of whether user code persists its state. They start with empty nodes instead of pre-filled disks, so
+ * that they depend only on what the code saves.
  */
 import type { SpecTestIdOfPart } from '../testList.ts';
 import { expectSecondCandidateRefused, expectVoteDecision } from './electionCases.ts';
@@ -14,7 +14,7 @@ function expectTermSurvives(c: SpecTestCluster): void {
   c.expectTerm(TESTED_NODE, currentTerm);
 }
 
-/** The test cases about what a node must still have after a crash, by spec test. */
+/** The grader's test cases for the state that a node must still have after a crash, grouped by the test that they belong to. */
 export const persistenceCases: Record<SpecTestIdOfPart<'disk'>, readonly SpecTestCase[]> = {
   keepsTerm: [
     defineSpecTestCase({}, (c) => {

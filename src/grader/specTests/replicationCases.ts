@@ -1,6 +1,6 @@
 /**
- * Defines the spec tests for log replication (the part 'copy') and for repairing divergent logs (the part 'repair'). No test
- * relies on a particular index, because a new leader may append a no-op (paper §8).
+ * Defines the tests of user code for log replication (the course's section 'copy') and for repairing divergent logs (section
+ * 'repair'). No test relies on a particular index, because a new leader may append a no-op (paper §8).
  */
 import { lastIndex } from '../../raft/log.ts';
 import type { NodeId, Term } from '../../raft/types.ts';
@@ -21,7 +21,10 @@ export function establishLeader(c: SpecTestCluster, leader: NodeId, voters?: Nod
   });
 }
 
-/** Proposes the commands to the leader, and replicates them to the nodes in `to` only. A failure here counts as a setup failure. */
+/**
+ * Test helper that proposes the commands to the leader, and replicates them to the nodes in `to` only. If that fails, it counts
+ * as a failure of the test's preparation.
+ */
 export function replicateTo(c: SpecTestCluster, leader: NodeId, commands: string[], to: NodeId[]): void {
   c.given(() => {
     c.connectOnly(leader, ...to);
@@ -82,7 +85,7 @@ function commitQuorumCase(size: number, holders: number): SpecTestCase {
 
 const sizes = [3, 5, 4, 7, 2];
 
-/** The test cases for heartbeats, replication, committing and applying, by spec test. */
+/** The grader's test cases for heartbeats, replication, committing and applying, grouped by the test that they belong to. */
 export const replicationCases: Record<SpecTestIdOfPart<'copy'>, readonly SpecTestCase[]> = {
   // Only a remark: delaying the first heartbeat until the timer fires is no worse than losing it.
   announcesItself: [
@@ -294,7 +297,10 @@ function figure7Case(leader: NodeId, logs: Term[][]): SpecTestCase {
   return defineSpecTestCase({ logs, term: 7 }, play, 'whole');
 }
 
-/** The test cases for conflicting logs and for late, lost or duplicated messages, by spec test. */
+/**
+ * The cases that test a learner's Raft with conflicting logs and with late, lost or duplicated messages, keyed by the test that
+ * they belong to.
+ */
 export const logRepairCases: Record<SpecTestIdOfPart<'repair'>, readonly SpecTestCase[]> = {
   checksEntryBefore: [rejoinCase([1, 1, 1], [1], expectConsistencyCheck), rejoinCase([1, 2], [1, 1], expectConsistencyCheck)],
   backsUp: [[1], []].map((short) =>

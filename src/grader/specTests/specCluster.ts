@@ -1,7 +1,8 @@
 /**
- * Provides the scripted cluster in which spec tests run. A test decides which timer fires, which nodes are connected and which
- * message arrives late, and then asserts on the nodes' state. Real nodes produce all messages, and no assertion reads their
- * fields, so verdicts don't depend on the user's message format.
+ * Provides the scripted cluster in which spec tests (short tests of user code against one statement of Raft's specification) run.
+ * A test decides which timer fires, which nodes are connected and which message arrives late, and then asserts on the nodes'
+ * state. Real nodes produce all messages, and no assertion reads their fields, so verdicts don't depend on the user's message
+ * format.
  */
 import { assertDefined } from '../../base/assert.ts';
 import type { NodeId, Role, Term } from '../../raft/types.ts';
@@ -13,7 +14,7 @@ import { commandsForLogTerms, SPEC_TEST_LATENCY_MS, buildSpecRunSetup, type Spec
 import { type SpecNodeState, SpecStateHistory } from './stateHistory.ts';
 import { isSameJson } from '../../base/sameJson.ts';
 
-/** How the cluster of a spec test case starts. */
+/** The initial state of the cluster in one case of a test against Raft's specification. */
 export interface SpecClusterOptions {
   readonly setup: SpecTestSetup;
   /**
@@ -25,7 +26,10 @@ export interface SpecClusterOptions {
   readonly is?: 'amongOurs' | 'remark' | 'whole';
 }
 
-/** The node whose behaviour the spec tests examine. In a mixed cluster it is the only one that runs user code. */
+/**
+ * The node whose behaviour the tests of a learner's Raft examine. In a cluster that also has built-in nodes, it is the only one
+ * that runs user code.
+ */
 export const TESTED_NODE = 'S2';
 
 const MAX_EVENTS = 20_000;

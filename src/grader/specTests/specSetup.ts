@@ -1,9 +1,9 @@
-/** Builds the cluster that a spec test starts with, from a short description of each node's log, term and vote. */
+/** Builds the cluster that a test against Raft's specification starts with, from a short description of each node's log, term and vote. */
 import type { Entry, NodeId, RaftOptions, Term } from '../../raft/types.ts';
 import { defaultDiskSettings, defaultNetworkSettings, defaultRaftOptions, emptyClusterSetup, type RunSetup } from '../../trace/run.ts';
 import { TEST_APPEND_KEY } from '../testRun.ts';
 
-/** The initial state of the nodes in a spec test. */
+/** The initial state of the nodes in a spec test (a short test of a learner's Raft against one statement of the specification). */
 export interface SpecTestSetup {
   /** The number of nodes. Defaults to the number of logs, and at least three. */
   readonly size?: number;
@@ -16,7 +16,7 @@ export interface SpecTestSetup {
   readonly options?: Partial<RaftOptions>;
 }
 
-/** The fixed network latency in spec tests. */
+/** The fixed network latency in the tests of user code against the Raft specification. */
 export const SPEC_TEST_LATENCY_MS = 10;
 
 /** Returns the command of a prepared entry: a letter for its index and then its term, such as `b2`. */
@@ -24,12 +24,12 @@ function preparedCommand(index: number, term: Term): string {
   return `${String.fromCharCode(97 + ((index - 1) % 26)).repeat(Math.ceil(index / 26))}${term}`;
 }
 
-/** Returns the commands in a prepared log with these terms. For example, `[1, 2]` gives `['a1', 'b2']`. */
+/** Returns the commands in a log that a test pre-fills with entries of these terms. For example, `[1, 2]` gives `['a1', 'b2']`. */
 export function commandsForLogTerms(terms: readonly Term[]): string[] {
   return terms.map((term, i) => preparedCommand(i + 1, term));
 }
 
-/** Expands a spec test's description of its cluster into a full run setup. */
+/** Expands a grader test's short description of its cluster into the full starting configuration of a run. */
 export function buildSpecRunSetup({
   logs = [],
   size = Math.max(3, logs.length),
@@ -60,7 +60,10 @@ export function buildSpecRunSetup({
   };
 }
 
-/** Returns the run with timers as close to the defaults as possible, but long enough that none fires before virtual time `now`. */
+/**
+ * Returns a copy of a test's run configuration whose heartbeat interval and election timeout are shortened as far as possible
+ * towards the defaults, but stay long enough that no timer fires before virtual time `now`.
+ */
 export function withShorterTimers<R extends RunSetup>(run: R, now: number): R {
   const heartbeatMs = Math.max(defaultRaftOptions.heartbeatMs, now + SPEC_TEST_LATENCY_MS);
   if (heartbeatMs >= run.cluster.options.heartbeatMs) return run;

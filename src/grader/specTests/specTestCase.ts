@@ -1,5 +1,6 @@
 /**
- * Defines the cases of spec tests. Each is a script that drives a `SpecTestCluster`.
+ * Defines the cases of spec tests, which check a learner's Raft against single statements of the specification. Each case is a
+ * script that drives a `SpecTestCluster`.
  *
  * For example, this case checks that a candidate wins with one of two other votes:
  *
@@ -13,7 +14,10 @@
 import type { SpecTestSetup } from './specSetup.ts';
 import type { SpecClusterOptions, SpecTestCluster } from './specCluster.ts';
 
-/** One case of a spec test: the cluster that it starts with, and the script that drives it. */
+/**
+ * One case of a spec test (a test of user code against one statement of Raft's specification): the cluster that it starts with,
+ * and the script that drives it.
+ */
 export interface SpecTestCase extends SpecClusterOptions {
   readonly play: (cluster: SpecTestCluster) => void;
 }

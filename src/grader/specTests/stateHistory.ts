@@ -1,10 +1,13 @@
-/** Records how each node's state changes during a spec test, so that a failure can name the event that caused it. */
+/**
+ * Records how each node's state changes during a test of user code against the Raft specification, so that a failure can name the
+ * event that caused it.
+ */
 import type { NodeId } from '../../raft/types.ts';
 import type { ObservedNode } from '../../trace/event.ts';
 import type { EventId } from '../../trace/ids.ts';
 import type { TestExpectationMismatch } from '../testVerdict.ts';
 
-/** The memory of a running node, as a spec test sees it. */
+/** The in-memory state of a running node, as the grader's tests against the Raft specification see it. */
 export type SpecNodeState = NonNullable<ObservedNode['node']>;
 
 /** Reduces each aspect of a node's state to one value, to find the event in which that aspect changed. */

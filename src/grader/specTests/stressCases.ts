@@ -1,4 +1,4 @@
-/** Defines the stress tests that end the course. */
+/** Defines the stress tests that form the last part of "Write Raft", the course in which students implement Raft. */
 import type { NodeId } from '../../raft/types.ts';
 import type { SpecTestIdOfPart } from '../testList.ts';
 import { logTermsRepeated } from './electionCases.ts';
