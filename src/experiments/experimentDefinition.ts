@@ -1,6 +1,7 @@
 /**
- * Defines an experiment and reads one from its JSON file: the fields that the user can change, the settings that vary between
- * columns, what is measured, and how many trials are run. docs/operate/experiments.md specifies the file format.
+ * Defines an experiment and reads one from its JSON file: the fields that the user can change, the settings that are compared
+ * (one column of results each), what is measured, and how many trials are run. docs/operate/experiments.md specifies the file
+ * format.
  */
 import { formatQuotedList } from '../base/quote.ts';
 import {
@@ -65,7 +66,10 @@ const MEASURES = {
 } as const;
 
 export type ExperimentMetricName = keyof typeof MEASURES;
-/** The method by which an experiment derives its advice from the statistics of its columns. */
+/**
+ * The method by which an experiment derives its advice, such as an election timeout to use, from the statistics of each
+ * combination of settings that it tried.
+ */
 export type RecommendationMethod = 'compare' | 'best' | (typeof MEASURES)[ExperimentMetricName]['advice'][number];
 
 /** The setting that an experiment must vary, and vary alone, for each of these advice rules to make sense. */
@@ -83,7 +87,7 @@ export type ExperimentInputField = SettingTypeAndRange & {
 };
 
 const PUBLISHED_STATISTICS = ['half', 'mean', 'p999', 'longest'] as const;
-/** The statistics that a publication reports for one column of an experiment, in ms. `half` is the median. */
+/** The statistics that a publication reports for one combination of an experiment's settings, in ms. `half` is the median. */
 export type PublishedReferenceStatistics = Partial<Record<(typeof PUBLISHED_STATISTICS)[number], number>>;
 
 /** One combination of settings that an experiment compares with the others. */
@@ -139,7 +143,7 @@ export function reproducesPublication({ columns }: ExperimentDefinition): boolea
 
 const MAX_FIELDS = 5;
 const MAX_COLUMNS = 40;
-/** The allowed number of trials per column. */
+/** The allowed number of trials (simulated runs) for each combination of settings that an experiment tries. */
 export const TRIAL_COUNT_RANGE = { low: 1, high: 100_000 };
 const KEYS = ['version', 'name', 'description', 'measure', 'fields', 'given', 'vary', 'columns'].concat([
   'atMost',

@@ -1,6 +1,6 @@
 /**
- * Turns the trials of an experiment into its result: statistics for each column, and one piece of advice as data. The order of
- * the trials doesn't affect the result.
+ * Turns the trials (simulated runs) of an experiment into its result: statistics for each combination of settings that it
+ * compares, and one piece of advice as data. The order of the trials doesn't affect the result.
  */
 import { assertDefined } from '../base/assert.ts';
 import type { ExperimentTrial, ExperimentPlan, TrialExplanationCategory } from './trials.ts';
@@ -15,9 +15,9 @@ import {
 import { systemAcceptsTimeout, minAdvisedTimeout, type MinAdvisedTimeout } from './systems.ts';
 
 /**
- * Statistics of the trials in one column of an experiment, with times in ms. A percentile is null if it falls among the trials
- * that never ended. For the `read` measure, percentiles cover only the reads that were answered. `ask --json` prints these fields
- * under these names.
+ * Statistics of an experiment's runs (trials) for one combination of settings (a column), with times in ms. A percentile is null
+ * if it falls among the trials that never ended. For the `read` measure, percentiles cover only the reads that were answered.
+ * `ask --json` prints these fields under these names.
  */
 export interface ColumnTrialStatistics {
   /** The number of trials. */
@@ -48,7 +48,8 @@ export interface ColumnTrialStatistics {
 
 /**
  * The recommendation that an experiment arrives at, as data without text. `column`, `best`, `next`, `stalest` and `slowest` are
- * indexes into the plan's columns. The kind `counting` means that too few trials have finished to give advice.
+ * indexes into the experiment's columns (the combinations of settings that it compares). The kind `counting` means that too few
+ * simulated runs have finished to give advice.
  */
 export type ExperimentAdvice =
   | { readonly kind: 'counting' }
@@ -96,7 +97,7 @@ export type ExperimentAdvice =
       readonly factors: readonly { readonly setting: ExperimentSettingName; readonly times: number }[];
     };
 
-/** The statistics and the advice of an experiment, computed from the trials that have finished so far. */
+/** The statistics and the recommendation of an experiment, computed from the measured runs that have finished so far. */
 export interface ExperimentResult {
   readonly columns: readonly ColumnTrialStatistics[];
   /** The upper end of the plot's time axis. */
@@ -105,7 +106,10 @@ export interface ExperimentResult {
   readonly isComplete: boolean;
 }
 
-/** Returns the index of the column whose election timeout is advised and may be exported. Null if the result advises no timeout. */
+/**
+ * Returns the index, among the settings that an experiment compared, of the one whose election timeout is advised and may be
+ * exported. Null if the result advises no timeout.
+ */
 export function advisedTimeoutColumn({ advice }: ExperimentResult): number | null {
   return advice.kind === 'timeout' || advice.kind === 'fewElections' ? advice.column : null;
 }

@@ -1,6 +1,6 @@
 /**
  * Defines every setting that an experiment can fix, vary or let the user change, with its range and default. Also works out which
- * election timeouts a cluster's stalls would trip. docs/operate/experiments.md explains each setting.
+ * election timeouts would expire when a node stalls. docs/operate/experiments.md explains each setting.
  */
 import type { ReadMode } from '../raft/types.ts';
 import {
@@ -233,7 +233,10 @@ export function minStallSafeTimeoutMs(settings: ExperimentSettings): number {
   return Math.max(withIntervals(1), Math.min(withIntervals(2), 2 * (silentMs + HASHICORP_COMMIT_MS)));
 }
 
-/** Returns the longest stall that the election timeout in `settings` is sure to outlast. This is the inverse of `minStallSafeTimeoutMs`. */
+/**
+ * Returns the longest pause of the leader that the election timeout in `settings` is sure to outlast. This is the inverse of
+ * `minStallSafeTimeoutMs`.
+ */
 export function maxToleratedStallMs(settings: ExperimentSettings): number {
   const { timeout, roundTrip, heartbeatMs } = resolveClusterTiming(settings);
   if (!hasLeaderLease(settings)) return Math.max(0, timeout[0] - heartbeatMs - (roundTrip[1] - roundTrip[0]) / 2);

@@ -1,6 +1,7 @@
 /**
- * Implements each measure of an experiment: what is done to the cluster during one trial, and which time is measured. Measures
- * act only through commands, so every trial can be replayed like any other run.
+ * Implements each kind of measurement (a measure) that an experiment can make: what is done to the cluster during one trial (a
+ * single simulated run), and which time is measured. Measures act only through commands, so every trial can be replayed like any
+ * other run.
  */
 import { assertDefined } from '../base/assert.ts';
 import { nextIntBelow } from '../base/prng.ts';
@@ -12,7 +13,7 @@ import type { ExperimentMetricName } from './experimentDefinition.ts';
 import type { MillisecondRange } from './experimentSettings.ts';
 import type { ElectionHistory, TrialCluster } from './trialRun.ts';
 
-/** Explains the time that a trial measured, as data from which the page builds a sentence. */
+/** Explains the time that one run of an experiment measured, as data from which the page builds a sentence. */
 export type TrialTimeExplanation =
   /** Only `up` of the `nodes` are up, which is not a majority. */
   | { readonly kind: 'noMajority'; readonly up: number; readonly nodes: number }
@@ -55,7 +56,7 @@ export type TrialTimeExplanation =
   /** The trial exceeded its limit of events. */
   | { readonly kind: 'tooLong' };
 
-/** The raw outcome of one trial, as a measure function returns it. */
+/** The raw outcome of one trial (a single simulated run of an experiment), as the function that measures it returns it. */
 export interface TrialMeasurement {
   /** The intervals of virtual time whose lengths add up to the measured time. */
   readonly spans: readonly MillisecondRange[];
@@ -71,7 +72,10 @@ export interface TrialMeasurement {
   readonly tally?: readonly [count: number, ms: number];
 }
 
-/** The function that drives the cluster and takes the measurement, for each measure. */
+/**
+ * For each metric that an experiment can measure, the function that drives the cluster through one run (a trial) and takes the
+ * measurement.
+ */
 export const trialMeasurersByMetric: Readonly<Record<ExperimentMetricName, (trial: TrialCluster) => TrialMeasurement>> = {
   failover,
   stall,

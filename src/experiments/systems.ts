@@ -35,12 +35,12 @@ export const realSystemProfiles: Readonly<Record<ModelledRaftSystem, RealSystemP
   TiKV: { model: { ...TICK_BASED_MODEL, heartbeatShare: 0.2 }, defaultMs: 10_000, stepMs: 10, maxMs: 150_000, roundTripBelowMs: null },
 };
 
-/** Returns whether the system's election timeout is configured as a multiplier of 1 s, as in Consul, Vault and Nomad. */
+/** Returns whether a real system's election timeout is configured as a multiplier of 1 s, as in Consul, Vault and Nomad. */
 export function usesTimeoutMultiplier(system: ModelledRaftSystem): boolean {
   return realSystemProfiles[system].stepMs === MULTIPLIER_PROFILE.stepMs;
 }
 
-/** The shortest election timeout that may be advised, whatever the trials show, and the rule that sets it. */
+/** The shortest election timeout that an experiment may advise, whatever it measured, and the rule that sets this minimum. */
 export interface MinAdvisedTimeout {
   readonly ms: number;
   /**
@@ -58,7 +58,7 @@ export function configuredRoundTripMs({ roundTripMs }: ExperimentSettings): numb
   return typeof roundTripMs === 'number' ? roundTripMs : roundTripMs[1];
 }
 
-/** Returns the shortest election timeout that may be advised: ten round trips or 150 ms, whichever is longer. */
+/** Returns the shortest election timeout that an experiment may recommend: ten round trips or 150 ms, whichever is longer. */
 export function minAdvisedTimeout(settings: ExperimentSettings): MinAdvisedTimeout {
   const ms = Math.ceil(MIN_ROUND_TRIPS * configuredRoundTripMs(settings) - 1e-9);
   return ms >= PAPER_MIN_TIMEOUT_MS ? { ms, by: 'roundTrips' } : { ms: PAPER_MIN_TIMEOUT_MS, by: 'paper' };
@@ -95,7 +95,10 @@ export function nextConfigurableElectionTimeout(system: ModelledRaftSystem, want
   return null;
 }
 
-/** Returns whether the system accepts exactly the election timeout in `settings`. Always true if `system` is null. */
+/**
+ * Returns whether the real system (such as etcd or Consul) can be configured with exactly the election timeout in `settings`.
+ * Always true if `system` is null.
+ */
 export function systemAcceptsTimeout(system: ModelledRaftSystem | null, settings: ExperimentSettings): boolean {
   const { nominalMs } = resolveClusterTiming(settings);
   return system === null || nextConfigurableElectionTimeout(system, nominalMs, settings) === nominalMs;

@@ -1,6 +1,6 @@
 /**
- * Simulates the cluster of one trial with the real Raft implementation. Gives the measure functions helpers to apply commands,
- * wait for conditions, and record elections and the time without a leader.
+ * Simulates the cluster for one measured run (trial) of an experiment, with the real Raft implementation. Gives the functions
+ * that take the measurements helpers to apply commands, wait for conditions, and record elections and the time without a leader.
  */
 import { createPrng, nextDurationMs, type Prng } from '../base/prng.ts';
 import { startInlineRun, applyCommandNow, type InlineRun, runOneEvent } from '../hosts/inline/inlineHost.ts';
@@ -43,7 +43,7 @@ export interface ElectionHistory {
   readonly slowestWrite: { readonly node: NodeId; readonly ms: number } | null;
 }
 
-/** Thrown when a trial exceeds its limit of events, or another limit of the simulation. */
+/** Thrown when one run of an experiment (a trial) exceeds its limit of events, or another limit of the simulation. */
 export class TrialTooLong extends Error {
   override readonly name = 'TrialTooLong';
 }
@@ -53,7 +53,7 @@ const MAX_TRIAL_EVENTS = 200_000;
 const MAX_WAIT_TIMEOUTS = 100;
 const TRIAL_STREAM = 0x61736b;
 
-/** The simulated cluster of one trial. For speed, it checks no invariants. */
+/** The simulated cluster for one run (trial) of an experiment. For speed, it checks no invariants. */
 export class TrialCluster {
   readonly settings: ExperimentSettings;
   readonly timing: ClusterTiming;

@@ -1,7 +1,8 @@
 /**
- * Plans an experiment and runs its trials. An experiment has columns, each with its own settings, and runs many numbered trials
- * in each column. A trial is a pure function of the experiment, its field values, the column and the trial's number, so any
- * thread can run it at any time and get the same result.
+ * Plans an experiment (a measurement over many simulated runs) and runs its trials (the individual runs). An experiment has
+ * columns, each a variant of the settings to compare, and runs many numbered trials in each column. A trial is a pure function of
+ * the experiment, its field values, the column and the trial's number, so any thread can run it at any time and get the same
+ * result.
  */
 import { assertDefined } from '../base/assert.ts';
 import { type ExportedRun, captureRunForExport } from '../scenarios/export/exportedRun.ts';
@@ -29,7 +30,10 @@ export interface ColumnWithSettings extends ComparedSettingsColumn {
   readonly settings: ExperimentSettings;
 }
 
-/** An experiment that is ready to run: its fields are filled in and its columns are chosen. Plain data, so it can be sent to a worker. */
+/**
+ * An experiment that is ready to run: its inputs are filled in, and the combinations of settings to compare (its columns) are
+ * chosen. Plain data, so it can be sent to a worker.
+ */
 export interface ExperimentPlan {
   /** The experiment's definition. */
   readonly question: ExperimentDefinition;
@@ -49,8 +53,9 @@ export interface ExperimentPlan {
 }
 
 /**
- * Fills in an experiment's fields and chooses its columns. `changed` holds the field values that differ from the definition's.
- * `chosenSystem` is ignored unless the experiment advises an election timeout.
+ * Fills in an experiment's input fields and chooses its columns (the variants of the settings to compare). `changed` holds the
+ * field values that differ from the definition's. `chosenSystem`, the real system (such as etcd) that the user picked, is ignored
+ * unless the experiment recommends an election timeout.
  */
 export function planExperiment(
   question: ExperimentDefinition,
@@ -91,8 +96,8 @@ export function planExperiment(
 }
 
 /**
- * Returns whether the plan's baseline column is the chosen system's default timeout, rather than the baseline that the experiment
- * names.
+ * Returns whether an experiment uses the default election timeout of the chosen real system (such as etcd) as its baseline,
+ * rather than the baseline in the experiment's definition.
  */
 export function baselineIsSystemDefault({ question, system }: Pick<ExperimentPlan, 'question' | 'system'>): boolean {
   return system !== null && question.usual?.isDefault !== false;
@@ -131,7 +136,10 @@ function selectTimeoutColumns(columns: readonly ColumnWithSettings[], atMost: nu
   return columns.slice(Math.max(0, end - atMost), end);
 }
 
-/** A one-word summary of a `TrialTimeExplanation`, by which trials are counted and labelled. */
+/**
+ * A one-word summary of why one run (trial) of an experiment measured what it did, such as `splitVote`. It is derived from a
+ * `TrialTimeExplanation`, and trials are counted and labelled by it.
+ */
 export type TrialExplanationCategory =
   | Exclude<TrialTimeExplanation['kind'], 'failover' | 'stall' | 'write' | 'rollingRestart' | 'read'>
   | ('firstTry' | 'splitVote' | 'oldLog' | 'lateVotes' | 'leaderKept')
@@ -153,7 +161,7 @@ export interface ExperimentTrial {
   readonly tally: TrialMeasurement['tally'] | null;
 }
 
-/** A trial together with its recorded run and its explanation, so that the page can play it. */
+/** One measured run of an experiment, with its recording and an explanation of the result, so that the page can play it. */
 export interface ReplayableTrial extends ExportedRun {
   /** The trial's result. */
   readonly dot: ExperimentTrial;
@@ -165,7 +173,10 @@ export interface ReplayableTrial extends ExportedRun {
 /** Multiplies the experiment's seed, so that experiments with different seeds share no trial seed. */
 const TRIAL_SEED_STRIDE = 1_000_000;
 
-/** Simulates trial `number` (from 1) of the column with index `column` (from 0), and returns it with its recorded run. */
+/**
+ * Simulates one trial (a single measured run) of an experiment, and returns it with its recorded run. `column` is the index (from
+ * 0) of the combination of settings to use, and `number` is the trial's number (from 1).
+ */
 export function runTrial({ question, columns }: ExperimentPlan, column: number, number: number): ReplayableTrial {
   // The seed doesn't depend on the column, so that columns differ by their settings more than by chance.
   const trialRun = new TrialCluster(
@@ -212,20 +223,26 @@ function causeOf(reason: TrialTimeExplanation, ended: boolean): TrialExplanation
   }
 }
 
-/** A unit of work for one thread: the trials numbered `from` to `to`, inclusive, in every column. */
+/**
+ * A unit of an experiment's work for one thread: the runs (trials) numbered `from` to `to`, inclusive, for every combination of
+ * settings.
+ */
 export interface TrialBatch {
   readonly from: number;
   readonly to: number;
 }
 
-/** Splits a plan's trials into batches of `size` trials per column, in the order in which they should run. */
+/**
+ * Splits an experiment's trials into batches, each with `size` trials for every setting that is compared, in the order in which
+ * they should run.
+ */
 export function trialBatches({ question: { times } }: ExperimentPlan, size = 10): TrialBatch[] {
   return Array.from({ length: Math.ceil(times / size) }, (_, i) => ({ from: i * size + 1, to: Math.min(times, (i + 1) * size) }));
 }
 
 /**
- * Runs a batch of trials (by default all of them) and yields after each, so that the caller can stop at any point. Runs a trial
- * number in every column before it moves to the next number.
+ * Runs a batch of an experiment's trials (measured runs; by default all of them) and yields after each, so that the caller can
+ * stop at any point. Runs trial n for every combination of settings before it moves to trial n + 1.
  */
 export function* runTrials(
   plan: ExperimentPlan,
