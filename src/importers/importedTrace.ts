@@ -191,7 +191,10 @@ export interface ImportedTrace {
 
 // Client operations, as client histories report them.
 
-/** A call on a register. `version` is the register's version after the call, if the response includes it. */
+/**
+ * A client's operation on a versioned register (a single stored value). `version` is the register's version after the operation,
+ * if the response includes it.
+ */
 export type VersionedRegisterCall = RegisterCall & { readonly version?: number };
 
 /** The request of a client operation, tagged with the kind of object that it acts on. */

@@ -1,4 +1,7 @@
-/** Builds each node's lane from the merged events: its process lifetimes, and its spans of one role and term. */
+/**
+ * Builds each node's row of the timeline of imported logs, from the events of all files: its process lifetimes, and its spans of
+ * one role and term.
+ */
 import type { ImportedEvent, NodeLane, RoleAndTermPeriod, ProcessLifetime } from './importedTrace.ts';
 import { NodeStateTracker } from './knownState.ts';
 
@@ -13,7 +16,8 @@ interface OpenLane {
 }
 
 /**
- * Builds each node's lane from the merged events, by working out its process lifetimes and its spans of one role and term.
+ * Builds each node's timeline (lane) from the merged events of imported logs, by working out its process lifetimes and its spans
+ * of one role and term.
  * @param named the lanes without `spans` and `lives`
  * @param endOf returns the last line that a process logged after its event `last`, and before the next process started at line
  * `start` (null if none did)

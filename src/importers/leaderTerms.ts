@@ -1,4 +1,4 @@
-/** Works out which node led which term, from the leaders' own lines and from the lines of their followers. */
+/** Works out which node led which term in imported logs, from the leaders' own lines and from the lines of their followers. */
 import type { NodeId, Term } from '../raft/types.ts';
 import type { ImportedEvent, ImportedTrace } from './importedTrace.ts';
 import { NodeStateTracker } from './knownState.ts';
@@ -34,7 +34,7 @@ export interface LeaderTerm {
   until: LogTimeMs | null;
 }
 
-/** Lists each leader and term that the trace proves, in the order of their first evidence. */
+/** Lists each leader and term that the imported logs prove, in the order of their first evidence. */
 export function findLeaderTerms(trace: ImportedTrace): readonly LeaderTerm[] {
   const nodes = trace.lanes.map(() => ({ known: new NodeStateTracker(), lives: 0, leaderTerm: undefined as LeaderTerm | undefined }));
   const terms = new Map<string, LeaderTerm>();

@@ -30,7 +30,7 @@ export type EventStream = readonly ImportedEventDraft[];
  * Combines one node's events into a single stream in the order in which the node logged them. The events may be spread over
  * rotated files, and may appear twice, either in overlapping files or within one file.
  * @param events the node's events file by file, in the order in which they were read
- * @param textOf returns an event's line without its wrapper
+ * @param textOf returns an event's line without its wrapper, such as a journald prefix
  * @param ageOf returns a file's rotation number; higher is older
  * @param onDuplicate is called for each event that is dropped as a duplicate
  */
@@ -121,7 +121,8 @@ function sortByTime(streams: readonly EventStream[], tie: (a: ImportedEventDraft
 }
 
 /**
- * Merges the streams into one list by the rules in the file header.
+ * Merges streams of imported events (usually one per node) into one list. Each stream keeps its order, a receive comes after its
+ * send, and all other events are ordered by timestamp.
  * @param messageOf the result of `pairMessageEndpoints`
  * @param tie orders events that have equal times
  */
@@ -162,8 +163,9 @@ export function mergeStreams(
 }
 
 /**
- * Matches each receive with its send. Endpoints with equal keys are paired in order, the oldest first. Returns an array that maps
- * each endpoint's index to the endpoint that represents its message: the matching send if there is one, else the endpoint itself.
+ * Matches each logged receipt of a message with its logged send. Endpoints (sends and receipts) with equal keys are paired in
+ * order, the oldest first. Returns an array that maps each endpoint's index to the endpoint that represents its message: the
+ * matching send if there is one, else the endpoint itself.
  */
 export function pairMessageEndpoints(streams: readonly EventStream[], endpoints: readonly KeyedMessageEndpoint[]): Int32Array {
   const messageOf = new Int32Array(endpoints.length).map((_, i) => i);

@@ -34,7 +34,10 @@ export interface MessageEndpoint {
   readonly isSendLogged?: boolean;
 }
 
-/** An event before merging. Unlike in an `ImportedEvent`, `sends` and `receives` are indexes into `CrossFileImportState.endpoints`. */
+/**
+ * An event parsed from an imported log, before the events of all files are merged into one order. Unlike in an `ImportedEvent`,
+ * `sends` and `receives` are indexes into `CrossFileImportState.endpoints`.
+ */
 export interface ImportedEventDraft {
   readonly file: number;
   readonly line: number;
@@ -46,7 +49,7 @@ export interface ImportedEventDraft {
   receives: number | null;
 }
 
-/** A message endpoint whose pairing key has been filled in. */
+/** The sending or receiving of a message in imported logs, with the key by which it is paired with the other end. */
 export interface KeyedMessageEndpoint extends MessageEndpoint {
   readonly key: string;
 }
@@ -62,7 +65,10 @@ interface NodeInfo {
   files?: number;
 }
 
-/** The state that the recorders of all files share during one import: clusters, lanes, message endpoints and client operations. */
+/**
+ * The state shared by the parsers of all log files during one import: clusters, nodes, message sends and receives, and client
+ * operations.
+ */
 export class CrossFileImportState {
   readonly clusters: ImportedCluster[] = [];
   readonly lanes: { readonly cluster: number; readonly node: NodeId }[] = [];

@@ -53,7 +53,10 @@ const PLACEHOLDER_DATE = '2000-01-01';
 const PLACEHOLDER_YEAR = 1996;
 const DAY_MS = 86_400_000;
 
-/** Returns the kind of clock that a time comes from, by testing for the placeholder date and year. */
+/**
+ * Returns how complete a parsed log timestamp was: a full date, a date without a year, only a time of day, or the time since a
+ * run began. It tells by the placeholder date and year that stand in for missing parts.
+ */
 export function timestampCompletenessOf(ms: LogTimeMs): TimestampCompleteness {
   // A run starts at 0, and no real log is from the early 1970s.
   if (ms < 1e11) return 'run';
@@ -62,7 +65,10 @@ export function timestampCompletenessOf(ms: LogTimeMs): TimestampCompleteness {
   return ms >= begin && ms < begin + DAY_MS ? 'day' : 'date';
 }
 
-/** Moves `ms`, a date in the placeholder year, to the year that brings it closest to `near`. */
+/**
+ * Gives a year to a timestamp that was logged without one. `ms` has a placeholder year, which is replaced by the year that brings
+ * it closest to `near`.
+ */
 export function moveToNearestYear(near: LogTimeMs, ms: LogTimeMs): LogTimeMs {
   // Counting from 1 March keeps the dates after a leap day correct.
   const month = ms < daysSince1970(PLACEHOLDER_YEAR, 3, 1) * DAY_MS ? 1 : 3;

@@ -55,7 +55,7 @@ const EVENTS_PER_YIELD = 20_000;
 /** The clock difference between two servers that is tolerated. etcd warns about anything larger. */
 const MAX_CLOCK_SKEW_MS = 1000;
 
-/** Runs all checks on the trace and returns their verdicts. Yields the fraction of the work that is done. */
+/** Runs all checks on the trace parsed from imported logs and returns their verdicts. Yields the fraction of the work that is done. */
 export function* checkImportedTrace(trace: ImportedTrace): Resumable<number, readonly LogCheckVerdict[]> {
   const checker = new EventChecker(trace);
   for (let i = 0; i < trace.events.length; i += 1) {

@@ -1,4 +1,5 @@
-// Decides how skipped or unreadable input weakens the verdicts, and combines all verdicts into one overall outcome.
+// Decides how skipped or unreadable input in imported logs weakens the verdicts of the checks on them, and combines all verdicts
+// into one overall outcome.
 
 import type { ImportedTrace } from '../importedTrace.ts';
 import { lastLineNumber } from '../lines.ts';
@@ -42,7 +43,7 @@ function effectOf({ files }: Pick<ImportedTrace, 'files'>, { kind, file, line, c
   return isTail ? 'aside' : WARNING_EFFECTS[kind];
 }
 
-/** Returns for each file the first line at which information was lost, or Infinity if none was. */
+/** Returns for each imported log file the first line at which information was lost in reading, or Infinity if none was. */
 export function firstUnreadLines(trace: ImportedTrace): number[] {
   const lines = trace.files.map(() => Infinity);
   for (const warning of trace.warnings)
@@ -50,14 +51,14 @@ export function firstUnreadLines(trace: ImportedTrace): number[] {
   return lines;
 }
 
-/** Returns the warnings about input that wasn't read. Gaps in the logs themselves come first. */
+/** Returns the warnings about parts of the imported logs that weren't read. Gaps in the logs themselves come first. */
 export function unreadInputWarnings(trace: ImportedTrace): ImportWarning[] {
   return (['gap', 'aside'] as const).flatMap((effect) => trace.warnings.filter((warning) => effectOf(trace, warning) === effect));
 }
 
 /**
- * Weakens each `holds` verdict if some input wasn't read. The verdict becomes `undecided` if the logs have a gap, and is
- * otherwise marked as partial.
+ * Weakens each verdict that a safety property `holds` if part of the imported logs wasn't read. The verdict becomes `undecided`
+ * if the logs have a gap, and is otherwise marked as partial.
  */
 export function downgradeForUnreadInput(trace: ImportedTrace, verdicts: readonly LogCheckVerdict[]): readonly LogCheckVerdict[] {
   const [worst] = unreadInputWarnings(trace);
@@ -82,7 +83,7 @@ export type LogCheckOutcome =
   /** Every check that the logs allow holds. */
   | 'holds';
 
-/** Combines the verdicts of all checks and the trace's warnings into one outcome. */
+/** Combines the verdicts of all checks on imported logs, and the warnings from parsing them, into one outcome. */
 export function overallLogOutcome(trace: ImportedTrace, verdicts: readonly LogCheckVerdict[]): LogCheckOutcome {
   if (verdicts.some(({ result }) => result === 'violated')) return 'violated';
   const isOpen = (verdict: LogCheckVerdict): boolean =>

@@ -10,7 +10,10 @@ import {
   type CheckSkippedReason,
 } from './checkVerdict.ts';
 
-/** The running result of one check. A checker adds to `asked` and calls `add`, and reads `verdict` at the end. */
+/**
+ * The running result of one check on imported logs. A checker counts its comparisons in `asked`, calls `add` for each violation,
+ * and reads `verdict` at the end.
+ */
 export class LogCheckAccumulator {
   /** The number of items that the check has compared. */
   asked = 0;

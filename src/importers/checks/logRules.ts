@@ -66,7 +66,7 @@ const LOG_CHECKS = [
   'commitRule',
 ] as const;
 
-/** The running results of the checks on Raft logs, by check. All clusters of a trace share them. */
+/** The running results of the checks on the nodes' Raft logs in an imported trace, by check. All clusters of a trace share them. */
 export type RaftLogCheckResults = Readonly<Record<(typeof LOG_CHECKS)[number], LogCheckAccumulator>>;
 
 export function createLogCheckResults(trace: ImportedTrace): RaftLogCheckResults {
@@ -79,7 +79,10 @@ export function createLogCheckResults(trace: ImportedTrace): RaftLogCheckResults
   return Object.fromEntries(entries) as RaftLogCheckResults;
 }
 
-/** Checks the rules about Raft logs for one cluster. Report what the lines show through the `on…` methods, then call `end`. */
+/**
+ * Checks one cluster's imported log output against the safety rules for Raft logs. Report what the imported lines show through
+ * the `on…` methods, then call `end`.
+ */
 export class RaftLogSafetyChecker {
   readonly #trace: ImportedTrace;
   readonly #findings: RaftLogCheckResults;

@@ -30,7 +30,10 @@ interface Candidacy {
   readonly asked: Set<NodeId>;
 }
 
-/** Derives each node's certain state from its events, and reports it to a `RaftLogSafetyChecker`. Pass all events to `add` in order. */
+/**
+ * Derives what imported logs prove about each node's state, and reports that to a `RaftLogSafetyChecker`. Pass all events to
+ * `add` in order.
+ */
 export class NodeLogTracker {
   readonly #trace: ImportedTrace;
   readonly #firstUnread: readonly number[];

@@ -1,5 +1,6 @@
-// Checks the rules that need the playground's own full traces, because only those include commands, state machines, disks and the
-// leader's `matchIndex`. Each line is checked while it is parsed, so that the node states needn't be stored.
+// Checks the Raft rules that can be checked only in this simulator's own trace files, because other imported logs lack commands,
+// state machines, disks and the leader's `matchIndex`. Each line is checked while it is parsed, so that the node states needn't
+// be stored.
 
 import type { LogIndex, NodeId, Term } from '../../raft/types.ts';
 import { asWholeNumber, asObject, type UnvalidatedJsonObject, asArray, asNonEmptyString } from '../jsonFields.ts';

@@ -10,7 +10,7 @@ import { parseTimestamp } from '../timestamps.ts';
 import type { ReportedState } from '../importedTrace.ts';
 import { chooseLineEventKind, parseRole, parseMessageType } from './raftLine.ts';
 
-/** The group names that a user's regular expression may use. */
+/** The capture group names that are allowed in a user's regular expression for parsing log lines. */
 export const LOG_REGEX_GROUP_NAMES = ['time', 'node', 'role', 'term', 'vote', 'commit', 'to', 'from', 'message'] as const;
 export type LogRegexGroupName = (typeof LOG_REGEX_GROUP_NAMES)[number];
 

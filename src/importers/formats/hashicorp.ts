@@ -17,7 +17,7 @@ export interface HashicorpLogMessage {
   readonly keys: string | UnvalidatedJsonObject;
 }
 
-/** A stored line of hashicorp/raft, with its position and its source. */
+/** A stored log line written by hashicorp/raft, with its position and its source. */
 export interface HashicorpLogLine extends HashicorpLogMessage {
   readonly line: number;
   readonly time: LogTimeMs | null;
@@ -26,7 +26,7 @@ export interface HashicorpLogLine extends HashicorpLogMessage {
   readonly address: string | undefined;
 }
 
-/** The lines that one logger wrote under one writer name in one file. */
+/** The lines of one hashicorp/raft log file that come from the same logger and the same writer (a host, pod or container). */
 export interface HashicorpLoggerLines {
   /** The file's path without its rotation number. */
   readonly path: string;

@@ -13,8 +13,8 @@ import type { ParsedEventCollector } from '../recorder.ts';
 type OpenDictCall = Pick<ImportedOperation, 'client' | 'key' | 'asked'> & { readonly call: DictCall };
 
 /**
- * Collects the client operations of a playground trace. Call `begin` with the first line, `add` with every line in order, and
- * then `end`.
+ * Collects the client operations from a trace file that this simulator wrote. Call `begin` with the first line, `add` with every
+ * line in order, and then `end`.
  */
 export class TraceClientOperationReader {
   readonly #record: ParsedEventCollector;

@@ -1,5 +1,5 @@
-// Builds each cluster's `EvidenceIndex` from two sources: the trace's Raft events, and the other relevant lines that each file's
-// `EvidenceCollector` kept.
+// Builds the `EvidenceIndex` of each cluster in imported logs, which is used to explain why it lost a leader. There are two
+// sources: the parsed Raft events, and the other relevant lines that each file's `EvidenceCollector` kept.
 
 import type { ImportedEvent, ImportedTrace } from '../importedTrace.ts';
 import { EvidenceIndex, type AttributedLossEvidence, type TimestampedLines } from './evidenceIndex.ts';
@@ -8,10 +8,13 @@ import type { LeaderLossEvidence, LeaderLossEvidenceKind } from './evidence.ts';
 import type { EvidenceCollector, LogLinesOfWriter } from './evidenceCollector.ts';
 import { MemberNameResolver } from './roster.ts';
 
-/** An imported trace before its leader changes have been explained. */
+/** The events parsed from imported logs, before the analysis of why the leader changed has been added. */
 export type TraceBeforeLeaderAnalysis = Omit<ImportedTrace, 'why'>;
 
-/** The evidence from one file: its collector and its Raft events, including those that duplicate events of another file. */
+/**
+ * The evidence about lost leaders from one log file: the `EvidenceCollector` that gathered it, and the file's Raft events,
+ * including those that duplicate events of another file.
+ */
 export interface FileLeaderLossEvidence {
   readonly collector: EvidenceCollector;
   readonly events: readonly ImportedEvent[];

@@ -1,4 +1,7 @@
-/** Determines whether a cluster member was down at a given time, from its own last lines or from other members' connection errors. */
+/**
+ * Determines whether a cluster member was down at a given time, from its own last lines in imported logs or from other members'
+ * connection errors.
+ */
 import type { LogTimeMs } from '../timestamps.ts';
 import type { EvidenceIndex, AttributedLossEvidence } from './evidenceIndex.ts';
 

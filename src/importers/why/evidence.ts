@@ -61,7 +61,10 @@ export type LeaderLossEvidenceKind =
 /** The way in which a connection between two members failed, according to the logged error text. */
 export type ConnectionError = 'refused' | 'closed' | 'timeout' | 'noRoute' | 'address' | 'certificate' | 'removed' | 'other';
 
-/** The facts about a lost leader that one log line provides. `peer` is named as in the line, and `ms` is a duration that it reports. */
+/**
+ * What one imported log line says about why a leader was lost. `peer` is the other member, named as in the line, and `ms` is a
+ * duration that the line reports.
+ */
 export interface LeaderLossEvidence {
   readonly kind: LeaderLossEvidenceKind;
   readonly peer?: string | undefined;

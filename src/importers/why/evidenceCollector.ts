@@ -7,8 +7,8 @@ import type { ServerProduct } from './leaderReport.ts';
 import { type LeaderLossEvidence, MAX_EVIDENCE_LINE_LENGTH, parseLeaderLossEvidence } from './evidence.ts';
 
 /**
- * The lines of one writer (a host, pod or container) in one file, in reading order. `lines`, `times`, `slacks` and `evidence` are
- * parallel arrays.
+ * The log lines of one writer (a host, pod or container) in one imported file, in reading order. `lines`, `times`, `slacks` (how
+ * much later than its timestamp a line may have been logged) and `evidence` are parallel arrays.
  */
 export interface LogLinesOfWriter {
   readonly file: number;
@@ -71,7 +71,7 @@ const PROGRAMS: readonly (readonly [RegExp, ServerProduct])[] = [
 ];
 const FIRST_LINES = 200;
 
-/** Collects the evidence about lost leaders from one server log file, separately for each writer. */
+/** Collects the evidence about lost leaders from one server log file, separately for each host, pod or container that wrote to it. */
 export class EvidenceCollector {
   readonly logs = new Map<string | null, LogLinesOfWriter>();
   /** Maps the ids and names of members to their addresses, which include a port if one is known. */

@@ -21,10 +21,16 @@ export interface MemberLogLine extends CitedLogLine {
   readonly latest: LogTimeMs;
 }
 
-/** A piece of evidence with its line, time and author. Here `peer` has been resolved to a member's name. */
+/**
+ * A piece of evidence about why a leader was lost, with its log line, its time and the member that logged it. Here `peer` has
+ * been resolved to a member's name.
+ */
 export interface AttributedLossEvidence extends LeaderLossEvidence, MemberLogLine {}
 
-/** The timestamped lines of one writer in one file, as parallel arrays sorted by time. `slacks` has each time's uncertainty in ms. */
+/**
+ * The timestamped lines that one process wrote to one log file, as parallel arrays sorted by time. `slacks` has each time's
+ * uncertainty in ms.
+ */
 export interface TimestampedLines {
   readonly file: number;
   readonly lines: readonly number[];
@@ -32,7 +38,10 @@ export interface TimestampedLines {
   readonly slacks: readonly number[];
 }
 
-/** The data from which an `EvidenceIndex` is built: one cluster's members, its evidence, and facts about its logs. */
+/**
+ * The data from which an `EvidenceIndex` is built: one cluster's members, the imported log lines that may explain its leader
+ * changes, and general information about its logs.
+ */
 export interface EvidenceIndexData {
   readonly program: ServerProduct;
   readonly isHashicorp: boolean;
@@ -61,11 +70,17 @@ interface TermLines {
   last: AttributedLossEvidence;
 }
 
-/** The maximum number of matches of one kind that a query returns. In a flood of similar lines, only the first and last ones matter. */
+/**
+ * The maximum number of log lines of one kind that a query for evidence about a lost leader returns. In a flood of similar lines,
+ * only the first and last ones matter.
+ */
 export const MAX_EVIDENCE_PER_KIND = 400;
 const MAX_CITED_LINES = 3;
 
-/** Answers time-range queries about one cluster's evidence, and knows or estimates the cluster's election timeout. */
+/**
+ * Finds, by time range, the lines in one cluster's imported logs that may explain its leader changes. Also knows or estimates the
+ * cluster's election timeout.
+ */
 export class EvidenceIndex {
   readonly parts: EvidenceIndexData;
   readonly electionTimeout: LeaderChangeReport['electionTimeout'];

@@ -1,5 +1,5 @@
 /**
- * Defines the rules for causes of a lost leader that log lines state explicitly: a stop signal, a leadership transfer, a dead
+ * Detects the causes of a lost leader that imported log lines state explicitly: a stop signal, a leadership transfer, a dead
  * process, a wrong address or certificate, and a membership change.
  */
 import type { LogTimeMs } from '../timestamps.ts';
@@ -11,7 +11,7 @@ import type { LeaderLoss } from './leaderLosses.ts';
 import type { ConnectionError, LeaderLossEvidenceKind } from './evidence.ts';
 import type { SkippedTerms } from './skippedTerms.ts';
 
-/** One loss of a leader, together with the facts about it that all cause rules need. */
+/** One loss of a leader, together with the facts about it that every heuristic for diagnosing its cause needs. */
 export interface LeaderLossFacts extends LeaderLoss {
   readonly evidence: EvidenceIndex;
   readonly leader: string | undefined;
@@ -26,10 +26,13 @@ export interface LeaderLossFacts extends LeaderLoss {
   readonly skipped: readonly SkippedTerms[];
 }
 
-/** A rule that tests a lost leader for one cause. It returns undefined if the logs don't fit that cause. */
+/**
+ * A function that tests whether one particular cause explains why a cluster lost its leader. It returns undefined if the logs
+ * don't fit that cause.
+ */
 export type LeaderLossCauseDetector = (context: LeaderLossFacts) => LossDiagnosis | undefined;
 
-/** The kinds of line that prove that their author's process is running. Any other line may come from its supervisor. */
+/** The kinds of imported log line that prove that a member's process is running. Any other line may come from that process's supervisor. */
 export const PROCESS_ALIVE_EVIDENCE_KINDS: readonly LeaderLossEvidenceKind[] = [
   'stands',
   'follower',
@@ -42,10 +45,13 @@ export const PROCESS_ALIVE_EVIDENCE_KINDS: readonly LeaderLossEvidenceKind[] = [
 ];
 /** The longest time that a shutdown, or a new voter that doesn't answer, can take to cause the loss of the leader. */
 const MAX_EFFECT_DELAY_MS = 60_000;
-/** The time without a leader that an intended change may cause, in election timeouts. It is enough for two elections. */
+/** The time without a leader that an intended change of leader may cause, in election timeouts. It is enough for two elections. */
 export const TOLERATED_LEADERLESS_TIMEOUTS = 5;
 
-/** Returns the connection errors of these kinds that others logged about `member` around the loss. */
+/**
+ * Returns the connection errors of the given kinds that other members logged about `member` around the time that the cluster lost
+ * its leader.
+ */
 export const connectionErrorsToMember = (
   { links }: LeaderLossFacts,
   member: string | undefined,
@@ -82,7 +88,7 @@ function transferStatements(context: LeaderLossFacts, lines: readonly Attributed
   ];
 }
 
-/** Cause rule: the leader was told to stop, for example by a signal. */
+/** Diagnoses one possible cause of a lost leader: the leader was told to stop, for example by a signal. */
 export const diagnoseLeaderStopped: LeaderLossCauseDetector = (context) => {
   const { evidence, leader, noticed, next, old, until, timeout } = context;
   const signal = leader === undefined ? undefined : findStopSignal(evidence, leader, noticed.at - MAX_EFFECT_DELAY_MS, noticed.latest);
@@ -106,7 +112,7 @@ export const diagnoseLeaderStopped: LeaderLossCauseDetector = (context) => {
   };
 };
 
-/** Cause rule: the leader transferred its leadership to another member. */
+/** Checks whether a cluster lost its leader because the leader transferred its leadership to another member. */
 export const diagnoseLeadershipTransfer: LeaderLossCauseDetector = (context) => {
   const { leader, next } = context;
   const lines = findTransferLines(context);
@@ -134,7 +140,10 @@ export const diagnoseLeadershipTransfer: LeaderLossCauseDetector = (context) => 
   return { cause: 'moved', certain: true, who, went, wasnt: buildLeaderLossStatement('notFailure', lines.slice(0, 1)) };
 };
 
-/** Cause rule: the leader was removed from the cluster, or it lost its majority because a new voter never answered. */
+/**
+ * Checks one possible cause of a lost leader: it was removed from the cluster, or it lost its majority because a new voter never
+ * answered.
+ */
 export const diagnoseMembershipChange: LeaderLossCauseDetector = ({ evidence, leader, noticed, quorumLost, old, until }) => {
   const near = (kind: LeaderLossEvidenceKind, to: LogTimeMs): AttributedLossEvidence[] =>
     evidence
@@ -167,7 +176,10 @@ export const diagnoseMembershipChange: LeaderLossCauseDetector = ({ evidence, le
   return went[0] && { cause: 'members', certain: quorumLost !== undefined && isPrompt && isShown, who: went[0].whom, went };
 };
 
-/** Cause rule: the member that reports the loss was itself removed from the cluster, so the others may still have their leader. */
+/**
+ * Diagnoses one possible cause of a lost leader: the member that reports the loss was itself removed from the cluster, so the
+ * others may still have their leader.
+ */
 export const diagnoseReportingMemberRemoved: LeaderLossCauseDetector = ({ evidence, noticed, next, links, from, until }) => {
   const rejected = links.filter(({ by, error }) => by === noticed.by && error === 'removed');
   const removed = evidence.find('removed', from, until, noticed.by).filter(({ peer }) => peer === undefined);
@@ -180,8 +192,9 @@ export const diagnoseReportingMemberRemoved: LeaderLossCauseDetector = ({ eviden
 };
 
 /**
- * Changes a diagnosis of `ended` or `moved` to `stopped` if the leader's own log has a stop signal before its end. Clock skew can
- * make the signal appear later than the other members' lines. Returns undefined if the diagnosis should stay.
+ * Changes the diagnosed cause of a lost leader from `ended` or `moved` to `stopped` (a deliberate shutdown) if the leader's own
+ * log shows a stop signal before its leadership ended. Clock skew can make the signal appear later than the other members' lines.
+ * Returns undefined if the diagnosis should stay.
  */
 export function reclassifyLossAsShutdown({ evidence, old }: LeaderLossFacts, found: LossDiagnosis): LossDiagnosis | undefined {
   if (old === undefined || (found.cause !== 'ended' && found.cause !== 'moved') || !found.who.includes(old.leader)) return undefined;
@@ -275,7 +288,7 @@ function diagnoseMisconfigured(context: LeaderLossFacts, member: string | undefi
   return undefined;
 }
 
-/** Cause rule: the leader's process ended, or it couldn't be reached because of a wrong address or certificate. */
+/** Checks one possible cause of a lost leader: its process ended, or it couldn't be reached because of a wrong address or certificate. */
 export const diagnoseLeaderDown: LeaderLossCauseDetector = (context) => {
   const { leader } = context;
   return leader === undefined ? undefined : (diagnoseEnded(context, leader) ?? diagnoseMisconfigured(context, leader));
@@ -307,8 +320,8 @@ function diagnoseMissingMembers(context: LeaderLossFacts): LossDiagnosis[] {
 }
 
 /**
- * Cause rule: so many other members were stopped, dead or misconfigured that no majority was left. Losing one member of three
- * doesn't cost the leader, so fewer don't count.
+ * Checks one possible cause of a lost leader: so many other members were stopped, dead or misconfigured that no majority was
+ * left. Missing members that leave a majority, such as one of three, don't count.
  */
 export const diagnoseMajorityMissing: LeaderLossCauseDetector = (context) => {
   const { evidence, quorumLost, old, next } = context;
@@ -341,7 +354,10 @@ export const diagnoseMajorityMissing: LeaderLossCauseDetector = (context) => {
   };
 };
 
-/** Cause rule: a weaker form of `diagnoseMajorityMissing`, for when the logs explain only some of the missing members. It is never certain. */
+/**
+ * Detects one possible cause of a lost leader in imported logs: members that were stopped, dead or misconfigured. It is a weaker
+ * form of `diagnoseMajorityMissing`, for when the logs explain the absence of only some members, and is never certain.
+ */
 export const diagnoseSomeMembersMissing: LeaderLossCauseDetector = (context) => {
   const [newest] = context.quorumLost === undefined ? [] : diagnoseMissingMembers(context);
   return newest && { ...newest, certain: false, wasnt: [] };

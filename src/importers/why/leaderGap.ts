@@ -22,7 +22,7 @@ export type LeaderlessPeriod = Pick<LeaderChange, 'at' | 'withoutLeaderMs' | 'is
 /** Returns whether no line shows the leader change itself, and another member merely turns out to be leading. */
 export const isLeaderChangeUnlogged = ({ next, noticed }: LeaderLoss): boolean => next?.proof === noticed && !isElectionLogged(next);
 
-/** Works out when the leader was lost, and the shortest and longest possible time without a leader. */
+/** Works out from imported logs when a leader was lost, and the shortest and longest possible time without a leader. */
 export function estimateLeaderlessPeriod(context: LeaderLossFacts, diagnosis: LossDiagnosis): LeaderlessPeriod {
   const { evidence, old, next, noticed, until, missed, skipped } = context;
   const dated = isLeaderChangeUnlogged(context) ? undefined : lossTimeRange(context, diagnosis);

@@ -48,10 +48,10 @@ const TENURE_END_KINDS: ReadonlySet<LeaderLossEvidenceKind> = new Set(['quorumLo
 /** Gossip announces an election within this time. */
 const GOSSIP_MS = 10_000;
 
-/** Returns whether a line shows this leader's election, and not just its later work or its end. */
+/** Returns whether an imported log line shows this leader's election, and not just its later work or its end. */
 export const isElectionLogged = ({ proof }: LeaderTenure): boolean => ['won', 'follows', 'announced', 'laterRequest'].includes(proof.kind);
 
-/** Returns the tenures of all leaders that the evidence shows, in order. */
+/** Returns each leader's period in office, as far as the evidence in the imported logs shows it, in order. */
 export function findTenures(evidence: EvidenceIndex): LeaderTenure[] {
   const builder = new TenureBuilder(evidence);
   for (const item of evidence.parts.items) builder.add(item);
@@ -249,7 +249,10 @@ export function findLeaderLosses(evidence: EvidenceIndex, tenures: readonly Lead
   return first === undefined ? later : [first, ...later];
 }
 
-/** Returns the lines that show members without a leader. At level warn, a failed vote request may be the only such line. */
+/**
+ * Returns the imported log lines that show members without a leader. At log level warn, a failed vote request may be the only
+ * such line.
+ */
 export function findLeaderlessEvidence(evidence: EvidenceIndex, from: LogTimeMs, to: LogTimeMs, by?: string): AttributedLossEvidence[] {
   const items = evidence.find(['stands', 'timerFired', 'leaderless'], from, to, by);
   // A vote request can fail long after its election was won, so it counts only if there is no other evidence.

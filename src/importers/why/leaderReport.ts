@@ -86,7 +86,7 @@ export interface CitedLogLine extends LineRef {
   readonly at: LogTimeMs;
 }
 
-/** One sentence of the report, as data, with the log lines that support it. */
+/** One sentence of the report on why a leader was lost, as data, with the log lines that support it. */
 export interface LeaderLossStatement {
   readonly kind: LeaderLossStatementKind;
   /** The members that the statement is about. These are normally the authors of its lines. */
@@ -105,7 +105,7 @@ export interface LeaderLossStatement {
   readonly count: number;
 }
 
-/** The cause that a rule assigns to a lost leader, with its certainty and its evidence. */
+/** The diagnosed reason why a cluster in imported logs lost its leader, with its certainty and its evidence. */
 export interface LossDiagnosis {
   readonly cause: LeaderLossCause;
   /** True if the logs rule out all other causes. */
@@ -170,7 +170,7 @@ export interface LeaderReportMember {
   readonly hasLog: boolean;
 }
 
-/** Describes which members' logs a report is based on, and which are missing or filtered. */
+/** Describes which members' log files a report on leader changes is based on, and which are missing or filtered. */
 export interface MemberLogCoverage {
   /** The members that lines mention, but whose own logs weren't imported. */
   readonly missing: readonly string[];
@@ -224,13 +224,13 @@ export interface LeaderChangeReport {
   };
 }
 
-/** Returns the report to show first: that of the cluster with the most unintended time without a leader. */
+/** Returns the report on lost leaders to show first: that of the cluster with the most unintended time without a leader. */
 export function mostSevereLeaderReport(reports: readonly LeaderChangeReport[]): LeaderChangeReport | undefined {
   const weights = reports.map(({ changes }) => totalSeverity(changes));
   return reports[weights.indexOf(weights.reduce((a, b) => Math.max(a, b), 0))];
 }
 
-/** Returns whether a change is just an election at the start of the logs, with no known previous leader and no sign of a fault. */
+/** Returns whether a leader change is just an election at the start of the logs, with no known previous leader and no sign of a fault. */
 export const isInitialElection = ({ from, to, cause }: LeaderChange): boolean => from === null && to !== null && cause === 'unknown';
 
 /**

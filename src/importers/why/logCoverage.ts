@@ -24,7 +24,7 @@ export const membersToBlockMajority = (evidence: EvidenceIndex): number => Math.
  */
 export const logIncludesStepDowns = (evidence: EvidenceIndex, member: string): boolean => evidence.all('follower', member).length > 0;
 
-/** Returns which members' logs are missing or filtered, and whether the missing members could form a majority. */
+/** Returns which members' log files are missing from an import or were filtered, and whether the missing members could form a majority. */
 export function memberLogCoverageOf(evidence: EvidenceIndex): MemberLogCoverage {
   const { members, unfiltered } = evidence.parts;
   const logged = members.filter(({ hasLog }) => hasLog).map(({ name }) => name);

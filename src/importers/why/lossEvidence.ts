@@ -11,13 +11,17 @@ import type { LeaderLossFacts } from './explicitCauses.ts';
 /** The lines about one event are all logged within this time. */
 const SAME_EVENT_MS = 100;
 
-/** Returns whether the loss first shows after terms that the logs skip. The surrounding lines then belong to a later election. */
+/**
+ * Returns whether the first sign of a lost leader in imported logs comes after terms that those logs don't mention. The lines
+ * around that sign then belong to a later election.
+ */
 export const isNoticedAfterSkippedTerms = ({ skipped: [skip], noticed }: LeaderLossFacts): boolean =>
   skip !== undefined && noticed.latest >= skip.after.at;
 
 /**
- * Returns whether the old leader's `end` line marks the moment at which it stopped leading. A defeated candidate and a new
- * process also log "became follower", so that line counts only if the log shows that the member led until then.
+ * Returns whether `end`, the log line that ends an old leader's tenure, marks the moment at which it stopped leading. A defeated
+ * candidate and a new process also log "became follower", so that line counts only if the log shows that the member led until
+ * then.
  */
 export function isStepDownLogged({ evidence, old, noticed, timeout, skipped }: LeaderLossFacts): boolean {
   const end = old?.end;
@@ -34,7 +38,8 @@ export function isStepDownLogged({ evidence, old, noticed, timeout, skipped }: L
 }
 
 /**
- * Returns whether the loss was noticed within a few election timeouts, which is the case if a timer triggered the line.
+ * Returns whether the loss of a leader was noticed within a few election timeouts, which is the case if a timer triggered the log
+ * line that shows it.
  *
  * A member that only hears of a later term may have been frozen for any length of time. So may a member whose timer fires. That
  * matters only if so many others were down that the majority depended on this member, because the cluster then had no leader

@@ -11,7 +11,10 @@ export interface SkippedTerms {
   readonly after: AttributedLossEvidence;
 }
 
-/** Returns each range of terms that no line mentions, between the old leader's term and the next leader's term or the end of the logs. */
+/**
+ * Returns each range of terms that no imported log line mentions, between the old leader's term and the next leader's term or the
+ * end of the logs.
+ */
 export function findSkippedTerms(evidence: EvidenceIndex, { old, next }: LeaderLoss): SkippedTerms[] {
   if (old?.term === undefined || (next !== undefined && next.term === undefined)) return [];
   const terms = evidence.termsBetween(old.term, next?.term ?? Infinity);

@@ -1,6 +1,6 @@
 /**
- * Defines the rules for causes of a lost leader that no line states, and that have to be inferred from who logged what and when:
- * a slow disk, a frozen process, a network fault, overload, a disruptive member, or timeouts that are too short.
+ * Diagnoses the causes of a lost leader that no imported log line states, and that have to be inferred from who logged what and
+ * when: a slow disk, a frozen process, a network fault, overload, a disruptive member, or timeouts that are too short.
  *
  * These causes look alike, because followers always just see the leader fall silent. The leader's own log tells them apart. With
  * a slow disk, it keeps logging other lines during the sync. If it is frozen, it logs nothing and steps down far too late. If it
@@ -50,7 +50,10 @@ function lineDuring({ evidence }: LeaderLossFacts, item: AttributedLossEvidence)
 const lateHeartbeatStatement = (context: LeaderLossFacts): LeaderLossStatement[] =>
   buildLeaderLossStatement('lateHeartbeat', slowActivities(context, 'lateHeartbeat', context.leader));
 
-/** Cause rule: a slow disk sync on the leader lasted throughout its silence. */
+/**
+ * Detects one possible cause of a lost leader in imported logs: a slow disk sync on the leader that lasted for the whole time in
+ * which its followers didn't hear from it.
+ */
 export const diagnoseSlowLeaderDisk: LeaderLossCauseDetector = (context) => {
   const [sync] = coveringActivities(context, 'slowSync', context.leader);
   if (sync === undefined) return undefined;
@@ -67,8 +70,8 @@ export const diagnoseSlowLeaderDisk: LeaderLossCauseDetector = (context) => {
 };
 
 /**
- * Cause rule: some member logged a slow sync near the loss. A follower's slow disk delays its replies, and a disk that was slow
- * once is often slow again. It is never certain.
+ * Diagnoses a lost leader as caused by a slow disk, if any member logged a slow sync near the time of the loss. A follower's slow
+ * disk delays its replies, and a disk that was slow once is often slow again. This diagnosis is never certain.
  */
 export const diagnoseAnySlowDisk: LeaderLossCauseDetector = (context) => {
   const syncs = slowActivities(context, 'slowSync');
@@ -81,7 +84,7 @@ export const diagnoseAnySlowDisk: LeaderLossCauseDetector = (context) => {
   };
 };
 
-/** Cause rule: a snapshot, compaction or defragmentation blocked the leader. */
+/** Checks whether a cluster lost its leader because a snapshot, compaction or defragmentation blocked the leader. */
 export const diagnoseLeaderMaintenanceStall: LeaderLossCauseDetector = (context) => {
   const { evidence, leader, noticed, timeout } = context;
   if (leader === undefined) return undefined;
@@ -109,7 +112,7 @@ function silenceOf(
   return { last: evidence.lineBefore(member, woke.at), woke };
 }
 
-/** Cause rule: the leader's process or machine was frozen. */
+/** Diagnoses one possible cause of a lost leader: its process or machine was frozen. */
 export const diagnoseFrozenLeader: LeaderLossCauseDetector = (context) => {
   const { evidence, leader, old, noticed, timeout, quorumLost, next } = context;
   const silence = leader === undefined ? undefined : silenceOf(context, leader);
@@ -164,7 +167,10 @@ function missedElection({ evidence, leader, next, noticed, timeout }: LeaderLoss
   return votes.length === 0 || (next.proof.kind === 'won' && end.at > next.proof.latest);
 }
 
-/** Cause rule: the followers were frozen. The leader kept running and heard from nobody, and the followers didn't even notice. */
+/**
+ * Checks one possible cause of a lost leader: the followers were frozen. The leader kept running and heard from nobody, and the
+ * followers didn't even notice.
+ */
 export const diagnoseFrozenFollowers: LeaderLossCauseDetector = (context) => {
   const { evidence, leader, quorumLost, timeout, down } = context;
   if (quorumLost === undefined) return undefined;
@@ -185,7 +191,10 @@ export const diagnoseFrozenFollowers: LeaderLossCauseDetector = (context) => {
     : { cause: 'stalled', certain: false, rivals: ['network'], who: went.flatMap(({ who }) => who), went };
 };
 
-/** Cause rule: the network separated the leader from the others. Both sides kept running, and each lost contact with the other. */
+/**
+ * Checks one possible cause of a lost leader: the network separated it from the others. Both sides kept running, and each lost
+ * contact with the other.
+ */
 export const diagnosePartitionedLeader: LeaderLossCauseDetector = (context) => {
   const { evidence, leader, quorumLost, missed, links, timeout, noticed } = context;
   const [other] = missed;
@@ -217,8 +226,8 @@ export const diagnosePartitionedLeader: LeaderLossCauseDetector = (context) => {
 };
 
 /**
- * Cause rule: connections between members failed. It is never certain, because a timeout can be the fault of the network or of
- * the machine at the other end.
+ * Checks one possible cause of a lost leader: connections between members failed. This diagnosis is never certain, because a
+ * timeout can be the fault of the network or of the machine at the other end.
  */
 export const diagnoseUnreachableMembers: LeaderLossCauseDetector = (context) => {
   const { evidence, leader, quorumLost, noticed, until, down, missed, timeout } = context;
@@ -258,8 +267,9 @@ export const diagnoseUnreachableMembers: LeaderLossCauseDetector = (context) => 
 };
 
 /**
- * Cause rule: the leader's log ends before the loss, although a leader that was only partitioned would have logged stepping down.
- * It is never certain, because that log may simply have been copied earlier than the others.
+ * Detects one possible cause of a lost leader in imported logs: the leader's log output ends before the loss, although a leader
+ * that was only partitioned would have logged stepping down. The diagnosis is never certain, because that log may simply have
+ * been copied earlier than the others.
  */
 export const diagnoseLeaderStoppedLogging: LeaderLossCauseDetector = (context) => {
   const { evidence, leader, noticed, old } = context;
@@ -319,7 +329,10 @@ export const diagnoseDisruptiveMember: LeaderLossCauseDetector = (context) => {
   return { cause: 'disturbed', certain: isLost && wasLeading && !usesPreVote, rivals: ['network'], who: [peer], went };
 };
 
-/** Cause rule: the leader's heartbeats or requests were late, which suggests an overloaded CPU. It is never certain. */
+/**
+ * Checks whether a cluster lost its leader because the leader's heartbeats or requests were late, which suggests an overloaded
+ * CPU. This diagnosis is never certain.
+ */
 export const diagnoseOverloadedLeader: LeaderLossCauseDetector = (context) => {
   const { leader, noticed, timeout } = context;
   // Every request is slow while there is no leader, so count only those that finished before the loss.
@@ -331,15 +344,18 @@ export const diagnoseOverloadedLeader: LeaderLossCauseDetector = (context) => {
   return went[0] && { cause: 'cpu', certain: false, rivals: ran ? ['disk'] : ['disk', 'stalled'], isTie: !ran, who: went[0].who, went };
 };
 
-/** Cause rule: a member's wall clock jumped near the loss. It is never certain, because Raft's timers don't use the wall clock. */
+/**
+ * Checks one possible cause of a lost leader: a member's wall clock jumped at about that time. This diagnosis is never certain,
+ * because Raft's timers don't use the wall clock.
+ */
 export const diagnoseClockJump: LeaderLossCauseDetector = ({ evidence, from, until }) => {
   const went = buildLeaderLossStatement('clockJump', evidence.find('clockJump', from, until), { at: from });
   return went[0] && { cause: 'clock', certain: false, rivals: ['stalled'], who: went[0].who, went };
 };
 
 /**
- * Cause rule: a leadership transfer in hashicorp/raft, which doesn't log transfers at level info. The evidence is that the next
- * leader became a candidate although its timer hadn't fired.
+ * Diagnoses a leader change as a leadership transfer in hashicorp/raft, which doesn't log transfers at log level info. The
+ * evidence is that the next leader became a candidate although its timer hadn't fired.
  */
 export const diagnoseUnloggedTransfer: LeaderLossCauseDetector = ({ evidence, old, next, noticed, until }) => {
   if (!evidence.parts.isHashicorp || old?.end?.kind !== 'follower' || next === undefined || until - noticed.at > 1000) return undefined;
@@ -349,7 +365,7 @@ export const diagnoseUnloggedTransfer: LeaderLossCauseDetector = ({ evidence, ol
     : undefined;
 };
 
-/** Cause rule: elections keep repeating although the members reach each other, which suggests that the timeouts are too short. */
+/** Diagnoses a lost leader as caused by timeouts that are too short, if elections keep repeating although the members reach each other. */
 export const diagnoseRepeatedElections: LeaderLossCauseDetector = ({ evidence, noticed, until, timeout, links }) => {
   const [from, to] = [noticed.at - 60 * timeout, Math.max(until, noticed.at + 60 * timeout)];
   const terms = (items: readonly AttributedLossEvidence[]): number => new Set(items.map(({ term, at }) => term ?? at)).size;

@@ -87,7 +87,10 @@ function textIn(value: unknown): string | undefined {
   return JSON.stringify(Object.fromEntries(Object.entries(parsed).filter(([, each]) => typeof each !== 'object')));
 }
 
-/** The layout of a table that a log store exported: its separator, and the index of each relevant column (-1 if absent). */
+/**
+ * The layout of a table of log lines exported from a log management system: its separator, and the index of each relevant column
+ * (-1 if absent).
+ */
 export interface LogTableColumnLayout {
   readonly separator: string;
   readonly text: number;
@@ -112,7 +115,10 @@ export function findTableHeader(lines: readonly string[]): LogTableColumnLayout 
   return null;
 }
 
-/** Unwraps one row of an exported table. Returns null if the row has no cell with the log line. */
+/**
+ * Extracts the original log line from one row of logs that were exported as a table. Returns null if the row has no cell with the
+ * log line.
+ */
 export function unwrapTableRow(line: string, columns: LogTableColumnLayout): UnwrappedLine | null {
   const cells = splitCells(line, columns.separator);
   // The aws command doesn't quote a message that contains tabs.

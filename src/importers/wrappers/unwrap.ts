@@ -26,7 +26,10 @@ export const UNPREFIXED_LOG_LINE_PATTERN = new RegExp(
 );
 const CONTAINS_PROGRAM_LINE = new RegExp(PROGRAM_LINE_START);
 
-/** The prefixes that can precede a line, in any order and number. In each round, the first one that matches is removed. */
+/**
+ * The patterns of the prefixes that tools such as docker compose or syslog put before a log line, in any order and number. They
+ * are stripped one at a time, each time by the first pattern that matches.
+ */
 export const LOG_LINE_PREFIXES = [
   // docker compose, goreman and foreman
   String.raw`(?:(?<time>${CLOCK}) +)?(?<writer>[\w.@-]+) +\|`,
@@ -51,12 +54,16 @@ export const LOG_LINE_PREFIXES = [
 /** Matches ANSI colour codes, including rsyslog's escaped form of them. */
 // oxlint-disable-next-line no-control-regex -- colour codes start with ESC
 const COLOR_CODES = /(?:\u001B|#033)\[[\d;]{0,30}[mK]/g;
-/** No prefix is longer than this, and a pattern can be slow on a huge line. */
+/**
+ * The maximum length of a prefix that tools such as syslog add to a log line. The limit is needed because a prefix's pattern can
+ * be slow on a huge line.
+ */
 export const MAX_LINE_PREFIX_LENGTH = 500;
 const MAX_LAYERS = 8;
 
 /**
- * Removes all wrappers from a log line, and returns its text together with the writer and the time that the wrappers give.
+ * Removes all wrappers (what log collectors add, such as a journald prefix) from a log line. Returns its text, together with the
+ * time and the name of the line's writer that the wrappers give.
  * @param columns the table layout, if the file is a table that a log store exported
  */
 export function stripLogLineWrappers(line: string, columns: LogTableColumnLayout | null = null): UnwrappedLine {

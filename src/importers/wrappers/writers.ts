@@ -1,9 +1,9 @@
-// Distinguishes log writers that share a name in an export: containers with the same name on several hosts, or several processes
-// of one program on one host.
+// Distinguishes sources of log lines that share a name in an exported log file: containers with the same name on several hosts,
+// or several processes of one program on one host.
 
 import type { UnwrappedLine } from './storeRecords.ts';
 
-/** Makes the writer names in one file unique, by adding the host or the process id where needed. */
+/** Makes the names of the processes that wrote to one log file unique, by adding the host or the process id where needed. */
 export class UniqueLogWriterNames {
   /** The host on which each name was first seen. */
   readonly #firstHosts = new Map<string, string>();
