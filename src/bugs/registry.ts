@@ -16,8 +16,8 @@ const EMPTY_DISK: DurableState = {
 const HOUR_MS = 3_600_000;
 
 /**
- * The rule override of each bug, keyed by the name used in scenario files and links. A bug's number is its position here, so add
- * new bugs at the end.
+ * The incorrect Raft rules with which each known bug replaces the correct ones, keyed by the name used in scenario files and
+ * links. A bug's number is its position here, so add new bugs at the end.
  */
 export const ruleOverridesByBug = {
   'commits-old-term': { mayCommit: () => true },

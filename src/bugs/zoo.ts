@@ -8,7 +8,7 @@
 import type { Rules } from '../raft/rules.ts';
 import { ruleOverridesByBug } from './registry.ts';
 
-/** The identifier of a bug in scenario files and links, such as `commits-old-term`. */
+/** The identifier of a deliberate Raft bug in scenario files and links, such as `commits-old-term`. */
 export type BugName = string;
 
 /** A known implementation mistake: its description, and the rule override that reproduces it. */
