@@ -107,7 +107,10 @@ export function isDiskUnchanged(previous: PreviousNodeState, disk: ObservedDisk)
   );
 }
 
-/** Copies the node's current in-memory state into `previous`. `logCopy` is the result of `GhostState.copyLogIfNeeded`. */
+/**
+ * Copies the node's current in-memory state into `previous`, for the invariant checks to compare with its later state. `logCopy`
+ * is the result of `GhostState.copyLogIfNeeded`.
+ */
 export function rememberNodeMemory(previous: PreviousNodeState, node: ObservedNodeMemory, logCopy: ObservedLog | null): void {
   const { log } = node;
   if (node.role !== 'candidate' || node.currentTerm !== previous.currentTerm) previous.votesReceived = NO_NODES;

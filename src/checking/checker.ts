@@ -230,7 +230,7 @@ class RunChecker implements Checker, InvariantCheckContext {
 
 // The extra checks of thorough mode. They are too slow for normal runs; tests use them to validate the incremental checks.
 
-/** A node's dictionary as JSON, recorded at one `lastApplied` index to compare with other nodes that reach the same index. */
+/** A node's key-value store as JSON, recorded at one `lastApplied` index to compare with other nodes that reach the same index. */
 export interface RecordedDict {
   readonly node: NodeId;
   readonly text: string;

@@ -11,7 +11,7 @@ import type { ObservedEntryCommand, ObservedConfig, ObservedEntry } from './logV
 /** The result of applying a log entry, as it is returned to the client. */
 export type EntryResult = DictValue | number | boolean | null;
 
-/** The effect that applying one committed entry had on the dictionary. */
+/** The effect that applying one committed entry had on the key-value store. */
 export interface EntryEffect {
   /** The key that the entry writes; null if it writes none. */
   readonly key: string | null;

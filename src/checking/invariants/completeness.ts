@@ -1,4 +1,4 @@
-// Checks the two invariants about committed entries: Leader Completeness (5) and the Commit Rule (9).
+// Checks the two invariants about committed entries: Leader Completeness (invariant 5) and the Commit Rule (invariant 9).
 
 import type { LogIndex, NodeId, Term } from '../../raft/types.ts';
 import type { CommittedEntry, GhostState, ElectedLeader } from '../ghostState.ts';
@@ -42,7 +42,10 @@ export function checkLaterLeadersComplete(context: InvariantCheckContext, index:
   }
 }
 
-/** Checks every leader of the run so far against every committed entry. Used only in thorough mode. */
+/**
+ * Checks Leader Completeness for every leader of the run so far against every committed entry. Used only in the invariant
+ * checker's slower, thorough mode.
+ */
 export function checkAllLeadersComplete(context: InvariantCheckContext): void {
   const { ghost } = context;
   for (const [term, leader] of ghost.leaders.entries()) {

@@ -21,8 +21,8 @@ export function configInEntry({ command }: ObservedEntry): ObservedConfig | null
 }
 
 /**
- * Marks the configuration entries of a prepared initial log as checked. They can't be checked, since it is unknown what was
- * committed when they were appended.
+ * Marks as checked the configuration entries that a node's log already holds when the run starts. They can't be checked, since it
+ * is unknown what was committed when they were appended.
  */
 export function markInitialConfigsChecked(context: InvariantCheckContext, id: NodeId, entries: readonly ObservedEntry[]): void {
   for (const entry of entries) {

@@ -255,7 +255,7 @@ export function trackPendingWrites(previous: PreviousNodeState, { status }: Obse
 
 /**
  * Reports a violation if a node is still a candidate although it has a quorum of votes. Call it after each of the candidate's
- * events, once `previous` has been updated.
+ * events, once `previous`, the checker's record of the node's state, has been updated.
  */
 export function checkMajorityBecomesLeader(
   context: InvariantCheckContext,

@@ -1,4 +1,5 @@
-// Checks the invariants about a node's term and indexes: Monotone State (7), State Order (8) and a leader's Match Index (10).
+// Checks the invariants about a node's term and indexes: Monotone State, State Order and a leader's Match Index. They are numbers
+// 7, 8 and 10 in the list of invariants.
 
 import type { LogIndex, NodeId } from '../../raft/types.ts';
 import type { MonotonicField } from '../../trace/verdict.ts';

@@ -199,7 +199,7 @@ function answerOf(call: DictCall, result: ClientReply['result']): OperationRetur
 /** A violation revealed by a reply: either no order of the operations explains it, or the same command got a different answer before. */
 export type ClientReplyViolation = NonLinearizableAnswer<DictCall> | Extract<ViolationDetail, { kind: 'answeredTwoWays' }>;
 
-/** A client request that is one attempt at a command in a session. */
+/** A client request that is one attempt (the first or a retry) at a command in a client session. */
 export interface SessionCommandAttempt {
   readonly id: RequestId;
   readonly client: ClientId;

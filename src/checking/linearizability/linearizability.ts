@@ -22,7 +22,7 @@ export type OperationEndStatus =
   /** The operation may take effect at any later time, or never. */
   | { readonly status: 'unknown' };
 
-/** A linearizability violation: the first answer on a key that no order of the operations explains. */
+/** A linearizability violation: the first response to a client, on one key, that no order of the operations explains. */
 export interface NonLinearizableAnswer<Call> {
   readonly key: string;
   readonly operation: InvokedOperation<Call>;

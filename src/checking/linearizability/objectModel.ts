@@ -42,7 +42,7 @@ export interface SequentialSpecification<Call> {
   isReadOnly(call: Call): boolean;
 }
 
-/** The result of running one call on a model: the next state and the call's answer. */
+/** The result of running one operation on the linearizability checker's sequential model: the next state and the call's answer. */
 export interface NextStateAndAnswer {
   readonly next: string | null;
   readonly answer: OperationReturnValue;
@@ -87,7 +87,7 @@ function applyToRegister(state: string | null, call: RegisterCall): NextStateAnd
 // key is absent, as `s<text>` for a string, and as `l<length>:<hash>` for a list. The 64-bit hash of the items makes an append
 // cost the same however long the list is.
 
-/** An operation on one key of the dictionary: a write command or a read. */
+/** An operation on one key of the key-value store: a write command or a read. */
 export type DictCall = DictCommand | { readonly read: string };
 
 /** Returns the key that a call reads or writes. Keys are independent, so each is checked separately (P-compositionality, see Lowe). */
@@ -100,7 +100,10 @@ export function keyOfCall(call: DictCall): string {
   return unreachable(call);
 }
 
-/** Encodes a dictionary value as a state of `dictSequentialSpec`. This is also the answer of a read that finds the value. */
+/**
+ * Encodes the value of one key as a state of `dictSequentialSpec`, the linearizability checker's model of the key-value store.
+ * The same encoding is the result of a read that finds the value.
+ */
 export function encodeKeyState(value: DictValue | null): string | null {
   if (value === null) return null;
   if (typeof value === 'string') return `s${value}`;

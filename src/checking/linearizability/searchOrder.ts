@@ -1,6 +1,6 @@
-// The two searches that keyHistory.ts runs over the operations on one key. `advanceSearchFrontier` finds every reachable position, so
-// that older operations can be dropped. `DepthFirstOrderSearch` finds a single order that explains all answers. Both skip positions that
-// they have already visited (Wing & Gong's search with Lowe's memoisation).
+// The two linearizability searches that keyHistory.ts runs over the operations on one key. `advanceSearchFrontier` finds every
+// reachable search state, so that older operations can be dropped. `DepthFirstOrderSearch` finds a single order that explains all
+// results. Both skip states that they have already visited (Wing & Gong's search with Lowe's memoisation).
 
 import { assertDefined } from '../../base/assert.ts';
 import {
@@ -14,8 +14,8 @@ import {
 } from './searchSpace.ts';
 
 /**
- * The part of a key's history that is still stored and can be searched. `operations` are in invocation order; `returns` are those
- * that have returned since the frontier, in return order.
+ * The part of a key's history that the linearizability checker still stores and can search. `operations` are in invocation order.
+ * `returns` are those that have returned since the point up to which older operations were compacted, in return order.
  */
 export interface SearchableHistoryWindow<Call> {
   readonly space: InternedTransitionCache<Call>;
@@ -24,8 +24,9 @@ export interface SearchableHistoryWindow<Call> {
 }
 
 /**
- * Returns every search position reachable from `frontier` after the window's first `count` returns. Stops early if one return
- * needs more than `maxPositions`; `passed` is the number of returns actually processed.
+ * Advances the linearizability search past the first `count` operation returns in `window`, and returns every partial ordering
+ * reachable from those in `frontier`. Stops early if one return needs more than `maxPositions` orderings; `passed` is the number
+ * of returns actually processed.
  */
 export function advanceSearchFrontier<Call>(
   window: SearchableHistoryWindow<Call>,
@@ -74,8 +75,8 @@ interface PathStep {
 }
 
 /**
- * A depth-first search for one order of the operations that explains every answer in a window. It can be started from several
- * positions in turn, which share one budget and one set of visited positions.
+ * A depth-first search for a linearization: one order of the operations that explains every response in the stored part of a
+ * key's history. It can be started from several search states in turn, which share one budget and one set of visited states.
  */
 export class DepthFirstOrderSearch<Call> {
   /** The budget used so far, roughly the number of positions visited. */

@@ -74,7 +74,10 @@ function isSubset(a: InternedNumberSet, b: InternedNumberSet): boolean {
 
 // Interning of states, calls and answers, and the cache of the model's transitions.
 
-/** The result of one call in one state: the next state and the answer, both as their numbers in a `InternedTransitionCache`. */
+/**
+ * The result of one operation in one state of the linearizability checker's sequential model: the next state and the return
+ * value, both as their ids in an `InternedTransitionCache`.
+ */
 export interface ModelTransition {
   readonly next: number;
   readonly answer: number;
@@ -154,7 +157,10 @@ export class InternedTransitionCache<Call> {
 
 // Search positions: the object's state, and which operations have taken effect without having returned.
 
-/** One operation in the history of a key. `what` is the call itself; `call` and `answer` are numbers in the key's `InternedTransitionCache`. */
+/**
+ * One client operation on a key, in the linearizability check. `what` is the call itself; `call` and `answer` are numbers in the
+ * key's `InternedTransitionCache`.
+ */
 export interface KeyOperation<Call> {
   /** The operation's sequence number, in order of invocation. */
   readonly number: number;
@@ -188,28 +194,31 @@ export interface PartialLinearization {
 
 const ANSWERS_MAX = 2 ** 21;
 
-/** Packs an operation's number and its answer's number into one element of `PartialLinearization.done`. */
+/** Packs the interned numbers of a client operation and of its response into one number, an element of `PartialLinearization.done`. */
 export function packOperationAndAnswer(operation: number, answer: number): number {
   return operation * ANSWERS_MAX + answer;
 }
 
-/** Returns the operation's number from an element made by `packOperationAndAnswer`. */
+/** Returns the operation's number from a value packed by `packOperationAndAnswer`. */
 export function unpackOperationNumber(element: number): number {
   return Math.floor(element / ANSWERS_MAX);
 }
 
-/** Returns the answer's number from an element made by `packOperationAndAnswer`. */
+/** Extracts the number that identifies an operation's result from an integer made by `packOperationAndAnswer`. */
 export function unpackAnswerNumber(element: number): number {
   return element % ANSWERS_MAX;
 }
 
-/** Returns the element of the set `done` that belongs to `operation`, or null if the operation hasn't taken effect. */
+/**
+ * Looks up `operation` in `done`, the set of operations that a linearizability search has already ordered. Returns the element
+ * that packs the operation with its answer, or null if the operation hasn't taken effect.
+ */
 export function findLinearizedOperation(done: InternedNumberSet, operation: number): number | null {
   for (const element of done.elements) if (unpackOperationNumber(element) === operation) return element;
   return null;
 }
 
-/** Converts a search position from the numbering of one `InternedTransitionCache` to that of another. */
+/** Converts a partial linearization from the ids that one `InternedTransitionCache` assigns to those of another. */
 export function renumberPartialLinearization<Call>(
   from: InternedTransitionCache<Call>,
   to: InternedTransitionCache<Call>,
@@ -228,8 +237,9 @@ export function renumberPartialLinearization<Call>(
 const SETS_MAX = 2 ** 26;
 
 /**
- * The set of positions that a search has visited. A position is left out if another has the same `state` and `done` and a subset
- * of its `used`, because that one can reach everything it can.
+ * The set of partial linearizations that a search has visited. One is left out if another has the same object state (`state`),
+ * the same applied operations that haven't returned (`done`), and a subset of its applied operations of unknown outcome (`used`).
+ * The other can then reach everything that it can.
  */
 export class VisitedLinearizationSet {
   readonly #byStateAndDone = new Map<number, PartialLinearization[]>();
