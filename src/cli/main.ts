@@ -9,7 +9,10 @@ import { type CliCommand, type CommandContext, EXIT_CODES, type CloneOrPackageBe
 import { programHelp } from './parser/help.ts';
 import { expandGlobArguments } from './parser/shellArguments.ts';
 
-/** Commands are loaded on demand, so that each starts quickly. An alias is an earlier name, which scripts rely on. */
+/**
+ * The subcommands of the command line. They are loaded on demand, so that each starts quickly. An alias is an earlier name, which
+ * scripts rely on.
+ */
 export const COMMANDS: readonly { readonly name: string; readonly alias?: string; load(): Promise<CliCommand> }[] = [
   { name: 'serve', load: loadDefaultCommand },
   { name: 'test', load: async () => (await import('./commands/test.ts')).testUserRaftCommand },

@@ -1,5 +1,5 @@
 /**
- * Plays every run in the page's library, and prints each one's duration and thumbnail as JSON. The build runs this program
+ * Simulates every built-in example run, and prints each one's duration and thumbnail as JSON. The build runs this program
  * (tools/sitePlugins.mjs), so that visitors don't have to wait for a hundred simulations.
  */
 import { runToCompletion } from '../base/resumable.ts';

@@ -14,7 +14,8 @@ import { bundleBenchmark } from './sourceTree.ts';
 import { BENCH_ENTRY_COUNT, BENCH_PROPOSAL_WINDOW_SIZES, raftCoreWorkload, timeInFreshProcess } from './workloads.ts';
 
 /**
- * Returns one row for each proposal window. If etcd's library isn't installed, only the core is measured.
+ * Measures the throughput of the built-in Raft and of etcd's Raft library, and returns one table row for each number of commands
+ * proposed at a time (window). If etcd's library isn't installed, only the built-in Raft is measured.
  * @param etcdSource a Go program that takes `-window N` and prints "N committed+applied entries/s"
  */
 export async function benchmarkCoreAgainstEtcd(etcdSource: string, rounds: number, scratch: string): Promise<BenchRow[]> {

@@ -1,4 +1,7 @@
-/** A worker that echoes every message on its port. Its round-trip rate is the baseline for the worker host's benchmark. */
+/**
+ * A worker that echoes every message on its port. Its round-trip rate is the baseline for the benchmark that runs each node in
+ * its own worker.
+ */
 self.addEventListener(
   'message',
   ({ data }: MessageEvent<{ port: MessagePort }>) => {

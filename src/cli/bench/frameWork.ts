@@ -1,4 +1,4 @@
-// Computes the main thread's processor time per frame from the records of a Chromium trace.
+// Computes the main thread's processor time per animation frame from the records of a Chromium trace.
 
 export interface ChromeTraceEvent {
   readonly name: string;

@@ -1,4 +1,7 @@
-/** Measures how much processor time the fuzzer needs to find each bug of the zoo, and how short its counterexamples are. */
+/**
+ * Measures how much processor time the fuzzer needs to find each of the project's known Raft bugs, and how short its
+ * counterexamples are.
+ */
 import { type KnownRaftBug, bugZoo } from '../../bugs/zoo.ts';
 import { runFuzzer } from '../../fuzzer/fuzzer.ts';
 import { decodeScenario } from '../../scenarios/decode/decode.ts';
@@ -82,7 +85,7 @@ export function formatBugTimingRow(bug: KnownRaftBug, timings: readonly BugDetec
 
 const SEEDS = Array.from({ length: 10 }, (_, i) => i + 1);
 
-/** Fuzzes every bug of the zoo with ten seeds, and summarises the results. This takes several minutes. */
+/** Fuzzes each of the deliberate Raft bugs with ten seeds, and summarises the results. This takes several minutes. */
 export function benchmarkBugDetection(): BenchRow[] {
   const bugs = bugZoo.map((bug) => {
     const timings = timeBugDetection(bug.name, SEEDS);

@@ -15,7 +15,10 @@ export interface LogImportBenchResult {
 const LINES = 1_000_000;
 const SAMPLES = join('src', 'importers', 'samples', 'etcd-text');
 
-/** Imports the logs of three members, in which a quarter of the lines come from Raft. @throws if too few lines were read */
+/**
+ * Benchmarks the import of three members' logs, in which a quarter of the lines come from Raft.
+ * @throws if too few lines were read
+ */
 export function benchImport(): LogImportBenchResult {
   const sources = ['n1.log', 'n2.log', 'n3.log'].map((name) => {
     const text = readFileSync(join(SAMPLES, name), 'utf8');

@@ -98,7 +98,10 @@ export interface WebPageMetric {
   readonly value: number;
 }
 
-/** Measures one site in a fresh browser, for one round of `--against`. */
+/**
+ * Measures the performance of one build of the web page in a fresh browser. This is one round of `--against`, the benchmark's
+ * comparison with another commit.
+ */
 export async function measureWebPageMetrics(url: string): Promise<WebPageMetric[]> {
   const browser = await launchBrowser();
   // Discard the first load, which also starts the browser's helper processes.

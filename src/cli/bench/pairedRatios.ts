@@ -31,7 +31,10 @@ export function estimateMedianRatio(ratios: readonly number[]): RatioWithConfide
   return { median: median(sorted), low, high, verdict: high < 1 ? 'lower' : low > 1 ? 'higher' : 'unclear' };
 }
 
-/** Measures both sides `rounds` times. The order alternates each round, so that neither side always runs on the warmer machine. */
+/**
+ * Benchmarks each of two alternatives (`sides`) `rounds` times. The order alternates each round, so that neither always runs on
+ * the warmer machine.
+ */
 export async function measureAlternately<Side, Figures>(
   sides: readonly [Side, Side],
   rounds: number,

@@ -11,14 +11,15 @@ import { randomIntBetween } from '../../base/random.ts';
 import { CheckedRun } from '../../fuzzer/checkedRun.ts';
 import { modelCheckRealRaft, exhaustivelyTestedBounds } from '../../model/exploration.ts';
 
-// The model checker's throughput on the real core, with every invariant checked and the abstract model run alongside.
+// The model checker's throughput on the simulator's own Raft implementation, with every invariant checked and the abstract model
+// run alongside.
 
 export interface ExploreBenchResult {
   readonly states: number;
   readonly statesPerSecond: number;
 }
 
-/** Explores the first 40,000 states within the bounds that the tests use, but without crashes. */
+/** Benchmarks the model checker: explores the first 40,000 states within the bounds that the tests use, but without crashes. */
 export function benchExplore(): ExploreBenchResult {
   const began = performance.now();
   const { states, counterexample } = modelCheckRealRaft({ ...exhaustivelyTestedBounds, crashes: 0 }, undefined, { maxStates: 40_000 });
@@ -34,7 +35,11 @@ export interface FuzzBenchResult {
   readonly eventsPerSecond: number;
 }
 
-/** Executes a complete broad run for each seed, including its final recovery phase. @throws if a run fails */
+/**
+ * Benchmarks the fuzzer: for each seed, executes a complete run of its `broad` strategy (long runs with all kinds of faults),
+ * including the final recovery phase.
+ * @throws if a run fails
+ */
 export function benchFuzz(firstSeed: number, runs: number): FuzzBenchResult {
   const began = performance.now();
   let events = 0;
@@ -54,7 +59,7 @@ export interface ShortFuzzBenchResult {
   readonly eventsPerSecond: number;
 }
 
-/** Executes a swarm run of 150 to 300 events for each seed, without a recovery phase. @throws if a run fails */
+/** Executes a fuzz run (random faults and requests) of 150 to 300 events for each seed, without a recovery phase. @throws if a run fails */
 export function benchShortRuns(firstSeed: number, runs: number): ShortFuzzBenchResult {
   const began = performance.now();
   let events = 0;

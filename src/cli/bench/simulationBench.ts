@@ -1,4 +1,4 @@
-// Benchmarks how fast a run is simulated, and how fast the engine seeks to any moment of it.
+// Benchmarks how fast a run is simulated, and how fast the simulation engine seeks to any point in it.
 
 import { readFileSync } from 'node:fs';
 import { createPrng, nextIntBelow } from '../../base/prng.ts';
@@ -27,9 +27,9 @@ const SECONDS = 600;
 const PROPOSALS = 5000;
 
 /**
- * Simulates five nodes with 5,000 proposals over 600 virtual seconds, and checks every invariant. Latency is 10–15 ms, the heartbeat
- * interval 50 ms and the election timeout 100–200 ms.
- * @param recorded `run` records commands and checkpoints, as the page does. `trace` also keeps every event in memory.
+ * Simulates five nodes with 5,000 proposals over 600 virtual seconds, and checks every invariant. Latency is 10–15 ms, the
+ * heartbeat interval 50 ms and the election timeout 100–200 ms.
+ * @param recorded the value `run` records commands and checkpoints, as the page does. `trace` also keeps every event in memory.
  */
 export function benchSimulation(seed: number, recorded: 'nothing' | 'run' | 'trace' = 'run'): SimulationBenchResult {
   const cluster = emptyClusterSetup(5, { electionTimeoutMs: [100, 200], heartbeatMs: 50 });
@@ -70,7 +70,7 @@ export function benchSimulation(seed: number, recorded: 'nothing' | 'run' | 'tra
   };
 }
 
-/** Returns the processor time of a recorded run divided by that of an unrecorded one, as the median of 15 pairs. */
+/** Returns the processor time of a simulation that records its history divided by that of one that doesn't, as the median of 15 pairs. */
 export function benchRecordingOverhead(): number {
   const pair = (seed: number): number => benchSimulation(seed, 'run').busySeconds / benchSimulation(seed, 'nothing').busySeconds;
   for (let seed = 1; seed <= 5; seed += 1) pair(seed);
@@ -100,7 +100,10 @@ export interface TimelineSeekBenchResult {
 const EVENTS = 1_000_000;
 const SEEKS = 400;
 
-/** Plays five nodes with one write per virtual second up to a million events, then times random seeks in the page's engine. */
+/**
+ * Plays five nodes with one write per virtual second up to a million events, then times random seeks in the `Engine`, which runs
+ * the simulation for the page.
+ */
 export async function benchTimelineSeek(): Promise<TimelineSeekBenchResult> {
   const page = new TestPage();
   await page.open({ seed: 1, cluster: emptyClusterSetup(5), network: defaultNetworkSettings, disk: defaultDiskSettings });

@@ -1,4 +1,4 @@
-/** Prepares the sources that a comparison measures: the working tree, or another commit checked out into a temporary folder. */
+/** Prepares the source trees that a benchmark compares: the working tree, or another commit checked out into a temporary folder. */
 import { execFileSync } from 'node:child_process';
 import { existsSync, mkdirSync, readdirSync, readFileSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';

@@ -17,7 +17,7 @@ const ROUND_TRIPS = 4000;
 /** Virtual time to run before measuring, so that the new workers' code has been JIT-compiled. */
 const WARM_UP_MS = 20_000;
 
-/** Measures the round trips and a run of five nodes three times each, and returns the medians. */
+/** Benchmarks nodes that run in workers. Measures message round trips and a run of five nodes three times each, and returns the medians. */
 export async function benchWorkers(virtualMs: number): Promise<WorkerBenchResult> {
   const trips: number[] = [];
   const inTurn: number[] = [];

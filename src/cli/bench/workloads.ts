@@ -65,7 +65,7 @@ export const workloads: readonly Workload[] = [
 export const TIME_WORKLOAD_ARGUMENT = 'workload';
 
 /**
- * Times a workload in a fresh process.
+ * Times a benchmark workload in a fresh process.
  * @param module the bundle that exports its function
  * @param folder where the function finds its input files
  * @returns microseconds of processor time per unit of work, all threads included
@@ -77,7 +77,10 @@ export function timeInFreshProcess(workload: Workload, module: string, folder: s
   return Number(execFileSync(process.execPath, args, { cwd: folder, encoding: 'utf8' }));
 }
 
-/** The child's side of `timeInFreshProcess`: runs the workload, and returns microseconds of processor time per unit of work. */
+/**
+ * Runs a benchmark workload in the child process that `timeInFreshProcess` starts, and returns microseconds of processor time per
+ * unit of work.
+ */
 export async function timeWorkload({ exportName, warmUp, args, unit }: Workload, module: string): Promise<number> {
   const exported = (await import(pathToFileURL(module).href)) as Record<string, (...args: readonly number[]) => Record<string, number>>;
   const work = assertDefined(exported[exportName], exportName);

@@ -1,4 +1,4 @@
-/** `raft-playground hunt`: fuzzes a target, reduces the first counterexample, and prints it. docs/implement/fuzzing.md */
+/** `raft-playground hunt`: fuzzes a Raft implementation, shrinks the first counterexample, and prints it. docs/implement/fuzzing.md */
 import type { FuzzProgress } from '../../fuzzer/fuzzTypes.ts';
 import { formatWithCommas } from '../../base/numberFormat.ts';
 import { escapeAndTruncate } from '../../base/escapeText.ts';

@@ -1,4 +1,4 @@
-/** `raft-playground lesson`: plays a lesson without the page. */
+/** `raft-playground lesson`: plays a lesson on the command line, without a browser. */
 import { parseJson } from '../../scenarios/decode/json.ts';
 import { readLesson } from '../../scenarios/lesson/readLesson.ts';
 import { bundledLessons, formatBundledList, readFileOrBundled } from '../io/bundled.ts';

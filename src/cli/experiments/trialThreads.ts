@@ -1,4 +1,4 @@
-/** Runs an experiment's trials on several threads. Each thread takes the next batch that no other has taken. */
+/** Runs an experiment's trials (simulated runs) on several threads. Each thread takes the next batch of trials that no other has taken. */
 import { availableParallelism } from 'node:os';
 import { Worker } from 'node:worker_threads';
 import { formatWithCommas } from '../../base/numberFormat.ts';
@@ -17,7 +17,7 @@ export function* runQueuedTrialBatches({ plan, taken }: SharedTrialQueue): Gener
   for (let batch; (batch = batches[Atomics.add(taken, 0, 1)]) !== undefined;) yield [...runTrials(plan, batch)];
 }
 
-/** Returns all trials of the plan, in any order. */
+/** Runs all trials of a planned experiment on worker threads, and returns them in any order. */
 export async function runTrialsOnThreads(
   plan: ExperimentPlan,
   terminal: Terminal,

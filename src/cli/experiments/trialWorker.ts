@@ -1,4 +1,4 @@
-/** The entry of the worker threads that trialThreads.ts starts. */
+/** The entry point of the worker threads that run an experiment's simulations for the command line. trialThreads.ts starts them. */
 import { parentPort, workerData } from 'node:worker_threads';
 import { runQueuedTrialBatches, type SharedTrialQueue } from './trialThreads.ts';
 

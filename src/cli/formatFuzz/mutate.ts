@@ -1,4 +1,4 @@
-// Generates invalid and extreme scenario documents by mutating the bundled ones. The same number always yields the same document.
+// Generates invalid and extreme scenario documents by mutating the bundled ones. The same seed number always yields the same document.
 
 import { createPrng, nextIntBelow, nextFloat, type Prng } from '../../base/prng.ts';
 import { pickRandomElement } from '../../base/random.ts';
@@ -17,7 +17,7 @@ interface MutablePlace {
   readonly set: (value: MutableJson) => void;
 }
 
-/** Returns the text of the mutated document with this number. */
+/** Returns the text of a randomly mutated scenario document, for fuzzing the scenario format. `number` is the random seed. */
 export function generateMutatedScenario(number: number): string {
   const prng = createPrng(number, STREAM);
   const document = JSON.parse(pickRandomElement(prng, originals)) as MutableJson;

@@ -1,4 +1,4 @@
-/** Resolves a command-line argument that names a bug of the zoo. */
+/** Resolves a command-line argument that names one of the known Raft bugs that can be injected. */
 import { bugNames } from '../../bugs/registry.ts';
 import { findKnownBug } from '../../bugs/zoo.ts';
 import { didYouMean } from '../../base/spelling.ts';
@@ -6,7 +6,7 @@ import { quoteForMessage } from '../../base/quote.ts';
 import { CLI_PROGRAM_NAME } from '../io/invocation.ts';
 import { UsageError } from '../parser/usageError.ts';
 
-/** Returns the name of the bug with this name or number. @throws UsageError if there is none */
+/** Looks up one of the deliberate Raft bugs by its name or number, and returns its name. @throws UsageError if there is none */
 export function parseBugName(argument: string): string {
   const bug = findKnownBug(argument);
   if (bug !== null) return bug.name;

@@ -7,7 +7,7 @@ export interface FuzzFailure extends FuzzRunResult {
   readonly finding: NonNullable<FuzzRunResult['finding']>;
 }
 
-/** How much work it took to find a failure. */
+/** How much work it took the fuzzer to find a failure. */
 export interface FailureSearchEffort {
   readonly seeds: number;
   readonly events: number;
@@ -33,7 +33,8 @@ export function findFirstFailingSeed(first: number, maxSeeds: number, options: F
 const START_DISTANCE = 1000;
 
 /**
- * Searches for every bug of the zoo from `starts` starting seeds, and prints a row for each. Returns whether every search found its bug.
+ * Fuzzes for each of the deliberate Raft bugs from `starts` starting seeds, and prints a row for each. Returns whether every
+ * search found its bug.
  */
 export function measureKnownBugDetection(
   first: number,

@@ -1,6 +1,7 @@
 /**
- * Checks that a run's manual schedule reproduces the run, and that an event's causal cone (the schedule of only the events that led to
- * it) reproduces that event. docs/reference/scenario-format.md describes schedules.
+ * Checks that a run's manual schedule (a scenario that repeats it by delivering each message by hand) reproduces the run, and
+ * that an event's causal cone (the schedule of only the events that led to it) reproduces that event.
+ * docs/reference/scenario-format.md describes schedules.
  */
 import { createPrng, nextIntBelow } from '../../base/prng.ts';
 import { decodeScenario } from '../../scenarios/decode/decode.ts';
@@ -27,12 +28,18 @@ import { runManualTimingFaults, runSlowNodeFaults, type FuzzRunOptions, type Fuz
 
 const makeWorld: ScenarioEnvironmentFactory = (setup, commands) => createSameThreadSimulation(setup, { commands });
 
-/** A fuzz result whose finding is described by a sentence. */
+/**
+ * The result of one fuzz run that checks whether a run's exported step-by-step scenario reproduces it. A failure (`finding`) is
+ * described by a sentence.
+ */
 export interface ScheduleFuzzResult extends Omit<FuzzRunResult, 'finding' | 'waiting'> {
   readonly finding: (Omit<DetectedFailure, 'harm'> & { readonly detail: string }) | null;
 }
 
-/** The result of building a schedule, playing it, and comparing it with the original run. */
+/**
+ * The result of rewriting a run as a scenario with an explicit step for every delivery, loss and timer, playing that scenario,
+ * and comparing it with the original run.
+ */
 export interface ScheduleReplayComparison {
   readonly schedule: ExplicitEventSchedule;
   /** The simulation that played the schedule. */
@@ -42,8 +49,9 @@ export interface ScheduleReplayComparison {
 }
 
 /**
- * Generates a run with random faults from `seed`, and compares it with its schedule and with the causal cones of `cones` events. The
- * events are chosen at random, except that the failing event is included if the run fails.
+ * Tests the export of a run as a scenario of explicit steps. Generates a run with random faults from `seed`, and compares it with
+ * the replay of its full export, and of exports that hold only the causes of one event, for `cones` such events. The events are
+ * chosen at random, except that the failing event is included if the run fails.
  */
 export function fuzzScheduleExport(seed: number, options: FuzzRunOptions, cones: number): ScheduleFuzzResult {
   const arm = options.arm ?? (seed % 5 === 0 ? 'slow' : seed % 2 === 0 ? 'hands' : 'broad');
@@ -71,7 +79,8 @@ export function fuzzScheduleExport(seed: number, options: FuzzRunOptions, cones:
 }
 
 /**
- * Compares events 1 to `endEvents` of `run` with their schedule: the final states, requests and messages, and all violations on the way.
+ * Exports events 1 to `endEvents` of `run` as a scenario with one explicit step per event (a schedule), replays it, and compares
+ * the two runs: the final states, requests and messages, and all violations on the way.
  */
 export function compareScheduleWithRun(run: Run, endEvents: EventId): ScheduleReplayComparison {
   const schedule = buildExplicitEventSchedule({ run, title: null, endEvents }, makeWorld);
@@ -88,8 +97,9 @@ export function compareScheduleWithRun(run: Run, endEvents: EventId): ScheduleRe
 }
 
 /**
- * Plays the causal cone of event `id`, and compares it with the run. Each node must end in a state that it had in the run, an event with
- * the same node and notes must occur, and every property that event `id` violated must be violated.
+ * Replays only the events that led to event `id`, and compares the result with the original run. Each node must end in a state
+ * that it had in the run, an event with the same node and the same recorded reasons (`Note`s) must occur, and every property that
+ * event `id` violated must be violated.
  */
 export function compareCausalConeReplay(run: Run, id: EventId): ScheduleReplayComparison {
   const schedule = buildCausalSchedule({ run, title: null, endEvents: id }, id, makeWorld);

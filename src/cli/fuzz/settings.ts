@@ -53,7 +53,7 @@ export interface FuzzSettings extends SeedRange {
   readonly out: string | null;
 }
 
-/** Converts parsed options to settings. @throws UsageError if options conflict or select no seed */
+/** Converts the parsed options of the `fuzz` command to its settings. @throws UsageError if options conflict or select no seed */
 export function fuzzSettings(parsed: ParsedArguments<typeof FUZZ_OPTIONS>): FuzzSettings {
   const { events = DEFAULT_EVENTS_PER_RUN, arm = null, zoo = null, bug, schedules = null, actions, out = null } = parsed.options;
   // Reject options that the chosen mode would ignore, because exit code 0 would suggest that they had been checked.

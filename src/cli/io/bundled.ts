@@ -33,13 +33,16 @@ export async function bundledLessons(): Promise<LessonWithId[]> {
   return [...courseLessons, ...challengeLessons, ...findTheBugLessons];
 }
 
-/** Returns whether an argument could be a bundled item's id. An existing file wins, so that a new id never hides a user's file. */
+/**
+ * Returns whether an argument could be the id of a built-in item, such as a scenario. An existing file wins, so that a new id
+ * never hides a user's file.
+ */
 export function mayBeBundledId(argument: string): boolean {
   return /^\w[\w-]*$/.test(argument) && !isFile(argument);
 }
 
 /**
- * Returns the text of the file `argument`, or else the first bundled item with that id.
+ * Returns the text of the file `argument`, or else the first built-in item (such as a scenario or lesson) with that id.
  * @param command the command whose `--list` the error message suggests
  * @throws UsageError if there is neither
  */
@@ -62,7 +65,10 @@ export async function readFileOrBundled<T extends { readonly id: string }>(
   );
 }
 
-/** Formats the output of `--list`. If items share an id, only the first is listed, since only it can be selected. */
+/**
+ * Formats the list of built-in items that `--list` prints. If items share an id, only the first is listed, since only it can be
+ * selected.
+ */
 export function formatBundledList(items: readonly BundledScenarioOrLesson[]): string {
   const reachable = items.filter((item) => items.find(({ id }) => id === item.id) === item);
   return joinLines(alignColumns(reachable.map(({ id, name }) => [id, name])));

@@ -9,7 +9,10 @@ const { npm_lifecycle_event: script, npm_lifecycle_script: scriptText = '', INIT
 
 const SCRIPT_OF_CLONE = /^node tools\/(?:start|cli)\.mjs/;
 
-/** Resolves a path that the user typed. npm runs a clone's scripts in the project's folder, and passes the user's folder as INIT_CWD. */
+/**
+ * Resolves a path that the user typed. In a clone of the repository, npm runs scripts in the project's folder, and passes the
+ * user's folder as INIT_CWD.
+ */
 export function resolveUserPath(file: string): string {
   return resolve(SCRIPT_OF_CLONE.test(scriptText) && calledFrom !== undefined ? calledFrom : process.cwd(), file);
 }

@@ -91,10 +91,10 @@ export interface TracedProcess {
   readonly inbox: readonly MessageId[];
 }
 
-/** A message merged with the fields of its envelope. */
+/** A Raft message merged with the fields of its envelope, the simulated network's record of it, as written to a trace file. */
 export type MessageWithEnvelopeFields = Message & Omit<Envelope, 'message'>;
 
-/** One line of a full trace. The line with `id` 0 is the start, before any event. */
+/** One line of an exported trace file, which lists every event of a run. The line with `id` 0 is the start, before any event. */
 export interface TraceLine extends Omit<TraceEvent, 'kind'> {
   readonly kind: EventKind | 'start';
   /** The message that `node` handled in this event, or null. */
@@ -109,7 +109,7 @@ export interface TraceLine extends Omit<TraceEvent, 'kind'> {
   readonly inFlight: readonly MessageWithEnvelopeFields[];
 }
 
-/** The first line of a full trace, with the run's setup and initial state. */
+/** The first line of a full trace, with the run's starting configuration and initial state. */
 export interface TraceHeaderLine extends TraceLine {
   readonly kind: 'start';
   readonly format: typeof TRACE_FORMAT;

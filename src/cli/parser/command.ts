@@ -20,7 +20,7 @@ export const EXIT_CODES = {
   interrupted: 130,
 } as const;
 
-/** The behaviour that differs between a clone and the installed package. */
+/** The behaviour that differs between running the command line from a Git clone and from the installed package. */
 export interface CloneOrPackageBehavior {
   /** The folder of the built site. A clone builds it on the first call. */
   site(): Promise<string>;
@@ -28,7 +28,7 @@ export interface CloneOrPackageBehavior {
   readonly opensBrowser: boolean;
 }
 
-/** A command's access to its environment. Tests pass their own. */
+/** A CLI command's access to its environment, such as the terminal. Tests pass their own. */
 export type CommandContext = Terminal & CloneOrPackageBehavior;
 
 export interface CliCommand<Context = CommandContext> extends CommandSpec {

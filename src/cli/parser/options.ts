@@ -1,4 +1,4 @@
-/** Declares options, and parses a command line against such a declaration. */
+/** Provides a way to declare command-line options, and parses a command line against such a declaration. */
 import { parseArgs } from 'node:util';
 import { didYouMean } from '../../base/spelling.ts';
 import { quoteForMessage } from '../../base/quote.ts';
@@ -24,7 +24,10 @@ export type OptionSpecs = Readonly<Record<string, OptionSpec>>;
 
 type ValueOf<Spec> = Spec extends { readonly parse: OptionValueParser<infer T> } ? T : string;
 
-/** Flags are booleans, repeatable options are arrays, and other options are undefined unless given. */
+/**
+ * The parsed values of a command's command-line options. Flags are booleans, repeatable options are arrays, and other options are
+ * undefined unless given.
+ */
 export type OptionValues<Specs> = {
   readonly [Name in keyof Specs]: Specs[Name] extends { readonly value: string }
     ? Specs[Name] extends { readonly multiple: true }

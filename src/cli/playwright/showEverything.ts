@@ -3,8 +3,8 @@
 import type { BrowserContext, Page } from '@playwright/test';
 
 /**
- * Preselects *Show everything* on every site that the browser opens, instead of the default calm layout. A stored choice is left as it
- * is.
+ * Preselects *Show everything* on every site that the browser opens, instead of the default, simplified layout. A stored choice
+ * is left as it is.
  */
 export async function showEverything(browser: BrowserContext | Page): Promise<void> {
   await browser.addInitScript(() => {

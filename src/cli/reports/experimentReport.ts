@@ -1,4 +1,4 @@
-/** Formats the result of `experiment` as text or JSON. */
+/** Formats the result of the `experiment` command as text or JSON. */
 import { assertDefined } from '../../base/assert.ts';
 import { formatWithCommas } from '../../base/numberFormat.ts';
 import { escapeAndTruncate } from '../../base/escapeText.ts';
@@ -9,7 +9,7 @@ import { buildAdvisedConfigSnippet } from '../../experiments/systemConfig.ts';
 import { experimentWords as words } from '../../i18n/en/experimentWords.ts';
 import type { AnsiTextStyles } from '../io/style.ts';
 
-/** Lists the bundled experiments, with the defaults of their fields. */
+/** Lists the bundled experiments, with the default values of their adjustable settings. */
 export function experimentList(): string {
   return Object.keys(builtInExperimentJson)
     .map((id) => {

@@ -1,4 +1,7 @@
-/** Formats the grades of answers that are runs. Answers that are code are printed by ../userCode/gradeClass.ts. */
+/**
+ * Formats the grades of homework answers that consist of a recorded run. Answers that consist of code are printed by
+ * ../userCode/gradeClass.ts.
+ */
 import { escapeAndTruncate } from '../../base/escapeText.ts';
 import { homeworkWords as words } from '../../i18n/en/homeworkWords.ts';
 import { type GradedClassSubmissions, classResultTotals } from '../../session/homework/batch.ts';
@@ -50,7 +53,7 @@ export function homeworkJson({ task, rows }: GradedClassSubmissions): string {
   return `${JSON.stringify({ task: task?.title ?? null, answers }, null, 2)}\n`;
 }
 
-/** Colours a row green if it passed, and dims it if it doesn't count, such as a duplicate. */
+/** Colours a row of the homework report green if the answer passed, and dims it if it doesn't count, such as a duplicate. */
 export function colorByVerdict(
   line: string,
   row: (Parameters<typeof isCountedSubmission>[0] & { readonly verdict: { readonly kind: string } }) | undefined,

@@ -1,4 +1,4 @@
-/** Formats the result of `check-logs`: the JSON document, and the same findings as sentences. */
+/** Formats the result of the `check-logs` command, both as a JSON document and as sentences. */
 import { countWithNoun } from '../../i18n/en/nouns.ts';
 import { escapeAndTruncate } from '../../base/escapeText.ts';
 import { logImporterWords } from '../../i18n/en/importerWords.ts';
@@ -19,7 +19,10 @@ import { formatLogTime } from '../../session/importedLogs/fileRanges.ts';
 import { formatPassFailLine, type AnsiTextStyles } from '../io/style.ts';
 import { joinLines } from '../io/terminal.ts';
 
-/** Returns the sentences that accompany the JSON, on standard error. The most important one comes last, where it stays visible. */
+/**
+ * Returns the sentences that summarise a check of imported logs on standard error, alongside the JSON output. The most important
+ * one comes last, where it stays visible.
+ */
 export function formatLogCheckFindings(trace: ImportedTrace, verdicts: readonly LogCheckVerdict[]): string[] {
   const outcome = overallLogOutcome(trace, verdicts);
   const [summary, changes] = [logImporterWords.summary(trace, verdicts), leaderChangeLines(trace)];

@@ -18,7 +18,10 @@ import { joinLines } from '../io/terminal.ts';
 const MAX_STEP_LINES = 8;
 const MAX_LOG_ENTRIES = 16;
 
-/** Returns a line for every note, failed step and violation. These accompany the JSON, on standard error. */
+/**
+ * Returns a line for every warning, failed step and violation in a scenario's run. The lines go to standard error, alongside the
+ * JSON output.
+ */
 export function scenarioProblems(scenario: Scenario, outcome: ScenarioOutcome): string[] {
   const violations = outcome.state.violations.map((violation) => `violated: ${formatViolationLine(violation)}`);
   return [...stepProblems(scenario, outcome), ...(outcome.undecided ? [LINEARIZABILITY_UNDECIDED_MESSAGE] : []), ...violations].map(

@@ -161,7 +161,7 @@ export class TestReportPrinter {
   }
 }
 
-/** Returns the document that `--json` prints. */
+/** Returns the grader's results for the user's code as the document that the `--json` option prints. */
 export function buildGradeResultJson(result: CodeGradeResult, { links }: TestReportOptions): object {
   const tests = result.verdicts.map((verdict) => {
     const { test, status, finding } = verdict;

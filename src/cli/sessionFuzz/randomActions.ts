@@ -1,5 +1,5 @@
-// Generates random clusters and commands for fuzzing the page's engine. The clusters favour many events at the same instant, through
-// fixed latencies, disks without delay and nearly equal timers.
+// Generates random clusters and commands for fuzzing the engine that plays, seeks and branches runs for the page. The clusters
+// favour many events at the same instant, through fixed latencies, disks without delay and nearly equal timers.
 
 import { nextIntBelow, type Prng } from '../../base/prng.ts';
 import { pickRandomElement } from '../../base/random.ts';

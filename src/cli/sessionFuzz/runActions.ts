@@ -1,7 +1,7 @@
 /**
- * Implements `fuzz --actions`, which sends random user actions to the page's engine. The resulting run is then passed through a link
- * with all its branches, and exported as a scenario. Each time, reopening it must give the same events. One seed determines the cluster
- * and the actions.
+ * Implements `fuzz --actions`, which sends random user actions to the simulation engine behind the web page. The resulting run is
+ * then encoded as a share link with all its branches, and exported as a scenario. Each time, reopening it must give the same
+ * events. One seed determines the cluster and the actions.
  */
 import { createPrng, nextIntBelow, type Prng } from '../../base/prng.ts';
 import { pickRandomElement } from '../../base/random.ts';
@@ -23,7 +23,7 @@ import { randomRunCommand, randomSessionRunSetup } from './randomActions.ts';
 
 const MAX_FAILURES = 5;
 
-/** Runs one sequence of actions for each seed. Returns the exit code. */
+/** Performs one random sequence of user actions on the page for each seed. Returns the exit code. */
 export async function fuzzUserActions({ first, last, shard, shards }: SeedRange, terminal: Terminal): Promise<number> {
   const started = Date.now();
   let [sequences, events, failures] = [0, 0, 0];
@@ -86,7 +86,7 @@ const MAX_ACTIONS = 40;
 /** No more actions are generated once a run has this many events. */
 const MAX_EVENTS = 1200;
 
-/** Generates and checks the sequence of actions for `seed`. */
+/** Generates a random sequence of user actions on the page from `seed`, performs it, and checks the results. */
 export async function runRandomUserActions(seed: number): Promise<UserActionFuzzResult> {
   const prng = createPrng(seed, 0x61637473);
   const setup = randomSessionRunSetup(prng, seed);

@@ -1,6 +1,6 @@
 /**
- * The entry point of a child process that runs either one side of a grading or the tests of `raft-playground test`. codeProcesses.ts
- * starts it.
+ * The entry point of a child process that runs the tests of `raft-playground test`, or one half of homework grading: either the
+ * student's code or the grader that judges it. codeProcesses.ts starts it.
  */
 import { Worker } from 'node:worker_threads';
 import { createGradingSideHandler } from '../../grader/grading/gradingThread.ts';

@@ -16,7 +16,10 @@ const OUT_OF_MEMORY_PATTERN = /out of memory|invalid size error|invalid (array|t
 
 export const OUT_OF_MEMORY = 'out of memory';
 
-/** Starts a child process in the given role. If it runs out of memory, `onDeath` gets the error `OUT_OF_MEMORY`. */
+/**
+ * Starts a child process for running user code, in the given role. If the process runs out of memory, `onDeath` gets the error
+ * `OUT_OF_MEMORY`.
+ */
 export function startUserCodeProcess(
   role: GradingThreadRole | 'test',
   listener: Pick<SandboxListener, 'onMessage' | 'onDeath'>,

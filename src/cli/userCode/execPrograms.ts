@@ -99,7 +99,10 @@ function shortenStderr(says: string): string {
   return kept.map((line) => escapeAndTruncate(line.replaceAll('\t', '  '), 200)).join('\n');
 }
 
-/** Returns a transport that runs `command` in a shell in `cwd`, once per node, when that node gets its first input. */
+/**
+ * Returns a connection to nodes implemented by an external program. It runs `command` in a shell in `cwd`, once per node, when
+ * that node gets its first input.
+ */
 export function startExternalNodePrograms(
   command: string,
   cwd: string,

@@ -7,7 +7,7 @@ import { HEAP_LIMIT_MB, OUT_OF_MEMORY, startUserCodeProcess } from './codeProces
 import { type TestChildProcessMessage, type SourceFileTestRequest, formatCodeProblem } from './testFile.ts';
 import { saveFailedTestRuns, testProgressLine, type TestRunnerEnvironment, type TestCommandSettings } from './testRun.ts';
 
-/** Tests the file and returns the exit code. `signal` cancels the tests. */
+/** Runs the grader's tests on a user's Raft source file in a child process, and returns the exit code. `signal` cancels the tests. */
 export async function testInChildProcess(
   file: UserSourceFile,
   { selection, nodes, verbose, links, json: isJson, runsFolder }: TestCommandSettings,
