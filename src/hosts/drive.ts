@@ -38,7 +38,7 @@ export class EventLost extends Error {
   }
 }
 
-/** Starts the nodes of a new simulation on `host`, in parallel. */
+/** Starts the nodes of a new simulation in parallel on `host`, the object that runs their processes. */
 export async function bootNodes(simulation: Simulation, host: NodeHost): Promise<void> {
   const starts = simulation.initialStarts();
   const memories = await Promise.all(starts.map(async (start) => host.start(start)));
@@ -48,8 +48,8 @@ export async function bootNodes(simulation: Simulation, host: NodeHost): Promise
 }
 
 /**
- * Restores a simulation from `checkpoint` and hands its nodes' memory to `host`. Stops the processes of nodes that are down in
- * the checkpoint.
+ * Restores a simulation from `checkpoint`, and hands its nodes' memory to `host`, which runs the nodes' processes. Stops the
+ * processes of nodes that are down in the checkpoint.
  * @throws ProcessLost
  */
 export async function restoreCheckpointOnHost(

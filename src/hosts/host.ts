@@ -32,8 +32,8 @@ export function toNodeFailure(node: NodeId, thrown: unknown): NodeFailure {
 }
 
 /**
- * Thrown when a node's process has died or timed out for a reason outside the run, such as the browser ending its worker. The
- * requested step hasn't happened. The message is worded to follow "S1 stopped:".
+ * Thrown when a node's process has died or timed out for a reason outside the simulation, such as the browser ending its worker.
+ * The requested step hasn't happened. The message is worded to follow "S1 stopped:".
  */
 export class ProcessLost extends NodeFailure {
   override readonly name = 'ProcessLost';

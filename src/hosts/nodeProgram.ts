@@ -1,6 +1,6 @@
 /**
- * Defines `NodeProgram`, the code that a node's process runs, and chooses between the built-in Raft and user code. Hosts depend
- * on Raft only through this interface.
+ * Defines `NodeProgram`, the code that a node's process runs, and chooses between the built-in Raft and user code. Hosts (which
+ * run the nodes' processes, on one thread or in workers) depend on Raft only through this interface.
  */
 import { rulesWithBugs } from '../bugs/registry.ts';
 import type { NodeInput, NodeStepEffects } from '../raft/contract.ts';
@@ -34,7 +34,7 @@ export class BuiltInRaftProgram implements NodeProgram {
   }
 }
 
-/** The fields of a cluster's setup that determine which program its nodes run: known bugs and user code. */
+/** The fields of a cluster's starting configuration that determine which program its nodes run: known bugs and user code. */
 export type NodeBugsAndCode = Pick<ClusterSetup, 'bugs' | 'code'>;
 
 type CodeRunner = (code: ClusterUserCode, rules: Rules) => NodeProgram;

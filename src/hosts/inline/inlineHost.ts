@@ -92,7 +92,7 @@ export interface InlineRun {
 
 /**
  * Creates a simulation and starts its nodes on the current thread. If `rules` is given, the nodes run the built-in Raft with
- * those rules instead of the cluster's program.
+ * those rules, instead of the implementation that the cluster's settings specify.
  */
 export function startInlineRun(setup: RunSetup, commands: readonly RecordedCommand[] = [], rules?: Rules): InlineRun {
   const simulation = Simulation.create(setup, commands);
@@ -101,7 +101,7 @@ export function startInlineRun(setup: RunSetup, commands: readonly RecordedComma
   return { simulation, host };
 }
 
-/** Starts on `host` the nodes that are up when a newly created simulation begins. */
+/** Starts the processes of the nodes that are up when a newly created simulation begins. `host` runs them on this thread. */
 export function startNodes(simulation: Simulation, host: InlineHost): void {
   for (const start of simulation.initialStarts()) simulation.attachNode(start.id, host.start(start));
 }

@@ -107,8 +107,8 @@ export interface MemoryPatch {
 }
 
 /**
- * A node's memory as of the last patch, against which the next patch is computed. Queues are stored only as fingerprints, and the
- * dictionary isn't copied.
+ * A node's in-memory state as of the last patch (the changes that its worker reported), against which the next patch is computed.
+ * Queues are stored only as fingerprints, and the dictionary isn't copied.
  */
 export interface PatchBaseline {
   readonly scalars: Scalars;
@@ -127,7 +127,7 @@ export interface PatchBaseline {
   snapshot: Snapshot | null | undefined;
 }
 
-/** Returns a baseline of the node's current memory, for `computeNodeMemoryPatch`. */
+/** Records the node's current in-memory state, so that `computeNodeMemoryPatch` can later find what has changed. */
 export function createPatchBaseline(node: RaftNode): PatchBaseline {
   const scalars = Object.fromEntries(SCALARS.map((field) => [field, node[field]]));
   return {
@@ -195,7 +195,10 @@ export function computeNodeMemoryPatch(node: RaftNode, baseline: PatchBaseline):
   return patch;
 }
 
-/** Updates the mirror of a node's memory with the outcome and the patch of one step. */
+/**
+ * Updates this thread's copy of a node's memory after one step in the node's worker, from the step's effects and the patch (the
+ * list of changes) that the worker sent.
+ */
 export function applyNodeMemoryPatch(mirror: RaftNode, outcome: NodeStepEffects, patch: MemoryPatch): void {
   if (patch.scalars !== undefined) Object.assign(mirror, patch.scalars);
   if (patch.log !== undefined) {

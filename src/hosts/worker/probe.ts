@@ -14,7 +14,10 @@ const ROUNDS = 100_000_000;
 /** A probe that takes longer than this is assumed to have died, and counts as finished. */
 const PROBE_LIMIT_MS = 60_000;
 
-/** Runs the fixed CPU workload of a probe worker. Send the result back, so that the JIT compiler can't remove the loop. */
+/**
+ * Runs a fixed CPU workload, with which a worker measures the machine's speed. The worker must send the result back, so that the
+ * JIT compiler can't remove the loop.
+ */
 export function runCpuSpeedProbe(): number {
   let hash = 0;
   for (let round = 0; round < ROUNDS; round += 1) hash = Math.imul(hash ^ round, 0x01000193);

@@ -58,7 +58,10 @@ export function encodeInputs(inputs: readonly NodeInput[], known: DeduplicatingE
   return JSON.stringify(encoded);
 }
 
-/** Reverses `encodeInputs`. Every batch must be decoded, in order, so that `known` stays the same at both ends of the port. */
+/**
+ * Decodes a batch of inputs for a node's worker, reversing `encodeInputs`. Every batch must be decoded, in order, so that
+ * `known`, the record of log entries already sent, stays the same in sender and receiver.
+ */
 export function decodeInputs(text: string, known: DeduplicatingEntryCodec): readonly NodeInput[] {
   const encoded = JSON.parse(text) as EncodedInput[];
   return encoded.map((input) => (input.kind === 'message' ? { ...input, message: known.decodeMessage(input.message) } : input));

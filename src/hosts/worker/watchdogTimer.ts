@@ -6,13 +6,13 @@
  * the worker dead.
  */
 
-/** The interval between two beats of a watchdog, in real milliseconds. */
+/** The interval between two ticks of the watchdog timer that detects unresponsive workers, in real milliseconds. */
 export const WATCHDOG_TICK_INTERVAL_MS = 500;
 
 /** A gap this long between two beats means that the waiting thread was stalled itself, so it proves nothing about the worker. */
 const LATE_BEAT_MS = 2 * WATCHDOG_TICK_INTERVAL_MS;
 
-/** Detects whether the beats of a watchdog's timer arrive on time. */
+/** Detects whether the periodic ticks of a watchdog's timer arrive on time. */
 export class WatchdogTimer {
   #last: number | null = null;
 
