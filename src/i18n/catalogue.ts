@@ -7,23 +7,23 @@
  */
 import type { englishCatalogueLoaders } from './en/english.ts';
 
-/** A language, as one async loader for each part of its catalogue. */
+/** One language of the UI, as an async loader for each separately loaded chunk of its texts. */
 export type LanguageCatalogueLoaders = typeof englishCatalogueLoaders;
-/** The name of a separately loaded part of the catalogue, such as `'first'` or `'editor'`. */
+/** The name of a separately loaded part of the catalogue of UI texts, such as `'first'` or `'editor'`. */
 export type CatalogueChunkName = keyof LanguageCatalogueLoaders;
-/** The messages in one part of the catalogue, once it has loaded. */
+/** The UI texts in one separately loaded chunk of a language's catalogue, once it has loaded. */
 export type CatalogueChunkWords<Part extends CatalogueChunkName> = Awaited<ReturnType<LanguageCatalogueLoaders[Part]>>;
 
-/** The messages that are needed for the first render. */
+/** The UI texts that are needed for the first render. */
 export type FirstWords = CatalogueChunkWords<'first'>;
-/** The messages for the first render, plus those that describe and explain events. */
+/** The UI texts for the first render, plus those that describe and explain events. */
 export type CoreUiWords = FirstWords & CatalogueChunkWords<'later'>;
 export type LibraryWords = FirstWords & CatalogueChunkWords<'library'>;
 export type LessonWords = CatalogueChunkWords<'teaching'>['lesson'];
 export type PresenterWords = CatalogueChunkWords<'teaching'>['presenter'];
 export type HomeworkWords = CatalogueChunkWords<'teaching'>['homework'];
 export type NoticeWords = CatalogueChunkWords<'notices'>;
-/** The messages of dialogs and panels that are loaded only when the user opens one. */
+/** The UI texts of dialogs and panels that are loaded only when the user opens one. */
 export type OnDemandWords = CatalogueChunkWords<'asked'>;
-/** The messages of the views of imported logs. */
+/** The UI texts of the views of imported logs. */
 export type ImportedLogWords = CatalogueChunkWords<'foreign'>;

@@ -31,7 +31,7 @@ export type RichTextPart = string | RichTextLink;
 /** A sentence or phrase as a list of parts, which are displayed in order with no separator. */
 export type RichText = readonly RichTextPart[];
 
-/** A value that can be interpolated into a `say` template. */
+/** A value that can be interpolated into a `say` tagged template, which builds a sentence with links. */
 export type RichTextTemplateArgument = string | number | RichTextLink | RichText;
 
 /** Template tag that builds rich text, flattening any nested texts: say`${node('S1')} leads ${term(3)}.` */
@@ -61,7 +61,7 @@ export type SentenceBuildersByKind<Of extends { readonly kind: string }> = {
   readonly [K in Of['kind']]: (of: Extract<Of, { readonly kind: K }>) => RichText;
 };
 
-/** Builds the sentence for `of`, using the table's entry for its `kind`. */
+/** Builds the sentence that describes the object `of`, by calling the function that `sentences` has for its `kind`. */
 export function buildSentenceForKind<Of extends { readonly kind: string }>(sentences: SentenceBuildersByKind<Of>, of: Of): RichText {
   const sentence = sentences[of.kind as Of['kind']] as (of: Of) => RichText;
   return sentence(of);

@@ -4,7 +4,7 @@ import type { NodeId } from '../../raft/types.ts';
 import type { MemberActionBlocker } from '../../session/contract/refusalReason.ts';
 import type { MemberAction } from '../../session/facts/members/memberFacts.ts';
 
-// The name of every action, and the messages shown when an action can't be performed.
+// The name of every action in the menus and keyboard shortcuts, and the messages shown when an action can't be performed.
 
 export const userActionWords = {
   groups: {

@@ -210,7 +210,7 @@ export const commonWords = {
   },
 };
 
-// Messages and recovery buttons shown when the simulation engine stops or doesn't respond.
+// Messages and recovery buttons shown when the simulation worker stops or doesn't respond.
 
 export const engineStatusWords = {
   label: 'Engine',
@@ -242,7 +242,7 @@ export function formatWorkProgress({ step, events, time }: WorkProgress): string
   return `${at}${formatWithCommas(events)} ${events === 1 ? 'event' : 'events'}, ${formatWithCommas(Math.round(time))} ms of virtual time`;
 }
 
-/** Labels of the progress indicator for long-running engine operations. */
+/** Labels of the progress indicator for long-running operations of the simulation worker. */
 export const progressIndicatorWords = {
   label: 'Under way',
   title: (op: SlowRequestProgress['op']) => workTitles[op] ?? 'Working',
@@ -331,7 +331,8 @@ export const scheduleExportWords = {
   failed: (why: RefusalOrErrorMessage) => `The schedule couldn’t be written: ${formatFailureReason(why)}`,
 };
 
-// Labels of the calm layout, which shows only the stage and a short narration, with buttons that reveal the other panels.
+// Labels of the default, simplified layout, which shows only the cluster diagram and a short narration, with buttons that reveal
+// the other panels.
 
 export const simplifiedLayoutWords = {
   /** The accessible name of the narration column. */
@@ -365,7 +366,10 @@ export const simplifiedLayoutWords = {
   },
 };
 
-/** Labels of the status line between the stage and the timeline. It describes the latest event, or suggests three ways to start. */
+/**
+ * Labels of the status line between the cluster diagram and the timeline. It describes the latest event, or suggests three ways
+ * to get started.
+ */
 export const statusLineWords = {
   label: 'What just happened',
   /** Shown while a lesson is paused for the user's prediction. */

@@ -1,6 +1,6 @@
 /**
- * Defines the messages about automatic clients: the panel that shows their operations as intervals, and the form that adds a
- * client (paper §8, dissertation §6.3).
+ * Defines the UI texts about automatic clients (simulated clients that keep sending requests): the panel that shows their
+ * operations as intervals, and the form that adds a client (paper §8, dissertation §6.3).
  */
 import type { ClientId, NodeId } from '../../raft/types.ts';
 import type { RequestAttempt } from '../../session/facts/requestAttempts.ts';

@@ -97,7 +97,7 @@ function readResult(local: boolean, result: RequestRecord['result']): string {
   return `is ${truncateText(Array.isArray(result) ? `[${result.join(', ')}]` : String(result))}${stale}`;
 }
 
-// Labels of the client bar, in which the user sends requests manually (paper §8, dissertation §6.3 and §6.4).
+// Labels of the form in which the user sends client requests to the cluster by hand (paper §8, dissertation §6.3 and §6.4).
 
 export const clientRequestFormWords = {
   form: 'Client request',

@@ -25,7 +25,8 @@ import {
 } from './nouns.ts';
 import { describeRequestFailure } from './refusals.ts';
 
-// Labels and lines of a node's console and file views. The lines are terse, like the log output of the raftos lab.
+// The labels and line texts of the views that show a node's console output and its state files. The lines are terse, like the log
+// output in the lab exercise for raftos, a Python Raft library.
 
 export const nodeConsoleWords = {
   line,

@@ -144,7 +144,7 @@ const sentences: { readonly [Kind in Diagnostic['kind']]: (slip: Diagnostic & { 
     `The program gave another answer to ${input} the second time. It may use no clock, chance or threads, and has to forget everything at start.`,
 };
 
-/** Returns the message for a diagnostic. It has no line number, because the caller decides where to show that. */
+/** Returns the message for an error or warning about user code. It has no line number, because the caller decides where to show that. */
 export function formatCodeDiagnostic(slip: Diagnostic): string {
   return (sentences[slip.kind] as (slip: Diagnostic) => string)(slip);
 }

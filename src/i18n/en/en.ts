@@ -1,4 +1,7 @@
-/** Merges the four general parts of the English catalogue into one object, for code that needs them without loading them asynchronously. */
+/**
+ * Merges the four general parts of the catalogue of English UI texts into one object, for code that needs them without loading
+ * them asynchronously.
+ */
 import { onDemandWords } from './onDemand.ts';
 import { firstWords } from './first.ts';
 import { libraryWords } from './libraryWords.ts';

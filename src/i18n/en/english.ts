@@ -1,7 +1,10 @@
-/** Splits the English catalogue into parts that the page loads separately, each when it is first needed. */
+/** Splits the catalogue of English UI texts into parts that the page loads separately, each when it is first needed. */
 import type { TranslationLookup } from '../../scenarios/translation.ts';
 
-/** The English catalogue, as one loader for each part. Its type is the `LanguageCatalogueLoaders` that every translation has to match. */
+/**
+ * The English UI texts, as one loader for each separately loaded group of texts. Its type is the `LanguageCatalogueLoaders` that
+ * every translation has to match.
+ */
 export const englishCatalogueLoaders = {
   /** Messages needed for the first render. */
   first: async () => (await import('./first.ts')).firstWords,

@@ -16,7 +16,7 @@ function formatNumber(value: number): string {
   return formatWithCommas(Number(whole)) + (fraction === undefined ? '' : `.${fraction}`);
 }
 
-/** Formats a setting's value the way its field shows and accepts it: `5–95 ms`, `on`. */
+/** Formats the value of an experiment's setting the way its input field shows and accepts it: `5–95 ms`, `on`. */
 export function formatSettingValue(name: ExperimentSettingName, is: ExperimentSettingValue): string {
   const [kind] = settingDefinitions[name];
   if (typeof is === 'boolean') return is ? 'on' : 'off';
@@ -25,7 +25,7 @@ export function formatSettingValue(name: ExperimentSettingName, is: ExperimentSe
   return (typeof is === 'number' ? formatNumber(is) : is.map(formatNumber).join('–')) + unit;
 }
 
-/** Describes the values that a field accepts, for its validation error. */
+/** Describes the values that an experiment's input field accepts, for its validation error. */
 export function describeAllowedValues(field: ExperimentInputField): string {
   if (field.kind === 'switch') return 'on or off';
   if (field.kind === 'choice') return field.choices.join(', ').replace(/, (?!.*, )/, ' or ');
@@ -71,7 +71,10 @@ export const SETTING_LABELS: Record<ExperimentSettingName, string> = {
   clockPercent: 'clock rate',
 };
 
-/** Returns a column's label on the plot's axis: `300 ms`, `5 nodes, 20 ms`. */
+/**
+ * Returns the axis label for one column of an experiment's plot, which names the values of the varied settings: `300 ms`,
+ * `5 nodes, 20 ms`.
+ */
 export function columnLabel({ columns, question: { varies } }: ExperimentPlan, place: number): string {
   const { label, settings } = assertDefined(columns[place], 'the column');
   const one = (name: ExperimentSettingName): string => {
@@ -82,7 +85,7 @@ export function columnLabel({ columns, question: { varies } }: ExperimentPlan, p
   return label ?? varies.map(one).join(', ');
 }
 
-/** Names a column for use inside a sentence: `a timeout of 300 ms`. */
+/** Names one column of an experiment's plot (one combination of settings) for use inside a sentence: `a timeout of 300 ms`. */
 export function columnPhrase(plan: ExperimentPlan, place: number): string {
   const { varies } = plan.question;
   if (varies.length === 0) return `“${columnLabel(plan, place)}”`;

@@ -6,7 +6,7 @@ import type { InvariantsSummary } from '../../session/facts/invariantsPill.ts';
 import type { PartitionPresetError, PartitionPreset } from '../../session/facts/partitionShapes.ts';
 import { pluralize } from './nouns.ts';
 
-// Labels of the controls for crashes, the autopilot, partitions, and network and disk settings.
+// Labels of the controls for crashes, automatic random faults, partitions, and network and disk settings.
 
 export const faultInjectionWords = {
   /** The crash button's label while there is no leader. */

@@ -1,4 +1,4 @@
-/** Collects the messages that the page needs for its first render. They are preloaded and count towards the page's size budget. */
+/** Collects the UI texts that the page needs for its first render. They are preloaded and count towards the page's size budget. */
 import { userActionWords, membershipActionWords } from './actionWords.ts';
 import {
   appWords,

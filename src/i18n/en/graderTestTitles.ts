@@ -4,8 +4,8 @@ import type { GraderTestId, SpecTestId } from '../../grader/testList.ts';
 type SpecTestWords = readonly [title: string, why: string, ...scenes: string[]];
 
 /**
- * The text of each spec test: its title, the reason for the rule that it tests, and then a description of each test case. The
- * last description also applies to all further cases.
+ * The text of each of the grader's tests against Raft's specification: its title, the reason for the rule that it tests, and then
+ * a description of each test case. The last description also applies to all further cases.
  */
 export const specTestWords: Readonly<Record<SpecTestId, SpecTestWords>> = {
   standsOnTimeout: [
@@ -457,7 +457,10 @@ export const specTestWords: Readonly<Record<SpecTestId, SpecTestWords>> = {
   ],
 };
 
-/** Descriptions of the tests that aren't spec tests. For a test of the MIT lab, the description is shown after the test's name. */
+/**
+ * Descriptions of the grader's tests other than the short ones against the Raft specification. For a test of the MIT lab, the
+ * description is shown after the test's name.
+ */
 export const longRunningTestWords: Readonly<Record<Exclude<GraderTestId, SpecTestId>, string>> = {
   InitialElection: 'one leader, and it stays',
   ReElection: 'a leader is cut off, and another leads',

@@ -199,7 +199,7 @@ function severityLabel({ status }: TestVerdict, finding: TestFailureDetail): str
   return isNodeStop(finding) ? 'A node stops' : severityLabels[finding.harm];
 }
 
-/** The explanation of a test's failure, remark or skip, ready for display. */
+/** The text that explains why one of the grader's tests failed, was skipped or passed with a remark, ready for display. */
 export interface TestFailureText {
   /** The test case's situation and the expected behaviour. May be empty. */
   readonly should: RichText;

@@ -1,4 +1,4 @@
-/** Builds the headline above the stage: a title that states what the cluster is doing, and a detail line that explains it. */
+/** Builds the headline above the cluster diagram: a title that states what the cluster is doing, and a detail line that explains it. */
 import type { NodeId, Term } from '../../raft/types.ts';
 import type {
   UnavailableNodes,
@@ -41,7 +41,7 @@ import {
   term,
 } from './nouns.ts';
 
-/** One sentence of the headline's title. */
+/** One sentence of the title of the status summary above the cluster diagram. */
 export interface HeadlineTitleSentence {
   readonly text: RichText;
   /** The term in whose colour the sentence is shown, or null for the default text colour. */
@@ -58,10 +58,10 @@ export interface ClusterStatusHeadline {
 const MAX_NAMED_CANDIDATES = 3;
 
 /**
- * Builds the headline for the current moment.
- * @param broken the latest violation before this moment, which is appended to the title
+ * Builds the headline that summarises the cluster's state at the current playback position.
+ * @param broken the latest invariant violation before this position, which is appended to the title
  * @param waits whether playback is waiting for the user to press play
- * @param log the status of the latest write; if given, the detail names that write instead of log indexes
+ * @param log the status of the latest write; if given, the headline's detail text names that write instead of log indexes
  */
 export function buildClusterStatusHeadline(
   facts: ClusterHeadlineFacts,

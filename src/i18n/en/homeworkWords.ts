@@ -91,12 +91,15 @@ const columns = { name: 'name', verdict: 'verdict', actions: 'actions', time: 'v
 /** Returns a placeholder for an answer that has no student name. */
 const nameless = (row: number): string => `row ${row}`;
 
-/** The verdict shown for a duplicate answer, so that a spreadsheet that counts "passed" gets the same total as the page. */
+/**
+ * The verdict shown for a homework answer that was handed in twice, in place of its grade, so that a spreadsheet that counts
+ * "passed" gets the same total as the page.
+ */
 export const DUPLICATE_HOMEWORK_LABEL = 'not counted';
 
 const rowVerdict = (row: GradedSubmissionRow): string => (isCountedSubmission(row) ? verdicts[row.verdict.kind] : DUPLICATE_HOMEWORK_LABEL);
 
-/** Explains that a row isn't counted because it duplicates another row. Null if it isn't a duplicate. */
+/** Explains that a homework submission isn't counted because it duplicates another one. Null if it isn't a duplicate. */
 export function describeDuplicateHomework(duplicateOf: DuplicateSubmissionRef | undefined): string | null {
   return duplicateOf === undefined
     ? null

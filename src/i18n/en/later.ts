@@ -11,8 +11,9 @@ import { explainInvariantViolation } from './violations.ts';
 import { whyWords } from './why/whyWords.ts';
 
 /**
- * In this table, `happened` describes an event in full and `briefly` in short, `followed` lists its side effects, and `ruled`
- * gives one rule's decision in it. `breach` explains a violation, and `told` holds the labels of the guided layout.
+ * The UI text that is loaded after the first render. `happened` describes an event in full and `briefly` in short, `followed`
+ * lists the event's side effects, and `ruled` gives one Raft rule's decision in the event. `breach` explains a violation, and
+ * `told` holds the labels of the layout for lessons, narrated runs and homework.
  */
 export const laterWords = {
   logs: logMatrixWords,

@@ -1,4 +1,4 @@
-// Defines the messages of the library, which lists the built-in runs and the runs saved in this browser.
+// Defines the UI texts of the library, which lists the built-in runs and the runs saved in this browser.
 
 import { formatWithCommas } from '../../base/numberFormat.ts';
 import type { SavedRunSummary } from '../../session/page/storage/savedRunRow.ts';
@@ -116,6 +116,6 @@ function size(characters: number): string {
   return `${kb >= 10 ? Math.round(kb) : Math.max(0.1, Number(kb.toFixed(1)))} kB`;
 }
 
-// The part of the catalogue that is loaded together with the library.
+// The UI texts that are loaded together with the library, the page that lists the built-in runs.
 
 export const libraryWords = { library, recent };

@@ -45,8 +45,8 @@ function configText({ voters, votersOutgoing, learners }: Configuration): string
 }
 
 /**
- * Returns the badge in a cell's corner: the session's sequence number such as `#2`, `cfg` for a configuration, or null if there
- * is none.
+ * Returns the badge in the corner of a displayed log entry: its sequence number in the client's session such as `#2`, `cfg` for a
+ * configuration entry, or null if there is none.
  */
 export function logCellBadge(command: Command): string | null {
   if (command !== null && 'config' in command) return 'cfg';
@@ -67,13 +67,13 @@ const statusWords: Record<LogCellStatus, string> = {
   doomed: 'will be overwritten',
 };
 
-/** Returns a cell's tooltip, which shows the whole entry without truncating its values. */
+/** Returns the tooltip of a cell in the log matrix, which shows the whole entry without truncating its values. */
 export function logCellTooltip(node: NodeId, entry: Entry, fate: LogCellStatus, down: boolean): string {
   const where = down ? `${node} (crashed)` : node;
   return `${where}, index ${entry.index}, term ${entry.term}: ${formatLogEntryCommand(entry.command)}\n${statusWords[fate]}`;
 }
 
-// Labels, annotations and legend of the log matrix.
+// Labels, annotations and legend of the table that shows all nodes' Raft logs.
 
 export const logMatrixWords = {
   title: 'Logs',

@@ -1,6 +1,6 @@
 /**
- * Provides the building blocks of the report on lost leaders (lostLeader.ts): a sentence for each fact found in the logs, and a
- * clause for each possible cause.
+ * Provides the building blocks of the report on why a real cluster lost its leader (lostLeader.ts): a sentence for each fact
+ * found in the logs, and a clause for each possible cause.
  */
 import { formatWithCommas } from '../../base/numberFormat.ts';
 import { escapeAndTruncate } from '../../base/escapeText.ts';
@@ -142,7 +142,7 @@ export function describeLeaderLossStatement({ kind, who, whom, ms, term, lastTer
   return text.replace('….', '…');
 }
 
-/** Returns whether the course of a leader change includes a statement of this kind. */
+/** Returns whether the account of how a leader change happened, derived from imported logs, includes a statement of this kind. */
 export const leaderChangeHasStatement = ({ went }: LeaderChange, kind: LeaderLossStatementKind): boolean =>
   went.some((each) => each.kind === kind);
 

@@ -12,7 +12,7 @@ export function node(id: NodeId): RichTextLink {
   return { text: id, names: { node: id } };
 }
 
-/** Returns `term 3` as a reference to that term. */
+/** Returns `term 3` as rich text that refers to that Raft term. */
 export function term(number: Term): RichTextLink {
   return { text: `term ${number}`, names: { term: number } };
 }

@@ -16,12 +16,12 @@ export const MAX_REPORT_LINE_LENGTH = 1500;
 export const LINEARIZABILITY_UNDECIDED_MESSAGE =
   'Linearizability is undecided: the search for an order of the clients’ operations gave up.';
 
-/** Names a step by both its number and its JSON path: `step 3 of 18 (steps[2])`. */
+/** Names a scenario's step by both its number and its JSON path: `step 3 of 18 (steps[2])`. */
 export function formatScenarioStepPosition(step: number, steps: number): string {
   return `step ${step} of ${steps} (steps[${step - 1}])`;
 }
 
-/** Formats the report on one step. `steps` is the total number of steps in the scenario. */
+/** Formats a problem with one scenario step, such as a failed expectation. `steps` is the total number of steps in the scenario. */
 export function formatScenarioStepProblem(report: ScenarioStepProblem, steps: number): string[] {
   const place = formatScenarioStepPosition(report.step, steps);
   switch (report.kind) {

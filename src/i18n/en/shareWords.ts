@@ -1,4 +1,4 @@
-// Defines the messages for sharing a run as a link, as an image, or as HTML to embed in another page.
+// Defines the UI texts for sharing a run as a link, as an image, or as HTML to embed in another page.
 
 import { formatWithCommas, formatMsAsSeconds } from '../../base/numberFormat.ts';
 import type { NodeId } from '../../raft/types.ts';

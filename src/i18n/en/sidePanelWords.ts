@@ -1,5 +1,5 @@
-// Defines the messages of the panels beside the stage: the nodes' key-value data, the guided layout's controls, and the suggested
-// actions. It also holds the text of the printed handout.
+// Defines the texts of the panels beside the cluster diagram: the nodes' key-value data, the controls of the step-by-step
+// (guided) layout, and the suggested actions. It also holds the text of the printed handout.
 
 import type { DictValue, LogIndex, NodeId, Role } from '../../raft/types.ts';
 import { type NodeKeyValueColumn, type KeyValueAgreement, formatDictValue } from '../../session/facts/dictTable.ts';
@@ -66,7 +66,7 @@ export const printedHandoutWords = {
   from: 'Raft Playground',
 };
 
-// Labels of the guided layout, which frames a lesson, a story or a homework task.
+// Labels of the guided layout, which shows a lesson, a story (a narrated run) or a homework task beside the cluster diagram.
 
 export const guidedLayoutWords = {
   place: (at: number, of: number) => `${at} of ${of}`,
@@ -89,7 +89,7 @@ export const guidedLayoutWords = {
     `${key} is ${sides.map(({ node, value }) => `${value === undefined ? 'missing' : formatDictValue(value)} on ${node}`).join(' and ')}.`,
 };
 
-// Labels of the actions and questions that the calm layout suggests once the run has started.
+// Labels of the actions and questions that the default, simplified layout suggests once the run has started.
 
 export const suggestedActionWords = {
   label: 'Your turn',

@@ -278,7 +278,7 @@ function chunk({ offset, data, done }: InstallSnapshot): string {
   return `${formatCharRange(offset, data.length)}${done ? ', the last' : ''}`;
 }
 
-// All labels of the stage: its nodes, links, messages, clients, tools and context menus.
+// All labels of the cluster diagram: its nodes, links, messages, clients, tools and context menus.
 
 export const stageWords = {
   cluster: (size: number) => `Cluster of ${countWithNoun(size, 'node')}`,

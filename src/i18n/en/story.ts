@@ -1,4 +1,7 @@
-/** Defines the labels of the rail that narrates a scenario beside the stage: its chapters, its navigation buttons, and its ending. */
+/**
+ * Defines the labels of the side panel that narrates a scenario beside the cluster diagram: its chapters, its navigation buttons,
+ * and its ending.
+ */
 import type { StoryOutlineRow } from '../../session/facts/story/storyFacts.ts';
 
 export const storyWords = {

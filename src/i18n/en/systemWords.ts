@@ -42,8 +42,8 @@ export function formatToleratedStall(settings: ExperimentSettings): string {
 }
 
 /**
- * Lists the model's assumptions about timers, which add to the limitations that the experiment itself declares. Empty unless the
- * experiment advises a timeout.
+ * Lists the simulation's assumptions about timers, which add to the limitations that an experiment itself declares. Empty unless
+ * the experiment recommends a timeout.
  */
 export function listTimerModelAssumptions({ system, question, columns }: ExperimentPlan): string[] {
   const [first] = columns;
@@ -73,7 +73,7 @@ function describeDefault(system: ModelledRaftSystem): string {
   return `${ms(defaultMs)}${system === 'etcd' ? ', with a heartbeat of 100 ms' : system === 'TiKV' ? ', in ticks of 1 s' : ''}`;
 }
 
-/** Lists the risks of an advised configuration that an operator should know before applying it. */
+/** Lists the risks of the configuration that an experiment recommends, which an operator should know before applying it. */
 export function advisedConfigWarnings({
   system,
   settings,

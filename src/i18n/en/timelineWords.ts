@@ -1,4 +1,4 @@
-// Defines the timeline's labels, command flags and tooltips, and its summary for screen readers.
+// Defines the timeline's texts: its labels, its tooltips, the flags that mark commands such as crashes, and its summary for screen readers.
 
 import type { NodeId, Term } from '../../raft/types.ts';
 import type { NodeFrame } from '../../session/contract/frame.ts';

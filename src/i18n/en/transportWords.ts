@@ -1,4 +1,4 @@
-/** Defines the labels of the playback controls: play, step, speed, the clock and branches. */
+/** Defines the labels of the playback controls: play, step, speed, the clock and the run's branches (alternative histories). */
 import { formatMsAsSeconds, roundToSignificantDigits } from '../../base/numberFormat.ts';
 import type { NodeId } from '../../raft/types.ts';
 import type { RunBranchInfo } from '../../session/contract/frame.ts';

@@ -49,7 +49,7 @@ function describeElections({ waitedMs, lost, won, slowestWrite }: ElectionHistor
   ]);
 }
 
-/** Explains a trial's measured time `ms`, which is null if the trial never ended. */
+/** Explains the time `ms` that one run of an experiment measured. `ms` is null if the awaited outcome never came. */
 export function explainExperimentTrial(reason: TrialTimeExplanation, ms: number | null): RichText {
   switch (reason.kind) {
     case 'noMajority':

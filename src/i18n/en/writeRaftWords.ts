@@ -1,5 +1,5 @@
 /**
- * Defines the messages of the course "Write Raft": its navigation and test list, the verdict on a single-rule exercise, and
+ * Defines the UI texts of the course "Write Raft": its navigation and test list, the verdict on a single-rule exercise, and
  * homework in which students submit code.
  */
 import { formatWithCommas } from '../../base/numberFormat.ts';

@@ -1,4 +1,4 @@
-/** Describes the events that run commands cause, such as a crash, a partition or a client's request. */
+/** Describes the events caused by the commands of a user or scenario, such as a crash, a partition or a client's request. */
 import { unreachable } from '../../../base/assert.ts';
 import type { NodeId } from '../../../raft/types.ts';
 import type { RunCommand, NodeSlownessSettings, NodeStallPeriod } from '../../../trace/command.ts';

@@ -173,8 +173,8 @@ export function describeRuleDecision(event: TraceEvent, rule: RuleId): EventSide
 }
 
 /**
- * Lists the effects of an event that `describeEvent` leaves out: its other notes in order, then the messages that were lost as
- * they were sent.
+ * Lists the effects of an event that `describeEvent` leaves out: the other decisions recorded in it (`Note`s) in order, then the
+ * messages that were lost as they were sent.
  */
 export function listEventSideEffects(event: TraceEvent): readonly EventSideEffect[] {
   const top = mainNoteOf(event);
@@ -195,7 +195,7 @@ function withOwner(text: RichText, { node: of }: TraceEvent): RichText {
   return text.map((part) => (typeof part === 'object' && 'entry' in part.names ? { ...part, names: { ...part.names, of } } : part));
 }
 
-/** Describes one note of an event. */
+/** Describes one note of an event: a recorded reason for a node's decision, with the values that it compared. */
 export function describeNote(event: TraceEvent, note: Note): EventSentence {
   // The table's type ties each builder to its kind of note, but the compiler can't see that this note has that kind.
   const buildSentence = noteSentences[note.what] as (values: Note['values'], context: NoteSentenceContext) => EventSentence;

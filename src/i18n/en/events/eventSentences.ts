@@ -6,7 +6,7 @@ import type { TraceEvent } from '../../../trace/event.ts';
 import { say, type RichTextTemplateArgument, type RichText } from '../../text.ts';
 import { entry, node, term } from '../nouns.ts';
 
-/** The description of an event or a note, in a brief form and a full form. */
+/** The description of an event, or of the reason for a node's decision (`Note`), in a brief form and a full form. */
 export interface EventSentence {
   /** The action without its reason and without a full stop, for a line in a chain of causes. */
   readonly brief: RichText;
@@ -16,7 +16,7 @@ export interface EventSentence {
   readonly numbers: string | null;
 }
 
-/** Builds a description whose brief form is `done`, and whose full form is `done`, then `rest`, then a full stop. */
+/** Builds the description of an event, whose brief form is `done`, and whose full form is `done`, then `rest`, then a full stop. */
 export function eventSentence(
   done: RichTextTemplateArgument,
   rest: RichTextTemplateArgument = '',
@@ -34,7 +34,7 @@ export function sentenceWithReason(
   return eventSentence(done, say`: ${reason}`, numbers);
 }
 
-/** The context in which a note was recorded: its event, its rule and the acting node. */
+/** The context needed to put a note (a recorded reason for a node's decision) into a sentence: its event, its rule and the acting node. */
 export interface NoteSentenceContext {
   readonly event: TraceEvent;
   readonly rule: RuleId;
@@ -42,7 +42,7 @@ export interface NoteSentenceContext {
   readonly who: RichTextTemplateArgument;
 }
 
-/** A table with a sentence builder for each of the note kinds `K`. */
+/** A table with a function for each of the `Note` kinds `K`, which builds a sentence about it. A note records one decision of a node. */
 export type NoteSentenceTable<K extends NoteKind> = {
   readonly [P in K]: (values: NoteValuesByKind[P], place: NoteSentenceContext) => EventSentence;
 };

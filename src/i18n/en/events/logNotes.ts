@@ -33,7 +33,8 @@ import {
   type NoteSentenceTable,
 } from './eventSentences.ts';
 
-// Sentences for the notes about heartbeats and about appending, committing and applying entries (paper §5.3 and §5.4.2).
+// The sentences that describe a node's recorded decisions about heartbeats and about appending, committing and applying entries
+// (paper §5.3 and §5.4.2).
 
 export const replicationSentences = {
   heartbeatSent: ({ peers }, context) => {
@@ -170,7 +171,8 @@ function whatIsAppended(values: NoteValuesByKind['proposed'], { event, rule }: N
   return event.command?.type === 'read' ? 'the read' : 'the client’s command';
 }
 
-// Sentences for the notes about taking, sending and installing snapshots (paper §7, dissertation chapter 5).
+// The sentences that describe a node's recorded decisions about taking, sending and installing snapshots (paper §7, dissertation
+// chapter 5).
 
 export const snapshotSentences = {
   snapshotTaken: ({ from, to, bytes }, { who }) =>

@@ -16,10 +16,13 @@ export interface WhyQuestionAndAnswer {
   readonly promise?: RichText;
 }
 
-/** A table with a sentence builder for each kind of question in `M`. A missing kind is a compile error. */
+/**
+ * A table with a function for each kind of "Why?" question in `M`, which words the question and its answer. A missing kind is a
+ * compile error.
+ */
 export type WhyAnswerBuilderTable<M extends Partial<WhyQuestions>> = {
   readonly [K in keyof M & keyof WhyQuestions]: (question: WhyQuestionOf<K>) => WhyQuestionAndAnswer;
 };
 
-/** The remark that follows a statement about a node's disk if an enabled bug loses that data. */
+/** The remark that an explanation adds after saying what is on a node's disk, if an enabled bug makes the node lose that data. */
 export const DISK_LOST_BY_BUG = 'But with this bug it finds nothing there when it restarts.';

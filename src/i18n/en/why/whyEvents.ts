@@ -1,4 +1,4 @@
-/** Words the Why panel's questions and answers about events and lost messages, including the "What if" predictions. */
+/** Provides the English text of the "why?" questions and answers about events and lost messages, including the "What if" predictions. */
 import type { NodeId } from '../../../raft/types.ts';
 import type { DryRunResult, CrashImpact, DryRunElection } from '../../../session/contract/dryRun.ts';
 import type { EventWhyQuestions, WhatIfStep } from '../../../session/facts/why/whyQuestions.ts';

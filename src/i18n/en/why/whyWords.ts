@@ -299,7 +299,7 @@ const factLabels: Record<SupportingFactName, string | ((of: number | string) => 
   leadsThen: 'would lead then',
 };
 
-/** An explanation in words, in the parts that the inspector displays. */
+/** The answer to a "why?" question as text, divided into the sections that the inspector panel displays. */
 export interface ExplanationText {
   readonly question: RichText;
   readonly answer: RichText;
@@ -311,7 +311,7 @@ export interface ExplanationText {
   readonly also: readonly EventSideEffect[];
 }
 
-/** The Why panel's formatters. `format` words a whole explanation, and `link` words one step in its chain of causes. */
+/** The Why panel's formatters. `format` produces the text of a whole explanation, and `link` that of one step in its chain of causes. */
 export const whyWords = { format: formatExplanation, question, link: describeCauseLink, command: commandLabel, others: 'Other questions' };
 
 const answers: WhyAnswerBuilderTable<WhyQuestions> = {
