@@ -1,5 +1,5 @@
 /**
- * Turns a `ExplorableNodeMachine` into the state space of a whole cluster, for the model checker in stateSearch.ts.
+ * Turns an `ExplorableNodeMachine` into the state space of a whole cluster, for the model checker in stateSearch.ts.
  *
  * A state is a row of interned ids: one per node state, one per inbox, and one for the ghost state (facts that no node knows,
  * such as which entries were ever committed). With three nodes the row is:
@@ -58,8 +58,8 @@ interface InboxEffects {
 }
 
 /**
- * Called once for each distinct step of a node; `message` is null for a spontaneous step. Returns a violation, or null if the
- * step is fine.
+ * Called by the model checker once for each distinct step of a node; `message` is null for a spontaneous step. Returns a
+ * violation, or null if the step is fine.
  */
 export type NodeStepCheckCallback<Node, Message> = (
   before: Node,
@@ -75,7 +75,7 @@ export interface ClusterStateSpaceOptions<Node, Message> {
   readonly onStep?: NodeStepCheckCallback<Node, Message>;
 }
 
-/** The state space of a cluster: all nodes, all messages sent, and the ghost state that the invariants need. */
+/** The state space of a cluster: all nodes, all messages sent, and the history variables (ghost state) that the invariants need. */
 export class ClusterStateSpace<Node, Message> implements StateSpace {
   readonly width: number;
   readonly canonical?: (state: Int32Array) => number;

@@ -11,7 +11,10 @@ import type { Message, MessageType } from '../raft/messages.ts';
 import type { DurableState, RaftNode } from '../raft/state.ts';
 import type { Entry, Log } from '../raft/types.ts';
 
-/** The fields of `RaftNode` that affect a node's behaviour and are therefore part of its key. */
+/**
+ * The fields of `RaftNode` that affect a node's behaviour and are therefore part of the key by which the model checker recognises
+ * equal states.
+ */
 export const stateKeyNodeFields: readonly (keyof RaftNode)[] = [
   'id',
   'currentTerm',
@@ -27,8 +30,8 @@ export const stateKeyNodeFields: readonly (keyof RaftNode)[] = [
 ];
 
 /**
- * The fields of `RaftNode` that are left out of a node's key, each with the reason why it can't matter under the search's bounds
- * and options.
+ * The fields of `RaftNode` that are left out of the key by which the model checker recognises equal node states, each with the
+ * reason why it can't matter under the search's bounds and options.
  */
 export const stateKeyIgnoredFields: Readonly<Partial<Record<keyof RaftNode, string>>> = {
   options: 'the same everywhere',
@@ -60,7 +63,10 @@ export const stateKeyIgnoredFields: Readonly<Partial<Record<keyof RaftNode, stri
   prng: 'draws nothing but timeouts',
 };
 
-/** Returns a key that is equal for nodes that will behave identically. */
+/**
+ * Returns a string by which the model checker recognises a state of a built-in Raft node. It is equal for nodes that will behave
+ * identically.
+ */
 export function realNodeStateKey({ memory, disk, writes }: RealNodeWithDisk): string {
   const { id, role, commitIndex, lastApplied, durableIndex } = memory;
   const parts = [id, role, commitIndex, lastApplied, durableIndex, persistentStateKey(memory), persistentStateKey(disk)];
@@ -94,7 +100,10 @@ export function realMessageStateKey(message: Message): string {
   }
 }
 
-/** For each message type, the fields that `realMessageStateKey` reads and those that it deliberately ignores. */
+/**
+ * For each message type, the fields that `realMessageStateKey` includes in the key that identifies a message, and those that it
+ * deliberately ignores.
+ */
 export const stateKeyMessageFields: Readonly<Partial<Record<MessageType, { read: readonly string[]; ignored: readonly string[] }>>> = {
   RequestVote: { read: ['lastLogIndex', 'lastLogTerm'], ignored: ['transfer'] },
   RequestVoteReply: { read: ['forTerm', 'voteGranted'], ignored: [] },

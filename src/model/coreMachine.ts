@@ -26,7 +26,10 @@ import {
 } from './machine.ts';
 import type { ModelBounds } from './modelMachine.ts';
 
-/** The bounds of a search over the real implementation, and the variant of it to explore. */
+/**
+ * The bounds for model checking the simulator's actual Raft code (rather than the abstract model), and the variant of that code
+ * to explore.
+ */
 export interface RealRaftSearchBounds extends ModelBounds {
   /** If true, writes take arbitrarily long and a crash loses pending ones. If false, writes are durable immediately. */
   readonly slowDisks: boolean;
@@ -309,7 +312,10 @@ function positionOfId(id: NodeId): NodeIndex {
   return Number(id.slice(1)) - 1;
 }
 
-/** Converts a real node to the view that the invariants check. */
+/**
+ * Converts a node of the simulator's actual Raft code (rather than the abstract model) to the form that the model checker's
+ * invariants read.
+ */
 export function realNodeInvariantView({ memory, disk }: RealNodeWithDisk): NodeViewForInvariants {
   const { id, role, currentTerm, votedFor, log, commitIndex, progress, durableIndex, config } = memory;
   return {
@@ -328,7 +334,7 @@ export function realNodeInvariantView({ memory, disk }: RealNodeWithDisk): NodeV
   };
 }
 
-/** Converts a real message to the view that the invariants check. */
+/** Converts a message of the real Raft implementation to the form that the model checker's invariants read. */
 export function realMessageInvariantView(message: Message): MessageViewForInvariants {
   const view = { from: positionOfId(message.from), to: positionOfId(message.to), term: message.term, match: 0 };
   switch (message.type) {
@@ -345,7 +351,10 @@ export function realMessageInvariantView(message: Message): MessageViewForInvari
   }
 }
 
-/** Converts a log to model entries, with each command as a JSON string. Ignores snapshots, since the search never compacts. */
+/**
+ * Converts a log to the entries of the model checker's abstract Raft, with each command as a JSON string. Ignores snapshots,
+ * since the model checker never compacts.
+ */
 export function toModelLog({ entries }: Log): ModelEntry[] {
   return entries.map(({ term, command }) => ({ term, command: JSON.stringify(command) }));
 }

@@ -1,6 +1,7 @@
-// Checks the election and replication invariants of docs/learn/raft-algorithm.md. The checks work on views, so they serve the
-// model and the real implementation. Each function reads as little state as it can (one step, two logs, or a log and the committed
-// entries) so that its result can be memoised: a search meets the same pair of logs thousands of times.
+// Checks the election and replication invariants of docs/learn/raft-algorithm.md. The checks work on read-only views of nodes and
+// messages, so they serve both the abstract model and the real implementation. Each function reads as little state as it can (one
+// step, two logs, or a log and the committed entries) so that its result can be memoised: a search meets the same pair of logs
+// thousands of times.
 //
 // Who voted for whom and who led are read from the messages, which stay in the inboxes after delivery. The committed entries have
 // to be remembered separately.
@@ -8,7 +9,10 @@
 import type { LogIndex, Term } from '../raft/types.ts';
 import { type ModelEntry, type NodeViewForInvariants, type MessageViewForInvariants, nodeNameAt } from './machine.ts';
 
-/** An entry that some node has considered committed, with the term in which that first happened. Part of the ghost state. */
+/**
+ * An entry that some node has considered committed, with the term in which that first happened. It is bookkeeping for the
+ * invariants ("ghost state"), which no node can see.
+ */
 export interface CommittedModelEntry extends ModelEntry {
   readonly commitTerm: Term;
 }

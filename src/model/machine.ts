@@ -17,7 +17,10 @@ export interface UsedSearchBudget {
   readonly crashes: number;
 }
 
-/** One possible step of a node: its resulting state, the messages that it sends, and the budget that it consumes. */
+/**
+ * One possible step of a node in the model checker: its resulting state, the messages that it sends, and which of the search's
+ * limits, if any, it counts against.
+ */
 export interface NodeTransition<Node, Message> {
   /** A description for counterexamples, such as "S1 campaigns". */
   readonly label: string;
@@ -34,7 +37,10 @@ export interface ModelEntry {
   readonly command: string;
 }
 
-/** The state of a node, abstract or real, reduced to the fields that the invariants check. */
+/**
+ * The state of a node in the model checker, reduced to the fields that the invariants check. It serves both the abstract model
+ * and the real Raft implementation.
+ */
 export interface NodeViewForInvariants {
   readonly position: NodeIndex;
   readonly role: 'follower' | 'candidate' | 'leader';
@@ -48,7 +54,10 @@ export interface NodeViewForInvariants {
   readonly disk: { readonly term: Term; readonly votedFor: NodeIndex | null; readonly log: readonly ModelEntry[] };
 }
 
-/** A message, abstract or real, reduced to the claim that it makes about its sender. */
+/**
+ * A message of the abstract model or of the actual Raft code, reduced to what it says about its sender's state, for the model
+ * checker's invariants.
+ */
 export interface MessageViewForInvariants {
   readonly from: NodeIndex;
   readonly to: NodeIndex;

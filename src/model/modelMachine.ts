@@ -52,7 +52,7 @@ export function abstractNodeStateKey(node: ModelNode): string {
   return `${position}|${term}|${votedFor}|${role}|${commitIndex}|${votes.join()}|${match.join()}|${logKey(log)}`;
 }
 
-/** Returns a key that is equal exactly for equal model messages. */
+/** Returns a key that is equal exactly for equal messages of the model checker's abstract Raft. */
 export function abstractMessageStateKey(message: ModelMessage): string {
   const head = `${message.type}|${message.from}|${message.to}|${message.term}`;
   switch (message.type) {
@@ -185,8 +185,8 @@ export interface ModelBounds {
 }
 
 /**
- * The replaceable decisions of the abstract model. Tests substitute wrong ones to verify that the search finds the resulting
- * violations.
+ * The Raft rules in the model checker's abstract model, as replaceable functions. Tests substitute wrong ones to verify that the
+ * search finds the resulting violations.
  */
 export interface ModelRules {
   quorum(nodes: number): number;
@@ -198,7 +198,7 @@ export interface ModelRules {
   voteAfterCrash(votedFor: NodeIndex | null): NodeIndex | null;
 }
 
-/** The correct decisions, as the paper states them. */
+/** The correct Raft rules for the model checker's abstract model, as the paper states them. */
 export const correctModelRules: ModelRules = {
   quorum: (nodes) => Math.floor(nodes / 2) + 1,
   upToDate: (lastTerm, lastIndex, ownTerm, ownIndex) => lastTerm > ownTerm || (lastTerm === ownTerm && lastIndex >= ownIndex),
@@ -213,7 +213,10 @@ function newNode(position: NodeIndex): ModelNode {
   return { position, term: 0, votedFor: null, log: [], role: 'follower', commitIndex: 0, votes: [], match: [] };
 }
 
-/** Returns every action that a model node can take without receiving a message, within the remaining budget. */
+/**
+ * Returns every action that a node of the model checker's abstract Raft can take without receiving a message, within what remains
+ * of the search's bounds.
+ */
 export function spontaneousNodeTransitions(node: ModelNode, used: UsedSearchBudget, bounds: ModelBounds, rules: ModelRules): ModelAction[] {
   const actions = [...campaign(node, bounds), ...becomeLeader(node, bounds, rules), ...advanceCommit(node, bounds, rules)];
   if (used.entries < bounds.entries) actions.push(...leaderAppendTransitions(node, `command ${used.entries + 1}`));
@@ -290,7 +293,10 @@ export function possibleAppendEntries(node: ModelNode, { nodes }: ModelBounds): 
   return messages;
 }
 
-/** Returns the action in which a model node handles `message`. A higher term first turns the node into a follower (paper §5.1). */
+/**
+ * Returns the transition in which a node of the model checker's abstract Raft handles `message`. A higher term first turns the
+ * node into a follower (paper §5.1).
+ */
 export function receiveModelMessage(before: ModelNode, message: ModelMessage, rules: ModelRules): ModelAction {
   const node = message.term > before.term ? asFollower({ ...before, term: message.term, votedFor: null }) : before;
   switch (message.type) {
