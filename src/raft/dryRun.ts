@@ -8,7 +8,7 @@ import type { Rules } from './rules.ts';
 import type { NodeInput, NodeStepEffects } from './contract.ts';
 import type { RaftNode } from './state.ts';
 
-/** One recorded call of a rule: its name, its arguments and its return value (`says`). */
+/** One recorded call of a Raft rule function: its name, its arguments and its return value (`says`). */
 export type RecordedRuleCall = {
   [R in keyof Rules]: { readonly rule: R; readonly args: Parameters<Rules[R]>; readonly says: ReturnType<Rules[R]> };
 }[keyof Rules];

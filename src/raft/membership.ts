@@ -213,7 +213,10 @@ function beginCatchUpRound(step: StepInProgress, change: PendingMembershipChange
   addNote(step, note('catchUpStarted', 'isCaughtUp', { peers, round, target }));
 }
 
-/** The state of a catch-up: `done` if the new voters may join, `goesOn` if it continues, or the reason for giving up. */
+/**
+ * The state of the phase in which new members catch up with the leader's log before they vote: `done` if they may join, `goesOn`
+ * if the phase continues, or the reason for giving up.
+ */
 export type VoterCatchUpStatus = 'done' | 'goesOn' | { readonly gaveUp: CatchUpFailureReason };
 
 /** Checks whether the current round is complete. If so, finishes the catch-up, starts another round, or gives up after too many. */

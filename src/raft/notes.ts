@@ -6,7 +6,10 @@ import type { RuleId } from './ruleDescriptions.ts';
 import type { ClientId, Configuration, LogIndex, NodeId, ReadMode, RequestId, ClientRequestKind, Role, Term } from './types.ts';
 import type { RequestFailureReason, SessionFailureReason } from './failureReasons.ts';
 
-/** Maps each kind of note to the values that it records. Field names follow the paper's Figure 2 where it has one. */
+/**
+ * Maps each kind of note (a record of one decision by a node) to the values that it holds. Field names follow the paper's Figure
+ * 2 where it has one.
+ */
 export interface NoteValuesByKind {
   electionStarted: { readonly term: Term; readonly timeoutMs: number };
   campaignIgnored: { readonly role: Role; readonly voter: boolean };
@@ -277,7 +280,10 @@ export interface VoteValues {
 
 export type NoteKind = keyof NoteValuesByKind;
 
-/** A note of kind `K`: what happened, the rule that decided it, and the values that were compared. */
+/**
+ * A reason that a node records for a decision, of kind `K`: what happened, the Raft rule that decided it, and the values that
+ * were compared.
+ */
 export interface NoteOf<K extends NoteKind> {
   readonly what: K;
   readonly rule: RuleId;
@@ -287,7 +293,7 @@ export interface NoteOf<K extends NoteKind> {
 /** A structured explanation of one decision that a node made during a step. */
 export type Note = { [K in NoteKind]: NoteOf<K> }[NoteKind];
 
-/** Creates a note. The compiler checks that `values` matches the kind. */
+/** Creates a note: the recorded reason for one of a node's decisions. The compiler checks that `values` matches the kind. */
 export function note<K extends NoteKind>(what: K, rule: RuleId, values: NoteValuesByKind[K]): Note {
   return { what, rule, values } as Note;
 }

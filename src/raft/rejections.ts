@@ -1,4 +1,4 @@
-// Helpers for ignoring stale replies and refusing client requests. Each records a note with the reason (paper §5.1, §8).
+// Helpers for ignoring stale replies and refusing client requests. Each records the reason as a `Note` for the UI to show (paper §5.1, §8).
 
 import type { AppendEntriesReply, InstallSnapshotReply } from './messages.ts';
 import { note } from './notes.ts';
@@ -39,7 +39,7 @@ export function noteIgnoredVote(step: StepInProgress, peer: NodeId, facts: VoteR
   addNote(step, note('replyIgnored', 'countsVote', { peer, askedTerm, currentTerm, role, why }));
 }
 
-/** Refuses a client request: records a note that cites `rule`, and replies with `reason`. */
+/** Refuses a client request: records an explanation (`Note`) that cites `rule`, and replies with `reason`. */
 export function refuseRequest(
   step: StepInProgress,
   request: RequestId,

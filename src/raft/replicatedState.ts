@@ -19,7 +19,10 @@ export interface EntryApplyOutcome {
 /** The parts of a node that applying an entry reads or changes. */
 export type StateMachine = Pick<RaftNode, 'dict' | 'sessions' | 'options'>;
 
-/** The context for applying entries: the state machine, the rules, and the list that collects notes. Either a live step or a replay. */
+/**
+ * The context for applying entries: the state machine, the rules, and the list that collects the reasons for the node's decisions
+ * (`Note`). The entries may be applied in a live step or in a replay.
+ */
 export interface StateMachineApplyContext extends Pick<StepInProgress, 'rules' | 'notes'> {
   readonly node: StateMachine;
 }

@@ -23,7 +23,10 @@ const LAGGING_TIMEOUTS = 4;
 /** A backlog up to this size never counts as too slow, since a single lost message can cause it. */
 const MIN_BACKLOG_LIMIT = 64;
 
-/** Updates a follower's `recovery` from its reply to InstallSnapshot. Must be called before the reply is applied to `progress`. */
+/**
+ * Updates the leader's record of a follower's catch-up by snapshot (`progress.recovery`) from that follower's reply to
+ * InstallSnapshot. Must be called before the reply is applied to `progress`.
+ */
 export function trackSnapshotRecovery({ node }: StepInProgress, progress: FollowerProgress, reply: InstallSnapshotReply): void {
   const { lastIncludedIndex: snapshotIndex, installed, nextOffset } = reply;
   const before = progress.recovery;

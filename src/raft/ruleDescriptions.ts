@@ -250,5 +250,8 @@ export const ruleDescriptions = {
   },
 } as const satisfies Record<string, RuleDescription>;
 
-/** The name of a rule that a note can cite. Includes fixed rules that have no replaceable function in `Rules`. */
+/**
+ * The name of a Raft rule that an event can cite as the reason for a decision (`Note`). Includes fixed rules that have no
+ * replaceable function in `Rules`.
+ */
 export type RuleId = keyof typeof ruleDescriptions;

@@ -1,4 +1,7 @@
-/** Collects the effects of one step (messages, client replies, notes and changes to persistent state), and turns them into an `NodeStepEffects`. */
+/**
+ * Collects the effects of one step, in which a node handles one input: messages, client replies, records of its decisions, and
+ * changes to persistent state. Turns them into a `NodeStepEffects`.
+ */
 import { lastIndex, truncateFrom } from './log.ts';
 import type { Note } from './notes.ts';
 import type { Rules } from './rules.ts';
@@ -38,7 +41,7 @@ export interface StepInProgress {
   readonly voteBefore: NodeId | null;
 }
 
-/** Creates an empty context for a step at the node's local time `now`. */
+/** Creates an empty context that collects the effects while a node handles one input (a step), at the node's local time `now`. */
 export function beginStep(node: RaftNode, rules: Rules, now: LocalMs): StepInProgress {
   return {
     node,
@@ -77,7 +80,7 @@ export function replyToClient(step: StepInProgress, reply: ClientReply): void {
   else step.replies.push(reply);
 }
 
-/** Records a note that explains a decision of this step. */
+/** Records a note: the reason for a decision that the node made in this step, for the UI to explain. */
 export function addNote(step: Pick<StepInProgress, 'notes'>, reason: Note): void {
   if (step.notes === null) step.notes = [reason];
   else step.notes.push(reason);
@@ -130,7 +133,7 @@ export function nextAuxiliaryDeadline({
   return deadline === Infinity ? null : deadline;
 }
 
-/** Removes the entries at and above `cut`, schedules the truncation for the disk, and lowers the durable indexes to match. */
+/** Removes the log entries at and above `cut`, schedules the truncation for the disk, and lowers the durable indexes to match. */
 export function truncateLog(step: StepInProgress, cut: LogIndex): void {
   const { node } = step;
   truncateFrom(node.log, cut);

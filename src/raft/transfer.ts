@@ -81,9 +81,9 @@ export function expireTransfer(step: StepInProgress): void {
 }
 
 /**
- * Ends a transfer when the node learns of a new leader. The result is `ok` if that is the target. If another node leads the very
- * next term, the target can't have led, so it is `refused`. If terms were skipped, the target may have led in between, so it is
- * `unknown`.
+ * Ends a leadership transfer when the node learns of a new leader. The result is `ok` if that is the transfer's target. If
+ * another node leads the very next term, the target can't have led, so the result is `refused`. If terms were skipped, the target
+ * may have led in between, so the result is `unknown`.
  */
 export function concludeTransfer(step: StepInProgress, transfer: PendingLeadershipTransfer, leader: NodeId): void {
   const { node } = step;
