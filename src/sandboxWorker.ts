@@ -1,9 +1,9 @@
 /**
  * Entry point of every worker in the sandbox. These workers are the only threads of the page that execute user code.
  *
- * The first message assigns the worker its role: the engine of a run with user code, one of that run's nodes, a job runner, one
- * side of a grading, or a speed probe. Like engineWorker.ts this is a composition root. tools/sandbox.mjs builds it into a single
- * classic script.
+ * The first message assigns the worker its role: simulating a run with user code, running one of that run's nodes, running
+ * one-off jobs, either executing or judging code that is being graded, or measuring CPU speed. Like engineWorker.ts this is a
+ * composition root. tools/sandbox.mjs builds it into a single classic script.
  */
 import { allowUserCode, type NodeProgram } from './hosts/nodeProgram.ts';
 import { createNodeWorkerHandler } from './hosts/worker/nodeProcess.ts';
