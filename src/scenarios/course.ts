@@ -83,11 +83,11 @@ const challengeDocuments = {
   'majority-lost': majorityLost,
 } satisfies Readonly<Record<string, Json>>;
 
-/** All challenges, sorted by number. They are numbered separately from the lessons. */
+/** All challenges (puzzles in the lesson format), sorted by number. They are numbered separately from the lessons. */
 export const challengeLessons: readonly LessonWithId[] = readLessons(challengeDocuments);
 
-// Lecture plans: sequences of lessons, with the minutes that each takes in front of a class. `docs/teach/lectures.md` describes the
-// rest of each lecture.
+// One lesson in the plan for a lecture, with the minutes that it takes in front of a class. `docs/teach/lectures.md` describes
+// the rest of each lecture.
 
 export interface TimedLectureLesson {
   /** The id of a lesson of the course. */
@@ -132,6 +132,7 @@ export const lecturePlans: readonly LecturePlan[] = [
   },
 ];
 
-// The "Find the bug" exercises, one for each known bug, in the order of the bug zoo. `lessons/README.md` explains how to write them.
+// The "Find the bug" exercises, one for each known bug, in the order in which the known bugs are registered. `lessons/README.md`
+// explains how to write them.
 
 export const findTheBugLessons: readonly FindTheBugLesson[] = readFindTheBugLessons(document);

@@ -54,7 +54,7 @@ export type ScenarioAction =
   | { readonly kind: 'runEvents'; readonly count: number; readonly until: VirtualMs | null }
   | { readonly kind: 'expect'; readonly partial: Json };
 
-/** A validated scenario: the initial setup of a run, the steps to perform, and the story that narrates it. */
+/** A validated scenario: the starting configuration of a run, the steps to perform, and the narration that goes with them. */
 export interface Scenario {
   readonly name: string | null;
   readonly description: string | null;
@@ -87,8 +87,8 @@ export type StepFailureReason =
   | { readonly kind: 'limit'; readonly limit: ReachedRunLimit };
 
 /**
- * Turns reasons into the English text that appears in a scenario's state, where `expect` steps compare it. This folder may not
- * import `i18n`, so whoever runs a scenario passes an implementation in.
+ * Turns structured failure reasons into the English text that appears in a scenario's state, where `expect` steps compare it.
+ * This folder may not import `i18n`, so whoever runs a scenario passes an implementation in.
  */
 export interface FailureReasonFormatter {
   reply(reason: RequestFailureReason): string;

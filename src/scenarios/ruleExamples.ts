@@ -4,7 +4,7 @@
  */
 import type { RuleId } from '../raft/ruleDescriptions.ts';
 
-/** Identifies the example run for a rule: a library scenario by its id, or a known bug's scenario by the bug's name. */
+/** Identifies the example run that demonstrates a Raft rule: a library scenario by its id, or a known bug's scenario by the bug's name. */
 export type RuleExampleScenarioRef = { readonly scenario: string } | { readonly bug: string };
 
 export const exampleScenariosByRule: Readonly<Partial<Record<RuleId, RuleExampleScenarioRef>>> = {

@@ -52,7 +52,10 @@ export interface NodeException {
   readonly slip?: Diagnostic;
 }
 
-/** A part of an `expect` step that matches any state; see `findVacuousExpectations`. This isn't a failure. */
+/**
+ * A part of a scenario's `expect` step that matches any state, and so checks nothing; see `findVacuousExpectations`. This isn't a
+ * failure.
+ */
 export interface VacuousExpectation {
   readonly step: number;
   readonly path: string;

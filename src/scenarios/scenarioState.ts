@@ -12,7 +12,10 @@ import type { ScenarioNodeState, ScenarioState, ScenarioSessionState } from '../
 import type { FailureReasonFormatter } from './decodedScenario.ts';
 import type { ScenarioRunEnvironment } from './world.ts';
 
-/** Returns the simulation's current state in the form that `expect` steps compare. `refusals` lists the steps so far that had no effect. */
+/**
+ * Returns the simulation's current state in the form that a scenario's `expect` steps compare against. `refusals` lists the
+ * scenario's steps so far that had no effect.
+ */
 export function scenarioStateOf(
   world: ScenarioRunEnvironment,
   refusals: ScenarioState['refusals'],

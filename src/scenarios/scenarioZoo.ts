@@ -1,6 +1,6 @@
 /**
- * Lists the scenarios of the bug zoo: for each known bug in bugs/zoo.ts, a short run in which it causes a failure. Without the
- * bug, the same run passes.
+ * Lists the scenarios that demonstrate the deliberate Raft bugs: for each bug in bugs/zoo.ts, a short run in which it causes a
+ * failure. Without the bug, the same run passes.
  */
 import believesEveryAck from './zoo/09-believes-every-ack.json' with { type: 'json' };
 import changesMembersTooEarly from './zoo/13-changes-members-too-early.json' with { type: 'json' };
@@ -45,7 +45,7 @@ export interface KnownBugScenario {
   readonly text: string;
 }
 
-/** One scenario for each known bug, in the order of the bug zoo. */
+/** One scenario for each known Raft bug, in the order of `bugZoo`. */
 export const knownBugScenarios: readonly KnownBugScenario[] = [
   entry('commits-old-term', commitsOldTerm),
   entry('forgets-its-vote', forgetsItsVote),

@@ -1,6 +1,6 @@
 /**
- * Translates the texts of lessons and stories into another language. Each text is looked up by its English original; the runs
- * themselves don't change.
+ * Translates the texts of lessons and narrated runs into another language. Each text is looked up by its English original; the
+ * runs themselves don't change.
  */
 import type { ScenarioDocument } from '../trace/scenario.ts';
 import type { Lesson, LessonQuestion, LessonStep, MultipleChoiceOption } from './lesson/lessonDocument.ts';
@@ -18,8 +18,8 @@ function translateFields<T extends object>(part: T, translation: TranslationLook
 }
 
 /**
- * Returns a scenario document with its name, description, chapters and ending translated. Input and output are JSON text, so the
- * format's length limits apply in every language when the result is decoded.
+ * Returns a scenario document with its name, description, and narration (chapters and ending) translated. Input and output are
+ * JSON text, so the format's length limits apply in every language when the result is decoded.
  */
 export function translateStory(document: string, translation: TranslationLookup): string {
   const story = JSON.parse(document) as ScenarioDocument;

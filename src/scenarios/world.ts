@@ -11,7 +11,7 @@ import type { VirtualMs } from '../trace/ids.ts';
 import type { Violation } from '../trace/verdict.ts';
 import type { MessageFilter, StepFailureReason } from './decodedScenario.ts';
 
-/** A simulation and a way to advance it. This is all that steps other than `expect` need. */
+/** A simulation and a function that runs its next event. This is all that a scenario's steps need, apart from `expect` steps. */
 export interface SteppableSimulation {
   readonly simulation: Simulation;
   /** Runs the next event if it is due by virtual time `until`. Returns false if none is due. */
@@ -80,7 +80,10 @@ export function* runScenarioUntilTime(world: SteppableSimulation, until: Virtual
   while (world.runOne(until)) if (budget.spend()) yield;
 }
 
-/** Runs all events that are due at the current virtual time. In manual mode these are mainly completed disk writes. */
+/**
+ * Runs all events that are due at the current virtual time. In manual mode, where messages and timers wait for an explicit step,
+ * these are mainly completed disk writes.
+ */
 export function runDueEvents(world: SteppableSimulation, budget: EventBudget): ResumableScenarioStep {
   return runScenarioUntilTime(world, world.simulation.now, budget);
 }

@@ -139,7 +139,7 @@ const LINK_TEXT_MAX = 60;
 const LINKS_MAX = 3;
 /** Each chapter is labelled with one letter. */
 const CHAPTERS_MAX = 26;
-/** The same range of playback speeds as on the page. */
+/** The playback speeds that a scenario document may specify. The range is the same as on the page. */
 export const PLAYBACK_SPEED_RANGE = { low: 0.001, high: 100 };
 
 function readStory(fields: JsonObjectWithPath, context: StoryContext): ParsedStory {
@@ -212,7 +212,7 @@ function readParagraphs(input: JsonValueWithPath): string[] {
   return readValueOrList(input, (at) => readWordLimitedText(at, 'a paragraph', PARAGRAPH_WORDS_MAX));
 }
 
-/** Reads a story's link to a node, a log entry or a network link that the user should look at. */
+/** Reads a reference, in a scenario's narration, to a node, a log entry or a network link that the user should look at. */
 export function readStoryHighlightLink(input: JsonValueWithPath, { ids }: Pick<StoryContext, 'ids'>): StoryPointer {
   const fields = readObjectFields(input, ['text', ...POINTER_KEYS], 'something to look at (an object)');
   const text = readNonBlankText(fields.at('text'), 'the words of the link', LINK_TEXT_MAX);

@@ -29,8 +29,8 @@ interface RunPoint {
 }
 
 /**
- * Returns a scenario document that reproduces a run, including its `story` if one is given. The run isn't simulated again: the
- * position of each command was recorded when it was given.
+ * Returns a scenario document that reproduces a run, including its `story` (the narration) if one is given. The run isn't
+ * simulated again: the position of each command was recorded when it was given.
  */
 export function runToScenarioDocument(exported: ExportedRun, story: ResolvedStory | null = null): ScenarioDocument {
   const { run, title } = exported;

@@ -1,9 +1,12 @@
-/** Captures a simulation's run up to the current moment, as the input for exporting it as a scenario or a schedule. */
+/**
+ * Captures a simulation's run up to its current time, as the input for exporting it as a scenario, either an ordinary one or one
+ * with an explicit step per event (a schedule).
+ */
 import type { Simulation } from '../../simulation/simulation.ts';
 import type { EventId, VirtualMs } from '../../trace/ids.ts';
 import type { Run } from '../../trace/run.ts';
 
-/** A run together with the moment at which it ends, ready to be exported. */
+/** A run together with the time and event count at which it ends, ready to be exported. */
 export interface ExportedRun {
   /** The setup, and only those commands that had taken effect by the end. */
   readonly run: Run;

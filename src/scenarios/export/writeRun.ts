@@ -1,4 +1,5 @@
-// Converts a run's setup and commands to their form in a scenario document. This is the inverse of the readers in `../decode`.
+// Converts a run's starting configuration and commands to their form in a scenario document. This is the inverse of the readers
+// in `../decode`.
 
 import { unreachable } from '../../base/assert.ts';
 import type { Entry } from '../../raft/types.ts';
@@ -7,7 +8,8 @@ import type { ClusterUserCode, ClusterSetup, InitialNodeState, RunSetup } from '
 import type { CodeDocument, LogDocument, NodeDocument, ScenarioDocument, StepDocument } from '../../trace/scenario.ts';
 import { defaultDiskV1, defaultNetworkV1, defaultOptionsV1 } from '../defaultsV1.ts';
 
-// The setup: seed, cluster, network and disk. Values equal to the format's defaults are left out.
+// Returns the fields of a scenario document that hold a run's starting configuration: seed, cluster, network and disk. Values
+// equal to the format's defaults are left out.
 
 export function setupToScenarioFields({
   seed,
@@ -63,7 +65,7 @@ function isEmpty(object: object): boolean {
 
 // Commands as scenario steps.
 
-/** Returns the scenario step that gives `command`. */
+/** Returns the scenario step that issues `command`. */
 export function commandToScenarioStep(command: RunCommand): StepDocument {
   switch (command.type) {
     case 'campaign':

@@ -8,7 +8,7 @@ import type { VirtualMs } from '../../trace/ids.ts';
 import type { Json, StoryPointer } from '../../trace/scenario.ts';
 import type { Scenario, ScenarioStep } from '../decodedScenario.ts';
 
-/** An interactive lesson: a sequence of steps that play runs and ask about them, followed by a summary card. */
+/** An interactive lesson: a sequence of steps that play simulations and ask the learner about them, followed by a summary card. */
 export interface Lesson {
   /** The lesson's position in the course, counting from 1. */
   readonly number: number;
@@ -34,7 +34,7 @@ export interface LessonSummaryCard {
   readonly ask: LessonExperimentLink | null;
 }
 
-/** A link from a lesson's summary to an experiment. `question` is the experiment's id, and `values` fills in its fields. */
+/** A link from a lesson's summary to an experiment. `question` is the experiment's id, and `values` presets the experiment's settings. */
 export interface LessonExperimentLink {
   readonly text: string;
   readonly question: string;
@@ -43,7 +43,7 @@ export interface LessonExperimentLink {
 
 export type LessonStep = PlaybackLessonStep | PredictionLessonStep | RevealAnswerLessonStep | TaskLessonStep | FreePlayLessonStep;
 
-/** The panels that a lesson step can show next to the stage. */
+/** The panels that a lesson step can show next to the cluster diagram. */
 export const lessonSidePanels = ['logs', 'events', 'console', 'clients'] as const;
 export type LessonSidePanel = (typeof lessonSidePanels)[number];
 
@@ -79,7 +79,10 @@ export interface PredictionLessonStep extends StepBase, PlaybackFields {
   readonly after: string | null;
 }
 
-/** The way in which a prediction is answered: by choosing an option, picking a node, entering numbers, or drawing a log. */
+/**
+ * The way in which a learner answers a lesson's question about what the cluster will do: by choosing an option, picking a node,
+ * entering numbers, or drawing a log.
+ */
 export type LessonQuestion =
   | { readonly by: 'choice'; readonly options: readonly MultipleChoiceOption[] }
   /** The answer is the one node that matches `facts`, or "nobody". `reasons` has the feedback for each node id and for `nobody`. */
@@ -113,14 +116,17 @@ interface AnswerFeedback {
   readonly otherwise: string;
 }
 
-/** A wrong answer that the lesson's author expects, with the feedback for it (`because`). `said` matches exactly these numbers. */
+/**
+ * A wrong answer to a lesson's question that the author expects, with the feedback for it (`because`). The variant with `said`
+ * matches an answer of exactly those numbers.
+ */
 export type AnticipatedWrongAnswer = { readonly because: string } & (
   | { readonly said: readonly number[] }
   /** Matches any answer that contains this number. */
   | { readonly with: number }
 );
 
-/** A lesson step that plays the outcome of the preceding prediction and shows which rules decided it. */
+/** A lesson step that follows a "predict what happens" question. It plays what really happens, and shows which Raft rules decided that. */
 export interface RevealAnswerLessonStep extends StepBase, PlaybackFields {
   readonly kind: 'reveal';
   /** The outcome, in one sentence. */
@@ -130,7 +136,10 @@ export interface RevealAnswerLessonStep extends StepBase, PlaybackFields {
   readonly saw: readonly MultipleChoiceOption[];
 }
 
-/** A Raft rule that decided the outcome shown in a `reveal` step, with the two values that it compared. */
+/**
+ * A Raft rule that decided the result which a lesson's `reveal` step shows as the answer to a question, with the two values that
+ * the rule compared.
+ */
 export interface OutcomeDecidingRaftRule {
   /** Selects the event at which the rule applied: the first one in the segment that matches. */
   readonly event: EventPattern;
@@ -143,7 +152,10 @@ export interface OutcomeDecidingRaftRule {
   readonly cites: string;
 }
 
-/** One side of a comparison in a lesson: the name of a field of the event, or a number measured in the run. */
+/**
+ * One side of the comparison that a lesson shows to explain a Raft rule's decision: the name of a field of the deciding event, or
+ * a number measured in the run.
+ */
 export type RuleComparisonOperand = string | ConstantOrRunMeasurement;
 export const comparisonOperators = ['=', '≠', '<', '>', '≤', '≥'] as const;
 export type ComparisonOperator = (typeof comparisonOperators)[number];

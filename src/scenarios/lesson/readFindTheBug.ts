@@ -1,5 +1,5 @@
 // Reads the "Find the bug" exercises from `../find-the-bug.json`. Each shows a run that fails because of a known bug, and offers
-// four rules of which one is that bug.
+// four statements of Raft rules: three are correct, and one describes that bug.
 
 import { bugNames } from '../../bugs/registry.ts';
 import { type KnownRaftBug, findKnownBug } from '../../bugs/zoo.ts';
@@ -24,8 +24,8 @@ import { MAX_STEP_TEXT_WORDS, MAX_EXPLANATION_WORDS, MAX_QUESTION_WORDS } from '
 import { NAME_MAX, type LessonWithId, readSummaryCardSentence } from './readLesson.ts';
 
 /**
- * A "Find the bug" exercise: a lesson that shows a failing run, then asks which of four rules is the bug. Its id and name don't
- * reveal the answer.
+ * A "Find the bug" exercise: a lesson that shows a failing run, then asks which of four stated Raft rules is the faulty one. Its
+ * id and name don't reveal the answer.
  */
 export interface FindTheBugLesson extends LessonWithId {
   readonly bug: KnownRaftBug;

@@ -41,7 +41,7 @@ import { readLessonCondition, readEventPattern, readNodeStatePattern, readConsta
 const QUESTION_KEYS = ['options', 'node', 'reasons', 'numbers', 'draw', 'slips', 'right', 'otherwise'] as const;
 
 const OPTION_WORDS = 20;
-/** The maximum number of words in the explanation of an answer. */
+/** The maximum number of words in a lesson's explanation of an answer. */
 export const MAX_EXPLANATION_WORDS = 60;
 const LABEL_MAX = 40;
 const OPTIONS = { least: 2, most: 5 };

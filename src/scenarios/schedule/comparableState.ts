@@ -1,6 +1,6 @@
-// Compares a schedule with its run. Both must end with the same disks, memory, pending writes, inboxes, requests with their
-// outcomes, messages in flight and cut links. Only the ids of messages and events may differ, and clock readings if nothing
-// depends on them.
+// Compares a run with its schedule, the scenario that reproduces it with every delivery, loss and timer as an explicit step. Both
+// must end with the same disks, memory, pending writes, inboxes, requests with their outcomes, messages in flight and cut links.
+// Only the ids of messages and events may differ, and clock readings if nothing depends on them.
 
 import type { NodeId, RequestId } from '../../raft/types.ts';
 import type { Simulation } from '../../simulation/simulation.ts';
@@ -13,7 +13,8 @@ import type { ObservedNode } from '../../trace/event.ts';
 export type ComparableSimulationState = ReadonlyMap<string, string>;
 
 /**
- * Captures a simulation's state, to compare a schedule with the run it was made from.
+ * Captures a simulation's state, to check that a schedule (a scenario that delivers each message by hand) reproduces the run it
+ * was made from.
  * @param includeClocks whether deadlines and the times of last contact are part of the state
  */
 export function comparableStateOf(simulation: Simulation, includeClocks: boolean): ComparableSimulationState {
@@ -32,8 +33,9 @@ export function comparableStateOf(simulation: Simulation, includeClocks: boolean
 }
 
 /**
- * Returns a node's status, memory, disk and pending writes as a string that can be compared. If the schedule numbers its requests
- * differently from the run, pass `ExplicitEventSchedule.requests` to map them back.
+ * Returns a node's status, memory, disk and pending writes as a string, for comparing a run with its replay from an exported
+ * step-by-step scenario. If that scenario numbers its client requests differently from the run, pass
+ * `ExplicitEventSchedule.requests` to map them back.
  */
 export function comparableNodeStateOf(
   simulation: Simulation,
@@ -65,7 +67,7 @@ function comparableMemory(node: NonNullable<ObservedNode['node']>, includeClocks
   };
 }
 
-/** Returns the keys whose values differ between two captured states; empty if the states are equal. */
+/** Returns the keys whose values differ between two captured states of a simulated cluster; empty if the states are equal. */
 export function differingStateKeys(a: ComparableSimulationState, b: ComparableSimulationState): string[] {
   return [...new Set([...a.keys(), ...b.keys()])].filter((name) => a.get(name) !== b.get(name));
 }

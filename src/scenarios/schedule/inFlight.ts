@@ -1,4 +1,5 @@
-// Tracks which messages will be in flight when a schedule is replayed, while the schedule is being written.
+// While a run is being exported as a step-by-step scenario, tracks which messages will be in flight at each step when that
+// scenario is replayed.
 
 import { assertDefined } from '../../base/assert.ts';
 import type { Message } from '../../raft/messages.ts';
@@ -13,9 +14,9 @@ interface TrackedMessage extends FilterableMessage {
 }
 
 /**
- * Models the messages in flight while a schedule is replayed, so that each `deliver`, `drop` or `duplicate` step gets a filter
- * that selects the right ones. Messages are identified by their ids in the original run, and copies of one message are
- * interchangeable.
+ * Models the messages in flight while a schedule (a scenario with an explicit step for every delivery, loss and timer) is
+ * replayed, so that each `deliver`, `drop` or `duplicate` step gets a filter that selects the right ones. Messages are identified
+ * by their ids in the original run, and copies of one message are interchangeable.
  */
 export class InFlightMessageTracker {
   readonly #messages: TrackedMessage[] = [];

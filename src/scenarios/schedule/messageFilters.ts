@@ -1,4 +1,7 @@
-/** Finds a readable filter that selects exactly the wanted messages among those in flight, for use in a step of a schedule. */
+/**
+ * Finds a readable filter that selects exactly the wanted messages among those in flight. It is used when a run is exported as a
+ * scenario with explicit delivery steps.
+ */
 import type { Message } from '../../raft/messages.ts';
 import type { FilterDocument } from '../../trace/scenario.ts';
 import type { MessageFilter } from '../decodedScenario.ts';
@@ -11,13 +14,19 @@ export interface FilterableMessage {
   readonly text: string;
 }
 
-/** A message filter and the messages that it selects: the wanted ones, or others with identical content. */
+/**
+ * A filter by which a scenario step picks messages in flight, and the messages that it selects: the wanted ones, or others with
+ * identical content.
+ */
 export interface MessageFilterMatch<T extends FilterableMessage> {
   readonly filter: FilterDocument;
   readonly found: readonly T[];
 }
 
-/** Returns a filter that selects exactly `wanted`, in this order, or null if there is none. A single message always has one. */
+/**
+ * Returns a scenario step's filter that selects exactly the in-flight messages `wanted`, in this order, or null if there is none.
+ * A single message always has one.
+ */
 export function findExactMessageFilter<T extends FilterableMessage>(
   inFlight: readonly T[],
   wanted: readonly T[],

@@ -1,4 +1,5 @@
-// Replays a run and records each event with the extra context needed to write a schedule. Also counts message copies.
+// Replays a run and records each event with the extra context needed to write a schedule: a scenario in which every delivery,
+// loss and timer is an explicit step. Also counts the copies of duplicated messages.
 
 import { rulesWithBugs } from '../../bugs/registry.ts';
 import type { Rules } from '../../raft/rules.ts';
@@ -8,7 +9,7 @@ import type { Envelope, ObservedNode, TraceEvent } from '../../trace/event.ts';
 import type { EventId, MessageId } from '../../trace/ids.ts';
 import type { ScenarioRunEnvironment } from '../world.ts';
 
-/** The facts about a node, just before an event, that determine which schedule step reproduces the event. */
+/** The state of a node just before an event, as far as it determines which step of a manual-delivery scenario reproduces the event. */
 export interface NodeBeforeEvent {
   readonly status: ObservedNode['status'];
   readonly leads: boolean;
@@ -18,7 +19,10 @@ export interface NodeBeforeEvent {
   readonly clockDeadline: LocalMs | null;
 }
 
-/** A trace event with the extra context needed to reproduce it as a step of a schedule. */
+/**
+ * A trace event with the extra context needed to reproduce it in a schedule (a scenario in which every delivery, loss and timer
+ * is an explicit step).
+ */
 export interface EventWithScheduleContext {
   readonly event: TraceEvent;
   /** The event's node just before the event. Null if the event has no node, or adds the node. */
@@ -33,7 +37,10 @@ export interface EventWithScheduleContext {
   readonly stops: boolean;
 }
 
-/** Runs `world` up to the event with id `last`, and returns all events with their context. The world must not have run any events yet. */
+/**
+ * Runs the simulation in `world` up to the event with id `last`, and returns all events with the context needed to rewrite them
+ * as explicit scenario steps. The simulation must not have run any events yet.
+ */
 export function recordEventsForSchedule(world: ScenarioRunEnvironment, last: EventId): EventWithScheduleContext[] {
   const { simulation } = world;
   const rules = rulesWithBugs(simulation.setup.cluster.bugs);
@@ -84,8 +91,8 @@ function describeNode({ status, node }: ObservedNode, rules: Rules): NodeBeforeE
 export type DuplicateToOriginalIds = ReadonlyMap<MessageId, MessageId>;
 
 /**
- * Returns the original of every message sent in `events`. Pass the whole run, because an event outside a causal cone may have
- * made a duplicate.
+ * Maps the id of every message sent in `events` to the id of its original, which differs only for a duplicate. Pass all events of
+ * the run, because an otherwise unrelated event may have made a duplicate.
  */
 export function mapDuplicatesToOriginals(events: readonly EventWithScheduleContext[]): DuplicateToOriginalIds {
   const origins = new Map<MessageId, MessageId>();

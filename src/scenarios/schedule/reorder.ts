@@ -1,6 +1,6 @@
-// Reorders events so that one step can cover several. Independent events on different nodes can happen in either order without
-// changing what any node sees. So a disk write is moved right after the event that issued it, and the deliveries of one broadcast
-// are moved next to each other, as are the replies to it.
+// Reorders a run's events before they are exported as a scenario, so that one scenario step can cover several. Independent events
+// on different nodes can happen in either order without changing what any node sees. So a disk write is moved right after the
+// event that issued it, and the deliveries of one broadcast are moved next to each other, as are the replies to it.
 
 import { assertDefined } from '../../base/assert.ts';
 import type { Message } from '../../raft/messages.ts';
@@ -12,8 +12,8 @@ import type { EventWithScheduleContext } from './record.ts';
 const LOOKAHEAD_EVENTS = 200;
 
 /**
- * Returns the same events in an order that needs fewer schedule steps, keeping each node's own order. Must not be used if the run
- * depends on clock readings.
+ * Returns the same events in an order that needs fewer steps when it is written as a scenario, keeping each node's own order.
+ * Must not be used if the run depends on clock readings.
  */
 export function reorderForFewerSteps(events: readonly EventWithScheduleContext[]): EventWithScheduleContext[] {
   return new EventReorderer(events).all();

@@ -37,13 +37,16 @@ import { type EventWithScheduleContext, type DuplicateToOriginalIds, mapDuplicat
 import { writeScheduleSteps } from './write.ts';
 import { causalConeOf } from './causalCone.ts';
 
-/** A run to convert to a schedule, with its title and the number of events to include. */
+/** A run to convert to a schedule (a scenario that delivers each message by hand), with its title and the number of events to include. */
 export type SchedulableRun = Pick<ExportedRun, 'run' | 'title' | 'endEvents'>;
 
-/** Creates a fresh `ScenarioRunEnvironment` with this setup, whose simulation replays the given commands as it advances. */
+/**
+ * Creates a fresh `ScenarioRunEnvironment` with the given starting configuration, whose simulation replays the given commands as
+ * it advances.
+ */
 export type ScenarioEnvironmentFactory = (setup: RunSetup, commands: readonly RecordedCommand[]) => ScenarioRunEnvironment;
 
-/** A run rewritten as a manual-mode scenario in which every delivery, loss and timer is an explicit step. */
+/** A run rewritten as a scenario in which nothing happens automatically: every delivery, loss and timer is an explicit step. */
 export interface ExplicitEventSchedule {
   readonly document: ScenarioDocument;
   /** For each request in the schedule, in order: its id in the original run. */
@@ -55,7 +58,10 @@ export interface ExplicitEventSchedule {
 /** How many events to record beyond the target event, to catch disk writes that complete at the same instant. */
 const WRITE_LOOKAHEAD_EVENTS = 16;
 
-/** Converts a whole run, up to `endEvents`, to a manual-mode scenario that ends in the same state. */
+/**
+ * Converts a whole run, up to `endEvents`, to a scenario that ends in the same state and in which every delivery, timer and disk
+ * write is an explicit step.
+ */
 export function buildExplicitEventSchedule(exported: SchedulableRun, makeWorld: ScenarioEnvironmentFactory): ExplicitEventSchedule {
   const { run, endEvents } = exported;
   const events = recordEventsForSchedule(makeWorld(run, run.commands), endEvents);
@@ -63,11 +69,11 @@ export function buildExplicitEventSchedule(exported: SchedulableRun, makeWorld: 
 }
 
 /**
- * Returns a manual-mode scenario with only the events that led to event `id`.
+ * Returns a scenario of explicit steps (a schedule) with only the events that led to event `id`.
  *
  * If that event violates a property, the schedule reproduces the violation too. This can take more than the event's own causes,
- * because a violation may depend on something that didn't affect the event, such as another node being leader. Larger cones are
- * tried until the violation appears.
+ * because a violation may depend on something that didn't affect the event, such as another node being leader. Larger sets of
+ * events are tried until the violation appears.
  */
 export function buildCausalSchedule(exported: SchedulableRun, id: EventId, makeWorld: ScenarioEnvironmentFactory): ExplicitEventSchedule {
   const { run, endEvents } = exported;

@@ -1,4 +1,5 @@
-// Turns the recorded events of a run into the steps of a manual-mode scenario, the last stage of building a schedule.
+// Turns the recorded events of a run into the steps of a scenario in manual mode, where every message delivery is an explicit
+// step. This is the last stage of building such a scenario, which is called a schedule.
 //
 // Not every event needs a step. After each step, manual mode automatically completes disk writes and lets a resumed node drain
 // its inbox. The writer checks whether the run did the same, and adds explicit steps only where it didn't. For example, if a node
@@ -18,7 +19,7 @@ import type { EventWithScheduleContext, DuplicateToOriginalIds } from './record.
 
 // The events that manual mode runs automatically after a step: completing writes, and draining a resumed node's inbox.
 
-/** An input that is waiting in a node's inbox because it arrived while the node was frozen. */
+/** An input that is waiting in a node's inbox because it arrived while the node was paused. */
 export type FrozenNodeInboxInput =
   | { readonly kind: 'message'; readonly id: MessageId }
   /** The notification that a disk write has become durable. */
@@ -37,7 +38,7 @@ function isHandled(waiting: FrozenNodeInboxInput, { event, opensRequest, complet
   }
 }
 
-/** Describes which events manual mode would run automatically after a schedule step. */
+/** Describes the events that would run automatically after a step of a schedule (a scenario that delivers each message by hand). */
 export interface AutomaticFollowUpEvents {
   /** The inbox that the node drains, if the step resumes it. Empty otherwise. */
   readonly inbox: readonly FrozenNodeInboxInput[];
@@ -81,7 +82,7 @@ function countAutomaticEvents(
 
 // Converting single events to steps.
 
-/** Options that control how recorded events are written as the steps of a schedule. */
+/** Options that control how recorded events are written as the steps of a schedule (a scenario that delivers each message by hand). */
 export interface ScheduleWriteOptions {
   /**
    * The id of the event whose causal cone is being written. Null for a whole run, whose cut links and final messages in flight
@@ -96,7 +97,10 @@ export interface ScheduleWriteOptions {
   readonly reorders: boolean;
 }
 
-/** Returns true if a schedule has to reproduce this event. Commands without a lasting effect and clients' internal events are left out. */
+/**
+ * Returns true if this event has to be reproduced when a run is exported as a scenario that delivers each message by hand.
+ * Commands without a lasting effect and clients' internal events are left out.
+ */
 export function eventBelongsInSchedule(
   { event, before, stops }: EventWithScheduleContext,
   { timed, targetEvent }: ScheduleWriteOptions,
@@ -214,7 +218,7 @@ function timerStep(
 /** The maximum number of messages that one step delivers or drops. */
 const MAX_MESSAGES_PER_STEP = 16;
 
-/** Returns the manual-mode scenario steps that reproduce `events`. */
+/** Returns scenario steps that reproduce `events` in manual mode, in which every delivery, loss and timer is an explicit step. */
 export function writeScheduleSteps(
   events: readonly EventWithScheduleContext[],
   origins: DuplicateToOriginalIds,
