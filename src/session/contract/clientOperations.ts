@@ -1,14 +1,14 @@
 /**
- * Tracks the operations of automatic clients for display. A run can have thousands, so a frame holds only the newest, and the
- * engine sends only those that changed.
+ * Tracks the operations of the simulated clients for display. A run can have thousands, so a snapshot of the cluster (`Frame`)
+ * holds only the newest, and the simulation worker sends only those that changed.
  */
 import type { RequestId } from '../../raft/types.ts';
 import type { AutoClientState, ClientOperation } from '../../trace/client.ts';
 
-/** The number of client operations that a frame holds: about a minute's worth with a few busy clients. */
+/** The number of client operations in each cluster state (`Frame`) sent to the page: about a minute's worth with a few busy clients. */
 export const MAX_RECENT_CLIENT_OPERATIONS = 400;
 
-/** The newest client operations up to the cursor, in the order in which they started. */
+/** The newest client operations up to the current playback position, in the order in which they started. */
 export interface RecentClientOperations {
   /** The zero-based position of `list[0]` among all operations of the run. */
   readonly first: number;
@@ -47,7 +47,7 @@ export function diffClientOperations(before: RecentClientOperations, after: Rece
 }
 
 /**
- * Applies a delta from `diffClientOperations` to the operations that the page holds.
+ * Applies a delta from `diffClientOperations` to `held`, the client operations that the page already has.
  * @throws if `held` lacks an operation that the delta treats as unchanged
  */
 export function applyClientOperationsDelta(
@@ -63,7 +63,7 @@ export function applyClientOperationsDelta(
   return { first, list };
 }
 
-/** Returns the ids of the requests that automatic clients sent for the operations in this frame. */
+/** Returns the ids of the requests that automatic (simulated) clients sent for the operations in this snapshot of the cluster. */
 export function autoClientRequestIds({ list }: RecentClientOperations): ReadonlySet<RequestId> {
   return new Set(list.flatMap(({ requests }) => requests));
 }

@@ -24,14 +24,17 @@ export type ClusterSelection =
   | { readonly kind: 'event'; readonly event: EventId }
   | { readonly kind: 'link'; readonly a: NodeId; readonly b: NodeId };
 
-/** Describes how the second cluster of a comparison is derived from the first. */
+/** Describes how the second of two clusters that are compared side by side is derived from the first. */
 export interface SecondClusterDerivation {
   readonly change: ComparisonSetupChange;
   /** Commands of the first cluster that this cluster could not carry out, oldest first. */
   readonly refused: readonly SecondClusterRefusedCommand[];
 }
 
-/** The state of one cluster that the UI renders: its setup, the current frame, nearby events and the selection. */
+/**
+ * The state of one cluster that the UI renders: its starting configuration, its state at the playback position (`Frame`), nearby
+ * events and the selection.
+ */
 export interface ClusterState {
   readonly setup: RunSetup;
   /**
@@ -52,7 +55,7 @@ export interface ClusterState {
   readonly derived: SecondClusterDerivation | null;
 }
 
-/** One simulated cluster as UI components use it: a store to read, and methods that act on its run or query its engine. */
+/** One simulated cluster as UI components use it: a store to read, and methods that act on its run or query its simulation worker. */
 export interface ClusterHandle {
   /** Only the cluster writes to this store. UI features read it with selectors. */
   readonly store: StoreApi<ClusterState>;

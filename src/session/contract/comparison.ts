@@ -1,5 +1,5 @@
-// Types for comparing two runs side by side: how their setups differ, how their cursors are kept in sync, and the metrics by
-// which they are compared.
+// Types for comparing two runs side by side: how their starting configurations differ, how their playback positions are kept in
+// sync, and the metrics by which they are compared.
 
 import type { RaftOptions } from '../../raft/types.ts';
 import type { RecordedCommand, RunCommand } from '../../trace/command.ts';
@@ -15,7 +15,7 @@ export interface ComparisonSetupChange {
   readonly core?: true;
 }
 
-/** Returns a copy of `setup` with `change` applied. The seed, nodes, network and disks stay the same. */
+/** Returns a copy of a run's starting configuration, `setup`, with `change` applied. The seed, nodes, network and disks stay the same. */
 export function applySetupChange(setup: RunSetup, change: ComparisonSetupChange): RunSetup {
   const { cluster } = setup;
   return {
@@ -29,7 +29,7 @@ export function applySetupChange(setup: RunSetup, change: ComparisonSetupChange)
   };
 }
 
-/** A run as far as it has been simulated, including the part after the cursor. */
+/** A run as far as it has been simulated, including the part after the current playback position. */
 export interface RunSimulatedSoFar {
   readonly setup: RunSetup;
   readonly title: string | null;
@@ -43,7 +43,10 @@ export interface RunSimulatedSoFar {
   readonly endInInstant: number | null;
 }
 
-/** A command from the first cluster of a comparison that the second cluster could not carry out. */
+/**
+ * In a side-by-side comparison of two clusters, a command (such as a crash or a write) that was given to the first and that the
+ * second could not carry out.
+ */
 export interface SecondClusterRefusedCommand {
   /** The command's zero-based position in the first cluster's run. */
   readonly index: number;
@@ -52,7 +55,7 @@ export interface SecondClusterRefusedCommand {
   readonly reason: EngineRefusalReason;
 }
 
-/** Counters accumulated from the start of a run up to some moment. Times are in virtual ms. */
+/** Statistics for comparing two clusters, accumulated from the start of a run up to some moment. Times are in virtual ms. */
 export interface RunMetrics {
   /** Elections started: a node incremented its term and requested votes. */
   readonly elections: number;

@@ -1,6 +1,6 @@
 /**
- * Result types for dry runs, in which the engine applies an input to a copy of the simulation to find out what would happen. Also
- * defines the node summaries that dry runs and the timeline share.
+ * Result types for dry runs, in which an input is applied to a copy of the simulation to find out what would happen. Also defines
+ * the node summaries that dry runs and the timeline share.
  */
 import type { RecordedRuleCall } from '../../raft/dryRun.ts';
 import type { Note } from '../../raft/notes.ts';

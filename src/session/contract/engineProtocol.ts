@@ -32,7 +32,7 @@ import type { BranchReplayPlan, HandlerTraceQuery, HandlerExecutionTrace } from 
 import type { EngineRefusalReason } from './refusalReason.ts';
 import type { EventWindowDelta, NodeDelta } from './runUpdates.ts';
 
-/** A request from the page to the engine. The engine answers each request once, in order. */
+/** A request from the page to the simulation worker, which answers each request once, in order. */
 export type EngineRequest =
   /** Opens a new run before its first event. */
   | { readonly op: 'open'; readonly setup: RunSetup }
@@ -90,7 +90,7 @@ export type EngineRequest =
   /** A read-only query from a program that drives the page, such as a Playwright test. */
   | { readonly op: 'inspect'; readonly question: EngineQuery };
 
-/** The engine requests that are answered with an `EngineUpdate`, as opposed to read-only queries. */
+/** The requests to the simulation worker that are answered with an `EngineUpdate`, as opposed to read-only queries. */
 export type EngineUpdateRequest = Exclude<
   EngineRequest,
   { op: 'export' | 'schedule' | 'played' | 'foresee' | 'eventWith' | 'handlerRun' | 'inspect' }
@@ -108,28 +108,28 @@ export interface CommandResultIds {
   readonly request: RequestId | null;
 }
 
-/** A request to the engine, with the number that its replies will carry. */
+/** A request from the page to the simulation worker, with the number that its replies will carry. */
 export interface NumberedEngineRequest {
   readonly call: number;
   readonly request: EngineRequest;
 }
 
 /**
- * Cancels the call with this number, unless it has finished. The engine handles this message even while it is busy, and does not
- * reply to it.
+ * Cancels the call with this number, unless it has finished. The simulation worker handles this message even while it is busy,
+ * and does not reply to it.
  */
 export interface EngineCancel {
   readonly cancel: number;
 }
 
-/** A liveness check. The engine's thread replies as soon as it sees the ping, even while a call is in progress. */
+/** Checks that the simulation worker is alive. The worker replies as soon as it sees the ping, even while a call is in progress. */
 export interface EnginePing {
   readonly ping: true;
 }
 
 /**
- * Everything needed to reopen a run in any engine: its setup, the commands of all branches, and the cursor position. This type is
- * stored as JSON, so its field names must not change.
+ * Everything needed to reopen a run in any simulation worker: its starting configuration, the commands of all branches of its
+ * history, and the playback position. This type is stored as JSON, so its field names must not change.
  */
 export interface SavedRun {
   readonly setup: RunSetup;
@@ -148,12 +148,12 @@ export interface SavedBranch extends RunBranchInfo {
   readonly marks?: TraceChecksums;
 }
 
-/** The commands and trace hashes of each branch of a saved run. */
+/** The commands and event checksums of each branch (alternative history) of a saved run. */
 export interface SavedRunCommands {
   readonly branches: readonly Pick<SavedBranch, 'id' | 'commands' | 'marks'>[];
 }
 
-/** The changes to the displayed state since the engine's previous update. Absent fields are unchanged. */
+/** The changes to the displayed state since the simulation worker's previous update. Absent fields are unchanged. */
 export interface EngineUpdate {
   readonly frame: Partial<Omit<Frame, 'nodes' | 'operations'>>;
   /** One delta per node, in cluster order. Null for an unchanged node. */
@@ -189,8 +189,8 @@ export interface EngineUpdate {
 }
 
 /**
- * An `Envelope` in the form in which it is sent to the page. Log entries that the page already has are not repeated; see
- * `EngineUpdateCodec`.
+ * A network message (`Envelope`) in the form in which the simulation worker sends it to the UI thread. Log entries that the UI
+ * already has are not repeated; see `EngineUpdateCodec`.
  */
 export type EncodedEnvelope = Omit<Envelope, 'message'> & { readonly message: EncodedMessage };
 export type EncodedEvent = Omit<TraceEvent, 'message' | 'sent' | 'persist'> & {
@@ -201,14 +201,14 @@ export type EncodedEvent = Omit<TraceEvent, 'message' | 'sent' | 'persist'> & {
 type EncodedLogDelta = Omit<NonNullable<NodeDelta['log']>, 'append'> & { readonly append: EncodedEntries };
 export type EncodedNodeDelta = Omit<NodeDelta, 'log'> & { readonly log: EncodedLogDelta | null };
 
-/** An `EngineUpdate` in the form in which it is sent to the page, with known log entries left out. */
+/** An `EngineUpdate` in the form in which the simulation worker sends it to the page, without the log entries that the page already has. */
 export type EncodedUpdate = Omit<EngineUpdate, 'frame' | 'nodes' | 'events'> & {
   readonly frame: Omit<EngineUpdate['frame'], 'inFlight'> & { readonly inFlight?: readonly EncodedEnvelope[] };
   readonly nodes: readonly (EncodedNodeDelta | null)[];
   readonly events: (Omit<NonNullable<EngineUpdate['events']>, 'events'> & { readonly events: readonly EncodedEvent[] }) | null;
 };
 
-/** Identifies a command of a `commands` request that the engine refused, and gives the reason. */
+/** Identifies a command that the simulation worker refused, among those sent in one `commands` request, and gives the reason. */
 export interface IssuedCommandRefusal {
   /** The command's position in the request. */
   readonly at: number;
@@ -234,7 +234,7 @@ export interface EngineNotice {
   readonly fact: UserNoticeFact;
 }
 
-/** A message from the engine to the page. Most are replies to the call numbered `call`. */
+/** A message from the simulation worker to the page. Most are replies to the call numbered `call`. */
 export type EngineReply =
   | { readonly call: number; readonly update: EncodedUpdate }
   | { readonly call: number; readonly exported: string }
@@ -259,12 +259,12 @@ export type EngineReply =
   /** Sent unprompted when an idle node process is lost. The page responds with a `tend` request. */
   | { readonly lost: true };
 
-/** An `EngineReply` whose update, if it has one, has been decoded by `EngineUpdateCodec`. */
+/** A reply from the simulation worker (`EngineReply`) whose state update, if it has one, has been decoded by `EngineUpdateCodec`. */
 export type DecodedEngineReply =
   | Exclude<EngineReply, { readonly update: EncodedUpdate }>
   | { readonly call: number; readonly update: EngineUpdate };
 
-/** The transport between page and engine: a Web Worker in the browser, or direct function calls in tests. */
+/** The transport between the page and the simulation engine: a Web Worker in the browser, or direct function calls in tests. */
 export interface EngineChannel {
   send(message: NumberedEngineRequest | EngineCancel | EnginePing): void;
   onReply(listener: (answer: EngineReply) => void): void;

@@ -91,7 +91,10 @@ export interface NodeFrame {
   readonly slow?: NonNullable<ObservedNode['slow']>;
 }
 
-/** Describes one branch of a run. A command issued in the past starts a new branch, and the old future remains as another branch. */
+/**
+ * Describes one branch (alternative history) of a simulated run. A command issued in the past starts a new branch, and the old
+ * future remains as another branch.
+ */
 export interface RunBranchInfo {
   readonly id: number;
   /** The time at which this branch forked from its parent; 0 for the first branch. */
@@ -104,7 +107,7 @@ export interface RunBranchInfo {
   readonly begunBy: RunCommand | null;
 }
 
-/** Whether one invariant has held so far. `violation` is its first violation up to the cursor. */
+/** Whether one invariant has held so far. `violation` is its first violation up to the current playback position. */
 export interface InvariantStatus {
   readonly number: number;
   readonly property: string;
@@ -189,8 +192,8 @@ export interface Frame {
 // Parts of a `NodeFrame`. All times are virtual.
 
 /**
- * The size and configuration of a node's snapshot. `bytes` counts the characters of its serialised text (paper §7, dissertation
- * chapter 5).
+ * The size and cluster configuration of a node's Raft snapshot, for display. `bytes` counts the characters of its serialised text
+ * (paper §7, dissertation chapter 5).
  */
 export interface NodeSnapshotFrame {
   readonly bytes: number;
@@ -210,13 +213,13 @@ export interface IncomingSnapshotFrame {
 
 /**
  * A leadership transfer in progress. `told` is true once TimeoutNow has been sent. `until` is when the leader gives up, or null
- * in manual mode.
+ * in manual mode, where timers don't fire by themselves.
  */
 export interface LeaderTransferFrame extends Pick<PendingLeadershipTransfer, 'request' | 'target' | 'told'> {
   readonly until: VirtualMs | null;
 }
 
-/** A configuration change in progress. `catchUp` is null once the configuration entry is in the log. */
+/** A membership change in progress, as the page displays it. `catchUp` is null once the configuration entry is in the log. */
 export interface ConfigChangeFrame extends Pick<PendingMembershipChange, 'request' | 'voters' | 'learners'> {
   readonly catchUp: {
     readonly round: number;

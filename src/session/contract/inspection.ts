@@ -1,6 +1,6 @@
 /**
- * Read-only queries that a program driving the page, such as a Playwright test, can send to the engine. They exist because a
- * `Frame` holds only what the screen needs (for example, only the newest requests).
+ * Read-only queries that a program driving the page, such as a Playwright test, can send to the simulation worker. They exist
+ * because the cluster state sent to the page (`Frame`) holds only what the screen needs (for example, only the newest requests).
  */
 import type { RequestId } from '../../raft/types.ts';
 import type { ScenarioAction } from '../../scenarios/decodedScenario.ts';
@@ -11,7 +11,7 @@ import type { RequestRecord } from '../../trace/event.ts';
 import type { EventId } from '../../trace/ids.ts';
 import type { Json, ScenarioState } from '../../trace/scenario.ts';
 
-/** Maps the name of each engine query to its argument (`given`) and its result (`answer`). */
+/** Maps the name of each query that the page can send to the simulation worker to its argument (`given`) and its result (`answer`). */
 export interface EngineQueryTable {
   /** Computes what a scenario step would do at the displayed moment. */
   readonly plan: { readonly given: Exclude<ScenarioAction, { kind: 'expect' }>; readonly answer: ScenarioStepPlan };
@@ -32,7 +32,7 @@ export type EngineQuery = {
 }[keyof EngineQueryTable];
 export type EngineQueryResult = EngineQueryTable[keyof EngineQueryTable]['answer'];
 
-/** The commands that one scenario step would issue at the displayed moment. */
+/** The commands that one scenario step would issue at the current playback position. */
 export interface ScenarioStepPlan {
   readonly commands: readonly RecordedCommand[];
   /** The run's event count after the step. */
@@ -58,7 +58,10 @@ export interface RunPropertyEvidence extends Pick<ScenarioState, 'violations' | 
   } | null;
 }
 
-/** Conditions that can keep a cluster from making progress but are not visible in a `Frame`. */
+/**
+ * Conditions that can keep a cluster from making progress but are not visible in the snapshot of the cluster that the page
+ * displays (`Frame`).
+ */
 export interface HiddenClusterFaults {
   /** Nodes that are currently down because they threw an error. */
   readonly stops: readonly NodeException[];

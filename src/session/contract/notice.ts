@@ -9,7 +9,10 @@ import type { TraceDivergence } from '../../trace/traceChecksums.ts';
 import type { RunBranchInfo } from './frame.ts';
 import type { RefusalOrErrorMessage, MemberActionBlocker, EngineRefusalReason, ClientRequestRefusal } from './refusalReason.ts';
 
-/** The content of a notice, before it is put into words. A `reason` that is a string is an error message. */
+/**
+ * The content of a notice (a short pop-up message to the user), before it is put into words. A `reason` that is a string is an
+ * error message.
+ */
 export type UserNoticeFact =
   /** A scenario was opened. `name` is the name in its document. */
   | { readonly kind: 'opened'; readonly name: string | null; readonly events: EventId }
@@ -51,7 +54,7 @@ export type UserNoticeFact =
   /** A newer version of the site is available. */
   | { readonly kind: 'newerVersion' };
 
-/** Identifies the action offered by a notice's button, from which the i18n layer makes the label. */
+/** Identifies the action offered by the button in a notification. The i18n layer makes the button's label from it. */
 export type NoticeButtonLabel =
   | { readonly kind: 'undo' | 'share' | 'endComparison' | 'members' | 'startAfresh' | 'takeNewer' }
   | { readonly kind: 'restart' | 'makeLearner'; readonly node: NodeId };
@@ -67,10 +70,10 @@ export interface SavedRunName {
   readonly copy: number;
 }
 
-/** A position in a run for display: a virtual time, or an event number in manual mode. */
+/** A position in a run for display: a virtual time, or an event number in manual mode, where time stands still. */
 export type RunCursorPosition = { readonly time: VirtualMs } | { readonly event: EventId };
 
-/** The notices about saving runs in the browser and restoring them. */
+/** The data for the notifications about saving runs in the browser and restoring them. */
 export type RunStorageNoticeFact =
   /** The page has restored the run that was open on the last visit. */
   | { readonly kind: 'whereYouWere'; readonly at: RunCursorPosition; readonly branches: number }

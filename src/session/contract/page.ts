@@ -14,7 +14,7 @@ import type { UserCodeControls } from './pageCode.ts';
 import type { RefusalOrErrorMessage } from './refusalReason.ts';
 import type { AutopilotFaultRate, Notice, NoticeAction, PageState, StagePointerTool, ThemeChoice } from './pageState.ts';
 
-/** The displayed virtual time. It advances smoothly between the engine's updates, so that animations can follow it. */
+/** The displayed virtual time. It advances smoothly between the simulation worker's updates, so that animations can follow it. */
 export interface PlaybackClock {
   /** Returns the current virtual time. */
   now(): VirtualMs;

@@ -66,7 +66,7 @@ export interface CommandReplayPlan {
   readonly leftOut: EngineRefusalReason | { readonly kind: 'ofOldCode' } | null;
 }
 
-/** The commands of one branch, prepared for replay with different code. */
+/** The commands in one branch of a run's history, prepared for replay with different user code. */
 export interface BranchReplayPlan {
   readonly commands: readonly CommandReplayPlan[];
   /** The moment at which the branch forks from its parent. */

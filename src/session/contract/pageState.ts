@@ -1,4 +1,5 @@
-// Defines the state of the page that does not belong to a cluster (playback, tools, notices and engine health), and its initial values.
+// Defines the state of the page that does not belong to a cluster (playback, tools, notices and the health of the simulation
+// worker), and its initial values.
 
 import { defaultNetworkSettings } from '../../trace/run.ts';
 import type { WorkProgress } from '../../trace/workProgress.ts';
@@ -13,7 +14,7 @@ import type { CodeAwaitingConsent } from './pageCode.ts';
 /** The selected tool, which decides what clicking and dragging do on the cluster diagram (the stage). */
 export type StagePointerTool = 'select' | 'slice' | 'client';
 
-/** How often the autopilot injects random faults. */
+/** How often faults are injected while the autopilot (automatic random fault injection) is on. */
 export type AutopilotFaultRate = 'calm' | 'lively' | 'wild';
 
 export type ThemeChoice = 'system' | 'light' | 'dark';
@@ -34,12 +35,12 @@ export interface NoticeAction {
   readonly run: () => void;
 }
 
-/** Describes an engine that has died or stopped responding. The page keeps showing the last frame meanwhile. */
+/** Describes a simulation worker that has died or stopped responding. The page keeps showing the last known cluster state meanwhile. */
 export type EngineOutage =
   /** `silent` means that a reply is outstanding and the engine has sent nothing for `seconds`. */
   { readonly is: 'silent'; readonly seconds: number } | { readonly is: 'died'; readonly reason: string };
 
-/** An engine request that is taking long enough for the page to show its progress and offer to cancel it. */
+/** A request to the simulation worker that is taking long enough for the page to show its progress and offer to cancel it. */
 export interface SlowRequestProgress {
   /** The kind of request. */
   readonly op: EngineRequest['op'];
@@ -97,7 +98,7 @@ export const initialPageState: PageState = {
 export const MIN_PLAYBACK_SPEED = 1 / 1000;
 export const MAX_PLAYBACK_SPEED = 100;
 
-/** A placeholder frame, used until the engine has sent the first real one. */
+/** A placeholder snapshot of the cluster (`Frame`), used until the simulation worker has sent the first real one. */
 export const emptyFrame: Frame = {
   time: 0,
   eventCount: 0,

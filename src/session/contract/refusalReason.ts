@@ -1,4 +1,4 @@
-/** The reasons for which the engine, the page or a node can refuse a request, as data for the i18n layer to put into words. */
+/** The reasons for which the simulation worker, the page or a node can refuse a request, as data for the i18n layer to turn into text. */
 import type { Message } from '../../raft/messages.ts';
 import type { RequestFailureReason } from '../../raft/failureReasons.ts';
 import type { NodeId } from '../../raft/types.ts';
@@ -6,7 +6,7 @@ import type { EventId, MessageId, VirtualMs } from '../../trace/ids.ts';
 import type { StepUnit } from '../../trace/stepUnit.ts';
 import type { CommandRefusal, ReachedRunLimit } from '../../trace/command.ts';
 
-/** Why the engine or the page refused a request. A refused request changes nothing. */
+/** Why the simulation worker or the page refused a request. A refused request changes nothing. */
 export type EngineRefusalReason =
   | CommandRefusal
   | ReachedRunLimit

@@ -1,5 +1,5 @@
-// Computes and applies the deltas by which the engine keeps the page up to date: changes to each node, and changes to the window
-// of events that the page holds.
+// Computes and applies the deltas by which the simulation worker keeps the page up to date: changes to each node, and changes to
+// the range of events that the page holds.
 
 import type { ClientSession } from '../../raft/state.ts';
 import type { ClientId, DictValue, Entry } from '../../raft/types.ts';
@@ -10,7 +10,10 @@ import type { NodeFrame } from './frame.ts';
 
 // Node deltas. They must be small enough to be posted sixty times a second.
 
-/** The difference between two frames of a node. `facts` has all small fields in full; the log, dict and sessions are sent as changes. */
+/**
+ * The difference between two successive snapshots of a node (`NodeFrame`). `facts` has all small fields in full; the log,
+ * key-value store and sessions are sent as changes.
+ */
 export interface NodeDelta {
   readonly facts: SmallFields;
   /** Drop the first `drop` entries, keep the next `keep`, then add `append`. Null if the log is unchanged. */
@@ -27,7 +30,10 @@ interface MapDelta<K, V> {
 
 type SmallFields = Omit<NodeFrame, 'entries' | 'dict' | 'sessions'>;
 
-/** Computes the delta from `before` to `after`, or null if nothing changed. If `before` is null, the delta holds the whole node. */
+/**
+ * Computes the delta between two snapshots of a node, from `before` to `after`, or null if nothing changed. If `before` is null,
+ * the delta holds the whole node.
+ */
 export function diffNodeFrames(before: NodeFrame | null, after: NodeFrame): NodeDelta | null {
   const log = before?.entries === after.entries ? null : diffLog(before?.entries ?? [], after.entries);
   const dict = before?.dict === after.dict ? null : diffMap(before?.dict, after.dict);
@@ -37,7 +43,7 @@ export function diffNodeFrames(before: NodeFrame | null, after: NodeFrame): Node
   return { facts: smallFieldsOf(after), log, dict, sessions };
 }
 
-/** Applies a delta from `diffNodeFrames` to a node's previous frame, and returns the new frame. */
+/** Applies a delta from `diffNodeFrames` to a node's previous display state, and returns the new one. */
 export function applyNodeDelta(before: NodeFrame | null, delta: NodeDelta): NodeFrame {
   const { facts, log, dict, sessions } = delta;
   const had = before?.entries ?? [];
@@ -99,7 +105,7 @@ export interface RunEventSegment {
   readonly changes: readonly NodeRoleChange[];
 }
 
-/** The page drops its oldest events when their total `eventMemoryWeight` exceeds this limit. A typical event weighs 1. */
+/** The page drops its oldest events when their estimated total size (`eventMemoryWeight`) exceeds this limit. A typical event weighs 1. */
 export const MAX_EVENT_WINDOW_WEIGHT = 9000;
 /** The number of log entries, and of snapshot characters, that take as much memory as one typical event. */
 const ENTRIES_PER_WEIGHT_UNIT = 400;
@@ -121,15 +127,15 @@ function payloadWeight(envelope: Envelope | null): number {
 }
 
 /**
- * A change to the page's window of events: keep the events with ids from `keepFrom` to `keepTo` and their node changes, then
- * append the new ones. If `keepTo` is null, nothing is kept.
+ * A change to the range of a run's events that the page holds in memory: keep the events with ids from `keepFrom` to `keepTo` and
+ * their node changes, then append the new ones. If `keepTo` is null, nothing is kept.
  */
 export interface EventWindowDelta extends RunEventSegment {
   readonly keepFrom: EventId;
   readonly keepTo: EventId | null;
 }
 
-/** Applies a delta from the engine to the page's window of events, and returns the new window. */
+/** Applies a change sent by the simulation worker to the range of recent events that the UI keeps, and returns the new range. */
 export function applyEventWindowDelta(held: RunEventSegment, { keepFrom, keepTo, events, changes }: EventWindowDelta): RunEventSegment {
   if (keepTo === null) return { events, changes };
   const first = held.events[0]?.id ?? keepTo + 1;
@@ -141,7 +147,10 @@ export function applyEventWindowDelta(held: RunEventSegment, { keepFrom, keepTo,
   return { events: [...kept, ...events], changes: keepFrom > first ? trimNodeRoleChanges(known, keepFrom) : known };
 }
 
-/** Trims `changes` for a window that starts at event `first`. Of the earlier changes, only the last one of each node remains. */
+/**
+ * Trims a list of the nodes' role changes to the range of events that starts at event `first`. Of the earlier changes, only the
+ * last one of each node remains.
+ */
 export function trimNodeRoleChanges(changes: readonly NodeRoleChange[], first: EventId): readonly NodeRoleChange[] {
   const before = new Map<string, NodeRoleChange>();
   let at = 0;

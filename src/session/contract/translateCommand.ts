@@ -7,7 +7,7 @@ import type { Envelope } from '../../trace/event.ts';
 import type { MessageId } from '../../trace/ids.ts';
 import type { EngineRefusalReason } from './refusalReason.ts';
 
-/** The command as the other run needs it, or the reason why it has no equivalent there. */
+/** A command from one of two compared runs, translated for the other run, or the reason why it has no equivalent there. */
 export type CommandForOtherRun = { readonly command: RunCommand } | { readonly refused: EngineRefusalReason };
 
 /**
