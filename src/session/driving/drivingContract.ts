@@ -53,15 +53,18 @@ export interface WaitOptions {
 }
 
 /**
- * Options for `write`. With `within`, a request that has no reply by then is returned as `pending`. Without it, the call fails
- * after ten virtual seconds.
+ * Options for the test driver's `write`. If the time limit `within` is given, a request that has no reply by then is returned as
+ * `pending`. Otherwise the call fails after ten virtual seconds.
  */
 export interface WriteOptions extends WaitOptions {
   /** The node to send the request to. Defaults to the leader, waiting for one if necessary. */
   readonly to?: NodeId;
 }
 
-/** Options for `read`. `within` works as in `WriteOptions`, and `from` like its `to`. */
+/**
+ * Options for the automation API's `read`. `from` chooses the node to ask, like `to` in `WriteOptions`, and `within` works as it
+ * does there.
+ */
 export interface ReadOptions extends WaitOptions {
   readonly from?: NodeId;
   readonly mode?: ReadMode;
@@ -75,7 +78,7 @@ export interface PropertyCheck {
   readonly reasons: readonly string[];
 }
 
-/** The object that `window.playground` resolves to. */
+/** The automation API through which tests and scripts control the page: the object that `window.playground` resolves to. */
 export interface PlaygroundDriver {
   readonly version: 1;
   /** Opens another run. A new cluster or a scenario is paused before its first event. */

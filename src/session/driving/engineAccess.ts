@@ -1,6 +1,6 @@
 /**
- * Engine operations that only the automation API (`window.playground`) needs. They are separate from `Cluster` so that the
- * initial page load does not include them.
+ * Operations on the simulation worker that only the automation API (`window.playground`) needs. They are separate from `Cluster`
+ * so that the initial page load does not include them.
  */
 import { assert } from '../../base/assert.ts';
 import type { VirtualMs } from '../../trace/ids.ts';
@@ -10,7 +10,7 @@ import { runMarkingPageBusy } from '../page/busy.ts';
 import { FirstCluster } from '../page/firstCluster.ts';
 
 /**
- * Sends a read-only query to the first cluster's engine. The page counts as busy until the result arrives.
+ * Sends a read-only query to the main cluster's simulation worker. The page counts as busy until the result arrives.
  * @throws `RefusedError`, `CancelledError` or `EngineFailure`
  */
 export function queryEngine<Of extends keyof EngineQueryTable>(
@@ -22,8 +22,8 @@ export function queryEngine<Of extends keyof EngineQueryTable>(
 }
 
 /**
- * If the cursor is in the past, starts a branch there without the recorded future. In manual mode, `time` then advances the
- * virtual clock to that time.
+ * If the current playback position is in the past, starts a new branch of the run there, without the recorded future. If messages
+ * are delivered by hand (manual mode), `time` then advances the virtual clock to that time.
  */
 export async function branchAtCursor(page: PageController, time?: VirtualMs): Promise<void> {
   await runMarkingPageBusy(page.store, () => firstClusterOf(page).sendRequest({ op: 'part', ...(time !== undefined && { time }) }));
