@@ -1,4 +1,5 @@
-// Lets the engine's long operations report progress and be cancelled, and defines the errors with which an operation ends early.
+// Lets the simulation worker's long operations report progress and be cancelled, and defines the errors with which an operation
+// ends early.
 //
 // A worker can't receive a message while it is computing, so long work is done in slices of 50 ms. Between slices the worker
 // yields to its event loop, where a cancellation can arrive. Once a call has run for 400 ms, it also reports its progress to the
@@ -19,12 +20,12 @@ const PROGRESS_DELAY_MS = 400;
 /** Minimum time between two progress reports. */
 const PROGRESS_INTERVAL_MS = 100;
 
-/** Thrown when the page cancels the current call. The run is left as it was before the call. */
+/** Thrown when the page cancels the simulation worker's current call. The run is left as it was before the call. */
 export class WorkCancelledError extends Error {
   override readonly name = 'WorkCancelledError';
 }
 
-/** Time-slices the engine's current call, reports its progress and aborts it when it is cancelled. */
+/** Time-slices the call that the simulation worker is handling, reports its progress and aborts it when it is cancelled. */
 export class CancellableWork {
   readonly #clock: () => number;
   readonly #yieldToEventLoop: () => Promise<void>;
@@ -116,7 +117,10 @@ export class CancellableWork {
   }
 }
 
-/** Thrown inside the engine when a request can't be carried out. The run is left unchanged, and `reason` is sent to the page. */
+/**
+ * Thrown inside the simulation worker when a request from the page can't be carried out. The run is left unchanged, and `reason`
+ * is sent to the page.
+ */
 export class RequestRefusedError extends Error {
   override readonly name = 'RequestRefusedError';
   readonly reason: EngineRefusalReason;

@@ -1,4 +1,7 @@
-/** Derives the second run of a side-by-side comparison. That run is a pure function of the first run and of the changed setup. */
+/**
+ * Derives the second run of a side-by-side comparison. That run is a pure function of the first run and of the settings that were
+ * changed for the comparison.
+ */
 import { startInlineRun, runOneEvent } from '../../hosts/inline/inlineHost.ts';
 import type { RecordedCommand } from '../../trace/command.ts';
 import type { EventId } from '../../trace/ids.ts';
@@ -12,7 +15,7 @@ import { currentMoment, type SteppableRun, advanceToMoment } from './moments.ts'
 import { simulationProgress } from './replay.ts';
 import { RunMetricsCounter } from './metricsCounter.ts';
 
-/** The commands of a comparison's second run, and how they correspond to those of the first run. */
+/** The commands for the second cluster of a side-by-side comparison, and how they correspond to those of the first cluster's run. */
 export interface DerivedComparisonRun {
   readonly commands: readonly RecordedCommand[];
   /** For each command of the first run, its result in the second run. Null if the second run refused the command. */

@@ -1,9 +1,10 @@
-// Answers "what would happen if…?" by running the real Raft core on copies of the nodes, so the run being shown never changes.
+// Answers "what would happen if…?" by running the real Raft implementation on copies of the nodes, so the run being shown never
+// changes.
 //
 // A dry run delivers a message or applies a command to a copy and reports the resulting event, the rules that were consulted, and
 // the node's state before and after. For a crash it also reports what would be lost, and holds trial elections to find out who
 // could lead afterwards. `replayEventWithBug` answers a related question about a past event. Both share this lazily loaded file
-// because two small chunks would cost more than one.
+// because two small JavaScript bundles would cost more than one.
 
 import { assertDefined } from '../../base/assert.ts';
 import { rulesWithBugs } from '../../bugs/registry.ts';
@@ -33,8 +34,8 @@ import { leaderDetectionInputOf } from './leadershipInput.ts';
 import type { BranchHistory } from './history.ts';
 
 /**
- * Predicts the effect of a hypothetical message delivery or command at virtual time `time`. Null if that input is impossible in
- * the current state.
+ * Predicts the effect of a hypothetical message delivery or command at virtual time `time`, without changing the run. Null if
+ * that input is impossible in the current state.
  */
 export function dryRunHypotheticalInput(simulation: Simulation, what: HypotheticalInput, time: VirtualMs): DryRunResult | null {
   const id = what.kind === 'command' ? what.command.node : what.envelope.message.to;

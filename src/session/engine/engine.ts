@@ -45,7 +45,10 @@ import { LiveNodeWorkers } from './liveNodes.ts';
 /** Maximum number of events that a step looks ahead for its target. */
 const MAX_STEP_EVENTS = 20_000;
 
-/** Plays one cluster's run and reports what changed on screen after each operation. Calls must not overlap. */
+/**
+ * The simulation engine: plays one cluster's run and, after each operation, reports the changes that the UI must show. Calls must
+ * not overlap.
+ */
 export class Engine {
   readonly #clock: () => number;
   readonly #run: SeekableRun;

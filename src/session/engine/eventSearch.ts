@@ -1,6 +1,6 @@
 /**
- * Searches a run for the next or previous event that matches a step unit, such as the next commit or the previous election. The
- * search simulates a copy on this thread, so the run being shown does not change.
+ * Searches a run for the next or previous event of the kind by which the user steps through it, such as the next commit or the
+ * previous election. The search simulates a copy on this thread, so the run being shown does not change.
  */
 import type { Resumable } from '../../base/resumable.ts';
 import type { Checker } from '../../checking/checker.ts';
@@ -31,7 +31,10 @@ export interface EventSearchResult {
   readonly until: VirtualMs | null;
 }
 
-/** Finds the first event after `from` that matches the step unit, looking no further than event `last`. */
+/**
+ * Finds the first event after `from` at which the Step button would stop for `stepUnit` (such as the next commit or election),
+ * looking no further than event `last`.
+ */
 export function* findNextEvent(
   from: SearchStart,
   commands: readonly RecordedCommand[],
@@ -52,8 +55,8 @@ export function* findNextEvent(
 }
 
 /**
- * Finds the last event before the current event of `shown` that matches the step unit, searching backwards one checkpoint at a
- * time. Null if there is none.
+ * Finds the last event before the current event of the displayed simulation `shown` at which stepping back by `stepUnit` should
+ * stop, searching backwards one checkpoint at a time. Null if there is none.
  */
 export function* findPreviousEvent(history: BranchHistory, stepUnit: StepUnit, shown: Simulation): Resumable<WorkProgress, EventId | null> {
   const before = shown.eventCount;

@@ -1,4 +1,7 @@
-/** Exports a saved run as a scenario document without using an engine, so that it works even when the engine's worker is dead. */
+/**
+ * Exports a saved run as a scenario document without using the simulation worker, so that exporting works even when that worker
+ * is dead.
+ */
 import { runToCompletion } from '../../base/resumable.ts';
 import { assertDefined } from '../../base/assert.ts';
 import { startInlineRun } from '../../hosts/inline/inlineHost.ts';
@@ -7,7 +10,7 @@ import { captureRunForExport } from '../../scenarios/export/exportedRun.ts';
 import type { SavedRun } from '../contract/engineProtocol.ts';
 import { replayResumably } from './replay.ts';
 
-/** Replays a saved run on this thread up to its cursor, and returns it as the text of a scenario document. */
+/** Replays a saved run on this thread up to its saved playback position, and returns it as the text of a scenario document. */
 export function savedRunToScenarioText({ setup, title, branches, branch, time, events }: SavedRun): string {
   const { commands } = assertDefined(
     branches.find(({ id }) => id === branch),

@@ -1,5 +1,5 @@
-// Builds the updates that the engine sends to the page. It tracks what the page already has (node states, commands and a window
-// of events), so that each update contains only the changes.
+// Builds the updates that the simulation worker sends to the page. It tracks what the page already has (node states, commands and
+// a range of recent events), so that each update contains only the changes.
 
 import type { Mutable } from '../../base/typeLevel.ts';
 import { findKnownBug } from '../../bugs/zoo.ts';

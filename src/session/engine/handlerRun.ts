@@ -1,6 +1,7 @@
 /**
  * Finds out which lines of the user's code ran in a given event, by replaying a copy of the run up to that event and tracing the
- * step. This file also dispatches the requests that only a sandboxed engine supports.
+ * step. This file also dispatches the requests that the simulation worker supports only when it runs in the sandbox for user
+ * code.
  */
 import type { Resumable } from '../../base/resumable.ts';
 import { InlineHost, restoreInlineRun, runOneEvent } from '../../hosts/inline/inlineHost.ts';
@@ -22,7 +23,10 @@ import { remakeWithNewCode } from './remake.ts';
 import { simulationProgress } from './replay.ts';
 import { EVENTS_PER_YIELD } from './cancellableWork.ts';
 
-/** Returns the handler for the two requests that execute user code: remaking a run with new code, and tracing one of its handlers. */
+/**
+ * Returns the simulation worker's handler for the two requests that execute user code: replaying a run with new code, and tracing
+ * one call of an event handler in that code.
+ */
 export function createUserCodeHandler(engine: Engine): UserCodeRequestHandler {
   return ({ call, request }) => {
     if (request.op === 'remake') return remakeWithNewCode(engine, request).then((update) => ({ call, update }));

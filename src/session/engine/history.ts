@@ -43,7 +43,10 @@ export interface SimulationCheckpoint {
   readonly marker: TraceChecksummer | null;
 }
 
-/** The record of one branch of a run: its commands, checkpoints and most recent events. A run that was never branched has exactly one. */
+/**
+ * The record of one branch (an alternative timeline) of a run: its commands, checkpoints and most recent events. A run that was
+ * never branched has exactly one.
+ */
 export class BranchHistory {
   readonly id: number;
   /** Virtual time at which this branch forked from its parent; 0 for the first branch. */

@@ -1,6 +1,6 @@
 /**
  * Sets up the environment in which a scenario runs (simulation, checkers and trace hash) with all nodes on this thread. It serves
- * the command line, tests, and engine requests that need a separate copy of a run.
+ * the command line, tests, and requests to the simulation worker that need a separate copy of a run.
  */
 import { SimulationHarness } from '../../hosts/inline/harness.ts';
 import type { ScenarioRunEnvironment } from '../../scenarios/world.ts';

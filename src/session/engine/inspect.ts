@@ -1,6 +1,6 @@
 /**
- * Answers the queries that tests and other programs send to the engine (see contract/inspection.ts). Steps and expectations go
- * through the scenario runner on a copy of the run, so they behave as they do in the `scenario` command.
+ * Answers the queries that tests and other programs send to the simulation worker (see contract/inspection.ts). Steps and
+ * expectations go through the scenario runner on a copy of the run, so they behave as they do in the `scenario` command.
  */
 import type { Resumable } from '../../base/resumable.ts';
 import { InlineHost, restoreInlineRun, runOneEvent } from '../../hosts/inline/inlineHost.ts';
@@ -27,7 +27,7 @@ import { EVENTS_PER_YIELD } from './cancellableWork.ts';
 
 type ResumableWork<T> = Resumable<WorkProgress, T>;
 
-/** Answers one query about the engine's run, without changing the run. */
+/** Answers one query about the run that the simulation worker holds, without changing the run. */
 export async function answerRunQuery(
   engine: Engine,
   { of, given }: EngineQuery,

@@ -1,4 +1,5 @@
-// Adapts a running simulation to facts/whoLeads.ts, so that the engine and the UI agree on which node is the leader.
+// Converts a running simulation into the input of facts/whoLeads.ts, so that the simulation worker and the UI agree on which node
+// is the leader.
 
 import { rulesWithBugs } from '../../bugs/registry.ts';
 import { paperRules } from '../../raft/rules.ts';

@@ -1,4 +1,7 @@
-/** Runs the nodes on the engine's host when the run plays forwards, and records the death of a node's worker as a crash. */
+/**
+ * Runs the nodes, normally in one worker each, while the simulation plays forwards, and records the death of a node's worker as a
+ * crash.
+ */
 import { assertDefined } from '../../base/assert.ts';
 import { runUntilTimeAsync, runOneEventAsync, EventLost, restoreCheckpointOnHost } from '../../hosts/drive.ts';
 import { type NodeHost, ProcessLost } from '../../hosts/host.ts';
@@ -12,8 +15,8 @@ import { type CheckpointReplay, monitorSimulation, type MonitoredSimulation } fr
 import type { SeekableRun } from './shownRun.ts';
 
 /**
- * Runs the nodes on the host, normally one worker each, so that the run can play forwards from the cursor. If a node's worker
- * dies, that is recorded in the run as a crash.
+ * Runs the nodes during live playback, normally in one worker each, so that the run can play forwards from the current playback
+ * position. If a node's worker dies, that is recorded in the run as a crash.
  */
 export class LiveNodeWorkers {
   readonly #makeHost: (bugs: readonly string[]) => NodeHost;

@@ -14,7 +14,10 @@ import { initialTermColorSlots, assignTermColor } from '../facts/assignTermColor
 import { isMajority, computeLeadership } from '../facts/whoLeads.ts';
 import { leaderDetectionInputOf } from './leadershipInput.ts';
 
-/** Accumulates metrics, rule firings and term colours from the events of one run. Each checkpoint stores a clone. */
+/**
+ * Accumulates metrics, counts of how often each Raft rule decided something, and the colours assigned to terms from the events of
+ * one run. Each checkpoint stores a clone.
+ */
 export class RunMetricsCounter {
   readonly #firings = new Map<RuleId, Mutable<RuleFiringStats>>();
   #elections = 0;

@@ -1,4 +1,7 @@
-/** Advances a run to the moment that corresponds to a moment of another run with the same commands. */
+/**
+ * Advances a run to the position that corresponds to a given position in another run with the same commands, so that the two can
+ * be compared side by side.
+ */
 import type { Simulation } from '../../simulation/simulation.ts';
 import type { RecordedCommand } from '../../trace/command.ts';
 import type { VirtualMs } from '../../trace/ids.ts';
@@ -20,7 +23,7 @@ export function currentMoment({ simulation, tally }: Omit<SteppableRun, 'runOne'
   return { time: now, commands: commandsDone, events: more ? tally.eventsInInstant(now) : null };
 }
 
-/** Returns whether `moment` can be reached by playing forwards from the run's current position. */
+/** Returns whether the position `moment` in a run can be reached by playing forwards from the current one. */
 export function isMomentAhead({ simulation, tally }: Omit<SteppableRun, 'runOne'>, moment: PortableRunMoment): boolean {
   const { now, commandsDone } = simulation;
   if (now !== moment.time) return now < moment.time;
@@ -29,8 +32,8 @@ export function isMomentAhead({ simulation, tally }: Omit<SteppableRun, 'runOne'
 }
 
 /**
- * Advances a run to `moment`, which may come from another run with the same commands. `commands` are the commands recorded for
- * this run.
+ * Advances a run to the position `moment`, which may come from another run with the same commands. `commands` are the commands
+ * recorded for this run.
  *
  * Event ids can't be compared between runs, so a moment consists of a time, a command count, and a count of events since the last
  * command at that time. For `{ time: 50, commands: 2, events: 1 }` this executes all events before 50 ms, continues until two

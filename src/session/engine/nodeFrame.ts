@@ -14,8 +14,8 @@ import type { ObservedNode } from '../../trace/event.ts';
 import type { ConfigChangeFrame, IncomingSnapshotFrame, NodeFrame, NodeSnapshotFrame, LeaderTransferFrame } from '../contract/frame.ts';
 
 /**
- * Builds the display state of a node, reusing the unchanged parts of its previous frame `before`. A node that is down shows the
- * contents of its disk.
+ * Builds the display state of a node, reusing the unchanged parts of its previous display state `before`. A node that is down
+ * shows the contents of its disk.
  */
 export function buildNodeFrame(simulation: Simulation, observed: ObservedNode, before: NodeFrame | null): NodeFrame {
   const { id, status, error, node, clockRate, slow } = observed;

@@ -1,4 +1,5 @@
-// Builds runs on this thread before they are shown, so that the previous run stays on screen until the new one is complete.
+// Simulates and records a run on the current thread before it is shown, so that the previous run stays on screen until the new
+// one is complete.
 
 import type { Resumable } from '../../base/resumable.ts';
 import { startInlineRun, type InlineHost } from '../../hosts/inline/inlineHost.ts';
@@ -18,7 +19,7 @@ export function predictCommandResultIds(simulation: Simulation, command: RunComm
   return { event: simulation.eventCount + 1, request: isRequestCommand(command) ? simulation.requests.length + 1 : null };
 }
 
-/** The arguments of `Engine.open`: a setup and, optionally, recorded commands to replay. */
+/** The arguments of `Engine.open`, which opens a run: its starting configuration and, optionally, recorded commands to replay. */
 export interface RunToOpen {
   readonly setup: RunSetup;
   readonly title?: string | null;
@@ -35,7 +36,10 @@ export interface PreparedRun {
   readonly host: InlineHost;
 }
 
-/** Starts a run, or one branch of it, on this thread, and takes the checkpoint at its start. */
+/**
+ * Starts simulating a run, or one of its alternative continuations (branches), on this thread, and saves a checkpoint of the
+ * initial state.
+ */
 export function startRecordedRun(
   setup: RunSetup,
   commands: readonly RecordedCommand[],
@@ -54,7 +58,7 @@ export function startRecordedRun(
   return { setup, history, world, host };
 }
 
-/** Plays a prepared run up to its recorded end `until`, which fills its history. */
+/** Simulates a run that isn't displayed yet up to its recorded end `until`, which fills the run's history of events and checkpoints. */
 export function* playRecordedRun(
   { world, host, history }: PreparedRun,
   until: { readonly time: VirtualMs; readonly events: EventId },

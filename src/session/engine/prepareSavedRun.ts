@@ -9,7 +9,7 @@ import { BranchHistory } from './history.ts';
 import { WorkCancelledError, type CancellableWork, RequestRefusedError } from './cancellableWork.ts';
 import { playRecordedRun, startRecordedRun } from './prepareRun.ts';
 
-/** The replayed branches of a saved run, ready to be shown. */
+/** The branches (alternative timelines) of a saved run, after they have been simulated again and are ready to be shown. */
 export interface ReplayedRunBranches {
   readonly histories: BranchHistory[];
   /** The branch that was being shown when the run was saved. */

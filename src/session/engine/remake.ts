@@ -1,11 +1,11 @@
 /**
  * Remakes a run: simulates it again from the start with different user code, keeping the user's commands.
  *
- * Different code produces different events, so a command can't keep its position among them. Each branch therefore goes through
- * two passes. The first replays the old run and records what each command meant: its moment, whether it addressed the leader, and
- * which kind of message it referred to. The second applies this plan to the new run. For example, "crash S2", given while S2 was
- * leader, crashes whichever node leads at that time in the new run, and a later "restart S2" restarts that node. Commands that no
- * longer apply are left out and reported.
+ * Different code produces different events, so a command can't keep its position among them. Each branch of the run's history
+ * therefore goes through two passes. The first replays the old run and records what each command meant: when it was given,
+ * whether it addressed the leader, and which kind of message it referred to. The second applies this plan to the new run. For
+ * example, "crash S2", given while S2 was leader, crashes whichever node leads at that time in the new run, and a later "restart
+ * S2" restarts that node. Commands that no longer apply are left out and reported.
  */
 import { assertDefined } from '../../base/assert.ts';
 import { runOneEvent } from '../../hosts/inline/inlineHost.ts';
@@ -32,8 +32,9 @@ import { simulationProgress } from './replay.ts';
 type RemakeRequest = Extract<EngineRequest, { op: 'remake' }>;
 
 /**
- * Remakes every branch of the run with the setup in `request`, and only then shows the result.
- * @throws RequestRefusedError or WorkCancelledError, in which case the engine keeps its previous run
+ * Rebuilds every branch (alternative history) of the run with the starting configuration in `request`, which holds the new user
+ * code, and only then shows the result.
+ * @throws RequestRefusedError or WorkCancelledError, in which case the previous run is kept
  */
 export async function remakeWithNewCode(engine: Engine, request: RemakeRequest): Promise<EngineUpdate> {
   const { run, setup } = request;

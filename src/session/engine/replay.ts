@@ -19,14 +19,14 @@ import type { SimulationCheckpoint, BranchHistory } from './history.ts';
 import { NodeRoleChangeTracker, currentNodeRoles } from './nodeChanges.ts';
 import { EVENTS_PER_YIELD } from './cancellableWork.ts';
 
-/** A monitored simulation of a past moment, with its nodes on this thread. */
+/** A simulation of an earlier point in the run, restored from a checkpoint, with its invariant checker. Its nodes run on this thread. */
 export interface CheckpointReplay extends MonitoredSimulation {
   readonly host: InlineHost;
 }
 
 /**
- * Restores a checkpoint on this thread as a replay. Pass the events that led up to it as `earlier` if they are available, so that
- * they needn't be simulated again.
+ * Restores a simulation from a checkpoint on this thread, to replay the run from there. Pass the events that led up to the
+ * checkpoint as `earlier` if they are available, so that they needn't be simulated again.
  */
 export function startCheckpointReplay(
   { state, checker, tally }: Pick<SimulationCheckpoint, 'state' | 'checker' | 'tally'>,
@@ -41,7 +41,7 @@ export function startCheckpointReplay(
   return { ...monitorSimulation(simulation, checker.clone(), history, onEvent, tally.clone(), replayed), host };
 }
 
-/** The events that a replay has produced, from its checkpoint up to its current moment. */
+/** The events produced by re-simulating a run from a checkpoint up to the position reached so far. */
 export interface ReplayedEvents {
   readonly simulation: Simulation;
   readonly events: TraceEvent[];
@@ -73,7 +73,10 @@ export function loadEventRange(history: BranchHistory, from: EventId, to: EventI
   return [body, tail].reduce<RunEventSegment>((all, next) => joinSegments(all, next), head ?? { events: [], changes: [] });
 }
 
-/** Recomputes a branch's trace hashes up to its end, starting from the last checkpoint that has them. */
+/**
+ * Recomputes the checksums of the events in one branch (alternative history) of a run, from the last checkpoint that has them up
+ * to the branch's end.
+ */
 export function rebuildTraceHashes(history: BranchHistory): TraceChecksummer {
   const { marker, eventCount } = history.checkpointBefore((point) => point.marker !== null);
   const onward = assertDefined(marker, 'the marks of a run at its start').clone();

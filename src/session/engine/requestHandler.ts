@@ -1,5 +1,5 @@
-// Dispatches the page's requests to the engine, and turns results and errors into replies. src/engineWorker.ts and
-// src/sandboxWorker.ts connect it to a worker's messages.
+// Dispatches the page's requests to the engine (the object that owns the simulated run), and turns results and errors into
+// replies. src/engineWorker.ts and src/sandboxWorker.ts connect this module to a worker's messages.
 
 import { assert, formatErrorWithStack, unreachable } from '../../base/assert.ts';
 import type { FailureReasonFormatter } from '../../scenarios/decodedScenario.ts';
@@ -20,14 +20,14 @@ import { WorkCancelledError, RequestRefusedError } from './cancellableWork.ts';
 export type ScenarioWordsLoader = () => Promise<FailureReasonFormatter>;
 
 /**
- * Handles the requests that only a sandboxed engine supports, and returns null for all others. It is passed in so that the
- * regular engine doesn't have to bundle that code.
+ * Handles the requests that only the sandboxed simulation worker, which runs user code, supports, and returns null for all
+ * others. It is passed in so that the regular simulation worker doesn't have to bundle that code.
  */
 export type UserCodeRequestHandler = (call: NumberedEngineRequest) => Promise<DecodedEngineReply> | null;
 
 /**
- * Returns a function that handles the page's calls one at a time, in order of arrival. While a long call is running, its progress
- * is reported through `sendProgress`.
+ * Returns the function with which the simulation worker handles the page's calls, one at a time and in order of arrival. While a
+ * long call is running, its progress is reported through `sendProgress`.
  */
 export function createEngineRequestHandler(
   engine: Engine,
@@ -156,7 +156,7 @@ function loadSecondRun(): Promise<typeof import('./deriveSecondRun.ts')> {
   return import('./deriveSecondRun.ts');
 }
 
-/** Prefetches the engine's lazily loaded modules, so that they are available if the server goes away. */
+/** Prefetches the simulation worker's lazily loaded modules, so that they are available if the web server becomes unreachable. */
 export async function prefetchLazyModules(): Promise<void> {
   await Promise.all([loadScenarioDocuments(), loadCommandExportCheck(), loadDryRun(), loadSecondRun(), import('./prepareSavedRun.ts')]);
 }

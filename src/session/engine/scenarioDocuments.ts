@@ -1,4 +1,5 @@
-// Opens scenario documents in the engine, and exports the engine's run as a scenario document or as a manual schedule.
+// Opens scenario documents in the simulation worker, and exports its run as a scenario document, either an ordinary one or one in
+// which every delivery, loss and timer is an explicit step.
 
 import { unreachable } from '../../base/assert.ts';
 import { runOneEvent } from '../../hosts/inline/inlineHost.ts';
@@ -74,7 +75,7 @@ function scenarioWorld({ world: { simulation, checker }, host }: PreparedRun): S
   };
 }
 
-/** Returns the run up to the cursor as the text of a scenario document that reproduces the same trace. */
+/** Returns the run up to the playback position as the text of a scenario document that reproduces the same trace. */
 export function exportScenarioText(engine: Engine, narration: ResolvedStory | null = null): string {
   return formatScenarioJson(runToScenarioDocument(engine.exportRun(), narration));
 }
@@ -86,9 +87,10 @@ export function exportScenarioText(engine: Engine, narration: ResolvedStory | nu
 const MAX_SCHEDULE_EVENTS = 20_000;
 
 /**
- * Returns the run up to the cursor as a schedule: a manual-mode scenario in which every delivery, timer and disk write is a step.
- * If `event` is given, only the steps that led to that event are included. The schedule writer is loaded on demand.
- * @throws RequestRefusedError if the run is too long, or if `event` lies after the cursor
+ * Returns the run up to the current playback position as a schedule: a scenario in which every delivery, timer and disk write is
+ * an explicit step. If `event` is given, only the steps that led to that event are included. The schedule writer is loaded on
+ * demand.
+ * @throws RequestRefusedError if the run is too long, or if `event` lies after the playback position
  */
 export async function exportManualScenarioText(engine: Engine, event: EventId | null): Promise<string> {
   const exported = engine.exportRun();
@@ -130,7 +132,7 @@ function remarksOf(report: ScenarioStepProblem): EngineNotice[] {
   }
 }
 
-/** Records the moment at which each chapter of a story ends, while its scenario is being run. */
+/** Records the position in the run at which each section (chapter) of a scenario's narration ends, while that scenario is being run. */
 export class ChapterEndTracker {
   readonly #simulation: Simulation;
   readonly #chapters: readonly ParsedChapter[];

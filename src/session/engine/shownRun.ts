@@ -1,4 +1,5 @@
-// Tracks the branch and the moment of the run that the engine is showing, and seeks by replaying from checkpoints on this thread.
+// Tracks which branch (alternative history) and position of the run the simulation worker is showing, and seeks by replaying from
+// checkpoints on this thread.
 
 import { assertDefined } from '../../base/assert.ts';
 import { runToCompletion } from '../../base/resumable.ts';
@@ -26,8 +27,8 @@ import {
 const MAX_SYNC_SEEK_EVENTS = 5000;
 
 /**
- * The branches of a run and the cursor, the moment being shown. Seeks to any recorded moment by replaying on this thread from the
- * last checkpoint before it.
+ * A run's branches (its alternative histories) and the playback position being shown. Seeks to any recorded position by replaying
+ * on this thread from the last checkpoint before it.
  */
 export class SeekableRun {
   readonly frames = new EngineUpdateBuilder();
