@@ -29,8 +29,8 @@ const STALL_CAUSES: ReadonlySet<LeaderLossCause> = new Set(['disk', 'cpu', 'stal
 const ASSUMED_VALUES = { roundTripMs: 2, writeMs: [1, 10], stallMs: 100 } as const;
 
 /**
- * Returns the election-timeout experiment with its fields filled in from a report on a cluster's logs. The cluster's own timeout
- * becomes the baseline column.
+ * Returns the experiment that compares election timeouts, with its input fields filled in from a report on a real cluster's logs.
+ * That cluster's own timeout becomes the baseline for the comparison.
  */
 export function experimentFromLogs(
   { members, electionTimeout, changes, timing, program }: LeaderChangeReport,

@@ -60,8 +60,9 @@ export function createExperimentInput(source: Json): ExperimentInput {
 }
 
 /**
- * Returns the input for the built-in experiment `id`, carrying over the field values and the system that the user has entered so
- * far. An experiment that reproduces a publication keeps its own values, and doesn't pass them on.
+ * Returns the input for the built-in experiment `id`, carrying over the field values that the user has entered so far and the
+ * real Raft system (such as etcd) that they chose to model. An experiment that reproduces a publication keeps its own values, and
+ * doesn't pass them on.
  */
 export function switchExperiment(before: ExperimentInput, id: string): ExperimentInput {
   const { values: earlier = {}, origins: earlierOrigins = null } = before.carried ?? {};
@@ -79,7 +80,7 @@ export function switchExperiment(before: ExperimentInput, id: string): Experimen
 }
 
 /**
- * Returns the input for the experiment that a lesson card refers to, with the card's field values.
+ * Returns the input for the experiment that a card in a lesson links to, with the card's field values.
  * @throws `ScenarioError` for an unknown experiment or an invalid value
  */
 export function experimentFromLessonCard({ question, values }: LessonExperimentLink): ExperimentInput {
@@ -93,7 +94,7 @@ export function experimentFromLessonCard({ question, values }: LessonExperimentL
  */
 const MAX_PAGE_TRIALS = 100_000;
 
-/** Plans the experiment, lowering its trials per column so that the total stays within `MAX_PAGE_TRIALS`. */
+/** Plans an experiment, lowering the number of runs per combination of settings so that the total stays within `MAX_PAGE_TRIALS`. */
 export function planCappedExperiment({
   question,
   values,
@@ -112,10 +113,10 @@ export function isExperimentHash(hash: string): boolean {
 
 /**
  * Returns the URL hash for an experiment, including the `#`: a short one such as `#ask=slow-nodes` for an unchanged built-in
- * experiment, otherwise a packed link.
+ * experiment, otherwise a compressed encoding of the experiment.
  *
- * Version 1 of the link holds `[name or document, values, [column, number], fields from logs, assumed fields, system]`, and must
- * always remain readable.
+ * Version 1 of that encoding holds `[name or document, values, [column, number], fields from logs, assumed fields, system]`, and
+ * must always remain readable.
  */
 export function experimentHash(input: ExperimentInput): string {
   const { source, values, origins, trial } = input;

@@ -14,7 +14,7 @@ export interface TrialWorker {
   end(): void;
 }
 
-/** Starts a worker that runs trials. Tests pass their own implementation in place of a Web Worker. */
+/** Starts a worker that runs an experiment's trials (simulated runs). Tests pass their own implementation in place of a Web Worker. */
 export type StartTrialWorker = (onResponse: (response: TrialResponse) => void, fail: (reason: string) => void) => TrialWorker;
 
 const startWorker: StartTrialWorker = (onResponse, fail) => {
@@ -48,8 +48,8 @@ export interface TrialListener {
 }
 
 /**
- * Runs all trials of one plan in parallel and collects them. Each worker takes the next batch when it finishes one. The runner
- * can be stopped at any time; starting it again continues with the unfinished batches.
+ * Runs all trials (simulated runs) of one experiment in parallel and collects their results. Each worker takes the next batch
+ * when it finishes one. The runner can be stopped at any time; starting it again continues with the unfinished batches.
  */
 export class ExperimentRunner {
   readonly #plan: ExperimentPlan;
@@ -105,7 +105,10 @@ export class ExperimentRunner {
   }
 }
 
-/** Loads the recorded run of one trial at a time, by simulating the trial again in a worker. The worker is reused until `end` is called. */
+/**
+ * Loads the recorded run of one trial (a single simulation within an experiment) at a time, by simulating it again in a worker.
+ * The worker is reused until `end` is called.
+ */
 export class TrialRunLoader {
   #thread: TrialWorker | null = null;
   #pending: { resolve(played: ReplayableTrial | null): void; reject(error: Error): void } | null = null;

@@ -1,6 +1,6 @@
 /**
- * The entry point of the Web Worker that runs an experiment's trials. The page cancels work by terminating the worker, so the
- * worker never pauses to check for messages.
+ * The entry point of the Web Worker that runs an experiment's trials (its individual simulations). The page cancels work by
+ * terminating the worker, so the worker never pauses to check for messages.
  */
 import { handleTrialRequest, type TrialRequest } from '../trialProtocol.ts';
 
