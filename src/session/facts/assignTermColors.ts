@@ -17,8 +17,8 @@ export function colorTermsInOrder(led: readonly Term[]): TermColorSlots {
 }
 
 /**
- * Returns the colours before a run's first event. Terms in the initial logs get a colour, because only a leader can have written
- * those entries.
+ * Returns the colours assigned to Raft terms before a run's first event. Terms in the initial logs get a colour, because only a
+ * leader can have written those entries.
  */
 export function initialTermColorSlots({ nodes }: ClusterSetup): TermColorSlots {
   return colorTermsInOrder(nodes.flatMap(({ log }) => log.map(({ term }) => term)));

@@ -1,11 +1,11 @@
-/** Picks the invariant violation to show at the cursor, and decides whether playback should pause for a new one. */
+/** Picks the invariant violation to show at the current playback position, and decides whether playback should pause for a new one. */
 import type { Violation } from '../../trace/verdict.ts';
 import type { Frame } from '../contract/frame.ts';
 
 /**
- * Returns whether playback should pause because a property has been violated since the frame `before`. Exception: while replaying
- * a recorded run whose bugs are expected to violate certain properties, playback continues past other violations until one of
- * those occurs.
+ * Returns whether playback should pause because an invariant has been violated since the earlier cluster state `before`.
+ * Exception: while replaying a recorded run whose bugs are expected to violate certain invariants, playback continues past other
+ * violations until one of the expected ones occurs.
  */
 export function shouldPauseForViolation(before: Frame, frame: Frame): boolean {
   const broken = (of: Frame): string[] =>
@@ -19,8 +19,8 @@ export function shouldPauseForViolation(before: Frame, frame: Frame): boolean {
 }
 
 /**
- * Returns the most recent violation up to the cursor, or null. Among violations in the same event, the first invariant in the
- * list wins.
+ * Returns the most recent violation up to the current playback position, or null. Among violations in the same event, the first
+ * invariant in the list wins.
  */
 export function latestViolation({ invariants }: Pick<Frame, 'invariants'>): Violation | null {
   let latest: Violation | null = null;
@@ -30,7 +30,10 @@ export function latestViolation({ invariants }: Pick<Frame, 'invariants'>): Viol
   return latest;
 }
 
-/** Like `latestViolation`, but returns null if the violation happened in the event at the cursor, which the page shows elsewhere. */
+/**
+ * Returns the latest invariant violation, like `latestViolation`, but null if it happened in the event at the current playback
+ * position, which the page shows elsewhere.
+ */
 export function latestViolationBeforeCursor(frame: Pick<Frame, 'invariants' | 'eventCount'>): Violation | null {
   const latest = latestViolation(frame);
   return latest?.event === frame.eventCount ? null : latest;

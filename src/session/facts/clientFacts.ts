@@ -1,6 +1,6 @@
 /**
- * Derives what each automatic client is doing at the cursor: which node it is talking to, which message is in flight, and whether
- * something was lost or timed out (paper §8, dissertation §6.3).
+ * Derives what each automatic client is doing at the current playback position: which node it is talking to, which message is in
+ * flight, and whether something was lost or timed out (paper §8, dissertation §6.3).
  */
 import { unreachable } from '../../base/assert.ts';
 import type { ClientId, NodeId } from '../../raft/types.ts';
@@ -47,7 +47,10 @@ export interface AutoClientDisplayData {
 /** The number of events searched backwards for a client's last steps. */
 const MAX_LOOK_BACK_EVENTS = 3000;
 
-/** Returns a view of every automatic client that has started, in starting order. */
+/**
+ * Returns the display data of every automatic client (a simulated client that keeps sending requests) that has started, in
+ * starting order.
+ */
 export function buildAutoClientDisplays(frame: Frame, events: readonly TraceEvent[]): AutoClientDisplayData[] {
   if (frame.clients.length === 0) return [];
   return frame.clients.map((client) => buildClientView(client, frame, lastTwoSteps(client.id, frame, events)));

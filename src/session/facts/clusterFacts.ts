@@ -1,5 +1,5 @@
-// Derives cluster-wide facts from one frame: who the leader is, how far the log is committed, and the status of each log entry.
-// The results are cached per frame, so that the UI can cheaply query them for every log cell.
+// Derives cluster-wide facts from one snapshot of the cluster (`Frame`): who the leader is, how far the log is committed, and the
+// status of each log entry. The results are cached per frame, so that the UI can cheaply query them for every log cell.
 //
 // These facts take an outside observer's view, and can go beyond what any node knows. For example, if S1 has commitIndex 5 and S2
 // holds the same entry 5 with commitIndex 3, S2's entry is reported as committed. If S2's entry 5 had another term, it would be
@@ -22,7 +22,10 @@ import { claimedLeadership, type QuorumSizes, type ClusterLeadership, computeLea
  */
 export type EntryCommitStatus = 'committed' | 'believed' | 'durable' | 'memory' | 'doomed';
 
-/** An entry's status in the log view. `committedHere` means committed, but not yet on this node's own disk. */
+/**
+ * An entry's status in the view of the nodes' logs. `committedHere` means that the entry is committed in the cluster, but is not
+ * yet on the disk of the node shown.
+ */
 export type LogCellStatus = EntryCommitStatus | 'committedHere';
 
 /** Returns the node with this id, or null if the cluster has none. */
@@ -55,8 +58,8 @@ export function termAt(node: NodeFrame, index: LogIndex): Term | null {
 }
 
 /**
- * Returns the frame's leader, what keeps it from committing, and any stale leaders. The result is cached; whoLeads.ts explains
- * how it is decided.
+ * Returns the leader in the cluster state `frame`, what keeps that leader from committing, and any stale leaders. The result is
+ * cached; whoLeads.ts explains how it is decided.
  */
 export function leadershipInFrame(frame: Frame): ClusterLeadership<NodeFrame> {
   return cachedFactsOf(frame).leadership;
@@ -76,7 +79,10 @@ export function currentLeaders(frame: Frame): readonly NodeFrame[] {
   return leader === null ? [] : [leader, ...rivals];
 }
 
-/** Returns whether there is a leader that cannot commit. Always false while a lesson hides conclusions. */
+/**
+ * Returns whether there is a leader that cannot commit. Always false while a lesson hides such analysis so as not to give away an
+ * answer.
+ */
 export function isLeaderBlocked(frame: Frame): boolean {
   return frame.hidesConclusions !== true && leadershipInFrame(frame).blockedBy !== null;
 }
@@ -111,8 +117,8 @@ export function highestCommittedIndex(frame: Frame): LogIndex {
 }
 
 /**
- * Returns the live nodes whose commitIndex is `committedIndex`, for runs in which Raft's guarantees do not apply, so that the
- * commit may be wrong. Null if the guarantees apply or nothing is committed.
+ * Returns the live nodes whose commitIndex is `committedIndex`. It is meant for runs in which a commit may be wrong, because of
+ * an enabled bug, user code or a violated invariant. Null in other runs, or if nothing is committed.
  */
 export function nodesAtHighestCommit(frame: Frame): NodeId[] | null {
   const upTo = highestCommittedIndex(frame);
@@ -133,7 +139,10 @@ export function committedTermAt(frame: Frame, index: LogIndex): Term | null {
   return null;
 }
 
-/** Returns the status of the entry that `node` holds at `index`. An index beyond the end of its log counts as `memory`. */
+/**
+ * Returns the commit status of the entry that `node` holds at `index`. An index beyond the end of its log gets the status
+ * `memory` (not on disk).
+ */
 export function entryCommitStatus(frame: Frame, node: NodeFrame, index: LogIndex): EntryCommitStatus {
   if (index <= node.snapshotIndex) return 'committed';
   const entry = logEntryAt(node, index);
@@ -150,7 +159,7 @@ export function raftGuaranteesApply({ bugs = [], hasCode, invariants }: Frame): 
 
 /**
  * Returns whether the page may predict what will happen, for example to an entry. This requires that Raft's guarantees apply and
- * that no lesson is hiding conclusions.
+ * that no lesson is waiting to reveal the answer to its question.
  */
 export function canPredictOutcome(frame: Frame): boolean {
   return frame.hidesConclusions !== true && raftGuaranteesApply(frame);
@@ -313,8 +322,8 @@ function findConflict(a: readonly Entry[], b: readonly Entry[]): LogIndex {
 }
 
 /**
- * Returns whether playback can advance. It always can in timed mode. In manual mode, an event must be recorded after the cursor
- * or be due without a command.
+ * Returns whether playback can advance. It always can in timed mode. In manual mode, where the user triggers events, an event
+ * must already be recorded after the playback position or be due without a command.
  */
 export function canPlaybackAdvance({ frame }: Pick<ClusterState, 'frame'>): boolean {
   return frame.network.mode === 'timed' || frame.nextEventAt !== null || frame.eventCount < frame.endEvents;

@@ -55,7 +55,10 @@ const metricReaders: Readonly<Record<ComparisonMetricId, (frame: Frame) => Compa
 
 const ids = Object.keys(metricReaders) as ComparisonMetricId[];
 
-/** Serialises one cluster's metrics into a string that changes exactly when they do, so that the table is re-rendered only then. */
+/**
+ * Serialises one cluster's metrics into a string that changes exactly when they do, so that the table that compares two clusters
+ * is re-rendered only then.
+ */
 export function metricsCacheKey(frame: Frame): string {
   return JSON.stringify(ids.map((id) => metricReaders[id](frame)));
 }

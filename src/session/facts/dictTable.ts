@@ -2,7 +2,7 @@
 import type { DictValue, LogIndex, NodeId } from '../../raft/types.ts';
 import type { NodeFrame } from '../contract/frame.ts';
 
-/** One node's column in the table of key-value state machines. A node that is down has lost its dict. */
+/** One node's column in the table of key-value state machines. A node that is down has lost its key-value data. */
 export interface NodeKeyValueColumn {
   readonly node: NodeId;
   readonly down: boolean;
@@ -29,8 +29,8 @@ export interface KeyValueTable {
 }
 
 /**
- * Compares one value with the most up-to-date dict. `older` means that the node lags behind, and `wrong` that it disagrees with a
- * node that has applied the same number of entries.
+ * How one value in a node's key-value store compares with the most up-to-date node's store. `older` means that the node lags
+ * behind, and `wrong` that it disagrees with a node that has applied the same number of entries.
  */
 export type KeyValueFreshness = 'same' | 'older' | 'wrong';
 
@@ -61,7 +61,10 @@ export function keyValueFreshness(table: KeyValueTable, column: NodeKeyValueColu
   return sameValue(column.dict.get(key), table.newest.dict.get(key)) ? 'same' : 'older';
 }
 
-/** A one-line verdict on the dicts. `agree` means that all running nodes have the same data; `all` is set if no node is down. */
+/**
+ * A one-line verdict on whether the nodes' key-value state machines match. `agree` means that all running nodes have the same
+ * data; `all` is set if no node is down.
+ */
 export type KeyValueAgreement =
   | { readonly kind: 'nothing' }
   | { readonly kind: 'wrong' | 'behind'; readonly nodes: readonly NodeId[] }

@@ -9,15 +9,15 @@ import type { QuorumSizes } from './whoLeads.ts';
 // Counting the copies of an entry (paper §5.3, §5.4.2).
 
 /**
- * Selects how an entry's copies are counted: by the current leader's matchIndex values (`leader`), or by what is really on the
+ * Selects how a log entry's copies are counted: by the current leader's matchIndex values (`leader`), or by what is really on the
  * nodes' disks (`disks`), which no node knows.
  */
 export type ReplicaCountingMode = 'leader' | 'disks';
 
 /**
  * Returns, for each voter in cluster order, whether it counts as holding the entry at `index`. If logs disagree there, the entry
- * meant is the committed one, else the leader's, else the one with the highest term. With `leader` as the source and no leader,
- * every element is false.
+ * meant is the committed one, else the leader's, else the one with the highest term. If `view` is `leader`, the leader's
+ * matchIndex values decide instead of the disks, and without a leader every element is false.
  */
 export function votersHoldingEntry(frame: Frame, index: LogIndex, view: ReplicaCountingMode): boolean[] {
   if (view === 'leader') {
@@ -56,7 +56,7 @@ export type CommitBlocker =
    */
   | { readonly kind: 'ownTerm'; readonly term: Term };
 
-/** Works out what the current leader still needs to advance the commit index. `view` selects how copies are counted. */
+/** Works out what the current leader still needs to advance the commit index. `view` selects how the replicas of an entry are counted. */
 export function findCommitBlocker(frame: Frame, view: ReplicaCountingMode): CommitBlocker {
   const commit = highestCommittedIndex(frame);
   const leader = currentLeader(frame);

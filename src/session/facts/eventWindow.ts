@@ -1,4 +1,5 @@
-// Looks up events in the event window, the range around the cursor that the page holds in memory, and summarises client requests.
+// Looks up events in the event window, the range of events around the current playback position that the page holds in memory,
+// and summarises client requests.
 
 import { partitionPoint } from '../../base/partitionPoint.ts';
 import type { LogIndex, NodeId } from '../../raft/types.ts';
@@ -8,7 +9,7 @@ import type { EventId, VirtualMs } from '../../trace/ids.ts';
 /** A range of a run's events with consecutive ids, oldest first. */
 export type EventWindow = readonly TraceEvent[];
 
-/** Returns the event with this id, or null if it lies outside the window. */
+/** Returns the event with this id, or null if it lies outside the given window of loaded events. */
 export function eventAt(events: EventWindow, id: EventId | null): TraceEvent | null {
   const first = events[0];
   if (id === null || first === undefined) return null;

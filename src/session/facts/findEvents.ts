@@ -1,4 +1,4 @@
-/** Searches the recent events that the page holds, forwards or backwards. */
+/** Searches forwards or backwards through the recent simulation events that the UI keeps in memory. */
 import type { Note, NoteKind, NoteValuesByKind } from '../../raft/notes.ts';
 import type { NodeId } from '../../raft/types.ts';
 import type { TraceEvent } from '../../trace/event.ts';
@@ -50,7 +50,7 @@ export function findEventDecisionNote<K extends NoteKind>(
   return (found as { rule: Note['rule']; values: NoteValuesByKind[K] } | undefined) ?? null;
 }
 
-/** Returns the newest event of `node`, up to event `until`, whose first note of kind `what` matches `predicate`. */
+/** Returns the newest event of `node`, up to event `until`, whose first recorded decision (`Note`) of kind `what` matches `predicate`. */
 export function lastEventWithNote<K extends NoteKind>(
   events: EventWindow,
   until: EventId,

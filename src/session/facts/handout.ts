@@ -1,4 +1,4 @@
-/** Reconstructs the nodes' logs at any event of a run by replaying its disk writes, for the printable handout. */
+/** Reconstructs the nodes' logs at any event of a run by replaying its disk writes, for the printable handout about that run. */
 import type { Entry, LogIndex, NodeId, Term } from '../../raft/types.ts';
 import { applyDiskWrite, createInitialDisk } from '../../simulation/disk.ts';
 import type { EventId } from '../../trace/ids.ts';
@@ -6,7 +6,7 @@ import type { NodeRoleChange } from '../contract/dryRun.ts';
 import { initialTermColorSlots, assignTermColor } from './assignTermColors.ts';
 import type { TimelineClusterState } from './timeline/timelineData.ts';
 
-/** One node's state and on-disk log, as printed on the handout. */
+/** One node's state and on-disk log, as shown on the printable handout about a run. */
 export interface HandoutNodeLog extends Omit<NodeRoleChange, 'event'> {
   /** The last index covered by the node's snapshot, or 0 if it has none. */
   readonly compacted: LogIndex;
@@ -54,7 +54,7 @@ export function handoutLogsAt(
   }));
 }
 
-/** Returns, for each colour, the term that had it just after event `until`. */
+/** Returns, for each colour of the palette for Raft terms, the term that it was assigned to just after event `until`. */
 export function termColorsAt({ changes, setup }: Pick<TimelineClusterState, 'changes' | 'setup'>, until: EventId): readonly Term[] {
   const led = changes.filter(({ event, role }) => event <= until && role === 'leader').map(({ term }) => term);
   return [...new Set(led)].reduce(assignTermColor, initialTermColorSlots(setup.cluster)).terms;

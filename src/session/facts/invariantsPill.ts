@@ -1,4 +1,4 @@
-/** Summarises the status of all invariants for the small badge (the pill) that shows whether Raft's properties hold. */
+/** Summarises the status of all invariants for the small badge that shows whether Raft's properties hold. */
 import type { InvariantStatus } from '../contract/frame.ts';
 
 export interface InvariantsSummary {

@@ -15,8 +15,8 @@ import {
 } from './clusterFacts.ts';
 import { votersOf } from './entryCopies.ts';
 
-// A block of log entries that conflict with the committed log or the leader's log. It spans adjacent rows of the log matrix,
-// which shows one explanation beside each block.
+// A block of log entries that conflict with the committed log or the leader's log. It spans adjacent rows of the log matrix (the
+// grid with one row per node's log), which shows one explanation beside each block.
 
 export interface DoomedEntryBlock {
   /** The rows of the first and last node, as zero-based positions in cluster order. */
@@ -41,8 +41,8 @@ export interface DoomedEntryBlock {
 }
 
 /**
- * Returns the blocks of conflicting entries from top to bottom. Adjacent nodes share a block if their first conflicting entry is
- * the same. Empty while a lesson hides conclusions.
+ * Returns the blocks of conflicting entries in the log matrix, which will be overwritten, from top to bottom. Adjacent nodes
+ * share a block if their first conflicting entry is the same. Empty while a lesson hides what would give away its answer.
  */
 export function findDoomedEntryBlocks(frame: Frame): DoomedEntryBlock[] {
   const blocks: DoomedEntryBlock[] = [];

@@ -6,8 +6,8 @@ import type { EventWindow } from './eventWindow.ts';
 import { findEventForward, findEventBackward } from './findEvents.ts';
 
 /**
- * Where a message is at the cursor. `inbox` means that it is queued at a paused node, and `removed` that a command took it off
- * the network.
+ * Where a message is at the current playback position. `inbox` means that it is queued at a paused node, and `removed` that a
+ * command took it off the network.
  */
 export type MessageDeliveryStatus =
   | { readonly kind: 'inFlight' }
@@ -17,7 +17,7 @@ export type MessageDeliveryStatus =
   | { readonly kind: 'inbox'; readonly event: TraceEvent }
   | { readonly kind: 'delivered'; readonly event: TraceEvent };
 
-/** Finds the message with this id among those in flight or in the event window. Null if it is in neither. */
+/** Finds the message with this id among those in flight, or in the recent events that the page holds. Null if it is in neither. */
 export function findEnvelope(frame: Frame, events: EventWindow, id: MessageId): Envelope | null {
   const flying = frame.inFlight.find((envelope) => envelope.id === id);
   if (flying !== undefined) return flying;
@@ -28,7 +28,7 @@ export function findEnvelope(frame: Frame, events: EventWindow, id: MessageId): 
   return event.sent.find((envelope) => envelope.id === id) ?? event.message;
 }
 
-/** Returns the status of a message at the cursor, with the event that decided it, if any. */
+/** Returns the delivery status of a message at the current playback position, with the event that decided it, if any. */
 export function messageDeliveryStatus(frame: Frame, events: EventWindow, envelope: Envelope): MessageDeliveryStatus {
   if (frame.inFlight.some((each) => each.id === envelope.id)) return { kind: 'inFlight' };
   if (envelope.sentBy > frame.eventCount) return { kind: 'notSent' };

@@ -13,13 +13,13 @@ interface OptionBase {
   readonly section: string;
 }
 
-/** Describes an option that is on or off. */
+/** Describes a cluster setting that is either on or off. */
 export interface BooleanClusterOption extends OptionBase {
   readonly kind: 'switch';
   readonly key: BooleanClusterOptionKey;
 }
 
-/** Describes an option whose value is an integer or null. */
+/** Describes a cluster option whose value is an integer or null. */
 export interface IntegerClusterOption extends OptionBase {
   readonly kind: 'count';
   readonly key: IntegerClusterOptionKey;

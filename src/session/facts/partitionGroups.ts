@@ -32,7 +32,10 @@ export function partitionFromCuts(nodes: readonly NodeId[], cuts: readonly LinkE
   return groups;
 }
 
-/** Converts an assignment into the list of groups that the `partition` command takes, ordered by group number and without empty groups. */
+/**
+ * Converts an assignment of nodes to group numbers into the list of groups that the `partition` command takes, ordered by group
+ * number and without empty groups.
+ */
 export function listPartitionGroups(nodes: readonly NodeId[], assignment: PartitionAssignment): NodeId[][] {
   const groups = new Map<number, NodeId[]>();
   for (const node of nodes) {

@@ -27,7 +27,7 @@ export interface PartitionPlan {
 /** Why a preset partition is unavailable: there is no leader, or there are too few nodes. */
 export type PartitionPresetError = 'nobodyLeads' | 'tooFew';
 
-/** Returns the commands that create the preset partition `shape` in this frame's cluster, or the reason why it is unavailable. */
+/** Returns the commands that create the preset partition `shape` in the cluster's given state, or the reason why it is unavailable. */
 export function planPartition(frame: Frame, shape: PartitionPreset): PartitionPlan | PartitionPresetError {
   const nodes = frame.nodes.map(({ id }) => id);
   const leader = currentLeader(frame)?.id ?? null;

@@ -27,7 +27,10 @@ export interface RequestAttempt {
   readonly reason: RequestFailureReason | null;
 }
 
-/** Collects the attempts of each operation, oldest first, from the events in `events` up to event `until`. */
+/**
+ * Collects the attempts (the first request and its retries) of each client operation, oldest first, from the events in `events`
+ * up to event `until`.
+ */
 export function requestAttemptsByOperation(
   operations: readonly ClientOperation[],
   events: readonly TraceEvent[],
@@ -83,8 +86,8 @@ export type PredictedClientReply =
   | { readonly kind: 'open'; readonly node: NodeId; readonly index: LogIndex };
 
 /**
- * Predicts the reply to a pending request. Null if the request is not pending, if a lesson is hiding conclusions, or if neither a
- * recorded reply nor a log entry is found for it.
+ * Predicts the reply to a pending client request. Null if the request is not pending, if a lesson is hiding predictions so as not
+ * to give away an answer, or if neither a recorded reply nor a log entry is found for the request.
  */
 export function predictClientReply(
   request: RequestRecord,

@@ -62,8 +62,8 @@ const glossaryPredicates: Readonly<Record<string, NodePredicate>> = {
 };
 
 /**
- * Returns the nodes that a glossary term such as `candidate` applies to in this frame, in cluster order. Null if the term does
- * not describe individual nodes.
+ * Returns the nodes that a glossary term such as `candidate` applies to in this snapshot of the cluster, in cluster order. Null
+ * if the term does not describe individual nodes.
  */
 export function nodesForGlossaryTerm(term: string, frame: Frame): readonly NodeId[] | null {
   const is = glossaryPredicates[term];

@@ -1,4 +1,5 @@
-// Derives from a frame the data needed to draw nodes and label messages on the stage, which is the animated diagram of the cluster.
+// Derives from a snapshot of the cluster (`Frame`) the data needed to draw nodes and label messages in the animated cluster
+// diagram (the stage).
 
 import type { InstallSnapshot, Message } from '../../raft/messages.ts';
 import type { LogIndex, NodeId, Term } from '../../raft/types.ts';
@@ -59,7 +60,7 @@ export type NodeStatusLabelActivity =
   /** A follower that is in no configuration (`outside`), or does not yet know that its membership changed (`untold`). */
   | { readonly kind: 'outside' | 'untold' };
 
-/** The data needed to draw one node on the stage. */
+/** The data needed to draw one node in the cluster diagram. */
 export interface NodeDisplayData {
   readonly id: NodeId;
   readonly form: NodeAppearance;
@@ -213,7 +214,7 @@ export interface MessageLabelFacts {
 const MAX_LABELLED_IN_FLIGHT = 12;
 const MAX_LABELLED_REPLIES = 3;
 
-/** Returns whether few enough messages are in flight for their labels to fit on the stage. */
+/** Returns whether few enough messages are in flight for their labels to fit on the cluster diagram. */
 export function hasRoomForLabels({ inFlight, inFlightCount }: Pick<Frame, 'inFlight' | 'inFlightCount'>): boolean {
   return inFlightCount <= MAX_LABELLED_IN_FLIGHT && inFlight.filter(({ message }) => isDecisive(message)).length <= MAX_LABELLED_REPLIES;
 }
@@ -226,8 +227,8 @@ function isDecisive(message: Message): boolean {
 }
 
 /**
- * Returns the content of a message's label, or null for no label. The selected message always has one. Vote replies, rejections
- * and TimeoutNow have one if `hasRoom` is true.
+ * Returns the content of a message's label in the cluster diagram, or null for no label. The selected message always has one.
+ * Vote replies, rejections and TimeoutNow have one if `hasRoom` is true.
  */
 export function messageLabelFacts(frame: Frame, message: Message, selected: boolean, hasRoom: boolean): MessageLabelFacts | null {
   if (!selected && !(hasRoom && isDecisive(message))) return null;

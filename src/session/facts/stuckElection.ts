@@ -23,7 +23,7 @@ export interface StuckElection {
 
 /**
  * Detects that the cluster should have elected a leader by now. Returns null if it has a leader, has not had enough time, or has
- * no node that could win, and also if the network is manual, lossy or too slow.
+ * no node that could win, and also if the network is lossy or too slow, or messages are delivered by hand.
  */
 export function detectStuckElection(frame: Frame, { electionTimeoutMs: [shortest, longest] }: RaftOptions): StuckElection | null {
   const since = frame.leaderlessSince ?? null;

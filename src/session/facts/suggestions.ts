@@ -62,8 +62,8 @@ export interface SuggestedWhyQuestion {
 }
 
 /**
- * Suggests a question about the most surprising thing in the cluster, such as a stale leader or a candidate. Null if there is no
- * running leader and nothing else to ask about.
+ * Suggests a "Why?" question about the most surprising thing in the cluster, such as a stale leader or a candidate. Null if there
+ * is no running leader and nothing else to ask about.
  */
 export function suggestWhyQuestion(frame: Frame): SuggestedWhyQuestion | null {
   const { leader, replaced, old } = leadershipInFrame(frame);

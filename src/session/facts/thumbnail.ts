@@ -25,7 +25,7 @@ export const thumbnailLayers = [
 ] as const;
 export type ThumbnailLayer = (typeof thumbnailLayers)[number];
 
-/** The SVG path data for all marks of one layer and one term. Term 0 is drawn without a term colour. */
+/** The SVG path data for all marks of one layer and one Raft term in a run's thumbnail. Term 0 is drawn without a term colour. */
 export type ThumbnailSvgPath = readonly [mark: ThumbnailLayer, term: Term, path: string];
 
 /** The duration and thumbnail that are shown for a run before it is opened. */
@@ -38,7 +38,10 @@ export interface RunPreview {
 /** The size of a thumbnail in SVG units. At the usual display size, four units are one pixel. */
 export const thumbnailSize = { width: 480, height: 224 } as const;
 
-/** The vertical band of the thumbnail that a run occupies. In a comparison, each cluster gets half of the height. */
+/**
+ * The vertical band that one cluster's timeline occupies in a run's thumbnail. When two clusters are compared, each cluster gets
+ * half of the height.
+ */
 export interface ThumbnailVerticalBand {
   readonly top: number;
   readonly height: number;

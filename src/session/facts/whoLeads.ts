@@ -141,7 +141,10 @@ export function reachablePeers<N extends NetworkNode>({ nodes, cuts }: NetworkTo
  */
 export type QuorumSizes = Pick<NetworkTopology, 'enough'>;
 
-/** Returns how many out of `voters` voters these nodes treat as a majority (paper §5.2). */
+/**
+ * Returns how many out of `voters` voters make a majority (paper §5.2), according to the given quorum sizes if they override the
+ * usual one.
+ */
 export function majoritySize(voters: number, { enough }: QuorumSizes): number {
   return enough?.[voters] ?? Math.floor(voters / 2) + 1;
 }

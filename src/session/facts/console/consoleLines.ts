@@ -1,8 +1,8 @@
 // Builds a node's console, which resembles the output of `tail -f` on its process.
 //
 // A console gets a line when the node changes role, appends, commits or applies entries, or changes its belief about who the
-// leader is. Lines are derived from events; only the entries' commands are looked up in the frame's logs. The lines are data,
-// which the i18n layer puts into words.
+// leader is. Lines are derived from events; only the entries' commands are looked up in the logs of the current snapshot of the
+// cluster (`Frame`). The lines are data, which the i18n layer puts into words.
 
 import type { Note, NoteOf } from '../../../raft/notes.ts';
 import type { Command, Entry, LogIndex, NodeId } from '../../../raft/types.ts';
@@ -21,12 +21,12 @@ export interface ConsoleLine {
 }
 
 /**
- * The style of a console line: `leader` for the node's belief about who leads, `role` for a role change, `bad` for a crash or an
- * error, and `data` for changes to the log or dict.
+ * The style of a line in a node's simulated console output: `leader` for the node's belief about who leads, `role` for a role
+ * change, `bad` for a crash or an error, and `data` for changes to the log or the key-value data.
  */
 export type ConsoleLineStyle = 'leader' | 'role' | 'bad' | 'data' | 'plain';
 
-/** The content of a console line, before it is put into words. */
+/** The content of one line in a node's console (its printed activity log), as data that is later formatted as text. */
 export type ConsoleLineFact =
   | { readonly kind: 'leader'; readonly leader: NodeId | null }
   | { readonly kind: 'process'; readonly did: 'crashes' | 'restarts' | 'isAdded' | 'pauses' | 'resumes' }
@@ -222,7 +222,7 @@ export const MAX_CONSOLE_LINES = 1500;
 
 export type ConsoleLinesByNode = ReadonlyMap<NodeId, readonly ConsoleLine[]>;
 
-/** Turns events into console lines incrementally, remembering what it has already read. */
+/** Turns a run's events into lines for the console panel incrementally, remembering what it has already read. */
 export interface ConsoleLineBuilder {
   /** Returns all consoles at the frame's cursor. A node without new lines keeps the same array object. */
   read(events: readonly TraceEvent[], frame: Frame): ConsoleLinesByNode;

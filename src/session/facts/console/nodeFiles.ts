@@ -20,8 +20,8 @@ export interface NodeStateFile {
 }
 
 /**
- * An explanation shown with a node's state file. For the dict, `snapshot` says whether it is built from a snapshot as well as
- * from the log.
+ * An explanation shown with one of the text files that present a node's state. For the file of the key-value store (`dict`),
+ * `snapshot` says whether the store is built from a snapshot as well as from the log.
  */
 export type NodeStateFileRemark =
   | { readonly kind: 'snapshot'; readonly upTo: LogIndex }
@@ -29,7 +29,7 @@ export type NodeStateFileRemark =
   | { readonly kind: 'dictDown'; readonly node: NodeId; readonly snapshot: boolean }
   | { readonly kind: 'dict'; readonly lastApplied: LogIndex; readonly snapshot: boolean };
 
-/** Builds one of a node's state files. For a node that is down, it has the contents of the disk. */
+/** Builds one of the virtual files in which the UI shows a node's state. For a node that is down, it has the contents of the disk. */
 export function buildNodeStateFile(node: NodeFrame, name: NodeFileName): NodeStateFile {
   switch (name) {
     case '.log':
@@ -42,8 +42,8 @@ export function buildNodeStateFile(node: NodeFrame, name: NodeFileName): NodeSta
 }
 
 /**
- * Formats a state file for copying or downloading: the durable lines, then the separator line `notOnDisk`, then the lines in
- * memory. The state machine gets no separator, so that it stays valid JSON.
+ * Formats one of the files that show a node's state, for copying or downloading: the durable lines, then the separator line
+ * `notOnDisk`, then the lines in memory. The state machine gets no separator, so that it stays valid JSON.
  */
 export function formatNodeStateFile(file: NodeStateFile, notOnDisk: string): string {
   if (file.name === '.state_machine') return file.volatile.map((line) => `${line}\n`).join('');

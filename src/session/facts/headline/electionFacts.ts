@@ -20,7 +20,10 @@ function isVoter(node: NodeFrame): boolean {
   return voters.includes(node.id) || votersOutgoing.includes(node.id);
 }
 
-/** Returns the running non-leader whose election timer fires next, ignoring the nodes in `except`. Null if no such timer is running. */
+/**
+ * Returns the running non-leader node whose election timer fires next, ignoring the nodes in `except`. Null if no such timer is
+ * running.
+ */
 export function firstToTimeOut(frame: Frame, except: ReadonlySet<NodeId> = new Set()): NodeFrame | null {
   let first: NodeFrame | null = null;
   for (const node of frame.nodes) {

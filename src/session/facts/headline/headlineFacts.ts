@@ -32,7 +32,7 @@ import {
   type OngoingLeaderOperation,
 } from './leaderFacts.ts';
 
-/** The content of the headline, with one variant for each situation that a cluster can be in. */
+/** The data for the headline above the cluster diagram, with one variant for each situation that a cluster can be in. */
 export type ClusterHeadlineFacts =
   | { readonly kind: 'starting' }
   /** A lesson is hiding conclusions, so only the self-declared leaders and the unavailable nodes are listed. */
@@ -103,13 +103,13 @@ export interface ElectionHeadlineDetail {
   readonly replaced: readonly LeaderClaim[];
 }
 
-/** Extra information for the headline when there is neither a leader nor an election. */
+/** Extra information for the one-line summary of the cluster's state when there is neither a leader nor an election. */
 export type NoLeaderHeadlineDetail =
   /** The run is in manual mode. `recorded` is true if it has recorded events after the cursor. */
   | { readonly kind: 'manual'; readonly inFlight: number; readonly recorded: boolean }
   | { readonly kind: 'timed'; readonly absent: UnavailableNodes; readonly next: NextTimeout | null };
 
-/** Chooses the content of the headline for this frame, in a run with these Raft options. */
+/** Chooses the content of the headline that summarises this snapshot of the cluster, in a run with these Raft options. */
 export function clusterHeadlineFacts(frame: Frame, options: RaftOptions): ClusterHeadlineFacts {
   if (frame.hidesConclusions !== true) return unmaskedHeadline(frame, options);
   const manual = frame.network.mode === 'manual';

@@ -72,7 +72,7 @@ export type SnapshotTransferStatus =
   | { readonly kind: 'several'; readonly nodes: readonly NodeId[] }
   | { readonly kind: 'one'; readonly node: NodeId; readonly through: LogIndex; readonly bytes: number; readonly total: number | null };
 
-/** The headline's detail about the leader. */
+/** The detail about the leader that is shown under the headline, the one-line summary of the cluster's state. */
 export type LeaderHeadlineDetail =
   /** A node in a later term will force the leader to step down. */
   | ({ readonly kind: 'deposed' } & PredictedStepDown)
@@ -97,8 +97,9 @@ export type LeaderHeadlineDetail =
     };
 
 /**
- * Chooses the most important detail about the leader. In order of priority: it is paused, it lacks a majority, stale leaders
- * exist, it is about to be deposed, it has another activity, or else the state of its log.
+ * Chooses the most important detail about the leader, to show under the one-line summary of the cluster's state. In order of
+ * priority: it is paused, it lacks a majority, stale leaders exist, it is about to be deposed, it has another activity, or else
+ * the state of its log.
  */
 export function leaderHeadlineDetail(frame: Frame, leader: NodeFrame, checkQuorum: boolean): LeaderHeadlineDetail {
   const { blockedBy, replaced } = leadershipInFrame(frame);

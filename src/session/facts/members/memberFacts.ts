@@ -1,4 +1,5 @@
-// Derives cluster membership from a frame, and builds the commands for the membership menus (paper §6, dissertation chapter 4).
+// Derives cluster membership from a snapshot of the cluster (`Frame`), and builds the commands for the membership menus (paper
+// §6, dissertation chapter 4).
 
 import type { Configuration, LogIndex, NodeId } from '../../../raft/types.ts';
 import type { RunCommand } from '../../../trace/command.ts';

@@ -1,4 +1,4 @@
-/** Computes where the chapters of a story (a narrated run) lie on the timeline. */
+/** Computes where each section (chapter) of a narrated run lies on the timeline. */
 import type { StoryMoment } from '../../../trace/scenario.ts';
 import type { ClusterState } from '../../contract/cluster.ts';
 import { timelineAxisOf, eventAxisPosition } from '../timeline/timelineData.ts';
@@ -18,8 +18,8 @@ export interface ChapterSpan {
 }
 
 /**
- * Returns the timeline range of each chapter. If the user has branched off the story, the chapters end at the fork. Empty if the
- * run's setup was changed.
+ * Returns the timeline range of each chapter of a narrated run. If the user has intervened and so started a new branch of the
+ * run, the chapters end at that fork. Empty if the run's starting configuration was changed.
  */
 export function chapterSpans(state: Pick<ClusterState, 'story' | 'frame' | 'setup'>): ChapterSpan[] {
   const { story, frame } = state;

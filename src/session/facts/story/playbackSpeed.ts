@@ -27,7 +27,10 @@ export function roundSpeed(speed: number): number {
   return speed < 1 ? 1 / Number((1 / speed).toPrecision(1)) : Number(speed.toPrecision(1));
 }
 
-/** Returns how many real ms each event is displayed at this speed in manual mode, where virtual time does not advance. */
+/**
+ * Returns for how many real ms each event is displayed at this playback speed in manual mode, where messages are delivered on
+ * command and virtual time does not advance.
+ */
 export function eventDisplayMs(speed: number): number {
   return speed === Infinity ? 0 : Math.min(EVENT_DISPLAY_MS.max, Math.max(EVENT_DISPLAY_MS.min, NOMINAL_EVENT_MS / speed));
 }

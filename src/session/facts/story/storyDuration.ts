@@ -6,7 +6,10 @@ import { defaultPlaybackSpeed, eventDisplayMs } from './playbackSpeed.ts';
 /** A relaxed reading speed that leaves time to watch the animation. */
 const WORDS_PER_MINUTE = 180;
 
-/** Estimates the whole minutes needed to play a story up to `end` at its initial speed and to read its text. At least 1. */
+/**
+ * Estimates the whole minutes needed to play a story (a narrated run) up to `end` at its initial speed and to read its text. At
+ * least 1.
+ */
 export function estimateStoryMinutes(setup: RunSetup, { speed, chapters, ending }: ParsedStory, end: StoryMoment): number {
   const at = speed ?? defaultPlaybackSpeed(setup);
   const playingMs = setup.network.mode === 'manual' ? end.event * eventDisplayMs(at) : end.time / at;

@@ -1,4 +1,5 @@
-// Derives what the side panel shows for a story (a narrated run): its rows and the cursor's position among them.
+// Derives what the side panel shows for a story (a narrated run): the rows of its outline, and where the current playback
+// position lies among them.
 
 import type { Chapter, StoryMoment } from '../../../trace/scenario.ts';
 import type { Violation } from '../../../trace/verdict.ts';
@@ -6,12 +7,15 @@ import type { Frame } from '../../contract/frame.ts';
 import type { RunStory } from '../../contract/runStory.ts';
 import { isPastMoment, hasReachedMoment, isOnStoryBranch } from './storyMoments.ts';
 
-/** One row in a story's outline: a chapter, lettered `a`, `b`, … like the parts of the paper's figures, or a violation. */
+/**
+ * One row in the outline of a story (a narrated run): a chapter, lettered `a`, `b`, … like the parts of the paper's figures, or
+ * an invariant violation.
+ */
 export type StoryOutlineRow =
   | { readonly kind: 'chapter'; readonly letter: string; readonly chapter: Chapter; readonly at: StoryMoment }
   | { readonly kind: 'violation'; readonly violation: Violation; readonly at: StoryMoment };
 
-/** The position of the cursor relative to the story. */
+/** Where the current playback position lies within a story (a narrated run). */
 export type StoryPosition =
   /** Before the first event. */
   | { readonly is: 'begin' }
@@ -27,8 +31,8 @@ export type StoryPosition =
   | { readonly is: 'changed' };
 
 /**
- * Returns the story's chapters and violations in event order. A chapter is sorted by its end, so a violation precedes the chapter
- * that contains it.
+ * Returns the chapters of a story (a narrated run) and its invariant violations in event order. A chapter is sorted by its end,
+ * so a violation precedes the chapter that contains it.
  */
 export function storyOutlineRows({ chapters, violations }: RunStory): readonly StoryOutlineRow[] {
   const chapterRows = chapters.map((chapter, i): StoryOutlineRow => ({
@@ -45,7 +49,10 @@ export function storyOutlineRows({ chapters, violations }: RunStory): readonly S
   return [...violationRows, ...chapterRows].sort((a, b) => a.at.event - b.at.event);
 }
 
-/** Locates the cursor within a story. Pass `rows` to avoid computing `storyOutlineRows` again. */
+/**
+ * Finds where the current playback position lies within a story (a narrated run). Pass `rows` to avoid computing
+ * `storyOutlineRows` again.
+ */
 export function storyPosition(
   story: RunStory,
   frame: Pick<Frame, 'eventCount' | 'time' | 'branch' | 'branches'>,
@@ -70,7 +77,10 @@ function chapterAt(rows: readonly StoryOutlineRow[], frame: Pick<Frame, 'eventCo
   return rows.find((row) => row.kind === 'chapter' && !isPastMoment(frame, row.at)) ?? null;
 }
 
-/** Returns the first row that the cursor has not reached and the last row that it has passed. Each is null if there is none. */
+/**
+ * In the outline of a story (a narrated run), returns the first row that playback has not reached and the last row that it has
+ * passed. Each is null if there is none.
+ */
 export function adjacentStoryRows(
   rows: readonly StoryOutlineRow[],
   frame: Pick<Frame, 'eventCount' | 'time'>,

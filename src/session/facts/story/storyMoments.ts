@@ -1,6 +1,6 @@
 /**
- * Compares the cursor with the moments of a story (a narrated run), to decide where playback stops and whether a lesson's answer
- * must still be hidden.
+ * Compares the playback position with the marked points of a story (a narrated run), to decide where playback stops and whether a
+ * lesson's answer must still be hidden.
  */
 import type { StoryMoment, ResolvedStory } from '../../../trace/scenario.ts';
 import type { Frame } from '../../contract/frame.ts';
@@ -12,43 +12,55 @@ import { latestViolation, shouldPauseForViolation } from '../brokenInvariants.ts
 type FramePosition = Pick<Frame, 'eventCount' | 'time'> & Partial<Pick<Frame, 'nextEventAt'>>;
 
 /**
- * Returns whether the cursor is at or after `moment`.
+ * Returns whether playback is at or after `moment`, a position in a story (a narrated run).
  *
- * A story saved by an earlier version may name a moment that this run does not have, because another event now comes before that
- * time. The cursor then cannot get closer than the moment's event, so that counts as reached.
+ * A story saved by an earlier version may name a position that this run does not have, because another event now comes before
+ * that time. Playback then cannot get closer than the event that `moment` names, so that counts as reached.
  */
 export function hasReachedMoment({ eventCount, time, nextEventAt }: FramePosition, moment: StoryMoment): boolean {
   return eventCount > moment.event || (eventCount === moment.event && (time >= moment.time || (nextEventAt ?? Infinity) < moment.time));
 }
 
-/** Returns whether the cursor is strictly after `moment`. */
+/** Returns whether the current playback position is strictly after `moment`, a point in the run. */
 export function isPastMoment({ eventCount, time }: FramePosition, moment: StoryMoment): boolean {
   return eventCount > moment.event || (eventCount === moment.event && time > moment.time);
 }
 
-/** Returns whether the displayed run is still the one that the story narrates: its setup is unchanged and the user has not branched off. */
+/**
+ * Returns whether the displayed run is still the one that its story (the narration) describes: its starting configuration is
+ * unchanged, and the user has not started an alternative history by intervening.
+ */
 export function isOnStoryBranch(story: RunStory, { branch }: Pick<Frame, 'branch'>): boolean {
   return !story.changed && branch === 0;
 }
 
-/** Returns whether the story has anything to show besides its name: a description, chapters, violations or an ending. */
+/**
+ * Returns whether a story (a run's narration) has anything to show besides its name: a description, chapters, invariant
+ * violations or an ending.
+ */
 export function hasNarration({ description, chapters, violations, ending }: RunStory): boolean {
   return description !== null || chapters.length > 0 || violations.length > 0 || ending !== null;
 }
 
-/** Returns whether a lesson is asking for a prediction and the user has not yet played past the question. */
+/**
+ * Returns whether a lesson is asking the user to predict what happens next, and playback has not yet gone past the point of that
+ * question.
+ */
 export function isLessonQuestionOpen({ story, frame }: { readonly story: RunStory | null; readonly frame: FramePosition }): boolean {
   return story?.lesson?.asks === true && !isPastMoment(frame, story.end);
 }
 
-/** Returns whether the run shows the outcome of a lesson's question and the cursor has not reached its end yet. */
+/**
+ * Returns whether a lesson is showing the part of the run that reveals the answer to its question, and playback has not reached
+ * the end of that part yet.
+ */
 export function isPlayingLessonOutcome({ story, frame }: { readonly story: RunStory | null; readonly frame: Frame }): boolean {
   return story?.lesson?.outcome === true && isOnStoryBranch(story, frame) && !hasReachedMoment(frame, story.end);
 }
 
 /**
- * Returns whether the answer to a lesson's question has yet to be revealed. Until then, the page must not show conclusions that
- * would give it away.
+ * Returns whether the answer to the question that a lesson asks the student has yet to be revealed. Until then, the page must not
+ * show conclusions that would give it away.
  */
 export function isLessonAnswerHidden(state: { readonly story: RunStory | null; readonly frame: Frame }): boolean {
   return isLessonQuestionOpen(state) || (isPlayingLessonOutcome(state) && state.story?.lesson?.told !== true);
@@ -70,8 +82,8 @@ export function isHomeworkRun({ story }: Pick<ClusterState, 'story'>): boolean {
 }
 
 /**
- * Returns the story's narration without the chapters and ending that lie after the cursor. Null if the run has no story or has
- * departed from it.
+ * Returns the narration of a story (a run told in chapters), without the chapters and ending that playback hasn't reached yet.
+ * Null if the run has no narration, or no longer follows the narrated events.
  */
 export function narrationUpToCursor({ story, frame }: Pick<ClusterState, 'story' | 'frame'>): ResolvedStory | null {
   if (story === null || !isOnStoryBranch(story, frame)) return null;
@@ -81,8 +93,8 @@ export function narrationUpToCursor({ story, frame }: Pick<ClusterState, 'story'
 }
 
 /**
- * Returns the next moment at which playback stops automatically, which is the end of a chapter or of the story. Null if none lies
- * ahead.
+ * Returns the next position at which playback of a story (a narrated run) stops automatically: the end of a chapter or of the
+ * story. Null if none lies ahead.
  */
 export function nextStoryStop({ story, frame }: Pick<ClusterState, 'story' | 'frame'>): StoryMoment | null {
   if (story === null || !isOnStoryBranch(story, frame)) return null;
@@ -90,9 +102,9 @@ export function nextStoryStop({ story, frame }: Pick<ClusterState, 'story' | 'fr
 }
 
 /**
- * Returns the moment at which playback should have stopped between `before` and `frame`: the end of a chapter or of the story, or
- * a violation. Null if playback continues. The engine may already have passed that moment; the extra events then become the
- * recorded future.
+ * Returns the position between the cluster snapshots `before` and `frame` at which playback of a story (a narrated run) should
+ * have stopped: the end of a chapter or of the story, or an invariant violation. Null if playback continues. The simulation may
+ * already have passed that position; the extra events then stay recorded, to be played later.
  */
 export function findPlaybackStop(before: Pick<ClusterState, 'story' | 'frame'>, frame: Frame): StoryMoment | null {
   const stop = nextStoryStop(before);
@@ -102,7 +114,7 @@ export function findPlaybackStop(before: Pick<ClusterState, 'story' | 'frame'>, 
   return storyStop !== null && storyStop.event < violation.event ? storyStop : violation;
 }
 
-/** Returns whether the run has no story, lesson or homework task attached. */
+/** Returns whether the run has no narration, lesson or homework task attached. */
 export function isFreePlayRun(state: Pick<ClusterState, 'story'>): boolean {
   return !hasStoryToShow(state) && !isLessonRun(state) && !isHomeworkRun(state);
 }

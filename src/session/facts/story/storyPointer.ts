@@ -1,4 +1,7 @@
-/** Converts a story's reference to a node, log entry or link into a `ClusterSelection`, so that the page can highlight it. */
+/**
+ * Converts a reference to a node, log entry or link in a story (a narrated run) into a `ClusterSelection`, so that the page can
+ * highlight it.
+ */
 import type { StoryPointer } from '../../../trace/scenario.ts';
 import type { ClusterSelection } from '../../contract/cluster.ts';
 

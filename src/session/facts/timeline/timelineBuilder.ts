@@ -1,11 +1,11 @@
 // Builds the data for the timeline diagram (one lane per node, messages between lanes, and marks for commands and elections) from
 // a run's events.
 //
-// During playback the page's event window grows at its end and is trimmed at its start, up to once per frame. Rebuilding the
-// timeline each time would repeat most of the work, so `TimelineBuilder` remembers the last event that it processed and handles
-// only the newer ones. For example, if the window changes from events 1–500 to events 1–503, it processes three events and
-// extends its lists in place. It starts again only if that last event is no longer in the window (after a distant seek or a
-// branch switch), if the run is a different one, or if a node was added.
+// During playback the page's window of loaded events grows at its end and is trimmed at its start, up to once per frame.
+// Rebuilding the timeline each time would repeat most of the work, so `TimelineBuilder` remembers the last event that it
+// processed and handles only the newer ones. For example, if the window changes from events 1–500 to events 1–503, it processes
+// three events and extends its lists in place. It starts again only if that last event is no longer in the window (after a
+// distant seek or a switch to another branch of the run's history), if the run is a different one, or if a node was added.
 
 import type { Note } from '../../../raft/notes.ts';
 import type { NodeId, Term } from '../../../raft/types.ts';
@@ -99,7 +99,7 @@ function flagFacts(event: TraceEvent, leader: NodeId | null): Pick<CommandMark, 
 /** Data from before the event window is discarded once the window's start has moved by this many events. */
 const PRUNE_BATCH_EVENTS = 1000;
 
-/** Keeps a `Timeline` up to date with the page's event window, processing only new events where possible. */
+/** Keeps a `Timeline` up to date with the range of events that the page holds in memory, processing only new events where possible. */
 export class TimelineBuilder {
   #timeline: IncrementalTimeline | null = null;
   #source: TimelineBuilderInput | null = null;

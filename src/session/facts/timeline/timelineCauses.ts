@@ -6,7 +6,7 @@ import type { ClusterSelection } from '../../contract/cluster.ts';
 import { eventAt, type EventWindow } from '../eventWindow.ts';
 import { eventAxisPosition, type Timeline, type TimelineMessage } from './timelineData.ts';
 
-/** An event on the causal path, placed by lane and axis position. */
+/** An event in the chain of causes that the timeline highlights, placed by its node's row and its position on the axis. */
 export interface CausePoint {
   readonly at: number;
   readonly lane: number;
@@ -15,7 +15,7 @@ export interface CausePoint {
   readonly selected: boolean;
 }
 
-/** A line on the causal path: a message between lanes, or a step along one lane. */
+/** One line in the chain of causes that the timeline highlights: a message between two nodes' rows, or a step along one node's row. */
 export interface CauseEdge {
   readonly fromAt: number;
   readonly fromLane: number;
@@ -28,7 +28,7 @@ export interface CauseEdge {
   readonly share: number;
 }
 
-/** The points and lines that the timeline highlights to show what caused the selection and what it led to. */
+/** The points and lines that the timeline highlights to show what caused the selected event or message, and what it led to. */
 export interface CausePath {
   readonly points: readonly CausePoint[];
   readonly edges: readonly CauseEdge[];
@@ -42,12 +42,15 @@ const MAX_CAUSE_STEPS = 16;
 /** The fraction of its path that is drawn for a message that the network loses. */
 export const LOST_MESSAGE_PATH_FRACTION = 0.55;
 
-/** Returns the fraction of a message's path to draw: 1, unless it was lost or dropped on the way. */
+/** Returns the fraction of a message's line to draw on the timeline: 1, unless it was lost or dropped on the way. */
 export function drawnMessagePathFraction(message: TimelineMessage): number {
   return message.end === 'lost' ? LOST_MESSAGE_PATH_FRACTION : message.end === 'dropped' ? message.share : 1;
 }
 
-/** Builds the causal path of the selected message or event. It is empty for other selections, and for anything outside the event window. */
+/**
+ * Builds the chain of causes that the timeline draws for the selected message or event. It is empty for other selections, and for
+ * anything outside the recent events that the page holds.
+ */
 export function buildCausePath(timeline: Timeline, events: EventWindow, selection: ClusterSelection | null): CausePath {
   if (selection?.kind === 'message') {
     const message = timeline.messages.find(({ envelope }) => envelope.id === selection.message);

@@ -1,8 +1,8 @@
 /**
- * Defines the data model of the timeline diagram: one lane per node, the messages between lanes, and marks on them.
+ * Defines the data model of the timeline diagram: one lane (row) per node, the messages between lanes, and marks on them.
  *
  * Positions (`at`, `from`, `to`, …) are values on the timeline's axis, not pixels. The axis measures virtual ms in a timed run,
- * and event numbers in a manual run, where time does not advance by itself.
+ * and event numbers in a manual run, where the user triggers every event and time does not advance by itself.
  */
 import type { LogIndex, NodeId, Role, Term } from '../../../raft/types.ts';
 import type { LinkEnd, RunCommand } from '../../../trace/command.ts';
@@ -153,12 +153,12 @@ export interface Timeline {
 
 export type TimelineClusterState = Pick<ClusterState, 'events' | 'changes' | 'frame' | 'setup'>;
 
-/** The part of a cluster's state from which lanes and marks are built. */
+/** The part of a cluster's state from which the timeline's rows and marks are built. */
 export type TimelineBuilderInput = Omit<TimelineClusterState, 'frame'> & {
   readonly frame: { readonly nodes: readonly { readonly id: NodeId }[] };
 };
 
-/** Returns the timeline's axis for a run: event numbers in manual mode, and otherwise virtual time. */
+/** Returns the timeline's axis for a run: event numbers in manual mode (where the user triggers each event), and otherwise virtual time. */
 export function timelineAxisOf(source: Pick<TimelineClusterState, 'setup'>): TimelineAxis {
   return source.setup.network.mode === 'manual' ? 'events' : 'time';
 }
@@ -168,12 +168,12 @@ export function eventAxisPosition(axis: TimelineAxis, event: { readonly id: Even
   return axis === 'time' ? event.time : event.id;
 }
 
-/** Returns the cursor's position on the timeline's axis. `now` is the playback clock's time. */
+/** Returns where the current playback position lies on the timeline's axis. `now` is the playback clock's time. */
 export function cursorAxisPosition(source: TimelineClusterState, now: VirtualMs): number {
   return timelineAxisOf(source) === 'time' ? now : source.frame.eventCount;
 }
 
-/** Returns the axis position up to which the run has been simulated. */
+/** Returns the position on the timeline's axis up to which the run has been simulated. */
 export function recordedEndPosition(source: TimelineClusterState): number {
   return timelineAxisOf(source) === 'time' ? source.frame.endTime : source.frame.endEvents;
 }
@@ -192,7 +192,10 @@ export function processStatusChange(event: TraceEvent): ProcessStatusMark['kind'
   return type === 'crash' || type === 'restart' || type === 'pause' || type === 'resume' ? type : null;
 }
 
-/** Returns the nodes that need a lane: the initial nodes, those at the cursor, and those added within the event window. */
+/**
+ * Returns the nodes that need a row in the timeline: the initial nodes, those that exist at the current playback position, and
+ * those added during the events that the page holds.
+ */
 export function timelineLaneNodes({ setup, changes, frame }: TimelineBuilderInput): NodeId[] {
   return [...new Set([...setup.cluster.nodes, ...frame.nodes].map(({ id }) => id).concat(changes.map(({ node }) => node)))];
 }
@@ -202,7 +205,7 @@ function stoppedByError({ command, error, node }: TraceEvent): boolean {
   return node !== null && (error !== null || (command?.type === 'crash' && command.reason !== undefined));
 }
 
-/** Returns the nodes' pending election timers, for a timed run that has no events yet. Otherwise the list is empty. */
+/** Returns the nodes' pending election timers, for a run that has no events yet and isn't driven by hand. Otherwise the list is empty. */
 export function initialElectionTimers({ frame, setup }: Pick<TimelineClusterState, 'frame' | 'setup'>): InitialElectionTimer[] {
   if (frame.endEvents > 0 || setup.network.mode === 'manual') return [];
   const fires = frame.nodes.flatMap(({ electionAt }, lane) => (electionAt === null ? [] : [{ lane, at: electionAt }]));

@@ -16,7 +16,7 @@ export type TimelineHoverTarget =
   /** A lane, which has a tooltip but cannot be selected. */
   | { readonly kind: 'lane'; readonly lane: number; readonly segment: NodeRoleSegment | null };
 
-/** A node's state at one position on its timeline lane. */
+/** A node's state at one position in its row of the timeline. */
 export type NodeStateOnLane =
   | { readonly kind: 'down' }
   /** The node is added to the cluster later. */
@@ -30,7 +30,7 @@ export type NodeStateOnLane =
       readonly replaced: boolean;
     };
 
-/** The content of a tooltip on the timeline, before it is put into words. */
+/** The content of a tooltip on the timeline, as data from which its text is generated. */
 export type TimelineTooltipFacts = { readonly axis: TimelineAxis } & (
   | { readonly kind: 'event'; readonly event: TraceEvent }
   /** `endEvent` is the event in which the message arrived or was lost, or null if that is unknown. */
@@ -40,7 +40,10 @@ export type TimelineTooltipFacts = { readonly axis: TimelineAxis } & (
   | { readonly kind: 'lane'; readonly at: number; readonly node: NodeId; readonly state: NodeStateOnLane }
 );
 
-/** Returns the tooltip content for `target` at axis position `at`. Null for an event that is no longer in the window. */
+/**
+ * Returns the content of the timeline's tooltip for `target` at axis position `at`. Null for an event that is no longer among the
+ * recent events that the page holds.
+ */
 export function timelineTooltipFacts(
   timeline: Timeline,
   events: EventWindow,
@@ -94,7 +97,7 @@ export interface TimelineSummary {
 
 const MAX_SUMMARY_MARKS = 8;
 
-/** Summarises the timeline for screen readers. Anything after `cursor` is left out. */
+/** Summarises the timeline for screen readers. Anything after `cursor`, the current playback position, is left out. */
 export function summarizeTimeline(timeline: Timeline, cursor: number): TimelineSummary {
   const past = <T extends { readonly at: number }>(marks: readonly T[]): T[] =>
     marks.filter(({ at }) => at <= cursor).slice(-MAX_SUMMARY_MARKS);

@@ -6,8 +6,9 @@ import { eventAt, type EventWindow } from '../eventWindow.ts';
 import type { CauseChainLink, EventWhyQuestions, Explanation } from './whyQuestions.ts';
 
 /**
- * Builds the explanation of a recorded event, with its chain of causes. It has no checks, because the event's own sentence names
- * the deciding rule. `only` restricts that sentence to one note.
+ * Builds the "why?" explanation of a recorded event, with its chain of causes. It lists no evaluated conditions, because the
+ * event's description already names the deciding Raft rule. `only` restricts that description to one of the decisions (`Note`s)
+ * recorded in the event.
  */
 export function explainEvent(
   events: EventWindow,
@@ -25,9 +26,9 @@ export function explainEvent(
 const MAX_CHAIN_LINKS = 6;
 
 /**
- * Returns the last `lines` links of the chain of causes that led to `event`, oldest first. The event itself comes last, with the
- * state `now`. The chain goes back to a timer or a command, and the sending of a message is a link of its own. For example: S1's
- * timer fires, S1 sends RequestVote, S2 grants its vote.
+ * Returns the last `lines` links of the chain of causes that led to `event`, oldest first. The event itself comes last, and its
+ * link is marked `now`. The chain goes back to a timer or a command, and the sending of a message is a link of its own. For
+ * example: S1's timer fires, S1 sends RequestVote, S2 grants its vote.
  */
 export function buildCauseChain(events: EventWindow, event: TraceEvent | null, lines = MAX_CHAIN_LINKS): CauseChainLink[] {
   const links: CauseChainLink[] = [];
@@ -41,7 +42,7 @@ export function buildCauseChain(events: EventWindow, event: TraceEvent | null, l
   return links.slice(-lines);
 }
 
-/** Returns the event that caused `event`, or null if there is none in the event window. */
+/** Returns the event that caused `event`, or null if there is none among the events that the page holds in memory. */
 export function findCauseEvent(events: EventWindow, event: TraceEvent): TraceEvent | null {
   const cause = eventAt(events, event.cause);
   // Guards against a malformed trace: a cause that is not older than its effect could make callers loop for ever.
@@ -52,7 +53,7 @@ export function eventCauseLink(event: TraceEvent, state: CauseChainLink['state']
   return { kind: 'event', state, time: event.time, event };
 }
 
-/** Builds the link in a chain of causes for the sending of a message. */
+/** Builds the "message was sent" step for an explanation's chain of causes. */
 export function messageSentCauseLink(envelope: Envelope, state: CauseChainLink['state'] = 'past'): CauseChainLink {
   return { kind: 'sent', state, time: envelope.sentAt, envelope };
 }

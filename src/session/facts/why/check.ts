@@ -1,6 +1,6 @@
 /**
- * Defines the checks that are listed under a "why?" explanation: the Raft rules that were evaluated, with the values that they
- * compared, and supporting facts.
+ * Defines the lines of evidence that are listed under a "why?" explanation: the Raft rules that were evaluated, with the values
+ * that they compared, and supporting facts.
  */
 import type { Note } from '../../../raft/notes.ts';
 import type { RuleId } from '../../../raft/ruleDescriptions.ts';
@@ -56,7 +56,7 @@ export type SupportingFactName =
   | 'unread'
   | 'leadsThen';
 
-/** The value displayed beside a check. */
+/** The value displayed beside one line of evidence in a "why?" explanation. */
 export type ExplanationCheckValue =
   | ExplanationCheckOperand
   | ExplanationCheckComparison
@@ -68,8 +68,8 @@ export type ExplanationCheckValue =
   | { readonly deletes: { readonly from: LogIndex; readonly to: LogIndex } | null };
 
 /**
- * A single displayed value, such as one side of a comparison. Null is displayed as none. For a term, `at` is the log index of the
- * entry that has it.
+ * A single value displayed in a "why?" explanation, such as one side of a comparison. Null is displayed as none. For a term, `at`
+ * is the log index of the entry that has it.
  */
 export type ExplanationCheckOperand =
   | number
@@ -83,7 +83,10 @@ export type ExplanationCheckOperand =
   | { readonly config: Configuration }
   | { readonly writes: readonly HardState[] };
 
-/** Two values with the relation between them, such as `2 < 4`. The sign `→` means a change from `left` to `right`. */
+/**
+ * Two values that a "Why?" explanation shows with the relation between them, such as `2 < 4`. The sign `→` means a change from
+ * `left` to `right`.
+ */
 export interface ExplanationCheckComparison {
   readonly left: ExplanationCheckOperand;
   readonly is: '<' | '=' | '>' | '≤' | '≥' | '≠' | '→';
@@ -92,7 +95,7 @@ export interface ExplanationCheckComparison {
   readonly at?: LogIndex;
 }
 
-/** Identifies a fixed phrase that a check displays in place of numbers. */
+/** Identifies a fixed phrase that a line of evidence in a "Why?" explanation displays in place of numbers. */
 export type ExplanationPhraseId =
   | 'restarts'
   | 'runsOn'
@@ -106,7 +109,7 @@ export type ExplanationPhraseId =
   | 'joint'
   | 'handingOver';
 
-/** Builds a check for a Raft rule. */
+/** Builds one row of the evidence in a "why?" explanation: a Raft rule, how it came out, and optionally the values involved. */
 export function buildRaftRuleCheck(
   id: RaftRuleCheck['rule'],
   state: RaftRuleCheck['state'],
@@ -115,7 +118,7 @@ export function buildRaftRuleCheck(
   return { rule: id, state, value };
 }
 
-/** Builds a check for a named supporting fact. */
+/** Builds one line of evidence for a "why?" explanation from a named supporting fact. */
 export function buildSupportingFactCheck(
   name: SupportingFactName,
   value: ExplanationCheckValue,

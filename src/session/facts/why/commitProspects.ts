@@ -95,7 +95,10 @@ function indexAwaitingDisk(frame: Frame, leader: NodeFrame, voter: NodeFrame): L
   return index;
 }
 
-/** Builds chain links for the next `limit` arrivals of messages that match `predicate`, earliest first. */
+/**
+ * Builds the steps of an explanation's chain of causes for the next `limit` arrivals of messages that match `predicate`, earliest
+ * first.
+ */
 export function expectedArrivalCauseLinks(
   frame: Frame,
   predicate: (message: Message) => boolean,

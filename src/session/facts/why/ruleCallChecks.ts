@@ -1,6 +1,6 @@
 /**
- * Turns the Raft rule calls recorded in a dry run into checks for an explanation. A table says, for each rule, which compared
- * values to display, such as `3 ≥ 3`.
+ * Turns the calls to Raft's rules that were recorded in a dry run (a simulated hypothetical event) into the passed or failed
+ * conditions that a "why?" explanation lists. A table says, for each rule, which compared values to display, such as `3 ≥ 3`.
  */
 import type { RecordedRuleCall } from '../../../raft/dryRun.ts';
 import type { Message } from '../../../raft/messages.ts';
@@ -103,8 +103,8 @@ const ruleValueReaders: { readonly [R in keyof Rules]: RuleValueReader<R> } = {
 };
 
 /**
- * Converts a recorded rule call into a check. If a bug made the rule's result differ from the paper's, the check includes the
- * paper's result. Null if there is nothing to show.
+ * Converts a recorded evaluation of a Raft rule into one line of evidence for a "why?" explanation. If a bug made the rule's
+ * result differ from the paper's, the line includes the paper's result. Null if there is nothing to show.
  */
 export function ruleCallToCheck(
   { rule, args, says }: RecordedRuleCall,
@@ -123,7 +123,10 @@ function toJson(answer: unknown): string {
   return JSON.stringify(answer instanceof Map ? [...answer] : answer);
 }
 
-/** Maps a rule function to the id under which it is documented. Two functions share the id `persistsFirst`; all others keep their name. */
+/**
+ * Maps a Raft rule function to the id under which it is documented. Two functions share the id `persistsFirst`; all others keep
+ * their name.
+ */
 export function documentedRuleId(rule: keyof Rules): RuleId {
   return rule === 'hardStateWrites' || rule === 'recover' ? 'persistsFirst' : rule;
 }

@@ -1,5 +1,5 @@
-// Explains what would happen if a node crashed, restarted, timed out or received a message now. The engine dry-runs the step, and
-// this module turns the result into an `Explanation`.
+// Explains what would happen if a node crashed, restarted, timed out or received a message now. The simulation worker tries the
+// step on a copy of the run, and this module turns the result into an `Explanation`.
 
 import type { Note } from '../../../raft/notes.ts';
 import type { RuleId } from '../../../raft/ruleDescriptions.ts';
@@ -20,7 +20,7 @@ import {
 } from './check.ts';
 import type { CauseChainLink, ExplanationRemark, WhatIfStep, NoRaftGuaranteeReason, Explanation, WhyQuestion } from './whyQuestions.ts';
 
-/** Returns the hypothetical steps that make sense for a node, given its status and role. */
+/** Returns the hypothetical ("what if…?") actions that make sense for a node, given its status and role. */
 export function availableWhatIfSteps({ status, role }: NodeFrame): readonly WhatIfStep[] {
   if (status === 'down') return ['restart'];
   if (status === 'paused' || role === 'learner') return ['crash', 'hear'];
@@ -35,15 +35,15 @@ export function messagesInFlightTo({ inFlight }: Frame, id: NodeId): readonly En
 }
 
 /**
- * Builds the dry-run input for a hypothetical step. For the step `hear`, `message` is the message to deliver, and the result is
- * null without one.
+ * Builds the input for a "What if" preview, which tries a step on a copy of a node. For the step `hear`, `message` is the message
+ * to deliver, and the result is null without one.
  */
 export function toHypotheticalInput(node: NodeId, step: WhatIfStep, message: Envelope | null): HypotheticalInput | null {
   if (step !== 'hear') return { kind: 'command', command: { type: step, node } };
   return message === null ? null : { kind: 'message', envelope: message, from: 'network' };
 }
 
-/** Turns the result of a dry run into an explanation. */
+/** Turns the result of a dry run (a hypothetical event, simulated on a copy of the cluster) into the answer to a "What if?" question. */
 export function explainWhatIf(frame: Frame, dryRun: DryRunResult): Explanation {
   const { event, paper, loss } = dryRun;
   const step = event.command === null ? 'hear' : (event.command.type as Exclude<WhatIfStep, 'hear'>);
@@ -72,7 +72,7 @@ function crashImpactChecks({ event }: DryRunResult, { entries, unsent, leader }:
   ];
 }
 
-/** Builds an `Explanation`, and records in it whether Raft's guarantees apply to this run. */
+/** Builds an `Explanation` (the answer to a "why?" question), and records in it whether Raft's guarantees apply to this run. */
 export function makeExplanation(
   frame: Frame,
   about: WhyQuestion,
@@ -91,8 +91,8 @@ function uncertaintyReason({ bugs = [], hasCode, invariants }: Frame): NoRaftGua
 // Turning a dry run into checks.
 
 /**
- * Returns one check for each Raft rule that the node evaluated in a dry run, in order. If it rejected the input, the rules that
- * it therefore skipped follow, with the state `moot`.
+ * Returns one line of evidence for each Raft rule that the node evaluated in a hypothetical step (a dry run), in order. If the
+ * node rejected the input, the rules that it therefore skipped follow, with the state `moot`.
  */
 export function ruleChecksOfDryRun(dryRun: DryRunResult): ExplanationEvidenceCheck[] {
   const { event, ruleCalls, otherwise } = dryRun;
@@ -130,7 +130,7 @@ function decidingRuleOf(note: Note): RuleId {
   return note.what === 'timeoutNowIgnored' && note.values.messageTerm < note.values.currentTerm ? 'isStale' : note.rule;
 }
 
-/** Returns one check for each field of the node that the dry run changes, such as `currentTerm 2 → 4`. */
+/** Returns one row for the "Why?" panel for each field of the node that a hypothetical step would change, such as `currentTerm 2 → 4`. */
 export function dryRunStateChanges({ before, after }: DryRunResult): ExplanationEvidenceCheck[] {
   const change = (name: SupportingFactName, of: (node: typeof before) => ExplanationCheckOperand): ExplanationEvidenceCheck[] => {
     const [left, right] = [of(before), of(after)];
@@ -146,8 +146,8 @@ export function dryRunStateChanges({ before, after }: DryRunResult): Explanation
 }
 
 /**
- * Builds the closing remark for a dry run's explanation. It counts the committed entries that would have been truncated if the
- * node had not rejected the input.
+ * Builds the closing remark for the explanation of a "What if" preview, which tries an input on a copy of a node. The remark
+ * counts the committed entries that would have been truncated if the node had not rejected the input.
  */
 export function dryRunClosingRemark(frame: Frame, dryRun: DryRunResult): ExplanationRemark {
   const { event, otherwise } = dryRun;

@@ -11,7 +11,7 @@ import { makeExplanation, dryRunStateChanges, ruleChecksOfDryRun, dryRunClosingR
 import { findCauseEvent, buildCauseChain, eventCauseLink, messageSentCauseLink, explainEvent } from './causeChain.ts';
 import type { CauseChainLink, Explanation } from './whyQuestions.ts';
 
-/** The dry runs that `explainMessage` needs for a message that has not been handled yet. */
+/** The results of the hypothetical events (dry runs) that `explainMessage` needs for a message that has not been handled yet. */
 export interface MessageDryRuns {
   /** The result of delivering the message now. Null if it cannot be delivered. */
   readonly arrival: DryRunResult | null;
@@ -20,8 +20,8 @@ export interface MessageDryRuns {
 }
 
 /**
- * Returns the inputs to dry-run for `explainMessage`, in the order of the fields of `MessageDryRuns`. Empty if the message has
- * already been delivered, lost or removed.
+ * Returns the hypothetical inputs to try on a copy of the simulation so that `explainMessage` can predict a message's effect.
+ * They are in the order of the fields of `MessageDryRuns`. Empty if the message has already been delivered, lost or removed.
  */
 export function dryRunInputsForMessage(
   events: EventWindow,

@@ -1,5 +1,5 @@
-// Chooses the "why?" questions that apply to a node at the cursor, and builds the explanations for leaders, candidates and
-// membership changes.
+// Chooses the "why?" questions that the user can ask about a node at the current playback position, and builds the explanations
+// for leaders, candidates and membership changes.
 
 import type { Message } from '../../../raft/messages.ts';
 import type { Note, NoteKind } from '../../../raft/notes.ts';
@@ -35,14 +35,14 @@ import type { CauseChainLink, MissingVotes, NodeWhyQuestions, Explanation } from
 const RECENT_DECISION_MS = 250;
 
 /**
- * Returns a key for the question that an explanation answers. It distinguishes the questions about one node, and stays the same
- * when the answer changes.
+ * Returns a key for the question that a "Why?" explanation answers. It distinguishes the questions about one node, and stays the
+ * same when the answer changes.
  */
 export function whyQuestionKeyOf({ about }: Explanation): string {
   return about.kind === 'event' ? about.asks : about.kind;
 }
 
-/** Returns the explanations that apply to a node, with the most likely question first. There is always at least one. */
+/** Returns the answers to the "why?" questions that apply to a node, with the most likely question first. There is always at least one. */
 export function explainNode(frame: Frame, events: EventWindow, node: NodeFrame): readonly [Explanation, ...Explanation[]] {
   if (node.status !== 'up') return [explainUnavailableNode(frame, events, node)];
   const [first, ...rest] = [...explainByRole(frame, events, node)].filter((why) => why !== null);

@@ -10,15 +10,15 @@ import type { VoteCount } from '../entryCopies.ts';
 import type { VoterSet } from '../members/memberFacts.ts';
 import type { ExplanationEvidenceCheck } from './check.ts';
 
-/** The question of kind `K`, with the data for its answer. */
+/** The "Why?" question of kind `K`, with the data for its answer. */
 export type WhyQuestionOf<K extends keyof WhyQuestions> = { readonly kind: K } & Readonly<WhyQuestions[K]>;
 
 export type WhyQuestion = { [K in keyof WhyQuestions]: WhyQuestionOf<K> }[keyof WhyQuestions];
 
-/** Maps every kind of "why?" question to the data for its answer. */
+/** Maps every kind of "why?" question that the user can ask about a run to the data for its answer. */
 export interface WhyQuestions extends NodeWhyQuestions, MembershipWhyQuestions, LogEntryWhyQuestions, EventWhyQuestions {}
 
-/** Maps each question about a node's role or status to the data for its answer. */
+/** Maps each "Why?" question that the user can ask about a node's role or status to the data for its answer. */
 export interface NodeWhyQuestions {
   /**
    * Why is this node the leader?
@@ -176,7 +176,7 @@ export interface MissingVotes {
   readonly nodes: readonly NodeId[];
 }
 
-/** Maps each question about cluster membership to the data for its answer (paper §6, dissertation chapter 4). */
+/** Maps each "Why?" question about cluster membership to the data for its answer (paper §6, dissertation chapter 4). */
 export interface MembershipWhyQuestions {
   /**
    * Why does this leader need two majorities? `tally` counts the copies of the joint configuration's entry, and is null once that
@@ -204,7 +204,7 @@ export interface ExplainedEntry {
   readonly command: Command;
 }
 
-/** Maps each question about a log entry to the data for its answer. */
+/** Maps each "why?" question about a log entry to the data for its answer. */
 export interface LogEntryWhyQuestions {
   compacted: { node: NodeId; index: LogIndex; through: LogIndex };
   /**
@@ -285,14 +285,17 @@ export interface EntryReplicationByVoter {
   readonly tally: VoteCount;
 }
 
-/** A set of voters in which too few can reply to form a majority. `left` of its `voters` can. */
+/**
+ * A set of voters in which too few can reply to form a majority. `voters` is the size of the set, and `left` is how many of them
+ * can still reply.
+ */
 export interface VoterSetWithoutQuorum {
   readonly half: VoterSet['name'];
   readonly left: number;
   readonly voters: number;
 }
 
-/** Maps each question about a real or hypothetical event to the data for its answer. */
+/** Maps each "Why?" question about a real or hypothetical event to the data for its answer. */
 export interface EventWhyQuestions {
   /** A recorded event, which is explained by its own sentence. `only` restricts that sentence to one of its notes. */
   event: { asks: 'why' | 'did' | 'where' | 'stepDown' | 'refuse' | 'ignore' | 'vote'; event: TraceEvent; only?: Note };
@@ -303,7 +306,7 @@ export interface EventWhyQuestions {
   whatIf: { step: WhatIfStep; dryRun: DryRunResult };
 }
 
-/** A hypothetical step that the user can ask about for a node. `hear` means that it receives a message. */
+/** A hypothetical step of a node that the user can ask "What if?" about. `hear` means that the node receives a message. */
 export type WhatIfStep = 'crash' | 'restart' | 'campaign' | 'heartbeat' | 'hear';
 
 /** The answer to one "why?" question, as data: the question with its values, the rules that were checked, and the chain of causes. */
@@ -321,7 +324,7 @@ export interface Explanation {
 /** Why Raft's guarantees cannot be assumed: a bug is switched on, an invariant has been violated (`broken`), or user code runs. */
 export type NoRaftGuaranteeReason = 'bug' | 'broken' | 'code';
 
-/** An additional statement at the end of an explanation. */
+/** An additional statement at the end of a "Why?" explanation. */
 export type ExplanationRemark =
   | { readonly kind: 'inForce'; readonly nodes: readonly NodeId[] }
   | { readonly kind: 'read' }
@@ -333,7 +336,7 @@ export type ExplanationRemark =
   /** `spared` counts the committed entries that would be truncated if the node did not reject the input. */
   | { readonly kind: 'foreseen'; readonly dryRun: DryRunResult; readonly spared: number };
 
-/** One step in an explanation's chain of causes. An `expected` step lies after the cursor. */
+/** One step in an explanation's chain of causes. An `expected` step hasn't happened yet at the current playback position. */
 export type CauseChainLink = { readonly state: 'past' | 'now' | 'expected'; readonly time: VirtualMs | null } & (
   | { readonly kind: 'event'; readonly event: TraceEvent }
   | { readonly kind: 'sent'; readonly envelope: Envelope }
