@@ -32,7 +32,7 @@ export interface GradedSubmissionRow {
   readonly duplicateOf?: DuplicateSubmissionRef;
 }
 
-/** Why a submission cannot be graded. */
+/** Why a student's homework submission cannot be graded: it is unreadable or missing. */
 export type UngradableAnswer =
   /** `trouble` is the link's error, or null if the text is not a link to this kind of answer. */
   | { readonly kind: 'unreadable'; readonly trouble: LinkErrorReason | null }
@@ -50,8 +50,8 @@ export interface GradedClassSubmissions {
 }
 
 /**
- * Grades all answers found in `text`, against the task `given` if there is one. Yields its progress before each answer, so that
- * the caller can pause or cancel.
+ * Grades all homework answers found in `text`, against the task `given` if there is one. Yields its progress before each answer,
+ * so that the caller can pause or cancel.
  */
 export function* gradeClassSubmissions(
   text: string,

@@ -45,8 +45,8 @@ export interface ClassCodeAnswers {
 }
 
 /**
- * Parses the code answers in `text` into ungraded rows. The task is the given one, else one linked in the text, else the one that
- * most answers refer to. Null if the text is not about a coding task.
+ * Parses the students' code submissions in `text` into ungraded table rows. The homework task is the given one, else one linked
+ * in the text, else the one that most submissions refer to. Null if the text is not about a coding task.
  */
 export function parseClassCodeAnswers(text: string, given: CodeTask | null): ClassCodeAnswers | null {
   const { submissions, tasks } = findSubmissions(text);

@@ -10,7 +10,7 @@ export type CodeGrade =
   /** A worker died, or the grader rejected the output of the code's worker. */
   | { readonly kind: 'gradingFailed'; readonly error: string };
 
-/** The kinds of grade that say nothing about the answer, because a slow or failing machine can cause them. */
+/** The kinds of grade that say nothing about a student's submission, because a slow or failing machine can cause them. */
 export const INCONCLUSIVE_GRADES: readonly string[] = ['stuck', 'interrupted', 'gradingFailed'] satisfies CodeGrade['kind'][];
 
 /** The random seed and the program version used for grading. With the same two, a grade can be reproduced. */

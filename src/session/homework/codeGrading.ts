@@ -32,7 +32,7 @@ export interface GradingOptions {
   readonly signal?: AbortSignal;
 }
 
-/** The default time that a grading thread may take for one batch of output. */
+/** The default time that a worker which grades a student's code may take to produce its next batch of output. */
 export const GRADING_TIMEOUT_MS = 15_000;
 /** A whole attempt may take this many times the timeout for one batch. */
 const ATTEMPT_TIMEOUT_FACTOR = 20;
@@ -40,8 +40,8 @@ const ATTEMPT_TIMEOUT_FACTOR = 20;
 const RETRY_TIMEOUT_FACTOR = 3;
 
 /**
- * Runs a task's tests against a student's code, and returns the grade. Never rejects; resolves to null if `signal` aborts. Grade
- * one answer at a time, so that a second attempt has the machine to itself.
+ * Runs a homework task's tests against a student's code, and returns the grade. Never rejects; resolves to null if `signal`
+ * aborts. Callers should grade one answer at a time, so that a retry after a timeout has the machine to itself.
  */
 export async function gradeCodeAnswer(task: CodeTask, code: string, options: GradingOptions): Promise<CodeGrade | null> {
   const { patienceMs = GRADING_TIMEOUT_MS } = options;

@@ -2,8 +2,8 @@
  * Defines coding homework, in which the student implements Raft or a part of it: tasks, answers, their links, and how test
  * verdicts add up to a result.
  *
- * In version 1 of the link format, a task is `[title, text, stage]` and an answer is `[task, name, lines of code]`. An answer
- * contains no grade; whoever opens it grades the code again.
+ * In version 1 of the link format, a task is `[title, text, stage]`, where `stage` is a part of the course, and an answer is
+ * `[task, name, lines of code]`. An answer contains no grade; whoever opens it grades the code again.
  */
 import { declaresManualSave } from '../../grader/course/stepSources.ts';
 import { type CoursePart, courseParts } from '../../grader/testList.ts';
@@ -70,7 +70,7 @@ export function readCodeAnswerLink(hash: string): CodeAnswer {
   });
 }
 
-/** Builds the request that runs the task's tests with `source` on every node. */
+/** Builds the grading request that runs a coding homework's tests, with the student's `source` on every node. */
 export function gradingRequestForTask({ stage }: CodeTask, source: string): GradeRequest {
   return { code: { text: source }, ...(stage !== 'holdOut' && { stages: [stage] }) };
 }

@@ -1,7 +1,13 @@
-/** Finds the rows in a class's results that must not be counted, because their student or their answer is counted in another row. */
+/**
+ * Finds the rows in a class's homework results that must not be counted, because the same student or the same answer is counted
+ * in another row.
+ */
 import { normalizeStudentName } from './taskStart.ts';
 
-/** The fields of a results row that duplicate detection needs. Rows for run answers and for code answers both have them. */
+/**
+ * The fields of a row in a class's homework results that are needed to detect duplicate submissions. Rows have them whether the
+ * student handed in a run or code.
+ */
 export interface HomeworkResultRow {
   readonly row: number;
   readonly name: string | null;
@@ -23,9 +29,9 @@ export interface DuplicateSubmissionRef {
 }
 
 /**
- * Sets `duplicateOf` on rows so that each link and each student is counted once. Among rows with the same link, the one whose
- * student is named in the link counts. Among a student's rows, a passing one is preferred, then a graded one. Ties go to the
- * first row.
+ * Sets `duplicateOf` on the rows of a class's homework results, so that each submitted link and each student is counted once.
+ * Among rows with the same link, the one whose student is named in the link counts. Among a student's rows, a passing one is
+ * preferred, then a graded one. Ties go to the first row.
  */
 export function markDuplicateSubmissions<Row extends HomeworkResultRow>(rows: readonly Row[]): Row[] {
   const byLink = bestOfEach(
@@ -48,7 +54,10 @@ export function isCountedSubmission({ duplicateOf }: HomeworkResultRow): boolean
   return duplicateOf === undefined;
 }
 
-/** Returns whether two rows have the same student name, in which case the verdict of one can decide whether the other is counted. */
+/**
+ * Returns whether two rows of a class's homework results have the same student name, in which case the verdict of one can decide
+ * whether the other is counted.
+ */
 export function isSameStudent(a: HomeworkResultRow, b: HomeworkResultRow): boolean {
   return a.name !== null && b.name !== null && normalizeStudentName(a.name) === normalizeStudentName(b.name);
 }

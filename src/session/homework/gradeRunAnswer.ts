@@ -2,10 +2,10 @@
  * Grades a student's answer to a homework task that is solved by acting on a cluster.
  *
  * The answer is a link containing a run, and nothing that it claims is trusted. First, its task, seed and starting state must
- * match those assigned to the student. Then its commands are replayed, and after every event the allowed actions, the limits and
- * the goals are checked. The answer passes as soon as all goals hold at the same time. For example, with the goals "S1 is down"
- * and "there is one leader", crashing the leader S1 passes at the event in which its successor is elected, whatever happens
- * afterwards.
+ * match those assigned to the student. Then its commands are replayed, and after every event the allowed actions, the task's
+ * limits and the goals are checked. The answer passes as soon as all goals hold at the same time. For example, with the goals "S1
+ * is down" and "there is one leader", crashing the leader S1 passes at the event in which its successor is elected, whatever
+ * happens afterwards.
  */
 import { attachChecker } from '../../hosts/inline/harness.ts';
 import { startInlineRun, type InlineHost, runToEventCount, runOneEvent } from '../../hosts/inline/inlineHost.ts';
@@ -29,7 +29,7 @@ import {
 } from './task.ts';
 import { encodeTaskLinkV1 } from './taskLinks.ts';
 
-/** A student's progress on a task at the moment when grading stopped. */
+/** A student's progress on a homework task at the moment when grading stopped. */
 export interface TaskProgress {
   readonly goals: readonly GoalProgress[];
   /** The number of actions performed so far. */
@@ -38,7 +38,7 @@ export interface TaskProgress {
   readonly ms: VirtualMs;
 }
 
-/** Whether one goal of a task holds when grading stops, and when it first did. */
+/** Whether one goal of a homework task holds when grading stops, and when it first did. */
 export interface GoalProgress {
   readonly goal: TaskGoal;
   readonly holds: boolean;
@@ -70,7 +70,7 @@ const MAX_GRADED_EVENTS = 200_000;
 
 const taskKeyCache = new WeakMap<HomeworkTask, string>();
 
-/** Serialises a task into a string that is equal only for equal tasks. The result is cached. */
+/** Serialises a homework task into a string that is equal only for equal tasks. The result is cached. */
 export function taskIdentityKey(task: HomeworkTask): string {
   const text = taskKeyCache.get(task) ?? JSON.stringify(encodeTaskLinkV1(task));
   taskKeyCache.set(task, text);
@@ -78,8 +78,8 @@ export function taskIdentityKey(task: HomeworkTask): string {
 }
 
 /**
- * Replays an answer and returns its verdict. `assigned` is the task that the teacher set, which may differ from the one in the
- * answer's link.
+ * Replays the run that a student submitted as a homework answer, and returns its verdict. `assigned` is the task that the teacher
+ * set, which may differ from the one in the answer's link.
  */
 export function gradeRunAnswer({ task, name, run }: HomeworkAnswer, assigned: HomeworkTask = task): TaskVerdict {
   if (taskIdentityKey(task) !== taskIdentityKey(assigned)) return { kind: 'otherTask', title: task.title };

@@ -1,6 +1,9 @@
-// Guesses which task a class was given, for grading answers without the task's link.
+// Guesses which homework task a class was given, for grading answers without the task's link.
 
-/** Returns the most frequent task (the earliest in a tie), or null if there are none. Tasks with equal keys count as the same. */
+/**
+ * Returns the homework task that occurs most often (the earliest in a tie), or null if there are none. Tasks with equal keys
+ * count as the same.
+ */
 export function mostCommonTask<Task>(tasks: readonly Task[], keyOf: (task: Task) => string): Task | null {
   const alike = new Map<string, Task[]>();
   for (const task of tasks) {

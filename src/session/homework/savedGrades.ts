@@ -22,8 +22,8 @@ const GRADE_KINDS: Readonly<Record<CodeGrade['kind'], true>> = {
 const isGrade = (verdict: CodeAnswerRow['verdict'] | undefined): verdict is CodeGrade => Object.hasOwn(GRADE_KINDS, verdict?.kind ?? '');
 
 /**
- * Saves the batch's grades, and returns false if the browser could not store them. `running` is the row that is about to be
- * graded. It is saved as `interrupted`, which remains its grade if the tab crashes.
+ * Saves the grades of a class's code submissions, and returns false if the browser could not store them. `running` is the
+ * submission that is about to be graded. It is saved as `interrupted`, which remains its grade if the tab crashes.
  */
 export function saveGrades(storage: StoredStringSlot, { rows, terms }: ClassCodeAnswers, running: CodeAnswerRow | null): boolean {
   if (terms === undefined) return true;
@@ -33,7 +33,10 @@ export function saveGrades(storage: StoredStringSlot, { rows, terms }: ClassCode
   return storage.write(JSON.stringify({ terms, grades } satisfies SavedGrades));
 }
 
-/** Restores the saved grades of a freshly parsed batch. Returns the batch unchanged if none of its answers has a saved grade. */
+/**
+ * Restores the saved grades of a freshly parsed batch of students' code submissions. Returns the batch unchanged if none of them
+ * has a saved grade.
+ */
 export function withSavedGrades(storage: StoredStringSlot, batch: ClassCodeAnswers): ClassCodeAnswers {
   try {
     const { terms, grades } = JSON.parse(storage.read() ?? '') as SavedGrades;
@@ -49,7 +52,10 @@ export function withSavedGrades(storage: StoredStringSlot, batch: ClassCodeAnswe
   }
 }
 
-/** Sets the seed and version with which the batch is to be graded. If they differ from the batch's current ones, all grades are reset. */
+/**
+ * Sets the seed and version with which a class's code submissions (`batch`) are to be graded. If they differ from the current
+ * ones, all grades are reset.
+ */
 export function withGradingConditions(batch: ClassCodeAnswers, terms: GradingConditions): ClassCodeAnswers {
   if (batch.terms?.seed === terms.seed && batch.terms.version === terms.version) return batch;
   return { ...batch, terms, rows: batch.rows.map((row) => (isGrade(row.verdict) ? { ...row, verdict: { kind: 'notRun' } } : row)) };

@@ -1,7 +1,7 @@
 /** Extracts the students' names and answer links from pasted text or a CSV export, and writes tables of results as CSV. */
 import { dsvFormat } from 'd3';
 
-/** One student's submission in the pasted text or table, which may be empty or unreadable. */
+/** One student's homework submission in the text or table that the teacher pasted. The submission may be empty or unreadable. */
 export interface Submission {
   /** The line or row number in the text, starting at 1. */
   readonly row: number;
@@ -26,7 +26,10 @@ const LAST_NAME = /^(last|sur|family) ?name$/i;
 /** The number of characters that are examined to guess a table's separator. */
 const SEPARATOR_SAMPLE_CHARS = 100_000;
 
-/** Finds the answer links and task links in any text. Accepts plain lines, and tables separated by commas, semicolons, tabs or pipes. */
+/**
+ * Finds the links to students' homework answers, and to homework tasks, in any text. Accepts plain lines, and tables separated by
+ * commas, semicolons, tabs or pipes.
+ */
 export function findSubmissions(text: string): FoundSubmissions {
   // Mail programs that scan links rewrite their `#` as `%23`.
   const plain = text

@@ -15,7 +15,10 @@ import { conditionHolds, type LessonConditionContext } from '../lessons/conditio
 import { type GoalStatus, goalStatus } from '../lessons/practice.ts';
 import type { RunLinkContents } from '../links/linkContents.ts';
 
-/** The run inside a task or an answer: a single branch with a cursor position, and the simulation version that produced it. */
+/**
+ * The run inside a homework task or answer: a single history without alternative branches, a playback position, and the
+ * simulation version that produced it.
+ */
 export type HomeworkRun = Pick<RunLinkContents, 'run' | 'made'>;
 
 /** A homework task: starting from `start`, reach all `goals` using only the `allowed` actions. */
@@ -37,7 +40,7 @@ export interface HomeworkTask {
   readonly ownSeeds: boolean;
 }
 
-/** A student's answer to a task. It includes the task, so that its link can be graded by itself. */
+/** A student's answer to a homework task. It includes the task, so that the link in which it is handed in is all that grading needs. */
 export interface HomeworkAnswer {
   readonly task: HomeworkTask;
   readonly name: string;
@@ -49,7 +52,10 @@ export const MAX_TASK_TEXT_LENGTH = 1000;
 export const MAX_STUDENT_NAME_LENGTH = 80;
 export const MAX_TASK_GOALS = 5;
 
-/** The kinds of action that a homework task can allow. Each covers a group of related commands, which keeps the list short. */
+/**
+ * The kinds of action on the cluster that a homework task can allow the student. Each covers a group of related commands, which
+ * keeps the list short.
+ */
 export const studentActionKinds = [
   'request',
   'crash',
@@ -99,14 +105,14 @@ const actionKindByCommand: Readonly<Record<CommandType, StudentActionKind>> = {
 };
 
 /**
- * Returns the kind of student action that a command counts as. Null for a crash that was recorded because a node's process died,
- * which no student issued.
+ * Returns the kind of student action that a command counts as in a homework task. Null for a crash that was recorded because a
+ * node's process died, which no student issued.
  */
 export function studentActionKindOf(command: RunCommand): StudentActionKind | null {
   return command.type === 'crash' && command.reason !== undefined ? null : actionKindByCommand[command.type];
 }
 
-/** Returns the command types that the task does not allow. */
+/** Returns the types of simulator command, such as crashing a node, that a homework task does not allow the student to use. */
 export function forbiddenCommands({ allowed }: Pick<HomeworkTask, 'allowed'>): readonly string[] {
   return Object.entries(actionKindByCommand).flatMap(([type, kind]) => (allowed.includes(kind) ? [] : [type]));
 }
@@ -173,7 +179,7 @@ export function isGoalMet(goal: TaskGoal, context: LessonConditionContext): bool
   return goalNodeExists(goal, context) && conditionHolds(goalToCondition(goal), context);
 }
 
-/** Evaluates a goal for the student's checklist, where it is labelled `text`. */
+/** Evaluates whether a homework task's goal is met, for the student's checklist, where the goal is labelled `text`. */
 export function taskGoalStatus(goal: TaskGoal, text: string, context: LessonConditionContext): GoalStatus {
   if (!goalNodeExists(goal, context)) return { text, reached: false, figures: null };
   return goalStatus({ text, when: goalToCondition(goal), figures: goalComparison(goal) }, context);
@@ -191,7 +197,7 @@ function goalComparison(goal: TaskGoal): LessonGoal['figures'] {
   }
 }
 
-/** The goals that a teacher can choose from when creating a task. Those in `now` hold at the current moment. */
+/** The goals that a teacher can choose from when creating a homework task. Those in `now` already hold at the current playback position. */
 export interface SuggestedGoals {
   readonly now: readonly TaskGoal[];
   /** Goals that do not hold yet. */
@@ -200,7 +206,10 @@ export interface SuggestedGoals {
 
 /** Goals are suggested only for this many keys of each node's dict. */
 const MAX_SUGGESTED_KEYS = 4;
-/** The keys that act as operators in lesson conditions, and therefore cannot be used as a dict key in a goal. */
+/**
+ * The keys that act as operators in the conditions that lessons check, and therefore cannot be used as a key of the key-value
+ * store in a homework goal.
+ */
 export const CONDITION_OPERATORS: readonly string[] = ['least', 'most', 'not', 'in'];
 
 /** The current state, with the values from which goals are suggested. */
@@ -242,7 +251,7 @@ function distinctIndexes(...indexes: readonly LogIndex[]): readonly LogIndex[] {
   return [...new Set(indexes)].filter((index) => index > 0);
 }
 
-/** Suggests goals for a new task from the cluster's current state, divided into those that hold already and those that do not. */
+/** Suggests goals for a new homework task from the cluster's current state, divided into those that hold already and those that do not. */
 export function suggestGoals(context: LessonConditionContext): SuggestedGoals {
   const { nodes } = context;
   const committed = nodes.map(({ commitIndex }) => commitIndex);

@@ -20,7 +20,7 @@ import { emptyStory } from '../facts/story/emptyStory.ts';
 import { singleBranch } from '../contract/singleBranch.ts';
 import { forbiddenCommands, type HomeworkRun, type HomeworkAnswer, type HomeworkTask } from './task.ts';
 
-/** The run up to the moment at which a student takes over. */
+/** A homework task's run up to the moment at which a student takes over. */
 export interface TaskStartingRun {
   readonly setup: RunSetup;
   readonly commands: readonly RecordedCommand[];
@@ -35,7 +35,10 @@ export const MAX_TASK_START_EVENTS = 100_000;
 const SEED_SEARCH_EVENTS = 10_000;
 const MAX_SEEDS_TRIED = 40;
 
-/** Returns the start of the task for the student called `name`. Null if the teacher's run is too long to be the start of a task. */
+/**
+ * Returns the run with which a homework task starts for the student called `name`. Null if the teacher's run is too long to be
+ * the start of a task.
+ */
 export function startingRunForStudent(task: HomeworkTask, name: string): TaskStartingRun | null {
   if (task.ownSeeds) {
     for (let nth = 0; nth < seedsTried(task); nth += 1) {
@@ -47,8 +50,8 @@ export function startingRunForStudent(task: HomeworkTask, name: string): TaskSta
 }
 
 /**
- * Returns the start of the task with this seed. Null if the seed does not lead to the same roles, terms and logs as in the
- * teacher's run.
+ * Returns the run with which a homework task starts, replayed with this seed. Null if the seed does not lead to the same roles,
+ * terms and logs as in the teacher's run.
  */
 export function startingRunWithSeed(task: HomeworkTask, seed: number): TaskStartingRun | null {
   const original = cachedStart(task, task.start.run.setup.seed);
@@ -57,7 +60,7 @@ export function startingRunWithSeed(task: HomeworkTask, seed: number): TaskStart
   return other?.fingerprint === original.fingerprint ? other.beginning : null;
 }
 
-/** Returns whether `seed` is one that the task may assign to the student called `name`. */
+/** Returns whether `seed` is one that the homework task may assign to the student called `name`. */
 export function isStudentSeed(task: HomeworkTask, name: string, seed: number): boolean {
   if (seed === task.start.run.setup.seed) return !task.ownSeeds || startingRunForStudent(task, name)?.setup.seed === seed;
   return task.ownSeeds && Array.from({ length: seedsTried(task) }, (_, nth) => deriveSeed(task, name, nth)).includes(seed);
@@ -141,8 +144,8 @@ function simulateStart({ start: { run } }: HomeworkTask, seed: number): Simulate
 // Converting tasks and answers to runs that the page can open.
 
 /**
- * Builds the run on which the student called `name` works. If `name` is null, it has the teacher's seed. Null if the task's start
- * cannot be simulated.
+ * Builds the homework run on which the student called `name` works. If `name` is null, the run has the teacher's random seed.
+ * Returns null if the task's starting state cannot be simulated.
  */
 export function taskToSavedRun(task: HomeworkTask, link: string, name: string | null): SavedRun | null {
   const begins = startingRunForStudent(name === null ? { ...task, ownSeeds: false } : task, name ?? '');
@@ -158,7 +161,7 @@ export function taskToSavedRun(task: HomeworkTask, link: string, name: string | 
   };
 }
 
-/** Builds the run for reviewing a submitted answer, positioned at the moment of submission. */
+/** Builds the run for reviewing a student's homework answer, positioned at the moment of submission. */
 export function answerToSavedRun({ task, name, run: { run } }: HomeworkAnswer, taskLink: string, answer: string): SavedRun {
   const { time, events, branches } = task.start.run;
   return { ...run, ...homeworkStory(task, { time, events, commands: branches[0]?.commands ?? [] }, { link: taskLink, name, answer }) };
@@ -173,8 +176,8 @@ function homeworkStory(
 }
 
 /**
- * Cuts a run off at its cursor, and drops its other branches and its story. `commands` is the number of commands issued up to the
- * cursor.
+ * Cuts a saved run off at its playback position, and drops its narration and the other branches of its history. `commands` is the
+ * number of commands issued up to that position.
  */
 export function truncateRunAtCursor({ run, made }: HomeworkRun, commands: number): HomeworkRun {
   const { time, events } = run;
