@@ -14,8 +14,8 @@ export interface TimeAxis {
 const MIN_RESOLUTION_MS = 0.001;
 
 /**
- * Builds the axis for a trace. Events whose timestamps fall into the same interval of `resolution` are spread evenly across it,
- * in order.
+ * Builds the time axis for imported logs. Events whose timestamps fall into the same interval of the logs' clock `resolution` are
+ * spread evenly across that interval, in order.
  */
 export function buildTimeAxis({ events, files }: Pick<ImportedTrace, 'events' | 'files'>): TimeAxis {
   const parsedFiles = files.filter(({ told: lines }) => lines > 0);

@@ -48,7 +48,10 @@ export function groupClientHistories({ trace, verdicts }: Pick<LogImportData, 't
   return histories.toSorted((a, b) => Number(b.found !== null) - Number(a.found !== null));
 }
 
-/** Returns the history that has an operation on this line, or else the first history of the line's file, or else the first of all. */
+/**
+ * Returns the imported client history that has an operation on this log line, or else the first history of the line's file, or
+ * else the first of all.
+ */
 export function clientHistoryAtLine(histories: readonly ImportedClientHistory[], place: LineRef): ImportedClientHistory | null {
   return (
     histories.find((history) => history.operations.some((operation) => isLineOfOperation(operation, place))) ??
@@ -58,7 +61,7 @@ export function clientHistoryAtLine(histories: readonly ImportedClientHistory[],
   );
 }
 
-/** Returns whether a line is the operation's invocation or its response. */
+/** Returns whether an imported log line is the client operation's invocation or its response. */
 export function isLineOfOperation({ asked, answered }: ImportedOperation, { file, line }: LineRef): boolean {
   return asked.file === file && (asked.line === line || answered?.line === line);
 }
@@ -74,7 +77,10 @@ export function sortedClientNames(operations: readonly ImportedOperation[]): str
   return [...new Set(operations.map(({ client }) => client))].sort(order.compare);
 }
 
-/** Merges consecutive lines over which the register could hold the same set of values into spans. */
+/**
+ * For an imported client history, merges consecutive log lines over which the tested register could hold the same set of values
+ * into spans.
+ */
 export function possibleRegisterValueSpans({
   held,
   line,

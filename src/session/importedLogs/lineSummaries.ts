@@ -9,8 +9,8 @@ const OMITTED_KEYS = /^@|^(?:level|ts|caller|logger|msg|local-member-id|cluster-
 const MAX_SUMMARY_LENGTH = 260;
 
 /**
- * Returns a line's message without its wrapper, timestamp, level and source, shortened if it is long. It is for views that show
- * those details separately.
+ * Returns a line's message without its wrapper (such as a journald prefix), timestamp, level and source, shortened if it is long.
+ * It is for views that show those details separately.
  */
 export function summarizeLogLine(line: string): string {
   const { text } = stripLogLineWrappers(line);

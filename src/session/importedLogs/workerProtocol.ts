@@ -16,7 +16,7 @@ export interface LogFormatChoice {
   readonly expression?: string;
 }
 
-/** The single request that the page sends to a log worker. */
+/** The single request that the page sends to a worker that processes imported logs. */
 export type LogWorkerRequest =
   /** Import these files, which are sorted by name. */
   | {
@@ -30,7 +30,7 @@ export type LogWorkerRequest =
   /** Replay these elections on simulated nodes. */
   | { readonly kind: 'follow'; readonly story: LoggedElectionHistory };
 
-/** A message from the log worker while it handles a `read` request. */
+/** A message from the worker that imports log files, sent while it handles a `read` request. */
 export type LogImportMessage =
   /** `signs` has the detected format of each file, or null if it is unknown. */
   | { readonly kind: 'recognised'; readonly signs: readonly (DetectedFormat | null)[] }
@@ -47,7 +47,7 @@ export type RegexPreviewMessage =
   /** `line` is sent before each line is matched, so that the page knows where a slow expression got stuck. */
   { readonly kind: 'line'; readonly line: number } | { readonly kind: 'tried'; readonly preview: LogRegexPreview };
 
-/** The log worker's reply to a `follow` request. */
+/** The log import worker's reply to a `follow` request, which asks for a simulated run that replays the elections in the imported logs. */
 export interface ElectionReplayMessage {
   readonly followed: ElectionReplay;
 }
