@@ -1,4 +1,5 @@
-// Evaluates the conditions and numeric expressions of lesson documents against the state of a run. Homework goals use the same conditions.
+// Evaluates the conditions and numeric expressions in a lesson's JSON file against the state of a run. Homework goals use the
+// same conditions.
 
 import { assertDefined } from '../../base/assert.ts';
 import type {
@@ -69,7 +70,7 @@ export function evaluateNumericExpression(reading: ConstantOrRunMeasurement, con
   }
 }
 
-/** Returns the ids of the nodes whose fields match `facts`. */
+/** Returns the ids of the nodes whose state matches `facts`, a pattern of field values from a lesson's condition. */
 export function findMatchingNodes(facts: ConditionValuePattern, { nodes }: Pick<LessonConditionContext, 'nodes'>): string[] {
   return nodes.filter((node) => matchesExpectedPattern(facts, nodeFieldsForConditions(node))).map(({ id }) => id);
 }
@@ -79,8 +80,8 @@ export function findMatchingEvents(pattern: EventPattern, { events }: Pick<Lesso
 }
 
 /**
- * Matches an event against a lesson's pattern. Returns the event's time merged with the fields of its message, command and
- * matching note, or null if it does not match.
+ * Matches an event against a lesson's pattern. Returns the event's time merged with the fields of its message, its command and
+ * the matching recorded decision (`Note`), or null if the event does not match.
  */
 export function matchEventPattern(event: TraceEvent, { node, note, command, message, with: expected }: EventPattern): object | null {
   if (node !== null && !matchesExpectedPattern(node, event.node)) return null;
@@ -173,8 +174,8 @@ function buildConditionFields(node: NodeFrame): LessonNodeFacts {
 }
 
 /**
- * Builds the context for evaluating conditions at the cursor. It includes only the events since the lesson's step or the homework
- * task began.
+ * Builds the context for evaluating a lesson's or homework's conditions at the current playback position. It includes only the
+ * events since the lesson's step or the homework task began.
  */
 export function conditionContextOf({ frame, events, story }: Pick<ClusterState, 'frame' | 'events' | 'story'>): LessonConditionContext {
   const begun = (story?.lesson ?? story?.task)?.begins.event ?? 0;

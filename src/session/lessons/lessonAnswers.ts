@@ -32,7 +32,10 @@ export type LessonAnswer =
   | { readonly by: 'node'; readonly node: string | null }
   | { readonly by: 'numbers' | 'drawing'; readonly numbers: readonly number[] };
 
-/** Computes the correct answer to a prediction step by simulating its run up to the step's end. */
+/**
+ * Computes the correct answer to a lesson step that asks the learner for a prediction, by simulating the lesson's run up to the
+ * step's end.
+ */
 export function correctAnswerOf({ run, at, until, asks }: PredictionLessonStep): LessonAnswer {
   const segment = simulateLessonSegment(run, at, until);
   switch (asks.by) {
@@ -75,7 +78,10 @@ function numberOf({ value, of }: NumberToPredict, segment: LessonConditionContex
   return evaluateNumericExpression(value, of === null ? segment : simulateLessonSegment(of.run, of.at, of.until));
 }
 
-/** A Raft rule that a lesson points out after a prediction, with the event that it decided and the values that it compared. */
+/**
+ * A Raft rule that a lesson points out after the student has predicted what will happen, with the event that the rule decided and
+ * the values that it compared.
+ */
 export interface RevealedRaftRule extends Pick<OutcomeDecidingRaftRule, 'names' | 'so' | 'cites'> {
   /** The rule's position in the reveal step, starting at 1. */
   readonly number: number;
@@ -93,7 +99,8 @@ export interface RevealedRaftRule extends Pick<OutcomeDecidingRaftRule, 'names' 
 type Operand = string | number | null;
 
 /**
- * Finds, for each rule of a reveal step, the first matching event and the values that the rule compared there.
+ * For a lesson step that reveals an answer, finds the first event that matches each Raft rule that the step cites, and the values
+ * that the rule compared there.
  * @throws Error if no event matches, or the comparison that the lesson states is false
  */
 export function evaluateRevealedRules({ run, at, until, rules }: RevealAnswerLessonStep): RevealedRaftRule[] {
@@ -146,8 +153,8 @@ interface LessonMoment {
 }
 
 /**
- * Filters the moments that a lesson refers to, keeping those whose event has the same time and node in the displayed run. The
- * runs can differ if the user has issued commands.
+ * Filters a lesson's references to events, keeping those whose event has the same time and node in the displayed run. That run
+ * can differ from the lesson's own if the user has issued commands, such as a crash.
  */
 export function keepMomentsThatOccurred<T extends LessonMoment>(moments: readonly T[], events: readonly TraceEvent[]): readonly T[] {
   return moments.filter((moment) => {
@@ -156,7 +163,10 @@ export function keepMomentsThatOccurred<T extends LessonMoment>(moments: readonl
   });
 }
 
-/** A log entry that existed at the start of a lesson's reveal step and was truncated during it. */
+/**
+ * A log entry that was truncated while a lesson played the run to reveal the answer to a question, and that existed when that
+ * playback began.
+ */
 export interface TruncatedLogEntry {
   readonly node: NodeId;
   readonly entry: Entry;
@@ -165,7 +175,10 @@ export interface TruncatedLogEntry {
   readonly time: VirtualMs;
 }
 
-/** Returns the entries that are truncated from the nodes' logs during a reveal step, in the order of their removal. */
+/**
+ * Returns the entries that are truncated from the nodes' logs during a lesson step that reveals an answer, in the order of their
+ * removal.
+ */
 export function findTruncatedLogEntries({ run, at, until }: RevealAnswerLessonStep): TruncatedLogEntry[] {
   const { nodes } = simulateLessonSegment(run, at, at);
   const gone = new Map<string, TruncatedLogEntry>();

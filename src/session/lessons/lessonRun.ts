@@ -1,5 +1,5 @@
-// Simulates parts of a lesson's run on the calling thread, to evaluate the lesson's conditions and to turn a step into a run that
-// the page can open.
+// Simulates parts of a lesson's run on the calling thread, to evaluate the lesson's conditions and to turn a step of the lesson
+// into a run that the page can open.
 
 import { runToCompletion } from '../../base/resumable.ts';
 import type { CourseLesson } from '../../scenarios/course.ts';
@@ -17,7 +17,7 @@ import { singleBranch } from '../contract/singleBranch.ts';
 import { roundSpeed } from '../facts/story/playbackSpeed.ts';
 import type { LessonConditionContext } from './conditions.ts';
 
-/** A simulated part of a lesson's run: its events, the state at its end, and all commands needed to replay it. */
+/** A stretch of a lesson's simulated run: its events, the state at its end, and all commands needed to replay it. */
 export interface LessonRunSegment extends LessonConditionContext {
   readonly commands: readonly RecordedCommand[];
   /** The run's event counts at the start and at the end of the segment. */
@@ -43,8 +43,8 @@ function commandsOf(scenario: Scenario): readonly RecordedCommand[] {
 }
 
 /**
- * Simulates the scenario up to `until`, and returns the segment that starts at `from`. Each of the two moments comes after the
- * events that are due at that time, but before any command issued at exactly that time.
+ * Simulates a lesson's scenario up to `until`, and returns the segment that starts at `from`. Each of the two moments comes after
+ * the events that are due at that time, but before any command issued at exactly that time.
  */
 export function simulateLessonSegment(scenario: Scenario, from: VirtualMs, until: VirtualMs): LessonRunSegment {
   return simulate(scenario, from, until, []);
@@ -92,8 +92,8 @@ const STEP_PLAYBACK_MS = 6000;
 const OUTCOME_PLAYBACK_MS = 3700;
 
 /**
- * How a lesson's step is displayed. `asks` poses a question and hides conclusions, `outcome` plays the result of that question,
- * and `plain` does neither.
+ * How a lesson's step is displayed. `asks` shows the run while the learner is asked to predict something, and hides anything that
+ * would give the answer away. `outcome` plays the run on to show what really happens. `plain` does neither.
  */
 export type LessonStepDisplayMode = 'asks' | 'outcome' | 'plain';
 

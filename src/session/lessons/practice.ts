@@ -1,4 +1,5 @@
-// Supports the hands-on steps of lessons: evaluates their goals, and previews the unmet ones.
+// Supports the lesson steps in which the user acts on the cluster to reach goals: evaluates the goals, and, for unmet goals,
+// describes the target state to draw on the cluster, such as a missing log entry.
 
 import type { LogIndex, NodeId, Term } from '../../raft/types.ts';
 import type { ScenarioStep } from '../../scenarios/decodedScenario.ts';
@@ -18,7 +19,7 @@ import {
   nodeFieldsForConditions,
 } from './conditions.ts';
 
-// The current status of one goal, as shown in the checklist of a lesson or a homework task.
+// The current status of one goal that the learner must reach, as shown in the checklist of a lesson or a homework task.
 
 export interface GoalStatus {
   readonly text: string;
@@ -37,12 +38,12 @@ export function goalStatus({ text, when, figures }: LessonGoal, context: LessonC
   };
 }
 
-/** Returns whether a hands-on step is complete: its `done` condition holds or, if it has none, all its goals do. */
+/** Returns whether a lesson's hands-on step is complete: its `done` condition holds or, if it has none, all its goals do. */
 export function isPracticeStepDone({ goals, done }: TaskLessonStep, context: LessonConditionContext): boolean {
   return done === null ? goals.every(({ when }) => conditionHolds(when, context)) : conditionHolds(done, context);
 }
 
-/** Returns the number of actions in the step's shortest known solution. Waiting does not count as an action. */
+/** Returns the number of user actions in the shortest known solution of a lesson's step. Waiting does not count as an action. */
 export function fewestActionsToSolve({ solve, ways }: TaskLessonStep): number {
   return Math.min(...[solve, ...ways].map(countActions));
 }
@@ -56,8 +57,8 @@ function signOf(left: number, right: number): ComparisonOperator {
   return left < right ? '<' : '>';
 }
 
-// The desired state of an unmet goal, which the page draws as a placeholder where it would appear: for example, an entry that a
-// node should have.
+// The state that a lesson's goal asks for and the learner hasn't reached yet, which the page draws as a placeholder where it
+// would appear: for example, an entry that a node should have.
 
 export type UnmetGoalPreview =
   | { readonly is: 'leader' | 'down'; readonly node: NodeId }
@@ -69,7 +70,10 @@ export type UnmetGoalPreview =
 /** Previewing more goals at once would obscure the cluster. */
 const MAX_PREVIEWED_GOALS = 2;
 
-/** Returns the previews for the first unmet goals that can be drawn, at most `MAX_PREVIEWED_GOALS` of them. */
+/**
+ * Returns placeholders that show the desired state, such as a missing log entry, for the first of a task's unmet goals that can
+ * be drawn. There are at most `MAX_PREVIEWED_GOALS` of them.
+ */
 export function unmetGoalPreviews(goals: readonly LessonCondition[], context: LessonConditionContext): readonly UnmetGoalPreview[] {
   const drawn = new Map<string, UnmetGoalPreview>();
   let count = 0;

@@ -1,4 +1,4 @@
-// Decides which parts of the UI a lesson's step needs besides the stage and the text, so that the others can stay hidden.
+// Decides which parts of the UI a lesson's step needs besides the cluster diagram and the text, so that the others can stay hidden.
 
 import type { TaskLessonStep, Lesson, LessonQuestion, LessonStep, LessonSidePanel } from '../../scenarios/lesson/lessonDocument.ts';
 import type { CommandType } from '../../trace/command.ts';
@@ -20,7 +20,7 @@ export interface LessonStepUiNeeds {
 const CLIENT_COMMANDS: readonly CommandType[] = ['propose', 'read', 'startClient', 'stopClient'];
 const TOOL_COMMANDS: readonly CommandType[] = ['partition', 'cut', 'heal', 'network', 'disk', 'addNode', 'change'];
 
-/** Infers which parts of the UI the step at index `at` needs, from keywords in its text and from the commands in its solution. */
+/** Infers which UI elements the lesson step at index `at` needs, from keywords in its text and from the commands in its solution. */
 export function lessonStepUiNeeds({ steps }: Lesson, at: number): LessonStepUiNeeds {
   const step = steps[at];
   if (step === undefined) throw new RangeError(`the lesson has no step ${at + 1}`);
