@@ -5,7 +5,7 @@ import type { SavedRun } from '../contract/engineProtocol.ts';
 import { singleBranch } from '../contract/singleBranch.ts';
 import { writeRunLink } from './link.ts';
 
-/** Builds the counterexample's run, with the cursor at the event in which it fails. */
+/** Builds the run for a fuzzer counterexample, with playback positioned at the event in which it fails. */
 export function counterexampleToSavedRun(
   { run: { commands, version: _version, ...setup }, event, time }: FuzzCounterexample,
   title: string,

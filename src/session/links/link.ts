@@ -33,7 +33,7 @@ export function isLinkHash(hash: string): boolean {
   return LINK_PATTERN.test(hash);
 }
 
-/** Returns the kind of content that a link declares, or null if it is not a link or the kind is unknown. */
+/** Returns the kind of content that a share link's URL hash declares, or null if the hash is not a share link or the kind is unknown. */
 export function linkKindOf(hash: string): LinkKind | null {
   const kind = LINK_PATTERN.exec(hash)?.[2];
   return linkKinds.find((known) => known === kind) ?? null;

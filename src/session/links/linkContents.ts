@@ -45,7 +45,7 @@ export interface RunLinkContents {
   readonly told: string | null;
 }
 
-/** Records which version of the simulation made a link, and the state that the run reached there. */
+/** Records which version of the simulation made a share link, and the state that the run reached there. */
 export interface ShareLinkProvenance {
   /** The `RUN_VERSION` of the simulation that made the link. */
   readonly core: number;
@@ -78,7 +78,10 @@ const HASHED_EVENTS = 100;
 /** The number of hexadecimal digits of the hash that a link holds. */
 const HASH_DIGITS = 6;
 
-/** Computes the fingerprint of the displayed run at its cursor. */
+/**
+ * Summarises the displayed run's state at the current playback position, so that a share link's recipient can tell whether the
+ * replay gives the same run.
+ */
 export function fingerprintRun(frame: Frame, events: readonly TraceEvent[]): RunFingerprint {
   const commitIndex = Math.max(0, ...frame.nodes.map((node) => node.commitIndex));
   return {

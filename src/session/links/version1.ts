@@ -97,15 +97,15 @@ export function trimTrailingDefaults(values: readonly unknown[], defaultValue: u
   return values.slice(0, last + 1);
 }
 
-/** Reads the elements of a positional array in a link. */
+/** Reads the elements of an array in a decoded share link, where fields are identified by position instead of by name. */
 export interface TupleReader {
   /** Returns the element at `index`, labelled `path` for error messages. An absent element has the value `missing`, or else null. */
   readonly at: (index: number, path: string, missing?: number) => JsonValueWithPath;
 }
 
 /**
- * Checks that `place` is null or an array of at most `maxLength` elements, and returns a reader for them. `what` names the array
- * in error messages.
+ * Checks that the JSON value `place` is null or an array of at most `maxLength` elements, and returns a reader for the elements.
+ * `what` names the array in error messages.
  */
 export function readTuple(place: JsonValueWithPath, what: string, maxLength: number): TupleReader {
   const list = place.value === null ? [] : readList(place, what, maxLength);
