@@ -10,7 +10,10 @@ import type { AutopilotFaultRate } from '../contract/pageState.ts';
 import { currentLeader, votesForMajority } from '../facts/clusterFacts.ts';
 import { partitionPresets, planPartition } from '../facts/partitionShapes.ts';
 
-/** For each pace, the mean time between two autopilot actions, in election timeouts. */
+/**
+ * For each fault rate of the autopilot (automatic random fault injection), the mean time between two of its actions, in election
+ * timeouts.
+ */
 export const autopilotFaultIntervals: Readonly<Record<AutopilotFaultRate, number>> = { calm: 10, lively: 4, wild: 1.5 };
 
 /** A possible action and its relative probability. */
@@ -62,7 +65,7 @@ function pickWeighted(prng: Prng, choices: readonly WeightedAction[]): readonly 
   return [];
 }
 
-/** Decides when to issue the next random write, fault or repair. Call `commandsFor` with every frame that is shown. */
+/** Decides when to issue the next random write, fault or repair. Call `commandsFor` with every cluster state (`Frame`) that is shown. */
 export class RandomFaultAutopilot {
   readonly #prng: Prng;
   readonly #meanMs: number;

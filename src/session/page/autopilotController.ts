@@ -5,7 +5,10 @@ import type { PageController } from '../contract/page.ts';
 import type { AutopilotFaultRate } from '../contract/pageState.ts';
 import type { RandomFaultAutopilot } from './autopilot.ts';
 
-/** Connects the autopilot to the first cluster: passes it every frame during playback, and issues the commands that it returns. */
+/**
+ * Connects the autopilot, which injects random faults, to the page's main cluster. During playback, passes the autopilot every
+ * new cluster state and issues the commands that it returns.
+ */
 export class AutopilotController {
   readonly #page: PageController;
   #autopilot: RandomFaultAutopilot | null = null;

@@ -1,4 +1,4 @@
-// Creates a `Page` that is wired to the real browser: Web Workers for the engine, animation frames, and a watchdog timer.
+// Creates a `Page` that is wired to the real browser: Web Workers for the simulation, animation frames, and a watchdog timer.
 
 import { WATCHDOG_TICK_INTERVAL_MS, WatchdogTimer } from '../../hosts/worker/watchdogTimer.ts';
 import type { EngineReply, EngineChannel } from '../contract/engineProtocol.ts';
@@ -9,7 +9,7 @@ import { whenBrowserIdle, MAX_SCRIPT_DEFERRAL_MS } from './idle.ts';
 import { openInitialRun, type InitialRunSource } from './initialRun.ts';
 import { createPlaygroundPage } from './playgroundPage.ts';
 
-/** Creates a page with a running engine worker and no run yet. */
+/** Creates the `PageController` for a browser, with a running simulation worker and no run open yet. */
 export function createBrowserPage(): PageController {
   return createPlaygroundPage({
     engine: connectToNewWorker,
@@ -24,7 +24,10 @@ export function createBrowserPage(): PageController {
   });
 }
 
-/** Creates a page and opens its initial run, taken from the first of `sources` that has one. Autosave starts once that run is open. */
+/**
+ * Creates the app's `PageController` and opens its initial run, taken from the first of `sources` that has one. Autosave starts
+ * once that run is open.
+ */
 export function createPageWithRun(sources: readonly InitialRunSource[]): PageController {
   const page = createBrowserPage();
   void openInitialRun(page, sources).then(async () => {

@@ -7,7 +7,7 @@ export function changePendingOperationCount(store: StoreApi<PageState>, change: 
   store.setState(({ pending }) => ({ pending: pending + change }));
 }
 
-/** Runs `work`, and counts the page as busy until it has finished. */
+/** Runs `work`, and marks the page as busy until `work` has finished. */
 export async function runMarkingPageBusy<T>(store: StoreApi<PageState>, work: () => Promise<T>): Promise<T> {
   changePendingOperationCount(store, 1);
   try {

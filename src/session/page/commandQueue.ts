@@ -1,4 +1,4 @@
-/** Batches the commands that the user issues while the engine is busy, so that they produce a single update. */
+/** Batches the commands that the user issues while the simulation worker is busy, so that they produce a single update of the page. */
 import type { CommandResultIds, IssuedCommand } from '../contract/engineProtocol.ts';
 
 /** The callbacks through which the command queue sends its batches and reports that it is busy. */
@@ -15,8 +15,8 @@ interface QueuedCommand {
 }
 
 /**
- * Batches commands that are issued faster than the engine answers. Every answer is rendered, so 1,000 commands sent one by one
- * would cause 1,000 renders.
+ * Batches commands that are issued faster than the simulation worker answers. Every answer is rendered, so 1,000 commands sent
+ * one by one would cause 1,000 renders.
  */
 export class CommandQueue {
   readonly #delegate: CommandQueueDelegate;

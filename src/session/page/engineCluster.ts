@@ -1,5 +1,5 @@
-// Implements what the first and the second cluster of a page have in common: merging an engine's updates into the cluster's
-// store, and sending it read-only queries.
+// Implements what the page's main cluster and the second cluster of a side-by-side comparison have in common: merging the
+// simulation worker's updates into the cluster's store, and sending that worker read-only queries.
 
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { HypotheticalInput } from '../../simulation/hypothetical.ts';
@@ -28,7 +28,7 @@ import {
 import { runMarkingPageBusy } from './busy.ts';
 import type { EngineClient } from './channel/engineClient.ts';
 
-/** Base class for a `Cluster` whose state comes from an engine. */
+/** Base class for a `Cluster` whose state comes from a simulation worker. */
 export abstract class EngineBackedCluster implements ClusterHandle {
   readonly store: StoreApi<ClusterState>;
   protected readonly page: PageController;
@@ -108,7 +108,10 @@ type UpdatableClusterState = RunEventSegment & {
   readonly frame: Frame;
 };
 
-/** Returns the fields of the cluster's state that `update` changes, with their new values. Unchanged parts keep their object identity. */
+/**
+ * Returns the fields of the page's cluster state that an `update` from the simulation worker changes, with their new values.
+ * Unchanged parts keep their object identity.
+ */
 export function mergeEngineUpdate(state: UpdatableClusterState, update: EngineUpdate): Partial<UpdatableClusterState> {
   const isNewRun = update.setup !== undefined;
   const before = isNewRun ? emptyFrame : state.frame;

@@ -1,4 +1,4 @@
-/** Supervises the first cluster's engine: reports when it is silent or dead, and replaces it with a new one. */
+/** Supervises the main cluster's simulation worker: reports when it is silent or dead, and replaces it with a new one. */
 import type { StoreApi } from 'zustand/vanilla';
 import { WATCHDOG_TICK_INTERVAL_MS } from '../../hosts/worker/watchdogTimer.ts';
 import type { VirtualMs } from '../../trace/ids.ts';
@@ -9,8 +9,8 @@ import { createEngineClient, type EngineClient, type EngineListener } from './ch
 import { RunRecorder } from './runRecorder.ts';
 
 /**
- * Supervises the first cluster's engine. It records everything needed to reproduce the run, reports when the engine is silent or
- * dead, and can replace it with a new one.
+ * Supervises the main cluster's simulation worker. It records everything needed to reproduce the run, reports when the worker is
+ * silent or dead, and can replace it with a new one.
  */
 export class EngineSupervisor {
   readonly #store: StoreApi<PageState>;

@@ -5,8 +5,8 @@ import type { PageController } from '../contract/page.ts';
 import { currentLeader } from '../facts/clusterFacts.ts';
 
 /**
- * Crashes the leader with the highest term in `cluster`. Notifies the user if there is none, or if that node isn't the leader in
- * the second cluster of a comparison.
+ * Crashes the leader with the highest term in `cluster`. Notifies the user if there is none, or if that node isn't also the
+ * leader of the second cluster during a side-by-side comparison.
  */
 export function crashLeader(page: PageController, cluster: ClusterHandle): void {
   const leaderOf = (of: ClusterHandle): string | null => currentLeader(of.store.getState().frame)?.id ?? null;

@@ -1,5 +1,5 @@
-// Implements the page's main cluster, which always exists. Its engine owns the run: all commands go to it, and the second cluster
-// of a comparison only follows.
+// Implements the page's main cluster, which always exists. Its simulation worker owns the run and receives all commands. In a
+// side-by-side comparison, the second cluster only mirrors this one.
 
 import { formatErrorWithStack } from '../../base/assert.ts';
 import type { RunCommand } from '../../trace/command.ts';
@@ -30,7 +30,10 @@ import { EngineBackedCluster } from './engineCluster.ts';
 import { CommandQueue } from './commandQueue.ts';
 import { EngineSupervisor } from './engineSupervisor.ts';
 
-/** The callbacks that the first cluster needs from its page, beyond the public `Page` interface. */
+/**
+ * The callbacks that the page's main cluster (as opposed to a second one shown for comparison) needs from the page, beyond the
+ * public `Page` interface.
+ */
 export interface FirstClusterDelegate {
   /** Starts a new engine and returns the connection to it. */
   readonly startEngine: () => EngineChannel;
@@ -50,7 +53,7 @@ export interface FirstClusterDelegate {
   afterUpdate(request: EngineUpdateRequest, before: Frame, update: EngineUpdate): Promise<void>;
 }
 
-/** The page's main cluster. It sends requests and commands to its engine and shows the updates that come back. */
+/** The page's main cluster. It sends requests and commands to its simulation worker and shows the updates that come back. */
 export class FirstCluster extends EngineBackedCluster {
   readonly #delegate: FirstClusterDelegate;
   readonly #supervisor: EngineSupervisor;

@@ -10,13 +10,13 @@ import { FRAME_INTERVAL_MS, isFrameDue } from './framePacing.ts';
 export const animationFramePhases = ['move', 'dom', 'paint'] as const;
 export type AnimationFramePhase = (typeof animationFramePhases)[number];
 
-/** The real time spent in each phase of one frame, in ms. */
+/** The real time spent in each phase of one animation frame, in ms. */
 export interface AnimationFrameTiming extends Readonly<Record<AnimationFramePhase, number>> {
   /** When the frame began, in real ms. */
   readonly at: number;
 }
 
-/** The browser functions that the frame loop depends on. Tests supply fakes. */
+/** The browser functions that the animation loop depends on. Tests supply fakes. */
 export interface AnimationFrameScheduler {
   request(callback: (realMs: number) => void): void;
   /** Returns real time in ms. */
@@ -32,7 +32,7 @@ interface FrameJob {
   run: ((realMs: number) => void) | null;
 }
 
-/** Runs one-off callbacks in the phases of the next animation frame, and records how long each phase takes. */
+/** Runs one-off callbacks in the next animation frame, in three phases (`move`, `dom`, `paint`), and records how long each phase takes. */
 export class AnimationFrameLoop {
   readonly #scheduler: AnimationFrameScheduler;
   readonly #waiting: Record<AnimationFramePhase, FrameJob[]> = { move: [], dom: [], paint: [] };
@@ -116,7 +116,7 @@ export class AnimationFrameLoop {
   }
 }
 
-/** The page's single frame loop, driven by `requestAnimationFrame`. */
+/** The page's single animation loop, driven by `requestAnimationFrame`. */
 export const animationFrameLoop = new AnimationFrameLoop({
   request: (callback) => {
     requestAnimationFrame(callback);
@@ -125,18 +125,21 @@ export const animationFrameLoop = new AnimationFrameLoop({
   report: (thrown) => reportError(thrown),
 });
 
-/** Runs `callback` after the pending changes have been drawn, in the frame that follows the next paint phase. */
+/** Runs `callback` after the pending changes have been drawn, in the animation frame that follows the next paint phase. */
 export function runAfterNextPaint(callback: () => void): void {
   animationFrameLoop.onFrame('paint', () => animationFrameLoop.onFrame('dom', callback));
 }
 
-/** A throttled function that runs at most once per frame, with the most recent argument. */
+/** A throttled function that runs at most once per animation frame, with the most recent argument. */
 export interface OncePerFrame<T> {
   (value: T): void;
   readonly cancel: () => void;
 }
 
-/** Throttles `run` to at most one call per frame, made in `phase` with the most recent argument. */
+/**
+ * Throttles `run` to at most one call per animation frame. The call is made in the given `phase` of the frame, with the most
+ * recent argument.
+ */
 export function oncePerFrame<T>(loop: AnimationFrameLoop, phase: AnimationFramePhase, run: (value: T) => void): OncePerFrame<T> {
   let latestValue: T;
   let cancelPending: (() => void) | null = null;

@@ -1,7 +1,7 @@
 // Decides how often the page draws. Every frame costs style, layout, paint and compositing, so the page draws no more often than
 // smooth motion requires. All times in this file are real ms, taken from the timestamps of `requestAnimationFrame`.
 
-/** The time between two frames: 60 frames a second at most, and 30 while nothing moves fast. */
+/** The time between two animation frames: 60 frames a second at most, and 30 while nothing moves fast. */
 export const FRAME_INTERVAL_MS = { fast: 1000 / 60, slow: 1000 / 30 };
 
 /** Some browsers round their timestamps to whole ms, so a screen refresh may appear to come this much too early. */
@@ -29,8 +29,8 @@ export function allowsLowFrameRate(pxPerMs: number): boolean {
 }
 
 /**
- * Decides which views to update in each frame. Slow views are all updated in the same frames, every 50 or 100 ms, so that the
- * frames in between have little to paint.
+ * Decides which views to update in each animation frame. Slow views are all updated in the same frames, every 50 or 100 ms, so
+ * that the frames in between have little to paint.
  */
 export class ViewUpdateThrottle {
   #frameAt = -Infinity;

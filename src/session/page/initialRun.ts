@@ -25,7 +25,7 @@ export async function openInitialRun(page: PageController, sources: readonly Ini
   await page.newRun(firstVisitSetup);
 }
 
-/** The setup that a first-time visitor sees: five nodes, with timing slow enough to follow by eye. */
+/** The starting configuration of the run that a first-time visitor sees: five nodes, with timing slow enough to follow by eye. */
 export const firstVisitSetup: RunSetup = {
   // This seed gives a single candidate, which wins 55 virtual ms after the first timeout. That is about a second on screen.
   seed: 103,
@@ -35,7 +35,7 @@ export const firstVisitSetup: RunSetup = {
   disk: { fsyncMs: [2, 6] },
 };
 
-/** The placeholder state of the first cluster until the engine has opened a run. */
+/** The placeholder state of the page's main cluster until the simulation worker has opened a run. */
 export const initialClusterState: ClusterState = {
   setup: firstVisitSetup,
   title: null,

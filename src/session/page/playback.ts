@@ -1,9 +1,10 @@
 // The playback clock, which advances virtual time once per animation frame.
 //
 // Between two events nothing changes except the positions of messages and timers, so the clock advances without involving the
-// engine. It calls the engine only when the next event is due, and never has more than one call in flight. For example, at speed
-// 1/20 a 16 ms frame adds 0.8 virtual ms, so an event 8 ms ahead causes one engine call after ten frames. In manual mode virtual
-// time stands still, and events are shown one by one at a steady pace.
+// engine (the simulation worker). It calls the engine only when the next event is due, and never has more than one call in
+// flight. For example, at speed 1/20 a 16 ms frame adds 0.8 virtual ms, so an event 8 ms ahead causes one engine call after ten
+// frames. In manual mode, where messages are delivered only on command, virtual time stands still, and events are shown one by
+// one at a steady pace.
 
 import type { VirtualMs } from '../../trace/ids.ts';
 import type { PlaybackClock } from '../contract/page.ts';
@@ -18,7 +19,7 @@ const MIN_SPEED_RATIO = 0.8;
 /** A gap between frames longer than this means that the tab was hidden, so the measurement starts again. */
 const HIDDEN_TAB_GAP_MS = 1000;
 
-/** Measures the actual playback speed once a second, to detect when the engine can't keep up with the requested speed. */
+/** Measures the actual playback speed once a second, to detect when the simulation worker can't keep up with the requested speed. */
 export class PlaybackSpeedMonitor {
   #speed = 0;
   #realMs = 0;
@@ -57,7 +58,7 @@ const ENGINE_BUDGET_MS = 11;
 /** Longer gaps between frames are capped at this, so that a tab that was in the background resumes where it was. */
 const MAX_FRAME_MS = 100;
 
-/** The callbacks through which the playback clock reads the page's state and drives the engine. */
+/** The callbacks through which the playback clock reads the page's state and advances the simulation. */
 export interface PlaybackDelegate {
   /**
    * Returns whether playback is on, its speed, and when the next event is due (null if none is scheduled). `timeless` is true in

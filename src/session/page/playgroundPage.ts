@@ -1,6 +1,6 @@
 /**
  * Implements the `Page` interface. It owns the page's store, the playback clock and the clusters, and turns user actions (play,
- * step, seek, open, compare, undo) into engine requests.
+ * step, seek, open, compare, undo) into requests to the simulation worker.
  */
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { NodeId } from '../../raft/types.ts';

@@ -1,4 +1,4 @@
-/** Keeps the page's own copy of a run's setup and commands, which it collects from the engine's updates. */
+/** Keeps the page's own copy of a run's starting configuration and commands, which it collects from the simulation worker's updates. */
 import type { RecordedCommand } from '../../trace/command.ts';
 import type { VirtualMs } from '../../trace/ids.ts';
 import type { RunSetup } from '../../trace/run.ts';
@@ -9,8 +9,8 @@ type BranchCommands = Pick<SavedBranch, 'commands' | 'marks'>;
 const NO_COMMANDS: BranchCommands = { commands: [] };
 
 /**
- * Records on the page everything that determines the run (its setup and each branch's commands), so that the run can be saved or
- * restored even if the engine dies.
+ * Records on the page everything that determines the run (its starting configuration, and the commands in each branch of its
+ * history), so that the run can be saved or restored even if the simulation worker dies.
  */
 export class RunRecorder {
   #setup: RunSetup | null = null;

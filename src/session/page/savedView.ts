@@ -1,4 +1,7 @@
-/** Captures and restores a run together with its view settings: the selection, the playback speed and the comparison. */
+/**
+ * Captures and restores a run together with its view settings: the selected item, the playback speed and any side-by-side
+ * comparison with a second cluster.
+ */
 import type { ClusterSelection } from '../contract/cluster.ts';
 import type { ComparisonSetupChange } from '../contract/comparison.ts';
 import type { SavedRun } from '../contract/engineProtocol.ts';
@@ -46,7 +49,7 @@ export function captureViewSettings({ store, first }: PageController): SavedView
   };
 }
 
-/** Applies a saved speed, comparison and selection to the page. */
+/** Applies saved view settings to the page: the playback speed, any side-by-side comparison, and the selected item. */
 export async function restoreViewSettings(page: PageController, { selection, speed, compared }: SavedViewSettings): Promise<void> {
   page.setSpeed(speed ?? Infinity);
   if (compared !== null) await page.compare(compared);

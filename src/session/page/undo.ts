@@ -1,5 +1,5 @@
 /**
- * Implements undo and redo by moving the cursor; nothing is ever deleted from the run.
+ * Implements undo and redo by moving the playback position; nothing is ever deleted from the run.
  *
  * Undo seeks to the moment just before the user's last command, and redo returns to where the user was. If the user plays on
  * after an undo, the page starts a new branch without the undone command. When a run has no commands left to undo, its opening is

@@ -1,5 +1,5 @@
-// The page's client for an engine in a worker. It turns each request into a promise, converts failure replies into errors, and
-// detects an engine that has stopped responding.
+// The page's client for the engine, which simulates the run in a worker. It turns each request into a promise, converts failure
+// replies into errors, and detects an engine that has stopped responding.
 
 import type { HypotheticalInput } from '../../../simulation/hypothetical.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
@@ -14,7 +14,7 @@ import type { EngineQuery, EngineQueryResult } from '../../contract/inspection.t
 import type { HandlerTraceQuery, HandlerExecutionTrace } from '../../contract/pageCode.ts';
 import type { RefusalOrErrorMessage, EngineRefusalReason } from '../../contract/refusalReason.ts';
 
-/** Thrown on the page when a request is refused. The run is unchanged. */
+/** Thrown on the UI thread when the simulation worker refuses a request. The run is unchanged. */
 export class EngineRefusedError extends Error {
   override readonly name = 'RefusedError';
   readonly reason: EngineRefusalReason;
@@ -31,7 +31,7 @@ export function errorToFailure(error: unknown): RefusalOrErrorMessage {
   return error instanceof Error ? error.message : String(error);
 }
 
-/** Thrown when the engine fails unexpectedly or its worker dies. `report` is the full error report, and `message` is its first line. */
+/** Thrown when the simulation worker fails unexpectedly or dies. `report` is the full error report, and `message` is its first line. */
 export class EngineFailure extends Error {
   override readonly name = 'EngineFailure';
   readonly report: string;
@@ -42,27 +42,30 @@ export class EngineFailure extends Error {
   }
 }
 
-/** Thrown on the page when a call was cancelled. The run is unchanged. */
+/** Thrown on the UI thread when a call to the simulation worker was cancelled. The run is unchanged. */
 export class EngineCallCancelledError extends Error {
   override readonly name = 'CancelledError';
 }
 
-/** An engine call that is taking long: its operation, its progress, and a way to cancel it. */
+/** A call to the simulation worker that is taking long: its operation, its progress, and a way to cancel it. */
 export interface SlowEngineCall {
   readonly op: EngineRequest['op'];
   readonly progress: WorkProgress;
   cancel(): void;
 }
 
-/** Thrown for calls to an engine that the page has terminated. */
+/** Thrown for calls to a simulation worker that the page has terminated. */
 export class EngineClosedError extends Error {
   override readonly name = 'EngineClosedError';
 }
 
-/** An engine is reported as silent if it has a call pending and sends nothing for this many beats of the watchdog timer (5 seconds). */
+/**
+ * The simulation worker is reported as unresponsive if it has a call pending and sends nothing for this many ticks of the
+ * watchdog timer (5 seconds).
+ */
 export const MAX_SILENT_WATCHDOG_TICKS = 10;
 
-/** Callbacks for what an engine's client reports besides the replies to calls. */
+/** Callbacks for what the connection to the simulation worker reports besides the replies to calls. */
 export interface EngineListener {
   /** Called with the number of beats when the engine becomes silent, and with null when it responds again. */
   onSilence(beats: number | null): void;
@@ -73,7 +76,7 @@ export interface EngineListener {
   onLongCall(call: SlowEngineCall | null): void;
 }
 
-/** A promise-based interface to an engine in another thread. */
+/** A promise-based interface to the simulation worker, which runs in another thread. */
 export interface EngineClient {
   /**
    * Sends a request that changes the run or the cursor, and resolves to the resulting update.
@@ -105,7 +108,7 @@ export interface EngineClient {
   close(): void;
 }
 
-/** Creates a client that sends numbered calls over `line` and matches each reply to its call. */
+/** Creates a client for the simulation worker. It sends numbered calls over the channel `line`, and matches each reply to its call. */
 export function createEngineClient(line: EngineChannel, events: EngineListener): EngineClient {
   const waiting = new Map<
     number,

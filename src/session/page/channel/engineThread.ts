@@ -1,6 +1,6 @@
-// Starts the network worker, in which the engine runs. The worker takes as long to start as the whole rest of the page, so the
-// first one is started as soon as this module is evaluated. The built page loads this module ahead of its main script
-// (tools/chunks.mjs).
+// Starts the worker that runs the simulation engine (the "network worker"). The worker takes as long to start as the whole rest
+// of the page, so the first one is started as soon as this module is evaluated. The built page loads this module ahead of its
+// main script (tools/chunks.mjs).
 
 import './trustedTypes.ts';
 
@@ -25,7 +25,7 @@ function hasModuleWorkers(): boolean {
   return wasTypeRead;
 }
 
-/** A running network worker. */
+/** The running Web Worker that hosts the simulation, with a promise that reports its failure. */
 export interface EngineThread {
   readonly worker: Worker;
   /** Resolves to the error message if the worker fails. Otherwise it never settles. */
@@ -38,8 +38,8 @@ const isNotesWindow = new URLSearchParams(globalThis.location?.search).has('note
 let prestarted: EngineThread | null = isNotesWindow ? null : prestartThread();
 
 /**
- * Returns a worker for one engine: the pre-started one on the first call, and a new one after that. Null if the browser has no
- * module workers.
+ * Returns a worker to run one simulation: the pre-started one on the first call, and a new one after that. Null if the browser
+ * has no module workers.
  */
 export function acquireEngineThread(): EngineThread | null {
   const thread = prestarted;

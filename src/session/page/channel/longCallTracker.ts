@@ -1,9 +1,9 @@
-/** Connects the engine's long-running calls to the page's progress indicator and its Cancel button. */
+/** Connects the simulation worker's long-running calls to the page's progress indicator and its Cancel button. */
 import type { StoreApi } from 'zustand/vanilla';
 import type { PageState } from '../../contract/pageState.ts';
 import type { SlowEngineCall } from './engineClient.ts';
 
-/** Publishes the progress of a long engine call in the page's store, and lets the user cancel it. */
+/** Publishes the progress of a long call to the simulation worker in the page's store, and lets the user cancel the call. */
 export class SlowEngineCallTracker {
   readonly #store: StoreApi<PageState>;
   #call: SlowEngineCall | null = null;

@@ -1,14 +1,14 @@
 /**
- * Manages runs with user code on the page. Once such a run has been requested, every request of the first cluster passes through
- * here. This module has three jobs:
+ * Manages runs with user code on the page. Once such a run has been requested, every request from the page's main cluster to its
+ * simulation worker passes through here. This module has three jobs:
  *
- * - Consent: a request with untrusted code is held until the user agrees to run it.
- * - Choice of engine: a run with user code gets a sandboxed engine, and any other run gets the regular one. To switch, the
- *   request goes to a new engine, which replaces the old one only if it succeeds. Other requests wait meanwhile.
- * - Recovery: if user code gets stuck, its engine is terminated and the run is reopened in a new one.
+ * - Consent: a request with untrusted code waits until the user agrees to run it.
+ * - Choice of worker: a run with user code gets a sandboxed worker, and any other run gets the regular one. To switch, the
+ *   request goes to a new worker, which replaces the old one only if it succeeds. Other requests wait meanwhile.
+ * - Recovery: if user code gets stuck, its worker is terminated and the run is reopened in a new one.
  *
- * For example, a link with a stranger's code first shows a prompt. After the user's click a sandboxed engine opens the run, and
- * only then is the regular engine closed.
+ * For example, a link with a stranger's code first shows a prompt. After the user's click a sandboxed worker opens the run, and
+ * only then is the regular worker closed.
  */
 import { decodeScenario } from '../../../scenarios/decode/decode.ts';
 import type { RunCommand } from '../../../trace/command.ts';
@@ -40,7 +40,7 @@ interface SupervisedEngine {
   reportDeath(reason: string): void;
 }
 
-/** The callbacks and objects that `UserCodeEngineRouter` needs from the first cluster. */
+/** The callbacks and objects that `UserCodeEngineRouter` needs from the page's main cluster. */
 export interface UserCodeRouterDelegate {
   readonly page: PageController;
   readonly supervisor: SupervisedEngine;
@@ -58,8 +58,8 @@ export interface UserCodeRouterDelegate {
 const automaticQueries: readonly EngineRequest['op'][] = ['foresee', 'eventWith', 'handlerRun'];
 
 /**
- * Routes the first cluster's requests to a regular or a sandboxed engine, asks for consent to run untrusted code, and recovers
- * from code that gets stuck.
+ * Routes the requests of the page's main cluster to a regular or a sandboxed simulation worker, asks for consent to run untrusted
+ * code, and recovers from code that gets stuck.
  */
 export class UserCodeEngineRouter implements UserCodeControls {
   /** Must be awaited first, because consent checks depend on knowing which other tabs are open. */

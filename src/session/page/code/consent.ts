@@ -104,7 +104,7 @@ function readList(storage: StoredStringSlot): string[] {
   return storage.read()?.match(/\S+/g) ?? [];
 }
 
-/** Returns the hash by which a source is remembered. */
+/** Returns the hash by which a piece of user code is identified in the record of which code may run. */
 export function hashSource(source: string): string {
   const hash = createHash();
   addTextToHash(hash, source);
@@ -117,13 +117,16 @@ const probationRecords = localStorageSlot('codeOnTrial');
 probationRecords.subscribe(() => void openTabs.refresh());
 
 /**
- * The page's consent registry. Until `openTabs.ready` resolves, a source on probation in another open tab is mistaken for one
- * that crashed.
+ * The page's record of which code the user has allowed to run. Newly started code is on probation for a few seconds, in case it
+ * crashes the tab. Until `openTabs.ready` resolves, code on probation in another open tab is mistaken for code that crashed.
  */
 export const codeConsent = new CodeConsent(localStorageSlot('trustedCode'), probationRecords, openTabs);
 if (typeof window !== 'undefined') window.addEventListener('pagehide', () => codeConsent.endAllProbations());
 
-/** Marks a source as trusted on this device. Use it only for code that the user wrote or approved, or that ships with the page. */
+/**
+ * Marks source code as trusted to run on this device. Use it only for code that the user wrote or approved, or that ships with
+ * the page.
+ */
 export function trustCode(source: string): void {
   codeConsent.trust(source);
 }
@@ -136,7 +139,7 @@ export function isCodeTrusted(source: string): boolean {
   return codeConsent.holdReason(source) === null;
 }
 
-/** Returns whether a source was running when a tab crashed. A run with it asks the user first. */
+/** Returns whether this user code was running when a browser tab crashed. A run with such code asks the user before executing it. */
 export function hasCodeCrashedTab(source: string): boolean {
   return codeConsent.holdReason(source) === 'stopped';
 }

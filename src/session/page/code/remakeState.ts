@@ -1,9 +1,9 @@
 /**
- * Preserves the user's commands and selection while a run is remade for each edit of their code.
+ * Preserves the user's commands and selection while a run is simulated again after each edit of their code.
  *
- * Half-typed code is usually wrong, so some commands won't apply to it and the selected event may not occur. If each remake
- * started from the previous one's result, they would be lost for good. Each remake therefore starts from what the user originally
- * did and selected.
+ * Half-typed code is usually wrong, so some commands won't apply to it and the selected event may not occur. If each rerun
+ * started from the previous one's result, those commands and the selection would be lost for good. Each rerun therefore starts
+ * from what the user originally did and selected.
  */
 import type { Envelope, TraceEvent } from '../../../trace/event.ts';
 import type { ClusterUserCode } from '../../../trace/run.ts';
@@ -13,7 +13,10 @@ import type { UserNoticeFact } from '../../contract/notice.ts';
 import type { PageController } from '../../contract/page.ts';
 import type { BranchReplayPlan } from '../../contract/pageCode.ts';
 
-/** The state carried from one remake of a run to the next: the plan of the user's commands, and their selection. */
+/**
+ * The state that is kept between successive rebuilds of a run with edited user code: the plan for replaying the user's commands,
+ * and the event or message that the user has selected.
+ */
 export class RemakeWithCodeState {
   readonly #page: PageController;
   /** The plans of the last remake, and the commands that resulted as JSON. Different commands mean that the user has acted since. */

@@ -9,7 +9,7 @@ import type { RefusalOrErrorMessage } from '../../contract/refusalReason.ts';
 import { createEngineClient, type EngineClient, type EngineListener } from '../channel/engineClient.ts';
 import type { SecondClusterDelegate, SecondCluster } from './secondCluster.ts';
 
-/** Owns the page's second cluster and its engine while two clusters are being compared. */
+/** Owns the page's second cluster and its simulation worker while two clusters are being compared. */
 export class ClusterComparisonController {
   readonly #page: PageController;
   readonly #start: () => EngineChannel;

@@ -1,10 +1,10 @@
-/** Tracks reruns, in which the first cluster's run is simulated again with a changed setup. */
+/** Tracks reruns, in which the main cluster's run is simulated again with a changed starting configuration. */
 import { applySetupChange, type RunSimulatedSoFar, type ComparisonSetupChange } from '../../contract/comparison.ts';
 import type { EngineUpdateRequest } from '../../contract/engineProtocol.ts';
 
 /**
- * Builds the requests that rerun a run with a changed setup. A rerun drops the commands that no longer apply, so successive
- * reruns all start from the original run. Reverting a change thus brings those commands back.
+ * Builds the requests that simulate a run again with a changed starting configuration. Such a rerun drops the commands that no
+ * longer apply, so successive reruns all start from the original run. Reverting a change thus brings those commands back.
  */
 export class SetupRerunTracker {
   #original: RunSimulatedSoFar | null = null;

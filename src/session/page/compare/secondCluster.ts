@@ -1,5 +1,5 @@
-// Implements the second cluster of a side-by-side comparison. It has its own engine and node workers, receives every command that
-// the first cluster receives, and always shows the same moment.
+// Implements the second cluster of a side-by-side comparison. It has its own simulation worker and node workers, receives every
+// command that the first cluster receives, and always shows the same moment.
 //
 // The first cluster owns the run. A command given on the second cluster is forwarded to the first, and comes back once it has
 // been applied there. If the first run branches or is remade, the second is derived from it again. The second run may refuse a
@@ -26,7 +26,7 @@ import type { RefusalOrErrorMessage } from '../../contract/refusalReason.ts';
 import { type EngineClient, errorToFailure } from '../channel/engineClient.ts';
 import { EngineBackedCluster } from '../engineCluster.ts';
 
-/** The callbacks that the second cluster needs from the first cluster and the page. */
+/** The callbacks that the second cluster of a side-by-side comparison needs from the main cluster and the page. */
 export interface SecondClusterDelegate {
   readonly page: PageController;
   played(): Promise<RunSimulatedSoFar>;
@@ -38,7 +38,7 @@ export interface SecondClusterDelegate {
   lost(reason: RefusalOrErrorMessage): void;
 }
 
-/** The cluster that is shown beside the first one in a comparison, with the same commands and a changed setup. */
+/** The second cluster of a side-by-side comparison. It gets the same commands as the first, but has a different starting configuration. */
 export class SecondCluster extends EngineBackedCluster {
   protected readonly engine: EngineClient;
   readonly #delegate: SecondClusterDelegate;
@@ -248,7 +248,8 @@ export class SecondCluster extends EngineBackedCluster {
 }
 
 /**
- * Creates a second cluster and brings it to the first cluster's moment. Closes its engine on failure.
+ * Creates the second cluster of a side-by-side comparison and brings it to the original cluster's playback position. Closes the
+ * new cluster's simulation worker on failure.
  * @throws RefusedError, EngineFailure or EngineClosedError
  */
 export async function openSecondCluster(

@@ -2,9 +2,10 @@
  * Saves the page's current run in the browser automatically: 300 ms after the last change, every 2 seconds during playback, and
  * when the page is hidden. Earlier runs stay saved until space runs out.
  *
- * When a run is opened, a hash of its contents finds the row that it was saved in before, so reopening a run doesn't duplicate
- * it. A lock on that row stops two tabs from overwriting each other; the second tab saves to a numbered copy instead. WebKit can
- * abort a database write during unload, so an unconfirmed save is also written to `sessionStorage` and repeated after the reload.
+ * When a run is opened, a hash of its contents finds the database row that it was saved in before, so reopening a run doesn't
+ * duplicate it. A lock on that row stops two tabs from overwriting each other; the second tab saves to a numbered copy instead.
+ * WebKit can abort a database write during unload, so an unconfirmed save is also written to `sessionStorage` and repeated after
+ * the reload.
  */
 import { RUN_VERSION } from '../../../trace/run.ts';
 import type { PageController } from '../../contract/page.ts';

@@ -15,7 +15,7 @@ export interface CrossTabStringSlot extends StoredStringSlot {
   subscribe(listener: (text: string | null) => void): void;
 }
 
-/** Returns a slot in `localStorage`, which persists between visits and is shared by all tabs. */
+/** Returns an object that reads and writes one key of `localStorage`, which persists between visits and is shared by all tabs. */
 export function localStorageSlot(name: string): CrossTabStringSlot {
   const key = `raft-playground.${name}`;
   return {
@@ -54,7 +54,7 @@ export function inheritedPerTabSlot(name: string): StoredStringSlot & { clear():
   };
 }
 
-/** Returns a slot in `sessionStorage`, which survives reloads and lasts until the tab is closed. New tabs don't inherit it. */
+/** Returns one named string in `sessionStorage`, which survives reloads and lasts until the tab is closed. New tabs don't inherit it. */
 export function sessionStorageSlot(name: string): StoredStringSlot {
   return createTextStorage(() => sessionStorage, `raft-playground.visit.${name}`);
 }

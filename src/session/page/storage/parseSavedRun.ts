@@ -1,6 +1,6 @@
 /**
  * Parses the stored text of a saved run as untrusted input, since an older or newer version of the page may have written it. Only
- * the structure is validated here; the engine reports it if the run can't be replayed.
+ * the structure is validated here; the simulation worker reports an error if the run can't be replayed.
  */
 import {
   MAX_DOCUMENT_NUMBER,

@@ -1,7 +1,7 @@
 /** Stores saved runs in IndexedDB. Each run has a small row for the list of runs, and a separate text with the run itself. */
 import { createStore as createDatabase, get, promisifyRequest, update } from 'idb-keyval';
 
-/** A run's row as it is stored. It is unvalidated, since any version of the page may have written it. */
+/** A saved run's metadata, as stored for the list of runs. It is unvalidated, since any version of the page may have written it. */
 export interface UnvalidatedRunMetadata {
   readonly id: string;
   readonly row: unknown;

@@ -75,7 +75,10 @@ export function summarizeSavedRun({ setup, branches, branch, events, time }: Sav
   };
 }
 
-/** Returns the cursor position to display: the virtual time, or the event number in manual mode, where time stands still. */
+/**
+ * Returns the playback position to display for a saved run: the virtual time, or the event number if the user triggers every
+ * event by hand (manual mode), where time stands still.
+ */
 export function cursorPositionOf({ network }: SavedRun['setup'], event: EventId, time: VirtualMs): RunCursorPosition {
   return network.mode === 'manual' ? { event } : { time };
 }
@@ -86,7 +89,7 @@ export function cursorPositionOf({ network }: SavedRun['setup'], event: EventId,
  */
 const CONTENTS_HASH_VERSION = 4;
 
-/** Returns the hash by which a run finds the row that it was saved in before. */
+/** Returns a hash of a run's contents, which is used to find an earlier save of the same run. */
 export function hashRunContents(run: SavedRun): string {
   const { setup, title, branches } = run;
   const lesson = unmodifiedLessonId(run);
@@ -109,8 +112,8 @@ function unmodifiedLessonId({ story, branches: [branch, ...others] }: SavedRun):
 const firstVisitSetupJson = JSON.stringify(firstVisitSetup);
 
 /**
- * Returns whether a run isn't worth saving: it is either the unchanged default run, or a temporary preview that the user hasn't
- * branched.
+ * Returns whether a run isn't worth saving: it is either the unchanged default run, or a temporary preview in which the user
+ * hasn't started an alternative history (a branch).
  */
 export function isUntouchedRun({ setup, title, story, branches }: SavedRun): boolean {
   if (story?.passing === true) return branches.length === 1;
@@ -155,7 +158,7 @@ export function totalSavedRunsSize(rows: readonly SavedRunMetadata[]): number {
 /** A stored value that should be a `T`, but whose fields haven't been validated. */
 type Unvalidated<T> = Partial<Record<keyof T, unknown>>;
 
-/** A stored row that this version of the page can't parse. */
+/** A saved run in the browser's database that this version of the page can't parse. */
 export interface UnreadableSavedRun {
   readonly id: string;
   /** The run's name or title, if one could be read. */
@@ -166,7 +169,7 @@ export interface UnreadableSavedRun {
   readonly row: unknown;
 }
 
-/** Validates a stored row field by field, since another version of the page may have written it. */
+/** Validates a saved run's metadata from browser storage field by field, since another version of the page may have written it. */
 export function parseSavedRunMetadata(id: string, value: unknown): SavedRunMetadata | UnreadableSavedRun {
   const {
     version = 1,

@@ -26,7 +26,7 @@ export interface SavedRunsState {
   readonly refused: 'noPlace' | 'full' | null;
 }
 
-/** A deleted run with everything needed to restore it. `text` is null if it had none. */
+/** A saved run that was deleted, with everything needed to restore it. `text` is its serialised content, or null if none was stored. */
 export interface RestorableDeletedRun extends UnvalidatedRunMetadata {
   readonly text: string | null;
 }

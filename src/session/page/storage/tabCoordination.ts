@@ -39,8 +39,8 @@ export interface TabBroadcast {
 const broadcastSlot = localStorageSlot('kept');
 
 /**
- * Notifies other tabs through `localStorage` events. If that storage is unavailable, they see the changes when they next reload
- * the list.
+ * Notifies other browser tabs of changes to saved runs through `localStorage` events. If that storage is unavailable, they see
+ * the changes when they next reload their list of saved runs.
  */
 export const tabBroadcast: TabBroadcast = {
   // Add a timestamp, because writing an identical value fires no storage event.
