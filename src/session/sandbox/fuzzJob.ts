@@ -56,7 +56,7 @@ export interface CounterexampleRecheckInput extends Pick<FuzzCounterexample, 'ke
   readonly clean: string | null;
 }
 
-/** Replays a counterexample with different user code. The result is null if it no longer fails. */
+/** Replays a counterexample with different user code. The result is null if the run no longer fails. */
 export function runCounterexampleRecheck(input: CounterexampleRecheckInput): ReturnType<typeof recheckCounterexample> {
   return recheckCounterexample(input, input.code, createLineBlameContext(input.clean));
 }

@@ -1,6 +1,6 @@
 /**
- * Lists the background jobs that the page can run in the sandbox, and implements the worker's side of running them. The page's
- * side is in jobs.ts.
+ * Lists the background jobs that the page can run in the sandbox (the isolated workers for user code), and implements the
+ * worker's side of running them. The page's side is in jobs.ts.
  */
 import type { Resumable } from '../../base/resumable.ts';
 import { formatErrorWithStack } from '../../base/assert.ts';
@@ -11,8 +11,8 @@ import { runCounterexampleRecheck, runFuzzJob } from './fuzzJob.ts';
 import { checkUserCode } from '../../userCode/userCodeProgram.ts';
 
 /**
- * A cancellable background job that runs in the sandbox. Its input, progress and result are plain data, and `now` returns real
- * time in ms.
+ * A cancellable background job that runs in the sandbox, the isolated workers for user code. Its input, progress and result are
+ * plain data, and `now` returns real time in ms.
  *
  * Every value that it yields reaches the page in order, except null and undefined, which only signal that it is alive. A job must
  * yield often: it can be cancelled only at a yield, and after a few seconds of silence it counts as stuck.

@@ -1,6 +1,6 @@
 /**
- * Starts and cancels the sandbox's background jobs (jobTable.ts) from the page. Each kind of job has its own queue and worker, so
- * fuzzing never delays a test verdict.
+ * Lets the page start and cancel background jobs (jobTable.ts) in the sandbox, the isolated workers that run user code. Each kind
+ * of job has its own queue and worker, so fuzzing never delays a test verdict.
  */
 import type { JobInput, JobName, JobRequest, JobProgress, JobWorkerMessage, JobResult } from './jobTable.ts';
 import { type SandboxThread, startSandboxThread, type SandboxThreadFactory, type SandboxFailure } from './sandboxThread.ts';

@@ -1,6 +1,7 @@
 /**
- * Connects the page to an engine that runs in the sandbox. The channel has the same interface as the one to the ordinary engine,
- * but it filters the replies, which user code could have forged, and gives up on an engine that hangs.
+ * Connects the page to a simulation worker that runs in the sandbox, where user code is isolated. The channel has the same
+ * interface as the one to the ordinary simulation worker, but it filters the replies, which user code could have forged, and
+ * gives up on a worker that hangs.
  */
 import type { EngineReply, EngineChannel, EngineRequest, EncodedUpdate } from '../contract/engineProtocol.ts';
 import type { UserNoticeFact } from '../contract/notice.ts';
@@ -8,14 +9,14 @@ import type { EngineRefusalReason } from '../contract/refusalReason.ts';
 import type { RunStory } from '../contract/runStory.ts';
 import type { SandboxThreadFactory, SandboxFailure } from './sandboxThread.ts';
 
-/** A channel to an engine in the sandbox. */
+/** A message channel to a simulation worker that runs in the sandbox for user code. */
 export interface SandboxChannel extends EngineChannel {
   /** Cancels all pending requests of this kind. */
   cancel(op: EngineRequest['op']): void;
 }
 
 /**
- * Starts an engine in the sandbox, and returns a channel to it.
+ * Starts a simulation engine in the sandboxed worker for user code, and returns a channel to it.
  *
  * If the worker dies, `onDeath` is called first, with the oldest pending operation or null. All pending and later calls are then
  * refused with the reason. Operations in `disabledOps` are refused at once, because the user code got stuck in one of them

@@ -1,10 +1,10 @@
 /**
- * Starts a worker inside its own sandboxed frame, and watches it from the page. Every message from it is untrusted.
+ * Starts a worker inside its own sandboxed iframe, and watches it from the page. Every message from it is untrusted.
  *
  * User code may never return, so a watchdog checks the worker twice a second. A busy worker sends `null` regularly to show that
  * it is alive. If it owes a reply and stays silent for three checks, the machine may just be slow, so the watchdog starts a
  * probe: a second worker with a fixed amount of work. Only if the probe finishes while the first worker is still silent does that
- * worker count as stuck. It is then terminated by removing its frame.
+ * worker count as stuck. It is then terminated by removing its iframe.
  */
 import { WATCHDOG_TICK_INTERVAL_MS, WatchdogTimer } from '../../hosts/worker/watchdogTimer.ts';
 
@@ -28,11 +28,14 @@ export interface SandboxThread {
 }
 
 /**
- * The task that a sandbox worker is started for. `answer` and `grader` are the two sides of homework grading, and `probe` is the
- * watchdog's speed test.
+ * The task that a sandbox worker is started for. In homework grading, `answer` runs the student's code and `grader` checks its
+ * output. `probe` is the speed test of the watchdog that detects hung workers.
  */
 export type SandboxWorkerPurpose = 'engine' | 'jobs' | 'answer' | 'grader' | 'probe';
-/** Starts a sandbox worker for a role. Tests and the command line supply their own implementations. */
+/**
+ * Starts a sandbox worker (an isolated worker that runs user code) for a given purpose. Tests and the command line supply their
+ * own implementations.
+ */
 export type SandboxThreadFactory = (role: SandboxWorkerPurpose, listener: SandboxListener) => SandboxThread;
 
 /**
