@@ -21,7 +21,7 @@ import { clientPrng } from './prngStreams.ts';
 
 const MICROSECOND = 0.001;
 
-/** The result of an automatic client's turn: either a step of its own, or its request arriving at a node. */
+/** The result of advancing an automatic client: either a step of the client itself, or its request arriving at a node. */
 export type AutoClientStepResult =
   | { readonly kind: 'step'; readonly step: AutoClientStep }
   | { readonly kind: 'request'; readonly command: RequestCommand; readonly cause: EventId | null };
@@ -70,7 +70,7 @@ export function stopClient(state: SimulationState, id: ClientId): void {
   client.request = null;
 }
 
-/** Returns the client whose next step is due first, or null if none is due before `before`. */
+/** Returns the automatic client whose next step is due first, or null if none is due before `before`. */
 export function nextDueClient(state: SimulationState, before: VirtualMs): SimulatedClient | null {
   let first: SimulatedClient | null = null;
   for (const client of state.clients) {
@@ -79,7 +79,7 @@ export function nextDueClient(state: SimulationState, before: VirtualMs): Simula
   return first;
 }
 
-/** Performs the client's next step, according to its phase: send, arrive at the node, time out, or receive the reply. */
+/** Performs an automatic client's next step, according to its phase: send, arrive at the node, time out, or receive the reply. */
 export function runNextClientStep(state: SimulationState, client: SimulatedClient): AutoClientStepResult {
   switch (client.phase) {
     case 'thinks':
@@ -95,7 +95,7 @@ export function runNextClientStep(state: SimulationState, client: SimulatedClien
   }
 }
 
-/** Records that the client's request has reached its node and was given `id`, so that the reply can be matched to it. */
+/** Records that a simulated client's request has reached its node and was given `id`, so that the reply can be matched to it. */
 export function recordClientRequest(state: SimulationState, client: SimulatedClient, id: RequestId): void {
   client.request = id;
   changeOperation(state, client, ({ requests }) => ({ requests: [...requests, id] }));

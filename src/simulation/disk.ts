@@ -19,7 +19,7 @@ export interface InFlightWrite {
   readonly gated: Message[];
 }
 
-/** Creates a node's disk from its initial state in the run's setup. All of that state counts as durable. */
+/** Creates a node's disk from the state that the run's starting configuration gives the node. All of that state counts as durable. */
 export function createInitialDisk(node: InitialNodeState): Disk {
   return {
     currentTerm: node.term,

@@ -6,7 +6,7 @@ import type { EventId } from '../trace/ids.ts';
 import type { SimulatedNodeSlot } from './slots.ts';
 import type { SimulationState } from './simulationState.ts';
 
-/** The empty array shared by all events that have no messages, writes, replies or notes. Must never be mutated. */
+/** The empty array shared by all events that have no messages, writes, replies or recorded reasons for decisions. Must never be mutated. */
 export const EMPTY_LIST: never[] = [];
 
 export interface TraceEventDraft {
@@ -18,7 +18,7 @@ export interface TraceEventDraft {
   gated: readonly Message[];
 }
 
-/** Creates an empty draft of the run's next event, at the current virtual time. */
+/** Creates an empty record of the run's next event, at the current virtual time, to be filled in while that event is simulated. */
 export function createEventDraft(
   { eventCount, now }: SimulationState,
   kind: EventKind,

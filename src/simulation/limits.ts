@@ -42,15 +42,15 @@ export function checkRunLimits(state: SimulationState, time: number): ReachedRun
   return checkInFlightLimit(state);
 }
 
-/** Returns the limit if there are too many messages in flight to add another, and null otherwise. */
+/** Returns a description of the exceeded limit if there are too many messages in flight to add another, and null otherwise. */
 export function checkInFlightLimit(state: SimulationState): InFlightMessageLimit | null {
   const inFlight = countMessagesInFlight(state, IN_FLIGHT_MAX);
   return inFlight <= IN_FLIGHT_MAX ? null : { kind: 'tooManyInFlight', now: state.now, inFlight, most: IN_FLIGHT_MAX };
 }
 
 /**
- * Returns true if the run has used less than half of every limit. Lookahead needs this margin, because a step that starts early
- * must be certain to get its turn.
+ * Returns true if the run has used less than half of each of the simulation's limits, such as that on messages in flight.
+ * Starting nodes' steps ahead of their turn (lookahead) needs this margin, because such a step must be certain to get its turn.
  */
 export function isFarFromLimits(state: SimulationState): boolean {
   const { instantEvents, requests } = state;

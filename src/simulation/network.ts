@@ -113,8 +113,8 @@ export function setLinkSettings(network: Network, link: LinkEnd | null, settings
 }
 
 /**
- * Sends `message` at time `now`, and returns an envelope that says when it arrives or why it is lost. In manual mode nothing is
- * random, and the message waits until a command delivers it.
+ * Sends `message` at time `now`, and returns an envelope that says when it arrives or why it is lost. If the network is in
+ * `manual` mode, nothing is random, and the message waits until a command delivers it.
  */
 export function transmitMessage(network: Network, message: Message, now: VirtualMs, sentBy: EventId): Envelope {
   const link = linkIndex(network, message.from, message.to);

@@ -1,4 +1,4 @@
-/** Describes the work that the host has to perform on a node for the event that `Simulation.next` has begun. */
+/** Describes what the host (the code that runs the nodes' processes) has to do on a node for the event that `Simulation.next` has begun. */
 import type { NodeInput } from '../raft/contract.ts';
 import type { NodeStartParams } from '../raft/node.ts';
 import type { NodeId } from '../raft/types.ts';

@@ -17,7 +17,7 @@ export function nodeProcessPrng(seed: number, position: number, incarnation: num
   return createPrng(seed, 1 + position + 64 * incarnation);
 }
 
-/** Returns the generator for the stalls of the slow node at `position`. */
+/** Returns the random number generator for the stalls (temporary freezes) of the slow node whose index in the cluster is `position`. */
 export function nodeStallPrng(seed: number, position: number): Prng {
   return createPrng(seed, 0x736c_0000 + position);
 }

@@ -16,12 +16,15 @@ export function nextQueueSequenceNumber(state: SimulationState): number {
   return seq;
 }
 
-/** Schedules the completion of a disk write on the node at `position`. */
+/** Schedules the completion of a disk write on the node whose index in the cluster is `position`. */
 export function scheduleDiskWriteCompletion(state: SimulationState, time: VirtualMs, position: number, done: InFlightWrite): void {
   heapPush(state.queue, { time, seq: nextQueueSequenceNumber(state), position, kind: 'disk', done, durable: false });
 }
 
-/** Returns the time of the next queue item, timer or client step, ignoring recorded commands. Infinity if there is none. */
+/**
+ * Returns the time of the simulation's next queued item, timer or client step, ignoring the recorded commands of the user or
+ * scenario. Infinity if there is none.
+ */
 export function earliestDueTime({ queue, slots, clients }: SimulationState): VirtualMs {
   let time = queue[0]?.time ?? Infinity;
   for (const { wakeAt } of slots) if (wakeAt < time) time = wakeAt;
@@ -29,7 +32,7 @@ export function earliestDueTime({ queue, slots, clients }: SimulationState): Vir
   return time;
 }
 
-/** Puts a message in flight: into the queue if it has an arrival time, and otherwise among the held messages. */
+/** Puts a message in flight: into the queue if it has an arrival time, and otherwise among the held messages, which wait for a command. */
 export function putMessageInFlight(state: SimulationState, envelope: Envelope): void {
   const { deliverAt: time, message } = envelope;
   if (time === null) {

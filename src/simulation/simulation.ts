@@ -53,7 +53,10 @@ import type { Diagnostic } from '../trace/userCodeReport.ts';
 /** Called after each event has taken effect, with the event and the current state of all nodes. */
 export type EventListener = (event: TraceEvent, observed: readonly ObservedNode[]) => void;
 
-/** One run in progress. Decides which event comes next, and applies the outcomes that the host reports. */
+/**
+ * One simulated run in progress. Decides which event comes next, and applies the results of the nodes' steps, which a `NodeHost`
+ * executes.
+ */
 export class Simulation {
   readonly #state: SimulationState;
   readonly #listeners: EventListener[] = [];

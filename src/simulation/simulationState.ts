@@ -118,7 +118,7 @@ function cloneItem(item: EventQueueItem, copies: ReadonlyMap<InFlightWrite, InFl
 }
 
 /**
- * Returns the slot of the node named `id`.
+ * Returns the simulation's record of the node named `id`.
  * @throws RangeError if the cluster has no such node
  */
 export function nodeSlotById(state: SimulationState, id: NodeId): SimulatedNodeSlot {

@@ -66,12 +66,15 @@ export interface SimulatedNodeSlot extends ObservedNode {
   isCodeNew?: boolean;
 }
 
-/** Creates a slot for each node in `setup`. Nodes that start up have no process until the host boots them. */
+/**
+ * Creates the simulation's record (slot) for each node in the run's starting configuration `setup`. Nodes that start up have no
+ * process until the `NodeHost` boots them.
+ */
 export function createNodeSlots(setup: RunSetup): SimulatedNodeSlot[] {
   return setup.cluster.nodes.map(createSlot);
 }
 
-/** Creates the slot of a node that joins a running cluster: up, with an empty disk. */
+/** Creates the simulation's record (slot) for a node that joins a running cluster: up, with an empty disk. */
 export function createJoiningNodeSlot(id: NodeId, position: number): SimulatedNodeSlot {
   return createSlot(emptyInitialNode(id), position);
 }
@@ -97,8 +100,8 @@ function createSlot(prepared: InitialNodeState, position: number): SimulatedNode
 }
 
 /**
- * Returns a copy of `slot` that can be changed without affecting the original. Entries, messages and commands are immutable, and
- * shared.
+ * Returns a copy of `slot`, the simulation's record of one node, that can be changed without affecting the original. Entries,
+ * messages and commands are immutable, and shared.
  */
 export function cloneNodeSlot(slot: SimulatedNodeSlot): SimulatedNodeSlot {
   return {
@@ -112,7 +115,10 @@ export function cloneNodeSlot(slot: SimulatedNodeSlot): SimulatedNodeSlot {
   };
 }
 
-/** Returns the parameters for starting the slot's next process, with a random stream specific to this incarnation. */
+/**
+ * Returns the parameters for starting the next process of the simulated node in `slot`, with a random number stream specific to
+ * that process.
+ */
 export function nodeStartParamsOf(setup: RunSetup, slot: SimulatedNodeSlot, now: VirtualMs, commitIndex: LogIndex): NodeStartParams {
   const { cluster, seed } = setup;
   const code = userCodeOfNode(cluster, slot);

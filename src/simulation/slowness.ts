@@ -34,8 +34,8 @@ export function setNodeSlowness(state: SimulationState, slot: SimulatedNodeSlot,
 }
 
 /**
- * Returns the time at which the node's next stall begins or its current one ends, which may be in the past. Infinity if neither
- * is scheduled.
+ * Returns the time at which a slow node's next stall (a temporary freeze) begins or its current one ends, which may be in the
+ * past. Infinity if neither is scheduled.
  */
 export function nextStallChangeAt({ status, writes }: SimulatedNodeSlot, { settings, stall, pauseAt, busyAt }: SlowNodeState): VirtualMs {
   if (stall !== null) return stall.until ?? (writes.length === 0 ? 0 : Infinity);
@@ -43,7 +43,10 @@ export function nextStallChangeAt({ status, writes }: SimulatedNodeSlot, { setti
   return settings.waitsForDisk === true && writes.length > 0 ? 0 : Math.min(pauseAt, busyAt);
 }
 
-/** Begins or ends the stall that is due. Records the reason on the event, and returns the `pause` or `resume` command to execute. */
+/**
+ * Begins or ends a slow node's stall (a temporary freeze) when that is due. Records the reason on the event, and returns the
+ * `pause` or `resume` command to execute.
+ */
 export function beginOrEndStall({ now }: SimulationState, { event }: TraceEventDraft, slot: SimulatedNodeSlot): RunCommand {
   const slow = assertDefined(slot.slow, 'a slow node');
   const { settings, stall, prng } = slow;
