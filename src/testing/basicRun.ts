@@ -28,7 +28,7 @@ export interface BasicRun {
 
 const EXCLUDED_COMMANDS = new Set<CommandType>(['read', 'transfer', 'change', 'addNode', 'compact', 'startClient', 'advance']);
 
-/** Creates the run for `seed`, at time 0. */
+/** Creates the random test run for `seed`, at time 0. It uses only basic Raft: elections and replication under faults. */
 export function startBasicRun(seed: number, { rules, nodes, size = nodes?.length, ...options }: BasicRunOptions = {}): BasicRun {
   const prng = createPrng(seed);
   const generated = randomRunSetup(prng, seed, size === undefined ? [2, 3, 4, 5] : [size]);

@@ -141,7 +141,7 @@ export const brokenRuleVariants: readonly BrokenRuleVariant[] = [
 ];
 
 /**
- * Returns the rules in which `rule` is replaced by the variant with the description `does`.
+ * Returns Raft rules in which `rule` is replaced by a deliberately broken variant, the one whose description is `does`.
  * @throws if there is no such variant
  */
 export function rulesWithBrokenVariant(rule: keyof Rules, does: string): Rules {

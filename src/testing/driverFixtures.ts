@@ -25,7 +25,10 @@ const sandboxThread: SandboxThreadFactory = (_role, { onMessage }) => {
   return { send: (message) => line.send(message as Parameters<FakeEngineWorker['send']>[0]), terminate: () => line.close() };
 };
 
-/** Creates a page that runs on this thread with a one-node run open, and a driver for it. */
+/**
+ * Creates a `Page` for tests that simulates on this thread and has a one-node run open, and the automation API (driver) that
+ * controls it.
+ */
 export async function createPageWithDriver(): Promise<{ readonly page: PageController; readonly driver: PlaygroundDriver }> {
   vi.stubGlobal('requestAnimationFrame', () => 0);
   vi.stubGlobal('location', { search: '' });
@@ -61,7 +64,7 @@ export function rejectionMessageOf(call: Promise<unknown>): Promise<string | nul
 
 export const ELECT_S1_SCENARIO_STEPS: readonly StepDocument[] = [{ campaign: 'S1' }, { settle: true }];
 
-/** Returns a scenario with these steps, by default for three nodes, on a manual network. */
+/** Returns a scenario with these steps, by default for three nodes, on a network that delivers messages only when a step says so. */
 export function manualNetworkScenario(
   steps: readonly StepDocument[],
   cluster: Partial<ScenarioDocument['cluster']> = {},

@@ -1,6 +1,7 @@
 /**
- * The checks that every `NodeHost` must pass, written as plain functions so that they run anywhere: in Vitest for in-thread hosts
- * (hostContract.ts), and in a real browser for the worker host.
+ * The checks that every `NodeHost` (which runs the nodes' processes) must pass. They are plain functions so that they run
+ * anywhere: in Vitest for hosts that use the current thread (hostContract.ts), and in a real browser for the host that uses
+ * workers.
  */
 import { createPrng, nextIntBelow } from '../base/prng.ts';
 import { fuzzOneSeed } from '../fuzzer/fuzzRun.ts';
@@ -20,7 +21,7 @@ import { createTraceHash, hashEvent, traceDigest } from '../trace/traceHash.ts';
 import { defaultNetworkSettings, defaultRaftOptions, emptyClusterSetup, type Run } from '../trace/run.ts';
 import { findFirstDeepDifference } from './dataDifference.ts';
 
-/** Creates a fresh host. The check that calls it disposes of the host. */
+/** Creates a fresh `NodeHost`, which runs the nodes' processes. The check that calls this function disposes of the host. */
 export type HostFactory = () => NodeHost;
 
 export interface NodeHostContractCheck {
@@ -349,13 +350,16 @@ const checks: Record<string, (host: NodeHost, makeHost: HostFactory) => Promise<
   },
 };
 
-/** All host checks, each of which creates and disposes of its own host. */
+/**
+ * All checks of the behaviour required of a `NodeHost`, which runs the nodes' processes. Each check creates and disposes of its
+ * own host.
+ */
 export const nodeHostContractChecks: readonly NodeHostContractCheck[] = Object.entries(checks).map(([name, check]) => ({
   name,
   run: (makeHost) => withHost(makeHost, (host) => check(host, makeHost)),
 }));
 
-/** Runs every check and returns one message per failure. */
+/** Runs every check of the `NodeHost` contract on the implementation that `makeHost` creates, and returns one message per failure. */
 export async function runHostChecks(makeHost: HostFactory): Promise<string[]> {
   const failures: string[] = [];
   for (const { name, run } of nodeHostContractChecks) {

@@ -1,8 +1,14 @@
-/** Wraps the checks of hostChecks.ts as a Vitest suite. In a browser, use `runHostChecks` instead. */
+/**
+ * Wraps the checks for `NodeHost` implementations, which run the nodes' processes (hostChecks.ts), as a Vitest suite. In a
+ * browser, use `runHostChecks` instead.
+ */
 import { describe, it } from 'vitest';
 import { nodeHostContractChecks, type HostFactory } from './hostChecks.ts';
 
-/** Registers one test per host check for the hosts that `makeHost` creates. */
+/**
+ * Registers one test for each requirement on a `NodeHost` (which runs the nodes' processes), against the implementation that
+ * `makeHost` creates.
+ */
 export function describeHostContract(name: string, makeHost: HostFactory): void {
   describe(`${name} keeps the contract of hosts`, () => {
     it.each(nodeHostContractChecks.map((check) => [check.name, check] as const))('%s', async (_name, check) => {

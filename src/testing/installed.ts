@@ -1,5 +1,5 @@
 /**
- * Checks for the external programs that full-tier tests need. A missing program fails the test with a message that names the
+ * Checks for the external programs that the full test suite needs. A missing program fails the test with a message that names the
  * package to install.
  */
 import { spawnSync } from 'node:child_process';

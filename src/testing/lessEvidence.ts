@@ -11,7 +11,7 @@ export interface FilteredLogSubset {
   readonly files: readonly NamedText[];
 }
 
-/** The fault that was really injected into a recorded cluster. */
+/** The fault that was injected into a real cluster while its logs were recorded. Tests compare the diagnosis from those logs with it. */
 export interface ActuallyInjectedFault {
   /** All causes that describe it correctly. For example, a clean stop is both a leadership transfer and a process exit. */
   readonly causes: readonly LeaderLossCause[];
@@ -51,13 +51,13 @@ const DROP_PATTERNS = [
   /warn|WARN/,
 ];
 
-/** Returns every non-empty subset of the files. */
+/** Returns every non-empty subset of the given log files, for testing an analysis with some of the logs missing. */
 export const nonEmptySubsets = (files: readonly NamedText[]): NamedText[][] =>
   Array.from({ length: 2 ** files.length - 1 }, (_, n) => files.filter((_file, i) => ((n + 1) >> i) % 2 === 1));
 
 /**
- * Returns all reduced versions of the logs: each subset of files, unfiltered and through each grep filter, and each log cut at
- * every line, both alone and with the others.
+ * Returns incomplete versions of a set of log files, for tests: each subset of files, unfiltered and through each grep filter,
+ * and each log cut at every line, both alone and with the others.
  */
 export function generateFilteredLogSubsets(files: readonly NamedText[]): FilteredLogSubset[] {
   const filtered = nonEmptySubsets(files).flatMap((chosen) => {
@@ -90,7 +90,8 @@ export function generateFilteredLogSubsets(files: readonly NamedText[]): Filtere
 }
 
 /**
- * Diagnoses the reduced logs and returns every claim that contradicts the known fault.
+ * Diagnoses a leader loss from a filtered or truncated copy of a cluster's logs, and returns every claim of the diagnosis that
+ * contradicts the fault that was really injected.
  * @param whole the leader changes that the complete logs show
  */
 export function findFalseDiagnosisClaims(

@@ -1,15 +1,18 @@
-/** Sizes loops over seeds, runs and content for the two test tiers: a fixed sample in `npm test`, every case with `FULL=1`. */
+/**
+ * Sizes loops over seeds, runs and content for the quick and the full test suite: a fixed sample in `npm test`, every case with
+ * `FULL=1`.
+ */
 
 const isFull = process.env['FULL'] === '1';
 
-/** Returns `sample` in the quick tier and `full` in the full tier. */
+/** Returns `sample` when the quick test suite is running, and `full` when the full one is. */
 export function chooseByTestTier<T>(sample: T, full: T): T {
   return isFull ? full : sample;
 }
 
 /**
- * Returns the whole list in the full tier, and a fixed sample in the quick tier. `which` is either a number of evenly spaced
- * items, starting with the first, or a filter.
+ * Returns the whole list when the full test suite runs, and a fixed sample in the quick one. `which` is either a number of evenly
+ * spaced items, starting with the first, or a filter.
  * @throws if the sample is empty, for example after the items that the filter names were renamed
  */
 export function sampleForTestTier<T>(list: readonly T[], which: number | ((item: T) => boolean)): readonly T[] {
@@ -18,7 +21,10 @@ export function sampleForTestTier<T>(list: readonly T[], which: number | ((item:
   return chooseByTestTier(sample, list);
 }
 
-/** Registers a test or a group in the full tier only, so that the quick tier has no skipped test: `onlyInFullTier(it)('name', body)`. */
+/**
+ * Registers a test or a group only in the full test suite (`FULL=1`), so that the quick suite has no skipped test:
+ * `onlyInFullTier(it)('name', body)`.
+ */
 export function onlyInFullTier<Register extends (...args: never[]) => unknown>(register: Register): Register {
   return isFull ? register : ((() => undefined) as unknown as Register);
 }

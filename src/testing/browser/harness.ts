@@ -1,6 +1,6 @@
 /**
  * The entry script of a bare test page without the playground's UI. It exposes `window.harness`, through which browser tests and
- * benchmarks exercise hosts with real workers.
+ * benchmarks run simulated nodes in real Web Workers.
  */
 import { runHostChecks } from '../hostChecks.ts';
 import { benchWorkers, type WorkerBenchResult } from '../../cli/bench/workerBench.ts';

@@ -1,4 +1,7 @@
-/** Runs the same commands on the worker host and on the inline host, so that a browser test can compare their traces. */
+/**
+ * Runs the same commands once with each node in its own worker and once with all nodes on the current thread, so that a browser
+ * test can compare the two traces.
+ */
 import { bootNodes, runUntilTimeAsync } from '../../hosts/drive.ts';
 import { startInlineRun, applyCommandNow, runUntilTime } from '../../hosts/inline/inlineHost.ts';
 import { WorkerHost } from '../../hosts/worker/workerHost.ts';
@@ -7,7 +10,7 @@ import type { RunCommand } from '../../trace/command.ts';
 import type { RunSetup } from '../../trace/run.ts';
 import { createTraceHash, hashEvent, traceDigest } from '../../trace/traceHash.ts';
 
-/** A run's setup and its commands, each with a virtual time. The times must not decrease. */
+/** A run's starting configuration and its commands, each with a virtual time. The times must not decrease. */
 export interface TimedCommandScript {
   readonly setup: RunSetup;
   readonly steps: readonly { readonly at: number; readonly command: RunCommand | 'crash the leader' | 'set' }[];

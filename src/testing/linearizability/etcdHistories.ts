@@ -18,7 +18,7 @@ interface Fixture {
   readonly histories: Readonly<Record<string, { readonly linearizable: boolean; readonly events: string }>>;
 }
 
-/** Reads and parses all recorded histories. */
+/** Reads and parses all the recorded etcd client histories that are used to test the linearizability checker. */
 export function loadEtcdHistories(): HistoryWithExpectedVerdict[] {
   const text = readFileSync(new URL('./fixtures/etcdRegister.json', import.meta.url), 'utf8');
   const { histories } = JSON.parse(text) as Fixture;

@@ -48,7 +48,7 @@ export interface TraceProblem {
 /** The version of the trace format that the checks understand. */
 const FORMAT = 2;
 
-/** Thrown when the text isn't a full trace in the supported format. The message gives the reason. */
+/** Thrown when the text isn't an exported trace of all of a run's events, in the supported format. The message gives the reason. */
 export class UnknownTrace extends Error {
   override readonly name = 'UnknownTrace';
 }

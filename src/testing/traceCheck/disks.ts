@@ -1,4 +1,4 @@
-/** Trace checks for durability: how disks change, and what must be on disk before a message is sent. */
+/** Checks the recorded events of a run for durability: how disks change, and what must be on disk before a message is sent. */
 import {
   type TracedDisk,
   lastIndex,

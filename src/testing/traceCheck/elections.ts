@@ -1,4 +1,4 @@
-/** Trace checks for terms, votes and elections. */
+/** Checks that the recorded events of a run obey Raft's rules for terms, votes and elections. */
 import { handledMessageOf, isQuorum, lastIndex, nodesInTraceLine, termAt, type TraceLineCheck } from './format.ts';
 
 /**

@@ -123,7 +123,7 @@ export interface TraceLineWithPrevious {
   readonly before: TraceFileLine | null;
 }
 
-/** A check that is called with every line in order, and yields one message per problem. */
+/** A check of an exported trace file. It is called with every line in order, and yields one message per problem. */
 export type TraceLineCheck = (step: TraceLineWithPrevious) => Iterable<string>;
 
 /** Returns the index of a log's last entry. */

@@ -1,4 +1,7 @@
-/** Trace checks for logs: Log Matching, Leader Append-Only, truncation, and State Machine Safety. */
+/**
+ * Checks that the recorded events of a run obey Raft's rules for logs: Log Matching, Leader Append-Only, truncation, and State
+ * Machine Safety.
+ */
 import { type TraceLineCheck, handledMessageOf, type TracedEntry, lastIndex, type TracedNode, nodesInTraceLine, termAt } from './format.ts';
 
 /**

@@ -1,4 +1,4 @@
-/** The trace check for the PreVote extension. */
+/** Checks that the recorded events of a run obey the rules of Raft's PreVote extension. */
 import { handledMessageOf, isQuorum, nodesInTraceLine, type TraceLineCheck } from './format.ts';
 
 /**

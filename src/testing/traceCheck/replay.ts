@@ -1,4 +1,4 @@
-/** The trace check for the key-value state machine, which it reimplements from docs/reference/trace-format.md. */
+/** Checks the key-value state machine in a recorded trace, by reimplementing it from docs/reference/trace-format.md. */
 import { nodesInTraceLine, termAt, type TraceLineCheck } from './format.ts';
 import { SeenLogEntryHistory } from './history.ts';
 

@@ -1,4 +1,7 @@
-/** Raft implementations with one mistake each, and the grader test that must catch it. All are model-written and model-labelled. */
+/**
+ * Raft implementations with one mistake each, and the grader test that must catch it. All were written and labelled by a language
+ * model.
+ */
 import type { GraderTestId } from '../../grader/testList.ts';
 import { MANUAL_SAVE_RAFT_SOURCE, SNAPSHOT_RAFT_SOURCE } from '../../userCode/sources/variants.ts';
 import { WHOLE_RAFT } from '../../userCode/sources/wholeRaft.ts';

@@ -35,7 +35,10 @@ export const raftsByCodingStyle = {
   closures: readStyle('closures.js'),
 };
 
-/** Complete Rafts with different designs, written after the grader's tests. Model-written and model-labelled. */
+/**
+ * Complete Raft implementations with different designs, written after the grader's tests. A language model wrote them and
+ * labelled them as correct.
+ */
 export const heldOutRaftsByStyle = Object.fromEntries(
   ['hashicorpLike', 'reducer', 'specActions', 'pulling', 'callbacks', 'fromCommit'].map((name) => [name, readStyle(`${name}.js`)]),
 );

@@ -1,6 +1,7 @@
 /**
- * Rafts that deviate from Figure 2 of the paper but are still safe and live, so the grader must accept them. Each was written to
- * stress some test or check, and has its safety argument beside it where that isn't obvious. Model-written and model-labelled.
+ * Raft implementations that deviate from Figure 2 of the paper but are still safe and live, so the grader must accept them. Each
+ * was written to stress some test or check, and has its safety argument beside it where that isn't obvious. A language model
+ * wrote them and labelled them as correct.
  */
 import { MANUAL_SAVE_RAFT_SOURCE, SNAPSHOT_RAFT_SOURCE } from '../../userCode/sources/variants.ts';
 import { raftsByCodingStyle } from './correctRafts.ts';

@@ -27,19 +27,22 @@ export const batchSizeLimitEdit = (maxEntries: number): SourceReplacement => [
   'slice(prevLogIndex + 1)',
   `slice(prevLogIndex + 1, prevLogIndex + 1 + ${maxEntries})`,
 ];
-/** Returns an edit that sets nextIndex to the expression `next` after a rejected AppendEntries. */
+/** Returns an edit to the source of a Raft implementation that sets nextIndex to the expression `next` after a rejected AppendEntries. */
 export const nextIndexBacktrackEdit = (next: string): SourceReplacement => ['Math.ceil(between / 2)', next];
 export const addVolatileFieldEdit = (field: string): SourceReplacement =>
   insertAfterEdit('export const volatileState = {\n', `  ${field},\n`);
 export const addPersistentFieldEdit = (field: string): SourceReplacement =>
   insertAfterEdit('export const persistentState = {\n', `  ${field},\n`);
-/** An edit that advances nextIndex as soon as entries are sent. */
+/** An edit to a test implementation's source code that makes it advance nextIndex as soon as entries are sent. */
 export const optimisticNextIndexEdit = insertAfterEdit(
   '    leaderCommit: node.commitIndex,\n  });\n',
   '  node.nextIndex[peer] = node.log.length;\n',
 );
 
-/** Returns an edit that makes the leader commit the median matchIndex. `sorted` is the expression that picks it from the array `all`. */
+/**
+ * Returns a text replacement for a test's Raft source that makes the leader commit the median matchIndex. `sorted` is the
+ * expression that picks the median from that source's array `all`.
+ */
 export const medianMatchCommitEdit = (sorted: string): SourceReplacement =>
   insertAfterEdit(
     'function advanceCommitIndex(node) {\n',

@@ -1,6 +1,6 @@
 /**
- * Finds out whether a leader can commit right now by running the Raft core on copies of the nodes, independently of what the page
- * derives.
+ * A test oracle that finds out whether a leader can commit right now, by running the built-in Raft implementation on copies of
+ * the nodes. It is independent of the page's own analysis.
  */
 import { rulesWithBugs } from '../../../bugs/registry.ts';
 import type { Message } from '../../../raft/messages.ts';

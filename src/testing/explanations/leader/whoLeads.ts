@@ -26,7 +26,10 @@ import { plainText } from '../../../i18n/text.ts';
 /** A view's statement of who leads, normalised for comparison: `S4`, `S4, can’t commit`, `S1, S3` or `none`. */
 export type DisplayedLeaderText = string;
 
-/** Returns the leader according to each view. Views that don't mention the leader at this moment are left out. */
+/**
+ * Returns the leader that each part of the UI (the headline, the tab's title and so on) would display. Parts that don't mention
+ * the leader in this state are left out.
+ */
 export function displayedLeaderPerView(frame: Frame, options: RaftOptions): Readonly<Record<string, DisplayedLeaderText>> {
   const leaders = currentLeaders(frame).map(({ id }) => id);
   const title = buildClusterStatusHeadline(clusterHeadlineFacts(frame, options))

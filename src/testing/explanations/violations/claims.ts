@@ -325,7 +325,7 @@ export const violationTruthChecks: { readonly [K in ViolationDetail['kind']]: (o
   answeredTwoWays: () => true,
 };
 
-/** Checks whether a violation detail's claim agrees with the recorded history. */
+/** Checks whether the evidence reported for an invariant violation agrees with the recorded history of the run. */
 export function isViolationDetailTrue(of: ViolationDetail, run: NodeStateHistory): boolean {
   return (violationTruthChecks[of.kind] as (of: ViolationDetail, run: NodeStateHistory) => boolean)(of, run);
 }

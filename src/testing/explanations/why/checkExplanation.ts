@@ -1,4 +1,4 @@
-/** Checks one explanation against the run, using the check for its kind. */
+/** Checks one "Why?" explanation against the run that it describes, using the check for its kind. */
 import type { Explanation, WhyQuestionOf, WhyQuestions } from '../../../session/facts/why/whyQuestions.ts';
 import type { ExplanationTruthChecks, ExplanationClaims } from './claims.ts';
 import { entryExplanationChecks } from './entryChecks.ts';
@@ -17,7 +17,7 @@ const checks: ExplanationTruthChecks<WhyQuestions> = {
 
 export const explanationKinds: readonly string[] = Object.keys(checks);
 
-/** Returns the descriptions of the explanation's claims that are false. */
+/** Returns the descriptions of a "Why?" explanation's claims that are false. */
 export function falseClaimsInExplanation(why: Explanation, now: SimulationGroundTruth): string[] {
   const { about, uncertainty } = why;
   const check = checks[about.kind] as (question: WhyQuestionOf<keyof WhyQuestions>, now: SimulationGroundTruth) => ExplanationClaims;

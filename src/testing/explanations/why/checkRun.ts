@@ -12,15 +12,15 @@ import { RecordedRunHistory } from './runRecord.ts';
 import type { ReplayableRun } from './runs.ts';
 
 /**
- * How many events lie between checks. Explanations that need a dry run cost ten times as much as those of nodes and entries, so
- * they have their own interval.
+ * How many events a test simulates between two verifications of the "why?" explanations. Explanations that need a dry run (a
+ * simulated hypothetical event) cost ten times as much as those of nodes and entries, so they have their own interval.
  */
 export interface EventsBetweenExplanationChecks {
   readonly nodesAndEntries: number;
   readonly dryRuns: number;
 }
 
-/** Counts the moments and the kinds of explanation that were checked, across all runs. */
+/** Counts the positions in a run and the kinds of "Why?" explanation that the tests have checked, across all runs. */
 export class ExplanationCoverage {
   moments = 0;
   readonly kinds = new Map<string, number>();
@@ -30,7 +30,10 @@ export class ExplanationCoverage {
   }
 }
 
-/** Returns one message per false claim, with the text of the first explanation that made it. */
+/**
+ * Checks the "Why?" explanations of a run against what really happened. Returns one message per false claim, with the text of the
+ * first explanation that made it.
+ */
 export function findFalseClaimsInRun(
   made: ReplayableRun,
   { nodesAndEntries: every, dryRuns }: EventsBetweenExplanationChecks,

@@ -1,4 +1,4 @@
-/** Types for splitting an explanation into individual claims, each of which is checked against the run. */
+/** Types for splitting the answer to a "why?" question into individual claims, each of which is checked against the run. */
 import type { WhyQuestionOf, WhyQuestions } from '../../../session/facts/why/whyQuestions.ts';
 import type { SimulationGroundTruth } from './groundTruth.ts';
 
@@ -12,7 +12,10 @@ export interface ExplanationClaims {
   readonly underPaperRules?: TruthByClaim;
 }
 
-/** One check per kind of explanation, so that adding a kind without a check is a compile error. */
+/**
+ * One function per kind of "why?" explanation that verifies it against the simulation, so that adding a kind without a check is a
+ * compile error.
+ */
 export type ExplanationTruthChecks<M extends Partial<WhyQuestions>> = {
   readonly [K in keyof M & keyof WhyQuestions]: (question: WhyQuestionOf<K>, now: SimulationGroundTruth) => ExplanationClaims;
 };

@@ -1,4 +1,4 @@
-/** Verifies the details shown beside an explanation: its named values, its remarks and its chain of causes. */
+/** Verifies the details shown beside a "Why?" explanation: its named values, its remarks and its chain of causes. */
 import type {
   ExplanationEvidenceCheck,
   ExplanationCheckComparison,
@@ -238,7 +238,7 @@ const links: {
   campaigns: ({ node, time }, now) => now.simulation.timersOf(node).electionAt === time && now.isUp(node),
 };
 
-/** Checks all values, remarks and cause links of an explanation, and that the causes are in time order. */
+/** Checks all values, remarks and causes that a "why?" explanation states, and that the causes are in time order. */
 export function checkExplanationDetails({ about, checks, remarks: told, chain }: Explanation, now: SimulationGroundTruth): TruthByClaim {
   const named = checks.map(
     (check) => ['fact' in check ? `value of ${check.fact}` : `numbers of ${check.rule}`, checkHolds(check, now, about)] as const,

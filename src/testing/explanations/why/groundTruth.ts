@@ -1,6 +1,6 @@
 /**
- * Answers questions about one moment of a run directly from the simulation. It uses nothing that the page derives from frames, so
- * the page's explanations can be checked against it.
+ * Answers questions about one moment of a run directly from the simulation. It uses nothing that the UI derives from its
+ * snapshots of the cluster (`Frame`), so the page's explanations can be checked against it.
  */
 import { rulesWithBugs } from '../../../bugs/registry.ts';
 import type { Message } from '../../../raft/messages.ts';

@@ -20,7 +20,7 @@ const MAX_ROUNDS = 40;
 /** The most elections that a candidate needs to pass every term it hears of and reach one in which no node has voted. */
 const MAX_ELECTIONS = 4;
 
-/** The result of an election held on a fork. */
+/** The result of an election that a test held on a copy of the simulation. */
 export interface ForkElectionResult {
   readonly wins: boolean;
   /** The nodes whose last reply to the candidate granted the vote. Those whose last reply refused it are in `no`. */

@@ -1,4 +1,7 @@
-/** Replays a run event by event, yielding the frame that the page would show together with the simulation's real state. */
+/**
+ * Replays a run event by event, yielding the snapshot of the cluster (`Frame`) that the page would show together with the
+ * simulation's real state.
+ */
 import { startInlineRun, runToEventCount, runOneEvent } from '../../../hosts/inline/inlineHost.ts';
 import { initialClusterState } from '../../../session/page/initialRun.ts';
 import { EngineUpdateBuilder } from '../../../session/engine/frameBuilder.ts';
@@ -26,8 +29,8 @@ export interface ReplayedRunMoment {
 }
 
 /**
- * Yields the moment after each event whose number `wanted` accepts. The simulation is shared, so a moment is only valid until the
- * next one is requested.
+ * Replays a run, and yields its state after each event whose number `wanted` accepts. The simulation is shared, so each result is
+ * only valid until the next one is requested.
  */
 export function* replayRunMoments(
   { setup, commands, events }: ReplayableRun,

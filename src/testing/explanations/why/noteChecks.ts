@@ -1,4 +1,7 @@
-/** Verifies the notes of an event against the node's state right after it, with one check per kind of note. */
+/**
+ * Verifies the reasons recorded in an event (`Note`s) against the node's state right after the event, with one check per kind of
+ * reason.
+ */
 import { isSameJson } from '../../../base/sameJson.ts';
 import type { Message, MessageType } from '../../../raft/messages.ts';
 import type { Note, NoteKind, NoteValuesByKind } from '../../../raft/notes.ts';
@@ -202,7 +205,7 @@ const noteChecks: NoteChecks = {
   sessionRefused: ({ index }, { node }) => node.lastApplied >= index,
 };
 
-/** Checks every note of `event`, which must be the event that has just happened. */
+/** Checks the truth of every note (a recorded reason for a node's decision) in `event`, which must be the event that has just happened. */
 export function checkEventNotes(event: TraceEvent, now: SimulationGroundTruth): TruthByClaim {
   const slot = now.slots.find(({ id }) => id === event.node);
   const node = slot?.node;

@@ -6,7 +6,7 @@ import type { ObservedNode, TraceEvent } from '../../../trace/event.ts';
 import type { EventId } from '../../../trace/ids.ts';
 import type { ReplayableRun } from './runs.ts';
 
-/** The state of an event's node right after the event. */
+/** The state of the node at which an event happened, right after that event. */
 export interface NodeAfterEvent {
   readonly node: NodeId;
   readonly status: ObservedNode['status'];

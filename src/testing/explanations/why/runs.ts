@@ -15,7 +15,7 @@ import type { RecordedCommand } from '../../../trace/command.ts';
 import type { EventId } from '../../../trace/ids.ts';
 import type { RunSetup } from '../../../trace/run.ts';
 
-/** Everything needed to replay a run: its setup, its commands and its number of events. */
+/** Everything needed to replay a run: its starting configuration, its commands and its number of events. */
 export interface ReplayableRun {
   readonly setup: RunSetup;
   readonly commands: readonly RecordedCommand[];
@@ -47,7 +47,7 @@ function lessonRuns(): NamedRun[] {
   return [...seen].map(([run, name]) => ({ name, make: () => runOfScenario(run) }));
 }
 
-/** Returns the library's stories with these ids, or all of them by default. */
+/** Returns the runs of the built-in narrated scenarios with these ids, or of all of them by default. */
 export function libraryScenarioRuns(ids: readonly string[] = libraryScenarios.map(({ id }) => id)): NamedRun[] {
   return libraryScenarios
     .filter(({ id }) => ids.includes(id))
@@ -55,8 +55,8 @@ export function libraryScenarioRuns(ids: readonly string[] = libraryScenarios.ma
 }
 
 /**
- * Returns every distinct built-in run: stories, known bugs, both sides of each comparison, lessons, challenges and find-the-bug
- * exercises.
+ * Returns every distinct built-in run: narrated runs, known bugs, both sides of each comparison, lessons, challenges and
+ * find-the-bug exercises.
  */
 export function builtInRuns(): NamedRun[] {
   const stories = [...libraryScenarios, ...knownBugScenarios, ...optionComparisonPresets].map(({ id, text }) => ({

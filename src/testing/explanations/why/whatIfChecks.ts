@@ -13,7 +13,10 @@ import { checkEventNotes } from './noteChecks.ts';
 import { SimulationGroundTruth } from './groundTruth.ts';
 import { type ForkElectionResult, ManualSimulationFork } from './manualFork.ts';
 
-/** Performs `step` on a copy of the run, and checks the predicted event and its consequences. */
+/**
+ * Verifies the page's answer to a "what if?" question: really performs `step` on a copy of the run, and checks the predicted
+ * event and its consequences.
+ */
 export function checkWhatIfPrediction(step: WhatIfStep, dryRunResult: DryRunResult, now: SimulationGroundTruth): TruthByClaim {
   const { event, before, after, paper } = dryRunResult;
   const fork = new ManualSimulationFork(now.simulation);
