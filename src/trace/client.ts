@@ -93,7 +93,7 @@ export interface AutoClientState {
   readonly request: RequestId | null;
 }
 
-/** One step of an automatic client, as recorded in a trace event of kind `client`. */
+/** One step of an automatic client (a simulated client that keeps sending requests), as recorded in a trace event of kind `client`. */
 export interface AutoClientStep {
   readonly client: ClientId;
   /**

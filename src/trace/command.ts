@@ -190,7 +190,7 @@ export type InvalidSettingRefusal =
   | { readonly kind: 'noRange'; readonly setting: RefusedSettingName; readonly low: number; readonly high: number }
   | { readonly kind: 'noProbability'; readonly setting: RefusedSettingName; readonly value: number };
 
-/** The name of the numeric setting that a `InvalidSettingRefusal` is about. */
+/** The name of the numeric setting that an `InvalidSettingRefusal` is about. */
 export type RefusedSettingName =
   | 'delay'
   | 'pauses'

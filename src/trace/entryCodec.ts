@@ -19,7 +19,10 @@ export type EncodedEntries = readonly (Entry | readonly [from: LogIndex, to: Log
 export type EncodedMessage = Exclude<Message, AppendEntries> | (Omit<AppendEntries, 'entries'> & { readonly entries: EncodedEntries });
 export type EncodedWrite = Omit<DiskWrite, 'append'> & { readonly append: EncodedEntries };
 
-/** One end of a channel that encodes log entries by index once both ends have seen them. */
+/**
+ * Encodes and decodes log entries at one end of a channel. An entry that both ends have already seen is identified by its log
+ * index instead of being sent again.
+ */
 export class DeduplicatingEntryCodec {
   /** The entry most recently sent at each index, contiguous from index `#first`. */
   #entries: Entry[] = [];

@@ -111,8 +111,9 @@ type DeepReadonly<T> = T extends string | number | boolean | null | undefined
     : { readonly [K in keyof T]: DeepReadonly<T[K]> };
 
 /**
- * A read-only view of one node: its status, memory, disk and clock. `node` is the process's memory, or null while it is down.
- * With the inline host that is the node itself; with the worker host it is a mirror, updated after every event.
+ * A read-only view of one node: its status, memory, disk and clock. `node` is the process's memory, or null while it is down. If
+ * the nodes run on the simulation's own thread, that is the node object itself; if they run in workers, it is a copy that is
+ * updated after every event.
  */
 export interface ObservedNode {
   readonly id: NodeId;

@@ -1,4 +1,7 @@
-/** Classifies an event as a routine heartbeat, an ordinary step or a decision, so that stepping and the event feed can skip routine. */
+/**
+ * Classifies an event as a routine heartbeat, an ordinary step or a decision, so that the step buttons and the list of events can
+ * skip routine events.
+ */
 import type { Note, NoteKind } from '../raft/notes.ts';
 import type { TraceEvent } from './event.ts';
 

@@ -5,7 +5,7 @@
 
 /** The maximum length of a key, in UTF-16 code units. */
 export const KEY_MAX = 256;
-/** The maximum length of a value, in UTF-16 code units. */
+/** The maximum length of a value in the replicated key-value store, in UTF-16 code units. */
 export const VALUE_MAX = 8192;
 /** The maximum length of a node's name. */
 export const NODE_ID_MAX = 32;

@@ -1,4 +1,5 @@
-// Picks the most important of an event's notes to show to the user, and determines which rules decided something in an event.
+// Picks the most important of the reasons recorded in an event (`Note`s) to show to the user, and determines which Raft rules
+// decided something in an event.
 
 import type { Note, NoteKind } from '../raft/notes.ts';
 import type { RuleId } from '../raft/ruleDescriptions.ts';
@@ -7,7 +8,10 @@ import type { TraceEvent } from './event.ts';
 import type { EventId, VirtualMs } from './ids.ts';
 import { isRequestCommand } from './request.ts';
 
-/** Returns the note that best summarises `event`. Null if its kind, message or command describes it better than any note. */
+/**
+ * Returns the `Note` (a recorded decision of a node) that best summarises `event`. Null if the event's kind, message or command
+ * describes it better than any note.
+ */
 export function mainNoteOf({ kind, error, refused, command, notes }: TraceEvent): Note | null {
   if (error !== null || refused !== undefined || kind === 'lost' || kind === 'inbox' || kind === 'client') return null;
   if (kind !== 'command') return mostImportantNote(notes);
@@ -15,14 +19,17 @@ export function mainNoteOf({ kind, error, refused, command, notes }: TraceEvent)
   return isRequestCommand(command) ? mostImportantNote(notes.filter(({ what }) => responseNoteKinds.has(what))) : mostImportantNote(notes);
 }
 
-/** Returns the rule behind the event's main note, or null if there is none. */
+/** Returns the Raft rule behind the most important of the reasons (`Note`s) recorded in the event, or null if there is none. */
 export function decidingRuleOf(event: TraceEvent): RuleId | null {
   const note = mainNoteOf(event);
   // A completed write matters because of the messages that waited for it.
   return event.kind === 'disk' && event.error === null && note === null ? 'persistsFirst' : (note?.rule ?? null);
 }
 
-/** Returns the note of most interest to a user, or null if there are none. Ties go to the earlier note. */
+/**
+ * Returns, among an event's notes (the reasons that a node recorded for its decisions), the one of most interest to a user, or
+ * null if there are none. Ties go to the earlier note.
+ */
 export function mostImportantNote(notes: readonly Note[]): Note | null {
   let best: Note | null = null;
   for (const note of notes) {
@@ -140,16 +147,19 @@ export interface RuleFiringStats {
   readonly time: VirtualMs;
 }
 
-/** The firing statistics of each rule that has decided something at least once. */
+/** For each Raft rule that has decided something in a run, how often it has done so and when it last did. */
 export type FiringStatsByRule = Readonly<Partial<Record<RuleId, RuleFiringStats>>>;
 
-/** Returns the rule that decided what `note` reports. Null if the note cites a rule that had no effect. */
+/**
+ * Returns the Raft rule behind the decision that `note` (a reason recorded in an event) reports. Null if the note cites a rule
+ * that had no effect.
+ */
 export function ruleFiredByNote({ what, rule }: Note): RuleId | null {
   // A new session repeats nothing, user code didn't follow the cited rule, and a stale refusal causes no backtracking.
   return what === 'sessionOpened' || what === 'unlikePaper' || (what === 'ackStale' && rule === 'backtrack') ? null : rule;
 }
 
-/** Returns true if `rule` decided something in `event`. */
+/** Returns true if the Raft rule `rule` decided something in `event`. */
 export function ruleFiredIn(event: TraceEvent, rule: RuleId): boolean {
   return event.notes.some((note) => ruleFiredByNote(note) === rule);
 }

@@ -1,4 +1,4 @@
-// Converts between client requests and the run commands that send them, and validates the sizes of keys and values.
+// Converts between client requests and the simulator commands that send them, and validates the sizes of keys and values.
 
 import { unreachable } from '../base/assert.ts';
 import type { ClientRequest, DictCommand, NodeId } from '../raft/types.ts';
@@ -58,7 +58,7 @@ export function toRequestCommand(request: ClientRequest, to: NodeId): RequestCom
   }
 }
 
-/** Extracts the original request from a record, for a retry. Keeps its client name and sequence number. */
+/** Extracts the original client request from the record of its progress, for a retry. Keeps its client name and sequence number. */
 export function requestFromRecord(request: RequestRecord): ClientRequest {
   switch (request.op) {
     case 'propose':

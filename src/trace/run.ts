@@ -44,7 +44,7 @@ export interface RunSetup {
   readonly disk: DiskSettings;
 }
 
-/** A complete run: its setup, and the commands to replay. */
+/** A complete run: its starting configuration, and the commands to replay. */
 export interface Run extends RunSetup {
   readonly version: typeof RUN_VERSION;
   readonly commands: readonly RecordedCommand[];

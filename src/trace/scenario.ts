@@ -63,7 +63,7 @@ export interface CommandDocument extends ClientSessionFields {
   readonly append?: readonly [key: string, value: string];
 }
 
-/** A node with an initial state. Its term, vote and log count as already on disk. */
+/** A node with its initial state, as written in a scenario file. Its term, vote and log count as already on disk. */
 export interface NodeDocument {
   readonly id: NodeId;
   /** The node's current term. Defaults to the term of its last entry, or 0. */
@@ -135,7 +135,7 @@ export interface StoryDocument {
   readonly ending?: { readonly saw?: string; readonly try?: readonly NextRun[] };
 }
 
-/** One chapter of the narration. It starts where the previous chapter ends, and playback stops at its end. */
+/** One chapter of a scenario's narration. It starts where the previous chapter ends, and playback stops at its end. */
 export interface ChapterDocument {
   /** The chapter's title, of at most 40 characters. */
   readonly name: string;
@@ -217,7 +217,7 @@ export interface FilterDocument {
 
 /**
  * One step of a scenario: an object with exactly one action. Any step may also have a `note`, which is a remark for people, and
- * in manual mode `at`, the virtual time in ms at which it happens.
+ * (if messages are delivered by hand) `at`, the virtual time in ms at which it happens.
  */
 export type StepDocument = { readonly note?: string; readonly at?: VirtualMs } & (
   | { readonly campaign: NodeId }
@@ -349,22 +349,22 @@ export interface ScenarioState {
 // A story narrates a run in chapters, each of which ends at a moment worth stopping at. It has no effect on the run. See
 // "Stories" in docs/reference/scenario-format.md.
 
-/** The difficulty of a story: 1 for beginners, 2 for people who have the Raft paper at hand, 3 for subtle cases. */
+/** The difficulty of a story (a narrated run): 1 for beginners, 2 for people who have the Raft paper at hand, 3 for subtle cases. */
 export type StoryLevel = 1 | 2 | 3;
 
-/** A link from a chapter to a node, a log entry or a network link. `text` is the label of the link. */
+/** A clickable reference from a chapter of a story (a narrated run) to a node, a log entry or a network link. `text` is its label. */
 export type StoryPointer = { readonly text: string } & (
   | { readonly node: NodeId }
   | { readonly entry: { readonly node: NodeId; readonly index: LogIndex } }
   | { readonly link: readonly [from: NodeId, to: NodeId] }
 );
 
-/** The end of a chapter: after the step with this number, counted from 1, or at this virtual time in ms. */
+/** Where a chapter of a scenario's narration ends: after the step with this number, counted from 1, or at this virtual time in ms. */
 export type Until = { readonly step: number } | { readonly time: VirtualMs };
 
 /**
- * A suggestion for what to open after a story: a library scenario, a known bug or a comparison, each by name, or this run without
- * its bug. `text` is the label of the link.
+ * A suggestion for what to open after a narrated run: a built-in scenario, a known bug or a comparison, each by name, or this run
+ * without its bug. `text` is the label of the link.
  */
 export type NextRun = { readonly text: string } & (
   | { readonly scenario: string }
@@ -373,7 +373,7 @@ export type NextRun = { readonly text: string } & (
   | { readonly withoutBug: true }
 );
 
-/** A chapter as parsed from a scenario file, before its end is resolved to a moment of the run. */
+/** A chapter of a scenario's narration as parsed from the file, before its end is resolved to an exact point in the run. */
 export interface ParsedChapter {
   readonly name: string;
   /** Null if the chapter lasts until the end of the run. */
@@ -383,19 +383,19 @@ export interface ParsedChapter {
   readonly look: readonly StoryPointer[];
 }
 
-/** A moment in a story's run: the number of events so far, and the virtual time. */
+/** A position in a narrated run: the number of events so far, and the virtual time. */
 export interface StoryMoment {
   readonly event: EventId;
   readonly time: VirtualMs;
 }
 
-/** A chapter whose end has been resolved to a moment by running the scenario. */
+/** A chapter of a scenario's narration, whose end has been resolved to a position in the run by running the scenario. */
 export interface Chapter extends Omit<ParsedChapter, 'until'> {
   /** The moment at which the chapter ends and playback stops. It starts where the previous chapter ends. */
   readonly until: StoryMoment;
 }
 
-/** A story as parsed from a scenario file, with defaults filled in. */
+/** A run's narration as parsed from a scenario file, with defaults filled in. */
 export interface ParsedStory {
   /** The sources, such as `P5.4.2` (paper), `T6.4` (thesis) or `Figure 8`. */
   readonly cites: readonly string[];
@@ -406,7 +406,7 @@ export interface ParsedStory {
   readonly ending: { readonly saw: string | null; readonly try: readonly NextRun[] } | null;
 }
 
-/** A story whose chapters have been resolved to moments by running the scenario. */
+/** A scenario's narration, after running the scenario has determined the exact point in the run at which each chapter ends. */
 export interface ResolvedStory extends Omit<ParsedStory, 'chapters'> {
   readonly description: string | null;
   readonly chapters: readonly Chapter[];

@@ -18,7 +18,7 @@ import { significanceOf } from './eventSignificance.ts';
 export const stepUnits = ['auto', 'event', 'decision', 'commit', 'election', 'term', 'violation'] as const;
 export type StepUnit = (typeof stepUnits)[number];
 
-/** The facts about earlier events that `stepStopsAt` needs in addition to the event itself. */
+/** What `stepStopsAt` must know about earlier events to decide whether stepping through a run stops at an event. */
 export interface StepStopFacts {
   /** The highest term of any node before the event. */
   readonly highestTerm: Term;
@@ -44,12 +44,15 @@ export function stepStopsAt(unit: Exclude<StepUnit, 'auto'>, event: TraceEvent, 
   }
 }
 
-/** The distance, in heartbeat intervals, within which an `auto` step looks for a decision. */
+/**
+ * How far the step button, in its `auto` setting, looks for the next significant event (one in which a node decides something).
+ * Measured in heartbeat intervals.
+ */
 export const AUTO_STEP_RANGE_HEARTBEATS = 2;
 
 /**
- * Picks the event at which an `auto` step stops: the first decision in `near`, otherwise the first delivery, otherwise the first
- * event. `near` is ordered in the direction of the step.
+ * Picks the event at which stepping through a run in the `auto` unit stops: the first event in `near` that could have gone
+ * another way, otherwise the first delivery, otherwise the first event. `near` is ordered in the direction of the step.
  */
 export function pickAutoStepStop(near: readonly TraceEvent[]): TraceEvent | undefined {
   return near.find((event) => significanceOf(event) === 'decision') ?? near.find(({ kind }) => kind === 'deliver') ?? near[0];
