@@ -1,6 +1,6 @@
 /**
- * The root component. It provides the language and the page to the React tree, keeps the document's theme and title up to date,
- * and shows a skeleton while the engine starts or an error if it fails to.
+ * The root component. It provides the language and the `Page` object to the React tree, and keeps the document's theme and title
+ * up to date. It shows a skeleton while the simulation worker starts, or an error if that fails.
  */
 import { type ReactNode, useEffect, useLayoutEffect, useMemo } from 'react';
 import { escapeAndTruncate } from '../../base/escapeText.ts';

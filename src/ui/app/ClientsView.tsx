@@ -1,4 +1,4 @@
-/** Assembles the Clients panel from features that may not import each other. */
+/** Assembles the Clients panel from components in different feature folders, which may not import each other. */
 import { ManualRequestsSection } from '../features/client/RequestList.tsx';
 import { ClientsPanel } from '../features/clients/ClientsPanel.tsx';
 

@@ -45,7 +45,10 @@ interface CompareProps {
   readonly panels: readonly PanelDefinition[];
 }
 
-/** Renders everything below the top bar during a comparison: both clusters, their metrics and a shared timeline. */
+/**
+ * Renders everything below the top bar while two clusters are compared side by side: both clusters, their metrics and a shared
+ * timeline.
+ */
 export function ComparisonLayout({ second, layout, panels }: CompareProps) {
   const sides = useComparisonLabels(second);
   const { first } = usePage();
@@ -137,7 +140,7 @@ export function ComparisonSideSwitch({ second, panels }: { second: ClusterHandle
 /** Width of the labels of the timeline's two rows, in px. */
 const GUTTER = 168;
 
-/** Shows which settings differ between the two clusters, and compares their metrics. */
+/** Shows which settings differ between the two clusters of a side-by-side comparison, and compares their metrics. */
 export function ComparisonMetricsView() {
   const { downloadB } = useWords().app;
   const second = usePageState((state) => state.second);

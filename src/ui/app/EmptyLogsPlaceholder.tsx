@@ -10,7 +10,10 @@ import styles from './EmptyLogsPlaceholder.module.css';
 
 const MAX_RECENT_RUNS = 4;
 
-/** Shows the current run's settings and the most recent saved runs. */
+/**
+ * A placeholder for the panel of the nodes' logs while they are empty. It shows the current run's settings and the most recent
+ * saved runs.
+ */
 export function EmptyRaftLogsPlaceholder() {
   const { emptyLogs: words, fields } = useLazyDialogWords().run;
   const { logs } = useAllWords();

@@ -12,7 +12,7 @@ import styles from './HelpDialog.module.css';
 
 const groups: readonly PageActionGroup[] = ['time', 'nodes', 'network', 'page'];
 
-/** Explains the keyboard shortcuts, the pointer gestures and how to read the stage. */
+/** Explains the keyboard shortcuts, the pointer gestures and how to read the cluster diagram. */
 export function HelpDialog({ onClose }: { onClose: () => void }) {
   const { actions: words } = useWords();
   const { help } = useLazyDialogWords();

@@ -33,7 +33,7 @@ function useShowsPlaceholder(): boolean {
   return whole && alone && empty && newest;
 }
 
-/** Renders the logs and the data, or a placeholder while all logs are empty. */
+/** Renders the nodes' Raft logs and their key-value data, or a placeholder while all logs are empty. */
 export function LogsView() {
   if (useShowsPlaceholder())
     return (

@@ -99,7 +99,7 @@ function useAvoidedRegions(shown: boolean): RefObject<HTMLUListElement | null> {
   return list;
 }
 
-/** Lists the current notices above the timeline, in a polite live region for screen readers. */
+/** Lists the current notices (short messages to the user) above the timeline, in a polite live region for screen readers. */
 export function Notices() {
   const words = useNoticeWords();
   const notices = usePageState((state) => state.notices);

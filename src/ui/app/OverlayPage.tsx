@@ -20,8 +20,8 @@ import { TopBar } from './TopBar.tsx';
 import styles from './OverlayPage.module.css';
 
 /**
- * Renders one of `overlayPages` and pauses the run behind it. Opening another run or starting a comparison closes the overlay
- * page, unless it shows the run beside its own content.
+ * Renders one of the pages that cover the simulator (`overlayPages`) and pauses the run behind it. Opening another run or
+ * starting a comparison closes the overlay page, unless it shows the run beside its own content.
  */
 export function OverlayPage({ shows, panels }: { shows: OverlayPageName; panels: readonly PanelDefinition[] }) {
   const page = usePage();

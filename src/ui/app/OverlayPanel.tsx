@@ -1,4 +1,4 @@
-/** The container that slides in for panels with the dock `over`, such as the inspector. */
+/** The container that slides in over the page for overlay panels (those whose position is `over`), such as the inspector. */
 import { AnimatePresence } from 'framer-motion';
 import type { HTMLAttributes, ReactNode } from 'react';
 import { type StyleAnimation, useEnterExitAnimation } from '../components/Animated.tsx';
@@ -22,7 +22,7 @@ interface OverlayPanelProps {
   readonly head?: ReactNode;
 }
 
-/** Slides in the first available panel with the dock `over`. Renders nothing if none is available. */
+/** Slides in the first available panel that is configured as an overlay (position `over`). Renders nothing if none is available. */
 export function OverlayPanel({ place, panels, head }: OverlayPanelProps) {
   const [panel] = useAvailablePanels(panelsInDock(panels, 'over'));
   const words = useWords();

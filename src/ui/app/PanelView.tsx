@@ -1,4 +1,4 @@
-/** Renders any entry of panels.ts, and loads its code on first use. */
+/** Renders any of the UI panels listed in panels.ts, and loads the panel's code on first use. */
 import { Suspense, type ComponentType } from 'react';
 import { LoadingFallback, lazyComponent } from '../components/lazyComponent.tsx';
 import { useWords } from '../state/language.tsx';

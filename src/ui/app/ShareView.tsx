@@ -22,7 +22,10 @@ const Logs = lazy(async () => {
   };
 });
 
-/** Returns the Share dialog's component. The caller passes in the stage's components, which are part of the initial bundle. */
+/**
+ * Returns the Share dialog's component. The caller passes in the components of the cluster diagram, which are part of the initial
+ * bundle.
+ */
 export function createShareDialog(stage: Pick<ExportableViews, 'Headline' | 'Stage'>) {
   const parts: ExportableViews = { ...stage, Logs, Timeline: TimelinePicture };
   return function Share({ onClose }: { onClose: () => void }) {

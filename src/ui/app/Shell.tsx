@@ -1,5 +1,5 @@
 // The top-level component once the cluster has started. It picks the layout, hosts dialogs and notices, accepts dropped and
-// pasted files, and reports engine failures.
+// pasted files, and reports failures of the simulation worker.
 
 import { CircleAlert } from 'lucide-react';
 import { Activity, type ComponentType, type DragEvent, type ReactNode, Suspense, useEffect, useRef, useState } from 'react';

@@ -1,4 +1,4 @@
-/** The draggable divider that resizes the stage, the inspector or the timeline. */
+/** The draggable divider that resizes the cluster diagram, the inspector or the timeline. */
 import { useRef, type KeyboardEvent, type PointerEvent } from 'react';
 import { pointerPositionIn } from '../state/highlights.ts';
 import { panelSizeLimits, setPanelSize, useLayoutState, type ResizablePanel } from '../state/layoutStore.ts';
@@ -22,8 +22,8 @@ const kinds: Record<ResizablePanel, HandleKind> = {
 };
 
 /**
- * Renders a divider between two panels of its parent element. Dragging or the arrow keys resize the panel `of`; a double click
- * restores its default size.
+ * Renders a divider between two panels of its parent element. Dragging or the arrow keys resize the panel named by the `of` prop;
+ * a double click restores its default size.
  */
 export function SplitHandle({ of, usual }: { of: ResizablePanel; usual: number }) {
   const words = useWords().app.split[of];

@@ -140,8 +140,9 @@ function RunButtons({ compact }: { compact: boolean }) {
 }
 
 /**
- * Renders the 44 px top bar: product name, run title, cluster status, properties badge and actions. Above an overlay page
- * (`over`), a Back button replaces the run's details, and `children` can replace the page's title.
+ * Renders the 44 px top bar: product name, run title, cluster status, the badge for Raft's safety properties, and actions. Above
+ * a page that is shown in place of the run (`over`), a Back button replaces the run's details, and `children` can replace the
+ * page's title.
  */
 export function TopBar({
   compact,
@@ -213,7 +214,7 @@ function TextSizeMenu() {
   );
 }
 
-/** Renders the phone's overflow menu. `own` holds the entries of a lesson or story, which come first. */
+/** Renders the phone's overflow menu. `own` holds the entries specific to the open lesson or narrated run, which come first. */
 export function MobileMoreMenu({ tabs = [], own = [] }: { tabs?: readonly PhonePanel[]; own?: readonly MenuEntry[] }) {
   const page = usePage();
   const theme = usePageState((state) => state.theme);
@@ -254,7 +255,10 @@ export function MobileMoreMenu({ tabs = [], own = [] }: { tabs?: readonly PhoneP
   );
 }
 
-/** Renders the phone's header: a 48 px row with the name and the properties badge, and a 27 px row with the cluster's status. */
+/**
+ * Renders the header on phones: a 48 px row with the name and a badge for the state of the invariants, and a 27 px row with the
+ * cluster's status.
+ */
 export function MobileHeader({ tabs, chip }: { tabs: readonly PhonePanel[]; chip?: ReactNode }) {
   const { name } = useWords().app;
   const title = useClusterState((state) => state.title);

@@ -1,5 +1,5 @@
-// Components that the top bars of all layouts share: the logo, the chip that lists enabled bugs, and the switch between the calm
-// page and the full layout.
+// Components that the top bars of all layouts share: the logo, the chip that lists enabled bugs, and the switch between the
+// default, simplified layout and the full layout.
 
 import { PanelsTopLeft } from 'lucide-react';
 import type { ReactNode } from 'react';
@@ -22,7 +22,10 @@ export function Logo() {
   );
 }
 
-/** Renders the top bar of the calm page, a lesson or a story: the product name, then `title`, then `children` at the far end. */
+/**
+ * Renders the reduced top bar for the default, simplified layout, for lessons and for narrated runs: the product name, then
+ * `title`, then `children` at the far end.
+ */
 export function MinimalTopBar({ title, phone, children }: { title?: ReactNode; phone?: true; children: ReactNode }) {
   const { name } = useWords().app;
   return (
@@ -52,8 +55,8 @@ export function LazyEnabledBugsChip() {
 }
 
 /**
- * Switches between the calm page and the full layout (*Show everything*). It has the same position in both, so a second click
- * switches back.
+ * Switches between the default, simplified layout and the full layout (*Show everything*). The switch has the same position in
+ * both, so a second click switches back.
  */
 export function FullLayoutSwitch() {
   const { everything: words } = useWords().calm;

@@ -1,6 +1,6 @@
 /**
- * The full layout (*Show everything*) for widths from 768 px: top bar, stage, tabbed side columns and timeline. The editor's
- * layout reuses its columns and its timeline region.
+ * The layout with all panels (chosen with *Show everything*), for widths from 768 px: top bar, cluster diagram, tabbed side
+ * columns and timeline. The code editor's layout reuses its columns and its timeline region.
  */
 import { ChevronDown, ChevronUp, PanelRightClose, PanelRightOpen } from 'lucide-react';
 import { Tabs } from 'radix-ui';
@@ -38,8 +38,8 @@ interface ColumnProps {
 }
 
 /**
- * Renders the panels docked on one side as tabs. Renders nothing if there are none, and a narrow strip if the right column is
- * collapsed.
+ * Renders the panels of the left or right column as tabs. Renders nothing if there are none, and a narrow strip if the right
+ * column is collapsed.
  */
 export function DockedPanelColumn({ side, panels, beside, status, children }: ColumnProps) {
   const words = useWords();

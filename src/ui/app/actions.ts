@@ -33,7 +33,7 @@ function selectedNode({ selection, events }: Pick<ClusterState, 'selection' | 'e
   }
 }
 
-/** The objects and callbacks that an action can use. */
+/** The objects and callbacks that a page action (a keyboard shortcut, menu entry or toolbar button) can use. */
 export interface PageActionContext {
   readonly page: PageController;
   /** The cluster that actions apply to. */
@@ -51,7 +51,7 @@ export interface PageActionContext {
   readonly showWhy: () => void;
 }
 
-/** An action's id. It is derived from the message catalogue, so an action without a label doesn't compile. */
+/** The id of a user action on the page. The type is derived from the table of UI labels, so an action without a label doesn't compile. */
 export type PageActionId = keyof FirstWords['actions']['names'];
 export type PageActionGroup = keyof FirstWords['actions']['groups'];
 

@@ -1,4 +1,4 @@
-/** Loads the full layout and the phone layout lazily, because the calm page that a new visitor sees needs neither. */
+/** Loads the full layout and the phone layout lazily, because new visitors see the default, simplified layout, which needs neither. */
 import { lazyComponent } from '../components/lazyComponent.tsx';
 import { layoutStore } from '../state/layoutStore.ts';
 

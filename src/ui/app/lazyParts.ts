@@ -1,6 +1,6 @@
 /**
- * Declares the lazily loaded layouts and overlays, which are kept out of the initial bundle so that the stage appears sooner.
- * Also starts the downloads and background services that follow the first paint.
+ * Declares the lazily loaded layouts and overlays, which are kept out of the initial bundle so that the cluster diagram appears
+ * sooner. Also starts the downloads and background services that follow the first paint.
  */
 import { lazyComponent } from '../components/lazyComponent.tsx';
 import { loadPopupComponents } from '../components/Menu.tsx';
@@ -22,8 +22,8 @@ export const EditorLayout = lazyComponent(async () => (await import('./editor/Ed
 export const Presenter = lazyComponent(async () => (await import('./presenter/Presenter.tsx')).Presenter);
 
 /**
- * Prefetches the common single-cluster panels, the layouts and the remaining messages. Failures are ignored here; the part is
- * requested again when it is opened.
+ * Prefetches the code of the commonly used panels for a single cluster, the layouts, and the UI texts that aren't loaded yet.
+ * Failures are ignored here, because each is requested again when it is opened.
  */
 export function preloadLazyComponents(words: FirstWords): void {
   preloadWords(words);
@@ -39,8 +39,8 @@ export function startUpdateChecks(page: PageController): void {
 }
 
 /**
- * Starts the services that follow the open run: syncing the URL and browser history, warning if it can't be saved, and recording
- * which rules the user has seen.
+ * Starts the services that react to changes in the open run: syncing the URL and browser history, warning if the run can't be
+ * saved, and recording which Raft rules the user has seen being applied.
  */
 export function startOpenRunWatchers(page: PageController): void {
   import('../state/address/runHistory.ts').then(({ BrowserHistorySync }) => new BrowserHistorySync(page)).catch(() => undefined);

@@ -83,8 +83,8 @@ export type GlossaryTermId = keyof OnDemandWords['glossary']['terms'];
 const omittedActions: readonly PageActionId[] = ['selectNode', 'palette', 'logs', 'timeline', 'hunt'];
 
 /**
- * Returns the items listed before the user types: the most common ones, grouped under Show, Do, Open and Page, and then all other
- * actions.
+ * Returns the items that the command palette lists before the user types: the most common ones, grouped under Show, Do, Open and
+ * Page, and then all other actions.
  */
 export function defaultPaletteItems(tools: PaletteContext): PaletteItemGroup[] {
   const { groups, network, ownLogs, file } = tools.asked.find;
@@ -135,7 +135,7 @@ export function searchOnlyPaletteItems(tools: PaletteContext, frame: Frame, expl
   ];
 }
 
-/** Adds the texts that the search indexes to an item. */
+/** Extends an item of the command palette with the texts by which it can be searched. */
 export function toSearchablePaletteItem(item: PaletteItem): PaletteItem & SearchableItem {
   const [keywords = '', ...rest] = item.also ?? [];
   return { ...item, texts: [item.label, `${item.detail ?? ''} ${keywords} ${item.printedKeys ?? ''}`, ...rest] };
@@ -193,8 +193,8 @@ function reveal({ id, dock, phone }: PanelDefinition): void {
 }
 
 /**
- * Returns the item for a command typed in full, which is listed before the search results. Null if `typed` is no such command, or
- * no node is up to take the request.
+ * Returns the command palette's item for a cluster command that the user typed in full, which is listed before the search
+ * results. Null if `typed` is no such command, or no node is up to take the request.
  */
 export function typedCommandPaletteItem(tools: PaletteContext, frame: Frame, typed: string): PaletteItem | null {
   const { find } = tools.asked;

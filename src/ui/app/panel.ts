@@ -9,8 +9,8 @@ import { useClusterState } from '../state/PageProvider.tsx';
 import type { PanelProps } from './panelParts.tsx';
 
 /**
- * A panel's position in layouts from 768 px: the `stage` in the middle, a tab in the `left` or `right` column, an overlay
- * (`over`), or below the playback controls (`time`).
+ * A panel's position in windows at least 768 px wide: in the middle with the cluster diagram (`stage`), a tab in the `left` or
+ * `right` column, an overlay (`over`), or below the playback controls (`time`).
  */
 export type PanelDockPosition = 'stage' | 'left' | 'right' | 'over' | 'time';
 
@@ -52,7 +52,7 @@ export interface PanelDefinition {
 /** Default width of the overlay panel that holds the inspector, in px. */
 export const DEFAULT_INSPECTOR_WIDTH = 368;
 
-/** Returns the panels with the given dock, in list order. */
+/** Returns the panels whose position in the layout is `dock`, such as the left or right column, in list order. */
 export function panelsInDock(
   all: readonly PanelDefinition[],
   dock: PanelDockPosition,

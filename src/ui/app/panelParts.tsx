@@ -1,5 +1,5 @@
-// Components that the full and phone layouts need for their first paint: the stage panel with its toolbar, and the footers below
-// a phone's panels.
+// Components that the all-panels layout and the phone layout need for their first paint: the cluster diagram's panel with its
+// toolbar, and the footers below a phone's panels.
 
 import { Ellipsis } from 'lucide-react';
 import { hasStoryToShow } from '../../session/facts/story/storyMoments.ts';
@@ -19,7 +19,10 @@ import styles from './MobileLayout.module.css';
 
 const paces = [null, 'calm', 'lively', 'wild'] as const;
 
-/** Renders the stage toolbar's overflow menu, with the less common actions: adding a node, changing membership and the fault autopilot. */
+/**
+ * Renders the overflow menu of the cluster diagram's toolbar, with the less common actions: adding a node, changing membership
+ * and injecting random faults automatically.
+ */
 export function MoreToolsMenu() {
   const page = usePage();
   const menu = useActionMenu('wide');
@@ -73,7 +76,7 @@ export function StageView() {
   return <StagePanel underCaption={<AutopilotBar />} toolbarExtras={<StageExtras />} hideToolbar={phone && (invited || hasStory)} />;
 }
 
-/** Renders the story strip and the status line below the stage on a phone. */
+/** Renders a two-line strip of the run's narration, if it has one, and the status line, below the cluster diagram on a phone. */
 export function MobileStageFooter() {
   const hasStory = useClusterState(hasStoryToShow);
   return (

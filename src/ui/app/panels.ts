@@ -1,6 +1,6 @@
 /**
- * Lists every panel of the page, with its dock, its place on a phone and its component. All layouts read this list. To add a
- * panel, add an entry.
+ * Lists every panel of the page, with its position in the desktop layout, its place on a phone and its component. All layouts
+ * read this list. To add a panel, add an entry.
  */
 import { CircleDot, CircleHelp, Columns3, Grid2x2 } from 'lucide-react';
 import { isLessonRun, isHomeworkRun, hasStoryToShow } from '../../session/facts/story/storyMoments.ts';

@@ -23,7 +23,10 @@ function selectedCluster({ first, store }: PageController): ClusterHandle {
   return second !== null && second.store.getState().selection !== null ? second : first;
 }
 
-/** Returns the context for actions: the page, the selected cluster, and callbacks for dialogs, files and focus. */
+/**
+ * Returns what the actions behind menus and keyboard shortcuts need: the page, the selected cluster, and callbacks for dialogs,
+ * files and focus.
+ */
 export function useActionContext(): PageActionContext {
   const page = usePage();
   const words = useWords();
@@ -61,8 +64,8 @@ export function useActionContext(): PageActionContext {
 }
 
 /**
- * Returns the event that *Why?* should explain: the selected event; the event that handled, or else sent, the selected message;
- * or the last event before the cursor. Null if that event isn't loaded.
+ * Returns the event that the *Why?* panel should explain: the selected event; the event that handled, or else sent, the selected
+ * message; or the last event before the current playback position. Null if that event isn't loaded.
  */
 export function eventToExplain(state: Pick<ClusterState, 'selection' | 'events' | 'frame'>): TraceEvent | null {
   const { selection, events, frame } = state;

@@ -5,8 +5,8 @@ import { type PageAction, type PageActionId, allPageActions, type ActionMenuSect
 import { useActionContext } from './useActionContext.ts';
 
 /**
- * Returns a function that lists the entries of one menu section, bound to the enclosing cluster. On a phone the entries have no
- * shortcut labels.
+ * Returns a function that lists the entries of one menu section. The entries act on the cluster that the calling component
+ * displays. On a phone they have no shortcut labels.
  */
 export function useActionMenu(
   on: 'wide' | 'phone',

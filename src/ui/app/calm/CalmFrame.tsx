@@ -1,5 +1,5 @@
-// The grid of the calm page, the simplified layout that new visitors see: a text column, the stage and an optional side panel,
-// with the playback controls below.
+// The grid of the default, simplified layout that new visitors see: a text column, the cluster diagram and an optional side
+// panel, with the playback controls below.
 
 import { type ReactNode, useLayoutEffect } from 'react';
 import { useWords } from '../../state/language.tsx';
@@ -42,8 +42,8 @@ export interface CalmLayoutGridProps {
 }
 
 /**
- * Arranges text and buttons on the left, the stage and logs on the right, and the timeline below. Free play, lessons and stories
- * all use this grid.
+ * The grid of the default, simplified layout: text and buttons on the left, the cluster diagram and logs on the right, and the
+ * timeline below. Free play, lessons and narrated runs all use it.
  */
 export function CalmLayoutGrid({
   layout,

@@ -1,6 +1,6 @@
 /**
- * The calm page, the simplified layout that new visitors see. It starts with the stage, a short text and a Start button, and adds
- * the logs and the timeline when the user first needs them.
+ * The default, simplified layout that new visitors see. It starts with the cluster diagram, a short text and a Start button, and
+ * adds the logs and the timeline when the user first needs them.
  */
 import { PanelRight, Pause, Play, RotateCcw, Search } from 'lucide-react';
 import { useEffect, useState } from 'react';
@@ -192,7 +192,10 @@ interface CalmProps {
   readonly panels: readonly PanelDefinition[];
 }
 
-/** Renders the calm page: the guided layout for a lesson, story or task, and free play otherwise. */
+/**
+ * Renders the default, simplified layout: its guided variant for a lesson, narrated run or homework task, and its free-play
+ * variant otherwise.
+ */
 export function CalmLayout(props: CalmProps) {
   const page = usePage();
   const isGuided = useAvailablePanels(panelsInDock(props.panels, 'left')).length > 0;

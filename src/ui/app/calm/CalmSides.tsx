@@ -1,4 +1,5 @@
-// The parts that the calm page adds after its first screen: the side panel with the logs, the timeline, and the step and speed controls.
+// The components that the default, simplified layout adds to its opening view: the side panel with the logs, the timeline, and
+// the step and speed controls.
 
 import { PanelBottom, Plus, X } from 'lucide-react';
 import { useState } from 'react';
@@ -21,7 +22,7 @@ import { findPanelOrFirst, panelsInDock, type PanelDefinition, useAvailablePanel
 import { PanelView } from '../PanelView.tsx';
 import styles from './CalmSides.module.css';
 
-/** Renders one of the right-hand panels under its name, with a menu for switching to the others. */
+/** Renders one of the right-hand panels of the default, simplified layout, under its name and with a menu for switching to the others. */
 export function CalmSidePanel({ panels }: { panels: readonly PanelDefinition[] }) {
   const all = useWords();
   const { calm: words } = all;

@@ -1,4 +1,5 @@
-// The calm page's text column below the headline: suggested questions, the explanation of the selection, and suggested actions.
+// The text below the headline in the default, simplified layout: suggested questions, the explanation of the selected item, and
+// suggested actions.
 
 import { ArrowLeft, ChevronDown, ChevronUp, Link, Pencil, Power, Split, X, Zap } from 'lucide-react';
 import { memo, useEffect, useRef, useState } from 'react';
@@ -101,7 +102,10 @@ function LastEventSummary() {
   );
 }
 
-/** Shows the inspector `panel` for the selection in place of the column's text. `back` labels the button that returns to that text. */
+/**
+ * Shows `panel`, the details of the selected item, in place of the text beside the cluster diagram. `back` labels the button that
+ * returns to that text.
+ */
 export function SelectionExplanation({ panel, back }: { panel: PanelDefinition; back: string }) {
   const cluster = useCluster();
   const words = useAllWords();
@@ -148,7 +152,10 @@ export function SelectionExplanation({ panel, back }: { panel: PanelDefinition; 
 
 const icons = { write: Pencil, crash: Zap, restart: Power, cut: Split, heal: Link };
 
-/** Renders three suggested actions and the controls of the active tool. `away` hides the three buttons to make space for an explanation. */
+/**
+ * Renders three buttons that suggest what the user could do to the cluster next, and the controls of the active tool. `away`
+ * hides the three buttons to make space for an explanation.
+ */
 export const SuggestedActions = memo(function YourTurn({ away }: { away: boolean }) {
   const words = useAllWords().yourTurn;
   const led = useHadLeader();

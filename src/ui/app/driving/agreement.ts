@@ -9,8 +9,9 @@ import { leaderAbleToCommit } from './driverState.ts';
 import { explainNoLeader } from './obstacles.ts';
 
 /**
- * Returns true if the `named` nodes agree. If `named` is empty, checks all members that are up, according to the configuration of
- * a leader that can commit; without such a leader the result is false.
+ * Returns true if the `named` nodes have the same log, and all of it is committed, applied and on disk. If `named` is empty,
+ * checks all members that are up, according to the configuration of a leader that can commit; without such a leader the result is
+ * false.
  */
 export function nodesAgree(frame: Frame, named: readonly NodeId[]): boolean {
   const nodes = nodesToCompare(frame, named);
@@ -20,7 +21,10 @@ export function nodesAgree(frame: Frame, named: readonly NodeId[]): boolean {
   return nodes.every((node) => firstDifference(node, fullest) === null);
 }
 
-/** Returns one line for each node that differs from the leader or, without one, from the node that has applied the most. */
+/**
+ * Describes how the nodes' states disagree: one line for each node that differs from the leader or, without a leader, from the
+ * node that has applied the most.
+ */
 export function describeDisagreement(frame: Frame, named: readonly NodeId[]): string[] {
   const nodes = nodesToCompare(frame, named);
   const leader = leaderAbleToCommit(frame);

@@ -1,4 +1,7 @@
-/** Converts the page's current frame into the plain cluster state that the test driver returns to its callers. */
+/**
+ * Converts the page's current snapshot of the cluster (`Frame`) into the plain cluster state that the test driver returns to its
+ * callers.
+ */
 import type { Frame, NodeFrame } from '../../../session/contract/frame.ts';
 import type { PageController } from '../../../session/contract/page.ts';
 import type { Answer, ClusterNow, DriverNodeState } from '../../../session/driving/drivingContract.ts';

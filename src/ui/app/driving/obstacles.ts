@@ -1,4 +1,7 @@
-/** Describes what may be keeping a cluster from making progress. The test driver puts these lines into the error when a wait fails. */
+/**
+ * Describes what may be keeping a cluster from making progress. The API that browser tests use to drive the page puts these
+ * descriptions into the error when a wait fails.
+ */
 import { escapeAndTruncate } from '../../../base/escapeText.ts';
 import type { NodeId } from '../../../raft/types.ts';
 import type { Frame } from '../../../session/contract/frame.ts';

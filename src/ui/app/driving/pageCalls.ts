@@ -1,6 +1,6 @@
 /**
- * Adapts the page's interactive API for the test driver: waits until the page is idle, turns notices into exceptions, answers
- * consent prompts, and skips rendering during long sequences of steps.
+ * Adapts the page's interactive API for browser tests that drive the page: waits until the page is idle, turns notices (toasts)
+ * into exceptions, answers prompts for consent to run code, and skips rendering during long sequences of steps.
  */
 import type { StoreApi } from 'zustand/vanilla';
 import type { PageController } from '../../../session/contract/page.ts';
@@ -24,8 +24,8 @@ export function waitUntilIdle({ store }: PageController): Promise<void> {
 }
 
 /**
- * Runs `act` and waits until the page is idle. If `act` returns false or null, throws the first notice that the page showed
- * meanwhile, or `otherwise` if there was none.
+ * Runs `act` and waits until the page is idle. If `act` returns false or null, throws the first notice (pop-up message) that the
+ * page showed meanwhile, or `otherwise` if there was none.
  */
 export async function runOrThrowNotice(
   page: PageController,

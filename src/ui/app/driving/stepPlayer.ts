@@ -1,9 +1,9 @@
 /**
- * Plays steps of the scenario format on the page for the test driver, one step per call.
+ * Plays steps of the scenario format on the page for the automation API, one step per call.
  *
- * A step that expands to many commands (`settle`, `deliver`, …) is first run by the scenario runner on a copy of the simulation
- * in the engine. The commands that it produced there are then sent to the page as if the user had given them. The step therefore
- * means the same as in a scenario file, while the node workers, undo and a comparison's second cluster all work as usual.
+ * A step that expands to many commands (`settle`, `deliver`, …) is first run by the scenario runner on a copy of the simulation,
+ * in the simulation worker. The commands that it produced there are then sent to the page as if the user had given them. The step
+ * therefore means the same as in a scenario file, while the node workers, undo and a side-by-side comparison all work as usual.
  */
 import { assertDefined } from '../../../base/assert.ts';
 import { readScenarioStep } from '../../../scenarios/decode/readStep.ts';
@@ -21,7 +21,10 @@ import { plainText } from '../../../i18n/text.ts';
 import { currentFrame } from './driverState.ts';
 import { withCodeConsent, runOrThrowNotice, withoutRendering } from './pageCalls.ts';
 
-/** The number of steps played so far and those that were refused, which an `expect` step on `refusals` needs. */
+/**
+ * The number of scenario steps played so far, and the steps that were refused. A scenario's `expect` step needs these to check
+ * `refusals`.
+ */
 export interface PlayedScenarioSteps extends Pick<ScenarioState, 'refusals'> {
   readonly count: number;
 }

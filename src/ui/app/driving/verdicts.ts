@@ -1,6 +1,6 @@
 /**
- * Implements the test driver's `playToEnd` and `checkProperties`. The verdict is "holds" only if the whole run has been played
- * and every check reached a conclusion.
+ * Implements `playToEnd` and `checkProperties` of the API that browser tests use to drive the page. The verdict is "holds" only
+ * if the whole run has been played and every check reached a conclusion.
  */
 import { escapeAndTruncate } from '../../../base/escapeText.ts';
 import { parseJson } from '../../../scenarios/decode/json.ts';

@@ -1,6 +1,6 @@
 /**
- * Views of the Write Raft course that combine several features: the column for a one-rule exercise, and an exercise or step in
- * presentation mode.
+ * Views of the programming course "Write Raft" that combine several features: the text column for an exercise on one Raft rule,
+ * and an exercise or course step in presentation mode.
  */
 import { useEffect, useState } from 'react';
 import { declarationLineRanges } from '../../../grader/course/declarations.ts';
@@ -45,7 +45,10 @@ export function RuleExerciseColumn() {
   );
 }
 
-/** Shows the open rule or step in presentation mode, beside and below the stage. Each press of the clicker reveals one more thing. */
+/**
+ * Shows the open coding exercise (a single rule or a course step) in presentation mode, beside and below the cluster diagram.
+ * Each press of the presenter's clicker reveals one more thing.
+ */
 export function CoursePresentation() {
   const place = useOpenCourseExercise();
   return place === null ? null : <PresentedPlace key={place.id} place={place} />;

@@ -1,6 +1,6 @@
 /**
- * The layout for a run with user code (Write Raft): the rail, the stage and the editor side by side, above the timeline. It
- * reuses the panels of the other layouts.
+ * The layout for a run with user code (Write Raft): a sidebar, the cluster diagram and the editor side by side, above the
+ * timeline. It reuses the panels of the other layouts.
  */
 import { Code as CodeIcon, ListChecks } from 'lucide-react';
 import { type ComponentType, type CSSProperties, useEffect, useLayoutEffect, useMemo } from 'react';

@@ -1,6 +1,6 @@
 /**
- * Lists the components that other features contribute to the editor's layout: the rails (side panels) and the status lines. Each
- * is loaded lazily.
+ * Lists the components that other features contribute to the editor's layout: the side panels ("rails") and the status lines.
+ * Each is loaded lazily.
  */
 import type { ComponentType } from 'react';
 import type { CatalogueChunkWords } from '../../../i18n/catalogue.ts';
@@ -19,7 +19,7 @@ const loadCounterexampleRail = () => import('../../features/fuzzer/Counterexampl
 const loadCourseRail = () => import('../../features/editor/CourseRail.tsx');
 const step: RailEntry = { labelKey: 'task', Rail: lazyComponent(async () => (await loadCourseRail()).CourseStepRail) };
 
-/** The available rails, by the id that `showEditorRail` takes. */
+/** The side panels that the code editor can show, by the id that `showEditorRail` takes. */
 export const editorSideRails: Readonly<Record<string, RailEntry>> = {
   found: { labelKey: 'found', Rail: lazyComponent(async () => (await loadCounterexampleRail()).CounterexampleRail) },
   tests: { labelKey: 'tests', Rail: lazyComponent(async () => (await loadCourseRail()).TestsRail) },

@@ -34,16 +34,16 @@ const REPORT_INTERVAL_MS = 100;
 export type HostWindow = Pick<Window, 'postMessage'>;
 
 /**
- * Posts a message to the host page, whatever its origin. That is safe because messages hold only what the embed displays, and
- * nothing about the user.
+ * Posts a message from the embedded playground to the page that contains its iframe, whatever that page's origin. That is safe
+ * because messages hold only what the iframe displays, and nothing about the user.
  */
 export function postToHost(host: HostWindow, message: EmbedMessage): void {
   host.postMessage(encodeEmbedMessage(message), '*');
 }
 
 /**
- * Carries out commands from `host` and ignores all other senders. Commands wait until `opening` resolves. If it resolves to an
- * error, or a command is invalid, the host gets an `error` message.
+ * Carries out commands from `host`, the window that embeds this page, and ignores all other senders. Commands wait until
+ * `opening` resolves. If it resolves to an error, or a command is invalid, the host gets an `error` message.
  */
 export function listenToHost(host: HostWindow, page: PageController, opening: Promise<string | null>): void {
   const answer = async (message: unknown): Promise<void> => {
@@ -65,7 +65,10 @@ export function listenToHost(host: HostWindow, page: PageController, opening: Pr
   });
 }
 
-/** Sends the host a `ready` message, then a `moment` message whenever the state changes, and `end` when the run finishes. */
+/**
+ * Sends the page that embeds this one a `ready` message, then a `moment` message whenever the state changes, and `end` when the
+ * run finishes.
+ */
 export function reportStateToHost(host: HostWindow, page: PageController, words: FirstWords): void {
   const chapters = chaptersOf(page).map(({ letter, chapter }) => ({ letter, name: chapter.name }));
   postToHost(host, { type: 'ready', title: page.first.store.getState().title, chapters });
@@ -172,7 +175,7 @@ export type EmbedCommand =
   /** Sets the playback speed, in virtual seconds per real second. */
   | { readonly type: 'speed'; readonly speed: number };
 
-/** A message that the embed sends to the host page. */
+/** A message that the playground, when embedded in an iframe, sends to the surrounding page. */
 export type EmbedMessage =
   /** The run has opened. */
   | {
@@ -197,7 +200,10 @@ export function encodeEmbedMessage(message: EmbedMessage): object {
   return { [PROTOCOL_KEY]: VERSION, ...message };
 }
 
-/** Returns true if the message carries this protocol's marker. Other messages are ignored. */
+/**
+ * Returns true if a `postMessage` message carries the marker of the protocol for controlling an embedded playground. Other
+ * messages are ignored.
+ */
 export function isForEmbed(message: unknown): boolean {
   return typeof message === 'object' && message !== null && Object.hasOwn(message, PROTOCOL_KEY);
 }
@@ -213,7 +219,8 @@ const keys = {
 const types = Object.keys(keys) as EmbedCommand['type'][];
 
 /**
- * Validates a message from the host and returns its command. `letters` are the letters of the run's chapters.
+ * Validates a message from the page that embeds this one and returns its command. `letters` are the letters that identify the
+ * chapters of the run's narration.
  * @throws `ScenarioError` with a description of what was expected
  */
 export function parseEmbedCommand(message: unknown, letters: readonly string[]): EmbedCommand {

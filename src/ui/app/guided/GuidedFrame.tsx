@@ -1,5 +1,5 @@
-// The frame that lessons, stories and homework tasks share: a top bar with progress, the text, the stage, and the panels that the
-// current step needs.
+// The layout that lessons, narrated runs and homework tasks share: a top bar with progress, the text, the cluster diagram, and
+// the panels that the current step needs.
 
 import { CircleDot, Ellipsis, PanelBottom, PanelRight, X } from 'lucide-react';
 import { type ReactNode, useEffect, useLayoutEffect, useRef, useState } from 'react';
@@ -28,7 +28,7 @@ import { useActionMenu } from '../useActionMenu.ts';
 import { RunPlaybackBar, GuidedStage } from './GuidedStage.tsx';
 import styles from './GuidedFrame.module.css';
 
-/** The title, progress and menu entries of a lesson, story or task. */
+/** The title, progress and menu entries of a lesson, narrated run or homework task. */
 export interface GuidedHeader {
   /** The label before the name, such as `Lesson 3` or `Story`. */
   readonly kind: string;
@@ -157,8 +157,8 @@ interface GuidedFrameProps extends GuidedLayoutProps {
 const allNeeds: LessonStepUiNeeds = { side: 'logs', data: true, acts: true, client: true, tools: true };
 
 /**
- * Renders the text, the stage and the panels that the step needs. From 1024 px the text is on the left; below that, it is under
- * the stage.
+ * Renders the step-by-step (guided) layout: the explanatory text, the cluster diagram and the panels that the current step needs.
+ * In windows at least 1024 px wide the text is on the left; in narrower ones it is under the diagram.
  */
 export function GuidedLayoutGrid({
   layout,

@@ -1,6 +1,6 @@
 /**
- * The guided layout, the variant of the calm page for lessons, stories and homework tasks. It decides what each of them puts into
- * `GuidedLayoutGrid`.
+ * The guided layout: the variant of the default, simplified layout for lessons, narrated runs and homework tasks. It decides what
+ * each of them puts into `GuidedLayoutGrid`.
  */
 import type { LessonSidePanel } from '../../../scenarios/lesson/lessonDocument.ts';
 import type { RunStory } from '../../../session/contract/runStory.ts';
@@ -20,7 +20,7 @@ import { RunPlaybackBar } from './GuidedStage.tsx';
 /** Loaded lazily, because it imports the whole course. */
 const GuidedLesson = lazyComponent(async () => (await import('./GuidedLesson.tsx')).GuidedLesson);
 
-/** Renders the open lesson, task or story, at any screen width. */
+/** Renders the open lesson, homework task or narrated run, at any screen width. */
 export function GuidedLayout(place: GuidedLayoutProps) {
   const lesson = useClusterState(isLessonRun);
   const task = useClusterState(isHomeworkRun);

@@ -1,4 +1,4 @@
-/** Shows a lesson in the guided layout. */
+/** Shows a lesson in the guided layout, which puts the lesson's text beside the cluster diagram. */
 import { Play, RotateCcw } from 'lucide-react';
 import { useMemo } from 'react';
 import { nextStoryStop } from '../../../session/facts/story/storyMoments.ts';

@@ -1,4 +1,4 @@
-// The stage and the playback bars of the guided layout, which shows lessons, stories and tasks.
+// The cluster diagram and the playback bars of the guided layout, which shows lessons, narrated runs and homework tasks.
 
 import { Ellipsis, Pause, Play, Scissors, SquareTerminal } from 'lucide-react';
 import { type ReactNode, useContext, useRef, useState } from 'react';
@@ -49,7 +49,10 @@ interface GuidedStageProps {
   readonly corner: ReactNode;
 }
 
-/** Renders the stage, with a one-line headline above it and the actions that the step allows below it. */
+/**
+ * Renders the cluster diagram in the step-by-step (guided) layout, with a one-line headline above it and, below it, the actions
+ * that the current step allows.
+ */
 export function GuidedStage({ acts, tools, onWrite, corner }: GuidedStageProps) {
   const page = usePage();
   // A click that skips to a question's outcome must not select anything, or the inspector would cover the text.
@@ -222,7 +225,10 @@ interface SegmentPlaybackProps {
   readonly moments: readonly (StoryMoment & { readonly number: number; readonly label: string })[];
 }
 
-/** Renders playback controls for one segment of a run. The strip marks the segment's end and its numbered moments. */
+/**
+ * Renders playback controls for the part of a run that a lesson or narration plays. The progress bar marks the end of that part,
+ * and the numbered points of interest in `moments`.
+ */
 export function SegmentPlaybackBar({ instead, moments }: SegmentPlaybackProps) {
   const cluster = useCluster();
   const marks = useRef<HTMLDivElement>(null);

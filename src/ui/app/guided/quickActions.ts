@@ -1,4 +1,7 @@
-/** Picks the entries of a node's or message's menu that appear as buttons below the stage in the guided layout. */
+/**
+ * Picks the entries of a node's or message's menu that appear as buttons below the cluster diagram during lessons, narrated runs
+ * and homework.
+ */
 import type { CoreUiWords } from '../../../i18n/catalogue.ts';
 import type { MenuAction, MenuEntry } from '../../components/menuEntry.ts';
 
@@ -6,9 +9,9 @@ import type { MenuAction, MenuEntry } from '../../components/menuEntry.ts';
 const MAX_BUTTONS = 2;
 
 /**
- * Returns the common actions among `entries`: crash, restart, start an election, deliver and drop. If a task forbids one of them,
- * an allowed action with a short label replaces it; if no button would be left, the menu's first allowed action is used.
- * `forbidden` lists command types.
+ * Picks the common actions among the menu `entries`, to show as buttons: crash, restart, start an election, deliver and drop. If
+ * a lesson's or homework's task forbids one of them, an allowed action with a short label replaces it; if no button would be
+ * left, the menu's first allowed action is used. `forbidden` lists command types.
  */
 export function pickQuickActions(
   entries: readonly MenuEntry[],

@@ -1,5 +1,5 @@
-// Presentation mode, for teaching a class: the stage, the logs and one caption in large type, controlled with a clicker. It also
-// sends the speaker notes to a second window.
+// Presentation mode, for teaching a class: the cluster diagram, the logs and one caption in large type, controlled with a
+// clicker. It also sends the speaker notes to a second window.
 
 import { ChevronLeft, ChevronRight, NotebookText, X } from 'lucide-react';
 import { lazy, useCallback, useEffect, useLayoutEffect, useMemo, useRef } from 'react';
@@ -143,7 +143,7 @@ interface PresenterProps {
   readonly panels: readonly PanelDefinition[];
 }
 
-/** Renders the current lesson, story or run in presentation mode. */
+/** Renders the current lesson, story (narrated run) or plain run in presentation mode. */
 export function Presenter({ panels }: PresenterProps) {
   const page = usePage();
   const words = usePresenterWords();
@@ -364,13 +364,16 @@ function onKey(event: KeyboardEvent, press: (key: string) => boolean): void {
   if (press(key)) event.preventDefault();
 }
 
-/** The nodes and log entries that a caption mentions, which the spotlight leaves undimmed. */
+/** The nodes and log entries that a caption in presentation mode mentions. They stay bright while the rest is dimmed. */
 export interface SpotlightTargets {
   readonly nodes: readonly NodeId[];
   readonly entries: readonly LogIndex[];
 }
 
-/** Finds the node ids and entry indexes in `text`. The pattern `entries` matches how the language refers to entries. */
+/**
+ * Finds the node ids and log indexes that `text` mentions, so that presentation mode can highlight them. The pattern `entries`
+ * matches how the UI's language refers to log entries.
+ */
 export function findSpotlightTargets(text: string, nodes: readonly NodeId[], entries: RegExp): SpotlightTargets {
   const words = new Set(text.split(/[^\p{L}\p{N}_-]+/u));
   const numbers = [...text.matchAll(entries)].flatMap(([named]) => (named.match(/\d+/g) ?? []).map(Number));

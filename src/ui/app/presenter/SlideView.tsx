@@ -1,4 +1,5 @@
-// Renders the slide below the stage in presentation mode, including the answers whose show of hands the teacher counts.
+// Renders the slide below the cluster diagram in presentation mode, including a question's possible answers, for which the
+// teacher counts raised hands.
 
 import { Check, Minus } from 'lucide-react';
 import { type CSSProperties, useMemo } from 'react';
@@ -94,7 +95,10 @@ function PollSummary({ right, back = 0 }: { right: AnswersToCountProps['right'];
 /** Lengths in characters above which a title, or the text below it, is set in smaller type. */
 const LONG = { title: 60, text: 170 } as const;
 
-/** Renders one caption in large type, with the answers, deciding rules or goals beside it. */
+/**
+ * Renders one slide of a classroom presentation: a caption in large type, and beside it a question's answers, the Raft rules that
+ * decided an outcome, or a task's goals.
+ */
 export function SlideView({ slide: { title, text, beside } }: { slide: Slide }) {
   const words = usePresenterWords();
   const long = title !== null && text.join('').length > LONG.text;

@@ -1,5 +1,5 @@
-// Builds the content of presentation mode from a lesson step or story chapter: the slide that the class sees, and the teacher's
-// speaker notes.
+// Builds the content of presentation mode from a lesson step or a chapter of a narrated run: the slide that the class sees, and
+// the teacher's speaker notes.
 
 import type { CourseLesson, LecturePlan } from '../../../scenarios/course.ts';
 import type { TaskLessonStep, PredictionLessonStep, RevealAnswerLessonStep } from '../../../scenarios/lesson/lessonDocument.ts';
@@ -27,7 +27,7 @@ export interface Slide {
   readonly beside: SlideAside | null;
 }
 
-/** The content beside a slide's caption. */
+/** The extra content beside the caption of a slide in presentation mode, such as a question's possible answers or a task's goals. */
 export type SlideAside =
   /** Answers for a show of hands. `right` is the index of the correct one, or null until it is revealed. */
   | { readonly is: 'answers'; readonly answers: readonly string[]; readonly right: number | null }
@@ -123,7 +123,7 @@ export function buildStorySlide({ story, place, open, ended }: OpenStoryState, {
 
 // The functions below build the speaker notes: what to say, which answers to expect, the vote counts and the schedule.
 
-/** The fields of the speaker notes that depend on the current lesson step or story chapter. */
+/** The fields of the speaker notes that depend on the current lesson step, or on the current chapter of a narrated run. */
 export type StepSpeakerNotes = Pick<
   SpeakerNotesContent,
   'name' | 'say' | 'answers' | 'advice' | 'votes' | 'moments' | 'at' | 'next' | 'plan'
