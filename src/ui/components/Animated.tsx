@@ -1,6 +1,6 @@
 /**
  * Fade and slide animations for DOM elements. They use the small `animate` function of framer-motion, because its motion
- * components would add 25 kB to the bundle. The stage doesn't use them, since its movement follows virtual time.
+ * components would add 25 kB to the bundle. The cluster diagram doesn't use them, since its movement follows virtual time.
  */
 import { usePresence } from 'framer-motion';
 import { animate } from 'framer-motion/dom/mini';

@@ -1,6 +1,6 @@
 /**
- * A scrolling text pane with a fixed footer, used by lessons and stories. Its primary button scrolls to any unread text before it
- * lets the user move on.
+ * A scrolling text pane with a fixed footer, used by lessons and narrated runs. Its primary button scrolls to any unread text
+ * before it lets the user move on.
  */
 import { createContext, type ReactNode, useContext, useEffect, useLayoutEffect, useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
@@ -67,8 +67,8 @@ export function ReadingPane({ page, focused = false, footer, onClick, children }
 }
 
 /**
- * Renders the primary button in the footer of a `ReadingPane`. While part of the text hasn't been visible yet, the button scrolls
- * down instead of performing its action, unless `ready` is set.
+ * Renders the primary button in the footer of a scrolling text pane (`ReadingPane`). While part of the text hasn't been visible
+ * yet, the button scrolls down instead of performing its action, unless `ready` is set.
  */
 export function ContinueButton({ ready = false, ...button }: ButtonProps & { ready?: boolean }) {
   const readOn = useContext(ScrollToUnread);

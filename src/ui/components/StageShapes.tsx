@@ -1,5 +1,5 @@
 /**
- * The SVG shapes of nodes and messages, shared by the stage of a simulated run and the stage of imported log files. The enclosing
+ * The SVG shapes of nodes and messages, shared by the cluster diagrams of simulated runs and of imported log files. The enclosing
  * element must set the term's colour variables and the `data-form` attribute.
  */
 import type { ReactNode } from 'react';

@@ -8,7 +8,7 @@ import type { CommandType } from '../../trace/command.ts';
  */
 export const ForbiddenCommandsContext = createContext<{ readonly types: readonly string[]; readonly reason: string } | null>(null);
 
-/** Returns the reason why commands of this type are forbidden, or null if they are allowed. */
+/** Returns the reason why the user may not issue simulator commands of this type at present, or null if they are allowed. */
 export function useCommandForbiddenReason(type: CommandType | undefined): string | null {
   const forbidden = useContext(ForbiddenCommandsContext);
   return type !== undefined && forbidden?.types.includes(type) === true ? forbidden.reason : null;
