@@ -1,4 +1,4 @@
-// Renders the client bar's form, in which the user composes a request and chooses the node to send it to.
+// Renders the form in which the user composes a client request and chooses the node to send it to.
 
 import { UserRound } from 'lucide-react';
 import { type FormEvent, type KeyboardEvent, type RefObject, useEffect, useId, useRef, useState } from 'react';

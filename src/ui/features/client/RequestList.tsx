@@ -10,7 +10,7 @@ import { type ClientBarState, useClientBarState } from './useClient.ts';
 
 const MAX_LISTED_REQUESTS = 60;
 
-/** Renders the client bar's popover: the switch for following redirects, and the recent requests. */
+/** Renders the popover of the bar for sending client requests by hand: the switch for following redirects, and the recent requests. */
 export function RequestList({ client }: { client: ClientBarState }) {
   const words = useWords().client;
   return (

@@ -1,16 +1,16 @@
-/** Defines the request that the user is typing in the client bar, and validates it. */
+/** Defines the request that the user is typing in the client bar (the form for sending requests by hand), and validates it. */
 import type { ClientId, Command, DictCommand, NodeId, ReadMode } from '../../../raft/types.ts';
 import { validateDictCommand } from '../../../trace/request.ts';
 import type { CoreUiWords } from '../../../i18n/catalogue.ts';
 import type { SendableRequest } from './useClient.ts';
 
-/** The operations that the client bar's form offers. */
+/** The operations offered by the form in which the user sends client requests by hand. */
 export type RequestDraftOperation = 'set' | 'delete' | 'cas' | 'append' | 'read';
 
 /** The node to send a request to. `'leader'` means whichever node is the newest leader at the time of sending. */
 export type RequestTarget = 'leader' | { readonly node: NodeId };
 
-/** The contents of the client bar's form, before validation. */
+/** The contents of the form for sending a client request, before validation. */
 export interface RequestDraft {
   readonly operation: RequestDraftOperation;
   readonly key: string;
@@ -36,7 +36,10 @@ export const emptyRequestDraft: RequestDraft = {
   target: 'leader',
 };
 
-/** Returns the draft to carry over into another run. Its target and session are reset, since they referred to the old run. */
+/**
+ * Returns the user's unsent client request, to carry over into another run. Its target node and session are reset, since they
+ * referred to the old run.
+ */
 export function resetDraftForNewRun(draft: RequestDraft): RequestDraft {
   return { ...draft, client: emptyRequestDraft.client, target: emptyRequestDraft.target };
 }
@@ -59,15 +62,15 @@ export function requestDraftToCommand(draft: RequestDraft): DictCommand | null {
 }
 
 /**
- * The result of validating a draft: either the request (not yet stamped with a session) and its target, or a message that says
- * why it can't be sent.
+ * The result of validating the form for a client request: either the request (still without a client session) and its target
+ * node, or a message that says why it can't be sent.
  */
 export type RequestDraftValidation =
   | { readonly to: NodeId; readonly asked: SendableRequest; readonly problem: null }
   /** `about` says which part of the form the user has to correct. */
   | { readonly problem: string; readonly about: 'fields' | 'target' };
 
-/** Validates the form and resolves its target to a node. */
+/** Validates the form for a client request, and resolves its target to a node. */
 export function validateRequestDraft(
   draft: RequestDraft,
   leader: NodeId | null,

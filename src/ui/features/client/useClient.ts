@@ -20,7 +20,7 @@ export interface ClientBarState {
   readonly send: (to: NodeId, asked: ClientRequest) => void;
 }
 
-/** Returns the client bar's state for the current cluster. */
+/** Returns the current cluster's state for the client bar, where the user sends requests by hand. */
 export function useClientBarState(): ClientBarState {
   const cluster = useCluster();
   const requests = useClusterState((state) => state.frame.requests, 'shallow');
@@ -68,7 +68,7 @@ function leaderNamedIn({ status, leader, to }: RequestRecord): NodeId | null {
   return status === 'refused' && leader !== to ? leader : null;
 }
 
-/** The kinds of request that the client bar can send: writes and reads. */
+/** The kinds of request that the form for sending client requests by hand can send: writes and reads. */
 export type SendableRequest = Extract<ClientRequest, { op: 'propose' | 'read' }>;
 
 /**

@@ -1,4 +1,4 @@
-// Draws the history of the automatic clients as a scrolling chart, with one lane per client and one bar per operation.
+// Draws the history of the automatic (simulated) clients as a scrolling chart, with one row per client and one bar per operation.
 
 import { Square } from 'lucide-react';
 import { type KeyboardEvent, useId, useMemo, useRef } from 'react';
@@ -31,7 +31,7 @@ const BAR = { top: 10, height: 14 } as const;
 /** Space to the right of the current time, in px, for its axis label. */
 const RIGHT_MARGIN = 12;
 
-/** Renders one lane per client, with the current time at the right edge. The lanes scroll with the clock. */
+/** Renders one timeline row per client, with the current time at the right edge. The rows scroll with the clock. */
 export function ClientLanes({ span }: { span: LaneTimeSpan }) {
   const words = useLazyDialogWords().clients;
   const field = useRef<HTMLDivElement>(null);

@@ -1,4 +1,4 @@
-// Renders the Clients panel, which shows the history of the automatic clients and the details of one selected operation.
+// Renders the Clients panel, which shows the history of the automatic (simulated) clients and the details of one selected operation.
 
 import { UserRoundPlus } from 'lucide-react';
 import { type ReactNode, useEffect, useMemo, useRef, useState } from 'react';
@@ -86,8 +86,8 @@ function formatSeconds(time: number): string {
 }
 
 /**
- * Shows one lane per automatic client and one bar per operation. `manualRequests` lists the requests that the user sent by hand,
- * below the lanes.
+ * Shows one row per simulated client that sends requests automatically, and one bar per operation. `manualRequests` lists the
+ * requests that the user sent by hand, below the rows.
  */
 export function ClientsPanel({ manualRequests }: { manualRequests: ReactNode }) {
   const words = useLazyDialogWords().clients;

@@ -36,7 +36,7 @@ export interface ClientFormValidation {
 const MS_BOUNDS: NumberBounds = { low: 0, high: 60_000, whole: false, unit: ' ms' };
 const MAX_KEY_LENGTH = 256;
 
-/** Returns the form with default values and an unused client name. */
+/** Returns the form for a new automatic client, with default values and an unused client name. */
 export function defaultClientForm(frame: Pick<Frame, 'clients'>): ClientFormValues {
   const { does, key, reads, session, thinkMs, latencyMs, timeoutMs, loss } = defaultAutoClientSettings;
   return {

@@ -1,12 +1,12 @@
-/** Lays out the chart of the automatic clients' operations: the bars, their labels and the ticks of the time axis. */
+/** Lays out the chart of the simulated clients' operations: the bars, their labels and the ticks of the time axis. */
 import type { ClientOperation } from '../../../trace/client.ts';
 import type { VirtualMs } from '../../../trace/ids.ts';
 
-/** The choices for how much virtual time the lanes show, in ms. */
+/** The choices for how much virtual time the timeline of client operations shows, in ms. */
 export const laneTimeSpansMs = [500, 2000, 5000, 20_000] as const;
 export type LaneTimeSpan = (typeof laneTimeSpansMs)[number];
 
-/** The position of one client operation in its lane, in px. */
+/** The position of one client operation's bar in that client's row of the chart, in px. */
 export interface OperationBarLayout {
   readonly operation: ClientOperation;
   readonly x: number;
@@ -59,7 +59,7 @@ export function pickFittingLabel(labels: readonly string[], availableWidth: numb
   return labels.find((text) => Array.from(text).length * CHAR_WIDTH <= availableWidth) ?? '';
 }
 
-/** Returns the bar under `x`, or else the nearest one. Null if there are no bars. */
+/** Returns the bar of the client operation under `x`, or else the nearest one. Null if there are no bars. */
 export function findNearestOperationBar(bars: readonly OperationBarLayout[], x: number): OperationBarLayout | null {
   const away = (bar: OperationBarLayout): number => Math.max(bar.x - x, x - bar.x - bar.width, 0);
   return bars.reduce<OperationBarLayout | null>((best, bar) => (best === null || away(bar) <= away(best) ? bar : best), null);

@@ -42,7 +42,7 @@ function BuiltInComparisons({ onChosen }: { onChosen: () => void }) {
   );
 }
 
-/** Lets the user choose the options and bugs in which the second cluster differs from the first. */
+/** Lets the user choose the options and known Raft bugs in which the second cluster of a side-by-side comparison differs from the first. */
 export function CompareDialog({ onClose }: { onClose: () => void }) {
   const page = usePage();
   const { compare, options: optionWords } = useLazyDialogWords();

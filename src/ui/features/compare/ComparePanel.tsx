@@ -59,8 +59,8 @@ function Cell({ value }: { value: ComparisonMetricValue }) {
 }
 
 /**
- * Returns a title for the comparison and a label for each cluster, derived from the settings that differ. Must be called within
- * the first cluster's context.
+ * Returns a title for a side-by-side comparison of two clusters and a label for each, derived from the settings that differ. Must
+ * be called within the React context of the original cluster, not that of `second`.
  */
 export function useComparisonLabels(second: ClusterHandle): { readonly subject: string; readonly a: string; readonly b: string } {
   const words = useLazyDialogWords().compare;
@@ -71,8 +71,8 @@ export function useComparisonLabels(second: ClusterHandle): { readonly subject: 
 }
 
 /**
- * Shows the settings in which the two clusters differ, and the resulting metrics. `exports` holds the buttons that save cluster B
- * as a separate run.
+ * Shows the settings in which the two clusters of a side-by-side comparison differ, and the resulting metrics. `exports` holds
+ * the buttons that save the second cluster (B) as a separate run.
  */
 export function ComparePanel({ second, onChange, exports }: { second: ClusterHandle; onChange: () => void; exports: ReactNode }) {
   const page = usePage();

@@ -1,4 +1,4 @@
-// Renders the timeline of a comparison, with both runs on one axis, and its legend.
+// Renders the timeline for a side-by-side comparison of two runs, with both on one axis, and its legend.
 
 import { useEffect, useRef } from 'react';
 import type { ClusterHandle } from '../../../session/contract/cluster.ts';
@@ -19,8 +19,8 @@ import { pxToAxis, AXIS_HEIGHT, timelineRowBounds, visibleTimeSpan, DEFAULT_VISI
 import styles from './CompareTimeline.module.css';
 
 /**
- * Shows the leaders, elections and commits of both runs on one axis that the user can scrub. `gutter` is the width reserved for
- * the row names, in px.
+ * Shows the leaders, elections and commits of two runs that are being compared, on one axis that the user can scrub. `gutter` is
+ * the width reserved for the row names, in px.
  */
 export function CompareTimeline({ second, gutter }: { second: ClusterHandle; gutter: number }) {
   const page = usePage();
@@ -172,7 +172,7 @@ function attachCanvas(all: TimelineCanvasContext): () => void {
   };
 }
 
-/** Explains the symbols on the comparison's timeline. */
+/** Explains the symbols on the timeline of a side-by-side comparison of two clusters. */
 export function CompareLegend() {
   const words = useLazyDialogWords().compare.key;
   return (

@@ -1,11 +1,14 @@
-/** Lays out the timeline of a comparison: the row of each cluster, the visible span, the ticks and the periods of leadership. */
+/**
+ * Lays out the timeline of a side-by-side comparison of two clusters: the row of each cluster, the visible span, the ticks and
+ * the periods of leadership.
+ */
 import type { Term } from '../../../raft/types.ts';
 import type { NodeRoleSegment, Timeline } from '../../../session/facts/timeline/timelineData.ts';
 
 /** The visible range of the timeline's axis. */
 export type AxisSpan = readonly [from: number, to: number];
 
-/** The edges of one cluster's row, in px. */
+/** The edges of one cluster's row in the timeline that compares two clusters, in px. */
 export interface TimelineRowBounds {
   readonly left: number;
   readonly right: number;
@@ -17,7 +20,7 @@ export const AXIS_HEIGHT = 22;
 const FLAGS_HEIGHT = 18;
 const GAP = 10;
 
-/** Returns the boxes of both rows in an area of the given size, leaving `gutter` px free on the left. */
+/** Returns the bounds of the two compared clusters' timeline rows in an area of the given size, leaving `gutter` px free on the left. */
 export function timelineRowBounds(width: number, height: number, gutter: number): readonly [TimelineRowBounds, TimelineRowBounds] {
   const usable = height - AXIS_HEIGHT - FLAGS_HEIGHT - GAP;
   const tall = Math.max(20, usable / 2);
@@ -25,13 +28,16 @@ export function timelineRowBounds(width: number, height: number, gutter: number)
   return [box(FLAGS_HEIGHT), box(FLAGS_HEIGHT + tall + GAP)];
 }
 
-/** The amount of virtual time that is visible before zooming. Longer runs are shown in part, with the cursor near the right edge. */
+/**
+ * The amount of virtual time that the timeline of two compared runs shows before zooming. Longer runs are shown in part, with the
+ * playback position near the right edge.
+ */
 export const DEFAULT_VISIBLE_TIME_MS = 3000;
 const LOOKAHEAD_FRACTION = 0.2;
 
 /**
  * Returns the range to show of a run that spans `start` to `end`: all of it if it fits in `windowMs`, or else a window around the
- * cursor.
+ * playback position.
  */
 export function visibleTimeSpan(start: number, end: number, cursor: number, windowMs: number): AxisSpan {
   const from = Math.min(start, cursor);
@@ -88,7 +94,7 @@ function mergeLeaderSegments(segments: readonly NodeRoleSegment[]): LeaderSpan[]
 
 const STEPS = [1, 2, 5, 10, 20, 50, 100, 200, 500, 1000, 2000, 5000, 10_000, 20_000, 60_000, 300_000, 1_200_000];
 
-/** Returns round axis positions that are at least `minGapPx` apart. */
+/** Returns round values for the ticks on the axis of a two-cluster comparison's timeline. They are at least `minGapPx` apart. */
 export function axisTicks(box: TimelineRowBounds, span: AxisSpan, minGapPx: number): number[] {
   const perPx = (span[1] - span[0]) / Math.max(1, box.right - box.left);
   const step = STEPS.find((each) => each / perPx >= minGapPx) ?? STEPS.at(-1) ?? 1;

@@ -1,5 +1,5 @@
-// Draws the timeline of a comparison on a canvas. Each cluster has one row, which shows its leaders, elections, commits and
-// crashes.
+// Draws the timeline of a two-cluster comparison on a canvas. Each cluster has one row, which shows its leaders, elections,
+// commits and crashes.
 
 import type { CommandMark, Timeline } from '../../../session/facts/timeline/timelineData.ts';
 import { canvasColorsOf, type CanvasPalette } from '../../viz/canvasPalette.ts';
@@ -8,7 +8,7 @@ import { type AxisSpan, type TimelineRowBounds, AXIS_HEIGHT, axisToPx, findLeade
 const BAND_HEIGHT = 16;
 const MIN_TICK_GAP_PX = 84;
 
-/** The data needed to draw one cluster's row. */
+/** The data needed to draw one cluster's row in the timeline that compares two clusters. */
 export interface ClusterTimelineRow {
   readonly timeline: Timeline;
   readonly box: TimelineRowBounds;
@@ -21,7 +21,7 @@ export interface ClusterTimelineRow {
 /** Returns the full label of a leadership band, which is used if it fits. */
 type LeaderLabel = (node: string, term: number) => string;
 
-/** Draws one cluster's row: leadership bands, and marks for elections, commits and crashes. */
+/** Draws one cluster's row in the timeline of a side-by-side comparison: leadership bands, and marks for elections, commits and crashes. */
 export function paintClusterTimelineRow(
   ctx: CanvasRenderingContext2D,
   palette: CanvasPalette,
@@ -108,7 +108,10 @@ function paintMarks(ctx: CanvasRenderingContext2D, palette: CanvasPalette, { tim
   }
 }
 
-/** Draws a flag for each command. Both runs get the same commands, so they are drawn only once. */
+/**
+ * Draws a flag for each command, such as a crash or a write, on the timeline that compares two runs. Both runs get the same
+ * commands, so they are drawn only once.
+ */
 export function paintSharedCommandFlags(
   ctx: CanvasRenderingContext2D,
   palette: CanvasPalette,
@@ -148,7 +151,7 @@ function truncateToWidth(ctx: CanvasRenderingContext2D, text: string, maxWidth: 
   return length > 3 ? `${text.slice(0, length).trimEnd()}…` : '';
 }
 
-/** Draws the grid lines and the axis labels, in seconds, under both rows. */
+/** Draws the grid lines and the axis labels, in seconds, under the timeline rows of the two clusters being compared. */
 export function paintAxis(ctx: CanvasRenderingContext2D, palette: CanvasPalette, { box, span }: ClusterTimelineRow, height: number): void {
   ctx.font = `11px ${palette.fontData}`;
   ctx.textBaseline = 'middle';
@@ -165,7 +168,7 @@ export function paintAxis(ctx: CanvasRenderingContext2D, palette: CanvasPalette,
   }
 }
 
-/** Draws the cursor as a vertical line between the y positions `from` and `to`. */
+/** Draws the current playback position as a vertical line between the y positions `from` and `to`. */
 export function paintPlayhead(
   ctx: CanvasRenderingContext2D,
   palette: CanvasPalette,

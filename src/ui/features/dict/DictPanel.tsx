@@ -264,8 +264,8 @@ function DictCell({ name, cell, shared, gate }: { name: string; cell: DictCellVa
 const MAX_SEARCHED_EVENTS = 3000;
 
 /**
- * Returns the snapshot's last index if the node's dict was restored from a snapshot (paper §7) and nothing has been applied
- * since. Returns null otherwise, including when the node took that snapshot itself.
+ * Returns the snapshot's last index if the node's key-value state machine was restored from a snapshot (paper §7) and nothing has
+ * been applied since. Returns null otherwise, including when the node took that snapshot itself.
  */
 export function restoredSnapshotIndex(node: NodeFrame, events: readonly TraceEvent[], eventCount: number): LogIndex | null {
   const { status, snapshotIndex, lastApplied } = node;

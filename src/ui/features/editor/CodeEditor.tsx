@@ -63,8 +63,8 @@ const NOTE_MARGIN_PX = 100;
 const NO_MARKS: readonly EditorLineMark[] = [];
 
 /**
- * Renders a controlled code editor. Each mark's values and note are React nodes, rendered through portals into elements that
- * CodeMirror positions.
+ * Renders a code editor as a controlled React component. Lines can be annotated (`marks`) with values and a note. These are React
+ * nodes, rendered through portals into elements that CodeMirror positions.
  */
 export function CodeEditor({
   name,

@@ -1,6 +1,6 @@
 /**
- * Renders the status bars around the code editor: the step being shown, the nodes that run the current code, and notices that
- * need the user's attention.
+ * Renders the status bars around the code editor: the handler call being shown, the nodes that run the current code, and notices
+ * that need the user's attention.
  */
 import { Check, ChevronDown, ChevronLeft, ChevronRight, Timer, User } from 'lucide-react';
 import type { ReactNode } from 'react';
@@ -137,7 +137,7 @@ function usePageWithCommands(): PageController {
   return usePage();
 }
 
-/** Shows which nodes run the code in the editor, or why they don't, with a link to the line at fault. */
+/** Shows which nodes run the code that is in the editor, or why they don't, with a link to the line at fault. */
 export function RunningCodeStatus() {
   const page = usePageWithCommands();
   const { who: words } = useEditorWords();
@@ -182,8 +182,8 @@ export function RunningCodeStatus() {
 }
 
 /**
- * Renders the "From now on" menu, which applies an edit without replaying the run. The past stays unchanged, and all nodes or a
- * single node switch to the new code at the current time.
+ * Renders the "From now on" menu, which applies an edit of the user's code without replaying the run. The past stays unchanged,
+ * and all nodes or a single node switch to the new code at the current time.
  */
 export function ApplyFromNowMenu() {
   const page = usePageWithCommands();

@@ -1,6 +1,6 @@
 /**
- * Renders the side rail of the "Write Raft" course: the user's position in the course, the current task, its hints and solution,
- * and its tests.
+ * Renders the side panel of "Write Raft", the course in which the user implements Raft: the user's position in the course, the
+ * current task, its hints and solution, and its tests.
  */
 import { GraduationCap, Presentation, RotateCcw, X } from 'lucide-react';
 import { type ReactNode, useEffect, useRef, useState } from 'react';
@@ -37,7 +37,7 @@ export function TextWithInlineCode({ text }: { text: string }) {
   return text.split('`').map((part, i) => (i % 2 === 0 ? part : <code key={i}>{part}</code>));
 }
 
-/** Lays out a side rail as a header, a scrolling body and an optional footer. */
+/** Lays out a sidebar of the code editor as a header, a scrolling body and an optional footer. */
 export function RailLayout({ head, foot, children }: { head: ReactNode; foot?: ReactNode; children: ReactNode }) {
   return (
     <div className={styles.rail}>
@@ -183,7 +183,7 @@ export function ExerciseInstructionsRail({ place, positionLabel, task, isSolved,
   );
 }
 
-/** Renders the rail for a course step. Renders nothing if the open code isn't a course step. */
+/** Renders the code editor's sidebar for a course step. Renders nothing if the open code isn't a course step. */
 export function CourseStepRail() {
   const place = useOpenCourseExercise();
   return place?.is === 'step' ? <OpenStep key={place.id} place={place} step={place.step} /> : null;
@@ -234,7 +234,7 @@ export function GradingWarning() {
   return result?.kind === 'evades' || result?.kind === 'stuck' ? <p className={styles.warning}>{words.unjudged(result)}</p> : null;
 }
 
-/** Renders the rail that lists all tests, for code that is written outside the course. */
+/** Renders the code editor's sidebar that lists all tests, for code that is written outside the course. */
 export function TestsRail() {
   const page = usePage();
   const { testList, tests, rail: words } = useWriteRaftWords();

@@ -23,7 +23,10 @@ interface DiagnosticNoteProps {
   readonly refused?: boolean;
 }
 
-/** Explains a diagnostic, with buttons to apply a quick fix, restart the stopped node or undo the last edit. */
+/**
+ * Explains an error or warning about the user's code, with buttons to apply a quick fix, restart the node that it stopped, or
+ * undo the last edit.
+ */
 export function DiagnosticNote({ slip, stopped, refused = false }: DiagnosticNoteProps) {
   const { slips: words } = useEditorWords();
   const cluster = useCluster();

@@ -1,5 +1,5 @@
 /**
- * Renders the side rail for coding homework. A student sees the task, its tests and a form for handing it in; a teacher sees a
+ * Renders the sidebar for coding homework. A student sees the task, its tests and a form for handing it in; a teacher sees a
  * submission and its test results.
  */
 import { useState } from 'react';

@@ -11,7 +11,7 @@ import { useEditorWords } from '../../state/language.tsx';
 import styles from './UserCodeEditor.module.css';
 import type { TracedLine } from './tracedLines.ts';
 
-/** Renders a message's icon in the colour of its term. */
+/** Renders a Raft message's icon in the colour of its term. */
 export function MessageIcon({ message }: { message: Message }) {
   return (
     <svg className={styles.glyph} width={16} height={16} viewBox="-10 -10 20 20" style={termColorVars(message.term)} aria-hidden>
@@ -105,7 +105,7 @@ interface LineValuesProps {
   readonly onRound: (round: number) => void;
 }
 
-/** Returns whether there is anything to show beside an executed line. */
+/** Returns whether there is anything to show beside an executed line of user code in the editor. */
 export function hasInlineValues({ marks, rounds }: TracedLine): boolean {
   return rounds > 1 || marks.some((mark) => mark.kind !== 'branched' && (mark.kind !== 'called' || mark.values.length > 0));
 }

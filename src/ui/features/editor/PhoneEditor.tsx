@@ -17,8 +17,8 @@ import styles from './PhoneEditor.module.css';
 import { type EditorAnnotations, useEditorAnnotations } from './useEditorMarks.tsx';
 
 /**
- * Renders the phone's code view. `stage` is shown above the code, unless the user asked for the whole file or the keyboard needs
- * the space.
+ * Renders the phone's code view. The cluster diagram (`stage`) is shown above the code, unless the user asked for the whole file
+ * or the keyboard needs the space.
  */
 export function PhoneEditor({ stage }: { stage: ReactNode }) {
   const { phone: words } = useEditorWords();

@@ -17,8 +17,9 @@ import styles from './CourseRail.module.css';
 import { ExerciseInstructionsRail, useOpenCourseExercise } from './CourseRail.tsx';
 
 /**
- * Returns an exercise's verdict and the case that illustrates it. That is the case on the stage, unless the rule is wrong but
- * gets that case right; then it is the first failing case of the table.
+ * Returns the verdict on the user's function in a single-rule exercise, and the test case that illustrates it. That is the case
+ * shown in the cluster diagram, unless the function is wrong but gets that case right; then it is the exercise's first failing
+ * test case.
  */
 export function useRuleExerciseVerdict({ id, exercise }: RuleExerciseRef) {
   const page = usePage();
@@ -31,7 +32,10 @@ export function useRuleExerciseVerdict({ id, exercise }: RuleExerciseRef) {
   return { verdict, text: text ?? '', isStale, told: example, mistake, at: example === onStage ? onStage : null };
 }
 
-/** Renders the rail for a single-rule exercise. Renders nothing if the open code isn't one. */
+/**
+ * Renders the side panel for an exercise in which the student implements a single Raft rule. Renders nothing if the editor's open
+ * document isn't such an exercise.
+ */
 export function RuleExerciseRail() {
   const place = useOpenCourseExercise();
   return place?.is === 'rule' ? <OpenRule key={place.id} place={place} /> : null;

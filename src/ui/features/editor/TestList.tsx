@@ -81,7 +81,7 @@ export function useTestSummary(): { readonly status: TestStatus; readonly says: 
 
 const listed = (tests: readonly GraderTestId[]): readonly ListedTest[] => tests.map((test) => ({ test }));
 
-/** Lists the tests for one part of the course. The last part lists all tests, in groups. */
+/** Lists the grader's tests for one part of the "Write Raft" course. For the last part it lists all tests, in groups. */
 export function TestList({ stage }: { stage: CoursePart }) {
   const { testList: words, tests, rail } = useWriteRaftWords();
   const { verdicts, isStale } = useTestResults();
@@ -239,7 +239,7 @@ function FailureDetails({ verdict, isStale }: { verdict: TestVerdict; isStale: b
   );
 }
 
-/** Shows under the editor how many tests pass. A click opens the rail that lists them. */
+/** Shows under the code editor how many tests pass. A click opens the sidebar that lists them. */
 export function TestsStatus() {
   const { text: gradedSource } = useTestResults();
   const { status, says } = useTestSummary();

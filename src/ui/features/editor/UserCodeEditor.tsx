@@ -37,7 +37,7 @@ interface AnnotatedEditorProps extends UserCodeEditorProps {
   readonly children?: ReactNode;
 }
 
-/** Renders the open code with the given annotations, and scrolls to the most relevant line of each step. */
+/** Renders the code editor with the given annotations, and scrolls to the most relevant line whenever the user steps through the run. */
 export function AnnotatedEditor({ shown, onEditor, children, unfolded, ...props }: AnnotatedEditorProps) {
   const words = useEditorWords();
   const open = useEditorState((state) => state.open);
@@ -96,7 +96,10 @@ export function AnnotatedEditor({ shown, onEditor, children, unfolded, ...props 
   );
 }
 
-/** Announces the current diagnostic to screen readers or, if there is none, the step's lines in execution order. */
+/**
+ * Announces the current error or warning about user code to screen readers or, if there is none, the lines that ran in the
+ * current step, in execution order.
+ */
 export function ExecutedLinesAnnouncer({ shown: { run, traced } }: { shown: EditorAnnotations }) {
   const { spoken: words } = useEditorWords();
   const diagnostic =

@@ -15,7 +15,7 @@ import {
 } from '@codemirror/view';
 import type { EditorLineMark } from '../../state/editor/editorStore.ts';
 
-/** A line mark with the DOM elements into which React renders its inline values (`lane`) and its note. */
+/** An annotation on a line of the code editor, with the DOM elements into which React renders its inline values (`lane`) and its note. */
 export interface MountedLineMark extends Pick<EditorLineMark, 'line' | 'tone' | 'columns'> {
   readonly lane: HTMLElement | null;
   readonly note: HTMLElement | null;

@@ -37,7 +37,7 @@ import { lineMarksExtension } from './editorMarks.ts';
 
 type EditorWords = CatalogueChunkWords<'editor'>;
 
-/** Marks a transaction as made by the page rather than typed by the user. */
+/** Marks a CodeMirror transaction as made by the page rather than typed by the user. */
 export const programmaticEditAnnotation = Annotation.define<true>();
 
 /** Highlights syntax with font weights and greys only, because colours are reserved for Raft terms. */

@@ -2,10 +2,10 @@
  * Decides which step of the user's code the editor shows, and turns that step's trace into data for each line. All functions are
  * pure.
  *
- * A step is one call of a handler. Its trace lists the lines that ran and the marks that they left, such as comparisons,
+ * A step is one call of a handler. Its trace lists the lines that ran and what they did (their marks), such as comparisons,
  * assignments and sent messages. A line in a loop runs several times, and each iteration is called a round. The editor shows one
- * round per line, and lines that ran equally often change rounds together. For example, if a loop over four peers took the
- * deciding branch for the third peer, every line that ran four times shows round 3.
+ * round per line, and lines that ran equally often change rounds together. For example, if a loop over four peers took the branch
+ * that decided the handler's result for the third peer, every line that ran four times shows round 3.
  */
 import type { NodeId } from '../../../raft/types.ts';
 import type { ClusterState } from '../../../session/contract/cluster.ts';
@@ -20,7 +20,7 @@ import type { Violation } from '../../../trace/verdict.ts';
 
 type ClusterView = Pick<ClusterState, 'setup' | 'selection' | 'events' | 'frame'>;
 
-/** Returns the earliest invariant violation up to the cursor, or null if there is none. */
+/** Returns the earliest invariant violation up to the current playback position, or null if there is none. */
 export function firstViolation({ frame }: Pick<ClusterView, 'frame'>): Violation | null {
   return frame.invariants.flatMap(({ violation }) => violation ?? []).toSorted((a, b) => a.event - b.event)[0] ?? null;
 }
@@ -59,8 +59,8 @@ function runsCode({ kind, command, sent }: TraceEvent): boolean {
 }
 
 /**
- * Builds the query for the handler run behind an event or message. A disk event runs no code but releases messages, so the query
- * is for the step that created the first of them.
+ * Builds the query for the line-by-line trace of the user's handler that is behind an event or message. A disk event runs no code
+ * but releases messages, so the query is for the step that created the first of them.
  */
 export function handlerTraceQueryOf({ events }: Pick<ClusterView, 'events'>, subject: EventId | Envelope): HandlerTraceQuery {
   if (typeof subject === 'object') return { message: subject };
@@ -82,14 +82,14 @@ export interface TracedLine {
 }
 
 /**
- * The loop iterations that the user chose, keyed by how often a line ran. The lines of one loop run equally often, so they change
- * iteration together.
+ * Which iteration of each loop in the user's code the editor shows values for, keyed by how often a line ran. The lines of one
+ * loop run equally often, so they change iteration together.
  */
 export type ChosenLoopIterations = Readonly<Record<number, number>>;
 
 /**
- * Returns a step's lines in execution order. Unless the user chose an iteration, each line shows the deciding iteration, or else
- * its last.
+ * Returns the lines of user code that one handler call executed, in execution order. In a loop, each line shows the iteration
+ * that the user chose, otherwise the one that decided the result, or else its last.
  */
 export function buildTracedLines({ lines, marks, decided, slip }: CodeTrace, chosen: ChosenLoopIterations): TracedLine[] {
   const deciding = decided === null || slip !== null ? undefined : marks[decided];
@@ -110,20 +110,23 @@ export function buildTracedLines({ lines, marks, decided, slip }: CodeTrace, cho
 }
 
 /**
- * Marks the edited line as the deciding one if exactly one of the executed lines was edited. When an invariant is violated, that
- * line explains more than the handler's last decision.
+ * If the user has edited exactly one of the executed lines, marks that line as the one that decided the handler's result. When an
+ * invariant is violated, that line explains more than the handler's last decision.
  */
 export function blameEditedLine(lines: readonly TracedLine[], changed: readonly number[]): readonly TracedLine[] {
   const [suspect, ...others] = lines.filter(({ line }) => changed.includes(line));
   return suspect === undefined || others.length > 0 ? lines : lines.map((each) => ({ ...each, decided: each === suspect }));
 }
 
-/** A one-word description of what a node did as the result of a step's deciding line. */
+/** A one-word description of what a node did as the result of the line of user code that decided the step. */
 export type HandlerOutcome = 'votes' | 'refuses' | 'accepts' | 'ignores' | 'leads';
 
 const isSideEffect = ({ kind }: ExecutedLineAction): boolean => kind === 'sent' || kind === 'set' || kind === 'did';
 
-/** Classifies the result of a step's deciding line. Returns null if no single word describes it. */
+/**
+ * Classifies what a handler in user code did, as of the line whose condition decided the step. Returns null if no single word
+ * describes it.
+ */
 export function handlerOutcomeOf({ lines, marks, decided, slip, cut }: CodeTrace): HandlerOutcome | null {
   if (decided === null || slip !== null || cut) return null;
   const sideEffects = marks.slice(decided).filter(isSideEffect);
@@ -136,7 +139,10 @@ export function handlerOutcomeOf({ lines, marks, decided, slip, cut }: CodeTrace
   return endsThere && !marks.some(isSideEffect) ? 'ignores' : null;
 }
 
-/** Returns the line to scroll to: the deciding line, or the line of the step's last side effect if none follows the decision. */
+/**
+ * Returns the line of user code that the editor scrolls to for a traced handler call: the condition that decided the call's
+ * result, or the line of the last side effect if no side effect follows that condition.
+ */
 export function lineToScrollTo({ marks, decided, lines }: CodeTrace): number | undefined {
   const last = marks.findLastIndex(isSideEffect);
   return (marks[decided !== null && (last < 0 || last > decided) ? decided : last] ?? lines.at(-1))?.line;

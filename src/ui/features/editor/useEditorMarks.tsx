@@ -1,12 +1,12 @@
 /**
- * Collects all annotations for the open code: the lines that ran in the step being shown, marks from other features, and
+ * Collects all annotations for the code in the editor: the lines that ran in the step being shown, marks from other features, and
  * diagnostics.
  *
- * The annotations arrive asynchronously. After a keystroke, the run is replayed with the new code, and the engine is then asked
- * to trace the step being shown. A trace is only used if it was made from exactly the text in the editor, since its line numbers
- * would otherwise be wrong. Until the new trace arrives, the hook keeps returning the previous marks, and CodeMirror moves them
- * with their lines. For example, inserting a line above a highlighted `if` moves the highlight down at once, and the values
- * beside it update after the replay. If a diagnostic note is involved, the marks update without waiting for the trace.
+ * The annotations arrive asynchronously. After a keystroke, the run is replayed with the new code, and the simulation worker is
+ * then asked to trace the step being shown. A trace is only used if it was made from exactly the text in the editor, since its
+ * line numbers would otherwise be wrong. Until the new trace arrives, the hook keeps returning the previous marks, and CodeMirror
+ * moves them with their lines. For example, inserting a line above a highlighted `if` moves the highlight down at once, and the
+ * values beside it update after the replay. If a diagnostic note is involved, the marks update without waiting for the trace.
  */
 import { useEffect, useEffectEvent, useMemo, useState } from 'react';
 import type { HandlerExecutionTrace } from '../../../session/contract/pageCode.ts';
@@ -34,7 +34,7 @@ import {
   buildTracedLines,
 } from './tracedLines.ts';
 
-/** The handler run that the editor shows, with the event in which it ran. */
+/** The recorded execution of a handler in user code that the editor shows, with the event in which it ran. */
 export interface DisplayedHandlerTrace extends HandlerExecutionTrace {
   /** The event as it was in the traced run. Null if it is too far from the cursor to be available. */
   readonly traceEvent: TraceEvent | null;

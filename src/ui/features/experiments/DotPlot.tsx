@@ -1,4 +1,7 @@
-/** Shows an experiment's trials as a plot in which each dot can be selected by pointer or keyboard, and its statistics as a table. */
+/**
+ * Shows an experiment's trials (its individual measured runs) as a plot in which each dot can be selected by pointer or keyboard,
+ * and its statistics as a table.
+ */
 import { type KeyboardEvent, type MouseEvent, useEffect, useId, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import type { TrialId } from '../../../session/experiments/trialProtocol.ts';
 import { LiveAnnouncement } from '../../components/RichTextView.tsx';

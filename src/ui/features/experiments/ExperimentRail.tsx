@@ -1,6 +1,6 @@
 /**
- * The components in the side rail of the experiments page: the experiment's title and chooser, its input fields, the limitations
- * of its model, and the progress of its trials.
+ * The components in the sidebar of the experiments page: the experiment's title and chooser, its input fields, the limitations of
+ * its model, and the progress of its simulated runs.
  */
 import { ChevronDown } from 'lucide-react';
 import { useEffect, useId, useState } from 'react';
@@ -209,7 +209,7 @@ function FieldRow({ field, value }: { field: ExperimentInputField; value: Experi
   );
 }
 
-/** Lists what the experiment's model leaves out, compared with a real cluster. */
+/** Lists what an experiment's simulation leaves out, compared with a real cluster. */
 export function SimulationLimitationsList() {
   const words = useExperimentWords();
   const leavesOut = words.leftOut(useExperiment((state) => state.plan));

@@ -105,7 +105,10 @@ function paintBackground(context: PlotPaintContext, geometry: PlotGeometry): voi
   }
 }
 
-/** Returns whether a column has trials and all of them gave up waiting. */
+/**
+ * Returns whether one of an experiment's compared settings (a column) has trials, and in all of them the awaited leader, commit
+ * or reply never came.
+ */
 export function allTrialsTimedOut(summary: ColumnTrialStatistics | undefined): boolean {
   return summary !== undefined && summary.dots > 0 && summary.never === summary.dots;
 }

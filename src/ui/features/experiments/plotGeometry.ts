@@ -41,14 +41,17 @@ const PHONE_COLUMNS = 7;
 const MIN_COLUMN_PITCH = { number: 36, words: 52 };
 const OVERFLOW_OFFSET = 9;
 
-/** Returns whether the columns differ only in their election timeout, and each timeout is a single number. */
+/**
+ * Returns whether the settings compared in an experiment's plot differ only in their election timeout, and each timeout is a
+ * single number rather than a range.
+ */
 export function variesOnlyElectionTimeout({ plan }: PlotData): boolean {
   return plan.question.varies.join() === 'timeoutMs' && plan.columns.every(({ settings }) => typeof settings.timeoutMs === 'number');
 }
 
 /**
- * Returns the width in px below which the plot has to scroll sideways. Returns 0 for plots that always fit: curves, and timeout
- * columns, of which a narrow plot shows only seven.
+ * Returns the width in px below which an experiment's plot has to scroll sideways. Returns 0 for plots that always fit: curves,
+ * and plots with one column per election timeout, which show only seven columns when narrow.
  */
 export function minPlotWidth(data: PlotData, form: PlotChartType): number {
   return form === 'curves' || variesOnlyElectionTimeout(data) ? 0 : 60 + MIN_COLUMN_PITCH.words * data.plan.columns.length;
@@ -80,7 +83,7 @@ export function computePlotGeometry(data: PlotData, form: PlotChartType, width: 
   return { plan, columns, answer, form, width, height, isNarrow, box, visibleColumns, pitch, spread, ticks, timeToPx, positionOf };
 }
 
-/** Returns the y coordinate of a fraction (0 to 1) of a column's trials, in a plot of cumulative curves. */
+/** Returns the y coordinate of a fraction (0 to 1) of the trials for one experiment setting, in a plot of cumulative distributions. */
 export function quantileToY({ top, bottom }: Box, share: number): number {
   return bottom - share * (bottom - top);
 }
@@ -140,13 +143,19 @@ export interface PositionedTrialDot extends Point {
   readonly rank: number;
 }
 
-/** Returns the dot at index `rank` of a sorted column, with its position. Null if there is none or the column isn't drawn. */
+/**
+ * Returns the dot (one simulated run) at index `rank` in a sorted column of an experiment's plot, with its position. Null if
+ * there is none or the column isn't drawn.
+ */
 export function trialDotAtRank(geometry: PlotGeometry, column: number, rank: number): PositionedTrialDot | null {
   const dot = geometry.visibleColumns.some((each) => each.column === column) ? geometry.columns[column]?.[rank] : undefined;
   return dot === undefined ? null : { dot, rank, ...geometry.positionOf(dot, rank) };
 }
 
-/** Returns the dot of a trial, with its position. Null if the trial hasn't finished yet or its column isn't drawn. */
+/**
+ * Returns the dot that stands for one trial (simulated run) in an experiment's plot, with its position. Null if the trial hasn't
+ * finished yet or its column of the plot isn't drawn.
+ */
 export function dotForTrial(geometry: PlotGeometry, { column, number }: TrialId): PositionedTrialDot | null {
   return trialDotAtRank(geometry, column, geometry.columns[column]?.findIndex((dot) => dot.number === number) ?? -1);
 }
@@ -168,9 +177,9 @@ export function nearestTrialDot(geometry: PlotGeometry, { x, y }: Point): Positi
 }
 
 /**
- * Returns the dot that a key press moves to from the dot `from`, or from the middle of the advised column if `from` is null. With
- * `isFine`, the up and down keys move by a single dot. Null if there is no such dot; undefined if the plot doesn't handle the
- * key.
+ * Returns the dot (one simulated run) in an experiment's plot that a key press selects, starting at the dot `from`, or at the
+ * middle of the column with the recommended settings if `from` is null. With `isFine`, the up and down keys move by a single dot.
+ * Null if there is no such dot; undefined if the plot doesn't handle the key.
  */
 export function dotAfterKeyPress(
   geometry: PlotGeometry,

@@ -1,5 +1,5 @@
-// The fault controls in the stage's toolbar: crash the leader, partition the network, change network and disk settings, and stop
-// the autopilot.
+// The fault controls in the cluster diagram's toolbar: crash the leader, partition the network, change network and disk settings,
+// and stop the automatic injection of random faults.
 
 import { Gauge, Split, Zap } from 'lucide-react';
 import { currentLeader } from '../../../session/facts/clusterFacts.ts';

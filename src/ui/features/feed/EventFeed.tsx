@@ -20,7 +20,7 @@ import styles from './EventFeed.module.css';
 
 /**
  * Renders the event feed with its filters. Each event is one row, consecutive heartbeats are folded into one, and events after
- * the cursor are greyed out.
+ * the current playback position are greyed out.
  */
 export function EventFeed() {
   const words = useLazyDialogWords().feed;
@@ -223,7 +223,7 @@ export interface FeedFilter {
   readonly foldHeartbeats: boolean;
 }
 
-/** A feed row that summarises consecutive heartbeat events. */
+/** A row in the list of events that summarises consecutive heartbeat events. */
 export interface CollapsedHeartbeatsRow {
   readonly kind: 'fold';
   readonly first: TraceEvent;
@@ -243,8 +243,8 @@ export type FeedRow =
   | { readonly kind: 'cursor' };
 
 /**
- * Builds the feed's rows from the loaded events, oldest first. The result has exactly one cursor row, after event `eventCount`,
- * and heartbeats are never folded across it.
+ * Builds the event list's rows from the loaded events, oldest first. The result has exactly one row that marks the playback
+ * position, after event `eventCount`, and a collapsed group of heartbeats never spans that row.
  */
 export function buildFeedRows(events: readonly TraceEvent[], eventCount: EventId, filter: FeedFilter): FeedRow[] {
   const rows: FeedRow[] = [];

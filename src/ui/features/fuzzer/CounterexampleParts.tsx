@@ -1,6 +1,6 @@
 /**
- * The components that the fuzz panel and the editor's rail share to present a counterexample: its key moments, notes on its
- * origin, and buttons to play, compare and export it.
+ * The components that the fuzz panel and the editor's side panel share to present a counterexample: its key events, remarks on
+ * its origin, and buttons to play, compare and export it.
  */
 import { ChevronDown, Play } from 'lucide-react';
 import { use } from 'react';
@@ -23,7 +23,10 @@ import styles from './CounterexampleParts.module.css';
 
 export const useFuzzWords = () => use(loadWords('hunt'));
 
-/** The numbered badge of a counterexample's key moment. The rail, the code editor and the timeline all use the same numbers. */
+/**
+ * The numbered badge of one of the few events that explain a counterexample. The side panel, the code editor and the timeline all
+ * use the same numbers.
+ */
 export function KeyMomentBadge({ number, small = false }: { number: number; small?: boolean }) {
   return (
     <span className={styles.number} data-small={small || undefined}>
@@ -33,8 +36,8 @@ export function KeyMomentBadge({ number, small = false }: { number: number; smal
 }
 
 /**
- * Returns a function that opens `counterexample` on the stage with its faulty code or bug, unless it is already open that way.
- * The function resolves to whether the counterexample is open.
+ * Returns a function that opens the failing run `counterexample` in the cluster diagram with its faulty code or bug, unless it is
+ * already open that way. The function resolves to whether the counterexample is open.
  */
 export function useShowCounterexample(counterexample: FuzzCounterexample): () => Promise<boolean> {
   const page = usePage();

@@ -1,5 +1,5 @@
 /**
- * The background fuzzer's UI beside the code editor: a status line that shows its progress, and a rail that explains the
+ * The background fuzzer's UI beside the code editor: a status line that shows its progress, and a sidebar that explains the
  * counterexample that it found.
  */
 import { Check, CircleAlert, X } from 'lucide-react';
@@ -48,7 +48,10 @@ async function openCounterexampleRail(page: PageController, words: FuzzWords): P
   showTab('phone', 'rail');
 }
 
-/** The status line of the background fuzzer. Also keeps the fuzzer working on the editor's code for as long as it is mounted. */
+/**
+ * The status line of the fuzzer that tests the user's code in the background. Also keeps the fuzzer working on the editor's code
+ * for as long as it is mounted.
+ */
 export function BackgroundFuzzStatus() {
   const page = usePage();
   const words = useFuzzWords();

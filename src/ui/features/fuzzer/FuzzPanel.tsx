@@ -1,6 +1,6 @@
 /**
- * The fuzzer's panel. Lets the user choose a target and the allowed faults, then shows the progress of the fuzz test and any
- * counterexample.
+ * The fuzzer's panel. Lets the user choose the Raft implementation to test and the allowed faults, then shows the progress of the
+ * fuzz test and any counterexample.
  */
 import { Check } from 'lucide-react';
 import { useEffect, useRef } from 'react';

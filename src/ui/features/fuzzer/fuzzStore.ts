@@ -1,6 +1,6 @@
 /**
- * Holds the fuzz test that the user starts from the panel, and the counterexample that is open on the stage. Both live in a store
- * so that they survive when their views are unmounted.
+ * Holds the fuzz test that the user starts from the fuzzer's panel, and the counterexample that is open in the cluster diagram.
+ * Both live in a store so that they survive when their views are unmounted.
  */
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
@@ -26,7 +26,7 @@ export interface FuzzFormValues {
   readonly faults: readonly FaultCategory[];
 }
 
-/** A running or finished fuzz test that was started from the panel. */
+/** A running or finished fuzz test that was started from the fuzzer's panel. */
 export interface FuzzTestState extends ResultWithGradedCode {
   readonly choice: FuzzFormValues;
   readonly seed: number;
@@ -68,8 +68,8 @@ function targetSpecOf({ kind, bug, faults }: FuzzFormValues, { seed: _seed, ...s
 }
 
 /**
- * Cancels the panel's current fuzz test and runs a new one, publishing its progress in `fuzzStore`. `setup` is that of the
- * current run; its code is already running, so it is trusted.
+ * Cancels the fuzzer panel's current test and runs a new one, publishing its progress in `fuzzStore`. `setup` is the starting
+ * configuration of the current run. Any user code in it is already running, and is therefore trusted.
  */
 export async function startFuzzTest(choice: FuzzFormValues, setup: RunSetup): Promise<void> {
   controller.abort();
@@ -136,7 +136,7 @@ async function openKeepingStaged(page: PageController, open: () => Promise<boole
 }
 
 /**
- * Opens a counterexample's run on the stage, paused at the failure, and remembers the user's previous run. Resolves to whether it
+ * Opens the run of a fuzzer counterexample, paused at the failure, and remembers the user's previous run. Resolves to whether it
  * was opened.
  */
 export async function showCounterexample(page: PageController, counterexample: FuzzCounterexample, title: string): Promise<boolean> {
@@ -151,7 +151,7 @@ export async function showCounterexample(page: PageController, counterexample: F
   return true;
 }
 
-/** Replays the steps of the counterexample on the stage with the paper's rules, in place of the bug or the user's code. */
+/** Replays the displayed fuzzer counterexample with the Raft paper's correct rules, in place of the enabled bug or the user's code. */
 export async function replayWithCorrectRules(page: PageController, counterexample: FuzzCounterexample, title: string): Promise<void> {
   page.endComparison();
   if (!(await openKeepingStaged(page, () => page.rerun({ bugs: [], core: true }, title)))) return;
@@ -160,8 +160,8 @@ export async function replayWithCorrectRules(page: PageController, counterexampl
 }
 
 /**
- * Updates the counterexample on the stage after the editor has rerun it with changed code. Null means that its steps no longer
- * fail, which removes its key moments.
+ * Updates the displayed counterexample (a failing run that the fuzzer found) after the editor has rerun it with changed code.
+ * Null means that its steps no longer fail, which removes the highlighted moments that explain the failure.
  */
 export function updateShownCounterexample(counterexample: FuzzCounterexample | null): void {
   const { staged } = fuzzStore.getState();
@@ -171,7 +171,7 @@ export function updateShownCounterexample(counterexample: FuzzCounterexample | n
     );
 }
 
-/** Reopens the run that the user had before a counterexample was put on the stage. */
+/** Reopens the run that the user had open before viewing one of the fuzzer's counterexamples. */
 export async function returnToPreviousRun(page: PageController): Promise<void> {
   const { previousRun } = fuzzStore.getState();
   if (previousRun === null) return;

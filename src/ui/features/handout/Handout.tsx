@@ -12,8 +12,8 @@ import { useAllWords } from '../../state/language.tsx';
 import styles from './Handout.module.css';
 
 /**
- * Renders the handout while the page is being printed. For a story, it shows each chapter's text and the logs at the chapter's
- * end; otherwise it shows the current logs.
+ * Renders the printable version of the run while the page is being printed. For a story (a narrated run), it shows each chapter's
+ * text and the logs at the chapter's end; otherwise it shows the current logs.
  */
 export function Handout() {
   const printing = useMediaQuery('print');

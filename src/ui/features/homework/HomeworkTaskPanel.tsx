@@ -1,4 +1,7 @@
-/** Renders the homework panel beside the stage. A student works on a task and hands it in there, and a teacher reviews an answer. */
+/**
+ * Renders the homework panel beside the cluster diagram. A student works on a task and hands it in there, and a teacher reviews
+ * an answer.
+ */
 import { Check, RotateCcw } from 'lucide-react';
 import { useEffect, useId, useMemo, useRef, useState } from 'react';
 import type { HomeworkRunInfo } from '../../../session/contract/runStory.ts';

@@ -182,7 +182,10 @@ export function ClientHistoryView() {
   );
 }
 
-/** Renders a history's chart with a headline that states the result, a selector for the key and a legend. */
+/**
+ * Renders the chart of an imported history of client operations, with a headline that says whether it is linearizable, a selector
+ * for the key and a legend.
+ */
 export function ClientHistoryChartSection({ all, history }: SelectedClientHistory) {
   const words = useImportedLogWords();
   const { trace, verdicts } = useOpenLogs().read;

@@ -1,5 +1,5 @@
-// Shows an imported cluster as of the selected log line: a headline, the nodes with their roles, and their Raft logs as far as
-// the lines reveal them.
+// Shows an imported cluster as of the selected log line: a one-line summary, the nodes with their roles, and their Raft logs as
+// far as the lines reveal them.
 
 import { useRef } from 'react';
 import type { ImportedMessage } from '../../../importers/importedTrace.ts';

@@ -10,8 +10,8 @@ import { checkMarkPath, crossPath, powerIconPath } from '../../viz/glyphPaths.ts
 import styles from './EventMark.module.css';
 
 /**
- * Renders an imported event's icon, using the same symbols as the stage and the timeline. `term` is the node's term after the
- * event, or null if unknown.
+ * Renders an imported event's icon, using the same symbols as the cluster diagram and the timeline. `term` is the node's term
+ * after the event, or null if unknown.
  */
 export function EventIcon({ event, message, term }: { event: ImportedEvent; message: ImportedMessage | null; term: number | null }) {
   const { fill, line, on } = term === null ? { fill: 'var(--n-2)', line: 'var(--n-5)', on: 'var(--n-8)' } : termColors(term);

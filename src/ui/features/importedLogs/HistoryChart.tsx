@@ -23,7 +23,7 @@ const AXIS_HEIGHT = 30;
 const BAR_HEIGHT = 18;
 const VALUE_ROW_HEIGHT = 24;
 
-/** Draws the operations near the selected line and, under them, the values that the register could hold. */
+/** Draws the imported client operations near the selected log line and, under them, the values that the register could hold. */
 export function HistoryChart({ history }: { history: ImportedClientHistory }) {
   const words = useImportedLogWords().history;
   const area = useRef<HTMLDivElement>(null);

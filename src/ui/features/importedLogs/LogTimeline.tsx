@@ -29,7 +29,7 @@ const ZOOM_STEP = 1.5;
 /** A pointer that moves no further than this counts as a click rather than a drag. */
 const CLICK_PX = 4;
 
-/** Shows one lane per node over time. A click selects the log line of the nearest event. */
+/** Shows the imported logs as a timeline with one row per node. A click selects the log line of the nearest event. */
 export function LogTimeline() {
   const logs = useOpenLogs();
   const words = useImportedLogWords();

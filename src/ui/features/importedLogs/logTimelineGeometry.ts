@@ -28,18 +28,21 @@ export interface LogTimelineScene {
   readonly moment: number;
 }
 
-/** Returns the main timeline's layout, with a wider left margin for long node names. */
+/**
+ * Returns the layout for the timeline of imported logs. It is that of the simulation's timeline, with a wider left margin for
+ * long node names.
+ */
 export function logTimelineLayout(width: number, height: number, names: readonly string[]): LaneLayout {
   const longest = names.reduce((max, name) => Math.max(max, name.length), 0);
   return { ...layoutLanes(width, height, Math.max(1, names.length)), left: Math.max(84, Math.min(width / 5, 44 + 7.5 * longest)) };
 }
 
-/** Returns the y position of the centre of the lane in row `row`, in px. */
+/** Returns the y position, in px, of the centre of the node's row number `row` in the timeline of imported logs. */
 export function laneCenterY({ layout }: LogTimelineScene, row: number): number {
   return layout.lanes[row] ?? -100;
 }
 
-/** Converts a position on the axis to an x coordinate in px. */
+/** Converts a position on the time axis of the imported logs' timeline to an x coordinate in px. */
 export function axisToX({ view, layout: { left, right } }: LogTimelineScene, at: number): number {
   return left + ((at - view.from) / (view.to - view.from)) * (right - left);
 }
@@ -49,14 +52,17 @@ export function xToAxis({ view, layout: { left, right } }: LogTimelineScene, x: 
   return view.from + ((x - left) / (right - left)) * (view.to - view.from);
 }
 
-/** Returns the axis position at which a process lifetime ends. That is its last log line, whether or not Raft wrote it. */
+/**
+ * Returns the position on the imported logs' timeline at which one run of a node's process ends. That is the process's last log
+ * line, whether or not Raft wrote it.
+ */
 export function lifetimeEndOf(logs: ImportedLogs, { until }: ProcessLifetime): number {
   const { axis } = logs.read;
   const last = axis.at[logs.momentAt(until)] ?? 0;
   return axis.of === 'time' && until.time !== null ? Math.max(last, until.time) : last;
 }
 
-/** Returns the axis range that covers all events of the given lanes, with a small margin. */
+/** Returns the range of the timeline's axis that covers all imported events in the given rows (`lanes`), with a small margin. */
 export function fullAxisRange(logs: ImportedLogs, lanes: readonly number[]): AxisRange {
   const { axis, trace } = logs.read;
   const lives = lanes.flatMap((lane) => trace.lanes[lane]?.lives ?? []);
@@ -78,7 +84,7 @@ export function zoomAxisRange({ from, to }: AxisRange, factor: number, at: numbe
   return clampAxisRange({ from: start, to: start + span }, whole);
 }
 
-/** Shifts a view so that it lies within `whole`. */
+/** Shifts the visible range of the timeline's axis so that it lies within the range `whole`. */
 export function clampAxisRange({ from, to }: AxisRange, whole: AxisRange): AxisRange {
   const move = Math.max(0, whole.from - from) - Math.max(0, to - whole.to);
   return { from: from + move, to: to + move };
@@ -91,7 +97,10 @@ export function scrollAxisRangeTo(view: AxisRange, at: number, whole: AxisRange)
   return clampAxisRange({ from: at - half, to: at + half }, whole);
 }
 
-/** Returns the index of the event nearest to a pointer, on the nearest lane. Null if none is within 40 px. */
+/**
+ * Returns the index of the imported event nearest to the pointer, in the nearest node's row of the timeline. Null if none is
+ * within 40 px.
+ */
 export function findEventNearPointer(scene: LogTimelineScene, x: number, y: number): number | null {
   const { logs, lanes } = scene;
   const row = lanes.reduce((best, _, i) => (Math.abs(laneCenterY(scene, i) - y) < Math.abs(laneCenterY(scene, best) - y) ? i : best), 0);

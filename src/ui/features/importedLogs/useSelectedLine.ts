@@ -27,8 +27,8 @@ export function useStateAtSelectedLine(): ClusterStateAtLine {
 }
 
 /**
- * Returns the selected line's timestamp if the line is a Raft event or is evidence for the selected statement. Otherwise returns
- * that of the last event before it. Null if unknown.
+ * Returns the timestamp of the selected line in imported logs, if the line is a Raft event or is evidence for the selected
+ * sentence of the report on leader changes. Otherwise returns that of the last event before the line. Null if unknown.
  */
 export function useSelectedLineTimestamp(): number | null {
   const logs = useOpenLogs();

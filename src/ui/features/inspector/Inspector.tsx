@@ -263,8 +263,8 @@ function LatestDecisionInspector() {
 }
 
 /**
- * Renders the inspector for the selected node, message, log entry, event or link. If nothing is selected, it explains the latest
- * decision.
+ * Renders the inspector, the panel with details of the selected node, message, log entry, event or link. If nothing is selected,
+ * it explains the latest decision that a node made.
  */
 export function Inspector() {
   const selection = useClusterState((state) => state.selection);

@@ -1,4 +1,5 @@
-// The building blocks shared by all inspector views: the header, the explanation, tables of fields, and lists of messages.
+// The building blocks shared by all views of the inspector (the panel with details of the selected item): the header, the
+// explanation, tables of fields, and lists of messages.
 
 import { X } from 'lucide-react';
 import { type ReactNode, useRef } from 'react';

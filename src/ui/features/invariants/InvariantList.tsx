@@ -1,4 +1,4 @@
-/** Renders the list of invariants and their status, which opens from the invariants pill. */
+/** Renders the list of invariants and their status, which opens from the small badge that shows whether they hold. */
 import { Check, CircleAlert, CircleHelp } from 'lucide-react';
 import type { InvariantStatus } from '../../../session/contract/frame.ts';
 import { Button } from '../../components/Button.tsx';
@@ -69,8 +69,8 @@ function Group({ title, of, onGo }: { title: string; of: readonly InvariantStatu
 }
 
 /**
- * Lists every invariant with its number, name and paper section. Each shows whether it holds up to the cursor or, if not, when it
- * was violated.
+ * Lists every invariant with its number, name and paper section. Each shows whether it holds up to the current playback position
+ * or, if not, when it was violated.
  */
 export function InvariantList({ onGo }: { onGo: () => void }) {
   const words = useAllWords().invariants;

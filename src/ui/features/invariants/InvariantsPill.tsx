@@ -1,4 +1,4 @@
-/** Renders the pill that summarises the status of the invariants. */
+/** Renders the small badge that summarises the status of the invariants. */
 import { Check, CircleAlert } from 'lucide-react';
 import { useState } from 'react';
 import { summarizeInvariants } from '../../../session/facts/invariantsPill.ts';
@@ -12,7 +12,7 @@ import styles from './InvariantsPill.module.css';
 
 const InvariantList = lazyComponent(async () => (await import('./InvariantList.tsx')).InvariantList);
 
-/** Shows whether the invariants hold at the cursor. A click opens the full list. */
+/** A small badge that shows whether Raft's invariants hold at the current playback position. A click opens the full list. */
 export function InvariantsPill({ short = false }: { short?: boolean }) {
   const words = useWords().invariants;
   const [open, setOpen] = useState(false);

@@ -1,4 +1,5 @@
-// Renders the lesson panel beside the stage: its header, the current step, the navigation buttons, and the summary card at the end.
+// Renders the lesson panel beside the cluster diagram: its header, the current step, the navigation buttons, and the summary card
+// at the end.
 
 import { ChevronLeft, ChevronRight, Presentation, RotateCcw } from 'lucide-react';
 import { type KeyboardEvent, useEffect, useMemo } from 'react';
@@ -315,7 +316,7 @@ function StepBody({ view }: { view: OpenLessonState }) {
   }
 }
 
-/** Shows the open lesson beside the stage, or a narrow strip if the panel is folded. Renders nothing if no lesson is open. */
+/** Shows the open lesson beside the cluster diagram, or a narrow strip if the panel is collapsed. Renders nothing if no lesson is open. */
 export function LessonPanel() {
   const view = useLesson();
   const folded = useIsLessonCollapsed();
@@ -334,7 +335,10 @@ export function LessonPanel() {
   );
 }
 
-/** Renders the current step's text and buttons. In the calm layout, the top bar replaces the lesson's header. */
+/**
+ * Renders the text and buttons of the lesson's current step. In the default, simplified layout, the top bar replaces the lesson's
+ * header.
+ */
 export function LessonContent({ view }: { view: OpenLessonState }) {
   const page = usePage();
   const { lesson, at } = view;

@@ -8,7 +8,10 @@ interface NumbersProps {
   readonly onChange: (numbers: readonly number[] | null) => void;
 }
 
-/** Renders one small field per number. Reports the numbers after each change, or null while a field is empty. */
+/**
+ * Renders one small input field for each number in the answer to a lesson's question. Reports the numbers after each change, or
+ * null while a field is empty.
+ */
 export function NumberInputs({ labels, numbers, onChange }: NumbersProps) {
   const [typed, setTyped] = useState(() => labels.map((_, i) => String(numbers?.[i] ?? '')));
   const type = (at: number, text: string): void => {

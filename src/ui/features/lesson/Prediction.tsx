@@ -111,7 +111,10 @@ function useTerms(id: NodeId): readonly number[] {
   return useClusterState(({ frame }) => findNode(frame, id)?.entries.map(({ term }) => term) ?? [], 'shallow');
 }
 
-/** Shows a prediction question and, once the run plays on, its outcome. */
+/**
+ * Shows a lesson step that asks the learner to predict what the cluster will do and, once the simulation continues, what really
+ * happened.
+ */
 export function PredictionStepView({ view: { lesson, at }, step }: { view: OpenLessonState; step: PredictionLessonStep }) {
   const { answer } = useLessonAttempt(lesson.id, at);
   const phase = useLessonQuestionPhase(lesson.id, at);

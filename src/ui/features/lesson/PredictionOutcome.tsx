@@ -1,4 +1,4 @@
-// Renders the result of a lesson's prediction question.
+// Renders the result after the user has answered a lesson's "predict what happens" question.
 
 import { type ReactNode, useMemo } from 'react';
 import type { PredictionLessonStep } from '../../../scenarios/lesson/lessonDocument.ts';

@@ -1,5 +1,5 @@
-// Renders the lesson step that follows a prediction. It reveals the outcome, lists the rules that decided it, and asks what the
-// user observed.
+// Renders the lesson step that comes after the student has predicted what the cluster will do. It reveals what happened, lists
+// the Raft rules that decided it, and asks what the student observed.
 
 import { type CSSProperties, useId, useMemo } from 'react';
 import { createPortal } from 'react-dom';
@@ -85,7 +85,10 @@ function RuleMarkers({ rules }: { rules: readonly RevealedRaftRule[] }) {
   );
 }
 
-/** Shows the outcome of the preceding prediction and then, on a separate page, asks what the user observed. */
+/**
+ * Renders the lesson step that follows a "what will happen?" question. It shows what really happened and then, on a separate
+ * page, asks what the user observed.
+ */
 export function RevealStepView({ view: { lesson, at }, step }: { view: OpenLessonState; step: RevealAnswerLessonStep }) {
   const asked = lesson.steps[at - 1];
   const { answer } = useLessonAttempt(lesson.id, at - 1);

@@ -1,4 +1,4 @@
-// Provides hooks for the open lesson: its current step, and the log that the user draws as an answer.
+// Provides hooks for the open lesson: its current step, and the Raft log that the user draws to answer a question.
 
 import { useEffect } from 'react';
 import type { CourseLesson } from '../../../scenarios/course.ts';
@@ -25,8 +25,8 @@ export function useLesson(): OpenLessonState | null {
 }
 
 /**
- * Mirrors the log that the user draws as an answer into the Logs panel, under the node's real log. It stays there after the
- * reveal, for comparison.
+ * Shows the log that the student draws as an answer in a lesson in the Logs panel, under the node's real log. It stays there
+ * after the correct answer is revealed, for comparison.
  */
 export function usePredictedLogOverlay({ lesson, at, step }: OpenLessonState): void {
   const question = step.kind === 'reveal' ? at - 1 : at;

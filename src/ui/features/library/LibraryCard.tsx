@@ -54,7 +54,7 @@ export const TimelineThumbnail = memo(function Picture({ paths, small = false, p
   );
 });
 
-/** Opens a library item, either from the start or, with `resume`, where the user left it. */
+/** Opens a run from the library of built-in examples, either from the start or, with `resume`, where the user left it. */
 export type OpenLibraryRunHandler = (item: LibraryItem, resume: boolean) => void;
 
 interface CardProps {
@@ -65,7 +65,10 @@ interface CardProps {
   readonly onOpen: OpenLibraryRunHandler;
 }
 
-/** Renders a run's card: its thumbnail, summary, difficulty and duration, and how much of it the user has seen. */
+/**
+ * Renders the card for one run in the library of example runs: its thumbnail, summary, difficulty and duration, and how much of
+ * it the user has seen.
+ */
 export const LibraryCard = memo(function Card({ item, mark, current, onOpen }: CardProps) {
   const words = useLibraryWords();
   const { library, zoo } = words;
@@ -113,7 +116,10 @@ export function ViolatedPropertyTag({ property }: { property: string }) {
   );
 }
 
-/** Shows that a run has been seen to its end, or which chapter was reached. Renders nothing if it was never opened. */
+/**
+ * Shows on a narrated run's card in the library that the user has watched it to its end, or which chapter they reached. Renders
+ * nothing if the run was never opened.
+ */
 export function StoryProgressBadge({ mark }: { mark: StoryBookmark | undefined }) {
   const words = useLibraryWords().library;
   if (mark === undefined) return null;

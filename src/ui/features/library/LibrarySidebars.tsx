@@ -118,8 +118,8 @@ function Row({
 }
 
 /**
- * Offers to resume the most recent unfinished story, or else to open the next unseen run of the course. Renders nothing if all
- * have been seen.
+ * Offers to resume the most recent narrated run that the user hasn't finished, or else to open the next unseen run of the course.
+ * Renders nothing if all have been seen.
  */
 export function ContinueStoryCard({
   steps,

@@ -168,7 +168,7 @@ export function useSavedRuns(): { readonly keeping: Autosaver; readonly rows: re
   return { keeping, rows };
 }
 
-/** Renders the library's first section, the user's saved runs. A non-empty `query` filters them by name. */
+/** Renders the user's saved runs, as the first section of the library of runs. A non-empty `query` filters them by name. */
 export function RecentRuns({ keeping, rows, query }: { keeping: Autosaver; rows: readonly SavedRunMetadata[]; query: string }) {
   const { recent: words } = useLibraryWords();
   const notices = useNoticeWords();

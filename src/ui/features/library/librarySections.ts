@@ -34,7 +34,7 @@ export interface LibraryItem {
   readonly texts: readonly string[];
 }
 
-/** A titled group of runs in the library. */
+/** A titled group of runs in the library of built-in runs. */
 export interface LibrarySection {
   readonly id: string;
   readonly title: string;
@@ -77,7 +77,10 @@ function itemOf(words: LibraryWords, { offered, text, number = null, breaks = []
   };
 }
 
-/** Builds the library's sections: the nine of the course, then the known bugs and the comparisons. */
+/**
+ * Builds the sections of the library of example runs: the nine that follow the course, then the known bugs and the side-by-side
+ * comparisons.
+ */
 export function buildLibrarySections(words: LibraryWords): LibrarySection[] {
   const { zoo, zooDetail, sideBySide, sideBySideDetail } = words.library;
   const course = scenarioLibraryTopics.map(({ title, scenarios }, i) => ({
@@ -121,7 +124,7 @@ export function findLastUnfinishedRun(
   return left.sort((a, b) => b.mark.at - a.mark.at)[0] ?? null;
 }
 
-/** Returns the first run of the course that hasn't been seen to its end, or null if all have. */
+/** Returns the first of the library's example runs, in course order, that the user hasn't watched to its end, or null if there is none. */
 export function findNextUnseenRun(steps: readonly LibrarySection[], marks: StoryBookmarks): LibraryItem | null {
   const course = steps.flatMap(({ number, items }) => (number === null ? [] : items));
   return course.find(({ key }) => marks[key]?.seen !== true) ?? null;

@@ -10,7 +10,10 @@ import cellStyles from './LogCell.module.css';
 import styles from './LogLegend.module.css';
 import { GlossaryWord } from '../../components/GlossaryText.tsx';
 
-/** Renders the legend of the log matrix for the given items. Each sample has the colour of its term in `terms`, or else of `term`. */
+/**
+ * Renders the legend of the log matrix (the grid of all nodes' logs) for the given items. Each sample has the colour of its term
+ * in `terms`, or else of `term`.
+ */
 export function LogLegend({
   items,
   term,

@@ -292,7 +292,7 @@ function useDragPan(): DragPan {
   };
 }
 
-// A cell of the log matrix, identified by its node and log index.
+// A cell of the log matrix (the grid of all nodes' logs), identified by its node and log index.
 
 export interface CellPosition {
   readonly node: NodeId;
@@ -362,7 +362,7 @@ function nearestCell(node: NodeFrame | undefined, index: number): CellPosition |
   return { node: node.id, index: Math.min(lastLogIndex(node), Math.max(node.snapshotIndex + 1, index)) };
 }
 
-// The scroll state of the log matrix. The matrix follows the commit line until the user scrolls it.
+// The scroll state of the grid of all nodes' logs. The grid scrolls along with the commit index until the user scrolls it.
 
 export interface LogMatrixScrollState {
   readonly scroller: RefObject<HTMLDivElement | null>;

@@ -1,4 +1,4 @@
-// Renders the cells of one node's log in the log matrix, with animations for entries that become committed or are truncated.
+// Renders one node's row in the table of the nodes' logs, with animations for entries that become committed or are truncated.
 
 import { memo, useState } from 'react';
 import type { Entry, LogIndex, NodeId } from '../../../raft/types.ts';
@@ -143,7 +143,7 @@ export interface LogCellsProps {
   gate: LogAnimationGate;
 }
 
-/** Renders one node's log: its snapshot, its entries, and a line under the part that has been applied. */
+/** Renders one node's log: its snapshot, its entries, and a line under the entries that have been applied. */
 export const LogCells = memo(function LogCells(props: LogCellsProps) {
   const { node, axis, sizes, first, last, statuses, selected, broken, gate } = props;
   const words = useAllWords().logs;

@@ -1,5 +1,5 @@
-// Draws a lesson's annotations on the log matrix: its goals, the entries that were removed during the run, and the log that the
-// user predicted.
+// Draws a lesson's annotations on the table of Raft logs: the lesson's goals, the entries that were removed during the run, and
+// the log that the user predicted.
 
 import { useLayoutEffect } from 'react';
 import type { LogIndex } from '../../../raft/types.ts';
@@ -28,7 +28,10 @@ const MAX_REMOVED_ENTRIES = 3;
 /** The width reserved for the caption that says when the entries were removed. */
 const REMOVED_CAPTION_PX = 84;
 
-/** Overlays the log matrix with a lesson's goals, drawn dashed, and with the entries removed during its run, struck through. */
+/**
+ * Overlays the grid of the nodes' logs with a lesson's annotations: the states that its goals ask for, drawn dashed, and the
+ * entries removed during the lesson's run, struck through.
+ */
 export function LogsLessonLayer({
   marks: { ghosts, gone },
   matrix,

@@ -1,4 +1,4 @@
-/** The Logs panel: the log matrix with its header, sized to the available space. */
+/** The Logs panel: the table of all nodes' Raft logs with its header, sized to the available space. */
 import { useMemo, useRef, useState, type ReactNode } from 'react';
 import { displayedClusterMembership, voterSetsOf } from '../../../session/facts/members/memberFacts.ts';
 import { tolerableNodeFailures } from '../../../session/facts/faultTolerance.ts';

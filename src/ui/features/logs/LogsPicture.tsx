@@ -36,8 +36,8 @@ interface LogMatrixParts extends MatrixLayoutFunctions {
 const NO_MOTION: LogAnimationGate = { open: false };
 
 /**
- * Renders the log matrix at a fixed width in px, without scrolling. `formatOmitted` writes the caption that says how many indexes
- * were left out at each end.
+ * Renders the table of all nodes' Raft logs at a fixed width in px, without scrolling. `formatOmitted` writes the caption that
+ * says how many indexes were left out at each end.
  */
 export function LogsPicture({
   width,
@@ -102,7 +102,7 @@ export function LogsPicture({
   );
 }
 
-/** The log matrix's layout functions. They are passed in, because they are part of the Logs panel's lazily loaded chunk. */
+/** The layout functions for the table of Raft logs. They are passed in, because they are part of the Logs panel's lazily loaded chunk. */
 export interface MatrixLayoutFunctions {
   readonly logColumnRangeOf: typeof logColumnRangeOf;
   readonly chooseCellWidth: typeof chooseCellWidth;

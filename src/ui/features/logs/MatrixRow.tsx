@@ -130,7 +130,7 @@ const PinnedMatch = memo(function PinnedMatch({
   );
 });
 
-/** Draws the triangle that marks nextIndex, in the log matrix and in its legend. */
+/** Draws the triangle that marks nextIndex, in the table of the nodes' logs and in its legend. */
 export function NextIndexIcon() {
   return (
     <svg width="12" height="10" viewBox="-6 -5.5 12 10" aria-hidden>
@@ -140,8 +140,8 @@ export function NextIndexIcon() {
 }
 
 /**
- * Renders one node's row: a header that stays in place while the cells scroll, the cells, and the leader's progress markers for
- * this node.
+ * Renders one node's row in the table of Raft logs: a header that stays in place while the cells scroll, the cells, and the
+ * leader's progress markers for this node.
  */
 export function MatrixRow({
   frame,

@@ -11,7 +11,7 @@ import { lastLogIndex } from '../../../session/facts/clusterFacts.ts';
 const MARGIN = 4;
 const GAP = 3;
 
-/** The dimensions of the log matrix, in px. */
+/** The dimensions of the log matrix (the grid of all nodes' logs), in px. */
 export interface MatrixSizes {
   /** The width of the row headers. */
   readonly rowHeaderWidth: number;
@@ -40,8 +40,8 @@ const MIN_COLUMNS = 2;
 export const TERM_ONLY_CELL_WIDTH = 27;
 
 /**
- * Returns the cell width for a matrix that has `width` px for its row headers and `columns` columns. Cells have a minimum width,
- * so the result may need scrolling. `termsSuffice` allows cells that show only the term.
+ * Returns the cell width for the table of the nodes' logs, which has `width` px for its row headers and `columns` columns. Cells
+ * have a minimum width, so the result may need scrolling. `termsSuffice` allows narrow cells that show only the entry's term.
  */
 export function chooseCellWidth(width: number, columns: number, narrow: boolean, termsSuffice = false): number {
   const each = (width - ROW_HEADER_WIDTH - MARGIN) / Math.max(MIN_COLUMNS, columns) - GAP;
@@ -76,7 +76,7 @@ function pitchFor(nodes: number, window: WindowHeightClass): number {
   return nodes <= 7 ? 52 : 50;
 }
 
-/** The range of log indexes that the matrix has columns for. */
+/** The range of log indexes that the log matrix has columns for. */
 export interface LogColumnRange {
   /** The index before the first column. Every node has compacted its log up to here. */
   readonly base: LogIndex;
@@ -96,24 +96,24 @@ export function logColumnRangeOf(nodes: readonly NodeFrame[]): LogColumnRange {
   };
 }
 
-/** Returns the x of the left edge of the cell for `index`. */
+/** Returns the x coordinate of the left edge of the column for log index `index`, in the grid that shows the nodes' logs. */
 export function columnX(axis: LogColumnRange, sizes: MatrixSizes, index: LogIndex): number {
   return (axis.hasSnapshot ? sizes.snapshot : MARGIN) + (index - axis.base - 1) * sizes.column;
 }
 
-/** Returns the x of a vertical line just after the cell for `index`, such as the commit line. */
+/** Returns the x of a vertical line just after the cell for `index` in the grid of logs, such as the line that marks the commit index. */
 export function xAfterColumn(axis: LogColumnRange, sizes: MatrixSizes, index: LogIndex): number {
   return columnX(axis, sizes, index + 1) - 2.25;
 }
 
-/** Returns the log index of the column at `x`, or null if `x` is outside the columns. */
+/** Returns the log index of the log matrix's column at `x`, or null if `x` is outside the columns. */
 export function logIndexAtX(axis: LogColumnRange, sizes: MatrixSizes, x: number): LogIndex | null {
   const start = columnX(axis, sizes, axis.base + 1);
   const index = axis.base + 1 + Math.floor((x - start) / sizes.column);
   return index <= axis.base || index > axis.last ? null : index;
 }
 
-/** The columns of the log matrix to render at the current scroll position. */
+/** The columns (log indexes) to render in the table of the nodes' logs, at the current scroll position. */
 export interface VisibleLogColumns {
   /** The first column to render. The range extends a little past both edges of the visible area. */
   readonly first: LogIndex;
@@ -126,7 +126,7 @@ export interface VisibleLogColumns {
 const WINDOW_STEP = 4;
 const OVERSCAN_COLUMNS = 6;
 
-/** Returns the columns to render when the matrix is scrolled by `scrollLeft` px and `width` px of it are visible. */
+/** Returns the columns to render when the log matrix is scrolled by `scrollLeft` px and `width` px of it are visible. */
 export function visibleLogColumns(axis: LogColumnRange, sizes: MatrixSizes, scrollLeft: number, width: number): VisibleLogColumns {
   const start = columnX(axis, sizes, axis.base + 1);
   const left = (scrollLeft - start) / sizes.column;
@@ -142,8 +142,8 @@ export function visibleLogColumns(axis: LogColumnRange, sizes: MatrixSizes, scro
 }
 
 /**
- * Returns the scroll position for following the commit line. It shows as much as possible after the line, while keeping at least
- * half of the view for the entries before it.
+ * Returns the scroll position at which the grid of logs follows the line that marks the commit index. It shows as much as
+ * possible after the line, while keeping at least half of the view for the entries before it.
  */
 export function scrollLeftFollowingCommit(lineAt: number, contentWidth: number, width: number): number {
   const showEnd = contentWidth - width;

@@ -1,5 +1,5 @@
-// Derives the log matrix's display data from a frame: the commit line, notes on doomed entries, the status of each cell, and the
-// legend's items.
+// Derives the display data for the grid of all nodes' logs from a snapshot of the cluster (`Frame`): the line at the commit
+// index, labels on entries that will be overwritten, the status of each cell, and the legend's items.
 
 import type { LogIndex, NodeId, Term } from '../../../raft/types.ts';
 import type { ClusterSelection } from '../../../session/contract/cluster.ts';
@@ -18,7 +18,7 @@ import { findCommitBlocker, type CommitBlocker, votersHoldingEntry, type Replica
 import { type DoomedEntryBlock, findDoomedEntryBlocks } from '../../../session/facts/logFacts.ts';
 import { logColumnRangeOf, columnX, xAfterColumn, type LogColumnRange, type MatrixSizes } from './geometry.ts';
 
-/** Everything that the log matrix draws apart from its cells. Computed once per frame. */
+/** Everything that the grid of all nodes' logs draws apart from its cells. Computed once per displayed cluster state. */
 export interface LogMatrixModel {
   readonly axis: LogColumnRange;
   readonly commit: LogIndex;
@@ -39,8 +39,9 @@ const DOOM_NOTE_PX = 108;
 const NEED_PX_PER_CHARACTER = 5.6;
 
 /**
- * Computes the log matrix's commit line, notes and total width for a frame. `formatCommitBlocker` writes the commit line's
- * caption, whose length affects the width. `view` selects between the leader's knowledge and the real state of the disks.
+ * Computes the commit line, annotations and total width of the grid of the nodes' logs, for a snapshot of the cluster.
+ * `formatCommitBlocker` writes the commit line's caption, whose length affects the width. `view` selects between the leader's
+ * knowledge and the real state of the disks.
  */
 export function buildLogMatrixModel(
   frame: Frame,
@@ -72,7 +73,10 @@ export function buildLogMatrixModel(
   };
 }
 
-/** Returns the x of the bracket that marks a block of entries that will be overwritten. It is just after the last of them. */
+/**
+ * Returns the x of the bracket that marks, in the grid of logs, a block of entries that will be overwritten. It is just after the
+ * last of them.
+ */
 export function doomedEntriesBracketX(axis: LogColumnRange, sizes: MatrixSizes, run: DoomedEntryBlock): number {
   return columnX(axis, sizes, run.to + 1) + 2;
 }
@@ -87,8 +91,8 @@ export function encodeVotersHoldingEntry(frame: Frame, index: LogIndex, view: Re
 }
 
 /**
- * Returns the range of columns to highlight: that of the selected entry, or of the entries in the selected AppendEntries message
- * while it is in flight. Null for any other selection.
+ * Returns the range of log indexes to highlight in the table of Raft logs: that of the selected entry, or of the entries in the
+ * selected AppendEntries message while it is in flight. Null for any other selection.
  */
 export function selectedLogColumns(frame: Frame, selection: ClusterSelection | null): readonly [from: LogIndex, to: LogIndex] | null {
   if (selection?.kind === 'entry') return [selection.index, selection.index];
@@ -148,7 +152,7 @@ function cellStatus(frame: Frame, node: NodeFrame, index: LogIndex): LogCellStat
   return status === 'committed' && index > node.durableIndex ? 'committedHere' : status;
 }
 
-/** A cell style or marker that the legend of the log matrix can explain. */
+/** A cell style or marker that the legend of the log matrix (the grid of all nodes' logs) can explain. */
 export type LogLegendItem = LogCellStatus | 'down' | 'applied' | 'matchIndex' | 'nextIndex';
 
 const legendOrder: readonly LogLegendItem[] = [
@@ -165,8 +169,8 @@ const legendOrder: readonly LogLegendItem[] = [
 ];
 
 /**
- * Returns, for each cell status, the term of the first rendered entry with that status. The legend uses it to colour its samples
- * like cells that are on screen. `rows` start at log index `from`.
+ * Returns, for each status that a cell in the table of Raft logs can have, the term of the first rendered entry with that status.
+ * The legend uses it to colour its samples like cells that are on screen. `rows` start at log index `from`.
  */
 export function termsForLegendSwatches(frame: Frame, rows: readonly string[], from: LogIndex): ReadonlyMap<LogLegendItem, Term> {
   const terms = new Map<LogLegendItem, Term>();

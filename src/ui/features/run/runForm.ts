@@ -1,5 +1,5 @@
-// Defines the New run form, its timing presets, and its validation into a run setup. Fields hold strings and booleans, so that
-// half-typed numbers can be represented.
+// Defines the New run form, its timing presets, and its validation into a run's starting configuration. Fields hold strings and
+// booleans, so that half-typed numbers can be represented.
 
 import { firstVisitSetup } from '../../../session/page/initialRun.ts';
 import { emptyClusterSetup, type RunSetup } from '../../../trace/run.ts';
@@ -16,7 +16,7 @@ import {
   toRangeInput,
 } from '../../state/formDrafts.ts';
 
-/** The timing fields that a preset sets together, all in ms. */
+/** The timing fields of the form for a new run that a preset sets together, all in ms. */
 export interface TimingFields {
   readonly election: NumberRangeDraft;
   readonly heartbeat: string;
@@ -43,15 +43,21 @@ export type RunFormFieldName = Exclude<keyof RunForm, 'options' | 'bugs'> | Edit
 
 const percent = (probability: number): string => String(Math.round(probability * 10_000) / 100);
 
-/** The source of the form's initial values: the page's default run, which follows the paper, or the current run (`'present'`). */
+/**
+ * The source of the initial values in the form for a new run: the page's default run, which follows the paper, or the current run
+ * (`'present'`).
+ */
 export type RunFormPrefillSource = 'defaults' | 'present';
 
-/** Returns the initial form. Bugs always start disabled, so that nobody carries one into a new run unawares. */
+/**
+ * Returns the initial values of the form for a new run. The deliberate Raft bugs always start disabled, so that nobody carries
+ * one into a new run unawares.
+ */
 export function initialRunForm(beginning: RunFormPrefillSource, present: RunSetup): RunForm {
   return { ...setupToRunForm(beginning === 'present' ? present : firstVisitSetup), bugs: [] };
 }
 
-/** Returns the form filled in with a run's settings. The run's history isn't carried over. */
+/** Returns the values of the form for a new run, filled in with an existing run's settings. The run's history isn't carried over. */
 export function setupToRunForm({ seed, cluster, network, disk }: RunSetup): RunForm {
   const { options } = cluster;
   return {
@@ -70,8 +76,8 @@ export function setupToRunForm({ seed, cluster, network, disk }: RunSetup): RunF
 }
 
 /**
- * Counts the settings, other than the cluster size, that differ from the defaults. The dialog shows this count because those
- * settings may be collapsed.
+ * Counts the settings in the New run dialog, other than the cluster size, that differ from the defaults. The dialog shows this
+ * count because those settings may be collapsed.
  */
 export function countChangedSettings(form: RunForm): number {
   const settings = ({ options, ...rest }: RunForm): Record<string, unknown> => ({ ...rest, ...options, size: null });
@@ -134,7 +140,7 @@ const count = (high: number): NumberBounds => ({ low: 1, high, whole: true, unit
 const msFrom = (low: number): NumberBounds => ({ low, high: MAX_TIMING_FIELD_MS, whole: false, unit: ' ms' });
 const percentBounds: NumberBounds = { low: 0, high: 100, whole: false, unit: ' %' };
 
-/** Validates every field and, if there are no errors, returns the new run's setup. */
+/** Validates every field of the form for a new run and, if there are no errors, returns the run's starting configuration. */
 export function validateRunForm(form: RunForm, words: FirstWords & OnDemandWords): RunFormValidation {
   const remarks = new FormValidator<RunFormFieldName>(words.forms);
   const { fields } = words.run;

@@ -231,7 +231,7 @@ function rightColumnBounds(): DialogCoveredArea | null {
   return { top: top / scale, width: column.matches('[data-folded]') ? WIDTH : width / scale, height: height / scale };
 }
 
-/** Shares the current run as a link. The dialog covers the right column, so that the stage stays visible. */
+/** Shares the current run as a link. The dialog covers the right column, so that the cluster diagram stays visible. */
 export function ShareDialog({ onClose, pictured }: { onClose: () => void; pictured: ExportableViews }) {
   const page = usePage();
   const { share: words } = useLazyDialogWords();

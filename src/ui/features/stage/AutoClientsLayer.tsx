@@ -1,4 +1,4 @@
-// Draws the automatic clients on the stage. These are simulated clients that keep sending requests without the user's help.
+// Draws the automatic clients in the cluster diagram. These are simulated clients that keep sending requests without the user's help.
 
 import { memo, useRef } from 'react';
 import type { Frame } from '../../../session/contract/frame.ts';
@@ -148,7 +148,7 @@ function hitAreaOf({ terminal, text }: AutoClientPlacement): { x: number; y: num
   return { x, y: terminal.y - 13, width: 100, height: AUTO_CLIENT_LINE_OFFSETS.doing + 17 };
 }
 
-/** Draws all automatic clients at their positions on the stage. */
+/** Draws all automatic clients (simulated clients that keep sending requests) at their positions in the cluster diagram. */
 export function AutoClientsLayer({
   frame,
   geometry,

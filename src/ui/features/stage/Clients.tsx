@@ -13,7 +13,10 @@ export interface ManualClientMarkProps {
   readonly lines: readonly ManualRequestLabel[];
 }
 
-/** Draws the manual requests to one node: a terminal icon with an arrow to the node, and each request's command and outcome. */
+/**
+ * Draws the requests that the user sent by hand to one node: a terminal icon with an arrow to the node, and each request's
+ * command and outcome.
+ */
 export const ManualClientMark = memo(
   function ClientMark({ node, place, lines }: ManualClientMarkProps) {
     const { terminal, text } = place;

@@ -1,4 +1,4 @@
-// Draws network cuts on the stage, and the previews shown while the user draws a cut line or drags a message.
+// Draws cut network links in the cluster diagram, and the previews shown while the user draws a line to cut links or drags a message.
 
 import { memo, useMemo, useRef, useState } from 'react';
 import type { Frame } from '../../../session/contract/frame.ts';
@@ -118,7 +118,7 @@ function Stroke({ link: { a, b } }: { link: Segment }) {
   return <line x1={x - dx} y1={y - dy} x2={x + dx} y2={y + dy} className={styles.cut} />;
 }
 
-/** Previews the cut line that the user is drawing, and highlights the links that it will cut on release. */
+/** Previews the line that the user is dragging across the cluster diagram, and highlights the network links that it will cut on release. */
 export function CutDragOverlay({ slice, geometry }: { slice: CutLineDrag; geometry: StageGeometry }) {
   const links = allLinks(geometry);
   const crossed = new Set(linksCrossedBy(slice, links));
@@ -155,8 +155,8 @@ export function MessageDragOverlay({ drag: { at, outcome, track } }: { drag: Mes
 const MAX_REMEMBERED_LINES = 6;
 
 /**
- * Returns the links, their cut states, and the lines to draw for them. Lines that the user drew are remembered in coordinates
- * relative to the ring of nodes, so that they survive a resize.
+ * Returns the network links, their cut states, and the lines to draw for them. Lines that the user drew are remembered in
+ * coordinates relative to the ring of nodes, so that they survive a resize.
  */
 export function useCutLines(frame: Frame, events: readonly TraceEvent[], geometry: StageGeometry) {
   const [drawn, setDrawn] = useState<readonly Segment[]>([]);

@@ -1,4 +1,4 @@
-/** Defines the SVG patterns with which shapes on the stage are hatched. */
+/** Defines the SVG patterns with which shapes in the cluster diagram are hatched. */
 import { memo } from 'react';
 import type { Term } from '../../../raft/types.ts';
 import { termPaletteSlotColors } from '../../components/termColors.ts';

@@ -1,4 +1,4 @@
-// Draws the links between the nodes on the stage.
+// Draws the network links between the nodes in the cluster diagram.
 
 import { memo } from 'react';
 import type { LinkCutDirection, LinkedNodePair } from '../../viz/cutLines.ts';
@@ -58,7 +58,10 @@ function LinkLine({ line, state, lines }: { line: Segment; state: LinkCutDirecti
   );
 }
 
-/** Returns where to draw a link's cut, as a fraction of its length: where a cut line crosses it, or else in the middle. */
+/**
+ * Returns where to mark a network link as cut, as a fraction of the link's length: where a partition line crosses it, or else in
+ * the middle.
+ */
 export function cutPositionOnLink(link: Segment, lines: readonly Segment[]): number {
   for (const line of lines) {
     const found = segmentIntersection(link, line);

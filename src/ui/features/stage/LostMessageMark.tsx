@@ -67,7 +67,7 @@ export const LostMessageMark = memo(
     before.reducedMotion === after.reducedMotion,
 );
 
-// A message that was lost recently or is about to be lost. The stage shows these so that no loss goes unnoticed.
+// A message that was lost recently or is about to be lost. The cluster diagram shows these so that no loss goes unnoticed.
 
 export interface LostMessage {
   readonly id: MessageId;
@@ -93,8 +93,8 @@ export function lostMessageDisplayMs(network: Frame['network'], speed: number): 
 }
 
 /**
- * Returns the lost messages to draw at the cursor, oldest first: those still travelling to the point of their loss, and those
- * lost within the last `holdMs`. Where crosses would cover each other, only the newest is returned.
+ * Returns the lost messages to draw at the current playback position, oldest first: those still travelling to the point of their
+ * loss, and those lost within the last `holdMs`. Where crosses would cover each other, only the newest is returned.
  */
 export function findRecentLostMessages(events: readonly TraceEvent[], frame: Frame, holdMs: number): LostMessage[] {
   const { time: now, eventCount } = frame;

@@ -27,8 +27,8 @@ export interface MessageCanvasProps {
 }
 
 /**
- * Draws messages and their trails on a canvas over the stage. The canvas ignores pointer events: `useStageGestureHandlers` finds the
- * message under the pointer.
+ * Draws messages and their trails on a canvas over the cluster diagram. The canvas ignores pointer events:
+ * `useStageGestureHandlers` finds the message under the pointer.
  */
 export function MessageCanvas({ geometry, messages, tracks, stationary, timed, playing }: MessageCanvasProps) {
   const canvas = useRef<HTMLCanvasElement>(null);

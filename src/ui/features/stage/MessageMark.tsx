@@ -1,4 +1,4 @@
-// Draws a message in flight on the stage as SVG: its symbol and its label.
+// Draws a message in flight in the cluster diagram as SVG: its symbol and its label.
 
 import { memo, type ReactNode, useLayoutEffect, useRef } from 'react';
 import type { Message } from '../../../raft/messages.ts';
@@ -73,7 +73,7 @@ function Entries({ entries }: { entries: readonly Entry[] }) {
   });
 }
 
-/** The text shown next to a message on the stage, with an optional second line. */
+/** The text shown next to a message in the cluster diagram, with an optional second line. */
 export interface MessageLabel {
   readonly text: string;
   readonly detail: string | null;
@@ -94,7 +94,7 @@ export interface MessageMarkProps {
   readonly pausedAt: VirtualMs | null;
 }
 
-/** Moves a message's SVG group to `progress`, a fraction of its track. */
+/** Moves a message's SVG group to `progress`, a fraction of its path between sender and receiver. */
 export function moveMessageAlongTrack(head: SVGGElement | null, track: MessageTrack, progress: number): void {
   const { x, y } = pointOnTrack(track, progress);
   head?.setAttribute('transform', `translate(${x.toFixed(2)} ${y.toFixed(2)})`);
@@ -188,7 +188,10 @@ function useFocusHandoff(root: React.RefObject<SVGGElement | null>, receiver: st
 
 type Sides = ReadonlyMap<number, 1 | -1>;
 
-/** Chooses the side of the track for each message's label, by message id. A label keeps its side until the layout of the nodes changes. */
+/**
+ * Chooses on which side of its path in the cluster diagram each message's label is drawn, by message id. A label keeps its side
+ * until the layout of the nodes changes.
+ */
 export function useMessageLabelSides(
   messages: readonly Envelope[],
   labels: ReadonlyMap<number, MessageLabel>,

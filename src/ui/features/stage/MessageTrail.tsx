@@ -1,4 +1,4 @@
-/** Draws the trails behind the messages on the stage. */
+/** Draws the trails behind the moving messages in the cluster diagram. */
 import { useRef } from 'react';
 import type { Envelope } from '../../../trace/event.ts';
 import { senderTerm } from '../../../trace/senderTerm.ts';
@@ -10,7 +10,7 @@ import { pointOnTrack, messageProgressAt, type MessageTrack } from '../../viz/me
 import { type LinkMessageTrack, linkMessageTrackOf, type LinkMessageTracks } from './linkTracks.ts';
 import styles from './Message.module.css';
 
-/** Moves the end of a trail to `progress`, a fraction of the track. */
+/** Moves the end of the trail drawn behind a message to `progress`, a fraction of the path from sender to receiver. */
 export function placeTrail(trail: SVGLineElement | null, track: MessageTrack, progress: number): void {
   const { x, y } = pointOnTrack(track, Math.max(0, progress));
   trail?.setAttribute('x2', x.toFixed(2));
@@ -42,7 +42,10 @@ export function groupMessagesIntoTrails(messages: readonly Envelope[], tracks: L
   return trails;
 }
 
-/** Returns where a trail ends, as a fraction of its track: just behind the message that has travelled furthest. */
+/**
+ * Returns where the trail drawn behind messages ends, as a fraction of the path from sender to receiver: just behind the message
+ * that has travelled furthest.
+ */
 export function messageTrailEnd({ way, messages }: TrailGroup, stationary: ReadonlyMap<number, number>, now: VirtualMs): number {
   return Math.max(
     ...messages.map(

@@ -1,4 +1,4 @@
-// Draws a node on the stage: its disc, election timer, votes, label and miniature log.
+// Draws a node in the cluster diagram: its disc, election timer, votes, label and miniature log.
 
 import { memo, useRef } from 'react';
 import type { NodeFrame } from '../../../session/contract/frame.ts';
@@ -100,7 +100,10 @@ export interface NodeMarkProps {
   readonly tabbable: boolean;
 }
 
-/** Draws one node with its label. It has no event handlers, because the stage handles pointer and key events for all nodes. */
+/**
+ * Draws one node with its label. It has no event handlers, because the enclosing cluster diagram handles pointer and key events
+ * for all nodes.
+ */
 export const NodeMark = memo(function NodeMark({ view, place, geometry, selected, tabbable }: NodeMarkProps) {
   const words = useWords().stage.node;
   const { disc } = geometry;
@@ -291,7 +294,7 @@ function MiniLog({ view, label }: { view: NodeDisplayData; label: NodeLabelPlace
   );
 }
 
-/** Draws a placeholder for a node that is being added, while its worker starts. */
+/** Draws a placeholder in the cluster diagram for a node that is being added, while its worker starts. */
 export function StartingNodeMark({ id, geometry }: { id: string; geometry: StageGeometry }) {
   const words = useWords().stage.node;
   const place = geometry.nodes.find((node) => node.id === id);

@@ -1,8 +1,8 @@
 // The stage: an SVG picture of the cluster, with the nodes in a ring and the links, messages and clients between them.
 //
-// React renders the stage once per frame of the run, that is, when its state changes. Movement between two frames bypasses React:
-// each message and election timer subscribes to the playback clock with `useClockAnimation` and sets its own SVG attributes. With many
-// messages in flight, a canvas draws them instead (see canvasThreshold.ts).
+// React renders the stage once per snapshot of the cluster (`Frame`), that is, when its state changes. Movement between two
+// snapshots bypasses React: each message and election timer subscribes to the playback clock with `useClockAnimation` and sets
+// its own SVG attributes. With many messages in flight, a canvas draws them instead (see canvasThreshold.ts).
 //
 // Nodes, messages and links have no event handlers of their own. They identify themselves with data attributes, `StageGestures`
 // recognises clicks and drags on the root element, and `useStageGestureHandlers` turns those into selections and commands.
@@ -372,8 +372,8 @@ function frozenSince(
 }
 
 /**
- * Interpolates between two stage layouts, from `from` at `t` = 0 to `to` at `t` = 1. A node that exists only in `to` is at its
- * final position throughout.
+ * Interpolates between two layouts of the cluster diagram, from `from` at `t` = 0 to `to` at `t` = 1. A node that exists only in
+ * `to` is at its final position throughout.
  */
 export function interpolateGeometry(from: StageGeometry, to: StageGeometry, t: number): StageGeometry {
   if (t >= 1) return to;

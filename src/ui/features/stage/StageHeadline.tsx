@@ -1,4 +1,4 @@
-// The headline above the stage, which summarises the state of the cluster in a sentence or two.
+// The headline above the cluster diagram, which summarises the state of the cluster in a sentence or two.
 
 import { type RefObject, useLayoutEffect, useRef, useState } from 'react';
 import { latestViolationBeforeCursor } from '../../../session/facts/brokenInvariants.ts';
@@ -16,8 +16,8 @@ import { useClusterState, usePageState } from '../../state/PageProvider.tsx';
 import styles from './StageHeadline.module.css';
 
 /**
- * Renders the sentences of a headline, each in the colour of its term. With `explained`, a term mentioned in the first sentence
- * opens the glossary's definition of "term".
+ * Renders the sentences of the status summary above the cluster diagram, each in the colour of its Raft term. With `explained`, a
+ * Raft term mentioned in the first sentence opens the glossary's definition of "term".
  */
 export function HeadlineTitle({ title, explained = false }: Pick<ReturnType<FirstWords['headline']>, 'title'> & { explained?: boolean }) {
   return title.map(({ text, term, tone }, i) => (
@@ -38,7 +38,7 @@ export function HeadlineTitle({ title, explained = false }: Pick<ReturnType<Firs
   ));
 }
 
-/** Returns the headline for the current frame: a title that summarises the cluster's state, and a line of detail. */
+/** Returns the headline above the cluster diagram: a title that summarises the cluster's current state, and a line of detail. */
 export function useClusterHeadline(): ReturnType<FirstWords['headline']> {
   const calm = useIsCalmPage();
   // Select the facts as a JSON string, so that the many frames with the same headline cause no render.
@@ -83,7 +83,10 @@ const ANNOUNCE_INTERVAL_MS = 1000;
 /** A title taller than this many px has wrapped to a second line. */
 const LINE_PX = 36;
 
-/** Renders the headline and its line of detail, and announces changes to screen readers. */
+/**
+ * Renders the cluster diagram's headline (a one-line summary of the cluster's state) and its line of detail, and announces
+ * changes to screen readers.
+ */
 export function StageHeadline() {
   const { title, detail } = useClusterHeadline();
   const titleText = title.map(({ text }) => plainText(text)).join(' ');

@@ -1,4 +1,5 @@
-// The layers of the stage that draw one kind of thing each: the legend, nodes, messages, lost messages and manual requests.
+// The layers of the cluster diagram that draw one kind of thing each: the legend, nodes, messages, lost messages, and the
+// requests that the user sent by hand.
 
 import { memo, type ReactNode, useMemo } from 'react';
 import type { Message } from '../../../raft/messages.ts';
@@ -249,14 +250,14 @@ export function LostMessagesLayer({
   });
 }
 
-/** Draws the user's recent manual requests next to the nodes that received them. */
+/** Draws the client requests that the user recently sent by hand, next to the nodes that received them. */
 export function ManualClientsLayer({ clients }: { clients: StageLabelLayout['clients'] }) {
   return clients.map(({ node, lines, place }) => <ManualClientMark key={node} node={node} place={place} lines={lines} />);
 }
 
 /**
- * Draws a legend for the message types in flight, in the free space at the upper left of the stage. In the calm layout it is at
- * the lower left.
+ * Draws a legend for the message types in flight, in the free space at the upper left of the cluster diagram. In the default,
+ * simplified layout it is at the lower left.
  */
 export function LegendLayer({
   messages,

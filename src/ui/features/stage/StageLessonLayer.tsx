@@ -1,4 +1,7 @@
-/** Draws a lesson's annotations on the stage: the roles that its goals require, and numbered badges for the rules that it explains. */
+/**
+ * Draws a lesson's annotations on the cluster diagram: the node roles that the lesson's goals require, and numbered badges for
+ * the Raft rules that the lesson explains.
+ */
 import type { NodeId } from '../../../raft/types.ts';
 import { keepMomentsThatOccurred } from '../../../session/lessons/lessonAnswers.ts';
 import type { LessonAnnotations } from '../../state/highlights.ts';
@@ -25,8 +28,8 @@ interface LabelSpace {
 }
 
 /**
- * Draws a ring around each node that a lesson's goal requires to be leader or down. Also shows a rule's number at the node where
- * that rule has just applied.
+ * In the cluster diagram, draws a ring around each node that a lesson's goal requires to be leader or down. Also shows the number
+ * that the lesson gives a Raft rule, at the node where that rule has just applied.
  */
 export function StageLessonLayer({ marks: { ghosts, rules }, ...room }: { marks: LessonAnnotations } & LabelSpace) {
   const { geometry } = room;

@@ -1,4 +1,4 @@
-// The stage panel, which combines the headline, the picture of the cluster and the toolbar.
+// The panel that combines the cluster diagram (the stage) with its status headline and its toolbar.
 
 import { MousePointer2, SquareTerminal } from 'lucide-react';
 import { type PointerEvent, type ReactNode, type RefObject, useLayoutEffect, useRef } from 'react';
@@ -91,7 +91,10 @@ function Toolbar({ extras }: { extras: ReactNode }) {
   );
 }
 
-/** Renders the headline, the stage and the toolbar. `underCaption` is shown below the headline, and `hideToolbar` omits the toolbar. */
+/**
+ * Renders the cluster diagram with its headline and toolbar. `underCaption` is shown below the headline, and `hideToolbar` omits
+ * the toolbar.
+ */
 export function StagePanel({
   underCaption,
   toolbarExtras,
@@ -121,7 +124,7 @@ export function StagePanel({
   );
 }
 
-/** Renders the stage at the size of the available space. */
+/** Renders the cluster diagram at the size of the available space. */
 export function AutoSizedStage() {
   const field = useRef<HTMLDivElement>(null);
   const size = useElementSize(field);

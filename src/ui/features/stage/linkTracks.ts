@@ -1,11 +1,14 @@
-/** Builds the message tracks of all links on the stage, and places the messages that aren't moving on them. */
+/**
+ * Builds the paths along which messages travel between the nodes of the cluster diagram, and positions the waiting messages on
+ * those paths.
+ */
 import type { NodeId } from '../../../raft/types.ts';
 import type { Envelope } from '../../../trace/event.ts';
 import { linkKey } from '../../viz/cutLines.ts';
 import type { StageGeometry } from '../../viz/ring.ts';
 import { type MessageTrack, messageTrackBetween, waitingMessagePosition } from '../../viz/messageTracks.ts';
 
-/** The path that messages follow in one direction of a link. */
+/** The path along which the cluster diagram draws messages in one direction of a network link. */
 export interface LinkMessageTrack {
   readonly track: MessageTrack;
   /** The side of the track that faces out of the ring: 1 is to the right of the direction of travel, -1 to the left. */
@@ -14,7 +17,7 @@ export interface LinkMessageTrack {
 
 export type LinkMessageTracks = ReadonlyMap<string, LinkMessageTrack>;
 
-/** Computes a track for each direction of each link, keyed by `from-to`. */
+/** Computes the path along which messages move in the cluster diagram, for each direction of each link, keyed by `from-to`. */
 export function buildLinkMessageTracks({ nodes, disc, centre }: StageGeometry): LinkMessageTracks {
   const tracks = new Map<string, LinkMessageTrack>();
   for (const from of nodes) {
@@ -31,7 +34,7 @@ export function buildLinkMessageTracks({ nodes, disc, centre }: StageGeometry): 
   return tracks;
 }
 
-/** Returns the track from a message's sender to its receiver, or null if either isn't on the stage. */
+/** Returns the path along which a message is drawn from its sender to its receiver, or null if either isn't in the cluster diagram. */
 export function linkMessageTrackOf(
   tracks: LinkMessageTracks,
   { from, to }: { readonly from: NodeId; readonly to: NodeId },
@@ -40,8 +43,8 @@ export function linkMessageTrackOf(
 }
 
 /**
- * Returns the fixed positions of the messages that have no arrival time, by message id, as fractions of their tracks. They queue
- * up around the middle of the track. With `all`, every message gets a fixed position, for reduced motion.
+ * Returns, by message id, the fixed positions of the messages that have no arrival time, as fractions of the path from sender to
+ * receiver. They queue up around the middle of that path. With `all`, every message gets a fixed position, for reduced motion.
  */
 export function placeStationaryMessages(
   messages: readonly Envelope[],

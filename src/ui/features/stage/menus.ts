@@ -1,4 +1,4 @@
-/** Builds the entries of the context menus for nodes, messages and links on the stage. */
+/** Builds the entries of the context menus for nodes, messages and links in the cluster diagram. */
 import type { NodeFrame } from '../../../session/contract/frame.ts';
 import type { NodeId } from '../../../raft/types.ts';
 import type { ClusterHandle } from '../../../session/contract/cluster.ts';
@@ -12,7 +12,7 @@ import { sendCommandAndNotify } from '../../state/clusterActions.ts';
 import { bothLinkDirections, type LinkCutDirection, type LinkedNodePair } from '../../viz/cutLines.ts';
 import type { Point } from '../../viz/geometry.ts';
 
-/** An open context menu of the stage, with its position in window coordinates. */
+/** An open context menu of the cluster diagram, with its position in window coordinates. */
 export interface StageMenu {
   readonly at: Point;
   readonly label: string;
@@ -21,8 +21,8 @@ export interface StageMenu {
 
 /**
  * Records where the UI offers each type of command, so that a new type doesn't compile until it has been given a place. A test
- * checks the three context menus against this table. `tools` means a button, a dialog or the client bar. `scenarios` means that
- * only scenario steps issue the command.
+ * checks the three context menus against this table. `tools` means a button, a dialog or the form for client requests.
+ * `scenarios` means that only scenario steps issue the command.
  */
 export const uiLocationsByCommand: Readonly<Record<CommandType, 'nodeMenu' | 'linkMenu' | 'messageMenu' | 'tools' | 'scenarios'>> = {
   crash: 'nodeMenu',
@@ -62,8 +62,8 @@ const CLOCK_RATES: readonly number[] = [0.5, 1, 2];
 const DELAY_MS = 50;
 
 /**
- * The texts and callbacks that a node's menu needs. `sendTo` opens the client bar for a node, and `openNext` replaces the menu
- * with a second one.
+ * The texts and callbacks that a node's context menu needs. `sendTo` opens the form for sending a client request to a node, and
+ * `openNext` replaces the menu with a second one.
  */
 export interface NodeMenuContext {
   readonly words: Pick<CoreUiWords, 'stage' | 'memberActions'>;

@@ -22,7 +22,7 @@ import type { Point } from '../../viz/geometry.ts';
 
 /** The space around a symbol, in stage units, for the direction arrow, the tail of a duplicate, or the ring of a held message. */
 const MARGIN = 11;
-/** The furthest that any message sprite extends from its centre, in stage units. */
+/** The furthest that any message's sprite extends from its centre, in the coordinates of the cluster diagram. */
 export const MAX_SPRITE_RADIUS = 12.5 + MARGIN;
 /**
  * The number of sub-pixel offsets per axis for which a sprite is drawn. Sprites are copied to whole device px to stay sharp, and

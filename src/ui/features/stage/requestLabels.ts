@@ -1,4 +1,4 @@
-/** Chooses which of the user's own requests are shown on the stage, and builds their labels. */
+/** Chooses which of the client requests that the user sent by hand are shown in the cluster diagram, and builds their labels. */
 import type { NodeId, RequestId } from '../../../raft/types.ts';
 import type { Frame } from '../../../session/contract/frame.ts';
 import { autoClientRequestIds } from '../../../session/contract/clientOperations.ts';
@@ -6,7 +6,7 @@ import type { RequestRecord } from '../../../trace/event.ts';
 import type { CoreUiWords } from '../../../i18n/catalogue.ts';
 import { estimateTextWidth } from '../../viz/labels/textWidth.ts';
 
-/** The label for one manually sent request on the stage: its command and outcome, shortened to fit. */
+/** The cluster diagram's label for one client request that the user sent by hand: its command and outcome, shortened to fit. */
 export interface ManualRequestLabel {
   readonly id: RequestId;
   readonly command: string;
@@ -22,7 +22,7 @@ const OUTCOME_FONT = { size: 11 } as const;
 const WIDTH_STEP = 30;
 const MIN_WIDTH = 90;
 
-/** Returns a width in px that fits all of these labels. */
+/** Returns a width in px that fits each of the given labels of client requests in the cluster diagram. */
 export function requestLabelsWidth(lines: readonly ManualRequestLabel[]): number {
   const widest = Math.max(
     ...lines.map((line) => Math.max(estimateTextWidth(line.command, COMMAND_FONT), estimateTextWidth(line.outcome, OUTCOME_FONT))),
@@ -41,7 +41,7 @@ const MAX_COMMAND_CHARS = 13;
 const MAX_VALUE_CHARS = 7;
 const MAX_OUTCOME_CHARS = 22;
 
-/** Builds the label of one request. `calm` selects the simpler wording of the calm page. */
+/** Builds the label of one client request in the cluster diagram. `calm` selects the plainer wording of the default, simplified layout. */
 export function requestLabel(request: RequestRecord, words: CoreUiWords['stage']['request'], calm: boolean): ManualRequestLabel {
   const fullCommand = words.asked(request);
   const outcome = truncateText(
@@ -56,8 +56,8 @@ const MAX_REQUESTS_PER_NODE = 3;
 const RESOLVED_VISIBLE_MS = 300;
 
 /**
- * Returns the manual requests to show at each node, oldest first: up to three that are pending or were resolved in the last 300
- * virtual ms. Requests of automatic clients are left out, because they are shown at those clients.
+ * Returns the client requests sent by hand that are to be shown at each node, oldest first: up to three that are pending or were
+ * resolved in the last 300 virtual ms. Requests of automatic clients are left out, because they are shown at those clients.
  */
 export function recentManualRequests(frame: Frame): ReadonlyMap<NodeId, readonly RequestRecord[]> {
   const { requests, time } = frame;

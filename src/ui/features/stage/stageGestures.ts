@@ -1,5 +1,5 @@
-// Recognises pointer gestures on the stage, for mouse, pen and touch: click, right-click, long press, drawing a cut line, and
-// dragging a message.
+// Recognises pointer gestures on the cluster diagram, for mouse, pen and touch: click, right-click, long press, drawing a line
+// that cuts network links, and dragging a message.
 //
 // One set of listeners on the SVG root serves all elements, which identify themselves with data attributes. A press that is
 // released within 5 px is a click, and a touch or pen held there for 500 ms opens the context menu. Once the pointer moves
@@ -26,12 +26,15 @@ export interface MessageDrag {
   readonly outcome: MessageDragOutcome;
 }
 
-/** A cut line that the user is drawing. `line` is the index of the existing line whose end is being moved, or null for a new line. */
+/**
+ * A line that the user is dragging across the cluster diagram to cut network links. `line` is the index of the existing line
+ * whose end is being moved, or null for a new line.
+ */
 export interface CutLineDrag extends Segment {
   readonly line: number | null;
 }
 
-/** The queries that `StageGestures` makes about the stage, and the callbacks through which it reports gestures. */
+/** The queries that `StageGestures` makes about the cluster diagram, and the callbacks through which it reports pointer gestures. */
 export interface StageGestureDelegate {
   readonly tool: StagePointerTool;
   /** Converts a point from window px to stage units. */
@@ -62,8 +65,8 @@ type StagePointer = PointerEvent<SVGSVGElement>;
 type StageMouse = MouseEvent<SVGSVGElement>;
 
 /**
- * Tracks one pointer at a time from press to release, and reports the resulting gesture to a delegate. During a drag it calls
- * `showDrag`, so that the stage can draw a preview.
+ * Tracks one pointer at a time on the cluster diagram, from press to release, and reports the resulting gesture to a delegate.
+ * During a drag it calls `showDrag`, so that the diagram can draw a preview.
  */
 export class StageGestures {
   readonly #delegate: () => StageGestureDelegate;
@@ -208,7 +211,7 @@ export function elementCenter(target: EventTarget | null): Point {
   return { x: left + width / 2, y: top + height / 2 };
 }
 
-// The element of the stage that a pointer or key event applies to.
+// The element of the cluster diagram that a pointer or key event applies to.
 
 export type StagePointerTarget =
   | { readonly kind: 'node'; readonly node: NodeId; readonly restart: boolean }
@@ -222,7 +225,7 @@ export type StagePointerTarget =
   | { readonly kind: 'handle'; readonly line: number; readonly end: 'a' | 'b' }
   | { readonly kind: 'empty' };
 
-/** Identifies the element of the stage that a DOM element belongs to, from the data attributes of it and its ancestors. */
+/** Identifies the part of the cluster diagram that a DOM element belongs to, from the data attributes of that element and its ancestors. */
 export function stagePointerTargetOf(element: EventTarget | null): StagePointerTarget {
   if (!(element instanceof Element)) return { kind: 'empty' };
   if (element.closest('[data-requests]') !== null) return { kind: 'requests' };

@@ -1,6 +1,6 @@
 /**
- * Opens the context menu for an element of the stage. The first screen doesn't need this file, so it is loaded later, together
- * with the panels.
+ * Opens the context menu for an element of the cluster diagram. The page's first render doesn't need this file, so it is loaded
+ * later, together with the panels.
  */
 import type { NodeId } from '../../../raft/types.ts';
 import type { ClusterHandle } from '../../../session/contract/cluster.ts';

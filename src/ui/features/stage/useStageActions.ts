@@ -1,4 +1,4 @@
-// Turns gestures on the stage (clicks, context menus, cut lines and message drags) into selections and commands.
+// Turns gestures on the cluster diagram (clicks, context menus, lines drawn to cut links, and message drags) into selections and commands.
 
 import { type RefObject, useRef } from 'react';
 import type { ClusterHandle } from '../../../session/contract/cluster.ts';
@@ -22,7 +22,7 @@ import type { StageGestureDelegate, MessageDrag, CutLineDrag, StagePointerTarget
 /** The hit radius of a message on the canvas, for a mouse and for touch. Matches the SVG values in Message.module.css. */
 const CANVAS_HIT_RADIUS = { fine: 12, coarse: 22 };
 
-/** The current layout and state of the stage, as needed to interpret a gesture. */
+/** The current layout and state of the cluster diagram, as needed to interpret a pointer gesture. */
 export interface StageGestureContext {
   readonly svg: RefObject<SVGSVGElement | null>;
   readonly geometry: StageGeometry;
@@ -36,7 +36,7 @@ export interface StageGestureContext {
   readonly openMenu: (menu: StageMenu) => void;
 }
 
-/** Returns the delegate that carries out the gestures recognised by `StageGestures`. */
+/** Returns the callbacks that carry out the clicks and drags on the cluster diagram that `StageGestures` recognises. */
 export function useStageGestureHandlers(scene: StageGestureContext): StageGestureDelegate {
   const page = usePage();
   const cluster = useCluster();

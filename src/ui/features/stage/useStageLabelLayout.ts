@@ -1,4 +1,7 @@
-/** Lays out the labels around the ring of nodes: automatic clients, captions of cuts, and the user's own requests. */
+/**
+ * Lays out the labels around the ring of nodes in the cluster diagram: simulated clients, captions of network cuts, and the
+ * requests that the user has sent.
+ */
 import { useMemo } from 'react';
 import type { NodeId } from '../../../raft/types.ts';
 import type { Frame } from '../../../session/contract/frame.ts';
@@ -16,7 +19,10 @@ import { boxAround, type Box, type Point } from '../../viz/geometry.ts';
 import { nodeAndLabelBoxes, type StageGeometry } from '../../viz/ring.ts';
 import { type ManualRequestLabel, requestLabelsWidth, requestLabel, recentManualRequests } from './requestLabels.ts';
 
-/** The positions of the labels that come and go on the stage: automatic clients, captions of cuts, and manual requests. */
+/**
+ * The positions of the labels that come and go in the cluster diagram: simulated clients, captions of cut links, and requests
+ * that the user sent by hand.
+ */
 export interface StageLabelLayout {
   readonly autoClients: readonly AutoClientPlacement[];
   readonly cutCaptions: readonly (Point | null)[];
@@ -33,8 +39,8 @@ export interface StageLabelLayout {
 const CUT_HANDLE_RADIUS = 8;
 
 /**
- * Positions the labels that come and go on the stage. Those that stay longest are placed first: nodes, then automatic clients,
- * captions of cuts, and manual requests. A new label therefore never displaces a longer-lived one.
+ * Positions the labels that come and go in the cluster diagram. Those that stay longest are placed first: nodes, then automatic
+ * clients, captions of network cuts, and requests sent by hand. A new label therefore never displaces a longer-lived one.
  */
 export function useStageLabelLayout(frame: Frame, geometry: StageGeometry, { lines }: NetworkCutDrawing): StageLabelLayout {
   const words = useWords().stage.request;

@@ -57,8 +57,8 @@ function eventAtPlayhead({ events, frame }: ClusterState): TraceEvent | null {
 }
 
 /**
- * Describes the event at the playhead in a sentence, with the rule that decided it, its cause, and a button that opens it in the
- * inspector. `touch` selects the compact form for phones.
+ * Describes the event at the playback position in a sentence, with the rule that decided it, its cause, and a button that opens
+ * it in the inspector. `touch` selects the compact form for phones.
  */
 export function CurrentEventSummary({ touch }: { touch: boolean }) {
   const cluster = useCluster();

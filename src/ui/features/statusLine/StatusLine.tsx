@@ -1,4 +1,5 @@
-// The status line between the stage and the timeline. It describes the current event, or offers a first-time visitor three ways to start.
+// The status line between the cluster diagram and the timeline. It describes the current event, or offers a first-time visitor
+// three ways to get started.
 
 import { X } from 'lucide-react';
 import { type ReactNode, Suspense, useEffect } from 'react';
@@ -133,7 +134,10 @@ const violationBar = import('./CurrentEvent.tsx');
 const CurrentEventSummary = lazyComponent(async () => (await currentEventModule).CurrentEventSummary);
 const ViolationBar = lazyComponent(async () => (await violationBar).ViolationBar);
 
-/** Returns what the status line shows for this cluster: the first-visit invitation, a violation, or the current event. */
+/**
+ * Returns what the status line shows for this cluster: the invitation for first-time visitors, an invariant violation, or the
+ * current event.
+ */
 export function useStatusLineKind(): StatusLineKind {
   const invites = useStatusLine((state) => state.invites);
   const folded = useStatusLine((state) => state.folded);
@@ -142,8 +146,9 @@ export function useStatusLineKind(): StatusLineKind {
 }
 
 /**
- * Renders the status line. All of its messages share this one place, so that the rest of the layout doesn't move. `place` is
- * `row` across the whole page, `half` under one of two compared clusters, or `phone` under the stage on a phone.
+ * Renders the status line, which shows the current event, an invariant violation or an invitation for first-time visitors. All of
+ * its messages share this one place, so that the rest of the layout doesn't move. `place` is `row` across the whole page, `half`
+ * under one of two compared clusters, or `phone` under the cluster diagram on a phone.
  */
 export function StatusLine({ place = 'row' }: { place?: 'row' | 'half' | 'phone' }) {
   const kind = useStatusLineKind();

@@ -18,7 +18,7 @@ import styles from './StoryPage.module.css';
 /** The distance that a finger must travel to count as a swipe, in px. */
 const MIN_SWIPE_PX = 48;
 
-/** Shows a story one chapter at a time in the calm layout. A sideways swipe changes the chapter. */
+/** Shows a story (a narrated run) one chapter at a time, in the simplified layout. A sideways swipe changes the chapter. */
 export function StoryPage({ view }: { view: OpenStoryState }) {
   const page = usePage();
   const { story, place, open, ended } = view;
@@ -104,8 +104,8 @@ function PageButtons({ view: { place, reachedLastStop, ended, story } }: { view:
 }
 
 /**
- * Shows a comparison's story in two lines on a phone. A tap or an upward swipe opens the full text, and a sideways swipe changes
- * the chapter.
+ * Shows the narration of a two-cluster comparison in two lines on a phone. A tap or an upward swipe opens the full text, and a
+ * sideways swipe changes the chapter.
  */
 export function StoryStrip() {
   const page = usePage();

@@ -1,4 +1,4 @@
-/** Renders the side rail that narrates a story in the full layout. */
+/** Renders the sidebar that shows the text of a story (a narrated run) in the full layout. */
 import { ChevronLeft, ChevronRight, Presentation } from 'lucide-react';
 import { useStore } from 'zustand';
 import { IconButton } from '../../components/Controls.tsx';
@@ -9,7 +9,10 @@ import { useAllWords } from '../../state/language.tsx';
 import { StoryNavButtons, StoryHead, StoryChapterList, type OpenStoryState, StoryProgress, useStory } from './StoryText.tsx';
 import styles from './StoryRail.module.css';
 
-/** Shows the story to the left of the stage, or a narrow strip with the progress if the rail is folded. */
+/**
+ * Shows the narration of a story (a narrated run) in a side panel to the left of the cluster diagram. When collapsed, the panel
+ * is a narrow strip that shows the progress.
+ */
 export function StoryRail() {
   const view = useStory();
   const { story: words, app } = useAllWords();

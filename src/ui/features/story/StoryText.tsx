@@ -54,7 +54,7 @@ function LookLink({ look, until, onClick }: { look: StoryPointer; until: StoryMo
   );
 }
 
-/** Renders a chapter's paragraphs, and links that select the things that it mentions. */
+/** Renders the paragraphs of one chapter of a narrated run, and links that select the things that the chapter mentions. */
 export function ChapterText({ chapter: { text, look, until } }: { chapter: Chapter }) {
   const page = usePage();
   const words = useAllWords().story;
@@ -81,7 +81,7 @@ export function ChapterText({ chapter: { text, look, until } }: { chapter: Chapt
   );
 }
 
-/** Renders a story's ending: a summary of what happened, and runs to try next. */
+/** Renders the ending of a story (a narrated run): a summary of what happened, and runs to try next. */
 export function StoryEnding({ ending }: { ending: NonNullable<StoryDocument['ending']> }) {
   const page = usePage();
   const words = useAllWords();
@@ -122,7 +122,7 @@ async function openSuggestedRun(page: PageController, words: FirstWords, chosen:
   else await openBuiltInRun(page, words, chosen);
 }
 
-/** A story and the user's current position in it. */
+/** The open story (a narrated run) and the user's current position in it. */
 export interface OpenStoryState {
   readonly story: RunStory;
   readonly rows: readonly StoryOutlineRow[];
@@ -138,8 +138,8 @@ export interface OpenStoryState {
 }
 
 /**
- * Returns the current run's story and the position in it, or null if the run has no story. Re-renders only when the position
- * changes, not on every frame.
+ * Returns the current run's narration (its story) and the playback position within it, or null if the run has none. Re-renders
+ * only when that position changes, not on every frame.
  */
 export function useStory(): OpenStoryState | null {
   const story = useClusterState((state) => state.story);
@@ -154,8 +154,8 @@ export function useStory(): OpenStoryState | null {
 }
 
 /**
- * Lists a story's chapters and violations with the current one expanded, followed by the ending. If the run has left the story,
- * shows a way back.
+ * Lists the chapters and invariant violations of a story (a narrated run), with the current one expanded, followed by the ending.
+ * If the run no longer follows the narrated events, shows a way back to them.
  */
 export function StoryChapterList({ view }: { view: OpenStoryState }) {
   const { rows, place, story, ended, open } = view;
@@ -230,7 +230,10 @@ function OffStoryNotice({ view: { place } }: { view: OpenStoryState }) {
   );
 }
 
-/** Shows the progress through a story as one tick per chapter or violation: passed, current or ahead. */
+/**
+ * Shows the progress through a story (a narrated run) as a series of ticks, one per chapter or invariant violation. Each tick is
+ * passed, current or ahead.
+ */
 export function StoryProgress({ view: { rows, open, place, next, ended }, upright = false }: { view: OpenStoryState; upright?: boolean }) {
   if (rows.length === 0) return null;
   const isOnStory = place.is === 'in' || place.is === 'over' || place.is === 'between';
@@ -245,8 +248,8 @@ export function StoryProgress({ view: { rows, open, place, next, ended }, uprigh
 }
 
 /**
- * Renders a story's header: its source, its name (if `titled`) and the progress. For a known bug, it also quotes the rule that
- * the paper prescribes.
+ * Renders the header of a story (a narrated run): its source, its name (if `titled`) and the user's progress through it. If the
+ * run demonstrates a known bug, the header also quotes the rule that the Raft paper prescribes.
  */
 export function StoryHead({ view, titled = true }: { view: OpenStoryState; titled?: boolean }) {
   const words = useAllWords().story;
@@ -290,7 +293,7 @@ function PaperRule({ rule, seenIn }: { rule: string; seenIn: string }) {
   );
 }
 
-/** Renders a story's buttons: back, and the next chapter by name or, at the end, replay. */
+/** Renders the navigation buttons of a story (a narrated run): back, and either the next chapter's name or, at the end, replay. */
 export function StoryNavButtons({ view: { place, next, reachedLastStop, ended, story } }: { view: OpenStoryState }) {
   const page = usePage();
   const words = useAllWords().story;

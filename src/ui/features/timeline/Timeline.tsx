@@ -1,5 +1,5 @@
-// The timeline panel, with one lane per node and time running to the right. React renders the lane labels, the buttons and a
-// summary for screen readers; `TimelineController` draws the canvas.
+// The timeline panel, with one horizontal lane per node and time running to the right. React renders the lane labels, the buttons
+// and a summary for screen readers; `TimelineController` draws the canvas.
 
 import { Minus, Plus } from 'lucide-react';
 import { type KeyboardEvent, useEffect, useId, useMemo, useRef } from 'react';

@@ -1,5 +1,5 @@
-// Paints the marks on and above the timeline's lanes: commits, elections, crashes, violations, milestones such as snapshots, and
-// flags for commands.
+// Paints the marks on and above the timeline's per-node rows: commits, elections, crashes, violations, milestones such as
+// snapshots, and flags for commands.
 
 import type { NodeMilestoneMark } from '../../../session/facts/timeline/timelineData.ts';
 import type { TimelineMarkKind } from '../../state/timelineStore.ts';
@@ -18,7 +18,10 @@ import { truncateFlagLabel, FLAG_LABEL_GAP, type PlacedFlag } from './timelineLa
 
 const COMMIT_GAP = 3;
 
-/** Paints all marks on the timeline's lanes: commits, milestones, crashes and restarts, elections and violations. */
+/**
+ * Paints all marks on the timeline's per-node rows: commits, milestones such as snapshots, crashes and restarts, elections and
+ * violations.
+ */
 export function paintLaneEventMarks(paintContext: TimelinePaintContext, scene: TimelineScene): void {
   paintCommits(paintContext, scene);
   paintMilestones(paintContext, scene);
@@ -154,8 +157,8 @@ const legendKinds: Record<NodeMilestoneMark['kind'], TimelineMarkKind> = {
 };
 
 /**
- * Returns how far above its lane a milestone mark is drawn, in px. Pre-votes and leadership transfers are above the lane, and the
- * others on it.
+ * Returns how far above a node's row in the timeline the mark for a milestone (such as a snapshot or a configuration change) is
+ * drawn, in px. Pre-votes and leadership transfers are above the row, and the others on it.
  */
 export function milestoneMarkYOffset(kind: NodeMilestoneMark['kind']): number {
   return kind === 'preVote' || kind === 'handover' ? MARK_OFFSET : 0;
@@ -177,10 +180,10 @@ function paintMilestones(paintContext: TimelinePaintContext, scene: TimelineScen
   }
 }
 
-/** The height in px of the tick that marks a manual step, such as delivering one message. */
+/** The height in px of the timeline's tick for a step triggered by hand, such as delivering one message. */
 export const MANUAL_STEP_TICK_HEIGHT = 4;
 
-/** Paints a dotted vertical line from each command's flag down through the lanes. */
+/** Paints a dotted vertical line from each command's flag down through the timeline's node rows. */
 export function paintCommandFlagPoles({ ctx, palette }: TimelinePaintContext, scene: TimelineScene): void {
   ctx.strokeStyle = palette.guideLine;
   ctx.lineWidth = 1;
@@ -196,7 +199,7 @@ export function paintCommandFlagPoles({ ctx, palette }: TimelinePaintContext, sc
   ctx.setLineDash([]);
 }
 
-/** Paints a labelled flag above the lanes for each command, such as a crash or a partition. */
+/** Paints a labelled flag above the timeline's node rows for each command, such as a crash or a partition. */
 export function paintCommandFlags(paintContext: TimelinePaintContext, scene: TimelineScene): void {
   const { ctx } = paintContext;
   ctx.save();
@@ -235,7 +238,10 @@ function paintFlag({ ctx, palette }: TimelinePaintContext, scene: TimelineScene,
   ctx.fillText(label, x + FLAG_LABEL_GAP, y + 0.5);
 }
 
-/** Paints a short tick above the lanes for each manual step. There are too many to label. Dropped messages are red. */
+/**
+ * Paints a short tick above the timeline's node rows for each step triggered by hand, such as delivering one message. There are
+ * too many to label. Ticks for dropped messages are red.
+ */
 export function paintManualSteps({ ctx, palette }: TimelinePaintContext, scene: TimelineScene): void {
   const { lanesTop } = scene.layout;
   for (const { at, command } of scene.timeline.manualSteps) {

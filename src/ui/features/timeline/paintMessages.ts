@@ -20,16 +20,16 @@ export function isMessageVisible(message: TimelineMessage, filter: TimelineMessa
 }
 
 /**
- * Returns whether a message is drawn at full opacity. Under the `causes` filter only votes are; under the other filters, all
- * messages are.
+ * Returns whether a message on the timeline is drawn at full opacity. Under the `causes` filter only votes are; under the other
+ * filters, all messages are.
  */
 export function isMessageEmphasized(message: TimelineMessage, filter: TimelineMessageFilter): boolean {
   return filter !== 'causes' || message.category === 'vote';
 }
 
 /**
- * Returns whether a lost message gets a red cross. Under the `causes` filter, heartbeats and their replies don't, because they
- * would fill the timeline with red.
+ * Returns whether a lost message gets a red cross. When the timeline's message filter is `causes`, heartbeats and their replies
+ * don't, because they would fill the timeline with red.
  */
 export function showsLostMessageCross(message: TimelineMessage, filter: TimelineMessageFilter): boolean {
   const routine = message.category === 'heartbeat' || message.category === 'heartbeatAck';

@@ -1,4 +1,4 @@
-// Paints one complete frame of the timeline: the background, messages, lanes, marks, the causes of the selection, and the axis.
+// Paints the whole timeline once: the background, messages, one row per node, event marks, the causes of the selected item, and the axis.
 
 import { ticks } from 'd3';
 import { formatMsAsSeconds } from '../../../base/numberFormat.ts';
@@ -21,7 +21,7 @@ import { isInView, laneY, type TimelinePaintContext, type TimelineScene } from '
 import { CHAPTER_MARKER_SIZE, type PlacedChapter } from './timelineLabels.ts';
 import { paintMessages } from './paintMessages.ts';
 
-/** Clears the canvas and paints a timeline scene, back to front. */
+/** Clears the canvas and paints everything in the timeline, back to front. */
 export function paintTimeline(paintContext: TimelinePaintContext, scene: TimelineScene): void {
   const { ctx } = paintContext;
   const { layout } = scene;
@@ -334,7 +334,10 @@ function paintEarlierEventsHint({ ctx, palette, words }: TimelinePaintContext, s
   ctx.fillText(words.earlier, Math.min(edge, layout.right) - 10, middle);
 }
 
-/** Returns the playhead's x position and its label: the time in seconds, or the event number in a manual run. */
+/**
+ * Returns the x position and label of the timeline's playhead. The label is the time in seconds, or the event number in a run
+ * whose events are triggered by hand.
+ */
 export function playheadPositionAndLabel({ timeline, view, cursor }: TimelineScene): PlayheadPositionAndLabel {
   return { px: view.applyX(cursor), text: timeline.axis === 'time' ? formatMsAsSeconds(cursor) : `#${Math.round(cursor)}` };
 }

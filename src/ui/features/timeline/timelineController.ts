@@ -5,7 +5,7 @@
  * Most changes only schedule a repaint, so the canvas is painted once per animation frame. The scale is chosen to suit the
  * playback speed until the user zooms. During playback the view slides to keep the playhead visible; that stops if the user pans
  * the playhead out of view, and resumes the next time that playback starts. While the user scrubs, the playhead is drawn at the
- * pointer, because the engine answers each seek a little later.
+ * pointer, because the simulation worker answers each seek a little later.
  */
 import type { ClusterHandle } from '../../../session/contract/cluster.ts';
 import { timelineTooltipFacts, type TimelineTooltipFacts } from '../../../session/facts/timeline/timelineDescriptions.ts';

@@ -1,10 +1,10 @@
-/** Lays out the labels on the timeline: the flags of commands, and the names of a story's chapters. */
+/** Lays out the labels on the timeline: the flags that mark commands, and the chapter names of a narrated run. */
 import type { ChapterSpan } from '../../../session/facts/story/chapterSpans.ts';
 import type { CommandMark } from '../../../session/facts/timeline/timelineData.ts';
 import type { LaneLayout } from '../../viz/lanePainting.ts';
 import type { TimelineZoomTransform } from './timelineView.ts';
 
-/** A command's flag above the timeline, with its row and the space available for its label. */
+/** A flag above the timeline that marks a command such as a crash or a write, with its row and the space available for its label. */
 export interface PlacedFlag {
   readonly flag: CommandMark;
   /** The label, followed by the number of flags merged into this one, if any: `crash S1 +2`. */
@@ -17,18 +17,20 @@ export interface PlacedFlag {
   more: number;
 }
 
-/** The distance from a flag's pole to the start of its label, in px. */
+/** The distance in px from the pole of a flag, which marks a command on the timeline, to the start of its label. */
 export const FLAG_LABEL_GAP = 10;
 const FLAG_GAP = 10;
 /** Flags closer together than this many px are merged. */
 const FLAG_MERGE_PX = 9;
-/** The narrowest space in which a flag's label is still worth showing, in px. */
+/** The narrowest space, in px, in which the label of a flag (a command's marker on the timeline) is still worth showing. */
 export const MIN_FLAG_LABEL_WIDTH = 22;
 
 /**
- * Assigns the flags of commands to rows so that their labels don't overlap. In time order, each flag takes the first free row. If
- * no row is free, it takes the row whose last flag is oldest, and that flag's label is shortened. `k` is the scale in px per unit
- * of the axis. The result depends only on the scale, so labels don't jump while the timeline pans.
+ * Assigns the timeline's command markers (flags) to rows so that their labels don't overlap. In time order, each flag takes the
+ * first free row. If no row is free, it takes the row whose last flag is oldest, and that flag's label is shortened.
+ *
+ * `k` is the scale in px per unit of the axis. The result depends only on the scale, so labels don't jump while the timeline
+ * pans.
  */
 export function placeFlags(
   flags: readonly CommandMark[],
@@ -62,7 +64,10 @@ export function placeFlags(
   return placed;
 }
 
-/** Returns a flag's label, shortened with an ellipsis to fit its space. Returns an empty string if there is hardly any space. */
+/**
+ * Returns the label of a flag that marks a command on the timeline, shortened with an ellipsis to fit its space. Returns an empty
+ * string if there is hardly any space.
+ */
 export function truncateFlagLabel({ label, room, labelWidth }: PlacedFlag): string {
   if (room >= labelWidth) return label;
   if (room < MIN_FLAG_LABEL_WIDTH) return '';
@@ -70,7 +75,10 @@ export function truncateFlagLabel({ label, room, labelWidth }: PlacedFlag): stri
   return `${label.slice(0, Math.max(1, letters)).trimEnd()}…`;
 }
 
-/** A story's chapter, positioned in the timeline's row of chapters. It is drawn as a disc with its letter, followed by its name. */
+/**
+ * A chapter of a narrated run, positioned in the timeline's row of chapters. It is drawn as a disc with its letter, followed by
+ * its name.
+ */
 export interface PlacedChapter {
   readonly chapter: ChapterSpan;
   /** The left edge of the disc, in px. */
@@ -90,8 +98,8 @@ const BOLD_WIDTH_FACTOR = 1.09;
 const MIN_CHAPTER_LABEL_WIDTH = 26;
 
 /**
- * Positions the visible chapters of a story. A chapter that began before the visible range is labelled at the left edge. Discs
- * that would overlap are moved next to each other.
+ * Positions the timeline's labels for the visible chapters of a story (a narrated run). A chapter that began before the visible
+ * range is labelled at the left edge. Chapter markers that would overlap are moved next to each other.
  */
 export function placeChapters(
   chapters: readonly ChapterSpan[],

@@ -1,8 +1,8 @@
-// Builds the timeline's scene, the data needed to paint one frame.
+// Builds the timeline's scene, the data needed to paint the timeline once.
 //
-// Positions "on the axis" are virtual ms in a timed run and event numbers in a manual run. A `TimelineZoomTransform` maps them to px: with
-// k = 2 and x = 100, position 50 is drawn at 2 × 50 + 100 = 200 px. Painting and hit testing use the same scene, so they agree on
-// where things are.
+// Positions "on the axis" are virtual ms or, in a run whose messages are delivered by hand, event numbers. A
+// `TimelineZoomTransform` maps them to px: with k = 2 and x = 100, position 50 is drawn at 2 × 50 + 100 = 200 px. Painting and
+// hit testing use the same scene, so they agree on where things are.
 
 import type { ClusterHandle, ClusterState } from '../../../session/contract/cluster.ts';
 import { eventAt } from '../../../session/facts/eventWindow.ts';
@@ -62,18 +62,18 @@ export interface TimelinePaintContext extends LanePaintContext {
   readonly seen: Set<TimelineMarkKind>;
 }
 
-/** Returns the y of a lane's centre. A lane that isn't in the layout gets a y outside the canvas. */
+/** Returns the y of the centre of a lane (one node's row of the timeline). A lane that isn't in the layout gets a y outside the canvas. */
 export function laneY(scene: TimelineScene, lane: number): number {
   return scene.layout.lanes[lane] ?? -100;
 }
 
-/** Returns whether a position on the axis is visible, or within `marginPx` of the visible range. */
+/** Returns whether a position on the timeline's axis is visible, or within `marginPx` of the visible range. */
 export function isInView(scene: TimelineScene, at: number, marginPx = 8): boolean {
   const px = scene.view.applyX(at);
   return px >= scene.layout.left - marginPx && px <= scene.layout.right + marginPx;
 }
 
-/** Returns a violation's position on the axis: its time, or its event number in a manual run. */
+/** Returns a violation's position on the timeline's axis: its time, or its event number in manual mode, where time stands still. */
 export function violationPosition(scene: Pick<TimelineScene, 'timeline'>, violation: Violation): number {
   return scene.timeline.axis === 'time' ? violation.time : violation.event;
 }
@@ -95,8 +95,8 @@ class Memo<T> {
 }
 
 /**
- * Builds the `TimelineScene` for each repaint of one cluster's timeline. Caches the expensive parts, such as the layout of flags,
- * between frames.
+ * Builds the data to draw (`TimelineScene`) for each repaint of one cluster's timeline. Caches the expensive parts, such as the
+ * layout of command markers, between repaints.
  */
 export class TimelineSceneBuilder {
   readonly #cluster: ClusterHandle;

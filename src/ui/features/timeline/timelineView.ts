@@ -36,8 +36,8 @@ export function defaultTimelineScale(axis: TimelineAxis, layout: LaneLayout, spe
 }
 
 /**
- * Returns the zoom at which a whole story fits the width, or `baseScale` if the story is too long to be readable that way. A
- * short story is magnified at most eightfold, and not at all on an axis of events.
+ * Returns the timeline zoom at which a whole story (a narrated run) fits the width, or `baseScale` if the story is too long to be
+ * readable that way. A short story is magnified at most eightfold, and not at all if the axis counts events instead of time.
  */
 export function scaleToFitStory(axis: TimelineAxis, baseScale: number, layout: LaneLayout, end: number): number {
   const whole = (0.97 * (layout.right - layout.left)) / Math.max(1e-6, end);
@@ -45,7 +45,7 @@ export function scaleToFitStory(axis: TimelineAxis, baseScale: number, layout: L
   return Math.min(axis === 'events' ? baseScale : 8 * baseScale, whole);
 }
 
-/** Pans the view so that `cursor` is at the given fraction of the timeline's width. */
+/** Pans the timeline so that the playback position `cursor` is at the given fraction of the timeline's width. */
 export function panToCursor(
   view: TimelineZoomTransform,
   layout: LaneLayout,
@@ -56,20 +56,23 @@ export function panToCursor(
   return createTimelineZoomTransform(view.k, px - cursor * view.k);
 }
 
-/** Returns the view for a newly opened run. The run's start is at the left edge, unless the view has to pan to show the cursor. */
+/**
+ * Returns the timeline's visible range for a newly opened run. The run's start is at the left edge, unless the view has to pan to
+ * show the current playback position.
+ */
 export function initialTimelineViewport(k: number, layout: LaneLayout, start: number, cursor: number): TimelineZoomTransform {
   const atStart = createTimelineZoomTransform(k, layout.left - start * k);
   return followPlayhead(atStart, layout, cursor);
 }
 
-/** Pans the view, if necessary, so that the playhead is visible and no further right than its playback position. */
+/** Pans the timeline, if necessary, so that the playhead is visible and no further right than `PLAYHEAD_FRACTION` of the width. */
 export function followPlayhead(view: TimelineZoomTransform, layout: LaneLayout, cursor: number): TimelineZoomTransform {
   const px = view.applyX(cursor);
   const maxX = layout.left + PLAYHEAD_FRACTION * (layout.right - layout.left);
   return px > maxX || px < layout.left ? panToCursor(view, layout, cursor) : view;
 }
 
-/** Pans the view if the cursor has jumped out of sight, leaving some space beyond it in the direction of the jump. */
+/** Pans the timeline if the playback position has jumped out of sight, leaving some space beyond it in the direction of the jump. */
 export function panCursorIntoView(view: TimelineZoomTransform, layout: LaneLayout, cursor: number): TimelineZoomTransform {
   const px = view.applyX(cursor);
   if (px > layout.right) return panToCursor(view, layout, cursor, 0.8);

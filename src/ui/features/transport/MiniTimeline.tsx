@@ -1,5 +1,5 @@
-// A compact timeline that shows the whole run as one bar: terms as coloured bands, commands as flags, and the cursor as a knob
-// that can be dragged.
+// A compact timeline that shows the whole run as one bar: terms as coloured bands, commands as flags, and the playback position
+// as a knob that can be dragged.
 
 import { useEffect, useRef } from 'react';
 import type { Term } from '../../../raft/types.ts';
@@ -94,7 +94,10 @@ function attachMiniTimeline(
   };
 }
 
-/** Renders the whole run as one bar that can be scrubbed. `bare` omits the term labels, chapter letters and flags. */
+/**
+ * Renders the whole run as one bar that can be scrubbed. `bare` omits the term labels, the letters of the narration's chapters,
+ * and the flags that mark commands.
+ */
 export function MiniTimeline({ bare = false }: { bare?: boolean }) {
   const page = usePage();
   const cluster = useCluster();
@@ -120,14 +123,14 @@ export function MiniTimeline({ bare = false }: { bare?: boolean }) {
   );
 }
 
-// The left and right ends of the mini timeline's bar, in px.
+// The left and right ends of the playback bar's miniature timeline, in px.
 
 export interface MiniTimelineBounds {
   readonly left: number;
   readonly right: number;
 }
 
-/** One term's section of the mini timeline, from `from` to `to` in px. */
+/** One term's section of the playback bar's miniature timeline, from `from` to `to` in px. */
 export interface TimelineTermBand {
   readonly from: number;
   readonly to: number;
@@ -142,18 +145,24 @@ export function miniTimelineRange(timeline: Timeline, knownEnd: number, cursor: 
   return [from, Math.max(knownEnd, cursor, from + 1)];
 }
 
-/** Converts a position on the run's axis to an x coordinate on the mini timeline. */
+/** Converts a position in the run (a virtual time or an event number) to an x coordinate on the playback bar's small timeline. */
 export function axisToMiniTimelineX(box: MiniTimelineBounds, [from, to]: readonly [number, number], at: number): number {
   return box.left + ((at - from) / (to - from)) * (box.right - box.left);
 }
 
-/** Converts an x coordinate on the mini timeline to a position on the run's axis, clamped to the range shown. */
+/**
+ * Converts an x coordinate on the playback bar's small timeline to a position in the run (a virtual time or an event number),
+ * clamped to the range shown.
+ */
 export function miniTimelineXToAxis(box: MiniTimelineBounds, [from, to]: readonly [number, number], px: number): number {
   const share = Math.min(1, Math.max(0, (px - box.left) / (box.right - box.left)));
   return from + share * (to - from);
 }
 
-/** Lays out the mini timeline's coloured bands. Each shows the leader's term, or the highest term while there is no leader. */
+/**
+ * Lays out the coloured bands of the playback bar's miniature timeline. Each shows the leader's term, or the highest term while
+ * there is no leader.
+ */
 export function layOutTermBands(
   timeline: Timeline,
   box: MiniTimelineBounds,

@@ -12,8 +12,9 @@ import styles from './StepUnitControl.module.css';
 const AUTO_DISMISS_MS = 4000;
 
 /**
- * Tells the user that a step found no matching event, and closes after a few seconds. If the cluster has a healthy leader, the
- * notice gives that as the reason and may offer to crash it. Otherwise it shows `searched`, which says how far the step looked.
+ * Tells the user that stepping the playback found no event of the chosen kind, and closes after a few seconds. If the cluster has
+ * a healthy leader, the notice gives that as the reason and may offer to crash the leader. Otherwise it shows `searched`, which
+ * says how far the search went.
  */
 export function NoNextEventNotice({ notice, stepUnit, searched }: { notice: number; stepUnit: StepUnit; searched: string }) {
   const page = usePage();

@@ -98,7 +98,7 @@ function useStepUnitDisabledReason(): (stepUnit: StepUnit) => string | null {
   return (stepUnit) => (stepUnit === 'violation' && cannotViolate ? words.noViolation : null);
 }
 
-/** Renders the choice of step unit: as a row of buttons if there is space, and otherwise as a menu. */
+/** Renders the choice of how far the step buttons move the playback: as a row of buttons if there is space, and otherwise as a menu. */
 export function StepUnitControl() {
   const words = useWords().transport.grain;
   const stepUnit = useStepUnit();
@@ -130,7 +130,10 @@ export function StepUnitControl() {
   );
 }
 
-/** Renders the choice of step unit as a labelled row of buttons, for use inside a popover. */
+/**
+ * Renders the choice of how far the Step button advances (such as to the next event, commit or election) as a labelled row of
+ * buttons, for use inside a popover.
+ */
 export function StepUnitField() {
   const { grain: words } = useWords().transport;
   return (

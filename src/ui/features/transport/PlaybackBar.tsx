@@ -1,4 +1,5 @@
-// The playback bar, in its desktop and phone forms, with the clock, the speed control and the menu of branches.
+// The playback bar, in its desktop and phone forms, with the clock, the speed control and the menu of the run's branches
+// (alternative histories).
 
 import { ChevronsRight, GitBranch } from 'lucide-react';
 import { useRef } from 'react';
@@ -20,7 +21,7 @@ import styles from './PlaybackBar.module.css';
 import mobileTransportStyles from './MobileTransport.module.css';
 import { SpeedControl } from './SpeedControl.tsx';
 
-/** Renders a button that jumps to the newest moment of the run. It appears only while playback is paused in the past. */
+/** Renders a button that jumps to the latest simulated point of the run. It appears only while playback is paused in the past. */
 export function BackToNowButton() {
   const page = usePage();
   const words = useWords().transport;
@@ -42,8 +43,8 @@ export function BackToNowButton() {
 }
 
 /**
- * Renders the menu for switching between the run's branches. It appears once the user has created a second branch by acting in
- * the past.
+ * Renders the menu for switching between the run's branches (alternative histories). It appears once the user has created a
+ * second branch by rewinding and then acting.
  */
 export function BranchMenu() {
   const page = usePage();
@@ -73,7 +74,10 @@ export function BranchMenu() {
   );
 }
 
-/** Shows the virtual time at the cursor, to the millisecond. In a manual run, where time doesn't advance, it shows the number of events. */
+/**
+ * Shows the virtual time at the playback position, to the millisecond. In manual mode, where the user triggers each event and
+ * time doesn't advance, it shows the number of events.
+ */
 export function VirtualTimeDisplay() {
   const { store } = useCluster();
   const { clock } = usePage();
@@ -148,8 +152,8 @@ export function MobilePlaybackBar() {
 }
 
 /**
- * Returns one menu entry per branch, with the current one checked. Switching shows a notice whose Undo returns to the previous
- * branch and position.
+ * Returns one menu entry per branch (alternative history) of the run, with the current one checked. Switching shows a notice
+ * whose Undo returns to the previous branch and position.
  */
 export function branchMenuEntries(
   page: PageController,

@@ -4,8 +4,8 @@ import { useClusterState, usePage, usePageState, useStateOfCluster } from '../..
 import { isStoryFinished } from '../../state/storyNavigation.ts';
 
 /**
- * Returns what the play button would do: `pause`, `play`, `again` to replay a story that has ended, or `off` if there is nothing
- * left to play.
+ * Returns what the play button would do: `pause`, `play`, `again` to replay a narrated run that has ended, or `off` if there is
+ * nothing left to play.
  */
 export function usePlayButtonAction(): 'pause' | 'play' | 'again' | 'off' {
   const page = usePage();

@@ -214,7 +214,10 @@ function StatementLines({ statement }: { statement: LeaderLossStatement }) {
   );
 }
 
-/** Shows the leader report: a summary, every leader change, and the statements that explain the selected change. */
+/**
+ * Shows the report on why leaders changed in the imported logs: a summary, every leader change, and the statements that explain
+ * the selected change.
+ */
 export function LeaderReportView({ choice }: { choice: LeaderChangeSelection }) {
   const { lostLeader: words, lostEntries } = useImportedLogWords();
   const { verdicts } = useOpenLogs().read;

@@ -120,7 +120,7 @@ const QR_SIZE_PX = 120;
 /** The largest fraction of the image's width that the QR code may take. */
 const MAX_QR_FRACTION = 0.3;
 
-/** A QR code with the size at which it is drawn on the sheet. */
+/** A QR code with the size at which it is drawn in an exported image. */
 export interface SizedQrCode {
   readonly drawn: QrCodePath;
   /** The size of one module, in px of the sheet. */
@@ -128,8 +128,8 @@ export interface SizedQrCode {
 }
 
 /**
- * Encodes `link` as a QR code for a sheet that is `sheet` px wide and exported at `width` px. Modules are whole px in the file,
- * so that all are equal. Returns null if the code doesn't fit.
+ * Encodes `link` as a QR code for an image that is laid out `sheet` px wide and exported at `width` px. The code's squares
+ * (modules) are whole px in the file, so that all are equal. Returns null if the code doesn't fit.
  */
 export function fitQrCode(link: string, sheet: number, width: number): SizedQrCode | null {
   if (link.length > MAX_QR_BYTES) return null;
