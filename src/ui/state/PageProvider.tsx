@@ -10,7 +10,10 @@ import type { PageState } from '../../session/contract/pageState.ts';
 const PageContext = createContext<PageController | null>(null);
 const ClusterContext = createContext<ClusterHandle | null>(null);
 
-/** Provides the page to its children. They display the page's first cluster, unless a ClusterProvider overrides it. */
+/**
+ * Provides the `Page` object to its children. They display the main cluster, unless a `ClusterProvider` gives them another, as in
+ * a side-by-side comparison.
+ */
 export function PageProvider({ page, children }: { page: PageController; children: ReactNode }) {
   return (
     <PageContext value={page}>
@@ -24,14 +27,14 @@ export function ClusterProvider({ cluster, children }: { cluster: ClusterHandle;
   return <ClusterContext value={cluster}>{children}</ClusterContext>;
 }
 
-/** Returns the page, which is the same object for the lifetime of the application. */
+/** Returns the `PageController`, which controls playback and opens runs. It is the same object for the lifetime of the application. */
 export function usePage(): PageController {
   const page = useContext(PageContext);
   if (page === null) throw new Error('usePage is called outside of a PageProvider');
   return page;
 }
 
-/** Returns the cluster of the nearest provider. */
+/** Returns the handle of the simulated cluster that this component shows, from the nearest React context provider. */
 export function useCluster(): ClusterHandle {
   const cluster = useContext(ClusterContext);
   if (cluster === null) throw new Error('useCluster is called outside of a PageProvider');
@@ -44,8 +47,9 @@ export function usePageState<T>(selector: (state: PageState) => T): T {
 }
 
 /**
- * Selects a value from the store of the nearest cluster. The component re-renders only when that value changes. A selector that
- * builds a new object or array on each call must pass `shallow`, which compares one level deep.
+ * Selects a value from the store of the cluster that the nearest `ClusterProvider` supplies. The component re-renders only when
+ * that value changes. A selector that builds a new object or array on each call must pass `shallow`, which compares one level
+ * deep.
  */
 export function useClusterState<T>(selector: (state: ClusterState) => T, compare?: 'shallow'): T {
   const { store } = useCluster();

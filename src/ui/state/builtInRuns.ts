@@ -8,7 +8,10 @@ import type { FirstWords, CoreUiWords } from '../../i18n/catalogue.ts';
 import { translateToPageLanguage } from './language.tsx';
 import { beginStoryBookmark } from './storyNavigation.ts';
 
-/** Identifies a library scenario, a known bug's scenario or a preset comparison by its file name. */
+/**
+ * Identifies, by its file name, a run that ships with the page: an example scenario, a scenario that demonstrates a known bug, or
+ * a side-by-side comparison of two clusters.
+ */
 export type BuiltInRunId = { readonly scenario: string } | { readonly bug: string } | { readonly comparison: string };
 
 /** Returns a key such as `scenario/figure-7`. It includes the kind because names are unique only within a kind. */
@@ -25,7 +28,10 @@ export function parseBuiltInRunKey(key: string): BuiltInRunId | null {
   return kind === 'comparison' ? { comparison: name } : null;
 }
 
-/** Opens a built-in run, paused at its start or, with `resume`, at its bookmark. Returns false and shows a notice if it can't be opened. */
+/**
+ * Opens a built-in example run, paused at its start or, with `resume`, where the user left it. Returns false and shows a notice
+ * if it can't be opened.
+ */
 export async function openBuiltInRun(page: PageController, words: FirstWords, runId: BuiltInRunId, resume = false): Promise<boolean> {
   const [{ name, text: english, options }, { translateStory }] = await Promise.all([
     loadBuiltInRun(runId),
@@ -75,7 +81,7 @@ export async function rerunWithoutBugs(page: PageController, cluster: ClusterHan
   page.play();
 }
 
-/** Plays the run from the start as a comparison, with its bugs on the left and without them on the right. */
+/** Plays the run from the start on two clusters side by side: with its enabled Raft bugs on the left, and without them on the right. */
 export async function compareWithoutBugs(page: PageController): Promise<void> {
   page.seekStart();
   if (await page.compare({ bugs: [] })) page.play();

@@ -1,5 +1,5 @@
-// Tracks which optional parts of the calm page (the simplified layout) are visible. A part opens when the user clicks or first
-// needs it, never because playback advances. The user's own choices are saved; parts opened by a link or a lesson are not.
+// Tracks which optional parts of the default, simplified layout are visible. A part opens when the user clicks or first needs it,
+// never because playback advances. The user's own choices are saved; parts opened by a link or a lesson are not.
 
 import { createContext, useContext } from 'react';
 import { useStore } from 'zustand';
@@ -9,8 +9,8 @@ import type { PageController } from '../../session/contract/page.ts';
 import { layoutStore, setLayoutPreferences } from './layoutStore.ts';
 
 /**
- * An optional part of the calm page. Besides `logs` and `timeline`, `knows` is the leader's view of the followers' logs, and
- * `ways` is the invitation with ways to get started.
+ * An optional section of the default, simplified layout. Besides `logs` and `timeline`, `knows` is the leader's view of the
+ * followers' logs, and `ways` is the invitation with ways to get started.
  */
 export type OptionalLayoutSection = RememberedPart | 'ways';
 type RememberedPart = keyof typeof preferenceKeys;
@@ -32,27 +32,30 @@ export function isLayoutSectionShown(part: OptionalLayoutSection): boolean {
   return partsStore.getState()[part];
 }
 
-/** Opens or closes a part at the user's request, and saves that as their preference. */
+/**
+ * Opens or closes an optional section of the simplified layout, such as the logs, at the user's request, and saves that as their
+ * preference.
+ */
 export function setLayoutSectionPreference(part: RememberedPart, shown: boolean): void {
   partsStore.setState({ [part]: shown });
   setLayoutPreferences({ [preferenceKeys[part]]: shown });
 }
 
-/** Opens or closes a part without changing the user's saved preference. */
+/** Opens or closes an optional section of the simplified layout, such as the logs, without changing the user's saved preference. */
 export function showLayoutSection(part: OptionalLayoutSection, shown = true): void {
   partsStore.setState({ [part]: shown });
 }
 
 /**
- * Opens a part because the user has just done something that it helps with, such as a write for the logs. Does nothing in the
- * full layout, or if the user has closed that part before.
+ * Opens an optional section of the default, simplified layout after a user action that it helps with: for example, the logs after
+ * a write. Does nothing in the full layout, or if the user has closed that section before.
  */
 export function autoOpenLayoutSection(part: RememberedPart): void {
   const layout = layoutStore.getState();
   if (!layout.everything && layout[preferenceKeys[part]] !== false && !isLayoutSectionShown(part)) setLayoutSectionPreference(part, true);
 }
 
-/** Resets the visibility of the logs whenever another run is opened. Returns a function that unsubscribes. */
+/** Resets whether the simplified layout shows the Raft logs whenever another run is opened. Returns a function that unsubscribes. */
 export function resetLogsOnNewRun({ first: { store } }: PageController): () => void {
   if (!isLayoutSectionShown('logs')) resetLogsVisibility(store.getState());
   return store.subscribe((now, before) => {
@@ -65,7 +68,10 @@ function resetLogsVisibility({ frame }: ClusterState): void {
   showLayoutSection('logs', layoutStore.getState().calmLogs === true && frame.requests.length > 0);
 }
 
-/** True for components inside the calm page, which then show fewer marks and numbers, and use plainer words. */
+/**
+ * A React context that is true inside the default, simplified layout. Components there show fewer symbols and numbers, and use
+ * plainer words.
+ */
 export const CalmPageContext = createContext(false);
 
 export function useIsCalmPage(): boolean {

@@ -4,8 +4,8 @@ import { initialHistoryEntry } from './address/historyEntry.ts';
 import { importLogFiles } from './importedLogs/importLogFiles.ts';
 
 /**
- * Fetches the files and passes them to `open`. After a reload, the restored run takes precedence and only log files are read
- * again, since they may have grown.
+ * Fetches the files that were named on the command line that serves this page, and passes them to `open`. After a reload, the
+ * restored run takes precedence and only log files are read again, since they may have grown.
  */
 export async function openCliFiles(page: PageController, open: (files: readonly File[]) => void): Promise<void> {
   if (new URLSearchParams(location.search).get('handed') === 'watched') return followWatchedFile(page);

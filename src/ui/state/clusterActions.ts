@@ -23,8 +23,8 @@ export function stopClients(page: PageController, cluster: ClusterHandle): void 
 }
 
 /**
- * Opens the Clients panel at the current operation of client `id`, or at the user's manual requests if `id` is null. On a phone
- * that panel is below the timeline.
+ * Opens the Clients panel at the current operation of client `id`, or at the requests that the user sent by hand if `id` is null.
+ * On a phone that panel is below the timeline.
  */
 export function showClientHistory(cluster: ClusterHandle, id: ClientId | null): void {
   const { clients, operations } = cluster.store.getState().frame;

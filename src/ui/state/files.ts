@@ -37,8 +37,8 @@ export async function copyToClipboard(
 }
 
 /**
- * Returns a function that downloads the run up to the cursor as a manual schedule: a scenario with one step for each delivery.
- * Given an event, it exports only the steps that led to that event.
+ * Returns a function that downloads the run, up to the current playback position, as a scenario with an explicit step for each
+ * message delivery. Given an event, it exports only the steps that led to that event.
  */
 export function useDownloadManualScenario(): (event: EventId | null) => void {
   const page = usePage();
@@ -65,7 +65,7 @@ export function scenarioFileName(title: string | null, seed: number): string {
   return runFileName(title, seed, 'json');
 }
 
-/** Returns a file name like `scenarioFileName`, with another extension. */
+/** Returns a file name for a run, made from its title (or its seed if it has none) and ending in `.raft.` and `extension`. */
 export function runFileName(title: string | null, seed: number, extension: string): string {
   const words = (title ?? '')
     .toLowerCase()

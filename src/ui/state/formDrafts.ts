@@ -75,9 +75,9 @@ export class FormValidator<F extends string> {
   }
 }
 
-/** The name of a Raft option that the form can edit. */
+/** The name of a Raft option that the user can edit in a form. */
 export type EditableRaftOptionKey = ClusterOptionDescriptor['key'];
-/** The form's values by option: a boolean for a switch, and the typed text for everything else. */
+/** The values in a form for Raft options, by option: a boolean for a switch, and the typed text for everything else. */
 export type RaftOptionsDraft = Readonly<Record<EditableRaftOptionKey, boolean | string>>;
 
 const DRIFT = { low: 0, high: 90, whole: false, unit: ' %' };
@@ -98,12 +98,12 @@ export function raftOptionFieldValue(entry: ClusterOptionDescriptor, options: Ra
   }
 }
 
-/** Returns the form's values for `options`. */
+/** Converts the Raft options `options` to the values that a settings form edits. */
 export function raftOptionsToDraft(options: RaftOptions): RaftOptionsDraft {
   return Object.fromEntries(clusterOptionTable.map((entry) => [entry.key, raftOptionFieldValue(entry, options)])) as RaftOptionsDraft;
 }
 
-/** Converts the form's values to Raft options. An invalid number is reported to `validator` and becomes NaN. */
+/** Converts the values typed into a form to Raft options. An invalid number is reported to `validator` and becomes NaN. */
 export function draftToRaftOptions(
   draft: RaftOptionsDraft,
   validator: Pick<FormValidator<EditableRaftOptionKey>, 'number' | 'limit'>,

@@ -14,7 +14,10 @@ import type { RichTextLinkTarget } from '../../i18n/text.ts';
 import { useCluster } from './PageProvider.tsx';
 import { layoutStore } from './layoutStore.ts';
 
-/** Returns a pointer's position relative to `element`, in page px. These are larger than window px when the text is enlarged. */
+/**
+ * Returns a pointer's position relative to `element`, in the pixels of the page's layout. These are larger than the window's
+ * pixels when the user has enlarged the text.
+ */
 export function pointerPositionIn(
   element: Element,
   { clientX, clientY }: { readonly clientX: number; readonly clientY: number },
@@ -32,7 +35,10 @@ interface HighlightHandlers {
   readonly onBlur: () => void;
 }
 
-/** Returns the handlers to put on a piece of text. `find` returns what the text refers to at that moment, or null if it isn't visible. */
+/**
+ * Returns the event handlers that make hovering over a piece of text highlight what it mentions, such as a node. `find` returns
+ * that item at the time of the hover, or null if it isn't visible.
+ */
 export function useHighlightOnHover(find: () => ClusterSelection | null): HighlightHandlers {
   const latest = useRef(find);
   useEffect(() => {
@@ -89,7 +95,10 @@ export function useSelectMentionedItem(): (named: Exclude<RichTextLinkTarget, { 
   );
 }
 
-/** Returns the selection for something that a sentence mentions. Null for an entry that no node has. */
+/**
+ * Returns what to select in the UI when the user follows a link in a sentence, such as to a node or a log entry. Null for an
+ * entry that no node has.
+ */
 export function selectionForMention(frame: Frame, named: Exclude<RichTextLinkTarget, { term: number }>): ClusterSelection | null {
   if ('node' in named) return { kind: 'node', node: named.node };
   if ('message' in named) return { kind: 'message', message: named.message };
@@ -134,7 +143,7 @@ export function useLessonAnnotations(): LessonAnnotations | null {
   return useStore(store, ({ marks }) => marks);
 }
 
-/** Sets the lesson's annotations. Null removes them. */
+/** Sets the annotations that the open lesson draws over the panels. Null removes them. */
 export function setLessonAnnotations(marks: LessonAnnotations | null): void {
   store.setState({ marks });
 }
@@ -143,7 +152,7 @@ export function usePredictedLog(): PredictedLog | null {
   return useStore(store, ({ drawn }) => drawn);
 }
 
-/** Sets the predicted log. Null removes it. */
+/** Sets the log that the student predicts for a node in a lesson, which is drawn below the node's actual log. Null removes it. */
 export function setPredictedLog(drawn: PredictedLog | null): void {
   store.setState({ drawn });
 }

@@ -15,7 +15,7 @@ export function pageLanguage(): ReturnType<typeof pickLanguage> {
 
 const fetched = new Map<CatalogueChunkName, Promise<unknown>>();
 
-/** Loads one message catalogue. The result is cached, and a failed load is retried on the next call. */
+/** Loads one catalogue of UI texts. The result is cached, and a failed load is retried on the next call. */
 export function loadWords<Part extends CatalogueChunkName>(part: Part): Promise<CatalogueChunkWords<Part>> {
   let loading = fetched.get(part);
   if (loading === undefined) {
@@ -31,19 +31,22 @@ export function loadWords<Part extends CatalogueChunkName>(part: Part): Promise<
 let translation: CatalogueChunkWords<'documents'> = (english) => english;
 
 /**
- * Loads the translations of lessons and stories. It runs before anything is opened, so that `translateToPageLanguage` can be synchronous.
- * English needs no download.
+ * Loads the translations of lessons and narrated runs. It runs before anything is opened, so that `translateToPageLanguage` can
+ * be synchronous. English needs no download.
  */
 export async function loadTranslation(): Promise<void> {
   translation = await loadWords('documents');
 }
 
-/** Translates a text of a lesson, story, rule, invariant or bug into the page's language. Falls back to the English text. */
+/**
+ * Translates a text of a lesson, narrated run, Raft rule, invariant or known bug into the page's language. Falls back to the
+ * English text.
+ */
 export const translateToPageLanguage = (english: string): string => translation(english) ?? english;
 
 /**
- * Returns the messages for dialogs and other parts that open on demand. Like the hooks below, it suspends until its catalogue has
- * loaded.
+ * Returns the UI texts for dialogs and other components that open on demand. Like the hooks below, it suspends until those texts
+ * have loaded.
  */
 export const useLazyDialogWords = () => use(loadWords('asked'));
 export const useNoticeWords = () => use(loadWords('notices'));
@@ -76,7 +79,7 @@ export function WordsProvider({ words, children }: { words: FirstWords; children
   return <WordsContext value={words}>{children}</WordsContext>;
 }
 
-/** Returns the initial message catalogue, which is available from the first paint. */
+/** Returns the UI texts that are loaded with the page, and so are available from the first paint. */
 export function useWords(): FirstWords {
   const words = useContext(WordsContext);
   if (words === null) throw new Error('useWords is called outside of a WordsProvider');
@@ -84,14 +87,17 @@ export function useWords(): FirstWords {
 }
 
 /**
- * Returns the initial and the deferred messages together. It suspends until the latter have loaded, so only lazily loaded
- * components may call it.
+ * Returns the UI texts that load at startup together with those that load later. It suspends until the latter have loaded, so
+ * only lazily loaded components may call it.
  */
 export function useAllWords(): CoreUiWords {
   return use(loadAllWords(useWords()));
 }
 
-/** Returns the initial messages together with the library's, and suspends until those have loaded. */
+/**
+ * Returns the UI texts that are loaded with the page together with those of the library of runs, and suspends until the latter
+ * have loaded.
+ */
 export function useLibraryWords(): LibraryWords {
   return use(loadLibraryWords(useWords()));
 }
@@ -110,7 +116,7 @@ function memoizeLoad<T>(load: (first: FirstWords) => Promise<T>): (first: FirstW
   };
 }
 
-/** Prefetches the deferred catalogues, so that no component has to wait for them. */
+/** Prefetches the UI texts that are loaded lazily, so that no component has to wait for them. */
 export function preloadWords(first: FirstWords): void {
   for (const loading of [loadAllWords(first), loadWords('notices'), loadWords('asked')]) loading.catch(() => undefined);
 }

@@ -1,4 +1,4 @@
-// Holds the user's layout preferences (text size, panel sizes, calm page or full layout), and the scale and breakpoint that
+// Holds the user's layout preferences (text size, panel sizes, simplified or full layout), and the scale and breakpoint that
 // follow from the window's size. The preferences are saved in the browser.
 
 import { useCallback, useSyncExternalStore } from 'react';
@@ -35,7 +35,7 @@ const MIN_PAGE_SIZE = { phone: 320, wide: 768, height: 460 } as const;
 const PHONE_BREAKPOINT = 768;
 const SHORT_PAGE_HEIGHT = 640;
 
-/** Computes the scale and layout for a window of the given size in px. */
+/** Computes the UI's scale factor and chooses the page layout, for a window of the given size in px. */
 export function computeScaleAndLayout(width: number, height: number, textSize: TextSize): PageScaleAndLayout {
   const ofWindow = Math.max(1, Math.min(width / UNSCALED_MAX.width, height / UNSCALED_MAX.height));
   const maxScale = Math.min(width / (width < PHONE_BREAKPOINT ? MIN_PAGE_SIZE.phone : MIN_PAGE_SIZE.wide), height / MIN_PAGE_SIZE.height);
@@ -165,7 +165,7 @@ export function watchWindowSize(): () => void {
   };
 }
 
-/** Returns device pixels per page px, the factor that a canvas needs to look sharp. */
+/** Returns the number of device pixels per pixel of the page's layout, the factor that a canvas needs to look sharp. */
 export function pixelRatio(): number {
   return (window.devicePixelRatio || 1) * layoutStore.getState().scale;
 }

@@ -7,7 +7,10 @@ import type { VirtualMs } from '../../trace/ids.ts';
 import { usePage, usePageState } from './PageProvider.tsx';
 import { useReducedMotion } from './layoutStore.ts';
 
-/** Returns a gate that is open if the change to `frame` should be animated. It stays closed for users who prefer reduced motion. */
+/**
+ * Returns an object whose `open` flag tells log cells whether to animate the change to the cluster state `frame`. The flag stays
+ * false for users who prefer reduced motion.
+ */
 export function useLogAnimationGate(frame: Frame): LogAnimationGate {
   const still = useReducedMotion();
   const playing = usePageState((state) => state.playing);
@@ -20,15 +23,15 @@ export function useLogAnimationGate(frame: Frame): LogAnimationGate {
   return gate.current;
 }
 
-/** The fields of a frame that locate it in the run. */
+/** The fields of a cluster snapshot (`Frame`) that say where in the run it was taken. */
 export type FramePositionInRun = Pick<Frame, 'eventCount' | 'branch'>;
 
 // More events than this between two frames mean a jump, or playback too fast to follow.
 const MAX_ANIMATED_EVENTS = 40;
 
 /**
- * Returns true if the change between two frames should be animated: a few events forward during playback, or a single step while
- * paused. Going back or switching branches is never animated.
+ * Returns true if the change between two displayed cluster states should be animated: a few events forward during playback, or a
+ * single step while paused. Going back, or switching to another branch of the run's history, is never animated.
  */
 export function shouldAnimate(before: FramePositionInRun, now: FramePositionInRun, playing: boolean): boolean {
   const steps = now.eventCount - before.eventCount;
@@ -36,14 +39,17 @@ export function shouldAnimate(before: FramePositionInRun, now: FramePositionInRu
   return playing ? steps <= MAX_ANIMATED_EVENTS : steps === 1;
 }
 
-/** Tells log cells whether to animate a change. The log matrix sets it before the cells render. */
+/** Tells the cells of the log matrix whether to animate a change. The matrix sets this before the cells render. */
 export interface LogAnimationGate {
   open: boolean;
 }
 
 // Clock-driven animation writes directly to the DOM and bypasses React.
 
-/** The `pace` for a number that counts up or down. It gives ten updates a second, which is as fast as anyone reads. */
+/**
+ * The `pace` argument of `useClockAnimation` for a displayed number that counts up or down. It gives ten updates a second, which
+ * is as fast as anyone reads.
+ */
 export const COUNTER_UPDATE_RATE = 0;
 
 /**

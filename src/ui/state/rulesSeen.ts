@@ -1,6 +1,6 @@
 /**
- * Records which Raft rules the user has seen fire, across all runs on this device. A rule counts once it has fired at or before a
- * moment that the page displayed.
+ * Records which Raft rules the user has seen being applied, across all runs on this device. A rule counts once a node has applied
+ * it at or before a playback position that the page displayed.
  */
 import { useStore } from 'zustand';
 import { ruleDescriptions, type RuleId } from '../../raft/ruleDescriptions.ts';
@@ -30,7 +30,7 @@ export function useSeenRaftRules(): RulesSeen {
   return useStore(seen.store);
 }
 
-/** Starts recording the rules that have fired in the displayed run. */
+/** Starts recording which Raft rules have fired in the displayed run, to track which ones the user has seen. */
 export function recordSeenRaftRules({ first }: PageController): void {
   const take = (firings: FiringStatsByRule): void => {
     const known = seen.store.getState();

@@ -1,4 +1,7 @@
-/** Holds the state of the status line, and decides whether it shows the invitation, a violation or the latest event. */
+/**
+ * Holds the state of the status line, and decides whether it shows a first-time visitor's invitation to get started, a violation
+ * or the latest event.
+ */
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import type { ClusterState } from '../../session/contract/cluster.ts';
@@ -28,7 +31,10 @@ export function useStatusLine<T>(selector: (state: StatusLineState) => T): T {
 
 export type StatusLineKind = 'invitation' | 'violation' | 'happened';
 
-/** Decides what the status line shows for a cluster. A violation appears only while the playhead is at the event in which it was found. */
+/**
+ * Decides what the status line shows for a cluster. An invariant violation appears only while playback is at the event in which
+ * it was found.
+ */
 export function statusLineKindOf(
   { frame, derived }: Pick<ClusterState, 'frame' | 'derived'>,
   { invites, folded }: Pick<StatusLineState, 'invites' | 'folded'>,
@@ -50,14 +56,17 @@ export function showFirstVisitInvitation(): void {
   showLayoutSection('ways');
 }
 
-/** Hides the invitation, and doesn't offer it on later visits from this device. */
+/** Hides the status line's invitation for first-time visitors, and doesn't offer it on later visits from this device. */
 export function dismissFirstVisitInvitation(): void {
   if (!statusLineStore.getState().invites) return;
   statusLineStore.setState({ invites: false });
   invited.write('yes');
 }
 
-/** Shrinks the status line to its normal height, by dismissing the invitation or collapsing the current violation. */
+/**
+ * Shrinks the status line to its normal height, by dismissing the invitation for first-time visitors or collapsing the details of
+ * the current invariant violation.
+ */
 export function collapseStatusLine(state: Pick<ClusterState, 'frame'>): void {
   if (statusLineStore.getState().invites) dismissFirstVisitInvitation();
   else statusLineStore.setState({ folded: violationAtPlayhead(state) });

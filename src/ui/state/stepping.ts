@@ -1,5 +1,5 @@
-// Holds the selected step unit and implements stepping forward and back for the buttons, shortcuts and playheads. Also lists the
-// playback speeds.
+// Holds the selected step unit (how far one step goes, such as an event or a commit) and implements stepping forward and back for
+// the buttons, shortcuts and playheads. Also lists the playback speeds.
 
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
@@ -21,7 +21,10 @@ export function setStepUnit(grain: StepUnit): void {
 /** The step units from finest to coarsest. `auto` lies between an event and a decision. */
 const unitsByLength = [...new Set<StepUnit>(['event', ...stepUnits])];
 
-/** Selects the next coarser (1) or finer (−1) step unit. Does nothing at either end. */
+/**
+ * Changes how far the step buttons move playback, to the next coarser (1) or finer (−1) unit. Does nothing at either end of the
+ * list of units.
+ */
 export function shiftStepUnit(direction: -1 | 1): void {
   const grain = unitsByLength[unitsByLength.indexOf(stepStore.getState().grain) + direction];
   if (grain !== undefined) setStepUnit(grain);

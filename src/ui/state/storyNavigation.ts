@@ -1,4 +1,4 @@
-// Moves through a story (a narrated run) chapter by chapter, and saves a bookmark for each built-in story on this device.
+// Moves through a story (a narrated run) one section at a time, and saves a bookmark for each built-in story on this device.
 
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
@@ -26,34 +26,40 @@ export function setStoryCollapsed(folded: boolean): void {
   storyRailStore.setState({ folded });
 }
 
-/** Seeks to a moment of the story. If the user has branched off, switches back to the story's branch first. */
+/**
+ * Seeks to a moment of the open story (a narrated run). If the user has intervened and so started a new branch of the run,
+ * switches back to the narrated branch first.
+ */
 export function goToStoryMoment(page: PageController, { event, time }: StoryMoment): void {
   storyRailStore.setState({ ending: null });
   if (page.first.store.getState().frame.branch !== 0) page.switchBranch(0);
   page.first.seekEvent(event, time);
 }
 
-/** Returns true if the story has no further stop ahead, so that only its ending remains. */
+/**
+ * Returns true if playback of a story (a narrated run) has passed every point at which it pauses automatically, so that only the
+ * story's closing page remains.
+ */
 export function isAtLastStoryStop(state: Pick<ClusterState, 'story' | 'frame'>): boolean {
   return state.story !== null && nextStoryStop(state) === null;
 }
 
 /**
- * Returns true if a story has played to its end, so that Play should restart it. False for homework, which doesn't begin at the
- * start of its run.
+ * Returns true if a story (a narrated run) has played to its end, so that Play should restart it. False for homework, which
+ * doesn't begin at the start of its run.
  */
 export function isStoryFinished(state: ClusterState): boolean {
   return state.story !== null && !canPlaybackAdvance(state) && isOnStoryBranch(state.story, state.frame) && !isHomeworkRun(state);
 }
 
-/** Toggles playback, or restarts the story if it has finished. */
+/** Toggles playback, or restarts the story (a narrated run) if it has finished. */
 export function togglePlayOrRestart(page: PageController): void {
   const { second, playing } = page.store.getState();
   if (second === null && !playing && isStoryFinished(page.first.store.getState())) restartStory(page);
   else page.toggle();
 }
 
-/** Skips to the end if the outcome of a lesson's question is playing. Returns whether it did. */
+/** If a lesson is playing what really happens after the user's prediction, skips to the end of that playback. Returns whether it did. */
 export function skipToLessonOutcome(page: PageController): boolean {
   const { story, frame } = page.first.store.getState();
   // Include the end event itself, because just after *Again* the frame is still there.
@@ -63,7 +69,7 @@ export function skipToLessonOutcome(page: PageController): boolean {
   return skips;
 }
 
-/** Restarts the story. If its run was changed, reopens the original scenario. */
+/** Restarts the open story (a narrated run). If the user has changed the run's configuration, reopens the original scenario. */
 export function restartStory(page: PageController): void {
   const { story } = page.first.store.getState();
   if (story?.changed === true) void page.openScenario(story.document, story.name ?? '');
@@ -71,8 +77,8 @@ export function restartStory(page: PageController): void {
 }
 
 /**
- * Plays to the end of the next chapter. Jumps there instead if playback is already running or the user prefers reduced motion.
- * After the last chapter, opens the ending.
+ * Plays a story (a narrated run) to the end of its next chapter. Jumps there instead if playback is already running or the user
+ * prefers reduced motion. After the last chapter, opens the story's closing text.
  */
 export function goToNextChapter(page: PageController): void {
   const state = page.first.store.getState();
@@ -87,7 +93,7 @@ export function goToNextChapter(page: PageController): void {
   else page.play();
 }
 
-/** Goes from the ending back to the last chapter, or else to the end of the previous chapter. */
+/** Steps back in a story (a narrated run): from its closing page to the last chapter, or else to the end of the previous chapter. */
 export function goToPreviousChapter(page: PageController): void {
   const { story, frame } = page.first.store.getState();
   if (story === null) return;
@@ -99,14 +105,14 @@ export function goToPreviousChapter(page: PageController): void {
 }
 
 /**
- * Returns true if the story's ending should be shown: the run is past all chapters, or it is at the end of the last one and the
- * user has `asked` to continue.
+ * Returns true if the closing text of a story (a narrated run) should be shown: playback is past all its chapters, or is at the
+ * end of the last one and the user has `asked` to continue.
  */
 export function isStoryEndingShown({ is }: StoryPosition, isAtLastStop: boolean, asked: boolean): boolean {
   return is === 'over' || (is === 'in' && isAtLastStop && asked);
 }
 
-/** Records how far the user got in a story on this device. */
+/** Records how far the user got in a story (a narrated run) on this device. */
 export interface StoryBookmark {
   /** The chapter that was read last, counted from 1. `of` is the number of chapters. */
   readonly chapter: number;
@@ -122,8 +128,8 @@ export interface StoryBookmark {
 export type StoryBookmarks = ReadonlyStringMap<StoryBookmark>;
 
 /**
- * Returns the bookmark for the current position. Null if there is no story, nothing has been played yet, or the user has left the
- * story's run.
+ * Returns a bookmark for the current position in a story (a narrated run). Null if there is no story, nothing has been played
+ * yet, or the user has branched off from the narrated events.
  */
 export function bookmarkOf(
   { story, frame }: Pick<ClusterState, 'story' | 'frame'>,
@@ -167,8 +173,8 @@ export function useBookmarks(): StoryBookmarks {
 }
 
 /**
- * Declares that the story with this document is about to open, so that its progress is saved under `key`. Returns its existing
- * bookmark, if any.
+ * Declares that the story (narrated run) in the scenario text `document` is about to open, so that the user's progress through it
+ * is saved under `key`. Returns the progress that is already saved, if any.
  */
 export function beginStoryBookmark(key: string, document: string): StoryBookmark | null {
   open = { key, document };
@@ -176,12 +182,12 @@ export function beginStoryBookmark(key: string, document: string): StoryBookmark
   return bookmarks.store.getState()[key] ?? null;
 }
 
-/** Returns the key of the built-in story that is open. Null if no story is open, or it isn't a built-in one. */
+/** Returns the key of the built-in story (a narrated run) that is open. Null if no story is open, or it isn't a built-in one. */
 export function currentStoryKey({ story }: Pick<ClusterState, 'story'>): string | null {
   return open !== null && story?.document === open.document ? open.key : null;
 }
 
-/** Updates the bookmark of the open built-in story as the user moves through it. Returns a function that unsubscribes. */
+/** Saves the user's position in the open built-in story (a narrated run) as they move through it. Returns a function that unsubscribes. */
 export function trackBookmarks(page: PageController): () => void {
   return page.first.store.subscribe((state, before) => {
     if (open === null || state.story?.document !== open.document || state.frame === before.frame) return;

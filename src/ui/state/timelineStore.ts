@@ -14,7 +14,7 @@ import { useCluster, useClusterState } from './PageProvider.tsx';
 import type { TraceEvent } from '../../trace/event.ts';
 
 /**
- * The timeline's message filters. `causes` emphasises the messages that led to the selection and fades the rest, `all` shows
+ * The timeline's message filters. `causes` emphasises the messages that led to the selected item and fades the rest, `all` shows
  * every message, and `noHeartbeats` hides routine heartbeats.
  */
 export const messageFilters = ['causes', 'all', 'noHeartbeats'] as const;
@@ -96,15 +96,15 @@ export function highlightRuleEvents(rule: RuleId | null): void {
   timelineStore.setState({ rule });
 }
 
-/** Publishes which kinds of marks are in view. Subscribers aren't notified if the set is unchanged. */
+/** Publishes which kinds of marks are visible on the timeline. Subscribers aren't notified if the set is unchanged. */
 export function setVisibleMarkKinds(seen: ReadonlySet<TimelineMarkKind>): void {
   const marks = timelineMarkKinds.filter((kind) => seen.has(kind));
   if (marks.join() !== timelineStore.getState().marks.join()) timelineStore.setState({ marks });
 }
 
 /**
- * Returns the latest frame in which the nodes, the cuts or the violations changed. Changes to timers and heartbeat timestamps are
- * ignored, so a component that uses this doesn't re-render with every heartbeat.
+ * Returns the latest cluster state (`Frame`) in which the nodes, the cut links or the violations changed. Changes to timers and
+ * heartbeat timestamps are ignored, so a component that uses this doesn't re-render with every heartbeat.
  */
 export function useFrameIgnoringHeartbeats(): Frame {
   const { store } = useCluster();

@@ -25,7 +25,7 @@ export type DialogName =
   | 'client'
   | 'share'
   | 'reading';
-/** The view of a comparison on a phone: cluster `a` or `b`, or the id of a panel that compares them. */
+/** The tab shown on a phone while two clusters are compared: cluster `a` or `b`, or the id of a panel that compares them. */
 export type PhoneComparisonTab = 'a' | 'b' | (string & {});
 
 interface UiState {
@@ -91,14 +91,14 @@ export function showTab(place: TabbedLayoutArea, panel: string): void {
   tabsStorage.write([tabs.left, tabs.right, tabs.phone].join(' '));
 }
 
-/** Returns the id of the panel beside the stage, for including in a link. Null if the user hasn't opened one. */
+/** Returns the id of the panel beside the cluster diagram, for including in a shareable link. Null if the user hasn't opened one. */
 export function currentSidePanel(): string | null {
   const { right } = uiStore.getState().tabs;
   if (layoutStore.getState().everything) return right;
   return isLayoutSectionShown('logs') ? (right ?? 'logs') : null;
 }
 
-/** Selects `about`, and opens the inspector's answer to `question`. */
+/** Selects `about` (such as a node or a log entry), and opens the inspector panel's answer to the "Why?" question `question`. */
 export function selectAndAskWhy(cluster: ClusterHandle, about: ClusterSelection, question: string): void {
   cluster.select(about);
   uiStore.setState({ chosenQuestion: { about: cluster.store.getState().selection, question } });
@@ -126,7 +126,10 @@ export function bufferKeysForDialog({ key, ctrlKey, metaKey }: Pick<KeyboardEven
   else if (key.length === 1 && !ctrlKey && !metaKey) uiStore.setState(({ typedAhead }) => ({ typedAhead: typedAhead + key }));
 }
 
-/** Shows an overlay page in place of the run, or the run again if `over` is null. Opening a run closes the overlay page automatically. */
+/**
+ * Shows an overlay page (a full-page view) in place of the run, or the run again if `over` is null. Opening a run closes the
+ * overlay page automatically.
+ */
 export function showOverlayPage(over: OverlayPageName | null): void {
   uiStore.setState({ overlayPage: over });
 }

@@ -1,6 +1,6 @@
 /**
- * A hook that asks the engine what hypothetical inputs would do at the current moment. It asks again whenever the moment or the
- * inputs change.
+ * A hook that asks the simulation worker what hypothetical inputs would do at the current playback position. It asks again
+ * whenever that position or the inputs change.
  */
 import { useEffect, useMemo, useState } from 'react';
 import type { DryRunResult } from '../../session/contract/dryRun.ts';
@@ -8,7 +8,7 @@ import { LatestOnlyQueue } from '../../session/page/channel/latestOnlyQueue.ts';
 import type { HypotheticalInput } from '../../simulation/hypothetical.ts';
 import { useCluster, useClusterState, usePageState } from './PageProvider.tsx';
 
-/** Hypothetical inputs to try. `key` identifies them, because equal inputs may arrive as new objects. */
+/** Hypothetical inputs to try on a copy of the simulation. `key` identifies them, because equal inputs may arrive as new objects. */
 export interface DryRunQuery {
   readonly key: string;
   readonly what: readonly HypotheticalInput[];
@@ -17,8 +17,8 @@ export interface DryRunQuery {
 type DryRunResults = readonly (DryRunResult | null)[];
 
 /**
- * Returns one result for each input, in order. While new results are pending, returns those of the previous moment. Null if there
- * are no inputs, or no results for this `key` yet.
+ * Simulates what each hypothetical input would do at the current playback position, and returns the results in order. While new
+ * results are pending, returns those of the previous position. Null if there are no inputs, or no results for this `key` yet.
  */
 export function useDryRun(query: DryRunQuery): DryRunResults | null {
   const cluster = useCluster();

@@ -31,13 +31,13 @@ export interface LessonRef {
   readonly lesson: string;
 }
 
-/** Formats a short address as a URL hash, including the `#`. */
+/** Formats a reference to a built-in run or lesson as a URL hash, including the `#`. */
 export function formatShortUrlHash({ offered, at }: ShortUrlHash): string {
   const [[kind, name] = []] = Object.entries(offered);
   return `#${kind}=${name}${at === null ? '' : `&at=${at}`}`;
 }
 
-/** Parses a URL hash as a short address. Returns null if it isn't one. */
+/** Parses a URL hash that names a built-in run or lesson, such as `#lesson=figure-8&at=3`. Returns null if the hash has another form. */
 export function parseShortUrlHash(hash: string): ShortUrlHash | null {
   const params = new URLSearchParams(hash.slice(1));
   const at = params.get('at');
@@ -48,7 +48,10 @@ export function parseShortUrlHash(hash: string): ShortUrlHash | null {
   return lesson ? { offered: { lesson }, at } : null;
 }
 
-/** Chooses what a link includes besides the run: its other branches, the current moment and the view settings. */
+/**
+ * Chooses what a share link includes besides the run: its other branches (alternative histories), the current playback position
+ * and the view settings.
+ */
 export interface ShareLinkOptions {
   readonly branches: boolean;
   readonly moment: boolean;
@@ -63,8 +66,8 @@ function currentStepAddress(page: PageController): ShortUrlHash | null {
 }
 
 /**
- * Returns the short address of the exact current moment. Null unless the run is an unchanged built-in run, or is at the start of
- * an unchanged lesson step.
+ * Returns a short URL hash that reopens the run at exactly the current playback position. Null unless the run is an unchanged
+ * built-in run, or is at the start of an unchanged lesson step.
  */
 export function currentShortUrlHash(page: PageController): ShortUrlHash | null {
   const { story, frame } = page.first.store.getState();
@@ -80,8 +83,8 @@ export function currentShortUrlHash(page: PageController): ShortUrlHash | null {
 }
 
 /**
- * Returns the short hash for the address bar: the lesson step, the open editor exercise, or the built-in run with the last
- * chapter reached. Null if the run has none.
+ * Returns the short URL hash for the address bar: the lesson step, the open editor exercise, or the built-in run with the last
+ * chapter of its narration that was reached. Null if the run has none.
  */
 export function addressBarHash(page: PageController): string | null {
   const step = currentStepAddress(page);
@@ -106,7 +109,10 @@ function timeText(time: VirtualMs): string {
   return `${time / 1000}s`;
 }
 
-/** Returns a URL hash for sharing the current run: a short one if that can express `parts`, or else the encoded run. */
+/**
+ * Returns a URL hash for sharing the current run. It is a short one that refers to the run by name if that can express everything
+ * that `parts` asks to include, or else it encodes the run itself.
+ */
 export function shareUrlHashOf(page: PageController, parts: ShareLinkOptions): string {
   const named = currentShortUrlHash(page);
   const { branches } = page.first.store.getState().frame;

@@ -1,5 +1,5 @@
 /**
- * Holds the state of the Write Raft editor: the open document, its current source, the rail (side panel) beside the stage, and
+ * Holds the state of the Write Raft editor: the open document, its current source, the side panel beside the cluster diagram, and
  * the highlighted lines.
  */
 import type { ReactNode } from 'react';
@@ -84,8 +84,8 @@ export function useEditorState<T>(selector: (state: EditorStoreState) => T): T {
 let stopFollowing = (): void => undefined;
 
 /**
- * Opens a document in the editor. Call this before opening a run with its source: a run with unknown source is treated as someone
- * else's code.
+ * Opens a document in the editor. Call this before opening a run with its source: a run whose source the editor doesn't know is
+ * treated as someone else's code.
  */
 export function openEditorDocument(text: EditorDocumentSpec): SavedCodeDocument {
   const kept = getSavedCodeDocument(text.name, text.start);
@@ -101,19 +101,25 @@ export function openEditorDocument(text: EditorDocumentSpec): SavedCodeDocument 
   return kept;
 }
 
-/** Returns the short URL hash of the open document. Null if none is open, or it is neither an exercise nor the user's own Raft. */
+/**
+ * Returns the short URL hash of the code editor's open document. Null if none is open, or it is neither an exercise nor the
+ * user's own Raft implementation.
+ */
 export function editorUrlHash(): string | null {
   const { open } = editorStore.getState();
   if (open?.place !== undefined) return `#write=${open.place}`;
   return open?.name === MY_RAFT_DOCUMENT_NAME ? '#write' : null;
 }
 
-/** Shows a rail beside the stage. Null gives its space to the stage. */
+/**
+ * Shows the named sidebar of the code editor's layout beside the cluster diagram. Null hides the sidebar and gives its space to
+ * the diagram.
+ */
 export function showEditorRail(rail: string | null): void {
   editorStore.setState({ rail });
 }
 
-/** Replaces the line marks of `owner`. Null removes them. */
+/** Replaces the marks that one feature, `owner`, has put on lines in the code editor. Null removes them. */
 export function setEditorMarks(owner: string, marks: EditorLineMarkSet | null): void {
   const all = new Map(editorStore.getState().marks);
   if (!all.delete(owner) && marks === null) return;
@@ -127,7 +133,7 @@ export function goToLine(line: number): void {
   editorStore.setState({ lineRequest: { line } });
 }
 
-/** Sets the function that plays the failing test, or null if no test fails. */
+/** Sets the function that plays back the run of the test that the editor's code fails, or null if no test fails. */
 export function setFailedTestPlayer(play: (() => void) | null): void {
   editorStore.setState({ playFailedTest: play });
 }

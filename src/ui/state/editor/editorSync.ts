@@ -40,7 +40,7 @@ function debounceFor(before: string, text: string): number {
 }
 
 export const myRaftDocument: EditorDocumentSpec = { name: MY_RAFT_DOCUMENT_NAME, start: WHOLE_RAFT };
-/** The name of the document for source that came with a run and isn't the user's. */
+/** The name of the editor document for source code that arrived with an opened run and isn't the user's own. */
 export const SHARED_CODE_DOCUMENT_NAME = 'guest';
 
 export interface CodeLoadCheckResult {
@@ -70,7 +70,10 @@ export function useEditorSyncState<T>(selector: (state: EditorSyncState) => T): 
   return useStore(editorSyncStore, selector);
 }
 
-/** Returns the `code` commands of the current branch, which replace the nodes' source during the run, in order. */
+/**
+ * Returns the `code` commands in the displayed branch of the run's history. These replace the nodes' source during the run, and
+ * are returned in order.
+ */
 export function codeChangesInRun(
   page: PageController,
 ): { readonly text: string; readonly nodes: readonly NodeId[] | undefined; readonly after: EventId }[] {
@@ -237,7 +240,7 @@ export async function checkCodeInSandbox(text: string, rule: string | undefined,
 
 const syncs = new WeakMap<PageController, EditorSync>();
 
-/** Returns the page's `EditorSync`. The first call starts it, and from then on edits are applied to the page's run. */
+/** Returns the page's `EditorSync`, which applies edits in the code editor to the current run. The first call creates and starts it. */
 export function getEditorRunSync(page: PageController): EditorSync {
   const sync = syncs.get(page) ?? new EditorSync(page);
   syncs.set(page, sync);

@@ -83,7 +83,7 @@ export function clearExerciseProgress(): void {
   for (const id of Object.keys(savedProgress.store.getState())) saveExerciseProgress(id, { done: false, hints: 0, at: 0 });
 }
 
-/** Returns the first of `ids` that hasn't been passed, or the first of all if every one has. */
+/** Returns the first of the coding exercises `ids` that the learner hasn't passed, or the first of all if every one has. */
 export function firstUnsolvedExercise(
   ids: readonly string[],
   progress: ReadonlyStringMap<ExerciseProgress> = savedProgress.store.getState(),

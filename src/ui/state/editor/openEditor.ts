@@ -24,8 +24,8 @@ function hasCode(page: PageController): boolean {
 }
 
 /**
- * Opens the editor with five nodes running a document. The default is the user's own Raft, which starts as a complete
- * implementation. Returns whether the run opened.
+ * Opens the code editor on a source text, with five nodes running it. The default is the user's own Raft, which starts as a
+ * complete implementation. Returns whether the run opened.
  */
 export function openEditor(page: PageController, text: EditorDocumentSpec = myRaftDocument): Promise<boolean> {
   return runMarkingPageBusy(page.store, async () => {
@@ -59,7 +59,7 @@ async function openRun(page: PageController, toOpen: EditorDocumentSpec): Promis
   return false;
 }
 
-/** Opens the editor for `#write` (if `place` is null) or for `#write=PLACE`. */
+/** Opens the code editor for the URL hash `#write` (if `place` is null) or `#write=PLACE`, where `place` identifies an exercise. */
 export async function openEditorAt(page: PageController, place: string | null): Promise<boolean> {
   return place === null ? openEditor(page) : (await import('./openExercise.ts')).openExercise(page, place);
 }
@@ -69,13 +69,16 @@ export async function leaveEditor(page: PageController): Promise<void> {
   if (runBeforeEditor === null || (await page.openSavedRun(runBeforeEditor)) !== null) await page.newRun(firstVisitSetup);
 }
 
-/** Copies the open document's source into the user's own Raft and opens that. Its previous source is kept as a version. */
+/**
+ * Copies the source of the editor's open document into the user's own Raft implementation, and opens that. The source that it
+ * replaces is kept in the version history.
+ */
 export async function copyToMyRaft(page: PageController): Promise<void> {
   getSavedCodeDocument(MY_RAFT_DOCUMENT_NAME, WHOLE_RAFT).replace(editorStore.getState().text, 'link');
   await openEditor(page);
 }
 
-/** Downloads a document's source. The extension is `.ts` instead of `.js` if the source has type annotations. */
+/** Downloads the source of a document in the code editor. The extension is `.ts` instead of `.js` if the source has type annotations. */
 export async function downloadSource({ file, kept }: OpenEditorDocument): Promise<void> {
   const { text } = kept.store.getState();
   const name = file ?? (await loadWords('editor')).file;
@@ -91,8 +94,8 @@ const MAX_FILE_BYTES = 4_000_000;
 const MAX_NAME_LENGTH = 60;
 
 /**
- * Loads a code file into the open document, or into the user's own Raft if the editor is closed. The previous source is kept as a
- * version.
+ * Loads a code file into the editor's open document, or into the user's own Raft implementation if the editor is closed. The
+ * replaced source is kept in the document's version history.
  */
 export async function openCodeFile(page: PageController, file: File): Promise<void> {
   const { files: words } = await loadWords('editor');
@@ -112,7 +115,10 @@ export async function openCodeFile(page: PageController, file: File): Promise<vo
   return page.notify('good', words.opened(name), { label: words.undo, run: () => saved.replace(before, 'version') });
 }
 
-/** Shows the latest contents of a watched file. It gets a separate document, so the user's own Raft isn't overwritten. */
+/**
+ * Shows in the editor the latest contents of a file that the command-line server is watching. The file gets a separate editor
+ * document, so the Raft code that the user wrote in the page isn't overwritten.
+ */
 export async function showWatchedFile(page: PageController, file: string, read: string): Promise<void> {
   const text = normalizePastedCode(read);
   const name = 'watched';

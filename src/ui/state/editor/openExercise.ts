@@ -1,6 +1,6 @@
 /**
- * Opens a one-rule exercise, a course step or code homework. It puts the source into the editor, shows the matching rail and
- * opens a run on the stage.
+ * Opens a coding task: an exercise on one Raft rule, a course step or homework. Puts the source into the editor, shows the
+ * matching side panel, and opens a run in the cluster diagram.
  */
 import { createHash, hashDigest, addTextToHash } from '../../../base/hash.ts';
 import { stepsOfCoursePart } from '../../../grader/course/courseSteps.ts';

@@ -34,16 +34,17 @@ let lastPreview: { readonly title: string; readonly commands: number } | null = 
 const opening = new Set<Promise<unknown>>();
 
 /**
- * Resolves once all requested previews have opened. Await it before opening another document: a run that opens loads its own
- * source into the editor, so a preview of the previous document would switch the editor back.
+ * Resolves once all previews (runs that the editor opens automatically) have opened. Await it before opening another source file
+ * in the editor: a run that opens loads its own source there, so a late preview of the previous file would switch the editor
+ * back.
  */
 export async function waitForPendingPreviews(): Promise<void> {
   while (opening.size > 0) await Promise.allSettled(opening);
 }
 
 /**
- * Opens a preview, paused at its event, and returns whether that succeeded. For the user's own code, a failure is reported in a
- * notice.
+ * Opens a run that the code editor shows as a preview of the code (such as a test's run), paused at its `event`, and returns
+ * whether that succeeded. For the user's own code, a failure is reported in a notice.
  * @param isOwn false if the code is someone else's and needs the user's consent to run
  */
 export async function showPreviewRun(
@@ -67,7 +68,10 @@ export async function showPreviewRun(
   return failure === null;
 }
 
-/** Returns true if the stage still shows the latest preview and the user hasn't acted in it. */
+/**
+ * Returns true if the cluster diagram still shows the run that the code editor last opened automatically (for a test, an exercise
+ * or a demonstration), and the user hasn't acted in that run.
+ */
 export function isPreviewUntouched(page: PageController): boolean {
   const run = page.toSavedRun();
   const [branch, another] = run?.branches ?? [];
@@ -79,7 +83,7 @@ export function isPreviewUntouched(page: PageController): boolean {
   );
 }
 
-/** Returns true if the stage shows exactly this run, at this event. */
+/** Returns true if the page shows exactly this run, which the code editor opens as a preview of the user's code, at this event. */
 export function isPreviewShown(page: PageController, { title, run, event }: PreviewRun): boolean {
   const now = page.toSavedRun();
   const given = run.commands.filter(({ afterEvents }) => afterEvents < event);

@@ -1,4 +1,7 @@
-/** Grades a one-rule exercise as the user types, and shows on the stage a run that demonstrates the effect of their rule. */
+/**
+ * Grades an exercise in which the user writes a single Raft rule, as they type, and shows a run that demonstrates the effect of
+ * their rule.
+ */
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import type { RuleExampleRun, RuleVerdict } from '../../../grader/rules/gradeRule.ts';
@@ -110,14 +113,20 @@ async function stageRunOf({ run, event, events }: RuleExampleRun): Promise<Previ
 
 const graders = new WeakMap<PageController, LiveRuleGrader>();
 
-/** Returns the page's rule grader. The first call starts it, and from then on the rule in the editor is graded whenever it changes. */
+/**
+ * Returns the page's grader for exercises in which the user writes a single Raft rule. The first call starts it, and from then on
+ * the rule in the editor is graded whenever it changes.
+ */
 export function getRuleGrader(page: PageController): LiveRuleGrader {
   const grader = graders.get(page) ?? new LiveRuleGrader(page);
   graders.set(page, grader);
   return grader;
 }
 
-/** Returns the verdict and run for the exercise `place`, and whether the source has changed since. */
+/**
+ * Returns the grader's verdict and the example run for the single-rule exercise whose id is `place`, and whether the source has
+ * changed since.
+ */
 export function useRuleVerdict(place: string): RuleState & { readonly isStale: boolean } {
   const state = useStore(ruleStore, (known) => (known.place === place ? known : initialState));
   return { ...state, isStale: useIsResultStale(state) };

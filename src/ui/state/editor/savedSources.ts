@@ -19,11 +19,11 @@ import {
 import { asRecord } from '../persistentStore.ts';
 import { firstChangedLine } from '../../../base/lineDiff.ts';
 
-/** The name of the document that holds the user's own Raft, outside any exercise. */
+/** The name under which the editor saves the user's own Raft implementation, as opposed to the code for an exercise. */
 export const MY_RAFT_DOCUMENT_NAME = 'mine';
 
 const replacements = ['reset', 'file', 'version', 'solution', 'link', 'tab'] as const;
-/** The reason why a document's whole source was replaced. */
+/** The reason why the whole source of a document in the code editor was replaced. */
 export type CodeReplacementReason = (typeof replacements)[number];
 
 export interface EarlierCodeVersion {
@@ -64,7 +64,7 @@ const VERSION_LIMITS = { count: 40, characters: 150_000 } as const;
 /** The number of hashes kept; an evening of typing produces a few hundred. A run with an older source opens as someone else's code. */
 const MAX_RUN_HASHES = 300;
 
-/** One document's source and version history, saved on every change and synchronised across tabs. */
+/** The source and version history of one file in the code editor, saved on every change and synchronised across tabs. */
 export class SavedCodeDocument {
   readonly store: StoreApi<SavedCodeDocumentState>;
   readonly #storages: CodeDocumentStorageSlots;
@@ -192,7 +192,7 @@ export class SavedCodeDocument {
 
 const documents = new Map<string, SavedCodeDocument>();
 
-/** Returns the document with this name, creating it on first use. `start` is its source until the user edits it. */
+/** Returns the editor's saved code document with this name, creating it on first use. `start` is its source until the user edits it. */
 export function getSavedCodeDocument(name: string, start: string): SavedCodeDocument {
   const kept =
     documents.get(name) ??

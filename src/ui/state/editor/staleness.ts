@@ -1,6 +1,7 @@
 /**
- * Detects verdicts that are out of date. Each verdict is stored with the source that it was computed for. It therefore becomes
- * stale with the first keystroke, before any new job has started, and a late result for an older source is stale on arrival.
+ * Detects test verdicts on the editor's code that are out of date. Each verdict is stored with the source that it was computed
+ * for. It therefore becomes stale with the first keystroke, before any new job has started, and a late result for an older source
+ * is stale on arrival.
  */
 import { useEditorState } from './editorStore.ts';
 

@@ -1,10 +1,10 @@
 /**
- * Runs the grader's tests whenever the editor's source changes, holds their results, and shows the run of a failing test on the
- * stage.
+ * Runs the grader's tests whenever the editor's source changes, holds their results, and shows the run of a failing test in the
+ * cluster diagram.
  *
  * Tests start once the new source has loaded without errors, and a later change cancels them. Outside an exercise, the long tests
- * run only while the Tests rail is open. When the results arrive, the stage switches to the selected or first failing test, or to
- * a demonstration cluster if none fails. It doesn't switch if the user has opened another run or acted in this one.
+ * run only while the Tests side panel is open. When the results arrive, the diagram switches to the selected or first failing
+ * test, or to a demonstration cluster if none fails. It doesn't switch if the user has opened another run or acted in this one.
  */
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
@@ -58,15 +58,18 @@ export function codeHomeworkOf(place: string | undefined): CodeHomework | null {
   return lastRead.homework;
 }
 
-/** Returns the course part whose tests apply to an exercise. Free play uses the last part, which includes all tests. */
+/**
+ * Returns the part of the Write Raft course whose tests apply to an exercise. Outside an exercise, that is the last part, which
+ * includes all tests.
+ */
 export function coursePartOfExercise(place: string | undefined): CoursePart {
   const at = findCourseExercise(place);
   return (at?.is === 'step' ? at.step.part : codeHomeworkOf(place)?.task.stage) ?? 'holdOut';
 }
 
 /**
- * Returns the rail that lists an exercise's tests. The fuzzer runs beside every rail except `course`, where the Raft isn't
- * complete yet.
+ * Returns which of the editor's side panels lists an exercise's tests. The fuzzer runs alongside every one except `course`, where
+ * the learner's Raft isn't complete yet.
  */
 export function testsRailOfExercise(place: string | undefined): 'tests' | 'homework' | 'course' | 'holdOut' {
   if (place === undefined) return 'tests';
@@ -102,8 +105,8 @@ export function useEditorTestResults(): TestResultsState & { readonly isStale: b
 }
 
 /**
- * Returns the test whose details are shown: the selected one while it is failed or waiting, or else the first failed test, or
- * else the first waiting one.
+ * Returns the grader test whose details the editor shows: the selected one while its status is `failed` or `waiting`, or else the
+ * first failed test, or else the first waiting one.
  */
 export function displayedTestOf({ verdicts, chosen }: Pick<TestResultsState, 'verdicts' | 'chosen'>): TestVerdict | null {
   const picked = verdicts.get(chosen ?? '');

@@ -15,7 +15,10 @@ export interface EmbedOptions {
 
 export const defaultEmbedOptions: EmbedOptions = { panels: ['stage', 'logs'], theme: 'system', autoplay: false };
 
-/** Parses a query string. If any parameter is invalid, returns the default options and an error message. */
+/**
+ * Parses the options of an embedded page from its query string. If any parameter is invalid, returns the default options and an
+ * error message.
+ */
 export function parseEmbedOptions(search: string): { readonly options: EmbedOptions; readonly error: string | null } {
   const params = new URLSearchParams(search);
   const word = <W extends string>(key: string, words: readonly W[]): W | null => {

@@ -1,6 +1,6 @@
 /**
- * The store of the experiments page. Holds the current experiment, collects its trials as the workers finish them, and opens the
- * run of the selected trial.
+ * The store of the experiments page. Holds the current experiment, collects its trials (individual simulated runs) as the workers
+ * finish them, and opens the run of the selected trial.
  */
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
@@ -91,8 +91,8 @@ let pendingOpens = 0;
 let isHashOutdated = false;
 
 /**
- * Replaces the current experiment and discards its trials. The new trials start at once if the experiments page is visible,
- * otherwise when it opens.
+ * Replaces the current experiment and discards its trials (simulated runs). The new trials start at once if the experiments page
+ * is visible, otherwise when it opens.
  */
 export function startExperiment(input: ExperimentInput): void {
   stopRunner();
@@ -132,7 +132,7 @@ function activate(page: PageController): void {
 /** The delay before newly finished trials are drawn. It grows with the number of trials. */
 const REDRAW_INTERVAL = { ms: 120, msPerDot: 0.012 };
 
-/** Starts the trials of the current experiment, or continues them after a stop. */
+/** Starts the trials (individual simulations) of the current experiment, or continues them after a stop. */
 export function resumeTrials(): void {
   lastUpdateAt = performance.now();
   experimentStore.setState({ count: 'counting' });
@@ -167,7 +167,10 @@ function publishTrials(count: ExperimentState['count']): void {
   lastUpdateAt = now;
 }
 
-/** Returns the index of the column that the advice recommends. Null if it recommends none. */
+/**
+ * Returns the index of the plot column (one combination of settings) that the experiment's result recommends. Null if it
+ * recommends none.
+ */
 export function recommendedColumnIndex({ advice }: ExperimentResult): number | null {
   return 'column' in advice ? advice.column : null;
 }
@@ -185,7 +188,10 @@ function showExampleTrial(): void {
   if (trial !== undefined && trial.ms !== null) void showTrial(activePage, trial, false);
 }
 
-/** Selects a trial, records it in the URL hash and opens its run. With `autoplay`, a short run also starts playing. */
+/**
+ * Selects a trial (one simulated run of an experiment), records it in the URL hash and opens its run. With `autoplay`, a short
+ * run also starts playing.
+ */
 export function selectTrial(page: PageController, { column, number }: TrialId, autoplay: boolean): Promise<void> {
   const input = { ...experimentStore.getState().input, trial: { column, number } };
   experimentStore.setState({ input });
@@ -247,8 +253,8 @@ async function openRun(page: PageController, run: SavedRun): Promise<boolean> {
 }
 
 /**
- * Leaves the experiments page and opens the selected trial's run as an ordinary run, at its current moment. The browser's Back
- * button returns to the experiment.
+ * Leaves the experiments page and opens the selected trial (one of the experiment's simulated runs) as an ordinary run, at its
+ * current playback position. The browser's Back button returns to the experiment.
  */
 export async function openTrialOnStage(page: PageController): Promise<void> {
   const run = page.toSavedRun();
@@ -256,8 +262,8 @@ export async function openTrialOnStage(page: PageController): Promise<void> {
 }
 
 /**
- * Tells the store that the experiments page has become visible, and returns a function to call when it is hidden. Trials run only
- * while the page is visible.
+ * Tells the store that the experiments page has become visible, and returns a function to call when it is hidden. An experiment's
+ * simulations run only while the page is visible.
  */
 export function attachExperimentPage(page: PageController): () => void {
   // After Back, Forward or a reload, the URL hash may name a different experiment.
@@ -300,7 +306,7 @@ async function startFromHash(page: PageController, hash: string): Promise<boolea
 
 /**
  * Opens the experiments page with the experiment in a URL hash. Returns true if the hash is valid and the page already has a run
- * underneath.
+ * open behind the experiments page.
  */
 export async function openExperimentFromUrl(page: PageController, hash: string): Promise<boolean> {
   if (!(await startFromHash(page, hash))) return false;

@@ -8,7 +8,7 @@ import { trustCode } from '../../../session/page/code/consent.ts';
 import { startSandboxThread } from '../../../session/sandbox/sandboxThread.ts';
 import { pastedAnswersStore, codeAnswersStorage } from './openHomework.ts';
 
-/** `isSaved` is true if the browser has stored the answers and all grades so far. */
+/** A store for the grading of a class's homework. Its `isSaved` is true if the browser has stored the answers and all grades so far. */
 export const gradesSavedStore = createStore(() => ({ isSaved: true }));
 
 let running = new AbortController();
@@ -17,7 +17,10 @@ export function stopGrading(): void {
   running.abort();
 }
 
-/** Grades the answers that haven't been run under `terms` yet, or regrades the row `only`. Cancels any grading in progress. */
+/**
+ * Grades the students' code answers that haven't been run under the grading conditions `terms` yet, or regrades the row `only`.
+ * Cancels any grading in progress.
+ */
 export async function gradeCodeAnswers(given: ClassCodeAnswers, terms: GradingConditions, only?: CodeAnswerRow): Promise<void> {
   running.abort();
   const { signal } = (running = new AbortController());
@@ -49,7 +52,7 @@ export async function gradeCodeAnswers(given: ClassCodeAnswers, terms: GradingCo
   pastedAnswersStore.setState({ progress: null });
 }
 
-/** Returns to the empty form, and deletes the class's answers and grades from this device. */
+/** Returns the teacher's grading page to its empty form, and deletes the class's homework answers and grades from this device. */
 export function clearSavedAnswers(): void {
   codeAnswersStorage.text.write('');
   codeAnswersStorage.grades.write('');

@@ -67,7 +67,7 @@ async function open(page: PageController, make: () => SavedRun | null): Promise<
   return false;
 }
 
-/** Returns the current run up to the playhead, without any undone actions. Null if no run is open yet. */
+/** Returns the current run up to the playback position, without any undone actions. Null if no run is open yet. */
 export function currentHomeworkRun(page: PageController): HomeworkRun | null {
   if (page.toSavedRun() === null) return null;
   return truncateRunAtCursor(
@@ -82,7 +82,7 @@ export function pageUrlWithHash(hash: string): string {
   return base + hash;
 }
 
-/** The most recently graded answers. They are kept while the teacher views one of them. */
+/** The homework answers that the teacher most recently pasted and graded. They are kept while the teacher views one of them. */
 export interface PastedStudentAnswers {
   /** The pasted text. */
   readonly text: string;
@@ -123,7 +123,10 @@ async function readCodeAnswers(text: string): Promise<ClassCodeAnswers | null> {
   return batch && withSavedGrades(codeAnswersStorage.grades, batch);
 }
 
-/** Restores the code answers and grades last saved on this device, unless something has been pasted. It runs no code. */
+/**
+ * Restores the students' code submissions and grades last saved on this device, unless the user has already pasted other
+ * submissions. It runs no code.
+ */
 export async function restoreSavedAnswers(): Promise<void> {
   const text = codeAnswersStorage.text.read() ?? '';
   const codeBatch = text === '' || pastedAnswersStore.getState().text !== '' ? null : await readCodeAnswers(text);
@@ -131,8 +134,8 @@ export async function restoreSavedAnswers(): Promise<void> {
 }
 
 /**
- * Grades the pasted answers against `task`, or against the task found in the text if `task` is null. Code answers are only listed
- * here; `gradeCodeAnswers` runs them.
+ * Grades the students' homework answers that the teacher has pasted, against `task` or, if that is null, against the task found
+ * in the text. Answers that consist of code are only listed here; `gradeCodeAnswers` runs them.
  */
 export async function gradePastedAnswers(text: string, task: HomeworkTask | null): Promise<void> {
   const codeBatch = /v\d+\.[wc]\./.test(text) ? await readCodeAnswers(text) : null;
@@ -155,7 +158,7 @@ export async function gradePastedAnswers(text: string, task: HomeworkTask | null
   }
 }
 
-/** The task that a teacher is writing. It is kept while they play the run to see which goals they could set. */
+/** The homework task that a teacher is writing. It is kept while they play the run to see which goals they could set. */
 export interface TaskDraft {
   readonly title: string;
   readonly text: string;
@@ -179,8 +182,8 @@ export function updateTaskDraft(change: Partial<TaskDraft>): void {
 }
 
 /**
- * Starts a draft from the current run: from its task if it has one, or else from its current moment. An existing draft with a
- * title or goals is kept, unless `another` asks for a blank one.
+ * Starts the teacher's draft of a homework task from the current run: from the run's task if it has one, or else from its current
+ * playback position. An existing draft with a title or goals is kept, unless `another` asks for a blank one.
  */
 export function startTaskDraft(page: PageController, another = false): void {
   const { draft } = store.getState();
@@ -205,7 +208,7 @@ function draftOf({ most, ...task }: HomeworkTask): TaskDraft {
   return { ...task, actions: most.actions === null ? '' : String(most.actions), seconds: most.ms === null ? '' : String(most.ms / 1000) };
 }
 
-/** The reason why a draft isn't a valid task yet. */
+/** The reason why a teacher's draft of a homework task isn't valid yet. */
 export type TaskDraftProblem = keyof HomeworkWords['form']['needs'];
 
 export interface TaskDraftValidation {
@@ -216,7 +219,7 @@ export interface TaskDraftValidation {
   readonly hasSeeds: boolean;
 }
 
-/** Validates a draft, and returns either the task or its first problem. */
+/** Validates the teacher's form for a homework task, and returns either the task or the first problem found. */
 export function validateTaskDraft({ actions, seconds, ...draft }: TaskDraft): TaskDraftValidation {
   const limits = { actions: parseLimit(actions), ms: parseLimit(seconds) };
   const { begins, hasSeeds } = startOf(draft.start);

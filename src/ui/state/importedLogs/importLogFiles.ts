@@ -162,7 +162,7 @@ export async function addDroppedLogFiles({ files, items }: DataTransfer): Promis
   addLogFiles(entries.some(({ isDirectory }) => isDirectory) ? await listDroppedFiles(entries) : [...files]);
 }
 
-/** Imports more files together with those that are already open. */
+/** Imports more log files together with those that are already open. */
 export function addLogFiles(files: readonly File[]): void {
   if (files.length > 0) void importLogFiles([...(importedLogsStore.getState().request?.files ?? []), ...files]);
 }
@@ -268,7 +268,7 @@ export function reimportLogRange(range: LogSelectionRange): void {
   reimport({ range });
 }
 
-/** Opens the form for a custom parsing expression for the file at index `file`. Null closes the form. */
+/** Opens the form for a custom regular expression that parses the log file at index `file`. Null closes the form. */
 export function editLogParsingRegex(file: number | null): void {
   const { importState } = importedLogsStore.getState();
   if (importState === null) return;
@@ -280,7 +280,7 @@ export function editLogParsingRegex(file: number | null): void {
 
 /**
  * Opens the dialog that shows how the open logs were parsed, and lets the user change that.
- * @param expressing the index of a file for which to open the expression form
+ * @param expressing the index of a file for which to open the form for a custom regular expression
  */
 export function showImportSettings(expressing: number | null = null): void {
   const { logs, request } = importedLogsStore.getState();
@@ -298,7 +298,7 @@ export function showImportSettings(expressing: number | null = null): void {
   openDialog('reading');
 }
 
-/** Saves the most recently used parsing expression on this device. */
+/** Saves the regular expression most recently used for parsing logs, on this device. */
 export const lastParsingRegexStorage = localStorageSlot('log-expression');
 
 async function firstLines(file: File): Promise<string[]> {

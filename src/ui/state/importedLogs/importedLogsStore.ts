@@ -87,7 +87,7 @@ export function useImportedLogsState<T>(selector: (state: ImportedLogsState) => 
   return useStore(importedLogsStore, selector);
 }
 
-/** Returns the open logs. Throws if none are open, so call it only inside the imported logs page. */
+/** Returns the imported log files that are open. Throws if none are, so call it only inside the imported logs page. */
 export function useOpenLogs(): ImportedLogs {
   const logs = useImportedLogsState((state) => state.logs);
   if (logs === null) throw new Error('no logs are open');
@@ -105,7 +105,7 @@ export function selectLogEvent(at: number | null): void {
 }
 
 /**
- * Opens parsed logs at their most important line: a violation if there is one, or else the cause of the main leader change, or
+ * Opens imported logs at their most important line: a violation if there is one, or else the cause of the main leader change, or
  * else the last election.
  */
 export function openParsedLogs(read: LogImportData, wanted: LogImportRequest): void {
@@ -132,7 +132,10 @@ export function openParsedLogs(read: LogImportData, wanted: LogImportRequest): v
   if (isAnswered) updateLeaderReportSelection({});
 }
 
-/** Selects a report, a leader change or a sentence of its explanation, and moves to the corresponding line. */
+/**
+ * Changes the selection in the analysis of why an imported cluster lost its leader (a report, a leader change or a sentence of
+ * its explanation), and moves to the corresponding log line.
+ */
 export function updateLeaderReportSelection(chosen: Partial<LeaderChangeSelection>): void {
   const { leaderSelection: before } = importedLogsStore.getState();
   if (before === null) return;
@@ -149,7 +152,7 @@ export function showSurroundingLines(isAround: boolean): void {
   }));
 }
 
-/** Selects another cluster's first event and its leader report. */
+/** Switches to another cluster in the imported logs, selecting its first event and its report on leader changes. */
 export function selectLogCluster(cluster: number): void {
   const { logs, leaderSelection } = importedLogsStore.getState();
   if (logs === null) return;
@@ -192,13 +195,13 @@ export function stepLogEvent(step: -1 | 1): void {
   else if (logs?.read.trace.events.length === 0) stepLogLine(step);
 }
 
-/** Switches to another file, at the line for the same moment. */
+/** Switches to another imported log file, and selects its line for the same point in time. */
 export function selectLogFile(file: number): void {
   const { logs, selectedLine } = importedLogsStore.getState();
   if (logs !== null && file < logs.read.trace.files.length) selectLogLine(logs.correspondingLine(file, selectedLine));
 }
 
-/** The leader change that is being explained, and the selected sentence of that explanation. */
+/** The leader change in the imported logs that the page is explaining, and the selected sentence of that explanation. */
 export interface LeaderChangeSelection {
   readonly report: LeaderChangeReport;
   /** Undefined if the logs show no leader change. */
@@ -214,7 +217,10 @@ function defaultSelection(reports: readonly LeaderChangeReport[]): LeaderChangeS
   return report === undefined ? null : { report, change: report.changes[report.main], sentence: null, showsAllLines: false };
 }
 
-/** Returns the sentences of the explanation that cite log lines, in the order in which they are numbered. */
+/**
+ * Returns those sentences of the report on a leader change that cite lines of the imported logs, in the order in which they are
+ * numbered.
+ */
 export function statementsCitingLogLines({ report, change }: LeaderChangeSelection): LeaderLossStatement[] {
   const first = change !== undefined || report.twoLeaders.length > 0 || report.firstLeader === null ? [] : [report.firstLeader];
   const own = change === undefined ? [] : [...change.went, ...change.wasnt];
@@ -232,8 +238,8 @@ function lineOfSelection(choice: LeaderChangeSelection): LineRef | undefined {
 const REPLAY_SPEED = 0.05;
 
 /**
- * Builds a scenario that reproduces the elections in the open logs, and opens it beside them. The previous run remains available
- * under Recent.
+ * Builds a scenario that reproduces the elections in the open imported logs, and opens it beside them. The previous run remains
+ * available in the "Recent" list.
  */
 export async function replayLogsInSimulator(page: PageController, words: ImportedLogWords): Promise<void> {
   const { logs, selectedLine } = importedLogsStore.getState();
@@ -258,7 +264,7 @@ export async function replayLogsInSimulator(page: PageController, words: Importe
   if (await page.openScenario(document, title)) importedLogsStore.setState({ replay: { logs, story, followed, document } });
 }
 
-/** Says from which line the simulated run stops matching the logs, and why. Null if it matches to the end. */
+/** Says from which line of the imported logs their replay in the simulator stops matching them, and why. Null if it matches to the end. */
 export function explainReplayDivergence(
   { logs, story, followed }: Omit<LogsWithSimulatedRun, 'document'>,
   words: ImportedLogWords,

@@ -68,8 +68,8 @@ export function lessonProgressOf(lesson: string): LessonProgress | null {
 }
 
 /**
- * Updates a lesson's saved progress. `step` is the step being viewed, `done` adds a completed step, and `actions` is kept only if
- * it beats the record.
+ * Updates a lesson's saved progress. `step` is the step being viewed, `done` adds a completed step, and `actions`, the number of
+ * actions that the learner needed, is kept only if it beats their best so far.
  */
 export function saveLessonProgress(
   lesson: string,
@@ -87,7 +87,7 @@ export function clearCourseProgress(): void {
   lessons.clear();
 }
 
-/** A level of help that a student can ask for in a task step. */
+/** A level of help that a student can ask for in a lesson's hands-on step. */
 export type LessonHelpLevel = 'hint' | 'show' | 'solve';
 
 /** The student's answers and requests for help in one lesson step. They last until the page is reloaded. */
@@ -138,7 +138,7 @@ export function updateLessonAttempt(lesson: string, step: number, change: Partia
   store.setState(({ tries }) => ({ tries: { ...tries, [keyOf(lesson, step)]: { ...lessonAttemptOf(lesson, step), ...change } } }));
 }
 
-/** Discards the attempt at one step, or at all steps of the lesson if `step` is null. */
+/** Discards the user's attempt at one step of a lesson, or at all of its steps if `step` is null. */
 export function clearLessonAttempts(lesson: string, step: number | null): void {
   store.setState(({ tries }) => {
     const isMeant = (key: string): boolean => (step === null ? key.startsWith(`${lesson} `) : key === keyOf(lesson, step));
@@ -208,7 +208,7 @@ export async function openLesson(page: PageController, id: string, at?: number):
   return true;
 }
 
-/** Opens a step, in the state in which the student left it. */
+/** Opens a step of a lesson, in the state in which the student left it. */
 export async function goToLessonStep(page: PageController, lesson: CourseLesson, at: number): Promise<void> {
   const step = lesson.steps[at];
   if (step === undefined) return;
@@ -234,7 +234,7 @@ export async function goToLessonStep(page: PageController, lesson: CourseLesson,
   if (step.kind === 'show') playSegment(page);
 }
 
-/** Goes to the next step, or to the summary card after the last. If `done`, records the current step as completed. */
+/** Goes to the lesson's next step, or to the lesson's summary card after the last. If `done`, records the current step as completed. */
 export async function goToNextLessonStep(page: PageController, lesson: CourseLesson, at: number, done: boolean): Promise<void> {
   if (done) saveLessonProgress(lesson.id, { done: at });
   if (at + 1 < lesson.steps.length) return goToLessonStep(page, lesson, at + 1);
@@ -243,7 +243,10 @@ export async function goToNextLessonStep(page: PageController, lesson: CourseLes
   showSummary(lesson.id);
 }
 
-/** Closes a prediction question and plays its outcome, in the following reveal step if there is one. */
+/**
+ * Closes a lesson question that asks the learner to predict what happens, and plays the run to show the answer. If the next
+ * lesson step is of the kind `reveal`, the run is played in that step.
+ */
 export async function revealPredictionOutcome(page: PageController, lesson: CourseLesson, at: number): Promise<void> {
   const reveals = lesson.steps[at + 1]?.kind === 'reveal';
   updateLessonAttempt(lesson.id, at, { isRevealed: true, isExplained: false });
@@ -255,7 +258,7 @@ export async function revealPredictionOutcome(page: PageController, lesson: Cour
   await goToLessonStep(page, lesson, at);
 }
 
-/** Replays the current step's segment of the run. */
+/** Replays the part of the run that the lesson's current step shows. */
 export function replayLessonStep(page: PageController): void {
   const { story } = page.first.store.getState();
   if (story?.lesson === undefined) return;
@@ -263,7 +266,7 @@ export function replayLessonStep(page: PageController): void {
   playSegment(page);
 }
 
-/** Plays the solution of a task step. */
+/** Plays the solution of a lesson's hands-on step. */
 export async function playStepSolution(page: PageController, lesson: CourseLesson, at: number): Promise<void> {
   const step = lesson.steps[at];
   if (step?.kind !== 'do') return;
@@ -297,10 +300,16 @@ async function open(page: PageController, step: OpenLessonStepOptions): Promise<
   if (failure !== null) throw new Error(`lesson ${lesson.id}, step ${at + 1}: ${JSON.stringify(failure)}`);
 }
 
-/** The phase of a lesson's question: waiting for an answer (`asks`), playing the outcome (`plays`), or showing the explanation (`told`). */
+/**
+ * The phase of a lesson's question: waiting for an answer (`asks`), playing the run to show what really happens (`plays`), or
+ * showing the explanation (`told`).
+ */
 export type LessonQuestionPhase = 'asks' | 'plays' | 'told';
 
-/** Returns the phase of the current step, and records in its attempt when the explanation has been reached. */
+/**
+ * Returns whether a lesson's question is waiting for an answer, playing the run that answers it, or showing the explanation. Once
+ * the explanation is reached, records that in the learner's progress for the step.
+ */
 export function useLessonQuestionPhase(lesson: string, at: number): LessonQuestionPhase {
   const { isExplained } = useLessonAttempt(lesson, at);
   const phase = useClusterState(phaseNow);
@@ -315,7 +324,10 @@ function phaseNow({ story }: ClusterState): LessonQuestionPhase {
   return story.lesson.told === true ? 'told' : 'plays';
 }
 
-/** Marks in the panels where `rules` fired and which entries were removed, for as long as the component is mounted. */
+/**
+ * While a lesson reveals an answer, marks in the page's panels where the Raft `rules` fired and which log entries were removed.
+ * The marks last as long as the component is mounted.
+ */
 export function useRevealStepAnnotations(rules: readonly RevealedRaftRule[], gone: readonly TruncatedLogEntry[]): void {
   useEffect(() => {
     setLessonAnnotations({ ghosts: [], rules, gone });
@@ -323,7 +335,10 @@ export function useRevealStepAnnotations(rules: readonly RevealedRaftRule[], gon
   }, [rules, gone]);
 }
 
-/** Draws previews of the unmet `goals` in the panels, until `done` is true or the component unmounts. */
+/**
+ * Draws, in the page's panels, previews of the cluster states that a lesson's unmet `goals` ask for, until `done` is true or the
+ * component unmounts.
+ */
 export function useGoalPreviews(goals: readonly LessonCondition[], done: boolean): void {
   // Select a JSON string, so that frames with the same previews don't cause a re-render.
   const ghosts = useClusterState((state) => (done ? '[]' : JSON.stringify(unmetGoalPreviews(goals, conditionContextOf(state)))));

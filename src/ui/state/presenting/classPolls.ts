@@ -15,7 +15,7 @@ export interface ShowOfHandsPoll {
   readonly hands: readonly number[];
 }
 
-/** The largest count for one option, more than any class has. */
+/** The most raised hands that a classroom poll can count for one answer option. It is more than any class has. */
 export const MAX_POLL_HAND_COUNT = 999;
 const MAX_SAVED_POLLS = 8;
 
@@ -47,13 +47,13 @@ export function pollsFor(question: string): readonly ShowOfHandsPoll[] {
   return votes.store.getState()[question] ?? none;
 }
 
-/** Returns the latest poll if it belongs to the presentation that started at `began`, or else null. */
+/** Returns the latest show-of-hands poll of the class if it belongs to the presentation that started at time `began`, or else null. */
 export function currentPoll(counted: readonly ShowOfHandsPoll[], began: number): ShowOfHandsPoll | null {
   const last = counted.at(-1);
   return last !== undefined && last.at >= began ? last : null;
 }
 
-/** Sets the number of hands for one option in the current poll, and starts a poll if there is none. */
+/** Sets the number of raised hands for one option in the current classroom poll, and starts a poll if there is none. */
 export function setPollHandCount(
   question: string,
   { answer, of, began }: { readonly answer: number; readonly of: number; readonly began: number },
@@ -68,7 +68,10 @@ export function setPollHandCount(
   });
 }
 
-/** Starts a new poll on the same question and keeps the previous one. Does nothing if no hands have been counted yet. */
+/**
+ * Starts a new show-of-hands poll of the class on the same question, and keeps the previous poll. Does nothing if no hands have
+ * been counted yet.
+ */
 export function startNewPoll(question: string, began: number): void {
   put(question, (before) => {
     const now = currentPoll(before, began);
@@ -87,12 +90,12 @@ function put(question: string, make: (before: readonly ShowOfHandsPoll[]) => rea
 // A class can't type an answer. For questions about numbers or logs, the options are therefore the correct answer and the
 // anticipated mistakes.
 
-/** An option in a poll. Null stands for "something else". */
+/** An answer option in a classroom poll. Null stands for "something else". */
 export type PollOption = LessonAnswer | null;
 
 const known = new WeakMap<PredictionLessonStep, readonly PollOption[]>();
 
-/** Returns the poll options for a question, in an order that doesn't reveal the correct one. */
+/** Returns the options of a show-of-hands poll on a lesson's question, in an order that doesn't reveal the correct one. */
 export function pollOptionsOf(step: PredictionLessonStep): readonly PollOption[] {
   const choices = known.get(step) ?? buildOptions(step);
   known.set(step, choices);
@@ -114,7 +117,7 @@ function byNumbers(a: LessonAnswer, b: LessonAnswer): number {
   return at === -1 ? (left?.length ?? 0) - (right?.length ?? 0) : (left?.[at] ?? 0) - (right?.[at] ?? Infinity);
 }
 
-/** Returns the index of the correct answer among the step's poll options. */
+/** Returns the index of the correct answer among the options of a classroom poll on a lesson step's question. */
 export function correctOptionIndex(step: PredictionLessonStep): number {
   const right = correctAnswerOf(step);
   return pollOptionsOf(step).findIndex((choice) => choice !== null && isSameAnswer(choice, right));

@@ -48,8 +48,8 @@ export interface PresenterWindowChannel {
 }
 
 /**
- * Opens the presentation window's end of the channel. A notes window that connects later receives the latest notes. `onKey` is
- * called for keys pressed in that window.
+ * Opens the presentation window's end of its channel to the speaker-notes window. A notes window that connects later receives the
+ * latest notes. `onKey` is called for keys pressed in the notes window.
  */
 export function openPresenterWindowChannel(id: string, onKey: (key: string) => void): PresenterWindowChannel {
   const channel = new BroadcastChannel(channelName(id));
@@ -76,7 +76,7 @@ export interface NotesWindowChannel {
   readonly close: () => void;
 }
 
-/** Opens the notes window's end of the channel, and immediately requests the current notes. */
+/** Opens the speaker-notes window's end of its channel to the presentation window, and immediately requests the current notes. */
 export function openNotesWindowChannel(id: string, onMessage: (message: MessageToNotesWindow) => void): NotesWindowChannel {
   const channel = new BroadcastChannel(channelName(id));
   const send = (message: MessageFromNotesWindow): void => channel.postMessage(message);

@@ -1,5 +1,5 @@
-// Controls presentation mode. It maps key and clicker presses to actions, and advances through a lesson, a story or any other run
-// one press at a time.
+// Controls presentation mode. It maps key and clicker presses to actions, and advances through a lesson, a story (a narrated run)
+// or any other run one press at a time.
 
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
@@ -147,12 +147,18 @@ function currentLessonStep(page: PageController): ShownStep | null {
   return mark === undefined || lesson === null || step === undefined ? null : { lesson, at: mark.step, step };
 }
 
-/** Returns true if a prediction step should show its question: it has no introduction, or the teacher has moved past it. */
+/**
+ * Returns true if a presented lesson step that asks for a prediction should show its question: the step has no introduction, or
+ * the teacher has moved past the introduction.
+ */
 export function isQuestionShown(lesson: string, at: number, { words }: PredictionLessonStep, asked: string | null): boolean {
   return words === '' || asked === pollKeyOf(lesson, at);
 }
 
-/** Initialises a presentation. It discards earlier answers to the current lesson, so that the class gets to answer its questions. */
+/**
+ * Initialises presentation mode, in which a teacher shows a lesson to a class. It discards earlier answers to the current lesson,
+ * so that the class gets to answer its questions.
+ */
 export function beginPresentation(page: PageController): void {
   presentationStore.setState({ began: resumed?.began ?? Date.now(), asked: null, counting: null, blank: false });
   resumed = null;
@@ -240,7 +246,7 @@ function handlePollAction(act: PresenterAction, question: string, of: number): b
   return true;
 }
 
-/** Performs an action that doesn't depend on a poll, such as next, previous or blanking the screen. */
+/** Performs a presenter's action that doesn't depend on a class poll, such as next, previous or blanking the screen. */
 export function performPresenterAction(page: PageController, act: PresenterAction['is']): void {
   const { blank } = presentationStore.getState();
   if (act === 'blank') presentationStore.setState({ blank: !blank });
@@ -265,7 +271,7 @@ function toggleFullScreen(): void {
 type ClickerHandlers = Readonly<Record<'next' | 'previous', () => Promise<void> | void>>;
 let clicker: ClickerHandlers | null = null;
 
-/** Routes Next and Previous to `moves`. Returns a function that restores the default behaviour. */
+/** Routes a presentation's Next and Previous actions to the handlers in `moves`. Returns a function that restores the default behaviour. */
 export function overrideSlideNavigation(moves: ClickerHandlers): () => void {
   clicker = moves;
   return () => {
