@@ -1,6 +1,6 @@
 /**
- * Works out how to draw cut network links on the stage: as few long lines as represent the cuts accurately, plus a short stroke
- * across each remaining cut link.
+ * Works out how to draw cut network links in the cluster diagram: as few long lines as represent the cuts accurately, plus a
+ * short stroke across each remaining cut link.
  *
  * Lines that the user drew are used first, as long as they still match the cuts. Next come lines that separate a group of
  * neighbours on the ring from the rest, chosen greedily. For example, partitioning S1 and S2 from the other three nodes cuts six
@@ -11,7 +11,7 @@ import type { LinkEnd } from '../../trace/command.ts';
 import { lerpPoint, segmentIntersection, distance, boxesOverlap, type Point, type Segment } from './geometry.ts';
 import { nodeAndLabelBoxes, type StageGeometry } from './ring.ts';
 
-/** The link between two nodes, covering both directions. `a` comes before `b` in cluster order. */
+/** The link between two nodes, covering both directions. `a` comes before `b` in the cluster's list of nodes. */
 export interface LinkedNodePair {
   readonly key: string;
   readonly a: NodeId;
@@ -23,13 +23,16 @@ export interface LinkedNodePair {
 /** Which directions of a link are cut: both, only from `a` to `b`, or only from `b` to `a`. */
 export type LinkCutDirection = 'both' | 'ab' | 'ba';
 
-/** A line on the stage that marks the links it crosses as cut. */
+/** A line in the cluster diagram that marks the network links it crosses as cut. */
 export interface CutLine extends Segment {
   /** The keys of the links that the line crosses, in cluster order. */
   readonly crosses: readonly string[];
 }
 
-/** The lines and strokes that together show all cut links. */
+/**
+ * The shapes that show all cut network links in the cluster diagram: lines drawn across the links, and a short stroke on each cut
+ * link that no line crosses.
+ */
 export interface NetworkCutDrawing {
   readonly lines: readonly CutLine[];
   /** The keys of the cut links that no line crosses. Each gets a short stroke. */
@@ -41,7 +44,7 @@ export function linkKey(a: NodeId, b: NodeId): string {
   return `${a}-${b}`;
 }
 
-/** Returns one link for every pair of nodes on the stage. */
+/** Returns one link for every pair of nodes in the cluster diagram. */
 export function allLinks(geometry: StageGeometry): LinkedNodePair[] {
   const { nodes } = geometry;
   return nodes.flatMap((a, i) => nodes.slice(i + 1).map((b) => ({ key: linkKey(a.id, b.id), a: a.id, b: b.id, line: { a, b } })));
@@ -59,14 +62,14 @@ export function cutDirectionsByLink(links: readonly LinkedNodePair[], cuts: read
   return states;
 }
 
-/** Returns the keys of the links that `line` crosses. */
+/** Returns the keys of the network links that `line` crosses in the cluster diagram. */
 export function linksCrossedBy(line: Segment, links: readonly LinkedNodePair[]): string[] {
   return links.filter((link) => segmentIntersection(link.line, line) !== null).map((link) => link.key);
 }
 
 /**
- * Chooses how to draw the cut links: first the user's `drawn` lines that still match (newest first), then lines between groups of
- * nodes, then strokes.
+ * Chooses how to draw the network links that are cut. It uses first the lines that the user has `drawn` and that still match
+ * (newest first), then lines between groups of nodes, and finally a short stroke across each remaining link.
  */
 export function layoutNetworkCuts(
   geometry: StageGeometry,
@@ -193,7 +196,10 @@ function clampToStage({ x, y }: Point, { width, height }: StageGeometry): Point 
   return { x: Math.min(width - edge, Math.max(edge, x)), y: Math.min(height - edge, Math.max(edge, y)) };
 }
 
-/** Splits `line` into segments, leaving a gap of `gap` px wherever it crosses one of `openLinks`. */
+/**
+ * Splits `line`, which depicts a network partition, into segments, leaving a gap of `gap` px wherever it crosses one of the
+ * working links `openLinks`.
+ */
 export function splitAtUncutLinks(line: Segment, openLinks: readonly Segment[], gap: number): Segment[] {
   const length = distance(line.a, line.b);
   if (length === 0) return [];

@@ -23,17 +23,20 @@ export const lightningBoltCorners = [
 /** The lightning bolt of a TimeoutNow message, as path data. */
 export const lightningBoltIconPath = `M${lightningBoltCorners.map((corner) => corner.join(' ')).join('L')}Z`;
 
-/** A 24 × 20 page, the glyph of a snapshot. With its spine it matches the snapshot cell in the log view. */
+/**
+ * The SVG path of the snapshot icon, a 24 × 20 sheet of paper. Together with `snapshotIconSpinePath` it matches the snapshot cell
+ * in the log view.
+ */
 export const snapshotIconPath =
   'M-10.5 -10H10.5A1.5 1.5 0 0 1 12 -8.5V8.5A1.5 1.5 0 0 1 10.5 10H-10.5A1.5 1.5 0 0 1 -12 8.5V-8.5A1.5 1.5 0 0 1 -10.5 -10Z';
 
 /** The two vertical lines along the left edge of the snapshot glyph. */
 export const snapshotIconSpinePath = 'M-8.6 -6.5V6.5M-5.8 -6.5V6.5';
 
-/** A smaller page, the glyph of one chunk of a snapshot. */
+/** The SVG path of the icon for one chunk of a snapshot: a small sheet of paper. */
 export const snapshotChunkIconPath =
   'M-7.5 -7.5H6.5A1.5 1.5 0 0 1 8 -6V7A1.5 1.5 0 0 1 6.5 8.5H-7.5A1.5 1.5 0 0 1 -9 7V-6A1.5 1.5 0 0 1 -7.5 -7.5Z';
-/** The edges of further pages, drawn behind the chunk glyph. */
+/** The SVG path of the stacked page edges that are drawn behind the symbol of a snapshot chunk. */
 export const snapshotChunkStackPath = 'M-6.4 -9.6H8.6A1.7 1.7 0 0 1 10.2 -8V5.8M-4 -11.6H10.6A1.7 1.7 0 0 1 12.2 -10V3.6';
 
 /** A check mark, drawn for example on a granted vote. */
@@ -71,10 +74,13 @@ export const oneWayArrowPath = 'M13 0H0L8.5 -6.6';
 /** Two vertical bars, which mark a frozen node. */
 export const pauseIconPath = 'M-4 -5V5M4 -5V5';
 
-/** A clock-like ring with a gap and a hand outside it, drawn around a message that is being held back. */
+/** The SVG path of a clock-like ring with a gap and a hand outside it, drawn around a message that is being held back from delivery. */
 export const heldMessageRingPath = 'M-8.6 2.8A9.1 9.1 0 1 0 .6 -9.1M0 -11.5V-14.5';
 
-/** Returns the path of the three notches that mark a leader, pointing outwards from its ring of radius `ring`. */
+/**
+ * Returns the SVG path of the three notches that mark a node as leader in the cluster diagram. They point outwards from the
+ * node's ring, of radius `ring`.
+ */
 export function leaderNotchesPath(ring: number): string {
   return [-17, 0, 17]
     .map((degrees) => {
@@ -99,8 +105,8 @@ export function crashCrossPath(disc: number): string {
 }
 
 /**
- * How one part of a glyph is filled and stroked. Each value is a class in StageShapes.module.css; `unreal` is the dashed outline
- * of pre-votes.
+ * How one part of a node's or message's symbol is filled and stroked. Each value is a class in StageShapes.module.css; `unreal`
+ * is the dashed outline of pre-votes.
  */
 export type GlyphPartStyle = 'stroke' | 'hollow' | 'solid' | 'unreal' | 'spine' | 'onSolid';
 
@@ -163,8 +169,8 @@ export function messageLegendEntries(messages: readonly Message[], anyLost: bool
 }
 
 /**
- * Returns how far a glyph extends from its centre along its direction of travel, in px. The trail and the chevron stay outside
- * that distance.
+ * Returns how far a message's symbol extends from its centre along its direction of travel, in px. The message's trail and
+ * direction arrow stay outside that distance.
  */
 export function glyphRadius(kind: MessageKind, entries: number): number {
   switch (kind) {
@@ -198,7 +204,7 @@ export function messageGlyphRadius(message: Message): number {
   return glyphRadius(messageKind(message), messageBadgeNumber(message) ?? 0);
 }
 
-/** Returns how many stacked squares (1 to 3) represent this many entries. */
+/** Returns how many stacked squares (1 to 3) to draw in the icon of an AppendEntries message that carries this many entries. */
 export function appendEntriesSquareCount(entries: number): number {
   return Math.min(3, Math.max(1, entries));
 }

@@ -6,13 +6,13 @@ import type { NodeMilestoneMark, ProcessStatusMark } from '../../session/facts/t
 import { canvasColorsOf, type CanvasPalette, type DrawingContext } from './canvasPalette.ts';
 import { lightningBoltCorners } from './glyphPaths.ts';
 
-/** The drawing context and palette that every lane-painting function takes. */
+/** The drawing context and palette taken by every function that paints the rows (lanes) of a timeline. */
 export interface LanePaintContext {
   readonly ctx: DrawingContext;
   readonly palette: CanvasPalette;
 }
 
-/** The distance from a lane up to the centre of its election-timeout triangle, in px. */
+/** The distance in px from a node's line in the timeline up to the centre of the triangle that marks an election timeout. */
 export const ELECTION_MARK_OFFSET = 8;
 const DASH: readonly number[] = [7, 4];
 const HATCH_STEP = 6;
@@ -34,7 +34,10 @@ interface RoleStretch {
   readonly y: number;
 }
 
-/** Paints one stretch of a lane in the style of its role. Returns whether any of it is visible. */
+/**
+ * Paints one stretch of a node's row on the timeline, in the style of the role that the node had then. Returns whether any of the
+ * stretch is visible.
+ */
 export function paintNodeRoleSegment(
   brush: LanePaintContext,
   { left, right, bar }: LaneLayout,
@@ -96,7 +99,7 @@ export function paintMessageLines(
   }
 }
 
-/** Paints a red line across all lanes, with a triangle on top, where a property was violated. */
+/** Paints a red line across all rows of the timeline, with a triangle on top, where a safety property was violated. */
 export function paintViolation({ ctx, palette }: LanePaintContext, { lanesTop, lanesBottom }: LaneLayout, x: number): void {
   ctx.fillStyle = palette.error;
   ctx.fillRect(x - 1, lanesTop, 2, lanesBottom - lanesTop);
@@ -211,7 +214,7 @@ export function paintProcessStatusMark({ ctx, palette }: LanePaintContext, kind:
   ctx.stroke();
 }
 
-/** Paints the triangle that marks an election timeout, centred on (x, y). */
+/** Paints the triangle that marks an election timeout on the timeline, centred on (x, y). */
 export function paintElectionMark({ ctx, palette }: LanePaintContext, x: number, y: number, color: string, width = 1.25): void {
   ctx.beginPath();
   ctx.moveTo(x - 4.5, y - 3.5);
@@ -307,7 +310,7 @@ function paintSnapshotIcon(ctx: DrawingContext, fill: string, line: string, grou
   ctx.stroke();
 }
 
-/** The positions of the timeline's rows and lanes, in CSS px relative to its own box. */
+/** The positions of the timeline's rows, including the horizontal lane of each node, in CSS px relative to the timeline's own box. */
 export interface LaneLayout {
   readonly width: number;
   readonly height: number;
@@ -339,8 +342,8 @@ const CHAPTER_ROW_HEIGHT = 22;
 const TIGHT_PITCH = 17;
 
 /**
- * Lays out `count` lanes in a box of the given size. The spacing adapts, so nine lanes fit where five do, and a tall box spreads
- * them out. `hasChapters` reserves a row at the top for a story's chapters.
+ * Lays out `count` timeline rows (lanes) in a box of the given size. The spacing adapts, so nine rows fit where five do, and a
+ * tall box spreads them out. `hasChapters` reserves a row at the top for the chapters of a narrated run.
  */
 export function layoutLanes(width: number, height: number, count: number, hasChapters = false): LaneLayout {
   const top = hasChapters ? CHAPTER_ROW_HEIGHT : 0;
@@ -388,7 +391,7 @@ const PILL_HEIGHT = 16;
 /** The minimum distance from the lanes' left edge to the centre of the playhead's label. */
 const PILL_INSET = 18;
 
-/** Paints a vertical grid line behind the lanes for each tick. */
+/** Paints a vertical grid line behind the timeline's rows for each tick of the axis. */
 export function paintGrid(
   { ctx, palette }: LanePaintContext,
   { lanesTop, lanesBottom }: LaneLayout,
@@ -430,7 +433,7 @@ export function playheadLabelXRange(
   return [middle - half, middle + half];
 }
 
-/** Paints the playhead as a line across the lanes, with its time in a label on the axis. */
+/** Paints the playback position as a line across a timeline's rows, with its time in a label on the axis. */
 export function paintPlayhead({ ctx, palette }: LanePaintContext, layout: LaneLayout, playhead: PlayheadPositionAndLabel): void {
   const { px, text } = playhead;
   const [from, to] = playheadLabelXRange(layout, playhead);

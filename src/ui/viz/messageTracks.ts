@@ -1,5 +1,5 @@
-// Computes the straight tracks on which messages travel between the nodes on the stage. A message's position on its track is
-// linear in virtual time and never eased.
+// Computes the straight tracks on which messages travel between the nodes in the cluster diagram. A message's position on its
+// track is linear in virtual time and never eased.
 
 import type { Envelope } from '../../trace/event.ts';
 import type { VirtualMs } from '../../trace/ids.ts';
@@ -7,12 +7,12 @@ import { lerpPoint, distance, type Point, projectOntoLine, type Segment } from '
 
 /** How far to the right of its link a message travels, so that the two directions don't overlap. */
 export const MESSAGE_TRACK_SIDE_OFFSET = 6.5;
-/** The fraction of its track that a lost message travels before it stops. */
+/** The fraction of the way to its receiver that a lost message is drawn travelling before it stops. */
 export const LOST_MESSAGE_STOP_FRACTION = 0.55;
-/** Dragging a message further than this from its track drops it. */
+/** If the user drags a message in flight further than this from its path, the message is dropped from the network. */
 export const MESSAGE_DROP_DRAG_DISTANCE = 40;
 
-/** The straight path along which a message moves on the stage, from `a` to `b`. */
+/** The straight path along which a message moves in the cluster diagram, from `a` to `b`. */
 export interface MessageTrack extends Segment {
   readonly length: number;
   /** The direction of travel in degrees, clockwise from the positive x axis. */
@@ -20,8 +20,8 @@ export interface MessageTrack extends Segment {
 }
 
 /**
- * Returns the track from the node at `from` to the node at `to`. It stops `gap` short of both centres, and is shifted to the
- * right of the direction of travel.
+ * Returns the path along which messages are drawn from the node at `from` to the node at `to`. It stops `gap` short of both
+ * centres, and is shifted to the right of the direction of travel.
  */
 export function messageTrackBetween(from: Point, to: Point, gap: number): MessageTrack {
   const full = distance(from, to) || 1;
@@ -40,26 +40,29 @@ export function messageTrackBetween(from: Point, to: Point, gap: number): Messag
   };
 }
 
-/** Returns the point at `progress` (0 to 1) along a track. */
+/** Returns the point at `progress` (0 to 1) along the path on which a message travels between two nodes. */
 export function pointOnTrack(track: MessageTrack, progress: number): Point {
   return lerpPoint(track.a, track.b, progress);
 }
 
-/** Returns how far a message has travelled at virtual time `now`, from 0 to 1. A message that awaits manual delivery stays at 0.5. */
+/**
+ * Returns how far a message has travelled at virtual time `now`, from 0 to 1. A message that waits for the user to deliver it
+ * stays at 0.5.
+ */
 export function messageProgressAt({ sentAt, deliverAt }: Pick<Envelope, 'sentAt' | 'deliverAt'>, now: VirtualMs): number {
   if (deliverAt === null) return 0.5;
   if (deliverAt <= sentAt) return now < sentAt ? 0 : 1;
   return Math.min(1, Math.max(0, (now - sentAt) / (deliverAt - sentAt)));
 }
 
-/** Returns a message's speed along its track, in stage units per virtual ms. */
+/** Returns a message's speed along its path between two nodes, in units of the cluster diagram's coordinates per virtual ms. */
 export function messageSpeedOnTrack(track: MessageTrack, { sentAt, deliverAt }: Pick<Envelope, 'sentAt' | 'deliverAt'>): number {
   return deliverAt === null || deliverAt <= sentAt ? 0 : track.length / (deliverAt - sentAt);
 }
 
 /**
- * Returns the position (0 to 1) of message `index` among `count` that await manual delivery on a track of the given length. They
- * are spread out so that each can be grabbed.
+ * Returns the position (0 to 1) of message `index` among `count` that wait for the user to deliver them, on a drawn path of the
+ * given length. They are spread out so that each can be grabbed.
  */
 export function waitingMessagePosition(index: number, count: number, length: number): number {
   const pitch = Math.min(24, (length - 16) / Math.max(1, count));
@@ -70,7 +73,10 @@ export function waitingMessagePosition(index: number, count: number, length: num
 /** What releasing a dragged message does: nothing, drop the message, or delay it by `byMs`. */
 export type MessageDragOutcome = { readonly kind: 'none' } | { readonly kind: 'drop' } | { readonly kind: 'delay'; readonly byMs: number };
 
-/** Interprets releasing a dragged message at `point`: away from its track drops the message, and backwards along the track delays it. */
+/**
+ * Interprets releasing a dragged message at `point`: away from the path that it travels on drops the message, and backwards along
+ * that path delays it.
+ */
 export function messageDragOutcome(
   envelope: Pick<Envelope, 'sentAt' | 'deliverAt'>,
   track: MessageTrack,

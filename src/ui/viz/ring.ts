@@ -1,8 +1,8 @@
-// Computes the geometry of the stage: the positions of the nodes and their labels.
+// Computes the geometry of the cluster diagram: the positions of the nodes and their labels.
 //
 // The nodes are placed clockwise on a ring, with S1 at the top. The drawing is never scaled below 1, because its text would
-// become unreadable. Instead, a short stage flattens the ring into an ellipse, and labels lose detail until they no longer
-// collide: long names are truncated first, then the log row is dropped, then everything but the name.
+// become unreadable. Instead, a diagram with little height flattens the ring into an ellipse, and labels lose detail until they
+// no longer collide: long names are truncated first, then the log row is dropped, then everything but the name.
 
 import type { NodeId } from '../../raft/types.ts';
 import {
@@ -17,12 +17,12 @@ import {
 import { estimateTextWidth } from './labels/textWidth.ts';
 import { boxAround, type Box, distance, type Point } from './geometry.ts';
 
-/** A node's position on the stage, together with the position of its label. */
+/** A node's position in the cluster diagram, together with the position of its label. */
 export interface PlacedNode extends RingNode {
   readonly label: NodeLabelPlacement;
 }
 
-/** The size of the stage and the positions of its nodes, in view box units. */
+/** The size of the cluster diagram and the positions of its nodes, in SVG view box units. */
 export interface StageGeometry {
   /** The size of the SVG view box. One unit is `scale` px. */
   readonly width: number;
@@ -44,8 +44,8 @@ const BASE_SIZE = 520;
 const MAX_SCALE = 2;
 
 /**
- * Lays out the nodes `ids` in an area of the given size in px, with the most detailed labels that fit. `showLogs` adds a row of
- * log entries to each label if there is room.
+ * Lays out the nodes `ids` for a cluster diagram of the given size in px, with the most detailed labels that fit. `showLogs` adds
+ * a row of log entries to each label if there is room.
  */
 export function layoutStage(widthPx: number, heightPx: number, ids: readonly NodeId[], showLogs = true): StageGeometry {
   const scale = Math.min(MAX_SCALE, Math.max(1, Math.min(widthPx / BASE_SIZE, heightPx / BASE_SIZE)));

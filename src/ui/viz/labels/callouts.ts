@@ -15,7 +15,7 @@ import {
   overlapArea,
 } from '../geometry.ts';
 
-/** The size of a callout's box, in px. */
+/** The size in px of a callout, a box in the help overlay that names a symbol on screen. */
 export const CALLOUT_SIZE = { width: 232, height: 68 } as const;
 
 /** A positioned callout: the symbol that it names, its box and its pointer line. */
@@ -37,8 +37,8 @@ const DIRECTIONS = 16;
 const DISTANCES = [40, 90, 150, 230, 320];
 
 /**
- * Places one callout for each symbol, in order, next to the best of the positions `at` where that symbol appears. A callout for
- * which there is no room is omitted.
+ * Places one callout (an explanatory label) for each symbol of a diagram, in order, next to the best of the positions `at` where
+ * that symbol appears. A callout for which there is no room is omitted.
  */
 export function placeCallouts<Mark>(wanted: readonly { mark: Mark; at: readonly Point[] }[], space: CalloutSpace): Callout<Mark>[] {
   const callouts: Callout<Mark>[] = [];

@@ -1,5 +1,7 @@
-// Positions clients on the stage, each drawn as a terminal icon with a label. The user's manual requests appear next to the node
-// that they were sent to. Automatic clients appear at the left and right edges. Both kinds avoid nodes, labels and each other.
+// Positions clients in the cluster diagram, each drawn as a terminal icon with a label.
+//
+// Requests that the user sent by hand appear next to the node that they were sent to. Clients that send requests automatically
+// appear at the left and right edges. Both kinds avoid nodes, labels and each other.
 
 import {
   type Box,
@@ -16,7 +18,10 @@ import { type PlacedNode, nodeAndLabelBoxes, type StageGeometry } from '../ring.
 import type { TextAnchor } from './nodeLabels.ts';
 import { type LabelCandidate, placementCost, type LabelObstacles } from './labelSolver.ts';
 
-/** The position of the terminal icon, arrow and label for the manual requests sent to one node. */
+/**
+ * The position of the terminal icon, arrow and label that the cluster diagram draws for the client requests which the user has
+ * sent by hand to one node.
+ */
 export interface ManualClientPlacement extends LabelCandidate {
   readonly terminal: Point;
   /** The arrow from the terminal icon to the node. */
@@ -27,7 +32,7 @@ export interface ManualClientPlacement extends LabelCandidate {
   readonly hasLabel: boolean;
 }
 
-/** A node with manual requests to display, and the size of their label. */
+/** A node to which the user has sent client requests by hand, and the size of the label that lists them in the cluster diagram. */
 export interface ManualClient {
   readonly node: PlacedNode;
   /** The width of the label's widest line, in px. Each of the `requests` takes two lines. */
@@ -35,7 +40,7 @@ export interface ManualClient {
   readonly requests: number;
 }
 
-/** The height of one request's two lines in a label, in px. */
+/** The height, in px, of the two lines of text that one client request takes up in its label in the cluster diagram. */
 export const REQUEST_LABEL_HEIGHT = 29;
 const TERMINAL_HALF_SIZE = { wide: 11, high: 9 } as const;
 const DIRECTIONS = 16;
@@ -43,7 +48,10 @@ const DISTANCES: readonly number[] = [34, 56, 80, 108];
 /** The cost per px of an arrow that crosses a label or node, where it would seem to start from there. */
 const ARROW_OVERLAP_COST = 8;
 
-/** Finds a position for each manual client. Earlier clients are placed first, so a later one never moves them. */
+/**
+ * Finds a position in the cluster diagram for each client icon that shows requests which the user sent by hand. Earlier clients
+ * are placed first, so a later one never moves them.
+ */
 export function placeManualClients(
   clients: readonly ManualClient[],
   geometry: StageGeometry,
@@ -163,7 +171,7 @@ function withText(
   };
 }
 
-/** The position of an automatic client's terminal icon and label, at the edge of the stage. */
+/** The position of the icon and label of a simulated client that sends requests automatically, at the edge of the cluster diagram. */
 export interface AutoClientPlacement {
   /** The centre of the terminal icon. */
   readonly terminal: Point;
@@ -178,7 +186,7 @@ export interface AutoClientPlacement {
  * for its status.
  */
 export const AUTO_CLIENT_LINE_OFFSETS = { asks: 25, doing: 38 } as const;
-/** The number of characters that fit in an automatic client's request line, on a wide and on a narrow stage. */
+/** The number of characters that fit in an automatic client's request line, in a wide and in a narrow cluster diagram. */
 export const AUTO_CLIENT_MAX_CHARS = { wide: 17, narrow: 14 } as const;
 
 /** With more automatic clients than this, only their names are shown. */
@@ -190,8 +198,8 @@ const STEP = 10;
 const LEGEND_BOX: Box = { left: 0, top: 0, right: 128, bottom: 160 };
 
 /**
- * Finds positions for `count` automatic clients. Each position depends only on the earlier ones, so a new client doesn't displace
- * the others.
+ * Finds positions in the cluster diagram for `count` automatic clients. Each position depends only on the earlier ones, so a new
+ * client doesn't displace the others.
  */
 export function placeAutoClients(count: number, geometry: StageGeometry): AutoClientPlacement[] {
   const taken = nodeAndLabelBoxes(geometry);

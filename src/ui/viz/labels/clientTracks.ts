@@ -9,7 +9,10 @@ export function clientToNodeSegment({ terminal }: AutoClientPlacement, node: Pla
   return shortenSegment({ a: terminal, b: node }, 17, disc + 11);
 }
 
-/** Converts the segment between a client and a node into a message track. Pass `isReply` for the direction from the node to the client. */
+/**
+ * Converts the line segment between a client and a node into the path along which their messages are drawn. Pass `isReply` for
+ * the direction from the node to the client.
+ */
 export function clientMessageTrack({ a, b }: Segment, isReply: boolean): MessageTrack {
   const [from, to] = isReply ? [b, a] : [a, b];
   return { a: from, b: to, length: distance(from, to), angle: (Math.atan2(to.y - from.y, to.x - from.x) * 180) / Math.PI };

@@ -1,15 +1,18 @@
-/** Positions the captions of the lines that show cut links on the stage. */
+/** Positions the captions of the lines that mark cut network links in the cluster diagram. */
 import { lerpPoint, segmentLengthInsideBox, type Point, type Segment } from '../geometry.ts';
 import { type LabelCandidate, placementCost, type LabelObstacles } from './labelSolver.ts';
 
-/** The size, in px, of the two-line caption of a cut line, which says when it was cut and how many links it cuts. */
+/**
+ * The size, in px, of the two-line caption of a line that marks a network cut. The caption says when the cut was made and how
+ * many links it affects.
+ */
 export const CUT_CAPTION_SIZE = { width: 86, height: 28 } as const;
 /** The cost per px of a cut line that runs through a caption, which would make it unreadable. */
 const CUT_LINE_OVERLAP_COST = 50;
 
 /**
- * Returns the top left corner of each cut line's caption, preferably near one of the line's ends. An entry is null if every
- * position would cover something.
+ * Returns the top left corner of the caption of each line that marks cut network links, preferably near one of the line's ends.
+ * An entry is null if every position would cover something.
  */
 export function placeCutCaptions(lines: readonly Segment[], obstacles: LabelObstacles): (Point | null)[] {
   const taken = [...obstacles.taken];

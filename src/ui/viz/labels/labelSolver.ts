@@ -1,7 +1,7 @@
-// Chooses label positions that overlap as little as possible.
+// Chooses label positions in the cluster diagram that overlap as little as possible.
 //
 // Each label offers a list of candidate positions. A candidate's cost is its own penalty, plus costs for covering obstacles,
-// leaving the stage and being crossed by lines. Every label starts at its cheapest candidate. Then each label in turn moves to
+// leaving the diagram and being crossed by lines. Every label starts at its cheapest candidate. Then each label in turn moves to
 // the candidate that is cheapest given where the others are, for up to six passes. If two labels prefer the same position, for
 // example, the first one moves to its next best. Nothing is random, so equal input gives equal output and labels don't jump
 // between frames.
@@ -15,7 +15,10 @@ export interface LabelCandidate {
   readonly penalty: number;
 }
 
-/** The fixed surroundings in which labels are placed: the stage's bounds, the boxes that are already occupied, and lines to avoid. */
+/**
+ * The fixed surroundings in which labels are placed: the bounds of the cluster diagram, the boxes that are already occupied, and
+ * lines to avoid.
+ */
 export interface LabelObstacles {
   readonly stage: Box;
   readonly taken: readonly Box[];
@@ -30,7 +33,7 @@ const OFF_STAGE_AREA_COST = 40;
 const LINE_CROSSING_COST = 0.6;
 const MAX_PASSES = 6;
 
-/** Returns the cost of a candidate position among fixed obstacles, where lower is better. */
+/** Returns the cost of a possible position for a label among fixed obstacles, where lower is better. */
 export function placementCost(spot: LabelCandidate, { stage, taken, lines }: LabelObstacles): number {
   const crossed = lines.reduce((sum, line) => sum + segmentLengthInsideBox(line, spot.box), 0);
   return (
@@ -45,7 +48,10 @@ function overlapCost(box: Box, others: readonly Box[]): number {
   }, 0);
 }
 
-/** Chooses one of its candidates for each label. Labels move in turn until none can improve, or until the pass limit is reached. */
+/**
+ * Chooses a position for each label from that label's candidate positions. Labels move in turn until none can improve, or until
+ * the pass limit is reached.
+ */
 export function solveLabelPlacement<T extends LabelCandidate>(labels: readonly (readonly T[])[], obstacles: LabelObstacles): T[] {
   const baseCosts = labels.map((spots) => spots.map((spot) => placementCost(spot, obstacles)));
   const chosen = baseCosts.map(indexOfMin);

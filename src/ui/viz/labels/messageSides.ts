@@ -1,9 +1,9 @@
-// Positions the label that travels beside a message on the stage.
+// Positions the label that travels beside a message in the cluster diagram.
 
 import { type Box, type Point, overlapArea } from '../geometry.ts';
 import { pointOnTrack, messageProgressAt, type MessageTrack } from '../messageTracks.ts';
 
-/** A message in flight that has a label, with what is needed to choose the label's side. */
+/** A message in flight that has a label, with what is needed to choose on which side of the message's path to draw the label. */
 export interface LabelledMessage {
   readonly id: number;
   readonly track: MessageTrack;
@@ -22,7 +22,10 @@ const INNER_SIDE_PENALTY = 400;
 const LABEL_DISTANCE = 19;
 const LINE_HEIGHT = 13.5;
 
-/** Returns the offset of a label from its message, on the given side of the track. `y` is the baseline of the first line. */
+/**
+ * Returns the offset of a label from its message in the cluster diagram, on the given side of the message's path. `y` is the
+ * baseline of the first line.
+ */
 export function messageLabelOffset(
   { angle }: MessageTrack,
   side: 1 | -1,
@@ -37,9 +40,9 @@ export function messageLabelOffset(
 }
 
 /**
- * Chooses the side of its track on which each message carries its label, by message id. The outer side is preferred, unless the
- * label would cover much more there during the flight. Earlier messages choose first, and sides in `decided` are retained, so a
- * label never flips in flight.
+ * Chooses, by message id, on which side of its path in the cluster diagram each message carries its label. The outer side is
+ * preferred, unless the label would cover much more there during the flight. Earlier messages choose first, and sides in
+ * `decided` are retained, so a label never flips in flight.
  */
 export function chooseMessageLabelSides(
   messages: readonly LabelledMessage[],

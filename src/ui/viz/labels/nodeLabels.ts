@@ -1,4 +1,4 @@
-/** Positions each node's label on the stage, outside the ring where possible and clear of other nodes and labels. */
+/** Positions each node's label in the cluster diagram, outside the ring of nodes where possible and clear of other nodes and labels. */
 import type { NodeId } from '../../../raft/types.ts';
 import { boxAround, type Box, boxAreaOutsideBounds, boxesOverlap, type Point, type Segment, overlapArea } from '../geometry.ts';
 import { type LabelCandidate, solveLabelPlacement } from './labelSolver.ts';
@@ -26,14 +26,14 @@ export interface NodeLabelPlacement {
   readonly room: number;
 }
 
-/** A node's position on the stage's ring. */
+/** A node's position on the ring of nodes in the cluster diagram. */
 export interface RingNode extends Point {
   readonly id: NodeId;
   /** The node's angle on the ring in radians, clockwise from the top. */
   readonly angle: number;
 }
 
-/** The constraints for placing node labels: node radius, number of rows, name width and stage size. */
+/** The constraints for placing node labels: node radius, number of text rows, name width and the size of the cluster diagram. */
 export interface NodeLabelConstraints {
   readonly disc: number;
   readonly rows: LabelRowCount;
@@ -56,7 +56,7 @@ const GAP_BELOW = 14;
 const GAP_BESIDE = 14;
 /** The margin from the edge of the stage: on a normal stage, and on a phone. */
 const EDGE_MARGINS = [14, 6] as const;
-/** A stage narrower than this many px is laid out for a phone. */
+/** A cluster diagram narrower than this many px is laid out for a phone. */
 export const NARROW_STAGE_WIDTH = 460;
 const MAX_EXTRA_WIDTH = 30;
 /** With more nodes than this, links are everywhere, so labels no longer try to avoid them. */
