@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { CodeTrace, ExecutedLineAction } from '../trace/userCodeReport.ts';
-import { findFaultyEditLine, lineOfDivergence, lineOfKeyMoment, lineOfVolatileField } from './blame.ts';
-import type { DivergenceFromPaper, ComparedStepOutput } from './fuzzTypes.ts';
+import { findFaultyEditLine, lineOfDivergence, findLineExplainingEvent, findVolatileFieldLine } from './blame.ts';
+import type { DivergenceFromPaper, ComparedOutputField } from './fuzzTypes.ts';
 
 describe('findFaultyEditLine', () => {
   const CORRECT = 'a b c d e f g h';
@@ -60,7 +60,7 @@ const set = (line: number, field: string, to = '2'): ExecutedLineAction => ({
   to: { text: to },
 });
 const returned = (line: number): ExecutedLineAction => ({ line, round: 0, kind: 'returned', value });
-const divergenceIn = (aspect: ComparedStepOutput): DivergenceFromPaper => ({ aspect, is: 1, paper: 2 });
+const divergenceIn = (aspect: ComparedOutputField): DivergenceFromPaper => ({ aspect, is: 1, paper: 2 });
 
 function traceOf(...marks: ExecutedLineAction[]): CodeTrace {
   const handlers = marks.flatMap((mark) => (mark.kind === 'called' ? [mark.name] : []));
@@ -71,14 +71,14 @@ describe('lineOfKeyMoment', () => {
   const trace = traceOf(tested(1, 'ok'), set(2, 'matchIndex.S2'), set(3, 'matchIndex.S3', value.text), returned(4));
 
   it('prefers an error, then the last write that changed the diverging state, then the return', () => {
-    expect(lineOfKeyMoment({ ...trace, slip: { kind: 'threw', says: 'no', line: 9 } }, divergenceIn('matchIndex'))).toBe(9);
-    expect(lineOfKeyMoment(trace, divergenceIn('matchIndex'))).toBe(2);
-    expect(lineOfKeyMoment(trace, divergenceIn('commitIndex'))).toBe(4);
+    expect(findLineExplainingEvent({ ...trace, slip: { kind: 'threw', says: 'no', line: 9 } }, divergenceIn('matchIndex'))).toBe(9);
+    expect(findLineExplainingEvent(trace, divergenceIn('matchIndex'))).toBe(2);
+    expect(findLineExplainingEvent(trace, divergenceIn('commitIndex'))).toBe(4);
   });
 
   it('falls back to the line that decided the step, if there is one', () => {
     const withoutReturn = traceOf(tested(1, 'ok'), tested(2, 'ok'));
-    expect([1, null].map((decided) => lineOfKeyMoment({ ...withoutReturn, decided }, null))).toEqual([2, null]);
+    expect([1, null].map((decided) => findLineExplainingEvent({ ...withoutReturn, decided }, null))).toEqual([2, null]);
   });
 });
 
@@ -116,6 +116,6 @@ describe('lineOfVolatileField', () => {
   const source = ['const persistentState = {', '  currentTerm: 0,', '};', 'const volatileState = {', '  votedFor: null,', '};'].join('\n');
 
   it('finds a field only if it is declared in the volatile state', () => {
-    expect([lineOfVolatileField(source, 'vote'), lineOfVolatileField(source, 'term')]).toEqual([5, null]);
+    expect([findVolatileFieldLine(source, 'vote'), findVolatileFieldLine(source, 'term')]).toEqual([5, null]);
   });
 });

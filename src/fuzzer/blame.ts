@@ -11,7 +11,7 @@ import { diffLines, type DiffHunk } from '../base/lineDiff.ts';
 import type { ExecutedLineAction, CodeTrace } from '../trace/userCodeReport.ts';
 import type { EventId } from '../trace/ids.ts';
 import type { ClusterUserCode, Run } from '../trace/run.ts';
-import type { DivergenceFromPaper, BlamedSourceLine, SavedCounterexample, ComparedStepOutput } from './fuzzTypes.ts';
+import type { DivergenceFromPaper, BlamedSourceLine, SavedCounterexample, ComparedOutputField } from './fuzzTypes.ts';
 import { replayCounterexample } from './replayCounterexample.ts';
 
 /** The tools that the fuzzer needs to blame a failure on a line of user code. */
@@ -84,7 +84,7 @@ function stripCommentsAndSpace(line: string): string {
   return line.replace(/\/\/.*|^\s*\/?\*.*/, '').replace(/\s+/g, '');
 }
 
-const fieldOfAspect: Readonly<Partial<Record<ComparedStepOutput, string>>> = {
+const fieldOfAspect: Readonly<Partial<Record<ComparedOutputField, string>>> = {
   term: 'currentTerm',
   vote: 'votedFor',
   grants: 'votedFor',
@@ -97,7 +97,7 @@ const fieldOfAspect: Readonly<Partial<Record<ComparedStepOutput, string>>> = {
 };
 
 /** Returns the trace point at which the user code wrote the state that `aspect` describes, during one step. Undefined if it didn't. */
-function findWriter({ marks }: CodeTrace, aspect: ComparedStepOutput): ExecutedLineAction | undefined {
+function findWriter({ marks }: CodeTrace, aspect: ComparedOutputField): ExecutedLineAction | undefined {
   if (aspect === 'timer') return marks.findLast((mark) => mark.kind === 'did' && mark.what === 'resetElectionTimer');
   if (aspect === 'acknowledges' || aspect === 'claims') return marks.find(({ kind }) => kind === 'sent');
   return marks.findLast(
@@ -110,7 +110,7 @@ function findWriter({ marks }: CodeTrace, aspect: ComparedStepOutput): ExecutedL
  * itself. This is the line that raised an error, else the line that wrote the state that `divergence` concerns, else the line
  * that made the step's decision. Null if there is none.
  */
-export function lineOfKeyMoment(trace: CodeTrace, divergence: DivergenceFromPaper | null): number | null {
+export function findLineExplainingEvent(trace: CodeTrace, divergence: DivergenceFromPaper | null): number | null {
   const { marks, decided, slip } = trace;
   if (slip !== null) return slip.line;
   const written = divergence === null ? undefined : findWriter(trace, divergence.aspect);
@@ -121,10 +121,10 @@ export function lineOfKeyMoment(trace: CodeTrace, divergence: DivergenceFromPape
  * The condition that the paper checks in a step where user code diverged from it, such as the message's term or whether a log is
  * up to date.
  */
-export type PaperConditionKind = 'term' | 'votedFor' | 'granted' | 'role' | 'logs' | 'entryTerm' | 'count';
+export type RaftPaperCheckKind = 'term' | 'votedFor' | 'granted' | 'role' | 'logs' | 'entryTerm' | 'count';
 
 /** Patterns that match how each check is usually written in user code. */
-const checkPatterns: Readonly<Record<PaperConditionKind, RegExp>> = {
+const checkPatterns: Readonly<Record<RaftPaperCheckKind, RegExp>> = {
   term: /^(?!.*(last|prev|log)).*currentTerm/is,
   votedFor: /voted/i,
   granted: /grant/i,
@@ -142,7 +142,7 @@ const checkPatterns: Readonly<Record<PaperConditionKind, RegExp>> = {
 export function lineOfDivergence(
   trace: CodeTrace,
   { aspect }: DivergenceFromPaper,
-  referenceCheck: PaperConditionKind | null,
+  referenceCheck: RaftPaperCheckKind | null,
   isLaterTerm: boolean,
 ): number | null {
   const { marks, handlers } = trace;
@@ -161,7 +161,7 @@ export function lineOfDivergence(
  * Returns the line (from 1) at which the user's Raft code declares the field for `aspect` in its `volatileState`. Used to point
  * at a field that should have survived a crash. Null if it isn't declared there.
  */
-export function lineOfVolatileField(source: string, aspect: ComparedStepOutput): number | null {
+export function findVolatileFieldLine(source: string, aspect: ComparedOutputField): number | null {
   const lines = source.split('\n');
   const from = lines.findIndex((line) => line.includes('volatileState'));
   const at = lines.findIndex((line, i) => from >= 0 && i >= from && new RegExp(`^\\s*${fieldOfAspect[aspect]}\\s*:`).test(line));

@@ -19,7 +19,7 @@ function uniqueValueOf(command: Command): string | null {
  * Two cases are left to the invariant checkers: a compacted log, which no longer shows all its entries, and commands in a client
  * session, which may be in the log more than once.
  */
-export function checkRequests(run: CheckedRun): void {
+export function checkRepliesAgainstLog(run: CheckedRun): void {
   const { observed, requests } = run.simulation;
   const [leader] = observed.flatMap(({ node }) => (node?.role === 'leader' ? [node] : []));
   const isUncompacted = leader !== undefined && leader.log.snapshotIndex === 0;

@@ -13,7 +13,7 @@ import type { TraceEvent } from '../trace/event.ts';
 import type { EventId, VirtualMs } from '../trace/ids.ts';
 import type { RunSetup } from '../trace/run.ts';
 import type { Violation } from '../trace/verdict.ts';
-import { compareStepsWithFigure2, compareStepsWithCore, watchRulesForDivergence } from './divergence.ts';
+import { compareStepsWithFigure2, compareStepsWithReference, watchRulesForDivergence } from './divergence.ts';
 import { type DivergenceFromPaper, type LivenessGoal, type FailureKind, violatedPropertyName } from './fuzzTypes.ts';
 
 /**
@@ -124,11 +124,13 @@ export class CheckedRun {
     if (code === undefined) {
       if (compareSteps === null || this.isReference) return new BuiltInRaftProgram(this.rules);
       const program = new BuiltInRaftProgram(watchRulesForDivergence(this.rules, () => (this.#pendingDivergence ||= true)));
-      return compareSteps === true ? compareStepsWithCore(program, onDivergence) : program;
+      return compareSteps === true ? compareStepsWithReference(program, onDivergence) : program;
     }
     const program = createNodeProgram(cluster);
     if (compareSteps === null) return program;
-    return this.runsUserCode ? compareStepsWithFigure2(program, code.nodes, onDivergence) : compareStepsWithCore(program, onDivergence);
+    return this.runsUserCode
+      ? compareStepsWithFigure2(program, code.nodes, onDivergence)
+      : compareStepsWithReference(program, onDivergence);
   }
 
   /** True if the linearizability check gave up, so that property is neither confirmed nor violated. */

@@ -8,7 +8,7 @@ import type { LogIndex, NodeId } from '../raft/types.ts';
 import type { ObservedNode } from '../trace/event.ts';
 import type { NonConvergenceReason, UnconvergedStatePart } from './fuzzTypes.ts';
 import type { CheckedRun } from './checkedRun.ts';
-import { checkRequests } from './checkRequests.ts';
+import { checkRepliesAgainstLog } from './checkRequests.ts';
 
 /**
  * After all faults are repaired, a leader must emerge within this many maximum election timeouts. The limit is generous because
@@ -76,7 +76,7 @@ export function requireConvergence(run: CheckedRun): void {
   });
   const left = findLag(run);
   if (left !== null) run.report({ kind: 'unequal', lag: left });
-  if (run.finding === null) checkRequests(run);
+  if (run.finding === null) checkRepliesAgainstLog(run);
 }
 
 /**

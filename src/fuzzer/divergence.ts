@@ -15,7 +15,7 @@ import { stepRaftNode } from '../raft/node.ts';
 import { paperRules, type Rules } from '../raft/rules.ts';
 import type { RaftNode } from '../raft/state.ts';
 import type { LogIndex, NodeId, Term } from '../raft/types.ts';
-import type { DivergenceFromPaper, ComparedStepOutput } from './fuzzTypes.ts';
+import type { DivergenceFromPaper, ComparedOutputField } from './fuzzTypes.ts';
 
 type AnyRule = (...facts: readonly unknown[]) => unknown;
 
@@ -41,13 +41,13 @@ function compareRule(wrong: AnyRule, right: AnyRule, onDivergence: () => void): 
 }
 
 /** The observable outcome of one step. On the reference's side, an aspect is absent if the paper leaves it open. */
-type StepResult = Partial<Record<ComparedStepOutput, DivergenceFromPaper['is'] | undefined>>;
+type StepResult = Partial<Record<ComparedOutputField, DivergenceFromPaper['is'] | undefined>>;
 
 /**
  * The order in which aspects are compared, with causes before effects: a wrong term also makes the vote wrong, but not the other
  * way round.
  */
-const ASPECTS: readonly ComparedStepOutput[] = [
+const ASPECTS: readonly ComparedOutputField[] = [
   'term',
   'claims',
   'grants',
@@ -105,7 +105,7 @@ function resultOf(node: RaftNode, input: NodeInput, outcome: NodeStepEffects, de
  * Wraps a node program so that each step is also run with the paper's rules, on a copy of the node, and calls `onDivergence` with
  * the first difference. Meant for the built-in Raft with a replaced rule.
  */
-export function compareStepsWithCore(program: NodeProgram, onDivergence: (divergence: DivergenceFromPaper) => void): NodeProgram {
+export function compareStepsWithReference(program: NodeProgram, onDivergence: (divergence: DivergenceFromPaper) => void): NodeProgram {
   const fullResultOf = (node: RaftNode, input: NodeInput, outcome: NodeStepEffects, deadline: number | null): StepResult => ({
     ...resultOf(node, input, outcome, deadline),
     writes: outcome.persist.map(({ hardState }) => `${hardState?.currentTerm} ${hardState?.votedFor}`).join(),

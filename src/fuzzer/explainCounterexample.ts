@@ -16,10 +16,10 @@ import type { ClusterUserCode, RunSetup } from '../trace/run.ts';
 import {
   blameLineByReverting,
   type LineBlameTools,
-  lineOfVolatileField,
+  findVolatileFieldLine,
   lineOfDivergence,
-  lineOfKeyMoment,
-  type PaperConditionKind,
+  findLineExplainingEvent,
+  type RaftPaperCheckKind,
 } from './blame.ts';
 import type {
   DivergenceFromPaper,
@@ -28,14 +28,14 @@ import type {
   FailureKind,
   FuzzCounterexample,
   SavedCounterexample,
-  ComparedStepOutput,
+  ComparedOutputField,
 } from './fuzzTypes.ts';
 import { type FuzzTarget, createFuzzTarget } from './fuzzTarget.ts';
-import { playCounterexampleSteps, replayCounterexampleToRun } from './replayCounterexample.ts';
+import { playCounterexampleSteps, replayCounterexampleReturningRun } from './replayCounterexample.ts';
 import { createReproductionRun } from './shrink.ts';
 import type { CheckedRun } from './checkedRun.ts';
 
-type NodeValues = Partial<Record<ComparedStepOutput, DivergenceFromPaper['is']>>;
+type NodeValues = Partial<Record<ComparedOutputField, DivergenceFromPaper['is']>>;
 
 /** An event with its node's state after it (`is`) and before it (`was`). A node that is down keeps its last known values. */
 interface RecordedEvent {
@@ -75,11 +75,11 @@ export function* explainCounterexample(
     findMistake(upTo, harm, changed === null ? null : ranThere) ?? upTo[(divergentEvents[0] ?? ignoredFailures[0]?.event ?? 0) - 1] ?? null;
   const lineIn = ({ event: { id, command }, divergence, part }: Omit<CounterexampleKeyEvent, 'line'>): number | null => {
     if (code === undefined || blameContext === undefined) return null;
-    if (divergence !== null && command?.type === 'restart') return changed?.line ?? lineOfVolatileField(code.text, divergence.aspect);
+    if (divergence !== null && command?.type === 'restart') return changed?.line ?? findVolatileFieldLine(code.text, divergence.aspect);
     const trace = blameContext.trace(run, id);
     if (trace === null) return null;
     if (part === 'mistake' && changed !== null && trace.lines.some(({ line }) => line === changed.line)) return changed.line;
-    if (mistake === null || divergence === null) return lineOfKeyMoment(trace, mistake?.divergence ?? null);
+    if (mistake === null || divergence === null) return findLineExplainingEvent(trace, mistake?.divergence ?? null);
     const isLaterTerm = (mistake.event.message?.message.term ?? 0) > Number(mistake.was.term);
     return lineOfDivergence(trace, divergence, referenceCheckOf(mistake, harm), isLaterTerm);
   };
@@ -101,7 +101,7 @@ export function* recheckCounterexample(
   code: ClusterUserCode,
   blameContext: LineBlameTools,
 ): Resumable<null, FuzzCounterexample | 'unknown' | null> {
-  const { finding, simulation, isUndecided } = replayCounterexampleToRun(kept, code);
+  const { finding, simulation, isUndecided } = replayCounterexampleReturningRun(kept, code);
   if (finding === null) return isUndecided ? 'unknown' : null;
   if (finding.harm.kind === 'overlong') return 'unknown';
   const { setup } = simulation;
@@ -151,7 +151,7 @@ function blameOf(
  * Returns the condition that the paper checks in the diverging step and the user code presumably got wrong. Null if no check is
  * involved and the code only wrote a different value.
  */
-function referenceCheckOf({ event, was, divergence }: RecordedEvent, failure: FailureKind): PaperConditionKind | null {
+function referenceCheckOf({ event, was, divergence }: RecordedEvent, failure: FailureKind): RaftPaperCheckKind | null {
   const message = event.message?.message;
   if (divergence === null || divergence.aspect === 'claims') return null;
   if (message === undefined) return event.command?.type === 'propose' ? 'role' : divergence.is === 'leader' ? 'count' : null;
@@ -274,8 +274,8 @@ function findBrokenPromise(
   failure: FailureKind,
   { event: { id, node }, divergence }: RecordedEvent,
 ): RecordedEvent | undefined {
-  const changes = (aspect: ComparedStepOutput): RecordedEvent[] => recorded.filter(({ is, was }) => is[aspect] !== was[aspect]);
-  const own = (aspect: ComparedStepOutput): RecordedEvent | undefined =>
+  const changes = (aspect: ComparedOutputField): RecordedEvent[] => recorded.filter(({ is, was }) => is[aspect] !== was[aspect]);
+  const own = (aspect: ComparedOutputField): RecordedEvent | undefined =>
     changes(aspect).findLast(({ event }) => event.node === node && event.id < id);
   const violation = failure.kind === 'violated' ? failure.violation : null;
   if (divergence?.aspect === 'vote' || violation?.property === 'One Vote') return own('vote');

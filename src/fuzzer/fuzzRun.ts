@@ -162,7 +162,7 @@ export function runFuzzStrategy(seed: number, arm: FuzzStrategy, options: FuzzRu
     return run;
   }
   if (arm === 'hands' || arm === 'slow') {
-    const run = (arm === 'slow' ? runSlowNodeFaults : runManualTimingFaults)(seed, options);
+    const run = (arm === 'slow' ? runSlowNodeFaults : runForcedTimingFaults)(seed, options);
     endWithLivenessCheck(run, createPrng(seed, STREAM.handsEnd), 0.4);
     return run;
   }
@@ -184,7 +184,7 @@ export function runFuzzStrategy(seed: number, arm: FuzzStrategy, options: FuzzRu
  * Executes the fault-injection phase of the fuzz run for `seed` under the `hands` strategy, which uses explicit commands to fire
  * timers, complete disk writes and process queued inputs. The faults are left unrepaired.
  */
-export function runManualTimingFaults(seed: number, options: FuzzRunOptions): CheckedRun {
+export function runForcedTimingFaults(seed: number, options: FuzzRunOptions): CheckedRun {
   const prng = createPrng(seed, STREAM.hands);
   const run = startRun(scriptSetup(prng, seed), options);
   const driver = new FaultScriptDriver(run, prng);

@@ -170,7 +170,7 @@ export interface CounterexampleKeyEvent {
  * - `timer`: whether the election timer was reset.
  * - `writes`, `replies`, `sends`: the output to the disk, to clients and to other nodes.
  */
-export type ComparedStepOutput =
+export type ComparedOutputField =
   | 'term'
   | 'claims'
   | 'grants'
@@ -193,7 +193,7 @@ export type ComparedStepOutput =
  * the expected one.
  */
 export interface DivergenceFromPaper {
-  readonly aspect: ComparedStepOutput;
+  readonly aspect: ComparedOutputField;
   readonly is: string | number | boolean | null;
   readonly paper: string | number | boolean | null;
 }

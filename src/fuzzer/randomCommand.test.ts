@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { createPrng } from '../base/prng.ts';
 import { paperRules } from '../raft/rules.ts';
 import { defaultDiskSettings, defaultNetworkSettings, emptyClusterSetup } from '../trace/run.ts';
-import { randomFault, randomManualTimingCommand, randomClientRequest, randomSlowNodeCommand } from './randomCommand.ts';
+import { randomFault, randomForcedTimingCommand, randomClientRequest, randomSlowNodeCommand } from './randomCommand.ts';
 import { swarmCommandPolicy } from './swarm.ts';
 import { CheckedRun } from './checkedRun.ts';
 
@@ -13,7 +13,7 @@ it('chance draws every kind of command that it is said to', () => {
   );
   run.injectFault({ type: 'crash', node: 'S1' });
   const prng = createPrng(1);
-  const drawn = [randomFault, randomClientRequest, randomManualTimingCommand, randomSlowNodeCommand].flatMap((draw) =>
+  const drawn = [randomFault, randomClientRequest, randomForcedTimingCommand, randomSlowNodeCommand].flatMap((draw) =>
     Array.from({ length: 500 }, () => draw(prng, run.simulation).type),
   );
   const wanted = Object.entries(swarmCommandPolicy).flatMap(([kind, when]) => (when === 'never' ? [] : [kind]));

@@ -231,7 +231,7 @@ function randomChange(prng: Prng, simulation: Simulation, via: NodeId): RunComma
  * Returns a random command that takes manual control of something that normally happens by itself: firing a timer early, holding
  * or completing a disk write, or processing a node's inbox out of order. The command may not be applicable in the current state.
  */
-export function randomManualTimingCommand(prng: Prng, simulation: Simulation): RunCommand {
+export function randomForcedTimingCommand(prng: Prng, simulation: Simulation): RunCommand {
   const { observed } = simulation;
   const paused = observed.filter(({ status }) => status === 'paused');
   const writing = observed.filter(({ id }) => simulation.pendingWorkOf(id).writes.length > 0);

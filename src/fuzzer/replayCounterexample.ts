@@ -35,7 +35,7 @@ export interface CounterexampleReplayResult {
 
 /** Replays a saved counterexample with the user code `code`. Without `code`, uses the built-in Raft with the counterexample's own bugs. */
 export function replayCounterexample(saved: SavedCounterexample, code?: ClusterUserCode): CounterexampleReplayResult {
-  const { finding, simulation, isUndecided } = replayCounterexampleToRun(saved, code);
+  const { finding, simulation, isUndecided } = replayCounterexampleReturningRun(saved, code);
   return {
     harm: finding?.harm ?? null,
     isUndecided,
@@ -49,7 +49,7 @@ export function replayCounterexample(saved: SavedCounterexample, code?: ClusterU
  * Replays a saved counterexample like `replayCounterexample`, but returns the `CheckedRun` itself. If another property fails
  * first, replays once more to see whether the original one fails later.
  */
-export function replayCounterexampleToRun(saved: SavedCounterexample, code?: ClusterUserCode): CheckedRun {
+export function replayCounterexampleReturningRun(saved: SavedCounterexample, code?: ClusterUserCode): CheckedRun {
   const { setup } = scenarioOf(saved.scenario);
   const target = createFuzzTarget({ setup, ...(code && { code }) });
   const cluster = { ...setup.cluster, ...(code && { code }) };

@@ -25,20 +25,20 @@ import { fuzzFailureSeverity, MAX_FAILURE_SEVERITY } from './severity.ts';
 import {
   shrinkClusterSize,
   shrinkInitialState,
-  shrinkEachMove,
+  shrinkBySimplifyingSteps,
   shrinkToDefaultOptions,
-  shrinkPrefixIntoSetup,
+  replacePrefixWithState,
   shrinkToInstantDisks,
-  shrinkMoveDelays,
+  shrinkDelaysBetweenSteps,
   type ShrinkPass,
-  shrinkByDroppingRoutine,
+  shrinkByDroppingHeartbeats,
 } from './simplifiers.ts';
 import {
   type FailedRun,
   playShrinkCandidate,
   toTimedShrinkCandidate,
   type ShrinkCandidate,
-  toManualShrinkCandidates,
+  toExplicitStepCandidates,
 } from './shrinkCandidate.ts';
 import { type CheckedRunOptions, CheckedRun, MAX_REPLAY_EVENTS } from './checkedRun.ts';
 
@@ -85,19 +85,19 @@ export function* shrinkFailedRun(target: FuzzTarget, failed: FailedRun): Resumab
   const { finding } = failed;
   const timed = toTimedShrinkCandidate(failed);
   const shrinker = new Shrinker(target, timed, finding.harm, SHRINK_EVENT_BUDGET * (timed.wait === null ? 1 : LIVENESS_BUDGET_FACTOR));
-  const starts = timed.wait === null && finding.event > 0 ? [...toManualShrinkCandidates(failed, target.rules), timed] : [timed];
+  const starts = timed.wait === null && finding.event > 0 ? [...toExplicitStepCandidates(failed, target.rules), timed] : [timed];
   if (!(yield* shrinker.acceptFirstFailing(starts, true))) return null;
   const setupSimplifiers = target.hasFixedSetup ? [] : [shrinkToDefaultOptions, shrinkClusterSize];
-  const prepared: ShrinkPass = (candidate) => shrinkPrefixIntoSetup(candidate, shrinker.createRun(candidate));
-  const routine: ShrinkPass = (candidate) => shrinkByDroppingRoutine(candidate, shrinker.createRun(candidate));
+  const prepared: ShrinkPass = (candidate) => replacePrefixWithState(candidate, shrinker.createRun(candidate));
+  const routine: ShrinkPass = (candidate) => shrinkByDroppingHeartbeats(candidate, shrinker.createRun(candidate));
   // Apply the cheap simplifiers that remove the most first, so that the many replays of `removeMoves` are short.
   yield* shrinker.simplify([routine, shrinkToInstantDisks, prepared], 1);
-  yield* shrinker.simplify([shrinkMoveDelays, ...setupSimplifiers], 1);
+  yield* shrinker.simplify([shrinkDelaysBetweenSteps, ...setupSimplifiers], 1);
   for (let before = ''; before !== shrinker.bestKey && shrinker.hasBudget;) {
     before = shrinker.bestKey;
     yield* shrinker.removeMoves();
     yield* shrinker.simplify(
-      [shrinkToInstantDisks, prepared, ...setupSimplifiers, shrinkMoveDelays, shrinkInitialState, shrinkEachMove],
+      [shrinkToInstantDisks, prepared, ...setupSimplifiers, shrinkDelaysBetweenSteps, shrinkInitialState, shrinkBySimplifyingSteps],
       Infinity,
     );
   }

@@ -64,7 +64,7 @@ export function toTimedShrinkCandidate({
  * Converts a failed run into two starting points for the shrinker, in which every delivery, timeout and disk write is an explicit
  * step. The first has only the events that caused the failure. The second has all events up to the failure.
  */
-export function toManualShrinkCandidates({ run, finding: { event, harm } }: FailedRun, rules: Rules): ShrinkCandidate[] {
+export function toExplicitStepCandidates({ run, finding: { event, harm } }: FailedRun, rules: Rules): ShrinkCandidate[] {
   const { commands, version: _version, ...setup } = run;
   const happenings = recordEventsForSchedule(new CheckedRun(setup, rules, commands, { compareSteps: null }).world, event);
   const named = harm.kind === 'violated' ? harm.violation.nodes : [];

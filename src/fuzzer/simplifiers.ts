@@ -32,7 +32,7 @@ function withCluster(candidate: ShrinkCandidate, change: Partial<RunSetup['clust
  * those deliver. This removes the heartbeats that make up most of a long run. `run` must be a fresh run from the starting
  * configuration of `candidate`.
  */
-export function* shrinkByDroppingRoutine(candidate: ShrinkCandidate, run: CheckedRun): Iterable<ShrinkCandidate> {
+export function* shrinkByDroppingHeartbeats(candidate: ShrinkCandidate, run: CheckedRun): Iterable<ShrinkCandidate> {
   if (!isManual(candidate) || candidate.moves.length < 20) return;
   const moveOf: number[] = [];
   const senderOf = new Map<number, number>();
@@ -129,7 +129,7 @@ function scaleTimes(candidate: ShrinkCandidate, factor: number): ShrinkCandidate
  * A pass for shrinking a failing fuzz run. Proposes simpler timing: all actions at time 0, no delay between two consecutive
  * actions, or a delay that is a round number of milliseconds.
  */
-export function* shrinkMoveDelays(candidate: ShrinkCandidate): Iterable<ShrinkCandidate> {
+export function* shrinkDelaysBetweenSteps(candidate: ShrinkCandidate): Iterable<ShrinkCandidate> {
   const times = [...new Set([0, ...candidate.moves.map(({ at }) => at), ...(isManual(candidate) ? [] : [candidate.until])])];
   const mapped = (to: (at: number) => number): ShrinkCandidate => ({
     ...candidate,
@@ -155,7 +155,7 @@ export function* shrinkMoveDelays(candidate: ShrinkCandidate): Iterable<ShrinkCa
  * Proposes simpler versions of a failing fuzz run, each with one step changed: a message is delivered without a duplicate, a
  * proposal becomes a plain write of `x`, or a `timer` command becomes `campaign`.
  */
-export function* shrinkEachMove(candidate: ShrinkCandidate): Iterable<ShrinkCandidate> {
+export function* shrinkBySimplifyingSteps(candidate: ShrinkCandidate): Iterable<ShrinkCandidate> {
   const replaced = (at: number, move: ShrinkCandidateMove): ShrinkCandidate => ({ ...candidate, moves: candidate.moves.with(at, move) });
   let writes = candidate.setup.cluster.nodes.reduce((max, { log }) => Math.max(max, log.length), 0);
   for (const [at, move] of candidate.moves.entries()) {
@@ -233,7 +233,7 @@ const MAX_PREPARED_LOG_LENGTH = 100;
  * they leave on the disks, trying the longest prefix first. Uses only prefixes that end before any violation, so that no start
  * state already contains the failure. `run` must be a fresh run from the candidate's starting configuration.
  */
-export function* shrinkPrefixIntoSetup(candidate: ShrinkCandidate, run: CheckedRun): Iterable<ShrinkCandidate> {
+export function* replacePrefixWithState(candidate: ShrinkCandidate, run: CheckedRun): Iterable<ShrinkCandidate> {
   const starts: (ShrinkCandidate | null)[] = [];
   const logs = new UncompactedLogs();
   const { simulation } = run;

@@ -4,7 +4,7 @@
  */
 import type { Prng } from '../base/prng.ts';
 import type { CommandType, RunCommand } from '../trace/command.ts';
-import { randomManualTimingCommand, randomFault, randomClientRequest } from './randomCommand.ts';
+import { randomForcedTimingCommand, randomFault, randomClientRequest } from './randomCommand.ts';
 import { randomChance, pickRandomElement } from '../base/random.ts';
 import type { CheckedRun } from './checkedRun.ts';
 import { provokeStaleLeaderRead } from './staleReads.ts';
@@ -103,7 +103,7 @@ export function runSwarmFuzzing(run: CheckedRun, prng: Prng, mix: SwarmCommandMi
   while (simulation.eventCount < end && run.finding === null) {
     if (randomChance(prng, faults)) draw(randomFault);
     else if (randomChance(prng, requests)) draw(randomClientRequest);
-    else if (manualCommands > 0 && randomChance(prng, manualCommands)) draw(randomManualTimingCommand);
+    else if (manualCommands > 0 && randomChance(prng, manualCommands)) draw(randomForcedTimingCommand);
     else if (staleLeaderProbes > 0 && randomChance(prng, staleLeaderProbes)) provokeStaleLeaderRead(run, prng);
     else if (!run.step(Infinity)) run.injectFault(randomFault(prng, simulation));
   }

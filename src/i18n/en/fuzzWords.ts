@@ -14,7 +14,7 @@ import {
   type FuzzCounterexample,
   isFuzzPassConclusive,
   type UnconvergedStatePart,
-  type ComparedStepOutput,
+  type ComparedOutputField,
 } from '../../fuzzer/fuzzTypes.ts';
 import { mainNoteOf } from '../../trace/noteRanking.ts';
 import type { Violation } from '../../trace/verdict.ts';
@@ -145,7 +145,7 @@ const would =
     say`By the paper, ${who} ${paper === true ? yes : no} here.`;
 
 const divergenceSentences: Readonly<
-  Record<ComparedStepOutput, (who: RichTextTemplateArgument, departure: DivergenceFromPaper) => RichText>
+  Record<ComparedOutputField, (who: RichTextTemplateArgument, departure: DivergenceFromPaper) => RichText>
 > = {
   term: differs('currentTerm'),
   claims: (who, { is, paper }) => say`${who} says that its log ends with ${valueOf(is)}, but it ends with ${valueOf(paper)}.`,

@@ -3,7 +3,7 @@
  * every feature and fault. `npm run fuzz -- --schedules 3` runs the same check for longer.
  */
 import { describe, expect, it } from 'vitest';
-import { runManualTimingFaults, runMixedFaults } from '../../fuzzer/fuzzRun.ts';
+import { runForcedTimingFaults, runMixedFaults } from '../../fuzzer/fuzzRun.ts';
 import { compareCausalConeReplay, compareScheduleWithRun, fuzzScheduleExport } from '../../cli/fuzz/schedules.ts';
 import { decodeScenario } from '../../scenarios/decode/decode.ts';
 import { formatScenarioJson } from '../../scenarios/export/export.ts';
@@ -86,7 +86,7 @@ describe('a schedule', () => {
   });
 
   it('has times where a snapshot waits for a follower that was silent for too long (seed 624, by hand)', () => {
-    const { simulation } = runManualTimingFaults(624, { events: 700 });
+    const { simulation } = runForcedTimingFaults(624, { events: 700 });
     const { differences, schedule } = compareCausalConeReplay(simulation.toRun(), 166);
     expect([differences, schedule.timed]).toEqual([[], true]);
   });
