@@ -64,7 +64,7 @@ interface NoteContext {
  * Infers the decisions (`Note`s) that a user's Raft code made while handling one input, such as why a vote was granted or an
  * entry committed.
  */
-export function inferNotes(step: UserStepEffectCollector, before: StateBefore, input: NodeInput): readonly Note[] {
+export function inferDecisionNotes(step: UserStepEffectCollector, before: StateBefore, input: NodeInput): readonly Note[] {
   const { inbound } = step;
   const { memory } = step.process;
   const notes: Note[] = [];

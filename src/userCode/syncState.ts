@@ -40,7 +40,7 @@ function badField(process: UserProcess, field: string, wanted: ExpectedValueKind
  * manually), applies commands, and updates the timers.
  * @throws UserCodeError
  */
-export function syncFromUserState(step: UserStepEffectCollector): void {
+export function syncNodeAfterHandler(step: UserStepEffectCollector): void {
   const { process, now } = step;
   const { memory, node } = process;
   const { role: roleBefore, currentTerm: termBefore } = memory;

@@ -17,7 +17,7 @@ import { runtimeCheckState, runtimeChecks, UserCodeError } from './runtimeChecks
 import { truncateText, formatAsJsLiteral } from './describeValue.ts';
 import { loadUserSource, memoizeBySource, consoleOutputListener, type LoadedUserCode, type UnvalidatedUserObject } from './loadCode.ts';
 import { createRaftModule } from './raftModule.ts';
-import { looksLikeTermName, TracingInstrumenter, type InstrumentedTracePoint } from './tracePoints.ts';
+import { looksLikeTermVariable, TracingInstrumenter, type InstrumentedTracePoint } from './tracePoints.ts';
 import { extractClientCommand } from './userEntries.ts';
 import { isRecord, isWholeNumber } from '../base/typeGuards.ts';
 import { activeStepObserver, type UserStepObserver } from './userNode.ts';
@@ -52,10 +52,11 @@ function formatFields(node: UnvalidatedUserObject): Map<string, DisplayedUserCod
   for (const [name, value] of Object.entries(node)) {
     const isTable = value instanceof Map || (isRecord(value) && Object.getPrototypeOf(value) === Object.prototype);
     if (name === 'log' && Array.isArray(value)) continue;
-    if (!isTable) fields.set(name, toCodeValue(value, looksLikeTermName(name)));
+    if (!isTable) fields.set(name, toCodeValue(value, looksLikeTermVariable(name)));
     else {
       const inner = value instanceof Map ? [...(value as Map<unknown, unknown>)] : Object.entries(value);
-      for (const [key, item] of inner.slice(0, 64)) fields.set(`${name}.${String(key)}`, toCodeValue(item, looksLikeTermName(String(key))));
+      for (const [key, item] of inner.slice(0, 64))
+        fields.set(`${name}.${String(key)}`, toCodeValue(item, looksLikeTermVariable(String(key))));
     }
   }
   return fields;
@@ -180,7 +181,7 @@ class TraceRecorder implements UserStepObserver {
       {
         kind: 'called',
         name: this.#calling,
-        values: named.map(([name, value]) => ({ name, ...toCodeValue(value, looksLikeTermName(name)) })),
+        values: named.map(([name, value]) => ({ name, ...toCodeValue(value, looksLikeTermVariable(name)) })),
       },
       point.line,
     );

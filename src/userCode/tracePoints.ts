@@ -35,7 +35,7 @@ const range = (from: number, to: number): number[] => Array.from({ length: Math.
  * Guesses whether an identifier holds a Raft term, such as `term`, `myLastTerm` or `termAt`, so that the page can display its
  * value as one.
  */
-export function looksLikeTermName(name: string): boolean {
+export function looksLikeTermVariable(name: string): boolean {
   return /(^t|T|_t)erm$|^term(At|Of)/.test(name);
 }
 
@@ -47,7 +47,7 @@ function looksLikeTerm(node: Node): boolean {
   if (inner.type === 'CallExpression') return looksLikeTerm(inner.callee);
   return inner.type === 'BinaryExpression' || inner.type === 'LogicalExpression'
     ? looksLikeTerm(inner.left)
-    : looksLikeTermName(identifierNameOf(inner));
+    : looksLikeTermVariable(identifierNameOf(inner));
 }
 
 /** Returns the lines of a statement, without those of nested statements and function bodies. */

@@ -21,7 +21,7 @@ import { LOOP_AND_CALL_BUDGET, type UnvalidatedUserObject } from './loadCode.ts'
 import type { UserRaftModule } from './raftModule.ts';
 import { extractClientCommand, isSameCommand, parseUserSnapshot } from './userEntries.ts';
 import { isFromUserCode, messageFromUserCode, messageForUserCode } from './userMessages.ts';
-import { inferNotes, captureStateBeforeStep } from './inferNotes.ts';
+import { inferDecisionNotes, captureStateBeforeStep } from './inferNotes.ts';
 import {
   startUserNodeProcess,
   storeUserNodeProcess,
@@ -30,7 +30,7 @@ import {
   type UserProcess,
   type UserStepEffectCollector,
 } from './userProcess.ts';
-import { savePersistentState, syncFromUserState, syncPersistentState, startElectionTimer } from './syncState.ts';
+import { savePersistentState, syncNodeAfterHandler, syncPersistentState, startElectionTimer } from './syncState.ts';
 
 /** Receives a callback for each handler call, sent message and other action of user code while a step is traced. */
 export interface UserStepObserver {
@@ -168,7 +168,7 @@ export function switchToUserCode(
   });
   const step = createStep(startUserNodeProcess(memory, module, userNodePrototype, start), now, null);
   step.replies.push(...(handover.replies ?? []));
-  syncFromUserState(step);
+  syncNodeAfterHandler(step);
   storeUserNodeProcess(step.process);
   processes.set(memory, step.process);
   return step;
@@ -201,7 +201,7 @@ export function stepUserNode(memory: RaftNode, input: NodeInput, module: UserRaf
     persist,
     sendAfterPersist,
     replies: step.replies,
-    notes: inferNotes(step, before, input),
+    notes: inferDecisionNotes(step, before, input),
     deadline: nextDeadline(memory),
   };
 }
@@ -222,7 +222,7 @@ function applyHandlerEffects(step: UserStepEffectCollector): void {
     step.process.orders = [...step.process.orders, ...queuedOperations];
     queuedOperations = [];
   }
-  syncFromUserState(step);
+  syncNodeAfterHandler(step);
 }
 
 function dispatchInput(step: UserStepEffectCollector, input: NodeInput): void {
