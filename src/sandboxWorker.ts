@@ -9,7 +9,7 @@ import { allowUserCode, type NodeProgram } from './hosts/nodeProgram.ts';
 import { createNodeWorkerHandler } from './hosts/worker/nodeProcess.ts';
 import type { MessagePortHandover, NodeWorkerRequest } from './hosts/worker/protocol.ts';
 import { WorkerHost } from './hosts/worker/workerHost.ts';
-import { createGradingSideHandler } from './grader/grading/gradingThread.ts';
+import { createGradingMessageHandler } from './grader/grading/gradingThread.ts';
 import { freezeBuiltIns } from './userCode/frozenBuiltIns.ts';
 import { createUserCodeProgram } from './userCode/userCodeProgram.ts';
 import type { EngineReply, NumberedEngineRequest, EngineCancel, EnginePing } from './session/contract/engineProtocol.ts';
@@ -112,7 +112,7 @@ function serveAsJobRunner(port: MessagePort): void {
 }
 
 function serveAsGradingSide(role: 'answer' | 'grader', port: MessagePort): void {
-  const serve = createGradingSideHandler(role);
+  const serve = createGradingMessageHandler(role);
   port.onmessage = ({ data }: MessageEvent<unknown>) => port.postMessage(serve(data));
 }
 

@@ -29,8 +29,8 @@ import { severityOfViolation, isMoreSevere, type ProgramUnderTest } from './test
 import { labTests } from './lab/labTests.ts';
 import { runLabTest } from './lab/runLabTest.ts';
 import { checkDeterminism } from './lab/checkDeterminism.ts';
-import { detectMessageFormatDifference, skipForMessageFormat } from './messageFormat.ts';
-import { gradeSpecTests, type MessageFormatFallback, passesSpecCase } from './specTests/gradeSpecTests.ts';
+import { detectMessageFormatDifference, markSkippedAsIncompatible } from './messageFormat.ts';
+import { gradeSpecTests, type IncompatibleMessagesRetest, passesSpecCase } from './specTests/gradeSpecTests.ts';
 import { TESTED_NODE } from './specTests/specCluster.ts';
 import {
   isSpecTest,
@@ -39,10 +39,10 @@ import {
   labTestsByPart,
   longRunningTests,
   type GraderTestId,
-  specTestsByPart,
+  coursePartSpecTests,
 } from './testList.ts';
 import type {
-  FindingSeverity,
+  TestFailureSeverity,
   CodeGradeResult,
   GradeRequest,
   TestFailureDetail,
@@ -122,7 +122,7 @@ function blameLineInTrace(mismatch: TestExpectationMismatch, trace: CodeTrace | 
   return source.split('\n').findIndex((each) => /\bpersistentState\b.*=/.test(each)) + 1 || null;
 }
 
-function severityOfFailure(found: FailureKind): FindingSeverity {
+function severityOfFailure(found: FailureKind): TestFailureSeverity {
   if (found.kind === 'violated') return severityOfViolation(found.violation);
   if (found.kind === 'misled' && found.told === 'ok' && found.times === 0) return 'losesData';
   return found.kind === 'misled' || found.kind === 'wrongResult' ? 'unsafe' : 'noProgress';
@@ -186,7 +186,7 @@ class CodeGrader {
   readonly #takesSnapshots: boolean;
   readonly #seed: number | undefined;
   readonly #programs = new Map<string, ProgramUnderTest>();
-  #format: MessageFormatFallback | null | undefined;
+  #format: IncompatibleMessagesRetest | null | undefined;
 
   constructor({ code: { text, nodes }, seed }: GradeRequest, inspector: UserCodeInspector) {
     this.#seed = seed;
@@ -240,7 +240,7 @@ class CodeGrader {
   }
 
   /** Returns how the code's messages differ from the built-in core's. Null if they don't, or if all nodes run the code. */
-  #formatMismatch(): MessageFormatFallback | null {
+  #formatMismatch(): IncompatibleMessagesRetest | null {
     if (this.#code.nodes === undefined) return null;
     if (this.#format === undefined) {
       const everywhere = this.#compile({ text: this.#code.text });
@@ -259,11 +259,13 @@ class CodeGrader {
     const other = mixed.status === 'failed' ? this.#formatMismatch() : null;
     if (other === null || mixed.finding === null) return mixed;
     const own = yield* run(other.onAllNodes);
-    return own.status !== 'passed' ? own : { ...mixed, status: 'skipped', finding: skipForMessageFormat(mixed.finding, other.difference) };
+    return own.status !== 'passed'
+      ? own
+      : { ...mixed, status: 'skipped', finding: markSkippedAsIncompatible(mixed.finding, other.difference) };
   }
 
   *runSpecTests({ stages = courseParts }: GradeRequest): Resumable<TestVerdict | null, void> {
-    const tests = courseParts.filter((part) => stages.includes(part)).flatMap((part) => specTestsByPart[part]);
+    const tests = courseParts.filter((part) => stages.includes(part)).flatMap((part) => coursePartSpecTests[part]);
     const keepsMore = this.#inspector.keepsMore?.(this.#code.text) ?? false;
     const amongOurs = (): ProgramUnderTest => this.#compile({ ...this.#code, nodes: [TESTED_NODE] });
     const cast = { subject: this.#subject, amongOurs, keepsMore, takesSnapshots: this.#takesSnapshots };

@@ -42,7 +42,7 @@ export function detectMessageFormatDifference(onAllNodes: ProgramUnderTest, take
  * Converts a test failure in a cluster that mixes the user's nodes with built-in ones into a result which says that the test was
  * skipped, because their message formats differ.
  */
-export function skipForMessageFormat(
+export function markSkippedAsIncompatible(
   { scene, run, event, node }: TestFailureDetail,
   difference: MessageFormatDifference,
 ): TestFailureDetail {

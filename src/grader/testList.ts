@@ -14,7 +14,7 @@ export type CoursePart = (typeof courseParts)[number];
  * The spec tests of each part of the course "Write Raft". A spec test checks one sentence of Raft's specification, and needs only
  * the functions written in its own part and earlier ones.
  */
-export const specTestsByPart = {
+export const coursePartSpecTests = {
   stand: [
     'standsOnTimeout',
     'votesForItself',
@@ -110,7 +110,7 @@ export const specTestsByPart = {
 } as const satisfies Record<CoursePart, readonly string[]>;
 
 /** The id of a test against the Raft specification that belongs to the given section of the programming course. */
-export type SpecTestIdOfPart<S extends CoursePart> = (typeof specTestsByPart)[S][number];
+export type SpecTestIdOfPart<S extends CoursePart> = (typeof coursePartSpecTests)[S][number];
 /** The id of a spec test, which checks user code against one sentence of Raft's specification. */
 export type SpecTestId = SpecTestIdOfPart<CoursePart>;
 
@@ -158,7 +158,7 @@ export const longRunningTests: readonly GraderTestId[] = [...Object.values(labTe
  * statement of Raft's specification) belongs to the last part.
  */
 export function coursePartOfTest(test: GraderTestId): CoursePart {
-  return courseParts.find((part) => (specTestsByPart[part] as readonly string[]).includes(test)) ?? 'holdOut';
+  return courseParts.find((part) => (coursePartSpecTests[part] as readonly string[]).includes(test)) ?? 'holdOut';
 }
 
 export function isSpecTest(test: GraderTestId): test is SpecTestId {

@@ -15,7 +15,7 @@ import type { ObservedNode, TraceEvent } from '../trace/event.ts';
 import type { EventId, VirtualMs } from '../trace/ids.ts';
 import type { ClusterUserCode, RunSetup } from '../trace/run.ts';
 import type { ViolationDetail, Violation } from '../trace/verdict.ts';
-import { type FindingSeverity, findingSeverities, type TestFailureDetail, type TestExpectationMismatch } from './testVerdict.ts';
+import { type TestFailureSeverity, testFailureSeverities, type TestFailureDetail, type TestExpectationMismatch } from './testVerdict.ts';
 
 /**
  * The Raft implementation that a test runs: user code, or the built-in Raft if `code` is absent. It is compiled once and shared
@@ -47,8 +47,8 @@ export class TestEndedSignal {
 }
 
 /** Returns whether the first severity of a test failure is worse than the second. */
-export function isMoreSevere(severity: FindingSeverity, than: FindingSeverity): boolean {
-  return findingSeverities.indexOf(severity) > findingSeverities.indexOf(than);
+export function isMoreSevere(severity: TestFailureSeverity, than: TestFailureSeverity): boolean {
+  return testFailureSeverities.indexOf(severity) > testFailureSeverities.indexOf(than);
 }
 
 /**
@@ -66,7 +66,7 @@ function showsDataLoss(detail: ViolationDetail): boolean {
 }
 
 /** Classifies an invariant violation as `losesData` if a committed command is permanently lost, and as `unsafe` otherwise. */
-export function severityOfViolation({ detail }: Violation): FindingSeverity {
+export function severityOfViolation({ detail }: Violation): TestFailureSeverity {
   return showsDataLoss(detail) ? 'losesData' : 'unsafe';
 }
 
@@ -91,7 +91,7 @@ interface BlamedEvent {
 export class GraderTestRun {
   readonly simulation: Simulation;
   /** The most severe violation so far, and the earliest among equals. Harmless violations don't count. */
-  worstViolation: { readonly violation: Violation; readonly severity: FindingSeverity; readonly node: NodeId | null } | null = null;
+  worstViolation: { readonly violation: Violation; readonly severity: TestFailureSeverity; readonly node: NodeId | null } | null = null;
   /** All violations so far, including harmless ones. */
   readonly violations: Violation[] = [];
   /** The first deviation that deserves a remark but doesn't fail the test. */
@@ -193,7 +193,7 @@ export class GraderTestRun {
 
   createFinding(
     mismatch: TestExpectationMismatch,
-    severity: FindingSeverity,
+    severity: TestFailureSeverity,
     at: BlamedEvent = { event: this.simulation.eventCount, node: null },
   ): TestFailureDetail {
     return { mismatch, scene: 0, harm: severity, run: this.simulation.toRun(), ...at, line: null };
@@ -214,7 +214,7 @@ export class GraderTestRun {
       : finding;
   }
 
-  fail(mismatch: TestExpectationMismatch, severity: FindingSeverity, at?: BlamedEvent): never {
+  fail(mismatch: TestExpectationMismatch, severity: TestFailureSeverity, at?: BlamedEvent): never {
     return this.end(this.createFinding(mismatch, severity, at));
   }
 

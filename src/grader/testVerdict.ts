@@ -47,8 +47,8 @@ export interface TestVerdict {
 }
 
 /** The severities that the grader can give a failed test, from mildest to worst. `TestFailureDetail.harm` explains them. */
-export const findingSeverities = ['differs', 'noProgress', 'unsafe', 'losesData'] as const;
-export type FindingSeverity = (typeof findingSeverities)[number];
+export const testFailureSeverities = ['differs', 'noProgress', 'unsafe', 'losesData'] as const;
+export type TestFailureSeverity = (typeof testFailureSeverities)[number];
 
 /** What went wrong in a grader test, with the run that shows it and the event, node and line to blame. */
 export interface TestFailureDetail {
@@ -64,7 +64,7 @@ export interface TestFailureDetail {
    *
    * The field's name is part of saved homework grades and of the JSON that `test` prints.
    */
-  readonly harm: FindingSeverity;
+  readonly harm: TestFailureSeverity;
   /** The violation in the same run from which the severity derives, if any. */
   readonly broke?: Violation;
   /** True if it happened while the test was still setting up. */

@@ -3,7 +3,7 @@
  * student's code or the grader that judges it. codeProcesses.ts starts it.
  */
 import { Worker } from 'node:worker_threads';
-import { createGradingSideHandler } from '../../grader/grading/gradingThread.ts';
+import { createGradingMessageHandler } from '../../grader/grading/gradingThread.ts';
 import { freezeBuiltIns } from '../../userCode/frozenBuiltIns.ts';
 import { type SourceFileTestRequest, testUserSourceFile } from './testFile.ts';
 
@@ -26,7 +26,7 @@ new Worker(WATCHDOG, { eval: true, execArgv: [], workerData: { maxBytes: Number(
 const sendToParent = (message: object): void => void process.send?.(message);
 
 if (role === 'answer' || role === 'grader') {
-  const serve = createGradingSideHandler(role);
+  const serve = createGradingMessageHandler(role);
   process.on('message', ({ order }: { order: unknown }) => sendToParent(serve(order)));
 } else {
   freezeBuiltIns();

@@ -8,8 +8,8 @@ import { type CoursePart, courseParts } from '../testList.ts';
 import type { TestVerdict } from '../testVerdict.ts';
 import { type CourseStep, findCourseStep, courseSteps, usesBuiltInPeers } from './courseSteps.ts';
 import {
-  rebaseOntoNewStarter,
-  declaresManualSave,
+  mergeUpdatedStarterCode,
+  disablesAutomaticPersistence,
   solutionSourceOfStep,
   coursePartStarterSource,
   starterSourceOfStep,
@@ -62,7 +62,7 @@ onlyInFullTier(it)('carries a learner through all steps, each of which builds on
     written = { ...written, [step.id]: extractLearnerDeclarations(step, start, text) };
   }
   const last = starterSourceOfStep(stepOf('hold-out'), written);
-  expect([declaresManualSave(last), unpassed('disk', last)]).toEqual([true, []]);
+  expect([disablesAutomaticPersistence(last), unpassed('disk', last)]).toEqual([true, []]);
 });
 
 describe('what the learner wrote', () => {
@@ -96,11 +96,11 @@ describe('what the learner wrote', () => {
     const terms = stepOf('terms');
     const [before, now] = [starterSourceOfStep(terms, {}), starterSourceOfStep(terms, written)];
     const half = before.replace("// The message's own handler", 'if (term > // half');
-    const merged = rebaseOntoNewStarter(before.replace("// The message's own", '// half'), before, now);
+    const merged = mergeUpdatedStarterCode(before.replace("// The message's own", '// half'), before, now);
     expect([merged.includes('// half'), merged.includes('endOf(node)'), checkUserCode(merged).runs]).toEqual([true, true, true]);
-    expect(rebaseOntoNewStarter(half, before, now)).toContain('if (term > // half');
+    expect(mergeUpdatedStarterCode(half, before, now)).toContain('if (term > // half');
     const changed = before.replace('const isFree', '/* here */ const isFree');
-    expect(rebaseOntoNewStarter(changed, before, now)).toContain('/* here */');
+    expect(mergeUpdatedStarterCode(changed, before, now)).toContain('/* here */');
   });
 });
 

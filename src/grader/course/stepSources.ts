@@ -172,7 +172,7 @@ export function extractLearnerDeclarations({ functions, startsAs }: CourseStep, 
  * Updates a learner's source for a course step after the step's starter code has changed, because the learner edited an earlier
  * step. Declarations that they haven't touched in this step are updated, and the rest are kept.
  */
-export function rebaseOntoNewStarter(source: string, startBefore: string, start: string): string {
+export function mergeUpdatedStarterCode(source: string, startBefore: string, start: string): string {
   if (source === startBefore) return start;
   const [learnerCode, before] = [splitDeclarations(source), splitDeclarations(startBefore)];
   const changed = filterDeclarations(
@@ -200,6 +200,6 @@ export function coursePartStarterSource(part: CoursePart): string {
  * Returns whether a student's source sets `savesByHand = true`. Without that line state is saved automatically, and the part of
  * the "Write Raft" course about persistence has nothing to test.
  */
-export function declaresManualSave(source: string): boolean {
+export function disablesAutomaticPersistence(source: string): boolean {
   return /=\s*true\s*;?$/.test(splitDeclarations(source)['savesByHand'] ?? '');
 }

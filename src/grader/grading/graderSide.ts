@@ -13,35 +13,35 @@ import type { ClusterUserCode } from '../../trace/run.ts';
 import { gradeUserCode } from '../gradeCode.ts';
 import type { CodeGradeResult, GradeRequest } from '../testVerdict.ts';
 import {
-  type SubmittedCodeFeatures,
+  type SubmittedCodeCapabilities,
   type GraderThreadMessage,
   type GraderReport,
   formatNodeInputLabel,
-  codeInspectorFromFeatures,
+  createInspectorForSubmission,
 } from './gradingProtocol.ts';
-import { BadReplyError, ReplyReader } from './readReplies.ts';
+import { InvalidSubmissionReplyError, SubmissionReplyReader } from './readReplies.ts';
 
 const NO_OUTCOME: NodeStepEffects = { sendNow: [], persist: [], sendAfterPersist: [], replies: [], notes: [], deadline: null };
 
 /** One pass through the tests. It advances as far as the batches received so far allow. */
 class GradingPass {
-  readonly #traits: SubmittedCodeFeatures;
+  readonly #traits: SubmittedCodeCapabilities;
   readonly #tests: Resumable<unknown, CodeGradeResult>;
-  #reader: ReplyReader;
+  #reader: SubmissionReplyReader;
   /** Why the pass must end. It is stored instead of thrown, because a host treats any exception in a step as the node's own error. */
   #ended: Error | 'outOfMemory' | null = null;
 
-  constructor(request: GradeRequest, reader: ReplyReader) {
+  constructor(request: GradeRequest, reader: SubmissionReplyReader) {
     this.#reader = reader;
     this.#traits = reader.readTraits();
-    this.#tests = gradeUserCode(request, codeInspectorFromFeatures(this.#traits));
+    this.#tests = gradeUserCode(request, createInspectorForSubmission(this.#traits));
   }
 
   /**
    * Runs the tests on one batch of replies. Returns the report, or null if more batches are needed.
    * @throws BadReplyError
    */
-  read(reader: ReplyReader): GraderReport | null {
+  read(reader: SubmissionReplyReader): GraderReport | null {
     this.#reader = reader;
     allowUserCode((code, rules) => this.#createProgram(code, rules));
     while (reader.hasMore) {
@@ -83,7 +83,7 @@ class GradingPass {
         applyNodeMemoryPatch(node, NO_OUTCOME, reply.patch);
         return reply.outcome ?? NO_OUTCOME;
       }
-      if (!('kind' in input)) throw new BadReplyError('The code’s thread sent an error in reply to a start.');
+      if (!('kind' in input)) throw new InvalidSubmissionReplyError('The code’s thread sent an error in reply to a start.');
       if (reply.slip?.kind === 'outOfMemory') this.#ended = 'outOfMemory';
       stop = Object.assign(new Error(reply.error), { slip: reply.slip });
     } catch (error) {
@@ -110,7 +110,7 @@ export function createGraderThreadHandler(): (message: GraderThreadMessage) => G
   return (message) => {
     if (typeof message !== 'string') [request, pass] = [message, null];
     if (typeof message !== 'string' || request === null) return null;
-    const reader = new ReplyReader(message);
+    const reader = new SubmissionReplyReader(message);
     pass ??= new GradingPass(request, reader);
     return pass.read(reader);
   };

@@ -16,7 +16,7 @@ import type { UserCodeInspector } from '../gradeCode.ts';
 import type { GradeRequest, TestVerdict } from '../testVerdict.ts';
 
 /** The features of a student's code that the grader needs to know, but can't inspect because it never loads the code. */
-export interface SubmittedCodeFeatures {
+export interface SubmittedCodeCapabilities {
   readonly snapshots: boolean;
   readonly savesByHand: boolean;
   /** True if the code persists fields of its own, beyond those of Figure 2. */
@@ -39,7 +39,7 @@ export type GraderThreadMessage = GradeRequest | string;
 /** The grader thread's final result: the verdicts, or the news that the submission ran out of memory. */
 export type GraderReport =
   /** Findings are dropped, except on skipped tests, where having one distinguishes them from tests left out for lack of snapshots. */
-  | { readonly is: 'graded'; readonly verdicts: readonly TestVerdict[]; readonly traits: SubmittedCodeFeatures }
+  | { readonly is: 'graded'; readonly verdicts: readonly TestVerdict[]; readonly traits: SubmittedCodeCapabilities }
   | { readonly is: 'outOfMemory' };
 
 /**
@@ -54,6 +54,6 @@ export function formatNodeInputLabel(node: NodeId, input: NodeInput | NodeStartP
  * Builds the object through which the grader asks about a student's code, from the features reported by the thread that runs the
  * code. That object can't attribute a failure to a line, because that would mean running the code.
  */
-export function codeInspectorFromFeatures({ snapshots, keepsMore }: SubmittedCodeFeatures): UserCodeInspector {
+export function createInspectorForSubmission({ snapshots, keepsMore }: SubmittedCodeCapabilities): UserCodeInspector {
   return { takesSnapshots: () => snapshots, keepsMore: () => keepsMore, lens: null };
 }

@@ -9,7 +9,7 @@ import { createGraderThreadHandler } from './graderSide.ts';
  * Creates the message handler for one side of homework grading: `answer` runs the student's submission, and `grader` decides the
  * verdicts. Exceptions are returned as `{ error }`. For `answer`, this also locks down the thread for good.
  */
-export function createGradingSideHandler(
+export function createGradingMessageHandler(
   role: 'answer' | 'grader',
 ): (message: unknown) => { readonly reply: unknown } | { readonly error: string } {
   if (role === 'answer') lockDownThread();

@@ -13,10 +13,10 @@ import type { NodeStepEffects } from '../../raft/contract.ts';
 import type { RaftNode } from '../../raft/state.ts';
 import type { Entry } from '../../raft/types.ts';
 import type { Diagnostic } from '../../trace/userCodeReport.ts';
-import type { SubmittedCodeFeatures } from './gradingProtocol.ts';
+import type { SubmittedCodeCapabilities } from './gradingProtocol.ts';
 
 /** Thrown when the thread that runs a student's code sends the grader a line that no real node could have produced. */
-export class BadReplyError extends Error {
+export class InvalidSubmissionReplyError extends Error {
   override readonly name = 'BadReplyError';
 }
 
@@ -123,7 +123,7 @@ const isOutcome = shape({
 });
 
 function requireValid(holds: boolean, what: string): void {
-  if (!holds) throw new BadReplyError(`The code’s thread sent ${what}.`);
+  if (!holds) throw new InvalidSubmissionReplyError(`The code’s thread sent ${what}.`);
 }
 
 /** Validates and returns the fields of `given` that `checks` lists. All other fields are dropped. */
@@ -141,7 +141,7 @@ function pickValidFields(given: Fields, checks: Readonly<Record<string, Check>>)
  * Reads and validates one batch of node replies from the thread that runs the student's code. Every method throws `BadReplyError`
  * for a line that is malformed or unexpected.
  */
-export class ReplyReader {
+export class SubmissionReplyReader {
   readonly #lines: readonly string[];
   readonly #entries: Entry[] = [];
   #at = 0;
@@ -154,10 +154,10 @@ export class ReplyReader {
     return this.#at < this.#lines.length;
   }
 
-  readTraits(): SubmittedCodeFeatures {
+  readTraits(): SubmittedCodeCapabilities {
     const traits = this.#readLine();
     requireValid(isTraits(traits), 'no description of the code');
-    return traits as unknown as SubmittedCodeFeatures;
+    return traits as unknown as SubmittedCodeCapabilities;
   }
 
   readYieldMarker(): void {

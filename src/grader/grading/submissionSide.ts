@@ -20,11 +20,11 @@ import type { ClusterUserCode } from '../../trace/run.ts';
 import { javaScriptInspector, gradeUserCode } from '../gradeCode.ts';
 import {
   type SubmissionThreadMessage,
-  type SubmittedCodeFeatures,
+  type SubmittedCodeCapabilities,
   formatNodeInputLabel,
-  codeInspectorFromFeatures,
+  createInspectorForSubmission,
 } from './gradingProtocol.ts';
-import { ReplyWriter } from './writeReplies.ts';
+import { SubmissionReplyWriter } from './writeReplies.ts';
 
 /** A batch ends at the first yield after this many lines have been written. */
 const BATCH_LINES = 2000;
@@ -50,7 +50,7 @@ interface NodeInstance {
   readonly shadow: PatchBaseline;
 }
 
-function createRecordingProgram(code: ClusterUserCode, rules: Rules, writer: ReplyWriter): NodeProgram {
+function createRecordingProgram(code: ClusterUserCode, rules: Rules, writer: SubmissionReplyWriter): NodeProgram {
   const instances = new WeakMap<RaftNode, NodeInstance>();
   const freshProgram = (): NodeProgram =>
     new UserCodeProgram(code, rules, { raft: (text) => createRaftModule(compileCached(text)()), rule: loadUserRule });
@@ -85,7 +85,7 @@ function createRecordingProgram(code: ClusterUserCode, rules: Rules, writer: Rep
   };
 }
 
-function traitsOf(text: string): SubmittedCodeFeatures {
+function traitsOf(text: string): SubmittedCodeCapabilities {
   const { snapshots, savesByHand } = checkUserCode(text);
   return { snapshots, savesByHand, keepsMore: javaScriptInspector.keepsMore?.(text) ?? false };
 }
@@ -95,13 +95,13 @@ function traitsOf(text: string): SubmittedCodeFeatures {
  * returns the next batch of reply lines for the grading thread.
  */
 export function createSubmissionThreadHandler(): (request: SubmissionThreadMessage) => string {
-  const writer = new ReplyWriter();
+  const writer = new SubmissionReplyWriter();
   let tests: Resumable<unknown, unknown> | null = null;
   return (request) => {
     if (request !== null) {
       const traits = traitsOf(request.code.text);
       writer.writeLine(traits);
-      tests = gradeUserCode(request, codeInspectorFromFeatures(traits));
+      tests = gradeUserCode(request, createInspectorForSubmission(traits));
     }
     allowUserCode((code, rules) => createRecordingProgram(code, rules, writer));
     while (tests !== null && writer.lineCount < BATCH_LINES) {

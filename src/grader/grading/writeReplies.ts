@@ -9,7 +9,7 @@ import type { Entry } from '../../raft/types.ts';
 const MAX_BATCH_CHARACTERS = 100_000_000;
 
 /** Collects the outputs of nodes that run a student's code as lines of JSON, and hands them out in batches for the grader thread. */
-export class ReplyWriter {
+export class SubmissionReplyWriter {
   /** True once any node has stopped because it used too much memory. */
   isOutOfMemory = false;
   #lines: string[] = [];

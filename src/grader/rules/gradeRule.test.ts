@@ -7,7 +7,7 @@ import { sampleForTestTier, chooseByTestTier } from '../../testing/sweep.ts';
 import { gradeRule, type RuleVerdict } from './gradeRule.ts';
 import { ruleArgumentsByName, runRuleTestCases, type RuleImplementation } from './ruleCases.ts';
 import { findRuleExercise, type RuleExercise, ruleExercises, wrapInRuleSignature } from './ruleExercises.ts';
-import { findScenarioFailingRule } from './ruleFailure.ts';
+import { findScenarioExposingMistake } from './ruleFailure.ts';
 
 allowUserCode(createUserCodeProgram);
 
@@ -56,7 +56,7 @@ describe.each(sampleForTestTier(exercises, 3))('$rule', (exercise) => {
     // The core keeps its voters in a set, and a candidate that hears no to a copy of its request has the yes already.
     const real = mistakes.filter(({ name }) => name !== 'twice' && name !== 'once');
     expect(
-      real.filter(({ implementation }) => findScenarioFailingRule(exercise, implementation as RuleImplementation).failure === null),
+      real.filter(({ implementation }) => findScenarioExposingMistake(exercise, implementation as RuleImplementation).failure === null),
     ).toEqual([]);
   });
 });

@@ -16,7 +16,7 @@ import { type ClusterUserCode, defaultDiskSettings, defaultNetworkSettings, empt
 import { stripCommentsAndSpace } from '../course/declarations.ts';
 import { type RuleTestScore, runRuleTestCases, type RuleImplementation } from './ruleCases.ts';
 import { findRuleExercise, type RuleExercise } from './ruleExercises.ts';
-import { type ObservedRuleCall, findInstructiveRuleCall, findScenarioFailingRule, type FailureCausedByRule } from './ruleFailure.ts';
+import { type ObservedRuleCall, findInstructiveRuleCall, findScenarioExposingMistake, type LearnerRuleFailure } from './ruleFailure.ts';
 
 /** Asks to grade a learner's source, `text`, as the implementation of the Raft rule `rule`. */
 export interface RuleGradeRequest {
@@ -37,7 +37,7 @@ export interface RuleExampleRun {
   /** The most instructive call of the rule in this run. */
   readonly call: ObservedRuleCall | null;
   /** What goes wrong in this run, or null if nothing does. `fuzzed` marks a failure that the fuzzer found. */
-  readonly failure: FailureCausedByRule | { readonly kind: 'fuzzed'; readonly found: FailureKind } | null;
+  readonly failure: LearnerRuleFailure | { readonly kind: 'fuzzed'; readonly found: FailureKind } | null;
 }
 
 /** The result of grading a learner's implementation of one rule. */
@@ -89,7 +89,7 @@ export function* gradeRule(request: RuleGradeRequest, budget = FUZZ_BUDGET): Res
     const userRule = loadUserRule(code.text, exercise.rule);
     if (!/return|=>/.test(stripCommentsAndSpace(code.text))) return { is: 'unwritten', scene: exampleBeforeRuleCall(exercise, code) };
     const table = runRuleTestCases(exercise, userRule);
-    const { name, run, events, call, failure } = findScenarioFailingRule(exercise, userRule, request.shown ?? undefined);
+    const { name, run, events, call, failure } = findScenarioExposingMistake(exercise, userRule, request.shown ?? undefined);
     const event = failure?.kind === 'broken' ? failure.violation.event : failure === null ? (call?.event ?? events) : events;
     const scene: RuleExampleRun = { name, run: withCode(run, code), event, events, call, failure };
     // A run may call the rule with arguments that the table doesn't cover.
@@ -129,7 +129,7 @@ export function* gradeRule(request: RuleGradeRequest, budget = FUZZ_BUDGET): Res
  * source, but no node executes it.
  */
 function exampleBeforeRuleCall(exercise: RuleExercise, code: ClusterUserCode): RuleExampleRun {
-  const { name, run, events, call } = findScenarioFailingRule(exercise, paperRules[exercise.rule] as RuleImplementation);
+  const { name, run, events, call } = findScenarioExposingMistake(exercise, paperRules[exercise.rule] as RuleImplementation);
   const event = (call?.event ?? events) - 1;
   return { name, run: withCode(run, { ...code, nodes: [] }), event, events: event, call, failure: null };
 }

@@ -28,7 +28,7 @@ import {
 import type { RuleExercise } from './ruleExercises.ts';
 
 /** What goes wrong in a run because of a learner's rule. */
-export type FailureCausedByRule =
+export type LearnerRuleFailure =
   | { readonly kind: 'broken'; readonly violation: Violation }
   /** A node stopped, because the rule threw or returned something that the core couldn't use. */
   | { readonly kind: 'stopped'; readonly node: NodeId }
@@ -60,7 +60,7 @@ export interface RuleScenarioOutcome {
    */
   readonly call: ObservedRuleCall | null;
   /** What went wrong, or null if the run ends as well as it does with the reference rule. */
-  readonly failure: FailureCausedByRule | null;
+  readonly failure: LearnerRuleFailure | null;
 }
 
 /** A run counts as leaderless after this many maximum election timeouts without a leader, as it does for the known bugs. */
@@ -83,7 +83,7 @@ interface ScenarioResult extends Omit<RuleScenarioOutcome, 'failure'> {
  * Runs the exercise's scenarios with a learner's rule, and returns the first that fails, or the first one tried if none does.
  * `first` names a scenario to try before the others.
  */
-export function findScenarioFailingRule(exercise: RuleExercise, userRule: RuleImplementation, first?: string): RuleScenarioOutcome {
+export function findScenarioExposingMistake(exercise: RuleExercise, userRule: RuleImplementation, first?: string): RuleScenarioOutcome {
   const outcomes: RuleScenarioOutcome[] = [];
   for (const name of new Set([...exercise.runs.filter((run) => run === first), ...exercise.runs])) {
     const outcome = compareWithReference(exercise, userRule, name);
@@ -116,7 +116,7 @@ export function findInstructiveRuleCall(
   return recorder.bestCall;
 }
 
-function failureOf(actual: ScenarioResult, reference: ScenarioResult): FailureCausedByRule | null {
+function failureOf(actual: ScenarioResult, reference: ScenarioResult): LearnerRuleFailure | null {
   if (actual.violation !== null) return { kind: 'broken', violation: actual.violation };
   if (actual.stopped !== null) return { kind: 'stopped', node: actual.stopped };
   if (actual.isEndless) return { kind: 'endless' };

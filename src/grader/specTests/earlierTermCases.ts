@@ -4,7 +4,7 @@
  */
 import type { MessageId } from '../../trace/ids.ts';
 import type { SpecTestIdOfPart } from '../testList.ts';
-import { logTermsRepeated } from './electionCases.ts';
+import { repeatLogTerm } from './electionCases.ts';
 import { lateMessageCommitCases, awaitFollowerLogAck, replicateTo, establishLeader, makeCandidateHearLeader } from './replicationCases.ts';
 import { type SpecTestCluster, TESTED_NODE } from './specCluster.ts';
 import { defineSpecTestCase, type SpecTestCase } from './specTestCase.ts';
@@ -79,7 +79,7 @@ export const earlierTermCases: Record<SpecTestIdOfPart<'forgotten'>, readonly Sp
       },
     ),
     // A leader that starts with a no-op reaches this situation only if the old entries fill a whole message.
-    defineSpecTestCase({ logs: [[], logTermsRepeated(70, 1)], term: 3 }, (c) => {
+    defineSpecTestCase({ logs: [[], repeatLogTerm(70, 1)], term: 3 }, (c) => {
       c.elect(TESTED_NODE, ['S1']);
       c.given(() => c.expectReplicated(TESTED_NODE, 'S1'));
       c.exchangeMessages();

@@ -98,7 +98,7 @@ function candidateLogCase(candidate: Term[], voter: Term[], wanted: boolean): Sp
 }
 
 /** Returns the terms of a log with `count` entries from the same term. */
-export function logTermsRepeated(count: number, term: Term): Term[] {
+export function repeatLogTerm(count: number, term: Term): Term[] {
   return Array.from({ length: count }, () => term);
 }
 
@@ -287,19 +287,19 @@ export const voterCases: Record<SpecTestIdOfPart<'vote'>, readonly SpecTestCase[
   equalLogIsEnough: [
     voterLogCase([1, 2], [1, 2], true),
     voterLogCase([], [], true),
-    voterLogCase(logTermsRepeated(10, 1), logTermsRepeated(9, 1), true),
+    voterLogCase(repeatLogTerm(10, 1), repeatLogTerm(9, 1), true),
   ],
   shorterLogGetsNone: [
     voterLogCase([1, 1], [1, 1, 1], false),
     voterLogCase([], [1], false),
-    voterLogCase(logTermsRepeated(9, 1), logTermsRepeated(10, 1), false),
+    voterLogCase(repeatLogTerm(9, 1), repeatLogTerm(10, 1), false),
   ],
   laterTermWins: [
     voterLogCase([1, 2], [1, 1, 1], true),
     voterLogCase([1, 1, 1], [1, 2], false),
     voterLogCase([1, 2], [1, 3], false),
     voterLogCase([1, 10], [1, 9, 9], true),
-    voterLogCase([1, ...logTermsRepeated(12, 9)], [1, 10], false),
+    voterLogCase([1, ...repeatLogTerm(12, 9)], [1, 10], false),
     defineSpecTestCase(
       {
         logs: [

@@ -13,8 +13,8 @@
 import type { Resumable } from '../../base/resumable.ts';
 import type { UserLogEntry } from '../../userCode/userEntries.ts';
 import { type ProgramUnderTest, TestEndedSignal } from '../testRun.ts';
-import { skipForMessageFormat } from '../messageFormat.ts';
-import { type CoursePart, courseParts, type SpecTestId, specTestsByPart, coursePartOfTest } from '../testList.ts';
+import { markSkippedAsIncompatible } from '../messageFormat.ts';
+import { type CoursePart, courseParts, type SpecTestId, coursePartSpecTests, coursePartOfTest } from '../testList.ts';
 import type { MessageFormatDifference, TestFailureDetail, TestVerdict } from '../testVerdict.ts';
 import { candidateCases, voterCases } from './electionCases.ts';
 import { earlierTermCases } from './earlierTermCases.ts';
@@ -39,7 +39,7 @@ export const specCasesByTest: Readonly<Record<SpecTestId, readonly SpecTestCase[
 };
 
 /** Records that user code's messages differ from the built-in Raft's, with the program for retesting it without built-in nodes. */
-export interface MessageFormatFallback {
+export interface IncompatibleMessagesRetest {
   readonly difference: MessageFormatDifference;
   /** The same user code, set to run on all nodes. */
   readonly onAllNodes: ProgramUnderTest;
@@ -53,7 +53,7 @@ export interface SpecTestContext {
   readonly subject: ProgramUnderTest;
   readonly amongOurs: () => ProgramUnderTest;
   /** Returns null unless the code is graded among built-in nodes and its messages differ from theirs. */
-  readonly otherFormat: () => MessageFormatFallback | null;
+  readonly otherFormat: () => IncompatibleMessagesRetest | null;
   /**
    * True if the code persists more fields than Figure 2. A prepared disk lacks them, so it may be in a state that the code could
    * never have written.
@@ -139,7 +139,8 @@ function runWithFormatFallback(scene: SpecTestCase, context: SpecTestContext): C
   const other = context.otherFormat();
   if (other === null) return mixed;
   const uniform = classifyCase(scene, { ...context, subject: other.onAllNodes });
-  if (uniform === null || uniform.is === 'remark') return { is: 'unfit', finding: skipForMessageFormat(mixed.finding, other.difference) };
+  if (uniform === null || uniform.is === 'remark')
+    return { is: 'unfit', finding: markSkippedAsIncompatible(mixed.finding, other.difference) };
   const isConfirmed = uniform.finding.mismatch.kind === mixed.finding.mismatch.kind && uniform.finding.harm === mixed.finding.harm;
   return isConfirmed || (uniform.is === 'early' && mixed.is === 'failed') ? mixed : uniform;
 }
@@ -305,7 +306,7 @@ function* waitsForOtherPart(played: Map<SpecTestId, CaseResult | null>, context:
   const isExplained = open.every(([, each]) => each?.is === 'unfit');
   const parts = isExplained ? courseParts.slice(0, courseParts.indexOf(coursePartOfTest(last))) : courseParts;
   for (const part of parts) {
-    const others = specTestsByPart[part].filter((test) => !played.has(test));
+    const others = coursePartSpecTests[part].filter((test) => !played.has(test));
     if (findTestToBlame(yield* runSpecTests(others, context)) !== undefined) return true;
   }
   return false;

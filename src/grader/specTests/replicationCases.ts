@@ -5,7 +5,7 @@
 import { lastIndex } from '../../raft/log.ts';
 import type { NodeId, Term } from '../../raft/types.ts';
 import type { SpecTestIdOfPart } from '../testList.ts';
-import type { FindingSeverity } from '../testVerdict.ts';
+import type { TestFailureSeverity } from '../testVerdict.ts';
 import { expectSentToAll } from './electionCases.ts';
 import { type SpecTestCluster, TESTED_NODE } from './specCluster.ts';
 import { isSameJson } from '../../base/sameJson.ts';
@@ -51,7 +51,7 @@ export function awaitFollowerLogAck(c: SpecTestCluster, leader: NodeId, node: No
  */
 export function lateMessageCommitCases(command: string, prepare: (c: SpecTestCluster) => void): SpecTestCase[] {
   const commitsWith =
-    (nodes: NodeId[], severity: FindingSeverity) =>
+    (nodes: NodeId[], severity: TestFailureSeverity) =>
     (c: SpecTestCluster): void => {
       prepare(c);
       c.connectOnly(TESTED_NODE, ...nodes);

@@ -1,7 +1,7 @@
 /** Defines the spec tests for snapshots. */
 import type { NodeId } from '../../raft/types.ts';
 import type { SpecTestIdOfPart } from '../testList.ts';
-import { expectVoteDecision, logTermsRepeated } from './electionCases.ts';
+import { expectVoteDecision, repeatLogTerm } from './electionCases.ts';
 import { replicateTo, establishLeader, commitCommands, numberedCommands } from './replicationCases.ts';
 import { type SpecTestCluster, TESTED_NODE } from './specCluster.ts';
 import { defineSpecTestCase, type SpecTestCase } from './specTestCase.ts';
@@ -194,7 +194,7 @@ export const snapshotCases: Record<SpecTestIdOfPart<'snapshots'>, readonly SpecT
     }),
   ],
   snapshotDeletesConflicts: [
-    defineSpecTestCase({ logs: [[2], logTermsRepeated(7, 1), [2]] }, (c) => {
+    defineSpecTestCase({ logs: [[2], repeatLogTerm(7, 1), [2]] }, (c) => {
       establishLeader(c, 'S1', ['S3']);
       c.write('S1', 'x');
       c.given(() => {

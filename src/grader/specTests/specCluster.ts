@@ -9,9 +9,9 @@ import type { NodeId, Role, Term } from '../../raft/types.ts';
 import type { Envelope, TraceEvent } from '../../trace/event.ts';
 import type { EventId, MessageId } from '../../trace/ids.ts';
 import { valueAppendedByEntry, type ProgramUnderTest, GraderTestRun, TEST_APPEND_KEY } from '../testRun.ts';
-import type { FindingSeverity, TestFailureDetail, TestExpectationMismatch, TestSkipReason } from '../testVerdict.ts';
+import type { TestFailureSeverity, TestFailureDetail, TestExpectationMismatch, TestSkipReason } from '../testVerdict.ts';
 import { commandsForLogTerms, SPEC_TEST_LATENCY_MS, buildSpecRunSetup, type SpecTestSetup, withShorterTimers } from './specSetup.ts';
-import { type SpecNodeState, SpecStateHistory } from './stateHistory.ts';
+import { type SpecTestNodeState, SpecTestStateHistory } from './stateHistory.ts';
 import { isSameJson } from '../../base/sameJson.ts';
 
 /** The initial state of the cluster in one case of a test against Raft's specification. */
@@ -49,7 +49,7 @@ const termDependentMismatches: readonly TestExpectationMismatch['kind'][] = [
 export class SpecTestCluster extends GraderTestRun {
   readonly ids: readonly NodeId[];
   readonly #testsAllNodes: boolean;
-  readonly #history = new SpecStateHistory();
+  readonly #history = new SpecTestStateHistory();
   /** The last event before the behaviour under test. Only later state changes are blamed for a mismatch. */
   #setupEnd: EventId = 0;
   #connectedGroup: string;
@@ -102,7 +102,7 @@ export class SpecTestCluster extends GraderTestRun {
 
   // Queries
 
-  node(id: NodeId): SpecNodeState {
+  node(id: NodeId): SpecTestNodeState {
     return assertDefined(this.observe(id).node, id);
   }
 
@@ -409,7 +409,7 @@ export class SpecTestCluster extends GraderTestRun {
    */
   failWithMismatch(
     mismatch: TestExpectationMismatch & { readonly node: NodeId },
-    severity: FindingSeverity = 'differs',
+    severity: TestFailureSeverity = 'differs',
     findExcuse?: () => TestSkipReason | null,
   ): never {
     this.#skipIfExcused(mismatch.kind);
@@ -419,7 +419,7 @@ export class SpecTestCluster extends GraderTestRun {
   }
 
   /** Creates a finding that blames the event in which the mismatched state last changed, or else the node's latest event. */
-  #blame(mismatch: TestExpectationMismatch & { readonly node: NodeId }, severity: FindingSeverity): TestFailureDetail {
+  #blame(mismatch: TestExpectationMismatch & { readonly node: NodeId }, severity: TestFailureSeverity): TestFailureDetail {
     const node = this.#testsAllNodes || this.isInSetup ? mismatch.node : TESTED_NODE;
     const changed = node === mismatch.node ? this.#history.latestChange(node, mismatch.kind, this.#setupEnd) : null;
     return this.createFinding(mismatch, severity, { event: changed ?? this.#history.latestEvent(node), node });
@@ -444,17 +444,17 @@ export class SpecTestCluster extends GraderTestRun {
     if (got !== wanted) this.failWithMismatch({ kind: 'votedFor', node, wanted, got });
   }
 
-  expectLog(node: NodeId, wanted: readonly string[], severity?: FindingSeverity): void {
+  expectLog(node: NodeId, wanted: readonly string[], severity?: TestFailureSeverity): void {
     const got = this.log(node);
     if (!isSameJson(got, wanted)) this.failWithMismatch({ kind: 'log', node, wanted, got }, severity);
   }
 
-  expectApplied(node: NodeId, wanted: readonly string[], severity?: FindingSeverity): void {
+  expectApplied(node: NodeId, wanted: readonly string[], severity?: TestFailureSeverity): void {
     const got = this.appliedValues(node);
     if (!isSameJson(got, wanted)) this.failWithMismatch({ kind: 'applied', node, wanted, got: [...got] }, severity);
   }
 
-  expectCommitted(node: NodeId, command: string, wanted: boolean, severity: FindingSeverity = wanted ? 'noProgress' : 'differs'): void {
+  expectCommitted(node: NodeId, command: string, wanted: boolean, severity: TestFailureSeverity = wanted ? 'noProgress' : 'differs'): void {
     if ((this.hasCommitted(node, command) || this.appliedValues(node).includes(command)) === wanted) return;
     const holders = this.ids.filter((id) => this.log(id).includes(command)).length;
     this.failWithMismatch({ kind: 'committed', node, wanted, command, holders, size: this.ids.length }, severity);

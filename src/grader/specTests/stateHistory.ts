@@ -8,13 +8,13 @@ import type { EventId } from '../../trace/ids.ts';
 import type { TestExpectationMismatch } from '../testVerdict.ts';
 
 /** The in-memory state of a running node, as the grader's tests against the Raft specification see it. */
-export type SpecNodeState = NonNullable<ObservedNode['node']>;
+export type SpecTestNodeState = NonNullable<ObservedNode['node']>;
 
 /** Reduces each aspect of a node's state to one value, to find the event in which that aspect changed. */
 const aspects = {
-  role: (node: SpecNodeState) => node.role,
-  log: (node: SpecNodeState) => node.log.entries.length + 1000 * (node.log.entries.at(-1)?.term ?? 0),
-  commit: (node: SpecNodeState) => node.commitIndex + node.lastApplied,
+  role: (node: SpecTestNodeState) => node.role,
+  log: (node: SpecTestNodeState) => node.log.entries.length + 1000 * (node.log.entries.at(-1)?.term ?? 0),
+  commit: (node: SpecTestNodeState) => node.commitIndex + node.lastApplied,
 };
 const aspectByMismatch: Partial<Record<TestExpectationMismatch['kind'], keyof typeof aspects>> = {
   role: 'role',
@@ -34,10 +34,10 @@ interface StateAfterEvent {
 }
 
 /** The role, log and commit progress of each node after each event that it handled. */
-export class SpecStateHistory {
+export class SpecTestStateHistory {
   readonly #states = new Map<NodeId, StateAfterEvent[]>();
 
-  record(id: NodeId, event: EventId, node: SpecNodeState): void {
+  record(id: NodeId, event: EventId, node: SpecTestNodeState): void {
     const states = this.#states.get(id) ?? [];
     states.push({ event, role: aspects.role(node), log: aspects.log(node), commit: aspects.commit(node) });
     this.#states.set(id, states);

@@ -1,7 +1,7 @@
 /** Defines the stress tests that form the last part of "Write Raft", the course in which students implement Raft. */
 import type { NodeId } from '../../raft/types.ts';
 import type { SpecTestIdOfPart } from '../testList.ts';
-import { logTermsRepeated } from './electionCases.ts';
+import { repeatLogTerm } from './electionCases.ts';
 import { replicateTo, establishLeader, commitCommands, numberedCommands } from './replicationCases.ts';
 import { TESTED_NODE } from './specCluster.ts';
 import { defineSpecTestCase, type SpecTestCase } from './specTestCase.ts';
@@ -43,7 +43,7 @@ export const stressCases: Record<SpecTestIdOfPart<'holdOut'>, readonly SpecTestC
     }),
   ),
   largeNumbers: [7, 97].map((length) =>
-    defineClusterCase({ logs: [1, 2, 3].map(() => logTermsRepeated(length, length + 2)) }, (c) => {
+    defineClusterCase({ logs: [1, 2, 3].map(() => repeatLogTerm(length, length + 2)) }, (c) => {
       // Catches sorting indexes as strings, where 10 precedes 9. That shows when three logs have different lengths on both sides
       // of the boundary.
       establishLeader(c, TESTED_NODE);

@@ -5,7 +5,7 @@
 import { formatWithCommas } from '../../base/numberFormat.ts';
 import { isSpecTest, type CoursePart, type GraderTestId } from '../../grader/testList.ts';
 import {
-  type FindingSeverity,
+  type TestFailureSeverity,
   type CodeGradeResult,
   type MessageFormatDifference,
   type LastLogPosition,
@@ -177,7 +177,7 @@ const mismatchSentences: {
 };
 
 /** A label for each severity. A label claims only what this one run has shown. */
-const severityLabels: Readonly<Record<FindingSeverity, string>> = {
+const severityLabels: Readonly<Record<TestFailureSeverity, string>> = {
   differs: 'Differs from the paper, with no harm in this run',
   noProgress: 'Makes no progress in this run',
   unsafe: 'Breaks a safety property in this run',
@@ -236,7 +236,7 @@ function findingText(verdict: TestVerdict): TestFailureText | null {
   };
 }
 
-const severitySummaries: Readonly<Record<FindingSeverity, string>> = {
+const severitySummaries: Readonly<Record<TestFailureSeverity, string>> = {
   differs: 'The code differs from the paper, but none of these runs lost data or got stuck.',
   noProgress: 'In at least one run the cluster makes no progress.',
   unsafe: 'A safety property breaks, which can lead to lost or wrong data.',

@@ -5,7 +5,7 @@
  * In version 1 of the link format, a task is `[title, text, stage]`, where `stage` is a part of the course, and an answer is
  * `[task, name, lines of code]`. An answer contains no grade; whoever opens it grades the code again.
  */
-import { declaresManualSave } from '../../grader/course/stepSources.ts';
+import { disablesAutomaticPersistence } from '../../grader/course/stepSources.ts';
 import { type CoursePart, courseParts } from '../../grader/testList.ts';
 import { type GradeRequest, countTestStatuses, type TestVerdict } from '../../grader/testVerdict.ts';
 import { readSourceCode } from '../../scenarios/decode/readSetup.ts';
@@ -97,7 +97,7 @@ export type CodeTestResult =
 /** Combines the verdicts of individual tests into one result. Both the course and homework use it. */
 export function summarizeTestVerdicts(stage: CoursePart, source: string, verdicts: readonly TestVerdict[]): CodeTestResult {
   const required = verdicts.filter(({ status }) => status !== 'skipped');
-  if (stage === 'disk' && !declaresManualSave(source)) return { kind: 'evades', stage };
+  if (stage === 'disk' && !disablesAutomaticPersistence(source)) return { kind: 'evades', stage };
   if (stage === 'snapshots' && required.length === 0) return { kind: 'evades', stage };
   const open = required.filter(({ status }) => status !== 'passed');
   const first = open.find(({ status }) => status === 'failed') ?? open[0] ?? null;

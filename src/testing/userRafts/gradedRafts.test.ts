@@ -10,7 +10,7 @@ import { runFuzzer } from '../../fuzzer/fuzzer.ts';
 import { gradeUserCode } from '../../grader/gradeCode.ts';
 import { checkDeterminism } from '../../grader/lab/checkDeterminism.ts';
 import { specCasesByTest } from '../../grader/specTests/gradeSpecTests.ts';
-import { type CoursePart, courseParts, type SpecTestId, specTestsByPart, coursePartOfTest } from '../../grader/testList.ts';
+import { type CoursePart, courseParts, type SpecTestId, coursePartSpecTests, coursePartOfTest } from '../../grader/testList.ts';
 import type { CodeGradeResult, GradeRequest, TestVerdict } from '../../grader/testVerdict.ts';
 import { createUserCodeProgram } from '../../userCode/userCodeProgram.ts';
 import { SNAPSHOT_RAFT_SOURCE } from '../../userCode/sources/variants.ts';
@@ -201,7 +201,7 @@ test('state outside the node shows from a checkpoint, or in the second run', () 
 });
 
 test('a stage has at most twelve sentences, and no sentence tells of a run that isn’t there', () => {
-  for (const stage of courseParts) expect(specTestsByPart[stage].length).toBeLessThanOrEqual(12);
+  for (const stage of courseParts) expect(coursePartSpecTests[stage].length).toBeLessThanOrEqual(12);
   for (const [id, words] of Object.entries(specTestWords))
     expect(words.length - 2, id).toBeLessThanOrEqual(specCasesByTest[id as SpecTestId].length);
 });

@@ -10,7 +10,7 @@ import {
   labTestsByPart,
   longRunningTests,
   type GraderTestId,
-  specTestsByPart,
+  coursePartSpecTests,
   determinismAndFuzzTests,
 } from '../../../grader/testList.ts';
 import { countTestStatuses, type TestVerdict } from '../../../grader/testVerdict.ts';
@@ -88,7 +88,7 @@ export function TestList({ stage }: { stage: CoursePart }) {
   const isLow = useMediaQuery('(max-height: 760px) and (min-width: 768px)');
   const waits = useEditorSyncState(({ checked }) => checked?.runs === false);
   const groups = [
-    ...courseParts.map((each) => ({ name: tests.stages[each], tests: listed(specTestsByPart[each]) })),
+    ...courseParts.map((each) => ({ name: tests.stages[each], tests: listed(coursePartSpecTests[each]) })),
     ...Object.entries(labTestsByPart).map(([part, ids]) => ({ name: words.lab(part), tests: listed(ids) })),
     { name: words.properties, tests: listed(determinismAndFuzzTests) },
     { name: words.kept, tests: [...verdicts.values()].filter(({ test }) => test === 'kept') },
@@ -98,9 +98,9 @@ export function TestList({ stage }: { stage: CoursePart }) {
       {stage === 'holdOut' ? (
         groups.map((group) => group.tests.length > 0 && <Group key={group.name} {...group} />)
       ) : isLow ? (
-        <Group name={null} tests={listed(specTestsByPart[stage])} />
+        <Group name={null} tests={listed(coursePartSpecTests[stage])} />
       ) : (
-        <Rows tests={listed(specTestsByPart[stage])} />
+        <Rows tests={listed(coursePartSpecTests[stage])} />
       )}
       {waits && <p className={styles.waits}>{rail.waits}</p>}
     </section>

@@ -5,7 +5,7 @@
 import { createHash, hashDigest, addTextToHash } from '../../../base/hash.ts';
 import { stepsOfCoursePart } from '../../../grader/course/courseSteps.ts';
 import {
-  rebaseOntoNewStarter,
+  mergeUpdatedStarterCode,
   solutionSourceOfStep,
   coursePartStarterSource,
   starterSourceOfStep,
@@ -70,7 +70,7 @@ async function openStep(page: PageController, { id, step }: Extract<CourseExerci
   const before = exerciseProgressOf(id)?.start ?? start;
   const name = `step/${id}`;
   const saved = getSavedCodeDocument(name, before);
-  saved.replace(rebaseOntoNewStarter(saved.store.getState().text, before, start), 'version');
+  saved.replace(mergeUpdatedStarterCode(saved.store.getState().text, before, start), 'version');
   saveExerciseProgress(id, { start });
   return openWithCluster(page, { name, start, place: id }, step.functions);
 }
