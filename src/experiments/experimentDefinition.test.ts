@@ -3,7 +3,7 @@ import { assertDefined } from '../base/assert.ts';
 import type { Json } from '../trace/scenario.ts';
 import { planExperiment } from './trials.ts';
 import { builtInExperiment, builtInExperimentJson } from './builtInExperiments.ts';
-import { decodeExperiment, reproducesPublication, readExperimentFieldValues, parseExperimentFieldInput } from './experimentDefinition.ts';
+import { decodeExperiment, isPublishedExperiment, readExperimentFieldValues, parseExperimentFieldInput } from './experimentDefinition.ts';
 import { oneMessagePerKind, type RejectionFacts, rejectionFacts, rejectionMessage } from '../scenarios/decode/rejection.testkit.ts';
 
 const LEAST = { version: 1, name: 'More nodes?', measure: 'failover', vary: { nodes: [3, 5] } };
@@ -17,7 +17,7 @@ describe('a question’s file', () => {
 
   it('has the same preset and range for a number as every other question about the reader’s cluster', () => {
     const questions = Object.keys(builtInExperimentJson).map((id) => assertDefined(builtInExperiment(id), id));
-    const fields = questions.flatMap((question) => (reproducesPublication(question) ? [] : question.fields));
+    const fields = questions.flatMap((question) => (isPublishedExperiment(question) ? [] : question.fields));
     for (const { label: _label, ...each } of fields) expect(fields.find(({ name }) => name === each.name)).toMatchObject(each);
   });
 

@@ -70,10 +70,10 @@ export type ExperimentMetricName = keyof typeof MEASURES;
  * The method by which an experiment derives its advice, such as an election timeout to use, from the statistics of each
  * combination of settings that it tried.
  */
-export type RecommendationMethod = 'compare' | 'best' | (typeof MEASURES)[ExperimentMetricName]['advice'][number];
+export type ExperimentAdviceMethod = 'compare' | 'best' | (typeof MEASURES)[ExperimentMetricName]['advice'][number];
 
 /** The setting that an experiment must vary, and vary alone, for each of these advice rules to make sense. */
-const VARIED_SETTING_FOR_ADVICE: Partial<Record<RecommendationMethod, ExperimentSettingName>> = {
+const VARIED_SETTING_FOR_ADVICE: Partial<Record<ExperimentAdviceMethod, ExperimentSettingName>> = {
   timeout: 'timeoutMs',
   fewElections: 'timeoutMs',
   slowNodes: 'slowNodes',
@@ -91,7 +91,7 @@ const PUBLISHED_STATISTICS = ['half', 'mean', 'p999', 'longest'] as const;
 export type PublishedReferenceStatistics = Partial<Record<(typeof PUBLISHED_STATISTICS)[number], number>>;
 
 /** One combination of settings that an experiment compares with the others. */
-export interface ComparedSettingsColumn {
+export interface ExperimentVariant {
   /** Null if the column is labelled with its values. */
   readonly label: string | null;
   readonly values: PartialExperimentSettings;
@@ -112,7 +112,7 @@ export interface ExperimentDefinition {
    * explicitly.
    */
   readonly varies: readonly ExperimentSettingName[];
-  readonly columns: readonly ComparedSettingsColumn[];
+  readonly columns: readonly ExperimentVariant[];
   /** The maximum number of columns to run from a long list of timeouts. The plan picks those that suit the field values. */
   readonly atMost: number;
   /**
@@ -123,7 +123,7 @@ export interface ExperimentDefinition {
   /** The number of trials per column. */
   readonly times: number;
   readonly seed: number;
-  readonly advice: RecommendationMethod;
+  readonly advice: ExperimentAdviceMethod;
   readonly scale: 'linear' | 'log';
   /** Sentences that tell the user what the experiment's model leaves out. */
   readonly leavesOut: readonly string[];
@@ -137,7 +137,7 @@ export function recommendsElectionTimeout({ advice }: ExperimentDefinition): boo
  * Returns whether the experiment repeats one from a publication. Such an experiment keeps the publication's field values instead
  * of taking over the user's.
  */
-export function reproducesPublication({ columns }: ExperimentDefinition): boolean {
+export function isPublishedExperiment({ columns }: ExperimentDefinition): boolean {
   return columns.some(({ printed }) => Object.keys(printed).length > 0);
 }
 
@@ -191,7 +191,7 @@ export function readExperimentDefinition(value: Json): ExperimentDefinition {
       ? readVary(document.at('vary'), names)
       : readColumns(document.at('columns'), names);
   const advice = readOptional(document.at('advice'), 'compare', (at) =>
-    readEnum<RecommendationMethod>(at, ['compare', 'best', ...MEASURES[measure].advice]),
+    readEnum<ExperimentAdviceMethod>(at, ['compare', 'best', ...MEASURES[measure].advice]),
   );
   const advised = VARIED_SETTING_FOR_ADVICE[advice];
   if (advised !== undefined && varies.join() !== advised)
@@ -311,7 +311,7 @@ function readVary(place: JsonValueWithPath, names: SettingUsage): ParsedColumns 
 }
 
 function readColumns(place: JsonValueWithPath, names: SettingUsage): ParsedColumns {
-  const columns = readNonEmptyList(place, 'a list of columns').map((at): ComparedSettingsColumn => {
+  const columns = readNonEmptyList(place, 'a list of columns').map((at): ExperimentVariant => {
     const column = names.check(at, ['label', 'printed']);
     const printed = readOptional(column.at('printed'), {}, (figures) => {
       const entries = readObjectFields(figures, PUBLISHED_STATISTICS);

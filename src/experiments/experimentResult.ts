@@ -4,7 +4,7 @@
  */
 import { assertDefined } from '../base/assert.ts';
 import type { ExperimentTrial, ExperimentPlan, TrialExplanationCategory } from './trials.ts';
-import type { RecommendationMethod } from './experimentDefinition.ts';
+import type { ExperimentAdviceMethod } from './experimentDefinition.ts';
 import {
   type ExperimentSettingName,
   type ExperimentSettings,
@@ -19,7 +19,7 @@ import { systemAcceptsTimeout, minAdvisedTimeout, type MinAdvisedTimeout } from 
  * if it falls among the trials that never ended. For the `read` measure, percentiles cover only the reads that were answered.
  * `ask --json` prints these fields under these names.
  */
-export interface ColumnTrialStatistics {
+export interface ExperimentVariantStatistics {
   /** The number of trials. */
   readonly dots: number;
   /** The number of trials in which the awaited leader, commit or reply never came. */
@@ -99,7 +99,7 @@ export type ExperimentAdvice =
 
 /** The statistics and the recommendation of an experiment, computed from the measured runs that have finished so far. */
 export interface ExperimentResult {
-  readonly columns: readonly ColumnTrialStatistics[];
+  readonly columns: readonly ExperimentVariantStatistics[];
   /** The upper end of the plot's time axis. */
   readonly axisMs: number;
   readonly advice: ExperimentAdvice;
@@ -110,7 +110,7 @@ export interface ExperimentResult {
  * Returns the index, among the settings that an experiment compared, of the one whose election timeout is advised and may be
  * exported. Null if the result advises no timeout.
  */
-export function advisedTimeoutColumn({ advice }: ExperimentResult): number | null {
+export function findRecommendedVariantIndex({ advice }: ExperimentResult): number | null {
   return advice.kind === 'timeout' || advice.kind === 'fewElections' ? advice.column : null;
 }
 
@@ -137,7 +137,7 @@ export function summarizeTrials(plan: ExperimentPlan, trials: readonly Experimen
   return { columns, axisMs, advice: noMajority ? { kind: 'noMajority' } : ADVICE_RULES[advice](plan, columns), isComplete };
 }
 
-function summarizeColumn(plan: ExperimentPlan, column: number, trials: readonly ExperimentTrial[]): ColumnTrialStatistics {
+function summarizeColumn(plan: ExperimentPlan, column: number, trials: readonly ExperimentTrial[]): ExperimentVariantStatistics {
   const { settings } = assertDefined(plan.columns[column], 'the column');
   const { measure } = plan.question;
   const ended = Float64Array.from(trials.flatMap(({ ms }) => ms ?? [])).sort();
@@ -153,7 +153,7 @@ function summarizeColumn(plan: ExperimentPlan, column: number, trials: readonly 
     failover: NaN,
     rollingRestart: NaN,
   };
-  const causes: ColumnTrialStatistics['causes'] = {};
+  const causes: ExperimentVariantStatistics['causes'] = {};
   for (const { cause } of trials) causes[cause] = (causes[cause] ?? 0) + 1;
   return {
     dots: trials.length,
@@ -175,7 +175,7 @@ function summarizeColumn(plan: ExperimentPlan, column: number, trials: readonly 
  * Returns the end of the time axis in ms: a round number above every column's 95th percentile. If only the timeout varies, a
  * linear axis is capped near four times the middle column's value, so that a few slow columns don't flatten the others.
  */
-function chooseAxisEnd({ question }: ExperimentPlan, columns: readonly ColumnTrialStatistics[]): number {
+function chooseAxisEnd({ question }: ExperimentPlan, columns: readonly ExperimentVariantStatistics[]): number {
   const highs = columns.flatMap(({ p95, half, mean }) => p95 ?? half ?? mean ?? []).sort((a, b) => a - b);
   const [middle = 0, highest = 0] = [highs[highs.length >> 1], highs.at(-1)];
   const longest = Math.max(0, ...columns.map((column) => column.longest ?? 0));
@@ -187,7 +187,7 @@ function chooseAxisEnd({ question }: ExperimentPlan, columns: readonly ColumnTri
 }
 
 /** Returns those of `columnIndexes` whose median and 95th percentile are both close to the best. */
-function nearBest(columns: readonly ColumnTrialStatistics[], columnIndexes: readonly number[]): number[] {
+function nearBest(columns: readonly ExperimentVariantStatistics[], columnIndexes: readonly number[]): number[] {
   const known = columnIndexes.flatMap((columnIndex) => {
     const { half = null, p95 = null } = columns[columnIndex] ?? {};
     return half === null || p95 === null ? [] : [{ place: columnIndex, half, p95 }];
@@ -211,7 +211,7 @@ function mayBeAdvised(plan: ExperimentPlan, columnIndex: number): boolean {
 }
 
 const ADVICE_RULES: Readonly<
-  Record<RecommendationMethod, (plan: ExperimentPlan, columns: readonly ColumnTrialStatistics[]) => ExperimentAdvice>
+  Record<ExperimentAdviceMethod, (plan: ExperimentPlan, columns: readonly ExperimentVariantStatistics[]) => ExperimentAdvice>
 > = {
   /**
    * Advises the longest of the timeouts that perform about equally well, because longer is safer. The simulated network has no

@@ -14,7 +14,7 @@ import type { MillisecondRange } from './experimentSettings.ts';
 import type { ElectionHistory, TrialCluster } from './trialRun.ts';
 
 /** Explains the time that one run of an experiment measured, as data from which the page builds a sentence. */
-export type TrialTimeExplanation =
+export type TrialDurationExplanation =
   /** Only `up` of the `nodes` are up, which is not a majority. */
   | { readonly kind: 'noMajority'; readonly up: number; readonly nodes: number }
   | { readonly kind: 'failover'; readonly elections: ElectionHistory }
@@ -62,7 +62,7 @@ export interface TrialMeasurement {
   readonly spans: readonly MillisecondRange[];
   /** False if the awaited leader, commit or reply never came. The spans then only say how long the trial waited. */
   readonly ended: boolean;
-  readonly reason: TrialTimeExplanation;
+  readonly reason: TrialDurationExplanation;
   /** The number of terms that began during the measurement. */
   readonly elections: number;
   /**

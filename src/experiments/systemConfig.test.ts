@@ -6,7 +6,7 @@ import { describe, expect, it } from 'vitest';
 import { assertDefined } from '../base/assert.ts';
 import { createPrng, nextIntBelow, nextFloat } from '../base/prng.ts';
 import { chooseByTestTier } from '../testing/sweep.ts';
-import { advisedTimeoutColumn, summarizeTrials } from './experimentResult.ts';
+import { findRecommendedVariantIndex, summarizeTrials } from './experimentResult.ts';
 import { type ExperimentTrial, type ExperimentPlan, runTrials, planExperiment } from './trials.ts';
 import { builtInExperiment } from './builtInExperiments.ts';
 import {
@@ -110,7 +110,7 @@ describe('whatever the runs show', () => {
 
   it('the headline without a system keeps ten round trips and 150 ms', () => {
     for (const { plan, answer, roundTripMs, values } of cases(null)) {
-      const advised = plan.columns[advisedTimeoutColumn(answer) ?? -1]?.settings.timeoutMs;
+      const advised = plan.columns[findRecommendedVariantIndex(answer) ?? -1]?.settings.timeoutMs;
       expect(answer.advice.kind, JSON.stringify(values)).not.toBe('belowMinimum');
       if (advised !== undefined) expect(advised, JSON.stringify(values)).toBeGreaterThanOrEqual(Math.max(150, 10 * roundTripMs));
     }

@@ -3,7 +3,7 @@
  * detects what its operator should be warned about.
  */
 import { assertDefined } from '../base/assert.ts';
-import { advisedTimeoutColumn, type ExperimentResult } from './experimentResult.ts';
+import { findRecommendedVariantIndex, type ExperimentResult } from './experimentResult.ts';
 import type { ExperimentPlan } from './trials.ts';
 import { type ExperimentSettings, resolveClusterTiming } from './experimentSettings.ts';
 import { etcdHeartbeatMs, type ModelledRaftSystem, configuredRoundTripMs, realSystemProfiles } from './systems.ts';
@@ -27,7 +27,7 @@ export interface AdvisedTimeoutConfigSnippet {
  */
 export function buildAdvisedConfigSnippet(plan: ExperimentPlan, result: ExperimentResult): AdvisedTimeoutConfigSnippet | null {
   const { system } = plan;
-  const settings = plan.columns[advisedTimeoutColumn(result) ?? -1]?.settings;
+  const settings = plan.columns[findRecommendedVariantIndex(result) ?? -1]?.settings;
   if (system === null || settings === undefined) return null;
   const timeoutMs = resolveClusterTiming(settings).nominalMs;
   const { defaultMs, roundTripBelowMs } = realSystemProfiles[system];

@@ -7,7 +7,7 @@
 import { assertDefined } from '../base/assert.ts';
 import { type ExportedRun, captureRunForExport } from '../scenarios/export/exportedRun.ts';
 import { roundToMicros } from '../simulation/clock.ts';
-import { recommendsElectionTimeout, type ComparedSettingsColumn, type ExperimentDefinition } from './experimentDefinition.ts';
+import { recommendsElectionTimeout, type ExperimentVariant, type ExperimentDefinition } from './experimentDefinition.ts';
 import {
   type ExperimentSettings,
   type PartialExperimentSettings,
@@ -16,7 +16,7 @@ import {
   resolveClusterTiming,
   defaultExperimentSettings,
 } from './experimentSettings.ts';
-import { type TrialTimeExplanation, type TrialMeasurement, trialMeasurersByMetric } from './measures.ts';
+import { type TrialDurationExplanation, type TrialMeasurement, trialMeasurersByMetric } from './measures.ts';
 import {
   type ModelledRaftSystem,
   usesTimeoutMultiplier,
@@ -26,7 +26,7 @@ import {
 } from './systems.ts';
 import { TrialCluster, TrialTooLong } from './trialRun.ts';
 
-export interface ColumnWithSettings extends ComparedSettingsColumn {
+export interface ResolvedExperimentVariant extends ExperimentVariant {
   readonly settings: ExperimentSettings;
 }
 
@@ -39,7 +39,7 @@ export interface ExperimentPlan {
   readonly question: ExperimentDefinition;
   /** The value of every field, including those that the user didn't change. */
   readonly values: PartialExperimentSettings;
-  readonly columns: readonly ColumnWithSettings[];
+  readonly columns: readonly ResolvedExperimentVariant[];
   /**
    * The index of the baseline column that the others are compared with. Null if the experiment has no baseline, or it isn't among
    * these columns.
@@ -78,7 +78,7 @@ export function planExperiment(
   }));
   const possible = all.filter(({ values: { slowNodes = 0 }, settings }) => slowNodes <= settings.nodes);
   const baseline = baselineValues(question, system);
-  const isBaseline = ({ settings }: ColumnWithSettings): boolean =>
+  const isBaseline = ({ settings }: ResolvedExperimentVariant): boolean =>
     baseline !== null &&
     Object.entries(baseline).every(([key, value]) => JSON.stringify(settings[key as keyof ExperimentSettings]) === JSON.stringify(value));
   const tried = selectTimeoutColumns(possible.length > 0 ? possible : all, question.atMost);
@@ -86,7 +86,7 @@ export function planExperiment(
   const kept = all.filter((column) => tried.includes(column) || (isBaseline(column) && possible.includes(column)));
   // Also keep at least one timeout that is long enough to be advised. Without a system it is only ever added at the end, because
   // links refer to columns by index.
-  const reachesMinimum = ({ settings }: ColumnWithSettings): boolean =>
+  const reachesMinimum = ({ settings }: ResolvedExperimentVariant): boolean =>
     resolveClusterTiming(settings).nominalMs >= minAdvisedTimeout(settings).ms;
   const lacksMinimum = recommendsElectionTimeout(question) && !(system === null ? kept : tried).some(reachesMinimum);
   const shortestAdvisable = lacksMinimum ? all.find(reachesMinimum) : undefined;
@@ -112,7 +112,7 @@ function baselineValues(question: ExperimentDefinition, system: ModelledRaftSyst
  * Returns the columns for a real system: the experiment's timeouts and the advisable minimum, rounded up to values that the
  * system accepts, plus the baseline. A system that is configured with a multiplier gets one column per multiplier instead.
  */
-function systemColumns(question: ExperimentDefinition, system: ModelledRaftSystem, shared: ExperimentSettings): ComparedSettingsColumn[] {
+function systemColumns(question: ExperimentDefinition, system: ModelledRaftSystem, shared: ExperimentSettings): ExperimentVariant[] {
   const { stepMs, maxMs } = realSystemProfiles[system];
   const nominalOf = (values: PartialExperimentSettings): number => resolveClusterTiming({ ...shared, ...values }).nominalMs;
   const wanted = usesTimeoutMultiplier(system)
@@ -127,7 +127,7 @@ function systemColumns(question: ExperimentDefinition, system: ModelledRaftSyste
  * Selects at most `atMost` consecutive columns: the shortest timeouts that still extend a few columns beyond what stalls and
  * elections need.
  */
-function selectTimeoutColumns(columns: readonly ColumnWithSettings[], atMost: number): readonly ColumnWithSettings[] {
+function selectTimeoutColumns(columns: readonly ResolvedExperimentVariant[], atMost: number): readonly ResolvedExperimentVariant[] {
   const enough = columns.findIndex(({ settings }) => {
     const { nominalMs, roundTrip, write } = resolveClusterTiming(settings);
     return nominalMs > Math.max(minStallSafeTimeoutMs(settings), 4 * (roundTrip[1] + write[0] + write[1]));
@@ -141,7 +141,7 @@ function selectTimeoutColumns(columns: readonly ColumnWithSettings[], atMost: nu
  * `TrialTimeExplanation`, and trials are counted and labelled by it.
  */
 export type TrialExplanationCategory =
-  | Exclude<TrialTimeExplanation['kind'], 'failover' | 'stall' | 'write' | 'rollingRestart' | 'read'>
+  | Exclude<TrialDurationExplanation['kind'], 'failover' | 'stall' | 'write' | 'rollingRestart' | 'read'>
   | ('firstTry' | 'splitVote' | 'oldLog' | 'lateVotes' | 'leaderKept')
   | ('waitedOut' | 'replaced')
   | ('majority' | 'slowNode' | 'leaderLost')
@@ -167,7 +167,7 @@ export interface ReplayableTrial extends ExportedRun {
   readonly dot: ExperimentTrial;
   /** The intervals of virtual time that add up to the trial's `ms`. */
   readonly spans: readonly MillisecondRange[];
-  readonly reason: TrialTimeExplanation;
+  readonly reason: TrialDurationExplanation;
 }
 
 /** Multiplies the experiment's seed, so that experiments with different seeds share no trial seed. */
@@ -200,7 +200,7 @@ function measure(question: ExperimentDefinition, trialRun: TrialCluster): TrialM
 
 const CAUSE_OF_LOSS = { split: 'splitVote', behind: 'oldLog', late: 'lateVotes', kept: 'leaderKept' } as const;
 
-function causeOf(reason: TrialTimeExplanation, ended: boolean): TrialExplanationCategory {
+function causeOf(reason: TrialDurationExplanation, ended: boolean): TrialExplanationCategory {
   switch (reason.kind) {
     case 'failover': {
       const { lost, won } = reason.elections;

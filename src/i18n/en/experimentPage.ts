@@ -1,5 +1,5 @@
 /** Defines the labels of the experiments page. The text that it shares with the command line is in experimentWords.ts. */
-import type { ExperimentResult, ColumnTrialStatistics } from '../../experiments/experimentResult.ts';
+import type { ExperimentResult, ExperimentVariantStatistics } from '../../experiments/experimentResult.ts';
 import type { ExperimentPlan, ReplayableTrial } from '../../experiments/trials.ts';
 import type { ExperimentMetricName } from '../../experiments/experimentDefinition.ts';
 import type { ExperimentSettingName, ExperimentSettings } from '../../experiments/experimentSettings.ts';
@@ -98,7 +98,7 @@ export const experimentPageWords = {
     caveat: `These logs ${isTimed && until > from ? `cover ${formatLogSpan(until - from)}` : 'may cover little time'}. Over months, a disk or a process will stand still for longer than they show. Enter the longest stall that you know of.`,
   }),
   alwaysLeftOut: 'Processors and bandwidth have no limit here, and all nodes are equally far apart.',
-  neverAt: (plan: ExperimentPlan, column: number, summary: ColumnTrialStatistics) =>
+  neverAt: (plan: ExperimentPlan, column: number, summary: ExperimentVariantStatistics) =>
     `${capitalize(experimentWords.column(plan, column))}: ${measures[plan.question.measure].never}. ${experimentWords.whyNever(plan, column, summary)}`,
   answer: 'Answer',
   views: { label: 'Shown as', dots: 'Dots', curves: 'Curves', table: 'Table' },

@@ -4,7 +4,7 @@
  * An experiment runs many trials for each column of its plot, and a column is one combination of settings. The parameter `place`
  * is always the index of a column.
  */
-import type { ExperimentAdvice, ExperimentResult, ColumnTrialStatistics } from '../../experiments/experimentResult.ts';
+import type { ExperimentAdvice, ExperimentResult, ExperimentVariantStatistics } from '../../experiments/experimentResult.ts';
 import { type ExperimentTrial, type ExperimentPlan, baselineIsSystemDefault, type ReplayableTrial } from '../../experiments/trials.ts';
 import {
   settingDefinitions,
@@ -76,7 +76,7 @@ function belowMinimum(plan: ExperimentPlan, place: number): string {
 function adviceContext(plan: ExperimentPlan, answer: ExperimentResult) {
   const { measure } = plan.question;
   const { dots } = MEASURES[measure];
-  const at = (place: number): ColumnTrialStatistics => assertDefined(answer.columns[place], 'the column');
+  const at = (place: number): ExperimentVariantStatistics => assertDefined(answer.columns[place], 'the column');
   const name = (place: number): string => columnLabel(plan, place);
   const figures = (place: number): string =>
     `half of the ${dots} are over in ${formatMeasuredTime(at(place).half)}, and 95 of 100 in ${formatMeasuredTime(at(place).p95)}`;
@@ -289,7 +289,7 @@ function advice(plan: ExperimentPlan, answer: ExperimentResult): ExperimentAdvic
 }
 
 /** Explains why the trials of a column never end. */
-function explainUnfinished(plan: ExperimentPlan, place: number, { causes, dots }: ColumnTrialStatistics): string {
+function explainUnfinished(plan: ExperimentPlan, place: number, { causes, dots }: ExperimentVariantStatistics): string {
   const { settings } = assertDefined(plan.columns[place], 'the column');
   const { roundTrip, write, timeout, heartbeatMs } = resolveClusterTiming(settings);
   if (causes.noMajority === dots) return 'Too few nodes are up to elect a leader.';

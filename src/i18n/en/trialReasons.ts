@@ -1,5 +1,5 @@
 /** Explains why one trial of an experiment took as long as it did, for example because of a split vote or a slow disk. */
-import type { TrialTimeExplanation } from '../../experiments/measures.ts';
+import type { TrialDurationExplanation } from '../../experiments/measures.ts';
 import type { ElectionHistory, ElectionWithoutWinner } from '../../experiments/trialRun.ts';
 import { unreachable } from '../../base/assert.ts';
 import { joinTexts, say, type RichText } from '../text.ts';
@@ -50,7 +50,7 @@ function describeElections({ waitedMs, lost, won, slowestWrite }: ElectionHistor
 }
 
 /** Explains the time `ms` that one run of an experiment measured. `ms` is null if the awaited outcome never came. */
-export function explainExperimentTrial(reason: TrialTimeExplanation, ms: number | null): RichText {
+export function explainExperimentTrial(reason: TrialDurationExplanation, ms: number | null): RichText {
   switch (reason.kind) {
     case 'noMajority':
       if (reason.up === 0) return say`No node is up.`;

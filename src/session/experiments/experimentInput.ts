@@ -7,7 +7,7 @@ import { builtInExperiment, builtInExperimentJson } from '../../experiments/buil
 import {
   type ExperimentDefinition,
   validateExperimentFieldValue,
-  reproducesPublication,
+  isPublishedExperiment,
   readExperimentDefinition,
   readExperimentFieldValues,
 } from '../../experiments/experimentDefinition.ts';
@@ -66,11 +66,11 @@ export function createExperimentInput(source: Json): ExperimentInput {
  */
 export function switchExperiment(before: ExperimentInput, id: string): ExperimentInput {
   const { values: earlier = {}, origins: earlierOrigins = null } = before.carried ?? {};
-  const current = reproducesPublication(before.question) ? null : before;
+  const current = isPublishedExperiment(before.question) ? null : before;
   const elsewhere = Object.entries(earlierOrigins ?? {}).filter(([name]) => current?.values[name as ExperimentSettingName] === undefined);
   const carried = { values: { ...earlier, ...current?.values }, origins: { ...Object.fromEntries(elsewhere), ...current?.origins } };
   const next = { ...createExperimentInput(id), carried, ...(before.system && { system: before.system }) };
-  if (reproducesPublication(next.question)) return next;
+  if (isPublishedExperiment(next.question)) return next;
   const fitting = next.question.fields.flatMap((field) => {
     const value = validateExperimentFieldValue(field, carried.values[field.name] ?? null);
     return value === null ? [] : [[field.name, value] as const];

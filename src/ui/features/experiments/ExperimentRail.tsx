@@ -8,7 +8,7 @@ import { builtInExperiment, builtInExperimentJson } from '../../../experiments/b
 import {
   recommendsElectionTimeout,
   type ExperimentInputField,
-  reproducesPublication,
+  isPublishedExperiment,
   parseExperimentFieldInput,
 } from '../../../experiments/experimentDefinition.ts';
 import type { ExperimentSettingValue } from '../../../experiments/experimentSettings.ts';
@@ -38,7 +38,7 @@ export function ExperimentHeader({ onFile }: { onFile: () => void }) {
     const all = Object.keys(builtInExperimentJson).flatMap((id) => {
       const other = assertDefined(builtInExperiment(id), id);
       const run = (): void => startExperiment(switchExperiment(experimentStore.getState().input, id));
-      return { published: reproducesPublication(other), label: translateToPageLanguage(other.name), checked: id === source, run };
+      return { published: isPublishedExperiment(other), label: translateToPageLanguage(other.name), checked: id === source, run };
     });
     return [
       ...all.filter(({ published }) => !published),

@@ -1,7 +1,7 @@
 /** Shows the result of an experiment: the advice, the plot or table, and buttons to export or link to them. */
 import { Copy, Download, Link } from 'lucide-react';
 import { Suspense, useState } from 'react';
-import { recommendsElectionTimeout, reproducesPublication } from '../../../experiments/experimentDefinition.ts';
+import { recommendsElectionTimeout, isPublishedExperiment } from '../../../experiments/experimentDefinition.ts';
 import { experimentLink } from '../../../session/experiments/experimentInput.ts';
 import { Button } from '../../components/Button.tsx';
 import { SegmentedControl } from '../../components/Controls.tsx';
@@ -31,7 +31,7 @@ export function ExperimentResultPanel() {
   const hasCurves = plan.columns.length <= CURVE_DASHES.length;
   const views: readonly ResultView[] = hasCurves ? ['dots', 'curves', 'table'] : ['dots', 'table'];
   // Publications print cumulative curves, so an experiment that reproduces one opens in the same form.
-  const defaultView = hasCurves && reproducesPublication(question) ? 'curves' : 'dots';
+  const defaultView = hasCurves && isPublishedExperiment(question) ? 'curves' : 'dots';
   const view = chosen?.of === question && views.includes(chosen.view) ? chosen.view : defaultView;
   const invalid = useExperiment((state) => question.fields.find(({ name }) => state.invalid.includes(name)));
   const { headline, detail } = invalid === undefined ? words.status(plan, result, count) : words.fields.invalid(invalid.label);

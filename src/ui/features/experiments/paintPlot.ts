@@ -1,5 +1,5 @@
 /** Draws the plot of an experiment onto a canvas or into an SVG. Both use this code, so exported images look like the page. */
-import type { ColumnTrialStatistics } from '../../../experiments/experimentResult.ts';
+import type { ExperimentVariantStatistics } from '../../../experiments/experimentResult.ts';
 import type { PublishedReferenceStatistics } from '../../../experiments/experimentDefinition.ts';
 import type { CatalogueChunkWords } from '../../../i18n/catalogue.ts';
 import { recommendedColumnIndex } from '../../state/experiments/experimentStore.ts';
@@ -109,7 +109,7 @@ function paintBackground(context: PlotPaintContext, geometry: PlotGeometry): voi
  * Returns whether one of an experiment's compared settings (a column) has trials, and in all of them the awaited leader, commit
  * or reply never came.
  */
-export function allTrialsTimedOut(summary: ColumnTrialStatistics | undefined): boolean {
+export function allTrialsTimedOut(summary: ExperimentVariantStatistics | undefined): boolean {
   return summary !== undefined && summary.dots > 0 && summary.never === summary.dots;
 }
 
