@@ -71,7 +71,7 @@ export type ImportedEventKind =
   | 'note';
 
 /** The parts of a node's state that one log line reports. An absent field is unchanged. */
-export interface ReportedState {
+export interface LoggedNodeState {
   readonly role?: Role;
   /** Null if the term may have changed but the new value isn't logged. */
   readonly term?: Term | null;
@@ -103,7 +103,7 @@ export interface ImportedEvent extends LineRef {
   readonly lane: number;
   readonly kind: ImportedEventKind;
   /** The node's state as this line reports it. */
-  readonly reported: ReportedState;
+  readonly reported: LoggedNodeState;
   /** The messages that the node sent, as indexes into `ImportedTrace.messages`. `receives` is such an index too. */
   readonly sends: readonly number[];
   readonly receives: number | null;
@@ -148,7 +148,7 @@ export interface ProcessLifetime {
 }
 
 /** The timeline of one node in one cluster: its process lifetimes, and the roles and terms that it had. */
-export interface NodeLane {
+export interface ImportedNodeTimeline {
   readonly cluster: number;
   readonly node: NodeId;
   /** The name to display: the host or container in front of the node's lines, else the name of its file, else `node`. */
@@ -171,7 +171,7 @@ export interface ImportedCluster extends LineRef {
 export interface ImportedTrace {
   readonly files: readonly ImportedFile[];
   readonly clusters: readonly ImportedCluster[];
-  readonly lanes: readonly NodeLane[];
+  readonly lanes: readonly ImportedNodeTimeline[];
   /**
    * All events, merged so that each node's events keep their order, each receive follows its send, and the rest is sorted by
    * time. For events from different files whose times are closer than `resolution`, the order proves nothing beyond the first two

@@ -1,8 +1,8 @@
 // Accumulates the partial state that each log line reports into everything that is known about a node at a given line.
 
 import type { LogIndex, NodeId, Role, Term } from '../raft/types.ts';
-import type { ImportedTrace, ReportedRaftLogTerms, ReportedState } from './importedTrace.ts';
-import { encodeTermRuns, type SameTermEntryRun } from './termRuns.ts';
+import type { ImportedTrace, ReportedRaftLogTerms, LoggedNodeState } from './importedTrace.ts';
+import { runLengthEncodeTerms, type SameTermEntryRun } from './termRuns.ts';
 
 /** Everything that the logs have revealed about a node's state up to some line. A null field is unknown, except for `vote`. */
 export interface InferredNodeState {
@@ -14,7 +14,7 @@ export interface InferredNodeState {
   readonly commit: LogIndex | null;
   readonly leader: NodeId | null;
   readonly voters: readonly NodeId[] | null;
-  readonly tally: ReportedState['tally'] | null;
+  readonly tally: LoggedNodeState['tally'] | null;
   readonly log: InferredRaftLog;
 }
 
@@ -36,7 +36,7 @@ export class NodeStateTracker implements InferredNodeState {
   commit: LogIndex | null = null;
   leader: NodeId | null = null;
   voters: readonly NodeId[] | null = null;
-  tally: ReportedState['tally'] | null = null;
+  tally: LoggedNodeState['tally'] | null = null;
   readonly log: { last: LogIndex | null; readonly terms: Map<LogIndex, Term> } = { last: null, terms: new Map() };
 
   add({ kind, reported }: LineContent): void {
@@ -93,7 +93,7 @@ export class RaftLogDiffer {
   diff(node: NodeId, terms: readonly (Term | null)[], first: LogIndex = 1): ReportedRaftLogTerms {
     const before = this.#previous.get(node);
     const last = first + terms.length - 1;
-    const runs = encodeTermRuns(terms, first, before?.runs);
+    const runs = runLengthEncodeTerms(terms, first, before?.runs);
     this.#previous.set(node, { first, terms, runs });
     if (before === undefined || before.first > first) return { last, from: first, terms, runs };
     const skipped = first - before.first;

@@ -2,7 +2,7 @@
  * Builds each node's row of the timeline of imported logs, from the events of all files: its process lifetimes, and its spans of
  * one role and term.
  */
-import type { ImportedEvent, NodeLane, RoleAndTermPeriod, ProcessLifetime } from './importedTrace.ts';
+import type { ImportedEvent, ImportedNodeTimeline, RoleAndTermPeriod, ProcessLifetime } from './importedTrace.ts';
 import { NodeStateTracker } from './knownState.ts';
 
 /** The working state of a lane while `buildLanes` divides it into process lifetimes, and those into spans of one role and term. */
@@ -22,11 +22,11 @@ interface OpenLane {
  * @param endOf returns the last line that a process logged after its event `last`, and before the next process started at line
  * `start` (null if none did)
  */
-export function buildLanes(
-  named: readonly Omit<NodeLane, 'spans' | 'lives'>[],
+export function buildNodeTimelines(
+  named: readonly Omit<ImportedNodeTimeline, 'spans' | 'lives'>[],
   events: readonly ImportedEvent[],
   endOf: (last: ImportedEvent, start: number | null) => ProcessLifetime['until'],
-): NodeLane[] {
+): ImportedNodeTimeline[] {
   const lanes = named.map((): OpenLane => ({ node: new NodeStateTracker(), spans: [], lives: [], life: null, span: null, last: null }));
   events.forEach((event, i) => {
     const lane = lanes[event.lane];

@@ -21,10 +21,10 @@
 // Only the order changes: timestamps are never corrected. If streams wait for each other in a cycle, some line must be wrong, and
 // the receive that closes the cycle is emitted before its send.
 
-import type { ImportedEventDraft, KeyedMessageEndpoint } from './recorder.ts';
+import type { UnmergedImportedEvent, KeyedSendOrReceive } from './recorder.ts';
 
 /** A sequence of events whose order is known to be correct, and which merging never reorders. */
-export type EventStream = readonly ImportedEventDraft[];
+export type EventStream = readonly UnmergedImportedEvent[];
 
 /**
  * Combines one node's events into a single stream in the order in which the node logged them. The events may be spread over
@@ -34,11 +34,11 @@ export type EventStream = readonly ImportedEventDraft[];
  * @param ageOf returns a file's rotation number; higher is older
  * @param onDuplicate is called for each event that is dropped as a duplicate
  */
-export function buildNodeStream(
+export function orderNodeEvents(
   events: EventStream,
-  textOf: (event: ImportedEventDraft) => string,
+  textOf: (event: UnmergedImportedEvent) => string,
   ageOf: (file: number) => number,
-  onDuplicate: (event: ImportedEventDraft) => void,
+  onDuplicate: (event: UnmergedImportedEvent) => void,
 ): EventStream {
   const runs = splitWhere(events, (previous, event) => previous.file !== event.file || (event.time ?? 0) < (previous.time ?? 0));
   if (runs.length < 2) return events;
@@ -63,8 +63,8 @@ export function buildNodeStream(
 }
 
 /** Splits `events` into runs, starting a new run wherever `isCut` is true for two neighbours. */
-function splitWhere(events: EventStream, isCut: (previous: ImportedEventDraft, event: ImportedEventDraft) => boolean): EventStream[] {
-  const runs: ImportedEventDraft[][] = [];
+function splitWhere(events: EventStream, isCut: (previous: UnmergedImportedEvent, event: UnmergedImportedEvent) => boolean): EventStream[] {
+  const runs: UnmergedImportedEvent[][] = [];
   events.forEach((event, i) => {
     const previous = events[i - 1];
     if (previous === undefined || isCut(previous, event)) runs.push([event]);
@@ -77,11 +77,14 @@ function splitWhere(events: EventStream, isCut: (previous: ImportedEventDraft, e
  * Returns the events that duplicate a line of another run, that is, have the same time and text. A node can really log the same
  * line twice within a second, so a line is kept as many times as any single run has it. The longest run loses no events.
  */
-function findDuplicates(runs: readonly EventStream[], textOf: (event: ImportedEventDraft) => string): ReadonlySet<ImportedEventDraft> {
+function findDuplicates(
+  runs: readonly EventStream[],
+  textOf: (event: UnmergedImportedEvent) => string,
+): ReadonlySet<UnmergedImportedEvent> {
   // Compare the text only of lines whose time occurs in several runs, because fetching the text means decoding the line again.
   const onlyRun = new Map<number | null, EventStream | null>();
   for (const run of runs) for (const { time } of run) onlyRun.set(time, onlyRun.has(time) && onlyRun.get(time) !== run ? null : run);
-  const duplicates = new Set<ImportedEventDraft>();
+  const duplicates = new Set<UnmergedImportedEvent>();
   const keptCounts = new Map<string, number>();
   for (const run of runs.toSorted((a, b) => b.length - a.length)) {
     const seen = new Map<string, number>();
@@ -98,7 +101,7 @@ function findDuplicates(runs: readonly EventStream[], textOf: (event: ImportedEv
 }
 
 interface PlacedEvent {
-  readonly event: ImportedEventDraft;
+  readonly event: UnmergedImportedEvent;
   readonly stream: number;
   readonly at: number;
   readonly time: number;
@@ -108,7 +111,7 @@ interface PlacedEvent {
  * Sorts the events of all streams by time. Each event counts with the highest time so far in its stream, so a clock that steps
  * backwards can't move a line in front of earlier lines.
  */
-function sortByTime(streams: readonly EventStream[], tie: (a: ImportedEventDraft, b: ImportedEventDraft) => number): PlacedEvent[] {
+function sortByTime(streams: readonly EventStream[], tie: (a: UnmergedImportedEvent, b: UnmergedImportedEvent) => number): PlacedEvent[] {
   const placed: PlacedEvent[] = [];
   streams.forEach((events, stream) => {
     let time = -Number.MAX_VALUE;
@@ -126,16 +129,16 @@ function sortByTime(streams: readonly EventStream[], tie: (a: ImportedEventDraft
  * @param messageOf the result of `pairMessageEndpoints`
  * @param tie orders events that have equal times
  */
-export function mergeStreams(
+export function mergeEventStreams(
   streams: readonly EventStream[],
   messageOf: Int32Array,
-  tie: (a: ImportedEventDraft, b: ImportedEventDraft) => number,
-): ImportedEventDraft[] {
+  tie: (a: UnmergedImportedEvent, b: UnmergedImportedEvent) => number,
+): UnmergedImportedEvent[] {
   if (streams.length < 2) return [...(streams[0] ?? [])];
   const placed = sortByTime(streams, tie);
   const sendings = new Map<number, PlacedEvent>();
   for (const each of placed) for (const endpoint of each.event.sends) sendings.set(endpoint, each);
-  const merged: ImportedEventDraft[] = [];
+  const merged: UnmergedImportedEvent[] = [];
   const next = new Int32Array(streams.length);
   const isWaiting = new Uint8Array(streams.length);
   const isDone = ({ stream, at }: PlacedEvent): boolean => at < (next[stream] ?? 0);
@@ -167,7 +170,7 @@ export function mergeStreams(
  * order, the oldest first. Returns an array that maps each endpoint's index to the endpoint that represents its message: the
  * matching send if there is one, else the endpoint itself.
  */
-export function pairMessageEndpoints(streams: readonly EventStream[], endpoints: readonly KeyedMessageEndpoint[]): Int32Array {
+export function pairSendsWithReceives(streams: readonly EventStream[], endpoints: readonly KeyedSendOrReceive[]): Int32Array {
   const messageOf = new Int32Array(endpoints.length).map((_, i) => i);
   const streamAt = new Int32Array(endpoints.length);
   const byKey = new Map<string, { readonly sent: number[]; readonly arrived: number[] }>();

@@ -2,12 +2,19 @@
 // and returns one `ImportedTrace`.
 
 import type { Resumable } from '../base/resumable.ts';
-import type { ImportedEvent, ImportedFile, ImportedMessage, ImportedTrace, NodeLane, ProcessLifetime } from './importedTrace.ts';
+import type {
+  ImportedEvent,
+  ImportedFile,
+  ImportedMessage,
+  ImportedTrace,
+  ImportedNodeTimeline,
+  ProcessLifetime,
+} from './importedTrace.ts';
 import type { TextDecodeFunction } from './lines.ts';
 import { type LogInputFile, LogFileReader, parseRotatedName } from './logFile.ts';
-import { mergeStreams, pairMessageEndpoints, type EventStream, buildNodeStream } from './merge.ts';
-import { buildLanes } from './lanes.ts';
-import { type ImportedEventDraft, CrossFileImportState, type KeyedMessageEndpoint, ParsedEventCollector } from './recorder.ts';
+import { mergeEventStreams, pairSendsWithReceives, type EventStream, orderNodeEvents } from './merge.ts';
+import { buildNodeTimelines } from './lanes.ts';
+import { type UnmergedImportedEvent, CrossFileImportState, type KeyedSendOrReceive, ParsedEventCollector } from './recorder.ts';
 import { inferMissingTimeZones } from './timeZones.ts';
 import { WarningCollector } from './importWarnings.ts';
 import { explainLeaderChanges } from './why/explainLeaders.ts';
@@ -47,9 +54,9 @@ export function* importLogs(sources: readonly LogInputFile[], decode: TextDecode
   const done: ImportProgress = { file: files.length, bytes: 0, of: 0, line: 0 };
   yield done;
   const streams = buildStreams(logs, files, warnings);
-  const messageOf = pairMessageEndpoints(streams, shared.endpoints);
+  const messageOf = pairSendsWithReceives(streams, shared.endpoints);
   yield done;
-  const merged = mergeStreams(streams, messageOf, (a, b) => a.file - b.file || (a.line - b.line) * (logs[a.file]?.step ?? 1));
+  const merged = mergeEventStreams(streams, messageOf, (a, b) => a.file - b.file || (a.line - b.line) * (logs[a.file]?.step ?? 1));
   const clusters = splitLogsIntoClusters(
     shared,
     merged.filter(({ file }) => files[file]?.isServerLog === true),
@@ -63,7 +70,7 @@ export function* importLogs(sources: readonly LogInputFile[], decode: TextDecode
   const trace = {
     files,
     clusters: shared.clusters,
-    lanes: buildLanes(labelLanes(shared, merged, logs), merged, endOf),
+    lanes: buildNodeTimelines(labelLanes(shared, merged, logs), merged, endOf),
     events: merged,
     messages,
     operations: shared.operations.toSorted(
@@ -83,7 +90,7 @@ export function* importLogs(sources: readonly LogInputFile[], decode: TextDecode
  */
 function buildStreams(logs: readonly LogFileReader[], files: readonly ImportedFile[], warnings: WarningCollector): EventStream[] {
   const streams: EventStream[] = [];
-  const ofNodes = new Map<number, ImportedEventDraft[]>();
+  const ofNodes = new Map<number, UnmergedImportedEvent[]>();
   for (const { format, record } of logs) {
     const lanes = groupBy(record.events, ({ lane }) => lane);
     const isByNode = format?.isServerLog === true || record.lanesByWriter.size > 1 || (logs.length > 1 && lanes.size === 1);
@@ -93,16 +100,16 @@ function buildStreams(logs: readonly LogFileReader[], files: readonly ImportedFi
       for (const event of record.events) warnings.add('repeated', event);
     else streams.push(record.events);
   }
-  const textOf = ({ file, line }: ImportedEventDraft): string => logs[file]?.textAt(line) ?? '';
+  const textOf = ({ file, line }: UnmergedImportedEvent): string => logs[file]?.textAt(line) ?? '';
   const ageOf = (file: number): number => parseRotatedName(files[file]?.name ?? '').age;
-  for (const events of ofNodes.values()) streams.push(buildNodeStream(events, textOf, ageOf, (event) => warnings.add('repeated', event)));
+  for (const events of ofNodes.values()) streams.push(orderNodeEvents(events, textOf, ageOf, (event) => warnings.add('repeated', event)));
   return streams;
 }
 
 /** Builds the list of messages in the order of their first mention, and replaces the endpoint indexes in `events` with message indexes. */
 function numberMessages(
-  events: ImportedEventDraft[],
-  endpoints: readonly KeyedMessageEndpoint[],
+  events: UnmergedImportedEvent[],
+  endpoints: readonly KeyedSendOrReceive[],
   messageOf: Int32Array,
 ): ImportedMessage[] {
   const messages: { -readonly [K in keyof ImportedMessage]: ImportedMessage[K] }[] = [];
@@ -111,7 +118,7 @@ function numberMessages(
     const own = messageOf[endpoint] ?? endpoint;
     const known = numbers[own] ?? -1;
     if (known >= 0) return known;
-    const { type, from, to, term, granted = null, isSendLogged = false } = endpoints[own] as KeyedMessageEndpoint;
+    const { type, from, to, term, granted = null, isSendLogged = false } = endpoints[own] as KeyedSendOrReceive;
     numbers[own] = messages.length;
     return messages.push({ type, from, to, term, granted, sent: null, received: null, isTraced: isSendLogged }) - 1;
   };
@@ -147,9 +154,9 @@ function warnOfClockSkew(
  */
 function labelLanes(
   shared: CrossFileImportState,
-  events: readonly ImportedEventDraft[],
+  events: readonly UnmergedImportedEvent[],
   logs: readonly LogFileReader[],
-): Omit<NodeLane, 'spans' | 'lives'>[] {
+): Omit<ImportedNodeTimeline, 'spans' | 'lives'>[] {
   const { lanes } = shared;
   const filesOf = lanes.map(() => new Set<number>());
   for (const { file, lane } of events) filesOf[lane]?.add(file);

@@ -9,7 +9,7 @@ import type {
   ImportedFile,
   ImportedMessageType,
   ImportedOperation,
-  ReportedState,
+  LoggedNodeState,
 } from './importedTrace.ts';
 import type { LogTimeMs, Timestamp } from './timestamps.ts';
 import type { LogFormatId } from './references.ts';
@@ -17,7 +17,7 @@ import type { WarningCollector } from './importWarnings.ts';
 import { EvidenceCollector } from './why/evidenceCollector.ts';
 
 /** The send or the receipt of a message, as one log line reports it. `pairMessageEndpoints` later joins the two into a message. */
-export interface MessageEndpoint {
+export interface LoggedSendOrReceive {
   readonly type: ImportedMessageType;
   readonly from: NodeId;
   readonly to: NodeId;
@@ -38,19 +38,19 @@ export interface MessageEndpoint {
  * An event parsed from an imported log, before the events of all files are merged into one order. Unlike in an `ImportedEvent`,
  * `sends` and `receives` are indexes into `CrossFileImportState.endpoints`.
  */
-export interface ImportedEventDraft {
+export interface UnmergedImportedEvent {
   readonly file: number;
   readonly line: number;
   readonly time: LogTimeMs | null;
   readonly lane: number;
   kind: ImportedEventKind;
-  readonly reported: ReportedState;
+  readonly reported: LoggedNodeState;
   sends: readonly number[];
   receives: number | null;
 }
 
 /** The sending or receiving of a message in imported logs, with the key by which it is paired with the other end. */
-export interface KeyedMessageEndpoint extends MessageEndpoint {
+export interface KeyedSendOrReceive extends LoggedSendOrReceive {
   readonly key: string;
 }
 
@@ -72,7 +72,7 @@ interface NodeInfo {
 export class CrossFileImportState {
   readonly clusters: ImportedCluster[] = [];
   readonly lanes: { readonly cluster: number; readonly node: NodeId }[] = [];
-  readonly endpoints: KeyedMessageEndpoint[] = [];
+  readonly endpoints: KeyedSendOrReceive[] = [];
   readonly operations: ImportedOperation[] = [];
   readonly stateFindings: TraceStateCheckResult[] = [];
   readonly #laneOf: Map<NodeId, number>[] = [];
@@ -124,11 +124,11 @@ export class CrossFileImportState {
 const MAX_TERM_JUMP = 10;
 
 const NO_SENDS: readonly number[] = [];
-const NO_STATE: ReportedState = {};
+const NO_STATE: LoggedNodeState = {};
 
 /** Collects the events, client operations and warnings that a format's reader finds in one file, in the order of reading. */
 export class ParsedEventCollector {
-  readonly events: ImportedEventDraft[] = [];
+  readonly events: UnmergedImportedEvent[] = [];
   readonly shared: CrossFileImportState;
   readonly file: number;
   /** The file's path without its extension and its rotation number. */
@@ -198,11 +198,11 @@ export class ParsedEventCollector {
   addEvent(
     node: NodeId,
     kind: ImportedEventKind,
-    reported: ReportedState = NO_STATE,
-    messages?: { readonly sends?: readonly MessageEndpoint[]; readonly receives?: MessageEndpoint },
-  ): ImportedEventDraft {
+    reported: LoggedNodeState = NO_STATE,
+    messages?: { readonly sends?: readonly LoggedSendOrReceive[]; readonly receives?: LoggedSendOrReceive },
+  ): UnmergedImportedEvent {
     const cluster = (this.#cluster ??= this.shared.cluster(null, this));
-    const draft: ImportedEventDraft = {
+    const draft: UnmergedImportedEvent = {
       file: this.file,
       line: this.line,
       time: this.time,
@@ -233,7 +233,7 @@ export class ParsedEventCollector {
    * and an editor then adds a line break, which hides the cut.
    */
   dropTruncatedTerm(textAt: (line: number) => string): void {
-    const last = this.events.reduce<ImportedEventDraft | undefined>(
+    const last = this.events.reduce<UnmergedImportedEvent | undefined>(
       (found, event) => (event.line >= (found?.line ?? 0) ? event : found),
       undefined,
     );
@@ -259,7 +259,7 @@ export class ParsedEventCollector {
     this.#warnings.add(kind, this, field === undefined ? {} : { field });
   }
 
-  #addEndpoint(endpoint: MessageEndpoint, cluster: number): number {
+  #addEndpoint(endpoint: LoggedSendOrReceive, cluster: number): number {
     const [from, to] = [this.shared.intern(endpoint.from), this.shared.intern(endpoint.to)];
     const { type, term, granted = null, isAmbiguous = false, isSendLogged = false } = endpoint;
     // `join` creates one flat string, whereas a template literal creates a rope that keeps all its parts in memory.

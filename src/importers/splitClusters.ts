@@ -3,13 +3,13 @@
  * same hosts.
  */
 import type { NodeId } from '../raft/types.ts';
-import type { ImportedEventDraft, CrossFileImportState } from './recorder.ts';
+import type { UnmergedImportedEvent, CrossFileImportState } from './recorder.ts';
 import { groupBy } from '../base/groupBy.ts';
 
 /** A group of nodes that are connected because their lines mention each other. */
 interface NodeGroup {
   /** The first event of each node in the group. */
-  readonly firstEvents: ImportedEventDraft[];
+  readonly firstEvents: UnmergedImportedEvent[];
   product: string | undefined;
   clusterId: string | undefined;
   /** True if some line lists the group's members. */
@@ -24,7 +24,7 @@ interface NodeGroup {
  * @param events the events from server logs
  * @returns the number of clusters that the default cluster has become
  */
-export function splitLogsIntoClusters(shared: CrossFileImportState, events: readonly ImportedEventDraft[]): number {
+export function splitLogsIntoClusters(shared: CrossFileImportState, events: readonly UnmergedImportedEvent[]): number {
   const only = shared.clusters.findIndex(({ title }) => title === null);
   const nodeGroups = findNodeGroups(
     shared,
@@ -32,7 +32,7 @@ export function splitLogsIntoClusters(shared: CrossFileImportState, events: read
   );
   const sole = nodeGroups.find(({ product }) => product !== undefined && product !== 'etcd')?.product;
   // Nodes on one machine each have their own port, so a port identifies a cluster only if several nodes share it.
-  const portOf = (first: ImportedEventDraft | undefined): string => /:\d+$/.exec(shared.lanes[first?.lane ?? -1]?.node ?? '')?.[0] ?? '';
+  const portOf = (first: UnmergedImportedEvent | undefined): string => /:\d+$/.exec(shared.lanes[first?.lane ?? -1]?.node ?? '')?.[0] ?? '';
   const ports = [
     ...groupBy(
       nodeGroups.flatMap(({ firstEvents }) => firstEvents),
@@ -66,7 +66,7 @@ export function splitLogsIntoClusters(shared: CrossFileImportState, events: read
 }
 
 /** Groups the nodes that mention each other or share a cluster id, using union-find. */
-function findNodeGroups(shared: CrossFileImportState, events: readonly ImportedEventDraft[]): NodeGroup[] {
+function findNodeGroups(shared: CrossFileImportState, events: readonly UnmergedImportedEvent[]): NodeGroup[] {
   const parents = new Map<string, string>();
   const rootOf = (name: string): string => {
     let found = name;
@@ -77,7 +77,7 @@ function findNodeGroups(shared: CrossFileImportState, events: readonly ImportedE
   const join = (node: NodeId, other: string | null | undefined): void => {
     if (typeof other === 'string' && rootOf(node) !== rootOf(other)) parents.set(rootOf(other), rootOf(node));
   };
-  const firsts = new Map<NodeId, ImportedEventDraft>();
+  const firsts = new Map<NodeId, UnmergedImportedEvent>();
   const listed = new Set<NodeId>();
   const lists = new Map<readonly NodeId[], NodeId>();
   const lastVoteTarget = new Map<NodeId, NodeId>();

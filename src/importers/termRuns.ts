@@ -17,13 +17,13 @@ export interface SameTermEntryRun {
  * A Raft log whose terms are run-length encoded. Entries before the first run have unknown terms. Appending to the last run only
  * raises `last`, so `runs` stays the same array.
  */
-export interface RunLengthLog {
+export interface RunLengthEncodedLog {
   readonly runs: readonly SameTermEntryRun[];
   readonly last: LogIndex;
 }
 
 /** Run-length encodes `terms`, whose first element is at log index `first`. Returns `before` itself if the result equals it. */
-export function encodeTermRuns(
+export function runLengthEncodeTerms(
   terms: readonly (Term | null)[],
   first: LogIndex,
   before: readonly SameTermEntryRun[] = [],
@@ -42,7 +42,7 @@ function runAt(runs: readonly SameTermEntryRun[], index: LogIndex): number {
 }
 
 /** Returns the term of the entry at `index`, or null if the term is unknown or the log has no such entry. */
-export function termOfEntry({ runs, last }: RunLengthLog, index: LogIndex): Term | null {
+export function termOfEntry({ runs, last }: RunLengthEncodedLog, index: LogIndex): Term | null {
   return index > last ? null : (runs[runAt(runs, index)]?.term ?? null);
 }
 
@@ -54,7 +54,7 @@ export interface SameTermIndexRange {
 }
 
 /** Returns the spans of entries from `from` to `to` whose terms are known, in ascending order. */
-export function knownTermIndexRanges({ runs, last }: RunLengthLog, from: LogIndex, to: LogIndex): SameTermIndexRange[] {
+export function knownTermIndexRanges({ runs, last }: RunLengthEncodedLog, from: LogIndex, to: LogIndex): SameTermIndexRange[] {
   const spans: SameTermIndexRange[] = [];
   const end = Math.min(to, last);
   for (let i = Math.max(0, runAt(runs, from)); from <= end; i += 1) {
@@ -67,7 +67,7 @@ export function knownTermIndexRanges({ runs, last }: RunLengthLog, from: LogInde
 }
 
 /** Returns the highest index up to `index` whose term is known, or 0 if there is none. */
-export function lastIndexWithKnownTerm({ runs, last }: RunLengthLog, index: LogIndex): LogIndex {
+export function lastIndexWithKnownTerm({ runs, last }: RunLengthEncodedLog, index: LogIndex): LogIndex {
   const end = Math.min(index, last);
   const run = runs[runAt(runs, end)];
   if (run === undefined) return 0;
@@ -76,7 +76,12 @@ export function lastIndexWithKnownTerm({ runs, last }: RunLengthLog, index: LogI
 }
 
 /** Returns the lowest index up to `to` at which both logs have an entry and `differ` is true of the two terms, or null if there is none. */
-function firstWhere(a: RunLengthLog, b: RunLengthLog, to: LogIndex, differ: (a: Term | null, b: Term | null) => boolean): LogIndex | null {
+function firstWhere(
+  a: RunLengthEncodedLog,
+  b: RunLengthEncodedLog,
+  to: LogIndex,
+  differ: (a: Term | null, b: Term | null) => boolean,
+): LogIndex | null {
   if (a.runs === b.runs) return null;
   const end = Math.min(to, a.last, b.last);
   for (let [i, j] = [0, 0]; ;) {
@@ -90,22 +95,22 @@ function firstWhere(a: RunLengthLog, b: RunLengthLog, to: LogIndex, differ: (a: 
 }
 
 /** Returns the lowest index up to `to` at which both logs have a known term and the terms differ, or null if there is none. */
-export function firstConflictIndex(a: RunLengthLog, b: RunLengthLog, to: LogIndex = Infinity): LogIndex | null {
+export function firstConflictIndex(a: RunLengthEncodedLog, b: RunLengthEncodedLog, to: LogIndex = Infinity): LogIndex | null {
   return firstWhere(a, b, to, (one, other) => one !== null && other !== null && one !== other);
 }
 
 /** Returns the lowest index from which `log` may have a known term that `before` didn't have. */
-export function firstNewlyKnownIndex(before: RunLengthLog, log: RunLengthLog): LogIndex {
+export function firstNewlyKnownIndex(before: RunLengthEncodedLog, log: RunLengthEncodedLog): LogIndex {
   return firstWhere(before, log, Infinity, (was, is) => is !== null && was !== is) ?? Math.min(before.last, log.last) + 1;
 }
 
 /** Returns the lowest index at which the two logs differ. Here an unknown term differs from a known one. */
-export function firstChangedIndex(before: RunLengthLog, log: RunLengthLog): LogIndex {
+export function firstChangedIndex(before: RunLengthEncodedLog, log: RunLengthEncodedLog): LogIndex {
   return firstWhere(before, log, Infinity, (was, is) => was !== is) ?? Math.min(before.last, log.last) + 1;
 }
 
 /** Returns `log` with the entries from `from` to `to` set to `term`. The log is extended if it ends before `to`. */
-export function withEntryTermsSet(log: RunLengthLog, from: LogIndex, to: LogIndex, term: Term | null): RunLengthLog {
+export function replaceTermsInRange(log: RunLengthEncodedLog, from: LogIndex, to: LogIndex, term: Term | null): RunLengthEncodedLog {
   if (to < from) return log;
   const last = Math.max(log.last, to);
   const tail = log.runs.at(-1) ?? { from: 1, term: null };
@@ -121,13 +126,13 @@ export function withEntryTermsSet(log: RunLengthLog, from: LogIndex, to: LogInde
 }
 
 /** Returns `log` without the entries after index `last`. */
-export function truncateLogAfter(log: RunLengthLog, last: LogIndex): RunLengthLog {
+export function truncateLogAfter(log: RunLengthEncodedLog, last: LogIndex): RunLengthEncodedLog {
   if (last >= log.last) return log;
   return { runs: (log.runs.at(-1)?.from ?? 0) > last ? log.runs.filter(({ from }) => from <= last) : log.runs, last };
 }
 
 /** A node's whole Raft log, as reported by the event with index `at`. */
-export interface ObservedRaftLog extends RunLengthLog {
+export interface ObservedRaftLog extends RunLengthEncodedLog {
   readonly lane: number;
   readonly at: number;
   /** The node's current term at that event. Null if it is unknown. */

@@ -11,7 +11,7 @@ import type { ImportedEvent, ImportedMessage, ImportedTrace } from '../importedT
 import { NodeStateTracker } from '../knownState.ts';
 import { leaderProvenByEvent } from '../leaderTerms.ts';
 import type { LogCheckVerdict } from './checkVerdict.ts';
-import { firstUnreadLines, downgradeForUnreadInput } from './coverage.ts';
+import { firstUnreadLines, weakenVerdictsIfIncomplete } from './coverage.ts';
 import { LogCheckAccumulator } from './findings.ts';
 import { checkClientHistories } from './histories.ts';
 import { type RaftLogCheckResults, createLogCheckResults, RaftLogSafetyChecker } from './logRules.ts';
@@ -65,7 +65,7 @@ export function* checkImportedTrace(trace: ImportedTrace): Resumable<number, rea
   }
   const histories = yield* checkClientHistories(trace);
   const verdicts = [...checker.verdicts, histories, ...checker.logVerdicts()];
-  return downgradeForUnreadInput(trace, trace.stateFindings.reduce(withStateFindings, verdicts));
+  return weakenVerdictsIfIncomplete(trace, trace.stateFindings.reduce(withStateFindings, verdicts));
 }
 
 /**

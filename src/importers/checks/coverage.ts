@@ -60,7 +60,7 @@ export function unreadInputWarnings(trace: ImportedTrace): ImportWarning[] {
  * Weakens each verdict that a safety property `holds` if part of the imported logs wasn't read. The verdict becomes `undecided`
  * if the logs have a gap, and is otherwise marked as partial.
  */
-export function downgradeForUnreadInput(trace: ImportedTrace, verdicts: readonly LogCheckVerdict[]): readonly LogCheckVerdict[] {
+export function weakenVerdictsIfIncomplete(trace: ImportedTrace, verdicts: readonly LogCheckVerdict[]): readonly LogCheckVerdict[] {
   const [worst] = unreadInputWarnings(trace);
   if (worst === undefined) return verdicts;
   return verdicts.map((verdict): LogCheckVerdict => {

@@ -9,7 +9,7 @@
 // For example, the logs 1 1 3 and 1 2 3 both have term 3 at index 3. They are compared at index 2, where they differ.
 
 import type { LogIndex, Term } from '../../raft/types.ts';
-import { type ObservedRaftLog, knownTermIndexRanges, lastIndexWithKnownTerm, type RunLengthLog, termOfEntry } from '../termRuns.ts';
+import { type ObservedRaftLog, knownTermIndexRanges, lastIndexWithKnownTerm, type RunLengthEncodedLog, termOfEntry } from '../termRuns.ts';
 import type { LogCheckAccumulator } from './findings.ts';
 
 interface SeenRun {
@@ -74,7 +74,7 @@ function remember(seen: SeenRun[], run: SeenRun): void {
   else if (run.to > (seen[at]?.to ?? Infinity)) seen[at] = run;
 }
 
-function lastKnownInBoth(a: RunLengthLog, b: RunLengthLog, upTo: LogIndex): LogIndex {
+function lastKnownInBoth(a: RunLengthEncodedLog, b: RunLengthEncodedLog, upTo: LogIndex): LogIndex {
   for (let index = upTo; ;) {
     const lower = lastIndexWithKnownTerm(b, lastIndexWithKnownTerm(a, index));
     if (lower === index) return index;

@@ -15,7 +15,7 @@ import {
   type ObservedRaftLog,
   knownTermIndexRanges,
   lastIndexWithKnownTerm,
-  type RunLengthLog,
+  type RunLengthEncodedLog,
   termOfEntry,
 } from '../termRuns.ts';
 import { CommittedEntriesChecker } from './committedEntries.ts';
@@ -237,7 +237,7 @@ function lastUpTo(ascending: readonly HighestCommits[], term: Term): HighestComm
 }
 
 /** Returns the index of a committed entry that `log` certainly lacks, or null if there is none. */
-function firstMissing(log: RunLengthLog, commit: SeenCommit): LogIndex | null {
+function firstMissing(log: RunLengthEncodedLog, commit: SeenCommit): LogIndex | null {
   const conflict = commit.log === null ? null : firstConflictIndex(commit.log, log, commit.index);
   if (conflict !== null) return conflict;
   if (log.last < commit.index) return log.last + 1;
@@ -248,7 +248,7 @@ function firstMissing(log: RunLengthLog, commit: SeenCommit): LogIndex | null {
 }
 
 /** Returns whether `log` has the last committed entry whose term is known, or a later entry from the same leader. */
-function provesPresence(log: RunLengthLog, commit: SeenCommit): boolean {
+function provesPresence(log: RunLengthEncodedLog, commit: SeenCommit): boolean {
   const index = knownIndex(commit);
   const term = commit.log === null ? null : termOfEntry(commit.log, index);
   return term !== null && knownTermIndexRanges(log, index, log.last)[0]?.term === term;

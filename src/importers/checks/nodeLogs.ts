@@ -11,7 +11,7 @@
 
 import type { LogIndex, NodeId, Term } from '../../raft/types.ts';
 import type { ImportedEvent, ImportedTrace, ReportedRaftLogTerms } from '../importedTrace.ts';
-import { firstConflictIndex, type ObservedRaftLog, type RunLengthLog, encodeTermRuns } from '../termRuns.ts';
+import { firstConflictIndex, type ObservedRaftLog, type RunLengthEncodedLog, runLengthEncodeTerms } from '../termRuns.ts';
 import { firstUnreadLines } from './coverage.ts';
 import type { RaftLogSafetyChecker } from './logRules.ts';
 
@@ -114,8 +114,8 @@ export class NodeLogTracker {
   }
 }
 
-function toRunLengthLog({ runs, from, terms, last }: ReportedRaftLogTerms): RunLengthLog {
-  return { runs: runs ?? encodeTermRuns(terms, from), last };
+function toRunLengthLog({ runs, from, terms, last }: ReportedRaftLogTerms): RunLengthEncodedLog {
+  return { runs: runs ?? runLengthEncodeTerms(terms, from), last };
 }
 
 function lanesThatSkipChanges({ events }: ImportedTrace): Set<number> {

@@ -3,9 +3,9 @@
  * heartbeats, AppendEntries or commits, so only the last entry of a node's Raft log is known, and only at elections and starts.
  */
 import type { LogIndex, NodeId, Role, Term } from '../../raft/types.ts';
-import type { ImportedEventDraft, MessageEndpoint, LogLineParser, DetectableFormat, ParsedEventCollector } from '../recorder.ts';
+import type { UnmergedImportedEvent, LoggedSendOrReceive, LogLineParser, DetectableFormat, ParsedEventCollector } from '../recorder.ts';
 import { parseJsonObject } from '../jsonFields.ts';
-import type { ImportedMessageType, ReportedRaftLogTerms, ReportedState } from '../importedTrace.ts';
+import type { ImportedMessageType, ReportedRaftLogTerms, LoggedNodeState } from '../importedTrace.ts';
 import { extractRaftLogText, etcdLineTimestamp } from './etcdMessages.ts';
 
 export const etcdFormat: DetectableFormat = {
@@ -79,11 +79,11 @@ const START_EVENTS = 50;
 class EtcdReader implements LogLineParser {
   readonly #record: ParsedEventCollector;
   /** By node: the request that it is handling. Several lines can report the same arrival. */
-  readonly #pendingRequests = new Map<NodeId, MessageEndpoint>();
+  readonly #pendingRequests = new Map<NodeId, LoggedSendOrReceive>();
   /** By writer: the node that logs under that name. Null if several nodes do. */
   readonly #nodeByWriter = new Map<string, NodeId | null>();
   readonly #termOf = new Map<NodeId, Term>();
-  readonly #configurations = new Map<string, ReportedState>();
+  readonly #configurations = new Map<string, LoggedNodeState>();
 
   constructor(record: ParsedEventCollector) {
     this.#record = record;
@@ -151,7 +151,7 @@ class EtcdReader implements LogLineParser {
    */
   #markStart(node: NodeId, term: Term | undefined): void {
     const { events, shared, time } = this.#record;
-    const isJustBefore = (event: ImportedEventDraft): boolean =>
+    const isJustBefore = (event: UnmergedImportedEvent): boolean =>
       shared.lanes[event.lane]?.node === node && (time ?? 0) - (event.time ?? 0) <= START_MS;
     const own = events.slice(-START_EVENTS).filter(isJustBefore);
     const last = own.at(-1);
@@ -206,7 +206,7 @@ class EtcdReader implements LogLineParser {
       );
   }
 
-  #readVoteDecision(node: NodeId, reported: ReportedState, [, how, type = 'vote', from = '', logterm, index, at]: RegExpExecArray): void {
+  #readVoteDecision(node: NodeId, reported: LoggedNodeState, [, how, type = 'vote', from = '', logterm, index, at]: RegExpExecArray): void {
     const term = Number(at);
     const candidate = { logterm: Number(logterm), index: Number(index) };
     // A node that ignores a request logs its own term, so the request's term is unknown.
@@ -222,7 +222,7 @@ class EtcdReader implements LogLineParser {
     this.#record.addEvent(node, granted ? 'vote' : 'refusal', decided, isKnown ? { sends } : { sends, receives: request });
   }
 
-  #readOtherMessage(node: NodeId, reported: ReportedState, rest: string): void {
+  #readOtherMessage(node: NodeId, reported: LoggedNodeState, rest: string): void {
     const record = this.#record;
     let found: RegExpExecArray | null;
     if ((found = VOTERS.exec(rest)) !== null) {
@@ -250,7 +250,7 @@ class EtcdReader implements LogLineParser {
   }
 
   /** Parses the voters of a configuration, whose ids are logged in decimal. A joint configuration gives both the old and the new voters. */
-  #configuration(text: string): ReportedState {
+  #configuration(text: string): LoggedNodeState {
     const known = this.#configurations.get(text) ?? {
       voters: Array.from(new Set(text.match(/\d{1,20}/g)), (id) => BigInt(id).toString(16)),
     };
@@ -301,7 +301,7 @@ function makeEndpoint(
   term: Term | null,
   log: EtcdNumbers,
   granted: boolean | null = null,
-): MessageEndpoint {
+): LoggedSendOrReceive {
   const type = messageTypes.get(name) ?? 'other';
   if (type === 'PreVote' || type === 'PreVoteReply')
     return { type, from, to, term: null, granted, key: `${type} ${from} ${to} ${log.logterm} ${log.index} ${granted}`, isAmbiguous: true };

@@ -3,7 +3,7 @@
  * line, in event order.
  */
 import type { NodeId, Role } from '../../raft/types.ts';
-import type { MessageEndpoint, LogLineParser, DetectableFormat, ParsedEventCollector } from '../recorder.ts';
+import type { LoggedSendOrReceive, LogLineParser, DetectableFormat, ParsedEventCollector } from '../recorder.ts';
 import {
   asWholeNumber,
   asObject,
@@ -13,7 +13,7 @@ import {
   asNonEmptyString,
   parseJsonObject,
 } from '../jsonFields.ts';
-import type { ImportedEventKind, ImportedMessageType, ReportedState } from '../importedTrace.ts';
+import type { ImportedEventKind, ImportedMessageType, LoggedNodeState } from '../importedTrace.ts';
 import { etcdLineTimestamp } from './etcdMessages.ts';
 import { TlaLogTracker } from './etcdTlaLogs.ts';
 
@@ -82,15 +82,15 @@ class TlaReader implements LogLineParser {
     const log = last === undefined ? undefined : this.#logs.update({ name, node, role, term, commit, last, message });
     const vote = asNonEmptyString(state['vote']);
     const voters = asArray(asArray(event['conf'])[0]).flatMap((id) => asNonEmptyString(id) ?? []);
-    const reported: ReportedState = {
-      ...omitUndefined<ReportedState>({ role, term, commit, log }),
+    const reported: LoggedNodeState = {
+      ...omitUndefined<LoggedNodeState>({ role, term, commit, log }),
       ...(vote === undefined ? {} : { vote: vote === '0' ? null : vote }),
       voters,
     };
     this.#addEvent(name, node, reported, message);
   }
 
-  #addEvent(name: string, node: NodeId, reported: ReportedState, message: UnvalidatedJsonObject | undefined): void {
+  #addEvent(name: string, node: NodeId, reported: LoggedNodeState, message: UnvalidatedJsonObject | undefined): void {
     const endpoint = message === undefined ? null : makeEndpoint(message);
     // A node's reply to itself is a local step, not a network message.
     const isNetworkMessage = endpoint !== null && endpoint.from !== endpoint.to;
@@ -100,7 +100,7 @@ class TlaReader implements LogLineParser {
   }
 }
 
-function makeEndpoint(message: UnvalidatedJsonObject): MessageEndpoint | null {
+function makeEndpoint(message: UnvalidatedJsonObject): LoggedSendOrReceive | null {
   const [type = '', from, to] = [message['type'], message['from'], message['to']].map(asNonEmptyString);
   if (from === undefined || to === undefined) return null;
   const isReply = type.endsWith('Resp');

@@ -13,10 +13,10 @@ import { asNonEmptyString, asWholeNumber, type UnvalidatedJsonObject } from '../
 import {
   firstChangedIndex,
   knownTermIndexRanges,
-  type RunLengthLog,
+  type RunLengthEncodedLog,
   termOfEntry,
   truncateLogAfter,
-  withEntryTermsSet,
+  replaceTermsInRange,
 } from '../termRuns.ts';
 
 interface TlaLine {
@@ -30,20 +30,20 @@ interface TlaLine {
 }
 
 interface TlaNode {
-  readonly log: RunLengthLog;
+  readonly log: RunLengthEncodedLog;
   readonly term: Term | undefined;
   readonly commit: LogIndex;
   /** The last MsgApp that the node received, until it has replied. */
   readonly offer: UnvalidatedJsonObject | undefined;
 }
 
-const EMPTY: RunLengthLog = { runs: [], last: 0 };
+const EMPTY: RunLengthEncodedLog = { runs: [], last: 0 };
 
 /** Tracks the entry terms in each node's Raft log while etcd's TLA+ trace is read. */
 export class TlaLogTracker {
   readonly #nodes = new Map<NodeId, TlaNode>();
   /** By leader and term: the leader's latest log in that term. */
-  readonly #leaders = new Map<string, RunLengthLog>();
+  readonly #leaders = new Map<string, RunLengthEncodedLog>();
   /**
    * The number of entry terms that may still be listed individually for the page, since one line can claim any number of entries.
    * The checks use the runs, and aren't affected.
@@ -57,7 +57,7 @@ export class TlaLogTracker {
     const isSent = name.startsWith('Send');
     const type = message?.['type'];
     const isReply = isSent && type === 'MsgAppResp';
-    let log = before === undefined ? withEntryTermsSet(EMPTY, 1, last, null) : this.#nextLog(before, line, isReply);
+    let log = before === undefined ? replaceTermsInRange(EMPTY, 1, last, null) : this.#nextLog(before, line, isReply);
     if (isSent && (type === 'MsgApp' || type === 'MsgVote')) log = withNamedEntry(log, message);
     if (role === 'leader') this.#leaders.set(`${node} ${term}`, log);
     const offer = name.startsWith('Receive') ? (type === 'MsgApp' ? message : undefined) : isReply ? undefined : before?.offer;
@@ -72,8 +72,8 @@ export class TlaLogTracker {
     { log, term: termBefore, commit, offer }: TlaNode,
     { name, role, term, last, message }: TlaLine,
     isReply: boolean,
-  ): RunLengthLog {
-    if (role === 'leader' && term === termBefore) return withEntryTermsSet(truncateLogAfter(log, last), log.last + 1, last, term ?? null);
+  ): RunLengthEncodedLog {
+    if (role === 'leader' && term === termBefore) return replaceTermsInRange(truncateLogAfter(log, last), log.last + 1, last, term ?? null);
     const after = asWholeNumber(offer?.['index']) ?? 0;
     const end = after + (asWholeNumber(offer?.['entries']) ?? 0);
     // A MsgApp below the commit index is answered with the commit index, and changes nothing.
@@ -84,26 +84,26 @@ export class TlaLogTracker {
     const isSame = last === log.last && name !== 'InitState' && !(isReply && offer === undefined && message?.['reject'] !== true);
     if (isSame) return log;
     const kept = truncateLogAfter(log, Math.min(commit, last));
-    return withEntryTermsSet(kept, kept.last + 1, last, null);
+    return replaceTermsInRange(kept, kept.last + 1, last, null);
   }
 
-  #withAppend(before: RunLengthLog, offer: UnvalidatedJsonObject, after: LogIndex, end: LogIndex): RunLengthLog {
+  #withAppend(before: RunLengthEncodedLog, offer: UnvalidatedJsonObject, after: LogIndex, end: LogIndex): RunLengthEncodedLog {
     const term = asWholeNumber(offer['term']) ?? null;
     const log = withNamedEntry(before, offer);
     // All entries after one from the leader's own term have that term too.
-    if (offer['logTerm'] === term) return withEntryTermsSet(log, after + 1, end, term);
+    if (offer['logTerm'] === term) return replaceTermsInRange(log, after + 1, end, term);
     const theirs = this.#leaders.get(`${asNonEmptyString(offer['from'])} ${term}`) ?? EMPTY;
     return knownTermIndexRanges(theirs, after + 1, end).reduce(
-      (known, span) => withEntryTermsSet(known, span.from, span.to, span.term),
-      withEntryTermsSet(log, after + 1, end, null),
+      (known, span) => replaceTermsInRange(known, span.from, span.to, span.term),
+      replaceTermsInRange(log, after + 1, end, null),
     );
   }
 }
 
 /** Returns `log` with the term that a request states for the entry at its `index`. */
-function withNamedEntry(log: RunLengthLog, request: UnvalidatedJsonObject | undefined): RunLengthLog {
+function withNamedEntry(log: RunLengthEncodedLog, request: UnvalidatedJsonObject | undefined): RunLengthEncodedLog {
   const [index = 0, term = 0] = [asWholeNumber(request?.['index']), asWholeNumber(request?.['logTerm'])];
   return index === 0 || term === 0 || index > log.last || termOfEntry(log, index) === term
     ? log
-    : withEntryTermsSet(log, index, index, term);
+    : replaceTermsInRange(log, index, index, term);
 }

@@ -4,10 +4,10 @@
  * in either order. The first match of each group counts. See docs/operate/log-formats.md.
  */
 import { findClosestSpelling } from '../../base/spelling.ts';
-import type { MessageEndpoint, LogFormatDefinition, LogLineParser, ParsedEventCollector } from '../recorder.ts';
+import type { LoggedSendOrReceive, LogFormatDefinition, LogLineParser, ParsedEventCollector } from '../recorder.ts';
 import { asWholeNumber, omitUndefined } from '../jsonFields.ts';
 import { parseTimestamp } from '../timestamps.ts';
-import type { ReportedState } from '../importedTrace.ts';
+import type { LoggedNodeState } from '../importedTrace.ts';
 import { chooseLineEventKind, parseRole, parseMessageType } from './raftLine.ts';
 
 /** The capture group names that are allowed in a user's regular expression for parsing log lines. */
@@ -108,13 +108,13 @@ function recordMatch(record: ParsedEventCollector, found: MatchedGroups, file: s
   const { node = file, from, to, message = '' } = found;
   if (found.time !== undefined) record.setTime(parseTimestamp(found.time));
   const term = parseWholeNumber(found.term);
-  const reported = omitUndefined<ReportedState>({
+  const reported = omitUndefined<LoggedNodeState>({
     role: parseRole(found.role),
     term,
     vote: found.vote,
     commit: parseWholeNumber(found.commit),
   });
-  const endpoint = (sender: string, receiver: string): MessageEndpoint => ({
+  const endpoint = (sender: string, receiver: string): LoggedSendOrReceive => ({
     type: parseMessageType(message),
     from: sender,
     to: receiver,

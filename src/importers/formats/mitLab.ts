@@ -4,9 +4,9 @@
  * phrases in the text are interpreted, and other lines become notes. Each test of the lab becomes a separate cluster.
  */
 import type { NodeId, Term } from '../../raft/types.ts';
-import type { MessageEndpoint, LogLineParser, DetectableFormat, ParsedEventCollector } from '../recorder.ts';
+import type { LoggedSendOrReceive, LogLineParser, DetectableFormat, ParsedEventCollector } from '../recorder.ts';
 import type { Timestamp } from '../timestamps.ts';
-import type { ImportedEventKind, ReportedState } from '../importedTrace.ts';
+import type { ImportedEventKind, LoggedNodeState } from '../importedTrace.ts';
 
 export const mitLabFormat: DetectableFormat = {
   id: 'lab',
@@ -85,7 +85,7 @@ function voteOf(
   peer: NodeId,
   text: string,
   term: Term | undefined,
-): [ImportedEventKind, ReportedState, { sends?: MessageEndpoint[]; receives?: MessageEndpoint }] {
+): [ImportedEventKind, LoggedNodeState, { sends?: LoggedSendOrReceive[]; receives?: LoggedSendOrReceive }] {
   const reply = { type: 'RequestVoteReply', term: term ?? null, granted: true } as const;
   // Either line may have the receiver's term or no term, so the key doesn't reliably identify a message.
   const key = (from: NodeId, to: NodeId): { key: string; isAmbiguous: true } => ({ key: `vote ${from} ${to} ${term}`, isAmbiguous: true });

@@ -3,7 +3,7 @@
 
 import type { NodeId, Role } from '../../raft/types.ts';
 import { TraceStateChecker } from '../checks/traceStates.ts';
-import type { ImportedEventKind, ImportedMessageType, ReportedState } from '../importedTrace.ts';
+import type { ImportedEventKind, ImportedMessageType, LoggedNodeState } from '../importedTrace.ts';
 import {
   asWholeNumber,
   asObject,
@@ -15,7 +15,7 @@ import {
   parseJsonObject,
 } from '../jsonFields.ts';
 import { RaftLogDiffer } from '../knownState.ts';
-import type { MessageEndpoint, LogLineParser, DetectableFormat, ParsedEventCollector } from '../recorder.ts';
+import type { LoggedSendOrReceive, LogLineParser, DetectableFormat, ParsedEventCollector } from '../recorder.ts';
 import { TraceClientOperationReader } from './playgroundOperations.ts';
 
 export const playgroundTraceFormat: DetectableFormat = {
@@ -94,8 +94,8 @@ class PlaygroundReader implements LogLineParser {
     const isUp = state['up'] !== false;
     const was = this.#isUp.get(id);
     this.#isUp.set(id, isUp);
-    const reported: ReportedState = {
-      ...omitUndefined<ReportedState>({
+    const reported: LoggedNodeState = {
+      ...omitUndefined<LoggedNodeState>({
         role: role !== undefined && roles.has(role) ? (role as Role) : undefined,
         term: asWholeNumber(state['term']),
         commit: asWholeNumber(state['commitIndex']),
@@ -118,14 +118,14 @@ class PlaygroundReader implements LogLineParser {
     else if (isUp) this.#addEvent(id, line, withLog);
   }
 
-  #addEvent(id: NodeId, line: UnvalidatedJsonObject | null, reported: ReportedState): void {
+  #addEvent(id: NodeId, line: UnvalidatedJsonObject | null, reported: LoggedNodeState): void {
     const sends = asArray(line?.['sent']).flatMap((envelope) => this.#makeEndpoint(envelope) ?? []);
     // A trace without `--full` doesn't say whether a message was handled, but only a `deliver` event can handle one.
     const arrived = line?.['kind'] === 'deliver' ? this.#makeEndpoint(line['message']) : null;
     this.#record.addEvent(id, kindOf(line, reported), reported, { sends, ...(arrived === null ? {} : { receives: arrived }) });
   }
 
-  #makeEndpoint(envelope: unknown): MessageEndpoint | null {
+  #makeEndpoint(envelope: unknown): LoggedSendOrReceive | null {
     const outer = asObject(envelope);
     const message = asObject(outer?.['message']);
     const id = asWholeNumber(outer?.['id']);
@@ -148,7 +148,7 @@ class PlaygroundReader implements LogLineParser {
   }
 }
 
-function kindOf(line: UnvalidatedJsonObject | null, reported: ReportedState): ImportedEventKind {
+function kindOf(line: UnvalidatedJsonObject | null, reported: LoggedNodeState): ImportedEventKind {
   switch (line?.['kind']) {
     case 'deliver':
       return 'receive';

@@ -3,7 +3,7 @@
  * `@raft` is ignored. See docs/operate/log-formats.md.
  */
 import type { NodeId, Role } from '../../raft/types.ts';
-import type { ImportedEventDraft, MessageEndpoint, LogLineParser, DetectableFormat, ParsedEventCollector } from '../recorder.ts';
+import type { UnmergedImportedEvent, LoggedSendOrReceive, LogLineParser, DetectableFormat, ParsedEventCollector } from '../recorder.ts';
 import {
   asWholeNumber,
   asObject,
@@ -14,7 +14,7 @@ import {
   asNumber,
   parseJsonObject,
 } from '../jsonFields.ts';
-import type { ImportedEventKind, ImportedMessageType, ReportedState } from '../importedTrace.ts';
+import type { ImportedEventKind, ImportedMessageType, LoggedNodeState } from '../importedTrace.ts';
 import { RaftLogDiffer } from '../knownState.ts';
 
 const MARKER = /@raft\s*(?=\{)/;
@@ -42,7 +42,7 @@ class RaftLineReader implements LogLineParser {
   readonly #logs = new RaftLogDiffer();
   readonly #seen = new Set<NodeId>();
   /** By node: its first event in this file, if that line has `start`. */
-  readonly #firstStarts = new Map<NodeId, ImportedEventDraft>();
+  readonly #firstStarts = new Map<NodeId, UnmergedImportedEvent>();
 
   constructor(record: ParsedEventCollector) {
     this.#record = record;
@@ -56,7 +56,7 @@ class RaftLineReader implements LogLineParser {
     const time = asNumber(line['t']);
     if (time !== undefined) this.#record.setTime({ ms: time, resolution: 1 });
     const terms = Array.isArray(line['log']) ? line['log'].map((term) => asWholeNumber(term) ?? null) : undefined;
-    const reported = omitUndefined<ReportedState>({
+    const reported = omitUndefined<LoggedNodeState>({
       role: parseRole(line['role']),
       term: asWholeNumber(line['term']),
       vote: NO_VOTE.has(line['vote']) ? null : asNonEmptyString(line['vote']),
@@ -98,9 +98,9 @@ function isGiven(value: unknown): boolean {
 
 /** Chooses a single event kind for a line that reports several things. A receive takes priority, then a send, then state changes. */
 export function chooseLineEventKind(
-  reported: ReportedState,
-  sends: readonly MessageEndpoint[],
-  arrived: MessageEndpoint | null,
+  reported: LoggedNodeState,
+  sends: readonly LoggedSendOrReceive[],
+  arrived: LoggedSendOrReceive | null,
 ): ImportedEventKind {
   if (arrived !== null) return 'receive';
   if (sends.length > 0) return 'send';
@@ -140,7 +140,7 @@ const messageTypes: ReadonlyMap<string, ImportedMessageType> = new Map([
  * Builds a message endpoint from `{"type": …, "to" | "from": …}`. The message is identified by its `id` if it has one, and
  * otherwise by all its other fields.
  */
-function makeEndpoint(value: unknown, node: NodeId, isSent: boolean): MessageEndpoint | null {
+function makeEndpoint(value: unknown, node: NodeId, isSent: boolean): LoggedSendOrReceive | null {
   const message: UnvalidatedJsonObject | undefined = asObject(value);
   const other = asNonEmptyString(message?.[isSent ? 'to' : 'from']);
   if (message === undefined || other === undefined) return null;

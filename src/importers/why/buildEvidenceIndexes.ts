@@ -2,7 +2,7 @@
 // sources: the parsed Raft events, and the other relevant lines that each file's `EvidenceCollector` kept.
 
 import type { ImportedEvent, ImportedTrace } from '../importedTrace.ts';
-import { EvidenceIndex, type AttributedLossEvidence, type TimestampedLines } from './evidenceIndex.ts';
+import { EvidenceIndex, type LossEvidenceLine, type TimestampedLines } from './evidenceIndex.ts';
 import type { ServerProduct } from './leaderReport.ts';
 import type { LeaderLossEvidence, LeaderLossEvidenceKind } from './evidence.ts';
 import type { EvidenceCollector, LogLinesOfWriter } from './evidenceCollector.ts';
@@ -23,7 +23,7 @@ export interface FileLeaderLossEvidence {
 interface ClusterEvidence {
   readonly roster: MemberNameResolver;
   /** The evidence so far. Each `peer` is still named as in its line. */
-  readonly items: { -readonly [K in keyof AttributedLossEvidence]: AttributedLossEvidence[K] }[];
+  readonly items: { -readonly [K in keyof LossEvidenceLine]: LossEvidenceLine[K] }[];
   readonly linesByMember: Map<string, TimestampedLines[]>;
   /** The members that lines merely mention. */
   readonly mentioned: Set<string>;
@@ -285,8 +285,8 @@ function evidenceOfEvent(
 }
 
 /** Removes evidence that is duplicated because the same lines appear in two files. */
-function removeDuplicates(items: readonly AttributedLossEvidence[]): AttributedLossEvidence[] {
-  const firstOf = new Map<string, AttributedLossEvidence>();
+function removeDuplicates(items: readonly LossEvidenceLine[]): LossEvidenceLine[] {
+  const firstOf = new Map<string, LossEvidenceLine>();
   return items.filter((item) => {
     const first = firstOf.get(item.by);
     if (first?.at === item.at) return first.file === item.file || item.term !== undefined || item.latest > item.at;
@@ -296,7 +296,7 @@ function removeDuplicates(items: readonly AttributedLossEvidence[]): AttributedL
 }
 
 /** Resolves each `peer` to a member's name. Gossip and TLS lines can also name clients, so they don't add members. */
-function resolvePeers(items: ClusterEvidence['items'], roster: MemberNameResolver): AttributedLossEvidence[] {
+function resolvePeers(items: ClusterEvidence['items'], roster: MemberNameResolver): LossEvidenceLine[] {
   const mayNameClient = ({ kind, detail }: LeaderLossEvidence): boolean => kind === 'announced' || detail === 'anyPeer';
   for (const item of items) if (item.peer !== undefined && !mayNameClient(item)) item.peer = roster.resolveOrAdd(item.peer);
   for (const item of items) {

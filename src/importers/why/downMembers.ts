@@ -3,13 +3,13 @@
  * connection errors.
  */
 import type { LogTimeMs } from '../timestamps.ts';
-import type { EvidenceIndex, AttributedLossEvidence } from './evidenceIndex.ts';
+import type { EvidenceIndex, LossEvidenceLine } from './evidenceIndex.ts';
 
 /** A cluster member that the logs show to have been down, with the evidence for it. */
 export interface DownMember {
   readonly name: string;
   /** The lines that show that it was down, the earliest first. */
-  readonly proofs: readonly [AttributedLossEvidence, ...AttributedLossEvidence[]];
+  readonly proofs: readonly [LossEvidenceLine, ...LossEvidenceLine[]];
   /** True if the member's own log shows it, or if its connections closed and new ones were refused. */
   readonly certain: boolean;
 }
@@ -20,7 +20,7 @@ const RAFT_RUNNING_KINDS = ['start', 'stands', 'won', 'follower', 'follows', 'vo
 /** An upper bound on the length of a shutdown. etcd tries for 7 s to transfer leadership before it exits. */
 const SHUTDOWN_MS = 15_000;
 
-const lastTime = (items: readonly AttributedLossEvidence[]): LogTimeMs => items.at(-1)?.at ?? -Infinity;
+const lastTime = (items: readonly LossEvidenceLine[]): LogTimeMs => items.at(-1)?.at ?? -Infinity;
 
 /** Returns the evidence that a member was down at `time`. Returns undefined if there is none, or if a later line shows it running. */
 export function detectDownMember(evidence: EvidenceIndex, name: string, time: LogTimeMs): DownMember | undefined {

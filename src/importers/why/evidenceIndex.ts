@@ -9,7 +9,7 @@ import type {
   LeaderChangeReport,
   ServerProduct,
   LeaderLossStatement,
-  LeaderReportMember,
+  MemberInLeaderReport,
   LeaderLossStatementKind,
 } from './leaderReport.ts';
 import type { LeaderLossEvidence, LeaderLossEvidenceKind } from './evidence.ts';
@@ -25,7 +25,7 @@ export interface MemberLogLine extends CitedLogLine {
  * A piece of evidence about why a leader was lost, with its log line, its time and the member that logged it. Here `peer` has
  * been resolved to a member's name.
  */
-export interface AttributedLossEvidence extends LeaderLossEvidence, MemberLogLine {}
+export interface LossEvidenceLine extends LeaderLossEvidence, MemberLogLine {}
 
 /**
  * The timestamped lines that one process wrote to one log file, as parallel arrays sorted by time. `slacks` has each time's
@@ -51,23 +51,23 @@ export interface EvidenceIndexData {
   readonly listedVoters: number;
   /** The members whose logs don't look filtered. Only for these is the absence of a line evidence. */
   readonly unfiltered: ReadonlySet<string>;
-  readonly members: readonly LeaderReportMember[];
+  readonly members: readonly MemberInLeaderReport[];
   /** All evidence, sorted by time. */
-  readonly items: readonly AttributedLossEvidence[];
+  readonly items: readonly LossEvidenceLine[];
   readonly linesByMember: ReadonlyMap<string, readonly TimestampedLines[]>;
 }
 
 /** The evidence of one kind. `times` is a lazy copy of its times, which is several times faster to search than the objects. */
 interface EvidenceList {
-  readonly items: AttributedLossEvidence[];
+  readonly items: LossEvidenceLine[];
   times: readonly LogTimeMs[] | undefined;
 }
 
 /** The first and the last line that mention a term. */
 interface TermLines {
   readonly term: number;
-  readonly first: AttributedLossEvidence;
-  last: AttributedLossEvidence;
+  readonly first: LossEvidenceLine;
+  last: LossEvidenceLine;
 }
 
 /**
@@ -89,7 +89,7 @@ export class EvidenceIndex {
   /** The evidence by member and kind. The key `undefined` holds that of all members. */
   readonly #lists = new Map<string | undefined, Map<LeaderLossEvidenceKind, EvidenceList>>();
   /** The evidence by kind and by the member that it mentions. Few queries need this, so it is built lazily for each kind. */
-  readonly #byPeer = new Map<LeaderLossEvidenceKind, Map<string | undefined, AttributedLossEvidence[]>>();
+  readonly #byPeer = new Map<LeaderLossEvidenceKind, Map<string | undefined, LossEvidenceLine[]>>();
   /** Sorted by term, and built lazily. */
   #terms: readonly TermLines[] | undefined;
 
@@ -106,7 +106,7 @@ export class EvidenceIndex {
     this.electionTimeout = { ms: logged ?? this.#estimateTimeout(), isLogged: logged !== undefined };
   }
 
-  #addToList(item: AttributedLossEvidence, by: string | undefined): void {
+  #addToList(item: LossEvidenceLine, by: string | undefined): void {
     let lists = this.#lists.get(by);
     if (lists === undefined) this.#lists.set(by, (lists = new Map<LeaderLossEvidenceKind, EvidenceList>()));
     if (lists.get(item.kind)?.items.push(item) === undefined) lists.set(item.kind, { items: [item], times: undefined });
@@ -125,7 +125,7 @@ export class EvidenceIndex {
   }
 
   /** Returns all evidence of one kind in time order, from the member `by` or else from all members. */
-  all(kind: LeaderLossEvidenceKind, by?: string): readonly AttributedLossEvidence[] {
+  all(kind: LeaderLossEvidenceKind, by?: string): readonly LossEvidenceLine[] {
     return this.#lists.get(by)?.get(kind)?.items ?? [];
   }
 
@@ -133,13 +133,8 @@ export class EvidenceIndex {
    * Returns the evidence of these kinds that may have been logged between two times, by the member `by` or else by any member. Of
    * a flood of one kind, only the two ends are returned.
    */
-  find(
-    kinds: LeaderLossEvidenceKind | readonly LeaderLossEvidenceKind[],
-    from: LogTimeMs,
-    to: LogTimeMs,
-    by?: string,
-  ): AttributedLossEvidence[] {
-    const found: AttributedLossEvidence[] = [];
+  find(kinds: LeaderLossEvidenceKind | readonly LeaderLossEvidenceKind[], from: LogTimeMs, to: LogTimeMs, by?: string): LossEvidenceLine[] {
+    const found: LossEvidenceLine[] = [];
     for (const kind of typeof kinds === 'string' ? [kinds] : kinds) {
       const list = this.#lists.get(by)?.get(kind);
       if (list === undefined) continue;
@@ -149,7 +144,7 @@ export class EvidenceIndex {
       const high = partitionPoint(times, (at) => at <= to);
       for (let i = low; i < high; i += 1) {
         if (i === low + MAX_EVIDENCE_PER_KIND / 2) i = Math.max(i, high - MAX_EVIDENCE_PER_KIND / 2);
-        const item = list.items[i] as AttributedLossEvidence;
+        const item = list.items[i] as LossEvidenceLine;
         if (item.latest >= from) found.push(item);
       }
     }
@@ -157,10 +152,10 @@ export class EvidenceIndex {
   }
 
   /** Returns the newest evidence of one kind, up to time `to`, in which another member mentions `peer`. */
-  mentioning(peer: string, kind: LeaderLossEvidenceKind, to: LogTimeMs): AttributedLossEvidence[] {
+  mentioning(peer: string, kind: LeaderLossEvidenceKind, to: LogTimeMs): LossEvidenceLine[] {
     let lists = this.#byPeer.get(kind);
     if (lists === undefined) {
-      this.#byPeer.set(kind, (lists = new Map<string | undefined, AttributedLossEvidence[]>()));
+      this.#byPeer.set(kind, (lists = new Map<string | undefined, LossEvidenceLine[]>()));
       for (const item of this.all(kind))
         if (item.peer !== item.by && lists.get(item.peer)?.push(item) === undefined) lists.set(item.peer, [item]);
     }
@@ -170,7 +165,7 @@ export class EvidenceIndex {
   }
 
   /** Returns a member's last evidence of any of these kinds up to time `to`. */
-  lastUpTo(kinds: readonly LeaderLossEvidenceKind[], to: LogTimeMs, by: string): AttributedLossEvidence | undefined {
+  lastUpTo(kinds: readonly LeaderLossEvidenceKind[], to: LogTimeMs, by: string): LossEvidenceLine | undefined {
     const lasts = kinds.flatMap((kind) => {
       const list = this.all(kind, by);
       return list[partitionPoint(list, ({ at }) => at <= to) - 1] ?? [];
@@ -179,7 +174,7 @@ export class EvidenceIndex {
   }
 
   /** Returns the first evidence of one kind that may have been logged at time `from` or later. */
-  firstFrom(kind: LeaderLossEvidenceKind, from: LogTimeMs, by?: string): AttributedLossEvidence | undefined {
+  firstFrom(kind: LeaderLossEvidenceKind, from: LogTimeMs, by?: string): LossEvidenceLine | undefined {
     const list = this.#lists.get(by)?.get(kind);
     if (list === undefined) return undefined;
     return this.find(kind, from, from, by)[0] ?? list.items[countBefore(timesOf(list), from)];
@@ -215,7 +210,7 @@ export class EvidenceIndex {
   }
 }
 
-function termLines(items: readonly AttributedLossEvidence[]): TermLines[] {
+function termLines(items: readonly LossEvidenceLine[]): TermLines[] {
   const byTerm = new Map<number, TermLines>();
   for (const item of items) {
     if (item.term === undefined) continue;
@@ -231,7 +226,7 @@ const timesOf = (list: EvidenceList): readonly LogTimeMs[] => (list.times ??= li
 const countBefore = (times: readonly LogTimeMs[], time: LogTimeMs): number => partitionPoint(times, (at) => at < time);
 
 /** Returns the time at which a logged activity started. A line that reports a duration is written at the activity's end. */
-export const loggedActivityStartTime = ({ at, ms = 0 }: Pick<AttributedLossEvidence, 'at' | 'ms'>): LogTimeMs => at - ms;
+export const loggedActivityStartTime = ({ at, ms = 0 }: Pick<LossEvidenceLine, 'at' | 'ms'>): LogTimeMs => at - ms;
 
 /** Returns the distinct members that wrote these lines. */
 export const membersThatLoggedLines = (lines: readonly MemberLogLine[]): string[] => [...new Set(lines.map(({ by }) => by))];

@@ -38,7 +38,7 @@ import {
   electionAttempts,
 } from './leaderLosses.ts';
 import { isNoticedAfterSkippedTerms, isStepDownLogged } from './lossEvidence.ts';
-import { longestHeartbeatDelays, findOtherClusterProblems } from './otherFindings.ts';
+import { longestHeartbeatDelays, findGeneralHealthProblems } from './otherFindings.ts';
 import * as plain from './explicitCauses.ts';
 import { type SkippedTerms, findSkippedTerms } from './skippedTerms.ts';
 import * as timing from './timingCauses.ts';
@@ -55,7 +55,7 @@ const rules: readonly plain.LeaderLossCauseDetector[] = [
   timing.diagnoseSlowLeaderDisk,
   timing.diagnoseUnloggedTransfer,
   timing.diagnoseDisruptiveMember,
-  timing.diagnoseAnySlowDisk,
+  timing.diagnoseSlowMemberDisk,
   timing.diagnoseFrozenLeader,
   timing.diagnoseFrozenFollowers,
   timing.diagnoseLeaderStoppedLogging,
@@ -111,7 +111,7 @@ function buildReport(evidence: EvidenceIndex, cluster: number, skew: number): Le
     changes,
     main: main === undefined ? 0 : changes.indexOf(main),
     closeCalls: isQuiet ? longestHeartbeatDelays(evidence) : [],
-    remarks: isQuiet ? findOtherClusterProblems(evidence, tenures[0]) : buildLeaderLossStatement('full', evidence.all('full')),
+    remarks: isQuiet ? findGeneralHealthProblems(evidence, tenures[0]) : buildLeaderLossStatement('full', evidence.all('full')),
     clocksApartMs: apart < MIN_CLOCK_SKEW_MS ? null : apart,
     timing: measureTiming(evidence),
   };

@@ -3,7 +3,7 @@
  * process, a wrong address or certificate, and a membership change.
  */
 import type { LogTimeMs } from '../timestamps.ts';
-import { type EvidenceIndex, type AttributedLossEvidence, buildLeaderLossStatement } from './evidenceIndex.ts';
+import { type EvidenceIndex, type LossEvidenceLine, buildLeaderLossStatement } from './evidenceIndex.ts';
 import type { DownMember } from './downMembers.ts';
 import type { LeaderLossStatement, LossDiagnosis } from './leaderReport.ts';
 import { membersToBlockMajority, estimateClusterSize, logIncludesStepDowns } from './logCoverage.ts';
@@ -18,9 +18,9 @@ export interface LeaderLossFacts extends LeaderLoss {
   /** The election timeout in ms. */
   readonly timeout: number;
   /** The leader's line about losing its quorum, if that was logged at about the time of the loss. */
-  readonly quorumLost: AttributedLossEvidence | undefined;
+  readonly quorumLost: LossEvidenceLine | undefined;
   /** The connection errors that may have started before the loss. */
-  readonly links: readonly AttributedLossEvidence[];
+  readonly links: readonly LossEvidenceLine[];
   /** The other members that were already down before `from`. */
   readonly down: readonly DownMember[];
   readonly skipped: readonly SkippedTerms[];
@@ -56,15 +56,15 @@ export const connectionErrorsToMember = (
   { links }: LeaderLossFacts,
   member: string | undefined,
   ...errors: readonly ConnectionError[]
-): AttributedLossEvidence[] => links.filter(({ peer, error }) => peer === member && errors.some((each) => each === error));
+): LossEvidenceLine[] => links.filter(({ peer, error }) => peer === member && errors.some((each) => each === error));
 
 /** Returns the stop signal that a member received between two times, ignoring any from before its last start. */
-function findStopSignal(evidence: EvidenceIndex, member: string, from: LogTimeMs, to: LogTimeMs): AttributedLossEvidence | undefined {
+function findStopSignal(evidence: EvidenceIndex, member: string, from: LogTimeMs, to: LogTimeMs): LossEvidenceLine | undefined {
   const started = evidence.find('start', from, to - 1, member).at(-1);
   return evidence.find('signal', started?.at ?? from, to, member)[0];
 }
 
-function findTransferLines({ evidence, leader, next, noticed, from, timeout }: LeaderLossFacts): AttributedLossEvidence[] {
+function findTransferLines({ evidence, leader, next, noticed, from, timeout }: LeaderLossFacts): LossEvidenceLine[] {
   const [since, to] = [Math.max(from, noticed.at - 2 * timeout), noticed.latest + (evidence.parts.isHashicorp ? 1000 : 0)];
   const taken = evidence.find('takesOver', since, noticed.latest + 100).filter(({ peer = leader }) => peer === leader);
   const isOff = leader === undefined || evidence.find(['handOverFailed', 'quorumLost'], since, noticed.latest, leader).length > 0;
@@ -73,7 +73,7 @@ function findTransferLines({ evidence, leader, next, noticed, from, timeout }: L
 }
 
 /** Describes a leadership transfer. It counts as successful only if its target became leader at once, and no line reports a failure. */
-function transferStatements(context: LeaderLossFacts, lines: readonly AttributedLossEvidence[]): LeaderLossStatement[] {
+function transferStatements(context: LeaderLossFacts, lines: readonly LossEvidenceLine[]): LeaderLossStatement[] {
   const { evidence, leader, old, next, noticed, until, timeout } = context;
   const who = leader === undefined ? [] : [leader];
   const target = lines.find(({ kind }) => kind === 'takesOver')?.by ?? lines.find(({ peer }) => peer !== undefined)?.peer ?? next?.leader;
@@ -145,7 +145,7 @@ export const diagnoseLeadershipTransfer: LeaderLossCauseDetector = (context) => 
  * answered.
  */
 export const diagnoseMembershipChange: LeaderLossCauseDetector = ({ evidence, leader, noticed, quorumLost, old, until }) => {
-  const near = (kind: LeaderLossEvidenceKind, to: LogTimeMs): AttributedLossEvidence[] =>
+  const near = (kind: LeaderLossEvidenceKind, to: LogTimeMs): LossEvidenceLine[] =>
     evidence
       .find(kind, noticed.at - MAX_EFFECT_DELAY_MS, to)
       // Ignore the membership changes that a member replays from its log at startup.

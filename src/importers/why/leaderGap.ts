@@ -8,7 +8,7 @@
  * and skipped terms reduce the lower bound, because an unseen leader may have led in between.
  */
 import type { LogTimeMs } from '../timestamps.ts';
-import { type EvidenceIndex, type AttributedLossEvidence, membersThatLoggedLines } from './evidenceIndex.ts';
+import { type EvidenceIndex, type LossEvidenceLine, membersThatLoggedLines } from './evidenceIndex.ts';
 import { detectDownMember, type DownMember } from './downMembers.ts';
 import type { LeaderChange, LeaderLossStatement, LossDiagnosis } from './leaderReport.ts';
 import { membersToBlockMajority, memberLogCoverageOf } from './logCoverage.ts';
@@ -176,6 +176,6 @@ function notYetElectedUntil({ evidence, next, noticed, until }: LeaderLossFacts)
 }
 
 /** Returns the votes that other members gave a leader for its term, from time `from` up to the line that shows it leading. */
-export function findVotesForLeader(evidence: EvidenceIndex, { leader, term, proof }: LeaderTenure, from: number): AttributedLossEvidence[] {
+export function findVotesForLeader(evidence: EvidenceIndex, { leader, term, proof }: LeaderTenure, from: number): LossEvidenceLine[] {
   return evidence.find('votes', from, proof.latest).filter((vote) => vote.peer === leader && vote.by !== leader && vote.term === term);
 }

@@ -12,7 +12,7 @@ import {
   type EvidenceIndex,
   MAX_EVIDENCE_PER_KIND,
   type MemberLogLine,
-  type AttributedLossEvidence,
+  type LossEvidenceLine,
   membersThatLoggedLines,
 } from './evidenceIndex.ts';
 import type { LeaderLossEvidenceKind } from './evidence.ts';
@@ -22,11 +22,11 @@ export interface LeaderTenure {
   readonly leader: string;
   term: number | undefined;
   /** The leader's own line about winning the election, or else the first line that shows it leading. */
-  proof: AttributedLossEvidence;
+  proof: LossEvidenceLine;
   /** The leader's first own line that shows it no longer leading. */
-  end?: AttributedLossEvidence;
+  end?: LossEvidenceLine;
   /** By member: the line in which it reported losing this leader. A member that found the leader again is removed. */
-  readonly missedBy: Map<string, AttributedLossEvidence>;
+  readonly missedBy: Map<string, LossEvidenceLine>;
 }
 
 /** The period between one leader's tenure and the next. `old` or `next` is undefined if the logs show no such leader. */
@@ -36,7 +36,7 @@ export interface LeaderLoss {
   /** The first line that shows the loss. */
   readonly noticed: MemberLogLine & { readonly kind?: LeaderLossEvidenceKind };
   /** The lines in which other members report losing the leader. */
-  readonly missed: readonly AttributedLossEvidence[];
+  readonly missed: readonly LossEvidenceLine[];
   /** The start of the window in which lines may explain the loss. `until` is when the next leader is known, or the end of the logs. */
   readonly from: LogTimeMs;
   readonly until: LogTimeMs;
@@ -72,7 +72,7 @@ class TenureBuilder {
     this.#evidence = evidence;
   }
 
-  add(item: AttributedLossEvidence): void {
+  add(item: LossEvidenceLine): void {
     const { kind, by, peer } = item;
     if (kind === 'stands') this.#candidacyTerms.set(by, item.term);
     if (kind === 'won') this.#onLeaderShown(by, item.term ?? this.#candidacyTerms.get(by), item);
@@ -89,7 +89,7 @@ class TenureBuilder {
    * Detects the end of a tenure in a log at level warn, which has no lines about roles. The leader must have stepped down if it
    * saw a later term, or if its election timer fired.
    */
-  #endsWithoutRoles({ kind, by, at, latest, detail }: AttributedLossEvidence): boolean {
+  #endsWithoutRoles({ kind, by, at, latest, detail }: LossEvidenceLine): boolean {
     if (kind === 'timerFired') return at > (this.#lastOf.get(by)?.proof.latest ?? Infinity);
     return (
       kind === 'laterAnswer' && detail !== undefined && this.#evidence.find('follower', at - GOSSIP_MS, latest + 1000, by).length === 0
@@ -100,7 +100,7 @@ class TenureBuilder {
    * Returns whether this request comes from the target of a leadership transfer. raft-rs never logs that the target won, so its
    * request is the last evidence.
    */
-  #isTransferTarget({ by, peer, at }: AttributedLossEvidence): boolean {
+  #isTransferTarget({ by, peer, at }: LossEvidenceLine): boolean {
     const { parts, electionTimeout } = this.#evidence;
     return parts.program === 'tikv' && this.#evidence.find('handsOver', at - electionTimeout.ms, at, by).some((item) => item.peer === peer);
   }
@@ -109,7 +109,7 @@ class TenureBuilder {
    * Returns whether a line that only leaders write proves a new tenure. Most such lines can appear after the leader has stepped
    * down, so they count only if the member's role is unknown.
    */
-  #showsNewLeader(item: AttributedLossEvidence): boolean {
+  #showsNewLeader(item: LossEvidenceLine): boolean {
     const { kind, by, detail, at } = item;
     const last = this.#lastOf.get(by);
     if (kind === 'quorumLost') return last === undefined || (last.end !== undefined && last.end.latest < at);
@@ -123,7 +123,7 @@ class TenureBuilder {
    * Returns whether this line's author may be a leader that others already know by id or address. A log without any line about
    * roles may not identify its own member.
    */
-  #mayBeKnownLeader({ by, at }: AttributedLossEvidence): boolean {
+  #mayBeKnownLeader({ by, at }: LossEvidenceLine): boolean {
     const { members } = this.#evidence.parts;
     if (members.find(({ name }) => name === by)?.ids.length !== 1) return false;
     const announced = this.#evidence.find('announced', -Infinity, at).at(-1);
@@ -135,7 +135,7 @@ class TenureBuilder {
     return named.some((item) => item.by !== by && members.some(({ name, hasLog }) => name === item.peer && !hasLog));
   }
 
-  #onLeaderShown(leader: string, term: number | undefined, item: AttributedLossEvidence): void {
+  #onLeaderShown(leader: string, term: number | undefined, item: LossEvidenceLine): void {
     const last = this.#lastOf.get(leader);
     if (last === undefined || !this.#isSameTenure(last, term, item)) return void this.#addTenure(leader, term, item);
     last.term ??= term;
@@ -145,7 +145,7 @@ class TenureBuilder {
     delete last.end;
   }
 
-  #isSameTenure(last: LeaderTenure, term: number | undefined, item: AttributedLossEvidence): boolean {
+  #isSameTenure(last: LeaderTenure, term: number | undefined, item: LossEvidenceLine): boolean {
     if (term !== undefined && last.term !== undefined) return term === last.term || (term < last.term && item.kind !== 'won');
     if (item.kind === 'won')
       return last.proof.by === item.by ? last.end === undefined : last.missedBy.size === 0 && item.at - last.proof.at < GOSSIP_MS;
@@ -159,7 +159,7 @@ class TenureBuilder {
     return this.#evidence.lineBefore(member, time) !== undefined && this.#evidence.lineFrom(member, time) !== undefined;
   }
 
-  #onAnnounced(leader: string, item: AttributedLossEvidence): void {
+  #onAnnounced(leader: string, item: LossEvidenceLine): void {
     const last = this.all.at(-1);
     // Ignore gossip if the leader's own log reports these elections, since that uses the leader's own clock.
     const announcements = this.#evidence.find('announced', -Infinity, Infinity, item.by).filter(({ peer }) => peer === leader);
@@ -175,7 +175,7 @@ class TenureBuilder {
     this.#addTenure(leader, undefined, item);
   }
 
-  #onLeaderLost(leader: string, item: AttributedLossEvidence): void {
+  #onLeaderLost(leader: string, item: LossEvidenceLine): void {
     let last = this.#lastOf.get(leader);
     // A hashicorp/raft follower names a leader only when it loses it, so a second such line means a new tenure.
     const before = last?.missedBy.get(item.by);
@@ -186,7 +186,7 @@ class TenureBuilder {
   }
 
   /** Treats a timeout as the loss of the current leader. raft-rs and most other formats don't log which leader a member lost. */
-  #onTimerFired(item: AttributedLossEvidence): void {
+  #onTimerFired(item: LossEvidenceLine): void {
     const last = this.all.at(-1);
     if (last?.end !== undefined || this.#evidence.all('missed').length > 0) return;
     // The previous leader may still be partitioned, and may never have heard of this one.
@@ -196,7 +196,7 @@ class TenureBuilder {
     last.missedBy.set(item.by, item);
   }
 
-  #onTenureEnd(item: AttributedLossEvidence): void {
+  #onTenureEnd(item: LossEvidenceLine): void {
     this.#hasRole.add(item.by);
     const own = this.#lastOf.get(item.by);
     if (own === undefined) return;
@@ -211,7 +211,7 @@ class TenureBuilder {
    * Adds a new tenure. Terms decide the order where the clocks disagree with them. A leader that is known only from its end is
    * placed before one that still leads.
    */
-  #addTenure(leader: string, term: number | undefined, proof: AttributedLossEvidence): LeaderTenure {
+  #addTenure(leader: string, term: number | undefined, proof: LossEvidenceLine): LeaderTenure {
     const tenure: LeaderTenure = { leader, term, proof, missedBy: new Map() };
     const last = this.all.at(-1);
     const isByItsEnd = !isElectionLogged(tenure);
@@ -253,15 +253,15 @@ export function findLeaderLosses(evidence: EvidenceIndex, tenures: readonly Lead
  * Returns the imported log lines that show members without a leader. At log level warn, a failed vote request may be the only
  * such line.
  */
-export function findLeaderlessEvidence(evidence: EvidenceIndex, from: LogTimeMs, to: LogTimeMs, by?: string): AttributedLossEvidence[] {
+export function findLeaderlessEvidence(evidence: EvidenceIndex, from: LogTimeMs, to: LogTimeMs, by?: string): LossEvidenceLine[] {
   const items = evidence.find(['stands', 'timerFired', 'leaderless'], from, to, by);
   // A vote request can fail long after its election was won, so it counts only if there is no other evidence.
   return items.length > 0 ? items : evidence.find('link', from, to, by).filter(({ detail }) => detail === 'asCandidate');
 }
 
 /** Returns one candidacy per election attempt, counting a pre-vote and the real vote that follows it as one. */
-export function electionAttempts(candidacies: readonly AttributedLossEvidence[]): AttributedLossEvidence[] {
-  const lastOf = new Map<string, AttributedLossEvidence>();
+export function electionAttempts(candidacies: readonly LossEvidenceLine[]): LossEvidenceLine[] {
+  const lastOf = new Map<string, LossEvidenceLine>();
   return candidacies.filter((item) => {
     const follows = item.detail !== 'preVote' && lastOf.get(item.by)?.detail === 'preVote';
     lastOf.set(item.by, item);
@@ -281,12 +281,9 @@ export function isSingleServer(evidence: EvidenceIndex, tenures: readonly Leader
  * Returns the first item of the last unbroken sequence in this evidence. A leaderless member retries within two election
  * timeouts, so a longer pause may hide a leader whose lines were filtered out.
  */
-function startOfLastSequence(
-  { electionTimeout, parts }: EvidenceIndex,
-  items: readonly AttributedLossEvidence[],
-): AttributedLossEvidence | undefined {
+function startOfLastSequence({ electionTimeout, parts }: EvidenceIndex, items: readonly LossEvidenceLine[]): LossEvidenceLine | undefined {
   const pause = 2.2 * electionTimeout.ms;
-  const isBreak = (item: AttributedLossEvidence, i: number): boolean => item.at - (items[i - 1]?.latest ?? -Infinity) > pause;
+  const isBreak = (item: LossEvidenceLine, i: number): boolean => item.at - (items[i - 1]?.latest ?? -Infinity) > pause;
   // Of a flood, only the two ends are returned, and the gap between them isn't a real pause.
   return parts.isTimed && items.length < MAX_EVIDENCE_PER_KIND ? items.findLast(isBreak) : items[0];
 }
@@ -361,7 +358,7 @@ function lossOf(evidence: EvidenceIndex, old: LeaderTenure, next: LeaderTenure |
  * Returns whether the last leader was lost although it never says so. Unless a majority reports the loss, it wasn't lost if it
  * keeps logging or a member still hears it.
  */
-function isLostByFollowers(evidence: EvidenceIndex, old: LeaderTenure, missed: readonly AttributedLossEvidence[]): boolean {
+function isLostByFollowers(evidence: EvidenceIndex, old: LeaderTenure, missed: readonly LossEvidenceLine[]): boolean {
   const last = missed.at(-1);
   if (last === undefined) return false;
   const { members } = evidence.parts;

@@ -160,7 +160,7 @@ export interface LeaderChange extends LossDiagnosis {
 }
 
 /** A cluster member as it appears in a report on lost leaders. */
-export interface LeaderReportMember {
+export interface MemberInLeaderReport {
   /** The most readable name that the logs have for the member. */
   readonly name: string;
   /** The label of the member's lane, or its id or address if it has no lane. */
@@ -189,7 +189,7 @@ export type ServerProduct = 'etcd' | 'consul' | 'vault' | 'nomad' | 'tikv' | 'ot
 export interface LeaderChangeReport {
   readonly cluster: number;
   readonly program: ServerProduct;
-  readonly members: readonly LeaderReportMember[];
+  readonly members: readonly MemberInLeaderReport[];
   /** False if the logs have no comparable times. All times in the report are then just event numbers. */
   readonly isTimed: boolean;
   /** True if the timestamps name a time zone, so that the report's times are in UTC. */

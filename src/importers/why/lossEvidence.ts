@@ -3,7 +3,7 @@
  * the loss can have started.
  */
 import type { LogTimeMs } from '../timestamps.ts';
-import type { AttributedLossEvidence } from './evidenceIndex.ts';
+import type { LossEvidenceLine } from './evidenceIndex.ts';
 import { membersToBlockMajority } from './logCoverage.ts';
 import { isElectionLogged } from './leaderLosses.ts';
 import type { LeaderLossFacts } from './explicitCauses.ts';
@@ -29,7 +29,7 @@ export function isStepDownLogged({ evidence, old, noticed, timeout, skipped }: L
   if ((end.kind !== 'follower' && end.kind !== 'stands' && end.kind !== 'timerFired') || evidence.parts.linesByMember.size === 0)
     return true;
   if (end.kind !== 'follower') return false;
-  const near = (...kinds: AttributedLossEvidence['kind'][]): AttributedLossEvidence[] =>
+  const near = (...kinds: LossEvidenceLine['kind'][]): LossEvidenceLine[] =>
     evidence.find(kinds, end.at - SAME_EVENT_MS, end.latest + SAME_EVENT_MS, end.by);
   if (near('missed').some(({ peer }) => peer === end.by) || near('quorumLost', 'deposed').length > 0) return true;
   const isCovered = old.proof.by === end.by || evidence.lineBefore(end.by, noticed.at - timeout) !== undefined;
@@ -51,7 +51,7 @@ export function isLossNoticedPromptly(context: LeaderLossFacts): boolean {
   if (isNoticedAfterSkippedTerms(context)) return false;
   const needed = membersToBlockMajority(evidence);
   if (missed.length >= needed) return true;
-  const isByTimer = ({ kind, term, at, latest, by }: AttributedLossEvidence): boolean =>
+  const isByTimer = ({ kind, term, at, latest, by }: LossEvidenceLine): boolean =>
     kind === 'timerFired' ||
     // With pre-vote, a member whose timer fires loses its leader but stays in the same term.
     (term !== undefined && term === old.term) ||

@@ -1,5 +1,5 @@
 /** Finds what is worth reporting in logs that show no lost leader: the longest heartbeat delays, and other problems. */
-import { loggedActivityStartTime, type EvidenceIndex, type AttributedLossEvidence, buildLeaderLossStatement } from './evidenceIndex.ts';
+import { loggedActivityStartTime, type EvidenceIndex, type LossEvidenceLine, buildLeaderLossStatement } from './evidenceIndex.ts';
 import type { LeaderLossStatement } from './leaderReport.ts';
 import { type LeaderTenure, electionAttempts } from './leaderLosses.ts';
 
@@ -9,7 +9,7 @@ const REPLAY_MS = 10_000;
 
 /** Returns the leader's five longest heartbeat delays in time order. etcd logs each delay once per follower, so those lines are merged. */
 export function longestHeartbeatDelays(evidence: EvidenceIndex): LeaderLossStatement[] {
-  const delays: AttributedLossEvidence[][] = [];
+  const delays: LossEvidenceLine[][] = [];
   for (const item of evidence.all('lateHeartbeat')) {
     const delay = delays.at(-1);
     if (delay?.[0] !== undefined && Math.abs(loggedActivityStartTime(item) - loggedActivityStartTime(delay[0])) < 50) delay.push(item);
@@ -26,13 +26,12 @@ export function longestHeartbeatDelays(evidence: EvidenceIndex): LeaderLossState
  * Returns statements about other problems in the logs, such as a full disk or a crash. The worst comes first, because the summary
  * repeats it.
  */
-export function findOtherClusterProblems(evidence: EvidenceIndex, tenure: LeaderTenure | undefined): LeaderLossStatement[] {
+export function findGeneralHealthProblems(evidence: EvidenceIndex, tenure: LeaderTenure | undefined): LeaderLossStatement[] {
   const { program, members, unfiltered } = evidence.parts;
   const since = tenure?.proof.kind === 'won' || tenure?.proof.kind === 'follows' ? tenure.proof.latest : -Infinity;
-  const later = (kind: AttributedLossEvidence['kind']): AttributedLossEvidence[] => evidence.all(kind).filter(({ at }) => at > since);
+  const later = (kind: LossEvidenceLine['kind']): LossEvidenceLine[] => evidence.all(kind).filter(({ at }) => at > since);
   const links = later('link').filter(({ peer, error }) => peer !== undefined && error !== 'removed');
-  const failed = (error: AttributedLossEvidence['error']): AttributedLossEvidence[] =>
-    evidence.all('link').filter((link) => link.error === error);
+  const failed = (error: LossEvidenceLine['error']): LossEvidenceLine[] => evidence.all('link').filter((link) => link.error === error);
   const removed = later('removed').filter(
     ({ by, at, peer }) => peer === undefined || evidence.find('start', at - REPLAY_MS, at, by).length === 0,
   );

@@ -1,8 +1,8 @@
 /** Gives each member of a cluster a single name, whether lines refer to it by id, address or host. */
-import type { LeaderReportMember } from './leaderReport.ts';
+import type { MemberInLeaderReport } from './leaderReport.ts';
 
 /** A member in the `MemberNameResolver`, with all the ids, addresses and hosts by which lines refer to it. */
-interface ListedMember extends LeaderReportMember {
+interface ListedMember extends MemberInLeaderReport {
   readonly ids: string[];
   hasLog: boolean;
 }

@@ -1,5 +1,5 @@
 /** Finds the terms between two leaders that no log line mentions, as happens with excerpts that are hours apart. */
-import type { EvidenceIndex, AttributedLossEvidence } from './evidenceIndex.ts';
+import type { EvidenceIndex, LossEvidenceLine } from './evidenceIndex.ts';
 import type { LeaderLoss } from './leaderLosses.ts';
 
 /** A range of terms that no log line mentions. Each of them may have had a leader. */
@@ -7,8 +7,8 @@ export interface SkippedTerms {
   readonly first: number;
   readonly last: number;
   /** The last line of the term before the range. `after` is the first line of the term after it. */
-  readonly before: AttributedLossEvidence;
-  readonly after: AttributedLossEvidence;
+  readonly before: LossEvidenceLine;
+  readonly after: LossEvidenceLine;
 }
 
 /**

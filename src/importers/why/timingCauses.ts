@@ -9,7 +9,7 @@
 import {
   loggedActivityStartTime,
   type MemberLogLine,
-  type AttributedLossEvidence,
+  type LossEvidenceLine,
   buildLeaderLossStatement,
   membersThatLoggedLines,
 } from './evidenceIndex.ts';
@@ -27,22 +27,22 @@ const MARGIN_MS = 200;
 const SHORT_TIMEOUT_MS = 200;
 
 /** Returns the slow activities of one kind that started before the loss, and ended shortly before it or after it. */
-function slowActivities({ evidence, from, noticed }: LeaderLossFacts, kind: LeaderLossEvidenceKind, by?: string): AttributedLossEvidence[] {
+function slowActivities({ evidence, from, noticed }: LeaderLossFacts, kind: LeaderLossEvidenceKind, by?: string): LossEvidenceLine[] {
   return evidence
     .find(kind, from, noticed.latest + MAX_REPORT_DELAY_MS, by)
     .filter((item) => loggedActivityStartTime(item) < noticed.latest);
 }
 
 /** Returns a member's slow activities that lasted throughout the silence that the others noticed. */
-function coveringActivities(context: LeaderLossFacts, kind: LeaderLossEvidenceKind, by: string | undefined): AttributedLossEvidence[] {
+function coveringActivities(context: LeaderLossFacts, kind: LeaderLossEvidenceKind, by: string | undefined): LossEvidenceLine[] {
   const { noticed, timeout } = context;
-  const covers = (item: AttributedLossEvidence): boolean =>
+  const covers = (item: LossEvidenceLine): boolean =>
     loggedActivityStartTime(item) <= noticed.latest - timeout / 2 && item.latest >= noticed.at - MARGIN_MS;
   return by === undefined ? [] : slowActivities(context, kind, by).filter((item) => (item.ms ?? 0) >= 0.8 * timeout && covers(item));
 }
 
 /** Returns a line that the same process logged during a slow activity, which proves that it wasn't frozen. */
-function lineDuring({ evidence }: LeaderLossFacts, item: AttributedLossEvidence): MemberLogLine | undefined {
+function lineDuring({ evidence }: LeaderLossFacts, item: LossEvidenceLine): MemberLogLine | undefined {
   const line = evidence.lineFrom(item.by, item.latest - (item.ms ?? 0) + MARGIN_MS);
   return line !== undefined && line.latest < item.at - MARGIN_MS ? line : undefined;
 }
@@ -73,7 +73,7 @@ export const diagnoseSlowLeaderDisk: LeaderLossCauseDetector = (context) => {
  * Diagnoses a lost leader as caused by a slow disk, if any member logged a slow sync near the time of the loss. A follower's slow
  * disk delays its replies, and a disk that was slow once is often slow again. This diagnosis is never certain.
  */
-export const diagnoseAnySlowDisk: LeaderLossCauseDetector = (context) => {
+export const diagnoseSlowMemberDisk: LeaderLossCauseDetector = (context) => {
   const syncs = slowActivities(context, 'slowSync');
   if (syncs.length === 0) return undefined;
   return {
@@ -156,12 +156,12 @@ export const diagnoseFrozenLeader: LeaderLossCauseDetector = (context) => {
 };
 
 /** Returns whether the leader stepped down because it saw a higher term, rather than because it lost its quorum. */
-function sawHigherTerm({ evidence, timeout }: LeaderLossFacts, { by, at, latest }: AttributedLossEvidence): boolean {
+function sawHigherTerm({ evidence, timeout }: LeaderLossFacts, { by, at, latest }: LossEvidenceLine): boolean {
   return evidence.find(['laterAnswer', 'laterRequest', 'follows'], at - timeout, latest + MARGIN_MS, by).length > 0;
 }
 
 /** Returns whether the leader learned of the election only after it was over, having taken no part in it. */
-function missedElection({ evidence, leader, next, noticed, timeout }: LeaderLossFacts, end: AttributedLossEvidence): boolean {
+function missedElection({ evidence, leader, next, noticed, timeout }: LeaderLossFacts, end: LossEvidenceLine): boolean {
   if (next === undefined || end.latest < next.proof.at - MARGIN_MS) return end.at > noticed.latest + 2 * timeout;
   const votes = evidence.find('votes', noticed.at, next.proof.latest, leader).filter(({ peer }) => peer === next.leader);
   return votes.length === 0 || (next.proof.kind === 'won' && end.at > next.proof.latest);
@@ -242,7 +242,7 @@ export const diagnoseUnreachableMembers: LeaderLossCauseDetector = (context) => 
   const refusing = new Set(
     context.links.filter(({ error, at }) => error === 'refused' && at <= noticed.latest + timeout).map(({ peer }) => peer),
   );
-  const isOfOwn = ({ by, peer }: AttributedLossEvidence): boolean => by === own && !refusing.has(peer);
+  const isOfOwn = ({ by, peer }: LossEvidenceLine): boolean => by === own && !refusing.has(peer);
   const lines = links.filter(
     (link) =>
       link.error !== 'certificate' && link.error !== 'removed' && (link.peer === leader || (isOfOwn(link) && link.error !== 'refused')),
@@ -368,7 +368,7 @@ export const diagnoseUnloggedTransfer: LeaderLossCauseDetector = ({ evidence, ol
 /** Diagnoses a lost leader as caused by timeouts that are too short, if elections keep repeating although the members reach each other. */
 export const diagnoseRepeatedElections: LeaderLossCauseDetector = ({ evidence, noticed, until, timeout, links }) => {
   const [from, to] = [noticed.at - 60 * timeout, Math.max(until, noticed.at + 60 * timeout)];
-  const terms = (items: readonly AttributedLossEvidence[]): number => new Set(items.map(({ term, at }) => term ?? at)).size;
+  const terms = (items: readonly LossEvidenceLine[]): number => new Set(items.map(({ term, at }) => term ?? at)).size;
   const rounds = terms(evidence.find('stands', noticed.at, until).filter(({ detail }) => detail !== 'preVote'));
   const isAnswered = evidence.find('heard', noticed.at, until).length >= rounds;
   const isOften = terms(evidence.find(['won', 'follows'], from, to)) >= 4 || evidence.find('quorumLost', from, to).length >= 3;

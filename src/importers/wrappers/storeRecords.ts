@@ -160,7 +160,7 @@ export function looksLikeLogExport(head: string): boolean {
  * Converts a log store's JSON document or a verbose journald export to one JSON line per record, in the same order. Returns an
  * empty list if it has no records.
  */
-export function exportToJsonLines(text: string): string[] {
+export function splitExportIntoRecords(text: string): string[] {
   if (JOURNAL.test(text.slice(0, 500))) return text.split(/^(?=__CURSOR=|\w{3} \d{4}-)/m).flatMap((entry) => lineOf(journalFields(entry)));
   // `journalctl -o json-pretty` and jq print several documents in a row, so wrap them in an array.
   return linesIn(parseJsonObject(`{"all":[${text.replaceAll(/^\}\r?\n(?=\{)/gm, '},')}]}`)?.['all'], 0);

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { sampleForTestTier } from '../../testing/sweep.ts';
 import { importTexts } from '../read.testkit.ts';
-import { looksLikeLogExport, exportToJsonLines } from './storeRecords.ts';
+import { looksLikeLogExport, splitExportIntoRecords } from './storeRecords.ts';
 import { logWrappers, formatSampleLog, sampleLogLines } from './wrappers.testkit.ts';
 
 const ofVault = [
@@ -78,7 +78,7 @@ it.each(
     ).join('\n'),
   }),
 )('the records of %s become lines', (_, document) => {
-  const text = exportToJsonLines(document).join('\n');
+  const text = splitExportIntoRecords(document).join('\n');
   expect(looksLikeLogExport(document)).toBe(true);
   expect(told(text)).toEqual(told(sampleLogLines.join('\n')));
   expect(importTexts(text).lanes[0]?.label).toBe('cp-0');

@@ -1,7 +1,7 @@
 // Tests that the lines of three hashicorp/raft nodes in one export are told apart, without which their votes can't be checked.
 import { expect, it } from 'vitest';
 import { checkResults, importTexts } from '../read.testkit.ts';
-import { looksLikeLogExport, exportToJsonLines } from './storeRecords.ts';
+import { looksLikeLogExport, splitExportIntoRecords } from './storeRecords.ts';
 
 const NODES = [1, 2, 3];
 const story = [
@@ -38,7 +38,7 @@ it.each([
   ['aws logs --output text', 'v1', saved(({ n, iso, line }) => `EVENTS\t3${n}\t${Date.parse(iso)}\tv${n}\t${line}\t${Date.parse(iso)}`)],
   ['a Markdown table', 'v1', saved(({ n, iso, line }) => `| ${iso} | v${n} | ${line} |`, '| time | host | message |\n|---|---|---|\n')],
 ])('tells the writers apart in %s', (_, label, text) => {
-  const trace = importTexts(looksLikeLogExport(text) ? `${exportToJsonLines(text).join('\n')}\n` : text);
+  const trace = importTexts(looksLikeLogExport(text) ? `${splitExportIntoRecords(text).join('\n')}\n` : text);
   expect(apart).toHaveProperty('oneVote');
   expect([checkResults(trace), trace.lanes[0]?.label, trace.warnings]).toEqual([apart, label, []]);
 });

@@ -7,7 +7,7 @@ import { ARCHIVE_LIMITS, detectArchiveKind, type ArchiveLimit, archiveLimitExcee
 import { splitHistoryIntoLines, isHistoryOnOneLine } from '../../importers/formats/jepsen.ts';
 import { detectEncoding } from '../../importers/lines.ts';
 import { FORMAT_DETECTION_BYTES } from '../../importers/sniff.ts';
-import { looksLikeLogExport, exportToJsonLines } from '../../importers/wrappers/storeRecords.ts';
+import { looksLikeLogExport, splitExportIntoRecords } from '../../importers/wrappers/storeRecords.ts';
 import { decodeFileBytes } from './decodeBytes.ts';
 import { readBytes, type SliceableFile } from './fileRanges.ts';
 
@@ -114,7 +114,7 @@ async function splitIntoRecords({ name, blob }: NamedFile, head: Uint8Array): Pr
   const split = isHistoryOnOneLine(decodeFileBytes(head))
     ? splitHistoryIntoLines
     : looksLikeLogExport(decodeFileBytes(head))
-      ? exportToJsonLines
+      ? splitExportIntoRecords
       : null;
   const lines = split !== null && blob.size <= MAX_EXPORT_BYTES ? split(decodeFileBytes(await readBytes(blob))) : [];
   return lines.length === 0 ? null : { name: `${name} (records)`, blob: new Blob([lines.join('\n'), '\n']) };

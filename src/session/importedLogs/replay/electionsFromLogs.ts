@@ -4,7 +4,7 @@
  * directly are inferred, and kept distinguishable from logged ones.
  */
 import type { NodeId, Term } from '../../../raft/types.ts';
-import type { ImportedTrace, NodeLane, ProcessLifetime } from '../../../importers/importedTrace.ts';
+import type { ImportedTrace, ImportedNodeTimeline, ProcessLifetime } from '../../../importers/importedTrace.ts';
 import { NODE_ID_MAX } from '../../../trace/inputLimits.ts';
 import type { TimeAxis } from '../axis.ts';
 
@@ -122,7 +122,7 @@ class ClusterLogs {
   readonly #ids: NodeId[];
   readonly #numbers: ReadonlyMap<NodeId, ReplayNodeIndex>;
   /** Each node's lane. Undefined if the node's own log wasn't imported. */
-  readonly #lanes: readonly (NodeLane | undefined)[];
+  readonly #lanes: readonly (ImportedNodeTimeline | undefined)[];
   readonly #events: readonly number[];
   /** For each node, the last event of each of its process lifetimes. */
   readonly #lastEventOfLifetime: readonly (readonly number[])[];
