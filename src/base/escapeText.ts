@@ -12,11 +12,15 @@ const SHORT_ESCAPES: Readonly<Record<string, string>> = { '\n': '\\n', '\r': '\\
 
 /** Escapes invisible characters in `text` without adding quotes. Text longer than `maxLength` is truncated and gets an ellipsis. */
 export function escapeAndTruncate(text: string, maxLength: number): string {
-  const { shown, whole } = escapePrefix(text, maxLength, (character) => character);
+  const { shown, whole } = escapeLeadingText(text, maxLength, (character) => character);
   return whole ? shown : `${shown}…`;
 }
 
-export function escapePrefix(text: string, maxLength: number, escape: (character: string) => string): { shown: string; whole: boolean } {
+export function escapeLeadingText(
+  text: string,
+  maxLength: number,
+  escape: (character: string) => string,
+): { shown: string; whole: boolean } {
   let shown = '';
   // Look only at the start, since the text may be megabytes long. Iterate by code point so that no surrogate pair is split.
   for (const character of text.slice(0, maxLength + 2)) {

@@ -1,5 +1,5 @@
 /** Quotes untrusted text, and lists of words, for error messages. */
-import { escapePrefix } from './escapeText.ts';
+import { escapeLeadingText } from './escapeText.ts';
 
 /** The maximum length of one quotation, counted after escaping. */
 const MAX_QUOTE_LENGTH = 60;
@@ -11,7 +11,7 @@ const MAX_LIST_LENGTH = 110;
  * followed by its full length.
  */
 export function quoteForMessage(text: string, maxLength = MAX_QUOTE_LENGTH): string {
-  const { shown, whole } = escapePrefix(text, maxLength, (character) =>
+  const { shown, whole } = escapeLeadingText(text, maxLength, (character) =>
     character === '"' || character === '\\' ? `\\${character}` : character,
   );
   return whole ? `"${shown}"` : `"${shown}"… (${text.length} characters)`;
