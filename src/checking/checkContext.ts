@@ -111,7 +111,7 @@ export function isDiskUnchanged(previous: PreviousNodeState, disk: ObservedDisk)
  * Copies the node's current in-memory state into `previous`, for the invariant checks to compare with its later state. `logCopy`
  * is the result of `GhostState.copyLogIfNeeded`.
  */
-export function rememberNodeMemory(previous: PreviousNodeState, node: ObservedNodeMemory, logCopy: ObservedLog | null): void {
+export function recordNodeVolatileState(previous: PreviousNodeState, node: ObservedNodeMemory, logCopy: ObservedLog | null): void {
   const { log } = node;
   if (node.role !== 'candidate' || node.currentTerm !== previous.currentTerm) previous.votesReceived = NO_NODES;
   previous.runsUserCode = node.own !== undefined;
@@ -131,7 +131,7 @@ export function rememberNodeMemory(previous: PreviousNodeState, node: ObservedNo
 }
 
 /** Copies the node's current on-disk state into `previous`. `logCopy` is the result of `GhostState.copyLogIfNeeded`. */
-export function rememberNodeDisk(previous: PreviousNodeState, disk: ObservedDisk, logCopy: ObservedLog | null): void {
+export function recordNodeDiskState(previous: PreviousNodeState, disk: ObservedDisk, logCopy: ObservedLog | null): void {
   const { log } = disk;
   previous.diskTerm = disk.currentTerm;
   previous.diskVotedFor = disk.votedFor;

@@ -18,7 +18,7 @@ import {
   recordDurableVote,
   checkLeaderWasElected,
   checkPreVoteRules,
-  checkVoteInMemory,
+  checkVoteNotChanged,
   checkMajorityBecomesLeader,
   recordPreVote,
   recordReceivedVote,
@@ -34,15 +34,15 @@ import {
 } from './invariants/monotone.ts';
 import { checkPersistBeforeSend } from './invariants/persistence.ts';
 import { checkStateMatchesSnapshot, checkSnapshot } from './invariants/snapshots.ts';
-import { checkAppliedEntriesCommitted, checkCommittedEntriesAgree, checkDictAfterApply } from './invariants/stateMachine.ts';
+import { checkAppliedEntriesCommitted, checkCommittedEntriesAgree, checkStoreAfterApply } from './invariants/stateMachine.ts';
 import { ClientHistoryChecker } from './linearizability/clientHistory.ts';
 import { countStaleReads, emptyStaleReadStats, type StaleReadStats } from './linearizability/staleReads.ts';
 import type { LinearizabilityVerdict } from './linearizability/linearizability.ts';
 import { entryAt, sameEntry, type ObservedNodeMemory } from './logView.ts';
 import {
   recordCrash,
-  rememberNodeDisk,
-  rememberNodeMemory,
+  recordNodeDiskState,
+  recordNodeVolatileState,
   recordProcessStart,
   isDiskUnchanged,
   isMemoryUnchanged,
@@ -118,7 +118,7 @@ class RunChecker implements Checker, InvariantCheckContext {
   #positions: Map<NodeId, number>;
   #event: TraceEvent | null = null;
   #found: Violation[] | null = null;
-  #dicts = new Map<LogIndex, RecordedDict>();
+  #dicts = new Map<LogIndex, RecordedKeyValueState>();
 
   constructor(ids: readonly NodeId[], ghost: GhostState, clients: ClientHistoryChecker, thorough: boolean) {
     this.ids = ids;
@@ -231,7 +231,7 @@ class RunChecker implements Checker, InvariantCheckContext {
 // The extra checks of thorough mode. They are too slow for normal runs; tests use them to validate the incremental checks.
 
 /** A node's key-value store as JSON, recorded at one `lastApplied` index to compare with other nodes that reach the same index. */
-export interface RecordedDict {
+export interface RecordedKeyValueState {
   readonly node: NodeId;
   readonly text: string;
 }
@@ -240,7 +240,11 @@ export interface RecordedDict {
  * Checks every leader against every committed entry, every leader's `matchIndex` values, all entries that `node` has committed,
  * and its dictionary against the one recorded at the same `lastApplied`.
  */
-function checkThoroughly(context: InvariantCheckContext, node: ObservedNodeMemory | null, dicts: Map<LogIndex, RecordedDict>): void {
+function checkThoroughly(
+  context: InvariantCheckContext,
+  node: ObservedNodeMemory | null,
+  dicts: Map<LogIndex, RecordedKeyValueState>,
+): void {
   checkAllLeadersComplete(context);
   for (let peer = 0; peer < context.ids.length; peer += 1) checkMatchIndexesForPeer(context, peer);
   if (node === null) return;
@@ -264,7 +268,7 @@ function checkAllCommitted(context: InvariantCheckContext, node: ObservedNodeMem
   }
 }
 
-function checkDict(context: InvariantCheckContext, node: ObservedNodeMemory, dicts: Map<LogIndex, RecordedDict>): void {
+function checkDict(context: InvariantCheckContext, node: ObservedNodeMemory, dicts: Map<LogIndex, RecordedKeyValueState>): void {
   const text = JSON.stringify([...node.dict].sort(([a], [b]) => (a < b ? -1 : 1)));
   const before = dicts.get(node.lastApplied);
   if (before === undefined) dicts.set(node.lastApplied, { node: node.id, text });
@@ -307,7 +311,7 @@ function checkMemory(
   checkIndexOrdering(context, node);
   const ballotChanged = node.currentTerm !== previous.currentTerm || node.votedFor !== previous.votedFor;
   if (isFirstStep(previous) || ballotChanged || node.role !== previous.role) {
-    checkVoteInMemory(context, at, previous, node, event);
+    checkVoteNotChanged(context, at, previous, node, event);
     if (ballotChanged && event !== null && !isFirstStep(previous)) checkPreVoteRules(context, previous, node, event);
     if (node.role !== previous.role || node.currentTerm !== previous.currentTerm) previous.match.fill(0);
     if (checkLeaderWasElected(context, previous, node)) checkLeaderCompleteness(context, node);
@@ -321,11 +325,11 @@ function checkMemory(
   if (node.lastApplied !== previous.lastApplied) {
     checkAppliedEntriesCommitted(context, previous, node, event);
     if (node.lastApplied > previous.lastApplied)
-      checkDictAfterApply(context, node, Math.max(previous.lastApplied, restored ? node.log.snapshotIndex : 0));
+      checkStoreAfterApply(context, node, Math.max(previous.lastApplied, restored ? node.log.snapshotIndex : 0));
   }
   if (configMayHaveChanged || compacted || node.configIndex !== previous.configIndex || node.config !== previous.config)
     checkConfigurations(context, previous, node);
-  rememberNodeMemory(previous, node, context.ghost.copyLogIfNeeded(node.log));
+  recordNodeVolatileState(previous, node, context.ghost.copyLogIfNeeded(node.log));
 }
 
 /** Returns true until the first step of a process has been checked; only then does `previous` have a configuration. */
@@ -395,7 +399,7 @@ function checkDisk(context: InvariantCheckContext, at: number, previous: Previou
   if (log.snapshotIndex !== previous.diskSnapshotIndex && disk.snapshot !== observedNode.node?.snapshot) {
     checkSnapshot(context, id, log, disk.snapshot);
   }
-  rememberNodeDisk(previous, disk, ghost.copyLogIfNeeded(log));
+  recordNodeDiskState(previous, disk, ghost.copyLogIfNeeded(log));
   if (lost) checkMatchIndexesForPeer(context, at);
 }
 

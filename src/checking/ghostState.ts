@@ -5,10 +5,10 @@
 import type { LogIndex, NodeId, Term } from '../raft/types.ts';
 import { CopyOnWriteArray, CopyOnWriteMap, CopyOnWriteIntMap } from './copyOnWrite.ts';
 import { type ObservedConfig, type ObservedEntry, type ObservedLog, termAt } from './logView.ts';
-import { type EntryEffect, ReferenceStateMachine } from './referenceState.ts';
+import { type AppliedEntryEffect, ReferenceStateMachine } from './referenceState.ts';
 
 /** Identifies an earlier state of a log by its last index and term. By the Log Matching property, these determine all its entries. */
-export interface PastLogEnd {
+export interface EarlierLogVersion {
   readonly lastIndex: LogIndex;
   readonly lastTerm: Term;
   /** A full copy of the log, needed only once Log Matching has been violated. Null otherwise. */
@@ -16,7 +16,7 @@ export interface PastLogEnd {
 }
 
 /** The leader of a term, and its log at the moment it was elected (including the first entry that it appended itself). */
-export interface ElectedLeader extends PastLogEnd {
+export interface ElectedLeader extends EarlierLogVersion {
   readonly node: NodeId;
 }
 
@@ -58,7 +58,7 @@ export class GhostState {
   /** The committed entries, by log index. */
   committed = new CopyOnWriteArray<CommittedEntry>();
   /** The effect of each committed entry on the dictionary, by log index. */
-  effects = new CopyOnWriteArray<EntryEffect>();
+  effects = new CopyOnWriteArray<AppliedEntryEffect>();
   /** The first snapshot seen at each `lastIncludedIndex`. */
   snapshots = new CopyOnWriteIntMap<FirstSeenSnapshot>();
   /** The configuration entries already checked, keyed by `index.term`, with the node on which each was first seen. */
@@ -121,7 +121,7 @@ export class GhostState {
    * Returns the term at `index` in an earlier state of a log. Null if the index is beyond its end or the entry is unknown.
    * O(lastIndex − index).
    */
-  termInLog({ lastIndex, lastTerm, log }: PastLogEnd, index: LogIndex): Term | null {
+  termInLog({ lastIndex, lastTerm, log }: EarlierLogVersion, index: LogIndex): Term | null {
     if (log !== null) return termAt(log, index);
     let term = lastTerm;
     for (let at = lastIndex; at > index; at -= 1) {

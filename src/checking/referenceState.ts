@@ -9,10 +9,10 @@ import { CopyOnWriteMap } from './copyOnWrite.ts';
 import type { ObservedEntryCommand, ObservedConfig, ObservedEntry } from './logView.ts';
 
 /** The result of applying a log entry, as it is returned to the client. */
-export type EntryResult = DictValue | number | boolean | null;
+export type AppliedEntryResult = DictValue | number | boolean | null;
 
 /** The effect that applying one committed entry had on the key-value store. */
-export interface EntryEffect {
+export interface AppliedEntryEffect {
   /** The key that the entry writes; null if it writes none. */
   readonly key: string | null;
   /** The key's value after the entry (for a list, its length and last item); null if the key is absent. */
@@ -27,7 +27,7 @@ export interface EntryEffect {
 /** One client's session: its latest sequence number, that command's result, and the log index at which it was last used. */
 export interface ExpectedClientSession {
   readonly seq: number;
-  readonly result: EntryResult;
+  readonly result: AppliedEntryResult;
   readonly usedAt: LogIndex;
   readonly expired: boolean;
 }
@@ -35,7 +35,7 @@ export interface ExpectedClientSession {
 /** A client command that writes to the dictionary, as opposed to a no-op, a read or a configuration. */
 type WriteCommand = Exclude<ObservedEntryCommand, null | { readonly read: string } | { readonly config: Configuration }>;
 
-const NO_EFFECT: EntryEffect = { key: null, value: null, ifReapplied: null };
+const NO_EFFECT: AppliedEntryEffect = { key: null, value: null, ifReapplied: null };
 
 /** The state that a correct node has after applying the committed entries up to `index`. */
 export class ReferenceStateMachine {
@@ -53,7 +53,7 @@ export class ReferenceStateMachine {
   }
 
   /** Applies the next entry and returns its effect. Entries must be applied in index order. */
-  apply({ command, index }: Pick<ObservedEntry, 'command' | 'index'>): EntryEffect {
+  apply({ command, index }: Pick<ObservedEntry, 'command' | 'index'>): AppliedEntryEffect {
     this.index = index;
     if (command === null || 'read' in command) return NO_EFFECT;
     if ('config' in command) {
@@ -100,7 +100,7 @@ export class ReferenceStateMachine {
     return seq > session.seq;
   }
 
-  #updateSession(client: ClientId, seq: number, result: EntryResult, index: LogIndex): void {
+  #updateSession(client: ClientId, seq: number, result: AppliedEntryResult, index: LogIndex): void {
     const isNew = this.sessions.get(client) === undefined;
     this.sessions.set(client, { seq, result, usedAt: index, expired: false });
     if (!isNew || this.#maxSessions === null) return;
@@ -118,7 +118,7 @@ export class ReferenceStateMachine {
 }
 
 /** Returns the key's new value and the client's result when `command` is applied to a key that holds `value`. */
-function applyWrite(command: WriteCommand, value: DictValue | undefined): [next: DictValue | undefined, result: EntryResult] {
+function applyWrite(command: WriteCommand, value: DictValue | undefined): [next: DictValue | undefined, result: AppliedEntryResult] {
   if ('set' in command) return [command.set[1], null];
   if ('delete' in command) return [undefined, value !== undefined];
   if ('cas' in command) {

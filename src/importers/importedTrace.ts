@@ -6,7 +6,7 @@
 //
 // Items refer to each other by index. For example, `event.lane` is an index into `trace.lanes`.
 
-import type { OperationReturnValue, DictCall, RegisterCall } from '../checking/linearizability/objectModel.ts';
+import type { OperationReturnValue, KeyValueOperation, RegisterCall } from '../checking/linearizability/objectModel.ts';
 import type { Message } from '../raft/messages.ts';
 import type { LogIndex, NodeId, Role, Term } from '../raft/types.ts';
 import type { TraceStateCheckResult } from './checks/traceStates.ts';
@@ -200,7 +200,7 @@ export type VersionedRegisterCall = RegisterCall & { readonly version?: number }
 /** The request of a client operation, tagged with the kind of object that it acts on. */
 export type ClientCall =
   | { readonly of: 'register'; readonly call: VersionedRegisterCall }
-  | { readonly of: 'dict'; readonly call: DictCall }
+  | { readonly of: 'dict'; readonly call: KeyValueOperation }
   /** An operation that none of our models supports. It is displayed as `words`, but not checked. */
   | { readonly of: 'unread'; readonly words: string };
 

@@ -105,7 +105,7 @@ export function isSelfVoteWithdrawn(
 }
 
 /** Checks that a node hasn't cleared or changed its in-memory vote within a term. Call it whenever the term or the vote has changed. */
-export function checkVoteInMemory(
+export function checkVoteNotChanged(
   context: InvariantCheckContext,
   at: number,
   previous: PreviousNodeState,

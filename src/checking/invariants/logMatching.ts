@@ -1,7 +1,7 @@
 // Checks the invariants about log contents and truncation: Leader Append-Only (3), Log Matching (4) and Truncation Safety (14).
 
 import type { LogIndex, NodeId, Term } from '../../raft/types.ts';
-import type { GhostState, EverSeenLogEntry, PastLogEnd } from '../ghostState.ts';
+import type { GhostState, EverSeenLogEntry, EarlierLogVersion } from '../ghostState.ts';
 import { entryAt, lastIndexOf, sameEntry, type ObservedEntry, type ObservedLog, type ObservedNodeMemory, termAt } from '../logView.ts';
 import type { InvariantCheckContext, PreviousNodeState } from '../checkContext.ts';
 
@@ -15,7 +15,7 @@ import type { InvariantCheckContext, PreviousNodeState } from '../checkContext.t
  * Returns the first index at which `log` has lost or replaced an entry of its earlier state `old`, or `old.lastIndex + 1` if it
  * still has them all. Walks backwards from the end, and stops at the first unchanged entry at or below `downTo`.
  */
-export function firstReplacedIndex(ghost: GhostState, log: ObservedLog, old: PastLogEnd, downTo: LogIndex): LogIndex {
+export function firstReplacedIndex(ghost: GhostState, log: ObservedLog, old: EarlierLogVersion, downTo: LogIndex): LogIndex {
   if (old.log !== null) return firstDifference(old.log, log);
   let first = old.lastIndex + 1;
   let term = old.lastTerm;
@@ -101,7 +101,7 @@ function checkEntryOrder(context: InvariantCheckContext, id: NodeId, entry: Obse
 // Invariants 3 and 14: Leader Append-Only and Truncation Safety (paper §5.3, Figure 3).
 
 /** A node's log before the current event, with the snapshot index and commit index that the node had then. */
-export interface LogBeforeEvent extends PastLogEnd {
+export interface LogBeforeEvent extends EarlierLogVersion {
   readonly snapshotIndex: LogIndex;
   readonly commitIndex: LogIndex;
 }

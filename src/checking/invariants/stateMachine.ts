@@ -6,7 +6,7 @@
 import type { DictValue, LogIndex } from '../../raft/types.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import { entryAt, lastIndexOf, sameEntry, type ObservedEntry, type ObservedNodeMemory } from '../logView.ts';
-import { type EntryEffect, matchesValueSummary } from '../referenceState.ts';
+import { type AppliedEntryEffect, matchesValueSummary } from '../referenceState.ts';
 import type { InvariantCheckContext, PreviousNodeState } from '../checkContext.ts';
 import { checkLaterLeadersComplete } from './completeness.ts';
 import { reconstructCompactedEntries } from './snapshots.ts';
@@ -130,7 +130,7 @@ function checkInOrder(context: InvariantCheckContext, previous: PreviousNodeStat
  * Compares a node's dictionary with the expected effects of the entries after index `from`, which it has just applied. If several
  * of them write the same key, only the last one's value can be checked.
  */
-export function checkDictAfterApply(context: InvariantCheckContext, node: ObservedNodeMemory, from: LogIndex): void {
+export function checkStoreAfterApply(context: InvariantCheckContext, node: ObservedNodeMemory, from: LogIndex): void {
   const to = node.lastApplied;
   const { effects } = context.ghost;
   if (to === from + 1) {
@@ -138,7 +138,7 @@ export function checkDictAfterApply(context: InvariantCheckContext, node: Observ
     if (effect?.key !== null && effect !== undefined) checkEffect(context, node, to, effect, effect.key, effect.ifReapplied !== null);
     return;
   }
-  const seen = new Map<string, { readonly index: LogIndex; readonly effect: EntryEffect; repeated: boolean }>();
+  const seen = new Map<string, { readonly index: LogIndex; readonly effect: AppliedEntryEffect; repeated: boolean }>();
   for (let index = to; index > from; index -= 1) {
     const effect = effects.get(index);
     if (effect === undefined || effect.key === null) continue;
@@ -153,7 +153,7 @@ function checkEffect(
   context: InvariantCheckContext,
   node: ObservedNodeMemory,
   index: LogIndex,
-  effect: EntryEffect,
+  effect: AppliedEntryEffect,
   key: string,
   repeated: boolean,
 ): void {
@@ -182,7 +182,7 @@ function checkEffect(
  * Returns true if a repeated command seems to have been applied again: the key holds the value that this would give, or a list
  * that is too long.
  */
-function wasAppliedTwice(actual: DictValue | undefined, { value, ifReapplied }: EntryEffect): boolean {
+function wasAppliedTwice(actual: DictValue | undefined, { value, ifReapplied }: AppliedEntryEffect): boolean {
   const isLonger = Array.isArray(actual) && typeof value === 'object' && actual.length > (value?.length ?? 0);
   return isLonger || (ifReapplied !== null && matchesValueSummary(actual, ifReapplied.value));
 }

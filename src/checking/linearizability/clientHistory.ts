@@ -17,7 +17,14 @@ import {
   type LinearizabilityVerdict,
   type NonLinearizableAnswer,
 } from './linearizability.ts';
-import { type OperationReturnValue, type DictCall, dictSequentialSpec, keyOfCall, decodeKeyState, encodeKeyState } from './objectModel.ts';
+import {
+  type OperationReturnValue,
+  type KeyValueOperation,
+  dictSequentialSpec,
+  keyOfCall,
+  decodeKeyState,
+  encodeKeyState,
+} from './objectModel.ts';
 
 /** A reply to a client that violates linearizability. */
 export interface NonLinearizableReply {
@@ -31,14 +38,14 @@ const NO_VIOLATIONS: readonly NonLinearizableReply[] = [];
 
 /** Tracks the client operations of one run and checks them for linearizability as the replies arrive. */
 export class ClientHistoryChecker {
-  readonly #check: LinearizabilityChecker<DictCall>;
+  readonly #check: LinearizabilityChecker<KeyValueOperation>;
   readonly #sessions: SessionHistory;
   /** The uncommitted entries of the prepared initial logs, which may commit later. Their operations have the ids −1, −2, … */
   readonly #entries: readonly Entry[];
   /** The number of requests processed so far. Requests have the ids 1, 2, … */
   #requestCount: number;
 
-  private constructor(check: LinearizabilityChecker<DictCall>, sessions: SessionHistory, entries: readonly Entry[], seen: number) {
+  private constructor(check: LinearizabilityChecker<KeyValueOperation>, sessions: SessionHistory, entries: readonly Entry[], seen: number) {
     this.#check = check;
     this.#entries = entries;
     this.#sessions = sessions;
@@ -121,10 +128,10 @@ export class ClientHistoryChecker {
   }
 
   #toViolationDetail(
-    { key, operation, answer, prefix, states, open }: NonLinearizableAnswer<DictCall>,
+    { key, operation, answer, prefix, states, open }: NonLinearizableAnswer<KeyValueOperation>,
     requests: readonly RequestRecord[],
   ): ViolationDetail {
-    const describeOperation = ({ id, call }: InvokedOperation<DictCall>): KeyOperationWithOrigin => ({
+    const describeOperation = ({ id, call }: InvokedOperation<KeyValueOperation>): KeyOperationWithOrigin => ({
       call,
       by: this.#originOf(id, requests),
     });
@@ -167,18 +174,18 @@ function uncommittedEntries({ nodes }: ClusterSetup, committed: LogIndex): Entry
 // Conversion of a run's requests, entries and replies to the calls and answers of `dictSequentialSpec` (paper §8).
 
 /** Returns the dictionary call that a request makes. Null if it makes none, or is a local read, which needn't be linearizable. */
-function callOf(record: RequestRecord): DictCall | null {
+function callOf(record: RequestRecord): KeyValueOperation | null {
   if (record.op === 'propose') return record.command === null ? null : withoutSession(record.command);
   return record.op === 'read' && record.mode !== 'local' ? { read: record.key } : null;
 }
 
 /** Returns the dictionary write in a log entry's command, or null if there is none. */
-function callOfEntry(command: Command): DictCall | null {
+function callOfEntry(command: Command): KeyValueOperation | null {
   return command === null || 'config' in command || 'read' in command ? null : withoutSession(command);
 }
 
 /** Returns the command without its client id and sequence number, which don't affect what it does. */
-function withoutSession(command: DictCommand): DictCall {
+function withoutSession(command: DictCommand): KeyValueOperation {
   if ('set' in command) return { set: command.set };
   if ('delete' in command) return { delete: command.delete };
   if ('cas' in command) return { cas: command.cas };
@@ -187,7 +194,7 @@ function withoutSession(command: DictCommand): DictCall {
 }
 
 /** Converts a reply's result to the model's form: the encoded state for a read, and the returned value for any other call. */
-function answerOf(call: DictCall, result: ClientReply['result']): OperationReturnValue {
+function answerOf(call: KeyValueOperation, result: ClientReply['result']): OperationReturnValue {
   if ('read' in call) return typeof result === 'number' || typeof result === 'boolean' ? String(result) : encodeKeyState(result);
   return typeof result === 'object' && result !== null ? JSON.stringify(result) : result;
 }
@@ -197,14 +204,14 @@ function answerOf(call: DictCall, result: ClientReply['result']): OperationRetur
 // may have had one.
 
 /** A violation revealed by a reply: either no order of the operations explains it, or the same command got a different answer before. */
-export type ClientReplyViolation = NonLinearizableAnswer<DictCall> | Extract<ViolationDetail, { kind: 'answeredTwoWays' }>;
+export type ClientReplyViolation = NonLinearizableAnswer<KeyValueOperation> | Extract<ViolationDetail, { kind: 'answeredTwoWays' }>;
 
 /** A client request that is one attempt (the first or a retry) at a command in a client session. */
-export interface SessionCommandAttempt {
+export interface ClientCommandAttempt {
   readonly id: RequestId;
   readonly client: ClientId;
   readonly seq: number;
-  readonly call: DictCall;
+  readonly call: KeyValueOperation;
 }
 
 /** One command of one client, covering all its attempts. Immutable, so that clones of the history can share it. */
@@ -213,7 +220,7 @@ interface SessionOperation {
   readonly id: RequestId;
   readonly client: ClientId;
   readonly seq: number;
-  readonly call: DictCall | null;
+  readonly call: KeyValueOperation | null;
   /** The number of attempts that haven't been answered. */
   readonly pending: number;
   /** True if an attempt ended with an unknown outcome, so the command may have taken effect or may still do so. */
@@ -257,7 +264,7 @@ class SessionHistory {
   }
 
   /** Records an attempt at a command, whether the first or a retry. */
-  begin(check: LinearizabilityChecker<DictCall>, { id, client, seq, call }: SessionCommandAttempt): void {
+  begin(check: LinearizabilityChecker<KeyValueOperation>, { id, client, seq, call }: ClientCommandAttempt): void {
     const key = operationKey(client, seq);
     this.#attempts.set(id, key);
     this.#advanceSequence(check, client, seq);
@@ -279,7 +286,7 @@ class SessionHistory {
 
   /** Records the reply to an attempt, and returns the violation that it reveals, or null. */
   recordReply(
-    check: LinearizabilityChecker<DictCall>,
+    check: LinearizabilityChecker<KeyValueOperation>,
     request: RequestId,
     status: ClientReply['status'],
     answer: OperationReturnValue,
@@ -312,7 +319,7 @@ class SessionHistory {
   }
 
   #recordOk(
-    check: LinearizabilityChecker<DictCall>,
+    check: LinearizabilityChecker<KeyValueOperation>,
     key: string,
     operation: SessionOperation,
     answer: OperationReturnValue,
@@ -332,7 +339,7 @@ class SessionHistory {
    * Records that a client has moved on to sequence number `seq`. It won't retry its previous command, so if that is still open
    * with no attempt pending, its outcome stays unknown.
    */
-  #advanceSequence(check: LinearizabilityChecker<DictCall>, client: ClientId, seq: number): void {
+  #advanceSequence(check: LinearizabilityChecker<KeyValueOperation>, client: ClientId, seq: number): void {
     const latest = this.#latest.get(client);
     if (latest !== undefined && latest >= seq) return;
     this.#latest.set(client, seq);
@@ -342,7 +349,7 @@ class SessionHistory {
     if (before?.state === 'open' && before.pending === 0) this.#abandon(check, key, before);
   }
 
-  #abandon(check: LinearizabilityChecker<DictCall>, key: string, operation: SessionOperation): void {
+  #abandon(check: LinearizabilityChecker<KeyValueOperation>, key: string, operation: SessionOperation): void {
     this.#operations.set(key, { ...operation, state: 'lost' });
     check.return(operation.id, { status: 'unknown' });
   }

@@ -23,7 +23,7 @@
  */
 import { assertDefined } from '../../base/assert.ts';
 import {
-  unpackAnswerNumber,
+  unpackAnswerId,
   findLinearizedOperation,
   type KeyOperation,
   type PartialLinearization,
@@ -224,7 +224,7 @@ export class SingleKeyHistoryChecker<Call> {
     if (last === undefined) return null;
     const element = findLinearizedOperation(last.done, number);
     if (element !== null) {
-      if (unpackAnswerNumber(element) !== answer) return null;
+      if (unpackAnswerId(element) !== answer) return null;
       return { ...last, done: this.#space.sets.without(last.done, element) };
     }
     const transition = this.#space.transition(last.state, call);

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import {
   type OperationReturnValue,
-  type DictCall,
+  type KeyValueOperation,
   dictSequentialSpec,
   type RegisterCall,
   registerModel,
@@ -28,21 +28,21 @@ function play<Call>(check: LinearizabilityChecker<Call>, lines: readonly Line<Ca
   return found;
 }
 
-const read: DictCall = { read: 'x' };
-const remove: DictCall = { delete: 'x' };
-const set = (value: string): DictCall => ({ set: ['x', value] });
-const cas = (expected: string | null, next: string): DictCall => ({ cas: ['x', expected, next] });
-const append = (value: string): DictCall => ({ append: ['x', value] });
+const read: KeyValueOperation = { read: 'x' };
+const remove: KeyValueOperation = { delete: 'x' };
+const set = (value: string): KeyValueOperation => ({ set: ['x', value] });
+const cas = (expected: string | null, next: string): KeyValueOperation => ({ cas: ['x', expected, next] });
+const append = (value: string): KeyValueOperation => ({ append: ['x', value] });
 const value = (held: string | readonly string[] | null): OperationReturnValue => encodeKeyState(held);
 
-function verdict(lines: readonly Line<DictCall>[], options: LinearizabilityOptions = {}): string {
+function verdict(lines: readonly Line<KeyValueOperation>[], options: LinearizabilityOptions = {}): string {
   const check = createLinearizabilityChecker(dictSequentialSpec, options);
   play(check, lines);
   return check.verdict();
 }
 
 describe('histories by hand, each with its nearest wrong one', () => {
-  const pairs: readonly [string, readonly Line<DictCall>[], readonly Line<DictCall>[]][] = [
+  const pairs: readonly [string, readonly Line<KeyValueOperation>[], readonly Line<KeyValueOperation>[]][] = [
     [
       'a read after a set',
       [
@@ -253,13 +253,13 @@ describe('histories by hand, each with its nearest wrong one', () => {
 
   // Fuzz seed 329 of the broad arm: the one that stood alone was taken for the end of a single past.
   it.each(['a', 'b'])('an operation that nobody overlaps leaves open which of two sets was the last: %s', (last) => {
-    const sets: readonly Line<DictCall>[] = [
+    const sets: readonly Line<KeyValueOperation>[] = [
       [1, set('a')],
       [2, set('b')],
       [1, '=', null],
       [2, '=', null],
     ];
-    const alone: readonly Line<DictCall>[] = [
+    const alone: readonly Line<KeyValueOperation>[] = [
       [3, cas('other', 'c')],
       [3, '=', false],
     ];
@@ -383,7 +383,7 @@ describe('the cost', () => {
   });
 
   it('says which limit was reached instead of “not”', () => {
-    const tooMany: Line<DictCall>[] = [];
+    const tooMany: Line<KeyValueOperation>[] = [];
     for (let id = 1; id <= 5; id += 1) tooMany.push([id, set(String(id))], [id, '?']);
     const unknown = createLinearizabilityChecker(dictSequentialSpec, { limits: { unknown: 3 } });
     play(unknown, [...tooMany, [6, read], [6, '=', value('2')]]);
@@ -394,7 +394,7 @@ describe('the cost', () => {
     ]);
     expect([unknown.verdict(), unknown.exceededLimit]).toEqual(['unknown', { key: 'x', limit: 'unknown', max: 3 }]);
     const search = createLinearizabilityChecker(dictSequentialSpec, { limits: { search: 5 } });
-    const open = Array.from({ length: 12 }, (_, i): Line<DictCall> => [i + 1, append(String(i))]);
+    const open = Array.from({ length: 12 }, (_, i): Line<KeyValueOperation> => [i + 1, append(String(i))]);
     play(search, [...open, [20, read], [20, '=', value(['none', 'of', 'these'])]]);
     expect(search.verdict()).toBe('unknown');
     expect(search.exceededLimit).toEqual({ key: 'x', limit: 'search', max: 5 });

@@ -88,10 +88,10 @@ function applyToRegister(state: string | null, call: RegisterCall): NextStateAnd
 // cost the same however long the list is.
 
 /** An operation on one key of the key-value store: a write command or a read. */
-export type DictCall = DictCommand | { readonly read: string };
+export type KeyValueOperation = DictCommand | { readonly read: string };
 
 /** Returns the key that a call reads or writes. Keys are independent, so each is checked separately (P-compositionality, see Lowe). */
-export function keyOfCall(call: DictCall): string {
+export function keyOfCall(call: KeyValueOperation): string {
   if ('set' in call) return call.set[0];
   if ('delete' in call) return call.delete;
   if ('cas' in call) return call.cas[0];
@@ -113,7 +113,7 @@ export function encodeKeyState(value: DictValue | null): string | null {
 const emptyList = 'l0:';
 
 /** The sequential specification of one key of the replicated dictionary. */
-export const dictSequentialSpec: SequentialSpecification<DictCall> = {
+export const dictSequentialSpec: SequentialSpecification<KeyValueOperation> = {
   start: null,
   apply: applyToKey,
   fingerprint: (call) => JSON.stringify(call),
@@ -122,7 +122,7 @@ export const dictSequentialSpec: SequentialSpecification<DictCall> = {
   isReadOnly: (call) => 'read' in call,
 };
 
-function applyToKey(state: string | null, call: DictCall): NextStateAndAnswer {
+function applyToKey(state: string | null, call: KeyValueOperation): NextStateAndAnswer {
   if ('set' in call) return { next: `s${call.set[1]}`, answer: null };
   if ('delete' in call) return { next: null, answer: state !== null };
   if ('cas' in call) {

@@ -4,7 +4,7 @@
 
 import { assertDefined } from '../../base/assert.ts';
 import {
-  unpackAnswerNumber,
+  unpackAnswerId,
   packOperationAndAnswer,
   findLinearizedOperation,
   type KeyOperation,
@@ -62,7 +62,7 @@ function advancePastReturn<Call>(
     if (visited.size > maxPositions) return null;
     const element = findLinearizedOperation(at.done, target.number);
     if (element === null) for (const to of successors(space, at, active, target, true)) visit(to);
-    else if (unpackAnswerNumber(element) === target.answer) after.add({ ...at, done: space.sets.without(at.done, element) });
+    else if (unpackAnswerId(element) === target.answer) after.add({ ...at, done: space.sets.without(at.done, element) });
   }
   return after.all();
 }
@@ -122,7 +122,7 @@ export class DepthFirstOrderSearch<Call> {
         for (const to of successors(space, step.at, active, target, false)) {
           this.#visit(stack, step.level, to, step);
         }
-      } else if (unpackAnswerNumber(element) === target.answer) {
+      } else if (unpackAnswerId(element) === target.answer) {
         const done = space.sets.without(step.at.done, element);
         this.#visit(stack, step.level + 1, { ...step.at, done }, step);
       }

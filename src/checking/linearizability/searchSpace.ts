@@ -200,12 +200,12 @@ export function packOperationAndAnswer(operation: number, answer: number): numbe
 }
 
 /** Returns the operation's number from a value packed by `packOperationAndAnswer`. */
-export function unpackOperationNumber(element: number): number {
+export function unpackOperationId(element: number): number {
   return Math.floor(element / ANSWERS_MAX);
 }
 
 /** Extracts the number that identifies an operation's result from an integer made by `packOperationAndAnswer`. */
-export function unpackAnswerNumber(element: number): number {
+export function unpackAnswerId(element: number): number {
   return element % ANSWERS_MAX;
 }
 
@@ -214,7 +214,7 @@ export function unpackAnswerNumber(element: number): number {
  * that packs the operation with its answer, or null if the operation hasn't taken effect.
  */
 export function findLinearizedOperation(done: InternedNumberSet, operation: number): number | null {
-  for (const element of done.elements) if (unpackOperationNumber(element) === operation) return element;
+  for (const element of done.elements) if (unpackOperationId(element) === operation) return element;
   return null;
 }
 
@@ -225,7 +225,7 @@ export function renumberPartialLinearization<Call>(
   { state, done, used }: PartialLinearization,
 ): PartialLinearization {
   const elements = done.elements.map((element) =>
-    packOperationAndAnswer(unpackOperationNumber(element), to.answerNumber(from.answer(unpackAnswerNumber(element)))),
+    packOperationAndAnswer(unpackOperationId(element), to.answerNumber(from.answer(unpackAnswerId(element)))),
   );
   return {
     state: to.stateNumber(from.state(state)),

@@ -3,7 +3,7 @@
 import { createPrng, nextIntBelow, type Prng } from '../../base/prng.ts';
 import { rulesWithBugs } from '../../bugs/registry.ts';
 import { createLinearizabilityChecker } from '../../checking/linearizability/linearizability.ts';
-import { type OperationReturnValue, type DictCall, dictSequentialSpec } from '../../checking/linearizability/objectModel.ts';
+import { type OperationReturnValue, type KeyValueOperation, dictSequentialSpec } from '../../checking/linearizability/objectModel.ts';
 import { fuzzOneSeed } from '../../fuzzer/fuzzRun.ts';
 import { randomRunSetup } from '../../fuzzer/randomSetup.ts';
 import { SMALL_CLUSTER_SIZES, randomSwarmCommandMix, runSwarmFuzzing } from '../../fuzzer/swarm.ts';
@@ -84,7 +84,9 @@ const CLIENTS = 10;
 const OPERATIONS = 10_000;
 const KEY = 'x';
 
-type HistoryEvent = { readonly id: number; readonly call: DictCall } | { readonly id: number; readonly answer: OperationReturnValue };
+type HistoryEvent =
+  | { readonly id: number; readonly call: KeyValueOperation }
+  | { readonly id: number; readonly answer: OperationReturnValue };
 
 /**
  * Checks a history of 10,000 completed operations by 10 clients on one key. Nearly all the time, every client has an operation in
@@ -106,7 +108,7 @@ export function benchLinearizability(seed: number): LinearizabilityBenchResult {
 
 interface BenchClient {
   readonly id: number;
-  readonly call: DictCall;
+  readonly call: KeyValueOperation;
   /** The operation's result, or null if it hasn't taken effect yet. */
   answer: { readonly is: OperationReturnValue } | null;
 }
@@ -138,7 +140,7 @@ function generateHistory(prng: Prng): HistoryEvent[] {
   return steps;
 }
 
-function randomCall(prng: Prng): DictCall {
+function randomCall(prng: Prng): KeyValueOperation {
   const value = (): string => String(nextIntBelow(prng, 5));
   switch (nextIntBelow(prng, 4)) {
     case 0:

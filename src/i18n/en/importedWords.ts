@@ -3,7 +3,7 @@
 
 import { formatWithCommas } from '../../base/numberFormat.ts';
 import { escapeAndTruncate } from '../../base/escapeText.ts';
-import type { DictCall } from '../../checking/linearizability/objectModel.ts';
+import type { KeyValueOperation } from '../../checking/linearizability/objectModel.ts';
 import type { LogCheckVerdict } from '../../importers/checks/checkVerdict.ts';
 import type { LogCheckOutcome } from '../../importers/checks/coverage.ts';
 import type {
@@ -48,7 +48,7 @@ function operation({ what, answer, outcome }: ImportedOperation): string {
     : `cas ${value(what.call.expected)}→${value(what.call.next)}${end}`;
 }
 
-function dictCall(call: DictCall): string {
+function dictCall(call: KeyValueOperation): string {
   if ('read' in call) return 'read';
   if ('delete' in call) return 'delete';
   if ('set' in call) return `set ${value(call.set[1])}`;

@@ -2,7 +2,7 @@
 
 import {
   type OperationReturnValue,
-  type DictCall,
+  type KeyValueOperation,
   dictSequentialSpec,
   encodeKeyState,
 } from '../../checking/linearizability/objectModel.ts';
@@ -10,7 +10,7 @@ import type { ImportedOperation, ClientHistoryPosition } from '../importedTrace.
 import { asWholeNumber, asObject, type UnvalidatedJsonObject, asArray, asNonEmptyString } from '../jsonFields.ts';
 import type { ParsedEventCollector } from '../recorder.ts';
 
-type OpenDictCall = Pick<ImportedOperation, 'client' | 'key' | 'asked'> & { readonly call: DictCall };
+type OpenDictCall = Pick<ImportedOperation, 'client' | 'key' | 'asked'> & { readonly call: KeyValueOperation };
 
 /**
  * Collects the client operations from a trace file that this simulator wrote. Call `begin` with the first line, `add` with every
@@ -75,7 +75,7 @@ export class TraceClientOperationReader {
     for (const operation of this.#closed) if (this.#keys.has(operation.key)) this.#record.addOperation(operation);
   }
 
-  #add(request: UnvalidatedJsonObject, { call, key }: { readonly call: DictCall; readonly key: string }): void {
+  #add(request: UnvalidatedJsonObject, { call, key }: { readonly call: KeyValueOperation; readonly key: string }): void {
     const command = asObject(request['command']);
     const client = asNonEmptyString(command?.['client']);
     // All retries of a session's command are one operation, which ends with the first `ok`.
@@ -116,7 +116,7 @@ function sessionOf(command: UnvalidatedJsonObject | undefined): string | undefin
 }
 
 /** Converts a request to a dictionary call. Returns null if the request is unknown or needn't be linearizable, like a local read. */
-function callOf(request: UnvalidatedJsonObject): { readonly call: DictCall; readonly key: string } | null {
+function callOf(request: UnvalidatedJsonObject): { readonly call: KeyValueOperation; readonly key: string } | null {
   const read = asNonEmptyString(request['key']);
   if (request['op'] === 'read') return read === undefined || request['mode'] === 'local' ? null : { call: { read }, key: read };
   const command = asObject(request['command']);
@@ -129,7 +129,7 @@ function callOf(request: UnvalidatedJsonObject): { readonly call: DictCall; read
   return { call: 'set' in command ? { set: [key, value] } : { append: [key, value] }, key };
 }
 
-function answerOf(call: DictCall, result: unknown): OperationReturnValue {
+function answerOf(call: KeyValueOperation, result: unknown): OperationReturnValue {
   if ('read' in call)
     return Array.isArray(result) ? encodeKeyState(result.map(String)) : typeof result === 'string' ? encodeKeyState(result) : null;
   return typeof result === 'string' || typeof result === 'number' || typeof result === 'boolean' ? result : null;

@@ -1,11 +1,11 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { type DictCall, dictSequentialSpec } from '../../checking/linearizability/objectModel.ts';
+import { type KeyValueOperation, dictSequentialSpec } from '../../checking/linearizability/objectModel.ts';
 import { createLinearizabilityChecker, type LinearizabilityChecker } from '../../checking/linearizability/linearizability.ts';
 import { chooseByTestTier } from '../sweep.ts';
 import { generateRandomHistory, isLinearizableByBruteForce, feedHistoryEvent, type DictHistoryEvent } from './randomHistories.ts';
 
-function fed(events: readonly DictHistoryEvent[]): LinearizabilityChecker<DictCall> {
+function fed(events: readonly DictHistoryEvent[]): LinearizabilityChecker<KeyValueOperation> {
   const check = createLinearizabilityChecker(dictSequentialSpec);
   for (const event of events) feedHistoryEvent(check, event);
   return check;

@@ -1,20 +1,20 @@
 /** Generates random client histories, and provides a brute-force reference against which the linearizability checker is tested. */
 import fc from 'fast-check';
-import { type OperationReturnValue, type DictCall, dictSequentialSpec } from '../../checking/linearizability/objectModel.ts';
+import { type OperationReturnValue, type KeyValueOperation, dictSequentialSpec } from '../../checking/linearizability/objectModel.ts';
 import type { OperationEndStatus, LinearizabilityChecker } from '../../checking/linearizability/linearizability.ts';
 
 export type DictHistoryEvent =
-  | { readonly operation: number; readonly call: DictCall }
+  | { readonly operation: number; readonly call: KeyValueOperation }
   | { readonly operation: number; readonly outcome: OperationEndStatus };
 
 /** Passes one history event to the checker, as an operation on the key `x`. */
-export function feedHistoryEvent(check: LinearizabilityChecker<DictCall>, event: DictHistoryEvent): void {
+export function feedHistoryEvent(check: LinearizabilityChecker<KeyValueOperation>, event: DictHistoryEvent): void {
   if ('call' in event) check.invoke(event.operation, 'x', event.call);
   else check.return(event.operation, event.outcome);
 }
 
 interface HistoryOperation {
-  readonly call: DictCall;
+  readonly call: KeyValueOperation;
   readonly invokedAt: number;
   returnedAt: number;
   answer: OperationReturnValue | undefined;
@@ -66,19 +66,19 @@ function hasValidOrder(left: readonly HistoryOperation[], state: string | null, 
 }
 
 const text = fc.constantFrom('1', '2', '3');
-const anyCall: fc.Arbitrary<DictCall> = fc.oneof(
-  fc.constant<DictCall>({ read: 'x' }),
-  fc.constant<DictCall>({ delete: 'x' }),
-  text.map((value): DictCall => ({ set: ['x', value] })),
-  text.map((value): DictCall => ({ append: ['x', value] })),
-  fc.tuple(fc.option(text), text).map(([expected, next]): DictCall => ({ cas: ['x', expected, next] })),
+const anyCall: fc.Arbitrary<KeyValueOperation> = fc.oneof(
+  fc.constant<KeyValueOperation>({ read: 'x' }),
+  fc.constant<KeyValueOperation>({ delete: 'x' }),
+  text.map((value): KeyValueOperation => ({ set: ['x', value] })),
+  text.map((value): KeyValueOperation => ({ append: ['x', value] })),
+  fc.tuple(fc.option(text), text).map(([expected, next]): KeyValueOperation => ({ cas: ['x', expected, next] })),
 );
 
 const anyStep = fc.record({ client: fc.nat(4), call: anyCall, luck: fc.nat(399) });
 
 interface Client {
   readonly operation: number;
-  readonly call: DictCall;
+  readonly call: KeyValueOperation;
   /** Undefined until the operation has taken effect. */
   answer?: OperationReturnValue;
 }
@@ -95,7 +95,7 @@ export function generateRandomHistory(maxOperations: number, lies: boolean): fc.
 }
 
 function simulateHistory(
-  steps: readonly { readonly client: number; readonly call: DictCall; readonly luck: number }[],
+  steps: readonly { readonly client: number; readonly call: KeyValueOperation; readonly luck: number }[],
   maxOperations: number,
   lying: number,
 ): DictHistoryEvent[] {
@@ -133,7 +133,7 @@ function simulateHistory(
   return events;
 }
 
-function wrongAnswer(call: DictCall, answer: OperationReturnValue): OperationReturnValue {
+function wrongAnswer(call: KeyValueOperation, answer: OperationReturnValue): OperationReturnValue {
   if (typeof answer === 'boolean') return !answer;
   if ('read' in call) return answer === 's1' ? null : 's1';
   if ('append' in call) return answer === 1 ? 2 : 1;
