@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSyn
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
-import { BENCH_SPEC } from './bench/benchArguments.ts';
+import { BENCH_COMMAND_SPEC } from './bench/benchArguments.ts';
 import { createAnsiTextStyles } from './io/style.ts';
 import { COMMANDS, dispatchCliCommand } from './main.ts';
 import { silentContext } from './parser/command.testkit.ts';
@@ -62,7 +62,7 @@ describe.each(commands)('$name', ({ name, alias, options }) => {
 /** At least one of these is valid for each option that takes a value. */
 const VALUES = ['3', '9', '1/2', 'etcd', 'vote', 'S1', 'logIsUpToDate', 'none', 'link', 'swarm', 'jepsen'];
 
-describe.each([...commands, BENCH_SPEC])('the options of $name', ({ options, examples }) => {
+describe.each([...commands, BENCH_COMMAND_SPEC])('the options of $name', ({ options, examples }) => {
   const parse = (...args: string[]) => parseArguments(options, args);
   const isValid = (option: string, value: string): boolean => {
     try {

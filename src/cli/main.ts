@@ -2,10 +2,10 @@
 import { existsSync } from 'node:fs';
 import { didYouMean } from '../base/spelling.ts';
 import { quoteForMessage } from '../base/quote.ts';
-import { bundledLessons, bundledScenarios, mayBeBundledId } from './io/bundled.ts';
+import { bundledLessons, bundledScenarios, mayNameBundledScenario } from './io/bundled.ts';
 import { CLI_PROGRAM_NAME, resolveUserPath } from './io/invocation.ts';
 import { createStdioTerminal, type Terminal } from './io/terminal.ts';
-import { type CliCommand, type CommandContext, EXIT_CODES, type CloneOrPackageBehavior, runCommand } from './parser/command.ts';
+import { type CliCommand, type CommandContext, EXIT_CODES, type InstallDependentBehavior, runCommand } from './parser/command.ts';
 import { programHelp } from './parser/help.ts';
 import { expandGlobArguments } from './parser/shellArguments.ts';
 
@@ -32,7 +32,7 @@ async function loadDefaultCommand(): Promise<CliCommand> {
 }
 
 /** Runs the command line in this process, and sets its exit code. */
-export async function main(args: readonly string[], installation: CloneOrPackageBehavior): Promise<void> {
+export async function main(args: readonly string[], installation: InstallDependentBehavior): Promise<void> {
   process.exitCode = await dispatchCliCommand(expandGlobArguments(args, resolveUserPath('.')), {
     ...createStdioTerminal(),
     ...installation,
@@ -49,7 +49,7 @@ export async function dispatchCliCommand(args: readonly string[], context: Comma
     );
   const named = findCommand(first);
   if (named !== undefined) return runCommand(await named.load(), rest, context);
-  if (mayBeBundledId(first) && !existsSync(resolveUserPath(first))) {
+  if (mayNameBundledScenario(first) && !existsSync(resolveUserPath(first))) {
     // A mistyped command is reported before its options, which the default command wouldn't know.
     const names = [...(await bundledScenarios()), ...(await bundledLessons())].map(({ id }) => id);
     if (!names.includes(first)) return unknownCommand('command or file', first, names, context);

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { createPrng, nextIntBelow } from '../base/prng.ts';
 import { runMixedFaults } from '../fuzzer/fuzzRun.ts';
 import { randomFault } from '../fuzzer/randomCommand.ts';
-import { compareScheduleWithRun } from '../cli/fuzz/schedules.ts';
+import { compareReplayWithOriginal } from '../cli/fuzz/schedules.ts';
 import { allowUserCode } from '../hosts/nodeProgram.ts';
 import { createUserCodeProgram } from '../userCode/userCodeProgram.ts';
 import { decodeScenario } from '../scenarios/decode/decode.ts';
@@ -65,7 +65,7 @@ describe('an exported run', () => {
 
   it.each(chooseByTestTier([9], [3, 4, 9]))('makes the same trace again in manual mode with times of its own (seed %i)', (seed) => {
     const { simulation } = runMixedFaults(seed, { events: 300 });
-    const { schedule, simulation: byHand } = compareScheduleWithRun(simulation.toRun(), simulation.eventCount);
+    const { schedule, simulation: byHand } = compareReplayWithOriginal(simulation.toRun(), simulation.eventCount);
     expect(schedule.timed).toBe(true);
     const hash = createTraceHash();
     const run = byHand.toRun();

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import { parseArguments } from '../parser/options.ts';
-import { BENCH_SPEC, readBenchArguments } from './benchArguments.ts';
+import { BENCH_COMMAND_SPEC, readBenchArguments } from './benchArguments.ts';
 
-const read = (args: readonly string[]) => readBenchArguments(parseArguments(BENCH_SPEC.options, args));
+const read = (args: readonly string[]) => readBenchArguments(parseArguments(BENCH_COMMAND_SPEC.options, args));
 
 it('without sections, a comparison takes those that it can compare', () => {
   expect(read([]).sections).toContain('failover');

@@ -12,7 +12,7 @@ const COMPARABLE_SECTIONS = [...new Set(workloads.map(({ section }) => section))
 /** The default and maximum of `--rounds`. Nine is the smallest number of rounds that tolerates one outlier. */
 const ROUNDS = { default: 9, max: 1000 };
 
-export const BENCH_SPEC = {
+export const BENCH_COMMAND_SPEC = {
   name: 'bench',
   summary: 'Measure the figures of docs/reference/performance.md',
   usage: ['[OPTIONS] [SECTION…]'],
@@ -41,7 +41,7 @@ export interface BenchArguments {
 }
 
 /** Validates the section names and fills in defaults. @throws UsageError for a section that is unknown or can't be compared */
-export function readBenchArguments({ options, operands }: ParsedArguments<typeof BENCH_SPEC.options>): BenchArguments {
+export function readBenchArguments({ options, operands }: ParsedArguments<typeof BENCH_COMMAND_SPEC.options>): BenchArguments {
   const { against = null, rounds = ROUNDS.default, etcd = 'src/cli/bench/etcdThroughput.go' } = options;
   const allowed = against === null ? SECTIONS : COMPARABLE_SECTIONS;
   for (const name of operands) {

@@ -58,11 +58,11 @@ function formatRow(name: string, ...cells: readonly string[]): string {
   return [name.padEnd(44), ...cells.slice(0, -1).map((cell) => cell.padStart(15)), `   ${properties}`].join('');
 }
 
-export function formatBugTimingHeader(seeds: number): string {
+export function formatBugDetectionHeader(seeds: number): string {
   return `of ${seeds} seeds: median / worst\n${formatRow('', 'found, s', 'shrunk, s', 'steps', 'the zoo’s own', 'as')}`;
 }
 
-export function formatBugTimingRow(bug: KnownRaftBug, timings: readonly BugDetectionTiming[]): string {
+export function formatBugDetectionRow(bug: KnownRaftBug, timings: readonly BugDetectionTiming[]): string {
   const medianAndWorst = (values: readonly number[], digits: number): string =>
     values.length === 0 ? '–' : `${median(values).toFixed(digits)} / ${Math.max(...values).toFixed(digits)}`;
   const seconds = (of: 'searchSeconds' | 'shrinkSeconds'): string =>

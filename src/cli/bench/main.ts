@@ -13,10 +13,10 @@ import { createStdioTerminal, type Terminal } from '../io/terminal.ts';
 import { defineCommand, EXIT_CODES, runCommand } from '../parser/command.ts';
 import { benchmarkAgainstGitCommit } from './againstCommit.ts';
 import { benchmarkCoreAgainstEtcd } from './againstEtcd.ts';
-import { BENCH_SPEC, type BenchArguments, readBenchArguments } from './benchArguments.ts';
+import { BENCH_COMMAND_SPEC, type BenchArguments, readBenchArguments } from './benchArguments.ts';
 import { resolveCommit } from './sourceTree.ts';
-import { timeWorkload, type Workload, TIME_WORKLOAD_ARGUMENT } from './workloads.ts';
-import { benchExplore, benchFuzz, benchLinearizability, benchShortRuns, type ShortFuzzBenchResult } from './searchBench.ts';
+import { timeWorkload, type Workload, WORKLOAD_TIMING_SUBCOMMAND } from './workloads.ts';
+import { benchExplore, benchFuzz, benchLinearizability, benchShortRuns, type ShortRunsBenchResult } from './searchBench.ts';
 import { benchmarkFailoverTimes } from './failoverBench.ts';
 import { benchmarkBugDetection } from './huntBench.ts';
 import type { UserCodeBenchResult } from './pageBench.ts';
@@ -102,8 +102,8 @@ function simulationRows(): BenchRow[] {
 function fuzzRows(): BenchRow[] {
   benchFuzz(1, 20);
   const { runs, events, eventsPerSecond } = benchFuzz(101, 100);
-  const short = measureInChild<ShortFuzzBenchResult>('short-warm').map((figures) => figures.eventsPerSecond);
-  const cold = [1, 2, 3].flatMap(() => measureInChild<ShortFuzzBenchResult>('short-once')).map((figures) => figures.eventsPerSecond);
+  const short = measureInChild<ShortRunsBenchResult>('short-warm').map((figures) => figures.eventsPerSecond);
+  const cold = [1, 2, 3].flatMap(() => measureInChild<ShortRunsBenchResult>('short-once')).map((figures) => figures.eventsPerSecond);
   return [
     {
       label: `fuzzing, ${formatRoundedCount(runs)} broad runs of ${formatRoundedCount(events)} events, every feature, fault and invariant: events per second`,
@@ -202,7 +202,7 @@ function sandboxRows({ replayMs, framesPerSecond, frameMs }: UserCodeBenchResult
 
 async function browserRows(sections: ReadonlySet<string>): Promise<BenchRow[]> {
   // Imported lazily, because Playwright would add to the memory use that other sections measure.
-  const { benchUserCode, benchWorkerHost, launchBrowser, benchmarkWebPage } = await import('./pageBench.ts');
+  const { benchUserCode, benchWorkersInBrowser: benchWorkerHost, launchBrowser, benchmarkWebPage } = await import('./pageBench.ts');
   const browser = await launchBrowser();
   const rows: BenchRow[] = [];
   if (sections.has('workers')) {
@@ -251,9 +251,9 @@ async function report(given: BenchArguments): Promise<string> {
 const args = process.argv.slice(2);
 const childMeasurement = CHILD_MEASUREMENTS.find((kind) => kind === args[0]);
 if (childMeasurement !== undefined) await runChildMeasurement(childMeasurement);
-else if (args[0] === TIME_WORKLOAD_ARGUMENT) console.log(await timeWorkload(JSON.parse(args[1] ?? '') as Workload, args[2] ?? ''));
+else if (args[0] === WORKLOAD_TIMING_SUBCOMMAND) console.log(await timeWorkload(JSON.parse(args[1] ?? '') as Workload, args[2] ?? ''));
 else {
-  const command = defineCommand(BENCH_SPEC, async (parsed, { print }: Terminal) => {
+  const command = defineCommand(BENCH_COMMAND_SPEC, async (parsed, { print }: Terminal) => {
     print(`${await report(readBenchArguments(parsed))}\n`);
     return EXIT_CODES.ok;
   });

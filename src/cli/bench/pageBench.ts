@@ -39,7 +39,7 @@ export async function launchBrowser(): Promise<Browser> {
   return chromium.launch({ executablePath, args: [...browserArguments(), '--disable-gpu'] });
 }
 
-export async function benchWorkerHost(browser: Browser): Promise<WorkerBenchResult> {
+export async function benchWorkersInBrowser(browser: Browser): Promise<WorkerBenchResult> {
   const site = await serveHarness();
   const page = await browser.newPage();
   await page.goto(site.url);

@@ -14,13 +14,13 @@ import { modelCheckRealRaft, exhaustivelyTestedBounds } from '../../model/explor
 // The model checker's throughput on the simulator's own Raft implementation, with every invariant checked and the abstract model
 // run alongside.
 
-export interface ExploreBenchResult {
+export interface ModelCheckerBenchResult {
   readonly states: number;
   readonly statesPerSecond: number;
 }
 
 /** Benchmarks the model checker: explores the first 40,000 states within the bounds that the tests use, but without crashes. */
-export function benchExplore(): ExploreBenchResult {
+export function benchExplore(): ModelCheckerBenchResult {
   const began = performance.now();
   const { states, counterexample } = modelCheckRealRaft({ ...exhaustivelyTestedBounds, crashes: 0 }, undefined, { maxStates: 40_000 });
   if (counterexample !== null) throw new Error(`while measuring: ${counterexample.violation}`);
@@ -53,14 +53,14 @@ export function benchFuzz(firstSeed: number, runs: number): FuzzBenchResult {
 
 // The fuzzer's throughput on short runs, with few nodes, commands and faults, and every invariant checked after every event.
 
-export interface ShortFuzzBenchResult {
+export interface ShortRunsBenchResult {
   readonly runs: number;
   readonly events: number;
   readonly eventsPerSecond: number;
 }
 
 /** Executes a fuzz run (random faults and requests) of 150 to 300 events for each seed, without a recovery phase. @throws if a run fails */
-export function benchShortRuns(firstSeed: number, runs: number): ShortFuzzBenchResult {
+export function benchShortRuns(firstSeed: number, runs: number): ShortRunsBenchResult {
   const began = performance.now();
   let events = 0;
   for (let seed = firstSeed; seed < firstSeed + runs; seed += 1) {

@@ -62,7 +62,7 @@ export const workloads: readonly Workload[] = [
 ];
 
 /** The first argument that makes the bench program time one workload. */
-export const TIME_WORKLOAD_ARGUMENT = 'workload';
+export const WORKLOAD_TIMING_SUBCOMMAND = 'workload';
 
 /**
  * Times a benchmark workload in a fresh process.
@@ -73,7 +73,7 @@ export const TIME_WORKLOAD_ARGUMENT = 'workload';
 export function timeInFreshProcess(workload: Workload, module: string, folder: string): number {
   // With pretenuring on, V8 randomly makes about one process in three 1.5 times slower for its whole lifetime.
   const node = ['--no-allocation-site-pretenuring', assertDefined(process.argv[1], 'the bench program')];
-  const args = [...node, TIME_WORKLOAD_ARGUMENT, JSON.stringify(workload), module];
+  const args = [...node, WORKLOAD_TIMING_SUBCOMMAND, JSON.stringify(workload), module];
   return Number(execFileSync(process.execPath, args, { cwd: folder, encoding: 'utf8' }));
 }
 

@@ -20,12 +20,12 @@ import { ScenarioError } from '../../scenarios/decode/reader.ts';
 import { runToScenarioDocument, formatScenarioJson } from '../../scenarios/export/export.ts';
 import { formatCsv } from '../../session/homework/submissions.ts';
 import { runTrialsOnThreads } from '../experiments/trialThreads.ts';
-import { readFileOrBundled } from '../io/bundled.ts';
+import { readFileOrExample } from '../io/bundled.ts';
 import type { Terminal } from '../io/terminal.ts';
 import { defineCommand, EXIT_CODES } from '../parser/command.ts';
 import { ArgumentError, UsageError } from '../parser/usageError.ts';
 import { integerParser, throwInvalidOptionValue, choiceParser } from '../parser/values.ts';
-import { experimentJson, experimentList, experimentText } from '../reports/experimentReport.ts';
+import { formatExperimentResultJson, formatExperimentList, formatExperimentReport } from '../reports/experimentReport.ts';
 
 const OPTIONS = {
   for: {
@@ -66,11 +66,11 @@ export const experimentCommand = defineCommand(
       terminal.print(text);
       return EXIT_CODES.ok;
     };
-    if (options.list || name === 'list') return done(experimentList());
+    if (options.list || name === 'list') return done(formatExperimentList());
     if (name === undefined) throw new ArgumentError(`Name an experiment: ${Object.keys(builtInExperimentJson).join(', ')}, or a file.`);
     const outputs = ['csv', 'json', 'play', 'source'].filter((option) => given.includes(option));
     if (outputs.length > 1) throw new ArgumentError(`Choose one of --${outputs.join(' and --')}.`);
-    const source = await readFileOrBundled(name, 'experiment', () => Object.keys(builtInExperimentJson).map((id) => ({ id })));
+    const source = await readFileOrExample(name, 'experiment', () => Object.keys(builtInExperimentJson).map((id) => ({ id })));
     const text = typeof source === 'string' ? source : `${JSON.stringify(builtInExperimentJson[source.id], null, 2)}\n`;
     const experiment = parseExperimentFile(name, text);
     if (options.source) return done(text);
@@ -82,8 +82,8 @@ export const experimentCommand = defineCommand(
     const trials = await runTrialsOnThreads(plan, terminal, options.threads);
     if (options.csv) return done(formatCsv(words.dotTable(plan, trials)));
     const result = summarizeTrials(plan, trials);
-    if (options.json) return done(experimentJson(plan, result));
-    return system === null ? done(experimentText(plan, result, terminal.style)) : printAdvisedSettings(plan, result, terminal);
+    if (options.json) return done(formatExperimentResultJson(plan, result));
+    return system === null ? done(formatExperimentReport(plan, result, terminal.style)) : printAdvisedSettings(plan, result, terminal);
   },
 );
 

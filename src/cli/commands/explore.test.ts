@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import { exhaustivelyTestedBounds } from '../../model/exploration.ts';
-import { exploreCommand, EXPLORE_OPTIONS, exploreBounds } from './explore.ts';
+import { exploreCommand, EXPLORE_OPTIONS, parseModelCheckBounds } from './explore.ts';
 import { runWith } from '../parser/command.testkit.ts';
 import { parseArguments } from '../parser/options.ts';
 import { UsageError } from '../parser/usageError.ts';
 
 function parseArgs(args: readonly string[]) {
   const { options } = parseArguments(EXPLORE_OPTIONS, args);
-  return { bounds: exploreBounds(options), model: options.model, maxStates: options['max-states'] };
+  return { bounds: parseModelCheckBounds(options), model: options.model, maxStates: options['max-states'] };
 }
 
 describe('the options of explore', () => {

@@ -20,7 +20,7 @@ export const EXPLORE_OPTIONS = {
   model: { help: 'Check the abstract model instead of the implementation' },
 } as const;
 
-export function exploreBounds(options: OptionValues<typeof EXPLORE_OPTIONS>): RealRaftSearchBounds {
+export function parseModelCheckBounds(options: OptionValues<typeof EXPLORE_OPTIONS>): RealRaftSearchBounds {
   const {
     nodes = exhaustivelyTestedBounds.nodes,
     terms = exhaustivelyTestedBounds.terms,
@@ -51,7 +51,7 @@ export const exploreCommand = defineCommand(
     exitCodes: '0: every invariant holds. 1: there is a counterexample. 2: invalid input. 3: --max-states was reached.',
   },
   ({ options }, { print, printError, progress, now, style }) => {
-    const bounds = exploreBounds(options);
+    const bounds = parseModelCheckBounds(options);
     if (options.model && (bounds.slowDisks || bounds.noOp || !bounds.anyAppends)) {
       printError('note: the model has no --slow-disks, --no-op or --own-messages, so its result says nothing about them');
     }

@@ -12,9 +12,9 @@ import type { Run } from '../../trace/run.ts';
 import { parseBugName } from '../fuzz/bugName.ts';
 import { type ShrunkFuzzRun, shrinkFuzzFailure, formatCounterexampleScenario } from '../fuzz/counterexample.ts';
 import { measureKnownBugDetection } from '../fuzz/firstFailure.ts';
-import { fuzzScheduleExport, type ScheduleFuzzResult } from '../fuzz/schedules.ts';
+import { fuzzExportAndReplay, type ExportReplayFuzzResult } from '../fuzz/schedules.ts';
 import { seedsIn } from '../fuzz/seeds.ts';
-import { DEFAULT_EVENTS_PER_RUN, FUZZ_OPTIONS, fuzzSettings, type FuzzSettings } from '../fuzz/settings.ts';
+import { DEFAULT_EVENTS_PER_RUN, FUZZ_OPTIONS, parseFuzzSettings, type FuzzSettings } from '../fuzz/settings.ts';
 import { FuzzTally } from '../fuzz/tally.ts';
 import { runFileOperation } from '../io/files.ts';
 import { subcommandLaunchPrefix, resolveUserPath } from '../io/invocation.ts';
@@ -43,7 +43,7 @@ export const fuzzCommand = defineCommand(
     exitCodes: '0: no run failed. 1: one did. 2: invalid input. 3: too few runs could be checked in full.',
   },
   (parsed, terminal) => {
-    const settings = fuzzSettings(parsed);
+    const settings = parseFuzzSettings(parsed);
     const { first, last, arm, events, zoo, out } = settings;
     if (settings.actions) return fuzzUserActions(settings, terminal);
     // A wrong name is reported before the first run.
@@ -63,7 +63,7 @@ function fuzzSeeds(settings: FuzzSettings, terminal: Terminal): number {
   for (const seed of seedsIn(settings)) {
     if (tally.failures >= MAX_FAILURES) break;
     const arm = settings.arm ?? (bugs.length === 0 && seed % HASHICORP_EVERY === 0 ? 'hashicorp' : null);
-    const result = cones === null ? fuzzOneSeed(seed, { bugs, events, arm }) : fuzzScheduleExport(seed, { bugs, events, arm }, cones);
+    const result = cones === null ? fuzzOneSeed(seed, { bugs, events, arm }) : fuzzExportAndReplay(seed, { bugs, events, arm }, cones);
     tally.add(result);
     reportFailure(result, settings, terminal);
     terminal.progress(`seed ${seed}: ${totals()}`, LOG_PROGRESS_MS);
@@ -73,7 +73,11 @@ function fuzzSeeds(settings: FuzzSettings, terminal: Terminal): number {
   return tally.exitCode;
 }
 
-function reportFailure(result: FuzzRunResult | ScheduleFuzzResult, settings: FuzzSettings, { print, printError, style }: Terminal): void {
+function reportFailure(
+  result: FuzzRunResult | ExportReplayFuzzResult,
+  settings: FuzzSettings,
+  { print, printError, style }: Terminal,
+): void {
   const printLine = (line: string): void => print(`${line}\n`);
   const { seed, finding, run } = result;
   if (finding === null) return;

@@ -16,7 +16,7 @@ import { packageVersion } from '../io/packageFolder.ts';
 import { runWithProgress } from '../io/terminal.ts';
 import { type CommandContext, defineCommand, EXIT_CODES } from '../parser/command.ts';
 import { ArgumentError, UsageError } from '../parser/usageError.ts';
-import { homeworkJson, homeworkTable } from '../reports/homeworkReport.ts';
+import { formatHomeworkGradesJson, formatHomeworkGradesTable } from '../reports/homeworkReport.ts';
 import { parseGradingSeed, ALLOW_USER_CODE_OPTION } from '../userCode/codeOptions.ts';
 import { startUserCodeProcess } from '../userCode/codeProcesses.ts';
 import { gradeAllSubmissions } from '../userCode/gradeClass.ts';
@@ -66,7 +66,11 @@ export const gradeHomeworkCommand = defineCommand(
     const batch = runWithProgress(work, context, ({ done, of }) => `Grading answer ${done + 1} of ${of}`);
     if (batch.rows.length === 0) throw new UsageError(words.answers.none);
     context.print(
-      format === 'json' ? homeworkJson(batch) : format === 'csv' ? formatCsv(words.table(batch.rows)) : homeworkTable(batch, context.style),
+      format === 'json'
+        ? formatHomeworkGradesJson(batch)
+        : format === 'csv'
+          ? formatCsv(words.table(batch.rows))
+          : formatHomeworkGradesTable(batch, context.style),
     );
     return batch.rows.filter(isCountedSubmission).every(({ verdict }) => verdict.kind === 'passed') ? EXIT_CODES.ok : EXIT_CODES.failed;
   },

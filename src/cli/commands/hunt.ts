@@ -23,10 +23,10 @@ import { counterexampleToLink } from '../../session/links/counterexampleLink.ts'
 import { createLineBlameContext } from '../../session/sandbox/fuzzJob.ts';
 import type { ClusterUserCode } from '../../trace/run.ts';
 import { checkUserCode, createUserCodeProgram } from '../../userCode/userCodeProgram.ts';
-import { formatBugTimingHeader, formatBugTimingRow, timeBugDetection } from '../bench/huntBench.ts';
+import { formatBugDetectionHeader, formatBugDetectionRow, timeBugDetection } from '../bench/huntBench.ts';
 import { parseBugName } from '../fuzz/bugName.ts';
 import { SEED_OPTIONS, seedRange, type SeedRange, seedsIn } from '../fuzz/seeds.ts';
-import { formatBundledList, mayBeBundledId } from '../io/bundled.ts';
+import { formatBundledScenarioList, mayNameBundledScenario } from '../io/bundled.ts';
 import { displayFileName, readTextFile } from '../io/files.ts';
 import { LAUNCH_COMMAND } from '../io/invocation.ts';
 import { formatPassFailLine } from '../io/style.ts';
@@ -97,7 +97,7 @@ export const findCounterexampleCommand = defineCommand(
     const { list, json, as = 'scenario' } = parsed.options;
     if (list) {
       terminal.print(
-        formatBundledList(bugZoo.map(({ number, name, does }) => ({ id: name, name: `${String(number).padStart(2)}  ${does}` }))),
+        formatBundledScenarioList(bugZoo.map(({ number, name, does }) => ({ id: name, name: `${String(number).padStart(2)}  ${does}` }))),
       );
       return EXIT_CODES.ok;
     }
@@ -168,7 +168,7 @@ function counterexampleLines(counterexample: FuzzCounterexample, seed: number): 
 }
 
 function printZooTable(seeds: readonly number[], { print, progress }: Terminal): number {
-  print(`${formatBugTimingHeader(seeds.length)}\n`);
+  print(`${formatBugDetectionHeader(seeds.length)}\n`);
   let missed = false;
   for (const bug of bugZoo) {
     const timings = seeds.flatMap((seed) => {
@@ -176,7 +176,7 @@ function printZooTable(seeds: readonly number[], { print, progress }: Terminal):
       return timeBugDetection(bug.name, [seed]);
     });
     missed ||= timings.some(({ steps }) => steps === null);
-    print(`${formatBugTimingRow(bug, timings)}\n`);
+    print(`${formatBugDetectionRow(bug, timings)}\n`);
   }
   return missed ? EXIT_CODES.failed : EXIT_CODES.ok;
 }
@@ -184,7 +184,7 @@ function printZooTable(seeds: readonly number[], { print, progress }: Terminal):
 /** Returns null if the command line names no target. */
 function targetOf({ options, operands: [named], given }: HuntArguments): FuzzTargetSpec | null {
   const { nodes, rule, faults, core } = options;
-  const file = named !== undefined && !mayBeBundledId(named) ? named : null;
+  const file = named !== undefined && !mayNameBundledScenario(named) ? named : null;
   const bugs = [...(file === null && named !== undefined ? [named] : []), ...options.bug].map(parseBugName);
   const isCode = file !== null && !/\.json$/i.test(file);
   if (!isCode && (nodes ?? rule) !== undefined) throw new ArgumentError('--nodes and --rule need a file with your code.');

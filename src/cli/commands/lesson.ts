@@ -1,7 +1,7 @@
 /** `raft-playground lesson`: plays a lesson on the command line, without a browser. */
 import { parseJson } from '../../scenarios/decode/json.ts';
 import { readLesson } from '../../scenarios/lesson/readLesson.ts';
-import { bundledLessons, formatBundledList, readFileOrBundled } from '../io/bundled.ts';
+import { bundledLessons, formatBundledScenarioList, readFileOrExample } from '../io/bundled.ts';
 import { joinLines } from '../io/terminal.ts';
 import { defineCommand, EXIT_CODES } from '../parser/command.ts';
 import { ArgumentError } from '../parser/usageError.ts';
@@ -20,11 +20,11 @@ export const printLessonCommand = defineCommand(
   },
   async ({ options, operands: [file] }, { print }) => {
     if (options.list) {
-      print(formatBundledList(await bundledLessons()));
+      print(formatBundledScenarioList(await bundledLessons()));
       return EXIT_CODES.ok;
     }
     if (file === undefined) throw new ArgumentError('Name a lesson: a file, or one of --list.');
-    const source = await readFileOrBundled(file, 'lesson', bundledLessons);
+    const source = await readFileOrExample(file, 'lesson', bundledLessons);
     print(joinLines(formatLessonLines(typeof source === 'string' ? readLesson(parseJson(source)) : source)));
     return EXIT_CODES.ok;
   },

@@ -17,7 +17,7 @@ import {
 import { createSameThreadSimulation } from '../../session/engine/inlineWorld.ts';
 import type { EventId } from '../../trace/ids.ts';
 import type { WorkProgress } from '../../trace/workProgress.ts';
-import { bundledScenarios, formatBundledList, readFileOrBundled } from '../io/bundled.ts';
+import { bundledScenarios, formatBundledScenarioList, readFileOrExample } from '../io/bundled.ts';
 import { runFileOperation } from '../io/files.ts';
 import { type Terminal, yieldToEventLoop } from '../io/terminal.ts';
 import { openTraceFileWriter, formatJsonInNodeOrder } from '../io/traceFile.ts';
@@ -25,7 +25,7 @@ import { defineCommand, EXIT_CODES } from '../parser/command.ts';
 import type { OptionValues } from '../parser/options.ts';
 import { ArgumentError, UsageError } from '../parser/usageError.ts';
 import { integerParser } from '../parser/values.ts';
-import { scenarioProblems, scenarioSummary } from '../reports/scenarioReport.ts';
+import { formatScenarioProblems, formatScenarioSummary } from '../reports/scenarioReport.ts';
 import { codeNotAllowedError, ALLOW_USER_CODE_OPTION } from '../userCode/codeOptions.ts';
 
 const OPTIONS = {
@@ -55,12 +55,12 @@ export const runScenarioFileCommand = defineCommand(
   },
   async ({ options, operands: [file] }, terminal) => {
     if (options.list) {
-      terminal.print(formatBundledList(await bundledScenarios()));
+      terminal.print(formatBundledScenarioList(await bundledScenarios()));
       return EXIT_CODES.ok;
     }
     if (file === undefined) throw new ArgumentError('Name a scenario: a file, or one of --list.');
     if (options.event !== undefined && options.schedule === undefined) throw new ArgumentError('--event needs --schedule.');
-    const source = await readFileOrBundled(file, 'scenario', bundledScenarios);
+    const source = await readFileOrExample(file, 'scenario', bundledScenarios);
     const scenario = decodeScenario(typeof source === 'string' ? source : source.text);
     if (holdsCode(scenario)) {
       if (!options['run-code']) throw codeNotAllowedError(file);
@@ -91,10 +91,10 @@ async function runAndReport(scenario: Scenario, options: OptionValues<typeof OPT
   print(
     isJson
       ? `${formatJsonInNodeOrder(outcome.state, nodeIds, 2)}\n`
-      : scenarioSummary(scenario, outcome, { nodeIds, eventCount }, terminal.style),
+      : formatScenarioSummary(scenario, outcome, { nodeIds, eventCount }, terminal.style),
   );
   if (full && trace === undefined) printError('note: --full says what the lines of --trace carry; without --trace it changes nothing');
-  if (isJson) for (const line of scenarioProblems(scenario, outcome)) printError(line);
+  if (isJson) for (const line of formatScenarioProblems(scenario, outcome)) printError(line);
   if (!outcome.ok) return EXIT_CODES.failed;
   return outcome.undecided ? EXIT_CODES.undecided : EXIT_CODES.ok;
 }

@@ -3,7 +3,7 @@ import { existsSync, readFileSync, statSync } from 'node:fs';
 import { basename, join, sep } from 'node:path';
 import { didYouMean } from '../../base/spelling.ts';
 import { quoteForMessage } from '../../base/quote.ts';
-import { bundledLessons, bundledScenarios, mayBeBundledId } from '../io/bundled.ts';
+import { bundledLessons, bundledScenarios, mayNameBundledScenario } from '../io/bundled.ts';
 import { listFilesRecursively } from '../io/fileSlices.ts';
 import { runFileOperation } from '../io/files.ts';
 import { resolveUserPath } from '../io/invocation.ts';
@@ -56,7 +56,7 @@ export function parseLinkArgument(argument: string): string | null {
 }
 
 async function addressOfName(name: string): Promise<string | null> {
-  if (!mayBeBundledId(name) || existsSync(resolveUserPath(name))) return null;
+  if (!mayNameBundledScenario(name) || existsSync(resolveUserPath(name))) return null;
   const lessons = (await bundledLessons()).map(({ id }) => ({ id, kind: 'lesson' }));
   const items = [...(await bundledScenarios()), ...lessons];
   const found = items.find(({ id }) => id === name);

@@ -9,7 +9,7 @@ import type { Scenario } from '../../scenarios/decodedScenario.ts';
 import { type ScenarioOutcome, runScenarioResumable } from '../../scenarios/runner.ts';
 import { createSameThreadSimulation } from '../../session/engine/inlineWorld.ts';
 import { englishScenarioReasonFormatter } from '../../i18n/en/scenarioReasons.ts';
-import { scenarioProblems } from '../reports/scenarioReport.ts';
+import { formatScenarioProblems } from '../reports/scenarioReport.ts';
 
 /** A run is cancelled after this much real time. */
 const RUN_MAX_MS = 10_000;
@@ -93,7 +93,7 @@ function parseChecked(text: string, findings: string[]): Scenario | null {
 }
 
 function findUnprintableReports(scenario: Scenario, outcome: ScenarioOutcome): string[] {
-  return scenarioProblems(scenario, outcome)
+  return formatScenarioProblems(scenario, outcome)
     .filter((line) => INVISIBLE_CHARACTER.test(line))
     .map((line) => `a report with something unseen in it: ${JSON.stringify(line)}`);
 }

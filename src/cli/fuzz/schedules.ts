@@ -32,7 +32,7 @@ const makeWorld: ScenarioEnvironmentFactory = (setup, commands) => createSameThr
  * The result of one fuzz run that checks whether a run's exported step-by-step scenario reproduces it. A failure (`finding`) is
  * described by a sentence.
  */
-export interface ScheduleFuzzResult extends Omit<FuzzRunResult, 'finding' | 'waiting'> {
+export interface ExportReplayFuzzResult extends Omit<FuzzRunResult, 'finding' | 'waiting'> {
   readonly finding: (Omit<DetectedFailure, 'harm'> & { readonly detail: string }) | null;
 }
 
@@ -40,7 +40,7 @@ export interface ScheduleFuzzResult extends Omit<FuzzRunResult, 'finding' | 'wai
  * The result of rewriting a run as a scenario with an explicit step for every delivery, loss and timer, playing that scenario,
  * and comparing it with the original run.
  */
-export interface ScheduleReplayComparison {
+export interface ExportReplayComparison {
   readonly schedule: ExplicitEventSchedule;
   /** The simulation that played the schedule. */
   readonly simulation: Simulation;
@@ -53,7 +53,7 @@ export interface ScheduleReplayComparison {
  * the replay of its full export, and of exports that hold only the causes of one event, for `cones` such events. The events are
  * chosen at random, except that the failing event is included if the run fails.
  */
-export function fuzzScheduleExport(seed: number, options: FuzzRunOptions, cones: number): ScheduleFuzzResult {
+export function fuzzExportAndReplay(seed: number, options: FuzzRunOptions, cones: number): ExportReplayFuzzResult {
   const arm = options.arm ?? (seed % 5 === 0 ? 'slow' : seed % 2 === 0 ? 'hands' : 'broad');
   const { simulation, finding, isUndecided } = (
     arm === 'hands' ? runForcedTimingFaults : arm === 'slow' ? runSlowNodeFaults : runMixedFaults
@@ -61,9 +61,9 @@ export function fuzzScheduleExport(seed: number, options: FuzzRunOptions, cones:
   const { eventCount } = simulation;
   const run = simulation.toRun();
   const prng = createPrng(seed, 0x636f_6e65);
-  const labelled = (which: string, { differences }: ScheduleReplayComparison): string[] =>
+  const labelled = (which: string, { differences }: ExportReplayComparison): string[] =>
     differences.map((difference) => `${which}: ${difference}`);
-  const problems = labelled('the schedule', compareScheduleWithRun(run, eventCount));
+  const problems = labelled('the schedule', compareReplayWithOriginal(run, eventCount));
   for (let left = cones; left > 0; left -= 1) {
     const id = left === 1 && finding !== null ? finding.event : 1 + nextIntBelow(prng, eventCount);
     problems.push(...labelled(`the cone of event ${id}`, compareCausalConeReplay(run, id)));
@@ -82,7 +82,7 @@ export function fuzzScheduleExport(seed: number, options: FuzzRunOptions, cones:
  * Exports events 1 to `endEvents` of `run` as a scenario with one explicit step per event (a schedule), replays it, and compares
  * the two runs: the final states, requests and messages, and all violations on the way.
  */
-export function compareScheduleWithRun(run: Run, endEvents: EventId): ScheduleReplayComparison {
+export function compareReplayWithOriginal(run: Run, endEvents: EventId): ExportReplayComparison {
   const schedule = buildExplicitEventSchedule({ run, title: null, endEvents }, makeWorld);
   const [original, violationLines] = createMonitoredWorld(run);
   while (original.simulation.eventCount < endEvents && original.runOne(Infinity));
@@ -101,7 +101,7 @@ export function compareScheduleWithRun(run: Run, endEvents: EventId): ScheduleRe
  * that it had in the run, an event with the same node and the same recorded reasons (`Note`s) must occur, and every property that
  * event `id` violated must be violated.
  */
-export function compareCausalConeReplay(run: Run, id: EventId): ScheduleReplayComparison {
+export function compareCausalConeReplay(run: Run, id: EventId): ExportReplayComparison {
   const schedule = buildCausalSchedule({ run, title: null, endEvents: id }, id, makeWorld);
   const seen = new Set<string>();
   let last: TraceEvent | null = null;

@@ -54,7 +54,7 @@ export interface FuzzSettings extends SeedRange {
 }
 
 /** Converts the parsed options of the `fuzz` command to its settings. @throws UsageError if options conflict or select no seed */
-export function fuzzSettings(parsed: ParsedArguments<typeof FUZZ_OPTIONS>): FuzzSettings {
+export function parseFuzzSettings(parsed: ParsedArguments<typeof FUZZ_OPTIONS>): FuzzSettings {
   const { events = DEFAULT_EVENTS_PER_RUN, arm = null, zoo = null, bug, schedules = null, actions, out = null } = parsed.options;
   // Reject options that the chosen mode would ignore, because exit code 0 would suggest that they had been checked.
   const ignored = actions !== undefined ? ['bug', 'arm', 'schedules', 'zoo', 'out'] : zoo !== null ? ['bug', 'schedules', 'out'] : [];

@@ -37,7 +37,7 @@ export async function bundledLessons(): Promise<LessonWithId[]> {
  * Returns whether an argument could be the id of a built-in item, such as a scenario. An existing file wins, so that a new id
  * never hides a user's file.
  */
-export function mayBeBundledId(argument: string): boolean {
+export function mayNameBundledScenario(argument: string): boolean {
   return /^\w[\w-]*$/.test(argument) && !isFile(argument);
 }
 
@@ -46,12 +46,12 @@ export function mayBeBundledId(argument: string): boolean {
  * @param command the command whose `--list` the error message suggests
  * @throws UsageError if there is neither
  */
-export async function readFileOrBundled<T extends { readonly id: string }>(
+export async function readFileOrExample<T extends { readonly id: string }>(
   argument: string,
   command: string,
   bundled: () => readonly T[] | Promise<readonly T[]>,
 ): Promise<string | T> {
-  if (!mayBeBundledId(argument)) return readTextFile(argument);
+  if (!mayNameBundledScenario(argument)) return readTextFile(argument);
   const items = await bundled();
   const found = items.find(({ id }) => id === argument);
   if (found !== undefined) return found;
@@ -69,7 +69,7 @@ export async function readFileOrBundled<T extends { readonly id: string }>(
  * Formats the list of built-in items that `--list` prints. If items share an id, only the first is listed, since only it can be
  * selected.
  */
-export function formatBundledList(items: readonly BundledScenarioOrLesson[]): string {
+export function formatBundledScenarioList(items: readonly BundledScenarioOrLesson[]): string {
   const reachable = items.filter((item) => items.find(({ id }) => id === item.id) === item);
   return joinLines(alignColumns(reachable.map(({ id, name }) => [id, name])));
 }

@@ -72,7 +72,7 @@ export function openTraceFileWriter(file: string, withStates: boolean): TraceFil
 const TRACE_FORMAT = 2;
 
 /** The state of a node's process, disk and queues after an event. */
-export interface TracedProcess {
+export interface NodeProcessTraceState {
   readonly status: ObservedNode['status'];
   /**
    * The durable state, which would survive a crash. Entries are given by their terms only; the writes that stored them have their
@@ -105,7 +105,7 @@ export interface TraceLine extends Omit<TraceEvent, 'kind'> {
   readonly requests: readonly RequestRecord[];
   /** Each node's state, in the same form as the final state that the command `scenario` prints. */
   readonly nodes: Readonly<Record<NodeId, ScenarioNodeState>>;
-  readonly processes: Readonly<Record<NodeId, TracedProcess>>;
+  readonly processes: Readonly<Record<NodeId, NodeProcessTraceState>>;
   readonly inFlight: readonly MessageWithEnvelopeFields[];
 }
 
@@ -119,7 +119,7 @@ export interface TraceHeaderLine extends TraceLine {
 /** Builds the lines of one run's full trace. Lines must be requested in order, each immediately after its event. */
 export class TraceLineBuilder {
   readonly #simulation: Simulation;
-  #processes: Readonly<Record<NodeId, TracedProcess>> = {};
+  #processes: Readonly<Record<NodeId, NodeProcessTraceState>> = {};
   #requests = 0;
 
   constructor(simulation: Simulation) {
@@ -183,7 +183,7 @@ export class TraceLineBuilder {
   }
 }
 
-function processOf({ id, status, disk }: ObservedNode, simulation: Simulation): TracedProcess {
+function processOf({ id, status, disk }: ObservedNode, simulation: Simulation): NodeProcessTraceState {
   const { writes, inbox } = simulation.pendingWorkOf(id);
   const { entries, snapshotIndex, snapshotTerm } = disk.log;
   return {

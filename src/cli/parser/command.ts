@@ -21,7 +21,7 @@ export const EXIT_CODES = {
 } as const;
 
 /** The behaviour that differs between running the command line from a Git clone and from the installed package. */
-export interface CloneOrPackageBehavior {
+export interface InstallDependentBehavior {
   /** The folder of the built site. A clone builds it on the first call. */
   site(): Promise<string>;
   /** Whether the browser opens without `--open`. */
@@ -29,7 +29,7 @@ export interface CloneOrPackageBehavior {
 }
 
 /** A CLI command's access to its environment, such as the terminal. Tests pass their own. */
-export type CommandContext = Terminal & CloneOrPackageBehavior;
+export type CommandContext = Terminal & InstallDependentBehavior;
 
 export interface CliCommand<Context = CommandContext> extends CommandSpec {
   readonly run: (args: readonly string[], context: Context) => number | Promise<number>;

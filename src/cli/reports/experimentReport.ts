@@ -10,7 +10,7 @@ import { experimentWords as words } from '../../i18n/en/experimentWords.ts';
 import type { AnsiTextStyles } from '../io/style.ts';
 
 /** Lists the bundled experiments, with the default values of their adjustable settings. */
-export function experimentList(): string {
+export function formatExperimentList(): string {
   return Object.keys(builtInExperimentJson)
     .map((id) => {
       const { name, fields } = assertDefined(builtInExperiment(id), id);
@@ -20,7 +20,7 @@ export function experimentList(): string {
     .join('\n');
 }
 
-export function experimentText(plan: ExperimentPlan, result: ExperimentResult, style: AnsiTextStyles): string {
+export function formatExperimentReport(plan: ExperimentPlan, result: ExperimentResult, style: AnsiTextStyles): string {
   const { name, fields, measure, times } = plan.question;
   const leavesOut = words.leftOut(plan);
   const { headline, detail } = words.advice(plan, result);
@@ -55,7 +55,7 @@ export function experimentText(plan: ExperimentPlan, result: ExperimentResult, s
     .join('\n\n')}\n`;
 }
 
-export function experimentJson(plan: ExperimentPlan, result: ExperimentResult): string {
+export function formatExperimentResultJson(plan: ExperimentPlan, result: ExperimentResult): string {
   const { name, measure, times } = plan.question;
   const flags = buildAdvisedConfigSnippet(plan, result);
   const exported = plan.system !== null && {

@@ -13,7 +13,7 @@ export const MAX_CELL_LENGTH = 80;
 /** The right-aligned columns: actions, time and row. */
 const NUMBER_COLUMNS = [2, 3, 4];
 
-export function homeworkTable(batch: GradedClassSubmissions, style: AnsiTextStyles): string {
+export function formatHomeworkGradesTable(batch: GradedClassSubmissions, style: AnsiTextStyles): string {
   const { task, rows } = batch;
   // The CSV ends with the row's number. Here the long note comes last.
   const all = words.table(rows).map((row) => [...row.slice(0, -2), ...row.slice(-2).reverse()]);
@@ -33,7 +33,7 @@ export function homeworkTable(batch: GradedClassSubmissions, style: AnsiTextStyl
   return `${head}${words.answers.of(passed, students)} ${words.answers.passed}\n\n${colored.join('\n')}\n`;
 }
 
-export function homeworkJson({ task, rows }: GradedClassSubmissions): string {
+export function formatHomeworkGradesJson({ task, rows }: GradedClassSubmissions): string {
   const answers = rows.map((graded) => {
     const { row, name, verdict, linkNames, same } = graded;
     return {

@@ -22,7 +22,7 @@ const MAX_LOG_ENTRIES = 16;
  * Returns a line for every warning, failed step and violation in a scenario's run. The lines go to standard error, alongside the
  * JSON output.
  */
-export function scenarioProblems(scenario: Scenario, outcome: ScenarioOutcome): string[] {
+export function formatScenarioProblems(scenario: Scenario, outcome: ScenarioOutcome): string[] {
   const violations = outcome.state.violations.map((violation) => `violated: ${formatViolationLine(violation)}`);
   return [...stepProblems(scenario, outcome), ...(outcome.undecided ? [LINEARIZABILITY_UNDECIDED_MESSAGE] : []), ...violations].map(
     printableLine,
@@ -41,7 +41,7 @@ function printableLine(line: string): string {
 }
 
 /** Formats the summary that replaces the JSON on a terminal: a table of the nodes, followed by the verdict. */
-export function scenarioSummary(
+export function formatScenarioSummary(
   scenario: Scenario,
   outcome: ScenarioOutcome,
   { nodeIds, eventCount }: { readonly nodeIds: readonly string[]; readonly eventCount: number },

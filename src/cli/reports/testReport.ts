@@ -33,7 +33,7 @@ function runUpTo({ run, event }: TestFailureDetail, title: string): ExportedRun 
   return captureRunForExport(simulation, title);
 }
 
-export function findingToScenarioText(verdict: TestVerdict, finding: TestFailureDetail): string {
+export function formatFailureAsScenario(verdict: TestVerdict, finding: TestFailureDetail): string {
   return formatScenarioJson(runToScenarioDocument(runUpTo(finding, graderWords.titleOf(verdict))));
 }
 

@@ -18,7 +18,7 @@ const NODE_ID_SETS: readonly (readonly NodeId[])[] = [
 ];
 
 /** Returns a random cluster, network and disk for the run with this seed. */
-export function randomSessionRunSetup(prng: Prng, seed: number): RunSetup {
+export function randomActionFuzzSetup(prng: Prng, seed: number): RunSetup {
   const names = pickRandomElement(prng, NODE_ID_SETS).slice(0, pickRandomElement(prng, [1, 2, 3, 3, 3, 4, 5]));
   const fresh = emptyClusterSetup(names.length, {
     electionTimeoutMs: pickRandomElement(prng, [

@@ -19,7 +19,7 @@ import type { RunSetup } from '../../trace/run.ts';
 import type { SeedRange } from '../fuzz/seeds.ts';
 import { subcommandLaunchPrefix } from '../io/invocation.ts';
 import type { Terminal } from '../io/terminal.ts';
-import { randomRunCommand, randomSessionRunSetup } from './randomActions.ts';
+import { randomRunCommand, randomActionFuzzSetup } from './randomActions.ts';
 
 const MAX_FAILURES = 5;
 
@@ -89,7 +89,7 @@ const MAX_EVENTS = 1200;
 /** Generates a random sequence of user actions on the page from `seed`, performs it, and checks the results. */
 export async function runRandomUserActions(seed: number): Promise<UserActionFuzzResult> {
   const prng = createPrng(seed, 0x61637473);
-  const setup = randomSessionRunSetup(prng, seed);
+  const setup = randomActionFuzzSetup(prng, seed);
   return run(setup, (page, done) => {
     if (done === 0) return firstAction(prng);
     // Half of the runs are exported at their end, and the others wherever the last action left the cursor.
@@ -100,7 +100,7 @@ export async function runRandomUserActions(seed: number): Promise<UserActionFuzz
 
 /** Checks the given actions on the cluster that `seed` generates. */
 function runGivenActions(seed: number, actions: readonly UserAction[]): Promise<UserActionFuzzResult> {
-  return run(randomSessionRunSetup(createPrng(seed, 0x61637473), seed), (_page, done) => actions[done] ?? null);
+  return run(randomActionFuzzSetup(createPrng(seed, 0x61637473), seed), (_page, done) => actions[done] ?? null);
 }
 
 async function run(setup: RunSetup, next: (page: TestPage, done: number) => UserAction | null): Promise<UserActionFuzzResult> {

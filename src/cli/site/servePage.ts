@@ -1,6 +1,6 @@
 /** Starts the page's server for a command, prints its address, and opens the browser. */
 import { escapeAndTruncate } from '../../base/escapeText.ts';
-import type { CloneOrPackageBehavior } from '../parser/command.ts';
+import type { InstallDependentBehavior } from '../parser/command.ts';
 import type { OptionValues } from '../parser/options.ts';
 import { errorMessage, UsageError } from '../parser/usageError.ts';
 import { integerParser } from '../parser/values.ts';
@@ -24,7 +24,7 @@ interface PageRequest {
 
 export async function servePage(
   { host, options, files, suffix }: PageRequest,
-  installation: CloneOrPackageBehavior,
+  installation: InstallDependentBehavior,
   printLine: (text: string) => void,
 ): Promise<void> {
   const { PORT } = process.env;

@@ -17,7 +17,7 @@ import {
   buildGradeResultJson,
   formatSourceLocation,
   type TestReportOptions,
-  findingToScenarioText,
+  formatFailureAsScenario,
   TestReportPrinter,
 } from '../reports/testReport.ts';
 
@@ -87,7 +87,7 @@ export async function testUserSourceFile(
     const runs = (wantsRuns ? value.verdicts : []).flatMap((verdict, i) => {
       const { test, status, finding } = verdict;
       return status === 'failed' && finding !== null
-        ? [{ name: `${test === 'kept' ? `kept-${i}` : test}.json`, text: findingToScenarioText(verdict, finding) }]
+        ? [{ name: `${test === 'kept' ? `kept-${i}` : test}.json`, text: formatFailureAsScenario(verdict, finding) }]
         : [];
     });
     return send({ is: 'done', passed: didAllTestsPass(value), runs });

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { FUZZ_OPTIONS, fuzzSettings } from '../../cli/fuzz/settings.ts';
+import { FUZZ_OPTIONS, parseFuzzSettings } from '../../cli/fuzz/settings.ts';
 import { parseArguments } from '../../cli/parser/options.ts';
 
-const parseArgs = (args: readonly string[]) => fuzzSettings(parseArguments(FUZZ_OPTIONS, args));
+const parseArgs = (args: readonly string[]) => parseFuzzSettings(parseArguments(FUZZ_OPTIONS, args));
 
 describe('the options of fuzz', () => {
   it('name seeds, a shard, a budget and bugs', () => {

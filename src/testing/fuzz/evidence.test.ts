@@ -6,9 +6,9 @@ import { afterEach, expect, it, vi } from 'vitest';
 import { runToCompletion } from '../../base/resumable.ts';
 import { rulesWithBugs } from '../../bugs/registry.ts';
 import { ClientHistoryChecker } from '../../checking/linearizability/clientHistory.ts';
-import { FUZZ_OPTIONS, fuzzSettings } from '../../cli/fuzz/settings.ts';
+import { FUZZ_OPTIONS, parseFuzzSettings } from '../../cli/fuzz/settings.ts';
 import { parseArguments } from '../../cli/parser/options.ts';
-import { fuzzScheduleExport } from '../../cli/fuzz/schedules.ts';
+import { fuzzExportAndReplay } from '../../cli/fuzz/schedules.ts';
 import { FuzzTally } from '../../cli/fuzz/tally.ts';
 import { findCounterexampleCommand } from '../../cli/commands/hunt.ts';
 import { runWith } from '../../cli/parser/command.testkit.ts';
@@ -94,7 +94,7 @@ it.each([
   [['--acts', '1..2', '--bug', 'half-is-enough'], '--bug'],
   [['--zoo', '1', '--schedules', '2'], '--schedules'],
 ])('fuzz refuses to make no run, or not the check that is asked for: %j', (words, part) => {
-  expect(() => fuzzSettings(parseArguments(FUZZ_OPTIONS, words))).toThrow(part);
+  expect(() => parseFuzzSettings(parseArguments(FUZZ_OPTIONS, words))).toThrow(part);
 });
 
 it('fuzz has no verdict when linearizability is undecided', () => {
@@ -116,6 +116,6 @@ it('fuzz --schedules fails when the run breaks a property with no bug asked for'
     rules: rulesWithBugs(bugs),
     adaptSetup: (drawn) => ({ ...drawn, cluster: { ...drawn.cluster, bugs } }),
   };
-  expect(fuzzScheduleExport(seed, { bugs, arm: 'broad' }, 0).finding).toBeNull();
-  expect(fuzzScheduleExport(seed, { ...brokenCore, arm: 'broad' }, 0).finding).toMatchObject({ property: 'Election Safety' });
+  expect(fuzzExportAndReplay(seed, { bugs, arm: 'broad' }, 0).finding).toBeNull();
+  expect(fuzzExportAndReplay(seed, { ...brokenCore, arm: 'broad' }, 0).finding).toMatchObject({ property: 'Election Safety' });
 });

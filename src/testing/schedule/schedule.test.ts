@@ -4,7 +4,7 @@
  */
 import { describe, expect, it } from 'vitest';
 import { runForcedTimingFaults, runMixedFaults } from '../../fuzzer/fuzzRun.ts';
-import { compareCausalConeReplay, compareScheduleWithRun, fuzzScheduleExport } from '../../cli/fuzz/schedules.ts';
+import { compareCausalConeReplay, compareReplayWithOriginal, fuzzExportAndReplay } from '../../cli/fuzz/schedules.ts';
 import { decodeScenario } from '../../scenarios/decode/decode.ts';
 import { formatScenarioJson } from '../../scenarios/export/export.ts';
 import { runScenario } from '../../scenarios/runner.ts';
@@ -27,18 +27,18 @@ function untimedRun(seed: number, events = 250) {
 
 const stepsOf = (seed: number): readonly StepDocument[] => {
   const { run, events } = untimedRun(seed);
-  const { document, timed } = compareScheduleWithRun(run, events).schedule;
+  const { document, timed } = compareReplayWithOriginal(run, events).schedule;
   return timed ? [] : (document.steps ?? []);
 };
 
 describe('a schedule', () => {
   it.each(sampleForTestTier(SEEDS, 2))('ends as its run does, and a cone comes to its event (seed %i, clocks looked at)', (seed) => {
-    expect(fuzzScheduleExport(seed, { events: 400 }, 2).finding).toBeNull();
+    expect(fuzzExportAndReplay(seed, { events: 400 }, 2).finding).toBeNull();
   });
 
   it.each(sampleForTestTier(SEEDS, 2))('ends as its run does, and a cone comes to its event (seed %i, clocks hardly looked at)', (seed) => {
     const { run, events } = untimedRun(seed);
-    expect(compareScheduleWithRun(run, events).differences).toEqual([]);
+    expect(compareReplayWithOriginal(run, events).differences).toEqual([]);
     expect(compareCausalConeReplay(run, events - (seed % 7)).differences).toEqual([]);
   });
 
@@ -73,14 +73,14 @@ describe('a schedule', () => {
     const scenario = decodeScenario(JSON.stringify({ version: 1, cluster, steps }));
     const world = createSameThreadSimulation(scenario.setup);
     const { run } = runScenario(scenario, world, englishScenarioReasonFormatter);
-    const { differences, schedule } = compareScheduleWithRun(run, world.simulation.eventCount);
+    const { differences, schedule } = compareReplayWithOriginal(run, world.simulation.eventCount);
     expect(differences).toEqual([]);
     expect(schedule.document.steps?.some((step) => action in step)).toBe(true);
   });
 
   it('takes a request out of the middle of an inbox, past notices of writes (seed 2156)', () => {
     const { simulation } = runMixedFaults(2156, { events: 500 });
-    const { differences, schedule } = compareScheduleWithRun(simulation.toRun(), simulation.eventCount);
+    const { differences, schedule } = compareReplayWithOriginal(simulation.toRun(), simulation.eventCount);
     expect(differences).toEqual([]);
     expect(schedule.document.steps).toContainEqual({ take: 'S1', nth: 5 });
   });
@@ -104,7 +104,7 @@ describe('a schedule', () => {
     const scenario = decodeScenario('{"version":1,"cluster":{"nodes":["S1","S2","S3"]},"steps":[{"timer":"S2"}]}');
     const world = createSameThreadSimulation(scenario.setup);
     const { run } = runScenario(scenario, world, englishScenarioReasonFormatter);
-    const whole = compareScheduleWithRun(run, 1);
+    const whole = compareReplayWithOriginal(run, 1);
     expect([whole.differences, whole.schedule.document.steps]).toEqual([[], []]);
     const asked = compareCausalConeReplay(run, 1);
     expect([asked.differences, asked.schedule.document.steps]).toEqual([[], [{ timer: 'S2', which: 'clock' }]]);
@@ -112,9 +112,9 @@ describe('a schedule', () => {
 
   it('can be written anew, and of a part of a run', () => {
     const { run, events } = untimedRun(3);
-    const { simulation } = compareScheduleWithRun(run, events);
-    expect(compareScheduleWithRun(simulation.toRun(), simulation.eventCount).differences).toEqual([]);
-    for (const part of [1, 17, 90]) expect(compareScheduleWithRun(run, part).differences).toEqual([]);
+    const { simulation } = compareReplayWithOriginal(run, events);
+    expect(compareReplayWithOriginal(simulation.toRun(), simulation.eventCount).differences).toEqual([]);
+    for (const part of [1, 17, 90]) expect(compareReplayWithOriginal(run, part).differences).toEqual([]);
   });
 
   it.each(
@@ -124,7 +124,7 @@ describe('a schedule', () => {
     expect(found.length).toBeGreaterThan(0);
     for (const { simulation, finding } of found.slice(0, chooseByTestTier(1, 4))) {
       const run = simulation.toRun();
-      const whole = compareScheduleWithRun(run, simulation.eventCount);
+      const whole = compareReplayWithOriginal(run, simulation.eventCount);
       expect(whole.differences).toEqual([]);
       expect(compareCausalConeReplay(run, finding?.event ?? 1).differences).toEqual([]);
     }
@@ -132,7 +132,7 @@ describe('a schedule', () => {
 
   it.each(chooseByTestTier([1], [1, 2, 6, 14]))('has a trace that holds when it is checked from outside (seed %i)', (seed) => {
     const { simulation } = runMixedFaults(seed, { events: 400 });
-    const { document } = compareScheduleWithRun(simulation.toRun(), simulation.eventCount).schedule;
+    const { document } = compareReplayWithOriginal(simulation.toRun(), simulation.eventCount).schedule;
     expect(checkTrace(scenarioTrace(formatScenarioJson(document)))).toEqual([]);
   });
 

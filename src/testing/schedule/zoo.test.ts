@@ -4,7 +4,7 @@
  */
 import { describe, expect, it } from 'vitest';
 import { bugZoo } from '../../bugs/zoo.ts';
-import { compareScheduleWithRun } from '../../cli/fuzz/schedules.ts';
+import { compareReplayWithOriginal } from '../../cli/fuzz/schedules.ts';
 import { decodeScenario } from '../../scenarios/decode/decode.ts';
 import { runScenario } from '../../scenarios/runner.ts';
 import { buildCausalSchedule, type ScenarioEnvironmentFactory } from '../../scenarios/schedule/schedule.ts';
@@ -37,7 +37,7 @@ const zoo = sampleForTestTier(
 
 it.each(zoo)('the schedule of %s is the same run', (_name, _bug, text) => {
   const { run, events } = played(text);
-  expect(compareScheduleWithRun(run, events).differences).toEqual([]);
+  expect(compareReplayWithOriginal(run, events).differences).toEqual([]);
 });
 
 // How long nobody leads is a matter of time, and a schedule says by itself who campaigns when.
@@ -45,7 +45,7 @@ describe.each(zoo.filter(([, { breaks }]) => breaks !== 'Liveness'))('the schedu
   const { run, state, events } = played(text);
 
   it(`breaks ${bug.breaks}, and nothing by the paper’s rules`, () => {
-    const { document } = compareScheduleWithRun(run, events).schedule;
+    const { document } = compareReplayWithOriginal(run, events).schedule;
     expect(violated(document, [name])).toEqual(state.violations.map(({ property }) => property));
     expect(violated(document, [])).toEqual([]);
   });
