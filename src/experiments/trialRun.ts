@@ -3,7 +3,7 @@
  * that take the measurements helpers to apply commands, wait for conditions, and record elections and the time without a leader.
  */
 import { createPrng, nextDurationMs, type Prng } from '../base/prng.ts';
-import { startInlineRun, applyCommandNow, type InlineRun, runOneEvent } from '../hosts/inline/inlineHost.ts';
+import { startSameThreadRun, applyCommandNow, type SameThreadRun, runOneEvent } from '../hosts/inline/inlineHost.ts';
 import type { NodeId, Term } from '../raft/types.ts';
 import { LimitReached } from '../simulation/limits.ts';
 import type { Simulation } from '../simulation/simulation.ts';
@@ -61,13 +61,13 @@ export class TrialCluster {
   readonly ids: readonly NodeId[];
   /** The random generator for the measure's own choices, such as when the leader crashes. */
   readonly prng: Prng;
-  readonly #run: InlineRun;
+  readonly #run: SameThreadRun;
 
   constructor(settings: ExperimentSettings, seed: number) {
     this.settings = settings;
     this.timing = resolveClusterTiming(settings);
     this.prng = createPrng(seed, TRIAL_STREAM);
-    this.#run = startInlineRun(trialSetup(settings, this.timing, seed));
+    this.#run = startSameThreadRun(trialSetup(settings, this.timing, seed));
     this.simulation = this.#run.simulation;
     this.ids = this.simulation.setup.cluster.voters;
   }

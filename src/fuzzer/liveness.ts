@@ -8,7 +8,7 @@
  */
 import type { Prng } from '../base/prng.ts';
 import type { ObservedNodeMemory } from '../checking/logView.ts';
-import { InlineHost, restoreInlineRun, runOneEvent } from '../hosts/inline/inlineHost.ts';
+import { SameThreadHost, restoreSameThreadRun, runOneEvent } from '../hosts/inline/inlineHost.ts';
 import { lastIndex, lastTerm } from '../raft/log.ts';
 import type { NodeId } from '../raft/types.ts';
 import type { SimulationState } from '../simulation/simulationState.ts';
@@ -203,8 +203,8 @@ function hasLeaderWithQuorum(run: Pick<CheckedRun, 'simulation' | 'runsUserCode'
 
 /** Returns whether nodes that follow the paper's rules from the state `start` elect a leader within `REFERENCE_TIMEOUTS`. */
 function referenceElectsLeader(start: SimulationState, majority: readonly NodeId[]): boolean {
-  const host = new InlineHost();
-  const simulation = restoreInlineRun(start, host);
+  const host = new SameThreadHost();
+  const simulation = restoreSameThreadRun(start, host);
   const [, high] = start.setup.cluster.options.electionTimeoutMs;
   const until = simulation.now + REFERENCE_TIMEOUTS * high;
   for (let left = MAX_REFERENCE_EVENTS; left > 0; left -= 1) {

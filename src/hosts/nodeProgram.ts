@@ -35,7 +35,7 @@ export class BuiltInRaftProgram implements NodeProgram {
 }
 
 /** The fields of a cluster's starting configuration that determine which program its nodes run: known bugs and user code. */
-export type NodeBugsAndCode = Pick<ClusterSetup, 'bugs' | 'code'>;
+export type NodeProgramSettings = Pick<ClusterSetup, 'bugs' | 'code'>;
 
 type CodeRunner = (code: ClusterUserCode, rules: Rules) => NodeProgram;
 let codeRunner: CodeRunner | null = null;
@@ -52,7 +52,7 @@ export function allowUserCode(runner: CodeRunner): void {
  * Returns the program for a cluster's nodes: its user code if it has any, otherwise the built-in Raft with its bugs.
  * @throws Error if the cluster has user code and this thread hasn't called `allowUserCode`
  */
-export function createNodeProgram({ bugs, code }: NodeBugsAndCode): NodeProgram {
+export function createNodeProgram({ bugs, code }: NodeProgramSettings): NodeProgram {
   const rules = rulesWithBugs(bugs);
   if (code === undefined) return new BuiltInRaftProgram(rules);
   if (codeRunner === null) throw new Error('This run has code of its own, and this thread may not run it.');

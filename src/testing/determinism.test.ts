@@ -6,10 +6,10 @@ import { describe, expect, it } from 'vitest';
 import { createPrng, nextIntBelow, nextDurationMs } from '../base/prng.ts';
 import { runMixedFaults } from '../fuzzer/fuzzRun.ts';
 import {
-  startInlineRun,
+  startSameThreadRun,
   applyCommandNow,
-  InlineHost,
-  restoreInlineRun,
+  SameThreadHost,
+  restoreSameThreadRun,
   runToEventCount,
   runOneEvent,
   runUntilTime,
@@ -39,8 +39,8 @@ function record(seed: number, events = 500): Recorded {
   return { run: simulation.toRun(), events: simulation.eventCount, trace: traceDigest(hash), end: simulation.checkpoint() };
 }
 
-function started(run: RunSetup, commands: Run['commands'] = []): { simulation: Simulation; host: InlineHost; digest: () => string } {
-  const { simulation, host } = startInlineRun(run, commands);
+function started(run: RunSetup, commands: Run['commands'] = []): { simulation: Simulation; host: SameThreadHost; digest: () => string } {
+  const { simulation, host } = startSameThreadRun(run, commands);
   const hash = createTraceHash();
   simulation.onEvent((event) => hashEvent(hash, event));
   return { simulation, host, digest: () => traceDigest(hash) };
@@ -100,7 +100,7 @@ describe('a run', () => {
       const whole: string[] = [];
       replayRun(run, events, (event) => whole.push(JSON.stringify(event)));
       const prng = createPrng(seed);
-      const { simulation, host } = startInlineRun(run, run.commands);
+      const { simulation, host } = startSameThreadRun(run, run.commands);
       const first: string[] = [];
       simulation.onEvent((event) => first.push(JSON.stringify(event)));
       for (let stop = 0; stop < 4; stop += 1) {
@@ -108,8 +108,8 @@ describe('a run', () => {
         runToEventCount(simulation, host, until);
         const checkpoint = simulation.checkpoint();
         const from = checkpoint.eventCount;
-        for (const on of [new InlineHost(), new InlineHost()]) {
-          const again = restoreInlineRun(checkpoint, on);
+        for (const on of [new SameThreadHost(), new SameThreadHost()]) {
+          const again = restoreSameThreadRun(checkpoint, on);
           const rest: string[] = [];
           again.onEvent((event) => rest.push(JSON.stringify(event)));
           runToEventCount(again, on, events);
@@ -129,8 +129,8 @@ describe('a run', () => {
     simulation.onEvent((event) => hashEvent(hash, event));
     runToEventCount(simulation, host, half);
     const posted = structuredClone(simulation.checkpoint());
-    const on = new InlineHost();
-    const again = restoreInlineRun(posted, on);
+    const on = new SameThreadHost();
+    const again = restoreSameThreadRun(posted, on);
     again.onEvent((event) => hashEvent(hash, event));
     runToEventCount(again, on, events);
     expect(traceDigest(hash)).toBe(trace);

@@ -6,7 +6,7 @@
 import { describe, expect, it } from 'vitest';
 import { rulesWithBugs } from '../bugs/registry.ts';
 import { runMixedFaults } from '../fuzzer/fuzzRun.ts';
-import { startInlineRun, type InlineHost } from '../hosts/inline/inlineHost.ts';
+import { startSameThreadRun, type SameThreadHost } from '../hosts/inline/inlineHost.ts';
 import { dryRunEvent } from '../hosts/inline/dryRunEvent.ts';
 import { dryRunStep, type StepDryRun } from '../raft/dryRun.ts';
 import type { NodeInput } from '../raft/contract.ts';
@@ -67,7 +67,7 @@ function compare(seed: number, bugs: readonly string[], told: Told): string | nu
 
 class Again {
   readonly #simulation: Simulation;
-  readonly #host: InlineHost;
+  readonly #host: SameThreadHost;
   readonly #bugs: readonly string[];
   readonly #told: Told;
   readonly #hash = createTraceHash();
@@ -77,7 +77,7 @@ class Again {
   constructor(made: Run, bugs: readonly string[], told: Told) {
     this.#bugs = bugs;
     this.#told = told;
-    ({ simulation: this.#simulation, host: this.#host } = startInlineRun(made, made.commands, rulesWithBugs(bugs)));
+    ({ simulation: this.#simulation, host: this.#host } = startSameThreadRun(made, made.commands, rulesWithBugs(bugs)));
     this.#simulation.onEvent((event) => {
       this.#happened = event;
       hashEvent(this.#hash, event);

@@ -7,7 +7,7 @@ import { createPrng, nextIntBelow } from '../base/prng.ts';
 import { fuzzOneSeed } from '../fuzzer/fuzzRun.ts';
 import { bootNodes, runUntilTimeAsync } from '../hosts/drive.ts';
 import { NodeFailure, type NodeHost, type ProcessLost } from '../hosts/host.ts';
-import { startInlineRun, runToEventCount, runOneEvent } from '../hosts/inline/inlineHost.ts';
+import { startSameThreadRun, runToEventCount, runOneEvent } from '../hosts/inline/inlineHost.ts';
 import { cloneNode } from '../raft/clone.ts';
 import { createNode, stepRaftNode, type NodeStartParams } from '../raft/node.ts';
 import { paperRules } from '../raft/rules.ts';
@@ -158,7 +158,7 @@ const RUN_SEEDS = [1, 3, 7, 12];
 
 /** Returns the trace hash of `run` with its nodes on this thread. */
 function inlineTrace(run: Run, events: number): string {
-  const { simulation, host } = startInlineRun(run, run.commands);
+  const { simulation, host } = startSameThreadRun(run, run.commands);
   const hash = createTraceHash();
   simulation.onEvent((event) => hashEvent(hash, event));
   runToEventCount(simulation, host, events);
@@ -262,7 +262,7 @@ const checks: Record<string, (host: NodeHost, makeHost: HostFactory) => Promise<
     ] as const) {
       const network = { ...defaultNetworkSettings, loss: 0.03, duplicate: 0.03 };
       const setup = { seed: 4, cluster: emptyClusterSetup(5), network, disk: { fsyncMs } };
-      const { simulation: here, host: inline } = startInlineRun(setup);
+      const { simulation: here, host: inline } = startSameThreadRun(setup);
       const expected = await busyTrace(here, (until) => {
         while (runOneEvent(here, inline, until));
       });

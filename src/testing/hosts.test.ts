@@ -1,5 +1,5 @@
 import { afterAll, expect, it, vi } from 'vitest';
-import { InlineHost } from '../hosts/inline/inlineHost.ts';
+import { SameThreadHost } from '../hosts/inline/inlineHost.ts';
 import { createNodeWorkerHandler } from '../hosts/worker/nodeProcess.ts';
 import type { MessagePortHandover, NodeWorkerRequest } from '../hosts/worker/protocol.ts';
 import { WorkerHost } from '../hosts/worker/workerHost.ts';
@@ -31,12 +31,12 @@ class NodeWorkerStandIn {
 vi.stubGlobal('Worker', NodeWorkerStandIn);
 afterAll(() => vi.unstubAllGlobals());
 
-onlyInFullTier(describeHostContract)('InlineHost', () => new InlineHost());
+onlyInFullTier(describeHostContract)('InlineHost', () => new SameThreadHost());
 // In threads of their own the same checks run in a browser.
 describeHostContract('WorkerHost without its threads', () => new WorkerHost());
 
 it('the contract sees a host that loses a part of the memory', async () => {
-  class Forgetful extends InlineHost {
+  class Forgetful extends SameThreadHost {
     override step(id: NodeId, input: NodeInput): NodeStepEffects {
       const outcome = super.step(id, input);
       this.memory(id).votes = {};

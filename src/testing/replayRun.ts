@@ -1,5 +1,5 @@
 /** Replays a recorded run on this thread, for tests. */
-import { startInlineRun, runToEventCount } from '../hosts/inline/inlineHost.ts';
+import { startSameThreadRun, runToEventCount } from '../hosts/inline/inlineHost.ts';
 import { paperRules, type Rules } from '../raft/rules.ts';
 import type { EventListener, Simulation } from '../simulation/simulation.ts';
 import type { EventId } from '../trace/ids.ts';
@@ -8,7 +8,7 @@ import { createTraceHash, hashEvent, traceDigest } from '../trace/traceHash.ts';
 
 /** Replays events 1 to `last` of `run`, calling `listener` for each, and returns the simulation. */
 export function replayRun(run: Run, last: EventId, listener: EventListener, rules: Rules = paperRules): Simulation {
-  const { simulation, host } = startInlineRun(run, run.commands, rules);
+  const { simulation, host } = startSameThreadRun(run, run.commands, rules);
   simulation.onEvent(listener);
   runToEventCount(simulation, host, last);
   return simulation;

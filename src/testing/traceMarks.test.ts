@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
-import { startInlineRun, applyCommandNow, runOneEvent } from '../hosts/inline/inlineHost.ts';
+import { startSameThreadRun, applyCommandNow, runOneEvent } from '../hosts/inline/inlineHost.ts';
 import { defaultDiskSettings, defaultNetworkSettings, emptyClusterSetup } from '../trace/run.ts';
 import { findTraceDivergence, TraceChecksummer, type TraceChecksums } from '../trace/traceChecksums.ts';
 
 /** Of a run of so many events, in which a node crashes after event `crash`. */
 function marksOf(events: number, crash = Infinity): TraceChecksums {
-  const { simulation, host } = startInlineRun({
+  const { simulation, host } = startSameThreadRun({
     seed: 1,
     cluster: emptyClusterSetup(3),
     network: defaultNetworkSettings,

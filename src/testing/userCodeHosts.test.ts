@@ -1,7 +1,7 @@
 /** Checks that a run with user code is deterministic: when repeated, resumed from any checkpoint, run in workers, or traced. */
 import { describe, expect, it } from 'vitest';
 import { bootNodes, runUntilTimeAsync, restoreCheckpointOnHost } from '../hosts/drive.ts';
-import { startInlineRun, InlineHost, restoreInlineRun, runToEventCount } from '../hosts/inline/inlineHost.ts';
+import { startSameThreadRun, SameThreadHost, restoreSameThreadRun, runToEventCount } from '../hosts/inline/inlineHost.ts';
 import { allowUserCode } from '../hosts/nodeProgram.ts';
 import { createNodeWorkerHandler } from '../hosts/worker/nodeProcess.ts';
 import type { MessagePortHandover, NodeWorkerRequest } from '../hosts/worker/protocol.ts';
@@ -98,17 +98,17 @@ describe.each(
 )('%s', (_, code) => {
   it.each(SEEDS)('seed %i', async (seed) => {
     const { run, events } = troubled(code, seed);
-    const first = startInlineRun(run, run.commands);
+    const first = startSameThreadRun(run, run.commands);
     const wanted = listen(first.simulation);
     runToEventCount(first.simulation, first.host, events);
 
-    let { simulation } = startInlineRun(run, run.commands);
+    let { simulation } = startSameThreadRun(run, run.commands);
     const again: string[] = [];
     for (let to = 7; simulation.eventCount < wanted.length; to += 7) {
       const trace = traceNextEvent(simulation);
       const at = simulation.eventCount;
-      const host = InlineHost.of(run.cluster);
-      simulation = restoreInlineRun(structuredClone(simulation.checkpoint()), host);
+      const host = SameThreadHost.of(run.cluster);
+      simulation = restoreSameThreadRun(structuredClone(simulation.checkpoint()), host);
       listen(simulation, again);
       runToEventCount(simulation, host, Math.min(to, wanted.length));
       expect(trace?.slip ?? undefined).toEqual((JSON.parse(again[at] ?? '') as [{ slip?: unknown }])[0].slip);

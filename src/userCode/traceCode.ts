@@ -2,7 +2,7 @@
  * Records what each line of user code does during one step, for display beside the editor. The step is repeated on a copy of the
  * node, with source that has trace points (tracePoints.ts), so the run itself is unaffected.
  */
-import { startInlineRun, runToEventCount } from '../hosts/inline/inlineHost.ts';
+import { startSameThreadRun, runToEventCount } from '../hosts/inline/inlineHost.ts';
 import { cloneNode } from '../raft/clone.ts';
 import type { NodeInput } from '../raft/contract.ts';
 import type { Message } from '../raft/messages.ts';
@@ -375,7 +375,7 @@ export function traceNextEvent(simulation: Simulation): CodeTrace | null {
  * must have called `allowUserCode`.
  */
 export function traceUserCodeAt(run: Run, event: EventId): CodeTrace | null {
-  const { simulation, host } = startInlineRun(run, run.commands);
+  const { simulation, host } = startSameThreadRun(run, run.commands);
   runToEventCount(simulation, host, event - 1);
   return simulation.eventCount === event - 1 ? traceNextEvent(simulation) : null;
 }

@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { createPrng, nextIntBelow } from '../../base/prng.ts';
 import { attachChecker } from '../../hosts/inline/harness.ts';
-import { startInlineRun, applyCommandNow, runUntilTime } from '../../hosts/inline/inlineHost.ts';
+import { startSameThreadRun, applyCommandNow, runUntilTime } from '../../hosts/inline/inlineHost.ts';
 import { BranchHistory } from '../../session/engine/history.ts';
 import { takeCheckpoint, monitorSimulation } from '../../session/engine/replay.ts';
 import { TestPage } from '../../session/engine/page.testkit.ts';
@@ -33,7 +33,7 @@ const PROPOSALS = 5000;
  */
 export function benchSimulation(seed: number, recorded: 'nothing' | 'run' | 'trace' = 'run'): SimulationBenchResult {
   const cluster = emptyClusterSetup(5, { electionTimeoutMs: [100, 200], heartbeatMs: 50 });
-  const { simulation, host } = startInlineRun({ seed, cluster, network: defaultNetworkSettings, disk: defaultDiskSettings });
+  const { simulation, host } = startSameThreadRun({ seed, cluster, network: defaultNetworkSettings, disk: defaultDiskSettings });
   const history = new BranchHistory(0, 0, 0, null);
   const world =
     recorded === 'nothing'

@@ -2,7 +2,7 @@
 import { accessSync, constants, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fuzzOneSeed, type FuzzRunResult } from '../../fuzzer/fuzzRun.ts';
-import { startInlineRun, runToEventCount } from '../../hosts/inline/inlineHost.ts';
+import { startSameThreadRun, runToEventCount } from '../../hosts/inline/inlineHost.ts';
 import { englishWords } from '../../i18n/en/en.ts';
 import { describeFuzzFailure } from '../../i18n/en/fuzzWords.ts';
 import { plainText } from '../../i18n/text.ts';
@@ -121,7 +121,7 @@ function makeOutputFolder(folder: string): void {
 
 /** Replays `run` up to event `last`, and returns all its commands and its last 60 events. */
 function eventsOfRun(run: Run, last: EventId): TraceEvent[] {
-  const { simulation, host } = startInlineRun(run, run.commands);
+  const { simulation, host } = startSameThreadRun(run, run.commands);
   const events: TraceEvent[] = [];
   simulation.onEvent((event) => {
     if (event.kind === 'command' || event.id > last - 60) events.push(event);

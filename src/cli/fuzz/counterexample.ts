@@ -1,6 +1,6 @@
 /** Shrinks a failing run that the fuzzer found, and formats it as a scenario. */
 import { runToCompletion } from '../../base/resumable.ts';
-import { startInlineRun, runToEventCount } from '../../hosts/inline/inlineHost.ts';
+import { startSameThreadRun, runToEventCount } from '../../hosts/inline/inlineHost.ts';
 import type { FuzzRunResult } from '../../fuzzer/fuzzRun.ts';
 import { createFuzzTarget } from '../../fuzzer/fuzzTarget.ts';
 import { createReproductionRun, shrinkFailedRun } from '../../fuzzer/shrink.ts';
@@ -40,7 +40,7 @@ export function shrinkFuzzFailure(result: FuzzRunResult, bugs: readonly string[]
 
 /** Returns the text of a scenario file that replays the run up to the failing event. */
 export function formatCounterexampleScenario({ run, event, detail }: ShrunkFuzzRun, name: string): string {
-  const { simulation, host } = startInlineRun(run, run.commands);
+  const { simulation, host } = startSameThreadRun(run, run.commands);
   runToEventCount(simulation, host, event);
   return formatScenarioJson({ ...runToScenarioDocument(captureRunForExport(simulation, name)), description: detail });
 }

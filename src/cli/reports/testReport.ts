@@ -1,6 +1,6 @@
 /** Formats the verdicts on a user's Raft as text or JSON, and a failed test's run as a link or a scenario. */
 import { escapeAndTruncate } from '../../base/escapeText.ts';
-import { startInlineRun, runToEventCount } from '../../hosts/inline/inlineHost.ts';
+import { startSameThreadRun, runToEventCount } from '../../hosts/inline/inlineHost.ts';
 import { isSpecTest, coursePartOfTest } from '../../grader/testList.ts';
 import { type CodeGradeResult, countTestStatuses, type TestFailureDetail, type TestVerdict } from '../../grader/testVerdict.ts';
 import { runToScenarioDocument, formatScenarioJson } from '../../scenarios/export/export.ts';
@@ -28,7 +28,7 @@ export interface TestReportOptions {
 }
 
 function runUpTo({ run, event }: TestFailureDetail, title: string): ExportedRun {
-  const { simulation, host } = startInlineRun(run, run.commands);
+  const { simulation, host } = startSameThreadRun(run, run.commands);
   runToEventCount(simulation, host, event);
   return captureRunForExport(simulation, title);
 }

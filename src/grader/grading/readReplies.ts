@@ -5,7 +5,7 @@
  * members or options, or send a message in another node's name. Every value that the checkers compare is type-checked, because a
  * comparison with a value of another type is always false and would hide a violation.
  */
-import type { MemoryPatch } from '../../hosts/worker/memoryPatch.ts';
+import type { NodeMemoryPatch } from '../../hosts/worker/memoryPatch.ts';
 import { extractClientCommand } from '../../userCode/userEntries.ts';
 import { isRecord, isString, isWholeNumber } from '../../base/typeGuards.ts';
 import { standardMessageFieldNames } from '../../userCode/userMessages.ts';
@@ -24,7 +24,7 @@ export class InvalidSubmissionReplyError extends Error {
 export type UserNodeReply =
   | { readonly error: string; readonly slip: Diagnostic | undefined }
   /** `runs` is true if the user code has loaded. `outcome` is null for the reply to a start. */
-  | { readonly runs: boolean; readonly patch: MemoryPatch; readonly outcome: NodeStepEffects | null };
+  | { readonly runs: boolean; readonly patch: NodeMemoryPatch; readonly outcome: NodeStepEffects | null };
 
 type Fields = Record<string, unknown>;
 type Check = (value: unknown) => boolean;
@@ -190,8 +190,8 @@ export class SubmissionReplyReader {
     return value as Fields;
   }
 
-  #parsePatch(node: RaftNode, given: Fields): MemoryPatch {
-    const patch = pickValidFields(given, PATCH_PARTS) as MemoryPatch;
+  #parsePatch(node: RaftNode, given: Fields): NodeMemoryPatch {
+    const patch = pickValidFields(given, PATCH_PARTS) as NodeMemoryPatch;
     if (isRecord(given['scalars'])) patch.scalars = pickValidFields(given['scalars'], SCALARS);
     if (patch.log === undefined) return patch;
     const { kept, snapshotIndex, snapshotTerm, snapshot = node.snapshot, entries } = patch.log;

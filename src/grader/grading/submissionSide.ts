@@ -6,7 +6,7 @@ import type { Resumable } from '../../base/resumable.ts';
 import { clonePrng } from '../../base/prng.ts';
 import { toNodeFailure } from '../../hosts/host.ts';
 import { allowUserCode, type NodeProgram } from '../../hosts/nodeProgram.ts';
-import { type PatchBaseline, createPatchBaseline, computeNodeMemoryPatch } from '../../hosts/worker/memoryPatch.ts';
+import { type NodeMemoryBaseline, createNodeMemoryBaseline, computeNodeMemoryPatch } from '../../hosts/worker/memoryPatch.ts';
 import { freezeBuiltIns, freezeDeeply, removeFunctionConstructors } from '../../userCode/frozenBuiltIns.ts';
 import { UserCodeError } from '../../userCode/runtimeChecks.ts';
 import { compileUserSource, memoizeBySource, sandboxedGlobals } from '../../userCode/loadCode.ts';
@@ -47,7 +47,7 @@ const compileCached = memoizeBySource((text) => compileUserSource(text));
  */
 interface NodeInstance {
   readonly program: NodeProgram;
-  readonly shadow: PatchBaseline;
+  readonly shadow: NodeMemoryBaseline;
 }
 
 function createRecordingProgram(code: ClusterUserCode, rules: Rules, writer: SubmissionReplyWriter): NodeProgram {
@@ -61,14 +61,14 @@ function createRecordingProgram(code: ClusterUserCode, rules: Rules, writer: Sub
       const node = program.create(start);
       if (node.code === undefined) return node;
       // The grader also starts from the node's disk, so the first patch is relative to that.
-      const shadow = createPatchBaseline(createNode({ ...start, prng }, paperRules));
+      const shadow = createNodeMemoryBaseline(createNode({ ...start, prng }, paperRules));
       instances.set(node, { program, shadow });
       writer.writeStart(formatNodeInputLabel(node.id, start), node.own !== undefined, computeNodeMemoryPatch(node, shadow));
       return node;
     },
     step(node, input) {
       // A node restored from a checkpoint hasn't been through `create`.
-      const instance = instances.get(node) ?? { program: freshProgram(), shadow: createPatchBaseline(node) };
+      const instance = instances.get(node) ?? { program: freshProgram(), shadow: createNodeMemoryBaseline(node) };
       instances.set(node, instance);
       if (node.code === undefined) return instance.program.step(node, input);
       // Reset `RegExp.lastMatch`, the only shared state that freezing doesn't protect.

@@ -1,6 +1,6 @@
 /** Serialises what the nodes of a student's submission do as lines of JSON, for the grader thread. readReplies.ts parses them. */
 import type { NodeFailure } from '../../hosts/host.ts';
-import type { MemoryPatch } from '../../hosts/worker/memoryPatch.ts';
+import type { NodeMemoryPatch } from '../../hosts/worker/memoryPatch.ts';
 import type { NodeStepEffects } from '../../raft/contract.ts';
 import type { Message } from '../../raft/messages.ts';
 import type { Entry } from '../../raft/types.ts';
@@ -33,7 +33,7 @@ export class SubmissionReplyWriter {
   }
 
   /** Writes a node's reply to being started. `runs` is true if the user code loaded and now controls the node. */
-  writeStart(to: string, runs: boolean, patch: MemoryPatch): void {
+  writeStart(to: string, runs: boolean, patch: NodeMemoryPatch): void {
     this.writeLine({ to, runs, patch: this.#encodePatch(patch) });
   }
 
@@ -41,7 +41,7 @@ export class SubmissionReplyWriter {
    * Writes a node's reply to an input. The order of the fields matters: entries must be numbered in the order in which the reader
    * parses them.
    */
-  writeStep(to: string, outcome: NodeStepEffects, patch: MemoryPatch): void {
+  writeStep(to: string, outcome: NodeStepEffects, patch: NodeMemoryPatch): void {
     this.writeLine({
       to,
       runs: true,
@@ -69,7 +69,7 @@ export class SubmissionReplyWriter {
   }
 
   /** Strips what the grader doesn't need from a patch: the user's private state, the source, the options and the random generator. */
-  #encodePatch({ scalars, log, prng: _prng, ...patch }: MemoryPatch): object {
+  #encodePatch({ scalars, log, prng: _prng, ...patch }: NodeMemoryPatch): object {
     const { own: _own, code: _code, options: _options, ...raftFields } = scalars ?? {};
     return { ...patch, scalars: raftFields, log: log && { ...log, entries: this.#encodeEntries(log.entries) } };
   }

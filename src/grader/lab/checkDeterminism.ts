@@ -1,6 +1,6 @@
 /** Checks that user code is deterministic, by replaying a run of one of the tests modelled on MIT's Raft lab. */
 import type { Resumable } from '../../base/resumable.ts';
-import { InlineHost, restoreInlineRun, runOneEvent } from '../../hosts/inline/inlineHost.ts';
+import { SameThreadHost, restoreSameThreadRun, runOneEvent } from '../../hosts/inline/inlineHost.ts';
 import { Simulation } from '../../simulation/simulation.ts';
 import type { SimulationState } from '../../simulation/simulationState.ts';
 import type { TraceEvent } from '../../trace/event.ts';
@@ -32,7 +32,7 @@ export function* checkDeterminism(subject: ProgramUnderTest): Resumable<null, Te
   const checkpoints: SimulationState[] = [];
   const every = Math.ceil(first.length / CHECKPOINTS);
   /** Runs the simulation, and returns the first event that differs from the original run. */
-  const compare = (simulation: Simulation, host: InlineHost, takesCheckpoints: boolean): TraceEvent | undefined => {
+  const compare = (simulation: Simulation, host: SameThreadHost, takesCheckpoints: boolean): TraceEvent | undefined => {
     const differing: TraceEvent[] = [];
     simulation.onEvent((event) => {
       if (eventFingerprint(event) !== first[event.id - 1]) differing.push(event);
@@ -47,14 +47,14 @@ export function* checkDeterminism(subject: ProgramUnderTest): Resumable<null, Te
 
   if (first.length === 0) return null;
   const again = Simulation.create(run, run.commands);
-  const host = new InlineHost(subject.program);
+  const host = new SameThreadHost(subject.program);
   for (const start of again.initialStarts()) again.attachNode(start.id, host.start(start));
   const differs = compare(again, host, true);
   if (differs !== undefined) return finding('again', differs);
   for (const checkpoint of checkpoints) {
     yield null;
-    const later = new InlineHost(subject.program);
-    const diverged = compare(restoreInlineRun(checkpoint, later), later, false);
+    const later = new SameThreadHost(subject.program);
+    const diverged = compare(restoreSameThreadRun(checkpoint, later), later, false);
     if (diverged !== undefined) return finding('fromCheckpoint', diverged);
   }
   return null;

@@ -6,7 +6,7 @@ import { assertDefined } from '../../base/assert.ts';
 import { SimulationHarness } from '../../hosts/inline/harness.ts';
 import { BuiltInRaftProgram } from '../../hosts/nodeProgram.ts';
 import { Simulation } from '../../simulation/simulation.ts';
-import { startInlineRun, runToEventCount } from '../../hosts/inline/inlineHost.ts';
+import { startSameThreadRun, runToEventCount } from '../../hosts/inline/inlineHost.ts';
 import { paperRules } from '../../raft/rules.ts';
 import type { NodeId, ClientRequestKind } from '../../raft/types.ts';
 import { decodeScenario } from '../../scenarios/decode/decode.ts';
@@ -110,7 +110,7 @@ export function findInstructiveRuleCall(
   event: EventId,
 ): ObservedRuleCall | null {
   const recorder = new RuleCallRecorder(exercise, userRule);
-  const { simulation, host } = startInlineRun(run, run.commands, { ...paperRules, [exercise.rule]: recorder.callRule });
+  const { simulation, host } = startSameThreadRun(run, run.commands, { ...paperRules, [exercise.rule]: recorder.callRule });
   simulation.onEvent(({ id, node }) => recorder.afterEvent(id, node));
   runToEventCount(simulation, host, event);
   return recorder.bestCall;

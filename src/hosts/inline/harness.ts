@@ -9,16 +9,16 @@ import type { TraceEvent } from '../../trace/event.ts';
 import type { EventId, VirtualMs } from '../../trace/ids.ts';
 import type { Violation } from '../../trace/verdict.ts';
 import { createNodeProgram, type NodeProgram } from '../nodeProgram.ts';
-import { applyCommandNow, InlineHost, runOneEvent, runToEventCount, runUntilTime, startNodes } from './inlineHost.ts';
+import { applyCommandNow, SameThreadHost, runOneEvent, runToEventCount, runUntilTime, startNodes } from './inlineHost.ts';
 
-export interface CheckingOptions extends CheckerOptions {
+export interface InvariantCheckingOptions extends CheckerOptions {
   /** Whether the replies to clients are checked too. True by default. */
   readonly checkReplies?: boolean;
   /** Called after each event has been checked, with the new violations that it caused. */
   readonly onEvent?: (event: TraceEvent, violations: readonly Violation[]) => void;
 }
 
-export interface HarnessOptions extends CheckingOptions {
+export interface HarnessOptions extends InvariantCheckingOptions {
   /** The program that the nodes run. By default, the one that the cluster's setup names. */
   readonly program?: NodeProgram;
 }
@@ -27,7 +27,7 @@ export interface HarnessOptions extends CheckingOptions {
  * Creates a checker and subscribes it to every event of `simulation`, whose nodes must have started but not yet run an event. Use
  * this instead of `SimulationHarness` if other code advances the simulation.
  */
-export function attachChecker(simulation: Simulation, options: CheckingOptions = {}): Checker {
+export function attachChecker(simulation: Simulation, options: InvariantCheckingOptions = {}): Checker {
   const { checkReplies = true, onEvent } = options;
   const checker = createChecker(simulation.setup.cluster, simulation.observed, options);
   simulation.onEvent((event, observed) => {
@@ -41,7 +41,7 @@ export function attachChecker(simulation: Simulation, options: CheckingOptions =
 export class SimulationHarness {
   readonly simulation: Simulation;
   readonly checker: Checker;
-  readonly #host: InlineHost;
+  readonly #host: SameThreadHost;
 
   /**
    * Starts the nodes of a newly created `simulation`.
@@ -49,7 +49,7 @@ export class SimulationHarness {
    */
   constructor(simulation: Simulation, options: HarnessOptions = {}) {
     this.simulation = simulation;
-    this.#host = new InlineHost(options.program ?? createNodeProgram(simulation.setup.cluster));
+    this.#host = new SameThreadHost(options.program ?? createNodeProgram(simulation.setup.cluster));
     startNodes(simulation, this.#host);
     this.checker = attachChecker(simulation, options);
   }

@@ -14,10 +14,10 @@ import type { RecordedCommand, RunCommand } from '../../trace/command.ts';
 import type { EventId, VirtualMs } from '../../trace/ids.ts';
 import type { RunSetup } from '../../trace/run.ts';
 import { toNodeFailure, NodeFailure, type NodeHost } from '../host.ts';
-import { BuiltInRaftProgram, type NodeProgram, type NodeBugsAndCode, createNodeProgram } from '../nodeProgram.ts';
+import { BuiltInRaftProgram, type NodeProgram, type NodeProgramSettings, createNodeProgram } from '../nodeProgram.ts';
 
 /** A `NodeHost` that runs all nodes synchronously on the current thread. `memory` returns the node itself, not a mirror. */
-export class InlineHost implements NodeHost {
+export class SameThreadHost implements NodeHost {
   readonly #nodes = new Map<NodeId, RaftNode>();
   readonly #program: NodeProgram;
 
@@ -26,8 +26,8 @@ export class InlineHost implements NodeHost {
   }
 
   /** Creates a host whose nodes run the cluster's program. */
-  static of(cluster: NodeBugsAndCode): InlineHost {
-    return new InlineHost(createNodeProgram(cluster));
+  static of(cluster: NodeProgramSettings): SameThreadHost {
+    return new SameThreadHost(createNodeProgram(cluster));
   }
 
   start(start: NodeStartParams): RaftNode {
@@ -85,29 +85,29 @@ export class InlineHost implements NodeHost {
 // Functions that advance a simulation on an `InlineHost`.
 
 /** A simulation together with the `InlineHost` that runs its nodes. */
-export interface InlineRun {
+export interface SameThreadRun {
   readonly simulation: Simulation;
-  readonly host: InlineHost;
+  readonly host: SameThreadHost;
 }
 
 /**
  * Creates a simulation and starts its nodes on the current thread. If `rules` is given, the nodes run the built-in Raft with
  * those rules, instead of the implementation that the cluster's settings specify.
  */
-export function startInlineRun(setup: RunSetup, commands: readonly RecordedCommand[] = [], rules?: Rules): InlineRun {
+export function startSameThreadRun(setup: RunSetup, commands: readonly RecordedCommand[] = [], rules?: Rules): SameThreadRun {
   const simulation = Simulation.create(setup, commands);
-  const host = rules === undefined ? InlineHost.of(setup.cluster) : new InlineHost(new BuiltInRaftProgram(rules));
+  const host = rules === undefined ? SameThreadHost.of(setup.cluster) : new SameThreadHost(new BuiltInRaftProgram(rules));
   startNodes(simulation, host);
   return { simulation, host };
 }
 
 /** Starts the processes of the nodes that are up when a newly created simulation begins. `host` runs them on this thread. */
-export function startNodes(simulation: Simulation, host: InlineHost): void {
+export function startNodes(simulation: Simulation, host: SameThreadHost): void {
   for (const start of simulation.initialStarts()) simulation.attachNode(start.id, host.start(start));
 }
 
 /** Restores a simulation from `checkpoint` and hands its running nodes to `host`. */
-export function restoreInlineRun(checkpoint: SimulationState, host: InlineHost, commands?: readonly RecordedCommand[]): Simulation {
+export function restoreSameThreadRun(checkpoint: SimulationState, host: SameThreadHost, commands?: readonly RecordedCommand[]): Simulation {
   const simulation = Simulation.restore(checkpoint, commands);
   for (const { id, node } of checkpoint.slots) {
     if (node !== null) simulation.attachNode(id, host.adopt(node));
@@ -116,7 +116,7 @@ export function restoreInlineRun(checkpoint: SimulationState, host: InlineHost, 
 }
 
 /** Runs the next event if it is due by virtual time `until`. Returns false if none is due. */
-export function runOneEvent(simulation: Simulation, host: InlineHost, until: VirtualMs): boolean {
+export function runOneEvent(simulation: Simulation, host: SameThreadHost, until: VirtualMs): boolean {
   const work = simulation.next(until);
   if (work === null) return false;
   try {
@@ -143,14 +143,14 @@ export function runOneEvent(simulation: Simulation, host: InlineHost, until: Vir
 }
 
 /** Runs all events up to and including virtual time `until`, and returns how many there were. */
-export function runUntilTime(simulation: Simulation, host: InlineHost, until: VirtualMs): number {
+export function runUntilTime(simulation: Simulation, host: SameThreadHost, until: VirtualMs): number {
   let events = 0;
   while (runOneEvent(simulation, host, until)) events += 1;
   return events;
 }
 
 /** Runs events until the simulation's total event count reaches `count`, or no event is left. */
-export function runToEventCount(simulation: Simulation, host: InlineHost, count: EventId): void {
+export function runToEventCount(simulation: Simulation, host: SameThreadHost, count: EventId): void {
   while (simulation.eventCount < count && runOneEvent(simulation, host, Infinity));
 }
 
@@ -158,7 +158,7 @@ export function runToEventCount(simulation: Simulation, host: InlineHost, count:
  * Records `command` in the run and executes it at the current virtual time.
  * @throws RangeError with a readable message if the command is impossible in the current state
  */
-export function applyCommandNow(simulation: Simulation, host: InlineHost, command: RunCommand): void {
+export function applyCommandNow(simulation: Simulation, host: SameThreadHost, command: RunCommand): void {
   simulation.recordCommand(command);
   runOneEvent(simulation, host, simulation.now);
 }

@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
 import { appendReply, deliver, electLeader, feedInput, createTestNode, setXCommand } from '../../raft/node.testkit.ts';
-import { createPatchBaseline, computeNodeMemoryPatch } from './memoryPatch.ts';
+import { createNodeMemoryBaseline, computeNodeMemoryPatch } from './memoryPatch.ts';
 
 it('a patch stays as it is when the node goes on before it is posted', () => {
   const node = createTestNode({ options: { checkQuorum: true } });
   electLeader(node);
-  const shadow = createPatchBaseline(node);
+  const shadow = createNodeMemoryBaseline(node);
   feedInput(node, { kind: 'propose', request: 1, command: setXCommand }, 10);
   feedInput(node, { kind: 'read', request: 2, key: 'x', mode: 'readIndex' }, 10);
   feedInput(node, { kind: 'heartbeat' }, 10);

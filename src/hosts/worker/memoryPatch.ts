@@ -70,7 +70,7 @@ const scalars: Readonly<Record<keyof Scalars, true>> = {
 const SCALARS = Object.keys(scalars) as (keyof Scalars)[];
 
 /** The changes that one step made to a node's memory. Unchanged fields are absent. */
-export interface MemoryPatch {
+export interface NodeMemoryPatch {
   scalars?: Partial<Scalars>;
   votes?: Record<NodeId, boolean>;
   /** The replication progress of each peer for which it changed. */
@@ -110,7 +110,7 @@ export interface MemoryPatch {
  * A node's in-memory state as of the last patch (the changes that its worker reported), against which the next patch is computed.
  * Queues are stored only as fingerprints, and the dictionary isn't copied.
  */
-export interface PatchBaseline {
+export interface NodeMemoryBaseline {
   readonly scalars: Scalars;
   votes: Record<NodeId, boolean>;
   progress: Record<NodeId, FollowerProgress>;
@@ -128,7 +128,7 @@ export interface PatchBaseline {
 }
 
 /** Records the node's current in-memory state, so that `computeNodeMemoryPatch` can later find what has changed. */
-export function createPatchBaseline(node: RaftNode): PatchBaseline {
+export function createNodeMemoryBaseline(node: RaftNode): NodeMemoryBaseline {
   const scalars = Object.fromEntries(SCALARS.map((field) => [field, node[field]]));
   return {
     scalars: scalars as unknown as Scalars,
@@ -150,8 +150,8 @@ export function createPatchBaseline(node: RaftNode): PatchBaseline {
  * Returns the changes to `node` since `baseline`, and updates `baseline`. The patch shares no mutable data with the node, so the
  * node may take further steps before the patch is posted.
  */
-export function computeNodeMemoryPatch(node: RaftNode, baseline: PatchBaseline): MemoryPatch {
-  const patch: MemoryPatch = {};
+export function computeNodeMemoryPatch(node: RaftNode, baseline: NodeMemoryBaseline): NodeMemoryPatch {
+  const patch: NodeMemoryPatch = {};
   const appliedBefore = baseline.scalars.lastApplied;
   const changes = baseline.scalars.own?.changes;
   diffScalars(node, baseline, patch);
@@ -199,7 +199,7 @@ export function computeNodeMemoryPatch(node: RaftNode, baseline: PatchBaseline):
  * Updates this thread's copy of a node's memory after one step in the node's worker, from the step's effects and the patch (the
  * list of changes) that the worker sent.
  */
-export function applyNodeMemoryPatch(mirror: RaftNode, outcome: NodeStepEffects, patch: MemoryPatch): void {
+export function applyNodeMemoryPatch(mirror: RaftNode, outcome: NodeStepEffects, patch: NodeMemoryPatch): void {
   if (patch.scalars !== undefined) Object.assign(mirror, patch.scalars);
   if (patch.log !== undefined) {
     const { kept, entries, snapshot = mirror.snapshot, ...ends } = patch.log;
@@ -252,7 +252,7 @@ function reorder(mirror: RaftNode, order: readonly string[]): void {
 }
 
 /** Adds the incoming snapshot to the patch. A large snapshot arrives in many chunks, so only the new text is sent. */
-function diffIncoming(node: RaftNode, baseline: PatchBaseline, patch: MemoryPatch): void {
+function diffIncoming(node: RaftNode, baseline: NodeMemoryBaseline, patch: NodeMemoryPatch): void {
   const { incoming } = node;
   if (incoming === baseline.incoming) return;
   const before = baseline.incoming;
@@ -262,15 +262,15 @@ function diffIncoming(node: RaftNode, baseline: PatchBaseline, patch: MemoryPatc
   patch.incoming = { kept, now: incoming === null ? null : { ...incoming, data: incoming.data.slice(kept) } };
 }
 
-function applyIncoming(mirror: RaftNode, { kept, now }: NonNullable<MemoryPatch['incoming']>): void {
+function applyIncoming(mirror: RaftNode, { kept, now }: NonNullable<NodeMemoryPatch['incoming']>): void {
   const before = mirror.incoming?.data.slice(0, kept) ?? '';
   mirror.incoming = now === null ? null : { ...now, data: before + now.data };
 }
 
 function diffUserCodeState(
   { log, snapshot, dict, sessions }: RaftNode,
-  baseline: PatchBaseline,
-  patch: MemoryPatch,
+  baseline: NodeMemoryBaseline,
+  patch: NodeMemoryPatch,
   hasApplied: boolean,
 ): void {
   if (hasApplied) patch.machine = [[...dict], [...sessions]];
@@ -283,7 +283,7 @@ function diffUserCodeState(
   baseline.snapshot = snapshot;
 }
 
-function diffScalars(node: RaftNode, baseline: PatchBaseline, patch: MemoryPatch): void {
+function diffScalars(node: RaftNode, baseline: NodeMemoryBaseline, patch: NodeMemoryPatch): void {
   for (const field of SCALARS) {
     if (node[field] === baseline.scalars[field]) continue;
     const change = { [field]: node[field] };
@@ -292,7 +292,7 @@ function diffScalars(node: RaftNode, baseline: PatchBaseline, patch: MemoryPatch
   }
 }
 
-function diffApplied(node: RaftNode, appliedBefore: number, patch: MemoryPatch): void {
+function diffApplied(node: RaftNode, appliedBefore: number, patch: NodeMemoryPatch): void {
   const touched = new Map<string, DictValue | null>();
   const clients = new Map<ClientId, ClientSession>();
   let deletes = false;
@@ -317,7 +317,7 @@ function keyOf(command: DictCommand): string {
   return 'cas' in command ? command.cas[0] : command.append[0];
 }
 
-function diffProgress(node: RaftNode, baseline: PatchBaseline, patch: MemoryPatch): void {
+function diffProgress(node: RaftNode, baseline: NodeMemoryBaseline, patch: NodeMemoryPatch): void {
   for (const peer in baseline.progress) {
     if (node.progress[peer] !== undefined) continue;
     baseline.progress = {};

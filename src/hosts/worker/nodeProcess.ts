@@ -7,14 +7,14 @@ import type { RaftNode } from '../../raft/state.ts';
 import { DeduplicatingEntryCodec } from '../../trace/entryCodec.ts';
 import { toNodeFailure, canBatchNextStep } from '../host.ts';
 import { type NodeProgram, createNodeProgram } from '../nodeProgram.ts';
-import { createPatchBaseline, computeNodeMemoryPatch, type PatchBaseline } from './memoryPatch.ts';
+import { createNodeMemoryBaseline, computeNodeMemoryPatch, type NodeMemoryBaseline } from './memoryPatch.ts';
 import { decodeInputs, encodeStepResults, type NodeWorkerResponse, type NodeStepResult, type NodeWorkerRequest } from './protocol.ts';
 
 interface RunningNode {
   readonly node: RaftNode;
   readonly bugs: readonly string[];
   program: NodeProgram;
-  readonly shadow: PatchBaseline;
+  readonly shadow: NodeMemoryBaseline;
 }
 
 /**
@@ -40,7 +40,7 @@ export function createNodeWorkerHandler(): (request: NodeWorkerRequest) => NodeW
       const { code } = request.op === 'start' ? request.start : request.memory;
       const program = createNodeProgram({ bugs, ...(code && { code }) });
       const node = request.op === 'start' ? program.create(request.start) : request.memory;
-      running = { node, bugs, program, shadow: createPatchBaseline(node) };
+      running = { node, bugs, program, shadow: createNodeMemoryBaseline(node) };
       known.reset(node.log.entries);
       return { is: 'up', memory: node };
     } catch (thrown) {

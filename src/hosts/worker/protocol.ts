@@ -3,7 +3,7 @@ import type { NodeStartParams } from '../../raft/node.ts';
 import type { NodeInput, NodeStepEffects } from '../../raft/contract.ts';
 import type { RaftNode } from '../../raft/state.ts';
 import type { DeduplicatingEntryCodec, EncodedMessage, EncodedWrite } from '../../trace/entryCodec.ts';
-import type { MemoryPatch } from './memoryPatch.ts';
+import type { NodeMemoryPatch } from './memoryPatch.ts';
 import type { Diagnostic } from '../../trace/userCodeReport.ts';
 
 /** The first message to a node's worker, posted to the worker itself. It hands over the port used for all later messages. */
@@ -31,7 +31,7 @@ export type NodeWorkerResponse =
 /** The result of one step in a worker: its outcome, and the changes to the node's memory. */
 export interface NodeStepResult {
   readonly outcome: NodeStepEffects;
-  readonly patch: MemoryPatch;
+  readonly patch: NodeMemoryPatch;
 }
 
 type MessageInput = Extract<NodeInput, { kind: 'message' }>;
@@ -44,7 +44,7 @@ interface EncodedStepResult {
     readonly persist: readonly EncodedWrite[];
     readonly sendAfterPersist: readonly EncodedMessage[];
   };
-  readonly patch: MemoryPatch;
+  readonly patch: NodeMemoryPatch;
 }
 
 /**

@@ -2,7 +2,7 @@
  * Derives the second run of a side-by-side comparison. That run is a pure function of the first run and of the settings that were
  * changed for the comparison.
  */
-import { startInlineRun, runOneEvent } from '../../hosts/inline/inlineHost.ts';
+import { startSameThreadRun, runOneEvent } from '../../hosts/inline/inlineHost.ts';
 import type { RecordedCommand } from '../../trace/command.ts';
 import type { EventId } from '../../trace/ids.ts';
 import type { RunSetup } from '../../trace/run.ts';
@@ -53,7 +53,7 @@ export async function deriveComparisonRun(run: RunSimulatedSoFar, setup: RunSetu
 
 /** Starts a run on this thread that can be advanced one event at a time, pausing whenever `work` is due to yield. */
 export function createSteppableRun(setup: RunSetup, work: CancellableWork): SteppableRun {
-  const { simulation, host } = startInlineRun(setup);
+  const { simulation, host } = startSameThreadRun(setup);
   const tally = new RunMetricsCounter();
   simulation.onEvent((event) => tally.add(event, simulation));
   const one = async (until: number): Promise<boolean> => {

@@ -9,7 +9,7 @@
 import { assertDefined } from '../../base/assert.ts';
 import { rulesWithBugs } from '../../bugs/registry.ts';
 import { dryRunEvent, type EventDryRun } from '../../hosts/inline/dryRunEvent.ts';
-import { InlineHost, restoreInlineRun, runToEventCount } from '../../hosts/inline/inlineHost.ts';
+import { SameThreadHost, restoreSameThreadRun, runToEventCount } from '../../hosts/inline/inlineHost.ts';
 import { createNodeProgram } from '../../hosts/nodeProgram.ts';
 import type { NodeInput } from '../../raft/contract.ts';
 import { lastIndex, termAt } from '../../raft/log.ts';
@@ -341,8 +341,8 @@ function replayToEvent(
   commands: readonly RecordedCommand[],
   event: EventId,
 ): { state: SimulationState; last: TraceEvent | null } {
-  const host = InlineHost.of(from.setup.cluster);
-  const simulation = restoreInlineRun(from, host, commands);
+  const host = SameThreadHost.of(from.setup.cluster);
+  const simulation = restoreSameThreadRun(from, host, commands);
   let last: TraceEvent | null = null;
   simulation.onEvent((happened) => {
     last = happened;

@@ -14,7 +14,7 @@ import { assertDefined } from '../../base/assert.ts';
 import { runToCompletion } from '../../base/resumable.ts';
 import { runOneEventAsync, EventLost } from '../../hosts/drive.ts';
 import type { NodeHost } from '../../hosts/host.ts';
-import { InlineHost, restoreInlineRun, runOneEvent } from '../../hosts/inline/inlineHost.ts';
+import { SameThreadHost, restoreSameThreadRun, runOneEvent } from '../../hosts/inline/inlineHost.ts';
 import type { NodeId } from '../../raft/types.ts';
 import { captureRunForExport, type ExportedRun } from '../../scenarios/export/exportedRun.ts';
 import type { Simulation } from '../../simulation/simulation.ts';
@@ -349,8 +349,8 @@ export class Engine {
  */
 function simulationAt(simulation: Simulation, time: VirtualMs, commands: readonly RecordedCommand[]): Simulation {
   if ((simulation.nextEventAt() ?? Infinity) > time) return simulation;
-  const host = InlineHost.of(simulation.setup.cluster);
-  const copy = restoreInlineRun(simulation.checkpoint(), host, commands);
+  const host = SameThreadHost.of(simulation.setup.cluster);
+  const copy = restoreSameThreadRun(simulation.checkpoint(), host, commands);
   runToCompletion(replayResumably(copy, host, { events: Infinity, time }));
   return copy;
 }

@@ -4,7 +4,7 @@
  */
 import type { Resumable } from '../../base/resumable.ts';
 import type { Checker } from '../../checking/checker.ts';
-import { InlineHost, restoreInlineRun, runOneEvent } from '../../hosts/inline/inlineHost.ts';
+import { SameThreadHost, restoreSameThreadRun, runOneEvent } from '../../hosts/inline/inlineHost.ts';
 import { LimitReached } from '../../simulation/limits.ts';
 import type { Simulation } from '../../simulation/simulation.ts';
 import type { SimulationState } from '../../simulation/simulationState.ts';
@@ -114,12 +114,12 @@ function* scanEvents(
 
 interface RunCopy {
   readonly simulation: Simulation;
-  readonly host: InlineHost;
+  readonly host: SameThreadHost;
 }
 
 function restoreCopy(state: SimulationState, commands: readonly RecordedCommand[]): RunCopy {
-  const host = InlineHost.of(state.setup.cluster);
-  return { simulation: restoreInlineRun(state, host, commands), host };
+  const host = SameThreadHost.of(state.setup.cluster);
+  return { simulation: restoreSameThreadRun(state, host, commands), host };
 }
 
 /**

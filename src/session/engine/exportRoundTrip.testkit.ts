@@ -1,5 +1,5 @@
 /** Test helper that checks that exporting a run as a scenario and opening it again gives exactly the same run. */
-import { startInlineRun, runToEventCount } from '../../hosts/inline/inlineHost.ts';
+import { startSameThreadRun, runToEventCount } from '../../hosts/inline/inlineHost.ts';
 import { reasonKindOnlyFormatter } from '../../scenarios/decodedScenario.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import type { EventId } from '../../trace/ids.ts';
@@ -67,7 +67,7 @@ async function hashDifference(page: TestPage, reopenedPage: TestPage): Promise<s
 
 function hashOf(run: Run, events: EventId): string {
   const hash = createTraceHash();
-  const { simulation, host } = startInlineRun(run, run.commands);
+  const { simulation, host } = startSameThreadRun(run, run.commands);
   simulation.onEvent((event) => hashEvent(hash, event));
   runToEventCount(simulation, host, events);
   return traceDigest(hash);

@@ -4,7 +4,7 @@
  */
 import { runToCompletion } from '../../base/resumable.ts';
 import { assertDefined } from '../../base/assert.ts';
-import { startInlineRun } from '../../hosts/inline/inlineHost.ts';
+import { startSameThreadRun } from '../../hosts/inline/inlineHost.ts';
 import { runToScenarioDocument, formatScenarioJson } from '../../scenarios/export/export.ts';
 import { captureRunForExport } from '../../scenarios/export/exportedRun.ts';
 import type { SavedRun } from '../contract/engineProtocol.ts';
@@ -16,7 +16,7 @@ export function savedRunToScenarioText({ setup, title, branches, branch, time, e
     branches.find(({ id }) => id === branch),
     `branch ${branch}`,
   );
-  const { simulation, host } = startInlineRun(setup, commands);
+  const { simulation, host } = startSameThreadRun(setup, commands);
   runToCompletion(replayResumably(simulation, host, { events, time: Infinity }));
   runToCompletion(replayResumably(simulation, host, { events, time }));
   return formatScenarioJson(runToScenarioDocument(captureRunForExport(simulation, title)));

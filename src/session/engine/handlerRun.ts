@@ -4,7 +4,7 @@
  * code.
  */
 import type { Resumable } from '../../base/resumable.ts';
-import { InlineHost, restoreInlineRun, runOneEvent } from '../../hosts/inline/inlineHost.ts';
+import { SameThreadHost, restoreSameThreadRun, runOneEvent } from '../../hosts/inline/inlineHost.ts';
 import { createNodeProgram } from '../../hosts/nodeProgram.ts';
 import { traceUserStep } from '../../userCode/traceCode.ts';
 import { cloneNode } from '../../raft/clone.ts';
@@ -106,14 +106,14 @@ class StepReplay {
   /** The number of events at the checkpoint where the replay starts. */
   readonly from: EventId;
   readonly creatingEvents = new WeakMap<Message, EventId>();
-  readonly #host: InlineHost;
+  readonly #host: SameThreadHost;
   #events: EventId;
 
   constructor(history: BranchHistory, before: EventId, onStep: StepListener) {
     const { state, eventCount } = history.checkpointBefore((point) => point.eventCount < before);
     const program = createNodeProgram(state.setup.cluster);
     this.from = this.#events = eventCount;
-    this.#host = new InlineHost({
+    this.#host = new SameThreadHost({
       create: (start) => program.create(start),
       step: (memory, input) => {
         onStep(this.#events + 1, memory, input);
@@ -122,7 +122,7 @@ class StepReplay {
         return outcome;
       },
     });
-    this.simulation = restoreInlineRun(state, this.#host, history.commands);
+    this.simulation = restoreSameThreadRun(state, this.#host, history.commands);
   }
 
   *playTo(event: EventId, shouldStop = (): boolean => false): Resumable<WorkProgress, void> {

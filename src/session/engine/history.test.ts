@@ -1,6 +1,6 @@
 import { expect, it, test } from 'vitest';
 import { createChecker } from '../../checking/checker.ts';
-import { startInlineRun, applyCommandNow, runUntilTime } from '../../hosts/inline/inlineHost.ts';
+import { startSameThreadRun, applyCommandNow, runUntilTime } from '../../hosts/inline/inlineHost.ts';
 import { Simulation } from '../../simulation/simulation.ts';
 import { defaultNetworkSettings, emptyClusterSetup } from '../../trace/run.ts';
 import { RunMetricsCounter } from './metricsCounter.ts';
@@ -32,7 +32,7 @@ it('however long a run is, from no moment is it far back to a checkpoint', () =>
 
 /** A cluster of three with 300 entries in every log, and writes and messages under way. */
 function busy(): Simulation {
-  const { simulation, host } = startInlineRun({
+  const { simulation, host } = startSameThreadRun({
     seed: 7,
     cluster: emptyClusterSetup(3),
     network: defaultNetworkSettings,

@@ -3,7 +3,7 @@
  * expectations go through the scenario runner on a copy of the run, so they behave as they do in the `scenario` command.
  */
 import type { Resumable } from '../../base/resumable.ts';
-import { InlineHost, restoreInlineRun, runOneEvent } from '../../hosts/inline/inlineHost.ts';
+import { SameThreadHost, restoreSameThreadRun, runOneEvent } from '../../hosts/inline/inlineHost.ts';
 import { decodeScenario } from '../../scenarios/decode/decode.ts';
 import type { FailureReasonFormatter } from '../../scenarios/decodedScenario.ts';
 import { type ExpectationMismatch, findExpectationMismatches } from '../../scenarios/expectation.ts';
@@ -61,8 +61,8 @@ function findHiddenFaults({ simulation }: Engine): HiddenClusterFaults {
  * because a step in the past starts a new branch.
  */
 function* planStep({ simulation: shown, history }: Engine, step: EngineQueryTable['plan']['given']): ResumableWork<ScenarioStepPlan> {
-  const host = InlineHost.of(shown.setup.cluster);
-  const simulation = restoreInlineRun(shown.checkpoint(), host, history.commands.slice(0, shown.commandsDone));
+  const host = SameThreadHost.of(shown.setup.cluster);
+  const simulation = restoreSameThreadRun(shown.checkpoint(), host, history.commands.slice(0, shown.commandsDone));
   const moves = runStepResumable(step, { simulation, runOne: (until) => runOneEvent(simulation, host, until) });
   let next = moves.next();
   for (; next.done !== true; next = moves.next()) yield simulationProgress(simulation);

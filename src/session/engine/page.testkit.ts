@@ -3,7 +3,7 @@
 import { assertDefined } from '../../base/assert.ts';
 import { runToCompletion, type Resumable } from '../../base/resumable.ts';
 import { type NodeHost, ProcessLost } from '../../hosts/host.ts';
-import { startInlineRun, InlineHost } from '../../hosts/inline/inlineHost.ts';
+import { startSameThreadRun, SameThreadHost } from '../../hosts/inline/inlineHost.ts';
 import { type NodeProgram, createNodeProgram } from '../../hosts/nodeProgram.ts';
 import { cloneNode } from '../../raft/clone.ts';
 import type { NodeInput, NodeStepEffects } from '../../raft/contract.ts';
@@ -34,7 +34,7 @@ import { replayResumably } from './replay.ts';
  * It can run steps ahead of their turn and simulate dying workers.
  */
 export class MirrorHost implements NodeHost {
-  readonly #nodes: InlineHost;
+  readonly #nodes: SameThreadHost;
   readonly #mirrors = new Map<NodeId, RaftNode>();
   readonly #pendingStates = new Map<NodeId, RaftNode[]>();
   /** Nodes whose process has died, with the reason. */
@@ -46,7 +46,7 @@ export class MirrorHost implements NodeHost {
     // As in a node worker, each node carries its own code.
     const core = createNodeProgram(cluster);
     const of = (code: NodeUserCode | undefined): NodeProgram => (code === undefined ? core : createNodeProgram({ ...cluster, code }));
-    this.#nodes = new InlineHost({
+    this.#nodes = new SameThreadHost({
       create: (start) => of(start.code).create(start),
       step: (node, input) => of(input.code ?? node.code).step(node, input),
     });
@@ -202,7 +202,7 @@ export function* compareTraces(setup: RunSetup, history: BranchHistory): Resumab
   const [marker, made, again] = [new TraceChecksummer(), createTraceHash(), createTraceHash()];
   for (const event of history.recentEvents) hashEvent(made, event);
   const first = history.recentEvents[0]?.id ?? Infinity;
-  const { simulation, host } = startInlineRun(setup, history.commands);
+  const { simulation, host } = startSameThreadRun(setup, history.commands);
   simulation.onEvent((event) => {
     marker.add(event);
     if (event.id >= first) hashEvent(again, event);

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { startInlineRun, applyCommandNow, type InlineHost, runOneEvent } from '../../hosts/inline/inlineHost.ts';
+import { startSameThreadRun, applyCommandNow, type SameThreadHost, runOneEvent } from '../../hosts/inline/inlineHost.ts';
 import { defaultAutoClientSettings } from '../../trace/client.ts';
 import type { RecordedCommand } from '../../trace/command.ts';
 import { defaultDiskSettings, defaultNetworkSettings, emptyClusterSetup } from '../../trace/run.ts';
@@ -9,8 +9,8 @@ import { RunMetricsCounter } from './metricsCounter.ts';
 const cluster = emptyClusterSetup(3);
 const setup = { seed: 5, cluster, network: defaultNetworkSettings, disk: defaultDiskSettings };
 
-function walker(commands: readonly RecordedCommand[] = []): SteppableRun & { readonly host: InlineHost } {
-  const { simulation, host } = startInlineRun(setup, commands);
+function walker(commands: readonly RecordedCommand[] = []): SteppableRun & { readonly host: SameThreadHost } {
+  const { simulation, host } = startSameThreadRun(setup, commands);
   const tally = new RunMetricsCounter();
   simulation.onEvent((event) => tally.add(event, simulation));
   return { simulation, tally, host, runOne: (until) => runOneEvent(simulation, host, until) };

@@ -2,7 +2,7 @@
 // one is complete.
 
 import type { Resumable } from '../../base/resumable.ts';
-import { startInlineRun, type InlineHost } from '../../hosts/inline/inlineHost.ts';
+import { startSameThreadRun, type SameThreadHost } from '../../hosts/inline/inlineHost.ts';
 import type { Simulation } from '../../simulation/simulation.ts';
 import type { RecordedCommand, RunCommand } from '../../trace/command.ts';
 import type { EventId, VirtualMs } from '../../trace/ids.ts';
@@ -33,7 +33,7 @@ export interface PreparedRun {
   readonly setup: RunSetup;
   readonly history: BranchHistory;
   readonly world: MonitoredSimulation;
-  readonly host: InlineHost;
+  readonly host: SameThreadHost;
 }
 
 /**
@@ -45,7 +45,7 @@ export function startRecordedRun(
   commands: readonly RecordedCommand[],
   history = new BranchHistory(0, 0, 0, null),
 ): PreparedRun {
-  const { simulation, host } = startInlineRun(setup, commands);
+  const { simulation, host } = startSameThreadRun(setup, commands);
   const world = monitorSimulation(
     simulation,
     null,

@@ -4,7 +4,7 @@
 import { assertDefined } from '../../base/assert.ts';
 import type { Resumable } from '../../base/resumable.ts';
 import { type Checker, createChecker } from '../../checking/checker.ts';
-import { InlineHost, restoreInlineRun, runToEventCount, runOneEvent } from '../../hosts/inline/inlineHost.ts';
+import { SameThreadHost, restoreSameThreadRun, runToEventCount, runOneEvent } from '../../hosts/inline/inlineHost.ts';
 import { LimitReached } from '../../simulation/limits.ts';
 import type { Simulation } from '../../simulation/simulation.ts';
 import type { SimulationState } from '../../simulation/simulationState.ts';
@@ -21,7 +21,7 @@ import { EVENTS_PER_YIELD } from './cancellableWork.ts';
 
 /** A simulation of an earlier point in the run, restored from a checkpoint, with its invariant checker. Its nodes run on this thread. */
 export interface CheckpointReplay extends MonitoredSimulation {
-  readonly host: InlineHost;
+  readonly host: SameThreadHost;
 }
 
 /**
@@ -34,8 +34,8 @@ export function startCheckpointReplay(
   onEvent: (event: TraceEvent) => void,
   earlier: ReplayedEvents | null,
 ): CheckpointReplay {
-  const host = InlineHost.of(state.setup.cluster);
-  const simulation = restoreInlineRun(state, host, history().commands);
+  const host = SameThreadHost.of(state.setup.cluster);
+  const simulation = restoreSameThreadRun(state, host, history().commands);
   const { events = [], changes = currentNodeRoles(simulation) } = earlier ?? {};
   const replayed: ReplayedEvents = { simulation, events: events.slice(), changes: changes.slice() };
   return { ...monitorSimulation(simulation, checker.clone(), history, onEvent, tally.clone(), replayed), host };
@@ -93,8 +93,8 @@ function joinSegments(all: RunEventSegment, next: RunEventSegment | null): RunEv
 
 /** Simulates from `state`, which must precede event `from`, and returns the events `from` to `to`. */
 function simulateEventRange(history: BranchHistory, state: SimulationState, from: EventId, to: EventId): RunEventSegment {
-  const host = InlineHost.of(state.setup.cluster);
-  const simulation = restoreInlineRun(state, host, history.commands);
+  const host = SameThreadHost.of(state.setup.cluster);
+  const simulation = restoreSameThreadRun(state, host, history.commands);
   const events: TraceEvent[] = [];
   const changes = currentNodeRoles(simulation);
   const watch = new NodeRoleChangeTracker(simulation);
@@ -166,7 +166,7 @@ export interface ReplayStopPoint {
 }
 
 /** Replays up to `bound`, yielding its progress regularly. Stops early, without an error, if the run reaches a simulation limit. */
-export function* replayResumably(simulation: Simulation, host: InlineHost, bound: ReplayStopPoint): Resumable<WorkProgress, void> {
+export function* replayResumably(simulation: Simulation, host: SameThreadHost, bound: ReplayStopPoint): Resumable<WorkProgress, void> {
   const from = { events: simulation.eventCount, time: simulation.now };
   try {
     for (let done = 1; simulation.eventCount < bound.events && runOneEvent(simulation, host, bound.time); done += 1) {

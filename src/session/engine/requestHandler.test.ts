@@ -1,5 +1,5 @@
 import { afterEach, expect, it } from 'vitest';
-import { InlineHost } from '../../hosts/inline/inlineHost.ts';
+import { SameThreadHost } from '../../hosts/inline/inlineHost.ts';
 import { Engine } from './engine.ts';
 import { createEngineRequestHandler } from './requestHandler.ts';
 
@@ -12,7 +12,7 @@ afterEach(() => {
 it('says why it failed where stacks are places alone, as in Firefox and Safari', async () => {
   Error.prepareStackTrace = () => 'seek@engine.js:1:20\n@engine.js:3:4';
   const engine = new Engine(
-    () => new InlineHost(),
+    () => new SameThreadHost(),
     () => 0,
     async () => undefined,
   );

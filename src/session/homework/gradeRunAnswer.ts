@@ -8,7 +8,7 @@
  * happens afterwards.
  */
 import { attachChecker } from '../../hosts/inline/harness.ts';
-import { startInlineRun, type InlineHost, runToEventCount, runOneEvent } from '../../hosts/inline/inlineHost.ts';
+import { startSameThreadRun, type SameThreadHost, runToEventCount, runOneEvent } from '../../hosts/inline/inlineHost.ts';
 import { LimitReached } from '../../simulation/limits.ts';
 import type { Simulation } from '../../simulation/simulation.ts';
 import type { ObservedNode, TraceEvent } from '../../trace/event.ts';
@@ -112,7 +112,7 @@ function startsDifferently({ start }: HomeworkTask, answer: HomeworkRun): boolea
 /** Replays the run and compares its newest events with the hash in its link, because another version may simulate it differently. */
 function replaysIdentically({ run: { setup, branches, events: eventCount }, made: { seen } }: HomeworkRun): boolean {
   const events: TraceEvent[] = [];
-  const { simulation, host } = startInlineRun(setup, branches[0]?.commands);
+  const { simulation, host } = startSameThreadRun(setup, branches[0]?.commands);
   simulation.onEvent((event) => events.push(event));
   runToEventCount(simulation, host, eventCount);
   return seen !== null && hashRecentEvents(eventCount, events) === seen.mark;
@@ -122,7 +122,7 @@ class AnswerReplay {
   readonly #task: HomeworkTask;
   readonly #run: HomeworkRun['run'];
   readonly #simulation: Simulation;
-  readonly #host: InlineHost;
+  readonly #host: SameThreadHost;
   readonly #nodeCache: NodeFrameCache;
   readonly #goals: { goal: TaskGoal; holds: boolean; first: GoalProgress['first'] }[];
   readonly #violatedProperties: () => readonly string[];
@@ -131,7 +131,7 @@ class AnswerReplay {
   constructor(task: HomeworkTask, { run }: HomeworkRun) {
     this.#task = task;
     this.#run = run;
-    const { simulation, host } = startInlineRun(run.setup, run.branches[0]?.commands);
+    const { simulation, host } = startSameThreadRun(run.setup, run.branches[0]?.commands);
     this.#simulation = simulation;
     this.#host = host;
     this.#nodeCache = new NodeFrameCache(simulation);

@@ -9,7 +9,7 @@
 
 import { assertDefined } from '../../base/assert.ts';
 import { createHash, hashDigest, addTextToHash } from '../../base/hash.ts';
-import { startInlineRun, applyCommandNow, runOneEvent } from '../../hosts/inline/inlineHost.ts';
+import { startSameThreadRun, applyCommandNow, runOneEvent } from '../../hosts/inline/inlineHost.ts';
 import { LimitReached } from '../../simulation/limits.ts';
 import type { RecordedCommand } from '../../trace/command.ts';
 import type { EventId, VirtualMs } from '../../trace/ids.ts';
@@ -112,7 +112,7 @@ function simulateStart({ start: { run } }: HomeworkTask, seed: number): Simulate
   const recorded = run.branches[0]?.commands ?? [];
   const isOriginalSeed = seed === run.setup.seed;
   const setup = { ...run.setup, seed };
-  const { simulation, host } = startInlineRun(setup, isOriginalSeed ? recorded : []);
+  const { simulation, host } = startSameThreadRun(setup, isOriginalSeed ? recorded : []);
   // A run that reaches the same state has a similar number of events. The limit is needed because a link is untrusted input.
   const maxEvents = isOriginalSeed ? run.events : 2 * run.events + 1000;
   const playTo = (time: VirtualMs): void => {

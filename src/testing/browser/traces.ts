@@ -3,7 +3,7 @@
  * test can compare the two traces.
  */
 import { bootNodes, runUntilTimeAsync } from '../../hosts/drive.ts';
-import { startInlineRun, applyCommandNow, runUntilTime } from '../../hosts/inline/inlineHost.ts';
+import { startSameThreadRun, applyCommandNow, runUntilTime } from '../../hosts/inline/inlineHost.ts';
 import { WorkerHost } from '../../hosts/worker/workerHost.ts';
 import { Simulation } from '../../simulation/simulation.ts';
 import type { RunCommand } from '../../trace/command.ts';
@@ -36,7 +36,7 @@ export async function compareWorkersWithInline(script: TimedCommandScript): Prom
     await runUntilTimeAsync(there.simulation, workerHost, at, () => false);
   }
   await runUntilTimeAsync(there.simulation, workerHost, script.until, () => false);
-  const { simulation, host } = startInlineRun(script.setup);
+  const { simulation, host } = startSameThreadRun(script.setup);
   const here = withTraceHash(simulation);
   for (const { at, command } of script.steps) {
     runUntilTime(here.simulation, host, at);

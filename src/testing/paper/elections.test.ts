@@ -1,6 +1,6 @@
 /** Tests terms and leader election against §5.1 and §5.2 of the Raft paper. cases.ts lists the cases that are tested elsewhere. */
 import { expect, test } from 'vitest';
-import { startInlineRun, applyCommandNow } from '../../hosts/inline/inlineHost.ts';
+import { startSameThreadRun, applyCommandNow } from '../../hosts/inline/inlineHost.ts';
 import {
   appendEntries,
   deliver,
@@ -117,7 +117,7 @@ test('§5.2 a candidate starts each election with a timeout of its own, from the
 
 /** The timeouts that five servers have drawn, the least first. */
 function timeouts(seed: number, asCandidates: boolean): number[] {
-  const { simulation, host } = startInlineRun({
+  const { simulation, host } = startSameThreadRun({
     seed,
     cluster: emptyClusterSetup(5),
     network: defaultNetworkSettings,

@@ -8,7 +8,7 @@ import { randomFault, randomClientRequest } from '../../fuzzer/randomCommand.ts'
 import { randomRunSetup } from '../../fuzzer/randomSetup.ts';
 import { randomChance, pickRandomElement } from '../../base/random.ts';
 import { openTraceFileWriter, TraceLineBuilder } from '../../cli/io/traceFile.ts';
-import { startInlineRun, applyCommandNow, runOneEvent } from '../../hosts/inline/inlineHost.ts';
+import { startSameThreadRun, applyCommandNow, runOneEvent } from '../../hosts/inline/inlineHost.ts';
 import { paperRules, type Rules } from '../../raft/rules.ts';
 import { decodeScenario } from '../../scenarios/decode/decode.ts';
 import { runScenario } from '../../scenarios/runner.ts';
@@ -48,7 +48,7 @@ export function randomTrace({ seed, events, rules = {}, nodes }: RandomTraceOpti
   const setup = randomRunSetup(prng, seed);
   const { cluster } = setup;
   const start = nodes === undefined ? cluster : { ...cluster, nodes, voters: nodes.map(({ id }) => id), learners: [] };
-  const { simulation, host } = startInlineRun({ ...setup, cluster: start }, [], { ...paperRules, ...rules });
+  const { simulation, host } = startSameThreadRun({ ...setup, cluster: start }, [], { ...paperRules, ...rules });
   const lines = new TraceLineBuilder(simulation);
   const text = [JSON.stringify(lines.start())];
   simulation.onEvent((event) => text.push(JSON.stringify(lines.lineFor(event))));

@@ -4,7 +4,7 @@
  */
 import { describe, expect, test } from 'vitest';
 import { runToCompletion } from '../../base/resumable.ts';
-import { startInlineRun, runToEventCount } from '../../hosts/inline/inlineHost.ts';
+import { startSameThreadRun, runToEventCount } from '../../hosts/inline/inlineHost.ts';
 import { allowUserCode, createNodeProgram } from '../../hosts/nodeProgram.ts';
 import { runFuzzer } from '../../fuzzer/fuzzer.ts';
 import { gradeUserCode } from '../../grader/gradeCode.ts';
@@ -110,7 +110,7 @@ describe('a verdict', () => {
 
   test('has a run that comes to that very event', () => {
     const { run, event, node } = failed(judged(comparesLengths, within('vote')))[0]?.finding ?? expect.unreachable();
-    const { simulation, host } = startInlineRun(run, run.commands);
+    const { simulation, host } = startSameThreadRun(run, run.commands);
     const events: unknown[] = [];
     simulation.onEvent((each) => events.push(each));
     runToEventCount(simulation, host, event);

@@ -3,7 +3,7 @@
  * window in the middle.
  */
 import { describe, expect, it } from 'vitest';
-import { startInlineRun, runOneEvent } from '../../../hosts/inline/inlineHost.ts';
+import { startSameThreadRun, runOneEvent } from '../../../hosts/inline/inlineHost.ts';
 import type { Role, Term } from '../../../raft/types.ts';
 import type { RunCommand } from '../../../trace/command.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
@@ -30,7 +30,7 @@ const setup = (seed: number): RunSetup => ({
 
 /** Twelve seconds with a fault every 120 ms; what every node was after every event. */
 function wildRun(seed: number): { events: TraceEvent[]; changes: NodeRoleChange[]; seen: Seen[] } {
-  const { simulation, host } = startInlineRun(setup(seed));
+  const { simulation, host } = startSameThreadRun(setup(seed));
   const events: TraceEvent[] = [];
   const seen: Seen[] = [];
   const changes = currentNodeRoles(simulation);

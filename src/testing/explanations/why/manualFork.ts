@@ -3,7 +3,7 @@
  * until the test says so. Used to try out what an explanation predicts.
  */
 import { rulesWithBugs } from '../../../bugs/registry.ts';
-import { applyCommandNow, InlineHost, restoreInlineRun, runOneEvent } from '../../../hosts/inline/inlineHost.ts';
+import { applyCommandNow, SameThreadHost, restoreSameThreadRun, runOneEvent } from '../../../hosts/inline/inlineHost.ts';
 import { BuiltInRaftProgram } from '../../../hosts/nodeProgram.ts';
 import type { Message } from '../../../raft/messages.ts';
 import type { Rules } from '../../../raft/rules.ts';
@@ -30,12 +30,12 @@ export interface ForkElectionResult {
 
 export class ManualSimulationFork {
   readonly simulation: Simulation;
-  readonly #host: InlineHost;
+  readonly #host: SameThreadHost;
   readonly events: TraceEvent[] = [];
 
   constructor(of: Simulation, rules: Rules = rulesWithBugs(of.setup.cluster.bugs)) {
-    this.#host = new InlineHost(new BuiltInRaftProgram(rules));
-    this.simulation = restoreInlineRun(toManualMode(of.checkpoint()), this.#host, []);
+    this.#host = new SameThreadHost(new BuiltInRaftProgram(rules));
+    this.simulation = restoreSameThreadRun(toManualMode(of.checkpoint()), this.#host, []);
     this.simulation.onEvent((event) => this.events.push(event));
   }
 

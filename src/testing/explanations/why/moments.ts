@@ -2,7 +2,7 @@
  * Replays a run event by event, yielding the snapshot of the cluster (`Frame`) that the page would show together with the
  * simulation's real state.
  */
-import { startInlineRun, runToEventCount, runOneEvent } from '../../../hosts/inline/inlineHost.ts';
+import { startSameThreadRun, runToEventCount, runOneEvent } from '../../../hosts/inline/inlineHost.ts';
 import { initialClusterState } from '../../../session/page/initialRun.ts';
 import { EngineUpdateBuilder } from '../../../session/engine/frameBuilder.ts';
 import { BranchHistory } from '../../../session/engine/history.ts';
@@ -16,7 +16,7 @@ import type { ReplayableRun } from './runs.ts';
 /** Replays a run and returns all its events in order. */
 export function replayAllEvents({ setup, commands, events: count }: ReplayableRun): readonly TraceEvent[] {
   const events: TraceEvent[] = [];
-  const { simulation, host } = startInlineRun(setup, commands);
+  const { simulation, host } = startSameThreadRun(setup, commands);
   simulation.onEvent((event) => events.push(event));
   runToEventCount(simulation, host, count);
   return events;
@@ -36,7 +36,7 @@ export function* replayRunMoments(
   { setup, commands, events }: ReplayableRun,
   wanted: (event: number) => boolean,
 ): Generator<ReplayedRunMoment> {
-  const { simulation, host } = startInlineRun(setup, commands);
+  const { simulation, host } = startSameThreadRun(setup, commands);
   const frames = new EngineUpdateBuilder();
   const history = new BranchHistory(0, 0, 0, null);
   const world = monitorSimulation(

@@ -1,5 +1,5 @@
 /** Records a whole run by reading the nodes' state after every event, so that claims about the past and the future can be checked. */
-import { startInlineRun, runToEventCount } from '../../../hosts/inline/inlineHost.ts';
+import { startSameThreadRun, runToEventCount } from '../../../hosts/inline/inlineHost.ts';
 import type { LogIndex, NodeId, Role, Term } from '../../../raft/types.ts';
 import type { LinkEnd } from '../../../trace/command.ts';
 import type { ObservedNode, TraceEvent } from '../../../trace/event.ts';
@@ -36,7 +36,7 @@ export class RecordedRunHistory {
   readonly #terms = new Map<NodeId, (Term | undefined)[]>();
 
   constructor({ setup, commands, events: count }: ReplayableRun) {
-    const { simulation, host } = startInlineRun(setup, commands);
+    const { simulation, host } = startSameThreadRun(setup, commands);
     for (const each of simulation.observed) this.#commit(null, each, 0);
     const highest = (): LogIndex => Math.max(this.#reached.at(-1) ?? 0, ...simulation.observed.map(({ node }) => node?.commitIndex ?? 0));
     this.#reached.push(highest());
