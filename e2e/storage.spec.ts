@@ -4,7 +4,7 @@ import { FrameClock } from './support/frameClock.ts';
 import { keepNotices } from './support/notices.ts';
 import { expect, test, type Page } from './support/test.ts';
 import { Playground } from './support/playground.ts';
-import { libraryWords } from '../src/i18n/en/libraryWords.ts';
+import { scenarioLibraryWords } from '../src/i18n/en/libraryWords.ts';
 import { noticeWords } from '../src/i18n/en/noticeWords.ts';
 
 const clock = async (page: Page): Promise<number> => Number.parseFloat(await page.getByTestId('clock').innerText());
@@ -115,7 +115,7 @@ test.describe('with everything shown', { tag: '@full' }, () => {
     await other.page.keyboard.type('Without a crash');
     await other.page.keyboard.press('Enter');
     await recent.getByRole('button', { name: 'Delete Without a crash' }).click();
-    await expect(recent).toContainText(libraryWords.recent.deleted('Without a crash'));
+    await expect(recent).toContainText(scenarioLibraryWords.recent.deleted('Without a crash'));
     await recent.getByRole('button', { name: 'Undo' }).click();
     await recent.getByRole('button', { name: 'Without a crash', exact: true }).click();
     await other.expectRole(leader, 'leader');
@@ -180,7 +180,7 @@ test.describe('with everything shown', { tag: '@full' }, () => {
     const recent = page.getByRole('region', { name: 'Recent' });
     await playground.openLibrary();
     await expect(recent.getByRole('listitem')).toHaveCount(3);
-    await expect(recent.getByRole('listitem').filter({ hasText: 'later' })).toContainText(libraryWords.recent.unread);
+    await expect(recent.getByRole('listitem').filter({ hasText: 'later' })).toContainText(scenarioLibraryWords.recent.unread);
     const download = page.waitForEvent('download');
     await recent.getByRole('button', { name: 'Save its file' }).click();
     expect((await download).suggestedFilename()).toBe('later.raft.json');

@@ -15,15 +15,15 @@ export type CatalogueChunkName = keyof LanguageCatalogueLoaders;
 export type CatalogueChunkWords<Part extends CatalogueChunkName> = Awaited<ReturnType<LanguageCatalogueLoaders[Part]>>;
 
 /** The UI texts that are needed for the first render. */
-export type FirstWords = CatalogueChunkWords<'first'>;
+export type FirstRenderWords = CatalogueChunkWords<'first'>;
 /** The UI texts for the first render, plus those that describe and explain events. */
-export type CoreUiWords = FirstWords & CatalogueChunkWords<'later'>;
-export type LibraryWords = FirstWords & CatalogueChunkWords<'library'>;
+export type CoreUiWords = FirstRenderWords & CatalogueChunkWords<'later'>;
+export type ScenarioLibraryWords = FirstRenderWords & CatalogueChunkWords<'library'>;
 export type LessonWords = CatalogueChunkWords<'teaching'>['lesson'];
 export type PresenterWords = CatalogueChunkWords<'teaching'>['presenter'];
 export type HomeworkWords = CatalogueChunkWords<'teaching'>['homework'];
 export type NoticeWords = CatalogueChunkWords<'notices'>;
 /** The UI texts of dialogs and panels that are loaded only when the user opens one. */
-export type OnDemandWords = CatalogueChunkWords<'asked'>;
+export type LazyDialogWords = CatalogueChunkWords<'asked'>;
 /** The UI texts of the views of imported logs. */
 export type ImportedLogWords = CatalogueChunkWords<'foreign'>;

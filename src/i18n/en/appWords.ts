@@ -212,7 +212,7 @@ export const commonWords = {
 
 // Messages and recovery buttons shown when the simulation worker stops or doesn't respond.
 
-export const engineStatusWords = {
+export const simulationWorkerFailureWords = {
   label: 'Engine',
   silent: (seconds: number) => `The engine hasn’t answered for ${seconds} seconds.`,
   maybe: 'It may be busy, or it may have crashed.',
@@ -256,7 +256,7 @@ export const progressIndicatorWords = {
 };
 
 /** Labels for situations in which the user has to choose how to continue: slow playback, a new run, or a violation. */
-export const decisionPromptWords = {
+export const howToContinueWords = {
   /** Shown when the machine can't keep up with the requested playback speed. */
   slower: {
     short: (reached: string) => `(${reached})`,
@@ -322,7 +322,7 @@ export const fileOpeningWords = {
 
 // Messages about exporting a run as a schedule: a scenario in which every delivery, loss, timer and disk write is an explicit step.
 
-export const scheduleExportWords = {
+export const eventScheduleExportWords = {
   ledTo: 'Only what led to this',
   ledToTitle: 'Download a scenario with only the steps that lead to this event',
   /** Returns the title from which the exported file's name is made. */

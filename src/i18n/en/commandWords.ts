@@ -6,7 +6,7 @@ import { unreachable } from '../../base/assert.ts';
 import type { Command, DictCommand, NodeId, ClientSessionFields } from '../../raft/types.ts';
 import type { DiskSettings, LinkEnd, LinkSettings, RunCommand } from '../../trace/command.ts';
 import { joinTexts, plainText, say, type RichText } from '../text.ts';
-import { truncateText, formatConfigMembers, nodeGroups, formatMs, node, readModeWord } from './nouns.ts';
+import { truncateText, formatConfigMembers, formatNodeGroups, formatMs, node, readModeWord } from './nouns.ts';
 
 /**
  * Formats a log entry's command on one line: `set x=7`, `delete x`, `cas x: 7→8`, `append l←v`, `no-op`, `read x`,
@@ -38,7 +38,7 @@ function formatDictCommand(command: DictCommand): string {
 }
 
 /** Lists network links as rich text, in order of first appearance: `S1–S2` if both directions are in the list, `S1→S2` if only one is. */
-export function describeLinks(links: readonly LinkEnd[]): RichText {
+export function describeNetworkLinks(links: readonly LinkEnd[]): RichText {
   const all = new Set(links.map((link) => `${link.from}→${link.to}`));
   const seen = new Set<string>();
   const words: RichText[] = [];
@@ -53,12 +53,12 @@ export function describeLinks(links: readonly LinkEnd[]): RichText {
   return joinTexts(words, ', ');
 }
 
-export function formatLinks(links: readonly LinkEnd[]): string {
-  return plainText(describeLinks(links));
+export function formatNetworkLinks(links: readonly LinkEnd[]): string {
+  return plainText(describeNetworkLinks(links));
 }
 
 /** Lists the link settings that are present: `latency 26–44 ms, loss 10 %`. */
-export function formatLinkSettings(settings: LinkSettings): string {
+export function formatNetworkLinkSettings(settings: LinkSettings): string {
   const words: string[] = [];
   const { latencyMs, loss, duplicate, reorder } = settings;
   if (latencyMs !== undefined) words.push(`latency ${formatMsRange(latencyMs)}`);
@@ -102,11 +102,11 @@ export function describeRunCommand(command: RunCommand): string {
     case 'resume':
       return `${command.type} ${command.node}`;
     case 'partition':
-      return command.groups.length === 0 ? 'isolate every node' : `partition ${plainText(nodeGroups(command.groups))}`;
+      return command.groups.length === 0 ? 'isolate every node' : `partition ${plainText(formatNodeGroups(command.groups))}`;
     case 'cut':
-      return `cut ${formatLinks(command.links)}`;
+      return `cut ${formatNetworkLinks(command.links)}`;
     case 'heal':
-      return command.links === null ? 'heal all links' : `heal ${formatLinks(command.links)}`;
+      return command.links === null ? 'heal all links' : `heal ${formatNetworkLinks(command.links)}`;
     case 'propose':
       return `${truncateText(formatLogEntryCommand(command.command))} at ${command.to}`;
     case 'read':
@@ -131,7 +131,7 @@ export function describeRunCommand(command: RunCommand): string {
     case 'delay':
       return `delay message ${command.message} by ${formatMs(command.byMs)}`;
     case 'network':
-      return `${command.link === null ? 'network' : `link ${formatLinks([command.link])}`}: ${formatLinkSettings(command.settings)}`;
+      return `${command.link === null ? 'network' : `link ${formatNetworkLinks([command.link])}`}: ${formatNetworkLinkSettings(command.settings)}`;
     case 'disk':
       return command.settings.mode === 'manual' ? 'disks: writes wait' : `disks: fsync ${formatMsRange(command.settings.fsyncMs)}`;
     case 'slow':

@@ -2,9 +2,9 @@
  * Merges the four general parts of the catalogue of English UI texts into one object, for code that needs them without loading
  * them asynchronously.
  */
-import { onDemandWords } from './onDemand.ts';
-import { firstWords } from './first.ts';
-import { libraryWords } from './libraryWords.ts';
-import { laterWords } from './later.ts';
+import { lazyDialogWords } from './onDemand.ts';
+import { firstRenderWords } from './first.ts';
+import { scenarioLibraryWords } from './libraryWords.ts';
+import { afterFirstRenderWords } from './later.ts';
 
-export const englishWords = { ...firstWords, ...laterWords, ...libraryWords, ...onDemandWords };
+export const englishWords = { ...firstRenderWords, ...afterFirstRenderWords, ...scenarioLibraryWords, ...lazyDialogWords };

@@ -7,14 +7,14 @@ import type { TranslationLookup } from '../../scenarios/translation.ts';
  */
 export const englishCatalogueLoaders = {
   /** Messages needed for the first render. */
-  first: async () => (await import('./first.ts')).firstWords,
+  first: async () => (await import('./first.ts')).firstRenderWords,
   /** Messages that describe and explain events, needed once the run has started. */
-  later: async () => (await import('./later.ts')).laterWords,
+  later: async () => (await import('./later.ts')).afterFirstRenderWords,
   /** Notifications about actions that succeeded or failed. */
   notices: async () => (await import('./noticeWords.ts')).noticeWords,
   /** Messages of dialogs and panels that are loaded only when the user opens one. */
-  asked: async () => (await import('./onDemand.ts')).onDemandWords,
-  library: async () => (await import('./libraryWords.ts')).libraryWords,
+  asked: async () => (await import('./onDemand.ts')).lazyDialogWords,
+  library: async () => (await import('./libraryWords.ts')).scenarioLibraryWords,
   /** Controls for lessons, presentations and homework. A lesson's own text is in its file. */
   teaching: async () => (await import('./teachingWords.ts')).teachingWords,
   /** Translates the texts of lessons, stories, rules, invariants and bugs. They are written in English, so this returns them unchanged. */

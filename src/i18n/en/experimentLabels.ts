@@ -37,7 +37,7 @@ export function describeAllowedValues(field: ExperimentInputField): string {
   return `a time or two times ${range}, such as ${low} or ${low}-${high}`;
 }
 
-export const SETTING_LABELS: Record<ExperimentSettingName, string> = {
+export const EXPERIMENT_SETTING_LABELS: Record<ExperimentSettingName, string> = {
   nodes: 'nodes',
   roundTripMs: 'round trip',
   lossPercent: 'messages lost',
@@ -75,28 +75,28 @@ export const SETTING_LABELS: Record<ExperimentSettingName, string> = {
  * Returns the axis label for one column of an experiment's plot, which names the values of the varied settings: `300 ms`,
  * `5 nodes, 20 ms`.
  */
-export function columnLabel({ columns, question: { varies } }: ExperimentPlan, place: number): string {
+export function formatPlotColumnLabel({ columns, question: { varies } }: ExperimentPlan, place: number): string {
   const { label, settings } = assertDefined(columns[place], 'the column');
   const one = (name: ExperimentSettingName): string => {
     const is = settings[name];
     if (name === 'nodes' || name === 'clients') return countWithNoun(settings[name], name.slice(0, -1));
-    return typeof is === 'boolean' ? `${SETTING_LABELS[name]} ${formatSettingValue(name, is)}` : formatSettingValue(name, is);
+    return typeof is === 'boolean' ? `${EXPERIMENT_SETTING_LABELS[name]} ${formatSettingValue(name, is)}` : formatSettingValue(name, is);
   };
   return label ?? varies.map(one).join(', ');
 }
 
 /** Names one column of an experiment's plot (one combination of settings) for use inside a sentence: `a timeout of 300 ms`. */
-export function columnPhrase(plan: ExperimentPlan, place: number): string {
+export function describePlotColumn(plan: ExperimentPlan, place: number): string {
   const { varies } = plan.question;
-  if (varies.length === 0) return `“${columnLabel(plan, place)}”`;
+  if (varies.length === 0) return `“${formatPlotColumnLabel(plan, place)}”`;
   const { settings } = assertDefined(plan.columns[place], 'the column');
   const one = (name: ExperimentSettingName): string => {
     const is = formatSettingValue(name, settings[name]);
     if (name === 'nodes' || name === 'clients' || name === 'slowNodes')
-      return countWithNoun(settings[name], SETTING_LABELS[name].slice(0, -1));
+      return countWithNoun(settings[name], EXPERIMENT_SETTING_LABELS[name].slice(0, -1));
     return name === 'roundTripMs' || name === 'timeoutMs'
       ? `${name === 'timeoutMs' ? 'a timeout' : 'a round trip'} of ${is}`
-      : `${SETTING_LABELS[name]}: ${is}`;
+      : `${EXPERIMENT_SETTING_LABELS[name]}: ${is}`;
   };
   return varies.map(one).join(' and ');
 }
@@ -112,7 +112,7 @@ interface MeasureWords {
   readonly figure: string | null;
 }
 
-export const MEASURES: Record<ExperimentMetricName, MeasureWords> = {
+export const EXPERIMENT_METRIC_LABELS: Record<ExperimentMetricName, MeasureWords> = {
   failover: { dot: 'failure', dots: 'failures', axis: 'Time without a leader', never: 'never elected', figure: null },
   stall: { dot: 'stall', dots: 'stalls', axis: 'Time without a working leader', never: 'never elected', figure: 'elections a day' },
   write: { dot: 'write', dots: 'writes', axis: 'Time until a write is committed', never: 'never committed', figure: 'commands a second' },
@@ -126,7 +126,7 @@ export const MEASURES: Record<ExperimentMetricName, MeasureWords> = {
   read: { dot: 'read', dots: 'reads', axis: 'Time since the value was overwritten', never: 'no answer', figure: 'ms to answer' },
 };
 
-export const CAUSES: Record<TrialExplanationCategory, string> = {
+export const TRIAL_CAUSE_LABELS: Record<TrialExplanationCategory, string> = {
   firstTry: 'won at the first try',
   splitVote: 'split vote',
   oldLog: 'a candidate’s log was too old',
@@ -156,6 +156,6 @@ export const STATISTIC_LABELS: Record<keyof PublishedReferenceStatistics, string
   longest: 'longest time',
 };
 
-export function publishedKeys(printed: PublishedReferenceStatistics): (keyof PublishedReferenceStatistics)[] {
+export function listPublishedStatisticNames(printed: PublishedReferenceStatistics): (keyof PublishedReferenceStatistics)[] {
   return Object.keys(printed) as (keyof PublishedReferenceStatistics)[];
 }

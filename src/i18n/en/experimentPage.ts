@@ -12,7 +12,7 @@ import type { ExperimentValueOrigin } from '../../session/experiments/experiment
 import type { TrialId } from '../../session/experiments/trialProtocol.ts';
 import { type ExperimentAdviceText, experimentWords } from './experimentWords.ts';
 import { capitalize, countWithNoun } from './nouns.ts';
-import { advisedConfigWarnings } from './systemWords.ts';
+import { listRecommendedConfigRisks } from './systemWords.ts';
 
 const { measures, time } = experimentWords;
 
@@ -91,7 +91,7 @@ export const experimentPageWords = {
   /** Returns the warnings that must accompany any advice for a real system. */
   warnings(plan: ExperimentPlan, answer: ExperimentResult): string[] {
     const flags = buildAdvisedConfigSnippet(plan, answer);
-    return flags === null ? [] : advisedConfigWarnings(flags);
+    return flags === null ? [] : listRecommendedConfigRisks(flags);
   },
   ofLogs: ({ electionTimeout, from, until, isTimed }: LeaderChangeReport): ExperimentFromLogsWords => ({
     timeout: electionTimeout.isLogged ? 'your timeout' : 'the assumed timeout',

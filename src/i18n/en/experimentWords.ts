@@ -21,7 +21,7 @@ import type { RichText } from '../text.ts';
 import { explainExperimentTrial, formatMeasuredTime } from './trialReasons.ts';
 import { pluralize, capitalize, countWithNoun } from './nouns.ts';
 import {
-  advisedConfigWarnings,
+  listRecommendedConfigRisks,
   describeMinElectionTimeout,
   listTimerModelAssumptions,
   formatToleratedStall,
@@ -32,13 +32,13 @@ import {
   formatEstimate,
   formatSettingValue,
   describeAllowedValues,
-  SETTING_LABELS,
-  columnLabel,
-  columnPhrase,
-  MEASURES,
-  CAUSES,
+  EXPERIMENT_SETTING_LABELS,
+  formatPlotColumnLabel,
+  describePlotColumn,
+  EXPERIMENT_METRIC_LABELS,
+  TRIAL_CAUSE_LABELS,
   STATISTIC_LABELS,
-  publishedKeys,
+  listPublishedStatisticNames,
 } from './experimentLabels.ts';
 
 /** An experiment's advice: a short headline, and a detail paragraph with the supporting figures. */
@@ -75,9 +75,9 @@ function belowMinimum(plan: ExperimentPlan, place: number): string {
 /** Builds the values and helpers that all advice sentences share. */
 function adviceContext(plan: ExperimentPlan, answer: ExperimentResult) {
   const { measure } = plan.question;
-  const { dots } = MEASURES[measure];
+  const { dots } = EXPERIMENT_METRIC_LABELS[measure];
   const at = (place: number): ExperimentVariantStatistics => assertDefined(answer.columns[place], 'the column');
-  const name = (place: number): string => columnLabel(plan, place);
+  const name = (place: number): string => formatPlotColumnLabel(plan, place);
   const figures = (place: number): string =>
     `half of the ${dots} are over in ${formatMeasuredTime(at(place).half)}, and 95 of 100 in ${formatMeasuredTime(at(place).p95)}`;
   const withUsual = plan.usual === null ? '' : `With ${baselineLabel(plan)} of ${name(plan.usual)}`;
@@ -181,7 +181,7 @@ const ADVICE: {
     const more =
       given.next === null
         ? ''
-        : ` With ${columnPhrase(plan, given.next)} it’s ${formatMeasuredTime(at(given.next).half)} and ${formatMeasuredTime(at(given.next).p95)}.`;
+        : ` With ${describePlotColumn(plan, given.next)} it’s ${formatMeasuredTime(at(given.next).half)} and ${formatMeasuredTime(at(given.next).p95)}.`;
     return {
       headline:
         slowNodes === 0
@@ -189,21 +189,21 @@ const ADVICE: {
           : given.next === null
             ? 'This much slowness makes little difference.'
             : `${slowNodes} of ${all} nodes may be slow${slowFirst === 'leader' ? '' : ', as long as the leader isn’t'}.`,
-      detail: `With ${columnPhrase(plan, given.column)}, ${figures(given.column)}.${more}`,
+      detail: `With ${describePlotColumn(plan, given.column)}, ${figures(given.column)}.${more}`,
     };
   },
   best: (given, { plan, dots, at, name, figures }) =>
     given.column === 0
       ? {
-          headline: `Nothing here does much better than ${columnPhrase(plan, 0)}.`,
+          headline: `Nothing here does much better than ${describePlotColumn(plan, 0)}.`,
           detail: `${capitalize(figures(0))}.${belowMinimum(plan, 0)}`,
         }
       : {
           headline:
             belowMinimum(plan, given.column) === ''
-              ? `Take ${plan.question.varies.length === 0 ? name(given.column) : columnPhrase(plan, given.column)}.`
-              : `These runs do best with ${columnPhrase(plan, given.column)}.${belowMinimum(plan, given.column)}`,
-          detail: `Half of the ${dots} then cost ${formatMeasuredTime(at(given.column).half)} or less, and 95 of 100 cost ${formatMeasuredTime(at(given.column).p95)} or less. With ${columnPhrase(plan, 0)} it’s ${formatMeasuredTime(at(0).half)} and ${formatMeasuredTime(at(0).p95)}.`,
+              ? `Take ${plan.question.varies.length === 0 ? name(given.column) : describePlotColumn(plan, given.column)}.`
+              : `These runs do best with ${describePlotColumn(plan, given.column)}.${belowMinimum(plan, given.column)}`,
+          detail: `Half of the ${dots} then cost ${formatMeasuredTime(at(given.column).half)} or less, and 95 of 100 cost ${formatMeasuredTime(at(given.column).p95)} or less. With ${describePlotColumn(plan, 0)} it’s ${formatMeasuredTime(at(0).half)} and ${formatMeasuredTime(at(0).p95)}.`,
         },
   freshRead(given, { plan, at }) {
     const { column: fresh, stalest } = given;
@@ -212,11 +212,11 @@ const ADVICE: {
       headline:
         fresh === null
           ? 'None of these reads can be relied on.'
-          : `Of the reads that are never stale here, ${columnPhrase(plan, fresh)} is the quickest.`,
+          : `Of the reads that are never stale here, ${describePlotColumn(plan, fresh)} is the quickest.`,
       detail:
         (stalest === null
           ? 'No read was stale in these runs, but a local read can be.'
-          : `With ${columnPhrase(plan, stalest)}, ${formatWithCommas(at(stalest).aboveZero)} of ${formatWithCommas(at(stalest).dots)} reads were stale, by up to ${formatMeasuredTime(at(stalest).longest)}.`) +
+          : `With ${describePlotColumn(plan, stalest)}, ${formatWithCommas(at(stalest).aboveZero)} of ${formatWithCommas(at(stalest).dots)} reads were stale, by up to ${formatMeasuredTime(at(stalest).longest)}.`) +
         lease,
     };
   },
@@ -224,19 +224,19 @@ const ADVICE: {
     const [quick, slow] = [at(given.column), at(given.slowest)];
     const [most, least] = given.factors.toSorted((a, b) => Math.abs(Math.log(b.times)) - Math.abs(Math.log(a.times)));
     const named = (setting: ExperimentSettingName): string =>
-      (settingDefinitions[setting][0].kind === 'count' ? 'number of ' : '') + SETTING_LABELS[setting];
+      (settingDefinitions[setting][0].kind === 'count' ? 'number of ' : '') + EXPERIMENT_SETTING_LABELS[setting];
     const growth =
       most && least
         ? ` The ${named(most.setting)} changes the time by a factor of ${formatEstimate(most.times)}, and the ${named(least.setting)} by ${formatEstimate(least.times)}.`
         : '';
     const published = plan.columns.flatMap(({ printed }, place) =>
-      publishedKeys(printed).map(
+      listPublishedStatisticNames(printed).map(
         (key) =>
           `With ${name(place)}, the ${STATISTIC_LABELS[key]} is ${formatMeasuredTime(at(place)[key])} here and ${formatMeasuredTime(printed[key] ?? null)} as published.`,
       ),
     );
     const apart = plan.columns.flatMap(({ printed }, place) =>
-      publishedKeys(printed).map((key) => Math.abs((at(place)[key] ?? Infinity) / (printed[key] ?? 1) - 1)),
+      listPublishedStatisticNames(printed).map((key) => Math.abs((at(place)[key] ?? Infinity) / (printed[key] ?? 1) - 1)),
     );
     if (apart.length > 0) {
       const percent = Math.ceil(100 * Math.max(...apart));
@@ -252,11 +252,11 @@ const ADVICE: {
     if (measure === 'write' && quick.figure !== null && slow.figure !== null)
       return {
         headline: `From ${formatEstimate(slow.figure)} to ${formatEstimate(quick.figure)} commands a second, at most, from ${countWithNoun(plan.columns[given.column]?.settings.clients ?? 0, 'client')}.`,
-        detail: `With ${columnPhrase(plan, given.column)} it’s ${formatEstimate(quick.figure)} a second, and a command takes about ${formatMeasuredTime(quick.half)}. With ${columnPhrase(plan, given.slowest)} it’s ${formatEstimate(slow.figure)} a second and ${formatMeasuredTime(slow.half)}.${growth}`,
+        detail: `With ${describePlotColumn(plan, given.column)} it’s ${formatEstimate(quick.figure)} a second, and a command takes about ${formatMeasuredTime(quick.half)}. With ${describePlotColumn(plan, given.slowest)} it’s ${formatEstimate(slow.figure)} a second and ${formatMeasuredTime(slow.half)}.${growth}`,
       };
     return {
-      headline: `${capitalize(columnPhrase(plan, given.column))} is the quickest: half of the ${dots} are over in ${formatMeasuredTime(quick.half)}.${belowMinimum(plan, given.column)}`,
-      detail: `With ${columnPhrase(plan, given.slowest)} ${slow.half === null ? 'most never end' : `it’s ${formatMeasuredTime(slow.half)}`}.${growth}`,
+      headline: `${capitalize(describePlotColumn(plan, given.column))} is the quickest: half of the ${dots} are over in ${formatMeasuredTime(quick.half)}.${belowMinimum(plan, given.column)}`,
+      detail: `With ${describePlotColumn(plan, given.slowest)} ${slow.half === null ? 'most never end' : `it’s ${formatMeasuredTime(slow.half)}`}.${growth}`,
     };
   },
 };
@@ -277,7 +277,7 @@ function explainRetries(plan: ExperimentPlan, { columns }: ExperimentResult, adv
     return Math.round(100 - (100 * (causes.firstTry ?? 0)) / dots);
   });
   if (there <= here) return '';
-  return ` A shorter timeout starts the election sooner, but then the first try fails more often: ${there} times in 100 at ${columnLabel(plan, shorter)}, and ${here} at ${columnLabel(plan, advised)}.`;
+  return ` A shorter timeout starts the election sooner, but then the first try fails more often: ${there} times in 100 at ${formatPlotColumnLabel(plan, shorter)}, and ${here} at ${formatPlotColumnLabel(plan, advised)}.`;
 }
 
 function advice(plan: ExperimentPlan, answer: ExperimentResult): ExperimentAdviceText {
@@ -322,17 +322,17 @@ function systemConfigNotes(plan: ExperimentPlan, flags: AdvisedTimeoutConfigSnip
     return `${label}: ${formatSettingValue(name, is)}${origin}`;
   });
   return {
-    warnings: advisedConfigWarnings(flags),
+    warnings: listRecommendedConfigRisks(flags),
     notes: [...(inputs.length === 0 ? [] : [`This rests on ${inputs.join('; ')}.`]), describeTimeoutTuningRules(flags)],
   };
 }
 
 /** Builds the human-readable summary table: a header row, then one row for each column of the plot. */
 function summaryTable(plan: ExperimentPlan, { columns }: ExperimentResult): string[][] {
-  const words = MEASURES[plan.question.measure];
+  const words = EXPERIMENT_METRIC_LABELS[plan.question.measure];
   const hasFigure = columns.some((each) => each.figure !== null);
   const printed = plan.columns.map((each) =>
-    publishedKeys(each.printed)
+    listPublishedStatisticNames(each.printed)
       .map((key) => `${STATISTIC_LABELS[key]} ${formatMeasuredTime(each.printed[key] ?? null)}`)
       .join(', '),
   );
@@ -341,7 +341,7 @@ function summaryTable(plan: ExperimentPlan, { columns }: ExperimentResult): stri
   return [
     [variedSettings(plan), ...heads, ...(hasFigure ? [words.figure ?? ''] : []), ...(isPrinted ? ['as published'] : [])],
     ...columns.map((each, place) => [
-      columnLabel(plan, place),
+      formatPlotColumnLabel(plan, place),
       ...[each.half, each.p95, ...(isPrinted ? [each.p999] : []), each.longest, each.mean].map(formatMeasuredTime),
       formatWithCommas(each.never),
       ...(hasFigure ? [each.figure === null ? '' : formatEstimate(each.figure)] : []),
@@ -352,7 +352,7 @@ function summaryTable(plan: ExperimentPlan, { columns }: ExperimentResult): stri
 
 /** Names the settings that differ between columns. Empty if the columns are identified by their labels. */
 function variedSettings({ question }: ExperimentPlan): string {
-  return question.varies.map((name) => SETTING_LABELS[name]).join(' and ');
+  return question.varies.map((name) => EXPERIMENT_SETTING_LABELS[name]).join(' and ');
 }
 
 /**
@@ -368,7 +368,13 @@ function trialTable(plan: ExperimentPlan, dots: readonly ExperimentTrial[]): str
     [...(varies.length === 0 ? ['column'] : varies), 'number', 'ms', 'elections', 'why'],
     ...dots
       .toSorted((a, b) => a.column - b.column || a.number - b.number)
-      .map((dot) => [...(keys[dot.column] ?? []), String(dot.number), String(dot.ms ?? ''), String(dot.elections), CAUSES[dot.cause]]),
+      .map((dot) => [
+        ...(keys[dot.column] ?? []),
+        String(dot.number),
+        String(dot.ms ?? ''),
+        String(dot.elections),
+        TRIAL_CAUSE_LABELS[dot.cause],
+      ]),
   ];
 }
 
@@ -377,10 +383,10 @@ export const experimentWords = {
   about: formatEstimate,
   value: formatSettingValue,
   fieldTakes: describeAllowedValues,
-  column: columnLabel,
+  column: formatPlotColumnLabel,
   varied: variedSettings,
-  measures: MEASURES,
-  causes: CAUSES,
+  measures: EXPERIMENT_METRIC_LABELS,
+  causes: TRIAL_CAUSE_LABELS,
   printed: STATISTIC_LABELS,
   advice,
   whyNever: explainUnfinished,
@@ -388,7 +394,7 @@ export const experimentWords = {
   why: ({ reason, dot }: Pick<ReplayableTrial, 'reason' | 'dot'>): RichText => explainExperimentTrial(reason, dot.ms),
   /** Names one trial: `failure 841 of 1,000 at 300 ms`. */
   whichDot: (plan: ExperimentPlan, dot: Pick<ExperimentTrial, 'column' | 'number'>): string =>
-    `${MEASURES[plan.question.measure].dot} ${formatWithCommas(dot.number)} of ${formatWithCommas(plan.question.times)} ${plan.question.varies.join() === 'timeoutMs' ? `at ${columnLabel(plan, dot.column)}` : `with ${columnPhrase(plan, dot.column)}`}`,
+    `${EXPERIMENT_METRIC_LABELS[plan.question.measure].dot} ${formatWithCommas(dot.number)} of ${formatWithCommas(plan.question.times)} ${plan.question.varies.join() === 'timeoutMs' ? `at ${formatPlotColumnLabel(plan, dot.column)}` : `with ${describePlotColumn(plan, dot.column)}`}`,
   usualLabel: baselineLabel,
   leftOut: listLimitations,
   flagNotes: systemConfigNotes,

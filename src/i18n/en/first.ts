@@ -3,11 +3,11 @@ import { userActionWords, membershipActionWords } from './actionWords.ts';
 import {
   appWords,
   simplifiedLayoutWords,
-  engineStatusWords,
+  simulationWorkerFailureWords,
   fileOpeningWords,
   formValidationWords,
-  decisionPromptWords,
-  scheduleExportWords,
+  howToContinueWords,
+  eventScheduleExportWords,
   statusLineWords,
   commonWords,
   progressIndicatorWords,
@@ -22,13 +22,13 @@ import { stageWords } from './stageWords.ts';
 import { storyWords } from './story.ts';
 import { playbackWords } from './transportWords.ts';
 
-export const firstWords = {
+export const firstRenderWords = {
   actions: userActionWords,
   app: appWords,
   calm: simplifiedLayoutWords,
   client: clientRequestFormWords,
   memberActions: membershipActionWords,
-  engine: engineStatusWords,
+  engine: simulationWorkerFailureWords,
   failure: fatalErrorWords,
   faults: faultInjectionWords,
   files: fileOpeningWords,
@@ -36,8 +36,8 @@ export const firstWords = {
   headline: buildClusterStatusHeadline,
   invariants: invariantWords,
   messages: messageWords,
-  moments: decisionPromptWords,
-  schedule: scheduleExportWords,
+  moments: howToContinueWords,
+  schedule: eventScheduleExportWords,
   sections: formatPaperCitations,
   statusLine: statusLineWords,
   stage: stageWords,

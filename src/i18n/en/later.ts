@@ -15,7 +15,7 @@ import { whyWords } from './why/whyWords.ts';
  * lists the event's side effects, and `ruled` gives one Raft rule's decision in the event. `breach` explains a violation, and
  * `told` holds the labels of the layout for lessons, narrated runs and homework.
  */
-export const laterWords = {
+export const afterFirstRenderWords = {
   logs: logMatrixWords,
   briefly: describeEventBriefly,
   dict: keyValuePanelWords,

@@ -118,4 +118,4 @@ function size(characters: number): string {
 
 // The UI texts that are loaded together with the library, the page that lists the built-in runs.
 
-export const libraryWords = { library, recent };
+export const scenarioLibraryWords = { library, recent };

@@ -56,7 +56,7 @@ export function messageNoun(message: Message): string {
     case 'RequestVoteReply':
       return message.voteGranted ? 'vote' : 'refusal of a vote';
     case 'AppendEntries': {
-      const span = indexSpanOf(message.entries);
+      const span = getEntryIndexRange(message.entries);
       return span === null ? 'heartbeat' : `AppendEntries ${formatIndexRange(span.from, span.to)}`;
     }
     case 'AppendEntriesReply':
@@ -89,7 +89,7 @@ export function messageWithRoute(envelope: Envelope): RichText {
 }
 
 /** Returns the first and last index of `entries`, or null if there are none. */
-export function indexSpanOf(entries: readonly Entry[]): { from: LogIndex; to: LogIndex } | null {
+export function getEntryIndexRange(entries: readonly Entry[]): { from: LogIndex; to: LogIndex } | null {
   const first = entries[0];
   const last = entries.at(-1);
   return first === undefined || last === undefined ? null : { from: first.index, to: last.index };

@@ -58,7 +58,7 @@ export function nodeCommaList(ids: readonly NodeId[]): RichText {
 }
 
 /** Lists groups of nodes, such as the sides of a partition: `S3 S4 | S5 S1 S2`. */
-export function nodeGroups(groups: readonly (readonly NodeId[])[]): RichText {
+export function formatNodeGroups(groups: readonly (readonly NodeId[])[]): RichText {
   return joinTexts(
     groups.map((group) => joinTexts(group.map((id) => [node(id)]))),
     ' | ',
@@ -103,7 +103,7 @@ export function describeClusterConfig({ voters, votersOutgoing, learners }: Conf
  */
 export function describeConfigMembers({ voters, votersOutgoing, learners }: Configuration): RichText {
   const halves = votersOutgoing.length === 0 ? [voters] : [votersOutgoing, voters];
-  return joinTexts([nodeGroups(halves), ...learners.map((id) => say`+${node(id)}`)]);
+  return joinTexts([formatNodeGroups(halves), ...learners.map((id) => say`+${node(id)}`)]);
 }
 
 /** Returns the result of `describeConfigMembers` as a plain string. */

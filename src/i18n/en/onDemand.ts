@@ -11,7 +11,7 @@ import { commandPaletteWords, helpWords } from './helpWords.ts';
 import { membershipEditorWords, raftOptionWords, newRunWords } from './runWords.ts';
 import { embedWords, imageExportWords, shareWords } from './shareWords.ts';
 
-export const onDemandWords = {
+export const lazyDialogWords = {
   clients: autoClientWords,
   compare: clusterComparisonWords,
   console: nodeConsoleWords,

@@ -10,7 +10,7 @@ import type { MessageLabelDetail, NodeStatusLabelActivity, NodeAppearance, NodeD
 import type { Envelope, RequestRecord } from '../../trace/event.ts';
 import type { VirtualMs } from '../../trace/ids.ts';
 import { formatClientRequest, formatClientRequestShort as askedFor, formatOperationResultShort } from './clientWords.ts';
-import { indexSpanOf } from './messageWords.ts';
+import { getEntryIndexRange } from './messageWords.ts';
 import { pluralize, formatCharRange, countWithNoun, formatIndexRange, formatCountdown, formatTimeLeft } from './nouns.ts';
 
 export const stageNodeWords = {
@@ -209,7 +209,7 @@ function ackName(message: Message): string {
 }
 
 function entriesName(message: Message): string {
-  const span = message.type === 'AppendEntries' ? indexSpanOf(message.entries) : null;
+  const span = message.type === 'AppendEntries' ? getEntryIndexRange(message.entries) : null;
   if (span === null) return 'entries';
   return span.from === span.to ? `entry ${span.from}` : `entries ${formatIndexRange(span.from, span.to)}`;
 }

@@ -74,7 +74,7 @@ function describeDefault(system: ModelledRaftSystem): string {
 }
 
 /** Lists the risks of the configuration that an experiment recommends, which an operator should know before applying it. */
-export function advisedConfigWarnings({
+export function listRecommendedConfigRisks({
   system,
   settings,
   timeoutMs,

@@ -9,7 +9,7 @@ import type { PageState } from '../../session/contract/pageState.ts';
 import { documentTitleFacts } from '../../session/facts/clusterFacts.ts';
 import { mergeTermColorSlots } from '../../session/facts/termColorSlots.ts';
 import { animationFrameLoop } from '../../session/page/frameLoop.ts';
-import type { FirstWords } from '../../i18n/catalogue.ts';
+import type { FirstRenderWords } from '../../i18n/catalogue.ts';
 import { ForbiddenCommandsContext } from '../components/forbiddenCommands.ts';
 import { LazyBoundary, lazyComponent } from '../components/lazyComponent.tsx';
 import { useTermColors } from '../components/termColors.ts';
@@ -127,7 +127,7 @@ function CodeConsentPrompt() {
  * Renders the whole application in one language. A render error shows a message, never a blank page. `children` replaces the
  * usual layouts, as in an embedded page.
  */
-export function App({ page, words, children }: { page: PageController; words: FirstWords; children?: ReactNode }) {
+export function App({ page, words, children }: { page: PageController; words: FirstRenderWords; children?: ReactNode }) {
   return (
     <WordsProvider words={words}>
       <ErrorBoundary>

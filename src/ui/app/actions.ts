@@ -10,7 +10,7 @@ import { type MemberAction, memberActionsOf, leaderTransferTargets } from '../..
 import { isLessonRun, hasStoryToShow } from '../../session/facts/story/storyMoments.ts';
 import { crashLeader } from '../../session/page/faultActions.ts';
 import type { RunCommand } from '../../trace/command.ts';
-import type { FirstWords } from '../../i18n/catalogue.ts';
+import type { FirstRenderWords } from '../../i18n/catalogue.ts';
 import type { RunFileActions } from '../features/run/useRunFiles.ts';
 import { addNode, sendCommandAndNotify, stopClients } from '../state/clusterActions.ts';
 import { setPresenting } from '../state/layoutStore.ts';
@@ -38,7 +38,7 @@ export interface PageActionContext {
   readonly page: PageController;
   /** The cluster that actions apply to. */
   readonly cluster: ClusterHandle;
-  readonly words: FirstWords;
+  readonly words: FirstRenderWords;
   readonly openDialog: (name: DialogName) => void;
   readonly files: RunFileActions;
   /** Downloads the run up to the cursor as a manual schedule, with one step for each delivery. */
@@ -52,8 +52,8 @@ export interface PageActionContext {
 }
 
 /** The id of a user action on the page. The type is derived from the table of UI labels, so an action without a label doesn't compile. */
-export type PageActionId = keyof FirstWords['actions']['names'];
-export type PageActionGroup = keyof FirstWords['actions']['groups'];
+export type PageActionId = keyof FirstRenderWords['actions']['names'];
+export type PageActionGroup = keyof FirstRenderWords['actions']['groups'];
 
 /** The sections of the menus: opening runs and lessons, exporting the current run, changing its cluster, and the page itself. */
 export type ActionMenuSection = 'runs' | 'export' | 'cluster' | 'page';
@@ -79,7 +79,7 @@ interface ActionEntry {
 
 /** An action that gets its own button when the top bar is wide enough. */
 export interface TopBarAction extends ActionEntry {
-  readonly id: keyof FirstWords['app']['bar']['buttons'];
+  readonly id: keyof FirstRenderWords['app']['bar']['buttons'];
   /** The button's icon and its size in `px`. With `alone`, the label may be hidden to save space. */
   readonly icon: { readonly Icon: LucideIcon; readonly px: number; readonly alone?: true };
 }
@@ -89,7 +89,7 @@ export type PageAction = TopBarAction | (ActionEntry & { readonly icon?: undefin
 /** Calls `then` with the selected node, or asks the user to select one first. */
 function withNode(
   { page, cluster, words: { actions: words } }: PageActionContext,
-  purpose: keyof FirstWords['actions']['purposes'],
+  purpose: keyof FirstRenderWords['actions']['purposes'],
   then: (node: NodeId) => void,
 ): void {
   const node = selectedNode(cluster.store.getState());

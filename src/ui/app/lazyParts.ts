@@ -5,7 +5,7 @@
 import { lazyComponent } from '../components/lazyComponent.tsx';
 import { loadPopupComponents } from '../components/Menu.tsx';
 import type { PageController } from '../../session/contract/page.ts';
-import type { FirstWords } from '../../i18n/catalogue.ts';
+import type { FirstRenderWords } from '../../i18n/catalogue.ts';
 import { preloadWords } from '../state/language.tsx';
 import { preloadLayouts } from './lazyLayouts.ts';
 import { panelDefinitions } from './panels.ts';
@@ -25,7 +25,7 @@ export const Presenter = lazyComponent(async () => (await import('./presenter/Pr
  * Prefetches the code of the commonly used panels for a single cluster, the layouts, and the UI texts that aren't loaded yet.
  * Failures are ignored here, because each is requested again when it is opened.
  */
-export function preloadLazyComponents(words: FirstWords): void {
+export function preloadLazyComponents(words: FirstRenderWords): void {
   preloadWords(words);
   void loadPopupComponents();
   void Promise.allSettled([preloadLayouts(), OverlayPage.preload()]);

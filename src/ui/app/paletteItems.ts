@@ -9,7 +9,7 @@ import { memberActionsOf } from '../../session/facts/members/memberFacts.ts';
 import { partitionPresets, planPartition } from '../../session/facts/partitionShapes.ts';
 import type { RunCommand } from '../../trace/command.ts';
 import type { EventId, VirtualMs } from '../../trace/ids.ts';
-import type { OnDemandWords } from '../../i18n/catalogue.ts';
+import type { LazyDialogWords } from '../../i18n/catalogue.ts';
 import { autoOpenLayoutSection, setLayoutSectionPreference } from '../state/calmParts.ts';
 import { sendCommandAndNotify } from '../state/clusterActions.ts';
 import { layoutStore, setLayoutPreferences, textSizes } from '../state/layoutStore.ts';
@@ -66,7 +66,7 @@ export interface PaletteItem {
 }
 
 export interface PaletteContext extends PageActionContext {
-  readonly asked: OnDemandWords;
+  readonly asked: LazyDialogWords;
 }
 
 export interface PaletteItemGroup {
@@ -74,7 +74,7 @@ export interface PaletteItemGroup {
   readonly offers: readonly PaletteItem[];
 }
 
-export type GlossaryTermId = keyof OnDemandWords['glossary']['terms'];
+export type GlossaryTermId = keyof LazyDialogWords['glossary']['terms'];
 
 /**
  * Actions that the palette omits: selecting a node needs a digit key, the palette is already open, and panels have items that

@@ -2,13 +2,16 @@
  * Builds the command palette's items for opening built-in runs and lessons. The library is large, so this module is loaded after
  * the palette itself.
  */
-import type { LibraryWords } from '../../i18n/catalogue.ts';
+import type { ScenarioLibraryWords } from '../../i18n/catalogue.ts';
 import { buildLibrarySections } from '../features/library/librarySections.ts';
 import { lessonsByKind, openLesson } from '../state/lessons/lessonNavigation.ts';
 import { openBuiltInRun } from '../state/builtInRuns.ts';
 import type { PaletteContext, PaletteItem } from './paletteItems.ts';
 
-export function libraryPaletteItems({ page, asked: { find } }: Pick<PaletteContext, 'page' | 'asked'>, words: LibraryWords): PaletteItem[] {
+export function libraryPaletteItems(
+  { page, asked: { find } }: Pick<PaletteContext, 'page' | 'asked'>,
+  words: ScenarioLibraryWords,
+): PaletteItem[] {
   return [
     ...buildLibrarySections(words)
       .flatMap(({ items }) => items)

@@ -4,7 +4,7 @@
 import type { LucideIcon } from 'lucide-react';
 import type { ComponentType } from 'react';
 import type { ClusterState } from '../../session/contract/cluster.ts';
-import type { FirstWords } from '../../i18n/catalogue.ts';
+import type { FirstRenderWords } from '../../i18n/catalogue.ts';
 import { useClusterState } from '../state/PageProvider.tsx';
 import type { PanelProps } from './panelParts.tsx';
 
@@ -35,7 +35,7 @@ export interface PanelWords {
 
 export interface PanelDefinition {
   readonly id: string;
-  readonly words: (words: FirstWords) => PanelWords;
+  readonly words: (words: FirstRenderWords) => PanelWords;
   /** Whether the panel shows one cluster, or compares two. A comparison has no space for all the panels of each cluster. */
   readonly of: 'cluster' | 'comparison';
   readonly dock: PanelDockPosition;
@@ -71,7 +71,7 @@ export function phoneTabPanels(all: readonly PanelDefinition[], of: PanelDefinit
 }
 
 /** Returns the panel's tab text and accessible name on a phone. */
-export function phonePanelLabels(panel: PanelDefinition, words: FirstWords): { readonly label: string; readonly name: string } {
+export function phonePanelLabels(panel: PanelDefinition, words: FirstRenderWords): { readonly label: string; readonly name: string } {
   const { label, phone = { label, name: label } } = panel.words(words);
   return phone;
 }

@@ -3,7 +3,7 @@
 import type { ReactNode } from 'react';
 import type { Role } from '../../raft/types.ts';
 import { nodesForGlossaryTerm } from '../../session/facts/ruleFacts.ts';
-import type { OnDemandWords } from '../../i18n/catalogue.ts';
+import type { LazyDialogWords } from '../../i18n/catalogue.ts';
 import { useLazyDialogWords } from '../state/language.tsx';
 import { useClusterState } from '../state/PageProvider.tsx';
 import { diamondPath } from '../viz/glyphPaths.ts';
@@ -14,7 +14,7 @@ import styles from './Explained.module.css';
 
 // The key of a glossary entry.
 
-type GlossaryKey = keyof OnDemandWords['glossary']['terms'];
+type GlossaryKey = keyof LazyDialogWords['glossary']['terms'];
 
 const roles: Partial<Record<GlossaryKey, Role>> = {
   follower: 'follower',
@@ -71,7 +71,7 @@ function GlossaryIcon({ what }: { what: GlossaryKey }) {
  * Renders a glossary entry: its icon, definition and paper sections, and either the nodes to which it currently applies or its
  * current value.
  */
-export function GlossaryDefinition({ what, now }: { what: keyof OnDemandWords['glossary']['terms']; now: string | null }) {
+export function GlossaryDefinition({ what, now }: { what: keyof LazyDialogWords['glossary']['terms']; now: string | null }) {
   const { terms, now: nowIs, nodes: formatNodes } = useLazyDialogWords().glossary;
   const { name, sentence, sections, where } = terms[what];
   const nodes = useClusterState(({ frame }) => nodesForGlossaryTerm(what, frame), 'shallow');

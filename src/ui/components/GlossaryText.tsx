@@ -1,7 +1,7 @@
 // Shows glossary definitions for Raft words such as "term" or "commit index" in a popover, and finds those words in running text.
 
 import { type ReactNode, Suspense, useEffect, useMemo, useRef, useState } from 'react';
-import type { OnDemandWords } from '../../i18n/catalogue.ts';
+import type { LazyDialogWords } from '../../i18n/catalogue.ts';
 import { wasFocusedByKeyboard } from '../state/focus.ts';
 import { useLazyDialogWords } from '../state/language.tsx';
 import { LazyBoundary, lazyComponent } from './lazyComponent.tsx';
@@ -19,7 +19,7 @@ const HOVER_MS = 300;
 const LEAVE_MS = 200;
 
 interface GlossaryWordProps {
-  readonly entry: keyof OnDemandWords['glossary']['terms'];
+  readonly entry: keyof LazyDialogWords['glossary']['terms'];
   /** The current value of the thing that the word names, such as the current term number. */
   readonly currentValue?: string | null;
   /** Set this for a word inside running text. It is then marked more faintly, and the Tab key skips it. */

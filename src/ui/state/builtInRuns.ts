@@ -4,7 +4,7 @@
 import type { OptionComparisonPreset } from '../../scenarios/comparisons.ts';
 import type { ClusterHandle } from '../../session/contract/cluster.ts';
 import type { PageController } from '../../session/contract/page.ts';
-import type { FirstWords, CoreUiWords } from '../../i18n/catalogue.ts';
+import type { FirstRenderWords, CoreUiWords } from '../../i18n/catalogue.ts';
 import { translateToPageLanguage } from './language.tsx';
 import { beginStoryBookmark } from './storyNavigation.ts';
 
@@ -32,7 +32,7 @@ export function parseBuiltInRunKey(key: string): BuiltInRunId | null {
  * Opens a built-in example run, paused at its start or, with `resume`, where the user left it. Returns false and shows a notice
  * if it can't be opened.
  */
-export async function openBuiltInRun(page: PageController, words: FirstWords, runId: BuiltInRunId, resume = false): Promise<boolean> {
+export async function openBuiltInRun(page: PageController, words: FirstRenderWords, runId: BuiltInRunId, resume = false): Promise<boolean> {
   const [{ name, text: english, options }, { translateStory }] = await Promise.all([
     loadBuiltInRun(runId),
     import('../../scenarios/translation.ts'),

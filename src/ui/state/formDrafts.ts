@@ -4,7 +4,7 @@
 import { escapeAndTruncate } from '../../base/escapeText.ts';
 import type { RaftOptions } from '../../raft/types.ts';
 import { clusterOptionTable, type ClusterOptionDescriptor } from '../../session/facts/optionTable.ts';
-import type { OnDemandWords, CoreUiWords } from '../../i18n/catalogue.ts';
+import type { LazyDialogWords, CoreUiWords } from '../../i18n/catalogue.ts';
 
 /** The two ends of a numeric range, as the user typed them. */
 export interface NumberRangeDraft {
@@ -107,7 +107,7 @@ export function raftOptionsToDraft(options: RaftOptions): RaftOptionsDraft {
 export function draftToRaftOptions(
   draft: RaftOptionsDraft,
   validator: Pick<FormValidator<EditableRaftOptionKey>, 'number' | 'limit'>,
-  words: OnDemandWords['options'],
+  words: LazyDialogWords['options'],
 ): Omit<RaftOptions, 'electionTimeoutMs' | 'heartbeatMs'> {
   const values = clusterOptionTable.map((entry) => {
     const { key } = entry;

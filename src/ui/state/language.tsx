@@ -2,7 +2,7 @@
 // or else from the browser's preferences.
 
 import { createContext, type ReactNode, use, useContext } from 'react';
-import type { FirstWords, CatalogueChunkName, LibraryWords, CoreUiWords, CatalogueChunkWords } from '../../i18n/catalogue.ts';
+import type { FirstRenderWords, CatalogueChunkName, ScenarioLibraryWords, CoreUiWords, CatalogueChunkWords } from '../../i18n/catalogue.ts';
 import { pickLanguage } from '../../i18n/languages.ts';
 
 let found: ReturnType<typeof pickLanguage> | null = null;
@@ -73,14 +73,14 @@ export function isChunkLoadError(error: unknown): boolean {
 }
 
 /** Provides the initial message catalogue to every component. */
-const WordsContext = createContext<FirstWords | null>(null);
+const WordsContext = createContext<FirstRenderWords | null>(null);
 
-export function WordsProvider({ words, children }: { words: FirstWords; children: ReactNode }) {
+export function WordsProvider({ words, children }: { words: FirstRenderWords; children: ReactNode }) {
   return <WordsContext value={words}>{children}</WordsContext>;
 }
 
 /** Returns the UI texts that are loaded with the page, and so are available from the first paint. */
-export function useWords(): FirstWords {
+export function useWords(): FirstRenderWords {
   const words = useContext(WordsContext);
   if (words === null) throw new Error('useWords is called outside of a WordsProvider');
   return words;
@@ -98,16 +98,16 @@ export function useAllWords(): CoreUiWords {
  * Returns the UI texts that are loaded with the page together with those of the library of runs, and suspends until the latter
  * have loaded.
  */
-export function useLibraryWords(): LibraryWords {
+export function useLibraryWords(): ScenarioLibraryWords {
   return use(loadLibraryWords(useWords()));
 }
 
 const loadAllWords = memoizeLoad(async (first): Promise<CoreUiWords> => ({ ...first, ...(await loadWords('later')) }));
-const loadLibraryWords = memoizeLoad(async (first): Promise<LibraryWords> => ({ ...first, ...(await loadWords('library')) }));
+const loadLibraryWords = memoizeLoad(async (first): Promise<ScenarioLibraryWords> => ({ ...first, ...(await loadWords('library')) }));
 
 /** Memoises `load` for each catalogue. A failed load is retried on the next call. */
-function memoizeLoad<T>(load: (first: FirstWords) => Promise<T>): (first: FirstWords) => Promise<T> {
-  const known = new WeakMap<FirstWords, Promise<T>>();
+function memoizeLoad<T>(load: (first: FirstRenderWords) => Promise<T>): (first: FirstRenderWords) => Promise<T> {
+  const known = new WeakMap<FirstRenderWords, Promise<T>>();
   return (first) => {
     const loading = known.get(first) ?? load(first);
     known.set(first, loading);
@@ -117,6 +117,6 @@ function memoizeLoad<T>(load: (first: FirstWords) => Promise<T>): (first: FirstW
 }
 
 /** Prefetches the UI texts that are loaded lazily, so that no component has to wait for them. */
-export function preloadWords(first: FirstWords): void {
+export function preloadWords(first: FirstRenderWords): void {
   for (const loading of [loadAllWords(first), loadWords('notices'), loadWords('asked')]) loading.catch(() => undefined);
 }

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { defaultAutoClientSettings } from '../../../trace/client.ts';
 import type { CommandType, RunCommand } from '../../../trace/command.ts';
-import { describeRunCommand, formatLogEntryCommand, formatLinks } from '../commandWords.ts';
+import { describeRunCommand, formatLogEntryCommand, formatNetworkLinks } from '../commandWords.ts';
 import { plainText } from '../../text.ts';
 import { describeCommandEvent } from './commandEvents.ts';
 import { findUnlinkedMentions } from './notes.testkit.ts';
@@ -170,7 +170,7 @@ describe('a person’s command', () => {
 describe('links', () => {
   it('join both directions and name each once', () => {
     const there = { from: 'S1', to: 'S2' };
-    expect(formatLinks([there, there])).toBe('S1→S2');
-    expect(formatLinks([there, { from: 'S2', to: 'S1' }, there])).toBe('S1–S2');
+    expect(formatNetworkLinks([there, there])).toBe('S1→S2');
+    expect(formatNetworkLinks([there, { from: 'S2', to: 'S1' }, there])).toBe('S1–S2');
   });
 });

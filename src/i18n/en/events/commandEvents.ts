@@ -5,9 +5,15 @@ import type { RunCommand, NodeSlownessSettings, NodeStallPeriod } from '../../..
 import type { VirtualMs } from '../../../trace/ids.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
 import { type RichText, plainText, say } from '../../text.ts';
-import { describeRunCommand, formatLogEntryCommand, formatLinkSettings, formatMsRange, describeLinks } from '../commandWords.ts';
+import {
+  describeRunCommand,
+  formatLogEntryCommand,
+  formatNetworkLinkSettings,
+  formatMsRange,
+  describeNetworkLinks,
+} from '../commandWords.ts';
 import { messageWithRoute } from '../messageWords.ts';
-import { truncateText, describeConfigMembers, entry, nodeGroups, formatMs, node, nodes, readModeWord } from '../nouns.ts';
+import { truncateText, describeConfigMembers, entry, formatNodeGroups, formatMs, node, nodes, readModeWord } from '../nouns.ts';
 import { describeCommandRefusal as refusal } from '../refusals.ts';
 import { sentenceWithReason, type EventSentence, eventSentence } from './eventSentences.ts';
 
@@ -139,16 +145,19 @@ function describeEnvironmentCommand(
 ): EventSentence {
   switch (command.type) {
     case 'partition':
-      return sentenceWithReason('The network splits', command.groups.length === 0 ? 'every node is alone' : nodeGroups(command.groups));
+      return sentenceWithReason(
+        'The network splits',
+        command.groups.length === 0 ? 'every node is alone' : formatNodeGroups(command.groups),
+      );
     case 'cut':
-      return sentenceWithReason('The network is cut', describeLinks(command.links));
+      return sentenceWithReason('The network is cut', describeNetworkLinks(command.links));
     case 'heal':
       return command.links === null
         ? eventSentence('Every link is healed')
-        : sentenceWithReason('The network heals', describeLinks(command.links));
+        : sentenceWithReason('The network heals', describeNetworkLinks(command.links));
     case 'network': {
-      const which = command.link === null ? 'Every link' : say`The link ${describeLinks([command.link])}`;
-      return sentenceWithReason(say`${which} changes`, formatLinkSettings(command.settings));
+      const which = command.link === null ? 'Every link' : say`The link ${describeNetworkLinks([command.link])}`;
+      return sentenceWithReason(say`${which} changes`, formatNetworkLinkSettings(command.settings));
     }
     case 'disk':
       return sentenceWithReason(

@@ -25,4 +25,4 @@ export type WhyAnswerBuilderTable<M extends Partial<WhyQuestions>> = {
 };
 
 /** The remark that an explanation adds after saying what is on a node's disk, if an enabled bug makes the node lose that data. */
-export const DISK_LOST_BY_BUG = 'But with this bug it finds nothing there when it restarts.';
+export const BUG_LOSES_DISK_REMARK = 'But with this bug it finds nothing there when it restarts.';

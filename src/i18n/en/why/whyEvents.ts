@@ -5,9 +5,9 @@ import type { EventWhyQuestions, WhatIfStep } from '../../../session/facts/why/w
 import type { TraceEvent } from '../../../trace/event.ts';
 import { joinTexts, say, type RichText } from '../../text.ts';
 import { describeEvent, messageLossReason } from '../events/describeEvent.ts';
-import { indexSpanOf, messageWithSender } from '../messageWords.ts';
+import { getEntryIndexRange, messageWithSender } from '../messageWords.ts';
 import { pluralize, entries as entryRange, index, node, nodes, term } from '../nouns.ts';
-import { type WhyQuestionAndAnswer, type WhyAnswerBuilderTable, DISK_LOST_BY_BUG } from './answerTable.ts';
+import { type WhyQuestionAndAnswer, type WhyAnswerBuilderTable, BUG_LOSES_DISK_REMARK } from './answerTable.ts';
 
 /** The question and answer for each kind of explanation about an event, a lost message or a dry run. */
 export const eventExplanationSentences: WhyAnswerBuilderTable<EventWhyQuestions> = {
@@ -17,7 +17,7 @@ export const eventExplanationSentences: WhyAnswerBuilderTable<EventWhyQuestions>
   }),
   lost: ({ envelope, event, lacks }) => {
     const { from, to } = envelope.message;
-    const span = indexSpanOf(lacks);
+    const span = getEntryIndexRange(lacks);
     return {
       question: say`Why didn’t it arrive?`,
       answer: say`It was lost: ${messageLossReason(event?.message ?? envelope, 'was')}. ${node(from)} isn’t told.${span === null ? '' : say` ${node(to)} lacks ${entryRange(span.from, span.to)}.`}`,
@@ -81,7 +81,7 @@ function describeCrashLosses(
 ): RichText {
   const vote = diskVotedFor === null ? 'no vote' : say`its vote for ${node(diskVotedFor)}`;
   const kept = say`${term(diskTerm)}, ${vote} and ${logUpTo(diskLastIndex)}`;
-  if (!recovers) return say`Its disk has ${kept}. ${DISK_LOST_BY_BUG}`;
+  if (!recovers) return say`Its disk has ${kept}. ${BUG_LOSES_DISK_REMARK}`;
   const sentences: RichText[] = [];
   const one = (range: NonNullable<CrashImpact['entries']>) => range.from === range.to;
   if (entries !== null)

@@ -22,7 +22,7 @@ import {
   term,
   formatTimelinePosition,
 } from '../nouns.ts';
-import { type WhyAnswerBuilderTable, DISK_LOST_BY_BUG } from './answerTable.ts';
+import { type WhyAnswerBuilderTable, BUG_LOSES_DISK_REMARK } from './answerTable.ts';
 
 const OWN_VOTE = {
   isWritten: 'It first writes its own vote to disk. Then it asks the others.',
@@ -134,7 +134,7 @@ export const nodeExplanationSentences: WhyAnswerBuilderTable<NodeWhyQuestions> =
     question: error === null ? say`What is left of ${node(id)}?` : say`Why did ${node(id)} stop?`,
     answer:
       error === null
-        ? say`It has crashed. Its disk keeps ${onDisk(disk)}. Everything else is gone. ${recovers ? 'After a restart it rebuilds its data from that.' : DISK_LOST_BY_BUG}`
+        ? say`It has crashed. Its disk keeps ${onDisk(disk)}. Everything else is gone. ${recovers ? 'After a restart it rebuilds its data from that.' : BUG_LOSES_DISK_REMARK}`
         : say`It stopped because of an error of its own: ${error.replace(/\.$/, '')}.`,
     promise: say`${majority || up > voters / 2 ? '' : 'Only '}${up} of ${voters} voters ${pluralize(up, 'is', 'are')} up${
       majority

@@ -23,7 +23,7 @@ import { isPastMoment, hasReachedMoment } from '../../../session/facts/story/sto
 import { EVENTS_MAX } from '../../../trace/inputLimits.ts';
 import type { EventId, VirtualMs } from '../../../trace/ids.ts';
 import type { Json } from '../../../trace/scenario.ts';
-import type { FirstWords } from '../../../i18n/catalogue.ts';
+import type { FirstRenderWords } from '../../../i18n/catalogue.ts';
 import { plainText } from '../../../i18n/text.ts';
 import { goToStoryMoment, togglePlayOrRestart } from '../../state/storyNavigation.ts';
 
@@ -69,7 +69,7 @@ export function listenToHost(host: HostWindow, page: PageController, opening: Pr
  * Sends the page that embeds this one a `ready` message, then a `moment` message whenever the state changes, and `end` when the
  * run finishes.
  */
-export function reportStateToHost(host: HostWindow, page: PageController, words: FirstWords): void {
+export function reportStateToHost(host: HostWindow, page: PageController, words: FirstRenderWords): void {
   const chapters = chaptersOf(page).map(({ letter, chapter }) => ({ letter, name: chapter.name }));
   postToHost(host, { type: 'ready', title: page.first.store.getState().title, chapters });
   let last = '';
@@ -116,7 +116,7 @@ function chaptersOf({ first }: PageController): Extract<StoryOutlineRow, { kind:
   return story === null ? [] : storyOutlineRows(story).filter((row) => row.kind === 'chapter');
 }
 
-function momentOf({ first, store, clock }: PageController, words: FirstWords): Extract<EmbedMessage, { type: 'moment' }> {
+function momentOf({ first, store, clock }: PageController, words: FirstRenderWords): Extract<EmbedMessage, { type: 'moment' }> {
   const { frame, setup, story } = first.store.getState();
   const { playing } = store.getState();
   const place = story === null ? null : storyPosition(story, frame);

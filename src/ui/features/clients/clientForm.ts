@@ -4,7 +4,7 @@ import type { Frame } from '../../../session/contract/frame.ts';
 import { clientAdvancesVirtualTime } from '../../../simulation/clients.ts';
 import { type AutoClientSettings, defaultAutoClientSettings } from '../../../trace/client.ts';
 import { NODE_ID_MAX } from '../../../trace/inputLimits.ts';
-import type { OnDemandWords, CoreUiWords } from '../../../i18n/catalogue.ts';
+import type { LazyDialogWords, CoreUiWords } from '../../../i18n/catalogue.ts';
 import { type FormFieldError, FormValidator, type NumberBounds, type NumberRangeDraft, toRangeInput } from '../../state/formDrafts.ts';
 
 /** The fields of the Add client form as typed, before validation. Numbers are kept as strings. */
@@ -62,7 +62,7 @@ export function nextClientName({ clients }: Pick<Frame, 'clients'>): string {
 export function validateClientForm(
   form: ClientFormValues,
   { clients }: Pick<Frame, 'clients'>,
-  { forms, clients: { form: words } }: Pick<CoreUiWords, 'forms'> & Pick<OnDemandWords, 'clients'>,
+  { forms, clients: { form: words } }: Pick<CoreUiWords, 'forms'> & Pick<LazyDialogWords, 'clients'>,
 ): ClientFormValidation {
   const remarks = new FormValidator<ClientFormFieldName>(forms);
   const name = form.name.trim();

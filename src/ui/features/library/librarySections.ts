@@ -7,7 +7,7 @@ import { scenarioLibraryTopics } from '../../../scenarios/library.ts';
 import { knownBugScenarios } from '../../../scenarios/scenarioZoo.ts';
 import { translateStory } from '../../../scenarios/translation.ts';
 import type { ScenarioDocument, StoryLevel } from '../../../trace/scenario.ts';
-import type { LibraryWords } from '../../../i18n/catalogue.ts';
+import type { ScenarioLibraryWords } from '../../../i18n/catalogue.ts';
 import { translateToPageLanguage } from '../../state/language.tsx';
 import { builtInRunKey, type BuiltInRunId } from '../../state/builtInRuns.ts';
 import type { StoryBookmark, StoryBookmarks } from '../../state/storyNavigation.ts';
@@ -47,7 +47,10 @@ export interface LibrarySection {
 type ItemSource = Pick<LibraryItem, 'offered'> &
   Partial<Pick<LibraryItem, 'number' | 'breaks' | 'seenIn'>> & { readonly text: string; readonly also?: string };
 
-function itemOf(words: LibraryWords, { offered, text, number = null, breaks = [], seenIn = null, also = '' }: ItemSource): LibraryItem {
+function itemOf(
+  words: ScenarioLibraryWords,
+  { offered, text, number = null, breaks = [], seenIn = null, also = '' }: ItemSource,
+): LibraryItem {
   const {
     name = '',
     description = '',
@@ -81,7 +84,7 @@ function itemOf(words: LibraryWords, { offered, text, number = null, breaks = []
  * Builds the sections of the library of example runs: the nine that follow the course, then the known bugs and the side-by-side
  * comparisons.
  */
-export function buildLibrarySections(words: LibraryWords): LibrarySection[] {
+export function buildLibrarySections(words: ScenarioLibraryWords): LibrarySection[] {
   const { zoo, zooDetail, sideBySide, sideBySideDetail } = words.library;
   const course = scenarioLibraryTopics.map(({ title, scenarios }, i) => ({
     id: title,

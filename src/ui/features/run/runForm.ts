@@ -3,7 +3,7 @@
 
 import { firstVisitSetup } from '../../../session/page/initialRun.ts';
 import { emptyClusterSetup, type RunSetup } from '../../../trace/run.ts';
-import type { OnDemandWords, FirstWords } from '../../../i18n/catalogue.ts';
+import type { LazyDialogWords, FirstRenderWords } from '../../../i18n/catalogue.ts';
 import {
   raftOptionsToDraft,
   type FormFieldError as Remark,
@@ -88,7 +88,7 @@ export function countChangedSettings(form: RunForm): number {
 // A named set of timings that suit each other.
 
 export interface TimingPreset {
-  readonly name: Exclude<keyof OnDemandWords['run']['presets'], 'custom'>;
+  readonly name: Exclude<keyof LazyDialogWords['run']['presets'], 'custom'>;
   readonly timing: TimingFields;
 }
 
@@ -141,7 +141,7 @@ const msFrom = (low: number): NumberBounds => ({ low, high: MAX_TIMING_FIELD_MS,
 const percentBounds: NumberBounds = { low: 0, high: 100, whole: false, unit: ' %' };
 
 /** Validates every field of the form for a new run and, if there are no errors, returns the run's starting configuration. */
-export function validateRunForm(form: RunForm, words: FirstWords & OnDemandWords): RunFormValidation {
+export function validateRunForm(form: RunForm, words: FirstRenderWords & LazyDialogWords): RunFormValidation {
   const remarks = new FormValidator<RunFormFieldName>(words.forms);
   const { fields } = words.run;
   const size = remarks.number('size', fields.size.label, form.size, count(MAX_CLUSTER_SIZE));
@@ -180,7 +180,7 @@ interface FormNumbers {
  */
 function warningsOf(
   { size, election, heartbeat, latency, fsync, loss }: FormNumbers,
-  words: OnDemandWords['run']['warnings'],
+  words: LazyDialogWords['run']['warnings'],
 ): RunFormValidationMessage[] {
   const warnings: RunFormValidationMessage[] = [];
   const warn = (field: RunFormFieldName, text: string) => warnings.push({ field, text });

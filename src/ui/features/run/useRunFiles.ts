@@ -6,7 +6,7 @@ import type { ClusterHandle } from '../../../session/contract/cluster.ts';
 import type { PageController } from '../../../session/contract/page.ts';
 import { useCluster, usePage } from '../../state/PageProvider.tsx';
 import type { ScenarioDocument } from '../../../trace/scenario.ts';
-import type { FirstWords } from '../../../i18n/catalogue.ts';
+import type { FirstRenderWords } from '../../../i18n/catalogue.ts';
 import { chooseFiles, downloadScenario, scenarioFileName, copyToClipboard } from '../../state/files.ts';
 import { useWords } from '../../state/language.tsx';
 
@@ -16,7 +16,7 @@ const MAX_FILE_SIZE = 20_000_000;
 /** The most characters of a file name to quote in a message. */
 const MAX_NAME_LENGTH = 60;
 
-type FileWords = FirstWords['files'];
+type FileWords = FirstRenderWords['files'];
 
 async function openText(page: PageController, words: FileWords, name: string, size: number, text: () => Promise<string>): Promise<void> {
   if (size > MAX_FILE_SIZE) {

@@ -7,7 +7,7 @@ import type { ClusterSelection } from '../../../session/contract/cluster.ts';
 import type { PageController } from '../../../session/contract/page.ts';
 import { isLinkHash } from '../../../session/links/link.ts';
 import { RUN_VERSION } from '../../../trace/run.ts';
-import type { OnDemandWords, FirstWords } from '../../../i18n/catalogue.ts';
+import type { LazyDialogWords, FirstRenderWords } from '../../../i18n/catalogue.ts';
 import { Button } from '../../components/Button.tsx';
 import { Dialog, type DialogCoveredArea } from '../../components/Dialog.tsx';
 import { LazyBoundary } from '../../components/lazyComponent.tsx';
@@ -186,8 +186,8 @@ function Row({ name, content, cost, checked, why, onChange }: LinkPartRowProps) 
 
 function describeLinkParts(
   page: PageController,
-  { app }: FirstWords,
-  words: OnDemandWords['share'],
+  { app }: FirstRenderWords,
+  words: LazyDialogWords['share'],
 ): Readonly<Record<keyof ShareLinkOptions | 'run', string>> {
   const { setup, title, selection, frame } = page.first.store.getState();
   const { speed, second } = page.store.getState();
@@ -204,7 +204,7 @@ function describeLinkParts(
   };
 }
 
-function selectedText(selection: ClusterSelection, words: OnDemandWords['share']['selected']): string {
+function selectedText(selection: ClusterSelection, words: LazyDialogWords['share']['selected']): string {
   switch (selection.kind) {
     case 'node':
       return words.node(selection.node);

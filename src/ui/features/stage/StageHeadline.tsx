@@ -5,7 +5,7 @@ import { latestViolationBeforeCursor } from '../../../session/facts/brokenInvari
 import { clusterHeadlineFacts, type ClusterHeadlineFacts } from '../../../session/facts/headline/headlineFacts.ts';
 import { type LastWriteStatus, lastWriteStatus } from '../../../session/facts/headline/leaderFacts.ts';
 import type { Violation } from '../../../trace/verdict.ts';
-import type { FirstWords } from '../../../i18n/catalogue.ts';
+import type { FirstRenderWords } from '../../../i18n/catalogue.ts';
 import { plainText } from '../../../i18n/text.ts';
 import { GlossaryWord } from '../../components/GlossaryText.tsx';
 import { RichTextView, LiveAnnouncement } from '../../components/RichTextView.tsx';
@@ -19,7 +19,10 @@ import styles from './StageHeadline.module.css';
  * Renders the sentences of the status summary above the cluster diagram, each in the colour of its Raft term. With `explained`, a
  * Raft term mentioned in the first sentence opens the glossary's definition of "term".
  */
-export function HeadlineTitle({ title, explained = false }: Pick<ReturnType<FirstWords['headline']>, 'title'> & { explained?: boolean }) {
+export function HeadlineTitle({
+  title,
+  explained = false,
+}: Pick<ReturnType<FirstRenderWords['headline']>, 'title'> & { explained?: boolean }) {
   return title.map(({ text, term, tone }, i) => (
     <span key={i}>
       {i > 0 && ' '}
@@ -39,7 +42,7 @@ export function HeadlineTitle({ title, explained = false }: Pick<ReturnType<Firs
 }
 
 /** Returns the headline above the cluster diagram: a title that summarises the cluster's current state, and a line of detail. */
-export function useClusterHeadline(): ReturnType<FirstWords['headline']> {
+export function useClusterHeadline(): ReturnType<FirstRenderWords['headline']> {
   const calm = useIsCalmPage();
   // Select the facts as a JSON string, so that the many frames with the same headline cause no render.
   const facts = useClusterState((state) =>

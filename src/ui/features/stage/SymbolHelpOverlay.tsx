@@ -5,7 +5,7 @@
 import { Dialog } from 'radix-ui';
 import { useEffect, useState } from 'react';
 import { runAfterNextPaint } from '../../../session/page/frameLoop.ts';
-import type { OnDemandWords } from '../../../i18n/catalogue.ts';
+import type { LazyDialogWords } from '../../../i18n/catalogue.ts';
 import { Button, Kbd } from '../../components/Button.tsx';
 import { preventAutoFocus } from '../../state/focus.ts';
 import { useLazyDialogWords } from '../../state/language.tsx';
@@ -16,7 +16,7 @@ import type { Box } from '../../viz/geometry.ts';
 import { type Callout, placeCallouts, CALLOUT_SIZE } from '../../viz/labels/callouts.ts';
 import styles from './SymbolHelpOverlay.module.css';
 
-type HelpSymbol = keyof OnDemandWords['help']['marks'];
+type HelpSymbol = keyof LazyDialogWords['help']['marks'];
 
 /** For each symbol, most important first: the selector that finds it, and where the line ends, as a fraction of the element's width. */
 const marks: readonly (readonly [HelpSymbol, selector: string, across: number])[] = [

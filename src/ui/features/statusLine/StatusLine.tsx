@@ -5,7 +5,7 @@ import { X } from 'lucide-react';
 import { type ReactNode, Suspense, useEffect } from 'react';
 import type { PageController } from '../../../session/contract/page.ts';
 import { firstVisitSetup } from '../../../session/page/initialRun.ts';
-import type { FirstWords } from '../../../i18n/catalogue.ts';
+import type { FirstRenderWords } from '../../../i18n/catalogue.ts';
 import { IconButton } from '../../components/Controls.tsx';
 import { LoadingFallback, lazyComponent } from '../../components/lazyComponent.tsx';
 import { useWords } from '../../state/language.tsx';
@@ -17,10 +17,10 @@ import styles from './StatusLine.module.css';
 
 // One of the three ways to start that a first-time visitor is offered.
 
-type InvitationChoice = keyof FirstWords['statusLine']['invitation']['ways'];
+type InvitationChoice = keyof FirstRenderWords['statusLine']['invitation']['ways'];
 const invitationChoices: readonly InvitationChoice[] = ['election', 'oldLeader', 'breakIt'];
 
-async function startWith(page: PageController, words: FirstWords, way: InvitationChoice): Promise<void> {
+async function startWith(page: PageController, words: FirstRenderWords, way: InvitationChoice): Promise<void> {
   if (way === 'oldLeader') {
     dismissFirstVisitInvitation();
     await openBuiltInRun(page, words, { scenario: 'old-leader-returns' });

@@ -17,7 +17,7 @@ import {
   type StoryOutlineRow,
 } from '../../../session/facts/story/storyFacts.ts';
 import type { Chapter, NextRun, StoryMoment, StoryPointer, ParsedStory as StoryDocument } from '../../../trace/scenario.ts';
-import type { FirstWords } from '../../../i18n/catalogue.ts';
+import type { FirstRenderWords } from '../../../i18n/catalogue.ts';
 import { Button, Kbd } from '../../components/Button.tsx';
 import { PaperSectionTag } from '../../components/InlineMarks.tsx';
 import { RichTextView } from '../../components/RichTextView.tsx';
@@ -117,7 +117,7 @@ export function StoryEnding({ ending }: { ending: NonNullable<StoryDocument['end
 
 // Opens a run that the ending suggests.
 
-async function openSuggestedRun(page: PageController, words: FirstWords, chosen: NextRun): Promise<void> {
+async function openSuggestedRun(page: PageController, words: FirstRenderWords, chosen: NextRun): Promise<void> {
   if ('withoutBug' in chosen) await rerunWithoutBugs(page, page.first, words.zoo);
   else await openBuiltInRun(page, words, chosen);
 }

@@ -8,7 +8,7 @@ import type { PageController } from '../../../session/contract/page.ts';
 import { type ChapterSpan, chapterSpans } from '../../../session/facts/story/chapterSpans.ts';
 import { timelineAxisOf, cursorAxisPosition, recordedEndPosition, type Timeline } from '../../../session/facts/timeline/timelineData.ts';
 import { animationFrameLoop, oncePerFrame } from '../../../session/page/frameLoop.ts';
-import type { FirstWords } from '../../../i18n/catalogue.ts';
+import type { FirstRenderWords } from '../../../i18n/catalogue.ts';
 import { PlayheadSlider } from '../../components/Slider.tsx';
 import { useWords } from '../../state/language.tsx';
 import { useCluster, usePage } from '../../state/PageProvider.tsx';
@@ -36,7 +36,7 @@ function attachMiniTimeline(
   canvas: HTMLCanvasElement,
   slider: HTMLElement,
   box: MeasuredSize,
-  words: FirstWords,
+  words: FirstRenderWords,
   bare: boolean,
 ): () => void {
   const ratio = pixelRatio();

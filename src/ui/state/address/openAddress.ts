@@ -10,7 +10,7 @@ import type { PageController } from '../../../session/contract/page.ts';
 import { restoreViewSettings } from '../../../session/page/savedView.ts';
 import type { RunStory } from '../../../session/contract/runStory.ts';
 import { RUN_VERSION } from '../../../trace/run.ts';
-import type { OnDemandWords } from '../../../i18n/catalogue.ts';
+import type { LazyDialogWords } from '../../../i18n/catalogue.ts';
 import { loadWords } from '../language.tsx';
 import { builtInRunKey, parseBuiltInRunKey, type BuiltInRunId, openBuiltInRun } from '../builtInRuns.ts';
 import { showTab } from '../uiStore.ts';
@@ -98,7 +98,7 @@ async function storyOf(page: PageController, { told }: RunLinkContents): Promise
 }
 
 /** Warns if the link plays differently than it did for its author, which can happen with another version of the Raft core. */
-function warnIfDiverged(page: PageController, { made: { core, seen } }: RunLinkContents, words: OnDemandWords['share']): void {
+function warnIfDiverged(page: PageController, { made: { core, seen } }: RunLinkContents, words: LazyDialogWords['share']): void {
   const { frame, events } = page.first.store.getState();
   if (seen !== null && fingerprintRun(frame, events).mark !== seen.mark)
     page.notify('info', words.playsDifferently(core, RUN_VERSION, seen));
