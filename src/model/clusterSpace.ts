@@ -19,7 +19,7 @@ import {
   nodeNameAt,
   type NodeTransition,
   type ExplorableNodeMachine,
-  type UsedSearchBudget,
+  type EntryAndCrashCounts,
 } from './machine.ts';
 import {
   checkLeaderCompleteness,
@@ -34,7 +34,7 @@ import {
 import type { StateSpace, SuccessorVisitor } from './stateSearch.ts';
 
 /** Ghost state: the budget used so far, and every entry that has been committed. No node can see it. */
-interface GhostState extends UsedSearchBudget {
+interface GhostState extends EntryAndCrashCounts {
   readonly committed: readonly CommittedModelEntry[];
 }
 
@@ -43,7 +43,7 @@ interface InternedAction {
   readonly label: string;
   readonly node: number;
   readonly to: Int32Array;
-  readonly consumes: keyof UsedSearchBudget | null;
+  readonly consumes: keyof EntryAndCrashCounts | null;
   readonly violation: string | null;
 }
 
@@ -268,7 +268,7 @@ export class ClusterStateSpace<Node, Message> implements StateSpace {
     return highest;
   }
 
-  #consumeBudget(ghost: number, spends: keyof UsedSearchBudget | null): number {
+  #consumeBudget(ghost: number, spends: keyof EntryAndCrashCounts | null): number {
     if (spends === null) return ghost;
     const before = this.#ghosts.get(ghost);
     return this.#ghosts.intern({ ...before, [spends]: before[spends] + 1 });

@@ -22,7 +22,7 @@ import {
   type NodeIndex,
   type ExplorableNodeMachine,
   type NodePermutation,
-  type UsedSearchBudget,
+  type EntryAndCrashCounts,
 } from './machine.ts';
 import type { ModelBounds } from './modelMachine.ts';
 
@@ -105,7 +105,7 @@ class Core {
   }
 
   /** Returns the actions that need no message: campaign, send heartbeats, accept a command, complete a write, or crash and restart. */
-  spontaneousActions(node: RealNodeWithDisk, used: UsedSearchBudget): CoreAction[] {
+  spontaneousActions(node: RealNodeWithDisk, used: EntryAndCrashCounts): CoreAction[] {
     const { memory, writes } = node;
     const { terms, entries, crashes } = this.#bounds;
     const actions: CoreAction[] = [];

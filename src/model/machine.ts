@@ -12,7 +12,7 @@ export type NodeIndex = number;
 export type NodePermutation = readonly NodeIndex[];
 
 /** The number of client entries and crashes that have occurred in the whole cluster. The search's bounds limit both. */
-export interface UsedSearchBudget {
+export interface EntryAndCrashCounts {
   readonly entries: number;
   readonly crashes: number;
 }
@@ -26,7 +26,7 @@ export interface NodeTransition<Node, Message> {
   readonly label: string;
   readonly node: Node;
   readonly sent: readonly Message[];
-  readonly consumes: keyof UsedSearchBudget | null;
+  readonly consumes: keyof EntryAndCrashCounts | null;
   /** A violation that the node detected itself, such as a failed assertion. */
   readonly violation?: string;
 }
@@ -77,7 +77,7 @@ export interface ExplorableNodeMachine<Node, Message> {
   readonly maxCrashes: number;
   initial(position: NodeIndex): Node;
   /** Returns the actions that `node` can take without receiving a message, within the remaining budget. */
-  spontaneousActions(node: Node, used: UsedSearchBudget): readonly NodeTransition<Node, Message>[];
+  spontaneousActions(node: Node, used: EntryAndCrashCounts): readonly NodeTransition<Node, Message>[];
   receive(node: Node, message: Message): NodeTransition<Node, Message>;
   /** Returns a message whose only effect is to tell node `to` that `term` exists. */
   termNotice(to: NodeIndex, term: Term): Message;

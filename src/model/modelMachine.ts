@@ -9,7 +9,7 @@ import {
   type NodeIndex,
   type ExplorableNodeMachine,
   type NodePermutation,
-  type UsedSearchBudget,
+  type EntryAndCrashCounts,
 } from './machine.ts';
 
 // The adapter comes first: keys, renaming and views. The protocol itself follows further down.
@@ -217,7 +217,12 @@ function newNode(position: NodeIndex): ModelNode {
  * Returns every action that a node of the model checker's abstract Raft can take without receiving a message, within what remains
  * of the search's bounds.
  */
-export function spontaneousNodeTransitions(node: ModelNode, used: UsedSearchBudget, bounds: ModelBounds, rules: ModelRules): ModelAction[] {
+export function spontaneousNodeTransitions(
+  node: ModelNode,
+  used: EntryAndCrashCounts,
+  bounds: ModelBounds,
+  rules: ModelRules,
+): ModelAction[] {
   const actions = [...campaign(node, bounds), ...becomeLeader(node, bounds, rules), ...advanceCommit(node, bounds, rules)];
   if (used.entries < bounds.entries) actions.push(...leaderAppendTransitions(node, `command ${used.entries + 1}`));
   if (used.crashes < bounds.crashes) actions.push(crashAndRestart(node, rules));
