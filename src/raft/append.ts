@@ -7,8 +7,8 @@ import { adoptAppendedConfig, revertTruncatedConfig } from './config.ts';
 import { ackHeartbeatBeforePersist } from './hashicorpTimers.ts';
 import { followLeader } from './roles.ts';
 import { firstIndexOfTerm, lastIndex, appendOrOverwriteEntry, termAt } from './log.ts';
-import { note, type Note, type NoteOf } from './notes.ts';
-import { addNote, truncateLog, sendAfterPersist, type StepInProgress } from './step.ts';
+import { note, type Note, type NoteOfKind } from './notes.ts';
+import { recordDecisionNote, truncateLog, sendAfterPersist, type StepInProgress } from './step.ts';
 import type { AppendEntries, AppendEntriesReply } from './messages.ts';
 import type { RaftNode } from './state.ts';
 import type { LogIndex, NodeId, Term } from './types.ts';
@@ -34,13 +34,13 @@ export function onAppendEntries(step: StepInProgress, message: AppendEntries): v
   }
   if (message.entries.length > 0) appendMissingEntries(step, message);
   else if (node.options.hashicorpTimers)
-    addNote(step, note('heartbeatAccepted', 'checksLastContact', { leader: message.from, term: message.term }));
-  else addNote(step, heartbeatNote(message.from, message.term));
+    recordDecisionNote(step, note('heartbeatAccepted', 'checksLastContact', { leader: message.from, term: message.term }));
+  else recordDecisionNote(step, heartbeatNote(message.from, message.term));
   const proven = prevLogIndex + message.entries.length;
   const last = lastIndex(node.log);
   if (message.leaderCommit > node.commitIndex) advanceFollowerCommit(step, message.leaderCommit, proven, last);
   const acked = rules.ackedIndex(proven, last);
-  if (acked < last) addNote(step, note('ackedLess', 'ackedIndex', { leader: message.from, acked, lastLogIndex: last }));
+  if (acked < last) recordDecisionNote(step, note('ackedLess', 'ackedIndex', { leader: message.from, acked, lastLogIndex: last }));
   const reply: AppendEntriesReply = {
     type: 'AppendEntriesReply',
     from: node.id,
@@ -57,7 +57,7 @@ export function onAppendEntries(step: StepInProgress, message: AppendEntries): v
   if (!ackHeartbeatBeforePersist(step, message, reply)) sendAfterPersist(step, reply);
 }
 
-let lastHeartbeatNote: NoteOf<'heartbeatAccepted'> | null = null;
+let lastHeartbeatNote: NoteOfKind<'heartbeatAccepted'> | null = null;
 
 /**
  * Returns the note for an accepted heartbeat, reusing the previous object if it is equal. These are the most common notes, and
@@ -100,7 +100,7 @@ function appendMissingEntries(step: StepInProgress, message: AppendEntries): voi
     from ??= entry.index;
   }
   const to = prevLogIndex + entries.length;
-  addNote(step, note('appended', 'matchesPrevious', { from: from ?? to + 1, to, already }));
+  recordDecisionNote(step, note('appended', 'matchesPrevious', { from: from ?? to + 1, to, already }));
   if (from === null) return;
   step.appendedFrom = from;
   adoptAppendedConfig(step, from);
@@ -123,7 +123,7 @@ function removeConflictingEntries(step: StepInProgress, cut: LogIndex, message: 
   const haveTerm = termAt(node.log, cut) ?? 0;
   const newTerm = message.entries.find((entry) => entry.index === cut)?.term ?? message.term;
   truncateLog(step, cut);
-  addNote(step, note('truncated', 'truncationPoint', { from: cut, to, haveTerm, newTerm }));
+  recordDecisionNote(step, note('truncated', 'truncationPoint', { from: cut, to, haveTerm, newTerm }));
   revertTruncatedConfig(step);
 }
 
@@ -131,7 +131,7 @@ function removeConflictingEntries(step: StepInProgress, cut: LogIndex, message: 
 function refuseAppend(step: StepInProgress, message: AppendEntries, rule: 'isStale' | 'matchesPrevious', haveTerm: Term | null): void {
   const { node } = step;
   const { prevLogIndex } = message;
-  addNote(
+  recordDecisionNote(
     step,
     note('appendRefused', rule, {
       leader: message.from,

@@ -2,13 +2,13 @@
  * Implements the `checkQuorum` option. A leader that hasn't heard from a majority steps down (thesis §6.2), and a node that has
  * recently heard from a leader ignores vote requests ("leader stickiness", paper §6, thesis §4.2.3).
  */
-import { keepsKnownLeader } from './hashicorpTimers.ts';
+import { refusesBecauseLeaderKnown } from './hashicorpTimers.ts';
 import { majorityHeardAt } from './leadership.ts';
 import { note } from './notes.ts';
 import { allVoters } from './members.ts';
 import { becomeFollower, quorumTimeoutMs } from './roles.ts';
-import type { StickinessFacts } from './rules.ts';
-import { addNote, type StepInProgress } from './step.ts';
+import type { LeaderStickinessRuleInput } from './rules.ts';
+import { recordDecisionNote, type StepInProgress } from './step.ts';
 import type { RequestVote } from './messages.ts';
 import type { LocalMs } from './types.ts';
 
@@ -17,7 +17,7 @@ import type { LocalMs } from './types.ts';
  * candidate reports no leader, unless CheckQuorum is on and it heard one within the minimum timeout: that leader may still be
  * serving lease reads (thesis §6.4.1).
  */
-export function leaderStickinessFacts(step: StepInProgress): StickinessFacts {
+export function collectLeaderStickinessInputs(step: StepInProgress): LeaderStickinessRuleInput {
   const { node, now } = step;
   const { role, leaderHeardAt, options, released } = node;
   const [leastTimeoutMs] = options.electionTimeoutMs;
@@ -35,7 +35,7 @@ export function leaderStickinessFacts(step: StepInProgress): StickinessFacts {
 export function leaseVoteEmbargoEnd(step: StepInProgress): LocalMs | null {
   const { node, rules, now } = step;
   if (!node.options.checkQuorum || node.released || node.leaderHeardAt === null) return null;
-  const facts = leaderStickinessFacts(step);
+  const facts = collectLeaderStickinessInputs(step);
   const until = node.leaderHeardAt + facts.leastTimeoutMs;
   return until > now && rules.ignoresVoteRequest(facts) ? until : null;
 }
@@ -46,13 +46,13 @@ export function leaseVoteEmbargoEnd(step: StepInProgress): LocalMs | null {
  */
 export function ignoresVoteRequest(step: StepInProgress, message: RequestVote): boolean {
   const { node, rules } = step;
-  const keepsLeader = keepsKnownLeader(node, message.from);
+  const keepsLeader = refusesBecauseLeaderKnown(node, message.from);
   if (!(node.options.checkQuorum || keepsLeader) || message.transfer || message.term < node.currentTerm) return false;
   // A candidate has voted for itself in this term, so it replies with an ordinary refusal.
   if (node.role === 'candidate' && message.term === node.currentTerm) return false;
-  const facts = leaderStickinessFacts(step);
+  const facts = collectLeaderStickinessInputs(step);
   if (facts.heardMsAgo === null || !(keepsLeader || rules.ignoresVoteRequest(facts))) return false;
-  addNote(
+  recordDecisionNote(
     step,
     note('voteIgnored', keepsLeader ? 'keepsKnownLeader' : 'ignoresVoteRequest', {
       candidate: message.from,
@@ -81,6 +81,6 @@ export function checkLeaderQuorum(step: StepInProgress): void {
   }
   const heard = allVoters(node.config).filter((id) => id === node.id || (node.progress[id]?.heardAt ?? 0) + timeoutMs > now).length;
   const needed = rules.quorumSize(node.config.voters.length);
-  addNote(step, note('quorumLost', 'checkQuorum', { term: node.currentTerm, heard, needed, timeoutMs }));
+  recordDecisionNote(step, note('quorumLost', 'checkQuorum', { term: node.currentTerm, heard, needed, timeoutMs }));
   becomeFollower(step, node.currentTerm);
 }

@@ -6,7 +6,7 @@ import { note } from './notes.ts';
 import { highestValueOnVoters } from './quorum.ts';
 import { applyEntry } from './replicatedState.ts';
 import type { RaftNode } from './state.ts';
-import { addNote, replyToClient, type StepInProgress } from './step.ts';
+import { recordDecisionNote, replyToClient, type StepInProgress } from './step.ts';
 import type { LogIndex, NodeId } from './types.ts';
 
 /** Applies all committed entries that aren't applied yet, in log order, and replies to the clients that are waiting for them. */
@@ -25,7 +25,7 @@ export function applyCommitted(step: StepInProgress): void {
     const leader = node.leaderId;
     replyToClient(step, { request, status: refused === null ? 'ok' : 'refused', result, reason: refused, leader });
   }
-  addNote(step, note('applied', 'appliesInOrder', { from, to: node.lastApplied }));
+  recordDecisionNote(step, note('applied', 'appliesInOrder', { from, to: node.lastApplied }));
 }
 
 /**
@@ -42,7 +42,7 @@ export function advanceLeaderCommit(step: StepInProgress): void {
   if (index <= node.commitIndex) return;
   const entryTerm = termAt(node.log, index) ?? throwMissingValue(`term of entry ${index}`);
   if (!rules.mayCommit(entryTerm, node.currentTerm)) {
-    addNote(step, note('commitHeld', 'mayCommit', { index, entryTerm, currentTerm: node.currentTerm }));
+    recordDecisionNote(step, note('commitHeld', 'mayCommit', { index, entryTerm, currentTerm: node.currentTerm }));
     return;
   }
   let copies = 0;
@@ -50,7 +50,7 @@ export function advanceLeaderCommit(step: StepInProgress): void {
   const needed = rules.quorumSize(voters.length);
   const from = node.commitIndex;
   node.commitIndex = index;
-  addNote(
+  recordDecisionNote(
     step,
     note('commitAdvanced', 'mayCommit', {
       from,
@@ -83,7 +83,7 @@ export function advanceFollowerCommit(step: StepInProgress, leaderCommit: LogInd
   if (index <= node.commitIndex) return;
   const from = node.commitIndex;
   node.commitIndex = index;
-  addNote(
+  recordDecisionNote(
     step,
     note('commitAdvanced', 'followerCommit', {
       from,

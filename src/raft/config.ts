@@ -6,7 +6,7 @@ import { configAt } from './configAt.ts';
 import { entryAt, lastIndex } from './log.ts';
 import { note } from './notes.ts';
 import { updateRoleForConfig } from './roles.ts';
-import { addNote, type StepInProgress } from './step.ts';
+import { recordDecisionNote, type StepInProgress } from './step.ts';
 import type { ActiveConfig, LogIndex } from './types.ts';
 
 /** Makes `config`, from log entry `index`, the node's active configuration, and updates the node's role to match. */
@@ -15,7 +15,7 @@ export function adoptConfig(step: StepInProgress, { config, index }: ActiveConfi
   const before = node.config;
   node.config = config;
   node.configIndex = index;
-  addNote(step, note('configInForce', 'configTakesEffect', { index, config, before }));
+  recordDecisionNote(step, note('configInForce', 'configTakesEffect', { index, config, before }));
   updateRoleForConfig(step);
 }
 
@@ -38,6 +38,6 @@ export function revertTruncatedConfig(step: StepInProgress): void {
   const { config, index } = configAt(node.log, node.snapshot, node.bootConfig, lastIndex(node.log));
   node.config = config;
   node.configIndex = index;
-  addNote(step, note('configReverted', 'configTakesEffect', { index, config, before }));
+  recordDecisionNote(step, note('configReverted', 'configTakesEffect', { index, config, before }));
   updateRoleForConfig(step);
 }

@@ -5,7 +5,7 @@
 import type { Message } from './messages.ts';
 import type { Note } from './notes.ts';
 import type { RequestFailureReason } from './failureReasons.ts';
-import type { NodeUserCode, PackedValue } from './state.ts';
+import type { NodeUserCode, SerializedUserCodeValue } from './state.ts';
 import type { DictCommand, Entry, LocalMs, LogIndex, NodeId, ReadMode, RequestId, RequestResult, Snapshot, Term } from './types.ts';
 
 /** One atomic write that a node asks its disk to perform. Writes are applied in the order of `id`. */
@@ -22,7 +22,7 @@ export interface DiskWrite {
   readonly snapshot: Snapshot | null;
   readonly append: readonly Entry[];
   /** All other fields that user code has declared persistent. Replaces the stored ones; if absent, they stay unchanged. */
-  readonly fields?: PackedValue;
+  readonly fields?: SerializedUserCodeValue;
 }
 
 /**

@@ -2,7 +2,7 @@
 import { leaseVoteEmbargoEnd } from './checkQuorum.ts';
 import { needsElectionTimer } from './configAt.ts';
 import { lastIndex, lastTerm } from './log.ts';
-import { note, type VoteValues } from './notes.ts';
+import { note, type VoteDecisionInputs } from './notes.ts';
 import { isCandidateLogUpToDate, tallyPreVoteReply, isRedundantVote, startPreVote } from './preVote.ts';
 import { hasQuorum } from './quorum.ts';
 import { allVoters } from './members.ts';
@@ -11,8 +11,8 @@ import { noteIgnoredVote } from './rejections.ts';
 import { becomeCandidate, becomeLeader, startElectionTimer, maybeResetElectionTimer } from './roles.ts';
 import type { RuleId } from './ruleDescriptions.ts';
 import type { VoteReplyFacts } from './rules.ts';
-import { addNote, sendAfterPersist, type StepInProgress } from './step.ts';
-import { concludeTransfer } from './transfer.ts';
+import { recordDecisionNote, sendAfterPersist, type StepInProgress } from './step.ts';
+import { concludeLeadershipTransfer } from './transfer.ts';
 import type { PreVoteReply, RequestVote, RequestVoteReply, TimeoutNow } from './messages.ts';
 
 /**
@@ -23,7 +23,7 @@ export function onCampaign(step: StepInProgress): void {
   const { node, rules } = step;
   const voter = rules.mayCampaign(node.config, node.id);
   if (node.role === 'leader' || node.role === 'learner' || !voter) {
-    addNote(step, note('campaignIgnored', 'mayCampaign', { role: node.role, voter }));
+    recordDecisionNote(step, note('campaignIgnored', 'mayCampaign', { role: node.role, voter }));
   } else campaign(step);
 }
 
@@ -35,7 +35,7 @@ export function onElectionTimeout(step: StepInProgress): void {
   const { node, rules } = step;
   const { role } = node;
   if (role === 'leader' || !needsElectionTimer(node, rules)) {
-    addNote(step, note('campaignIgnored', 'mayCampaign', { role, voter: false }));
+    recordDecisionNote(step, note('campaignIgnored', 'mayCampaign', { role, voter: false }));
   } else campaign(step);
 }
 
@@ -54,10 +54,10 @@ export function onTimeoutNow(step: StepInProgress, message: TimeoutNow): void {
   const follows = node.role !== 'leader' && node.role !== 'learner';
   if (rules.isStale(term, node.currentTerm) || !follows || !rules.mayCampaign(node.config, node.id)) {
     const { currentTerm, role } = node;
-    addNote(step, note('timeoutNowIgnored', 'mayCampaign', { leader, messageTerm: term, currentTerm, role }));
+    recordDecisionNote(step, note('timeoutNowIgnored', 'mayCampaign', { leader, messageTerm: term, currentTerm, role }));
     return;
   }
-  addNote(step, note('timeoutNowTaken', 'transfersLeadership', { leader, term }));
+  recordDecisionNote(step, note('timeoutNowTaken', 'transfersLeadership', { leader, term }));
   startElection(step, true);
 }
 
@@ -76,7 +76,7 @@ export function startElection(step: StepInProgress, transfer: boolean): void {
   node.released = transfer;
   // Restart the timer without consulting `rules`: otherwise the candidate would start elections endlessly.
   startElectionTimer(step);
-  addNote(
+  recordDecisionNote(
     step,
     note('electionStarted', 'startElection', {
       term: node.currentTerm,
@@ -100,7 +100,7 @@ export function startElection(step: StepInProgress, transfer: boolean): void {
 /** Grants or refuses a RequestVote (paper §5.2, §5.4.1). The caller has already adopted the message's term if it was higher. */
 export function onRequestVote(step: StepInProgress, message: RequestVote): void {
   const { node, rules } = step;
-  const values: VoteValues = {
+  const values: VoteDecisionInputs = {
     candidate: message.from,
     messageTerm: message.term,
     currentTerm: node.currentTerm,
@@ -117,10 +117,10 @@ export function onRequestVote(step: StepInProgress, message: RequestVote): void 
       step.hardStateChanged = true;
     }
     maybeResetElectionTimer(step, 'voteGranted');
-    addNote(step, note('voteGranted', 'logIsUpToDate', values));
+    recordDecisionNote(step, note('voteGranted', 'logIsUpToDate', values));
   } else {
     if (!rules.isStale(message.term, node.currentTerm)) maybeResetElectionTimer(step, 'voteRefused');
-    addNote(step, note('voteRefused', refusedBy, values));
+    recordDecisionNote(step, note('voteRefused', refusedBy, values));
   }
   sendAfterPersist(step, {
     type: 'RequestVoteReply',
@@ -133,7 +133,7 @@ export function onRequestVote(step: StepInProgress, message: RequestVote): void 
 }
 
 /** Returns the first rule that forbids the vote, or null if the vote may be granted. */
-function refusingRule(step: StepInProgress, values: VoteValues): RuleId | null {
+function refusingRule(step: StepInProgress, values: VoteDecisionInputs): RuleId | null {
   const { node, rules } = step;
   if (rules.isStale(values.messageTerm, node.currentTerm)) return 'isStale';
   // Leaders and candidates have voted for themselves, so this rule also makes them refuse others.
@@ -163,10 +163,10 @@ export function countVote(step: StepInProgress, voter: string, granted: boolean)
   deferOwnVoteIfPromised(step);
   const votes = allVoters(node.config).filter((id) => node.votes[id] === true).length;
   const needed = rules.quorumSize(node.config.voters.length);
-  addNote(step, note('voteCounted', 'countsVote', { voter, granted, votes, needed }));
+  recordDecisionNote(step, note('voteCounted', 'countsVote', { voter, granted, votes, needed }));
   if (!hasQuorum(rules, node.config, node.votes)) return;
   becomeLeader(step);
-  if (node.transfer !== null) concludeTransfer(step, node.transfer, node.id);
+  if (node.transfer !== null) concludeLeadershipTransfer(step, node.transfer, node.id);
   appendLeaderNoOp(step);
   broadcastHeartbeat(step);
 }
@@ -187,7 +187,7 @@ function deferOwnVoteIfPromised(step: StepInProgress): void {
   if (until === null || hasQuorum(rules, node.config, others)) return;
   node.votes = others;
   node.ownVoteAt = until;
-  addNote(step, note('ownVoteWaits', 'ignoresVoteRequest', { term: node.currentTerm, forMs: until - now }));
+  recordDecisionNote(step, note('ownVoteWaits', 'ignoresVoteRequest', { term: node.currentTerm, forMs: until - now }));
 }
 
 /** Counts a candidate's own vote if it was withheld to protect the previous leader's read lease, and that period has ended. */

@@ -15,7 +15,7 @@ import type { AppendEntries, AppendEntriesReply } from './messages.ts';
 import { note } from './notes.ts';
 import { startElectionTimer } from './roles.ts';
 import type { RaftNode } from './state.ts';
-import { addNote, sendNow, type StepInProgress } from './step.ts';
+import { recordDecisionNote, sendNow, type StepInProgress } from './step.ts';
 import type { NodeId } from './types.ts';
 
 /** Includes learners, because a demoted voter keeps its timer until the demotion is committed. */
@@ -34,7 +34,7 @@ export function hasRecentLeaderContact(step: StepInProgress): boolean {
   const heardMsAgo = now - node.leaderHeardAt;
   if (heardMsAgo >= leastTimeoutMs) return false;
   startElectionTimer(step);
-  addNote(step, note('contactChecked', 'checksLastContact', { heardMsAgo, leastTimeoutMs, timeoutMs: node.electionTimeoutMs }));
+  recordDecisionNote(step, note('contactChecked', 'checksLastContact', { heardMsAgo, leastTimeoutMs, timeoutMs: node.electionTimeoutMs }));
   return true;
 }
 
@@ -42,7 +42,7 @@ export function hasRecentLeaderContact(step: StepInProgress): boolean {
  * Returns true if, with `hashicorpTimers`, this follower refuses `candidate` because it still has a leader. Only the election
  * timer makes it give that leader up, so this is false for a node without a timer, which would otherwise refuse for ever.
  */
-export function keepsKnownLeader(node: RaftNode, candidate: NodeId): boolean {
+export function refusesBecauseLeaderKnown(node: RaftNode, candidate: NodeId): boolean {
   const { options, leaderId, electionDeadline } = node;
   return options.hashicorpTimers && isFollowerOrLearner(node) && electionDeadline !== null && leaderId !== null && leaderId !== candidate;
 }
@@ -57,7 +57,7 @@ export function ackHeartbeatBeforePersist(step: StepInProgress, message: AppendE
   if (!node.options.hashicorpTimers || message.entries.length > 0 || node.writes.length === 0) return false;
   if (termAt(node.log, node.durableIndex) !== node.currentTerm) return false;
   const matchIndex = Math.min(usual.matchIndex, node.durableIndex);
-  addNote(step, note('answeredAheadOfDisk', 'heartbeatSkipsDisk', { leader: message.from, acked: matchIndex }));
+  recordDecisionNote(step, note('answeredAheadOfDisk', 'heartbeatSkipsDisk', { leader: message.from, acked: matchIndex }));
   sendNow(step, { ...usual, matchIndex, prevLogIndex: Math.min(usual.prevLogIndex, matchIndex) });
   return true;
 }

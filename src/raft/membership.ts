@@ -20,7 +20,7 @@ import { appendEntry, broadcastHeartbeat, sendAppendEntriesNow, replicateToAll }
 import { becomeFollower, createFollowerProgress } from './roles.ts';
 import type { RuleId } from './ruleDescriptions.ts';
 import type { CatchUpRound, PendingMembershipChange, FollowerProgress, RaftNode } from './state.ts';
-import { addNote, replyToClient, type StepInProgress } from './step.ts';
+import { recordDecisionNote, replyToClient, type StepInProgress } from './step.ts';
 import { refuseRequest, refuseUnlessLeader } from './rejections.ts';
 import type { Configuration, LocalMs, LogIndex, NodeId, RequestId } from './types.ts';
 
@@ -163,7 +163,7 @@ export function handleCommittedConfig(step: StepInProgress): void {
   }
   if (change !== null && change.catchUp === null) {
     node.change = null;
-    addNote(step, note('changeDone', 'configTakesEffect', { index: configIndex, config }));
+    recordDecisionNote(step, note('changeDone', 'configTakesEffect', { index: configIndex, config }));
     const leader = node.leaderId;
     replyToClient(step, { request: change.request, status: 'ok', result: null, reason: null, leader });
   }
@@ -178,7 +178,7 @@ export function handleCommittedConfig(step: StepInProgress): void {
 function stepDownAfterRemoval(step: StepInProgress): void {
   const { node } = step;
   const { currentTerm } = node;
-  addNote(step, note('steppedDown', 'removedLeader', { from: 'leader', currentTerm, messageTerm: currentTerm }));
+  recordDecisionNote(step, note('steppedDown', 'removedLeader', { from: 'leader', currentTerm, messageTerm: currentTerm }));
   becomeFollower(step, currentTerm);
 }
 
@@ -210,7 +210,7 @@ function beginCatchUpRound(step: StepInProgress, change: PendingMembershipChange
   const target = lastIndex(node.log);
   const [, patience] = node.options.electionTimeoutMs;
   node.change = { ...change, catchUp: { round, target, beganAt: now, deadline: now + patience } };
-  addNote(step, note('catchUpStarted', 'isCaughtUp', { peers, round, target }));
+  recordDecisionNote(step, note('catchUpStarted', 'isCaughtUp', { peers, round, target }));
 }
 
 /**
@@ -228,7 +228,7 @@ function advanceCatchUp(step: StepInProgress, change: PendingMembershipChange, c
   const [leastTimeoutMs] = node.options.electionTimeoutMs;
   const isFullyCaughtUp = joining.every((id) => rules.isCaughtUp(node.progress[id]?.matchIndex ?? 0, lastIndex(node.log)));
   if (isFullyCaughtUp || now - catchUp.beganAt < leastTimeoutMs) {
-    addNote(step, note('caughtUp', 'isCaughtUp', { peers: joining, rounds: catchUp.round }));
+    recordDecisionNote(step, note('caughtUp', 'isCaughtUp', { peers: joining, rounds: catchUp.round }));
     return 'done';
   }
   if (catchUp.round >= MAX_CATCH_UP_ROUNDS) {
@@ -256,6 +256,6 @@ function checkCatchUpDeadline(
     return 'goesOn';
   }
   const { matchIndex } = node.progress[silent] ?? { matchIndex: 0 };
-  addNote(step, note('catchUpGivenUp', 'isCaughtUp', { peer: silent, matchIndex, target: catchUp.target }));
+  recordDecisionNote(step, note('catchUpGivenUp', 'isCaughtUp', { peer: silent, matchIndex, target: catchUp.target }));
   return { gaveUp: { kind: 'silent', peer: silent, timeoutMs, matchIndex, lastIndex: catchUp.target } };
 }

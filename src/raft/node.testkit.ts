@@ -16,7 +16,7 @@ import type {
   TimeoutNow,
 } from './messages.ts';
 import { createNode, stepRaftNode } from './node.ts';
-import type { Note, NoteKind, NoteOf } from './notes.ts';
+import type { Note, NoteKind, NoteOfKind } from './notes.ts';
 import { paperRules, type Rules } from './rules.ts';
 import { encodeSnapshotState, type StateMachineContents } from './snapshotState.ts';
 import type { FollowerProgress, RaftNode } from './state.ts';
@@ -135,8 +135,8 @@ export function logTermsOf(node: RaftNode): Term[] {
  * Returns the values of the outcome's first note of kind `what`.
  * @throws Error if there is no such note
  */
-export function noteValuesOf<K extends NoteKind>(outcome: NodeStepEffects, what: K): NoteOf<K>['values'] {
-  const found = outcome.notes.find((note: Note): note is NoteOf<K> & Note => note.what === what);
+export function noteValuesOf<K extends NoteKind>(outcome: NodeStepEffects, what: K): NoteOfKind<K>['values'] {
+  const found = outcome.notes.find((note: Note): note is NoteOfKind<K> & Note => note.what === what);
   if (found === undefined) {
     throw new Error(`no note ${what} among ${outcome.notes.map((note) => note.what).join(', ')}`);
   }

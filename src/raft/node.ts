@@ -30,8 +30,8 @@ import { broadcastHeartbeat, onAppendEntriesReply, propose } from './replication
 import { becomeFollower, updateRoleForConfig, followerOrLearnerRole, startElectionTimer } from './roles.ts';
 import type { Rules } from './rules.ts';
 import { decodeSnapshotState } from './snapshotState.ts';
-import { addNote, beginStep, finishStep, type StepInProgress } from './step.ts';
-import { advanceTransfer, expireTransfer, requestTransfer } from './transfer.ts';
+import { recordDecisionNote, beginStep, finishStep, type StepInProgress } from './step.ts';
+import { advanceLeadershipTransfer, expireLeadershipTransfer, requestLeadershipTransfer } from './transfer.ts';
 import type { NodeInput, NodeStepEffects } from './contract.ts';
 import type { Message } from './messages.ts';
 import type { DurableState, NodeUserCode, RaftNode } from './state.ts';
@@ -141,7 +141,7 @@ export function stepRaftNode(node: RaftNode, input: NodeInput, rules: Rules): No
       requestMembershipChange(current, input.request, input.voters, input.learners);
       break;
     case 'transfer':
-      requestTransfer(current, input.request, input.target);
+      requestLeadershipTransfer(current, input.request, input.target);
       break;
     case 'compact':
       takeSnapshot(current, input.upTo ?? node.lastApplied);
@@ -168,7 +168,7 @@ function advancePendingWork(current: StepInProgress): void {
   const { snapshotThreshold } = node.options;
   if (node.role === 'leader') {
     // The transfer goes first: it suspends membership changes, and a leader that is being removed must still send TimeoutNow.
-    if (node.transfer !== null) advanceTransfer(current, node.transfer);
+    if (node.transfer !== null) advanceLeadershipTransfer(current, node.transfer);
     if (node.change !== null) advanceMembershipChange(current, node.change);
     if (node.configIndex > 0 && node.configIndex <= node.commitIndex) handleCommittedConfig(current);
     if (node.reads.length > 0) serveConfirmedReads(current);
@@ -185,7 +185,7 @@ function onMessage(current: StepInProgress, message: Message): void {
   // would vote in the proposed term, and stepping down would lose that reply (thesis §9.6).
   const keepsTerm = message.type === 'PreVote' || (message.type === 'PreVoteReply' && message.voteGranted);
   if (!keepsTerm && rules.stepsDown(message.term, node.currentTerm)) {
-    addNote(
+    recordDecisionNote(
       current,
       note('steppedDown', 'stepsDown', {
         from: node.role,
@@ -245,7 +245,7 @@ function expireElection(current: StepInProgress): void {
 function onClock(current: StepInProgress): void {
   countDeferredOwnVote(current);
   checkLeaderQuorum(current);
-  expireTransfer(current);
+  expireLeadershipTransfer(current);
 }
 
 /** Handles a completed disk write. From this point on, the node's own copy of the entries and its own vote count towards majorities. */
@@ -258,7 +258,7 @@ function onPersisted(current: StepInProgress, write: number): void {
     node.durableIndex = done.lastIndex;
     if (done.selfVoteTerm === node.currentTerm) votedForSelf = true;
   }
-  addNote(current, note('durable', 'persistsFirst', { lastIndex: node.durableIndex }));
+  recordDecisionNote(current, note('durable', 'persistsFirst', { lastIndex: node.durableIndex }));
   if (votedForSelf && node.role === 'candidate') countVote(current, node.id, true);
   else if (node.role === 'leader') advanceLeaderCommit(current);
 }

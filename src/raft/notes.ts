@@ -18,8 +18,8 @@ export interface NoteValuesByKind {
   /** The node's earlier vote was cleared, normally by a change of term. */
   voteVoid: { readonly votedFor: NodeId; readonly votedIn: Term; readonly currentTerm: Term };
   leaderKnown: { readonly leader: NodeId; readonly term: Term };
-  voteGranted: VoteValues;
-  voteRefused: VoteValues;
+  voteGranted: VoteDecisionInputs;
+  voteRefused: VoteDecisionInputs;
   voteCounted: {
     readonly voter: NodeId;
     readonly granted: boolean;
@@ -106,10 +106,10 @@ export interface NoteValuesByKind {
   requestLost: { readonly request: RequestId; readonly op: ClientRequestKind };
 
   preVoteStarted: { readonly term: Term; readonly proposedTerm: Term; readonly timeoutMs: number };
-  preVoteGranted: PreVoteValues;
-  preVoteRefused: PreVoteValues;
+  preVoteGranted: PreVoteDecisionInputs;
+  preVoteRefused: PreVoteDecisionInputs;
   /** A pre-vote was dropped without a reply. The paper's rules never do this, but some bugs do. */
-  preVoteDropped: PreVoteValues;
+  preVoteDropped: PreVoteDecisionInputs;
   preVoteCounted: {
     readonly voter: NodeId;
     readonly granted: boolean;
@@ -253,7 +253,7 @@ export interface NoteValuesByKind {
 }
 
 /** The candidate's and the voter's state, as compared when a pre-vote is granted or refused (thesis §9.6). */
-export interface PreVoteValues {
+export interface PreVoteDecisionInputs {
   readonly candidate: NodeId;
   readonly proposedTerm: Term;
   readonly currentTerm: Term;
@@ -267,7 +267,7 @@ export interface PreVoteValues {
 }
 
 /** The candidate's and the voter's state, as compared when a vote is granted or refused (paper §5.2, §5.4.1). */
-export interface VoteValues {
+export interface VoteDecisionInputs {
   readonly candidate: NodeId;
   readonly messageTerm: Term;
   readonly currentTerm: Term;
@@ -284,14 +284,14 @@ export type NoteKind = keyof NoteValuesByKind;
  * A reason that a node records for a decision, of kind `K`: what happened, the Raft rule that decided it, and the values that
  * were compared.
  */
-export interface NoteOf<K extends NoteKind> {
+export interface NoteOfKind<K extends NoteKind> {
   readonly what: K;
   readonly rule: RuleId;
   readonly values: NoteValuesByKind[K];
 }
 
 /** A structured explanation of one decision that a node made during a step. */
-export type Note = { [K in NoteKind]: NoteOf<K> }[NoteKind];
+export type Note = { [K in NoteKind]: NoteOfKind<K> }[NoteKind];
 
 /** Creates a note: the recorded reason for one of a node's decisions. The compiler checks that `values` matches the kind. */
 export function note<K extends NoteKind>(what: K, rule: RuleId, values: NoteValuesByKind[K]): Note {

@@ -1,15 +1,15 @@
 /** Implements PreVote: a node asks whether it could win an election before it increments its term (thesis §9.6). */
-import { leaderStickinessFacts } from './checkQuorum.ts';
-import { keepsKnownLeader } from './hashicorpTimers.ts';
+import { collectLeaderStickinessInputs } from './checkQuorum.ts';
+import { refusesBecauseLeaderKnown } from './hashicorpTimers.ts';
 import { lastIndex, lastTerm } from './log.ts';
-import { note, type PreVoteValues } from './notes.ts';
+import { note, type PreVoteDecisionInputs } from './notes.ts';
 import { hasQuorum } from './quorum.ts';
 import { allVoters } from './members.ts';
 import { noteIgnoredVote } from './rejections.ts';
 import { becomePreCandidate, startElectionTimer } from './roles.ts';
 import type { RuleId } from './ruleDescriptions.ts';
 import type { Rules, VoteReplyFacts } from './rules.ts';
-import { addNote, sendAfterPersist, sendNow, type StepInProgress } from './step.ts';
+import { recordDecisionNote, sendAfterPersist, sendNow, type StepInProgress } from './step.ts';
 import type { PreVote, PreVoteReply, RequestVoteReply } from './messages.ts';
 import type { NodeId } from './types.ts';
 
@@ -21,7 +21,7 @@ export function startPreVote(step: StepInProgress): boolean {
   startElectionTimer(step);
   const proposedTerm = node.currentTerm + 1;
   const { currentTerm: term, electionTimeoutMs: timeoutMs } = node;
-  addNote(step, note('preVoteStarted', 'preVote', { term, proposedTerm, timeoutMs }));
+  recordDecisionNote(step, note('preVoteStarted', 'preVote', { term, proposedTerm, timeoutMs }));
   // A PreVote promises nothing, so it needn't wait for the disk.
   for (const to of allVoters(node.config)) {
     if (to === node.id) continue;
@@ -41,7 +41,7 @@ export function startPreVote(step: StepInProgress): boolean {
 /** Replies whether this node would vote for the sender in the proposed term. Changes neither its term nor its vote. */
 export function onPreVote(step: StepInProgress, message: PreVote): void {
   const { node, rules } = step;
-  const values: PreVoteValues = {
+  const values: PreVoteDecisionInputs = {
     candidate: message.from,
     proposedTerm: message.term,
     currentTerm: node.currentTerm,
@@ -49,20 +49,20 @@ export function onPreVote(step: StepInProgress, message: PreVote): void {
     candidateLastIndex: message.lastLogIndex,
     lastLogTerm: lastTerm(node.log),
     lastLogIndex: lastIndex(node.log),
-    ...leaderStickinessFacts(step),
+    ...collectLeaderStickinessInputs(step),
   };
   const refusedBy = refusingRule(step, values);
   const stale = rules.isStale(message.term, node.currentTerm);
   if (stale && !rules.answersStalePreVote(message.term, node.currentTerm)) {
-    addNote(step, note('preVoteDropped', 'answersStalePreVote', values));
+    recordDecisionNote(step, note('preVoteDropped', 'answersStalePreVote', values));
     return;
   }
   if (!stale && !rules.answersPreVote(node.role === 'candidate' || node.role === 'preCandidate')) {
-    addNote(step, note('preVoteDropped', 'answersPreVote', values));
+    recordDecisionNote(step, note('preVoteDropped', 'answersPreVote', values));
     return;
   }
-  if (refusedBy === null) addNote(step, note('preVoteGranted', 'logIsUpToDate', values));
-  else addNote(step, note('preVoteRefused', refusedBy, values));
+  if (refusedBy === null) recordDecisionNote(step, note('preVoteGranted', 'logIsUpToDate', values));
+  else recordDecisionNote(step, note('preVoteRefused', refusedBy, values));
   sendAfterPersist(step, {
     type: 'PreVoteReply',
     from: node.id,
@@ -75,11 +75,11 @@ export function onPreVote(step: StepInProgress, message: PreVote): void {
 }
 
 /** Returns the first rule that would forbid the vote, or null if the vote would be granted. */
-function refusingRule(step: StepInProgress, values: PreVoteValues): RuleId | null {
+function refusingRule(step: StepInProgress, values: PreVoteDecisionInputs): RuleId | null {
   const { node, rules } = step;
   const { proposedTerm, candidate } = values;
   if (rules.isStale(proposedTerm, node.currentTerm)) return 'isStale';
-  if (keepsKnownLeader(node, candidate)) return 'keepsKnownLeader';
+  if (refusesBecauseLeaderKnown(node, candidate)) return 'keepsKnownLeader';
   if (rules.ignoresVoteRequest(values)) return 'ignoresVoteRequest';
   if (proposedTerm === node.currentTerm && !rules.mayVoteFor(node.votedFor, candidate)) return 'mayVoteFor';
   if (!rules.mayGrantVotes(node.role === 'learner')) return 'mayGrantVotes';
@@ -92,7 +92,7 @@ export function isCandidateLogUpToDate(rules: Rules, values: ComparedLogs): bool
   return rules.logIsUpToDate(candidateLastTerm, candidateLastIndex, lastLogTerm, lastLogIndex);
 }
 
-type ComparedLogs = Pick<PreVoteValues, 'candidateLastTerm' | 'candidateLastIndex' | 'lastLogTerm' | 'lastLogIndex'>;
+type ComparedLogs = Pick<PreVoteDecisionInputs, 'candidateLastTerm' | 'candidateLastIndex' | 'lastLogTerm' | 'lastLogIndex'>;
 
 /**
  * Counts a pre-vote reply, and returns true if a majority has granted the pre-vote. A voter's reply can change in either
@@ -130,6 +130,6 @@ function countPreVote(step: StepInProgress, voter: NodeId, granted: boolean): bo
   const votes = allVoters(node.config).filter((id) => node.votes[id] === true).length;
   const needed = rules.quorumSize(node.config.voters.length);
   const proposedTerm = node.currentTerm + 1;
-  addNote(step, note('preVoteCounted', 'preVote', { voter, granted, votes, needed, proposedTerm }));
+  recordDecisionNote(step, note('preVoteCounted', 'preVote', { voter, granted, votes, needed, proposedTerm }));
   return hasQuorum(rules, node.config, node.votes);
 }

@@ -13,7 +13,7 @@ import { allVoters } from './members.ts';
 import { broadcastHeartbeat, propose } from './replication.ts';
 import { refuseUnlessLeader } from './rejections.ts';
 import type { RuleId } from './ruleDescriptions.ts';
-import { addNote, replyToClient, type StepInProgress } from './step.ts';
+import { recordDecisionNote, replyToClient, type StepInProgress } from './step.ts';
 import type { PendingRead } from './state.ts';
 import type { LogIndex, ReadMode, RequestId, Term } from './types.ts';
 
@@ -33,7 +33,7 @@ export function requestRead(step: StepInProgress, request: RequestId, key: strin
   const readIndex = currentReadIndex(step, request);
   if (readIndex !== null) broadcastHeartbeat(step);
   node.reads.push({ request, key, mode, readIndex, round: node.round });
-  addNote(step, note('readStarted', 'confirmsLeadership', { request, key, mode, readIndex, round: node.round }));
+  recordDecisionNote(step, note('readStarted', 'confirmsLeadership', { request, key, mode, readIndex, round: node.round }));
 }
 
 /** Returns the index that must be applied before a new read is served. Null if the leader hasn't committed an entry of its own term yet. */
@@ -42,7 +42,7 @@ function currentReadIndex(step: StepInProgress, request: RequestId): LogIndex | 
   const commitTerm = lastCommittedTerm(step);
   if (rules.mayServeReads(commitTerm, node.currentTerm)) return node.commitIndex;
   const { currentTerm } = node;
-  addNote(step, note('readWaits', 'mayServeReads', { request, commitTerm, currentTerm }));
+  recordDecisionNote(step, note('readWaits', 'mayServeReads', { request, commitTerm, currentTerm }));
   return null;
 }
 
@@ -59,7 +59,7 @@ function tryLeaseRead(step: StepInProgress, request: RequestId, key: string): bo
   const since = node.options.checkQuorum && rules.keepsLease(node.leaseVoid) ? leaseStartedAt(step) : null;
   const sinceMs = since === null ? null : now - since;
   if (sinceMs === null || sinceMs >= leaseMs) {
-    addNote(step, note('leaseMissing', 'leaseMs', { request, leaseMs, sinceMs }));
+    recordDecisionNote(step, note('leaseMissing', 'leaseMs', { request, leaseMs, sinceMs }));
     return false;
   }
   serveRead(step, { request, key }, 'lease', 'leaseMs', { ...NO_CONFIRMATION, sinceMs, leaseMs });
@@ -78,7 +78,7 @@ function serveRead(
 ): void {
   const { node } = step;
   const { lastApplied } = node;
-  addNote(step, note('readServed', rule, { request, key, mode, lastApplied, ...confirmation }));
+  recordDecisionNote(step, note('readServed', rule, { request, key, mode, lastApplied, ...confirmation }));
   const result = node.dict.get(key) ?? null;
   replyToClient(step, { request, status: 'ok', result, reason: null, leader: node.leaderId });
 }

@@ -5,7 +5,7 @@ import { note } from './notes.ts';
 import type { RequestFailureReason } from './failureReasons.ts';
 import type { RuleId } from './ruleDescriptions.ts';
 import type { VoteReplyFacts } from './rules.ts';
-import { addNote, replyToClient, type StepInProgress } from './step.ts';
+import { recordDecisionNote, replyToClient, type StepInProgress } from './step.ts';
 import type { NodeId, RequestId, ClientRequestKind } from './types.ts';
 
 /**
@@ -18,7 +18,7 @@ export function noteIgnoredReply(
 ): void {
   const { currentTerm, role } = step.node;
   const why = askedTerm !== currentTerm ? 'earlierTerm' : role === 'leader' ? 'stranger' : 'notWaiting';
-  addNote(step, note('replyIgnored', 'countsAck', { peer, askedTerm, currentTerm, role, why }));
+  recordDecisionNote(step, note('replyIgnored', 'countsAck', { peer, askedTerm, currentTerm, role, why }));
 }
 
 /** Records that a reply is ignored because its sender has been removed and added again since the request was sent (paper §6). */
@@ -27,7 +27,7 @@ export function noteReplyFromBeforeRejoin(
   { from: peer, forTerm: askedTerm }: AppendEntriesReply | InstallSnapshotReply,
 ): void {
   const { currentTerm, role } = step.node;
-  addNote(step, note('replyIgnored', 'countsAckAfterRejoin', { peer, askedTerm, currentTerm, role, why: 'earlierMembership' }));
+  recordDecisionNote(step, note('replyIgnored', 'countsAckAfterRejoin', { peer, askedTerm, currentTerm, role, why: 'earlierMembership' }));
 }
 
 /** Records why a reply to RequestVote or PreVote is ignored. */
@@ -36,7 +36,7 @@ export function noteIgnoredVote(step: StepInProgress, peer: NodeId, facts: VoteR
   const { askedTerm, currentTerm, isCandidate, isLatestRound } = facts;
   const sameTermReason = isCandidate ? (isLatestRound ? 'saidBefore' : 'earlierRound') : 'notWaiting';
   const why = askedTerm === currentTerm ? sameTermReason : 'earlierTerm';
-  addNote(step, note('replyIgnored', 'countsVote', { peer, askedTerm, currentTerm, role, why }));
+  recordDecisionNote(step, note('replyIgnored', 'countsVote', { peer, askedTerm, currentTerm, role, why }));
 }
 
 /** Refuses a client request: records an explanation (`Note`) that cites `rule`, and replies with `reason`. */
@@ -48,7 +48,7 @@ export function refuseRequest(
   reason: RequestFailureReason,
 ): void {
   const { leaderId: leader, role } = step.node;
-  addNote(step, note('requestRefused', rule, { request, op, leader, role, reason }));
+  recordDecisionNote(step, note('requestRefused', rule, { request, op, leader, role, reason }));
   replyToClient(step, { request, status: 'refused', result: null, reason, leader });
 }
 
@@ -58,8 +58,8 @@ export function refuseUnlessLeader(step: StepInProgress, request: RequestId, op:
   if (node.role === 'leader') return false;
   const { id, leaderId: leader, role } = node;
   const reason = { kind: 'notLeader', node: id, leader } as const;
-  if (op === 'propose') addNote(step, note('proposalRefused', 'onlyLeaderAccepts', { request, leader, role }));
-  else addNote(step, note('requestRefused', 'onlyLeaderAccepts', { request, op, leader, role, reason }));
+  if (op === 'propose') recordDecisionNote(step, note('proposalRefused', 'onlyLeaderAccepts', { request, leader, role }));
+  else recordDecisionNote(step, note('requestRefused', 'onlyLeaderAccepts', { request, op, leader, role, reason }));
   replyToClient(step, { request, status: 'refused', result: null, reason, leader });
   return true;
 }

@@ -7,7 +7,7 @@ import { note } from './notes.ts';
 import type { SessionFailureReason } from './failureReasons.ts';
 import { decodeSnapshotState } from './snapshotState.ts';
 import type { RaftNode } from './state.ts';
-import { addNote, type StepInProgress } from './step.ts';
+import { recordDecisionNote, type StepInProgress } from './step.ts';
 import type { ClientId, DictCommand, DictValue, Entry, LogIndex } from './types.ts';
 
 /** The result of applying one entry. `refused` is set if the client's session prevented the command from taking effect. */
@@ -79,14 +79,14 @@ function applyInSession(context: StateMachineApplyContext, index: LogIndex, comm
     if (seq < session.seq) {
       return refuseCommand(context, index, client, seq, { kind: 'sequencePassed', client, seq, lastSeq: session.seq });
     }
-    addNote(context, note('commandRepeated', 'isRepeated', { client, seq, lastSeq: session.seq, index }));
+    recordDecisionNote(context, note('commandRepeated', 'isRepeated', { client, seq, lastSeq: session.seq, index }));
     node.sessions.set(client, { ...session, usedAt: index });
     return { result: session.result, refused: null };
   }
   const result = applyCommand(node.dict, command);
   node.sessions.set(client, { seq, result, usedAt: index, expired: false });
   if (session === undefined) {
-    addNote(context, note('sessionOpened', 'isRepeated', { client, index }));
+    recordDecisionNote(context, note('sessionOpened', 'isRepeated', { client, index }));
     expireOldestSession(context, index);
   }
   return { result, refused: null };
@@ -99,7 +99,7 @@ function refuseCommand(
   seq: number,
   refused: SessionFailureReason,
 ): EntryApplyOutcome {
-  addNote(context, note('sessionRefused', 'sessionExpired', { client, seq, index, reason: refused }));
+  recordDecisionNote(context, note('sessionRefused', 'sessionExpired', { client, seq, index, reason: refused }));
   return { result: null, refused };
 }
 
@@ -115,7 +115,7 @@ function expireOldestSession(context: StateMachineApplyContext, index: LogIndex)
   if (open.length <= maxSessions) return;
   const [client, session] = open.reduce((oldest, one) => (one[1].usedAt < oldest[1].usedAt ? one : oldest));
   node.sessions.set(client, { ...session, result: null, expired: true });
-  addNote(context, note('sessionExpired', 'sessionExpired', { client, index, usedAt: session.usedAt }));
+  recordDecisionNote(context, note('sessionExpired', 'sessionExpired', { client, index, usedAt: session.usedAt }));
 }
 
 const NO_RESULT: EntryApplyOutcome = { result: null, refused: null };

@@ -19,7 +19,7 @@ import { entriesFrom, lastIndex, lastIndexOfTerm, appendOrOverwriteEntry, termAt
 import type { AppendEntriesReply } from './messages.ts';
 import { note } from './notes.ts';
 import type { FollowerProgress } from './state.ts';
-import { addNote, sendNow, type StepInProgress } from './step.ts';
+import { recordDecisionNote, sendNow, type StepInProgress } from './step.ts';
 import { refuseRequest, refuseUnlessLeader } from './rejections.ts';
 import type { Command, DictCommand, Entry, NodeId, RequestId } from './types.ts';
 
@@ -74,7 +74,7 @@ export function appendEntry(step: StepInProgress, command: Command, request: Req
   appendOrOverwriteEntry(node.log, entry);
   step.appendedFrom ??= entry.index;
   const rule = command === null ? 'noOpOnElection' : 'config' in command ? 'configTakesEffect' : 'leaderAppends';
-  addNote(step, note('proposed', rule, { index: entry.index, term: entry.term, request }));
+  recordDecisionNote(step, note('proposed', rule, { index: entry.index, term: entry.term, request }));
   return entry;
 }
 
@@ -94,7 +94,7 @@ export function broadcastHeartbeat(step: StepInProgress): void {
     peers += 1;
   }
   node.heartbeatDeadline = step.now + node.options.heartbeatMs;
-  addNote(step, note('heartbeatSent', 'sendsHeartbeats', { term: node.currentTerm, peers }));
+  recordDecisionNote(step, note('heartbeatSent', 'sendsHeartbeats', { term: node.currentTerm, peers }));
 }
 
 /**
@@ -116,7 +116,7 @@ function rewindIfSilent(step: StepInProgress, peer: NodeId, progress: FollowerPr
   progress.state = 'stream';
   progress.inflight = [];
   progress.sentAgainAt = now;
-  addNote(step, note('sentAgain', 'sendsAgain', { peer, from: nextIndex, to: matchIndex + 1, silentMs, timeoutMs }));
+  recordDecisionNote(step, note('sentAgain', 'sendsAgain', { peer, from: nextIndex, to: matchIndex + 1, silentMs, timeoutMs }));
 }
 
 /** Streams entries to `peer` up to the in-flight limit. Does nothing while probing: the next probe is sent on a reply or a heartbeat. */
@@ -192,10 +192,10 @@ function onAccepted(step: StepInProgress, message: AppendEntriesReply, progress:
     progress.nextIndex = match + 1;
   }
   if (match !== before) {
-    addNote(step, note('matchAdvanced', 'matchAfterAck', { peer: message.from, from: before, to: match }));
+    recordDecisionNote(step, note('matchAdvanced', 'matchAfterAck', { peer: message.from, from: before, to: match }));
     if (match > step.node.commitIndex) advanceLeaderCommit(step);
   } else if (message.matchIndex < before) {
-    addNote(
+    recordDecisionNote(
       step,
       note('ackStale', 'matchAfterAck', {
         peer: message.from,
@@ -216,7 +216,7 @@ function onRefused(step: StepInProgress, message: AppendEntriesReply, progress: 
     (progress.state === 'probe' ? prevLogIndex !== progress.nextIndex - 1 : prevLogIndex >= progress.nextIndex);
   if (stale) {
     const { matchIndex } = progress;
-    addNote(step, note('ackStale', 'backtrack', { peer, acked: prevLogIndex, matchIndex }));
+    recordDecisionNote(step, note('ackStale', 'backtrack', { peer, acked: prevLogIndex, matchIndex }));
     return;
   }
   const fast = node.options.fastBacktracking;
@@ -238,7 +238,7 @@ function onRefused(step: StepInProgress, message: AppendEntriesReply, progress: 
   progress.state = 'probe';
   progress.inflight = [];
   progress.rollbacks += 1;
-  addNote(
+  recordDecisionNote(
     step,
     note('rolledBack', 'backtrack', {
       peer,
@@ -283,7 +283,7 @@ export function sendSnapshotChunk(step: StepInProgress, peer: NodeId, progress: 
     done: offset + data.length >= whole.length,
     round: node.round,
   });
-  addNote(
+  recordDecisionNote(
     step,
     note('snapshotSent', 'sendsSnapshot', {
       peer,

@@ -15,7 +15,7 @@ import { lastIndex } from './log.ts';
 import type { InstallSnapshotReply } from './messages.ts';
 import { note } from './notes.ts';
 import type { FollowerProgress, FollowerSnapshotCatchUp } from './state.ts';
-import { addNote, type StepInProgress } from './step.ts';
+import { recordDecisionNote, type StepInProgress } from './step.ts';
 import type { LogIndex, NodeId } from './types.ts';
 
 /** A lagging follower may be silent for this many minimum election timeouts, because on a lossy link a single one passes easily. */
@@ -27,7 +27,7 @@ const MIN_BACKLOG_LIMIT = 64;
  * Updates the leader's record of a follower's catch-up by snapshot (`progress.recovery`) from that follower's reply to
  * InstallSnapshot. Must be called before the reply is applied to `progress`.
  */
-export function trackSnapshotRecovery({ node }: StepInProgress, progress: FollowerProgress, reply: InstallSnapshotReply): void {
+export function trackSnapshotCatchUp({ node }: StepInProgress, progress: FollowerProgress, reply: InstallSnapshotReply): void {
   const { lastIncludedIndex: snapshotIndex, installed, nextOffset } = reply;
   const before = progress.recovery;
   if (node.options.snapshotThreshold === null || snapshotIndex <= progress.matchIndex) return;
@@ -89,10 +89,10 @@ function keepsLogFor(step: StepInProgress, peer: NodeId, progress: FollowerProgr
   if (keeps && (isLagging || !inTransfer) && recovery.reportedFor !== snapshotIndex) {
     progress.recovery = { ...recovery, phase: 'lagging', reportedFor: snapshotIndex };
     const from = Math.max(matchIndex, snapshotIndex) + 1;
-    addNote(step, note('logKept', 'keepsLog', { peer, from, lastApplied: node.lastApplied }));
+    recordDecisionNote(step, note('logKept', 'keepsLog', { peer, from, lastApplied: node.lastApplied }));
   } else if (!keeps && (isLagging || silentMs < timeoutMs)) {
     progress.recovery = null;
-    addNote(step, note('logReleased', 'keepsLog', { peer, silentMs, timeoutMs, backlog, backlogLimit }));
+    recordDecisionNote(step, note('logReleased', 'keepsLog', { peer, silentMs, timeoutMs, backlog, backlogLimit }));
   }
   return keeps;
 }

@@ -8,8 +8,8 @@ import { note } from './notes.ts';
 import { allVoters } from './members.ts';
 import type { ElectionTimerTrigger } from './rules.ts';
 import type { FollowerProgress, RaftNode } from './state.ts';
-import { addNote, replyToClient, type StepInProgress } from './step.ts';
-import { concludeTransfer } from './transfer.ts';
+import { recordDecisionNote, replyToClient, type StepInProgress } from './step.ts';
+import { concludeLeadershipTransfer } from './transfer.ts';
 import type { LogIndex, NodeId, RaftOptions, RequestId, Role, Term } from './types.ts';
 
 /**
@@ -63,7 +63,10 @@ export function becomeFollower(step: StepInProgress, term: Term): void {
   const vote = rules.voteAfterTermChange(node.currentTerm, term, node.votedFor);
   if (term !== node.currentTerm || vote !== node.votedFor) step.hardStateChanged = true;
   if (node.votedFor !== null && vote !== node.votedFor) {
-    addNote(step, note('voteVoid', 'voteAfterTermChange', { votedFor: node.votedFor, votedIn: node.currentTerm, currentTerm: term }));
+    recordDecisionNote(
+      step,
+      note('voteVoid', 'voteAfterTermChange', { votedFor: node.votedFor, votedIn: node.currentTerm, currentTerm: term }),
+    );
   }
   const wasLeader = node.role === 'leader';
   node.currentTerm = term;
@@ -132,7 +135,7 @@ export function becomeLeader(step: StepInProgress): void {
   if (node.options.checkQuorum) node.quorumDeadline = step.now + quorumTimeoutMs(node.options);
   const votes = allVoters(node.config).filter((id) => node.votes[id] === true).length;
   const needed = step.rules.quorumSize(node.config.voters.length);
-  addNote(step, note('becameLeader', 'quorumSize', { term: node.currentTerm, votes, needed }));
+  recordDecisionNote(step, note('becameLeader', 'quorumSize', { term: node.currentTerm, votes, needed }));
 }
 
 /** Returns how long a leader with CheckQuorum stays in office without hearing from a majority (thesis §6.2). */
@@ -167,7 +170,7 @@ function failPendingRequests(step: StepInProgress): void {
     const command = entryAt(node.log, index)?.command ?? null;
     if (command !== null && 'read' in command) failPendingRead(step, request);
     else {
-      addNote(step, note('proposalLost', 'leaderLost', { request, index }));
+      recordDecisionNote(step, note('proposalLost', 'leaderLost', { request, index }));
       replyToClient(step, {
         request,
         status: 'unknown',
@@ -183,7 +186,7 @@ function failPendingRequests(step: StepInProgress): void {
   node.change = null;
   for (const { request } of reads) failPendingRead(step, request);
   if (change === null) return;
-  addNote(step, note('requestLost', 'leaderLost', { request: change.request, op: 'change' }));
+  recordDecisionNote(step, note('requestLost', 'leaderLost', { request: change.request, op: 'change' }));
   const reason = { kind: 'leadLostBeforeChange', node: node.id } as const;
   replyToClient(step, { request: change.request, status: 'unknown', result: null, reason, leader: node.leaderId });
 }
@@ -191,7 +194,7 @@ function failPendingRequests(step: StepInProgress): void {
 /** Refuses a pending read. That is safe even if the read is in the log, since it has returned nothing and changes nothing (thesis §6.4). */
 function failPendingRead(step: StepInProgress, request: RequestId): void {
   const { id, leaderId: leader } = step.node;
-  addNote(step, note('requestLost', 'leaderLost', { request, op: 'read' }));
+  recordDecisionNote(step, note('requestLost', 'leaderLost', { request, op: 'read' }));
   const reason = { kind: 'leadLostBeforeRead', node: id } as const;
   replyToClient(step, { request, status: 'refused', result: null, reason, leader });
 }
@@ -205,7 +208,7 @@ export function followLeader(step: StepInProgress, leader: NodeId, term: Term, l
   const { role } = node;
   if (role === 'leader') assertFail(`${node.id} leads term ${node.currentTerm} and hears ${leader} lead it too`);
   if (role === 'candidate' || role === 'preCandidate') {
-    addNote(
+    recordDecisionNote(
       step,
       note('steppedDown', 'recognisesLeader', {
         from: role,
@@ -218,8 +221,8 @@ export function followLeader(step: StepInProgress, leader: NodeId, term: Term, l
   node.leaderHeardAt = step.now;
   if (node.leaderId !== leader) {
     node.leaderId = leader;
-    addNote(step, note('leaderKnown', 'recognisesLeader', { leader, term }));
-    if (node.transfer !== null) concludeTransfer(step, node.transfer, leader);
+    recordDecisionNote(step, note('leaderKnown', 'recognisesLeader', { leader, term }));
+    if (node.transfer !== null) concludeLeadershipTransfer(step, node.transfer, leader);
   }
   const runsFreely = node.options.hashicorpTimers && node.electionDeadline !== null;
   if (!runsFreely) maybeResetElectionTimer(step, 'leaderHeard', logsDiffer);

@@ -49,7 +49,7 @@ export interface NextIndexBacktrackFacts {
  * The inputs of the leader stickiness rule, which decides whether to disregard a vote or pre-vote request (paper §6, thesis
  * §4.2.3, §9.6).
  */
-export interface StickinessFacts {
+export interface LeaderStickinessRuleInput {
   /** The time since a leader was last heard; on a leader, since a majority was. Null if there is no leader to stick to. */
   readonly heardMsAgo: number | null;
   readonly leastTimeoutMs: number;
@@ -59,7 +59,7 @@ export interface StickinessFacts {
  * The inputs of `Rules.keepsLog`: the state of a follower that needs entries which the leader's next automatic snapshot would
  * discard (paper §7).
  */
-export interface LogRetentionFacts {
+export interface LogRetentionRuleInput {
   /** True while the follower is still receiving a snapshot, rather than the entries after it. */
   readonly inTransfer: boolean;
   /** The time since the follower last replied. `timeoutMs` is the limit: one or several minimum election timeouts. */
@@ -155,7 +155,7 @@ export interface Rules {
    */
   copiesThatCount(voters: readonly NodeId[], leader: NodeId): readonly NodeId[];
   /** Whether to disregard a vote request because a leader was heard within the minimum election timeout (paper §6, thesis §4.2.3). */
-  ignoresVoteRequest(facts: StickinessFacts): boolean;
+  ignoresVoteRequest(facts: LeaderStickinessRuleInput): boolean;
   /** Whether the node may grant votes. A learner may too, since it may not know yet that it was promoted (end of thesis §4.1). */
   mayGrantVotes(isLearner: boolean): boolean;
   /** Whether to reply to a PreVote for an earlier term. The reply lets the sender learn the current term (paper §5.1, etcd #8243). */
@@ -165,7 +165,7 @@ export interface Rules {
   /** Whether a snapshot through `upTo` is allowed: it must cover only applied entries, and more than the previous snapshot (paper §7). */
   mayCompact(upTo: LogIndex, lastApplied: LogIndex, snapshotIndex: LogIndex): boolean;
   /** Whether the leader postpones its automatic snapshot, to retain the entries that this follower needs (paper §7). */
-  keepsLog(facts: LogRetentionFacts): boolean;
+  keepsLog(facts: LogRetentionRuleInput): boolean;
   /** Whether a follower installs a snapshot: only if it reaches beyond the commit index (paper §7). */
   installsSnapshot(lastIncludedIndex: LogIndex, commitIndex: LogIndex): boolean;
   /**

@@ -11,11 +11,11 @@ import type { InstallSnapshot, InstallSnapshotReply } from './messages.ts';
 import { note } from './notes.ts';
 import { replayStateMachine } from './replicatedState.ts';
 import { sendEntriesTo, sendSnapshotChunk } from './replication.ts';
-import { maxCompactableIndex, trackSnapshotRecovery } from './retention.ts';
+import { maxCompactableIndex, trackSnapshotCatchUp } from './retention.ts';
 import { followLeader } from './roles.ts';
 import { decodeSnapshotState, encodeSnapshotState, type StateMachineContents } from './snapshotState.ts';
 import type { FollowerProgress } from './state.ts';
-import { addNote, truncateLog, sendAfterPersist, type StepInProgress } from './step.ts';
+import { recordDecisionNote, truncateLog, sendAfterPersist, type StepInProgress } from './step.ts';
 import type { LogIndex, Snapshot } from './types.ts';
 
 /**
@@ -27,13 +27,13 @@ export function takeSnapshot(step: StepInProgress, upTo: LogIndex): void {
   const { lastApplied, log } = node;
   if (!rules.mayCompact(upTo, lastApplied, log.snapshotIndex)) {
     const { snapshotIndex } = log;
-    addNote(step, note('compactRefused', 'mayCompact', { upTo, lastApplied, snapshotIndex }));
+    recordDecisionNote(step, note('compactRefused', 'mayCompact', { upTo, lastApplied, snapshotIndex }));
     return;
   }
   const term = assertDefined(termAt(log, upTo), `term of entry ${upTo}`);
   const data = encodeSnapshotState(stateAt(step, upTo));
   const snapshot = { lastIncludedIndex: upTo, lastIncludedTerm: term, data };
-  addNote(step, note('snapshotTaken', 'mayCompact', { from: log.snapshotIndex, to: upTo, term, bytes: data.length }));
+  recordDecisionNote(step, note('snapshotTaken', 'mayCompact', { from: log.snapshotIndex, to: upTo, term, bytes: data.length }));
   node.snapshot = snapshot;
   step.snapshot = snapshot;
   compactLog(log, upTo, term);
@@ -71,7 +71,7 @@ export function onInstallSnapshot(step: StepInProgress, message: InstallSnapshot
   const { lastIncludedIndex, lastIncludedTerm, offset, done } = message;
   if (!rules.installsSnapshot(lastIncludedIndex, node.commitIndex)) {
     const { commitIndex } = node;
-    addNote(step, note('snapshotStale', 'installsSnapshot', { lastIncludedIndex, commitIndex }));
+    recordDecisionNote(step, note('snapshotStale', 'installsSnapshot', { lastIncludedIndex, commitIndex }));
     node.incoming = null;
     replyToChunk(step, message, true, 0);
     return;
@@ -83,7 +83,7 @@ export function onInstallSnapshot(step: StepInProgress, message: InstallSnapshot
   }
   const data = received + message.data;
   const bytes = message.data.length;
-  addNote(step, note('chunkTaken', 'sendsSnapshot', { leader: message.from, lastIncludedIndex, offset, bytes, done }));
+  recordDecisionNote(step, note('chunkTaken', 'sendsSnapshot', { leader: message.from, lastIncludedIndex, offset, bytes, done }));
   if (!done) {
     const { from: leader, term } = message;
     node.incoming = { leader, term, lastIncludedIndex, lastIncludedTerm, data };
@@ -124,7 +124,7 @@ function installReceivedSnapshot(step: StepInProgress, snapshot: Snapshot): void
   if (!keep && after > 0) truncateLog(step, lastIncludedIndex + 1);
   compactLog(node.log, lastIncludedIndex, lastIncludedTerm);
   const kept = keep ? after : 0;
-  addNote(
+  recordDecisionNote(
     step,
     note('snapshotInstalled', 'keepsTail', {
       lastIncludedIndex,
@@ -150,7 +150,7 @@ function installReceivedSnapshot(step: StepInProgress, snapshot: Snapshot): void
 function refuseChunk(step: StepInProgress, message: InstallSnapshot, expected: number, rule: 'isStale' | 'sendsSnapshot'): void {
   const { from: leader, term: messageTerm, lastIncludedIndex, offset } = message;
   const { currentTerm } = step.node;
-  addNote(step, note('chunkRefused', rule, { leader, messageTerm, currentTerm, lastIncludedIndex, offset, expected }));
+  recordDecisionNote(step, note('chunkRefused', rule, { leader, messageTerm, currentTerm, lastIncludedIndex, offset, expected }));
   replyToChunk(step, message, false, expected);
 }
 
@@ -176,7 +176,7 @@ function replyToChunk(step: StepInProgress, message: InstallSnapshot, installed:
 export function onInstallSnapshotReply(step: StepInProgress, message: InstallSnapshotReply): void {
   const progress = acceptFollowerReply(step, message);
   if (progress === null) return;
-  trackSnapshotRecovery(step, progress, message);
+  trackSnapshotCatchUp(step, progress, message);
   if (message.installed) onInstalled(step, message, progress);
   else if (
     progress.state === 'snapshot' &&
@@ -197,7 +197,7 @@ function onInstalled(step: StepInProgress, { from: peer, lastIncludedIndex }: In
   if (progress.state === 'snapshot' && match >= progress.snapshotIndex) progress.state = 'stream';
   if (progress.nextIndex <= match) progress.nextIndex = match + 1;
   if (match !== before) {
-    addNote(step, note('matchAdvanced', 'matchAfterAck', { peer, from: before, to: match }));
+    recordDecisionNote(step, note('matchAdvanced', 'matchAfterAck', { peer, from: before, to: match }));
     if (match > node.commitIndex) advanceLeaderCommit(step);
   }
   sendEntriesTo(step, peer);

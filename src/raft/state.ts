@@ -235,12 +235,12 @@ export interface NodeUserCode {
 }
 
 /** A value from user code, flattened into an immutable array that JSON can represent (see userCode/packedValue.ts). */
-export type PackedValue = readonly (string | number | boolean | null)[];
+export type SerializedUserCodeValue = readonly (string | number | boolean | null)[];
 
 /** The state of a node that runs a user's complete Raft implementation. src/userCode extends it with more fields. */
 export interface UserCodeState {
   /** All state fields of the user code, except the log entries. */
-  readonly fields: PackedValue;
+  readonly fields: SerializedUserCodeValue;
   /** The number of changes made to the dict and the sessions so far. */
   readonly changes: number;
   /** True if the user code can take and install snapshots. */
@@ -254,5 +254,5 @@ export interface DurableState {
   readonly log: Log;
   readonly snapshot: Snapshot | null;
   /** Any other fields that user code has declared persistent. */
-  readonly fields?: PackedValue;
+  readonly fields?: SerializedUserCodeValue;
 }

@@ -81,7 +81,7 @@ export function replyToClient(step: StepInProgress, reply: ClientReply): void {
 }
 
 /** Records a note: the reason for a decision that the node made in this step, for the UI to explain. */
-export function addNote(step: Pick<StepInProgress, 'notes'>, reason: Note): void {
+export function recordDecisionNote(step: Pick<StepInProgress, 'notes'>, reason: Note): void {
   if (step.notes === null) step.notes = [reason];
   else step.notes.push(reason);
 }

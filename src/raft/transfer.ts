@@ -8,7 +8,7 @@ import { note } from './notes.ts';
 import type { TransferFailureReason } from './failureReasons.ts';
 import { sendEntriesTo } from './replication.ts';
 import { refuseRequest, refuseUnlessLeader } from './rejections.ts';
-import { addNote, replyToClient, sendNow, type StepInProgress } from './step.ts';
+import { recordDecisionNote, replyToClient, sendNow, type StepInProgress } from './step.ts';
 import type { PendingLeadershipTransfer } from './state.ts';
 import type { ClientReply } from './contract.ts';
 import type { NodeId, RequestId } from './types.ts';
@@ -17,7 +17,7 @@ import type { NodeId, RequestId } from './types.ts';
  * Handles a client's request to transfer leadership to `target`. Refused unless this node is the leader, the target is another
  * voter, and no transfer is in progress.
  */
-export function requestTransfer(step: StepInProgress, request: RequestId, target: NodeId): void {
+export function requestLeadershipTransfer(step: StepInProgress, request: RequestId, target: NodeId): void {
   const { node, now } = step;
   if (refuseUnlessLeader(step, request, 'transfer')) return;
   const reason = validateTransfer(step, target);
@@ -28,8 +28,8 @@ export function requestTransfer(step: StepInProgress, request: RequestId, target
   const [timeoutMs] = node.options.electionTimeoutMs;
   node.transfer = { request, target, term: node.currentTerm, deadline: now + timeoutMs, told: false };
   const matchIndex = node.progress[target]?.matchIndex ?? 0;
-  addNote(step, note('transferStarted', 'transfersLeadership', { target, matchIndex, lastLogIndex: lastIndex(node.log) }));
-  if (node.change !== null || isJoint(node.config)) addNote(step, note('changeRests', 'changeRests', { target }));
+  recordDecisionNote(step, note('transferStarted', 'transfersLeadership', { target, matchIndex, lastLogIndex: lastIndex(node.log) }));
+  if (node.change !== null || isJoint(node.config)) recordDecisionNote(step, note('changeRests', 'changeRests', { target }));
   if (matchIndex < lastIndex(node.log)) sendEntriesTo(step, target);
 }
 
@@ -47,18 +47,18 @@ function validateTransfer(step: StepInProgress, target: NodeId): TransferFailure
  * Sends TimeoutNow once the target has the whole log, which also invalidates the leader's lease (thesis §6.4.1). Abandons the
  * transfer if the target is no longer a voter.
  */
-export function advanceTransfer(step: StepInProgress, transfer: PendingLeadershipTransfer): void {
+export function advanceLeadershipTransfer(step: StepInProgress, transfer: PendingLeadershipTransfer): void {
   const { node } = step;
   const { target, told } = transfer;
   if (!node.config.voters.includes(target)) {
-    addNote(step, note('transferTargetLeft', 'givesUpTransfer', { target }));
+    recordDecisionNote(step, note('transferTargetLeft', 'givesUpTransfer', { target }));
     endTransfer(step, transfer, 'refused', { kind: 'targetLeft', node: node.id, target });
     return;
   }
   if (told || node.progress[target]?.matchIndex !== lastIndex(node.log)) return;
   node.transfer = { ...transfer, told: true };
   node.leaseVoid = true;
-  addNote(step, note('timeoutNowSent', 'transfersLeadership', { target, term: node.currentTerm }));
+  recordDecisionNote(step, note('timeoutNowSent', 'transfersLeadership', { target, term: node.currentTerm }));
   sendNow(step, { type: 'TimeoutNow', from: node.id, to: target, term: node.currentTerm });
 }
 
@@ -66,14 +66,14 @@ export function advanceTransfer(step: StepInProgress, transfer: PendingLeadershi
  * Ends a transfer whose deadline has passed. A node that still leads reports `refused` and carries on; one that has stepped down
  * reports `unknown`.
  */
-export function expireTransfer(step: StepInProgress): void {
+export function expireLeadershipTransfer(step: StepInProgress): void {
   const { node, now } = step;
   const { transfer } = node;
   if (transfer === null || transfer.deadline > now) return;
   const [timeoutMs] = node.options.electionTimeoutMs;
   const { target } = transfer;
   if (node.role === 'leader') {
-    addNote(step, note('transferGivenUp', 'givesUpTransfer', { target, timeoutMs }));
+    recordDecisionNote(step, note('transferGivenUp', 'givesUpTransfer', { target, timeoutMs }));
     endTransfer(step, transfer, 'refused', { kind: 'targetTooSlow', node: node.id, target, timeoutMs });
   } else {
     endTransferAsUnknown(step, transfer, { kind: 'noLeaderSince', node: node.id, target });
@@ -85,11 +85,11 @@ export function expireTransfer(step: StepInProgress): void {
  * another node leads the very next term, the target can't have led, so the result is `refused`. If terms were skipped, the target
  * may have led in between, so the result is `unknown`.
  */
-export function concludeTransfer(step: StepInProgress, transfer: PendingLeadershipTransfer, leader: NodeId): void {
+export function concludeLeadershipTransfer(step: StepInProgress, transfer: PendingLeadershipTransfer, leader: NodeId): void {
   const { node } = step;
   const { target, term } = transfer;
   if (leader === target) {
-    addNote(step, note('transferDone', 'transfersLeadership', { target, term: node.currentTerm }));
+    recordDecisionNote(step, note('transferDone', 'transfersLeadership', { target, term: node.currentTerm }));
     endTransfer(step, transfer, 'ok', null);
     return;
   }
@@ -100,7 +100,7 @@ export function concludeTransfer(step: StepInProgress, transfer: PendingLeadersh
 }
 
 function endTransferAsUnknown(step: StepInProgress, transfer: PendingLeadershipTransfer, reason: TransferFailureReason): void {
-  addNote(step, note('requestLost', 'leaderLost', { request: transfer.request, op: 'transfer' }));
+  recordDecisionNote(step, note('requestLost', 'leaderLost', { request: transfer.request, op: 'transfer' }));
   endTransfer(step, transfer, 'unknown', reason);
 }
 

@@ -4,7 +4,7 @@
 import type { ClientReply, DiskWrite } from '../raft/contract.ts';
 import type { Message } from '../raft/messages.ts';
 import type { Note } from '../raft/notes.ts';
-import type { PackedValue, RaftNode } from '../raft/state.ts';
+import type { SerializedUserCodeValue, RaftNode } from '../raft/state.ts';
 import type { ClientRequest, Log, NodeId, RequestId, Snapshot, Term } from '../raft/types.ts';
 import type { AutoClientStep } from './client.ts';
 import type { Diagnostic } from './userCodeReport.ts';
@@ -100,7 +100,7 @@ export interface Disk {
   votedFor: NodeId | null;
   log: Log;
   snapshot: Snapshot | null;
-  fields?: PackedValue;
+  fields?: SerializedUserCodeValue;
 }
 
 // The compiler treats a flavoured number as an object, so primitives have to be matched first.

@@ -5,7 +5,7 @@
  * already bounds the small ones. Sizes are computed from lengths and never measured, so every JavaScript engine stops at the same
  * line. This only catches accidents: it doesn't see memory that a single built-in call allocates before it returns.
  */
-import type { PackedValue } from '../raft/state.ts';
+import type { SerializedUserCodeValue } from '../raft/state.ts';
 
 const MB = 1_000_000;
 /** The memory limit for user code. It applies separately to the allocations of one step and to the state of one node. */
@@ -64,7 +64,7 @@ export function chargeArrayCopyAllocation(source: unknown): boolean {
 }
 
 /** Returns whether a node's packed state exceeds the memory limit. This catches state that grows a little in every step. */
-export function isStateTooLarge(state: PackedValue): boolean {
+export function isStateTooLarge(state: SerializedUserCodeValue): boolean {
   let bytes = state.length * ITEM_BYTES;
   for (const item of state) if (typeof item === 'string') bytes += item.length;
   return bytes > MEMORY_LIMIT_MB * MB;

@@ -9,7 +9,7 @@
  * A node's state is packed after every step, so checkpoints, disks and other threads never hold an object that user code could
  * still mutate. If nothing has changed, the previous array is reused and the step costs no memory.
  */
-import type { PackedValue } from '../raft/state.ts';
+import type { SerializedUserCodeValue } from '../raft/state.ts';
 
 /**
  * The frozen objects that the top level of user code created, indexed by object and by name. When a node's state is serialised,
@@ -45,7 +45,7 @@ const [PLAIN, UNDEFINED, NUMBER, BIG, OBJECT, ARRAY, SPARSE, SET, MAP, INSTANCE,
 const TYPED_ARRAYS = [Int32Array, Uint32Array, Uint8Array, Float64Array];
 const MAX_DEPTH = 200;
 
-const out: PackedValue[number][] = [];
+const out: SerializedUserCodeValue[number][] = [];
 const seen: object[] = [];
 /** An index of `seen`, built once that list is too long for a linear search. */
 let seenIndexes: Map<object, number> | null = null;
@@ -61,9 +61,9 @@ let omittedLog: OmittedLog | null = null;
 export function packUserValue(
   value: unknown,
   known: TopLevelConstants,
-  before: PackedValue | null = null,
+  before: SerializedUserCodeValue | null = null,
   log: OmittedLog | null = null,
-): PackedValue {
+): SerializedUserCodeValue {
   size = 0;
   seen.length = 0;
   seenIndexes = null;
@@ -75,7 +75,7 @@ export function packUserValue(
   return before;
 }
 
-function add(tag: number, item: PackedValue[number]): void {
+function add(tag: number, item: SerializedUserCodeValue[number]): void {
   out[size] = tag;
   out[size + 1] = item;
   size += 2;
@@ -156,7 +156,7 @@ function putFields(tag: number, value: object, depth: number): void {
 }
 
 /** Deserialises a packed value into fresh objects. If `into` is given, it is filled in as the outermost object. */
-export function unpackUserValue(packed: PackedValue, known: TopLevelConstants, into?: object): unknown {
+export function unpackUserValue(packed: SerializedUserCodeValue, known: TopLevelConstants, into?: object): unknown {
   const made: unknown[] = [];
   let at = 0;
   const fill = (object: object, count: number): object => {
@@ -218,6 +218,6 @@ export function unpackUserValue(packed: PackedValue, known: TopLevelConstants, i
 }
 
 /** Returns whether two packed values have the same contents. */
-export function isSamePackedValue(a: PackedValue | undefined, b: PackedValue | undefined): boolean {
+export function isSamePackedValue(a: SerializedUserCodeValue | undefined, b: SerializedUserCodeValue | undefined): boolean {
   return a === b || (a !== undefined && a.length === b?.length && a.every((item, i) => item === b[i]));
 }

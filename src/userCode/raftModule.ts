@@ -1,7 +1,7 @@
 /** Validates loaded user code as a Raft implementation, and extracts its handlers and its initial state. */
 import type { Program } from '@babel/types';
 import { findClosestSpelling } from '../base/spelling.ts';
-import type { PackedValue } from '../raft/state.ts';
+import type { SerializedUserCodeValue } from '../raft/state.ts';
 import { callUserCode, UserCodeError, type RuntimeCheckSite } from './runtimeChecks.ts';
 import { formatAsJsLiteral } from './describeValue.ts';
 import { NotSerializableError, packUserValue, type TopLevelConstants } from './packedValue.ts';
@@ -14,7 +14,7 @@ import { type UnvalidatedUserObject, type UserFunction, type LoadedUserCode, mem
 export interface UserRaftModule {
   readonly handlers: Readonly<Record<string, UserFunction | undefined>>;
   /** The packed state of a node that has never run. */
-  readonly initialState: PackedValue;
+  readonly initialState: SerializedUserCodeValue;
   /** The names of the fields that survive a crash. */
   readonly persistentFields: readonly string[];
   /** 1 if the user's log array starts with a placeholder, so that entry 1 is `log[1]`. 0 if entry 1 is `log[0]`. */
@@ -90,7 +90,11 @@ export function createRaftModule({ tree, topLevel, sites, constants }: LoadedUse
  * Packs the declared state. It is copied first, so that each node gets mutable fields of its own instead of references to the
  * frozen top-level objects.
  */
-function packInitialState(state: UnvalidatedUserObject, { names }: TopLevelConstants, lines: UserRaftModule['lines']): PackedValue {
+function packInitialState(
+  state: UnvalidatedUserObject,
+  { names }: TopLevelConstants,
+  lines: UserRaftModule['lines'],
+): SerializedUserCodeValue {
   const mutableCopy = (value: unknown, depth: number): unknown => {
     if (typeof value !== 'object' || value === null || depth > 20) return value;
     if (value instanceof Set) return new Set([...value].map((item) => mutableCopy(item, depth + 1)));

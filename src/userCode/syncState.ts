@@ -13,7 +13,7 @@ import { applyEntry } from '../raft/replicatedState.ts';
 import { paperRules } from '../raft/rules.ts';
 import { decodeSnapshotState } from '../raft/snapshotState.ts';
 import type { FollowerProgress, RaftNode } from '../raft/state.ts';
-import { addNote } from '../raft/step.ts';
+import { recordDecisionNote } from '../raft/step.ts';
 import type { Command, LocalMs, LogIndex, NodeId, RequestId, Role } from '../raft/types.ts';
 import { findClosestSpelling } from '../base/spelling.ts';
 import type { ExpectedValueKind } from '../trace/userCodeReport.ts';
@@ -354,6 +354,6 @@ function abandonRequests(step: UserStepEffectCollector): void {
 
 function abandonRequest(step: UserStepEffectCollector, request: RequestId, index: LogIndex): void {
   const { id: node, leaderId: leader } = step.process.memory;
-  addNote(step, note('proposalLost', 'leaderLost', { request, index }));
+  recordDecisionNote(step, note('proposalLost', 'leaderLost', { request, index }));
   step.replies.push({ request, status: 'unknown', result: null, reason: { kind: 'leadLostBeforeApplied', node, index }, leader });
 }

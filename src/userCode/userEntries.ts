@@ -4,7 +4,7 @@
  * can share them.
  */
 import { decodeSnapshotState } from '../raft/snapshotState.ts';
-import type { PackedValue } from '../raft/state.ts';
+import type { SerializedUserCodeValue } from '../raft/state.ts';
 import type { Command, Entry, Snapshot } from '../raft/types.ts';
 import type { UnvalidatedUserObject } from './loadCode.ts';
 import { packUserValue, isSamePackedValue, unpackUserValue, type TopLevelConstants } from './packedValue.ts';
@@ -15,7 +15,7 @@ import { isWholeNumber, isRecord, isString } from '../base/typeGuards.ts';
  * serialised form; it is absent if the original had only a term, a command and perhaps an index.
  */
 export interface UserLogEntry extends Entry {
-  readonly written?: PackedValue;
+  readonly written?: SerializedUserCodeValue;
 }
 const isPair = (value: unknown): boolean => Array.isArray(value) && value.length === 2 && value.every(isString);
 const OPERATIONS = new Map<string, (value: unknown) => boolean>([

@@ -13,7 +13,7 @@
 import { findClosestSpelling } from '../base/spelling.ts';
 import { entryAt, firstIndexOfTerm, lastIndex, lastTerm, termAt } from '../raft/log.ts';
 import type { AppendEntries, Message, MessageType } from '../raft/messages.ts';
-import type { PackedValue } from '../raft/state.ts';
+import type { SerializedUserCodeValue } from '../raft/state.ts';
 import type { NodeId } from '../raft/types.ts';
 import type { ExpectedValueKind } from '../trace/userCodeReport.ts';
 import { throwDiagnostic } from './runtimeChecks.ts';
@@ -28,7 +28,7 @@ import { NO_TOP_LEVEL_CONSTANTS, packUserValue, unpackUserValue } from './packed
  * A network message. If user code sent it, `filled` has a bit set for each standard field that was inferred, and `extra` holds
  * the packed non-standard fields.
  */
-type UserMessage = Message & { readonly filled?: number; readonly extra?: PackedValue };
+type UserMessage = Message & { readonly filled?: number; readonly extra?: SerializedUserCodeValue };
 
 /** Returns whether a message was sent by user code, as opposed to the built-in Raft. */
 export function isFromUserCode({ filled }: Pick<UserMessage, 'filled' | 'type'> | UnvalidatedUserObject): boolean {
@@ -37,7 +37,7 @@ export function isFromUserCode({ filled }: Pick<UserMessage, 'filled' | 'type'> 
 
 /** Returns the names of the non-standard fields that user code put in a message, or in those of its entries that hold a client command. */
 export function nonStandardMessageFields(message: UserMessage): string[] {
-  const namesIn = (fields?: PackedValue): string[] =>
+  const namesIn = (fields?: SerializedUserCodeValue): string[] =>
     fields === undefined ? [] : Object.keys(unpackUserValue(fields, NO_TOP_LEVEL_CONSTANTS) as UnvalidatedUserObject);
   const entries: readonly UserLogEntry[] = message.type === 'AppendEntries' ? message.entries : [];
   const inEntries = entries.flatMap(({ command, written }) => (command === null ? [] : namesIn(written)));

@@ -13,7 +13,7 @@ import { becomeFollower } from '../raft/roles.ts';
 import { paperRules } from '../raft/rules.ts';
 import { encodeSnapshotState } from '../raft/snapshotState.ts';
 import type { RaftNode } from '../raft/state.ts';
-import { addNote, beginStep, nextDeadline } from '../raft/step.ts';
+import { recordDecisionNote, beginStep, nextDeadline } from '../raft/step.ts';
 import type { Command, LocalMs, LogIndex, NodeId, RequestId, ClientRequestKind, ClientSessionFields } from '../raft/types.ts';
 import { resetRuntimeChecks, runtimeCheckState, callUserCode, throwDiagnostic } from './runtimeChecks.ts';
 import { formatAsJsLiteral } from './describeValue.ts';
@@ -338,7 +338,7 @@ function joinChunks(step: UserStepEffectCollector, chunk: InstallSnapshot): Inst
   if (isNext) {
     data += chunk.data;
     memory.incoming = done ? null : { leader, term, lastIncludedIndex, lastIncludedTerm, data };
-    addNote(step, note('chunkTaken', 'sendsSnapshot', { leader, lastIncludedIndex, offset, bytes: chunk.data.length, done }));
+    recordDecisionNote(step, note('chunkTaken', 'sendsSnapshot', { leader, lastIncludedIndex, offset, bytes: chunk.data.length, done }));
     if (done) return { ...chunk, offset: 0, data };
   }
   const answer = { term: currentTerm, forTerm: term, lastIncludedIndex, installed: false, nextOffset: data.length, round };
@@ -373,8 +373,8 @@ function redirectClient(step: UserStepEffectCollector, request: RequestId, op: C
   const named = node['leaderId'];
   const leader = process.peers.includes(named as NodeId) ? (named as NodeId) : memory.leaderId;
   const reason = { kind: 'notLeader', node: id, leader } as const;
-  if (op === 'propose') addNote(step, note('proposalRefused', 'onlyLeaderAccepts', { request, leader, role }));
-  else addNote(step, note('requestRefused', 'onlyLeaderAccepts', { request, op, leader, role, reason }));
+  if (op === 'propose') recordDecisionNote(step, note('proposalRefused', 'onlyLeaderAccepts', { request, leader, role }));
+  else recordDecisionNote(step, note('requestRefused', 'onlyLeaderAccepts', { request, op, leader, role, reason }));
   step.replies.push({ request, status: 'refused', result: null, reason, leader });
 }
 
@@ -403,7 +403,7 @@ function handleRetriedCommand({ process, replies }: UserStepEffectCollector, req
 function readLocally(step: UserStepEffectCollector, request: RequestId, key: string): void {
   const { dict, lastApplied, leaderId: leader } = step.process.memory;
   const unasked = { confirmed: null, needed: null, sinceMs: null, leaseMs: null };
-  addNote(step, note('readServed', 'readsLocally', { request, key, mode: 'local', lastApplied, ...unasked }));
+  recordDecisionNote(step, note('readServed', 'readsLocally', { request, key, mode: 'local', lastApplied, ...unasked }));
   step.replies.push({ request, status: 'ok', result: dict.get(key) ?? null, reason: null, leader });
 }
 

@@ -21,7 +21,7 @@ import { lastIndex } from '../raft/log.ts';
 import type { Message } from '../raft/messages.ts';
 import type { NodeStartParams } from '../raft/node.ts';
 import type { Note } from '../raft/notes.ts';
-import type { UserCodeState, PackedValue, RaftNode } from '../raft/state.ts';
+import type { UserCodeState, SerializedUserCodeValue, RaftNode } from '../raft/state.ts';
 import type { Command, LocalMs, LogIndex, NodeId, RequestId, Snapshot, Term } from '../raft/types.ts';
 import { isStateTooLarge } from './allocation.ts';
 import { lastLineThatModified, throwOutOfMemory, throwDiagnostic } from './runtimeChecks.ts';
@@ -38,7 +38,7 @@ interface SavedState {
   readonly lastIndex: LogIndex;
   readonly snapshotIndex: LogIndex;
   readonly changedFrom: LogIndex | null;
-  readonly fields: PackedValue | null;
+  readonly fields: SerializedUserCodeValue | null;
 }
 
 /** A call of `node.apply` or `node.restore`, which user code makes to update the key-value state machine. */
@@ -47,7 +47,7 @@ export type StateMachineOperation = { readonly apply: Command } | { readonly res
 /** The part of a process that is stored in `RaftNode.own`. Values are replaced and never mutated, so copies of a node can share them. */
 interface StoredProcess {
   /** The user's `node` object, packed, without its log entries. */
-  fields: PackedValue;
+  fields: SerializedUserCodeValue;
   /** Counts the changes to the state machine. */
   changes: number;
   saved: SavedState;

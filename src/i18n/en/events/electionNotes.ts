@@ -3,7 +3,7 @@
  * §5.4.1; dissertation §4.2.3, §6.2 and §9.6).
  */
 import { unreachable } from '../../../base/assert.ts';
-import type { NoteValuesByKind, PreVoteValues } from '../../../raft/notes.ts';
+import type { NoteValuesByKind, PreVoteDecisionInputs } from '../../../raft/notes.ts';
 import { say, type RichText } from '../../text.ts';
 import { messageWithSender } from '../messageWords.ts';
 import { countWithNoun, formatMs, node, roleWord, term } from '../nouns.ts';
@@ -225,7 +225,7 @@ const KEEPS_LEADER_REASON = 'its own timer hasn’t given up its leader yet';
 const LEARNER_REASON = 'it thinks it’s a learner, and learners have no vote';
 
 /** Returns the reason for refusing a pre-vote, and the numbers compared. */
-function whyNoPreVote(values: PreVoteValues, { rule, who }: NoteSentenceContext): [RichText, string | null] {
+function whyNoPreVote(values: PreVoteDecisionInputs, { rule, who }: NoteSentenceContext): [RichText, string | null] {
   const { proposedTerm, currentTerm } = values;
   if (rule === 'isStale') return [say`${who} is already in ${term(currentTerm)}`, formatNumberComparison(proposedTerm, currentTerm)];
   if (rule === 'keepsKnownLeader') return [[KEEPS_LEADER_REASON], null];
@@ -253,7 +253,7 @@ function whyIgnored({ peer, askedTerm, currentTerm, role, why }: NoteValuesByKin
   }
 }
 
-type LeaderContact = Pick<PreVoteValues, 'heardMsAgo' | 'leastTimeoutMs'>;
+type LeaderContact = Pick<PreVoteDecisionInputs, 'heardMsAgo' | 'leastTimeoutMs'>;
 
 /** Compares the time since a leader was last heard with the minimum election timeout: `20 ms ago, less than 150 ms`. */
 function describeLeaderContact({ heardMsAgo, leastTimeoutMs }: LeaderContact): string {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { note, type Note, type NoteKind, type PreVoteValues } from '../../../raft/notes.ts';
+import { note, type Note, type NoteKind, type PreVoteDecisionInputs } from '../../../raft/notes.ts';
 import type { Configuration } from '../../../raft/types.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
 import { plainText } from '../../text.ts';
@@ -7,7 +7,7 @@ import { describeNote } from './describeEvent.ts';
 import { traceEvent } from '../../../trace/event.testkit.ts';
 import { findUnlinkedMentions, type BasicNoteKind, type NoteTestCase } from './notes.testkit.ts';
 
-const asked: PreVoteValues = {
+const asked: PreVoteDecisionInputs = {
   candidate: 'S5',
   proposedTerm: 5,
   currentTerm: 4,

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { note, type Note, type VoteValues } from '../../../raft/notes.ts';
+import { note, type Note, type VoteDecisionInputs } from '../../../raft/notes.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
 import { plainText } from '../../text.ts';
 import { describeNote } from './describeEvent.ts';
@@ -14,7 +14,7 @@ import {
 } from '../../../trace/event.testkit.ts';
 import { findUnlinkedMentions, type BasicNoteKind, type NoteTestCase } from './notes.testkit.ts';
 
-const vote: VoteValues = {
+const vote: VoteDecisionInputs = {
   candidate: 'S5',
   messageTerm: 4,
   currentTerm: 4,

@@ -4,7 +4,7 @@
 // leader is. Lines are derived from events; only the entries' commands are looked up in the logs of the current snapshot of the
 // cluster (`Frame`). The lines are data, which the i18n layer puts into words.
 
-import type { Note, NoteOf } from '../../../raft/notes.ts';
+import type { Note, NoteOfKind } from '../../../raft/notes.ts';
 import type { Command, Entry, LogIndex, NodeId } from '../../../raft/types.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
 import type { EventId, VirtualMs } from '../../../trace/ids.ts';
@@ -33,7 +33,7 @@ export type ConsoleLineFact =
   | { readonly kind: 'failed'; readonly error: string }
   /** Marks that earlier lines are missing, because the event window starts in the middle of the run. */
   | { readonly kind: 'begins' }
-  | { readonly kind: 'election'; readonly note: NoteOf<'electionStarted'>; readonly because: 'timeout' | 'preVote' | 'transfer' }
+  | { readonly kind: 'election'; readonly note: NoteOfKind<'electionStarted'>; readonly because: 'timeout' | 'preVote' | 'transfer' }
   /** Entries `from`…`to` were appended or applied. `commands` has the first few of their commands, where known. */
   | {
       readonly kind: 'entries';
