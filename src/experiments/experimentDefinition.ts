@@ -5,10 +5,10 @@
  */
 import { formatQuotedList } from '../base/quote.ts';
 import {
-  MAX_DOCUMENT_NUMBER,
+  MAX_SCENARIO_NUMERIC_VALUE,
   type JsonObjectWithPath,
   type JsonValueWithPath,
-  requireExclusiveKey,
+  requireExactlyOneKey,
   readOptional,
   readBoolean,
   readObjectFields,
@@ -187,7 +187,7 @@ export function readExperimentDefinition(value: Json): ExperimentDefinition {
   const fields = readOptional(document.at('fields'), [], (at) => readExperimentFields(at, names));
   const given = readOptional(document.at('given'), {}, (at) => readValues(names.claim(at)));
   const { varies, columns } =
-    requireExclusiveKey(document, ['vary', 'columns']) === 'vary'
+    requireExactlyOneKey(document, ['vary', 'columns']) === 'vary'
       ? readVary(document.at('vary'), names)
       : readColumns(document.at('columns'), names);
   const advice = readOptional(document.at('advice'), 'compare', (at) =>
@@ -216,7 +216,7 @@ export function readExperimentDefinition(value: Json): ExperimentDefinition {
       return { label: readLabel(usual), values: readValues(usual), isDefault: readOptional(usual.at('isDefault'), false, readBoolean) };
     }),
     times: readOptional(document.at('times'), 1000, (at) => readInteger(at, 'a count', TRIAL_COUNT_RANGE)),
-    seed: readOptional(document.at('seed'), 1, (at) => readInteger(at, 'a seed', { low: 0, high: MAX_DOCUMENT_NUMBER })),
+    seed: readOptional(document.at('seed'), 1, (at) => readInteger(at, 'a seed', { low: 0, high: MAX_SCENARIO_NUMERIC_VALUE })),
     advice,
     scale: readOptional(document.at('scale'), 'linear', (at) => readEnum(at, ['linear', 'log'])),
     leavesOut: readOptional(document.at('leavesOut'), [], (at) =>
@@ -316,7 +316,7 @@ function readColumns(place: JsonValueWithPath, names: SettingUsage): ParsedColum
     const printed = readOptional(column.at('printed'), {}, (figures) => {
       const entries = readObjectFields(figures, PUBLISHED_STATISTICS);
       return Object.fromEntries(
-        entries.keys.map((key) => [key, readNumber(entries.at(key), 'a time in ms', { low: 0, high: MAX_DOCUMENT_NUMBER })]),
+        entries.keys.map((key) => [key, readNumber(entries.at(key), 'a time in ms', { low: 0, high: MAX_SCENARIO_NUMERIC_VALUE })]),
       );
     });
     return { label: readLabel(column), values: readValues(column), printed };

@@ -7,7 +7,7 @@ import { decodeScenario } from '../scenarios/decode/decode.ts';
 import { runToScenarioDocument } from '../scenarios/export/export.ts';
 import { captureRunForExport } from '../scenarios/export/exportedRun.ts';
 import { runScenarioResumable } from '../scenarios/runner.ts';
-import { reasonKindOnlyFormatter, type Scenario } from '../scenarios/decodedScenario.ts';
+import { minimalFailureReasonFormatter, type Scenario } from '../scenarios/decodedScenario.ts';
 import { buildExplicitEventSchedule } from '../scenarios/schedule/schedule.ts';
 import type { EventId, VirtualMs } from '../trace/ids.ts';
 import type { ClusterUserCode, Run, RunSetup } from '../trace/run.ts';
@@ -78,7 +78,7 @@ function scenarioOf(document: ScenarioDocument): Scenario {
  * counterexample's liveness goal. Returns `run`.
  */
 export function playCounterexampleSteps({ scenario, wait }: Omit<SavedCounterexample, 'property'>, run: CheckedRun): CheckedRun {
-  const steps = runScenarioResumable(scenarioOf(scenario), run.world, reasonKindOnlyFormatter);
+  const steps = runScenarioResumable(scenarioOf(scenario), run.world, minimalFailureReasonFormatter);
   while (steps.next().done !== true && run.finding === null && run.simulation.eventCount < MAX_REPLAY_EVENTS);
   const events = run.simulation.eventCount;
   if (events >= MAX_REPLAY_EVENTS) run.report({ kind: 'overlong', events });

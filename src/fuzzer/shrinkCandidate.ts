@@ -9,8 +9,8 @@
 import type { Message } from '../raft/messages.ts';
 import type { Rules } from '../raft/rules.ts';
 import { causalConeOf } from '../scenarios/schedule/causalCone.ts';
-import { type EventWithScheduleContext, mapDuplicatesToOriginals, recordEventsForSchedule } from '../scenarios/schedule/record.ts';
-import { eventBelongsInSchedule } from '../scenarios/schedule/write.ts';
+import { type EventWithExportContext, mapDuplicatesToOriginals, recordEventsForSchedule } from '../scenarios/schedule/record.ts';
+import { shouldExportEvent } from '../scenarios/schedule/write.ts';
 import type { RunCommand } from '../trace/command.ts';
 import type { Envelope } from '../trace/event.ts';
 import type { EventId, VirtualMs } from '../trace/ids.ts';
@@ -76,7 +76,7 @@ export function toExplicitStepCandidates({ run, finding: { event, harm } }: Fail
     disk: { ...defaultDiskSettings, mode: 'manual' as const },
   };
   return [causalConeOf(happenings, [event, ...latest]), happenings].map((part) => {
-    const lastOf = new Map<number, EventWithScheduleContext>();
+    const lastOf = new Map<number, EventWithExportContext>();
     const originOf = ({ id }: Envelope): number => origins.get(id) ?? id;
     for (const each of part)
       if (each.event.kind === 'deliver' && each.event.message !== null) lastOf.set(originOf(each.event.message), each);
@@ -97,7 +97,7 @@ const WITH_CLOCKS = { targetEvent: null, timed: true, fromManual: false, reorder
  */
 const UNNEEDED_COMMANDS: ReadonlySet<RunCommand['type']> = new Set(['partition', 'cut', 'heal', 'drop', 'pause', 'resume', 'slow']);
 
-function commandFor(happening: EventWithScheduleContext): RunCommand | null {
+function commandFor(happening: EventWithExportContext): RunCommand | null {
   const { event, before, completesWrite, clockDue } = happening;
   const { kind, command, node } = event;
   if (node === null) return null;
@@ -107,7 +107,7 @@ function commandFor(happening: EventWithScheduleContext): RunCommand | null {
     if (before?.leads === true) return { type: 'heartbeat', node };
     return before?.mayCampaign === true ? { type: 'campaign', node } : { type: 'timer', node, which: 'election' };
   }
-  if (kind !== 'command' || command === null || UNNEEDED_COMMANDS.has(command.type) || !eventBelongsInSchedule(happening, WITH_CLOCKS))
+  if (kind !== 'command' || command === null || UNNEEDED_COMMANDS.has(command.type) || !shouldExportEvent(happening, WITH_CLOCKS))
     return null;
   // A request to a frozen node waits in its inbox, and appears again as a later event when it is handled.
   if (before?.status === 'paused' && happening.opensRequest !== null) return null;

@@ -97,7 +97,7 @@ export interface FailureReasonFormatter {
 }
 
 /** A `FailureReasonFormatter` that returns only each reason's `kind`, for callers that don't need the text. */
-export const reasonKindOnlyFormatter: FailureReasonFormatter = {
+export const minimalFailureReasonFormatter: FailureReasonFormatter = {
   reply: ({ kind }) => kind,
   idle: ({ kind }) => kind,
   violation: ({ kind }) => kind,

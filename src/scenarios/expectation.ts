@@ -85,7 +85,7 @@ function isLogEntry(value: unknown): value is { readonly term: number } {
 }
 
 /** Returns true if an `expect` step checks this top-level field of the state. */
-export function expectationChecksField(expected: Json, field: keyof ScenarioState): boolean {
+export function isFieldInExpectation(expected: Json, field: keyof ScenarioState): boolean {
   return isObject(expected) && Object.hasOwn(expected, field);
 }
 

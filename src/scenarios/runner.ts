@@ -20,7 +20,7 @@ import type {
   StepFailureReason,
   FailureReasonFormatter,
 } from './decodedScenario.ts';
-import { type ExpectationMismatch, findExpectationMismatches, expectationChecksField, findVacuousExpectations } from './expectation.ts';
+import { type ExpectationMismatch, findExpectationMismatches, isFieldInExpectation, findVacuousExpectations } from './expectation.ts';
 import {
   applyScenarioCommand,
   EventBudget,
@@ -32,7 +32,7 @@ import {
   StepFailure,
   type SteppableSimulation,
 } from './world.ts';
-import { scenarioStateOf } from './scenarioState.ts';
+import { captureStateForExpectations } from './scenarioState.ts';
 
 /** Reports a scenario step that failed or had no effect. `step` is its number, counting from 1. */
 export type ScenarioStepProblem =
@@ -97,7 +97,7 @@ export function* runScenarioResumable(
   const reports: ScenarioStepProblem[] = [];
   const budget = new EventBudget();
   const unchecked: VacuousExpectation[] = [];
-  const stateNow = (): ScenarioState => scenarioStateOf(world, refusalsIn(reports, formatter), formatter);
+  const stateNow = (): ScenarioState => captureStateForExpectations(world, refusalsIn(reports, formatter), formatter);
   const check = (partial: Json): ExpectationMismatch[] => {
     const state = stateNow();
     unchecked.push(...findVacuousExpectations(partial, state).map((path) => ({ step: number, path })));
@@ -122,7 +122,7 @@ export function* runScenarioResumable(
   }
   const state = stateNow();
   // An unsupported step isn't a failure if a later `expect` checks `refusals`, since that lists every step skipped before it.
-  const expectedUpTo = steps.findLastIndex((step) => step.kind === 'expect' && expectationChecksField(step.partial, 'refusals'));
+  const expectedUpTo = steps.findLastIndex((step) => step.kind === 'expect' && isFieldInExpectation(step.partial, 'refusals'));
   const all = [...reports.map((report) => (report.step > expectedUpTo ? failIfUnsupported(report) : report)), ...exceptions];
   const ok = all.every(({ kind }) => kind === 'idle') && state.violations.length === 0;
   const expectsUndecided = steps.some(

@@ -16,7 +16,7 @@ import type { ScenarioRunEnvironment } from './world.ts';
  * Returns the simulation's current state in the form that a scenario's `expect` steps compare against. `refusals` lists the
  * scenario's steps so far that had no effect.
  */
-export function scenarioStateOf(
+export function captureStateForExpectations(
   world: ScenarioRunEnvironment,
   refusals: ScenarioState['refusals'],
   formatter: FailureReasonFormatter,
@@ -24,7 +24,7 @@ export function scenarioStateOf(
   const { simulation } = world;
   return {
     time: simulation.now,
-    nodes: scenarioNodeStatesOf(simulation.setup.cluster, simulation.observed),
+    nodes: toScenarioNodeStates(simulation.setup.cluster, simulation.observed),
     inFlight: simulation.inFlight().map(({ id, message: { type, from, to, term } }) => ({ id, type, from, to, term })),
     requests: requestStates(simulation, formatter),
     refusals,
@@ -38,7 +38,7 @@ export function scenarioStateOf(
 }
 
 /** Returns each node's state in the scenario format, keyed by node id, in cluster order. */
-export function scenarioNodeStatesOf(cluster: ClusterSetup, observed: readonly ObservedNode[]): Record<NodeId, ScenarioNodeState> {
+export function toScenarioNodeStates(cluster: ClusterSetup, observed: readonly ObservedNode[]): Record<NodeId, ScenarioNodeState> {
   const ids = observed.map(({ id }) => id);
   return Object.fromEntries(observed.map((each) => [each.id, nodeState(cluster, each, ids)]));
 }

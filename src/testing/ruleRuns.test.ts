@@ -6,7 +6,7 @@ import { decodeScenario } from '../scenarios/decode/decode.ts';
 import { libraryScenarios } from '../scenarios/library.ts';
 import { exampleScenariosByRule, type RuleExampleScenarioRef } from '../scenarios/ruleExamples.ts';
 import { runScenario } from '../scenarios/runner.ts';
-import { reasonKindOnlyFormatter } from '../scenarios/decodedScenario.ts';
+import { minimalFailureReasonFormatter } from '../scenarios/decodedScenario.ts';
 import { knownBugScenarios } from '../scenarios/scenarioZoo.ts';
 
 function textOf(run: RuleExampleScenarioRef): string {
@@ -19,7 +19,7 @@ describe('the run that is named for a rule', () => {
     const scenario = decodeScenario(textOf(run));
     let seen = false;
     const world = createSameThreadSimulation(scenario.setup, { listener: (event) => void (seen ||= ruleFiredIn(event, rule)) });
-    runScenario(scenario, world, reasonKindOnlyFormatter);
+    runScenario(scenario, world, minimalFailureReasonFormatter);
     expect(seen).toBe(true);
   });
 });

@@ -9,7 +9,7 @@ import { decodeScenario } from '../scenarios/decode/decode.ts';
 import { libraryScenarios } from '../scenarios/library.ts';
 import { runScenarioResumable } from '../scenarios/runner.ts';
 import type { Scenario } from '../scenarios/decodedScenario.ts';
-import { scenarioNodeStatesOf } from '../scenarios/scenarioState.ts';
+import { toScenarioNodeStates } from '../scenarios/scenarioState.ts';
 import { knownBugScenarios } from '../scenarios/scenarioZoo.ts';
 import { ChapterEndTracker } from '../session/engine/scenarioDocuments.ts';
 import { createSameThreadSimulation } from '../session/engine/inlineWorld.ts';
@@ -17,7 +17,7 @@ import type { Chapter, StoryPointer } from '../trace/scenario.ts';
 import { englishScenarioReasonFormatter } from '../i18n/en/scenarioReasons.ts';
 import { sampleForTestTier } from './sweep.ts';
 
-type Nodes = ReturnType<typeof scenarioNodeStatesOf>;
+type Nodes = ReturnType<typeof toScenarioNodeStates>;
 
 /** The chapters as the page has them, each with the nodes where it ends. */
 function play(scenario: Scenario): { readonly chapter: Chapter; readonly nodes: Nodes }[] {
@@ -28,7 +28,7 @@ function play(scenario: Scenario): { readonly chapter: Chapter; readonly nodes: 
   const shown = createSameThreadSimulation(setup, { commands: run.commands });
   return ends.chapters().map((chapter) => {
     while (shown.simulation.eventCount < chapter.until.event && shown.runOne(Infinity));
-    return { chapter, nodes: scenarioNodeStatesOf(setup.cluster, shown.simulation.observed) };
+    return { chapter, nodes: toScenarioNodeStates(setup.cluster, shown.simulation.observed) };
   });
 }
 

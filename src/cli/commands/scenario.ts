@@ -11,7 +11,7 @@ import { runScenarioResumable } from '../../scenarios/runner.ts';
 import {
   buildCausalSchedule,
   type ScenarioEnvironmentFactory,
-  type SchedulableRun,
+  type RunForScheduleExport,
   buildExplicitEventSchedule,
 } from '../../scenarios/schedule/schedule.ts';
 import { createSameThreadSimulation } from '../../session/engine/inlineWorld.ts';
@@ -131,7 +131,7 @@ function holdsCode({ setup, steps }: Scenario): boolean {
 }
 
 /** Returns the number of steps written. */
-function writeSchedule(run: SchedulableRun, event: EventId | undefined, file: string): number {
+function writeSchedule(run: RunForScheduleExport, event: EventId | undefined, file: string): number {
   if (event !== undefined && event > run.endEvents) throw new UsageError(`There is no event ${event}: the run has ${run.endEvents}.`);
   const makeWorld: ScenarioEnvironmentFactory = (setup, commands) => createSameThreadSimulation(setup, { commands });
   const { document } = event === undefined ? buildExplicitEventSchedule(run, makeWorld) : buildCausalSchedule(run, event, makeWorld);

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { assertDefined } from '../../base/assert.ts';
 import { fuzzOneSeed, type FuzzRunResult } from '../../fuzzer/fuzzRun.ts';
 import { decodeScenario } from '../../scenarios/decode/decode.ts';
-import { reasonKindOnlyFormatter } from '../../scenarios/decodedScenario.ts';
+import { minimalFailureReasonFormatter } from '../../scenarios/decodedScenario.ts';
 import { runScenario } from '../../scenarios/runner.ts';
 import { createSameThreadSimulation } from '../../session/engine/inlineWorld.ts';
 import { shrinkFuzzFailure, formatCounterexampleScenario } from './counterexample.ts';
@@ -20,7 +20,7 @@ function firstFailure(): FuzzRunResult {
 function violatedBy(text: string): string[] {
   const scenario = decodeScenario(text);
   const world = createSameThreadSimulation(scenario.setup);
-  runScenario(scenario, world, reasonKindOnlyFormatter);
+  runScenario(scenario, world, minimalFailureReasonFormatter);
   return world.violations().map(({ property }) => property);
 }
 

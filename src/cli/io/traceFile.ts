@@ -3,7 +3,7 @@
 import { closeSync, openSync, writeSync } from 'node:fs';
 import type { Message } from '../../raft/messages.ts';
 import type { LogIndex, NodeId, Term } from '../../raft/types.ts';
-import { scenarioNodeStatesOf } from '../../scenarios/scenarioState.ts';
+import { toScenarioNodeStates } from '../../scenarios/scenarioState.ts';
 import type { Simulation } from '../../simulation/simulation.ts';
 import type { Envelope, EventKind, ObservedNode, RequestRecord, TraceEvent } from '../../trace/event.ts';
 import type { MessageId } from '../../trace/ids.ts';
@@ -168,7 +168,7 @@ export class TraceLineBuilder {
     const { observed } = simulation;
     this.#processes = Object.fromEntries(observed.map((each) => [each.id, processOf(each, simulation)]));
     return {
-      nodes: scenarioNodeStatesOf(simulation.setup.cluster, observed),
+      nodes: toScenarioNodeStates(simulation.setup.cluster, observed),
       processes: this.#processes,
       inFlight: simulation.inFlight().map(flattenEnvelope),
     };

@@ -6,7 +6,7 @@
 import { createPrng, nextIntBelow, type Prng } from '../../base/prng.ts';
 import { pickRandomElement } from '../../base/random.ts';
 import type { NodeId } from '../../raft/types.ts';
-import { reasonKindOnlyFormatter } from '../../scenarios/decodedScenario.ts';
+import { minimalFailureReasonFormatter } from '../../scenarios/decodedScenario.ts';
 import type { ClusterState } from '../../session/contract/cluster.ts';
 import { RequestRefusedError } from '../../session/engine/cancellableWork.ts';
 import { openScenario, exportScenarioText } from '../../session/engine/scenarioDocuments.ts';
@@ -161,7 +161,7 @@ async function perform(page: TestPage, action: UserAction): Promise<string | nul
 /** Exports the run, opens the export, and seeks to its end, so that later actions continue there. */
 async function reopenHere(page: TestPage): Promise<string | null> {
   const { eventCount, time } = page.state.frame;
-  page.applyUpdate(await openScenario(page.engine, exportScenarioText(page.engine), reasonKindOnlyFormatter));
+  page.applyUpdate(await openScenario(page.engine, exportScenarioText(page.engine), minimalFailureReasonFormatter));
   page.applyUpdate(await page.engine.seekEvent(Infinity, Infinity));
   const { frame } = page.state;
   if (frame.eventCount === eventCount && frame.time === time) return null;

@@ -11,7 +11,7 @@ import { paperRules } from '../../raft/rules.ts';
 import type { NodeId, ClientRequestKind } from '../../raft/types.ts';
 import { decodeScenario } from '../../scenarios/decode/decode.ts';
 import { runScenario } from '../../scenarios/runner.ts';
-import { reasonKindOnlyFormatter } from '../../scenarios/decodedScenario.ts';
+import { minimalFailureReasonFormatter } from '../../scenarios/decodedScenario.ts';
 import { StepFailure } from '../../scenarios/world.ts';
 import type { EventId, VirtualMs } from '../../trace/ids.ts';
 import type { ObservedNode } from '../../trace/event.ts';
@@ -158,7 +158,7 @@ function runWithRule(exercise: RuleExercise, userRule: RuleImplementation, name:
       linearizable: () => null,
       traceHash: () => '',
     },
-    reasonKindOnlyFormatter,
+    minimalFailureReasonFormatter,
   );
   return {
     name,

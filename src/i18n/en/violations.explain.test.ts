@@ -2,7 +2,7 @@ import { expect, it, test } from 'vitest';
 import { runToCompletion } from '../../base/resumable.ts';
 import { decodeScenario } from '../../scenarios/decode/decode.ts';
 import { runScenarioResumable } from '../../scenarios/runner.ts';
-import { reasonKindOnlyFormatter } from '../../scenarios/decodedScenario.ts';
+import { minimalFailureReasonFormatter } from '../../scenarios/decodedScenario.ts';
 import { knownBugScenarios } from '../../scenarios/scenarioZoo.ts';
 import { createSameThreadSimulation } from '../../session/engine/inlineWorld.ts';
 import type { ViolationDetail } from '../../trace/verdict.ts';
@@ -96,7 +96,7 @@ it('tells no bug of the zoo as code', () => {
   const said = knownBugScenarios.flatMap(({ text }) => {
     const scenario = decodeScenario(text);
     const world = createSameThreadSimulation(scenario.setup);
-    runToCompletion(runScenarioResumable(scenario, world, reasonKindOnlyFormatter));
+    runToCompletion(runScenarioResumable(scenario, world, minimalFailureReasonFormatter));
     return world.violations().map(({ detail }) => plainText(explainInvariantViolation(detail)));
   });
   expect(said.length).toBeGreaterThanOrEqual(knownBugScenarios.length - 4);

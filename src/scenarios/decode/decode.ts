@@ -17,11 +17,11 @@ import {
 import type { Scenario, ScenarioStep } from '../decodedScenario.ts';
 import { parseJson } from './json.ts';
 import {
-  MAX_DOCUMENT_NUMBER,
+  MAX_SCENARIO_NUMERIC_VALUE,
   describeJsonValue,
   type JsonObjectWithPath,
   type JsonValueWithPath,
-  requireExclusiveKey,
+  requireExactlyOneKey,
   readOptional,
   readBoolean,
   readObjectFields,
@@ -188,9 +188,9 @@ function readUntil(input: JsonValueWithPath, { steps }: StoryContext, last: bool
   if (input.value === undefined)
     return last ? null : throwUnexpectedValue(input, 'where the chapter ends (only the last may leave it out)');
   const fields = readObjectFields(input, ['step', 'time'], 'a step or a time, such as {"step": 3}');
-  const key = requireExclusiveKey(fields, ['step', 'time']);
-  if (key === 'time') return { time: readNumber(fields.at('time'), 'a virtual time', { low: 0, high: MAX_DOCUMENT_NUMBER }) };
-  const step = readInteger(fields.at('step'), 'the number of a step', { low: 1, high: MAX_DOCUMENT_NUMBER });
+  const key = requireExactlyOneKey(fields, ['step', 'time']);
+  if (key === 'time') return { time: readNumber(fields.at('time'), 'a virtual time', { low: 0, high: MAX_SCENARIO_NUMERIC_VALUE }) };
+  const step = readInteger(fields.at('step'), 'the number of a step', { low: 1, high: MAX_SCENARIO_NUMERIC_VALUE });
   return step <= steps ? { step } : throwUnexpectedValue(fields.at('step'), `one of the ${steps} steps, which count from 1`);
 }
 
@@ -216,12 +216,12 @@ function readParagraphs(input: JsonValueWithPath): string[] {
 export function readStoryHighlightLink(input: JsonValueWithPath, { ids }: Pick<StoryContext, 'ids'>): StoryPointer {
   const fields = readObjectFields(input, ['text', ...POINTER_KEYS], 'something to look at (an object)');
   const text = readNonBlankText(fields.at('text'), 'the words of the link', LINK_TEXT_MAX);
-  const key = requireExclusiveKey(fields, POINTER_KEYS);
+  const key = requireExactlyOneKey(fields, POINTER_KEYS);
   const at = fields.at(key);
   if (key === 'node') return { text, node: readKnownNodeId(at, ids) };
   if (key === 'entry') {
     const entry = readObjectFields(at, ['node', 'index'], 'an entry, such as {"node": "S1", "index": 2}');
-    const index = readInteger(entry.at('index'), 'an index', { low: 1, high: MAX_DOCUMENT_NUMBER });
+    const index = readInteger(entry.at('index'), 'an index', { low: 1, high: MAX_SCENARIO_NUMERIC_VALUE });
     return { text, entry: { node: readKnownNodeId(entry.at('node'), ids), index } };
   }
   const [from, to, ...more] = readList(at, 'two nodes, such as ["S1", "S2"]');
@@ -245,7 +245,7 @@ function readEnding(input: JsonValueWithPath, { bugs }: StoryContext): ParsedSto
 function readNextRun(input: JsonValueWithPath, hasBug: boolean): NextRun {
   const fields = readObjectFields(input, ['text', ...NEXT_RUN_KEYS], 'something to try (an object)');
   const text = readNonBlankText(fields.at('text'), 'the words of the link', LINK_TEXT_MAX);
-  const key = requireExclusiveKey(fields, NEXT_RUN_KEYS);
+  const key = requireExactlyOneKey(fields, NEXT_RUN_KEYS);
   const at = fields.at(key);
   if (key === 'bug') return { text, bug: readEnum(at, bugNames) };
   if (key === 'scenario') return { text, scenario: readNonBlankText(at, 'the name of a scenario', LINK_TEXT_MAX) };

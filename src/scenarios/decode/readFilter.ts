@@ -4,7 +4,7 @@ import type { MessageType } from '../../raft/messages.ts';
 import type { NodeId } from '../../raft/types.ts';
 import type { FilterDocument } from '../../trace/scenario.ts';
 import {
-  MAX_DOCUMENT_NUMBER,
+  MAX_SCENARIO_NUMERIC_VALUE,
   type JsonObjectWithPath,
   type JsonValueWithPath,
   readOptional,
@@ -48,7 +48,7 @@ export function readMessageFilter(fields: JsonObjectWithPath, known: readonly No
   const oneOrMore = <T>(key: string, read: (input: JsonValueWithPath) => T): T[] | null =>
     readOptional<T[] | null>(fields.at(key), null, (at) => readValueOrList(at, read));
   const integer = (key: string, what: string, low = 0): number | null =>
-    readOptional<number | null>(fields.at(key), null, (at) => readInteger(at, what, { low, high: MAX_DOCUMENT_NUMBER }));
+    readOptional<number | null>(fields.at(key), null, (at) => readInteger(at, what, { low, high: MAX_SCENARIO_NUMERIC_VALUE }));
   return {
     id: integer('id', 'the number of a message'),
     from: oneOrMore('from', (at) => readKnownNodeId(at, known)),

@@ -21,7 +21,7 @@ import { CLIENT_ID_MAX, CODE_MAX, KEY_MAX, NODES_MAX, VALUE_MAX } from '../../tr
 import type { ClusterUserCode, ClusterSetup, InitialNodeState, RunSetup } from '../../trace/run.ts';
 import { defaultDiskV1, defaultNetworkV1, defaultOptionsV1, defaultSeedV1 } from '../defaultsV1.ts';
 import {
-  MAX_DOCUMENT_NUMBER,
+  MAX_SCENARIO_NUMERIC_VALUE,
   describeJsonValue,
   type JsonObjectWithPath,
   type JsonValueWithPath,
@@ -78,7 +78,7 @@ function readSessionStamp(fields: JsonObjectWithPath): ClientSessionFields | nul
   if (!CLIENT_SESSION_JSON_KEYS.some((key) => fields.has(key))) return null;
   const client = readText(fields.at('client'), "a client's name", CLIENT_ID_MAX);
   if (client === '') throwUnexpectedValue(fields.at('client'), "a client's name that is not empty");
-  return { client, seq: readInteger(fields.at('seq'), "the number of the client's command", { low: 0, high: MAX_DOCUMENT_NUMBER }) };
+  return { client, seq: readInteger(fields.at('seq'), "the number of the client's command", { low: 0, high: MAX_SCENARIO_NUMERIC_VALUE }) };
 }
 
 function readConfiguration(input: JsonValueWithPath, ids: readonly NodeId[]): Configuration {
@@ -136,10 +136,10 @@ function readValue(input: JsonValueWithPath): string {
 
 // The `cluster` section: the nodes, their initial state, and the Raft options.
 
-const TERM_MAX = MAX_DOCUMENT_NUMBER;
+const TERM_MAX = MAX_SCENARIO_NUMERIC_VALUE;
 const MEMBERSHIPS = listUnionMembers<RaftOptions['membership']>({ joint: true, single: true });
 /** Timers need at least 1 ms. A timer of zero would fire for ever without time advancing. */
-const TIMER_MS = { low: 1, high: MAX_DOCUMENT_NUMBER };
+const TIMER_MS = { low: 1, high: MAX_SCENARIO_NUMERIC_VALUE };
 
 function readCluster(input: JsonValueWithPath): ClusterSetup {
   const fields = readObjectFields(input, ['nodes', 'voters', 'learners', 'options', 'bugs', 'code']);
@@ -218,7 +218,7 @@ function readNode(input: JsonValueWithPath, ids: readonly NodeId[]): InitialNode
 }
 
 function readCommitIndex(input: JsonValueWithPath, lastIndex: number): number {
-  const index = readInteger(input, 'an index', { low: 0, high: MAX_DOCUMENT_NUMBER });
+  const index = readInteger(input, 'an index', { low: 0, high: MAX_SCENARIO_NUMERIC_VALUE });
   return index <= lastIndex ? index : throwUnexpectedValue(input, `an index of at most ${lastIndex} (where the log ends)`);
 }
 
@@ -264,7 +264,7 @@ function readOptions(input: JsonValueWithPath): RaftOptions {
   const read = <K extends keyof RaftOptions>(key: K, by: (at: JsonValueWithPath) => RaftOptions[K]): RaftOptions[K] =>
     readOptional(fields.at(key), defaultOptionsV1[key], by);
   const limit = (at: JsonValueWithPath): number | null =>
-    readNullable(at, (one) => readInteger(one, 'a limit', { low: 1, high: MAX_DOCUMENT_NUMBER }));
+    readNullable(at, (one) => readInteger(one, 'a limit', { low: 1, high: MAX_SCENARIO_NUMERIC_VALUE }));
   return {
     electionTimeoutMs: read('electionTimeoutMs', (at) => readMsRange(at, TIMER_MS)),
     heartbeatMs: read('heartbeatMs', (at) => readNumber(at, 'a number of milliseconds', TIMER_MS)),
@@ -311,7 +311,7 @@ export function readKnownBugNames(input: JsonValueWithPath): string[] {
 
 // The `network` and `disk` settings, both in the initial setup and in steps that change them.
 
-export const ALLOWED_MS_RANGE = { low: 0, high: MAX_DOCUMENT_NUMBER };
+export const ALLOWED_MS_RANGE = { low: 0, high: MAX_SCENARIO_NUMERIC_VALUE };
 export const PROBABILITY_RANGE = { low: 0, high: 1 };
 const probability = (input: JsonValueWithPath): number => readNumber(input, 'a probability', PROBABILITY_RANGE);
 const readers: { readonly [K in keyof Required<LinkSettings>]: (input: JsonValueWithPath) => Required<LinkSettings>[K] } = {

@@ -15,7 +15,7 @@ import type { InFlightMessageAction, ScenarioAction, ScenarioStep } from '../dec
 import { defaultClientV1 } from '../defaultsV1.ts';
 import { readSourceCode } from './readSetup.ts';
 import {
-  MAX_DOCUMENT_NUMBER,
+  MAX_SCENARIO_NUMERIC_VALUE,
   describeJsonValue,
   type JsonObjectWithPath,
   type JsonValueWithPath,
@@ -68,7 +68,7 @@ function readStartClient(input: JsonValueWithPath): RunCommand {
     thinkMs: read('thinkMs', (at) => readMsRange(at, ALLOWED_MS_RANGE)),
     latencyMs: read('latencyMs', (at) => readMsRange(at, ALLOWED_MS_RANGE)),
     loss: read('loss', (at) => readNumber(at, 'a probability', PROBABILITY_RANGE)),
-    timeoutMs: read('timeoutMs', (at) => readNumber(at, 'a number of milliseconds', { low: 1, high: MAX_DOCUMENT_NUMBER })),
+    timeoutMs: read('timeoutMs', (at) => readNumber(at, 'a number of milliseconds', { low: 1, high: MAX_SCENARIO_NUMERIC_VALUE })),
     ...(readOptional(fields.at('remembers'), false, readBoolean) && { remembers: true }),
   });
   if (!clientAdvancesVirtualTime(settings)) {
@@ -197,7 +197,9 @@ function readLink(input: JsonValueWithPath, ids: readonly NodeId[]): RunCommand 
 function readCodeChange(input: JsonValueWithPath, ids: readonly NodeId[]): RunCommand {
   const { at, has } = readObjectFields(input, ['text', 'nodes', 'lines']);
   const [first, last = first] = has('lines')
-    ? readList(at('lines'), 'a first and a last line', 2).map((line) => readInteger(line, 'a line', { low: 1, high: MAX_DOCUMENT_NUMBER }))
+    ? readList(at('lines'), 'a first and a last line', 2).map((line) =>
+        readInteger(line, 'a line', { low: 1, high: MAX_SCENARIO_NUMERIC_VALUE }),
+      )
     : [];
   return {
     type: 'code',
@@ -283,7 +285,9 @@ function readCompact(input: JsonValueWithPath, ids: readonly NodeId[]): RunComma
   return {
     type: 'compact',
     node: readKnownNodeId(fields.at('node'), ids),
-    upTo: readOptional<number | null>(fields.at('upTo'), null, (at) => readInteger(at, 'an index', { low: 0, high: MAX_DOCUMENT_NUMBER })),
+    upTo: readOptional<number | null>(fields.at('upTo'), null, (at) =>
+      readInteger(at, 'an index', { low: 0, high: MAX_SCENARIO_NUMERIC_VALUE }),
+    ),
   };
 }
 
@@ -307,7 +311,7 @@ export interface StepValidationState {
 
 type Decoder = (input: JsonValueWithPath, context: StepValidationState, step: JsonObjectWithPath) => ScenarioAction;
 
-const RUN_MS = { low: 0, high: MAX_DOCUMENT_NUMBER };
+const RUN_MS = { low: 0, high: MAX_SCENARIO_NUMERIC_VALUE };
 const NOTE_MAX = 2000;
 const TIMERS = listUnionMembers<TimerKind>({ due: true, election: true, heartbeat: true, clock: true });
 
@@ -451,7 +455,9 @@ function readTimer(input: JsonValueWithPath, { ids }: StepValidationState, step:
 
 function readTake(input: JsonValueWithPath, { ids }: StepValidationState, step: JsonObjectWithPath): ScenarioAction {
   const node = readKnownNodeId(input, ids);
-  const nth = readOptional(step.at('nth'), 1, (at) => readInteger(at, 'a place in the inbox', { low: 1, high: MAX_DOCUMENT_NUMBER }));
+  const nth = readOptional(step.at('nth'), 1, (at) =>
+    readInteger(at, 'a place in the inbox', { low: 1, high: MAX_SCENARIO_NUMERIC_VALUE }),
+  );
   return command({ type: 'take', node, nth });
 }
 
@@ -462,7 +468,7 @@ function readDelay(input: JsonValueWithPath, { ids }: StepValidationState): Scen
 }
 
 function readRunEvents(input: JsonValueWithPath, _context: StepValidationState, step: JsonObjectWithPath): ScenarioAction {
-  const count = readInteger(input, 'a number of events', { low: 0, high: MAX_DOCUMENT_NUMBER });
+  const count = readInteger(input, 'a number of events', { low: 0, high: MAX_SCENARIO_NUMERIC_VALUE });
   const until = readOptional<number | null>(step.at('until'), null, (at) => readNumber(at, 'a virtual time', RUN_MS));
   return { kind: 'runEvents', count, until };
 }

@@ -35,7 +35,7 @@ export interface NumberRange {
  * The upper limit for counts, indexes, terms and times in a document. It is large enough for any run, and small enough that sums
  * stay exact.
  */
-export const MAX_DOCUMENT_NUMBER = 1_000_000_000;
+export const MAX_SCENARIO_NUMERIC_VALUE = 1_000_000_000;
 
 /** Throws a `ScenarioError` that says what was expected at the value's path and what was found there. */
 export function throwUnexpectedValue(input: JsonValueWithPath, expected: string, found = describeJsonValue(input.value)): never {
@@ -174,7 +174,7 @@ export function findExclusiveKey<K extends string>(fields: JsonObjectWithPath, k
 }
 
 /** Returns the one key among `keys` that the object has. Throws if it has none of them, or several. */
-export function requireExclusiveKey<K extends string>(fields: JsonObjectWithPath, keys: readonly K[]): K {
+export function requireExactlyOneKey<K extends string>(fields: JsonObjectWithPath, keys: readonly K[]): K {
   return (
     findExclusiveKey(fields, keys) ??
     throwUnexpectedValue({ path: fields.path, value: null }, `one of ${formatQuotedList(keys, 'or')}`, 'none')

@@ -144,7 +144,7 @@ export interface OutcomeDecidingRaftRule {
   /** Selects the event at which the rule applied: the first one in the segment that matches. */
   readonly event: EventPattern;
   /** The comparison to display, which must be true. Each side is a field of the event, or a number measured at the end of the segment. */
-  readonly compares: readonly [RuleComparisonOperand, ComparisonOperator, RuleComparisonOperand];
+  readonly compares: readonly [LessonComparisonOperand, ComparisonOperator, LessonComparisonOperand];
   /** Describes the two compared values, such as `the entry’s term, S1’s term`. */
   readonly names: string;
   /** The sentence that says what follows from the comparison. */
@@ -156,7 +156,7 @@ export interface OutcomeDecidingRaftRule {
  * One side of the comparison that a lesson shows to explain a Raft rule's decision: the name of a field of the deciding event, or
  * a number measured in the run.
  */
-export type RuleComparisonOperand = string | ConstantOrRunMeasurement;
+export type LessonComparisonOperand = string | ConstantOrRunMeasurement;
 export const comparisonOperators = ['=', '≠', '<', '>', '≤', '≥'] as const;
 export type ComparisonOperator = (typeof comparisonOperators)[number];
 
@@ -246,7 +246,7 @@ export type ConstantOrRunMeasurement =
   | { readonly is: 'times'; readonly event: EventPattern };
 
 /** The facts about a node that a lesson's conditions can test. For a node that is down, they are taken from its disk. */
-export interface LessonNodeFacts {
+export interface NodeStateForConditions {
   readonly up: boolean;
   readonly paused: boolean;
   readonly role: Role;

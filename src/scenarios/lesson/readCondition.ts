@@ -23,7 +23,7 @@ import type {
   ConditionValuePattern,
   LessonCondition,
   ConstantOrRunMeasurement,
-  LessonNodeFacts,
+  NodeStateForConditions,
 } from './lessonDocument.ts';
 
 const KEYWORDS = ['some', 'every', 'none', 'count', 'did', 'never', 'request', 'broken', 'any', 'not'] as const;
@@ -258,7 +258,7 @@ export const runCommandTypes = listUnionMembers<CommandType>({
   advance: true,
 });
 
-const factNames = listUnionMembers<keyof LessonNodeFacts>({
+const factNames = listUnionMembers<keyof NodeStateForConditions>({
   up: true,
   paused: true,
   role: true,

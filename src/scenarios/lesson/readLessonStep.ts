@@ -1,10 +1,10 @@
 /** Reads and validates one step of a lesson document: `show`, `predict`, `reveal`, `do` or `play`. */
 import type { NodeId } from '../../raft/types.ts';
 import {
-  MAX_DOCUMENT_NUMBER,
+  MAX_SCENARIO_NUMERIC_VALUE,
   type JsonObjectWithPath,
   type JsonValueWithPath,
-  requireExclusiveKey,
+  requireExactlyOneKey,
   readOptional,
   readObjectFields,
   readNonBlankText,
@@ -21,7 +21,7 @@ import { PLAYBACK_SPEED_RANGE, readPaperCitation, readStoryHighlightLink } from 
 import type { Scenario, ScenarioStep } from '../decodedScenario.ts';
 import {
   type NumberToPredict,
-  type RuleComparisonOperand,
+  type LessonComparisonOperand,
   type OutcomeDecidingRaftRule,
   type TaskLessonStep,
   type LessonGoal,
@@ -45,10 +45,10 @@ const OPTION_WORDS = 20;
 export const MAX_EXPLANATION_WORDS = 60;
 const LABEL_MAX = 40;
 const OPTIONS = { least: 2, most: 5 };
-const NUMBER = { low: 0, high: MAX_DOCUMENT_NUMBER };
+const NUMBER = { low: 0, high: MAX_SCENARIO_NUMERIC_VALUE };
 
 function readQuestion(fields: JsonObjectWithPath, runs: ReadonlyMap<string, Scenario>, { run, ids }: StepRun): LessonQuestion {
-  const key = requireExclusiveKey(fields, ['options', 'node', 'numbers', 'draw']);
+  const key = requireExactlyOneKey(fields, ['options', 'node', 'numbers', 'draw']);
   switch (key) {
     case 'options':
       return { by: 'choice', options: readOptions(fields.at(key), ids) };
@@ -115,7 +115,7 @@ function readAnticipatedMistake(input: JsonValueWithPath): AnticipatedWrongAnswe
   const fields = readObjectFields(input, ['said', 'with', 'because'], 'a foreseen answer (an object)');
   const because = readWordLimitedText(fields.at('because'), 'what it hears', MAX_EXPLANATION_WORDS);
   const integer = (at: JsonValueWithPath): number => readInteger(at, 'a number', NUMBER);
-  return requireExclusiveKey(fields, ['said', 'with']) === 'said'
+  return requireExactlyOneKey(fields, ['said', 'with']) === 'said'
     ? { because, said: readList(fields.at('said'), 'a list of numbers').map(integer) }
     : { because, with: integer(fields.at('with')) };
 }
@@ -135,7 +135,7 @@ const TITLE_WORDS = 16;
 export const MAX_QUESTION_WORDS = 22;
 const RULE_WORDS = 30;
 const GOAL_WORDS = 14;
-const MS = { low: 0, high: MAX_DOCUMENT_NUMBER };
+const MS = { low: 0, high: MAX_SCENARIO_NUMERIC_VALUE };
 
 /**
  * Reads one step of a lesson. `runs` are the lesson's scenarios by name. A step that names no run continues that of the previous
@@ -210,7 +210,7 @@ function readRule(input: JsonValueWithPath, ids: readonly NodeId[]): OutcomeDeci
   const [left, operator, right, ...more] = readList(fields.at('compares'), comparison);
   if (left === undefined || operator === undefined || right === undefined || more.length > 0)
     return throwUnexpectedValue(fields.at('compares'), comparison);
-  const compared = (side: JsonValueWithPath): RuleComparisonOperand =>
+  const compared = (side: JsonValueWithPath): LessonComparisonOperand =>
     typeof side.value === 'string' ? side.value : readConstantOrMeasurement(side, ids);
   return {
     event: readEventPattern(fields.at('event'), ids).event,

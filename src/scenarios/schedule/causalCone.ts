@@ -6,13 +6,13 @@
 import type { NodeId } from '../../raft/types.ts';
 import type { RunCommand } from '../../trace/command.ts';
 import type { EventId } from '../../trace/ids.ts';
-import type { EventWithScheduleContext } from './record.ts';
+import type { EventWithExportContext } from './record.ts';
 
 /**
  * Returns the causal cone of the events `roots`: those events and all that they depend on, in their original order. `events` must
  * be the run's events from id 1 on, without gaps.
  */
-export function causalConeOf(events: readonly EventWithScheduleContext[], roots: readonly EventId[]): EventWithScheduleContext[] {
+export function causalConeOf(events: readonly EventWithExportContext[], roots: readonly EventId[]): EventWithExportContext[] {
   const chosen = new Set<number>(roots.map((id) => id - 1));
   const before = predecessors(events);
   for (let at = Math.max(...roots) - 1; at >= 0; at -= 1) {
@@ -28,7 +28,7 @@ export function causalConeOf(events: readonly EventWithScheduleContext[], roots:
 }
 
 /** Returns a function that maps an event's index to the indexes of the events that it directly depends on. */
-function predecessors(events: readonly EventWithScheduleContext[]): (at: number) => number[] {
+function predecessors(events: readonly EventWithExportContext[]): (at: number) => number[] {
   const latest = new Map<NodeId, number>();
   const waiting = new Map<unknown, number>();
   const depends = events.map((recorded, at): number[] => {
@@ -48,7 +48,7 @@ function predecessors(events: readonly EventWithScheduleContext[]): (at: number)
 }
 
 /** Returns true if the event changes its node's memory or disk. */
-function changesNode({ event: { kind, command, error }, before, opensRequest, stops }: EventWithScheduleContext): boolean {
+function changesNode({ event: { kind, command, error }, before, opensRequest, stops }: EventWithExportContext): boolean {
   if (kind === 'lost' || kind === 'inbox' || kind === 'client') return false;
   if (kind !== 'command') return true;
   if (command === null || command.type === 'write' || command.type === 'take') return false;
@@ -65,7 +65,7 @@ function movesEveryClock(command: RunCommand | null): boolean {
  * Returns the indexes of the completions of an event's writes, if they all came at the same instant and before any other event of
  * the node. Including them in the cone lets manual mode complete the writes without extra steps.
  */
-function immediateWrites(events: readonly EventWithScheduleContext[], at: number): number[] {
+function immediateWrites(events: readonly EventWithExportContext[], at: number): number[] {
   const found: number[] = [];
   const writer = events[at]?.event;
   const count = writer?.persist.length ?? 0;
@@ -83,7 +83,7 @@ function immediateWrites(events: readonly EventWithScheduleContext[], at: number
  * Returns the indexes of the `addNode` events that the cone needs. A node must exist before a command names it. All earlier
  * additions are needed too, because they determine its position in the cluster and so its random numbers.
  */
-function requiredNodeAdditions(events: readonly EventWithScheduleContext[], chosen: ReadonlySet<number>): number[] {
+function requiredNodeAdditions(events: readonly EventWithExportContext[], chosen: ReadonlySet<number>): number[] {
   const named = new Set(events.flatMap(({ event }, at) => (chosen.has(at) ? nodesNamedIn(event.command) : [])));
   const additions = events.flatMap(({ event: { command, error } }, at) =>
     command?.type === 'addNode' && error === null ? [{ at, node: command.node }] : [],

@@ -6,7 +6,7 @@ import type { Message } from '../../raft/messages.ts';
 import type { Envelope } from '../../trace/event.ts';
 import type { MessageId } from '../../trace/ids.ts';
 import type { FilterDocument } from '../../trace/scenario.ts';
-import { countMessageCopiesNeeded, type EventWithScheduleContext, type DuplicateToOriginalIds } from './record.ts';
+import { countDeliveredMessageCopies, type EventWithExportContext, type DuplicateToOriginalIds } from './record.ts';
 import { type FilterableMessage, findExactMessageFilter } from './messageFilters.ts';
 
 interface TrackedMessage extends FilterableMessage {
@@ -30,10 +30,10 @@ export class InFlightMessageTracker {
    */
   readonly #isWholeRun: boolean;
 
-  constructor(events: readonly EventWithScheduleContext[], origins: DuplicateToOriginalIds, isWholeRun: boolean) {
+  constructor(events: readonly EventWithExportContext[], origins: DuplicateToOriginalIds, isWholeRun: boolean) {
     this.#isWholeRun = isWholeRun;
     this.#origins = origins;
-    this.#needed = countMessageCopiesNeeded(events, origins, isWholeRun);
+    this.#needed = countDeliveredMessageCopies(events, origins, isWholeRun);
   }
 
   /** Adds the messages that an event sent. Returns the ids of those that the network lost at random, which may need a `drop` step. */

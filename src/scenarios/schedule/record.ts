@@ -10,7 +10,7 @@ import type { EventId, MessageId } from '../../trace/ids.ts';
 import type { ScenarioRunEnvironment } from '../world.ts';
 
 /** The state of a node just before an event, as far as it determines which step of a manual-delivery scenario reproduces the event. */
-export interface NodeBeforeEvent {
+export interface NodeStateBeforeEvent {
   readonly status: ObservedNode['status'];
   readonly leads: boolean;
   /** True if a `campaign` step would make the node start an election. */
@@ -23,10 +23,10 @@ export interface NodeBeforeEvent {
  * A trace event with the extra context needed to reproduce it in a schedule (a scenario in which every delivery, loss and timer
  * is an explicit step).
  */
-export interface EventWithScheduleContext {
+export interface EventWithExportContext {
   readonly event: TraceEvent;
   /** The event's node just before the event. Null if the event has no node, or adds the node. */
-  readonly before: NodeBeforeEvent | null;
+  readonly before: NodeStateBeforeEvent | null;
   /** The id of the request that this event submits, or null. Also null in the later event in which a frozen node handles the request. */
   readonly opensRequest: RequestId | null;
   /** True if a disk write became durable. False when a resumed node merely learns of a write that completed while it was frozen. */
@@ -41,12 +41,12 @@ export interface EventWithScheduleContext {
  * Runs the simulation in `world` up to the event with id `last`, and returns all events with the context needed to rewrite them
  * as explicit scenario steps. The simulation must not have run any events yet.
  */
-export function recordEventsForSchedule(world: ScenarioRunEnvironment, last: EventId): EventWithScheduleContext[] {
+export function recordEventsForSchedule(world: ScenarioRunEnvironment, last: EventId): EventWithExportContext[] {
   const { simulation } = world;
   const rules = rulesWithBugs(simulation.setup.cluster.bugs);
-  const nodes = new Map<NodeId, NodeBeforeEvent>();
+  const nodes = new Map<NodeId, NodeStateBeforeEvent>();
   for (const observedNode of simulation.observed) nodes.set(observedNode.id, describeNode(observedNode, rules));
-  const events: EventWithScheduleContext[] = [];
+  const events: EventWithExportContext[] = [];
   const writes = new Map<NodeId, number>();
   let requests = 0;
   simulation.onEvent((event, observed) => {
@@ -74,11 +74,11 @@ export function recordEventsForSchedule(world: ScenarioRunEnvironment, last: Eve
   return events;
 }
 
-function isDue(before: NodeBeforeEvent | null, hasCome: (deadline: LocalMs) => boolean): boolean {
+function isDue(before: NodeStateBeforeEvent | null, hasCome: (deadline: LocalMs) => boolean): boolean {
   return before?.clockDeadline !== null && before?.clockDeadline !== undefined && hasCome(before.clockDeadline);
 }
 
-function describeNode({ status, node }: ObservedNode, rules: Rules): NodeBeforeEvent {
+function describeNode({ status, node }: ObservedNode, rules: Rules): NodeStateBeforeEvent {
   if (node === null) return { status, leads: false, mayCampaign: false, clockDeadline: null };
   const leads = node.role === 'leader';
   const mayCampaign = !leads && node.role !== 'learner' && rules.mayCampaign(node.config, node.id);
@@ -94,7 +94,7 @@ export type DuplicateToOriginalIds = ReadonlyMap<MessageId, MessageId>;
  * Maps the id of every message sent in `events` to the id of its original, which differs only for a duplicate. Pass all events of
  * the run, because an otherwise unrelated event may have made a duplicate.
  */
-export function mapDuplicatesToOriginals(events: readonly EventWithScheduleContext[]): DuplicateToOriginalIds {
+export function mapDuplicatesToOriginals(events: readonly EventWithExportContext[]): DuplicateToOriginalIds {
   const origins = new Map<MessageId, MessageId>();
   const note = ({ id, copyOf }: Envelope): unknown => origins.set(id, copyOf === null ? id : (origins.get(copyOf) ?? copyOf));
   for (const { event } of events) event.sent.forEach(note);
@@ -105,8 +105,8 @@ export function mapDuplicatesToOriginals(events: readonly EventWithScheduleConte
  * Returns how many copies of each original message reach a node in `events`. With `includeInFlight`, copies still in flight at
  * the end count too.
  */
-export function countMessageCopiesNeeded(
-  events: readonly EventWithScheduleContext[],
+export function countDeliveredMessageCopies(
+  events: readonly EventWithExportContext[],
   origins: DuplicateToOriginalIds,
   includeInFlight: boolean,
 ): Map<MessageId, number> {

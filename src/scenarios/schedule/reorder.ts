@@ -6,7 +6,7 @@ import { assertDefined } from '../../base/assert.ts';
 import type { Message } from '../../raft/messages.ts';
 import type { NodeId } from '../../raft/types.ts';
 import type { EventId } from '../../trace/ids.ts';
-import type { EventWithScheduleContext } from './record.ts';
+import type { EventWithExportContext } from './record.ts';
 
 /** How many events ahead to look for a delivery that can join the current group. */
 const LOOKAHEAD_EVENTS = 200;
@@ -15,14 +15,14 @@ const LOOKAHEAD_EVENTS = 200;
  * Returns the same events in an order that needs fewer steps when it is written as a scenario, keeping each node's own order.
  * Must not be used if the run depends on clock readings.
  */
-export function reorderForFewerSteps(events: readonly EventWithScheduleContext[]): EventWithScheduleContext[] {
+export function reorderForFewerSteps(events: readonly EventWithExportContext[]): EventWithExportContext[] {
   return new EventReorderer(events).all();
 }
 
 class EventReorderer {
-  readonly #events: readonly EventWithScheduleContext[];
+  readonly #events: readonly EventWithExportContext[];
   readonly #done: boolean[];
-  readonly #output: EventWithScheduleContext[] = [];
+  readonly #output: EventWithExportContext[] = [];
   /** The position of each emitted event in the output, by event id. */
   readonly #outputIndex = new Map<EventId, number>();
   /** For each node, the indexes of its events. */
@@ -31,7 +31,7 @@ class EventReorderer {
   readonly #linkChanges: EventQueue;
   readonly #inboxed = new Set<number>();
 
-  constructor(events: readonly EventWithScheduleContext[]) {
+  constructor(events: readonly EventWithExportContext[]) {
     this.#events = events;
     this.#done = events.map(() => false);
     const links: number[] = [];
@@ -45,7 +45,7 @@ class EventReorderer {
     this.#linkChanges = { places: links, next: 0 };
   }
 
-  all(): EventWithScheduleContext[] {
+  all(): EventWithExportContext[] {
     this.#events.forEach((_, at) => {
       if (this.#done[at] === true) return;
       const message = this.#arriving(at);
@@ -102,7 +102,7 @@ class EventReorderer {
   }
 
   /** Returns true if the event's message was sent before the group's first delivery, at output position `start`. */
-  #wasSentBefore({ event: { message } }: EventWithScheduleContext, start: number): boolean {
+  #wasSentBefore({ event: { message } }: EventWithExportContext, start: number): boolean {
     return message !== null && (this.#outputIndex.get(message.sentBy) ?? Infinity) < start;
   }
 

@@ -27,18 +27,18 @@ import type { RunSetup } from '../../trace/run.ts';
 import { SCENARIO_VERSION, type ScenarioDocument } from '../../trace/scenario.ts';
 import type { Violation } from '../../trace/verdict.ts';
 import { decodeScenario } from '../decode/decode.ts';
-import { reasonKindOnlyFormatter } from '../decodedScenario.ts';
+import { minimalFailureReasonFormatter } from '../decodedScenario.ts';
 import { defaultDiskV1, defaultNetworkV1 } from '../defaultsV1.ts';
 import type { ExportedRun } from '../export/exportedRun.ts';
 import { setupToScenarioFields } from '../export/writeRun.ts';
 import { runScenario } from '../runner.ts';
 import type { ScenarioRunEnvironment } from '../world.ts';
-import { type EventWithScheduleContext, type DuplicateToOriginalIds, mapDuplicatesToOriginals, recordEventsForSchedule } from './record.ts';
+import { type EventWithExportContext, type DuplicateToOriginalIds, mapDuplicatesToOriginals, recordEventsForSchedule } from './record.ts';
 import { writeScheduleSteps } from './write.ts';
 import { causalConeOf } from './causalCone.ts';
 
 /** A run to convert to a schedule (a scenario that delivers each message by hand), with its title and the number of events to include. */
-export type SchedulableRun = Pick<ExportedRun, 'run' | 'title' | 'endEvents'>;
+export type RunForScheduleExport = Pick<ExportedRun, 'run' | 'title' | 'endEvents'>;
 
 /**
  * Creates a fresh `ScenarioRunEnvironment` with the given starting configuration, whose simulation replays the given commands as
@@ -62,7 +62,7 @@ const WRITE_LOOKAHEAD_EVENTS = 16;
  * Converts a whole run, up to `endEvents`, to a scenario that ends in the same state and in which every delivery, timer and disk
  * write is an explicit step.
  */
-export function buildExplicitEventSchedule(exported: SchedulableRun, makeWorld: ScenarioEnvironmentFactory): ExplicitEventSchedule {
+export function buildExplicitEventSchedule(exported: RunForScheduleExport, makeWorld: ScenarioEnvironmentFactory): ExplicitEventSchedule {
   const { run, endEvents } = exported;
   const events = recordEventsForSchedule(makeWorld(run, run.commands), endEvents);
   return writeSchedule(exported, events, mapDuplicatesToOriginals(events), { targetEvent: null, reorders: hasNoBugs(run) });
@@ -75,7 +75,11 @@ export function buildExplicitEventSchedule(exported: SchedulableRun, makeWorld: 
  * because a violation may depend on something that didn't affect the event, such as another node being leader. Larger sets of
  * events are tried until the violation appears.
  */
-export function buildCausalSchedule(exported: SchedulableRun, id: EventId, makeWorld: ScenarioEnvironmentFactory): ExplicitEventSchedule {
+export function buildCausalSchedule(
+  exported: RunForScheduleExport,
+  id: EventId,
+  makeWorld: ScenarioEnvironmentFactory,
+): ExplicitEventSchedule {
   const { run, endEvents } = exported;
   const world = makeWorld(run, run.commands);
   const events = recordEventsForSchedule(world, Math.min(endEvents, id + WRITE_LOOKAHEAD_EVENTS));
@@ -104,7 +108,7 @@ function hasNoBugs({ cluster }: RunSetup): boolean {
  * Returns the sets of root events to try, smallest first: the event alone; with the latest event of each node that a violation
  * names; with the latest event of every node.
  */
-function candidateRoots(id: EventId, violations: readonly Violation[], events: readonly EventWithScheduleContext[]): EventId[][] {
+function candidateRoots(id: EventId, violations: readonly Violation[], events: readonly EventWithExportContext[]): EventId[][] {
   const named = new Set(violations.flatMap(({ nodes }) => nodes));
   const latest = new Map<string, EventId>();
   for (const { event } of events) if (event.node !== null) latest.set(event.node, event.id);
@@ -116,7 +120,7 @@ function candidateRoots(id: EventId, violations: readonly Violation[], events: r
 
 function reproducesViolations(document: ScenarioDocument, wanted: readonly Violation[], makeWorld: ScenarioEnvironmentFactory): boolean {
   const scenario = decodeScenario(JSON.stringify(document));
-  const { state } = runScenario(scenario, makeWorld(scenario.setup, []), reasonKindOnlyFormatter);
+  const { state } = runScenario(scenario, makeWorld(scenario.setup, []), minimalFailureReasonFormatter);
   return wanted.every(({ property }) => state.violations.some((found) => found.property === property));
 }
 
@@ -127,8 +131,8 @@ interface ScheduleScope {
 }
 
 function writeSchedule(
-  { run, title, endEvents }: SchedulableRun,
-  events: readonly EventWithScheduleContext[],
+  { run, title, endEvents }: RunForScheduleExport,
+  events: readonly EventWithExportContext[],
   origins: DuplicateToOriginalIds,
   { targetEvent, reorders }: ScheduleScope,
 ): ExplicitEventSchedule {
@@ -153,7 +157,7 @@ function writeSchedule(
  * CheckQuorum, PreVote or HashiCorp's timers, and when a leader transfers leadership, changes the membership, resends entries
  * that a follower hasn't acknowledged in time, or delays its next snapshot while it is sending the previous one.
  */
-function dependsOnClocks({ cluster: { options } }: RunSetup, events: readonly EventWithScheduleContext[]): boolean {
+function dependsOnClocks({ cluster: { options } }: RunSetup, events: readonly EventWithExportContext[]): boolean {
   if (options.checkQuorum || options.preVote || options.hashicorpTimers) return true;
   return events.some(
     ({ event: { command, notes }, opensRequest }) =>

@@ -15,19 +15,19 @@ import type { StepDocument } from '../../trace/scenario.ts';
 import { commandToScenarioStep } from '../export/writeRun.ts';
 import { InFlightMessageTracker } from './inFlight.ts';
 import { reorderForFewerSteps } from './reorder.ts';
-import type { EventWithScheduleContext, DuplicateToOriginalIds } from './record.ts';
+import type { EventWithExportContext, DuplicateToOriginalIds } from './record.ts';
 
 // The events that manual mode runs automatically after a step: completing writes, and draining a resumed node's inbox.
 
 /** An input that is waiting in a node's inbox because it arrived while the node was paused. */
-export type FrozenNodeInboxInput =
+export type PausedNodeQueuedInput =
   | { readonly kind: 'message'; readonly id: MessageId }
   /** The notification that a disk write has become durable. */
   | { readonly kind: 'disk'; readonly cause: EventId | null }
   | { readonly kind: 'request'; readonly command: RunCommand };
 
 /** Returns true if this is the event in which the node handles the inbox item `waiting`. */
-function isHandled(waiting: FrozenNodeInboxInput, { event, opensRequest, completesWrite }: EventWithScheduleContext): boolean {
+function isHandled(waiting: PausedNodeQueuedInput, { event, opensRequest, completesWrite }: EventWithExportContext): boolean {
   switch (waiting.kind) {
     case 'message':
       return event.kind === 'deliver' && event.message?.id === waiting.id;
@@ -39,9 +39,9 @@ function isHandled(waiting: FrozenNodeInboxInput, { event, opensRequest, complet
 }
 
 /** Describes the events that would run automatically after a step of a schedule (a scenario that delivers each message by hand). */
-export interface AutomaticFollowUpEvents {
+export interface AutomaticEventsAfterStep {
   /** The inbox that the node drains, if the step resumes it. Empty otherwise. */
-  readonly inbox: readonly FrozenNodeInboxInput[];
+  readonly inbox: readonly PausedNodeQueuedInput[];
   /** True if disk writes complete automatically. */
   readonly writes: boolean;
   /** True if the events must also have exactly the step's virtual time. */
@@ -53,18 +53,18 @@ export interface AutomaticFollowUpEvents {
  * another event comes in between or an expected one is missing.
  */
 function countAutomaticEvents(
-  events: readonly EventWithScheduleContext[],
+  events: readonly EventWithExportContext[],
   at: number,
-  { inbox, writes, timed }: AutomaticFollowUpEvents,
+  { inbox, writes, timed }: AutomaticEventsAfterStep,
 ): number | null {
   const first = events[at];
   if (first === undefined) return null;
-  let queue: { readonly node: NodeId | null; readonly is: (recorded: EventWithScheduleContext) => boolean }[] = inbox.map((waiting) => ({
+  let queue: { readonly node: NodeId | null; readonly is: (recorded: EventWithExportContext) => boolean }[] = inbox.map((waiting) => ({
     node: first.event.node,
     is: (recorded) => isHandled(waiting, recorded),
   }));
-  const addWrites = ({ event: { id, node, persist } }: EventWithScheduleContext): void => {
-    const is = ({ completesWrite, event: { cause } }: EventWithScheduleContext): boolean => completesWrite && cause === id;
+  const addWrites = ({ event: { id, node, persist } }: EventWithExportContext): void => {
+    const is = ({ completesWrite, event: { cause } }: EventWithExportContext): boolean => completesWrite && cause === id;
     if (writes) persist.forEach(() => queue.push({ node, is }));
   };
   addWrites(first);
@@ -101,10 +101,7 @@ export interface ScheduleWriteOptions {
  * Returns true if this event has to be reproduced when a run is exported as a scenario that delivers each message by hand.
  * Commands without a lasting effect and clients' internal events are left out.
  */
-export function eventBelongsInSchedule(
-  { event, before, stops }: EventWithScheduleContext,
-  { timed, targetEvent }: ScheduleWriteOptions,
-): boolean {
+export function shouldExportEvent({ event, before, stops }: EventWithExportContext, { timed, targetEvent }: ScheduleWriteOptions): boolean {
   const { kind, command, error, notes } = event;
   if (kind === 'client') return false;
   if (kind !== 'command') return true;
@@ -161,7 +158,7 @@ export function eventBelongsInSchedule(
 /** Returns the step that repeats a user's command, or null if none is needed. */
 function commandStep(
   command: RunCommand,
-  recorded: EventWithScheduleContext,
+  recorded: EventWithExportContext,
   options: ScheduleWriteOptions,
   inboxWaits: boolean,
 ): StepDocument | null {
@@ -184,7 +181,7 @@ function commandStep(
  */
 function dueTimerStep(
   { node }: Extract<RunCommand, { type: 'timer' }>,
-  recorded: EventWithScheduleContext,
+  recorded: EventWithExportContext,
   options: ScheduleWriteOptions,
 ): StepDocument | null {
   const { id, notes } = recorded.event;
@@ -197,10 +194,7 @@ function dueTimerStep(
  * Returns the step for an expired timer. In a schedule without times, deadlines are meaningless, so the step names the timer. In
  * one with times, the node's clock reads as it did in the run, so timers that were due together fire together.
  */
-function timerStep(
-  { event, before, clockDue }: EventWithScheduleContext,
-  { timed, fromManual }: ScheduleWriteOptions,
-): StepDocument | null {
+function timerStep({ event, before, clockDue }: EventWithExportContext, { timed, fromManual }: ScheduleWriteOptions): StepDocument | null {
   const { node } = event;
   if (node === null) return null;
   if (fromManual && event.kind === 'timer') return { timer: node, which: 'clock' };
@@ -220,7 +214,7 @@ const MAX_MESSAGES_PER_STEP = 16;
 
 /** Returns scenario steps that reproduce `events` in manual mode, in which every delivery, loss and timer is an explicit step. */
 export function writeScheduleSteps(
-  events: readonly EventWithScheduleContext[],
+  events: readonly EventWithExportContext[],
   origins: DuplicateToOriginalIds,
   options: ScheduleWriteOptions,
 ): readonly StepDocument[] {
@@ -228,10 +222,10 @@ export function writeScheduleSteps(
 }
 
 class ScheduleWriter {
-  readonly #events: readonly EventWithScheduleContext[];
+  readonly #events: readonly EventWithExportContext[];
   readonly #options: ScheduleWriteOptions;
   readonly #inFlight: InFlightMessageTracker;
-  readonly #inboxes = new Map<NodeId, FrozenNodeInboxInput[]>();
+  readonly #inboxes = new Map<NodeId, PausedNodeQueuedInput[]>();
   /** The messages that have left the network for a frozen node's inbox. */
   readonly #arrived = new Set<MessageId>();
   /** The lost messages for which no `drop` step has been written yet. */
@@ -241,10 +235,10 @@ class ScheduleWriter {
   /** True once the disk is in manual mode, where every write has its own step. */
   #isDiskManual = false;
 
-  constructor(events: readonly EventWithScheduleContext[], origins: DuplicateToOriginalIds, options: ScheduleWriteOptions) {
+  constructor(events: readonly EventWithExportContext[], origins: DuplicateToOriginalIds, options: ScheduleWriteOptions) {
     this.#options = options;
     this.#inFlight = new InFlightMessageTracker(events, origins, options.targetEvent === null);
-    const included = events.filter((recorded) => eventBelongsInSchedule(recorded, options));
+    const included = events.filter((recorded) => shouldExportEvent(recorded, options));
     this.#events = options.reorders ? reorderForFewerSteps(included) : included;
   }
 
@@ -277,19 +271,19 @@ class ScheduleWriter {
   }
 
   #countAutomatic(at: number): number | null {
-    const { event, before } = this.#events[at] as EventWithScheduleContext;
+    const { event, before } = this.#events[at] as EventWithExportContext;
     const resumes = event.command?.type === 'resume' && before?.status === 'paused';
     const inbox = resumes ? this.#inboxOf(event.node) : [];
     return countAutomaticEvents(this.#events, at, { inbox, writes: !this.#isDiskManual, timed: this.#options.timed });
   }
 
   /** Returns true if a message leaves the network in this event. */
-  #arrives({ event: { kind, message } }: EventWithScheduleContext): boolean {
+  #arrives({ event: { kind, message } }: EventWithExportContext): boolean {
     return (kind === 'deliver' || kind === 'inbox') && message !== null && !this.#arrived.has(message.id);
   }
 
   /** Writes the step for one event, if it needs one. */
-  #writeEvent(recorded: EventWithScheduleContext, inboxWaits: boolean): void {
+  #writeEvent(recorded: EventWithExportContext, inboxWaits: boolean): void {
     const { event, before, completesWrite } = recorded;
     const node = event.node ?? '';
     const paused = before?.status === 'paused';
@@ -317,7 +311,7 @@ class ScheduleWriter {
     }
   }
 
-  #writeCommand(recorded: EventWithScheduleContext, inboxWaits: boolean): void {
+  #writeCommand(recorded: EventWithExportContext, inboxWaits: boolean): void {
     const { event, before, opensRequest } = recorded;
     const { command, node } = event;
     if (command === null) return;
@@ -332,14 +326,14 @@ class ScheduleWriter {
    * covered. `firstEnd` is the index after the first delivery and its automatic follow-up events.
    */
   #deliver(at: number, firstEnd: number): number {
-    const first = this.#events[at] as EventWithScheduleContext;
+    const first = this.#events[at] as EventWithExportContext;
     const ids = [messageIdOf(first)];
     const ends = [firstEnd];
     if (this.#inFlight.needsCopy(ids[0] as MessageId)) this.#duplicate(first, ids[0] as MessageId);
     for (let next = firstEnd; ids.length < MAX_MESSAGES_PER_STEP; next = ends.at(-1) as number) {
       const end = this.#endIfJoinable(next, first);
       if (end === null) break;
-      ids.push(messageIdOf(this.#events[next] as EventWithScheduleContext));
+      ids.push(messageIdOf(this.#events[next] as EventWithExportContext));
       ends.push(end);
     }
     let filter = this.#inFlight.take(ids);
@@ -359,7 +353,7 @@ class ScheduleWriter {
    * Returns the index after the delivery at `at` and its automatic follow-up events, if it can share a step with `first`.
    * Otherwise null.
    */
-  #endIfJoinable(at: number, first: EventWithScheduleContext): number | null {
+  #endIfJoinable(at: number, first: EventWithExportContext): number | null {
     const recorded = this.#events[at];
     if (recorded === undefined || !this.#arrives(recorded)) return null;
     // For readability, a step delivers only one type of message.
@@ -408,24 +402,24 @@ class ScheduleWriter {
     }
   }
 
-  #duplicate(recorded: EventWithScheduleContext, id: MessageId): void {
+  #duplicate(recorded: EventWithExportContext, id: MessageId): void {
     this.#addStep({ duplicate: this.#inFlight.duplicate(id) }, recorded);
   }
 
-  #takeFromInbox(recorded: EventWithScheduleContext): void {
+  #takeFromInbox(recorded: EventWithExportContext): void {
     const { node } = recorded.event;
     const nth = 1 + this.#inboxOf(node).findIndex((waiting) => isHandled(waiting, recorded));
     if (node === null || nth === 0) return;
     this.#addStep(nth === 1 ? { take: node } : { take: node, nth }, recorded);
   }
 
-  #inboxOf(node: NodeId | null): FrozenNodeInboxInput[] {
+  #inboxOf(node: NodeId | null): PausedNodeQueuedInput[] {
     const inbox = this.#inboxes.get(node ?? '') ?? [];
     this.#inboxes.set(node ?? '', inbox);
     return inbox;
   }
 
-  #addStep(step: StepDocument | null, recorded: EventWithScheduleContext): void {
+  #addStep(step: StepDocument | null, recorded: EventWithExportContext): void {
     if (step === null) return;
     const { time } = recorded.event;
     const moves = this.#options.timed && time > this.#now;
@@ -434,10 +428,10 @@ class ScheduleWriter {
   }
 }
 
-function isLoss({ event: { kind, command } }: EventWithScheduleContext): boolean {
+function isLoss({ event: { kind, command } }: EventWithExportContext): boolean {
   return kind === 'lost' || command?.type === 'drop';
 }
 
-function messageIdOf({ event: { message } }: EventWithScheduleContext): MessageId {
+function messageIdOf({ event: { message } }: EventWithExportContext): MessageId {
   return message?.id ?? 0;
 }

@@ -1,6 +1,6 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import { runToCompletion } from '../../base/resumable.ts';
-import { reasonKindOnlyFormatter } from '../../scenarios/decodedScenario.ts';
+import { minimalFailureReasonFormatter } from '../../scenarios/decodedScenario.ts';
 import { onlyInFullTier, sampleForTestTier } from '../../testing/sweep.ts';
 import type { WorkProgress } from '../../trace/workProgress.ts';
 import type { EngineReply, EngineRequest } from '../contract/engineProtocol.ts';
@@ -32,7 +32,7 @@ class Desk {
     (said) => {
       if ('progress' in said) this.heard.push(said.progress);
     },
-    () => Promise.resolve(reasonKindOnlyFormatter),
+    () => Promise.resolve(minimalFailureReasonFormatter),
   );
 
   ask(request: EngineRequest, cancelAt: number | null = null): Promise<EngineReply> {

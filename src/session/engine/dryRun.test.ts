@@ -4,13 +4,13 @@ import { ruleFiredIn } from '../../trace/noteRanking.ts';
 import { replayEventWithBug } from './dryRun.ts';
 import { openScenario } from './scenarioDocuments.ts';
 import { TestPage } from './page.testkit.ts';
-import { reasonKindOnlyFormatter } from '../../scenarios/decodedScenario.ts';
+import { minimalFailureReasonFormatter } from '../../scenarios/decodedScenario.ts';
 
 describe('the same moment with a rule off', () => {
   it('commits what the rule holds back, and changes nothing of the run', async () => {
     const page = new TestPage();
     const figure8 = libraryScenarios.find(({ id }) => id === 'figure-8-overwritten')?.text ?? '';
-    page.applyUpdate(await openScenario(page.engine, figure8, reasonKindOnlyFormatter));
+    page.applyUpdate(await openScenario(page.engine, figure8, minimalFailureReasonFormatter));
     page.applyUpdate(await page.engine.seekEvent(Infinity));
     const { eventCount } = page.state.frame;
     const held = page.state.events.find(({ notes }) => notes.some(({ what }) => what === 'commitHeld'));

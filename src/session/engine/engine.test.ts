@@ -1,6 +1,6 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import { assertDefined } from '../../base/assert.ts';
-import { reasonKindOnlyFormatter } from '../../scenarios/decodedScenario.ts';
+import { minimalFailureReasonFormatter } from '../../scenarios/decodedScenario.ts';
 import { type RejectionFacts, rejectionFacts } from '../../scenarios/decode/rejection.testkit.ts';
 import type { RunCommand } from '../../trace/command.ts';
 import type { RunSetup } from '../../trace/run.ts';
@@ -119,7 +119,7 @@ describe('the end and the beginning', () => {
     const { time, nextEventAt } = page.state.frame;
     expect(nextEventAt).toBe(time);
     const again = new TestPage();
-    again.applyUpdate(await openScenario(again.engine, exportScenarioText(page.engine), reasonKindOnlyFormatter));
+    again.applyUpdate(await openScenario(again.engine, exportScenarioText(page.engine), minimalFailureReasonFormatter));
     for (const one of [page, again]) {
       const { engine } = one;
       for (const seek of [
@@ -297,7 +297,7 @@ describe('what a run is', () => {
     const text = exportScenarioText(page.engine);
     const { nodes, eventCount, time } = page.state.frame;
     const again = new TestPage();
-    again.applyUpdate(await openScenario(again.engine, text, reasonKindOnlyFormatter));
+    again.applyUpdate(await openScenario(again.engine, text, minimalFailureReasonFormatter));
     expect(again.state.frame.eventCount).toBe(0);
     again.applyUpdate(await again.engine.seekTime(Infinity));
     expect(again.state.frame).toMatchObject({ eventCount, time });
@@ -344,10 +344,12 @@ describe('what a run is', () => {
 
   it('stays as it is when a broken scenario is opened', async () => {
     await page.play(1000);
-    await expect(openScenario(page.engine, '{"version": 1, "cluster": {"nodes": []}}', reasonKindOnlyFormatter)).rejects.toMatchObject({
+    await expect(
+      openScenario(page.engine, '{"version": 1, "cluster": {"nodes": []}}', minimalFailureReasonFormatter),
+    ).rejects.toMatchObject({
       reason: { kind: 'document', defect: expect.stringContaining('cluster.nodes') as string },
     });
-    await expect(openScenario(page.engine, '{', reasonKindOnlyFormatter)).rejects.toThrow(RequestRefusedError);
+    await expect(openScenario(page.engine, '{', minimalFailureReasonFormatter)).rejects.toThrow(RequestRefusedError);
     await page.play(1100);
     expect(page.state.frame.time).toBe(1100);
   });

@@ -1,5 +1,5 @@
 import { beforeEach, expect, it } from 'vitest';
-import { reasonKindOnlyFormatter } from '../../scenarios/decodedScenario.ts';
+import { minimalFailureReasonFormatter } from '../../scenarios/decodedScenario.ts';
 import { knownBugScenarios } from '../../scenarios/scenarioZoo.ts';
 import type { StepUnit } from '../../trace/stepUnit.ts';
 import { significanceOf } from '../../trace/eventSignificance.ts';
@@ -55,7 +55,7 @@ it('what doesn’t come within reach is refused, and nothing was played for it',
 
 it('a violation is found ahead and behind', async () => {
   const zoo = knownBugScenarios.find(({ id }) => id === 'half-is-enough');
-  page.applyUpdate(await openScenario(page.engine, zoo?.text ?? '', reasonKindOnlyFormatter));
+  page.applyUpdate(await openScenario(page.engine, zoo?.text ?? '', minimalFailureReasonFormatter));
   const first = await on('violation');
   const broken = () => page.state.frame.invariants.filter(({ violation }) => violation?.event === at());
   expect(broken()).not.toEqual([]);

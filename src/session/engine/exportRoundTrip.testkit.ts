@@ -1,6 +1,6 @@
 /** Test helper that checks that exporting a run as a scenario and opening it again gives exactly the same run. */
 import { startSameThreadRun, runToEventCount } from '../../hosts/inline/inlineHost.ts';
-import { reasonKindOnlyFormatter } from '../../scenarios/decodedScenario.ts';
+import { minimalFailureReasonFormatter } from '../../scenarios/decodedScenario.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import type { EventId } from '../../trace/ids.ts';
 import type { Run } from '../../trace/run.ts';
@@ -24,7 +24,7 @@ export async function findReimportDifference(page: TestPage): Promise<string | n
   const text = exportScenarioText(page.engine);
   const reopenedPage = new TestPage();
   try {
-    const { remarks = [] } = reopenedPage.applyUpdate(await openScenario(reopenedPage.engine, text, reasonKindOnlyFormatter));
+    const { remarks = [] } = reopenedPage.applyUpdate(await openScenario(reopenedPage.engine, text, minimalFailureReasonFormatter));
     if (remarks.length !== 1) return `opened with remarks: ${remarks.map(({ fact }) => JSON.stringify(fact)).join(' ')}`;
   } catch (error) {
     if (error instanceof RequestRefusedError) return `it can't be opened: ${JSON.stringify(error.reason)}`;

@@ -9,7 +9,7 @@ import type { FailureReasonFormatter } from '../../scenarios/decodedScenario.ts'
 import { type ExpectationMismatch, findExpectationMismatches } from '../../scenarios/expectation.ts';
 import { type NodeException, onFirstNodeException, runScenarioResumable, runStepResumable } from '../../scenarios/runner.ts';
 import type { ScenarioRunEnvironment } from '../../scenarios/world.ts';
-import { scenarioStateOf } from '../../scenarios/scenarioState.ts';
+import { captureStateForExpectations } from '../../scenarios/scenarioState.ts';
 import type { EventId } from '../../trace/ids.ts';
 import type { WorkProgress } from '../../trace/workProgress.ts';
 import type {
@@ -76,7 +76,7 @@ function* checkExpectation(
 ): ResumableWork<ExpectationMismatch[]> {
   const world = copyFromStart(engine);
   yield* playTo(world, engine.simulation.eventCount);
-  return findExpectationMismatches(partial, { ...scenarioStateOf(world, refusals, wording), time: engine.simulation.now });
+  return findExpectationMismatches(partial, { ...captureStateForExpectations(world, refusals, wording), time: engine.simulation.now });
 }
 
 function* auditRun(engine: Engine, document: string | null, wording: FailureReasonFormatter): ResumableWork<RunPropertyEvidence> {
@@ -85,7 +85,7 @@ function* auditRun(engine: Engine, document: string | null, wording: FailureReas
   const stops: (NodeException & { readonly event: EventId })[] = [];
   onFirstNodeException(world.simulation, (stop) => stops.push({ ...stop, event: world.simulation.eventCount }));
   yield* playTo(world, shown.eventCount);
-  const { violations, linearizable } = scenarioStateOf(world, [], wording);
+  const { violations, linearizable } = captureStateForExpectations(world, [], wording);
   const stopsSoFar = stops.slice();
   yield* playTo(world, history.endEvents);
   const later = [...world.violations(), ...stops].map(({ event }) => event).filter((event) => event > shown.eventCount);

@@ -5,7 +5,7 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import { assertDefined } from '../../base/assert.ts';
 import { createPrng, nextIntBelow } from '../../base/prng.ts';
-import { reasonKindOnlyFormatter } from '../../scenarios/decodedScenario.ts';
+import { minimalFailureReasonFormatter } from '../../scenarios/decodedScenario.ts';
 import { RunRecorder } from '../page/runRecorder.ts';
 import { savedRunToScenarioText } from './exportSavedRun.ts';
 import { openScenario, exportScenarioText } from './scenarioDocuments.ts';
@@ -29,7 +29,7 @@ async function expectSameAgain(): Promise<void> {
   const { frame } = page.state;
   expect(events).toBe(frame.endEvents);
   const again = new TestPage();
-  const { remarks } = again.applyUpdate(await openScenario(again.engine, exportScenarioText(page.engine), reasonKindOnlyFormatter));
+  const { remarks } = again.applyUpdate(await openScenario(again.engine, exportScenarioText(page.engine), minimalFailureReasonFormatter));
   expect(remarks?.map(({ tone }) => tone)).toEqual(['info']);
   again.applyUpdate(await again.engine.seekEvent(frame.eventCount));
   expect(again.state.frame.nodes).toEqual(frame.nodes);
@@ -200,6 +200,6 @@ it('a run that the page has saved opens in another engine as it was, with its br
   expect(again.state.frame).toEqual(page.state.frame);
   // Without any engine the same run is a document.
   const opened = new TestPage();
-  opened.applyUpdate(await openScenario(opened.engine, savedRunToScenarioText(kept), reasonKindOnlyFormatter));
+  opened.applyUpdate(await openScenario(opened.engine, savedRunToScenarioText(kept), minimalFailureReasonFormatter));
   expect(opened.state.frame.endEvents).toBe(kept.events);
 });

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { libraryScenarios } from '../../scenarios/library.ts';
 import { knownBugScenarios } from '../../scenarios/scenarioZoo.ts';
-import { reasonKindOnlyFormatter } from '../../scenarios/decodedScenario.ts';
+import { minimalFailureReasonFormatter } from '../../scenarios/decodedScenario.ts';
 import { openScenario } from './scenarioDocuments.ts';
 import { TestPage } from './page.testkit.ts';
 
@@ -16,7 +16,7 @@ const timed = (steps: object[], chapters: object[]) =>
 
 async function opened(text: string): Promise<TestPage> {
   const page = new TestPage();
-  page.applyUpdate(await openScenario(page.engine, text, reasonKindOnlyFormatter));
+  page.applyUpdate(await openScenario(page.engine, text, minimalFailureReasonFormatter));
   return page;
 }
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { bugZoo } from '../../bugs/zoo.ts';
-import { reasonKindOnlyFormatter } from '../../scenarios/decodedScenario.ts';
+import { minimalFailureReasonFormatter } from '../../scenarios/decodedScenario.ts';
 import { knownBugScenarios } from '../../scenarios/scenarioZoo.ts';
 import { detectStuckElection } from '../facts/stuckElection.ts';
 import { openScenario } from './scenarioDocuments.ts';
@@ -12,7 +12,7 @@ async function atEnd(name: string, bugs: readonly string[]): Promise<{ page: Tes
   const document = JSON.parse(knownBugScenarios.find(({ id }) => id === name)?.text ?? '{}') as { cluster: object };
   // What to try at its end speaks of the bug, which may be off here.
   const text = JSON.stringify({ ...document, ending: undefined, cluster: { ...document.cluster, bugs } });
-  const update = page.applyUpdate(await openScenario(page.engine, text, reasonKindOnlyFormatter));
+  const update = page.applyUpdate(await openScenario(page.engine, text, minimalFailureReasonFormatter));
   page.applyUpdate(await page.engine.seekEvent(Infinity, Infinity));
   return { page, told: (update.remarks ?? []).map(({ tone }) => tone) };
 }

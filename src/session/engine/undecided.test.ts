@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { defaultLinearizabilityLimits } from '../../checking/linearizability/objectModel.ts';
-import { reasonKindOnlyFormatter } from '../../scenarios/decodedScenario.ts';
+import { minimalFailureReasonFormatter } from '../../scenarios/decodedScenario.ts';
 import { openScenario } from './scenarioDocuments.ts';
 import { TestPage } from './page.testkit.ts';
 
@@ -22,7 +22,7 @@ it('marks Linearizability as undecided from the event at which its check gives u
   ];
   const page = new TestPage();
   const text = JSON.stringify({ version: 1, network: { mode: 'manual' }, cluster: { nodes: ['S1', 'S2', 'S3'] }, steps });
-  page.applyUpdate(await openScenario(page.engine, text, reasonKindOnlyFormatter));
+  page.applyUpdate(await openScenario(page.engine, text, minimalFailureReasonFormatter));
   const undecided = (): string[] => page.state.frame.invariants.filter((each) => each.undecided).map(({ property }) => property);
   expect(undecided()).toEqual([]);
   page.applyUpdate(await page.engine.seekEvent(Infinity));

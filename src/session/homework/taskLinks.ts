@@ -2,7 +2,7 @@
 
 import { invariants } from '../../checking/invariants.ts';
 import {
-  MAX_DOCUMENT_NUMBER,
+  MAX_SCENARIO_NUMERIC_VALUE,
   type JsonValueWithPath,
   readNullable,
   readNonBlankText,
@@ -59,7 +59,7 @@ export function readAnswerLink(hash: string): HomeworkAnswer {
 //   task:   [title, text, start, allowed, goals, max actions, max microseconds, per-student seeds]
 //   answer: [task, name, run]
 
-const COUNT_RANGE = { low: 1, high: MAX_DOCUMENT_NUMBER };
+const COUNT_RANGE = { low: 1, high: MAX_SCENARIO_NUMERIC_VALUE };
 
 /** For each kind of goal, the fields that follow the kind in its encoded array. */
 const goalFields = {
@@ -93,7 +93,7 @@ function readTaskV1(place: JsonValueWithPath): HomeworkTask {
   const goals = readList(at(4, 'goals'), 'a list of goals', MAX_TASK_GOALS);
   if (goals.length === 0) throwUnexpectedValue(at(4, 'goals'), 'at least one goal');
   const micros = readNullable(at(6, 'most time'), (most) =>
-    readInteger(most, 'microseconds', { low: 1, high: MAX_DOCUMENT_NUMBER * 1000 }),
+    readInteger(most, 'microseconds', { low: 1, high: MAX_SCENARIO_NUMERIC_VALUE * 1000 }),
   );
   return {
     title: readNonBlankText(at(0, 'title'), 'a title', MAX_TASK_TITLE_LENGTH),
@@ -142,7 +142,7 @@ function writeGoal(goal: TaskGoal): readonly unknown[] {
 function readGoal(place: JsonValueWithPath, ids: readonly string[]): TaskGoal {
   const { at } = readTuple(place, 'a goal', 4);
   const node = (): string => readKnownNodeId(at(1, place.path), ids);
-  const number = (nth: number, low = 1): number => readInteger(at(nth, place.path), 'a number', { low, high: MAX_DOCUMENT_NUMBER });
+  const number = (nth: number, low = 1): number => readInteger(at(nth, place.path), 'a number', { low, high: MAX_SCENARIO_NUMERIC_VALUE });
   const kind = readEnum(at(0, place.path), goalKinds);
   switch (kind) {
     case 'leader':

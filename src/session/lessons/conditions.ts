@@ -8,7 +8,7 @@ import type {
   ConditionValuePattern,
   LessonCondition,
   ConstantOrRunMeasurement,
-  LessonNodeFacts,
+  NodeStateForConditions,
 } from '../../scenarios/lesson/lessonDocument.ts';
 import type { RequestRecord, TraceEvent } from '../../trace/event.ts';
 import type { ClusterState } from '../contract/cluster.ts';
@@ -118,7 +118,7 @@ export function matchesExpectedPattern(expected: ConditionValuePattern, actual: 
   return Object.entries(others).every(([key, value]) => matchesExpectedPattern(value, fieldOf(actual, key)));
 }
 
-function nodeFieldsById({ nodes }: LessonConditionContext, id: string): LessonNodeFacts {
+function nodeFieldsById({ nodes }: LessonConditionContext, id: string): NodeStateForConditions {
   return nodeFieldsForConditions(
     assertDefined(
       nodes.find((node) => node.id === id),
@@ -134,10 +134,10 @@ function fieldOf(value: unknown, key: string): unknown {
 }
 
 /** An unchanged node is the same object from frame to frame, so its fields can be cached by identity. */
-const fieldsCache = new WeakMap<NodeFrame, LessonNodeFacts>();
+const fieldsCache = new WeakMap<NodeFrame, NodeStateForConditions>();
 
 /** Returns a node's state under the field names that lesson conditions use. */
-export function nodeFieldsForConditions(node: NodeFrame): LessonNodeFacts {
+export function nodeFieldsForConditions(node: NodeFrame): NodeStateForConditions {
   const known = fieldsCache.get(node);
   if (known !== undefined) return known;
   const fields = buildConditionFields(node);
@@ -145,7 +145,7 @@ export function nodeFieldsForConditions(node: NodeFrame): LessonNodeFacts {
   return fields;
 }
 
-function buildConditionFields(node: NodeFrame): LessonNodeFacts {
+function buildConditionFields(node: NodeFrame): NodeStateForConditions {
   const { status, role, votes, entries, snapshotIndex, snapshotTerm, progress } = node;
   const known = Object.entries(progress).flatMap(([peer, each]) => (each === undefined ? [] : [[peer, each] as const]));
   return {

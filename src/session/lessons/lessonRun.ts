@@ -3,7 +3,7 @@
 
 import { runToCompletion } from '../../base/resumable.ts';
 import type { CourseLesson } from '../../scenarios/course.ts';
-import { reasonKindOnlyFormatter, type Scenario, type ScenarioStep } from '../../scenarios/decodedScenario.ts';
+import { minimalFailureReasonFormatter, type Scenario, type ScenarioStep } from '../../scenarios/decodedScenario.ts';
 import { runScenarioResumable } from '../../scenarios/runner.ts';
 import type { ScenarioRunEnvironment } from '../../scenarios/world.ts';
 import type { RecordedCommand } from '../../trace/command.ts';
@@ -37,7 +37,7 @@ function commandsOf(scenario: Scenario): readonly RecordedCommand[] {
   const known = commandCache.get(scenario);
   if (known !== undefined) return known;
   const world = createSameThreadSimulation(scenario.setup);
-  const { commands } = runToCompletion(runScenarioResumable(scenario, world, reasonKindOnlyFormatter)).run;
+  const { commands } = runToCompletion(runScenarioResumable(scenario, world, minimalFailureReasonFormatter)).run;
   commandCache.set(scenario, commands);
   return commands;
 }
@@ -65,7 +65,7 @@ function simulate(scenario: Scenario, from: VirtualMs, until: VirtualMs, steps: 
   const begun = events.findIndex(({ kind, time }) => kind === 'command' && time >= from);
   const first = begun === -1 ? events.length : begun;
   runTo(world, until);
-  const { reports } = runToCompletion(runScenarioResumable({ ...scenario, steps }, world, reasonKindOnlyFormatter));
+  const { reports } = runToCompletion(runScenarioResumable({ ...scenario, steps }, world, minimalFailureReasonFormatter));
   return {
     nodes: simulation.observed.map((observed) => buildNodeFrame(simulation, observed, null)),
     events: events.slice(first),

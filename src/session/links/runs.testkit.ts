@@ -2,7 +2,7 @@
 
 import { createPrng, nextIntBelow, type Prng } from '../../base/prng.ts';
 import { optionComparisonPresets } from '../../scenarios/comparisons.ts';
-import { reasonKindOnlyFormatter } from '../../scenarios/decodedScenario.ts';
+import { minimalFailureReasonFormatter } from '../../scenarios/decodedScenario.ts';
 import { libraryScenarios } from '../../scenarios/library.ts';
 import { knownBugScenarios } from '../../scenarios/scenarioZoo.ts';
 import type { RunCommand } from '../../trace/command.ts';
@@ -47,7 +47,7 @@ export class LinkTestPage extends TestPage {
 /** Plays a scenario document to its end, and returns the contents of a link to that run. */
 export async function linkOfScenario(text: string): Promise<RunLinkContents> {
   const page = new LinkTestPage();
-  page.applyUpdate(await openScenario(page.engine, text, reasonKindOnlyFormatter));
+  page.applyUpdate(await openScenario(page.engine, text, minimalFailureReasonFormatter));
   page.applyUpdate(await page.engine.seekEvent(Infinity, Infinity));
   return page.link;
 }

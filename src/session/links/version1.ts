@@ -9,7 +9,7 @@
 import { listUnionMembers } from '../../base/typeLevel.ts';
 import type { NodeId } from '../../raft/types.ts';
 import {
-  MAX_DOCUMENT_NUMBER,
+  MAX_SCENARIO_NUMERIC_VALUE,
   type JsonValueWithPath,
   readNullable,
   readObjectFields,
@@ -71,7 +71,7 @@ export function decodeRunLinkV1(place: JsonValueWithPath): RunLinkContents {
     }) / 1000;
   const title = readNullable(at(1, 'title'), (text) => readText(text, 'a title', MAX_TEXT_LENGTH));
   const run: SavedRun = { setup, title, story: null, branches, branch, time, events };
-  const core = readInteger(at(0, 'core'), 'a version of the core', { low: 1, high: MAX_DOCUMENT_NUMBER });
+  const core = readInteger(at(0, 'core'), 'a version of the core', { low: 1, high: MAX_SCENARIO_NUMERIC_VALUE });
   return {
     run,
     made: { core, seen: readFingerprint(moment, ids) },
@@ -83,8 +83,8 @@ export function decodeRunLinkV1(place: JsonValueWithPath): RunLinkContents {
 function readFingerprint({ at }: TupleReader, ids: readonly NodeId[]): RunFingerprint | null {
   return readNullable(at(3, 'moment, mark'), (mark) => ({
     mark: readText(mark, 'the mark of a trace', MAX_TEXT_LENGTH),
-    term: readInteger(at(4, 'moment, term', 0), 'a term', { low: 0, high: MAX_DOCUMENT_NUMBER }),
-    commitIndex: readInteger(at(5, 'moment, commit index', 0), 'an index', { low: 0, high: MAX_DOCUMENT_NUMBER }),
+    term: readInteger(at(4, 'moment, term', 0), 'a term', { low: 0, high: MAX_SCENARIO_NUMERIC_VALUE }),
+    commitIndex: readInteger(at(5, 'moment, commit index', 0), 'an index', { low: 0, high: MAX_SCENARIO_NUMERIC_VALUE }),
     leader: readNullable(at(6, 'moment, leader'), (id) => readKnownNodeId(id, ids)),
   }));
 }
@@ -172,7 +172,8 @@ function writeSelection(selection: ClusterSelection): readonly unknown[] {
 function readSelection(place: JsonValueWithPath, ids: readonly NodeId[]): ClusterSelection {
   const { at } = readTuple(place, 'what is selected', 3);
   const node = (index: number): NodeId => readKnownNodeId(at(index, 'selection'), ids);
-  const number = (index: number, high = MAX_DOCUMENT_NUMBER): number => readInteger(at(index, 'selection'), 'a number', { low: 1, high });
+  const number = (index: number, high = MAX_SCENARIO_NUMERIC_VALUE): number =>
+    readInteger(at(index, 'selection'), 'a number', { low: 1, high });
   const kind = readEnum(at(0, 'selection'), SELECTIONS);
   switch (kind) {
     case 'node':
@@ -223,7 +224,7 @@ function isObject(value: Json | undefined): value is { readonly [key: string]: J
 
 /** Far more branches than a user could tell apart. */
 const MAX_BRANCHES = 1000;
-const MICROS_RANGE = { low: 0, high: MAX_DOCUMENT_NUMBER * 1000 };
+const MICROS_RANGE = { low: 0, high: MAX_SCENARIO_NUMERIC_VALUE * 1000 };
 const EVENTS_RANGE = { low: 0, high: EVENTS_MAX };
 
 /** The position after a command, relative to which the next command is encoded. */
@@ -289,7 +290,10 @@ function readBranch(place: JsonValueWithPath, setup: RunSetup, others: readonly 
   const shared =
     sharing === undefined
       ? 0
-      : readInteger({ ...sharing, path: name }, 'a number of shared commands', { low: 0, high: known?.length ?? MAX_DOCUMENT_NUMBER });
+      : readInteger({ ...sharing, path: name }, 'a number of shared commands', {
+          low: 0,
+          high: known?.length ?? MAX_SCENARIO_NUMERIC_VALUE,
+        });
   const commands = known?.slice(0, shared) ?? [];
   const ids = nodeIdsAfterCommands(setup, commands);
   let base = baseAfter(commands);

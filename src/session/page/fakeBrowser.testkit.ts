@@ -1,5 +1,5 @@
 /** Test doubles for what a page needs from the browser (engine workers, animation frames and a timer), all running on one thread. */
-import { reasonKindOnlyFormatter, type FailureReasonFormatter } from '../../scenarios/decodedScenario.ts';
+import { minimalFailureReasonFormatter, type FailureReasonFormatter } from '../../scenarios/decodedScenario.ts';
 import type { EngineReply, NumberedEngineRequest, EngineCancel, EngineChannel, EnginePing } from '../contract/engineProtocol.ts';
 import { Engine } from '../engine/engine.ts';
 import { createEngineRequestHandler } from '../engine/requestHandler.ts';
@@ -43,7 +43,7 @@ export class FakeEngineWorker implements EngineChannel {
   tickMs = 0.1;
   #ticks = 0;
   host = new MirrorHost();
-  wording: FailureReasonFormatter = reasonKindOnlyFormatter;
+  wording: FailureReasonFormatter = minimalFailureReasonFormatter;
   /** Simulates an endless loop: neither calls nor pings are answered. */
   stuck = false;
   /** Simulates a busy worker: only pings are answered. */

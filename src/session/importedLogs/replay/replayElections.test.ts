@@ -5,7 +5,7 @@ import { importSamples, importTexts } from '../../../importers/read.testkit.ts';
 import type { ImportedTrace } from '../../../importers/importedTrace.ts';
 import { decodeScenario } from '../../../scenarios/decode/decode.ts';
 import { runScenario } from '../../../scenarios/runner.ts';
-import { reasonKindOnlyFormatter } from '../../../scenarios/decodedScenario.ts';
+import { minimalFailureReasonFormatter } from '../../../scenarios/decodedScenario.ts';
 import type { StepDocument } from '../../../trace/scenario.ts';
 import { createSameThreadSimulation } from '../../engine/inlineWorld.ts';
 import { buildTimeAxis } from '../axis.ts';
@@ -35,7 +35,7 @@ function leadersHere({ document }: ElectionReplay): string[] {
       for (const { id, node } of observed) if (node?.role === 'leader') leaders.add(`${id} in ${node.currentTerm}`);
     },
   });
-  const { ok, reports } = runScenario(scenario, world, reasonKindOnlyFormatter);
+  const { ok, reports } = runScenario(scenario, world, minimalFailureReasonFormatter);
   expect([ok, reports]).toEqual([true, []]);
   return [...leaders];
 }

@@ -12,7 +12,7 @@ import type { NodeId, Term } from '../../../raft/types.ts';
 import { isLogUpToDate } from '../../../raft/upToDate.ts';
 import { decodeScenario } from '../../../scenarios/decode/decode.ts';
 import { runScenarioResumable } from '../../../scenarios/runner.ts';
-import { reasonKindOnlyFormatter } from '../../../scenarios/decodedScenario.ts';
+import { minimalFailureReasonFormatter } from '../../../scenarios/decodedScenario.ts';
 import type { ObservedNode } from '../../../trace/event.ts';
 import type { VirtualMs } from '../../../trace/ids.ts';
 import { SCENARIO_VERSION, type ScenarioDocument, type StepDocument } from '../../../trace/scenario.ts';
@@ -242,7 +242,7 @@ function firstDeviation(document: ScenarioDocument, history: LoggedElectionHisto
     const why = compareElection(logged, history.nodes, world.simulation.observed);
     if (why !== null) found = { election, why };
   };
-  runToCompletion(runScenarioResumable(scenario, world, reasonKindOnlyFormatter, checkStep));
+  runToCompletion(runScenarioResumable(scenario, world, minimalFailureReasonFormatter, checkStep));
   return found;
 }
 

@@ -3,7 +3,7 @@
  * the structure is validated here; the simulation worker reports an error if the run can't be replayed.
  */
 import {
-  MAX_DOCUMENT_NUMBER,
+  MAX_SCENARIO_NUMERIC_VALUE,
   type JsonValueWithPath,
   readNullable,
   readOptional,
@@ -199,11 +199,11 @@ function moment(place: JsonValueWithPath): StoryMoment {
 }
 
 function list<T>(place: JsonValueWithPath, read: (place: JsonValueWithPath) => T): T[] {
-  return readList(place, 'a list', MAX_DOCUMENT_NUMBER).map(read);
+  return readList(place, 'a list', MAX_SCENARIO_NUMERIC_VALUE).map(read);
 }
 
 function text(place: JsonValueWithPath): string {
-  return readText(place, 'text', MAX_DOCUMENT_NUMBER);
+  return readText(place, 'text', MAX_SCENARIO_NUMERIC_VALUE);
 }
 
 function count(place: JsonValueWithPath): number {

@@ -7,7 +7,7 @@ import { optionComparisonPresets } from '../../../scenarios/comparisons.ts';
 import { decodeScenario } from '../../../scenarios/decode/decode.ts';
 import { libraryScenarios } from '../../../scenarios/library.ts';
 import { runScenarioResumable } from '../../../scenarios/runner.ts';
-import { reasonKindOnlyFormatter, type Scenario } from '../../../scenarios/decodedScenario.ts';
+import { minimalFailureReasonFormatter, type Scenario } from '../../../scenarios/decodedScenario.ts';
 import { knownBugScenarios } from '../../../scenarios/scenarioZoo.ts';
 import { createSameThreadSimulation } from '../../../session/engine/inlineWorld.ts';
 import type { Simulation } from '../../../simulation/simulation.ts';
@@ -31,7 +31,7 @@ export interface NamedRun {
 /** Plays a scenario and returns the resulting run. */
 export function runOfScenario(scenario: Scenario): ReplayableRun {
   const world = createSameThreadSimulation(scenario.setup);
-  const { commands } = runToCompletion(runScenarioResumable(scenario, world, reasonKindOnlyFormatter)).run;
+  const { commands } = runToCompletion(runScenarioResumable(scenario, world, minimalFailureReasonFormatter)).run;
   return { setup: scenario.setup, commands, events: world.simulation.eventCount };
 }
 

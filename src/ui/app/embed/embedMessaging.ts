@@ -2,10 +2,10 @@
 // reports the playback state.
 
 import {
-  MAX_DOCUMENT_NUMBER,
+  MAX_SCENARIO_NUMERIC_VALUE,
   type JsonObjectWithPath,
   type JsonValueWithPath,
-  requireExclusiveKey,
+  requireExactlyOneKey,
   readObjectFields,
   readInteger,
   readNumber,
@@ -246,8 +246,8 @@ export function parseEmbedCommand(message: unknown, letters: readonly string[]):
 }
 
 function readSeek(fields: JsonObjectWithPath): EmbedCommand {
-  if (requireExclusiveKey(fields, keys.seek) === 'ms')
-    return { type: 'seek', ms: readNumber(fields.at('ms'), 'a virtual time in ms', { low: 0, high: MAX_DOCUMENT_NUMBER }) };
+  if (requireExactlyOneKey(fields, keys.seek) === 'ms')
+    return { type: 'seek', ms: readNumber(fields.at('ms'), 'a virtual time in ms', { low: 0, high: MAX_SCENARIO_NUMERIC_VALUE }) };
   return { type: 'seek', event: readInteger(fields.at('event'), 'the number of an event', { low: 0, high: EVENTS_MAX }) };
 }
 
