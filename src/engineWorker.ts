@@ -6,7 +6,7 @@
  * higher layer that the engine may not import.
  */
 import './session/page/channel/trustedTypes.ts';
-import type { EngineReply, NumberedEngineRequest, EngineCancel, EnginePing } from './session/contract/engineProtocol.ts';
+import type { EngineReply, NumberedEngineRequest, EngineCancelMessage, EnginePing } from './session/contract/engineProtocol.ts';
 import { WorkerHost } from './hosts/worker/workerHost.ts';
 import type { FailureReasonFormatter } from './scenarios/decodedScenario.ts';
 import { Engine } from './session/engine/engine.ts';
@@ -47,7 +47,7 @@ function schedulePrefetch(): void {
   setTimeout(() => void Promise.all([prefetchLazyModules(), loadWording()]).catch(() => (prefetchStarted = false)), PREFETCH_DELAY_MS);
 }
 
-self.onmessage = ({ data }: MessageEvent<NumberedEngineRequest | EngineCancel | EnginePing>) => {
+self.onmessage = ({ data }: MessageEvent<NumberedEngineRequest | EngineCancelMessage | EnginePing>) => {
   if ('ping' in data) postToPage({ alive: true });
   else if ('cancel' in data) engine.work.cancel(data.cancel);
   else void handleCall(data).then(postToPage).then(schedulePrefetch);

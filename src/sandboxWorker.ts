@@ -12,7 +12,7 @@ import { WorkerHost } from './hosts/worker/workerHost.ts';
 import { createGradingMessageHandler } from './grader/grading/gradingThread.ts';
 import { freezeBuiltIns } from './userCode/frozenBuiltIns.ts';
 import { createUserCodeProgram } from './userCode/userCodeProgram.ts';
-import type { EngineReply, NumberedEngineRequest, EngineCancel, EnginePing } from './session/contract/engineProtocol.ts';
+import type { EngineReply, NumberedEngineRequest, EngineCancelMessage, EnginePing } from './session/contract/engineProtocol.ts';
 import { Engine } from './session/engine/engine.ts';
 import { createUserCodeHandler } from './session/engine/handlerRun.ts';
 import { createEngineRequestHandler } from './session/engine/requestHandler.ts';
@@ -87,7 +87,7 @@ function serveAsEngine(port: MessagePort): void {
     () => Promise.resolve(englishScenarioReasonFormatter),
     createUserCodeHandler(engine),
   );
-  port.onmessage = ({ data }: MessageEvent<NumberedEngineRequest | EngineCancel | EnginePing>) => {
+  port.onmessage = ({ data }: MessageEvent<NumberedEngineRequest | EngineCancelMessage | EnginePing>) => {
     if ('ping' in data) postToPage({ alive: true });
     else if ('cancel' in data) engine.work.cancel(data.cancel);
     else {

@@ -9,7 +9,7 @@ import { writeRunLink } from '../../session/links/link.ts';
 import { RUN_VERSION } from '../../trace/run.ts';
 import { graderWords } from '../../i18n/en/graderWords.ts';
 import { plainText } from '../../i18n/text.ts';
-import { singleBranch } from '../../session/contract/singleBranch.ts';
+import { buildSingleBranchFields } from '../../session/contract/singleBranch.ts';
 import { LAUNCH_COMMAND, shellQuoted } from '../io/invocation.ts';
 import { createAnsiTextStyles } from '../io/style.ts';
 
@@ -44,7 +44,7 @@ const LINK_MAX = 8000;
 function linkOf(verdict: TestVerdict, finding: TestFailureDetail): string | null {
   const { run, title, endTime, endEvents } = runUpTo(finding, graderWords.titleOf(verdict));
   const { commands, version: _version, ...setup } = run;
-  const branches = singleBranch({ endTime, endEvents, commands });
+  const branches = buildSingleBranchFields({ endTime, endEvents, commands });
   const savedRun = { setup, title, story: null, ...branches, time: endTime, events: endEvents };
   const link = writeRunLink({ run: savedRun, made: { core: RUN_VERSION, seen: null }, view: null, told: null });
   return link.length > LINK_MAX ? null : link;

@@ -1,7 +1,7 @@
 // Defines the names of the user's actions, as shown in menus, the command palette and the help.
 
 import type { NodeId } from '../../raft/types.ts';
-import type { MemberActionBlocker } from '../../session/contract/refusalReason.ts';
+import type { MembershipActionUnavailableReason } from '../../session/contract/refusalReason.ts';
 import type { MemberAction } from '../../session/facts/members/memberFacts.ts';
 
 // The name of every action in the menus and keyboard shortcuts, and the messages shown when an action can't be performed.
@@ -126,6 +126,6 @@ export const membershipActionWords = {
     nothingNew: 'nothing new is applied',
     notThere: 'it isn’t in this run',
     noOtherVoter: 'there is no other voter',
-  } satisfies Record<MemberActionBlocker, string>,
-  notNow: (reason: MemberActionBlocker) => `Not now: ${membershipActionWords.whyNot[reason]}.`,
+  } satisfies Record<MembershipActionUnavailableReason, string>,
+  notNow: (reason: MembershipActionUnavailableReason) => `Not now: ${membershipActionWords.whyNot[reason]}.`,
 };

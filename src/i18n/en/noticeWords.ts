@@ -1,8 +1,8 @@
 /** Defines the text of notifications, the short messages that report the result of an action, and the labels of their buttons. */
 import type { NodeId } from '../../raft/types.ts';
 import type {
-  RunStorageNoticeFact,
-  UserNoticeFact,
+  RunStorageNoticeContent,
+  UserNoticeContent,
   NoticeButtonLabel,
   SavedRunName,
   RunCursorPosition,
@@ -25,7 +25,7 @@ export const noticeWords = {
   failed: formatFailureReason,
 };
 
-function noticeText(fact: UserNoticeFact): string {
+function noticeText(fact: UserNoticeContent): string {
   switch (fact.kind) {
     case 'opened':
       return `Opened ${fact.name === null ? 'the scenario' : `“${fact.name}”`}: ${fact.events} events. Play it, or go through it with the arrow keys.`;
@@ -98,7 +98,7 @@ function noticeText(fact: UserNoticeFact): string {
 
 type ComparisonKind = 'onlyInA' | 'crashesFollowerInB' | 'twinNotStarted' | 'twinLost' | 'twinSilent';
 
-function comparisonNotice(fact: Extract<UserNoticeFact, { kind: ComparisonKind }>): string {
+function comparisonNotice(fact: Extract<UserNoticeContent, { kind: ComparisonKind }>): string {
   switch (fact.kind) {
     case 'onlyInA':
       return `Only A did it: ${describeRunCommand(fact.command)}. In B: ${plainText(describeCommandRefusal(fact.reason))}`;
@@ -153,7 +153,7 @@ function runPlace(at: RunCursorPosition): string {
   return 'time' in at ? formatTimelinePosition('time', at.time) : formatTimelinePosition('events', at.event);
 }
 
-function storageNotice(fact: RunStorageNoticeFact): string {
+function storageNotice(fact: RunStorageNoticeContent): string {
   switch (fact.kind) {
     case 'whereYouWere': {
       const futures = fact.branches === 1 ? '' : ` ${fact.branches === 2 ? 'Both' : `All ${fact.branches}`} futures are here.`;

@@ -26,7 +26,7 @@ export interface ClientOperationsDelta {
 }
 
 /** Copies the fields of a client that the UI needs, leaving out the simulation's internal state. */
-export function toClientFrame(client: AutoClientState): AutoClientState {
+export function toDisplayedClientState(client: AutoClientState): AutoClientState {
   const { id, settings, phase, target, wakeAt, timeoutAt, operation, request } = client;
   return { id, settings, phase, target, wakeAt, timeoutAt, operation, request };
 }

@@ -25,7 +25,7 @@ export type ClusterSelection =
   | { readonly kind: 'link'; readonly a: NodeId; readonly b: NodeId };
 
 /** Describes how the second of two clusters that are compared side by side is derived from the first. */
-export interface SecondClusterDerivation {
+export interface ComparisonClusterDifferences {
   readonly change: ComparisonSetupChange;
   /** Commands of the first cluster that this cluster could not carry out, oldest first. */
   readonly refused: readonly SecondClusterRefusedCommand[];
@@ -52,7 +52,7 @@ export interface ClusterState {
   readonly changes: readonly NodeRoleChange[];
   readonly selection: ClusterSelection | null;
   /** Null for the page's first cluster, which is not derived from another. */
-  readonly derived: SecondClusterDerivation | null;
+  readonly derived: ComparisonClusterDifferences | null;
 }
 
 /** One simulated cluster as UI components use it: a store to read, and methods that act on its run or query its simulation worker. */

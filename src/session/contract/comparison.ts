@@ -85,14 +85,14 @@ export const emptyRunMetrics: RunMetrics = {
  * of the virtual time, the number of commands applied, and the number of events at this same time since the last command (null
  * means all that were due).
  */
-export interface PortableRunMoment {
+export interface RunIndependentPosition {
   readonly time: VirtualMs;
   readonly commands: number;
   readonly events: number | null;
 }
 
-export const runStartMoment: PortableRunMoment = { time: 0, commands: 0, events: null };
+export const runStartMoment: RunIndependentPosition = { time: 0, commands: 0, events: null };
 
-export function isSameMoment(a: PortableRunMoment, b: PortableRunMoment): boolean {
+export function isSameMoment(a: RunIndependentPosition, b: RunIndependentPosition): boolean {
   return a.time === b.time && a.commands === b.commands && a.events === b.events;
 }

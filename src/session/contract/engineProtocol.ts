@@ -21,12 +21,12 @@ import type { RunSetup } from '../../trace/run.ts';
 import type { ResolvedStory } from '../../trace/scenario.ts';
 import type { TraceChecksums } from '../../trace/traceChecksums.ts';
 import type { WorkProgress } from '../../trace/workProgress.ts';
-import type { PortableRunMoment, RunSimulatedSoFar, SecondClusterRefusedCommand } from './comparison.ts';
+import type { RunIndependentPosition, RunSimulatedSoFar, SecondClusterRefusedCommand } from './comparison.ts';
 import type { DryRunResult } from './dryRun.ts';
 import type { RunBranchInfo, Frame } from './frame.ts';
 import type { RunStory } from './runStory.ts';
 import type { EngineQuery, EngineQueryResult } from './inspection.ts';
-import type { UserNoticeFact } from './notice.ts';
+import type { UserNoticeContent } from './notice.ts';
 import type { ClientOperationsDelta } from './clientOperations.ts';
 import type { BranchReplayPlan, HandlerTraceQuery, HandlerExecutionTrace } from './pageCode.ts';
 import type { EngineRefusalReason } from './refusalReason.ts';
@@ -58,7 +58,7 @@ export type EngineRequest =
   /** Opens the second run of a comparison: the commands of `run` under a different `setup`. */
   | { readonly op: 'twin'; readonly run: RunSimulatedSoFar; readonly setup: RunSetup }
   /** Moves the second run of a comparison to a moment of the first. */
-  | { readonly op: 'follow'; readonly moment: PortableRunMoment }
+  | { readonly op: 'follow'; readonly moment: RunIndependentPosition }
   /** Opens a run that the page has saved, for example after the previous engine died. */
   | { readonly op: 'reopen'; readonly run: SavedRun }
   /**
@@ -70,7 +70,7 @@ export type EngineRequest =
       readonly run: SavedRun;
       readonly setup: RunSetup;
       readonly plans: readonly BranchReplayPlan[] | null;
-      readonly moment: PortableRunMoment;
+      readonly moment: RunIndependentPosition;
       readonly endInInstant: number | null;
     }
   /** Sent after a `lost` reply, so that the engine records the lost node processes in the run. */
@@ -118,7 +118,7 @@ export interface NumberedEngineRequest {
  * Cancels the call with this number, unless it has finished. The simulation worker handles this message even while it is busy,
  * and does not reply to it.
  */
-export interface EngineCancel {
+export interface EngineCancelMessage {
   readonly cancel: number;
 }
 
@@ -173,7 +173,7 @@ export interface EngineUpdate {
   /** The result of each issued command, in order. Null for a command that did not become part of the run. */
   readonly results?: readonly (CommandResultIds | null)[];
   /** The issued commands that could not be carried out, with the reasons. */
-  readonly refusals?: readonly IssuedCommandRefusal[];
+  readonly refusals?: readonly RefusedCommandInBatch[];
   /** For the second run of a comparison: the first run's commands that could not be carried out in it. */
   readonly refused?: readonly SecondClusterRefusedCommand[];
   /** Changes to the recorded commands of the current branch. */
@@ -209,7 +209,7 @@ export type EncodedUpdate = Omit<EngineUpdate, 'frame' | 'nodes' | 'events'> & {
 };
 
 /** Identifies a command that the simulation worker refused, among those sent in one `commands` request, and gives the reason. */
-export interface IssuedCommandRefusal {
+export interface RefusedCommandInBatch {
   /** The command's position in the request. */
   readonly at: number;
   readonly reason: EngineRefusalReason;
@@ -231,7 +231,7 @@ export interface DeadNodeWorker {
 
 export interface EngineNotice {
   readonly tone: 'info' | 'good' | 'bad';
-  readonly fact: UserNoticeFact;
+  readonly fact: UserNoticeContent;
 }
 
 /** A message from the simulation worker to the page. Most are replies to the call numbered `call`. */
@@ -266,7 +266,7 @@ export type DecodedEngineReply =
 
 /** The transport between the page and the simulation engine: a Web Worker in the browser, or direct function calls in tests. */
 export interface EngineChannel {
-  send(message: NumberedEngineRequest | EngineCancel | EnginePing): void;
+  send(message: NumberedEngineRequest | EngineCancelMessage | EnginePing): void;
   onReply(listener: (answer: EngineReply) => void): void;
   onDeath(listener: (reason: string) => void): void;
   /** Terminates the engine's worker and the workers that it started, even if they are busy. */

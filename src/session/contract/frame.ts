@@ -9,7 +9,7 @@ import type { Envelope, ObservedNode, RequestRecord } from '../../trace/event.ts
 import type { EventId, VirtualMs } from '../../trace/ids.ts';
 import type { FiringStatsByRule } from '../../trace/noteRanking.ts';
 import type { Violation } from '../../trace/verdict.ts';
-import type { RunMetrics, PortableRunMoment } from './comparison.ts';
+import type { RunMetrics, RunIndependentPosition } from './comparison.ts';
 import type { RecentClientOperations } from './clientOperations.ts';
 
 /**
@@ -43,11 +43,11 @@ export interface NodeFrame {
    */
   readonly configIndex: LogIndex;
   /** The snapshot that replaces the entries up to `snapshotIndex`, or null if there is none (paper §7). */
-  readonly snapshot: NodeSnapshotFrame | null;
+  readonly snapshot: NodeSnapshotDisplayData | null;
   /** Whether the snapshot is on disk. Until it is, a crash restores the entries that it replaces. */
   readonly snapshotDurable: boolean;
   /** A snapshot that the node is receiving in chunks (paper §7). */
-  readonly incoming: IncomingSnapshotFrame | null;
+  readonly incoming: IncomingSnapshotDisplayData | null;
   /** For candidates, the vote replies so far, including the node's own vote. */
   readonly votes: Readonly<Record<NodeId, boolean>>;
   /** The number of pre-vote rounds that the node has started (dissertation §9.6). */
@@ -61,9 +61,9 @@ export interface NodeFrame {
   /** The client sessions that result from the applied entries (dissertation §6.3). */
   readonly sessions: ReadonlyMap<ClientId, ClientSession>;
   /** The leadership transfer in progress, if any (dissertation §3.10). */
-  readonly transfer: LeaderTransferFrame | null;
+  readonly transfer: LeaderTransferDisplayData | null;
   /** A configuration change that this leader has accepted but not finished (paper §6, dissertation chapter 4). */
-  readonly change: ConfigChangeFrame | null;
+  readonly change: ConfigChangeDisplayData | null;
   /** Reads that are waiting for leadership to be confirmed or for entries to be applied (dissertation §6.4). */
   readonly reads: readonly PendingRead[];
   /** For leaders, the number of the current heartbeat round (dissertation §6.4). */
@@ -184,7 +184,7 @@ export interface Frame {
   /** Since when no node has led a majority and no command has interfered with the cluster. Absent or null if there is a leader. */
   readonly leaderlessSince?: VirtualMs | null;
   /** The cursor in a form that also applies to another run with the same commands. */
-  readonly moment: PortableRunMoment;
+  readonly moment: RunIndependentPosition;
   readonly branches: readonly RunBranchInfo[];
   readonly branch: number;
 }
@@ -195,7 +195,7 @@ export interface Frame {
  * The size and cluster configuration of a node's Raft snapshot, for display. `bytes` counts the characters of its serialised text
  * (paper §7, dissertation chapter 5).
  */
-export interface NodeSnapshotFrame {
+export interface NodeSnapshotDisplayData {
   readonly bytes: number;
   readonly keys: number;
   readonly sessions: number;
@@ -203,7 +203,7 @@ export interface NodeSnapshotFrame {
 }
 
 /** A snapshot that a node has partly received. `total` is its full size if some node holds the whole snapshot, and otherwise null. */
-export interface IncomingSnapshotFrame {
+export interface IncomingSnapshotDisplayData {
   readonly leader: NodeId;
   readonly lastIncludedIndex: LogIndex;
   readonly lastIncludedTerm: Term;
@@ -215,12 +215,12 @@ export interface IncomingSnapshotFrame {
  * A leadership transfer in progress. `told` is true once TimeoutNow has been sent. `until` is when the leader gives up, or null
  * in manual mode, where timers don't fire by themselves.
  */
-export interface LeaderTransferFrame extends Pick<PendingLeadershipTransfer, 'request' | 'target' | 'told'> {
+export interface LeaderTransferDisplayData extends Pick<PendingLeadershipTransfer, 'request' | 'target' | 'told'> {
   readonly until: VirtualMs | null;
 }
 
 /** A membership change in progress, as the page displays it. `catchUp` is null once the configuration entry is in the log. */
-export interface ConfigChangeFrame extends Pick<PendingMembershipChange, 'request' | 'voters' | 'learners'> {
+export interface ConfigChangeDisplayData extends Pick<PendingMembershipChange, 'request' | 'voters' | 'learners'> {
   readonly catchUp: {
     readonly round: number;
     readonly target: LogIndex;

@@ -14,17 +14,17 @@ import type { Json, ScenarioState } from '../../trace/scenario.ts';
 /** Maps the name of each query that the page can send to the simulation worker to its argument (`given`) and its result (`answer`). */
 export interface EngineQueryTable {
   /** Computes what a scenario step would do at the displayed moment. */
-  readonly plan: { readonly given: Exclude<ScenarioAction, { kind: 'expect' }>; readonly answer: ScenarioStepPlan };
+  readonly plan: { readonly given: Exclude<ScenarioAction, { kind: 'expect' }>; readonly answer: ScenarioStepDryRun };
   /** Lists the differences between the current state and a scenario's `expect` step. */
   readonly expect: {
     readonly given: { readonly partial: Json } & Pick<ScenarioState, 'refusals'>;
     readonly answer: readonly ExpectationMismatch[];
   };
   /** Collects the evidence for a verdict on the run. The argument is the text of the scenario that the run was opened from, if any. */
-  readonly audit: { readonly given: string | null; readonly answer: RunPropertyEvidence };
+  readonly audit: { readonly given: string | null; readonly answer: SafetyVerdictEvidence };
   /** Looks up a client request by id or, given null, the oldest pending request. */
   readonly request: { readonly given: RequestId | null; readonly answer: RequestRecord | null };
-  readonly faults: { readonly given: null; readonly answer: HiddenClusterFaults };
+  readonly faults: { readonly given: null; readonly answer: UndisplayedProgressObstacles };
 }
 
 export type EngineQuery = {
@@ -33,7 +33,7 @@ export type EngineQuery = {
 export type EngineQueryResult = EngineQueryTable[keyof EngineQueryTable]['answer'];
 
 /** The commands that one scenario step would issue at the current playback position. */
-export interface ScenarioStepPlan {
+export interface ScenarioStepDryRun {
   readonly commands: readonly RecordedCommand[];
   /** The run's event count after the step. */
   readonly endEvent: EventId;
@@ -42,7 +42,7 @@ export interface ScenarioStepPlan {
 }
 
 /** The evidence needed to decide whether Raft's properties hold in a run up to the displayed moment. */
-export interface RunPropertyEvidence extends Pick<ScenarioState, 'violations' | 'linearizable'> {
+export interface SafetyVerdictEvidence extends Pick<ScenarioState, 'violations' | 'linearizable'> {
   readonly stops: readonly NodeException[];
   /** The number of recorded commands after the displayed moment. */
   readonly commandsAhead: number;
@@ -62,7 +62,7 @@ export interface RunPropertyEvidence extends Pick<ScenarioState, 'violations' | 
  * Conditions that can keep a cluster from making progress but are not visible in the snapshot of the cluster that the page
  * displays (`Frame`).
  */
-export interface HiddenClusterFaults {
+export interface UndisplayedProgressObstacles {
   /** Nodes that are currently down because they threw an error. */
   readonly stops: readonly NodeException[];
   readonly isDiskManual: boolean;

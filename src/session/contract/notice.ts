@@ -7,13 +7,18 @@ import type { RunCommand } from '../../trace/command.ts';
 import type { EventId, VirtualMs } from '../../trace/ids.ts';
 import type { TraceDivergence } from '../../trace/traceChecksums.ts';
 import type { RunBranchInfo } from './frame.ts';
-import type { RefusalOrErrorMessage, MemberActionBlocker, EngineRefusalReason, ClientRequestRefusal } from './refusalReason.ts';
+import type {
+  RefusalOrErrorMessage,
+  MembershipActionUnavailableReason,
+  EngineRefusalReason,
+  ClientRequestRefusal,
+} from './refusalReason.ts';
 
 /**
  * The content of a notice (a short pop-up message to the user), before it is put into words. A `reason` that is a string is an
  * error message.
  */
-export type UserNoticeFact =
+export type UserNoticeContent =
   /** A scenario was opened. `name` is the name in its document. */
   | { readonly kind: 'opened'; readonly name: string | null; readonly events: EventId }
   /** An `expect` step of the scenario found a different value. */
@@ -33,7 +38,7 @@ export type UserNoticeFact =
   | { readonly kind: 'cancelled' }
   | { readonly kind: 'undone' | 'redone'; readonly commands: readonly RunCommand[] }
   | { readonly kind: 'nothingToUndo' | 'nothingToRedo' }
-  | RunStorageNoticeFact
+  | RunStorageNoticeContent
   /** The autopilot cannot run because the run is in manual mode. */
   | { readonly kind: 'autopilotNeedsTime' }
   /** The open homework task does not allow the command. */
@@ -44,7 +49,7 @@ export type UserNoticeFact =
   | { readonly kind: 'twinSilent'; readonly seconds: number }
   /** These nodes are not part of any configuration. */
   | { readonly kind: 'outside'; readonly nodes: readonly NodeId[] }
-  | { readonly kind: 'notNow'; readonly node: NodeId; readonly reason: MemberActionBlocker }
+  | { readonly kind: 'notNow'; readonly node: NodeId; readonly reason: MembershipActionUnavailableReason }
   /** The page has switched to another branch. */
   | ({ readonly kind: 'onBranch' } & Pick<RunBranchInfo, 'id' | 'begunBy'>)
   | { readonly kind: 'outcomeUnknown'; readonly node: NodeId; readonly reason: RequestFailureReason | null }
@@ -74,7 +79,7 @@ export interface SavedRunName {
 export type RunCursorPosition = { readonly time: VirtualMs } | { readonly event: EventId };
 
 /** The data for the notifications about saving runs in the browser and restoring them. */
-export type RunStorageNoticeFact =
+export type RunStorageNoticeContent =
   /** The page has restored the run that was open on the last visit. */
   | { readonly kind: 'whereYouWere'; readonly at: RunCursorPosition; readonly branches: number }
   /** Undo has reopened a run that another run had replaced. */

@@ -4,7 +4,7 @@ import type { RunCommand } from '../../trace/command.ts';
 import type { Envelope } from '../../trace/event.ts';
 import type { EventId, VirtualMs } from '../../trace/ids.ts';
 import type { ClusterUserCode } from '../../trace/run.ts';
-import type { PortableRunMoment } from './comparison.ts';
+import type { RunIndependentPosition } from './comparison.ts';
 import type { EngineRefusalReason } from './refusalReason.ts';
 
 /** A run or a command that is on hold until the user allows the code in it to be executed. */
@@ -26,7 +26,7 @@ export interface CodeAwaitingConsent {
  * - `stopped`: the code hung and was terminated. The caller must report this.
  * - `failed`: any other failure, which the page has already reported.
  */
-export type RemakeWithCodeOutcome = 'done' | 'overtaken' | 'stopped' | 'failed';
+export type RunRebuildOutcome = 'done' | 'overtaken' | 'stopped' | 'failed';
 
 /** Selects an execution of user code, either by its event or by a message that it created. */
 export type HandlerTraceQuery = { readonly event: EventId } | { readonly message: Pick<Envelope, 'id' | 'sentBy' | 'copyOf'> };
@@ -46,7 +46,7 @@ export interface UserCodeControls {
    * Rebuilds the displayed run with `code`, or with the built-in Raft if it is null. The seed, commands, cursor position,
    * selection and playback state are preserved. Undo, browser history and storage treat the result as the same run.
    */
-  remake(code: ClusterUserCode | null): Promise<RemakeWithCodeOutcome>;
+  remake(code: ClusterUserCode | null): Promise<RunRebuildOutcome>;
 }
 
 /** A recorded command with enough context to issue its equivalent when the run is rebuilt with different code. */
@@ -70,5 +70,5 @@ export interface CommandReplayPlan {
 export interface BranchReplayPlan {
   readonly commands: readonly CommandReplayPlan[];
   /** The moment at which the branch forks from its parent. */
-  readonly parts: PortableRunMoment;
+  readonly parts: RunIndependentPosition;
 }

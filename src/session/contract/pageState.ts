@@ -7,7 +7,7 @@ import type { ClusterHandle } from './cluster.ts';
 import { emptyRunMetrics, runStartMoment } from './comparison.ts';
 import type { EngineRequest } from './engineProtocol.ts';
 import type { Frame } from './frame.ts';
-import type { UserNoticeFact, NoticeButtonLabel } from './notice.ts';
+import type { UserNoticeContent, NoticeButtonLabel } from './notice.ts';
 import { emptyClientOperations } from './clientOperations.ts';
 import type { CodeAwaitingConsent } from './pageCode.ts';
 
@@ -24,7 +24,7 @@ export interface Notice {
   readonly id: number;
   readonly tone: 'info' | 'good' | 'bad';
   /** The content: data for the i18n layer to put into words, or a finished sentence. */
-  readonly message: UserNoticeFact | string;
+  readonly message: UserNoticeContent | string;
   /** The label of the notice's button, which undoes or repairs something, or null for no button. See `Page.runNoticeAction`. */
   readonly action: NoticeButtonLabel | string | null;
 }

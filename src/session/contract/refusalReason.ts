@@ -36,7 +36,7 @@ export type EngineRefusalReason =
 export type RefusalOrErrorMessage = EngineRefusalReason | string;
 
 /** Why a membership change, leadership transfer or snapshot is currently unavailable for a node. */
-export type MemberActionBlocker =
+export type MembershipActionUnavailableReason =
   | 'nobodyLeads'
   | 'isVoter'
   | 'isLearner'

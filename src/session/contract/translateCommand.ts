@@ -8,7 +8,7 @@ import type { MessageId } from '../../trace/ids.ts';
 import type { EngineRefusalReason } from './refusalReason.ts';
 
 /** A command from one of two compared runs, translated for the other run, or the reason why it has no equivalent there. */
-export type CommandForOtherRun = { readonly command: RunCommand } | { readonly refused: EngineRefusalReason };
+export type CommandTranslationResult = { readonly command: RunCommand } | { readonly refused: EngineRefusalReason };
 
 /**
  * Translates `command` from a run with `sourceInFlight` on its network to a run with `targetInFlight`. Commands that target no
@@ -19,7 +19,7 @@ export function translateCommandBetweenRuns(
   command: RunCommand,
   sourceInFlight: readonly Envelope[],
   targetInFlight: readonly Envelope[],
-): CommandForOtherRun {
+): CommandTranslationResult {
   if (!('message' in command)) return { command };
   const original = sourceInFlight.find(({ id }) => id === command.message);
   if (original === undefined) return { refused: { kind: 'messageGone', message: command.message } };

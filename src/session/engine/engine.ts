@@ -23,14 +23,14 @@ import type { StepUnit } from '../../trace/stepUnit.ts';
 import type { EventId, VirtualMs } from '../../trace/ids.ts';
 import type { RunSetup } from '../../trace/run.ts';
 import type { WorkProgress } from '../../trace/workProgress.ts';
-import type { PortableRunMoment, RunSimulatedSoFar } from '../contract/comparison.ts';
+import type { RunIndependentPosition, RunSimulatedSoFar } from '../contract/comparison.ts';
 import type {
   CommandResultIds,
   EngineNotice,
   EngineUpdate,
   IssuedCommand,
   SavedRun,
-  IssuedCommandRefusal,
+  RefusedCommandInBatch,
 } from '../contract/engineProtocol.ts';
 import type { EngineRefusalReason } from '../contract/refusalReason.ts';
 import { findNextEvent, findPreviousEvent } from './eventSearch.ts';
@@ -191,7 +191,7 @@ export class Engine {
    */
   async applyCommands(given: readonly IssuedCommand[]): Promise<EngineUpdate> {
     const results: (CommandResultIds | null)[] = [];
-    const refusals: IssuedCommandRefusal[] = [];
+    const refusals: RefusedCommandInBatch[] = [];
     let left: EngineUpdate['left'];
     for (const [at, { command, time }] of given.entries()) {
       const before = this.#run.history;
@@ -271,11 +271,11 @@ export class Engine {
    * Moves the cursor to the moment that corresponds to `moment` in another run with the same commands, playing beyond the
    * recorded events if necessary. This keeps the two sides of a comparison in sync.
    */
-  followMoment(moment: PortableRunMoment): Promise<EngineUpdate> {
+  followMoment(moment: RunIndependentPosition): Promise<EngineUpdate> {
     return this.#catchLostNodes(() => this.#followMoment(moment));
   }
 
-  async #followMoment(moment: PortableRunMoment): Promise<EngineUpdate> {
+  async #followMoment(moment: RunIndependentPosition): Promise<EngineUpdate> {
     if (moment.time > this.#run.history.endTime) await this.#nodes.resume();
     const ahead = isMomentAhead(this.#current, moment);
     if (ahead && this.#run.replay === null && moment.events === null && moment.commands === this.#current.simulation.commandsDone) {

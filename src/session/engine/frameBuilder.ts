@@ -11,7 +11,7 @@ import type { TraceChecksums } from '../../trace/traceChecksums.ts';
 import type { CommandsDelta, EngineUpdate } from '../contract/engineProtocol.ts';
 import type { RunBranchInfo, Frame, InvariantStatus, NodeFrame } from '../contract/frame.ts';
 import {
-  toClientFrame,
+  toDisplayedClientState,
   newestClientOperations,
   emptyClientOperations,
   diffClientOperations,
@@ -268,7 +268,7 @@ export class EngineUpdateBuilder {
   #operationsDelta({ simulation }: MonitoredSimulation, frame: Partial<Mutable<Pick<Frame, 'clients'>>>): ClientOperationsDelta | null {
     if (!this.#clientsChanged) return null;
     this.#clientsChanged = false;
-    frame.clients = simulation.clients.map(toClientFrame);
+    frame.clients = simulation.clients.map(toDisplayedClientState);
     const before = this.#operations;
     this.#operations = newestClientOperations(simulation.operations);
     return diffClientOperations(before, this.#operations);

@@ -13,12 +13,12 @@ import { captureStateForExpectations } from '../../scenarios/scenarioState.ts';
 import type { EventId } from '../../trace/ids.ts';
 import type { WorkProgress } from '../../trace/workProgress.ts';
 import type {
-  HiddenClusterFaults,
+  UndisplayedProgressObstacles,
   EngineQuery,
   EngineQueryResult,
   EngineQueryTable,
-  RunPropertyEvidence,
-  ScenarioStepPlan,
+  SafetyVerdictEvidence,
+  ScenarioStepDryRun,
 } from '../contract/inspection.ts';
 import type { Engine } from './engine.ts';
 import { createSameThreadSimulation } from './inlineWorld.ts';
@@ -47,7 +47,7 @@ export async function answerRunQuery(
   }
 }
 
-function findHiddenFaults({ simulation }: Engine): HiddenClusterFaults {
+function findHiddenFaults({ simulation }: Engine): UndisplayedProgressObstacles {
   return {
     stops: simulation.observed.flatMap(({ id, error, slip }) =>
       error === null ? [] : [{ node: id, reason: error, ...(slip && { slip }) }],
@@ -60,7 +60,7 @@ function findHiddenFaults({ simulation }: Engine): HiddenClusterFaults {
  * Runs a scenario step on a copy, and returns the commands that it amounts to. The copy omits the commands after the cursor,
  * because a step in the past starts a new branch.
  */
-function* planStep({ simulation: shown, history }: Engine, step: EngineQueryTable['plan']['given']): ResumableWork<ScenarioStepPlan> {
+function* planStep({ simulation: shown, history }: Engine, step: EngineQueryTable['plan']['given']): ResumableWork<ScenarioStepDryRun> {
   const host = SameThreadHost.of(shown.setup.cluster);
   const simulation = restoreSameThreadRun(shown.checkpoint(), host, history.commands.slice(0, shown.commandsDone));
   const moves = runStepResumable(step, { simulation, runOne: (until) => runOneEvent(simulation, host, until) });
@@ -79,7 +79,7 @@ function* checkExpectation(
   return findExpectationMismatches(partial, { ...captureStateForExpectations(world, refusals, wording), time: engine.simulation.now });
 }
 
-function* auditRun(engine: Engine, document: string | null, wording: FailureReasonFormatter): ResumableWork<RunPropertyEvidence> {
+function* auditRun(engine: Engine, document: string | null, wording: FailureReasonFormatter): ResumableWork<SafetyVerdictEvidence> {
   const { simulation: shown, history } = engine;
   const world = copyFromStart(engine);
   const stops: (NodeException & { readonly event: EventId })[] = [];
@@ -103,7 +103,11 @@ function* auditRun(engine: Engine, document: string | null, wording: FailureReas
  * Runs the scenario document with the current run's setup, whose user code may have changed since it was opened. Null if the
  * resulting trace differs from the current run's, since the reports then don't apply.
  */
-function* auditScenario(engine: Engine, document: string, wording: FailureReasonFormatter): ResumableWork<RunPropertyEvidence['scenario']> {
+function* auditScenario(
+  engine: Engine,
+  document: string,
+  wording: FailureReasonFormatter,
+): ResumableWork<SafetyVerdictEvidence['scenario']> {
   const scenario = { ...decodeScenario(document), setup: engine.simulation.setup };
   const world = createSameThreadSimulation(scenario.setup);
   const stepEnds: EventId[] = [];

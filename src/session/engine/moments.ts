@@ -5,7 +5,7 @@
 import type { Simulation } from '../../simulation/simulation.ts';
 import type { RecordedCommand } from '../../trace/command.ts';
 import type { VirtualMs } from '../../trace/ids.ts';
-import type { PortableRunMoment } from '../contract/comparison.ts';
+import type { RunIndependentPosition } from '../contract/comparison.ts';
 import type { RunMetricsCounter } from './metricsCounter.ts';
 
 /** A run that can be advanced one event at a time. */
@@ -17,14 +17,14 @@ export interface SteppableRun {
 }
 
 /** Returns the run's current position in a form that also applies to another run with the same commands. */
-export function currentMoment({ simulation, tally }: Omit<SteppableRun, 'runOne'>): PortableRunMoment {
+export function currentMoment({ simulation, tally }: Omit<SteppableRun, 'runOne'>): RunIndependentPosition {
   const { now, commandsDone } = simulation;
   const more = simulation.nextEventAt() === now;
   return { time: now, commands: commandsDone, events: more ? tally.eventsInInstant(now) : null };
 }
 
 /** Returns whether the position `moment` in a run can be reached by playing forwards from the current one. */
-export function isMomentAhead({ simulation, tally }: Omit<SteppableRun, 'runOne'>, moment: PortableRunMoment): boolean {
+export function isMomentAhead({ simulation, tally }: Omit<SteppableRun, 'runOne'>, moment: RunIndependentPosition): boolean {
   const { now, commandsDone } = simulation;
   if (now !== moment.time) return now < moment.time;
   if (commandsDone !== moment.commands) return commandsDone < moment.commands;
@@ -40,7 +40,11 @@ export function isMomentAhead({ simulation, tally }: Omit<SteppableRun, 'runOne'
  * commands have been applied, and then executes one more event at 50 ms. If this run has fewer events at that time, it executes
  * all of them.
  */
-export async function advanceToMoment(run: SteppableRun, moment: PortableRunMoment, commands: readonly RecordedCommand[]): Promise<void> {
+export async function advanceToMoment(
+  run: SteppableRun,
+  moment: RunIndependentPosition,
+  commands: readonly RecordedCommand[],
+): Promise<void> {
   const { simulation, tally, runOne } = run;
   const dueAt = (): VirtualMs => simulation.nextEventAt() ?? Infinity;
   const commandIsNext = (): boolean => {

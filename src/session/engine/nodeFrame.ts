@@ -11,7 +11,13 @@ import { beginStep } from '../../raft/step.ts';
 import type { ActiveConfig, Entry, LogIndex, Snapshot } from '../../raft/types.ts';
 import type { Simulation } from '../../simulation/simulation.ts';
 import type { ObservedNode } from '../../trace/event.ts';
-import type { ConfigChangeFrame, IncomingSnapshotFrame, NodeFrame, NodeSnapshotFrame, LeaderTransferFrame } from '../contract/frame.ts';
+import type {
+  ConfigChangeDisplayData,
+  IncomingSnapshotDisplayData,
+  NodeFrame,
+  NodeSnapshotDisplayData,
+  LeaderTransferDisplayData,
+} from '../contract/frame.ts';
 
 /**
  * Builds the display state of a node, reusing the unchanged parts of its previous display state `before`. A node that is down
@@ -146,9 +152,9 @@ function sameMap<K, V>(before: ReadonlyMap<K, V> | undefined, now: ReadonlyMap<K
 type Memory = ObservedNode['node'];
 
 /** Snapshots are immutable, so each is decoded only once. */
-const snapshotFrameCache = new WeakMap<Snapshot, NodeSnapshotFrame>();
+const snapshotFrameCache = new WeakMap<Snapshot, NodeSnapshotDisplayData>();
 
-function snapshotFrame(snapshot: Snapshot | null): NodeSnapshotFrame | null {
+function snapshotFrame(snapshot: Snapshot | null): NodeSnapshotDisplayData | null {
   if (snapshot === null) return null;
   const known = snapshotFrameCache.get(snapshot);
   if (known !== undefined) return known;
@@ -158,7 +164,7 @@ function snapshotFrame(snapshot: Snapshot | null): NodeSnapshotFrame | null {
   return frame;
 }
 
-function incomingFrame(simulation: Simulation, node: Memory): IncomingSnapshotFrame | null {
+function incomingFrame(simulation: Simulation, node: Memory): IncomingSnapshotDisplayData | null {
   const incoming = node?.incoming ?? null;
   if (incoming === null) return null;
   const { leader, lastIncludedIndex, lastIncludedTerm, data } = incoming;
@@ -168,14 +174,14 @@ function incomingFrame(simulation: Simulation, node: Memory): IncomingSnapshotFr
   return { leader, lastIncludedIndex, lastIncludedTerm, bytes: data.length, total: whole?.data.length ?? null };
 }
 
-function transferFrame(simulation: Simulation, node: Memory): LeaderTransferFrame | null {
+function transferFrame(simulation: Simulation, node: Memory): LeaderTransferDisplayData | null {
   const transfer = node?.transfer ?? null;
   if (node === null || transfer === null) return null;
   const { request, target, told, deadline } = transfer;
   return { request, target, told, until: deadlineInVirtualTime(simulation, node, deadline) };
 }
 
-function changeFrame(simulation: Simulation, node: Memory): ConfigChangeFrame | null {
+function changeFrame(simulation: Simulation, node: Memory): ConfigChangeDisplayData | null {
   const change = node?.change ?? null;
   if (node === null || change === null) return null;
   const { request, voters, learners, catchUp } = change;

@@ -16,7 +16,7 @@ import type { RunCommand } from '../../trace/command.ts';
 import type { RunSetup } from '../../trace/run.ts';
 import type { EngineRequest, EngineUpdate, SavedBranch } from '../contract/engineProtocol.ts';
 import { translateCommandBetweenRuns } from '../contract/translateCommand.ts';
-import type { PortableRunMoment } from '../contract/comparison.ts';
+import type { RunIndependentPosition } from '../contract/comparison.ts';
 import type { BranchReplayPlan, CommandReplayPlan } from '../contract/pageCode.ts';
 import type { EngineRefusalReason } from '../contract/refusalReason.ts';
 import { claimedLeadership } from '../facts/whoLeads.ts';
@@ -68,14 +68,17 @@ async function planBranch(
 ): Promise<BranchReplayPlan> {
   const steppable = createSteppableRun(setup, work);
   const { simulation } = steppable;
-  const goTo = async (events: number, time: number): Promise<PortableRunMoment> => {
+  const goTo = async (events: number, time: number): Promise<RunIndependentPosition> => {
     while (simulation.eventCount < events && (await steppable.runOne(Infinity)));
     if (simulation.now < time) await steppable.runOne(time);
     return currentMoment(steppable);
   };
   const planned: CommandReplayPlan[] = [];
-  let branchPoint: PortableRunMoment | null = null;
-  const goToBranchPoint = async (): Promise<PortableRunMoment> => ({ ...(await goTo(partedAfter, partedAt)), commands: planned.length });
+  let branchPoint: RunIndependentPosition | null = null;
+  const goToBranchPoint = async (): Promise<RunIndependentPosition> => ({
+    ...(await goTo(partedAfter, partedAt)),
+    commands: planned.length,
+  });
   for (const { time, afterEvents, command } of commands) {
     if (afterEvents >= partedAfter) branchPoint ??= await goToBranchPoint();
     const { events } = await goTo(afterEvents, time);
@@ -124,7 +127,7 @@ interface RemadeBranch {
 
 interface TargetMoments {
   /** The moment to show, or null if this branch isn't shown. Its command count refers to the run being shown, not to the plan. */
-  readonly cursor: PortableRunMoment | null;
+  readonly cursor: RunIndependentPosition | null;
   readonly inLastInstant: number | null;
 }
 
@@ -148,7 +151,7 @@ async function remakeBranch(
     tally,
     runOne: (until) => (work.isPauseDue() ? pausing(until) : runOneEvent(simulation, host, until)),
   };
-  const goTo = async ({ time, events }: Pick<PortableRunMoment, 'time' | 'events'>): Promise<number> => {
+  const goTo = async ({ time, events }: Pick<RunIndependentPosition, 'time' | 'events'>): Promise<number> => {
     // Code that keeps sending messages to itself reaches a simulation limit, and the run ends there.
     await catchRunLimit(() => advanceToMoment(steppable, { time, events, commands: simulation.commandsDone }, []));
     return simulation.eventCount;
@@ -181,7 +184,7 @@ async function remakeBranch(
  * Converts the command count of `moment` into an index into the plan. Commands that the previous remake left out count as passed
  * if their time has been reached.
  */
-function momentInPlan(moment: PortableRunMoment, { commands }: BranchReplayPlan): PortableRunMoment {
+function momentInPlan(moment: RunIndependentPosition, { commands }: BranchReplayPlan): RunIndependentPosition {
   let given = 0;
   const next = commands.findIndex(({ leftOut, time }) => (leftOut === null ? (given += 1) > moment.commands : time > moment.time));
   return { ...moment, commands: next === -1 ? commands.length : next };

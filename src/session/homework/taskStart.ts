@@ -17,7 +17,7 @@ import type { RunSetup } from '../../trace/run.ts';
 import type { SavedRun } from '../contract/engineProtocol.ts';
 import type { HomeworkRunInfo } from '../contract/runStory.ts';
 import { emptyStory } from '../facts/story/emptyStory.ts';
-import { singleBranch } from '../contract/singleBranch.ts';
+import { buildSingleBranchFields } from '../contract/singleBranch.ts';
 import { forbiddenCommands, type HomeworkRun, type HomeworkAnswer, type HomeworkTask } from './task.ts';
 
 /** A homework task's run up to the moment at which a student takes over. */
@@ -151,7 +151,7 @@ export function taskToSavedRun(task: HomeworkTask, link: string, name: string | 
   const begins = startingRunForStudent(name === null ? { ...task, ownSeeds: false } : task, name ?? '');
   if (begins === null) return null;
   const { setup, commands, time, events } = begins;
-  const branches = singleBranch({ endTime: time, endEvents: events, commands });
+  const branches = buildSingleBranchFields({ endTime: time, endEvents: events, commands });
   return {
     ...homeworkStory(task, begins, { link, name, answer: null, forbidden: forbiddenCommands(task) }),
     setup,
@@ -185,6 +185,6 @@ export function truncateRunAtCursor({ run, made }: HomeworkRun, commands: number
     run.branches.find(({ id }) => id === run.branch),
     'the branch on show',
   );
-  const branches = singleBranch({ endTime: time, endEvents: events, commands: shown.commands.slice(0, commands) });
+  const branches = buildSingleBranchFields({ endTime: time, endEvents: events, commands: shown.commands.slice(0, commands) });
   return { run: { ...run, story: null, ...branches }, made };
 }

@@ -13,7 +13,7 @@ import type { SavedRun } from '../contract/engineProtocol.ts';
 import { createSameThreadSimulation } from '../engine/inlineWorld.ts';
 import { buildNodeFrame } from '../engine/nodeFrame.ts';
 import { emptyStory } from '../facts/story/emptyStory.ts';
-import { singleBranch } from '../contract/singleBranch.ts';
+import { buildSingleBranchFields } from '../contract/singleBranch.ts';
 import { roundSpeed } from '../facts/story/playbackSpeed.ts';
 import type { LessonConditionContext } from './conditions.ts';
 
@@ -123,7 +123,7 @@ export function lessonStepToSavedRun({ lesson: { id, name, steps }, at, segment,
     setup: step.run.setup,
     title: name,
     story: { ...emptyStory(name, { event: to, time }, speed), lesson: { id, step: at, asks: shown === 'asks', ...outcome, begins } },
-    ...singleBranch({ endTime: time, endEvents: to, commands }),
+    ...buildSingleBranchFields({ endTime: time, endEvents: to, commands }),
     time: ended ? time : begins.time,
     events: ended ? to : from,
   };

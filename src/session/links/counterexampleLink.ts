@@ -2,7 +2,7 @@
 import type { FuzzCounterexample } from '../../fuzzer/fuzzTypes.ts';
 import { RUN_VERSION } from '../../trace/run.ts';
 import type { SavedRun } from '../contract/engineProtocol.ts';
-import { singleBranch } from '../contract/singleBranch.ts';
+import { buildSingleBranchFields } from '../contract/singleBranch.ts';
 import { writeRunLink } from './link.ts';
 
 /** Builds the run for a fuzzer counterexample, with playback positioned at the event in which it fails. */
@@ -10,7 +10,7 @@ export function counterexampleToSavedRun(
   { run: { commands, version: _version, ...setup }, event, time }: FuzzCounterexample,
   title: string,
 ): SavedRun {
-  const branches = singleBranch({ endTime: time, endEvents: event, commands });
+  const branches = buildSingleBranchFields({ endTime: time, endEvents: event, commands });
   return { setup, title, story: null, ...branches, time, events: event };
 }
 

@@ -1,6 +1,6 @@
 /** Test doubles for what a page needs from the browser (engine workers, animation frames and a timer), all running on one thread. */
 import { minimalFailureReasonFormatter, type FailureReasonFormatter } from '../../scenarios/decodedScenario.ts';
-import type { EngineReply, NumberedEngineRequest, EngineCancel, EngineChannel, EnginePing } from '../contract/engineProtocol.ts';
+import type { EngineReply, NumberedEngineRequest, EngineCancelMessage, EngineChannel, EnginePing } from '../contract/engineProtocol.ts';
 import { Engine } from '../engine/engine.ts';
 import { createEngineRequestHandler } from '../engine/requestHandler.ts';
 import { createUserCodeHandler } from '../engine/handlerRun.ts';
@@ -63,7 +63,7 @@ export class FakeEngineWorker implements EngineChannel {
   #replyListener: (answer: EngineReply) => void = () => undefined;
   #deathListener: (reason: string) => void = () => undefined;
 
-  send(call: NumberedEngineRequest | EngineCancel | EnginePing): void {
+  send(call: NumberedEngineRequest | EngineCancelMessage | EnginePing): void {
     if ('ping' in call) {
       if (!this.stuck && !this.#dead) this.#replyListener({ alive: true });
       return;

@@ -8,7 +8,7 @@ import type { VirtualMs } from '../../trace/ids.ts';
 import type { StepUnit } from '../../trace/stepUnit.ts';
 import type { RunSetup } from '../../trace/run.ts';
 import type { EngineChannel, SavedRun, EngineUpdateRequest } from '../contract/engineProtocol.ts';
-import type { PortableRunMoment, ComparisonSetupChange } from '../contract/comparison.ts';
+import type { RunIndependentPosition, ComparisonSetupChange } from '../contract/comparison.ts';
 import type { UserCodeControls } from '../contract/pageCode.ts';
 import type { RefusalOrErrorMessage } from '../contract/refusalReason.ts';
 import { canPlaybackAdvance } from '../facts/clusterFacts.ts';
@@ -310,7 +310,7 @@ class PlaygroundPage implements PageController {
         this.pause();
         void this.#runAndReport(work);
       },
-      goTo: (moment: PortableRunMoment) => this.first.sendRequest({ op: 'follow', moment }, true),
+      goTo: (moment: RunIndependentPosition) => this.first.sendRequest({ op: 'follow', moment }, true),
     };
     return runMarkingPageBusy(this.store, async () => {
       try {

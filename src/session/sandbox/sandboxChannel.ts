@@ -4,7 +4,7 @@
  * gives up on a worker that hangs.
  */
 import type { EngineReply, EngineChannel, EngineRequest, EncodedUpdate } from '../contract/engineProtocol.ts';
-import type { UserNoticeFact } from '../contract/notice.ts';
+import type { UserNoticeContent } from '../contract/notice.ts';
 import type { EngineRefusalReason } from '../contract/refusalReason.ts';
 import type { RunStory } from '../contract/runStory.ts';
 import type { SandboxThreadFactory, SandboxFailure } from './sandboxThread.ts';
@@ -80,7 +80,7 @@ function firstLine(text: string): string {
 }
 
 /** The kinds of notice that a sandboxed engine may send. All others may only come from the page itself. */
-const allowedNoticeKinds: readonly UserNoticeFact['kind'][] = ['opened', 'mismatch', 'stepFailed', 'stepBroke', 'playsDifferently'];
+const allowedNoticeKinds: readonly UserNoticeContent['kind'][] = ['opened', 'mismatch', 'stepFailed', 'stepBroke', 'playsDifferently'];
 
 /**
  * Strips from a sandboxed engine's update whatever it has no right to say. An update may describe what happens in the run. It may

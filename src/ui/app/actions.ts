@@ -5,7 +5,7 @@ import { Code, Columns2, FolderOpen, GraduationCap, type LucideIcon, Plus, Share
 import type { NodeId } from '../../raft/types.ts';
 import type { ClusterHandle, ClusterState } from '../../session/contract/cluster.ts';
 import type { PageController } from '../../session/contract/page.ts';
-import type { MemberActionBlocker } from '../../session/contract/refusalReason.ts';
+import type { MembershipActionUnavailableReason } from '../../session/contract/refusalReason.ts';
 import { type MemberAction, memberActionsOf, leaderTransferTargets } from '../../session/facts/members/memberFacts.ts';
 import { isLessonRun, hasStoryToShow } from '../../session/facts/story/storyMoments.ts';
 import { crashLeader } from '../../session/page/faultActions.ts';
@@ -192,7 +192,7 @@ function membershipAction(id: MemberAction['id'], keys: readonly string[]): Page
  * Returns the command for a membership action, or the reason why it isn't possible. A leader transfers leadership to the node
  * with the most of its log.
  */
-function commandFor({ cluster }: PageActionContext, id: NodeId, what: MemberAction['id']): RunCommand | MemberActionBlocker {
+function commandFor({ cluster }: PageActionContext, id: NodeId, what: MemberAction['id']): RunCommand | MembershipActionUnavailableReason {
   const { frame } = cluster.store.getState();
   const node = frame.nodes.find((each) => each.id === id);
   if (node === undefined) return 'notThere';

@@ -4,7 +4,7 @@
 import type { Configuration, LogIndex, NodeId } from '../../../raft/types.ts';
 import type { RunCommand } from '../../../trace/command.ts';
 import type { Frame, NodeFrame } from '../../contract/frame.ts';
-import type { MemberActionBlocker } from '../../contract/refusalReason.ts';
+import type { MembershipActionUnavailableReason } from '../../contract/refusalReason.ts';
 import { currentLeader } from '../clusterFacts.ts';
 import { type QuorumSizes, majoritySize } from '../whoLeads.ts';
 
@@ -114,17 +114,17 @@ export function targetMembersOf(nodes: readonly NodeId[], roles: MemberRoles): T
 
 export type MemberAction = { readonly id: 'learner' | 'voter' | 'remove' | 'transfer' | 'snapshot' } & (
   | { readonly command: RunCommand; readonly reason: null }
-  | { readonly command: null; readonly reason: MemberActionBlocker }
+  | { readonly command: null; readonly reason: MembershipActionUnavailableReason }
 );
 
-const alreadyIs: Record<MemberRole, MemberActionBlocker> = { voter: 'isVoter', learner: 'isLearner', out: 'isOut' };
+const alreadyIs: Record<MemberRole, MembershipActionUnavailableReason> = { voter: 'isVoter', learner: 'isLearner', out: 'isOut' };
 
 /** Returns the command that asks the current leader to give node `id` this role, or the reason why that is not possible. */
 export function memberChangeCommand(
   frame: Frame,
   id: NodeId,
   role: MemberRole,
-): Extract<RunCommand, { type: 'change' }> | MemberActionBlocker {
+): Extract<RunCommand, { type: 'change' }> | MembershipActionUnavailableReason {
   const leader = currentLeader(frame);
   if (leader === null) return 'nobodyLeads';
   const nodes = frame.nodes.map((node) => node.id);
@@ -163,17 +163,17 @@ export function leaderTransferTargets(
     .sort((a, b) => a.behind - b.behind);
 }
 
-function memberAction(id: MemberAction['id'], made: RunCommand | MemberActionBlocker): MemberAction {
+function memberAction(id: MemberAction['id'], made: RunCommand | MembershipActionUnavailableReason): MemberAction {
   return typeof made === 'string' ? { id, command: null, reason: made } : { id, command: made, reason: null };
 }
 
-function transferCommand(leader: NodeFrame | null, to: NodeId): RunCommand | MemberActionBlocker {
+function transferCommand(leader: NodeFrame | null, to: NodeId): RunCommand | MembershipActionUnavailableReason {
   if (leader === null) return 'nobodyLeads';
   if (!leader.config.voters.includes(to)) return 'noVote';
   return { type: 'transfer', from: leader.id, to };
 }
 
-function snapshotCommand({ id, status, lastApplied, snapshotIndex }: NodeFrame): RunCommand | MemberActionBlocker {
+function snapshotCommand({ id, status, lastApplied, snapshotIndex }: NodeFrame): RunCommand | MembershipActionUnavailableReason {
   if (status !== 'up') return status;
   if (lastApplied <= snapshotIndex) return lastApplied === 0 ? 'nothingApplied' : 'nothingNew';
   return { type: 'compact', node: id, upTo: null };

@@ -6,7 +6,7 @@ import type { Note, NoteKind } from '../../../raft/notes.ts';
 import { allVoters } from '../../../raft/members.ts';
 import type { LogIndex, NodeId } from '../../../raft/types.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
-import type { Frame, NodeFrame, LeaderTransferFrame } from '../../contract/frame.ts';
+import type { Frame, NodeFrame, LeaderTransferDisplayData } from '../../contract/frame.ts';
 import {
   highestCommittedIndex,
   firstDoomedIndex,
@@ -412,7 +412,7 @@ function explainLeaderTransfer(
   frame: Frame,
   events: EventWindow,
   leader: NodeFrame,
-  { target, told, until }: LeaderTransferFrame,
+  { target, told, until }: LeaderTransferDisplayData,
 ): Explanation {
   const { id } = leader;
   const last = lastLogIndex(leader);

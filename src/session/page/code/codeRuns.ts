@@ -22,7 +22,7 @@ import type {
   EngineUpdateRequest,
 } from '../../contract/engineProtocol.ts';
 import type { PageController } from '../../contract/page.ts';
-import type { CodeAwaitingConsent, UserCodeControls, RemakeWithCodeOutcome } from '../../contract/pageCode.ts';
+import type { CodeAwaitingConsent, UserCodeControls, RunRebuildOutcome } from '../../contract/pageCode.ts';
 import { type SandboxChannel, openSandboxChannel } from '../../sandbox/sandboxChannel.ts';
 import { startSandboxThread, type SandboxThreadFactory, type SandboxFailure } from '../../sandbox/sandboxThread.ts';
 import { runMarkingPageBusy } from '../busy.ts';
@@ -116,7 +116,7 @@ export class UserCodeEngineRouter implements UserCodeControls {
     return done;
   }
 
-  remake(code: ClusterUserCode | null): Promise<RemakeWithCodeOutcome> {
+  remake(code: ClusterUserCode | null): Promise<RunRebuildOutcome> {
     const { page } = this.#delegate;
     const generation = (this.#generation += 1);
     this.#newest?.cancel('remake');
@@ -128,7 +128,7 @@ export class UserCodeEngineRouter implements UserCodeControls {
         () => 'stopped',
       );
     }
-    const work = async (): Promise<RemakeWithCodeOutcome> => {
+    const work = async (): Promise<RunRebuildOutcome> => {
       try {
         return await this.#remake(code, () => generation === this.#generation);
       } catch (error) {
@@ -143,7 +143,7 @@ export class UserCodeEngineRouter implements UserCodeControls {
     return runMarkingPageBusy(page.store, () => this.#exclusively(work));
   }
 
-  async #remake(code: ClusterUserCode | null, isWanted: () => boolean): Promise<RemakeWithCodeOutcome> {
+  async #remake(code: ClusterUserCode | null, isWanted: () => boolean): Promise<RunRebuildOutcome> {
     const { page, supervisor } = this.#delegate;
     if (!isWanted()) return 'overtaken';
     if (page.toSavedRun() === null) return 'failed';

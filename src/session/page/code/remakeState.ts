@@ -9,7 +9,7 @@ import type { Envelope, TraceEvent } from '../../../trace/event.ts';
 import type { ClusterUserCode } from '../../../trace/run.ts';
 import type { ClusterState, ClusterSelection } from '../../contract/cluster.ts';
 import type { EngineUpdate, SavedRun, EngineUpdateRequest } from '../../contract/engineProtocol.ts';
-import type { UserNoticeFact } from '../../contract/notice.ts';
+import type { UserNoticeContent } from '../../contract/notice.ts';
 import type { PageController } from '../../contract/page.ts';
 import type { BranchReplayPlan } from '../../contract/pageCode.ts';
 
@@ -87,7 +87,7 @@ export class RemakeWithCodeState {
   }
 }
 
-function isAboutOldCode(fact: UserNoticeFact): boolean {
+function isAboutOldCode(fact: UserNoticeContent): boolean {
   return fact.kind === 'processLost' || (fact.kind === 'refused' && ['codeStuck', 'sandboxFailed', 'notMade'].includes(fact.reason.kind));
 }
 

@@ -10,7 +10,7 @@ import type { RunCommand } from '../../../trace/command.ts';
 import type { EventId, VirtualMs } from '../../../trace/ids.ts';
 import {
   applySetupChange,
-  type PortableRunMoment,
+  type RunIndependentPosition,
   type RunSimulatedSoFar,
   type SecondClusterRefusedCommand,
   isSameMoment,
@@ -33,7 +33,7 @@ export interface SecondClusterDelegate {
   /** Pauses playback and runs `work`, which moves the cursor. */
   show(work: () => Promise<void>): void;
   /** Moves the first cluster to `moment` without making the second cluster follow. */
-  goTo(moment: PortableRunMoment): Promise<unknown>;
+  goTo(moment: RunIndependentPosition): Promise<unknown>;
   /** Reports that the second cluster has failed, which ends the comparison. */
   lost(reason: RefusalOrErrorMessage): void;
 }
@@ -46,7 +46,7 @@ export class SecondCluster extends EngineBackedCluster {
   /** Maps a command's result in the first run to its result in this run. */
   readonly #results = new WeakMap<CommandResultIds, CommandResultIds>();
   /** The first cluster's moment to which this cluster was last synchronised. */
-  #syncedMoment: PortableRunMoment = runStartMoment;
+  #syncedMoment: RunIndependentPosition = runStartMoment;
   /** Serialises operations, since the page may start the next one before the previous one has finished. */
   #queue: Promise<void> = Promise.resolve();
 

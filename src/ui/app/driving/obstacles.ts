@@ -5,7 +5,7 @@
 import { escapeAndTruncate } from '../../../base/escapeText.ts';
 import type { NodeId } from '../../../raft/types.ts';
 import type { Frame } from '../../../session/contract/frame.ts';
-import type { HiddenClusterFaults } from '../../../session/contract/inspection.ts';
+import type { UndisplayedProgressObstacles } from '../../../session/contract/inspection.ts';
 import { isLinkCut, leadershipInFrame, findNode, displayedClusterTerm } from '../../../session/facts/clusterFacts.ts';
 import { quorumReachabilityOf, type LeaderCannotCommitReason } from '../../../session/facts/whoLeads.ts';
 import type { RequestRecord } from '../../../trace/event.ts';
@@ -56,7 +56,7 @@ export function describePendingRequests(frame: Frame, pending: readonly RequestR
 }
 
 /** Returns one line for each fault or unusual setting of the nodes, the network and the disks. */
-export function describeFaults(frame: Frame, { cluster }: RunSetup, { stops, isDiskManual }: HiddenClusterFaults): string[] {
+export function describeFaults(frame: Frame, { cluster }: RunSetup, { stops, isDiskManual }: UndisplayedProgressObstacles): string[] {
   const { nodes, network, inFlight, inFlightCount } = frame;
   const are = (what: string, ids: readonly NodeId[]): string | false => ids.length > 0 && `${subject(ids)} ${what}.`;
   const idsOf = (is: (node: (typeof nodes)[number]) => boolean): NodeId[] => nodes.filter(is).map(({ id }) => id);

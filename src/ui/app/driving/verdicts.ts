@@ -5,7 +5,7 @@
 import { escapeAndTruncate } from '../../../base/escapeText.ts';
 import { parseJson } from '../../../scenarios/decode/json.ts';
 import { setupToScenarioFields } from '../../../scenarios/export/writeRun.ts';
-import type { RunPropertyEvidence } from '../../../session/contract/inspection.ts';
+import type { SafetyVerdictEvidence } from '../../../session/contract/inspection.ts';
 import type { PageController } from '../../../session/contract/page.ts';
 import type { PropertyCheck } from '../../../session/driving/drivingContract.ts';
 import { queryEngine } from '../../../session/driving/engineAccess.ts';
@@ -73,7 +73,7 @@ export async function checkProperties(page: PageController): Promise<PropertyChe
  * Describes the part of the run that hasn't been played, or returns null if nothing relevant is left. Recorded events may lie
  * ahead if they contain no commands and were checked without a failure.
  */
-function describeUnplayed({ scenario, commandsAhead, failsAt }: RunPropertyEvidence): string | null {
+function describeUnplayed({ scenario, commandsAhead, failsAt }: SafetyVerdictEvidence): string | null {
   if (scenario !== null && scenario.nextStep !== null)
     return `${formatScenarioStepPosition(scenario.nextStep, scenario.steps)} of its scenario is unplayed`;
   if (commandsAhead > 0) return `${commandsAhead} of its recorded commands ${commandsAhead === 1 ? 'is' : 'are'} unplayed`;
@@ -84,7 +84,7 @@ function describeUnplayed({ scenario, commandsAhead, failsAt }: RunPropertyEvide
  * Returns the lines that the `scenario` command prints for failed steps. A failed `expect` also names its event, so that it can
  * be found on the page.
  */
-function failureLines({ steps, reports }: NonNullable<RunPropertyEvidence['scenario']>): string[] {
+function failureLines({ steps, reports }: NonNullable<SafetyVerdictEvidence['scenario']>): string[] {
   return reports
     .filter(({ kind }) => kind !== 'idle')
     .flatMap((report) =>

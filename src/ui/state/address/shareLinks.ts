@@ -10,7 +10,7 @@ import { captureViewSettings } from '../../../session/page/savedView.ts';
 import type { VirtualMs } from '../../../trace/ids.ts';
 import { RUN_VERSION } from '../../../trace/run.ts';
 import { assertDefined } from '../../../base/assert.ts';
-import { singleBranch } from '../../../session/contract/singleBranch.ts';
+import { buildSingleBranchFields } from '../../../session/contract/singleBranch.ts';
 import { editorUrlHash, editorStore } from '../editor/editorStore.ts';
 import { parseBuiltInRunKey, type BuiltInRunId } from '../builtInRuns.ts';
 import { currentStoryKey } from '../storyNavigation.ts';
@@ -137,7 +137,7 @@ export function runLinkContentsOf(page: PageController, { branches, moment, view
     'the current branch',
   );
   return {
-    run: { ...run, story: null, ...(branches ? {} : singleBranch(shown)), ...(moment ? {} : { events: 0, time: 0 }) },
+    run: { ...run, story: null, ...(branches ? {} : buildSingleBranchFields(shown)), ...(moment ? {} : { events: 0, time: 0 }) },
     made: { core: RUN_VERSION, seen: moment ? fingerprintRun(frame, events) : null },
     view: view ? { ...captureViewSettings(page), panel: currentSidePanel() } : null,
     told: currentStoryKey({ story }),

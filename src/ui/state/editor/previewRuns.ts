@@ -10,7 +10,7 @@ import { defaultAutoClientSettings } from '../../../trace/client.ts';
 import type { RunCommand } from '../../../trace/command.ts';
 import type { EventId } from '../../../trace/ids.ts';
 import { type ClusterUserCode, type Run, RUN_VERSION } from '../../../trace/run.ts';
-import { singleBranch } from '../../../session/contract/singleBranch.ts';
+import { buildSingleBranchFields } from '../../../session/contract/singleBranch.ts';
 import { loadWords } from '../language.tsx';
 
 export interface PreviewRun {
@@ -55,7 +55,7 @@ export async function showPreviewRun(
   const { version: _version, commands: all, ...setup } = run;
   const commands = all.filter(({ afterEvents }) => afterEvents < events);
   if (isOwn && setup.cluster.code !== undefined) trustCode(setup.cluster.code.text);
-  const branches = singleBranch({ endTime: 0, endEvents: events, commands });
+  const branches = buildSingleBranchFields({ endTime: 0, endEvents: events, commands });
   const story = { ...emptyStory(title, { event, time: 0 }, isSpecTestRun(run) ? SPEC_TEST_SPEED : null), passing: true as const };
   const opened = page.openSavedRun({ setup, title, story, ...branches, time: 0, events: event });
   opening.add(opened);

@@ -30,7 +30,7 @@ import {
 import type { TrialId } from '../../../session/experiments/trialProtocol.ts';
 import { ExperimentRunner, TrialRunLoader } from '../../../session/experiments/trialWorkers.ts';
 import { runMarkingPageBusy } from '../../../session/page/busy.ts';
-import { singleBranch } from '../../../session/contract/singleBranch.ts';
+import { buildSingleBranchFields } from '../../../session/contract/singleBranch.ts';
 import { browserHistoryWriter } from '../address/runHistory.ts';
 import { loadWords } from '../language.tsx';
 import { timelineStore } from '../timelineStore.ts';
@@ -242,7 +242,7 @@ function timelineRangeOf({ spans, endTime, run }: ReplayableTrial): readonly [nu
 }
 
 function toSavedRun({ run: { version: _version, commands, ...setup }, endTime, endEvents }: ReplayableTrial, title: string): SavedRun {
-  const branches = singleBranch({ endTime, endEvents, commands });
+  const branches = buildSingleBranchFields({ endTime, endEvents, commands });
   return { setup, title, story: null, ...branches, time: endTime, events: endEvents };
 }
 
