@@ -47,7 +47,7 @@ function isChunkOf<T extends object>(chunk: readonly object[], list: readonly T[
 }
 
 /** Estimates the cost of copying `state`, as its number of log entries, dictionary keys, requests, operations and commands. */
-export function countItems({ slots, requests, operations, commands }: SimulationState): number {
+export function estimateStateCopyCost({ slots, requests, operations, commands }: SimulationState): number {
   const ofSlot = ({ node, disk }: SimulatedNodeSlot): number =>
     disk.log.entries.length + (node === null ? 0 : node.log.entries.length + node.dict.size);
   return slots.reduce((sum, slot) => sum + ofSlot(slot), requests.length + operations.length + commands.length);

@@ -36,8 +36,8 @@ import type { EngineRefusalReason } from '../contract/refusalReason.ts';
 import { findNextEvent, findPreviousEvent } from './eventSearch.ts';
 import type { BranchHistory } from './history.ts';
 import { CancellableWork, RequestRefusedError } from './cancellableWork.ts';
-import { playRecordedRun, startRecordedRun, type PreparedRun, predictCommandResultIds, type RunToOpen } from './prepareRun.ts';
-import { isMomentAhead, advanceToMoment } from './moments.ts';
+import { playRecordedRun, startRecordedRun, type OffscreenRun, predictCommandResultIds, type RunToOpen } from './prepareRun.ts';
+import { canPlayForwardTo, advanceToMoment } from './moments.ts';
 import { simulationProgress, replayResumably, type MonitoredSimulation } from './replay.ts';
 import { SeekableRun } from './shownRun.ts';
 import { LiveNodeWorkers } from './liveNodes.ts';
@@ -81,7 +81,7 @@ export class Engine {
   }
 
   /** Shows the start of a prepared run. Pass `known` if its events are already recorded; the live nodes are then not started yet. */
-  async openPrepared({ setup, history }: PreparedRun, { title, known }: { title: string | null; known: boolean }): Promise<EngineUpdate> {
+  async openPrepared({ setup, history }: OffscreenRun, { title, known }: { title: string | null; known: boolean }): Promise<EngineUpdate> {
     this.#beginRun(setup, title, [history], history);
     this.#run.showCheckpoint((point) => point.eventCount === 0);
     if (!known) await this.#nodes.resume();
@@ -277,7 +277,7 @@ export class Engine {
 
   async #followMoment(moment: RunIndependentPosition): Promise<EngineUpdate> {
     if (moment.time > this.#run.history.endTime) await this.#nodes.resume();
-    const ahead = isMomentAhead(this.#current, moment);
+    const ahead = canPlayForwardTo(this.#current, moment);
     if (ahead && this.#run.replay === null && moment.events === null && moment.commands === this.#current.simulation.commandsDone) {
       await this.#nodes.drive(this.#current.simulation, moment.time, () => false);
       return this.#buildUpdate();

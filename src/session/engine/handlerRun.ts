@@ -19,7 +19,7 @@ import type { HandlerTraceQuery, HandlerExecutionTrace } from '../contract/pageC
 import type { Engine } from './engine.ts';
 import type { UserCodeRequestHandler } from './requestHandler.ts';
 import type { BranchHistory } from './history.ts';
-import { remakeWithNewCode } from './remake.ts';
+import { rebuildRunWithCode } from './remake.ts';
 import { simulationProgress } from './replay.ts';
 import { EVENTS_PER_YIELD } from './cancellableWork.ts';
 
@@ -29,7 +29,7 @@ import { EVENTS_PER_YIELD } from './cancellableWork.ts';
  */
 export function createUserCodeHandler(engine: Engine): UserCodeRequestHandler {
   return ({ call, request }) => {
-    if (request.op === 'remake') return remakeWithNewCode(engine, request).then((update) => ({ call, update }));
+    if (request.op === 'remake') return rebuildRunWithCode(engine, request).then((update) => ({ call, update }));
     if (request.op === 'handlerRun') return engine.work.runToEnd(traceHandler(engine.history, request.of)).then((ran) => ({ call, ran }));
     return null;
   };

@@ -12,7 +12,7 @@ import { TraceChecksummer } from '../../trace/traceChecksums.ts';
 import type { NodeRoleChange } from '../contract/dryRun.ts';
 import { trimNodeRoleChanges, type RunEventSegment } from '../contract/runUpdates.ts';
 import type { RunMetricsCounter } from './metricsCounter.ts';
-import { ListChunkDeduplicator, countItems, compactCheckpointState } from './compactState.ts';
+import { ListChunkDeduplicator, estimateStateCopyCost, compactCheckpointState } from './compactState.ts';
 
 /** Minimum number of events between two checkpoints. */
 const MIN_CHECKPOINT_DISTANCE = 4000;
@@ -133,7 +133,7 @@ export class BranchHistory {
 
   /** Stores a checkpoint and takes ownership of its state, which the caller must not use afterwards. */
   addCheckpoint({ state, ...point }: SimulationCheckpoint): void {
-    const size = countItems(state);
+    const size = estimateStateCopyCost(state);
     const rebuild = compactCheckpointState(state, this.#chunkPool);
     this.#checkpoints.push({
       ...point,

@@ -24,7 +24,7 @@ export function currentMoment({ simulation, tally }: Omit<SteppableRun, 'runOne'
 }
 
 /** Returns whether the position `moment` in a run can be reached by playing forwards from the current one. */
-export function isMomentAhead({ simulation, tally }: Omit<SteppableRun, 'runOne'>, moment: RunIndependentPosition): boolean {
+export function canPlayForwardTo({ simulation, tally }: Omit<SteppableRun, 'runOne'>, moment: RunIndependentPosition): boolean {
   const { now, commandsDone } = simulation;
   if (now !== moment.time) return now < moment.time;
   if (commandsDone !== moment.commands) return commandsDone < moment.commands;

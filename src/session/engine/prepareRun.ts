@@ -29,7 +29,7 @@ export interface RunToOpen {
 }
 
 /** A run that is being simulated on this thread and recorded into `history`, but isn't shown yet. */
-export interface PreparedRun {
+export interface OffscreenRun {
   readonly setup: RunSetup;
   readonly history: BranchHistory;
   readonly world: MonitoredSimulation;
@@ -44,7 +44,7 @@ export function startRecordedRun(
   setup: RunSetup,
   commands: readonly RecordedCommand[],
   history = new BranchHistory(0, 0, 0, null),
-): PreparedRun {
+): OffscreenRun {
   const { simulation, host } = startSameThreadRun(setup, commands);
   const world = monitorSimulation(
     simulation,
@@ -60,7 +60,7 @@ export function startRecordedRun(
 
 /** Simulates a run that isn't displayed yet up to its recorded end `until`, which fills the run's history of events and checkpoints. */
 export function* playRecordedRun(
-  { world, host, history }: PreparedRun,
+  { world, host, history }: OffscreenRun,
   until: { readonly time: VirtualMs; readonly events: EventId },
 ): Resumable<WorkProgress, void> {
   const { simulation } = world;

@@ -36,7 +36,7 @@ type RemakeRequest = Extract<EngineRequest, { op: 'remake' }>;
  * code, and only then shows the result.
  * @throws RequestRefusedError or WorkCancelledError, in which case the previous run is kept
  */
-export async function remakeWithNewCode(engine: Engine, request: RemakeRequest): Promise<EngineUpdate> {
+export async function rebuildRunWithCode(engine: Engine, request: RemakeRequest): Promise<EngineUpdate> {
   const { run, setup } = request;
   const remade: RemadeBranch[] = [];
   try {

@@ -17,7 +17,7 @@ import type { Engine } from './engine.ts';
 import { WorkCancelledError, RequestRefusedError } from './cancellableWork.ts';
 
 /** Loads the messages for the scenario runner's reports. They are only needed once a scenario document is opened or checked. */
-export type ScenarioWordsLoader = () => Promise<FailureReasonFormatter>;
+export type FailureFormatterLoader = () => Promise<FailureReasonFormatter>;
 
 /**
  * Handles the requests that only the sandboxed simulation worker, which runs user code, supports, and returns null for all
@@ -32,7 +32,7 @@ export type UserCodeRequestHandler = (call: NumberedEngineRequest) => Promise<De
 export function createEngineRequestHandler(
   engine: Engine,
   sendProgress: (answer: EngineReply) => void,
-  loadWording: ScenarioWordsLoader,
+  loadWording: FailureFormatterLoader,
   handleUserCode?: UserCodeRequestHandler,
 ): (call: NumberedEngineRequest) => Promise<EngineReply> {
   let previousCall: Promise<unknown> = Promise.resolve();
@@ -69,11 +69,11 @@ async function runCall(
 async function dispatchRequest(
   engine: Engine,
   { call, request }: NumberedEngineRequest,
-  loadWording: ScenarioWordsLoader,
+  loadWording: FailureFormatterLoader,
 ): Promise<DecodedEngineReply> {
   if (request.op === 'export') return { call, exported: (await loadScenarioDocuments()).exportScenarioText(engine, request.told) };
   if (request.op === 'schedule')
-    return { call, exported: await (await loadScenarioDocuments()).exportManualScenarioText(engine, request.event) };
+    return { call, exported: await (await loadScenarioDocuments()).exportStepwiseScenarioText(engine, request.event) };
   if (request.op === 'played') return { call, played: engine.playedRun() };
   if (request.op === 'foresee') {
     const { dryRunHypotheticalInput } = await loadDryRun();
@@ -91,7 +91,7 @@ async function dispatchRequest(
 async function dispatchUpdateRequest(
   engine: Engine,
   request: Exclude<EngineUpdateRequest, { op: 'remake' }>,
-  loadWording: ScenarioWordsLoader,
+  loadWording: FailureFormatterLoader,
 ): Promise<EngineUpdate> {
   switch (request.op) {
     case 'open':
@@ -142,7 +142,7 @@ function loadScenarioDocuments(): Promise<typeof import('./scenarioDocuments.ts'
 }
 
 /** Loads the module that checks whether a scenario document can express a command. */
-export function loadCommandExportCheck(): Promise<typeof import('../../scenarios/exportable.ts')> {
+export function loadExportabilityChecker(): Promise<typeof import('../../scenarios/exportable.ts')> {
   return import('../../scenarios/exportable.ts');
 }
 
@@ -158,5 +158,5 @@ function loadSecondRun(): Promise<typeof import('./deriveSecondRun.ts')> {
 
 /** Prefetches the simulation worker's lazily loaded modules, so that they are available if the web server becomes unreachable. */
 export async function prefetchLazyModules(): Promise<void> {
-  await Promise.all([loadScenarioDocuments(), loadCommandExportCheck(), loadDryRun(), loadSecondRun(), import('./prepareSavedRun.ts')]);
+  await Promise.all([loadScenarioDocuments(), loadExportabilityChecker(), loadDryRun(), loadSecondRun(), import('./prepareSavedRun.ts')]);
 }

@@ -22,7 +22,7 @@ import { hasNarration } from '../facts/story/storyMoments.ts';
 import type { Engine } from './engine.ts';
 import { createSameThreadSimulation } from './inlineWorld.ts';
 import { RequestRefusedError } from './cancellableWork.ts';
-import { startRecordedRun, type PreparedRun } from './prepareRun.ts';
+import { startRecordedRun, type OffscreenRun } from './prepareRun.ts';
 
 /** Maximum number of problems with a scenario that are shown to the user. */
 const MAX_REMARKS = 4;
@@ -63,7 +63,7 @@ function firstViolationPerProperty(violations: readonly Violation[]): Violation[
   return violations.filter(({ property }, i) => violations.findIndex((each) => each.property === property) === i);
 }
 
-function scenarioWorld({ world: { simulation, checker }, host }: PreparedRun): ScenarioRunEnvironment {
+function scenarioWorld({ world: { simulation, checker }, host }: OffscreenRun): ScenarioRunEnvironment {
   const hash = createTraceHash();
   simulation.onEvent((event) => hashEvent(hash, event));
   return {
@@ -92,7 +92,7 @@ const MAX_SCHEDULE_EVENTS = 20_000;
  * demand.
  * @throws RequestRefusedError if the run is too long, or if `event` lies after the playback position
  */
-export async function exportManualScenarioText(engine: Engine, event: EventId | null): Promise<string> {
+export async function exportStepwiseScenarioText(engine: Engine, event: EventId | null): Promise<string> {
   const exported = engine.exportRun();
   const { endEvents } = exported;
   if (endEvents > MAX_SCHEDULE_EVENTS) {
