@@ -4,7 +4,7 @@ import { expect, test } from './support/test.ts';
 import { runTrials } from '../src/experiments/trials.ts';
 import { courseLessons } from '../src/scenarios/course.ts';
 import { extractRunFromImage } from '../src/session/links/runInImage.ts';
-import { experimentHash, createExperimentInput, planCappedExperiment } from '../src/session/experiments/experimentInput.ts';
+import { experimentHash, createExperimentInput, planExperimentWithinLimit } from '../src/session/experiments/experimentInput.ts';
 import { accessibilityViolations, accessibilityViolationsInBothThemes } from './support/axe.ts';
 import { keyboardInput, answerPrediction, scrollToEndOfText } from './support/lessons.ts';
 import { ExperimentsPageObject, smallExperiment } from './support/experimentsPage.ts';
@@ -31,7 +31,7 @@ test(
 
     await desk.plot.focus();
     for (const key of ['ArrowRight', 'ArrowRight', 'End', 'Enter']) await page.keyboard.press(key);
-    const longest = [...runTrials(planCappedExperiment(createExperimentInput(smallExperiment)))].reduce((a, b) =>
+    const longest = [...runTrials(planExperimentWithinLimit(createExperimentInput(smallExperiment)))].reduce((a, b) =>
       b.column === 2 && (b.ms ?? 0) > (a.ms ?? 0) ? b : a,
     );
     await expect(desk.run).toContainText(`failure ${longest.number} of 60 at 1,000 ms`);
@@ -72,7 +72,7 @@ test('a link gives the same trials on any number of workers, and its pictures ho
   await expect(page.getByRole('textbox', { name: 'round trip' })).toHaveValue('150 ms');
   await desk.waitForResult();
 
-  const dots = [...runTrials(planCappedExperiment({ ...createExperimentInput(smallExperiment), values: { roundTripMs: 150 } }))].sort(
+  const dots = [...runTrials(planExperimentWithinLimit({ ...createExperimentInput(smallExperiment), values: { roundTripMs: 150 } }))].sort(
     (a, b) => a.column - b.column,
   );
   const rows = String(await desk.save('CSV'))

@@ -7,7 +7,7 @@ import { buildAdvisedConfigSnippet } from '../../experiments/systemConfig.ts';
 import type { ModelledRaftSystem } from '../../experiments/systems.ts';
 import { formatWithCommas } from '../../base/numberFormat.ts';
 import type { LeaderChangeReport } from '../../importers/why/leaderReport.ts';
-import type { ExperimentFromLogsWords } from '../../session/experiments/experimentFromLogs.ts';
+import type { LogBasedExperimentTexts } from '../../session/experiments/experimentFromLogs.ts';
 import type { ExperimentValueOrigin } from '../../session/experiments/experimentInput.ts';
 import type { TrialId } from '../../session/experiments/trialProtocol.ts';
 import { type ExperimentAdviceText, experimentWords } from './experimentWords.ts';
@@ -93,7 +93,7 @@ export const experimentPageWords = {
     const flags = buildAdvisedConfigSnippet(plan, answer);
     return flags === null ? [] : listRecommendedConfigRisks(flags);
   },
-  ofLogs: ({ electionTimeout, from, until, isTimed }: LeaderChangeReport): ExperimentFromLogsWords => ({
+  ofLogs: ({ electionTimeout, from, until, isTimed }: LeaderChangeReport): LogBasedExperimentTexts => ({
     timeout: electionTimeout.isLogged ? 'your timeout' : 'the assumed timeout',
     caveat: `These logs ${isTimed && until > from ? `cover ${formatLogSpan(until - from)}` : 'may cover little time'}. Over months, a disk or a process will stand still for longer than they show. Enter the longest stall that you know of.`,
   }),

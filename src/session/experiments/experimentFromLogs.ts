@@ -9,7 +9,7 @@ import type { LeaderChangeReport, ServerProduct, LeaderLossCause } from '../../i
 import type { Json } from '../../trace/scenario.ts';
 import { type ExperimentInput, createExperimentInput, DEFAULT_EXPERIMENT_ID, type ExperimentValueOrigin } from './experimentInput.ts';
 
-export interface ExperimentFromLogsWords {
+export interface LogBasedExperimentTexts {
   /** The label under the column for the cluster's current timeout. */
   readonly timeout: string;
   /** A sentence about what these logs can't show. It comes first in the list of what the model leaves out. */
@@ -34,7 +34,7 @@ const ASSUMED_VALUES = { roundTripMs: 2, writeMs: [1, 10], stallMs: 100 } as con
  */
 export function experimentFromLogs(
   { members, electionTimeout, changes, timing, program }: LeaderChangeReport,
-  words: ExperimentFromLogsWords,
+  words: LogBasedExperimentTexts,
 ): ExperimentInput {
   const builtIn = builtInExperimentJson[DEFAULT_EXPERIMENT_ID] as {
     readonly vary: { readonly timeoutMs: number[] };

@@ -12,8 +12,8 @@ import {
   type ExperimentInput,
   switchExperiment,
   createExperimentInput,
-  experimentFromLessonCard,
-  planCappedExperiment,
+  createExperimentFromLesson,
+  planExperimentWithinLimit,
   parseExperimentHash,
 } from './experimentInput.ts';
 import { experimentFromLogs } from './experimentFromLogs.ts';
@@ -44,7 +44,11 @@ describe('a question’s address', () => {
     ] satisfies ExperimentInput[];
     for (const asking of all) {
       const read = parseExperimentHash(experimentHash(asking));
-      expect([planCappedExperiment(read), read.trial, read.origins]).toEqual([planCappedExperiment(asking), asking.trial, asking.origins]);
+      expect([planExperimentWithinLimit(read), read.trial, read.origins]).toEqual([
+        planExperimentWithinLimit(asking),
+        asking.trial,
+        asking.origins,
+      ]);
     }
   });
 
@@ -72,9 +76,9 @@ describe('the next question', () => {
 
   it('has the reader’s numbers and system, also through questions that have no field for them', () => {
     const second = switchExperiment(first, 'elections-a-day');
-    expect([second.values, planCappedExperiment(second).system]).toEqual([{ roundTripMs: 900, stallMs: 40 }, 'Nomad']);
+    expect([second.values, planExperimentWithinLimit(second).system]).toEqual([{ roundTripMs: 900, stallMs: 40 }, 'Nomad']);
     const third = switchExperiment({ ...second, values: { ...second.values, roundTripMs: 3 } }, 'slow-nodes');
-    expect([third.values, third.origins, planCappedExperiment(third).system]).toEqual([
+    expect([third.values, third.origins, planExperimentWithinLimit(third).system]).toEqual([
       { nodes: 7, roundTripMs: 3 },
       { nodes: 'logs' },
       null,
@@ -92,7 +96,7 @@ describe('the next question', () => {
 });
 
 describe('running trials', () => {
-  const plan = planCappedExperiment(createExperimentInput(own));
+  const plan = planExperimentWithinLimit(createExperimentInput(own));
   const inOrder = (dots: readonly ExperimentTrial[]): ExperimentTrial[] =>
     dots.toSorted((a, b) => a.number - b.number || a.column - b.column);
 
@@ -132,7 +136,7 @@ describe('running trials', () => {
   });
 
   it('plans no more trials than the page can draw', () => {
-    const { columns, question } = planCappedExperiment(createExperimentInput({ ...own, times: 100_000 }));
+    const { columns, question } = planExperimentWithinLimit(createExperimentInput({ ...own, times: 100_000 }));
     expect(columns.length * question.times).toBe(100_000);
   });
 });
@@ -154,7 +158,7 @@ describe('a question from elsewhere', () => {
 
   it('has the cluster’s own timeout as a column, however far that is from the advice', () => {
     const report = assertDefined(mostSevereLeaderReport(importSamples('etcd-zap/n1.log').why), 'a report');
-    const { columns, usual } = planCappedExperiment(
+    const { columns, usual } = planExperimentWithinLimit(
       experimentFromLogs({ ...report, electionTimeout: { ms: 7777, isLogged: true } }, { timeout: 'yours', caveat: 'Short.' }),
     );
     expect(columns[usual ?? -1]?.settings.timeoutMs).toBe(7777);
@@ -162,7 +166,7 @@ describe('a question from elsewhere', () => {
 
   it('is one that the page has, with values for its fields, on every lesson’s card', () => {
     const asked = courseLessons.flatMap(({ number, card: { ask } }) =>
-      ask === null ? [] : [[number, experimentFromLessonCard(ask).source] as [number, Json]],
+      ask === null ? [] : [[number, createExperimentFromLesson(ask).source] as [number, Json]],
     );
     expect(asked.map(([number]) => number)).toEqual([3, 18]);
     for (const [, source] of asked) expect(Object.keys(builtInExperimentJson)).toContain(source);

@@ -83,7 +83,7 @@ export function switchExperiment(before: ExperimentInput, id: string): Experimen
  * Returns the input for the experiment that a card in a lesson links to, with the card's field values.
  * @throws `ScenarioError` for an unknown experiment or an invalid value
  */
-export function experimentFromLessonCard({ question, values }: LessonExperimentLink): ExperimentInput {
+export function createExperimentFromLesson({ question, values }: LessonExperimentLink): ExperimentInput {
   const input = createExperimentInput(question);
   return { ...input, values: readExperimentFieldValues(input.question, { path: 'values', value: values }) };
 }
@@ -95,7 +95,7 @@ export function experimentFromLessonCard({ question, values }: LessonExperimentL
 const MAX_PAGE_TRIALS = 100_000;
 
 /** Plans an experiment, lowering the number of runs per combination of settings so that the total stays within `MAX_PAGE_TRIALS`. */
-export function planCappedExperiment({
+export function planExperimentWithinLimit({
   question,
   values,
   system,
@@ -120,7 +120,8 @@ export function isExperimentHash(hash: string): boolean {
  */
 export function experimentHash(input: ExperimentInput): string {
   const { source, values, origins, trial } = input;
-  const isPlain = Object.keys(values).length === 0 && origins === null && trial === null && planCappedExperiment(input).system === null;
+  const isPlain =
+    Object.keys(values).length === 0 && origins === null && trial === null && planExperimentWithinLimit(input).system === null;
   return typeof source === 'string' && isPlain ? `#ask=${source}` : experimentLink(input);
 }
 
@@ -131,7 +132,7 @@ export function experimentHash(input: ExperimentInput): string {
 export function experimentLink(input: ExperimentInput): string {
   const { source, origins, trial } = input;
   const named = valueOrigins.map((origin) => origins && Object.entries(origins).flatMap(([name, is]) => (is === origin ? [name] : [])));
-  const { values, system } = planCappedExperiment(input);
+  const { values, system } = planExperimentWithinLimit(input);
   return packLink('q', trimTrailingDefaults([source, values, trial && [trial.column, trial.number], ...named, system], null));
 }
 
@@ -150,7 +151,7 @@ function readInputV1(place: JsonValueWithPath): ExperimentInput {
   const system = readNullable(at(5, 'system'), (name) => readEnum(name, MODELLED_RAFT_SYSTEMS));
   const input = { ...createExperimentInput(at(0, 'question').value ?? null), ...(system && { system }) };
   const values = readExperimentFieldValues(input.question, at(1, 'fields'));
-  const { columns, question } = planCappedExperiment({ ...input, values });
+  const { columns, question } = planExperimentWithinLimit({ ...input, values });
   const trial = readNullable(at(2, 'dot'), (given) => {
     const parts = readTuple(given, 'a dot', 2);
     return {

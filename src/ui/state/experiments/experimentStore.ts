@@ -21,10 +21,10 @@ import {
   experimentHash,
   type ExperimentInput,
   createExperimentInput,
-  experimentFromLessonCard,
+  createExperimentFromLesson,
   DEFAULT_EXPERIMENT_ID,
   isExperimentHash,
-  planCappedExperiment,
+  planExperimentWithinLimit,
   parseExperimentHash,
 } from '../../../session/experiments/experimentInput.ts';
 import type { TrialId } from '../../../session/experiments/trialProtocol.ts';
@@ -57,7 +57,7 @@ export interface ExperimentState {
 }
 
 function initialState(input: ExperimentInput): Omit<ExperimentState, 'invalid'> {
-  const plan = planCappedExperiment(input);
+  const plan = planExperimentWithinLimit(input);
   return { input, plan, ...resultOf(plan, []), count: 'waiting', tookMs: 0, played: null };
 }
 
@@ -324,7 +324,7 @@ export async function openExperimentFromLogs(report: LeaderChangeReport): Promis
 }
 
 export function openExperimentFromLesson(card: LessonExperimentLink): void {
-  showExperiment(experimentFromLessonCard(card));
+  showExperiment(createExperimentFromLesson(card));
 }
 
 /** Opens the experiment defined in a file, or tells the user what is wrong with the file. */
