@@ -2,7 +2,7 @@
 
 import type { NodeId } from '../../raft/types.ts';
 import type { MembershipActionUnavailableReason } from '../../session/contract/refusalReason.ts';
-import type { MemberAction } from '../../session/facts/members/memberFacts.ts';
+import type { NodeMembershipAction } from '../../session/facts/members/memberFacts.ts';
 
 // The name of every action in the menus and keyboard shortcuts, and the messages shown when an action can't be performed.
 
@@ -103,7 +103,7 @@ export const membershipActionWords = {
     remove: 'Remove from cluster',
     transfer: 'Transfer leadership here',
     snapshot: 'Take snapshot now',
-  } satisfies Record<MemberAction['id'], string>,
+  } satisfies Record<NodeMembershipAction['id'], string>,
   transferHere: 'Transfer here',
   transferTitle: (id: NodeId) => `${id} takes over once it has everything (T3.10) (L)`,
   handOver: 'Hand over',

@@ -3,7 +3,7 @@
 import type { Note } from '../../raft/notes.ts';
 import type { NodeId } from '../../raft/types.ts';
 import type { NodeFrame } from '../../session/contract/frame.ts';
-import type { ConsoleLineFact } from '../../session/facts/console/consoleLines.ts';
+import type { ConsoleLineContent } from '../../session/facts/console/consoleLines.ts';
 import type { NodeStateFileRemark, NodeStateFile } from '../../session/facts/console/nodeFiles.ts';
 import { say, type RichText } from '../text.ts';
 import { formatLogEntryCommand } from './commandWords.ts';
@@ -58,7 +58,7 @@ export const nodeConsoleWords = {
 /** Commands on a console line are truncated to this many characters. */
 const MAX_COMMAND_LENGTH = 120;
 
-const processLines: Record<Extract<ConsoleLineFact, { kind: 'process' }>['did'], string> = {
+const processLines: Record<Extract<ConsoleLineContent, { kind: 'process' }>['did'], string> = {
   crashes: 'Crashed',
   restarts: 'Started from disk, as follower',
   isAdded: 'Started with an empty disk',
@@ -66,13 +66,13 @@ const processLines: Record<Extract<ConsoleLineFact, { kind: 'process' }>['did'],
   resumes: 'Resumed',
 };
 
-const electionCauses: Record<Extract<ConsoleLineFact, { kind: 'election' }>['because'], string> = {
+const electionCauses: Record<Extract<ConsoleLineContent, { kind: 'election' }>['because'], string> = {
   timeout: 'Election timeout',
   preVote: 'Pre-vote won',
   transfer: 'Told to take over',
 };
 
-function line(fact: ConsoleLineFact): RichText {
+function line(fact: ConsoleLineContent): RichText {
   switch (fact.kind) {
     case 'leader':
       return say`Leader is now: ${fact.leader === null ? 'None' : node(fact.leader)}`;
@@ -92,7 +92,7 @@ function line(fact: ConsoleLineFact): RichText {
 }
 
 /** Formats the line for appended or applied entries: `Appended 16–18: set x=9, set z=1, …`. */
-function entriesLine({ did, from, to, commands, more }: Extract<ConsoleLineFact, { kind: 'entries' }>): RichText {
+function entriesLine({ did, from, to, commands, more }: Extract<ConsoleLineContent, { kind: 'entries' }>): RichText {
   const which = `${did === 'append' ? 'Appended' : 'Applied'} ${formatIndexRange(from, to)}`;
   if (commands.length === 0) return [which];
   return say`${which}: ${commands.map((command) => truncateText(formatLogEntryCommand(command), MAX_COMMAND_LENGTH)).join(', ')}${more ? ', …' : ''}`;

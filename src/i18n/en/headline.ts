@@ -3,14 +3,14 @@ import type { NodeId, Term } from '../../raft/types.ts';
 import type {
   UnavailableNodes,
   CandidateFacts,
-  HigherTermChallenge,
+  HigherTermRivals,
   PredictedStepDown,
   ElectionTally,
 } from '../../session/facts/headline/electionFacts.ts';
 import type {
   ElectionHeadlineDetail,
   ClusterHeadlineFacts,
-  LeaderClaim,
+  SelfDeclaredLeader,
   NoLeaderHeadlineDetail,
 } from '../../session/facts/headline/headlineFacts.ts';
 import type {
@@ -186,11 +186,11 @@ function leaderTitle({
   return title;
 }
 
-function staleLeaderTitle({ node: old, term: led, commits = false }: LeaderClaim): HeadlineTitleSentence {
+function staleLeaderTitle({ node: old, term: led, commits = false }: SelfDeclaredLeader): HeadlineTitleSentence {
   return sentence(commits ? say`${node(old)} leads ${term(led)}.` : say`${node(old)} still thinks it leads ${term(led)}.`, led);
 }
 
-function challengeTitle(challenge: HigherTermChallenge): HeadlineTitleSentence {
+function challengeTitle(challenge: HigherTermRivals): HeadlineTitleSentence {
   switch (challenge.kind) {
     case 'hopeless': {
       const { candidates } = challenge;

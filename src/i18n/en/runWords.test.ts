@@ -1,5 +1,5 @@
 import { describe, expect, it, test } from 'vitest';
-import { clusterOptionTable } from '../../session/facts/optionTable.ts';
+import { clusterOptionDescriptors } from '../../session/facts/optionTable.ts';
 import { defaultRaftOptions } from '../../trace/run.ts';
 import { plainText } from '../text.ts';
 import { formValidationWords } from './appWords.ts';
@@ -41,12 +41,12 @@ describe('a change of members, in words', () => {
 });
 
 test('each option is described in a sentence or two', () => {
-  for (const { key } of clusterOptionTable) expect(raftOptionWords.table[key].sentence).toMatch(/^[A-Z][^.]*\.( [A-Z][^.]*\.)?$/);
+  for (const { key } of clusterOptionDescriptors) expect(raftOptionWords.table[key].sentence).toMatch(/^[A-Z][^.]*\.( [A-Z][^.]*\.)?$/);
 });
 
 test('values are formatted as a reader says them', () => {
   const changed = { ...defaultRaftOptions, membership: 'single', maxInflightAppends: 4 } as const;
-  const told = Object.fromEntries(clusterOptionTable.map((entry) => [entry.key, raftOptionWords.value(entry, changed)]));
+  const told = Object.fromEntries(clusterOptionDescriptors.map((entry) => [entry.key, raftOptionWords.value(entry, changed)]));
   expect(told).toMatchObject({
     preVote: 'off',
     fastBacktracking: 'on',
@@ -56,7 +56,7 @@ test('values are formatted as a reader says them', () => {
     clockDriftBound: '10 %',
     hashicorpTimers: 'off',
   });
-  const threshold = clusterOptionTable.find(({ key }) => key === 'snapshotThreshold');
+  const threshold = clusterOptionDescriptors.find(({ key }) => key === 'snapshotThreshold');
   const every = (entries: number) => threshold && raftOptionWords.value(threshold, { ...defaultRaftOptions, snapshotThreshold: entries });
   expect([every(8), every(1)]).toEqual(['8 entries', '1 entry']);
 });

@@ -6,7 +6,7 @@ import type { ClientId, NodeId } from '../../raft/types.ts';
 import type { AutoClientActivity, AutoClientDisplayData } from '../../session/facts/clientFacts.ts';
 import type { VoteCount } from '../../session/facts/entryCopies.ts';
 import { type MessageLegendSymbol, messageKind } from '../../session/facts/messageKind.ts';
-import type { MessageLabelDetail, NodeStatusLabelActivity, NodeAppearance, NodeDisplayData } from '../../session/facts/stageFacts.ts';
+import type { MessageLabelDetail, DisplayedNodeActivity, NodeAppearance, NodeDisplayData } from '../../session/facts/stageFacts.ts';
 import type { Envelope, RequestRecord } from '../../trace/event.ts';
 import type { VirtualMs } from '../../trace/ids.ts';
 import { formatClientRequest, formatClientRequestShort as askedFor, formatOperationResultShort } from './clientWords.ts';
@@ -56,7 +56,7 @@ function rateText(rate: number): string {
 }
 
 /** Describes what a node is doing at virtual time `now`, for the line below its name. `plain` selects the wording for beginners. */
-function describeActivity(what: NodeStatusLabelActivity, now: VirtualMs, plain = false): string {
+function describeActivity(what: DisplayedNodeActivity, now: VirtualMs, plain = false): string {
   switch (what.kind) {
     case 'crashed':
       return 'disk intact';
@@ -103,7 +103,7 @@ function countdown(what: string, left: VirtualMs): string {
   return `${what} ${formatCountdown(left)}`;
 }
 
-type VotesDoing = Extract<NodeStatusLabelActivity, { kind: 'votes' | 'preVotes' }>;
+type VotesDoing = Extract<DisplayedNodeActivity, { kind: 'votes' | 'preVotes' }>;
 
 /**
  * Formats a candidate's votes: `1 vote, needs 3`. In a joint configuration, counts the missing votes of each set of voters:

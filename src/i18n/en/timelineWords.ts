@@ -2,7 +2,7 @@
 
 import type { NodeId, Term } from '../../raft/types.ts';
 import type { NodeFrame } from '../../session/contract/frame.ts';
-import type { NodeStateOnLane, TimelineSummary, TimelineTooltipFacts } from '../../session/facts/timeline/timelineDescriptions.ts';
+import type { TimelineNodeState, TimelineSummary, TimelineTooltipFacts } from '../../session/facts/timeline/timelineDescriptions.ts';
 import type { CommandMark, TimelineAxis } from '../../session/facts/timeline/timelineData.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import { plainText } from '../text.ts';
@@ -116,7 +116,7 @@ function messageTooltip({ axis, message, endEvent }: Extract<TimelineTooltipFact
 }
 
 /** Describes a node's state as a clause without a full stop: `S1 leads term 4`. */
-function describeLaneState(id: NodeId, state: NodeStateOnLane): string {
+function describeLaneState(id: NodeId, state: TimelineNodeState): string {
   if (state.kind === 'down') return `${id} is down`;
   if (state.kind === 'notYet') return `${id} isn’t in the cluster yet`;
   const { segment, beforeFirstElection, replaced } = state;
@@ -133,7 +133,7 @@ function describeLaneState(id: NodeId, state: NodeStateOnLane): string {
 }
 
 /** Formats the interval during which the node was in this state. Empty unless the node is up. */
-function span(axis: TimelineAxis, state: NodeStateOnLane): string {
+function span(axis: TimelineAxis, state: TimelineNodeState): string {
   if (state.kind !== 'up') return '';
   const { from, to } = state.segment;
   return to === null

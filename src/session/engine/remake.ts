@@ -19,7 +19,7 @@ import { translateCommandBetweenRuns } from '../contract/translateCommand.ts';
 import type { RunIndependentPosition } from '../contract/comparison.ts';
 import type { BranchReplayPlan, CommandReplayPlan } from '../contract/pageCode.ts';
 import type { EngineRefusalReason } from '../contract/refusalReason.ts';
-import { claimedLeadership } from '../facts/whoLeads.ts';
+import { findSelfDeclaredLeadership } from '../facts/whoLeads.ts';
 import { createSteppableRun } from './deriveSecondRun.ts';
 import type { Engine } from './engine.ts';
 import { WorkCancelledError, type CancellableWork, RequestRefusedError } from './cancellableWork.ts';
@@ -99,7 +99,7 @@ function similarMessagesInFlight(simulation: Simulation, id: number): CommandRep
 }
 
 function leaderOf(simulation: Simulation): NodeId | null {
-  return claimedLeadership(leaderDetectionInputOf(simulation)).leader?.id ?? null;
+  return findSelfDeclaredLeadership(leaderDetectionInputOf(simulation)).leader?.id ?? null;
 }
 
 /** For each type of command that users typically aim at the leader, the field that names the target node. */

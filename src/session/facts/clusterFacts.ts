@@ -10,7 +10,7 @@ import type { Configuration, Entry, LogIndex, NodeId, Term } from '../../raft/ty
 import type { ClusterState } from '../contract/cluster.ts';
 import type { Frame, NodeFrame } from '../contract/frame.ts';
 import type { PageState } from '../contract/pageState.ts';
-import { claimedLeadership, type QuorumSizes, type ClusterLeadership, computeLeadership, majoritySize } from './whoLeads.ts';
+import { findSelfDeclaredLeadership, type QuorumSizes, type ClusterLeadership, computeLeadership, majoritySize } from './whoLeads.ts';
 
 /**
  * The status of one log entry on one node, as an outside observer sees it (paper §5.3).
@@ -161,7 +161,7 @@ export function raftGuaranteesApply({ bugs = [], hasCode, invariants }: Frame): 
  * Returns whether the page may predict what will happen, for example to an entry. This requires that Raft's guarantees apply and
  * that no lesson is waiting to reveal the answer to its question.
  */
-export function canPredictOutcome(frame: Frame): boolean {
+export function mayShowPredictions(frame: Frame): boolean {
   return frame.hidesConclusions !== true && raftGuaranteesApply(frame);
 }
 
@@ -173,7 +173,7 @@ export function canPredictOutcome(frame: Frame): boolean {
  * node may then be elected (paper, Figure 8).
  */
 export function firstDoomedIndex(frame: Frame, node: NodeFrame): LogIndex {
-  return canPredictOutcome(frame) ? firstConflictWithCommitted(frame, node) : Infinity;
+  return mayShowPredictions(frame) ? firstConflictWithCommitted(frame, node) : Infinity;
 }
 
 /**
@@ -238,7 +238,7 @@ function cachedFactsOf(frame: Frame): ClusterFacts {
     .sort((a, b) => b.upTo - a.upTo || a.node.snapshotIndex - b.node.snapshotIndex);
   committed = Math.max(committed, frame.committedEver?.index ?? 0);
   const facts = {
-    leadership: frame.hidesConclusions === true ? claimedLeadership(frame) : computeLeadership(frame),
+    leadership: frame.hidesConclusions === true ? findSelfDeclaredLeadership(frame) : computeLeadership(frame),
     highestTerm: highest,
     committedIndex: committed,
     witnesses,

@@ -51,7 +51,7 @@ export function findEventDecisionNote<K extends NoteKind>(
 }
 
 /** Returns the newest event of `node`, up to event `until`, whose first recorded decision (`Note`) of kind `what` matches `predicate`. */
-export function lastEventWithNote<K extends NoteKind>(
+export function findLastDecisionEvent<K extends NoteKind>(
   events: EventWindow,
   until: EventId,
   node: NodeId,

@@ -7,7 +7,7 @@ import {
   committedTermAt,
   firstConflictIndex,
   logEntryAt,
-  canPredictOutcome,
+  mayShowPredictions,
   lastLogIndex,
   currentLeader,
   termAt,
@@ -80,7 +80,7 @@ function classifyConflict(
   const copies = voters.filter((voter) => termOf(voter, from) === termOf(node, from)).length;
   const leader = currentLeader(frame);
   const about = { copies, voters: voters.length, leader: leader?.id ?? null };
-  if (!canPredictOutcome(frame)) {
+  if (!mayShowPredictions(frame)) {
     const believers = nodesCommittingOtherEntry(frame, node, from);
     if (believers.length > 0) return { ...about, why: 'believed', believers };
     return leader === null || termOf(leader, from) === termOf(node, from) ? null : { ...about, why: 'leader', believers };

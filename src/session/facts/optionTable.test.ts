@@ -1,16 +1,16 @@
 import { describe, expect, it } from 'vitest';
 import { defaultRaftOptions } from '../../trace/run.ts';
-import { differingClusterOptions, clusterOptionTable } from './optionTable.ts';
+import { differingClusterOptions, clusterOptionDescriptors } from './optionTable.ts';
 
 describe('the book of options', () => {
   it('has every option once, but the timings', () => {
     const timings = ['electionTimeoutMs', 'heartbeatMs'];
     const all = Object.keys(defaultRaftOptions).filter((key) => !timings.includes(key));
-    expect(clusterOptionTable.map(({ key }) => key as string).sort()).toEqual(all.sort());
+    expect(clusterOptionDescriptors.map(({ key }) => key as string).sort()).toEqual(all.sort());
   });
 
   it('says of each where it stands', () => {
-    const elsewhere = clusterOptionTable.filter(({ section }) => !/^[PT][\d.]+(, [PT][\d.]+)*$/.test(section));
+    const elsewhere = clusterOptionDescriptors.filter(({ section }) => !/^[PT][\d.]+(, [PT][\d.]+)*$/.test(section));
     // One option is in neither the paper nor the dissertation, and names the library that it models.
     expect(elsewhere).toMatchObject([{ key: 'hashicorpTimers', section: 'hashicorp/raft' }]);
   });

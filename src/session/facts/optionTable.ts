@@ -45,7 +45,7 @@ export interface PercentClusterOption extends OptionBase {
 export type ClusterOptionDescriptor = BooleanClusterOption | IntegerClusterOption | EnumClusterOption | PercentClusterOption;
 
 /** All Raft options except the timings, in display order. */
-export const clusterOptionTable: readonly ClusterOptionDescriptor[] = [
+export const clusterOptionDescriptors: readonly ClusterOptionDescriptor[] = [
   { kind: 'switch', key: 'preVote', section: 'T9.6' },
   { kind: 'switch', key: 'checkQuorum', section: 'T6.2, T4.2.3' },
   { kind: 'switch', key: 'hashicorpTimers', section: 'hashicorp/raft' },
@@ -63,5 +63,5 @@ export const clusterOptionTable: readonly ClusterOptionDescriptor[] = [
 
 /** Returns the options in which two clusters differ, in display order. */
 export function differingClusterOptions(a: RaftOptions, b: RaftOptions): ClusterOptionDescriptor[] {
-  return clusterOptionTable.filter(({ key }) => a[key] !== b[key]);
+  return clusterOptionDescriptors.filter(({ key }) => a[key] !== b[key]);
 }

@@ -3,7 +3,7 @@ import {
   partitionFromCuts,
   listPartitionGroups,
   countPartitionGroupVoters,
-  isolateNode,
+  buildIsolatingPartition,
   partitionAroundLeader,
 } from './partitionGroups.ts';
 
@@ -65,7 +65,7 @@ test('learners don’t count for a side', () => {
 });
 
 test('isolation leaves one node alone', () => {
-  expect(listPartitionGroups(nodes, isolateNode(nodes, 'S3'))).toEqual([['S1', 'S2', 'S4', 'S5'], ['S3']]);
+  expect(listPartitionGroups(nodes, buildIsolatingPartition(nodes, 'S3'))).toEqual([['S1', 'S2', 'S4', 'S5'], ['S3']]);
 });
 
 test('a group’s weight is counted in voters', () => {

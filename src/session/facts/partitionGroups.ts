@@ -46,7 +46,7 @@ export function listPartitionGroups(nodes: readonly NodeId[], assignment: Partit
 }
 
 /** Returns a partition with `center` alone in one group and all other nodes in another. */
-export function isolateNode(nodes: readonly NodeId[], center: NodeId): PartitionAssignment {
+export function buildIsolatingPartition(nodes: readonly NodeId[], center: NodeId): PartitionAssignment {
   return Object.fromEntries(nodes.map((node) => [node, node === center ? 1 : 0]));
 }
 

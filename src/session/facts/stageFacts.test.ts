@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { Message } from '../../raft/messages.ts';
 import { appendEntries, testEnvelope, timeoutNow, traceEvent } from '../../trace/event.testkit.ts';
 import type { NodeFrame } from '../contract/frame.ts';
-import { hasRoomForLabels, messageLabelFacts, buildNodeDisplayData, nodePausedSince, electionTimerArcFraction } from './stageFacts.ts';
+import { canFitMessageLabels, messageLabelFacts, buildNodeDisplayData, nodePausedSince, electionTimerArcFraction } from './stageFacts.ts';
 import { makeEntries, makeFrame, makeNodeFrame, makeVoterConfig } from './frame.testkit.ts';
 
 const frame = makeFrame([makeNodeFrame('S2', { currentTerm: 4 }), makeNodeFrame('S3', { currentTerm: 2 })]);
@@ -32,9 +32,9 @@ it('labels nothing but the selected message when there are many, or many answers
   expect(messageLabelFacts(frame, refusal, false, false)).toBeNull();
   expect(messageLabelFacts(frame, refusal, true, false)).not.toBeNull();
   const answers = (count: number) => Array.from({ length: count }, (_, id) => testEnvelope(refusal, { id }));
-  expect(hasRoomForLabels({ inFlight: answers(3), inFlightCount: 3 })).toBe(true);
-  expect(hasRoomForLabels({ inFlight: answers(4), inFlightCount: 4 })).toBe(false);
-  expect(hasRoomForLabels({ inFlight: [], inFlightCount: 13 })).toBe(false);
+  expect(canFitMessageLabels({ inFlight: answers(3), inFlightCount: 3 })).toBe(true);
+  expect(canFitMessageLabels({ inFlight: answers(4), inFlightCount: 4 })).toBe(false);
+  expect(canFitMessageLabels({ inFlight: [], inFlightCount: 13 })).toBe(false);
 });
 
 const config = makeVoterConfig(5);

@@ -38,7 +38,7 @@ export interface VoteIndicator {
 }
 
 /** The activity that a node's status label describes. `at` is the virtual time at which its timer fires, or null if the timer is off. */
-export type NodeStatusLabelActivity =
+export type DisplayedNodeActivity =
   | { readonly kind: 'crashed' | 'stopped' | 'paused' }
   /** The node is paused by a stall, because it was made slow. */
   | ({ readonly kind: 'stalled' } & NodeStallPeriod)
@@ -71,7 +71,7 @@ export interface NodeDisplayData {
   readonly stopped: boolean;
   readonly clockRate: number;
   readonly slow: boolean;
-  readonly doing: NodeStatusLabelActivity;
+  readonly doing: DisplayedNodeActivity;
   /** The election timer, drawn as an arc. `frozenAt` is the time at which the node was paused, which freezes the arc. */
   readonly timer: { readonly at: VirtualMs; readonly frozenAt: VirtualMs | null } | null;
   readonly pips: readonly VoteIndicator[];
@@ -111,7 +111,7 @@ function appearanceOf(frame: Frame, node: NodeFrame): NodeAppearance {
   return isStaleLeader(node, frame) ? 'oldLeader' : node.role;
 }
 
-function activityOf(frame: Frame, node: NodeFrame, form: NodeAppearance, membership: MembershipStatus): NodeStatusLabelActivity {
+function activityOf(frame: Frame, node: NodeFrame, form: NodeAppearance, membership: MembershipStatus): DisplayedNodeActivity {
   if (form === 'crashed') return { kind: node.error === null ? 'crashed' : 'stopped' };
   if (node.status === 'paused') return node.slow?.stall ? { kind: 'stalled', ...node.slow.stall } : { kind: 'paused' };
   const busy = backgroundActivityOf(node);
@@ -144,7 +144,7 @@ function timesOutFirst(frame: Frame, { electionAt }: NodeFrame): boolean {
 }
 
 /** Returns the node's snapshot transfer, leadership transfer or catch-up, or null if none is in progress. */
-function backgroundActivityOf({ incoming, transfer, change, role }: NodeFrame): NodeStatusLabelActivity | null {
+function backgroundActivityOf({ incoming, transfer, change, role }: NodeFrame): DisplayedNodeActivity | null {
   if (incoming !== null) {
     const { bytes, total, lastIncludedIndex } = incoming;
     return { kind: 'snapshot', through: lastIncludedIndex, share: total === null || total === 0 ? null : bytes / total };
@@ -215,7 +215,7 @@ const MAX_LABELLED_IN_FLIGHT = 12;
 const MAX_LABELLED_REPLIES = 3;
 
 /** Returns whether few enough messages are in flight for their labels to fit on the cluster diagram. */
-export function hasRoomForLabels({ inFlight, inFlightCount }: Pick<Frame, 'inFlight' | 'inFlightCount'>): boolean {
+export function canFitMessageLabels({ inFlight, inFlightCount }: Pick<Frame, 'inFlight' | 'inFlightCount'>): boolean {
   return inFlightCount <= MAX_LABELLED_IN_FLIGHT && inFlight.filter(({ message }) => isDecisive(message)).length <= MAX_LABELLED_REPLIES;
 }
 

@@ -51,7 +51,7 @@ export interface ClusterLeadership<N extends NodeWithRole = NodeWithRole> {
  * Returns the self-declared leader with the highest term, without analysing whether it can commit. Used while a lesson hides
  * conclusions, because that may be the lesson's question.
  */
-export function claimedLeadership<N extends NodeWithRole>({ nodes }: LeaderDetectionInput<N>): ClusterLeadership<N> {
+export function findSelfDeclaredLeadership<N extends NodeWithRole>({ nodes }: LeaderDetectionInput<N>): ClusterLeadership<N> {
   const leaders = nodes.filter(({ role, status }) => role === 'leader' && status !== 'down');
   const leader = leaders.reduce<N | null>((best, node) => (best === null || node.currentTerm > best.currentTerm ? node : best), null);
   return { leader, blockedBy: null, rivals: [], replaced: [], old: new Set() };

@@ -21,8 +21,8 @@ import { applyEventWindowDelta, applyNodeDelta, type RunEventSegment } from '../
 import {
   isLessonQuestionOpen,
   isLessonAnswerHidden,
-  isPlayingLessonOutcome,
-  findPlaybackStop,
+  isPlayingPredictionResult,
+  findPassedPausePoint,
   narrationUpToCursor,
 } from '../facts/story/storyMoments.ts';
 import { runMarkingPageBusy } from './busy.ts';
@@ -93,7 +93,7 @@ export abstract class EngineBackedCluster implements ClusterHandle {
     const before = this.store.getState();
     this.store.setState(mergeEngineUpdate(before, update));
     this.#moveSelectionWithCursor(before);
-    const stop = this.page.store.getState().playing ? findPlaybackStop(before, this.store.getState().frame) : null;
+    const stop = this.page.store.getState().playing ? findPassedPausePoint(before, this.store.getState().frame) : null;
     if (stop !== null) this.page.pause();
     return stop;
   }
@@ -144,7 +144,7 @@ export function mergeEngineUpdate(state: UpdatableClusterState, update: EngineUp
 /** Marks a lesson's outcome as revealed once playback has reached its end. It then stays revealed wherever the user seeks. */
 function markOutcomeRevealed(frame: Frame, story: RunStory | null): RunStory | null {
   const mark = story?.lesson;
-  if (story === null || mark?.outcome !== true || mark.told === true || isPlayingLessonOutcome({ story, frame })) return story;
+  if (story === null || mark?.outcome !== true || mark.told === true || isPlayingPredictionResult({ story, frame })) return story;
   return { ...story, lesson: { ...mark, told: true } };
 }
 

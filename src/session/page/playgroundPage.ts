@@ -12,7 +12,7 @@ import type { RunIndependentPosition, ComparisonSetupChange } from '../contract/
 import type { UserCodeControls } from '../contract/pageCode.ts';
 import type { RefusalOrErrorMessage } from '../contract/refusalReason.ts';
 import { canPlaybackAdvance } from '../facts/clusterFacts.ts';
-import { nextStoryStop } from '../facts/story/storyMoments.ts';
+import { findNextStoryPause } from '../facts/story/storyMoments.ts';
 import { defaultPlaybackSpeed } from '../facts/story/playbackSpeed.ts';
 import type { PageController, RunSwitchListener } from '../contract/page.ts';
 import {
@@ -426,7 +426,7 @@ class PlaygroundPage implements PageController {
   }
 
   #advance(wanted: VirtualMs, budgetMs: number): Promise<unknown> {
-    const stop = nextStoryStop(this.first.store.getState());
+    const stop = findNextStoryPause(this.first.store.getState());
     const until = Math.min(wanted, stop?.time ?? Infinity);
     // If the first cluster has no more events, it can't determine how far unlimited speed should go, so the second cluster goes first.
     const idle = until === Infinity && this.first.store.getState().frame.nextEventAt === null;
@@ -440,7 +440,7 @@ class PlaygroundPage implements PageController {
   /** Returns the virtual time at which the clock must next call an engine: the next event, or the story's next stop. */
   #nextEventAt(): VirtualMs | null {
     const next = this.#comparison.nextEventAt;
-    const stop = nextStoryStop(this.first.store.getState());
+    const stop = findNextStoryPause(this.first.store.getState());
     return stop === null ? next : Math.min(next ?? Infinity, stop.time);
   }
 

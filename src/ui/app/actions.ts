@@ -6,7 +6,7 @@ import type { NodeId } from '../../raft/types.ts';
 import type { ClusterHandle, ClusterState } from '../../session/contract/cluster.ts';
 import type { PageController } from '../../session/contract/page.ts';
 import type { MembershipActionUnavailableReason } from '../../session/contract/refusalReason.ts';
-import { type MemberAction, memberActionsOf, leaderTransferTargets } from '../../session/facts/members/memberFacts.ts';
+import { type NodeMembershipAction, memberActionsOf, leaderTransferTargets } from '../../session/facts/members/memberFacts.ts';
 import { isLessonRun, hasStoryToShow } from '../../session/facts/story/storyMoments.ts';
 import { crashLeader } from '../../session/page/faultActions.ts';
 import type { RunCommand } from '../../trace/command.ts';
@@ -178,7 +178,7 @@ const membershipActions: readonly PageAction[] = [
   membershipAction('snapshot', []),
 ];
 
-function membershipAction(id: MemberAction['id'], keys: readonly string[]): PageAction {
+function membershipAction(id: NodeMembershipAction['id'], keys: readonly string[]): PageAction {
   const run = (tools: PageActionContext): void =>
     withNode(tools, 'member', (node) => {
       const made = commandFor(tools, node, id);
@@ -192,7 +192,11 @@ function membershipAction(id: MemberAction['id'], keys: readonly string[]): Page
  * Returns the command for a membership action, or the reason why it isn't possible. A leader transfers leadership to the node
  * with the most of its log.
  */
-function commandFor({ cluster }: PageActionContext, id: NodeId, what: MemberAction['id']): RunCommand | MembershipActionUnavailableReason {
+function commandFor(
+  { cluster }: PageActionContext,
+  id: NodeId,
+  what: NodeMembershipAction['id'],
+): RunCommand | MembershipActionUnavailableReason {
   const { frame } = cluster.store.getState();
   const node = frame.nodes.find((each) => each.id === id);
   if (node === undefined) return 'notThere';

@@ -3,7 +3,7 @@
 
 import { escapeAndTruncate } from '../../base/escapeText.ts';
 import type { RaftOptions } from '../../raft/types.ts';
-import { clusterOptionTable, type ClusterOptionDescriptor } from '../../session/facts/optionTable.ts';
+import { clusterOptionDescriptors, type ClusterOptionDescriptor } from '../../session/facts/optionTable.ts';
 import type { LazyDialogWords, CoreUiWords } from '../../i18n/catalogue.ts';
 
 /** The two ends of a numeric range, as the user typed them. */
@@ -100,7 +100,7 @@ export function raftOptionFieldValue(entry: ClusterOptionDescriptor, options: Ra
 
 /** Converts the Raft options `options` to the values that a settings form edits. */
 export function raftOptionsToDraft(options: RaftOptions): RaftOptionsDraft {
-  return Object.fromEntries(clusterOptionTable.map((entry) => [entry.key, raftOptionFieldValue(entry, options)])) as RaftOptionsDraft;
+  return Object.fromEntries(clusterOptionDescriptors.map((entry) => [entry.key, raftOptionFieldValue(entry, options)])) as RaftOptionsDraft;
 }
 
 /** Converts the values typed into a form to Raft options. An invalid number is reported to `validator` and becomes NaN. */
@@ -109,7 +109,7 @@ export function draftToRaftOptions(
   validator: Pick<FormValidator<EditableRaftOptionKey>, 'number' | 'limit'>,
   words: LazyDialogWords['options'],
 ): Omit<RaftOptions, 'electionTimeoutMs' | 'heartbeatMs'> {
-  const values = clusterOptionTable.map((entry) => {
+  const values = clusterOptionDescriptors.map((entry) => {
     const { key } = entry;
     const { label } = words.table[key];
     const typed = draft[key];

@@ -7,7 +7,12 @@ import type { RunStory } from '../../session/contract/runStory.ts';
 import type { PageController } from '../../session/contract/page.ts';
 import { canPlaybackAdvance } from '../../session/facts/clusterFacts.ts';
 import { adjacentStoryRows, storyPosition, storyOutlineRows, type StoryPosition } from '../../session/facts/story/storyFacts.ts';
-import { hasReachedMoment, isOnStoryBranch, nextStoryStop, isHomeworkRun } from '../../session/facts/story/storyMoments.ts';
+import {
+  hasPlaybackReachedMoment,
+  isRunFollowingStory,
+  findNextStoryPause,
+  isHomeworkRun,
+} from '../../session/facts/story/storyMoments.ts';
 import { localStorageSlot, inheritedPerTabSlot } from '../../session/page/storage/deviceStorage.ts';
 import type { StoryMoment } from '../../trace/scenario.ts';
 import { type ReadonlyStringMap, PersistentMap } from './persistentStore.ts';
@@ -41,7 +46,7 @@ export function goToStoryMoment(page: PageController, { event, time }: StoryMome
  * story's closing page remains.
  */
 export function isAtLastStoryStop(state: Pick<ClusterState, 'story' | 'frame'>): boolean {
-  return state.story !== null && nextStoryStop(state) === null;
+  return state.story !== null && findNextStoryPause(state) === null;
 }
 
 /**
@@ -49,7 +54,7 @@ export function isAtLastStoryStop(state: Pick<ClusterState, 'story' | 'frame'>):
  * doesn't begin at the start of its run.
  */
 export function isStoryFinished(state: ClusterState): boolean {
-  return state.story !== null && !canPlaybackAdvance(state) && isOnStoryBranch(state.story, state.frame) && !isHomeworkRun(state);
+  return state.story !== null && !canPlaybackAdvance(state) && isRunFollowingStory(state.story, state.frame) && !isHomeworkRun(state);
 }
 
 /** Toggles playback, or restarts the story (a narrated run) if it has finished. */
@@ -63,7 +68,7 @@ export function togglePlayOrRestart(page: PageController): void {
 export function skipToLessonOutcome(page: PageController): boolean {
   const { story, frame } = page.first.store.getState();
   // Include the end event itself, because just after *Again* the frame is still there.
-  const inOutcome = story?.lesson?.outcome === true && isOnStoryBranch(story, frame) && frame.eventCount <= story.end.event;
+  const inOutcome = story?.lesson?.outcome === true && isRunFollowingStory(story, frame) && frame.eventCount <= story.end.event;
   const skips = page.store.getState().playing && inOutcome;
   if (skips) page.seekEnd();
   return skips;
@@ -136,12 +141,12 @@ export function bookmarkOf(
   at: number,
   before?: StoryBookmark,
 ): StoryBookmark | null {
-  if (story === null || !isOnStoryBranch(story, frame) || frame.eventCount === 0) return null;
+  if (story === null || !isRunFollowingStory(story, frame) || frame.eventCount === 0) return null;
   const { chapters, end } = story;
   const of = Math.max(1, chapters.length);
-  const chapter = Math.min(of, 1 + chapters.filter(({ until }) => hasReachedMoment(frame, until)).length);
+  const chapter = Math.min(of, 1 + chapters.filter(({ until }) => hasPlaybackReachedMoment(frame, until)).length);
   const from = chapters[chapter - 2]?.until ?? { event: 0, time: 0 };
-  return { chapter, of, from, seen: before?.seen === true || hasReachedMoment(frame, end), at };
+  return { chapter, of, from, seen: before?.seen === true || hasPlaybackReachedMoment(frame, end), at };
 }
 
 export function isBookmark(value: unknown): value is StoryBookmark {

@@ -1,10 +1,10 @@
 // Formats the values that the Why panel shows beside a checked rule, such as a comparison of two terms.
 
 import type {
-  ExplanationCheckComparison,
-  ExplanationCheckOperand,
+  ExplanationValueComparison,
+  SingleEvidenceValue,
   ExplanationPhraseId,
-  ExplanationCheckValue,
+  DisplayedEvidenceValue,
 } from '../../../session/facts/why/check.ts';
 import { joinTexts, say, type RichText } from '../../text.ts';
 import { describeNote } from '../events/describeEvent.ts';
@@ -14,7 +14,7 @@ import { formatConfigMembers, formatIndexRange, formatMs, node, roleWord, format
  * Formats the value or comparison shown beside a checked rule. `moot` words it as hypothetical, for a rule that wasn't reached
  * because an earlier rule decided.
  */
-export function formatRuleCheckValue(value: ExplanationCheckValue, moot = false): RichText {
+export function formatRuleCheckValue(value: DisplayedEvidenceValue, moot = false): RichText {
   if (value === null || typeof value !== 'object') return quantity(value);
   if ('told' in value) return [checkPhrases[value.told]];
   if ('halves' in value) return [formatQuorumTally(value)];
@@ -26,11 +26,11 @@ export function formatRuleCheckValue(value: ExplanationCheckValue, moot = false)
   return 'left' in value ? comparison(value, moot) : quantity(value);
 }
 
-function comparison({ left, is, right, at }: ExplanationCheckComparison, moot: boolean): RichText {
+function comparison({ left, is, right, at }: ExplanationValueComparison, moot: boolean): RichText {
   return say`${at === undefined ? '' : `${at}: `}${moot && is === '→' ? 'would be ' : ''}${quantity(left)} ${is} ${quantity(right)}`;
 }
 
-function quantity(of: ExplanationCheckOperand): RichText {
+function quantity(of: SingleEvidenceValue): RichText {
   if (of === null) return ['none'];
   if (typeof of === 'number') return [String(of)];
   if ('term' in of) return [of.at === undefined ? `t${of.term}` : `t${of.term}@${of.at}`];

@@ -7,19 +7,19 @@ import { ruleDescriptions, type RuleDescription } from '../../../raft/ruleDescri
 import type { Command } from '../../../raft/types.ts';
 import type { DryRunResult } from '../../../session/contract/dryRun.ts';
 import type {
-  ExplanationEvidenceCheck,
-  SupportingFactCheck,
-  SupportingFactName,
+  ExplanationEvidenceLine,
+  SupportingEvidenceLine,
+  SupportingEvidenceKind,
   RaftRuleCheck,
-  ExplanationCheckValue,
+  DisplayedEvidenceValue,
 } from '../../../session/facts/why/check.ts';
 import type {
-  CauseChainLink,
+  CauseChainStep,
   EntryReplicationByVoter,
   EntryReplicationState,
   LogEntryWhyQuestions,
   MembershipWhyQuestions,
-  ExplainedEntry,
+  EntryBeingExplained,
   ExplanationRemark,
   NoRaftGuaranteeReason,
   Explanation,
@@ -69,7 +69,7 @@ function commandLabel(command: Command): string {
   return 'cas' in command ? `cas ${short(command.cas[0])}` : `append to ${short(command.append[0])}`;
 }
 
-const named = ({ command, index: at }: ExplainedEntry): RichText => say`${commandLabel(command)} (${entry(at)})`;
+const named = ({ command, index: at }: EntryBeingExplained): RichText => say`${commandLabel(command)} (${entry(at)})`;
 
 const entryAnswers: WhyAnswerBuilderTable<LogEntryWhyQuestions> = {
   compacted: ({ node: id, index: at, through }) => ({
@@ -242,7 +242,7 @@ interface CheckText {
   readonly paper: RichText;
 }
 
-function formatCheck(check: ExplanationEvidenceCheck): CheckText {
+function formatCheck(check: ExplanationEvidenceLine): CheckText {
   if ('fact' in check) return { text: factLabel(check), section: null, value: formatRuleCheckValue(check.value), state: 'fact', paper: [] };
   const { state, value, paper } = check;
   const { sentence, section } = check.rule === 'commits' ? commitRule : ruleDescriptions[check.rule];
@@ -261,12 +261,12 @@ const commitRule: RuleDescription = {
   sentence: 'An entry commits once a majority has it on disk and it’s from the leader’s own term.',
 };
 
-function paperSays(says: boolean | ExplanationCheckValue | null): RichText {
+function paperSays(says: boolean | DisplayedEvidenceValue | null): RichText {
   if (typeof says === 'boolean') return [`The paper says ${says ? 'yes' : 'no'}.`];
   return says === null ? ['The paper changes nothing here.'] : say`By the paper: ${formatRuleCheckValue(says)}.`;
 }
 
-function factLabel({ fact, of }: SupportingFactCheck): RichText {
+function factLabel({ fact, of }: SupportingEvidenceLine): RichText {
   const name = factLabels[fact];
   return [typeof name === 'string' ? name : name(of ?? '')];
 }
@@ -275,7 +275,7 @@ function factLabel({ fact, of }: SupportingFactCheck): RichText {
  * The label of each fact. The paper's variable names shouldn't be translated. For a count, the value beside the label compares it
  * with the number needed.
  */
-const factLabels: Record<SupportingFactName, string | ((of: number | string) => string)> = {
+const factLabels: Record<SupportingEvidenceKind, string | ((of: number | string) => string)> = {
   role: 'role',
   currentTerm: 'currentTerm',
   votedFor: 'votedFor',
@@ -387,7 +387,7 @@ function remarkText(remark: ExplanationRemark): RichText {
 }
 
 /** Describes one step in the chain of causes. */
-function describeCauseLink(of: CauseChainLink): RichText {
+function describeCauseLink(of: CauseChainStep): RichText {
   switch (of.kind) {
     case 'event':
     case 'foreseen':

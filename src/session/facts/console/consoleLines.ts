@@ -16,7 +16,7 @@ import { logEntryAt } from '../clusterFacts.ts';
 export interface ConsoleLine {
   readonly event: EventId;
   readonly time: VirtualMs;
-  readonly fact: ConsoleLineFact;
+  readonly fact: ConsoleLineContent;
   readonly tone: ConsoleLineStyle;
 }
 
@@ -27,7 +27,7 @@ export interface ConsoleLine {
 export type ConsoleLineStyle = 'leader' | 'role' | 'bad' | 'data' | 'plain';
 
 /** The content of one line in a node's console (its printed activity log), as data that is later formatted as text. */
-export type ConsoleLineFact =
+export type ConsoleLineContent =
   | { readonly kind: 'leader'; readonly leader: NodeId | null }
   | { readonly kind: 'process'; readonly did: 'crashes' | 'restarts' | 'isAdded' | 'pauses' | 'resumes' }
   | { readonly kind: 'failed'; readonly error: string }
@@ -57,7 +57,7 @@ const BEFORE_WINDOW: BelievedLeader = '';
 /** Looks up a node's log entry, so that a console line can show its command. */
 export type LogEntryLookup = (node: NodeId, index: LogIndex) => Entry | null;
 
-type ToneAndFact = readonly [tone: ConsoleLineStyle, says: ConsoleLineFact];
+type ToneAndFact = readonly [tone: ConsoleLineStyle, says: ConsoleLineContent];
 
 /** The number of commands that one console line shows when many entries are appended or applied together. */
 const MAX_SHOWN_COMMANDS = 4;
@@ -205,7 +205,7 @@ function entriesFact(
   event: TraceEvent,
   { from, to }: { readonly from: LogIndex; readonly to: LogIndex },
   lookup: LogEntryLookup,
-): ConsoleLineFact {
+): ConsoleLineContent {
   const commands: Command[] = [];
   for (let index = from; index <= Math.min(to, from + MAX_SHOWN_COMMANDS - 1); index += 1) {
     const written = event.persist.flatMap((write) => write.append).find((entry) => entry.index === index);

@@ -3,7 +3,7 @@
 
 import type { NodeId, Term } from '../../../raft/types.ts';
 import type { Frame, NodeFrame } from '../../contract/frame.ts';
-import { canPredictOutcome, isLinkCut, votesForMajority } from '../clusterFacts.ts';
+import { mayShowPredictions, isLinkCut, votesForMajority } from '../clusterFacts.ts';
 import { countVotes, type VoteCount } from '../entryCopies.ts';
 import { membershipStatus } from '../members/memberFacts.ts';
 import { isMajority, isUp, reachablePeers } from '../whoLeads.ts';
@@ -120,7 +120,7 @@ function grantedVoters(candidate: NodeFrame): NodeId[] {
 
 // Describes the nodes that are in a later term than the leader, and whether they are holding an election (paper §5.1).
 
-export type HigherTermChallenge =
+export type HigherTermRivals =
   /** There are candidates, but none of them reaches enough voters to win. */
   | { readonly kind: 'hopeless'; readonly candidates: readonly NodeId[]; readonly term: Term }
   | { readonly kind: 'vote'; readonly vote: ElectionTally }
@@ -128,7 +128,7 @@ export type HigherTermChallenge =
   | { readonly kind: 'ahead'; readonly nodes: readonly NodeId[]; readonly term: Term };
 
 /** Describes the running nodes that are in a later term than `leader`. Null if there are none. */
-export function findHigherTermChallenge(frame: Frame, leader: NodeFrame): HigherTermChallenge | null {
+export function findHigherTermRivals(frame: Frame, leader: NodeFrame): HigherTermRivals | null {
   const ahead = nodesInLaterTerm(frame, leader);
   if (ahead.length === 0) return null;
   const candidates = candidatesAboveTerm(frame, leader.currentTerm);
@@ -156,7 +156,7 @@ export interface PredictedStepDown {
  * term in RequestVote, but with CheckQuorum, nodes ignore that while they hear from a leader.
  */
 export function predictStepDown(frame: Frame, leader: NodeFrame, checkQuorum: boolean): PredictedStepDown | null {
-  if (!canPredictOutcome(frame)) return null;
+  if (!mayShowPredictions(frame)) return null;
   const ahead = nodesInLaterTerm(frame, leader).sort((a, b) => Number(b.role === 'candidate') - Number(a.role === 'candidate'));
   const answers = (node: NodeFrame) => membershipStatus(leader.config, node.id) !== 'outside';
   const asks = (node: NodeFrame) => !checkQuorum && node.role === 'candidate';

@@ -17,8 +17,8 @@ import {
   type UnavailableNodes,
   unavailableNodes,
   canWinElection,
-  type HigherTermChallenge,
-  findHigherTermChallenge,
+  type HigherTermRivals,
+  findHigherTermRivals,
   firstToTimeOut,
   type ElectionTally,
   tallyElection,
@@ -38,7 +38,7 @@ export type ClusterHeadlineFacts =
   /** A lesson is hiding conclusions, so only the self-declared leaders and the unavailable nodes are listed. */
   | {
       readonly kind: 'asked';
-      readonly leaders: readonly LeaderClaim[];
+      readonly leaders: readonly SelfDeclaredLeader[];
       readonly absent: UnavailableNodes;
       readonly axis: TimelineAxis;
       readonly at: number;
@@ -56,8 +56,8 @@ export type ClusterHeadlineFacts =
       readonly hindrance: LeaderCannotCommitReason | null;
       /** How many voters follow the leader. Set only if some nodes are in a later term but the leader can still commit. */
       readonly followed: { readonly by: number; readonly of: number } | null;
-      readonly replaced: readonly LeaderClaim[];
-      readonly challenge: HigherTermChallenge | null;
+      readonly replaced: readonly SelfDeclaredLeader[];
+      readonly challenge: HigherTermRivals | null;
       readonly task: OngoingLeaderOperation | null;
       readonly detail: LeaderHeadlineDetail;
     }
@@ -70,7 +70,7 @@ export type ClusterHeadlineFacts =
       readonly nextTerm: Term;
       readonly askers: readonly NodeId[];
       readonly promised: VoteCount;
-      readonly replaced: readonly LeaderClaim[];
+      readonly replaced: readonly SelfDeclaredLeader[];
     }
   /**
    * No event has happened yet, and the election timer of `node` will fire first, at time `at`. `voters` counts the other voters,
@@ -84,10 +84,15 @@ export type ClusterHeadlineFacts =
       readonly voters: number;
       readonly preVote: boolean;
     }
-  | { readonly kind: 'quiet'; readonly term: Term; readonly replaced: readonly LeaderClaim[]; readonly detail: NoLeaderHeadlineDetail };
+  | {
+      readonly kind: 'quiet';
+      readonly term: Term;
+      readonly replaced: readonly SelfDeclaredLeader[];
+      readonly detail: NoLeaderHeadlineDetail;
+    };
 
 /** A node that considers itself the leader of `term`. */
-export interface LeaderClaim {
+export interface SelfDeclaredLeader {
   readonly node: NodeId;
   readonly term: Term;
   /** True if it can still commit although a newer leader was elected. This is possible only with a bug switched on. */
@@ -100,7 +105,7 @@ export interface ElectionHeadlineDetail {
   readonly absent: UnavailableNodes;
   /** The only candidate, if it cannot win. */
   readonly hopeless: NodeId | null;
-  readonly replaced: readonly LeaderClaim[];
+  readonly replaced: readonly SelfDeclaredLeader[];
 }
 
 /** Extra information for the one-line summary of the cluster's state when there is neither a leader nor an election. */
@@ -141,7 +146,7 @@ function unmaskedHeadline(frame: Frame, options: RaftOptions): ClusterHeadlineFa
 function leaderHeadline(frame: Frame, leader: NodeFrame, { checkQuorum }: RaftOptions): ClusterHeadlineFacts {
   const { rivals, blockedBy, replaced } = leadershipInFrame(frame);
   const { id, currentTerm: term, config } = leader;
-  const challenge = findHigherTermChallenge(frame, leader);
+  const challenge = findHigherTermRivals(frame, leader);
   const free = blockedBy === null && rivals.length === 0;
   return {
     kind: 'leads',
@@ -160,7 +165,7 @@ function leaderHeadline(frame: Frame, leader: NodeFrame, { checkQuorum }: RaftOp
   };
 }
 
-function replacedLeaders(frame: Frame): LeaderClaim[] {
+function replacedLeaders(frame: Frame): SelfDeclaredLeader[] {
   const { replaced, old } = leadershipInFrame(frame);
   return replaced.map(({ id, currentTerm }) => ({ node: id, term: currentTerm, ...(old.has(id) ? null : { commits: true }) }));
 }

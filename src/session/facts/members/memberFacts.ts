@@ -112,7 +112,7 @@ export function targetMembersOf(nodes: readonly NodeId[], roles: MemberRoles): T
 // A menu action that changes a node's membership, makes it the leader or compacts its log. It has either the command to issue or
 // the reason why it is unavailable.
 
-export type MemberAction = { readonly id: 'learner' | 'voter' | 'remove' | 'transfer' | 'snapshot' } & (
+export type NodeMembershipAction = { readonly id: 'learner' | 'voter' | 'remove' | 'transfer' | 'snapshot' } & (
   | { readonly command: RunCommand; readonly reason: null }
   | { readonly command: null; readonly reason: MembershipActionUnavailableReason }
 );
@@ -134,10 +134,10 @@ export function memberChangeCommand(
 }
 
 /** Returns the membership, leadership transfer and snapshot actions for a node, in menu order. */
-export function memberActionsOf(frame: Frame, node: NodeFrame): readonly MemberAction[] {
+export function memberActionsOf(frame: Frame, node: NodeFrame): readonly NodeMembershipAction[] {
   const { id } = node;
   const leader = currentLeader(frame);
-  const actions: MemberAction[] = [
+  const actions: NodeMembershipAction[] = [
     memberAction('learner', memberChangeCommand(frame, id, 'learner')),
     memberAction('voter', memberChangeCommand(frame, id, 'voter')),
     memberAction('remove', memberChangeCommand(frame, id, 'out')),
@@ -163,7 +163,7 @@ export function leaderTransferTargets(
     .sort((a, b) => a.behind - b.behind);
 }
 
-function memberAction(id: MemberAction['id'], made: RunCommand | MembershipActionUnavailableReason): MemberAction {
+function memberAction(id: NodeMembershipAction['id'], made: RunCommand | MembershipActionUnavailableReason): NodeMembershipAction {
   return typeof made === 'string' ? { id, command: null, reason: made } : { id, command: made, reason: null };
 }
 

@@ -5,7 +5,7 @@ import type { Chapter, StoryMoment } from '../../../trace/scenario.ts';
 import type { Violation } from '../../../trace/verdict.ts';
 import type { Frame } from '../../contract/frame.ts';
 import type { RunStory } from '../../contract/runStory.ts';
-import { isPastMoment, hasReachedMoment, isOnStoryBranch } from './storyMoments.ts';
+import { isPlaybackPastMoment, hasPlaybackReachedMoment, isRunFollowingStory } from './storyMoments.ts';
 
 /**
  * One row in the outline of a story (a narrated run): a chapter, lettered `a`, `b`, … like the parts of the paper's figures, or
@@ -59,7 +59,7 @@ export function storyPosition(
   rows = storyOutlineRows(story),
 ): StoryPosition {
   if (story.changed) return { is: 'changed' };
-  if (!isOnStoryBranch(story, frame)) {
+  if (!isRunFollowingStory(story, frame)) {
     const parted = frame.branches.find(({ id }) => id === frame.branch);
     const { partedAfter: event, partedAt: time } = parted ?? { partedAfter: 0, partedAt: 0 };
     return { is: 'off', left: chapterAt(rows, { eventCount: event, time }), event, time };
@@ -67,14 +67,14 @@ export function storyPosition(
   if (frame.eventCount === 0) return { is: 'begin' };
   const chapter = chapterAt(rows, frame);
   if (chapter !== null) return { is: 'in', row: chapter };
-  if (story.chapters.length > 0 || hasReachedMoment(frame, story.end)) return { is: 'over' };
+  if (story.chapters.length > 0 || hasPlaybackReachedMoment(frame, story.end)) return { is: 'over' };
   const behind = rows.findLast(({ at }) => frame.eventCount >= at.event);
   return behind === undefined ? { is: 'between' } : { is: 'in', row: behind };
 }
 
 /** Returns the chapter that contains this moment or ends at it, or null. */
 function chapterAt(rows: readonly StoryOutlineRow[], frame: Pick<Frame, 'eventCount' | 'time'>): StoryOutlineRow | null {
-  return rows.find((row) => row.kind === 'chapter' && !isPastMoment(frame, row.at)) ?? null;
+  return rows.find((row) => row.kind === 'chapter' && !isPlaybackPastMoment(frame, row.at)) ?? null;
 }
 
 /**
@@ -86,7 +86,7 @@ export function adjacentStoryRows(
   frame: Pick<Frame, 'eventCount' | 'time'>,
 ): { readonly next: StoryOutlineRow | null; readonly previous: StoryOutlineRow | null } {
   return {
-    next: rows.find(({ at }) => !hasReachedMoment(frame, at)) ?? null,
-    previous: rows.findLast(({ at }) => isPastMoment(frame, at)) ?? null,
+    next: rows.find(({ at }) => !hasPlaybackReachedMoment(frame, at)) ?? null,
+    previous: rows.findLast(({ at }) => isPlaybackPastMoment(frame, at)) ?? null,
   };
 }

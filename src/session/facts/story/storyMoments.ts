@@ -17,12 +17,12 @@ type FramePosition = Pick<Frame, 'eventCount' | 'time'> & Partial<Pick<Frame, 'n
  * A story saved by an earlier version may name a position that this run does not have, because another event now comes before
  * that time. Playback then cannot get closer than the event that `moment` names, so that counts as reached.
  */
-export function hasReachedMoment({ eventCount, time, nextEventAt }: FramePosition, moment: StoryMoment): boolean {
+export function hasPlaybackReachedMoment({ eventCount, time, nextEventAt }: FramePosition, moment: StoryMoment): boolean {
   return eventCount > moment.event || (eventCount === moment.event && (time >= moment.time || (nextEventAt ?? Infinity) < moment.time));
 }
 
 /** Returns whether the current playback position is strictly after `moment`, a point in the run. */
-export function isPastMoment({ eventCount, time }: FramePosition, moment: StoryMoment): boolean {
+export function isPlaybackPastMoment({ eventCount, time }: FramePosition, moment: StoryMoment): boolean {
   return eventCount > moment.event || (eventCount === moment.event && time > moment.time);
 }
 
@@ -30,7 +30,7 @@ export function isPastMoment({ eventCount, time }: FramePosition, moment: StoryM
  * Returns whether the displayed run is still the one that its story (the narration) describes: its starting configuration is
  * unchanged, and the user has not started an alternative history by intervening.
  */
-export function isOnStoryBranch(story: RunStory, { branch }: Pick<Frame, 'branch'>): boolean {
+export function isRunFollowingStory(story: RunStory, { branch }: Pick<Frame, 'branch'>): boolean {
   return !story.changed && branch === 0;
 }
 
@@ -47,15 +47,15 @@ export function hasNarration({ description, chapters, violations, ending }: RunS
  * question.
  */
 export function isLessonQuestionOpen({ story, frame }: { readonly story: RunStory | null; readonly frame: FramePosition }): boolean {
-  return story?.lesson?.asks === true && !isPastMoment(frame, story.end);
+  return story?.lesson?.asks === true && !isPlaybackPastMoment(frame, story.end);
 }
 
 /**
  * Returns whether a lesson is showing the part of the run that reveals the answer to its question, and playback has not reached
  * the end of that part yet.
  */
-export function isPlayingLessonOutcome({ story, frame }: { readonly story: RunStory | null; readonly frame: Frame }): boolean {
-  return story?.lesson?.outcome === true && isOnStoryBranch(story, frame) && !hasReachedMoment(frame, story.end);
+export function isPlayingPredictionResult({ story, frame }: { readonly story: RunStory | null; readonly frame: Frame }): boolean {
+  return story?.lesson?.outcome === true && isRunFollowingStory(story, frame) && !hasPlaybackReachedMoment(frame, story.end);
 }
 
 /**
@@ -63,7 +63,7 @@ export function isPlayingLessonOutcome({ story, frame }: { readonly story: RunSt
  * show conclusions that would give it away.
  */
 export function isLessonAnswerHidden(state: { readonly story: RunStory | null; readonly frame: Frame }): boolean {
-  return isLessonQuestionOpen(state) || (isPlayingLessonOutcome(state) && state.story?.lesson?.told !== true);
+  return isLessonQuestionOpen(state) || (isPlayingPredictionResult(state) && state.story?.lesson?.told !== true);
 }
 
 /** Returns whether the run has narration to display beside the cluster diagram. */
@@ -86,19 +86,19 @@ export function isHomeworkRun({ story }: Pick<ClusterState, 'story'>): boolean {
  * Null if the run has no narration, or no longer follows the narrated events.
  */
 export function narrationUpToCursor({ story, frame }: Pick<ClusterState, 'story' | 'frame'>): ResolvedStory | null {
-  if (story === null || !isOnStoryBranch(story, frame)) return null;
+  if (story === null || !isRunFollowingStory(story, frame)) return null;
   const { description, cites, level, speed, ending } = story;
-  const chapters = story.chapters.filter(({ until }) => hasReachedMoment(frame, until));
-  return { description, cites, level, speed, chapters, ending: hasReachedMoment(frame, story.end) ? ending : null };
+  const chapters = story.chapters.filter(({ until }) => hasPlaybackReachedMoment(frame, until));
+  return { description, cites, level, speed, chapters, ending: hasPlaybackReachedMoment(frame, story.end) ? ending : null };
 }
 
 /**
  * Returns the next position at which playback of a story (a narrated run) stops automatically: the end of a chapter or of the
  * story. Null if none lies ahead.
  */
-export function nextStoryStop({ story, frame }: Pick<ClusterState, 'story' | 'frame'>): StoryMoment | null {
-  if (story === null || !isOnStoryBranch(story, frame)) return null;
-  return [...story.chapters.map(({ until }) => until), story.end].find((moment) => !hasReachedMoment(frame, moment)) ?? null;
+export function findNextStoryPause({ story, frame }: Pick<ClusterState, 'story' | 'frame'>): StoryMoment | null {
+  if (story === null || !isRunFollowingStory(story, frame)) return null;
+  return [...story.chapters.map(({ until }) => until), story.end].find((moment) => !hasPlaybackReachedMoment(frame, moment)) ?? null;
 }
 
 /**
@@ -106,10 +106,10 @@ export function nextStoryStop({ story, frame }: Pick<ClusterState, 'story' | 'fr
  * have stopped: the end of a chapter or of the story, or an invariant violation. Null if playback continues. The simulation may
  * already have passed that position; the extra events then stay recorded, to be played later.
  */
-export function findPlaybackStop(before: Pick<ClusterState, 'story' | 'frame'>, frame: Frame): StoryMoment | null {
-  const stop = nextStoryStop(before);
-  const storyStop = stop !== null && hasReachedMoment(frame, stop) ? stop : null;
-  if (isPlayingLessonOutcome(before) || !shouldPauseForViolation(before.frame, frame)) return storyStop;
+export function findPassedPausePoint(before: Pick<ClusterState, 'story' | 'frame'>, frame: Frame): StoryMoment | null {
+  const stop = findNextStoryPause(before);
+  const storyStop = stop !== null && hasPlaybackReachedMoment(frame, stop) ? stop : null;
+  if (isPlayingPredictionResult(before) || !shouldPauseForViolation(before.frame, frame)) return storyStop;
   const violation = { event: latestViolation(frame)?.event ?? frame.eventCount, time: 0 };
   return storyStop !== null && storyStop.event < violation.event ? storyStop : violation;
 }

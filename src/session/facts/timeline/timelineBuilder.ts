@@ -20,7 +20,7 @@ import {
   type ElectionMark,
   type CommandMark,
   type NodeRoleSegment,
-  timelineLaneNodes,
+  listTimelineNodes,
   type MessageCategory,
   type NodeMilestoneMark,
   eventAxisPosition,
@@ -160,7 +160,7 @@ class IncrementalTimeline implements Timeline {
     this.start = first === undefined || first.id === 1 ? 0 : eventAxisPosition(this.axis, first);
     this.lastEvent = this.start;
     this.#firstId = first?.id ?? 1;
-    this.lanes = timelineLaneNodes(source);
+    this.lanes = listTimelineNodes(source);
     this.#laneOf = new Map(this.lanes.map((id, lane) => [id, lane]));
     this.#messages = new MessageList(this.axis, this.#laneOf);
     this.#nodeStates = this.lanes.map((id) => source.changes.find(({ node, event }) => node === id && event < this.#firstId) ?? null);

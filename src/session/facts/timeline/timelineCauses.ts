@@ -7,7 +7,7 @@ import { eventAt, type EventWindow } from '../eventWindow.ts';
 import { eventAxisPosition, type Timeline, type TimelineMessage } from './timelineData.ts';
 
 /** An event in the chain of causes that the timeline highlights, placed by its node's row and its position on the axis. */
-export interface CausePoint {
+export interface CausePathPoint {
   readonly at: number;
   readonly lane: number;
   /** Null for an expected arrival that has not been simulated yet. */
@@ -16,7 +16,7 @@ export interface CausePoint {
 }
 
 /** One line in the chain of causes that the timeline highlights: a message between two nodes' rows, or a step along one node's row. */
-export interface CauseEdge {
+export interface CausePathEdge {
   readonly fromAt: number;
   readonly fromLane: number;
   readonly toAt: number;
@@ -30,8 +30,8 @@ export interface CauseEdge {
 
 /** The points and lines that the timeline highlights to show what caused the selected event or message, and what it led to. */
 export interface CausePath {
-  readonly points: readonly CausePoint[];
-  readonly edges: readonly CauseEdge[];
+  readonly points: readonly CausePathPoint[];
+  readonly edges: readonly CausePathEdge[];
   /** The command events on the path, whose marks are highlighted: the command that started it, or the selected one. */
   readonly flags: readonly EventId[];
 }
@@ -62,8 +62,8 @@ export function buildCausePath(timeline: Timeline, events: EventWindow, selectio
 }
 
 class CausePathBuilder {
-  readonly points: CausePoint[] = [];
-  readonly edges: CauseEdge[] = [];
+  readonly points: CausePathPoint[] = [];
+  readonly edges: CausePathEdge[] = [];
   readonly flags: EventId[] = [];
   readonly #timeline: Timeline;
   readonly #lanes: ReadonlyMap<string, number>;

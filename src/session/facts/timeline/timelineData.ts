@@ -174,7 +174,7 @@ export function cursorAxisPosition(source: TimelineClusterState, now: VirtualMs)
 }
 
 /** Returns the position on the timeline's axis up to which the run has been simulated. */
-export function recordedEndPosition(source: TimelineClusterState): number {
+export function getSimulationEndPosition(source: TimelineClusterState): number {
   return timelineAxisOf(source) === 'time' ? source.frame.endTime : source.frame.endEvents;
 }
 
@@ -196,7 +196,7 @@ export function processStatusChange(event: TraceEvent): ProcessStatusMark['kind'
  * Returns the nodes that need a row in the timeline: the initial nodes, those that exist at the current playback position, and
  * those added during the events that the page holds.
  */
-export function timelineLaneNodes({ setup, changes, frame }: TimelineBuilderInput): NodeId[] {
+export function listTimelineNodes({ setup, changes, frame }: TimelineBuilderInput): NodeId[] {
   return [...new Set([...setup.cluster.nodes, ...frame.nodes].map(({ id }) => id).concat(changes.map(({ node }) => node)))];
 }
 

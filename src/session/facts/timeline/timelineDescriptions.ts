@@ -17,7 +17,7 @@ export type TimelineHoverTarget =
   | { readonly kind: 'lane'; readonly lane: number; readonly segment: NodeRoleSegment | null };
 
 /** A node's state at one position in its row of the timeline. */
-export type NodeStateOnLane =
+export type TimelineNodeState =
   | { readonly kind: 'down' }
   /** The node is added to the cluster later. */
   | { readonly kind: 'notYet' }
@@ -37,7 +37,7 @@ export type TimelineTooltipFacts = { readonly axis: TimelineAxis } & (
   | { readonly kind: 'message'; readonly message: TimelineMessage; readonly endEvent: TraceEvent | null }
   | { readonly kind: 'violation'; readonly violation: Violation }
   | { readonly kind: 'chapter'; readonly chapter: ChapterSpan }
-  | { readonly kind: 'lane'; readonly at: number; readonly node: NodeId; readonly state: NodeStateOnLane }
+  | { readonly kind: 'lane'; readonly at: number; readonly node: NodeId; readonly state: TimelineNodeState }
 );
 
 /**
@@ -72,7 +72,7 @@ export function timelineTooltipFacts(
   }
 }
 
-function laneStateOf(timeline: Timeline, lane: number, segment: NodeRoleSegment | null, at: number): NodeStateOnLane {
+function laneStateOf(timeline: Timeline, lane: number, segment: NodeRoleSegment | null, at: number): TimelineNodeState {
   if (segment === null) {
     const later = timeline.status.some((mark) => mark.kind === 'start' && mark.lane === lane && mark.at > at);
     return { kind: later ? 'notYet' : 'down' };
@@ -88,7 +88,7 @@ export interface TimelineSummary {
   readonly axis: TimelineAxis;
   readonly cursor: number;
   /** Every node that exists at the cursor. */
-  readonly nodes: readonly { readonly node: NodeId; readonly state: NodeStateOnLane }[];
+  readonly nodes: readonly { readonly node: NodeId; readonly state: TimelineNodeState }[];
   /** The last few elections, commits and commands up to the cursor. */
   readonly elections: readonly { readonly node: NodeId; readonly term: Term; readonly at: number }[];
   readonly commits: readonly { readonly node: NodeId; readonly to: number; readonly at: number }[];

@@ -3,7 +3,7 @@
 import type { Note } from '../../../raft/notes.ts';
 import type { Envelope, TraceEvent } from '../../../trace/event.ts';
 import { eventAt, type EventWindow } from '../eventWindow.ts';
-import type { CauseChainLink, EventWhyQuestions, Explanation } from './whyQuestions.ts';
+import type { CauseChainStep, EventWhyQuestions, Explanation } from './whyQuestions.ts';
 
 /**
  * Builds the "why?" explanation of a recorded event, with its chain of causes. It lists no evaluated conditions, because the
@@ -30,8 +30,8 @@ const MAX_CHAIN_LINKS = 6;
  * link is marked `now`. The chain goes back to a timer or a command, and the sending of a message is a link of its own. For
  * example: S1's timer fires, S1 sends RequestVote, S2 grants its vote.
  */
-export function buildCauseChain(events: EventWindow, event: TraceEvent | null, lines = MAX_CHAIN_LINKS): CauseChainLink[] {
-  const links: CauseChainLink[] = [];
+export function buildCauseChain(events: EventWindow, event: TraceEvent | null, lines = MAX_CHAIN_LINKS): CauseChainStep[] {
+  const links: CauseChainStep[] = [];
   for (let at = event; at !== null && links.length < lines;) {
     links.unshift(eventCauseLink(at, at === event ? 'now' : 'past'));
     if (at.kind === 'timer' || at.kind === 'command') break;
@@ -49,11 +49,11 @@ export function findCauseEvent(events: EventWindow, event: TraceEvent): TraceEve
   return cause === null || cause.id >= event.id ? null : cause;
 }
 
-export function eventCauseLink(event: TraceEvent, state: CauseChainLink['state']): CauseChainLink {
+export function eventCauseLink(event: TraceEvent, state: CauseChainStep['state']): CauseChainStep {
   return { kind: 'event', state, time: event.time, event };
 }
 
 /** Builds the "message was sent" step for an explanation's chain of causes. */
-export function messageSentCauseLink(envelope: Envelope, state: CauseChainLink['state'] = 'past'): CauseChainLink {
+export function messageSentCauseLink(envelope: Envelope, state: CauseChainStep['state'] = 'past'): CauseChainStep {
   return { kind: 'sent', state, time: envelope.sentAt, envelope };
 }

@@ -11,7 +11,7 @@ import type { VirtualMs } from '../../../trace/ids.ts';
 import type { VoteCount } from '../entryCopies.ts';
 
 /** One line of evidence in an explanation: a Raft rule that was evaluated, or a supporting fact. */
-export type ExplanationEvidenceCheck = RaftRuleCheck | SupportingFactCheck;
+export type ExplanationEvidenceLine = RaftRuleCheck | SupportingEvidenceLine;
 
 export interface RaftRuleCheck {
   /**
@@ -21,19 +21,19 @@ export interface RaftRuleCheck {
   readonly rule: RuleId | 'commits';
   /** `decides`: this rule determined the outcome. `passes`: it raised no objection. `moot`: it was never reached. */
   readonly state: 'decides' | 'passes' | 'moot';
-  readonly value: ExplanationCheckValue | null;
+  readonly value: DisplayedEvidenceValue | null;
   /** The result under the paper's rule, if a bug made this rule's result differ. */
-  readonly paper?: { readonly says: boolean | ExplanationCheckValue | null };
+  readonly paper?: { readonly says: boolean | DisplayedEvidenceValue | null };
 }
 
-export interface SupportingFactCheck {
-  readonly fact: SupportingFactName;
+export interface SupportingEvidenceLine {
+  readonly fact: SupportingEvidenceKind;
   /** The node or log index that the fact refers to, for facts that need one. */
   readonly of?: NodeId | LogIndex;
-  readonly value: ExplanationCheckValue;
+  readonly value: DisplayedEvidenceValue;
 }
 
-export type SupportingFactName =
+export type SupportingEvidenceKind =
   | 'role'
   | 'currentTerm'
   | 'votedFor'
@@ -57,9 +57,9 @@ export type SupportingFactName =
   | 'leadsThen';
 
 /** The value displayed beside one line of evidence in a "why?" explanation. */
-export type ExplanationCheckValue =
-  | ExplanationCheckOperand
-  | ExplanationCheckComparison
+export type DisplayedEvidenceValue =
+  | SingleEvidenceValue
+  | ExplanationValueComparison
   | VoteCount
   | { readonly told: ExplanationPhraseId }
   /** The comparison that is recorded in this note. */
@@ -71,7 +71,7 @@ export type ExplanationCheckValue =
  * A single value displayed in a "why?" explanation, such as one side of a comparison. Null is displayed as none. For a term, `at`
  * is the log index of the entry that has it.
  */
-export type ExplanationCheckOperand =
+export type SingleEvidenceValue =
   | number
   | null
   | { readonly term: Term; readonly at?: LogIndex }
@@ -87,10 +87,10 @@ export type ExplanationCheckOperand =
  * Two values that a "Why?" explanation shows with the relation between them, such as `2 < 4`. The sign `→` means a change from
  * `left` to `right`.
  */
-export interface ExplanationCheckComparison {
-  readonly left: ExplanationCheckOperand;
+export interface ExplanationValueComparison {
+  readonly left: SingleEvidenceValue;
   readonly is: '<' | '=' | '>' | '≤' | '≥' | '≠' | '→';
-  readonly right: ExplanationCheckOperand;
+  readonly right: SingleEvidenceValue;
   /** The log index to which both values refer. */
   readonly at?: LogIndex;
 }
@@ -110,24 +110,24 @@ export type ExplanationPhraseId =
   | 'handingOver';
 
 /** Builds one row of the evidence in a "why?" explanation: a Raft rule, how it came out, and optionally the values involved. */
-export function buildRaftRuleCheck(
+export function buildRaftRuleEvidence(
   id: RaftRuleCheck['rule'],
   state: RaftRuleCheck['state'],
-  value: ExplanationCheckValue | null = null,
-): ExplanationEvidenceCheck {
+  value: DisplayedEvidenceValue | null = null,
+): ExplanationEvidenceLine {
   return { rule: id, state, value };
 }
 
 /** Builds one line of evidence for a "why?" explanation from a named supporting fact. */
-export function buildSupportingFactCheck(
-  name: SupportingFactName,
-  value: ExplanationCheckValue,
+export function buildSupportingFactEvidence(
+  name: SupportingEvidenceKind,
+  value: DisplayedEvidenceValue,
   of?: NodeId | LogIndex,
-): ExplanationEvidenceCheck {
+): ExplanationEvidenceLine {
   return of === undefined ? { fact: name, value } : { fact: name, value, of };
 }
 
 /** Compares two numbers for display, as in `2 < 4`, `4 = 4` or `5 > 4`. */
-export function buildNumberComparison(left: number, right: number): ExplanationCheckComparison {
+export function buildNumberComparison(left: number, right: number): ExplanationValueComparison {
   return { left, is: left < right ? '<' : left > right ? '>' : '=', right };
 }

@@ -7,7 +7,7 @@ import { isLinkCut, lastLogIndex, findNode, termAt } from '../clusterFacts.ts';
 import type { EventWindow } from '../eventWindow.ts';
 import { findEventBackward } from '../findEvents.ts';
 import { voterSetsOf } from '../members/memberFacts.ts';
-import type { CauseChainLink } from './whyQuestions.ts';
+import type { CauseChainStep } from './whyQuestions.ts';
 
 /**
  * Returns the messages in flight that match `predicate` and can still arrive, earliest first. A message cannot arrive if it is
@@ -99,11 +99,11 @@ function indexAwaitingDisk(frame: Frame, leader: NodeFrame, voter: NodeFrame): L
  * Builds the steps of an explanation's chain of causes for the next `limit` arrivals of messages that match `predicate`, earliest
  * first.
  */
-export function expectedArrivalCauseLinks(
+export function buildExpectedArrivalSteps(
   frame: Frame,
   predicate: (message: Message) => boolean,
   limit = 3,
-): Extract<CauseChainLink, { kind: 'arrives' }>[] {
+): Extract<CauseChainStep, { kind: 'arrives' }>[] {
   return deliverableMessages(frame, predicate)
     .slice(0, limit)
     .map((envelope) => ({ kind: 'arrives', state: 'expected', time: envelope.deliverAt, envelope }));

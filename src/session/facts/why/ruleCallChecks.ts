@@ -11,10 +11,10 @@ import type { DryRunResult } from '../../contract/dryRun.ts';
 import { findEventDecisionNote } from '../findEvents.ts';
 import {
   buildNumberComparison,
-  type ExplanationEvidenceCheck,
-  type ExplanationCheckComparison,
+  type ExplanationEvidenceLine,
+  type ExplanationValueComparison,
   type RaftRuleCheck,
-  type ExplanationCheckValue,
+  type DisplayedEvidenceValue,
 } from './check.ts';
 
 /**
@@ -25,7 +25,7 @@ type RuleValueReader<R extends keyof Rules> = (
   args: Parameters<Rules[R]>,
   says: ReturnType<Rules[R]>,
   dryRun: DryRunResult,
-) => ExplanationCheckValue | null;
+) => DisplayedEvidenceValue | null;
 
 const ruleValueReaders: { readonly [R in keyof Rules]: RuleValueReader<R> } = {
   stepsDown: ([messageTerm, currentTerm], says) => (says ? buildNumberComparison(messageTerm, currentTerm) : null),
@@ -106,12 +106,12 @@ const ruleValueReaders: { readonly [R in keyof Rules]: RuleValueReader<R> } = {
  * Converts a recorded evaluation of a Raft rule into one line of evidence for a "why?" explanation. If a bug made the rule's
  * result differ from the paper's, the line includes the paper's result. Null if there is nothing to show.
  */
-export function ruleCallToCheck(
+export function ruleCallToEvidence(
   { rule, args, says }: RecordedRuleCall,
   state: RaftRuleCheck['state'],
   dryRun: DryRunResult,
-): ExplanationEvidenceCheck | null {
-  const read = ruleValueReaders[rule] as (args: unknown, says: unknown, dryRun: DryRunResult) => ExplanationCheckValue | null;
+): ExplanationEvidenceLine | null {
+  const read = ruleValueReaders[rule] as (args: unknown, says: unknown, dryRun: DryRunResult) => DisplayedEvidenceValue | null;
   const paper = (paperRules[rule] as (...given: readonly unknown[]) => unknown)(...args);
   const value = read(args, says, dryRun);
   const check = { rule: documentedRuleId(rule), state, value };
@@ -132,18 +132,18 @@ export function documentedRuleId(rule: keyof Rules): RuleId {
 }
 
 /** Builds a comparison such as `3 ≥ 3` or `0 ms < 150 ms`. */
-function atLeast<Q extends number | { readonly ms: number }>(have: Q, needed: Q): ExplanationCheckComparison {
+function atLeast<Q extends number | { readonly ms: number }>(have: Q, needed: Q): ExplanationValueComparison {
   const number = (quantity: Q) => (typeof quantity === 'number' ? quantity : quantity.ms);
   return { left: have, is: number(have) >= number(needed) ? '≥' : '<', right: needed };
 }
 
-function change(from: number, to: number): ExplanationCheckComparison {
+function change(from: number, to: number): ExplanationValueComparison {
   return { left: from, is: '→', right: to };
 }
 
 /** Builds a comparison of terms such as `t2 = t2` or, with an index, `18: t4 ≠ t2`. */
-function sameTerm(a: number | null, b: number, at?: number): ExplanationCheckComparison {
-  const compared: ExplanationCheckComparison = { left: a === null ? null : { term: a }, is: a === b ? '=' : '≠', right: { term: b } };
+function sameTerm(a: number | null, b: number, at?: number): ExplanationValueComparison {
+  const compared: ExplanationValueComparison = { left: a === null ? null : { term: a }, is: a === b ? '=' : '≠', right: { term: b } };
   return at === undefined ? compared : { ...compared, at };
 }
 

@@ -10,15 +10,15 @@ import { mostImportantNote } from '../../../trace/noteRanking.ts';
 import type { DryRunResult, CrashImpact } from '../../contract/dryRun.ts';
 import type { Frame, NodeFrame } from '../../contract/frame.ts';
 import { entryCommitStatus, findNode } from '../clusterFacts.ts';
-import { ruleCallToCheck } from './ruleCallChecks.ts';
+import { ruleCallToEvidence } from './ruleCallChecks.ts';
 import {
-  type ExplanationEvidenceCheck,
-  buildSupportingFactCheck,
-  type SupportingFactName,
-  type ExplanationCheckOperand,
-  buildRaftRuleCheck,
+  type ExplanationEvidenceLine,
+  buildSupportingFactEvidence,
+  type SupportingEvidenceKind,
+  type SingleEvidenceValue,
+  buildRaftRuleEvidence,
 } from './check.ts';
-import type { CauseChainLink, ExplanationRemark, WhatIfStep, NoRaftGuaranteeReason, Explanation, WhyQuestion } from './whyQuestions.ts';
+import type { CauseChainStep, ExplanationRemark, WhatIfStep, NoRaftGuaranteeReason, Explanation, WhyQuestion } from './whyQuestions.ts';
 
 /** Returns the hypothetical ("what if…?") actions that make sense for a node, given its status and role. */
 export function availableWhatIfSteps({ status, role }: NodeFrame): readonly WhatIfStep[] {
@@ -48,7 +48,7 @@ export function explainWhatIf(frame: Frame, dryRun: DryRunResult): Explanation {
   const { event, paper, loss } = dryRun;
   const step = event.command === null ? 'hear' : (event.command.type as Exclude<WhatIfStep, 'hear'>);
   const displayed = { ...dryRun, event: asTimerEvent(event), paper: paper === null ? null : asTimerEvent(paper) };
-  const checks = [...(loss === null ? ruleChecksOfDryRun(dryRun) : crashImpactChecks(dryRun, loss)), ...dryRunStateChanges(dryRun)];
+  const checks = [...(loss === null ? buildDryRunEvidence(dryRun) : crashImpactChecks(dryRun, loss)), ...dryRunStateChanges(dryRun)];
   return makeExplanation(frame, { kind: 'whatIf', step, dryRun: displayed }, checks, [], [dryRunClosingRemark(frame, displayed)]);
 }
 
@@ -59,16 +59,16 @@ function asTimerEvent(event: TraceEvent): TraceEvent {
 }
 
 /** Returns the checks that list what a crash would lose, apart from the changes to the node's own fields (paper, Figure 2). */
-function crashImpactChecks({ event }: DryRunResult, { entries, unsent, leader }: CrashImpact): ExplanationEvidenceCheck[] {
+function crashImpactChecks({ event }: DryRunResult, { entries, unsent, leader }: CrashImpact): ExplanationEvidenceLine[] {
   const unknown = event.replies.filter(({ status }) => status === 'unknown').length;
-  const some = (name: SupportingFactName, count: number): ExplanationEvidenceCheck[] =>
-    count === 0 ? [] : [buildSupportingFactCheck(name, count)];
+  const some = (name: SupportingEvidenceKind, count: number): ExplanationEvidenceLine[] =>
+    count === 0 ? [] : [buildSupportingFactEvidence(name, count)];
   return [
-    buildRaftRuleCheck('persistsFirst', entries === null ? 'passes' : 'decides'),
+    buildRaftRuleEvidence('persistsFirst', entries === null ? 'passes' : 'decides'),
     ...some('unsent', unsent),
     ...some('unknown', unknown),
     ...some('unread', event.replies.length - unknown),
-    buildSupportingFactCheck('leadsThen', { nodes: leader === null ? [] : [leader] }),
+    buildSupportingFactEvidence('leadsThen', { nodes: leader === null ? [] : [leader] }),
   ];
 }
 
@@ -76,8 +76,8 @@ function crashImpactChecks({ event }: DryRunResult, { entries, unsent, leader }:
 export function makeExplanation(
   frame: Frame,
   about: WhyQuestion,
-  checks: readonly ExplanationEvidenceCheck[],
-  chain: readonly CauseChainLink[] = [],
+  checks: readonly ExplanationEvidenceLine[],
+  chain: readonly CauseChainStep[] = [],
   remarks: readonly ExplanationRemark[] = [],
 ): Explanation {
   return { about, checks, remarks, chain, uncertainty: uncertaintyReason(frame) };
@@ -94,21 +94,22 @@ function uncertaintyReason({ bugs = [], hasCode, invariants }: Frame): NoRaftGua
  * Returns one line of evidence for each Raft rule that the node evaluated in a hypothetical step (a dry run), in order. If the
  * node rejected the input, the rules that it therefore skipped follow, with the state `moot`.
  */
-export function ruleChecksOfDryRun(dryRun: DryRunResult): ExplanationEvidenceCheck[] {
+export function buildDryRunEvidence(dryRun: DryRunResult): ExplanationEvidenceLine[] {
   const { event, ruleCalls, otherwise } = dryRun;
   const note = decidingNote(event);
   const decider = note === null ? null : decidingRuleOf(note);
-  const read = new Map<string, ExplanationEvidenceCheck>();
+  const read = new Map<string, ExplanationEvidenceLine>();
   for (const each of ruleCalls) {
-    const check = read.has(each.rule) ? null : ruleCallToCheck(each, each.rule === decider ? 'decides' : 'passes', dryRun);
+    const check = read.has(each.rule) ? null : ruleCallToEvidence(each, each.rule === decider ? 'decides' : 'passes', dryRun);
     if (check !== null) read.set(each.rule, check);
   }
-  if (note !== null && decider !== null && !read.has(decider)) read.set(decider, buildRaftRuleCheck(note.rule, 'decides', { note, event }));
+  if (note !== null && decider !== null && !read.has(decider))
+    read.set(decider, buildRaftRuleEvidence(note.rule, 'decides', { note, event }));
   const last = [...read].at(-1);
   // The node recorded no deciding note, so the last rule that it evaluated counts as the deciding one.
   if (note === null && last !== undefined) read.set(last[0], { ...last[1], state: 'decides' });
   for (const each of otherwise?.ruleCalls ?? []) {
-    const check = read.has(each.rule) || each.rule === 'resetsElectionTimer' ? null : ruleCallToCheck(each, 'moot', dryRun);
+    const check = read.has(each.rule) || each.rule === 'resetsElectionTimer' ? null : ruleCallToEvidence(each, 'moot', dryRun);
     if (check !== null) read.set(each.rule, check);
   }
   return [...read.values()];
@@ -131,10 +132,10 @@ function decidingRuleOf(note: Note): RuleId {
 }
 
 /** Returns one row for the "Why?" panel for each field of the node that a hypothetical step would change, such as `currentTerm 2 → 4`. */
-export function dryRunStateChanges({ before, after }: DryRunResult): ExplanationEvidenceCheck[] {
-  const change = (name: SupportingFactName, of: (node: typeof before) => ExplanationCheckOperand): ExplanationEvidenceCheck[] => {
+export function dryRunStateChanges({ before, after }: DryRunResult): ExplanationEvidenceLine[] {
+  const change = (name: SupportingEvidenceKind, of: (node: typeof before) => SingleEvidenceValue): ExplanationEvidenceLine[] => {
     const [left, right] = [of(before), of(after)];
-    return JSON.stringify(left) === JSON.stringify(right) ? [] : [buildSupportingFactCheck(name, { left, is: '→', right })];
+    return JSON.stringify(left) === JSON.stringify(right) ? [] : [buildSupportingFactEvidence(name, { left, is: '→', right })];
   };
   return [
     ...change('role', ({ status, role }) => ({ role: status === 'down' ? 'down' : role })),

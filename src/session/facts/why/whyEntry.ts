@@ -14,7 +14,7 @@ import {
   firstDoomedIndex,
   logEntryAt,
   entryCommitStatus,
-  canPredictOutcome,
+  mayShowPredictions,
   isLinkCut,
   lastLogIndex,
   currentLeader,
@@ -24,18 +24,18 @@ import {
 } from '../clusterFacts.ts';
 import { countVotes } from '../entryCopies.ts';
 import type { EventWindow } from '../eventWindow.ts';
-import { findEventForward, lastEventWithNote, findEventDecisionNote } from '../findEvents.ts';
+import { findEventForward, findLastDecisionEvent, findEventDecisionNote } from '../findEvents.ts';
 import { displayedClusterMembership } from '../members/memberFacts.ts';
 import { buildCauseChain, eventCauseLink } from './causeChain.ts';
-import { expectedArrivalCauseLinks } from './commitProspects.ts';
+import { buildExpectedArrivalSteps } from './commitProspects.ts';
 import { acknowledgesEntry, deliverableMessages, isWaitingInInbox } from './commitProspects.ts';
-import { buildSupportingFactCheck, buildNumberComparison, buildRaftRuleCheck } from './check.ts';
+import { buildSupportingFactEvidence, buildNumberComparison, buildRaftRuleEvidence } from './check.ts';
 import { makeExplanation } from './whatIf.ts';
 import type {
-  CauseChainLink,
+  CauseChainStep,
   EntryReplicationByVoter,
   EntryReplicationState,
-  ExplainedEntry,
+  EntryBeingExplained,
   VoterSetWithoutQuorum,
   Explanation,
 } from './whyQuestions.ts';
@@ -75,36 +75,36 @@ export function explainEntry(frame: Frame, events: EventWindow, node: NodeFrame,
   return { ...why, checks: [...why.checks, ...checks], remarks };
 }
 
-function explainUncompactedEntry(frame: Frame, events: EventWindow, node: NodeFrame, entry: ExplainedEntry): Explanation {
+function explainUncompactedEntry(frame: Frame, events: EventWindow, node: NodeFrame, entry: EntryBeingExplained): Explanation {
   const { index } = entry;
   const fate = entryCommitStatus(frame, node, index);
   const leader = currentLeader(frame);
   // Without Raft's guarantees, the outcome for a conflicting entry cannot be predicted.
   const conflicts = leader === null || firstConflictIndex(frame, node) <= index;
-  if (fate === 'believed' || (!canPredictOutcome(frame) && conflicts)) return explainUncertainEntry(frame, node, entry);
+  if (fate === 'believed' || (!mayShowPredictions(frame) && conflicts)) return explainUncertainEntry(frame, node, entry);
   if (fate === 'committed') return explainCommitted(frame, events, node, entry);
   if (fate === 'doomed') return explainDoomed(frame, events, node, entry);
   if (index <= highestCommittedIndex(frame))
     return makeExplanation(frame, { kind: 'outrun', ...entry, committed: highestCommittedIndex(frame) }, [
-      buildRaftRuleCheck('sendsSnapshot', 'passes'),
+      buildRaftRuleEvidence('sendsSnapshot', 'passes'),
     ]);
   if (leader === null || termAt(leader, index) !== termAt(node, index)) return explainUndecided(frame, node, entry, leader);
   return explainNotCommitted(frame, events, leader, entry);
 }
 
 /** Makes no prediction, and reports only which nodes consider this entry, or another one at its index, committed. */
-function explainUncertainEntry(frame: Frame, node: NodeFrame, entry: ExplainedEntry): Explanation {
+function explainUncertainEntry(frame: Frame, node: NodeFrame, entry: EntryBeingExplained): Explanation {
   const places = locateEntryOnNodes(frame, node, entry.index);
   const onDisk = places.filter(({ holds }) => holds === 'disk' || holds === 'snapshot').length;
   const believers = (...held: EntryOnNode['holds'][]) =>
     frame.nodes.filter(({ commitIndex }, i) => commitIndex >= entry.index && held.includes(places[i]?.holds ?? 'none')).map(({ id }) => id);
   return makeExplanation(frame, { kind: 'unsure', ...entry, same: believers('disk', 'memory', 'snapshot'), other: believers('other') }, [
-    buildSupportingFactCheck('copies', buildNumberComparison(onDisk, votesForMajority(node.config)), entry.index),
+    buildSupportingFactEvidence('copies', buildNumberComparison(onDisk, votesForMajority(node.config)), entry.index),
   ]);
 }
 
 /** Explains why the leader has not committed the entry yet: it has too few copies, or is from an earlier term. */
-function explainNotCommitted(frame: Frame, events: EventWindow, leader: NodeFrame, entry: ExplainedEntry): Explanation {
+function explainNotCommitted(frame: Frame, events: EventWindow, leader: NodeFrame, entry: EntryBeingExplained): Explanation {
   const { index } = entry;
   const { currentTerm: leaderTerm } = leader;
   const copies = entryReplicationByVoter(frame, events, leader, index);
@@ -123,18 +123,18 @@ function explainNotCommitted(frame: Frame, events: EventWindow, leader: NodeFram
       stuck: findBlockedVoterSet(copies),
     },
     [
-      buildRaftRuleCheck(ownTerm ? 'commits' : 'mayCommit', 'decides'),
-      buildSupportingFactCheck('copies', copies.tally, index),
-      buildSupportingFactCheck('entryTerm', { left: term, is: ownTerm ? '=' : '≠', right: leaderTerm }, index),
+      buildRaftRuleEvidence(ownTerm ? 'commits' : 'mayCommit', 'decides'),
+      buildSupportingFactEvidence('copies', copies.tally, index),
+      buildSupportingFactEvidence('entryTerm', { left: term, is: ownTerm ? '=' : '≠', right: leaderTerm }, index),
     ],
     commitChain(frame, events, leader, index),
   );
 }
 
 /** Builds the chain from the client's request to the expected commit. */
-function commitChain(frame: Frame, events: EventWindow, leader: NodeFrame, index: LogIndex): CauseChainLink[] {
+function commitChain(frame: Frame, events: EventWindow, leader: NodeFrame, index: LogIndex): CauseChainStep[] {
   const { id } = leader;
-  const next = expectedArrivalCauseLinks(
+  const next = buildExpectedArrivalSteps(
     frame,
     (message) =>
       (message.from === id && messageCarriesEntry(message, index)) ||
@@ -149,7 +149,7 @@ function commitChain(frame: Frame, events: EventWindow, leader: NodeFrame, index
 
 /** Returns the event in which `node`, as leader, appended the entry. */
 function findProposalEvent(frame: Frame, events: EventWindow, node: NodeFrame, index: LogIndex): TraceEvent | null {
-  return lastEventWithNote(
+  return findLastDecisionEvent(
     events,
     frame.eventCount,
     node.id,
@@ -163,7 +163,7 @@ function commitsIndex(event: TraceEvent, index: LogIndex): boolean {
   return found !== null && found.values.from < index && index <= found.values.to;
 }
 
-function explainCommitted(frame: Frame, events: EventWindow, node: NodeFrame, entry: ExplainedEntry): Explanation {
+function explainCommitted(frame: Frame, events: EventWindow, node: NodeFrame, entry: EntryBeingExplained): Explanation {
   const { index } = entry;
   const { config } = displayedClusterMembership(frame);
   const isOnDisk = ({ holds, node: id }: EntryOnNode) =>
@@ -189,15 +189,15 @@ function explainCommitted(frame: Frame, events: EventWindow, node: NodeFrame, en
       together: then !== null && then.to > index && event !== null && event.node !== null ? { by: event.node, to: then.to } : null,
     },
     [
-      buildRaftRuleCheck('mayCommit', 'decides'),
-      ...(then === null ? [] : [buildSupportingFactCheck('copiesThen', { left: then.copies, is: '≥', right: then.needed })]),
+      buildRaftRuleEvidence('mayCommit', 'decides'),
+      ...(then === null ? [] : [buildSupportingFactEvidence('copiesThen', { left: then.copies, is: '≥', right: then.needed })]),
     ],
     buildCauseChain(events, event),
   );
 }
 
 /** Explains why a leader will remove this entry and all later ones. */
-function explainDoomed(frame: Frame, events: EventWindow, node: NodeFrame, entry: ExplainedEntry): Explanation {
+function explainDoomed(frame: Frame, events: EventWindow, node: NodeFrame, entry: EntryBeingExplained): Explanation {
   const { index } = entry;
   const from = Math.min(firstDoomedIndex(frame, node), index);
   const mine = termAt(node, from) ?? 0;
@@ -216,15 +216,19 @@ function explainDoomed(frame: Frame, events: EventWindow, node: NodeFrame, entry
       by: leader !== null && leader !== node && termAt(leader, from) === theirs ? leader.id : null,
     },
     [
-      buildRaftRuleCheck('truncationPoint', 'decides', { left: { term: mine }, is: '≠', right: theirs === null ? null : { term: theirs } }),
-      buildSupportingFactCheck('copies', buildNumberComparison(copies, votesForMajority(node.config)), index),
+      buildRaftRuleEvidence('truncationPoint', 'decides', {
+        left: { term: mine },
+        is: '≠',
+        right: theirs === null ? null : { term: theirs },
+      }),
+      buildSupportingFactEvidence('copies', buildNumberComparison(copies, votesForMajority(node.config)), index),
     ],
     buildCauseChain(events, findProposalEvent(frame, events, node, index)),
   );
 }
 
 /** Explains an uncommitted entry when there is no leader, or the leader does not have the entry. */
-function explainUndecided(frame: Frame, node: NodeFrame, entry: ExplainedEntry, leader: NodeFrame | null): Explanation {
+function explainUndecided(frame: Frame, node: NodeFrame, entry: EntryBeingExplained, leader: NodeFrame | null): Explanation {
   const { index } = entry;
   const holders = locateEntryOnNodes(frame, node, index).flatMap(({ node: id, holds }) =>
     holds === 'disk' || holds === 'memory' ? [id] : [],
@@ -242,7 +246,7 @@ function explainUndecided(frame: Frame, node: NodeFrame, entry: ExplainedEntry, 
       majority: copies.reached,
       everyone: allVoters(config).every((voter) => holders.includes(voter)),
     },
-    [buildRaftRuleCheck('logIsUpToDate', 'passes'), buildSupportingFactCheck('copies', copies, index)],
+    [buildRaftRuleEvidence('logIsUpToDate', 'passes'), buildSupportingFactEvidence('copies', copies, index)],
   );
 }
 
@@ -276,9 +280,9 @@ function configExtras(frame: Frame, node: NodeFrame, index: LogIndex): CommandEx
   const nodes = frame.nodes
     .filter((each) => each.status !== 'down' && each.configIndex === index && termAt(each, index) === termAt(node, index))
     .map(({ id }) => id);
-  const own = node.configIndex === index ? [buildRaftRuleCheck('configTakesEffect', 'passes', { config: node.config })] : [];
+  const own = node.configIndex === index ? [buildRaftRuleEvidence('configTakesEffect', 'passes', { config: node.config })] : [];
   return {
-    checks: [...own, buildSupportingFactCheck('inForceOn', { nodes })],
+    checks: [...own, buildSupportingFactEvidence('inForceOn', { nodes })],
     remarks: nodes.length === 0 ? [] : [{ kind: 'inForce', nodes }],
   };
 }
@@ -298,7 +302,7 @@ function sessionExtras({ bugs = [] }: Frame, { entries }: NodeFrame, index: LogI
   const refused = rulesWithBugs(bugs).isRepeated(seq, had);
   const value = { left: seq, is: '≤', right: had } as const;
   return {
-    checks: [buildRaftRuleCheck('isRepeated', 'decides', value)],
+    checks: [buildRaftRuleEvidence('isRepeated', 'decides', value)],
     remarks: [{ kind: 'repeats', client, index: latest, later: had > seq ? had : null, again: !refused }],
   };
 }

@@ -9,17 +9,17 @@ import type { Frame, NodeFrame } from '../../contract/frame.ts';
 import { highestCommittedIndex, highestTerm, isLinkCut, lastLogIndex, currentLeader, findNode, termAt } from '../clusterFacts.ts';
 import { countVotes } from '../entryCopies.ts';
 import type { EventWindow } from '../eventWindow.ts';
-import { findEventBackward, lastEventWithNote, findEventDecisionNote } from '../findEvents.ts';
+import { findEventBackward, findLastDecisionEvent, findEventDecisionNote } from '../findEvents.ts';
 import { firstToTimeOut } from '../headline/electionFacts.ts';
 import { displayedClusterMembership } from '../members/memberFacts.ts';
 import { isUp } from '../whoLeads.ts';
 import { buildCauseChain } from './causeChain.ts';
-import { expectedArrivalCauseLinks } from './commitProspects.ts';
+import { buildExpectedArrivalSteps } from './commitProspects.ts';
 import { deliverableMessages, canCommunicate } from './commitProspects.ts';
-import { type ExplanationEvidenceCheck, buildSupportingFactCheck, buildNumberComparison, buildRaftRuleCheck } from './check.ts';
+import { type ExplanationEvidenceLine, buildSupportingFactEvidence, buildNumberComparison, buildRaftRuleEvidence } from './check.ts';
 import { makeExplanation } from './whatIf.ts';
 import { messageCarriesEntry } from './whyEntry.ts';
-import type { CauseChainLink, NotFollowingReason, FollowerLag, NodeWhyQuestions, CannotWinReason, Explanation } from './whyQuestions.ts';
+import type { CauseChainStep, NotFollowingReason, FollowerLag, NodeWhyQuestions, CannotWinReason, Explanation } from './whyQuestions.ts';
 
 /** Explains a follower's or learner's relation to the leader: it follows, does not hear the leader, is behind, or there is no leader. */
 export function explainFollower(frame: Frame, events: EventWindow, node: NodeFrame): Explanation {
@@ -31,7 +31,7 @@ export function explainFollower(frame: Frame, events: EventWindow, node: NodeFra
     return makeExplanation(
       frame,
       { kind: 'learns', node: node.id, leader: leader.id, promoted: !leader.config.learners.includes(node.id) },
-      [buildRaftRuleCheck('mayCampaign', 'decides')],
+      [buildRaftRuleEvidence('mayCampaign', 'decides')],
     );
   return node.commitIndex < highestCommittedIndex(frame)
     ? explainBehind(frame, node, leader)
@@ -50,7 +50,8 @@ function notFollowingReason(frame: Frame, leader: NodeFrame, node: NodeFrame): N
 function explainFollowing(frame: Frame, events: EventWindow, node: NodeFrame, leader: NodeFrame): Explanation {
   const { id, currentTerm: term } = node;
   const heard =
-    lastEventWithNote(events, frame.eventCount, id, 'heartbeatAccepted') ?? lastEventWithNote(events, frame.eventCount, id, 'appended');
+    findLastDecisionEvent(events, frame.eventCount, id, 'heartbeatAccepted') ??
+    findLastDecisionEvent(events, frame.eventCount, id, 'appended');
   return makeExplanation(
     frame,
     {
@@ -61,7 +62,7 @@ function explainFollowing(frame: Frame, events: EventWindow, node: NodeFrame, le
       timed: frame.network.mode === 'timed',
       ...(node.timerRunsFreely && { timerRunsFreely: true }),
     },
-    [buildRaftRuleCheck(node.timerRunsFreely ? 'checksLastContact' : 'resetsElectionTimer', 'decides')],
+    [buildRaftRuleEvidence(node.timerRunsFreely ? 'checksLastContact' : 'resetsElectionTimer', 'decides')],
     [...buildCauseChain(events, heard, 3), ...expectedCampaignLinks(node, true)],
   );
 }
@@ -81,8 +82,8 @@ function explainNotFollowing(frame: Frame, node: NodeFrame, leader: NodeFrame, b
     },
     [
       because === 'beyond'
-        ? buildRaftRuleCheck('isStale', 'decides', buildNumberComparison(leader.currentTerm, term))
-        : buildRaftRuleCheck('startElection', 'passes'),
+        ? buildRaftRuleEvidence('isStale', 'decides', buildNumberComparison(leader.currentTerm, term))
+        : buildRaftRuleEvidence('startElection', 'passes'),
       ...electionChanceChecks(frame, node),
     ],
     expectedCampaignLinks(node, true),
@@ -105,11 +106,11 @@ function explainBehind(frame: Frame, node: NodeFrame, leader: NodeFrame): Explan
       rollbacks: known?.rollbacks ?? 0,
     },
     [
-      buildRaftRuleCheck('followerCommit', 'decides'),
-      buildSupportingFactCheck('commitIndexes', buildNumberComparison(commitIndex, leader.commitIndex)),
+      buildRaftRuleEvidence('followerCommit', 'decides'),
+      buildSupportingFactEvidence('commitIndexes', buildNumberComparison(commitIndex, leader.commitIndex)),
       ...(known === undefined
         ? []
-        : [buildSupportingFactCheck('nextIndex', known.nextIndex, id), buildSupportingFactCheck('matchIndex', known.matchIndex, id)]),
+        : [buildSupportingFactEvidence('nextIndex', known.nextIndex, id), buildSupportingFactEvidence('matchIndex', known.matchIndex, id)]),
     ],
   );
 }
@@ -163,15 +164,15 @@ export function explainSnapshotTransfer(frame: Frame, events: EventWindow, node:
   )
     return null;
   const began =
-    lastEventWithNote(events, frame.eventCount, id, 'chunkTaken', (values) => values.lastIncludedIndex === known.snapshotIndex) ??
-    lastEventWithNote(events, frame.eventCount, leader.id, 'snapshotSent', (values) => values.peer === id);
+    findLastDecisionEvent(events, frame.eventCount, id, 'chunkTaken', (values) => values.lastIncludedIndex === known.snapshotIndex) ??
+    findLastDecisionEvent(events, frame.eventCount, leader.id, 'snapshotSent', (values) => values.peer === id);
   return makeExplanation(
     frame,
     { kind: 'getsSnapshot', node: id, leader: leader.id, needs: known.nextIndex, compacted: leader.snapshotIndex, has: incoming },
-    [buildRaftRuleCheck('sendsSnapshot', 'decides', { left: known.nextIndex, is: '≤', right: leader.snapshotIndex })],
+    [buildRaftRuleEvidence('sendsSnapshot', 'decides', { left: known.nextIndex, is: '≤', right: leader.snapshotIndex })],
     [
       ...buildCauseChain(events, began, 3),
-      ...expectedArrivalCauseLinks(frame, ({ type, to }) => type === 'InstallSnapshot' && to === id, 1),
+      ...buildExpectedArrivalSteps(frame, ({ type, to }) => type === 'InstallSnapshot' && to === id, 1),
     ],
   );
 }
@@ -202,17 +203,20 @@ function cannotWinReason(frame: Frame, node: NodeFrame): CannotWinReason | null 
 }
 
 /** Returns the checks that show how many voters the node reaches, and how many would vote for it. */
-function electionChanceChecks(frame: Frame, node: NodeFrame): ExplanationEvidenceCheck[] {
+function electionChanceChecks(frame: Frame, node: NodeFrame): ExplanationEvidenceLine[] {
   const { reached, willing } = wouldVoteFor(frame, node);
   const count = (ids: readonly NodeId[]) => countVotes(node.config, (voter) => ids.includes(voter));
-  return [buildSupportingFactCheck('reached', count(reached), node.id), buildSupportingFactCheck('wouldVote', count(willing), node.id)];
+  return [
+    buildSupportingFactEvidence('reached', count(reached), node.id),
+    buildSupportingFactEvidence('wouldVote', count(willing), node.id),
+  ];
 }
 
 /**
  * Returns a chain link for the node's next election timeout, if that would start an election. `unlessHeard` means that a leader's
  * message may still reset the timer.
  */
-function expectedCampaignLinks({ id, electionAt, timerRunsFreely }: NodeFrame, unlessHeard: boolean): CauseChainLink[] {
+function expectedCampaignLinks({ id, electionAt, timerRunsFreely }: NodeFrame, unlessHeard: boolean): CauseChainStep[] {
   return electionAt === null || timerRunsFreely ? [] : [{ kind: 'campaigns', state: 'expected', time: electionAt, node: id, unlessHeard }];
 }
 
@@ -235,8 +239,8 @@ function explainNoLeader(frame: Frame, events: EventWindow, node: NodeFrame): Ex
       short,
     },
     [
-      buildRaftRuleCheck('startElection', 'passes'),
-      buildRaftRuleCheck('logIsUpToDate', short === 'log' ? 'decides' : 'passes'),
+      buildRaftRuleEvidence('startElection', 'passes'),
+      buildRaftRuleEvidence('logIsUpToDate', short === 'log' ? 'decides' : 'passes'),
       ...electionChanceChecks(frame, node),
     ],
     due === null || asks.length > 0 ? [] : expectedCampaignLinks(due, false),
@@ -278,7 +282,7 @@ export function explainUnavailableNode(frame: Frame, events: EventWindow, node: 
           voters: all.length,
           majority: up.some(reachesMajority),
         },
-    paused || error !== null ? [] : [buildRaftRuleCheck('persistsFirst', 'passes')],
+    paused || error !== null ? [] : [buildRaftRuleEvidence('persistsFirst', 'passes')],
     buildCauseChain(events, event),
   );
 }

@@ -7,12 +7,12 @@ import type { Frame } from '../../contract/frame.ts';
 import { findNode, termAt } from '../clusterFacts.ts';
 import { eventAt, type EventWindow } from '../eventWindow.ts';
 import type { MessageDeliveryStatus } from '../messageStatus.ts';
-import { makeExplanation, dryRunStateChanges, ruleChecksOfDryRun, dryRunClosingRemark } from './whatIf.ts';
+import { makeExplanation, dryRunStateChanges, buildDryRunEvidence, dryRunClosingRemark } from './whatIf.ts';
 import { findCauseEvent, buildCauseChain, eventCauseLink, messageSentCauseLink, explainEvent } from './causeChain.ts';
-import type { CauseChainLink, Explanation } from './whyQuestions.ts';
+import type { CauseChainStep, Explanation } from './whyQuestions.ts';
 
 /** The results of the hypothetical events (dry runs) that `explainMessage` needs for a message that has not been handled yet. */
-export interface MessageDryRuns {
+export interface MessageDeliveryPredictions {
   /** The result of delivering the message now. Null if it cannot be delivered. */
   readonly arrival: DryRunResult | null;
   /** If the message is a rejection: the result of handling the rejected request again now. Otherwise null. */
@@ -46,7 +46,7 @@ export function explainMessage(
   events: EventWindow,
   envelope: Envelope,
   status: MessageDeliveryStatus,
-  { arrival, again }: MessageDryRuns,
+  { arrival, again }: MessageDeliveryPredictions,
 ): Explanation | null {
   switch (status.kind) {
     case 'delivered':
@@ -108,7 +108,7 @@ function explainRefusal(
   return makeExplanation(
     frame,
     { kind: 'event', asks: 'why', event, only: note },
-    agrees ? ruleChecksOfDryRun(again) : [],
+    agrees ? buildDryRunEvidence(again) : [],
     withArrival(envelope, buildCauseChain(events, event, 5), arrival),
     agrees ? [dryRunClosingRemark(frame, again)] : [],
   );
@@ -124,7 +124,7 @@ function explainArrival(frame: Frame, events: EventWindow, envelope: Envelope, a
   return makeExplanation(
     frame,
     { kind: 'arrives', dryRun: arrival },
-    [...ruleChecksOfDryRun(arrival), ...dryRunStateChanges(arrival)],
+    [...buildDryRunEvidence(arrival), ...dryRunStateChanges(arrival)],
     withArrival(
       envelope,
       [...buildCauseChain(events, eventAt(events, envelope.sentBy), 4), messageSentCauseLink(envelope, 'now')],
@@ -134,17 +134,17 @@ function explainArrival(frame: Frame, events: EventWindow, envelope: Envelope, a
   );
 }
 
-function withArrival(envelope: Envelope, chain: readonly CauseChainLink[], { event }: DryRunResult): CauseChainLink[] {
+function withArrival(envelope: Envelope, chain: readonly CauseChainStep[], { event }: DryRunResult): CauseChainStep[] {
   return [...markEarlierLinksPast(chain), { kind: 'foreseen', state: 'expected', time: envelope.deliverAt, event }];
 }
 
 /** Marks every link except the last as `past`. */
-function markEarlierLinksPast(chain: readonly CauseChainLink[]): CauseChainLink[] {
+function markEarlierLinksPast(chain: readonly CauseChainStep[]): CauseChainStep[] {
   return chain.map((link, i) => (i < chain.length - 1 ? { ...link, state: 'past' } : link));
 }
 
 function explainLostMessage(frame: Frame, events: EventWindow, envelope: Envelope, event: TraceEvent | null): Explanation {
-  const gone: CauseChainLink = event === null ? { kind: 'lostOnItsWay', state: 'now', time: null } : eventCauseLink(event, 'now');
+  const gone: CauseChainStep = event === null ? { kind: 'lostOnItsWay', state: 'now', time: null } : eventCauseLink(event, 'now');
   const chain = markEarlierLinksPast([
     ...buildCauseChain(events, eventAt(events, envelope.sentBy), 4),
     messageSentCauseLink(envelope),

@@ -19,17 +19,17 @@ import {
 } from '../clusterFacts.ts';
 import { countVotes, type VoteCount } from '../entryCopies.ts';
 import type { EventWindow } from '../eventWindow.ts';
-import { findEventBackward, lastEventWithNote, findEventDecisionNote } from '../findEvents.ts';
+import { findEventBackward, findLastDecisionEvent, findEventDecisionNote } from '../findEvents.ts';
 import { displayedClusterMembership, membershipStatus } from '../members/memberFacts.ts';
 import { quorumReachabilityOf } from '../whoLeads.ts';
 import { buildCauseChain, explainEvent } from './causeChain.ts';
-import { expectedArrivalCauseLinks } from './commitProspects.ts';
+import { buildExpectedArrivalSteps } from './commitProspects.ts';
 import { deliverableMessages, canCommunicate, highestCommittableIndex, isWaitingInInbox } from './commitProspects.ts';
-import { buildSupportingFactCheck, buildNumberComparison, buildRaftRuleCheck } from './check.ts';
+import { buildSupportingFactEvidence, buildNumberComparison, buildRaftRuleEvidence } from './check.ts';
 import { makeExplanation } from './whatIf.ts';
 import { entryReplicationByVoter, entryWorthExplaining, explainEntry } from './whyEntry.ts';
 import { explainFollower, explainUnavailableNode, explainSnapshotTransfer } from './whyFollower.ts';
-import type { CauseChainLink, MissingVotes, NodeWhyQuestions, Explanation } from './whyQuestions.ts';
+import type { CauseChainStep, MissingVotes, NodeWhyQuestions, Explanation } from './whyQuestions.ts';
 
 /** For this many virtual ms, a rejection or a step-down remains a prominent question about a node. */
 const RECENT_DECISION_MS = 250;
@@ -88,7 +88,7 @@ function explainByRole(frame: Frame, events: EventWindow, node: NodeFrame): read
 /** Explains why the node voted for another node in its current term. Null if it did not, or that event is outside the window. */
 function explainVote(frame: Frame, events: EventWindow, { id, votedFor, currentTerm }: NodeFrame): Explanation | null {
   if (votedFor === null || votedFor === id) return null;
-  const event = lastEventWithNote(
+  const event = findLastDecisionEvent(
     events,
     frame.eventCount,
     id,
@@ -142,9 +142,9 @@ function explainJointConfig(frame: Frame, events: EventWindow, leader: NodeFrame
     frame,
     { kind: 'joint', node: id, index, config, tally: committed ? null : tally },
     [
-      buildRaftRuleCheck('configTakesEffect', 'decides', { config }),
-      buildRaftRuleCheck('leavesJoint', committed ? 'passes' : 'moot'),
-      buildSupportingFactCheck('copies', tally, index),
+      buildRaftRuleEvidence('configTakesEffect', 'decides', { config }),
+      buildRaftRuleEvidence('leavesJoint', committed ? 'passes' : 'moot'),
+      buildSupportingFactEvidence('copies', tally, index),
     ],
     inForceSince(frame, events, id, index),
   );
@@ -166,10 +166,10 @@ function explainCatchUp(frame: Frame, events: EventWindow, leader: NodeFrame): E
     frame,
     { kind: 'catchesUp', joining, round, target },
     [
-      ...joining.map(({ match }) => buildRaftRuleCheck('isCaughtUp', 'decides', buildNumberComparison(match, target))),
-      buildSupportingFactCheck('members', { config: { voters, votersOutgoing: [], learners } }),
+      ...joining.map(({ match }) => buildRaftRuleEvidence('isCaughtUp', 'decides', buildNumberComparison(match, target))),
+      buildSupportingFactEvidence('members', { config: { voters, votersOutgoing: [], learners } }),
     ],
-    buildCauseChain(events, lastEventWithNote(events, frame.eventCount, leader.id, 'catchUpStarted'), 3),
+    buildCauseChain(events, findLastDecisionEvent(events, frame.eventCount, leader.id, 'catchUpStarted'), 3),
   );
 }
 
@@ -182,20 +182,20 @@ function explainNonMember(frame: Frame, events: EventWindow, node: NodeFrame): E
   if (catchingUp !== null) return catchingUp;
   const { config } = displayedClusterMembership(frame);
   if (membershipStatus(config, id) !== 'outside') return null;
-  const members = buildSupportingFactCheck('members', { config });
+  const members = buildSupportingFactEvidence('members', { config });
   const index = removalIndex(frame, events, leader ?? node, id);
   const campaigns = node.electionAt !== null;
   if (membershipStatus(node.config, id) !== 'outside') {
     if (index === 'never')
       return makeExplanation(frame, { kind: 'mistaken', node: id, index: node.configIndex, leader: leader?.id ?? null }, [
-        buildRaftRuleCheck('configTakesEffect', 'decides'),
+        buildRaftRuleEvidence('configTakesEffect', 'decides'),
         members,
-        buildSupportingFactCheck('goesBy', { config: node.config }),
+        buildSupportingFactEvidence('goesBy', { config: node.config }),
       ]);
     const checks = [
-      buildRaftRuleCheck('configTakesEffect', 'decides'),
+      buildRaftRuleEvidence('configTakesEffect', 'decides'),
       members,
-      buildSupportingFactCheck('goesBy', { config: node.config }),
+      buildSupportingFactEvidence('goesBy', { config: node.config }),
     ];
     return makeExplanation(
       frame,
@@ -203,7 +203,7 @@ function explainNonMember(frame: Frame, events: EventWindow, node: NodeFrame): E
       checks,
     );
   }
-  const checks = [buildRaftRuleCheck('mayCampaign', 'decides'), members];
+  const checks = [buildRaftRuleEvidence('mayCampaign', 'decides'), members];
   const isNew = node.configIndex === 0 && node.entries.length === 0 && node.snapshotIndex === 0;
   if (isNew || index === 'never') return makeExplanation(frame, { kind: 'new', node: id }, checks);
   return makeExplanation(frame, { kind: 'removed', node: id, index, campaigns }, checks, inForceSince(frame, events, id, node.configIndex));
@@ -221,7 +221,7 @@ function removalIndex(frame: Frame, events: EventWindow, holder: NodeFrame, id: 
   const before =
     first === undefined
       ? null
-      : lastEventWithNote(events, frame.eventCount, holder.id, 'configInForce', ({ index }) => index === first.index);
+      : findLastDecisionEvent(events, frame.eventCount, holder.id, 'configInForce', ({ index }) => index === first.index);
   if (holder.configIndex === 0) return 'never';
   const start = holder.snapshot?.config ?? (before === null ? undefined : findEventDecisionNote(before, 'configInForce')?.values.before);
   let isMember = start === undefined || membershipStatus(start, id) !== 'outside';
@@ -234,10 +234,10 @@ function removalIndex(frame: Frame, events: EventWindow, holder: NodeFrame, id: 
   return removed;
 }
 
-function inForceSince(frame: Frame, events: EventWindow, node: NodeId, index: LogIndex): CauseChainLink[] {
+function inForceSince(frame: Frame, events: EventWindow, node: NodeId, index: LogIndex): CauseChainStep[] {
   return buildCauseChain(
     events,
-    lastEventWithNote(events, frame.eventCount, node, 'configInForce', (values) => values.index === index),
+    findLastDecisionEvent(events, frame.eventCount, node, 'configInForce', (values) => values.index === index),
     4,
   );
 }
@@ -248,18 +248,18 @@ function inForceSince(frame: Frame, events: EventWindow, node: NodeId, index: Lo
 function explainCandidate(frame: Frame, events: EventWindow, node: NodeFrame): Explanation {
   const { id, currentTerm: term } = node;
   const tally = votesOf(node);
-  const began = lastEventWithNote(events, frame.eventCount, id, 'electionStarted', (values) => values.term === term);
+  const began = findLastDecisionEvent(events, frame.eventCount, id, 'electionStarted', (values) => values.term === term);
   return makeExplanation(
     frame,
     { kind: 'notElected', node: id, term, tally, missing: missingVotes(frame, events, node), ownVote: ownVoteOf(frame, events, node) },
-    [buildRaftRuleCheck('quorumSize', 'decides', tally)],
-    [...buildCauseChain(events, began, 3), ...expectedArrivalCauseLinks(frame, (message) => isVoteReply(message, node, message.from))],
+    [buildRaftRuleEvidence('quorumSize', 'decides', tally)],
+    [...buildCauseChain(events, began, 3), ...buildExpectedArrivalSteps(frame, (message) => isVoteReply(message, node, message.from))],
   );
 }
 
 function ownVoteOf(frame: Frame, events: EventWindow, { id, votes, currentTerm }: NodeFrame): NodeWhyQuestions['notElected']['ownVote'] {
   if (votes[id] === true) return 'counts';
-  return lastEventWithNote(events, frame.eventCount, id, 'ownVoteWaits', ({ term }) => term === currentTerm) === null
+  return findLastDecisionEvent(events, frame.eventCount, id, 'ownVoteWaits', ({ term }) => term === currentTerm) === null
     ? 'isWritten'
     : 'isPromised';
 }
@@ -268,12 +268,12 @@ function ownVoteOf(frame: Frame, events: EventWindow, { id, votes, currentTerm }
 function explainPreCandidate(frame: Frame, events: EventWindow, node: NodeFrame): Explanation {
   const { id, currentTerm: term } = node;
   const tally = votesOf(node);
-  const began = lastEventWithNote(events, frame.eventCount, id, 'preVoteStarted', (values) => values.term === term);
+  const began = findLastDecisionEvent(events, frame.eventCount, id, 'preVoteStarted', (values) => values.term === term);
   return makeExplanation(
     frame,
     { kind: 'asks', node: id, term: term + 1, tally, missing: missingVotes(frame, events, node) },
-    [buildRaftRuleCheck('preVote', 'decides', tally)],
-    [...buildCauseChain(events, began, 3), ...expectedArrivalCauseLinks(frame, (message) => isVoteReply(message, node, message.from))],
+    [buildRaftRuleEvidence('preVote', 'decides', tally)],
+    [...buildCauseChain(events, began, 3), ...buildExpectedArrivalSteps(frame, (message) => isVoteReply(message, node, message.from))],
   );
 }
 
@@ -338,7 +338,7 @@ function missingReplyReason(frame: Frame, events: EventWindow, requester: NodeFr
 
 function explainLeader(frame: Frame, events: EventWindow, node: NodeFrame): Explanation {
   const { id, currentTerm: term } = node;
-  const event = lastEventWithNote(events, frame.eventCount, id, 'becameLeader', (values) => values.term === term);
+  const event = findLastDecisionEvent(events, frame.eventCount, id, 'becameLeader', (values) => values.term === term);
   const won = event === null ? null : findEventDecisionNote(event, 'becameLeader');
   const committed = lastLogIndex(node) > 0 && lastLogIndex(node) === highestCommittedIndex(frame) ? highestCommittedIndex(frame) : null;
   const followers = frame.nodes.filter(
@@ -359,8 +359,8 @@ function explainLeader(frame: Frame, events: EventWindow, node: NodeFrame): Expl
       committed,
     },
     [
-      buildRaftRuleCheck('quorumSize', 'decides', won === null ? null : { left: won.values.votes, is: '≥', right: won.values.needed }),
-      buildRaftRuleCheck('sendsHeartbeats', 'passes'),
+      buildRaftRuleEvidence('quorumSize', 'decides', won === null ? null : { left: won.values.votes, is: '≥', right: won.values.needed }),
+      buildRaftRuleEvidence('sendsHeartbeats', 'passes'),
     ],
     buildCauseChain(events, event),
   );
@@ -393,12 +393,12 @@ function explainStaleLeader(frame: Frame, events: EventWindow, node: NodeFrame):
       commits: highestCommittableIndex(frame, node),
     },
     [
-      buildRaftRuleCheck('stepsDown', 'decides', buildNumberComparison(newerTerm, term)),
-      buildSupportingFactCheck('reached', reached, id),
-      buildSupportingFactCheck('notBeyond', believers),
+      buildRaftRuleEvidence('stepsDown', 'decides', buildNumberComparison(newerTerm, term)),
+      buildSupportingFactEvidence('reached', reached, id),
+      buildSupportingFactEvidence('notBeyond', believers),
     ],
     // A pre-vote carries a term that no node has entered yet, so it does not make the leader step down.
-    expectedArrivalCauseLinks(frame, (message) => message.to === id && message.term > term && !message.type.startsWith('PreVote'), 2).map(
+    buildExpectedArrivalSteps(frame, (message) => message.to === id && message.term > term && !message.type.startsWith('PreVote'), 2).map(
       (link) => ({
         ...link,
         brings: link.envelope.message.term,
@@ -417,17 +417,17 @@ function explainLeaderTransfer(
   const { id } = leader;
   const last = lastLogIndex(leader);
   const match = leader.progress[target]?.matchIndex ?? 0;
-  const began = lastEventWithNote(events, frame.eventCount, id, 'transferStarted', (values) => values.target === target);
+  const began = findLastDecisionEvent(events, frame.eventCount, id, 'transferStarted', (values) => values.target === target);
   return makeExplanation(
     frame,
     { kind: 'handsOver', node: id, target, told, match, last },
     [
-      buildRaftRuleCheck('transfersLeadership', 'decides', buildNumberComparison(match, last)),
-      ...(until === null ? [] : [buildRaftRuleCheck('givesUpTransfer', 'passes', { time: until })]),
+      buildRaftRuleEvidence('transfersLeadership', 'decides', buildNumberComparison(match, last)),
+      ...(until === null ? [] : [buildRaftRuleEvidence('givesUpTransfer', 'passes', { time: until })]),
     ],
     [
       ...buildCauseChain(events, began, 3),
-      ...expectedArrivalCauseLinks(frame, ({ type, from, to }) => type === 'TimeoutNow' && from === id && to === target),
+      ...buildExpectedArrivalSteps(frame, ({ type, from, to }) => type === 'TimeoutNow' && from === id && to === target),
     ],
   );
 }

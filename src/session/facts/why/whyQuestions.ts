@@ -8,7 +8,7 @@ import type { VirtualMs } from '../../../trace/ids.ts';
 import type { DryRunResult } from '../../contract/dryRun.ts';
 import type { VoteCount } from '../entryCopies.ts';
 import type { VoterSet } from '../members/memberFacts.ts';
-import type { ExplanationEvidenceCheck } from './check.ts';
+import type { ExplanationEvidenceLine } from './check.ts';
 
 /** The "Why?" question of kind `K`, with the data for its answer. */
 export type WhyQuestionOf<K extends keyof WhyQuestions> = { readonly kind: K } & Readonly<WhyQuestions[K]>;
@@ -51,7 +51,7 @@ export interface NodeWhyQuestions {
     node: NodeId;
     term: Term;
     successor: Readonly<{ node: NodeId; term: Term }> | null;
-    later: LaterTermNodes;
+    later: NodesInHigherTerm;
     passedOver: NodeId | null;
     commits: LogIndex | null;
   };
@@ -115,7 +115,7 @@ export interface NodeWhyQuestions {
 }
 
 /** The highest term in the cluster, and (`up`) the nodes that are in a later term than a stale leader and are not down. */
-export interface LaterTermNodes {
+export interface NodesInHigherTerm {
   readonly term: Term;
   readonly up: readonly NodeId[];
 }
@@ -198,7 +198,7 @@ export interface MembershipWhyQuestions {
 }
 
 /** The log entry that an explanation is about: the one that `node` holds at `index`. */
-export interface ExplainedEntry {
+export interface EntryBeingExplained {
   readonly node: NodeId;
   readonly index: LogIndex;
   readonly command: Command;
@@ -211,7 +211,7 @@ export interface LogEntryWhyQuestions {
    * Why is the entry not committed yet? `older` is set if it is from an earlier term than the leader's, so that copies alone do
    * not commit it (paper §5.4.2). `paused` refers to the leader.
    */
-  waits: ExplainedEntry & {
+  waits: EntryBeingExplained & {
     leader: NodeId;
     copies: EntryReplicationByVoter;
     older: Readonly<{ term: Term; leaderTerm: Term; later: boolean }> | null;
@@ -224,7 +224,7 @@ export interface LogEntryWhyQuestions {
    * - `commitIndex`: this node's commitIndex, if it does not know of the commit yet.
    * - `together`: set if leader `by` committed the entry in one step with later entries, up to index `to`.
    */
-  committed: ExplainedEntry & {
+  committed: EntryBeingExplained & {
     holders: readonly NodeId[];
     majority: number | null;
     commitIndex: LogIndex | null;
@@ -234,25 +234,25 @@ export interface LogEntryWhyQuestions {
    * Why will the entry be removed? At index `from`, the node's log has term `mine`, but the committed log has term `theirs`. `by`
    * is the leader, if it has that committed entry.
    */
-  doomed: ExplainedEntry & { from: LogIndex; last: LogIndex; mine: Term; theirs: Term | null; by: NodeId | null };
+  doomed: EntryBeingExplained & { from: LogIndex; last: LogIndex; mine: Term; theirs: Term | null; by: NodeId | null };
   /**
    * The entry may still be committed or removed, because no current leader has it. `holders` have it on disk or in memory, and
    * `everyone` is true if all voters do. `another` is true if the leader has a different entry there, and false if its log is
    * shorter.
    */
-  undecided: ExplainedEntry & {
+  undecided: EntryBeingExplained & {
     holders: readonly NodeId[];
     majority: boolean;
     everyone: boolean;
     leader: Readonly<{ node: NodeId; term: Term; another: boolean }> | null;
   };
   /** The committed entry at this index has been compacted on every node that knew it, so it cannot be compared with this one. */
-  outrun: ExplainedEntry & { committed: LogIndex };
+  outrun: EntryBeingExplained & { committed: LogIndex };
   /**
    * No prediction is possible. `same` lists the nodes that consider this entry committed, and `other` those that consider a
    * different one committed.
    */
-  unsure: ExplainedEntry & { same: readonly NodeId[]; other: readonly NodeId[] };
+  unsure: EntryBeingExplained & { same: readonly NodeId[]; other: readonly NodeId[] };
 }
 
 /**
@@ -312,11 +312,11 @@ export type WhatIfStep = 'crash' | 'restart' | 'campaign' | 'heartbeat' | 'hear'
 /** The answer to one "why?" question, as data: the question with its values, the rules that were checked, and the chain of causes. */
 export interface Explanation {
   readonly about: WhyQuestion;
-  readonly checks: readonly ExplanationEvidenceCheck[];
+  readonly checks: readonly ExplanationEvidenceLine[];
   /** Further consequences, beyond what `about` states. */
   readonly remarks: readonly ExplanationRemark[];
   /** The chain of causes, oldest first. */
-  readonly chain: readonly CauseChainLink[];
+  readonly chain: readonly CauseChainStep[];
   /** Why Raft's guarantees cannot be assumed in this run, or null if they can. */
   readonly uncertainty: NoRaftGuaranteeReason | null;
 }
@@ -337,7 +337,7 @@ export type ExplanationRemark =
   | { readonly kind: 'foreseen'; readonly dryRun: DryRunResult; readonly spared: number };
 
 /** One step in an explanation's chain of causes. An `expected` step hasn't happened yet at the current playback position. */
-export type CauseChainLink = { readonly state: 'past' | 'now' | 'expected'; readonly time: VirtualMs | null } & (
+export type CauseChainStep = { readonly state: 'past' | 'now' | 'expected'; readonly time: VirtualMs | null } & (
   | { readonly kind: 'event'; readonly event: TraceEvent }
   | { readonly kind: 'sent'; readonly envelope: Envelope }
   /** `brings` is the message's term, where it matters that this is higher than the receiver's. */

@@ -11,7 +11,7 @@ import { RUN_VERSION } from '../../../trace/run.ts';
 import type { PageController } from '../../contract/page.ts';
 import type { RefusalOrErrorMessage } from '../../contract/refusalReason.ts';
 import { drawThumbnail, thumbnailSize } from '../../facts/thumbnail.ts';
-import { cursorAxisPosition, recordedEndPosition } from '../../facts/timeline/timelineData.ts';
+import { cursorAxisPosition, getSimulationEndPosition } from '../../facts/timeline/timelineData.ts';
 import { TimelineBuilder } from '../../facts/timeline/timelineBuilder.ts';
 import { firstVisitSetup } from '../initialRun.ts';
 import { openRunWithView, captureViewSettings } from '../savedView.ts';
@@ -284,7 +284,7 @@ class ThumbnailBuilder {
   build({ first, clock }: PageController): RunThumbnail {
     const shown = first.store.getState();
     const timeline = this.#builder.update(shown);
-    const end = recordedEndPosition(shown);
+    const end = getSimulationEndPosition(shown);
     const { start } = timeline;
     const playhead = end === start ? 0 : (cursorAxisPosition(shown, clock.now()) - start) / (end - start);
     return { paths: drawThumbnail(timeline, end, { top: 0, height: thumbnailSize.height }), playhead: Math.min(1, Math.max(0, playhead)) };

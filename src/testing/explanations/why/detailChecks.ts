@@ -1,12 +1,12 @@
 /** Verifies the details shown beside a "Why?" explanation: its named values, its remarks and its chain of causes. */
 import type {
-  ExplanationEvidenceCheck,
-  ExplanationCheckComparison,
-  SupportingFactCheck,
-  SupportingFactName,
-  ExplanationCheckOperand,
+  ExplanationEvidenceLine,
+  ExplanationValueComparison,
+  SupportingEvidenceLine,
+  SupportingEvidenceKind,
+  SingleEvidenceValue,
 } from '../../../session/facts/why/check.ts';
-import type { CauseChainLink, ExplanationRemark, Explanation, WhyQuestion } from '../../../session/facts/why/whyQuestions.ts';
+import type { CauseChainStep, ExplanationRemark, Explanation, WhyQuestion } from '../../../session/facts/why/whyQuestions.ts';
 import type { Configuration, NodeId } from '../../../raft/types.ts';
 import type { DryRunResult, DryRunNodeState } from '../../../session/contract/dryRun.ts';
 import type { RequestRecord } from '../../../trace/event.ts';
@@ -16,15 +16,15 @@ import { happensAsPredicted, isSameJson, actualNodeState } from './whatIfChecks.
 import { knownMatchIndex } from './memberChecks.ts';
 import type { SimulationGroundTruth } from './groundTruth.ts';
 
-type FactVerifier = (fact: SupportingFactCheck, now: SimulationGroundTruth, about: WhyQuestion) => boolean;
+type FactVerifier = (fact: SupportingEvidenceLine, now: SimulationGroundTruth, about: WhyQuestion) => boolean;
 
 /** Returns the left side of a comparison, or the value itself if it isn't one. */
-function leftOperand({ value }: SupportingFactCheck): ExplanationCheckOperand {
-  return typeof value === 'object' && value !== null && 'left' in value ? value.left : (value as ExplanationCheckOperand);
+function leftOperand({ value }: SupportingEvidenceLine): SingleEvidenceValue {
+  return typeof value === 'object' && value !== null && 'left' in value ? value.left : (value as SingleEvidenceValue);
 }
 
-function rightOperand({ value }: SupportingFactCheck): ExplanationCheckOperand {
-  return (value as ExplanationCheckComparison).right;
+function rightOperand({ value }: SupportingEvidenceLine): SingleEvidenceValue {
+  return (value as ExplanationValueComparison).right;
 }
 
 function nodeOf(about: WhyQuestion): NodeId {
@@ -32,7 +32,7 @@ function nodeOf(about: WhyQuestion): NodeId {
 }
 
 /** Checks a tally: in each voter set, the stated number of voters must satisfy `is`, and the stated majority must be right. */
-function isTallyCorrect({ value }: SupportingFactCheck, is: (id: NodeId) => boolean): boolean {
+function isTallyCorrect({ value }: SupportingEvidenceLine, is: (id: NodeId) => boolean): boolean {
   return (value as VoteCount).halves.every(
     ({ voters, have, majority }) => have === voters.filter(is).length && majority === Math.floor(voters.length / 2) + 1,
   );
@@ -40,7 +40,7 @@ function isTallyCorrect({ value }: SupportingFactCheck, is: (id: NodeId) => bool
 
 /** Builds the check for a before-and-after value of a what-if. `checkWhatIfPrediction` verifies that the predicted state really results. */
 const checkBeforeAndAfter =
-  (of: (state: DryRunNodeState) => ExplanationCheckOperand): FactVerifier =>
+  (of: (state: DryRunNodeState) => SingleEvidenceValue): FactVerifier =>
   (fact, now, about) =>
     'dryRun' in about &&
     isSameJson(leftOperand(fact), of(actualNodeState(now, nodeOf(about)))) &&
@@ -48,7 +48,7 @@ const checkBeforeAndAfter =
 
 const ofLeader = (about: WhyQuestion): NodeId => ('leader' in about && typeof about.leader === 'string' ? about.leader : nodeOf(about));
 
-const facts: { readonly [F in SupportingFactName]: FactVerifier } = {
+const facts: { readonly [F in SupportingEvidenceKind]: FactVerifier } = {
   role: checkBeforeAndAfter(({ status, role }) => ({ role: status === 'down' ? 'down' : role })),
   currentTerm: checkBeforeAndAfter(({ term }) => term),
   votedFor: checkBeforeAndAfter(({ votedFor }) => (votedFor === null ? null : { nodes: [votedFor] })),
@@ -117,12 +117,12 @@ function unanswered({ simulation }: SimulationGroundTruth, node: NodeId): readon
   return simulation.requests.filter(({ to, status }) => to === node && status === 'pending');
 }
 
-function sameMembers(config: Configuration | undefined, { value }: SupportingFactCheck): boolean {
+function sameMembers(config: Configuration | undefined, { value }: SupportingEvidenceLine): boolean {
   return JSON.stringify(config) === JSON.stringify((value as { readonly config: Configuration }).config);
 }
 
 /** Checks whether a displayed comparison is true for its operator. */
-function isComparisonTrue({ left, is, right }: ExplanationCheckComparison): boolean {
+function isComparisonTrue({ left, is, right }: ExplanationValueComparison): boolean {
   const order = is === '→' || is === '=' || is === '≠' ? 0 : compareOperands(left, right);
   return {
     '<': order < 0,
@@ -136,18 +136,18 @@ function isComparisonTrue({ left, is, right }: ExplanationCheckComparison): bool
 }
 
 /** Orders two operands. Log positions compare by term first and then by index (paper §5.4.1). */
-function compareOperands(left: ExplanationCheckOperand, right: ExplanationCheckOperand): number {
+function compareOperands(left: SingleEvidenceValue, right: SingleEvidenceValue): number {
   const [[a, lower = 0], [b, upper = 0]] = [numbersOf(left), numbersOf(right)];
   return a === b ? lower - upper : a - b;
 }
 
-function numbersOf(of: ExplanationCheckOperand): readonly [number, number?] {
+function numbersOf(of: SingleEvidenceValue): readonly [number, number?] {
   if (typeof of === 'number') return [of];
   if (of !== null && 'term' in of) return [of.term, of.at ?? 0];
   return of !== null && 'ms' in of ? [of.ms] : [NaN];
 }
 
-function checkHolds(check: ExplanationEvidenceCheck, now: SimulationGroundTruth, about: WhyQuestion): boolean {
+function checkHolds(check: ExplanationEvidenceLine, now: SimulationGroundTruth, about: WhyQuestion): boolean {
   const { value } = check;
   if (typeof value === 'object' && value !== null && 'left' in value && !isComparisonTrue(value)) return false;
   return !('fact' in check) || facts[check.fact](check, now, about);
@@ -223,8 +223,8 @@ function isMessageTypeClaimTrue({ event, before, after }: DryRunResult): boolean
 }
 
 const links: {
-  readonly [K in CauseChainLink['kind']]: (
-    link: Extract<CauseChainLink, { kind: K }>,
+  readonly [K in CauseChainStep['kind']]: (
+    link: Extract<CauseChainStep, { kind: K }>,
     now: SimulationGroundTruth,
     about: WhyQuestion,
   ) => boolean;
@@ -258,7 +258,7 @@ export function checkExplanationDetails({ about, checks, remarks: told, chain }:
     (link) =>
       [
         `link ${link.kind}`,
-        (links[link.kind] as (link: CauseChainLink, now: SimulationGroundTruth, about: WhyQuestion) => boolean)(link, now, about),
+        (links[link.kind] as (link: CauseChainStep, now: SimulationGroundTruth, about: WhyQuestion) => boolean)(link, now, about),
       ] as const,
   );
   const times = chain.map(({ time }) => time).filter((time) => time !== null);

@@ -1,7 +1,7 @@
 /** Verifies explanations of log entries: which nodes have the entry, what its leader knows, and whether it can survive. */
 import type { Message } from '../../../raft/messages.ts';
 import type { LogIndex, NodeId } from '../../../raft/types.ts';
-import type { EntryReplicationState, LogEntryWhyQuestions, ExplainedEntry } from '../../../session/facts/why/whyQuestions.ts';
+import type { EntryReplicationState, LogEntryWhyQuestions, EntryBeingExplained } from '../../../session/facts/why/whyQuestions.ts';
 import type { ExplanationTruthChecks, TruthByClaim } from './claims.ts';
 import type { SimulationGroundTruth } from './groundTruth.ts';
 
@@ -164,7 +164,7 @@ export const entryExplanationChecks: ExplanationTruthChecks<LogEntryWhyQuestions
   },
 };
 
-function entryExistsClaim({ node, index, command }: ExplainedEntry, now: SimulationGroundTruth): TruthByClaim {
+function entryExistsClaim({ node, index, command }: EntryBeingExplained, now: SimulationGroundTruth): TruthByClaim {
   const { entries, snapshotIndex } = now.log(node);
   return { 'it stands there': entries[index - snapshotIndex - 1]?.command === command };
 }

@@ -19,7 +19,7 @@ import { latestViolationBeforeCursor } from '../../../session/facts/brokenInvari
 import { canPlaybackAdvance } from '../../../session/facts/clusterFacts.ts';
 import { clusterHeadlineFacts } from '../../../session/facts/headline/headlineFacts.ts';
 import { storyPosition, storyOutlineRows, type StoryOutlineRow } from '../../../session/facts/story/storyFacts.ts';
-import { isPastMoment, hasReachedMoment } from '../../../session/facts/story/storyMoments.ts';
+import { isPlaybackPastMoment, hasPlaybackReachedMoment } from '../../../session/facts/story/storyMoments.ts';
 import { EVENTS_MAX } from '../../../trace/inputLimits.ts';
 import type { EventId, VirtualMs } from '../../../trace/ids.ts';
 import type { Json } from '../../../trace/scenario.ts';
@@ -134,7 +134,7 @@ function momentOf({ first, store, clock }: PageController, words: FirstRenderWor
 function isAtEnd(state: ClusterState): boolean {
   const { story, frame } = state;
   if (story === null) return !canPlaybackAdvance(state);
-  return hasReachedMoment(frame, story.end) && !isPastMoment(frame, story.end);
+  return hasPlaybackReachedMoment(frame, story.end) && !isPlaybackPastMoment(frame, story.end);
 }
 
 /**

@@ -1,7 +1,7 @@
 /** Shows a lesson in the guided layout, which puts the lesson's text beside the cluster diagram. */
 import { Play, RotateCcw } from 'lucide-react';
 import { useMemo } from 'react';
-import { nextStoryStop } from '../../../session/facts/story/storyMoments.ts';
+import { findNextStoryPause } from '../../../session/facts/story/storyMoments.ts';
 import { keepMomentsThatOccurred } from '../../../session/lessons/lessonAnswers.ts';
 import { lessonStepUiNeeds } from '../../../session/lessons/stepUiNeeds.ts';
 import { LessonContent } from '../../features/lesson/LessonPanel.tsx';
@@ -63,7 +63,7 @@ function StepPlaybackBar({ view: { lesson, at, step } }: { view: OpenLessonState
   const words = useLessonWords();
   const asks = useLessonQuestionPhase(lesson.id, at) === 'asks' && step.kind === 'predict';
   const playing = usePageState((state) => state.playing);
-  const over = useClusterState((state) => nextStoryStop(state) === null);
+  const over = useClusterState((state) => findNextStoryPause(state) === null);
   const rules = useLessonAnnotations()?.rules ?? [];
   const moments = useClusterState(({ events }) => keepMomentsThatOccurred(rules, events), 'shallow');
   const instead = asks

@@ -7,7 +7,7 @@ import { latestViolation } from '../../../session/facts/brokenInvariants.ts';
 import { findNode } from '../../../session/facts/clusterFacts.ts';
 import { buildKeyValueTable } from '../../../session/facts/dictTable.ts';
 import { hasStoryToShow } from '../../../session/facts/story/storyMoments.ts';
-import { cursorAxisPosition, recordedEndPosition, eventAxisPosition } from '../../../session/facts/timeline/timelineData.ts';
+import { cursorAxisPosition, getSimulationEndPosition, eventAxisPosition } from '../../../session/facts/timeline/timelineData.ts';
 import type { StoryMoment } from '../../../trace/scenario.ts';
 import type { CoreUiWords } from '../../../i18n/catalogue.ts';
 import { plainText } from '../../../i18n/text.ts';
@@ -235,7 +235,7 @@ export function SegmentPlaybackBar({ instead, moments }: SegmentPlaybackProps) {
   const width = useElementSize(marks)?.width ?? 0;
   const end = useClusterState(({ story }) => story?.end ?? null);
   const span = useClusterState(
-    (state) => miniTimelineRange(timelineOf(cluster), recordedEndPosition(state), cursorAxisPosition(state, state.frame.time)),
+    (state) => miniTimelineRange(timelineOf(cluster), getSimulationEndPosition(state), cursorAxisPosition(state, state.frame.time)),
     'shallow',
   );
   const px = ({ event, time }: StoryMoment): number =>

@@ -3,7 +3,7 @@
 import { useState } from 'react';
 import { optionComparisonPresets } from '../../../scenarios/comparisons.ts';
 import type { ComparisonSetupChange } from '../../../session/contract/comparison.ts';
-import { clusterOptionTable } from '../../../session/facts/optionTable.ts';
+import { clusterOptionDescriptors } from '../../../session/facts/optionTable.ts';
 import { Button } from '../../components/Button.tsx';
 import { Dialog } from '../../components/Dialog.tsx';
 import { ClusterOptionField, Switch } from '../../components/Field.tsx';
@@ -56,7 +56,7 @@ export function CompareDialog({ onClose }: { onClose: () => void }) {
   const fixed = bugs.filter((bug) => !enabledBugs.includes(bug));
   const remarks = new FormValidator<EditableRaftOptionKey>(forms);
   const wanted = draftToRaftOptions(draft, remarks, optionWords);
-  const differing = clusterOptionTable.filter(({ key }) => wanted[key] !== options[key]);
+  const differing = clusterOptionDescriptors.filter(({ key }) => wanted[key] !== options[key]);
   const start = () => {
     onClose();
     const change: ComparisonSetupChange = {
@@ -93,7 +93,7 @@ export function CompareDialog({ onClose }: { onClose: () => void }) {
             />
           </li>
         ))}
-        {clusterOptionTable.map((entry) => (
+        {clusterOptionDescriptors.map((entry) => (
           <li key={entry.key} data-differs={differing.includes(entry)}>
             <ClusterOptionField
               entry={entry}

@@ -3,7 +3,7 @@
 import { useEffect, useRef } from 'react';
 import type { ClusterHandle } from '../../../session/contract/cluster.ts';
 import type { PageController } from '../../../session/contract/page.ts';
-import { timelineAxisOf, cursorAxisPosition, recordedEndPosition } from '../../../session/facts/timeline/timelineData.ts';
+import { timelineAxisOf, cursorAxisPosition, getSimulationEndPosition } from '../../../session/facts/timeline/timelineData.ts';
 import { animationFrameLoop, oncePerFrame } from '../../../session/page/frameLoop.ts';
 import type { CoreUiWords } from '../../../i18n/catalogue.ts';
 import { PlayheadSlider } from '../../components/Slider.tsx';
@@ -76,7 +76,7 @@ function rowsOf(
   const [upper, lower] = timelineRowBounds(box.width, box.height, gutter);
   const facts = (of: ClusterHandle) => {
     const state = of.store.getState();
-    return { timeline: timelineOf(of), cursor: cursorAxisPosition(state, clock.now()), end: recordedEndPosition(state) };
+    return { timeline: timelineOf(of), cursor: cursorAxisPosition(state, clock.now()), end: getSimulationEndPosition(state) };
   };
   const [a, b] = [facts(first), facts(second)];
   if (timelineAxisOf(first.store.getState()) === 'time') {
@@ -140,7 +140,7 @@ function attachCanvas(all: TimelineCanvasContext): () => void {
     if (page.store.getState().playing) return;
     const state = page.first.store.getState();
     const cursor = cursorAxisPosition(state, page.clock.now());
-    slider.setAttribute('aria-valuemax', String(Math.ceil(Math.max(recordedEndPosition(state), cursor))));
+    slider.setAttribute('aria-valuemax', String(Math.ceil(Math.max(getSimulationEndPosition(state), cursor))));
     slider.setAttribute('aria-valuenow', String(Math.round(cursor)));
     slider.setAttribute('aria-valuetext', words.ui.place(timelineAxisOf(state), cursor));
   };

@@ -5,7 +5,7 @@ import {
   partitionFromCuts,
   listPartitionGroups,
   countPartitionGroupVoters,
-  isolateNode,
+  buildIsolatingPartition,
   partitionAroundLeader,
 } from '../../../session/facts/partitionGroups.ts';
 import { currentLeader } from '../../../session/facts/clusterFacts.ts';
@@ -34,7 +34,7 @@ function PartitionPresets({ set }: { set: (assignment: PartitionAssignment) => v
       <Button disabledReason={reason} onClick={around((id) => partitionAroundLeader(nodes, id, 'majority', voters))}>
         {words.leaderInMajority}
       </Button>
-      <Button disabledReason={reason} onClick={around((id) => isolateNode(nodes, id))}>
+      <Button disabledReason={reason} onClick={around((id) => buildIsolatingPartition(nodes, id))}>
         {words.isolateLeader}
       </Button>
       <Button disabledReason={alone} onClick={() => set(Object.fromEntries(nodes.map((id, i) => [id, i])))}>

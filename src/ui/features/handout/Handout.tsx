@@ -3,7 +3,7 @@ import { useLayoutEffect } from 'react';
 import { createPortal } from 'react-dom';
 import type { Term } from '../../../raft/types.ts';
 import { termColorsAt, handoutLogsAt, type HandoutNodeLog } from '../../../session/facts/handout.ts';
-import { isOnStoryBranch } from '../../../session/facts/story/storyMoments.ts';
+import { isRunFollowingStory } from '../../../session/facts/story/storyMoments.ts';
 import type { EventId } from '../../../trace/ids.ts';
 import { termColorVars } from '../../components/termColors.ts';
 import { useCluster } from '../../state/PageProvider.tsx';
@@ -26,7 +26,7 @@ function HandoutSheet() {
   useLightTheme();
   const state = store.getState();
   const { story, frame, title } = state;
-  const printedStory = story !== null && isOnStoryBranch(story, frame) && story.chapters.length > 0 ? story : null;
+  const printedStory = story !== null && isRunFollowingStory(story, frame) && story.chapters.length > 0 ? story : null;
   const pictures: readonly { event: EventId; letter: string | null; name: string; text: readonly string[] }[] =
     printedStory === null
       ? [{ event: frame.eventCount, letter: null, name: words.now(frame.time, frame.eventCount), text: [] }]

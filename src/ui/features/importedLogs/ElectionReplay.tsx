@@ -3,7 +3,7 @@
 
 import { Play, X } from 'lucide-react';
 import { type ReactNode, useState } from 'react';
-import { isPastMoment } from '../../../session/facts/story/storyMoments.ts';
+import { isPlaybackPastMoment } from '../../../session/facts/story/storyMoments.ts';
 import { Button } from '../../components/Button.tsx';
 import { IconButton } from '../../components/Controls.tsx';
 import { termColorVars } from '../../components/termColors.ts';
@@ -72,7 +72,7 @@ function ElectionList({ played }: { played: LogsWithSimulatedRun }) {
   const logs = useOpenLogs();
   const words = useImportedLogWords();
   // The index of the current election, or -1 after the last one.
-  const now = useClusterState(({ story, frame }) => (story?.chapters ?? []).findIndex(({ until }) => !isPastMoment(frame, until)));
+  const now = useClusterState(({ story, frame }) => (story?.chapters ?? []).findIndex(({ until }) => !isPlaybackPastMoment(frame, until)));
   const { story, followed } = played;
   const show = (i: number): void => {
     if (page.first.store.getState().frame.branch !== 0) page.switchBranch(0);

@@ -4,7 +4,7 @@
 import { X } from 'lucide-react';
 import { type ReactNode, useRef } from 'react';
 import type { Term } from '../../../raft/types.ts';
-import type { CauseChainLink, Explanation } from '../../../session/facts/why/whyQuestions.ts';
+import type { CauseChainStep, Explanation } from '../../../session/facts/why/whyQuestions.ts';
 import type { Envelope } from '../../../trace/event.ts';
 import type { EventId, MessageId, VirtualMs } from '../../../trace/ids.ts';
 import type { EventSideEffect } from '../../../i18n/en/events/describeEvent.ts';
@@ -184,7 +184,7 @@ export function ClickableMessageList({
 }
 
 /** Renders a chain of causes in time order, with expected future steps dashed. Clicking a step goes to its event or message. */
-function CauseChain({ links }: { links: readonly CauseChainLink[] }) {
+function CauseChain({ links }: { links: readonly CauseChainStep[] }) {
   const { howItCame } = useAllWords().inspector;
   if (links.length === 0) return null;
   return (
@@ -198,7 +198,7 @@ function CauseChain({ links }: { links: readonly CauseChainLink[] }) {
   );
 }
 
-function CauseChainRow({ link }: { link: CauseChainLink }) {
+function CauseChainRow({ link }: { link: CauseChainStep }) {
   const { inspector, why } = useAllWords();
   const go = useSelectMentionedItem();
   const target = targetOf(link);
@@ -221,7 +221,7 @@ function CauseChainRow({ link }: { link: CauseChainLink }) {
 }
 
 /** Returns the event or message to go to when a step of the chain is clicked, or null if the step refers to neither. */
-function targetOf(link: CauseChainLink): { readonly event: EventId } | { readonly message: MessageId } | null {
+function targetOf(link: CauseChainStep): { readonly event: EventId } | { readonly message: MessageId } | null {
   if (link.kind === 'event') return { event: link.event.id };
   return 'envelope' in link ? { message: link.envelope.id } : null;
 }

@@ -4,7 +4,7 @@ import { ChevronDown, ChevronUp, Dices } from 'lucide-react';
 import { type FormEvent, useState } from 'react';
 import { useStore } from 'zustand';
 import { bugZoo } from '../../../bugs/zoo.ts';
-import { clusterOptionTable } from '../../../session/facts/optionTable.ts';
+import { clusterOptionDescriptors } from '../../../session/facts/optionTable.ts';
 import { errorToFailure } from '../../../session/page/channel/engineClient.ts';
 import { getAutosaver } from '../../../session/page/storage/autosave.ts';
 import { TopBarPopover } from '../../components/AnchoredPopover.tsx';
@@ -172,7 +172,7 @@ function RaftPart({ form, checked, change }: RunFormSectionProps) {
   return (
     <section className={styles.part}>
       <h3>{words.raft}</h3>
-      {clusterOptionTable.map((entry) => (
+      {clusterOptionDescriptors.map((entry) => (
         <ClusterOptionField
           key={entry.key}
           entry={entry}

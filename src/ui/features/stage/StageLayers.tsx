@@ -6,7 +6,7 @@ import type { Message } from '../../../raft/messages.ts';
 import type { ClusterSelection } from '../../../session/contract/cluster.ts';
 import type { Frame } from '../../../session/contract/frame.ts';
 import type { MessageLegendSymbol } from '../../../session/facts/messageKind.ts';
-import { hasRoomForLabels, messageLabelFacts, type NodeDisplayData } from '../../../session/facts/stageFacts.ts';
+import { canFitMessageLabels, messageLabelFacts, type NodeDisplayData } from '../../../session/facts/stageFacts.ts';
 import type { Envelope } from '../../../trace/event.ts';
 import { useIsCalmPage } from '../../state/calmParts.ts';
 import { useWords } from '../../state/language.tsx';
@@ -193,7 +193,7 @@ export function MessagesLayer({
   const selected = selection?.kind === 'message' ? selection.message : null;
   const tabbed = messages.some(({ id }) => id === selected) ? selected : messages[0]?.id;
   const timed = frame.network.mode === 'timed';
-  const hasRoom = hasRoomForLabels(frame);
+  const hasRoom = canFitMessageLabels(frame);
   const labels = new Map(
     messages.flatMap(({ id, message }) => {
       const label = messageLabelFacts(frame, message, id === selected, hasRoom);

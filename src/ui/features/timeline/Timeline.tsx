@@ -6,7 +6,7 @@ import { type KeyboardEvent, useEffect, useId, useMemo, useRef } from 'react';
 import type { ClusterHandle } from '../../../session/contract/cluster.ts';
 import { isStaleLeader } from '../../../session/facts/clusterFacts.ts';
 import { summarizeTimeline } from '../../../session/facts/timeline/timelineDescriptions.ts';
-import { cursorAxisPosition, recordedEndPosition } from '../../../session/facts/timeline/timelineData.ts';
+import { cursorAxisPosition, getSimulationEndPosition } from '../../../session/facts/timeline/timelineData.ts';
 import type { VirtualMs } from '../../../trace/ids.ts';
 import type { CoreUiWords } from '../../../i18n/catalogue.ts';
 import { TimelineLegend, MessageFilterControl } from '../../components/TimelineLegend.tsx';
@@ -230,7 +230,7 @@ export function drawTimelineImage(
 
 /** Returns the range for an exported image. Most of the empty space after the end of the run is cut off. */
 function imageViewOf(cluster: ClusterHandle, layout: LaneLayout, cursor: number): TimelineZoomTransform {
-  const end = Math.max(recordedEndPosition(cluster.store.getState()), cursor);
+  const end = Math.max(getSimulationEndPosition(cluster.store.getState()), cursor);
   const start = timelineOf(cluster).start;
   const [from, latest] = visibleTimelineRanges.get(cluster) ?? [start, Math.max(end, start + 1)];
   const to = Math.min(latest, from + Math.max(MIN_EXPORTED_FRACTION * (latest - from), 1.04 * (end - from)));

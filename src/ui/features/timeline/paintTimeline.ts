@@ -2,7 +2,7 @@
 
 import { ticks } from 'd3';
 import { formatMsAsSeconds } from '../../../base/numberFormat.ts';
-import type { CauseEdge, CausePoint } from '../../../session/facts/timeline/timelineCauses.ts';
+import type { CausePathEdge, CausePathPoint } from '../../../session/facts/timeline/timelineCauses.ts';
 import {
   addCrossToPath,
   type PlayheadPositionAndLabel,
@@ -235,7 +235,7 @@ function paintCausePath(paintContext: TimelinePaintContext, scene: TimelineScene
 }
 
 /** Returns the point at a fraction of an edge. Its lane number can be fractional. */
-function pointOnEdge(edge: CauseEdge, share: number): { at: number; lane: number } {
+function pointOnEdge(edge: CausePathEdge, share: number): { at: number; lane: number } {
   return {
     at: edge.fromAt + (edge.toAt - edge.fromAt) * share,
     lane: edge.fromLane + (edge.toLane - edge.fromLane) * share,
@@ -248,7 +248,7 @@ function yOf(scene: TimelineScene, lane: number): number {
   );
 }
 
-function paintEdge({ ctx, palette }: TimelinePaintContext, scene: TimelineScene, edge: CauseEdge): void {
+function paintEdge({ ctx, palette }: TimelinePaintContext, scene: TimelineScene, edge: CausePathEdge): void {
   const way = edge.toAt - edge.fromAt;
   const past = way === 0 ? 1 : Math.min(1, Math.max(0, (scene.cursor - edge.fromAt) / way));
   ctx.strokeStyle = palette.foreground;
@@ -267,7 +267,7 @@ function paintEdge({ ctx, palette }: TimelinePaintContext, scene: TimelineScene,
   part(Math.min(past, edge.share), edge.share, [1.5, 3.5]);
 }
 
-function paintPoint({ ctx, palette }: TimelinePaintContext, scene: TimelineScene, point: CausePoint): void {
+function paintPoint({ ctx, palette }: TimelinePaintContext, scene: TimelineScene, point: CausePathPoint): void {
   if (!isInView(scene, point.at)) return;
   const x = scene.view.applyX(point.at);
   const y = laneY(scene, point.lane);

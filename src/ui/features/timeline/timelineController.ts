@@ -14,7 +14,7 @@ import type { PageController } from '../../../session/contract/page.ts';
 import {
   timelineAxisOf,
   cursorAxisPosition,
-  recordedEndPosition,
+  getSimulationEndPosition,
   eventAxisPosition,
 } from '../../../session/facts/timeline/timelineData.ts';
 import type { CoreUiWords } from '../../../i18n/catalogue.ts';
@@ -150,7 +150,7 @@ export class TimelineController {
     this.#userScale = true;
     const state = this.#cluster.store.getState();
     const start = this.#scene?.timeline.start ?? 0;
-    this.#setView(viewportForAxisRange(this.#layout, start, Math.max(recordedEndPosition(state), this.#cursor()), this.#limits()));
+    this.#setView(viewportForAxisRange(this.#layout, start, Math.max(getSimulationEndPosition(state), this.#cursor()), this.#limits()));
     this.#draw(null);
   }
 
@@ -216,14 +216,14 @@ export class TimelineController {
   }
 
   #setView(view: TimelineZoomTransform): void {
-    const knownEnd = Math.max(recordedEndPosition(this.#cluster.store.getState()), this.#cursor());
+    const knownEnd = Math.max(getSimulationEndPosition(this.#cluster.store.getState()), this.#cursor());
     this.#view = clampTimelineViewport(view, this.#layout, knownEnd);
     this.#gestures.syncView(this.#view);
   }
 
   #userMoved(view: TimelineZoomTransform): void {
     if (this.#view !== null && Math.abs(view.k - this.#view.k) > 1e-9 * view.k) this.#userScale = true;
-    const knownEnd = Math.max(recordedEndPosition(this.#cluster.store.getState()), this.#cursor());
+    const knownEnd = Math.max(getSimulationEndPosition(this.#cluster.store.getState()), this.#cursor());
     this.#view = clampTimelineViewport(view, this.#layout, knownEnd);
     const px = this.#view.applyX(this.#cursor());
     this.#following = px >= this.#layout.left && px <= this.#layout.right;
@@ -268,7 +268,7 @@ export class TimelineController {
       if (!this.#fitRequestedRange()) this.#setView(initialTimelineViewport(k, this.#layout, Math.min(start, cursor), cursor));
     } else if (cursor !== this.#lastCursor && this.#scrubPosition === null && !this.#inGesture) {
       if (playing && this.#following) this.#setView(followPlayhead(this.#view, this.#layout, cursor));
-      else if (!playing) this.#revealCursor(cursor, recordedEndPosition(state));
+      else if (!playing) this.#revealCursor(cursor, getSimulationEndPosition(state));
     }
     this.#lastCursor = cursor;
     return this.#view ?? createTimelineZoomTransform(1, 0);
@@ -326,7 +326,7 @@ export class TimelineController {
     const state = this.#cluster.store.getState();
     const { left, right } = this.#layout;
     const at = this.#view.invertX(Math.min(right, Math.max(left, px)));
-    this.#scrubPosition = Math.min(recordedEndPosition(state), Math.max(0, at));
+    this.#scrubPosition = Math.min(getSimulationEndPosition(state), Math.max(0, at));
     this.#seek(this.#scrubPosition);
     this.#draw(null);
   }
@@ -344,7 +344,7 @@ export class TimelineController {
     else if (hit?.kind === 'chapter') goToStoryMoment(this.#page, hit.chapter.until);
     else if (hit?.kind === 'violation') this.#cluster.select({ kind: 'event', event: hit.violation.event });
     else if (y >= this.#layout.lanesTop) {
-      this.#goTo(Math.min(recordedEndPosition(this.#cluster.store.getState()), Math.max(0, this.#view.invertX(x))));
+      this.#goTo(Math.min(getSimulationEndPosition(this.#cluster.store.getState()), Math.max(0, this.#view.invertX(x))));
     }
   }
 

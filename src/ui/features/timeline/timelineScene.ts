@@ -7,12 +7,12 @@
 import type { ClusterHandle, ClusterState } from '../../../session/contract/cluster.ts';
 import { eventAt } from '../../../session/facts/eventWindow.ts';
 import { type ChapterSpan, chapterSpans } from '../../../session/facts/story/chapterSpans.ts';
-import { isOnStoryBranch } from '../../../session/facts/story/storyMoments.ts';
+import { isRunFollowingStory } from '../../../session/facts/story/storyMoments.ts';
 import { type CausePath, buildCausePath } from '../../../session/facts/timeline/timelineCauses.ts';
 import {
   type InitialElectionTimer,
   initialElectionTimers,
-  recordedEndPosition,
+  getSimulationEndPosition,
   eventAxisPosition,
   type Timeline,
   type TimelineMessage,
@@ -117,7 +117,7 @@ export class TimelineSceneBuilder {
     const timeline = timelineOf(this.#cluster);
     const { filter, stretch, rule, numbered } = timelineStore.getState();
     const { revision } = timeline;
-    const knownEnd = Math.max(recordedEndPosition(state), cursor);
+    const knownEnd = Math.max(getSimulationEndPosition(state), cursor);
     const complete = (state.events.at(-1)?.id ?? 0) >= state.frame.endEvents;
     const flags = this.#flags.get([timeline, revision, view.k, layout.flagRows.length, stretch], () =>
       placeFlags(
@@ -143,7 +143,7 @@ export class TimelineSceneBuilder {
       flags,
       violations,
       violationsAhead:
-        story !== null && isOnStoryBranch(story, frame) ? story.violations.filter(({ event }) => event > frame.eventCount) : [],
+        story !== null && isRunFollowingStory(story, frame) ? story.violations.filter(({ event }) => event > frame.eventCount) : [],
       chapters: placeChapters(chapters, view, layout, widthOf),
       initialTimers: initialElectionTimers(state),
       ruleEvents: this.#ruleEvents.get([timeline, state.events, rule], () =>

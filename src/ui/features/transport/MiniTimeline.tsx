@@ -6,7 +6,12 @@ import type { Term } from '../../../raft/types.ts';
 import type { ClusterHandle } from '../../../session/contract/cluster.ts';
 import type { PageController } from '../../../session/contract/page.ts';
 import { type ChapterSpan, chapterSpans } from '../../../session/facts/story/chapterSpans.ts';
-import { timelineAxisOf, cursorAxisPosition, recordedEndPosition, type Timeline } from '../../../session/facts/timeline/timelineData.ts';
+import {
+  timelineAxisOf,
+  cursorAxisPosition,
+  getSimulationEndPosition,
+  type Timeline,
+} from '../../../session/facts/timeline/timelineData.ts';
 import { animationFrameLoop, oncePerFrame } from '../../../session/page/frameLoop.ts';
 import type { FirstRenderWords } from '../../../i18n/catalogue.ts';
 import { PlayheadSlider } from '../../components/Slider.tsx';
@@ -50,7 +55,7 @@ function attachMiniTimeline(
     const state = cluster.store.getState();
     const timeline = timelineOf(cluster);
     const cursor = cursorNow(page, cluster);
-    const span = miniTimelineRange(timeline, recordedEndPosition(state), cursor);
+    const span = miniTimelineRange(timeline, getSimulationEndPosition(state), cursor);
     // Report the fastest movement, which sets the frame rate. At the end of the run the knob stays put while the bar is
     // compressed under it, and then the start of the newest term's band moves fastest.
     const fastest = cursor < span[1] ? span[1] : (timeline.terms.at(-1)?.at ?? 0);
@@ -112,7 +117,7 @@ export function MiniTimeline({ bare = false }: { bare?: boolean }) {
 
   const scrub = (px: number): void => {
     if (box === null) return;
-    const span = miniTimelineRange(timelineOf(cluster), recordedEndPosition(cluster.store.getState()), cursorNow(page, cluster));
+    const span = miniTimelineRange(timelineOf(cluster), getSimulationEndPosition(cluster.store.getState()), cursorNow(page, cluster));
     goTo(page, cluster, miniTimelineXToAxis({ left: PADDING, right: box.width - PADDING }, span, px));
   };
 

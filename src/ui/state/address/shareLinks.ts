@@ -3,7 +3,7 @@
 
 import type { PageController } from '../../../session/contract/page.ts';
 import { storyOutlineRows } from '../../../session/facts/story/storyFacts.ts';
-import { isPastMoment, hasReachedMoment, isOnStoryBranch } from '../../../session/facts/story/storyMoments.ts';
+import { isPlaybackPastMoment, hasPlaybackReachedMoment, isRunFollowingStory } from '../../../session/facts/story/storyMoments.ts';
 import { writeRunLink } from '../../../session/links/link.ts';
 import { type RunLinkContents, fingerprintRun } from '../../../session/links/linkContents.ts';
 import { captureViewSettings } from '../../../session/page/savedView.ts';
@@ -61,7 +61,7 @@ export interface ShareLinkOptions {
 /** Returns the address of the current lesson step. Null if no lesson is open, or the user has acted in the step or played past its end. */
 function currentStepAddress(page: PageController): ShortUrlHash | null {
   const { story, frame } = page.first.store.getState();
-  if (story?.lesson === undefined || !isOnStoryBranch(story, frame) || isPastMoment(frame, story.end)) return null;
+  if (story?.lesson === undefined || !isRunFollowingStory(story, frame) || isPlaybackPastMoment(frame, story.end)) return null;
   return { offered: { lesson: story.lesson.id }, at: String(story.lesson.step + 1) };
 }
 
@@ -74,7 +74,7 @@ export function currentShortUrlHash(page: PageController): ShortUrlHash | null {
   if (story?.lesson !== undefined) return frame.eventCount === story.lesson.begins.event ? currentStepAddress(page) : null;
   const key = currentStoryKey({ story });
   const offered = key === null ? null : parseBuiltInRunKey(key);
-  if (offered === null || story === null || !isOnStoryBranch(story, frame) || isPastMoment(frame, story.end)) return null;
+  if (offered === null || story === null || !isRunFollowingStory(story, frame) || isPlaybackPastMoment(frame, story.end)) return null;
   const chapter = storyOutlineRows(story).find(
     (row) => row.kind === 'chapter' && row.at.event === frame.eventCount && row.at.time === frame.time,
   );
@@ -94,7 +94,7 @@ export function addressBarHash(page: PageController): string | null {
   const named = currentShortUrlHash(page);
   const { story, frame } = page.first.store.getState();
   if (named === null || story === null) return null;
-  const reached = storyOutlineRows(story).findLast((row) => row.kind === 'chapter' && hasReachedMoment(frame, row.at));
+  const reached = storyOutlineRows(story).findLast((row) => row.kind === 'chapter' && hasPlaybackReachedMoment(frame, row.at));
   return formatShortUrlHash({ ...named, at: reached?.kind === 'chapter' ? reached.letter : null });
 }
 

@@ -6,7 +6,7 @@ import { createStore } from 'zustand/vanilla';
 import { type CourseLesson, type LecturePlan, lecturePlans } from '../../../scenarios/course.ts';
 import type { LessonStep, PredictionLessonStep } from '../../../scenarios/lesson/lessonDocument.ts';
 import type { PageController } from '../../../session/contract/page.ts';
-import { isPlayingLessonOutcome, hasStoryToShow } from '../../../session/facts/story/storyMoments.ts';
+import { isPlayingPredictionResult, hasStoryToShow } from '../../../session/facts/story/storyMoments.ts';
 import { conditionContextOf } from '../../../session/lessons/conditions.ts';
 import { isPracticeStepDone } from '../../../session/lessons/practice.ts';
 import { sessionStorageSlot } from '../../../session/page/storage/deviceStorage.ts';
@@ -319,7 +319,7 @@ async function nextInLesson(page: PageController, shown: ShownStep): Promise<voi
     presentationStore.setState({ asked: pollKeyOf(lesson.id, at) });
     return;
   }
-  if ((page.store.getState().playing && step.kind !== 'play') || isPlayingLessonOutcome(page.first.store.getState())) {
+  if ((page.store.getState().playing && step.kind !== 'play') || isPlayingPredictionResult(page.first.store.getState())) {
     // A press during playback skips to the end.
     page.pause();
     page.seekEnd();
