@@ -4,7 +4,7 @@ import { homeworkWords as words } from '../../i18n/en/homeworkWords.ts';
 import { writeRaftCourseWords } from '../../i18n/en/writeRaftWords.ts';
 import { formatCsv } from '../../session/homework/submissions.ts';
 import { type ClassCodeAnswers, type CodeAnswerRow, classCodeResultTotals } from '../../session/homework/codeBatch.ts';
-import { type GradingConditions, INCONCLUSIVE_GRADES } from '../../session/homework/codeGrade.ts';
+import { type GradingSeedAndVersion, INCONCLUSIVE_GRADES } from '../../session/homework/codeGrade.ts';
 import { gradeCodeAnswer, type GradingOptions } from '../../session/homework/codeGrading.ts';
 import { isCountedSubmission, isSameStudent, markDuplicateSubmissions } from '../../session/homework/duplicates.ts';
 import type { AnsiTextStyles } from '../io/style.ts';
@@ -23,7 +23,7 @@ interface RowPrinter {
 const isGraded = ({ verdict }: CodeAnswerRow): boolean => !INCONCLUSIVE_GRADES.includes(verdict.kind);
 
 /** Prints a table. Column widths are computed in advance, so that rows can be printed before all verdicts are known. */
-function tablePrinter({ task, rows: all }: ClassCodeAnswers, conditions: GradingConditions, style: AnsiTextStyles): RowPrinter {
+function tablePrinter({ task, rows: all }: ClassCodeAnswers, conditions: GradingSeedAndVersion, style: AnsiTextStyles): RowPrinter {
   const { columns, name, verdict, verdicts, tests, note } = writeRaftCourseWords.homework;
   const widest = (texts: readonly string[]): number =>
     texts.reduce((max, text) => Math.max(max, escapeAndTruncate(text, MAX_CELL_LENGTH).length), 0);
@@ -51,13 +51,13 @@ function tablePrinter({ task, rows: all }: ClassCodeAnswers, conditions: Grading
   };
 }
 
-function csvPrinter(_batch: ClassCodeAnswers, conditions: GradingConditions): RowPrinter {
+function csvPrinter(_batch: ClassCodeAnswers, conditions: GradingSeedAndVersion): RowPrinter {
   const { table } = writeRaftCourseWords.homework;
   return { head: formatCsv(table([], conditions)), row: (row) => formatCsv(table([row], conditions).slice(1)), foot: () => '' };
 }
 
 /** Prints a single JSON document at the end. */
-function jsonPrinter({ task }: ClassCodeAnswers, conditions: GradingConditions): RowPrinter {
+function jsonPrinter({ task }: ClassCodeAnswers, conditions: GradingSeedAndVersion): RowPrinter {
   const answer = (each: CodeAnswerRow): object => {
     const { row, name, verdict, linkNames, same } = each;
     const tests =
@@ -99,7 +99,7 @@ const PROGRESS_MS = 200;
 export async function gradeAllSubmissions(
   batch: ClassCodeAnswers,
   format: GradeOutputFormat,
-  { version, ...options }: GradingOptions & GradingConditions,
+  { version, ...options }: GradingOptions & GradingSeedAndVersion,
   { print, progress, style }: Terminal,
 ): Promise<boolean> {
   const printer = printers[format](batch, { seed: options.seed, version }, style);

@@ -12,7 +12,7 @@ import { type CoursePart, courseParts } from '../../grader/testList.ts';
 import type { TestStatusCounts } from '../../grader/testVerdict.ts';
 import type { ClientRequestKind } from '../../raft/types.ts';
 import type { CodeAnswerRow } from '../../session/homework/codeBatch.ts';
-import type { GradingConditions } from '../../session/homework/codeGrade.ts';
+import type { GradingSeedAndVersion } from '../../session/homework/codeGrade.ts';
 import type { CodeTestResult } from '../../session/homework/codeHomework.ts';
 import { say, type SentenceBuildersByKind, type RichText, buildSentenceForKind } from '../text.ts';
 import { isCountedSubmission } from '../../session/homework/duplicates.ts';
@@ -266,7 +266,7 @@ export const writeRaftCourseWords = {
     retryOf: (name: string) => `Try the code of ${name} again`,
     seed: 'Seed',
     badSeed: 'A seed is a whole number with at most 15 digits.',
-    terms: ({ seed, version }: GradingConditions) =>
+    terms: ({ seed, version }: GradingSeedAndVersion) =>
       `Graded with seed ${seed} by version ${version}. The same two give the same grades again.`,
     notJudged: NOT_GRADED_LABEL,
     notSaved: 'This browser can’t save the grades, so a crash would lose them. Use “Save as CSV”.',
@@ -283,7 +283,7 @@ export const writeRaftCourseWords = {
     verdicts: [...Object.values(rowVerdicts), DUPLICATE_HOMEWORK_LABEL],
     note: rowNote,
     /** Builds the table for export, with a header row first. */
-    table: (rows: readonly CodeAnswerRow[], terms?: GradingConditions): string[][] => [
+    table: (rows: readonly CodeAnswerRow[], terms?: GradingSeedAndVersion): string[][] => [
       [columns.name, columns.verdict, columns.tests, columns.note, 'seed', 'version', columns.row],
       ...rows.map((row) => [
         rowName(row),

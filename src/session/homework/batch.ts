@@ -5,7 +5,7 @@ import { assertDefined } from '../../base/assert.ts';
 import type { Resumable } from '../../base/resumable.ts';
 import { linkKindOf } from '../links/link.ts';
 import { LinkError, type LinkErrorReason } from '../links/linkContents.ts';
-import { startingRunWithSeed, isStudentSeed, normalizeStudentName } from './taskStart.ts';
+import { startingRunWithSeed, isValidStudentSeed, normalizeStudentName } from './taskStart.ts';
 import { type DuplicateSubmissionRef, isCountedSubmission, markDuplicateSubmissions } from './duplicates.ts';
 import { gradeRunAnswer, type TaskVerdict, taskIdentityKey } from './gradeRunAnswer.ts';
 import type { HomeworkAnswer, HomeworkTask } from './task.ts';
@@ -140,7 +140,7 @@ function findSeedOwner({ name, run }: HomeworkAnswer, task: HomeworkTask, others
   const { seed } = run.run.setup;
   if (seed === task.start.run.setup.seed) return null;
   return (
-    others.find((other) => normalizeStudentName(other.name) !== normalizeStudentName(name) && isStudentSeed(task, other.name, seed))
+    others.find((other) => normalizeStudentName(other.name) !== normalizeStudentName(name) && isValidStudentSeed(task, other.name, seed))
       ?.name ?? null
   );
 }

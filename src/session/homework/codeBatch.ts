@@ -6,7 +6,7 @@ import { LinkError } from '../links/linkContents.ts';
 import type { UngradableAnswer } from './batch.ts';
 import { findSubmissions, type Submission } from './submissions.ts';
 import { normalizeStudentName } from './taskStart.ts';
-import { type CodeGrade, type GradingConditions, INCONCLUSIVE_GRADES } from './codeGrade.ts';
+import { type CodeGrade, type GradingSeedAndVersion, INCONCLUSIVE_GRADES } from './codeGrade.ts';
 import { type CodeAnswer, type CodeTask, readCodeAnswerLink, readCodeTaskLink } from './codeHomework.ts';
 import { type DuplicateSubmissionRef, isCountedSubmission } from './duplicates.ts';
 import { mostCommonTask } from './mostCommonTask.ts';
@@ -41,7 +41,7 @@ export interface ClassCodeAnswers {
   readonly task: CodeTask;
   readonly rows: readonly CodeAnswerRow[];
   /** The seed and version with which the rows were graded. Absent if grading has not started. */
-  readonly terms?: GradingConditions;
+  readonly terms?: GradingSeedAndVersion;
 }
 
 /**

@@ -14,7 +14,7 @@ export type CodeGrade =
 export const INCONCLUSIVE_GRADES: readonly string[] = ['stuck', 'interrupted', 'gradingFailed'] satisfies CodeGrade['kind'][];
 
 /** The random seed and the program version used for grading. With the same two, a grade can be reproduced. */
-export interface GradingConditions {
+export interface GradingSeedAndVersion {
   readonly seed: number;
   readonly version: string;
 }

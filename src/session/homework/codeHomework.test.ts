@@ -13,7 +13,7 @@ import {
   writeCodeAnswerLink,
   writeCodeTaskLink,
 } from './codeHomework.ts';
-import { saveGrades, withGradingConditions, withSavedGrades } from './savedGrades.ts';
+import { saveGrades, applySeedAndVersion, withSavedGrades } from './savedGrades.ts';
 
 const task: CodeTask = { title: 'Votes', text: 'Until Friday.', stage: 'vote' };
 const own = coursePartStarterSource('vote');
@@ -95,9 +95,9 @@ it('saves each grade for its own link and seed, and the answer under way as inte
 
   const restored = read(...links);
   expect([kinds(restored), restored.terms]).toEqual([['passed', 'interrupted', 'notRun'], terms]);
-  expect(withGradingConditions(restored, terms)).toBe(restored);
-  expect(kinds(withGradingConditions(restored, { ...terms, seed: 8 }))).toEqual(['notRun', 'notRun', 'notRun']);
-  expect(kinds(withGradingConditions(restored, { ...terms, version: '1.0.1' }))).toEqual(['notRun', 'notRun', 'notRun']);
+  expect(applySeedAndVersion(restored, terms)).toBe(restored);
+  expect(kinds(applySeedAndVersion(restored, { ...terms, seed: 8 }))).toEqual(['notRun', 'notRun', 'notRun']);
+  expect(kinds(applySeedAndVersion(restored, { ...terms, version: '1.0.1' }))).toEqual(['notRun', 'notRun', 'notRun']);
   const changed = read(link('Ann', `${own}// changed`));
   expect([kinds(changed), changed.terms]).toEqual([['notRun'], undefined]);
   saved = '{"grades":';

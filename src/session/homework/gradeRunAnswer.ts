@@ -17,7 +17,7 @@ import { RUN_VERSION } from '../../trace/run.ts';
 import { buildNodeFrame } from '../engine/nodeFrame.ts';
 import type { NodeFrame } from '../contract/frame.ts';
 import { hashRecentEvents } from '../links/linkContents.ts';
-import { MAX_TASK_START_EVENTS, startingRunWithSeed, isStudentSeed } from './taskStart.ts';
+import { MAX_TASK_START_EVENTS, startingRunWithSeed, isValidStudentSeed } from './taskStart.ts';
 import {
   type StudentActionKind,
   studentActionKindOf,
@@ -89,7 +89,7 @@ export function gradeRunAnswer({ task, name, run }: HomeworkAnswer, assigned: Ho
   // If this version simulates the start differently from the student's version, a wrong seed or start is not the student's fault.
   const refused = (verdict: TaskVerdict): TaskVerdict =>
     core !== RUN_VERSION && startsDifferently(assigned, run) ? { kind: 'otherCore', core } : verdict;
-  if (!isStudentSeed(assigned, name, setup.seed)) return refused({ kind: 'otherSeed', of: null });
+  if (!isValidStudentSeed(assigned, name, setup.seed)) return refused({ kind: 'otherSeed', of: null });
   const begins = startingRunWithSeed(assigned, setup.seed);
   if (begins === null) return refused({ kind: 'otherStart' });
   const before = commands.slice(0, begins.commands.length);

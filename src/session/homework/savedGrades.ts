@@ -1,10 +1,10 @@
 /** Saves a class's code grades in the browser after each answer, so that none is lost if the tab crashes during grading. */
 import type { StoredStringSlot } from '../page/storage/deviceStorage.ts';
 import type { ClassCodeAnswers, CodeAnswerRow } from './codeBatch.ts';
-import type { CodeGrade, GradingConditions } from './codeGrade.ts';
+import type { CodeGrade, GradingSeedAndVersion } from './codeGrade.ts';
 
 interface SavedGrades {
-  readonly terms: GradingConditions;
+  readonly terms: GradingSeedAndVersion;
   /** The grades by the answer's link, which contains both the task and the code. */
   readonly grades: Readonly<Record<string, CodeGrade>>;
 }
@@ -56,7 +56,7 @@ export function withSavedGrades(storage: StoredStringSlot, batch: ClassCodeAnswe
  * Sets the seed and version with which a class's code submissions (`batch`) are to be graded. If they differ from the current
  * ones, all grades are reset.
  */
-export function withGradingConditions(batch: ClassCodeAnswers, terms: GradingConditions): ClassCodeAnswers {
+export function applySeedAndVersion(batch: ClassCodeAnswers, terms: GradingSeedAndVersion): ClassCodeAnswers {
   if (batch.terms?.seed === terms.seed && batch.terms.version === terms.version) return batch;
   return { ...batch, terms, rows: batch.rows.map((row) => (isGrade(row.verdict) ? { ...row, verdict: { kind: 'notRun' } } : row)) };
 }

@@ -21,7 +21,7 @@ import { buildSingleBranchFields } from '../contract/singleBranch.ts';
 import { forbiddenCommands, type HomeworkRun, type HomeworkAnswer, type HomeworkTask } from './task.ts';
 
 /** A homework task's run up to the moment at which a student takes over. */
-export interface TaskStartingRun {
+export interface HomeworkStartingRun {
   readonly setup: RunSetup;
   readonly commands: readonly RecordedCommand[];
   readonly time: VirtualMs;
@@ -39,7 +39,7 @@ const MAX_SEEDS_TRIED = 40;
  * Returns the run with which a homework task starts for the student called `name`. Null if the teacher's run is too long to be
  * the start of a task.
  */
-export function startingRunForStudent(task: HomeworkTask, name: string): TaskStartingRun | null {
+export function startingRunForStudent(task: HomeworkTask, name: string): HomeworkStartingRun | null {
   if (task.ownSeeds) {
     for (let nth = 0; nth < seedsTried(task); nth += 1) {
       const found = startingRunWithSeed(task, deriveSeed(task, name, nth));
@@ -53,7 +53,7 @@ export function startingRunForStudent(task: HomeworkTask, name: string): TaskSta
  * Returns the run with which a homework task starts, replayed with this seed. Null if the seed does not lead to the same roles,
  * terms and logs as in the teacher's run.
  */
-export function startingRunWithSeed(task: HomeworkTask, seed: number): TaskStartingRun | null {
+export function startingRunWithSeed(task: HomeworkTask, seed: number): HomeworkStartingRun | null {
   const original = cachedStart(task, task.start.run.setup.seed);
   if (original === null || seed === task.start.run.setup.seed) return original?.beginning ?? null;
   const other = cachedStart(task, seed);
@@ -61,7 +61,7 @@ export function startingRunWithSeed(task: HomeworkTask, seed: number): TaskStart
 }
 
 /** Returns whether `seed` is one that the homework task may assign to the student called `name`. */
-export function isStudentSeed(task: HomeworkTask, name: string, seed: number): boolean {
+export function isValidStudentSeed(task: HomeworkTask, name: string, seed: number): boolean {
   if (seed === task.start.run.setup.seed) return !task.ownSeeds || startingRunForStudent(task, name)?.setup.seed === seed;
   return task.ownSeeds && Array.from({ length: seedsTried(task) }, (_, nth) => deriveSeed(task, name, nth)).includes(seed);
 }
@@ -87,7 +87,7 @@ function deriveSeed({ title, text, start: { run } }: HomeworkTask, name: string,
 }
 
 interface SimulatedStart {
-  readonly beginning: TaskStartingRun;
+  readonly beginning: HomeworkStartingRun;
   /** The roles, terms and logs as a string, which must be the same for every student. */
   readonly fingerprint: string;
 }
@@ -169,7 +169,7 @@ export function answerToSavedRun({ task, name, run: { run } }: HomeworkAnswer, t
 
 function homeworkStory(
   { title }: HomeworkTask,
-  { events: event, time, commands }: Omit<TaskStartingRun, 'setup'>,
+  { events: event, time, commands }: Omit<HomeworkStartingRun, 'setup'>,
   mark: Omit<HomeworkRunInfo, 'begins'>,
 ): Pick<SavedRun, 'title' | 'story'> {
   return { title, story: { ...emptyStory(title, { event, time }, null), task: { ...mark, begins: { event, commands: commands.length } } } };

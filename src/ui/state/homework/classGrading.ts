@@ -1,9 +1,9 @@
 /** Grades a class's pasted code answers one at a time, each in its own sandboxed workers, and saves the grades as it goes. */
 import { createStore } from 'zustand/vanilla';
 import type { ClassCodeAnswers, CodeAnswerRow } from '../../../session/homework/codeBatch.ts';
-import type { GradingConditions } from '../../../session/homework/codeGrade.ts';
+import type { GradingSeedAndVersion } from '../../../session/homework/codeGrade.ts';
 import { gradeCodeAnswer } from '../../../session/homework/codeGrading.ts';
-import { saveGrades, withGradingConditions } from '../../../session/homework/savedGrades.ts';
+import { saveGrades, applySeedAndVersion } from '../../../session/homework/savedGrades.ts';
 import { trustCode } from '../../../session/page/code/consent.ts';
 import { startSandboxThread } from '../../../session/sandbox/sandboxThread.ts';
 import { pastedAnswersStore, codeAnswersStorage } from './openHomework.ts';
@@ -21,10 +21,10 @@ export function stopGrading(): void {
  * Grades the students' code answers that haven't been run under the grading conditions `terms` yet, or regrades the row `only`.
  * Cancels any grading in progress.
  */
-export async function gradeCodeAnswers(given: ClassCodeAnswers, terms: GradingConditions, only?: CodeAnswerRow): Promise<void> {
+export async function gradeCodeAnswers(given: ClassCodeAnswers, terms: GradingSeedAndVersion, only?: CodeAnswerRow): Promise<void> {
   running.abort();
   const { signal } = (running = new AbortController());
-  let batch = withGradingConditions(given, terms);
+  let batch = applySeedAndVersion(given, terms);
   const open = batch.rows.filter((row) =>
     only === undefined ? row.verdict.kind === 'notRun' : row.row === only.row && row.link === only.link,
   );

@@ -11,7 +11,7 @@ import {
   truncateRunAtCursor,
   answerToSavedRun,
   taskToSavedRun,
-  type TaskStartingRun,
+  type HomeworkStartingRun,
 } from '../../../session/homework/taskStart.ts';
 import type { ClassCodeAnswers } from '../../../session/homework/codeBatch.ts';
 import { gradeRunAnswer } from '../../../session/homework/gradeRunAnswer.ts';
@@ -238,7 +238,7 @@ export function validateTaskDraft({ actions, seconds, ...draft }: TaskDraft): Ta
 }
 
 interface Start {
-  readonly begins: TaskStartingRun | null;
+  readonly begins: HomeworkStartingRun | null;
   readonly hasSeeds: boolean;
 }
 
