@@ -6,7 +6,7 @@ import { escapeAndTruncate } from '../../base/escapeText.ts';
 import type { ElectionReplayDeviation, ElectionReplay } from '../../session/importedLogs/replay/replayElections.ts';
 import type {
   NodeDownAtElection,
-  ReplayNodeIndex,
+  LoggedNodeIndex,
   LoggedElection,
   LoggedElectionHistory,
 } from '../../session/importedLogs/replay/electionsFromLogs.ts';
@@ -17,7 +17,7 @@ const [TITLE_MAX, NAME_MAX, WORDS_MAX] = [40, 20, 60];
 
 const list = new Intl.ListFormat('en-GB', { type: 'conjunction' });
 
-function namesOf({ nodes }: Pick<LoggedElectionHistory, 'nodes'>, some: readonly ReplayNodeIndex[]): string {
+function namesOf({ nodes }: Pick<LoggedElectionHistory, 'nodes'>, some: readonly LoggedNodeIndex[]): string {
   return list.format(some.map((node) => escapeAndTruncate(nodes[node] ?? '', 40)));
 }
 
@@ -30,7 +30,7 @@ function chapter(story: LoggedElectionHistory, { term, candidates, hasWinner }: 
 }
 
 /** Describes what happened before the election at index `at`, including the crashes and cuts that the replay assumes. */
-function describeBefore(story: LoggedElectionHistory, at: number, resigned: readonly ReplayNodeIndex[]): string[] {
+function describeBefore(story: LoggedElectionHistory, at: number, resigned: readonly LoggedNodeIndex[]): string[] {
   const [election, last] = [story.elections[at], story.elections[at - 1]];
   if (election === undefined) return [];
   const wasDown = (last?.down ?? []).filter(({ back }) => back === null);

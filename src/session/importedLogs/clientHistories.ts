@@ -54,7 +54,7 @@ export function groupClientHistories({ trace, verdicts }: Pick<LogImportData, 't
  */
 export function clientHistoryAtLine(histories: readonly ImportedClientHistory[], place: LineRef): ImportedClientHistory | null {
   return (
-    histories.find((history) => history.operations.some((operation) => isLineOfOperation(operation, place))) ??
+    histories.find((history) => history.operations.some((operation) => isOperationLogLine(operation, place))) ??
     histories.find(({ file }) => file === place.file) ??
     histories[0] ??
     null
@@ -62,7 +62,7 @@ export function clientHistoryAtLine(histories: readonly ImportedClientHistory[],
 }
 
 /** Returns whether an imported log line is the client operation's invocation or its response. */
-export function isLineOfOperation({ asked, answered }: ImportedOperation, { file, line }: LineRef): boolean {
+export function isOperationLogLine({ asked, answered }: ImportedOperation, { file, line }: LineRef): boolean {
   return asked.file === file && (asked.line === line || answered?.line === line);
 }
 

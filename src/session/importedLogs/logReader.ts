@@ -13,7 +13,7 @@ import type {
   LogWorkerRequest,
   LogImportMessage,
   RegexPreviewMessage,
-  ElectionReplayMessage,
+  ElectionReplayResponse,
   LogRegexPreview,
   LogImportData,
 } from './workerProtocol.ts';
@@ -122,7 +122,7 @@ export function previewRegexInWorker(text: Blob, expression: string): RegexPrevi
 
 /** Replays the elections from imported logs on simulated nodes, in a new worker. Rejects with an Error if the worker crashes. */
 export function replayElectionsInWorker(story: LoggedElectionHistory): Promise<ElectionReplay> {
-  return startWorker<ElectionReplayMessage, ElectionReplay>({ kind: 'follow', story }, ({ followed }, { resolve }) => resolve(followed))
+  return startWorker<ElectionReplayResponse, ElectionReplay>({ kind: 'follow', story }, ({ followed }, { resolve }) => resolve(followed))
     .done;
 }
 

@@ -48,7 +48,7 @@ export type RegexPreviewMessage =
   { readonly kind: 'line'; readonly line: number } | { readonly kind: 'tried'; readonly preview: LogRegexPreview };
 
 /** The log import worker's reply to a `follow` request, which asks for a simulated run that replays the elections in the imported logs. */
-export interface ElectionReplayMessage {
+export interface ElectionReplayResponse {
   readonly followed: ElectionReplay;
 }
 

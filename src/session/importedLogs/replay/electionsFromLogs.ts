@@ -9,13 +9,13 @@ import { NODE_ID_MAX } from '../../../trace/inputLimits.ts';
 import type { TimeAxis } from '../axis.ts';
 
 /** A node's index in `LoggedElectionHistory.nodes`. */
-export type ReplayNodeIndex = number;
+export type LoggedNodeIndex = number;
 
 /** One term's election as imported logs show it. */
 export interface LoggedElection {
   readonly term: Term;
   /** The winner, if there is one, comes first. */
-  readonly candidates: readonly ReplayNodeIndex[];
+  readonly candidates: readonly LoggedNodeIndex[];
   readonly hasWinner: boolean;
   /** The index of the event that shows the win, or else the first candidacy. */
   readonly at: number;
@@ -26,14 +26,14 @@ export interface LoggedElection {
    * The nodes that heard of this term late or not at all. `heard` is the event at which they did, or null if not before the next
    * election.
    */
-  readonly unheard: readonly { readonly node: ReplayNodeIndex; readonly heard: number | null }[];
+  readonly unheard: readonly { readonly node: LoggedNodeIndex; readonly heard: number | null }[];
   /** The number of entries that clients wrote in this term, as far as the logs show. */
   readonly written: number;
 }
 
 /** A node that was down when an election started. */
 export interface NodeDownAtElection {
-  readonly node: ReplayNodeIndex;
+  readonly node: LoggedNodeIndex;
   /**
    * How its process ended. `file` means that its log ends and no other node hears from it again. `unborn` means that it hadn't
    * started yet.
@@ -100,8 +100,8 @@ export function extractElectionHistory(
 /** The candidates (`stood`) and the leaders (`led`) of one term, each with the event that first shows it. */
 interface TermReport {
   readonly term: Term;
-  readonly stood: ReadonlyMap<ReplayNodeIndex, number>;
-  readonly led: ReadonlyMap<ReplayNodeIndex, number>;
+  readonly stood: ReadonlyMap<LoggedNodeIndex, number>;
+  readonly led: ReadonlyMap<LoggedNodeIndex, number>;
   readonly began: number;
   /** The event that shows the win, or else the one that started the election. */
   readonly at: number;
@@ -120,7 +120,7 @@ class ClusterLogs {
   readonly #isTimed: boolean;
   readonly #resolution: number;
   readonly #ids: NodeId[];
-  readonly #numbers: ReadonlyMap<NodeId, ReplayNodeIndex>;
+  readonly #numbers: ReadonlyMap<NodeId, LoggedNodeIndex>;
   /** Each node's lane. Undefined if the node's own log wasn't imported. */
   readonly #lanes: readonly (ImportedNodeTimeline | undefined)[];
   readonly #events: readonly number[];
@@ -183,8 +183,8 @@ class ClusterLogs {
 
   /** Returns the candidates and leaders of each term, sorted by term. */
   terms(): TermReport[] {
-    const found = new Map<Term, { stood: Map<ReplayNodeIndex, number>; led: Map<ReplayNodeIndex, number> }>();
-    const add = (what: 'stood' | 'led', term: Term, node: ReplayNodeIndex, at: number): void => {
+    const found = new Map<Term, { stood: Map<LoggedNodeIndex, number>; led: Map<LoggedNodeIndex, number> }>();
+    const add = (what: 'stood' | 'led', term: Term, node: LoggedNodeIndex, at: number): void => {
       const report = found.get(term) ?? { stood: new Map(), led: new Map() };
       found.set(term, report);
       if (!report[what].has(node)) report[what].set(node, at);
@@ -235,7 +235,7 @@ class ClusterLogs {
   }
 
   /** Returns whether the winner received TimeoutNow just before the election. */
-  #wasTransferTarget(winner: ReplayNodeIndex, began: number): boolean {
+  #wasTransferTarget(winner: LoggedNodeIndex, began: number): boolean {
     return this.#trace.messages.some(
       ({ type, to, received }) =>
         type === 'TimeoutNow' &&
@@ -248,7 +248,7 @@ class ClusterLogs {
 
   /** Returns how a node was down during an election, or null if it was up or that is unknown. */
   #downAt(
-    node: ReplayNodeIndex,
+    node: LoggedNodeIndex,
     { began, at, until }: { readonly began: number; readonly at: number; readonly until: number },
   ): NodeDownAtElection | null {
     const lives = this.#lanes[node]?.lives ?? [];
@@ -268,7 +268,7 @@ class ClusterLogs {
   }
 
   /** Returns when a node heard of a term, if that was late or never. Returns null if it heard in time or that is unknown. */
-  #heardLate(node: ReplayNodeIndex, term: Term, at: number, until: number): LoggedElection['unheard'][number] | null {
+  #heardLate(node: LoggedNodeIndex, term: Term, at: number, until: number): LoggedElection['unheard'][number] | null {
     const spans = this.#lanes[node]?.spans ?? [];
     if (!this.#logsFollowerRole(node) || spans.some((span) => span.term === null)) return null;
     const heard = spans.find((span) => (span.term ?? 0) >= term)?.from ?? Infinity;
@@ -277,7 +277,7 @@ class ClusterLogs {
   }
 
   /** Returns whether a node ever logs being a follower. Some programs don't, and their silence then proves nothing. */
-  #logsFollowerRole(node: ReplayNodeIndex): boolean {
+  #logsFollowerRole(node: LoggedNodeIndex): boolean {
     return this.#lanes[node]?.spans.some(({ role }) => role === 'follower') === true;
   }
 

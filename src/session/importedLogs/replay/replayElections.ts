@@ -17,7 +17,7 @@ import type { ObservedNode } from '../../../trace/event.ts';
 import type { VirtualMs } from '../../../trace/ids.ts';
 import { SCENARIO_VERSION, type ScenarioDocument, type StepDocument } from '../../../trace/scenario.ts';
 import { createSameThreadSimulation } from '../../engine/inlineWorld.ts';
-import type { ReplayNodeIndex, LoggedElection, LoggedElectionHistory } from './electionsFromLogs.ts';
+import type { LoggedNodeIndex, LoggedElection, LoggedElectionHistory } from './electionsFromLogs.ts';
 
 /** A scenario that replays logged elections, with the positions of those elections in it. */
 export interface ElectionReplay {
@@ -32,7 +32,7 @@ export interface ElectionReplay {
    * CheckQuorum. In the paper's Raft a leader continues until it sees a higher term, so they are restarted instead, which keeps
    * their term and log.
    */
-  readonly resigned: readonly (readonly ReplayNodeIndex[])[];
+  readonly resigned: readonly (readonly LoggedNodeIndex[])[];
   /** The maximum number of entries that the scenario writes per term. */
   readonly writes: number;
   /** The reason why the next election couldn't be replayed. Null if all elections were. */
@@ -125,14 +125,14 @@ class ScenarioWriter {
   readonly checks: number[] = [];
   readonly ends: number[] = [];
   readonly counted: VirtualMs[] = [];
-  readonly resigned: ReplayNodeIndex[][] = [];
+  readonly resigned: LoggedNodeIndex[][] = [];
   time: VirtualMs = 0;
   readonly #ids: readonly NodeId[];
   readonly #terms: Term[];
-  #down = new Set<ReplayNodeIndex>();
-  #partitioned = new Set<ReplayNodeIndex>();
+  #down = new Set<LoggedNodeIndex>();
+  #partitioned = new Set<LoggedNodeIndex>();
   /** The nodes that consider themselves leader. */
-  readonly #leaders = new Set<ReplayNodeIndex>();
+  readonly #leaders = new Set<LoggedNodeIndex>();
 
   constructor({ nodes, elections }: LoggedElectionHistory) {
     this.#ids = nodes;
@@ -183,7 +183,7 @@ class ScenarioWriter {
   }
 
   /** Crashes and restarts nodes so that exactly these are down. */
-  #setDown(down: Set<ReplayNodeIndex>): void {
+  #setDown(down: Set<LoggedNodeIndex>): void {
     for (const node of this.#down) if (!down.has(node)) this.steps.push({ restart: this.#id(node) });
     for (const node of down) {
       if (!this.#down.has(node)) this.steps.push({ crash: this.#id(node) });
@@ -193,14 +193,14 @@ class ScenarioWriter {
   }
 
   /** Partitions exactly these nodes from the others. */
-  #setPartitioned(cut: Set<ReplayNodeIndex>): void {
+  #setPartitioned(cut: Set<LoggedNodeIndex>): void {
     if (cut.size === this.#partitioned.size && [...cut].every((node) => this.#partitioned.has(node))) return;
     const groups = [false, true].map((isCut) => this.#ids.filter((_, node) => cut.has(node) === isCut));
     this.steps.push(cut.size === 0 ? { heal: true } : { partition: groups });
     this.#partitioned = cut;
   }
 
-  #isReachable(node: ReplayNodeIndex): boolean {
+  #isReachable(node: LoggedNodeIndex): boolean {
     return !this.#down.has(node) && !this.#partitioned.has(node);
   }
 
@@ -208,7 +208,7 @@ class ScenarioWriter {
    * Notes that all reachable nodes have moved to `term`.
    * @param leader the only reachable node that remains leader
    */
-  #spreadTerm(term: Term, leader?: ReplayNodeIndex): void {
+  #spreadTerm(term: Term, leader?: LoggedNodeIndex): void {
     this.#terms.forEach((_, node) => {
       if (!this.#isReachable(node)) return;
       this.#terms[node] = term;
@@ -216,11 +216,11 @@ class ScenarioWriter {
     });
   }
 
-  #termOf(node: ReplayNodeIndex): Term {
+  #termOf(node: LoggedNodeIndex): Term {
     return this.#terms[node] ?? 0;
   }
 
-  #id(node: ReplayNodeIndex): NodeId {
+  #id(node: LoggedNodeIndex): NodeId {
     return this.#ids[node] ?? '';
   }
 

@@ -7,7 +7,7 @@ import { checkImportedTrace } from '../../../importers/checks/checkImportedTrace
 import { type ImportProgress, importLogs } from '../../../importers/read.ts';
 import { buildTimeAxis } from '../axis.ts';
 import { decodeBytes } from '../decodeBytes.ts';
-import type { ElectionReplayMessage, LogImportMessage, LogWorkerRequest, RegexPreviewMessage } from '../workerProtocol.ts';
+import type { ElectionReplayResponse, LogImportMessage, LogWorkerRequest, RegexPreviewMessage } from '../workerProtocol.ts';
 import { inspectLogFile, loadLogSources, runRegexPreview } from '../sources.ts';
 import { termsAfterEvents } from '../logs.ts';
 
@@ -52,7 +52,7 @@ async function handleImport({ files, choices, range }: Extract<LogWorkerRequest,
   post({ kind: 'read', logs }, [...texts.map(({ buffer }) => buffer), logs.axis.at.buffer, logs.terms.buffer]);
 }
 
-function post(message: LogImportMessage | RegexPreviewMessage | ElectionReplayMessage, transfer: Transferable[] = []): void {
+function post(message: LogImportMessage | RegexPreviewMessage | ElectionReplayResponse, transfer: Transferable[] = []): void {
   self.postMessage(message, transfer);
 }
 

@@ -7,7 +7,7 @@ import { useRef } from 'react';
 import {
   sortedClientNames,
   possibleRegisterValueSpans,
-  isLineOfOperation,
+  isOperationLogLine,
   displayedOperationOutcome,
   type ImportedClientHistory,
   type ClientHistoryOperation,
@@ -77,7 +77,7 @@ export function HistoryChart({ history }: { history: ImportedClientHistory }) {
                   history={history}
                   scale={scale}
                   y={pitch / 2 - 2}
-                  isSelected={isLineOfOperation(operation, place)}
+                  isSelected={isOperationLogLine(operation, place)}
                 />
               ))}
           </g>
