@@ -13,7 +13,7 @@ import type {
   PredictionLessonStep,
   RevealAnswerLessonStep,
 } from '../scenarios/lesson/lessonDocument.ts';
-import { correctAnswerOf, evaluateRevealedRules, feedbackForAnswer, correctOptionIndexes } from '../session/lessons/lessonAnswers.ts';
+import { correctAnswerOf, findRulesBehindAnswer, feedbackForAnswer, correctOptionIndexes } from '../session/lessons/lessonAnswers.ts';
 import { conditionHolds, type LessonConditionContext } from '../session/lessons/conditions.ts';
 import { simulateLessonActions, type LessonRunSegment, simulateLessonSegment } from '../session/lessons/lessonRun.ts';
 import { isPracticeStepDone } from '../session/lessons/practice.ts';
@@ -37,7 +37,7 @@ function checkPrediction(step: PredictionLessonStep): void {
 }
 
 function checkReveal(step: RevealAnswerLessonStep): void {
-  expect(() => evaluateRevealedRules(step)).not.toThrow();
+  expect(() => findRulesBehindAnswer(step)).not.toThrow();
   if (step.saw.length > 0) expect(right(step.saw, simulateLessonSegment(step.run, step.at, step.until)), step.title).toHaveLength(1);
 }
 

@@ -10,7 +10,7 @@ import type {
   RevealAnswerLessonStep,
 } from '../../scenarios/lesson/lessonDocument.ts';
 import type { LessonConditionContext } from '../../session/lessons/conditions.ts';
-import { correctAnswerOf, evaluateRevealedRules, feedbackForAnswer, correctOptionIndexes } from '../../session/lessons/lessonAnswers.ts';
+import { correctAnswerOf, findRulesBehindAnswer, feedbackForAnswer, correctOptionIndexes } from '../../session/lessons/lessonAnswers.ts';
 import { simulateLessonActions, simulateLessonSegment } from '../../session/lessons/lessonRun.ts';
 import { fewestActionsToSolve, goalStatus, isPracticeStepDone } from '../../session/lessons/practice.ts';
 import type { TraceEvent } from '../../trace/event.ts';
@@ -50,7 +50,7 @@ function prediction(step: PredictionLessonStep): string[] {
 }
 
 function reveal(step: RevealAnswerLessonStep): string[] {
-  const rules = evaluateRevealedRules(step).map(
+  const rules = findRulesBehindAnswer(step).map(
     ({ event, left, sign, right, names, so }) => `  event ${event}: ${left} ${sign} ${right} (${names}) ${so}`,
   );
   return [...rules, ...formatOptions(step.saw, simulateLessonSegment(step.run, step.at, step.until))];

@@ -177,7 +177,11 @@ function buildConditionFields(node: NodeFrame): NodeStateForConditions {
  * Builds the context for evaluating a lesson's or homework's conditions at the current playback position. It includes only the
  * events since the lesson's step or the homework task began.
  */
-export function conditionContextOf({ frame, events, story }: Pick<ClusterState, 'frame' | 'events' | 'story'>): LessonConditionContext {
+export function buildLessonConditionContext({
+  frame,
+  events,
+  story,
+}: Pick<ClusterState, 'frame' | 'events' | 'story'>): LessonConditionContext {
   const begun = (story?.lesson ?? story?.task)?.begins.event ?? 0;
   const { nodes, requests, invariants, unmaskedInvariants = invariants, eventCount } = frame;
   return {

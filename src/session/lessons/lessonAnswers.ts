@@ -82,7 +82,7 @@ function numberOf({ value, of }: NumberToPredict, segment: LessonConditionContex
  * A Raft rule that a lesson points out after the student has predicted what will happen, with the event that the rule decided and
  * the values that it compared.
  */
-export interface RevealedRaftRule extends Pick<OutcomeDecidingRaftRule, 'names' | 'so' | 'cites'> {
+export interface RuleBehindLessonAnswer extends Pick<OutcomeDecidingRaftRule, 'names' | 'so' | 'cites'> {
   /** The rule's position in the reveal step, starting at 1. */
   readonly number: number;
   readonly event: EventId;
@@ -103,7 +103,7 @@ type Operand = string | number | null;
  * that the rule compared there.
  * @throws Error if no event matches, or the comparison that the lesson states is false
  */
-export function evaluateRevealedRules({ run, at, until, rules }: RevealAnswerLessonStep): RevealedRaftRule[] {
+export function findRulesBehindAnswer({ run, at, until, rules }: RevealAnswerLessonStep): RuleBehindLessonAnswer[] {
   const segment = simulateLessonSegment(run, at, until);
   return rules.map(({ event: pattern, compares, names, so, cites }, i) => {
     const [event] = findMatchingEvents(pattern, segment);
@@ -156,7 +156,7 @@ interface LessonMoment {
  * Filters a lesson's references to events, keeping those whose event has the same time and node in the displayed run. That run
  * can differ from the lesson's own if the user has issued commands, such as a crash.
  */
-export function keepMomentsThatOccurred<T extends LessonMoment>(moments: readonly T[], events: readonly TraceEvent[]): readonly T[] {
+export function keepMatchingLessonEvents<T extends LessonMoment>(moments: readonly T[], events: readonly TraceEvent[]): readonly T[] {
   return moments.filter((moment) => {
     const event = eventAt(events, moment.event);
     return event !== null && event.time === moment.time && event.node === moment.node;

@@ -13,7 +13,7 @@ import { findCommitBlocker } from '../facts/entryCopies.ts';
 import { findDoomedEntryBlocks } from '../facts/logFacts.ts';
 import { lessonStepToSavedRun, simulateLessonSegment } from './lessonRun.ts';
 import { correctAnswerOf } from './lessonAnswers.ts';
-import { conditionContextOf } from './conditions.ts';
+import { buildLessonConditionContext } from './conditions.ts';
 
 const FRAME_MS = 50;
 
@@ -39,13 +39,13 @@ describe.each(sampleForTestTier(questions, 4))('%s', (_question, lesson, step, a
     expect(clusterHeadlineFacts(frame, state().setup.cluster.options).kind).toBe('asked');
     expect(findDoomedEntryBlocks(frame)).toEqual([]);
     expect(['none', 'asked']).toContain(findCommitBlocker(frame, 'leader').kind);
-    expect(conditionContextOf(state())).toEqual({
+    expect(buildLessonConditionContext(state())).toEqual({
       nodes: shown.nodes,
       events: [],
       requests: shown.requests,
       broken: expect.any(Array) as string[],
     });
-    expect(new Set(conditionContextOf(state()).broken)).toEqual(new Set(shown.broken));
+    expect(new Set(buildLessonConditionContext(state()).broken)).toEqual(new Set(shown.broken));
   });
 
   it('is answered by a picture that plays to what the answers speak of, in 2 to 5 seconds', async () => {
@@ -70,7 +70,7 @@ describe.each(sampleForTestTier(questions, 4))('%s', (_question, lesson, step, a
       await waitForEngines();
       // It ends there: nothing that breaks on the way stops it.
       expect(state().frame, round).toMatchObject({ hidesConclusions: false, eventCount: whole.to, time: whole.time });
-      expect(conditionContextOf(state()).nodes, round).toEqual(whole.nodes);
+      expect(buildLessonConditionContext(state()).nodes, round).toEqual(whole.nodes);
       const watched = times.length * FRAME_MS;
       expect(watched, round).toBeGreaterThanOrEqual(2000);
       expect(watched, round).toBeLessThanOrEqual(5000);

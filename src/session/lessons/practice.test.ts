@@ -4,9 +4,9 @@ import type { TaskLessonStep, ConditionValuePattern, RevealAnswerLessonStep } fr
 import { readLessonCondition } from '../../scenarios/lesson/readCondition.ts';
 import type { CommandType } from '../../trace/command.ts';
 import { conditionHolds } from './conditions.ts';
-import { evaluateRevealedRules, keepMomentsThatOccurred, findTruncatedLogEntries } from './lessonAnswers.ts';
+import { findRulesBehindAnswer, keepMatchingLessonEvents, findTruncatedLogEntries } from './lessonAnswers.ts';
 import { simulateLessonActions, simulateLessonSegment } from './lessonRun.ts';
-import { unmetGoalPreviews, type UnmetGoalPreview } from './practice.ts';
+import { buildUnmetGoalPlaceholders, type UnmetGoalPlaceholder } from './practice.ts';
 import { lessonStepUiNeeds, type LessonStepUiNeeds } from './stepUiNeeds.ts';
 
 const figure8 = courseLessons.find(({ id }) => id === 'figure-8')?.steps ?? [];
@@ -19,7 +19,7 @@ const goals = save.goals.map(({ when }) => when);
 const after = (count: number) => simulateLessonActions(save.run, save.at, save.solve.slice(0, count));
 
 describe('what the goals of Figure 8 want', () => {
-  it.each<[string, number, UnmetGoalPreview[]]>([
+  it.each<[string, number, UnmetGoalPlaceholder[]]>([
     [
       'an entry of its own term, and the commit line after entry 2',
       0,
@@ -40,14 +40,14 @@ describe('what the goals of Figure 8 want', () => {
     ['nothing that has a picture, once S1 is down', 3, []],
     ['nothing, once all is done', 5, []],
   ])('%s', (_what, steps, expected) => {
-    expect(unmetGoalPreviews(goals, after(steps))).toEqual(expected);
+    expect(buildUnmetGoalPlaceholders(goals, after(steps))).toEqual(expected);
   });
 });
 
 describe('a condition’s picture', () => {
   const seen = after(0);
   const ids = seen.nodes.map(({ id }) => id);
-  it.each<[ConditionValuePattern, UnmetGoalPreview[]]>([
+  it.each<[ConditionValuePattern, UnmetGoalPlaceholder[]]>([
     [{ S4: { role: 'leader' } }, [{ is: 'leader', node: 'S4' }]],
     [{ S1: { role: 'leader' } }, []],
     [{ S4: { lastIndex: { least: 3 } } }, [{ is: 'entry', node: 'S4', index: 3, term: null }]],
@@ -69,11 +69,11 @@ describe('a condition’s picture', () => {
     [{ some: { commitIndex: { least: 1 } }, S4: { role: 'leader' } }, [{ is: 'leader', node: 'S4' }]],
     [{ never: { note: 'commitAdvanced', with: { to: { least: 2 } } }, S4: { role: 'leader' } }, [{ is: 'leader', node: 'S4' }]],
   ])('%j', (condition, expected) => {
-    expect(unmetGoalPreviews([readLessonCondition({ path: 'when', value: condition }, ids)], seen)).toEqual(expected);
+    expect(buildUnmetGoalPlaceholders([readLessonCondition({ path: 'when', value: condition }, ids)], seen)).toEqual(expected);
   });
 
   it('is none of a node that isn’t there', () => {
-    expect(unmetGoalPreviews([[{ is: 'node', node: 'S9', facts: { role: 'leader' } }]], seen)).toEqual([]);
+    expect(buildUnmetGoalPlaceholders([[{ is: 'node', node: 'S9', facts: { role: 'leader' } }]], seen)).toEqual([]);
   });
 });
 
@@ -83,7 +83,7 @@ it('has nothing left of any goal that is reached', () => {
       if (step.kind !== 'do') continue;
       const solved = simulateLessonActions(step.run, step.at, step.solve);
       expect(
-        unmetGoalPreviews(
+        buildUnmetGoalPlaceholders(
           step.goals.map(({ when }) => when).filter((when) => conditionHolds(when, solved)),
           solved,
         ),
@@ -101,13 +101,13 @@ it('knows what a reveal’s stretch took out of the logs', () => {
 });
 
 it('finds the rules’ moments in the lesson’s own run, and not where somebody has acted before them', () => {
-  const rules = evaluateRevealedRules(reveal);
+  const rules = findRulesBehindAnswer(reveal);
   expect(rules.map(({ number, node }) => [number, node])).toEqual([
     [1, 'S1'],
     [2, 'S2'],
   ]);
-  expect(keepMomentsThatOccurred(rules, simulateLessonSegment(reveal.run, reveal.at, reveal.until).events)).toEqual(rules);
-  expect(keepMomentsThatOccurred(rules, simulateLessonActions(reveal.run, reveal.at, save.solve).events)).toEqual([]);
+  expect(keepMatchingLessonEvents(rules, simulateLessonSegment(reveal.run, reveal.at, reveal.until).events)).toEqual(rules);
+  expect(keepMatchingLessonEvents(rules, simulateLessonActions(reveal.run, reveal.at, save.solve).events)).toEqual([]);
 });
 
 /** Where the calm page has each command. A task that takes another one needs a place for it first. */

@@ -60,7 +60,7 @@ function signOf(left: number, right: number): ComparisonOperator {
 // The state that a lesson's goal asks for and the learner hasn't reached yet, which the page draws as a placeholder where it
 // would appear: for example, an entry that a node should have.
 
-export type UnmetGoalPreview =
+export type UnmetGoalPlaceholder =
   | { readonly is: 'leader' | 'down'; readonly node: NodeId }
   /** `term` is null if the goal does not require one particular term. */
   | { readonly is: 'entry'; readonly node: NodeId; readonly index: LogIndex; readonly term: Term | null }
@@ -74,8 +74,11 @@ const MAX_PREVIEWED_GOALS = 2;
  * Returns placeholders that show the desired state, such as a missing log entry, for the first of a task's unmet goals that can
  * be drawn. There are at most `MAX_PREVIEWED_GOALS` of them.
  */
-export function unmetGoalPreviews(goals: readonly LessonCondition[], context: LessonConditionContext): readonly UnmetGoalPreview[] {
-  const drawn = new Map<string, UnmetGoalPreview>();
+export function buildUnmetGoalPlaceholders(
+  goals: readonly LessonCondition[],
+  context: LessonConditionContext,
+): readonly UnmetGoalPlaceholder[] {
+  const drawn = new Map<string, UnmetGoalPlaceholder>();
   let count = 0;
   for (const goal of goals) {
     const fresh = previewsOfGoal(goal, context).filter((preview) => !drawn.has(JSON.stringify(preview)));
@@ -88,13 +91,13 @@ export function unmetGoalPreviews(goals: readonly LessonCondition[], context: Le
 }
 
 /** Returns no previews for a goal that is met, or for a clause with alternatives, where a preview would have to pick one. */
-function previewsOfGoal(goal: LessonCondition, context: LessonConditionContext): readonly UnmetGoalPreview[] {
+function previewsOfGoal(goal: LessonCondition, context: LessonConditionContext): readonly UnmetGoalPlaceholder[] {
   // A condition on a node can be evaluated only if the node exists.
   if (goal.some((clause) => clause.is === 'node' && context.nodes.every(({ id }) => id !== clause.node))) return [];
   return conditionHolds(goal, context) ? [] : goal.flatMap((clause) => previewsOfClause(clause, context));
 }
 
-function previewsOfClause(clause: LessonConditionClause, context: LessonConditionContext): readonly UnmetGoalPreview[] {
+function previewsOfClause(clause: LessonConditionClause, context: LessonConditionContext): readonly UnmetGoalPlaceholder[] {
   switch (clause.is) {
     case 'node':
       return [...nodePreviews(clause.node, clause.facts, context), ...commitPreviews(clause.facts, 'commitIndex', context)];
@@ -118,11 +121,11 @@ function previewsOfClause(clause: LessonConditionClause, context: LessonConditio
   }
 }
 
-function nodePreviews(id: NodeId, facts: ConditionValuePattern, { nodes }: LessonConditionContext): readonly UnmetGoalPreview[] {
+function nodePreviews(id: NodeId, facts: ConditionValuePattern, { nodes }: LessonConditionContext): readonly UnmetGoalPlaceholder[] {
   const node = nodes.find((each) => each.id === id);
   if (node === undefined) return [];
   const { role, up, lastIndex, lastTerm, snapshotIndex, entries } = nodeFieldsForConditions(node);
-  const previews: UnmetGoalPreview[] = [];
+  const previews: UnmetGoalPlaceholder[] = [];
   if (expectedField(facts, 'role') === 'leader' && role !== 'leader') previews.push({ is: 'leader', node: id });
   if (expectedField(facts, 'up') === false && up) previews.push({ is: 'down', node: id });
   const term = expectedField(facts, 'lastTerm');
@@ -145,7 +148,7 @@ function nodePreviews(id: NodeId, facts: ConditionValuePattern, { nodes }: Lesso
 }
 
 /** Previews the commit index that the goal requires, unless some node has already reached it. */
-function commitPreviews(facts: ConditionValuePattern, field: string, { nodes }: LessonConditionContext): readonly UnmetGoalPreview[] {
+function commitPreviews(facts: ConditionValuePattern, field: string, { nodes }: LessonConditionContext): readonly UnmetGoalPlaceholder[] {
   const index = lowerBoundOf(expectedField(facts, field));
   return index === null || nodes.some(({ commitIndex }) => commitIndex >= index) ? [] : [{ is: 'committed', index }];
 }

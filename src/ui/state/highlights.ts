@@ -8,8 +8,8 @@ import type { LogIndex, NodeId, Term } from '../../raft/types.ts';
 import type { ClusterSelection } from '../../session/contract/cluster.ts';
 import type { Frame } from '../../session/contract/frame.ts';
 import { logEntryAt, currentLeader } from '../../session/facts/clusterFacts.ts';
-import type { RevealedRaftRule, TruncatedLogEntry } from '../../session/lessons/lessonAnswers.ts';
-import type { UnmetGoalPreview } from '../../session/lessons/practice.ts';
+import type { RuleBehindLessonAnswer, TruncatedLogEntry } from '../../session/lessons/lessonAnswers.ts';
+import type { UnmetGoalPlaceholder } from '../../session/lessons/practice.ts';
 import type { RichTextLinkTarget } from '../../i18n/text.ts';
 import { useCluster } from './PageProvider.tsx';
 import { layoutStore } from './layoutStore.ts';
@@ -119,9 +119,9 @@ function holderOf(frame: Frame, { entry, of }: Extract<RichTextLinkTarget, { ent
 /** The annotations that a lesson draws in the panels. Each panel loads an overlay layer for them on demand. */
 export interface LessonAnnotations {
   /** Previews of the states that the lesson's goals ask for. */
-  readonly ghosts: readonly UnmetGoalPreview[];
+  readonly ghosts: readonly UnmetGoalPlaceholder[];
   /** The rules that the lesson discusses, each with the place where it fired. */
-  readonly rules: readonly RevealedRaftRule[];
+  readonly rules: readonly RuleBehindLessonAnswer[];
   /** The entries that are removed from the logs during the step. */
   readonly gone: readonly TruncatedLogEntry[];
 }

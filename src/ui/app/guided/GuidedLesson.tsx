@@ -2,7 +2,7 @@
 import { Play, RotateCcw } from 'lucide-react';
 import { useMemo } from 'react';
 import { findNextStoryPause } from '../../../session/facts/story/storyMoments.ts';
-import { keepMomentsThatOccurred } from '../../../session/lessons/lessonAnswers.ts';
+import { keepMatchingLessonEvents } from '../../../session/lessons/lessonAnswers.ts';
 import { lessonStepUiNeeds } from '../../../session/lessons/stepUiNeeds.ts';
 import { LessonContent } from '../../features/lesson/LessonPanel.tsx';
 import { type OpenLessonState, useLesson } from '../../features/lesson/useLesson.ts';
@@ -65,7 +65,7 @@ function StepPlaybackBar({ view: { lesson, at, step } }: { view: OpenLessonState
   const playing = usePageState((state) => state.playing);
   const over = useClusterState((state) => findNextStoryPause(state) === null);
   const rules = useLessonAnnotations()?.rules ?? [];
-  const moments = useClusterState(({ events }) => keepMomentsThatOccurred(rules, events), 'shallow');
+  const moments = useClusterState(({ events }) => keepMatchingLessonEvents(rules, events), 'shallow');
   const instead = asks
     ? {
         children: words.justWatch,

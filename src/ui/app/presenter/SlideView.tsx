@@ -4,8 +4,8 @@
 import { Check, Minus } from 'lucide-react';
 import { type CSSProperties, useMemo } from 'react';
 import type { TaskLessonStep, RevealAnswerLessonStep } from '../../../scenarios/lesson/lessonDocument.ts';
-import { conditionContextOf } from '../../../session/lessons/conditions.ts';
-import { evaluateRevealedRules, findTruncatedLogEntries } from '../../../session/lessons/lessonAnswers.ts';
+import { buildLessonConditionContext } from '../../../session/lessons/conditions.ts';
+import { findRulesBehindAnswer, findTruncatedLogEntries } from '../../../session/lessons/lessonAnswers.ts';
 import { type GoalStatus, goalStatus } from '../../../session/lessons/practice.ts';
 import { Button } from '../../components/Button.tsx';
 import { PaperSectionTag } from '../../components/InlineMarks.tsx';
@@ -140,7 +140,7 @@ function SlideAsideView({ beside }: { beside: SlideAside }) {
 
 /** Lists the rules that decided the outcome. It also marks in the panels where they fired and which entries were removed. */
 function Rules({ step }: { step: RevealAnswerLessonStep }) {
-  const rules = useMemo(() => evaluateRevealedRules(step), [step]);
+  const rules = useMemo(() => findRulesBehindAnswer(step), [step]);
   const gone = useMemo(() => findTruncatedLogEntries(step), [step]);
   useRevealStepAnnotations(rules, gone);
   return (
@@ -164,7 +164,7 @@ function Goals({ step }: { step: TaskLessonStep }) {
   const words = usePresenterWords();
   // Select a JSON string, so that frames with the same goal states don't cause a re-render.
   const goals = JSON.parse(
-    useClusterState((state) => JSON.stringify(step.goals.map((goal) => goalStatus(goal, conditionContextOf(state))))),
+    useClusterState((state) => JSON.stringify(step.goals.map((goal) => goalStatus(goal, buildLessonConditionContext(state))))),
   ) as GoalStatus[];
   const wanted = useMemo(() => step.goals.map(({ when }) => when), [step]);
   useGoalPreviews(

@@ -16,7 +16,7 @@ import {
   MAX_TASK_TITLE_LENGTH,
 } from '../../../session/homework/task.ts';
 import { writeTaskLink } from '../../../session/homework/taskLinks.ts';
-import { conditionContextOf } from '../../../session/lessons/conditions.ts';
+import { buildLessonConditionContext } from '../../../session/lessons/conditions.ts';
 import { plainText } from '../../../i18n/text.ts';
 import { Button } from '../../components/Button.tsx';
 import { IconButton, SegmentedControl } from '../../components/Controls.tsx';
@@ -151,7 +151,7 @@ function GoalsField({ goals }: { goals: readonly TaskGoal[] }) {
   const id = useId();
   // Computed once, because the run is paused while this page is open.
   const { seen, offered } = useMemo(() => {
-    const now = conditionContextOf(first.store.getState());
+    const now = buildLessonConditionContext(first.store.getState());
     return { seen: now, offered: suggestGoals(now) };
   }, [first]);
   const all = [...offered.now, ...offered.notYet];

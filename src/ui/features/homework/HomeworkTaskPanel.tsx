@@ -18,7 +18,7 @@ import {
 import { gradeRunAnswer, type TaskVerdict, taskIdentityKey } from '../../../session/homework/gradeRunAnswer.ts';
 import { readAnswerLink, readTaskLink, writeAnswerLink } from '../../../session/homework/taskLinks.ts';
 import type { GoalStatus } from '../../../session/lessons/practice.ts';
-import { conditionContextOf } from '../../../session/lessons/conditions.ts';
+import { buildLessonConditionContext } from '../../../session/lessons/conditions.ts';
 import { LinkError } from '../../../session/links/linkContents.ts';
 import { plainText } from '../../../i18n/text.ts';
 import { Button } from '../../components/Button.tsx';
@@ -206,7 +206,7 @@ function TaskInProgress({ view, name }: { view: TaskView; name: string }) {
   // Select as JSON, so that frames with unchanged goals cause no re-render.
   const goals = JSON.parse(
     useClusterState((state) =>
-      JSON.stringify(task.goals.map((each) => taskGoalStatus(each, plainText(goal(each)), conditionContextOf(state)))),
+      JSON.stringify(task.goals.map((each) => taskGoalStatus(each, plainText(goal(each)), buildLessonConditionContext(state)))),
     ),
   ) as GoalStatus[];
   const isDone = goals.every(({ reached }) => reached);

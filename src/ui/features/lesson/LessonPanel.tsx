@@ -6,7 +6,7 @@ import { type KeyboardEvent, useEffect, useMemo } from 'react';
 import type { CourseLesson } from '../../../scenarios/course.ts';
 import type { TaskLessonStep } from '../../../scenarios/lesson/lessonDocument.ts';
 import { storyPointerToSelection } from '../../../session/facts/story/storyPointer.ts';
-import { conditionContextOf } from '../../../session/lessons/conditions.ts';
+import { buildLessonConditionContext } from '../../../session/lessons/conditions.ts';
 import { correctOptionIndexes } from '../../../session/lessons/lessonAnswers.ts';
 import { simulateLessonSegment } from '../../../session/lessons/lessonRun.ts';
 import { fewestActionsToSolve, type GoalStatus, goalStatus, isPracticeStepDone } from '../../../session/lessons/practice.ts';
@@ -148,7 +148,7 @@ function LessonFoot({ view }: { view: OpenLessonState }) {
 function useDone({ lesson, at, step }: OpenLessonState): boolean {
   const { followUpTries } = useLessonAttempt(lesson.id, at);
   const before = useCourseProgress()[lesson.id]?.done.includes(at) === true;
-  const reached = useClusterState((state) => step.kind === 'do' && isPracticeStepDone(step, conditionContextOf(state)));
+  const reached = useClusterState((state) => step.kind === 'do' && isPracticeStepDone(step, buildLessonConditionContext(state)));
   const seen = useMemo(
     () => (step.kind === 'reveal' ? correctOptionIndexes(step.saw, simulateLessonSegment(step.run, step.at, step.until))[0] : undefined),
     [step],
@@ -236,9 +236,9 @@ function PracticeStep({ view: { lesson, at }, step }: { view: OpenLessonState; s
   const wanted = useMemo(() => step.goals.map(({ when }) => when), [step]);
   // Select as JSON, so that frames with unchanged goals cause no re-render.
   const goals = JSON.parse(
-    useClusterState((state) => JSON.stringify(step.goals.map((goal) => goalStatus(goal, conditionContextOf(state))))),
+    useClusterState((state) => JSON.stringify(step.goals.map((goal) => goalStatus(goal, buildLessonConditionContext(state))))),
   ) as GoalStatus[];
-  const done = useClusterState((state) => isPracticeStepDone(step, conditionContextOf(state)));
+  const done = useClusterState((state) => isPracticeStepDone(step, buildLessonConditionContext(state)));
   const actions = useClusterState(({ frame, story }) => frame.moment.commands - (story?.lesson?.begins.commands ?? 0));
   useGoalPreviews(wanted, done);
   const solvedByUser = done && !help.includes('solve');

@@ -6,9 +6,9 @@ import { createPortal } from 'react-dom';
 import type { PredictionLessonStep, RevealAnswerLessonStep } from '../../../scenarios/lesson/lessonDocument.ts';
 import { eventAxisPosition } from '../../../session/facts/timeline/timelineData.ts';
 import {
-  type RevealedRaftRule,
-  evaluateRevealedRules,
-  keepMomentsThatOccurred,
+  type RuleBehindLessonAnswer,
+  findRulesBehindAnswer,
+  keepMatchingLessonEvents,
   findTruncatedLogEntries,
   correctOptionIndexes,
 } from '../../../session/lessons/lessonAnswers.ts';
@@ -39,11 +39,11 @@ const MAX_MARKER_PX = 18;
 const MIN_MARKER_PX = 14;
 
 /** Places each rule's number on the timeline, at the event that the rule decided. A click seeks to that event. */
-function RuleMarkers({ rules }: { rules: readonly RevealedRaftRule[] }) {
+function RuleMarkers({ rules }: { rules: readonly RuleBehindLessonAnswer[] }) {
   const cluster = useCluster();
   const words = useLessonWords();
   const picture = useTimelineState((state) => state.picture);
-  const moments = useClusterState(({ events }) => keepMomentsThatOccurred(rules, events), 'shallow');
+  const moments = useClusterState(({ events }) => keepMatchingLessonEvents(rules, events), 'shallow');
   if (picture === null) return null;
   const { axis, lanes } = timelineOf(cluster);
   const { left, right, width, pitch } = picture.layout;
@@ -93,7 +93,7 @@ export function RevealStepView({ view: { lesson, at }, step }: { view: OpenLesso
   const asked = lesson.steps[at - 1];
   const { answer } = useLessonAttempt(lesson.id, at - 1);
   const plays = useLessonQuestionPhase(lesson.id, at) === 'plays';
-  const rules = useMemo(() => evaluateRevealedRules(step), [step]);
+  const rules = useMemo(() => findRulesBehindAnswer(step), [step]);
   const { showsFollowUp } = useLessonAttempt(lesson.id, at);
   if (asked?.kind !== 'predict') return null;
   return (
@@ -125,7 +125,7 @@ function RevealHighlights({
   step,
   asked,
 }: {
-  rules: readonly RevealedRaftRule[];
+  rules: readonly RuleBehindLessonAnswer[];
   step: RevealAnswerLessonStep;
   asked: PredictionLessonStep;
 }) {
@@ -136,7 +136,7 @@ function RevealHighlights({
   return <RuleMarkers rules={rules} />;
 }
 
-function Rule({ rule: { number, event, left, sign, right, terms, names, so, cites } }: { rule: RevealedRaftRule }) {
+function Rule({ rule: { number, event, left, sign, right, terms, names, so, cites } }: { rule: RuleBehindLessonAnswer }) {
   const page = usePage();
   const words = useLessonWords();
   const calm = useIsCalmPage();
@@ -165,7 +165,7 @@ function Rule({ rule: { number, event, left, sign, right, terms, names, so, cite
 }
 
 /** Renders a compared value, in its term's colour if it is a term. */
-function ComparedValue({ value, isTerm }: { value: RevealedRaftRule['left']; isTerm: boolean }) {
+function ComparedValue({ value, isTerm }: { value: RuleBehindLessonAnswer['left']; isTerm: boolean }) {
   return <span style={isTerm && typeof value === 'number' ? { color: termColors(value).ink } : undefined}>{value ?? '–'}</span>;
 }
 

@@ -5,8 +5,8 @@ import { useLayoutEffect } from 'react';
 import type { LogIndex } from '../../../raft/types.ts';
 import type { Frame, NodeFrame } from '../../../session/contract/frame.ts';
 import { highestCommittedIndex, logEntryAt, lastLogIndex, termAt } from '../../../session/facts/clusterFacts.ts';
-import { keepMomentsThatOccurred, type TruncatedLogEntry } from '../../../session/lessons/lessonAnswers.ts';
-import type { UnmetGoalPreview } from '../../../session/lessons/practice.ts';
+import { keepMatchingLessonEvents, type TruncatedLogEntry } from '../../../session/lessons/lessonAnswers.ts';
+import type { UnmetGoalPlaceholder } from '../../../session/lessons/practice.ts';
 import { termColorVars } from '../../components/termColors.ts';
 import { useAllWords, useLessonWords } from '../../state/language.tsx';
 import { useClusterState } from '../../state/PageProvider.tsx';
@@ -44,7 +44,7 @@ export function LogsLessonLayer({
 }) {
   const { frame, sizes } = matrix;
   const past = useClusterState(
-    (state) => keepMomentsThatOccurred(gone, state.events).filter(({ event }) => event <= state.frame.eventCount),
+    (state) => keepMatchingLessonEvents(gone, state.events).filter(({ event }) => event <= state.frame.eventCount),
     'shallow',
   );
   // Removed entries can extend past the longest log, so report their right edge and let the matrix scroll that far.
@@ -89,7 +89,7 @@ function GoalEntry({
   ghost: { node: id, index, term },
   matrix: { frame, axis, sizes },
 }: {
-  ghost: Extract<UnmetGoalPreview, { is: 'entry' }>;
+  ghost: Extract<UnmetGoalPlaceholder, { is: 'entry' }>;
   matrix: MatrixLayout;
 }) {
   const { cellTerm } = useAllWords().logs;

@@ -3,7 +3,7 @@
  * the Raft rules that the lesson explains.
  */
 import type { NodeId } from '../../../raft/types.ts';
-import { keepMomentsThatOccurred } from '../../../session/lessons/lessonAnswers.ts';
+import { keepMatchingLessonEvents } from '../../../session/lessons/lessonAnswers.ts';
 import type { LessonAnnotations } from '../../state/highlights.ts';
 import { useLessonWords } from '../../state/language.tsx';
 import { useClusterState, usePageState } from '../../state/PageProvider.tsx';
@@ -36,7 +36,7 @@ export function StageLessonLayer({ marks: { ghosts, rules }, ...room }: { marks:
   const speed = usePageState((state) => (state.playing ? state.speed : null));
   const now = useClusterState(
     ({ frame, events }) =>
-      keepMomentsThatOccurred(rules, events).filter(({ event, time }) =>
+      keepMatchingLessonEvents(rules, events).filter(({ event, time }) =>
         speed === null ? event === frame.eventCount : event <= frame.eventCount && frame.time - time <= RULE_BADGE_MS * speed,
       ),
     'shallow',

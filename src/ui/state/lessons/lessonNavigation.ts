@@ -9,15 +9,15 @@ import type { LessonCondition } from '../../../scenarios/lesson/lessonDocument.t
 import { translateLesson } from '../../../scenarios/translation.ts';
 import type { ClusterState } from '../../../session/contract/cluster.ts';
 import type { PageController } from '../../../session/contract/page.ts';
-import { conditionContextOf } from '../../../session/lessons/conditions.ts';
-import type { RevealedRaftRule, LessonAnswer, TruncatedLogEntry } from '../../../session/lessons/lessonAnswers.ts';
+import { buildLessonConditionContext } from '../../../session/lessons/conditions.ts';
+import type { RuleBehindLessonAnswer, LessonAnswer, TruncatedLogEntry } from '../../../session/lessons/lessonAnswers.ts';
 import {
   simulateLessonActions,
   lessonStepToSavedRun,
   simulateLessonSegment,
   type OpenLessonStepOptions,
 } from '../../../session/lessons/lessonRun.ts';
-import { unmetGoalPreviews, type UnmetGoalPreview } from '../../../session/lessons/practice.ts';
+import { buildUnmetGoalPlaceholders, type UnmetGoalPlaceholder } from '../../../session/lessons/practice.ts';
 import { localStorageSlot } from '../../../session/page/storage/deviceStorage.ts';
 import { translateToPageLanguage } from '../language.tsx';
 import { useClusterState } from '../PageProvider.tsx';
@@ -328,7 +328,7 @@ function phaseNow({ story }: ClusterState): LessonQuestionPhase {
  * While a lesson reveals an answer, marks in the page's panels where the Raft `rules` fired and which log entries were removed.
  * The marks last as long as the component is mounted.
  */
-export function useRevealStepAnnotations(rules: readonly RevealedRaftRule[], gone: readonly TruncatedLogEntry[]): void {
+export function useRevealStepAnnotations(rules: readonly RuleBehindLessonAnswer[], gone: readonly TruncatedLogEntry[]): void {
   useEffect(() => {
     setLessonAnnotations({ ghosts: [], rules, gone });
     return () => setLessonAnnotations(null);
@@ -341,7 +341,9 @@ export function useRevealStepAnnotations(rules: readonly RevealedRaftRule[], gon
  */
 export function useGoalPreviews(goals: readonly LessonCondition[], done: boolean): void {
   // Select a JSON string, so that frames with the same previews don't cause a re-render.
-  const ghosts = useClusterState((state) => (done ? '[]' : JSON.stringify(unmetGoalPreviews(goals, conditionContextOf(state)))));
-  useEffect(() => setLessonAnnotations({ ghosts: JSON.parse(ghosts) as UnmetGoalPreview[], rules: [], gone: [] }), [ghosts]);
+  const ghosts = useClusterState((state) =>
+    done ? '[]' : JSON.stringify(buildUnmetGoalPlaceholders(goals, buildLessonConditionContext(state))),
+  );
+  useEffect(() => setLessonAnnotations({ ghosts: JSON.parse(ghosts) as UnmetGoalPlaceholder[], rules: [], gone: [] }), [ghosts]);
   useEffect(() => () => setLessonAnnotations(null), []);
 }

@@ -7,7 +7,7 @@ import { type CourseLesson, type LecturePlan, lecturePlans } from '../../../scen
 import type { LessonStep, PredictionLessonStep } from '../../../scenarios/lesson/lessonDocument.ts';
 import type { PageController } from '../../../session/contract/page.ts';
 import { isPlayingPredictionResult, hasStoryToShow } from '../../../session/facts/story/storyMoments.ts';
-import { conditionContextOf } from '../../../session/lessons/conditions.ts';
+import { buildLessonConditionContext } from '../../../session/lessons/conditions.ts';
 import { isPracticeStepDone } from '../../../session/lessons/practice.ts';
 import { sessionStorageSlot } from '../../../session/page/storage/deviceStorage.ts';
 import { initialHistoryEntry } from '../address/historyEntry.ts';
@@ -325,7 +325,8 @@ async function nextInLesson(page: PageController, shown: ShownStep): Promise<voi
     page.seekEnd();
     return;
   }
-  const solved = step.kind !== 'do' || help.includes('solve') || isPracticeStepDone(step, conditionContextOf(page.first.store.getState()));
+  const solved =
+    step.kind !== 'do' || help.includes('solve') || isPracticeStepDone(step, buildLessonConditionContext(page.first.store.getState()));
   return solved ? goToNextLessonStep(page, lesson, at, true) : playStepSolution(page, lesson, at);
 }
 
