@@ -9,7 +9,7 @@ import { randomSeed, type GradingOptions } from '../../session/homework/codeGrad
 import { readCodeTaskLink } from '../../session/homework/codeHomework.ts';
 import { isCountedSubmission } from '../../session/homework/duplicates.ts';
 import { readTaskLink } from '../../session/homework/taskLinks.ts';
-import { linkKindOf } from '../../session/links/link.ts';
+import { detectShareLinkKind } from '../../session/links/link.ts';
 import { LinkError } from '../../session/links/linkContents.ts';
 import { readTextFile } from '../io/files.ts';
 import { packageVersion } from '../io/packageFolder.ts';
@@ -53,7 +53,7 @@ export const gradeHomeworkCommand = defineCommand(
     const format = given.findLast((option) => option === 'csv' || option === 'json') ?? 'table';
     const text = readTextFile(file);
     const hash = task === undefined ? null : task.slice(Math.max(0, task.indexOf('#')));
-    const isCode = hash === null || linkKindOf(hash) === 'w';
+    const isCode = hash === null || detectShareLinkKind(hash) === 'w';
     const codeBatch = isCode ? parseClassCodeAnswers(text, hash === null ? null : parseTask(hash, readCodeTaskLink)) : null;
     if (codeBatch !== null) {
       if (!runsCode) throw new UsageError(writeRaftCourseWords.homework.needsFlag);

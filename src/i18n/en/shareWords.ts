@@ -3,7 +3,7 @@
 import { formatWithCommas, formatMsAsSeconds } from '../../base/numberFormat.ts';
 import type { NodeId } from '../../raft/types.ts';
 import type { RunBranchInfo } from '../../session/contract/frame.ts';
-import type { RunFingerprint, LinkErrorReason } from '../../session/links/linkContents.ts';
+import type { RunFingerprint, ShareLinkErrorReason } from '../../session/links/linkContents.ts';
 import type { EventId, VirtualMs } from '../../trace/ids.ts';
 import { plainText, say, type SentenceBuildersByKind, buildSentenceForKind } from '../text.ts';
 import { countWithNoun } from './nouns.ts';
@@ -12,11 +12,11 @@ import { playbackWords } from './transportWords.ts';
 
 // Explains why a shared link can't be opened.
 
-export function describeShareLinkError(of: LinkErrorReason): string {
+export function describeShareLinkError(of: ShareLinkErrorReason): string {
   return plainText(buildSentenceForKind(linkErrors, of));
 }
 
-const linkErrors: SentenceBuildersByKind<LinkErrorReason> = {
+const linkErrors: SentenceBuildersByKind<ShareLinkErrorReason> = {
   noRun: () => say`This address doesn’t contain a run.`,
   newer: ({ version }) =>
     say`This link was made by a later version of the page (its format is ${version}). Reload the page to get that version.`,

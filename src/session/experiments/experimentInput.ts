@@ -17,7 +17,7 @@ import { assertDefined } from '../../base/assert.ts';
 import { type JsonValueWithPath, readNullable, readInteger, readList, readEnum } from '../../scenarios/decode/reader.ts';
 import type { LessonExperimentLink } from '../../scenarios/lesson/lessonDocument.ts';
 import type { Json } from '../../trace/scenario.ts';
-import { linkKindOf, packLink, unpackLink } from '../links/link.ts';
+import { detectShareLinkKind, packLink, unpackLink } from '../links/link.ts';
 import { readTuple, trimTrailingDefaults } from '../links/version1.ts';
 import type { TrialId } from './trialProtocol.ts';
 
@@ -108,7 +108,7 @@ export function planExperimentWithinLimit({
 const NAMED_EXPERIMENT_HASH = /^#ask(?:=(.*))?$/;
 
 export function isExperimentHash(hash: string): boolean {
-  return NAMED_EXPERIMENT_HASH.test(hash) || linkKindOf(hash) === 'q';
+  return NAMED_EXPERIMENT_HASH.test(hash) || detectShareLinkKind(hash) === 'q';
 }
 
 /**

@@ -3,8 +3,8 @@
 
 import { assertDefined } from '../../base/assert.ts';
 import type { Resumable } from '../../base/resumable.ts';
-import { linkKindOf } from '../links/link.ts';
-import { LinkError, type LinkErrorReason } from '../links/linkContents.ts';
+import { detectShareLinkKind } from '../links/link.ts';
+import { LinkError, type ShareLinkErrorReason } from '../links/linkContents.ts';
 import { startingRunWithSeed, isValidStudentSeed, normalizeStudentName } from './taskStart.ts';
 import { type DuplicateSubmissionRef, isCountedSubmission, markDuplicateSubmissions } from './duplicates.ts';
 import { gradeRunAnswer, type TaskVerdict, taskIdentityKey } from './gradeRunAnswer.ts';
@@ -35,7 +35,7 @@ export interface GradedSubmissionRow {
 /** Why a student's homework submission cannot be graded: it is unreadable or missing. */
 export type UngradableAnswer =
   /** `trouble` is the link's error, or null if the text is not a link to this kind of answer. */
-  | { readonly kind: 'unreadable'; readonly trouble: LinkErrorReason | null }
+  | { readonly kind: 'unreadable'; readonly trouble: ShareLinkErrorReason | null }
   /** The student's cell in the table is empty. */
   | { readonly kind: 'missing' };
 
@@ -99,7 +99,7 @@ type ParsedRow = Omit<GradedSubmissionRow, 'verdict' | 'answer' | keyof Similari
 function parseSubmission({ row, name, link, empty }: Submission): ParsedRow {
   const unread = { row, name, link, linkNames: null, answer: null };
   if (link === null) return { ...unread, verdict: empty ? { kind: 'missing' } : { kind: 'unreadable', trouble: null } };
-  if (linkKindOf(link) === 'c') return { ...unread, verdict: { kind: 'unreadable', trouble: null } };
+  if (detectShareLinkKind(link) === 'c') return { ...unread, verdict: { kind: 'unreadable', trouble: null } };
   try {
     const answer = readAnswerLink(link);
     const isOther = name !== null && normalizeStudentName(name) !== normalizeStudentName(answer.name);

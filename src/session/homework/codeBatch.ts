@@ -1,7 +1,7 @@
 /** Parses a whole class's answers to a coding task, and flags identical code. No code is executed here; codeGrading.ts does that. */
 import { coursePartSolutionSource } from '../../grader/course/stepSources.ts';
 import { stripCommentsAndSpace } from '../../grader/course/declarations.ts';
-import { linkKindOf } from '../links/link.ts';
+import { detectShareLinkKind } from '../links/link.ts';
 import { LinkError } from '../links/linkContents.ts';
 import type { UngradableAnswer } from './batch.ts';
 import { findSubmissions, type Submission } from './submissions.ts';
@@ -50,7 +50,7 @@ export interface ClassCodeAnswers {
  */
 export function parseClassCodeAnswers(text: string, given: CodeTask | null): ClassCodeAnswers | null {
   const { submissions, tasks } = findSubmissions(text);
-  const isCode = (link: string | null): boolean => link !== null && linkKindOf(link) === 'c';
+  const isCode = (link: string | null): boolean => link !== null && detectShareLinkKind(link) === 'c';
   const linked = tasks.flatMap((link) =>
     catchLinkError(
       () => [readCodeTaskLink(link)],
@@ -107,7 +107,7 @@ export function classCodeResultTotals(rows: readonly CodeAnswerRow[]): Record<Co
 function parseSubmission({ row, name, link, empty }: Submission): CodeAnswerRow {
   const unread = { row, name, link, answer: null, linkNames: null, same: null };
   if (link === null) return { ...unread, verdict: empty ? { kind: 'missing' } : { kind: 'unreadable', trouble: null } };
-  if (linkKindOf(link) !== 'c') return { ...unread, verdict: { kind: 'otherTask', title: null } };
+  if (detectShareLinkKind(link) !== 'c') return { ...unread, verdict: { kind: 'otherTask', title: null } };
   return catchLinkError<CodeAnswerRow>(
     () => {
       const answer = readCodeAnswerLink(link);

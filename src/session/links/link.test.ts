@@ -11,14 +11,14 @@ import { createPrng, nextIntBelow } from '../../base/prng.ts';
 import { ScenarioError } from '../../scenarios/decode/reader.ts';
 import { parseJson } from '../../scenarios/decode/json.ts';
 import type { Json } from '../../trace/scenario.ts';
-import { LinkError, type LinkErrorReason } from './linkContents.ts';
+import { LinkError, type ShareLinkErrorReason } from './linkContents.ts';
 import { readRunLink, prependChecksum, compressPayload, decompressPayload, writeRunLink } from './link.ts';
 import { allScenarioDocuments, linkOfScenario, linkOfLongLecture } from './runs.testkit.ts';
 import { decodeRunLinkV1 } from './version1.ts';
 import { rejectionFacts } from '../../scenarios/decode/rejection.testkit.ts';
 
 /** Why `hash` can't be opened; null: it can. Anything but a LinkError is thrown on. */
-function troubleOf(hash: string): LinkErrorReason | null {
+function troubleOf(hash: string): ShareLinkErrorReason | null {
   try {
     readRunLink(hash);
     return null;

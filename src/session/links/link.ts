@@ -26,15 +26,15 @@ const LINK_PATTERN = /^#v(\d{1,6})\.([a-z]+)\.([\s\S]*)$/;
  * experiment.
  */
 const linkKinds = ['r', 't', 'a', 'w', 'c', 'q'] as const;
-export type LinkKind = (typeof linkKinds)[number];
+export type ShareLinkKind = (typeof linkKinds)[number];
 
 /** Returns whether a URL fragment (including its `#`) has the form of a share link. The payload is not validated. */
-export function isLinkHash(hash: string): boolean {
+export function isShareLinkFragment(hash: string): boolean {
   return LINK_PATTERN.test(hash);
 }
 
 /** Returns the kind of content that a share link's URL hash declares, or null if the hash is not a share link or the kind is unknown. */
-export function linkKindOf(hash: string): LinkKind | null {
+export function detectShareLinkKind(hash: string): ShareLinkKind | null {
   const kind = LINK_PATTERN.exec(hash)?.[2];
   return linkKinds.find((known) => known === kind) ?? null;
 }
@@ -53,7 +53,7 @@ export function readRunLink(hash: string): RunLinkContents {
 }
 
 /** Compresses `contents` into a URL fragment of the given kind, in the newest format version. */
-export function packLink(kind: LinkKind, contents: readonly unknown[]): string {
+export function packLink(kind: ShareLinkKind, contents: readonly unknown[]): string {
   return `#v${CURRENT_VERSION}.${kind}.${compressPayload(JSON.stringify(contents))}`;
 }
 
@@ -61,7 +61,7 @@ export function packLink(kind: LinkKind, contents: readonly unknown[]): string {
  * Decompresses a link of the kind `wanted`, and passes its JSON to the parser `contents`.
  * @throws LinkError if the link is damaged, has another kind or version, or is rejected by the parser
  */
-export function unpackLink<T>(hash: string, wanted: LinkKind, contents: (place: JsonValueWithPath) => T): T {
+export function unpackLink<T>(hash: string, wanted: ShareLinkKind, contents: (place: JsonValueWithPath) => T): T {
   const [, version, kind, payload] = LINK_PATTERN.exec(hash) ?? [];
   if (payload === undefined) throw new LinkError({ kind: 'noRun' });
   if (Number(version) !== CURRENT_VERSION || kind !== wanted) throw new LinkError({ kind: 'newer', version: `v${version}.${kind}` });

@@ -11,7 +11,7 @@ import { currentLeader, displayedClusterTerm } from '../facts/clusterFacts.ts';
 import type { SavedViewSettings } from '../page/savedView.ts';
 
 /** Why a link cannot be opened. `i18n/en/shareWords.ts` has the message for each reason. */
-export type LinkErrorReason =
+export type ShareLinkErrorReason =
   /** The URL contains no link payload. */
   | { readonly kind: 'noRun' }
   /** The link has a version or kind that was not expected, so it presumably comes from a newer version of the page. */
@@ -28,7 +28,7 @@ export type LinkErrorReason =
 export class LinkError extends Error {
   override readonly name = 'LinkError';
 
-  constructor(readonly reason: LinkErrorReason) {
+  constructor(readonly reason: ShareLinkErrorReason) {
     super(JSON.stringify(reason));
   }
 }
@@ -40,7 +40,7 @@ export interface RunLinkContents {
   readonly run: SavedRun;
   readonly made: ShareLinkProvenance;
   /** The view settings to restore, or null to leave the page's view as it is. */
-  readonly view: LinkViewSettings | null;
+  readonly view: ShareLinkViewSettings | null;
   /** The name of the built-in run that supplies this run's story, such as `scenario/figure-7`. Null if it has no story. */
   readonly told: string | null;
 }
@@ -63,7 +63,7 @@ export interface RunFingerprint {
 }
 
 /** The view settings that a link restores, such as the playback speed and the selection. */
-export interface LinkViewSettings extends SavedViewSettings {
+export interface ShareLinkViewSettings extends SavedViewSettings {
   /** The id of the open side panel, if any. */
   readonly panel: string | null;
 }

@@ -33,7 +33,7 @@ import type { ClusterSelection } from '../contract/cluster.ts';
 import type { ComparisonSetupChange } from '../contract/comparison.ts';
 import type { SavedBranch, SavedRun } from '../contract/engineProtocol.ts';
 import { MAX_PLAYBACK_SPEED, MIN_PLAYBACK_SPEED } from '../contract/pageState.ts';
-import type { RunFingerprint, RunLinkContents, LinkViewSettings } from './linkContents.ts';
+import type { RunFingerprint, RunLinkContents, ShareLinkViewSettings } from './linkContents.ts';
 
 const MAX_TEXT_LENGTH = 200;
 
@@ -80,7 +80,7 @@ export function decodeRunLinkV1(place: JsonValueWithPath): RunLinkContents {
   };
 }
 
-function readFingerprint({ at }: TupleReader, ids: readonly NodeId[]): RunFingerprint | null {
+function readFingerprint({ at }: LinkPayloadArrayReader, ids: readonly NodeId[]): RunFingerprint | null {
   return readNullable(at(3, 'moment, mark'), (mark) => ({
     mark: readText(mark, 'the mark of a trace', MAX_TEXT_LENGTH),
     term: readInteger(at(4, 'moment, term', 0), 'a term', { low: 0, high: MAX_SCENARIO_NUMERIC_VALUE }),
@@ -98,7 +98,7 @@ export function trimTrailingDefaults(values: readonly unknown[], defaultValue: u
 }
 
 /** Reads the elements of an array in a decoded share link, where fields are identified by position instead of by name. */
-export interface TupleReader {
+export interface LinkPayloadArrayReader {
   /** Returns the element at `index`, labelled `path` for error messages. An absent element has the value `missing`, or else null. */
   readonly at: (index: number, path: string, missing?: number) => JsonValueWithPath;
 }
@@ -107,7 +107,7 @@ export interface TupleReader {
  * Checks that the JSON value `place` is null or an array of at most `maxLength` elements, and returns a reader for the elements.
  * `what` names the array in error messages.
  */
-export function readTuple(place: JsonValueWithPath, what: string, maxLength: number): TupleReader {
+export function readTuple(place: JsonValueWithPath, what: string, maxLength: number): LinkPayloadArrayReader {
   const list = place.value === null ? [] : readList(place, what, maxLength);
   return { at: (index, path, missing) => ({ path, value: list[index]?.value ?? missing ?? null }) };
 }
@@ -117,11 +117,11 @@ export function readTuple(place: JsonValueWithPath, what: string, maxLength: num
 const MAX_PANEL_ID_LENGTH = 40;
 const SELECTIONS = listUnionMembers<ClusterSelection['kind']>({ node: true, message: true, entry: true, event: true, link: true });
 
-function writeView({ speed, panel, selection, compared }: LinkViewSettings): readonly unknown[] {
+function writeView({ speed, panel, selection, compared }: ShareLinkViewSettings): readonly unknown[] {
   return trimTrailingDefaults([writeSpeed(speed), panel, selection === null ? null : writeSelection(selection), compared], null);
 }
 
-function readView(place: JsonValueWithPath, ids: readonly NodeId[]): LinkViewSettings {
+function readView(place: JsonValueWithPath, ids: readonly NodeId[]): ShareLinkViewSettings {
   const { at } = readTuple(place, 'a view', 4);
   return {
     speed: readSpeed(at(0, 'speed')),

@@ -5,7 +5,7 @@ import { useEffect, useId, useMemo, useRef, useState } from 'react';
 import { formatWithCommas } from '../../../base/numberFormat.ts';
 import type { ClusterSelection } from '../../../session/contract/cluster.ts';
 import type { PageController } from '../../../session/contract/page.ts';
-import { isLinkHash } from '../../../session/links/link.ts';
+import { isShareLinkFragment } from '../../../session/links/link.ts';
 import { RUN_VERSION } from '../../../trace/run.ts';
 import type { LazyDialogWords, FirstRenderWords } from '../../../i18n/catalogue.ts';
 import { Button } from '../../components/Button.tsx';
@@ -254,7 +254,7 @@ export function ShareDialog({ onClose, pictured }: { onClose: () => void; pictur
           <LinkPartsTable
             held={held}
             onChange={setHeld}
-            named={!isLinkHash(new URL(link).hash)}
+            named={!isShareLinkFragment(new URL(link).hash)}
             lengthOf={(parts) => linkOf(parts).length}
           />
         </div>

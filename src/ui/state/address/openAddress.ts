@@ -5,7 +5,7 @@
 import { errorToFailure } from '../../../session/page/channel/engineClient.ts';
 import { storyOutlineRows } from '../../../session/facts/story/storyFacts.ts';
 import { type RunLinkContents, LinkError, fingerprintRun } from '../../../session/links/linkContents.ts';
-import { isLinkHash, linkKindOf, readRunLink } from '../../../session/links/link.ts';
+import { isShareLinkFragment, detectShareLinkKind, readRunLink } from '../../../session/links/link.ts';
 import type { PageController } from '../../../session/contract/page.ts';
 import { restoreViewSettings } from '../../../session/page/savedView.ts';
 import type { RunStory } from '../../../session/contract/runStory.ts';
@@ -21,10 +21,10 @@ import { parseShortUrlHash, currentShortUrlHash } from './shareLinks.ts';
  * unless the hash names nothing at all.
  */
 export async function openUrlHash(page: PageController, hash: string): Promise<boolean> {
-  const kind = linkKindOf(hash);
+  const kind = detectShareLinkKind(hash);
   if (kind === 'q' || /^#ask(=|$)/.test(hash)) return (await import('../experiments/experimentStore.ts')).openExperimentFromUrl(page, hash);
   if (kind !== null && kind !== 'r') return (await import('../homework/openHomework.ts')).openHomeworkLink(page, hash);
-  if (isLinkHash(hash)) return openLink(page, hash);
+  if (isShareLinkFragment(hash)) return openLink(page, hash);
   const [, talk] = /^#talk=(\d{1,3})$/.exec(hash) ?? [];
   if (talk !== undefined) return (await import('../presenting/presentation.ts')).openLectureByLength(page, talk);
   const [write, place] = /^#write(?:=(.+))?$/.exec(hash) ?? [];

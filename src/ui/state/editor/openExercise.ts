@@ -14,7 +14,7 @@ import { declarationLineRanges } from '../../../grader/course/declarations.ts';
 import { wrapInRuleSignature } from '../../../grader/rules/ruleExercises.ts';
 import type { PageController } from '../../../session/contract/page.ts';
 import { readCodeAnswerLink, readCodeTaskLink } from '../../../session/homework/codeHomework.ts';
-import { linkKindOf } from '../../../session/links/link.ts';
+import { detectShareLinkKind } from '../../../session/links/link.ts';
 import { LinkError } from '../../../session/links/linkContents.ts';
 import { runMarkingPageBusy } from '../../../session/page/busy.ts';
 import { hasCodeCrashedTab } from '../../../session/page/code/consent.ts';
@@ -105,7 +105,7 @@ async function openHomework(page: PageController, place: string): Promise<boolea
   const link = `#${place}`;
   const words = await loadWords('write');
   try {
-    if (linkKindOf(link) === 'w') {
+    if (detectShareLinkKind(link) === 'w') {
       const { stage } = readCodeTaskLink(link);
       return await openWithCluster(
         page,
@@ -113,7 +113,7 @@ async function openHomework(page: PageController, place: string): Promise<boolea
         stepsOfCoursePart(stage === 'holdOut' ? 'stand' : stage)[0]?.functions ?? [],
       );
     }
-    if (linkKindOf(link) === 'c') return await openAnswer(page, place);
+    if (detectShareLinkKind(link) === 'c') return await openAnswer(page, place);
     page.notify('bad', words.noPlace(place));
   } catch (error) {
     if (!(error instanceof LinkError)) throw error;

@@ -21,7 +21,7 @@ import {
   readCodeTaskLink,
   summarizeTestVerdicts,
 } from '../../../session/homework/codeHomework.ts';
-import { linkKindOf } from '../../../session/links/link.ts';
+import { detectShareLinkKind } from '../../../session/links/link.ts';
 import { runMarkingPageBusy } from '../../../session/page/busy.ts';
 import { isCodeTrusted } from '../../../session/page/code/consent.ts';
 import { startJob } from '../../../session/sandbox/jobs.ts';
@@ -49,7 +49,7 @@ let lastRead: { readonly place: string; readonly homework: CodeHomework } | null
  * it was opened.
  */
 export function codeHomeworkOf(place: string | undefined): CodeHomework | null {
-  const kind = linkKindOf(`#${place}`);
+  const kind = detectShareLinkKind(`#${place}`);
   if (place === undefined || (kind !== 'w' && kind !== 'c')) return null;
   if (lastRead?.place !== place) {
     const answer = kind === 'c' ? readCodeAnswerLink(`#${place}`) : null;

@@ -23,7 +23,7 @@ import {
   type TaskGoal,
 } from '../../../session/homework/task.ts';
 import { readAnswerLink, readTaskLink, writeTaskLink } from '../../../session/homework/taskLinks.ts';
-import { linkKindOf } from '../../../session/links/link.ts';
+import { detectShareLinkKind } from '../../../session/links/link.ts';
 import { LinkError } from '../../../session/links/linkContents.ts';
 import { nodeIdsAfterCommands } from '../../../session/links/version1.ts';
 import { localStorageSlot } from '../../../session/page/storage/deviceStorage.ts';
@@ -36,7 +36,7 @@ import { loadWords } from '../language.tsx';
  * stays open.
  */
 export async function openHomeworkLink(page: PageController, hash: string): Promise<boolean> {
-  const kind = linkKindOf(hash);
+  const kind = detectShareLinkKind(hash);
   if (kind === 'w' || kind === 'c') return (await import('../editor/openExercise.ts')).openExercise(page, hash.slice(1));
   return kind === 'a' ? openHomeworkAnswer(page, hash) : openHomeworkTask(page, hash, null);
 }
