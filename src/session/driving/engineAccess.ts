@@ -6,8 +6,8 @@ import { assert } from '../../base/assert.ts';
 import type { VirtualMs } from '../../trace/ids.ts';
 import type { EngineQuery, EngineQueryTable } from '../contract/inspection.ts';
 import type { PageController } from '../contract/page.ts';
-import { runMarkingPageBusy } from '../page/busy.ts';
-import { FirstCluster } from '../page/firstCluster.ts';
+import { runAsPendingOperation } from '../page/busy.ts';
+import { PrimaryCluster } from '../page/firstCluster.ts';
 
 /**
  * Sends a read-only query to the main cluster's simulation worker. The page counts as busy until the result arrives.
@@ -18,7 +18,7 @@ export function queryEngine<Of extends keyof EngineQueryTable>(
   of: Of,
   given: EngineQueryTable[Of]['given'],
 ): Promise<EngineQueryTable[Of]['answer']> {
-  return runMarkingPageBusy(page.store, () => firstClusterOf(page).engine.inspect({ of, given } as EngineQuery));
+  return runAsPendingOperation(page.store, () => firstClusterOf(page).engine.inspect({ of, given } as EngineQuery));
 }
 
 /**
@@ -26,10 +26,10 @@ export function queryEngine<Of extends keyof EngineQueryTable>(
  * are delivered by hand (manual mode), `time` then advances the virtual clock to that time.
  */
 export async function branchAtCursor(page: PageController, time?: VirtualMs): Promise<void> {
-  await runMarkingPageBusy(page.store, () => firstClusterOf(page).sendRequest({ op: 'part', ...(time !== undefined && { time }) }));
+  await runAsPendingOperation(page.store, () => firstClusterOf(page).sendRequest({ op: 'part', ...(time !== undefined && { time }) }));
 }
 
-function firstClusterOf({ first }: PageController): FirstCluster {
-  assert(first instanceof FirstCluster, 'the first cluster has the engine');
+function firstClusterOf({ first }: PageController): PrimaryCluster {
+  assert(first instanceof PrimaryCluster, 'the first cluster has the engine');
   return first;
 }

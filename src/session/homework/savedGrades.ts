@@ -1,5 +1,5 @@
 /** Saves a class's code grades in the browser after each answer, so that none is lost if the tab crashes during grading. */
-import type { StoredStringSlot } from '../page/storage/deviceStorage.ts';
+import type { StoredString } from '../page/storage/deviceStorage.ts';
 import type { ClassCodeAnswers, CodeAnswerRow } from './codeBatch.ts';
 import type { CodeGrade, GradingSeedAndVersion } from './codeGrade.ts';
 
@@ -25,7 +25,7 @@ const isGrade = (verdict: CodeAnswerRow['verdict'] | undefined): verdict is Code
  * Saves the grades of a class's code submissions, and returns false if the browser could not store them. `running` is the
  * submission that is about to be graded. It is saved as `interrupted`, which remains its grade if the tab crashes.
  */
-export function saveGrades(storage: StoredStringSlot, { rows, terms }: ClassCodeAnswers, running: CodeAnswerRow | null): boolean {
+export function saveGrades(storage: StoredString, { rows, terms }: ClassCodeAnswers, running: CodeAnswerRow | null): boolean {
   if (terms === undefined) return true;
   const grades: Record<string, CodeGrade> = {};
   for (const { link, verdict } of rows) if (link !== null && isGrade(verdict)) grades[link] = verdict;
@@ -37,7 +37,7 @@ export function saveGrades(storage: StoredStringSlot, { rows, terms }: ClassCode
  * Restores the saved grades of a freshly parsed batch of students' code submissions. Returns the batch unchanged if none of them
  * has a saved grade.
  */
-export function withSavedGrades(storage: StoredStringSlot, batch: ClassCodeAnswers): ClassCodeAnswers {
+export function withSavedGrades(storage: StoredString, batch: ClassCodeAnswers): ClassCodeAnswers {
   try {
     const { terms, grades } = JSON.parse(storage.read() ?? '') as SavedGrades;
     const rows = batch.rows.map((row) => {

@@ -8,7 +8,7 @@ export function changePendingOperationCount(store: StoreApi<PageState>, change: 
 }
 
 /** Runs `work`, and marks the page as busy until `work` has finished. */
-export async function runMarkingPageBusy<T>(store: StoreApi<PageState>, work: () => Promise<T>): Promise<T> {
+export async function runAsPendingOperation<T>(store: StoreApi<PageState>, work: () => Promise<T>): Promise<T> {
   changePendingOperationCount(store, 1);
   try {
     return await work();

@@ -25,7 +25,7 @@ import {
   findPassedPausePoint,
   narrationUpToCursor,
 } from '../facts/story/storyMoments.ts';
-import { runMarkingPageBusy } from './busy.ts';
+import { runAsPendingOperation } from './busy.ts';
 import type { EngineClient } from './channel/engineClient.ts';
 
 /** Base class for a `Cluster` whose state comes from a simulation worker. */
@@ -46,15 +46,15 @@ export abstract class EngineBackedCluster implements ClusterHandle {
     const { store, clock } = this.page;
     const query = (): Promise<readonly (DryRunResult | null)[]> => this.engine.dryRun(what, clock.now());
     // Don't count the query as pending during playback: the page isn't idle then anyway, and every frame sends one.
-    return store.getState().playing ? query() : runMarkingPageBusy(store, query);
+    return store.getState().playing ? query() : runAsPendingOperation(store, query);
   }
 
   eventWithBug(event: EventId, bug: string): Promise<TraceEvent | null> {
-    return runMarkingPageBusy(this.page.store, () => this.engine.eventWithBug(event, bug));
+    return runAsPendingOperation(this.page.store, () => this.engine.eventWithBug(event, bug));
   }
 
   handlerRun(of: HandlerTraceQuery): Promise<HandlerExecutionTrace | null> {
-    return runMarkingPageBusy(this.page.store, () => this.engine.handlerRun(of));
+    return runAsPendingOperation(this.page.store, () => this.engine.handlerRun(of));
   }
 
   exportScenario(): Promise<string> {

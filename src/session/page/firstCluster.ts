@@ -34,7 +34,7 @@ import { EngineSupervisor } from './engineSupervisor.ts';
  * The callbacks that the page's main cluster (as opposed to a second one shown for comparison) needs from the page, beyond the
  * public `Page` interface.
  */
-export interface FirstClusterDelegate {
+export interface PrimaryClusterDelegate {
   /** Starts a new engine and returns the connection to it. */
   readonly startEngine: () => EngineChannel;
   readonly thread: UserCodeRouterDelegate['thread'];
@@ -54,14 +54,14 @@ export interface FirstClusterDelegate {
 }
 
 /** The page's main cluster. It sends requests and commands to its simulation worker and shows the updates that come back. */
-export class FirstCluster extends EngineBackedCluster {
-  readonly #delegate: FirstClusterDelegate;
+export class PrimaryCluster extends EngineBackedCluster {
+  readonly #delegate: PrimaryClusterDelegate;
   readonly #supervisor: EngineSupervisor;
   readonly #commands: CommandQueue;
   /** Null until the first run with user code. While its module is loading this is a promise, and requests wait for it. */
   #code: UserCodeEngineRouter | Promise<UserCodeEngineRouter> | null = null;
 
-  constructor(page: PageController, state: ClusterState, delegate: FirstClusterDelegate) {
+  constructor(page: PageController, state: ClusterState, delegate: PrimaryClusterDelegate) {
     super(page, state);
     this.#delegate = delegate;
     this.#supervisor = new EngineSupervisor(page.store, delegate.startEngine, delegate.onLongCall, () => delegate.show({ op: 'tend' }));

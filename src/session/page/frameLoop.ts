@@ -5,7 +5,7 @@
  * that nothing is drawn from state that is about to change. Each callback runs once, and no frames are requested while none is
  * waiting. Screen refreshes that come too soon after the previous frame are skipped (see framePacing.ts).
  */
-import { FRAME_INTERVAL_MS, isFrameDue } from './framePacing.ts';
+import { FRAME_INTERVAL_MS, isAnimationFrameDue } from './framePacing.ts';
 
 export const animationFramePhases = ['move', 'dom', 'paint'] as const;
 export type AnimationFramePhase = (typeof animationFramePhases)[number];
@@ -88,7 +88,7 @@ export class AnimationFrameLoop {
   #frame = (realMs: number): void => {
     this.#requested = false;
     // Sleeping on a timer would save nothing: Chromium answers a late request with the very refresh that was to be skipped.
-    if (!isFrameDue(realMs - this.#lastFrameAt, this.#frameMs)) return this.#request();
+    if (!isAnimationFrameDue(realMs - this.#lastFrameAt, this.#frameMs)) return this.#request();
     this.#lastFrameAt = realMs;
     this.#frameMs = Infinity;
     const spent = { at: this.#scheduler.now(), move: 0, dom: 0, paint: 0 };

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { FRAME_INTERVAL_MS, isFrameDue, allowsLowFrameRate, ViewUpdateThrottle } from './framePacing.ts';
+import { FRAME_INTERVAL_MS, isAnimationFrameDue, allowsLowFrameRate, ViewUpdateThrottle } from './framePacing.ts';
 
 /** The timestamps of two seconds of screen refreshes. `rounded`: to whole ms, as WebKit and Firefox give them. */
 function refreshes(hertz: number, rounded = false): number[] {
@@ -15,7 +15,7 @@ function gaps(times: readonly number[], chosen: (at: number) => boolean): number
 function frameGaps(times: readonly number[], frameMs: number): number[] {
   let last = -Infinity;
   return gaps(times, (at) => {
-    const due = isFrameDue(at - last, frameMs);
+    const due = isAnimationFrameDue(at - last, frameMs);
     if (due) last = at;
     return due;
   });
@@ -41,8 +41,8 @@ describe('frames', () => {
   });
 
   it('are not held up by a clock that stands still or goes back', () => {
-    expect(isFrameDue(0, FRAME_INTERVAL_MS.slow)).toBe(true);
-    expect(isFrameDue(-5000, FRAME_INTERVAL_MS.slow)).toBe(true);
+    expect(isAnimationFrameDue(0, FRAME_INTERVAL_MS.slow)).toBe(true);
+    expect(isAnimationFrameDue(-5000, FRAME_INTERVAL_MS.slow)).toBe(true);
   });
 
   it('may be slow up to 3 px a frame', () => {

@@ -19,7 +19,7 @@ const UPDATE_INTERVAL_MS = { marks: 50, text: 100 };
  * frames are always the same number of refreshes apart and motion doesn't judder: a 144 Hz screen gets every third refresh, 48 a
  * second. A clock that stops or goes backwards never delays a frame.
  */
-export function isFrameDue(sinceMs: number, frameMs: number): boolean {
+export function isAnimationFrameDue(sinceMs: number, frameMs: number): boolean {
   return sinceMs <= 0 || sinceMs >= frameMs - SLACK_MS;
 }
 

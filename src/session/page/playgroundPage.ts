@@ -27,11 +27,11 @@ import {
 import { EngineCallCancelledError, errorToFailure, EngineRefusedError } from './channel/engineClient.ts';
 import { SlowEngineCallTracker } from './channel/longCallTracker.ts';
 import { LatestOnlyQueue } from './channel/latestOnlyQueue.ts';
-import { FirstCluster, type FirstClusterDelegate } from './firstCluster.ts';
+import { PrimaryCluster, type PrimaryClusterDelegate } from './firstCluster.ts';
 import { ClusterComparisonController } from './compare/comparison.ts';
-import { SetupRerunTracker } from './compare/rerunTracker.ts';
+import { ChangedSettingsRerunTracker } from './compare/rerunTracker.ts';
 import { initialClusterState } from './initialRun.ts';
-import { changePendingOperationCount, runMarkingPageBusy } from './busy.ts';
+import { changePendingOperationCount, runAsPendingOperation } from './busy.ts';
 import type { AnimationFrameLoop } from './frameLoop.ts';
 import { NoticeManager } from './pageNotices.ts';
 import { AutopilotController } from './autopilotController.ts';
@@ -46,7 +46,7 @@ export interface PageDependencies {
   /** Starts a new engine and returns the connection to it. */
   readonly engine: () => EngineChannel;
   /** Starts a sandboxed worker. Defaults to the browser's real sandbox. */
-  readonly thread?: FirstClusterDelegate['thread'];
+  readonly thread?: PrimaryClusterDelegate['thread'];
   readonly frames: AnimationFrameLoop;
   /** Subscribes to the watchdog timer that detects a silent engine. `inTime` is false if a beat came late or the page is hidden. */
   readonly beats: (beat: (inTime: boolean) => void) => void;
@@ -60,14 +60,14 @@ export function createPlaygroundPage(dependencies: PageDependencies): PageContro
 class PlaygroundPage implements PageController {
   readonly store: StoreApi<PageState> = createStore<PageState>(() => initialPageState);
   readonly clock: PlaybackController;
-  readonly first: FirstCluster;
+  readonly first: PrimaryCluster;
   readonly #comparison: ClusterComparisonController;
   readonly #autopilot: AutopilotController;
   readonly #undo = new UndoManager(this);
   readonly #watchers: RunSwitchListener[] = [this.#undo];
   readonly #notices = new NoticeManager(this.store);
   readonly #longCalls = new SlowEngineCallTracker(this.store);
-  readonly #reruns = new SetupRerunTracker();
+  readonly #reruns = new ChangedSettingsRerunTracker();
   /** While a seek is in progress, only the most recently requested one waits for its turn. */
   readonly #seeks = new LatestOnlyQueue<EngineUpdateRequest, boolean>((request) => this.#sendAndShow(request));
   /** The most recent `advance` request to the engine. */
@@ -100,7 +100,7 @@ class PlaygroundPage implements PageController {
       },
       frames,
     );
-    this.first = new FirstCluster(this, initialClusterState, {
+    this.first = new PrimaryCluster(this, initialClusterState, {
       startEngine: engine,
       thread,
       onLongCall: this.#longCalls.onLongCall,
@@ -254,7 +254,7 @@ class PlaygroundPage implements PageController {
     this.pause();
     if (this.first.isUnresponsive) await this.restartEngine();
     try {
-      await runMarkingPageBusy(this.store, () => this.first.reopen(run));
+      await runAsPendingOperation(this.store, () => this.first.reopen(run));
     } catch (error) {
       return errorToFailure(error);
     }
@@ -312,7 +312,7 @@ class PlaygroundPage implements PageController {
       },
       goTo: (moment: RunIndependentPosition) => this.first.sendRequest({ op: 'follow', moment }, true),
     };
-    return runMarkingPageBusy(this.store, async () => {
+    return runAsPendingOperation(this.store, async () => {
       try {
         await this.#comparison.open(delegate, change);
         if (playing) this.play();
@@ -391,7 +391,7 @@ class PlaygroundPage implements PageController {
   }
 
   #runAndReport(work: () => Promise<unknown>, document: string | null = null): Promise<boolean> {
-    return runMarkingPageBusy(this.store, async () => {
+    return runAsPendingOperation(this.store, async () => {
       try {
         await work();
         this.clock.jump(this.#time);

@@ -1,7 +1,7 @@
 /** Applies the light or dark theme to the document, and saves the user's choice in the browser. */
 import { useLayoutEffect, useRef } from 'react';
 import type { ThemeChoice } from '../../session/contract/pageState.ts';
-import { localStorageSlot } from '../../session/page/storage/deviceStorage.ts';
+import { createLocalStorageItem } from '../../session/page/storage/deviceStorage.ts';
 import { usePage, usePageState } from '../state/PageProvider.tsx';
 import { useMediaQuery } from '../state/layoutStore.ts';
 
@@ -28,7 +28,7 @@ export function useTheme(): void {
 }
 
 /** The theme choice is saved in the browser's storage. */
-const storage = localStorageSlot('theme');
+const storage = createLocalStorageItem('theme');
 
 /** Returns the saved theme, or `system` if none is saved or storage is unavailable. */
 function loadTheme(): ThemeChoice {

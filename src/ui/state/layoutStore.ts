@@ -4,7 +4,7 @@
 import { useCallback, useSyncExternalStore } from 'react';
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
-import { localStorageSlot, hasStoredData } from '../../session/page/storage/deviceStorage.ts';
+import { createLocalStorageItem, hasStoredData } from '../../session/page/storage/deviceStorage.ts';
 import { initialHistoryEntry } from './address/historyEntry.ts';
 import { asRecord, PersistentStore } from './persistentStore.ts';
 
@@ -104,7 +104,7 @@ const defaults: LayoutPreferences = {
   calmKnows: null,
 };
 /** The saved preferences. A tab reads them once at start and ignores changes by other tabs, whose windows may have other sizes. */
-const savedPreferences = new PersistentStore<LayoutPreferences>(localStorageSlot('room'), parseLayoutPreferences);
+const savedPreferences = new PersistentStore<LayoutPreferences>(createLocalStorageItem('room'), parseLayoutPreferences);
 // A browser that has saved data but no `everything` preference keeps the full layout. So a new visitor's default, the calm page,
 // must be saved before anything else is.
 if (!hasStoredData()) savedPreferences.change(() => ({ everything: false }));

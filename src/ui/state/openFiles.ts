@@ -6,7 +6,7 @@ import type { PageController } from '../../session/contract/page.ts';
 import { readFileText } from '../../session/importedLogs/decodeBytes.ts';
 import { findSubmissions } from '../../session/homework/submissions.ts';
 import { isPng, extractRunFromImage } from '../../session/links/runInImage.ts';
-import { runMarkingPageBusy } from '../../session/page/busy.ts';
+import { runAsPendingOperation } from '../../session/page/busy.ts';
 import { SAVED_RUN_TEXT_PATTERN, parseSavedRun } from '../../session/page/storage/parseSavedRun.ts';
 import { openRunWithView } from '../../session/page/savedView.ts';
 import { openUrlHash } from './address/openAddress.ts';
@@ -46,7 +46,7 @@ const MAX_IMAGE_BYTES = 20_000_000;
 /** Opens the run in `file` if it is an image, or says that the image has none. Returns false, having done nothing, if it isn't an image. */
 async function tryOpenImage(page: PageController, file: File): Promise<boolean> {
   if (!(await isImage(file))) return false;
-  await runMarkingPageBusy(page.store, async () => {
+  await runAsPendingOperation(page.store, async () => {
     const run = extractRunFromImage(new Uint8Array(await file.slice(0, MAX_IMAGE_BYTES).arrayBuffer()));
     if (run === null) page.notify('info', (await loadWords('asked')).pictures.noRun);
     else await openUrlHash(page, run);

@@ -1,5 +1,5 @@
 import { beforeEach, describe, expect, it } from 'vitest';
-import type { CrossTabStringSlot } from '../../session/page/storage/deviceStorage.ts';
+import type { CrossTabStoredString } from '../../session/page/storage/deviceStorage.ts';
 import { PersistentMap } from './persistentStore.ts';
 
 /** A place on a device, and those of its tabs that hear when another writes there. */
@@ -10,7 +10,7 @@ class Place {
 
   tab(): PersistentMap<number> {
     let own: (text: string | null) => void = () => undefined;
-    const storage: CrossTabStringSlot = {
+    const storage: CrossTabStoredString = {
       read: () => this.text,
       write: (text) => {
         if (this.full) return false;

@@ -7,18 +7,18 @@
  * on in this tab's memory.
  */
 import { createStore, type StoreApi } from 'zustand/vanilla';
-import type { CrossTabStringSlot } from '../../session/page/storage/deviceStorage.ts';
+import type { CrossTabStoredString } from '../../session/page/storage/deviceStorage.ts';
 
 /** One JSON value that is saved in the browser and kept in sync across tabs. Read it through `store`. */
 export class PersistentStore<T> {
   readonly store: StoreApi<T>;
-  readonly #storage: CrossTabStringSlot;
+  readonly #storage: CrossTabStoredString;
   readonly #read: (saved: unknown) => T;
   /** The latest JSON if the browser refused to store it, or else null. */
   #unsaved: string | null = null;
 
   /** `read` must turn any saved JSON, even malformed, into a valid value. */
-  constructor(storage: CrossTabStringSlot, read: (saved: unknown) => T) {
+  constructor(storage: CrossTabStoredString, read: (saved: unknown) => T) {
     this.#storage = storage;
     this.#read = read;
     this.store = createStore<T>(() => read(parseJsonOrNull(storage.read())));
@@ -44,7 +44,7 @@ export class PersistentMap<V> {
   readonly #all: PersistentStore<ReadonlyStringMap<V>>;
   readonly #isEntry: (value: unknown) => value is V;
 
-  constructor(storage: CrossTabStringSlot, isEntry: (value: unknown) => value is V) {
+  constructor(storage: CrossTabStoredString, isEntry: (value: unknown) => value is V) {
     this.#all = new PersistentStore(storage, (saved) => filterValidMapEntries(saved, isEntry));
     this.store = this.#all.store;
     this.#isEntry = isEntry;

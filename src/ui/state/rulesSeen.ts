@@ -4,7 +4,7 @@
  */
 import { useStore } from 'zustand';
 import { ruleDescriptions, type RuleId } from '../../raft/ruleDescriptions.ts';
-import { localStorageSlot } from '../../session/page/storage/deviceStorage.ts';
+import { createLocalStorageItem } from '../../session/page/storage/deviceStorage.ts';
 import type { PageController } from '../../session/contract/page.ts';
 import type { FiringStatsByRule } from '../../trace/noteRanking.ts';
 import { PersistentStore } from './persistentStore.ts';
@@ -24,7 +24,7 @@ function isRule(value: unknown): value is RuleId {
   return typeof value === 'string' && Object.hasOwn(ruleDescriptions, value);
 }
 
-const seen = new PersistentStore<RulesSeen>(localStorageSlot('rules'), parseSeenRaftRules);
+const seen = new PersistentStore<RulesSeen>(createLocalStorageItem('rules'), parseSeenRaftRules);
 
 export function useSeenRaftRules(): RulesSeen {
   return useStore(seen.store);

@@ -6,7 +6,7 @@ import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import type { ClusterState } from '../../session/contract/cluster.ts';
 import { latestViolation } from '../../session/facts/brokenInvariants.ts';
-import { localStorageSlot } from '../../session/page/storage/deviceStorage.ts';
+import { createLocalStorageItem } from '../../session/page/storage/deviceStorage.ts';
 import type { EventId } from '../../trace/ids.ts';
 import { showLayoutSection } from './calmParts.ts';
 
@@ -21,7 +21,7 @@ interface StatusLineState {
   readonly folded: EventId | null;
 }
 
-const invited = localStorageSlot('invited');
+const invited = createLocalStorageItem('invited');
 
 export const statusLineStore = createStore<StatusLineState>(() => ({ invites: invited.read() === null, folded: null }));
 

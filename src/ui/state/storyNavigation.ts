@@ -13,7 +13,7 @@ import {
   findNextStoryPause,
   isHomeworkRun,
 } from '../../session/facts/story/storyMoments.ts';
-import { localStorageSlot, inheritedPerTabSlot } from '../../session/page/storage/deviceStorage.ts';
+import { createLocalStorageItem, createInheritedTabStorage } from '../../session/page/storage/deviceStorage.ts';
 import type { StoryMoment } from '../../trace/scenario.ts';
 import { type ReadonlyStringMap, PersistentMap } from './persistentStore.ts';
 
@@ -163,9 +163,9 @@ interface OpenStory {
   readonly document: string;
 }
 
-const bookmarks = new PersistentMap<StoryBookmark>(localStorageSlot('stories'), isBookmark);
+const bookmarks = new PersistentMap<StoryBookmark>(createLocalStorageItem('stories'), isBookmark);
 /** Stores the open story for this tab, so that it is still recognised after a reload. */
-const openStoryStorage = inheritedPerTabSlot('story');
+const openStoryStorage = createInheritedTabStorage('story');
 let open = parseOpenStory(openStoryStorage.read() ?? '');
 
 function parseOpenStory(text: string): OpenStory | null {

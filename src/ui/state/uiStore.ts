@@ -4,7 +4,7 @@ import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import type { ClientId } from '../../raft/types.ts';
 import type { ClusterHandle, ClusterSelection } from '../../session/contract/cluster.ts';
-import { localStorageSlot } from '../../session/page/storage/deviceStorage.ts';
+import { createLocalStorageItem } from '../../session/page/storage/deviceStorage.ts';
 import { initialHistoryEntry, type OverlayPageName } from './address/historyEntry.ts';
 import { autoOpenLayoutSection, isLayoutSectionShown, showLayoutSection } from './calmParts.ts';
 import { layoutStore, setLayoutPreferences } from './layoutStore.ts';
@@ -50,7 +50,7 @@ interface UiState {
 }
 
 /** Saves the selected tabs for the next visit, as the panel ids for left, right and phone, separated by spaces. */
-const tabsStorage = localStorageSlot('tabs');
+const tabsStorage = createLocalStorageItem('tabs');
 
 function loadTabs(): UiState['tabs'] {
   const [left, right, phone] = (tabsStorage.read() ?? '').split(' ');

@@ -10,13 +10,13 @@ interface TrustedTypes {
  * Returns `address` if it has the same origin as `base`, and otherwise null, which makes the browser refuse it. An unparsable
  * address is let through, since it can't start anything.
  */
-export function allowSameOriginScript(address: string, base: string): string | null {
+export function filterSameOriginUrl(address: string, base: string): string | null {
   return !URL.canParse(address, base) || new URL(address, base).origin === new URL(base).origin ? address : null;
 }
 
 const { trustedTypes } = globalThis as { readonly trustedTypes?: TrustedTypes };
 try {
-  trustedTypes?.createPolicy('default', { createScriptURL: (address) => allowSameOriginScript(address, location.href) });
+  trustedTypes?.createPolicy('default', { createScriptURL: (address) => filterSameOriginUrl(address, location.href) });
 } catch {
   // The server forbids policies too. The code that starts a worker will get the browser's error.
 }

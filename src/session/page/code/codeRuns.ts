@@ -25,10 +25,10 @@ import type { PageController } from '../../contract/page.ts';
 import type { CodeAwaitingConsent, UserCodeControls, RunRebuildOutcome } from '../../contract/pageCode.ts';
 import { type SandboxChannel, openSandboxChannel } from '../../sandbox/sandboxChannel.ts';
 import { startSandboxThread, type SandboxThreadFactory, type SandboxFailure } from '../../sandbox/sandboxThread.ts';
-import { runMarkingPageBusy } from '../busy.ts';
+import { runAsPendingOperation } from '../busy.ts';
 import { EngineCallCancelledError, type EngineClient, EngineClosedError, EngineRefusedError } from '../channel/engineClient.ts';
 import { codeConsent, openTabs } from './consent.ts';
-import { RemakeWithCodeState } from './remakeState.ts';
+import { CodeChangeRerunState } from './remakeState.ts';
 
 /** The part of `EngineSupervisor` (firstCluster.ts) that is needed to use and replace the first cluster's engine. */
 interface SupervisedEngine {
@@ -65,7 +65,7 @@ export class UserCodeEngineRouter implements UserCodeControls {
   /** Must be awaited first, because consent checks depend on knowing which other tabs are open. */
   static readonly ready = openTabs.ready;
   readonly #delegate: UserCodeRouterDelegate;
-  readonly #remakeState: RemakeWithCodeState;
+  readonly #remakeState: CodeChangeRerunState;
   /** The connection to the sandboxed engine that has the run. Null if the regular engine has it. */
   #line: SandboxChannel | null = null;
   /** The connection to the first cluster's most recently started sandboxed engine, which may not have the run yet. */
@@ -80,7 +80,7 @@ export class UserCodeEngineRouter implements UserCodeControls {
 
   constructor(delegate: UserCodeRouterDelegate) {
     this.#delegate = delegate;
-    this.#remakeState = new RemakeWithCodeState(delegate.page);
+    this.#remakeState = new CodeChangeRerunState(delegate.page);
     if (typeof window === 'undefined') return;
     window.addEventListener('drawingfailed', () => {
       const run = delegate.page.toSavedRun();
@@ -140,7 +140,7 @@ export class UserCodeEngineRouter implements UserCodeControls {
       }
     };
     this.#delegate.flush();
-    return runMarkingPageBusy(page.store, () => this.#exclusively(work));
+    return runAsPendingOperation(page.store, () => this.#exclusively(work));
   }
 
   async #remake(code: ClusterUserCode | null, isWanted: () => boolean): Promise<RunRebuildOutcome> {
@@ -233,7 +233,7 @@ export class UserCodeEngineRouter implements UserCodeControls {
     // No request caused the death, so a new engine would die in the same way.
     if (op === null) return giveUp();
     if (automaticQueries.includes(op)) this.#blockedQueries.add(op);
-    return void runMarkingPageBusy(page.store, () => this.#exclusively(() => this.#reopen())).catch(giveUp);
+    return void runAsPendingOperation(page.store, () => this.#exclusively(() => this.#reopen())).catch(giveUp);
   }
 
   /**

@@ -7,7 +7,7 @@
  * whose tab is no longer open therefore indicates a crash, and that source needs the user's approval again.
  */
 import { createHash, hashDigest, addTextToHash } from '../../../base/hash.ts';
-import { localStorageSlot, type StoredStringSlot } from '../storage/deviceStorage.ts';
+import { createLocalStorageItem, type StoredString } from '../storage/deviceStorage.ts';
 import { type OpenTabs, watchOpenTabs } from './openTabs.ts';
 
 /**
@@ -20,16 +20,16 @@ const PROBATION_MS = 10_000;
 
 /** Tracks, by hash, which sources of user code are trusted and which were running when a tab crashed. */
 export class CodeConsent {
-  readonly #device: StoredStringSlot;
+  readonly #device: StoredString;
   /** Holds a `hash:tab` record for each source on probation in any tab. A record whose tab is no longer open means that the tab crashed. */
-  readonly #probationRecords: StoredStringSlot;
+  readonly #probationRecords: StoredString;
   readonly #tabs: OpenTabs;
   /** An in-memory copy of the trusted hashes, for pages without storage such as embedded ones. */
   readonly #trusted = new Set<string>();
   readonly #onProbation = new Set<string>();
   readonly #failedToRender = new Set<string>();
 
-  constructor(device: StoredStringSlot, trials: StoredStringSlot, tabs: OpenTabs) {
+  constructor(device: StoredString, trials: StoredString, tabs: OpenTabs) {
     this.#device = device;
     this.#probationRecords = trials;
     this.#tabs = tabs;
@@ -100,7 +100,7 @@ export class CodeConsent {
   }
 }
 
-function readList(storage: StoredStringSlot): string[] {
+function readList(storage: StoredString): string[] {
   return storage.read()?.match(/\S+/g) ?? [];
 }
 
@@ -113,14 +113,14 @@ export function hashSource(source: string): string {
 
 /** Tracks which tabs of this site are open, as seen from this tab. */
 export const openTabs = watchOpenTabs();
-const probationRecords = localStorageSlot('codeOnTrial');
+const probationRecords = createLocalStorageItem('codeOnTrial');
 probationRecords.subscribe(() => void openTabs.refresh());
 
 /**
  * The page's record of which code the user has allowed to run. Newly started code is on probation for a few seconds, in case it
  * crashes the tab. Until `openTabs.ready` resolves, code on probation in another open tab is mistaken for code that crashed.
  */
-export const codeConsent = new CodeConsent(localStorageSlot('trustedCode'), probationRecords, openTabs);
+export const codeConsent = new CodeConsent(createLocalStorageItem('trustedCode'), probationRecords, openTabs);
 if (typeof window !== 'undefined') window.addEventListener('pagehide', () => codeConsent.endAllProbations());
 
 /**

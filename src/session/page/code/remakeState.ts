@@ -17,7 +17,7 @@ import type { BranchReplayPlan } from '../../contract/pageCode.ts';
  * The state that is kept between successive rebuilds of a run with edited user code: the plan for replaying the user's commands,
  * and the event or message that the user has selected.
  */
-export class RemakeWithCodeState {
+export class CodeChangeRerunState {
   readonly #page: PageController;
   /** The plans of the last remake, and the commands that resulted as JSON. Different commands mean that the user has acted since. */
   #last: { readonly plans: readonly BranchReplayPlan[]; readonly commands: string } | null = null;

@@ -7,7 +7,7 @@ import type { EngineChannel } from '../../contract/engineProtocol.ts';
 import type { PageController } from '../../contract/page.ts';
 import type { RefusalOrErrorMessage } from '../../contract/refusalReason.ts';
 import { createEngineClient, type EngineClient, type EngineListener } from '../channel/engineClient.ts';
-import type { SecondClusterDelegate, SecondCluster } from './secondCluster.ts';
+import type { ComparisonClusterDelegate, ComparisonCluster } from './secondCluster.ts';
 
 /** Owns the page's second cluster and its simulation worker while two clusters are being compared. */
 export class ClusterComparisonController {
@@ -15,7 +15,7 @@ export class ClusterComparisonController {
   readonly #start: () => EngineChannel;
   readonly #onLongCall: EngineListener['onLongCall'];
   /** Null if there is no comparison, and while the second cluster is still starting. */
-  #second: SecondCluster | null = null;
+  #second: ComparisonCluster | null = null;
   #engine: EngineClient | null = null;
 
   constructor(page: PageController, start: () => EngineChannel, onLongCall: EngineListener['onLongCall']) {
@@ -24,12 +24,12 @@ export class ClusterComparisonController {
     this.#onLongCall = onLongCall;
   }
 
-  get second(): SecondCluster | null {
+  get second(): ComparisonCluster | null {
     return this.#second;
   }
 
   /** The second cluster if its next event comes before the first cluster's, otherwise null. */
-  get secondIfDueFirst(): SecondCluster | null {
+  get secondIfDueFirst(): ComparisonCluster | null {
     return this.#second?.isDueFirst() === true ? this.#second : null;
   }
 
@@ -42,10 +42,10 @@ export class ClusterComparisonController {
    * Starts the second cluster with `change` applied, and brings it to the first cluster's current moment.
    * @throws RefusedError, EngineFailure or EngineClosedError
    */
-  async open(delegate: Omit<SecondClusterDelegate, 'lost'>, change: ComparisonSetupChange): Promise<void> {
+  async open(delegate: Omit<ComparisonClusterDelegate, 'lost'>, change: ComparisonSetupChange): Promise<void> {
     const { first, store } = this.#page;
     // Loaded on demand, when the user first starts a comparison.
-    const { openSecondCluster } = await import('./secondCluster.ts');
+    const { openComparisonCluster: openSecondCluster } = await import('./secondCluster.ts');
     const since = first.store.getState().frame;
     this.#engine = createEngineClient(
       this.#start(),

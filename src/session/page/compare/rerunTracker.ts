@@ -6,7 +6,7 @@ import type { EngineUpdateRequest } from '../../contract/engineProtocol.ts';
  * Builds the requests that simulate a run again with a changed starting configuration. Such a rerun drops the commands that no
  * longer apply, so successive reruns all start from the original run. Reverting a change thus brings those commands back.
  */
-export class SetupRerunTracker {
+export class ChangedSettingsRerunTracker {
   #original: RunSimulatedSoFar | null = null;
   /** The number of commands in the last rerun. A different number means that the user has acted since. */
   #commandCount = 0;

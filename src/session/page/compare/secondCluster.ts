@@ -27,7 +27,7 @@ import { type EngineClient, errorToFailure } from '../channel/engineClient.ts';
 import { EngineBackedCluster } from '../engineCluster.ts';
 
 /** The callbacks that the second cluster of a side-by-side comparison needs from the main cluster and the page. */
-export interface SecondClusterDelegate {
+export interface ComparisonClusterDelegate {
   readonly page: PageController;
   played(): Promise<RunSimulatedSoFar>;
   /** Pauses playback and runs `work`, which moves the cursor. */
@@ -39,9 +39,9 @@ export interface SecondClusterDelegate {
 }
 
 /** The second cluster of a side-by-side comparison. It gets the same commands as the first, but has a different starting configuration. */
-export class SecondCluster extends EngineBackedCluster {
+export class ComparisonCluster extends EngineBackedCluster {
   protected readonly engine: EngineClient;
-  readonly #delegate: SecondClusterDelegate;
+  readonly #delegate: ComparisonClusterDelegate;
   readonly #change: ComparisonSetupChange;
   /** Maps a command's result in the first run to its result in this run. */
   readonly #results = new WeakMap<CommandResultIds, CommandResultIds>();
@@ -50,7 +50,7 @@ export class SecondCluster extends EngineBackedCluster {
   /** Serialises operations, since the page may start the next one before the previous one has finished. */
   #queue: Promise<void> = Promise.resolve();
 
-  constructor(delegate: SecondClusterDelegate, engine: EngineClient, change: ComparisonSetupChange) {
+  constructor(delegate: ComparisonClusterDelegate, engine: EngineClient, change: ComparisonSetupChange) {
     super(delegate.page, {
       ...delegate.page.first.store.getState(),
       frame: emptyFrame,
@@ -252,12 +252,12 @@ export class SecondCluster extends EngineBackedCluster {
  * new cluster's simulation worker on failure.
  * @throws RefusedError, EngineFailure or EngineClosedError
  */
-export async function openSecondCluster(
-  delegate: SecondClusterDelegate,
+export async function openComparisonCluster(
+  delegate: ComparisonClusterDelegate,
   engine: EngineClient,
   change: ComparisonSetupChange,
-): Promise<SecondCluster> {
-  const second = new SecondCluster(delegate, engine, change);
+): Promise<ComparisonCluster> {
+  const second = new ComparisonCluster(delegate, engine, change);
   try {
     await second.open();
     return second;

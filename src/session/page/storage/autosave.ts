@@ -27,9 +27,9 @@ import {
   type RunThumbnail,
 } from './savedRunRow.ts';
 import { SavedRunCollection, type SavedRunsDependencies } from './savedRuns.ts';
-import { type RunLocker, lockSavedRun, type SavedRunNotification, tabBroadcast } from './tabCoordination.ts';
+import { type SavedRunLocker, lockSavedRun, type SavedRunNotification, tabBroadcast } from './tabCoordination.ts';
 import { createIndexedDbStorage } from './runStorage.ts';
-import { type StoredStringSlot, sessionStorageSlot } from './deviceStorage.ts';
+import { type StoredString, createSessionStorageItem } from './deviceStorage.ts';
 import { rememberLastRun } from './lastRun.ts';
 
 /** Delay between the last change and the save. */
@@ -39,10 +39,10 @@ const PLAYING_SAVE_INTERVAL_MS = 2000;
 
 /** The browser services that the autosaver depends on. Tests supply fakes. */
 export interface AutosaverDependencies extends SavedRunsDependencies {
-  readonly lockRun: RunLocker;
+  readonly lockRun: SavedRunLocker;
   readonly rememberLastRun: (id: string | null) => void;
   /** Synchronous storage that survives a reload. It holds a save that the database hasn't confirmed by the time the page is hidden. */
-  readonly backup: StoredStringSlot;
+  readonly backup: StoredString;
   readonly now: () => number;
   /** Registers a callback for when the page is hidden or about to unload. */
   readonly onHide: (hide: () => void) => void;
@@ -266,7 +266,7 @@ export function getAutosaver(page: PageController): Autosaver {
       tabs: tabBroadcast,
       lockRun: lockSavedRun,
       rememberLastRun,
-      backup: sessionStorageSlot('unsaved'),
+      backup: createSessionStorageItem('unsaved'),
       now: Date.now,
       onHide,
       onReturn,

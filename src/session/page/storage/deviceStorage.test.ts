@@ -1,12 +1,12 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { inheritedPerTabSlot } from './deviceStorage.ts';
+import { createInheritedTabStorage } from './deviceStorage.ts';
 
 function emptyStorage(): Pick<Storage, 'getItem' | 'setItem'> {
   const texts = new Map<string, string>();
   return { getItem: (key) => texts.get(key) ?? null, setItem: (key, text) => void texts.set(key, text) };
 }
 
-const storage = inheritedPerTabSlot('run');
+const storage = createInheritedTabStorage('run');
 /** What comes next is asked by a tab of its own. */
 const newTab = (): void => void vi.stubGlobal('sessionStorage', emptyStorage());
 

@@ -2,7 +2,7 @@
 // full. An embedded page reads and writes nothing.
 
 /** One named string in the browser's storage. If storage is unavailable, reads return null and writes return false. */
-export interface StoredStringSlot {
+export interface StoredString {
   /** Returns the stored text, or null if there is none. */
   read(): string | null;
   /** Stores `text`, and returns whether that succeeded. */
@@ -10,13 +10,13 @@ export interface StoredStringSlot {
 }
 
 /** A stored string that all tabs share, and whose changes they can observe. */
-export interface CrossTabStringSlot extends StoredStringSlot {
+export interface CrossTabStoredString extends StoredString {
   /** Calls `listener` with the new text whenever another tab writes it, or with null if the storage was cleared. */
   subscribe(listener: (text: string | null) => void): void;
 }
 
 /** Returns an object that reads and writes one key of `localStorage`, which persists between visits and is shared by all tabs. */
-export function localStorageSlot(name: string): CrossTabStringSlot {
+export function createLocalStorageItem(name: string): CrossTabStoredString {
   const key = `raft-playground.${name}`;
   return {
     ...createTextStorage(() => localStorage, key),
@@ -37,8 +37,8 @@ export function hasStoredData(): boolean {
  * Returns a slot that each tab has for itself, but which a new tab inherits from the tab that wrote last. `clear` empties this
  * tab's value and stops new tabs from inheriting it.
  */
-export function inheritedPerTabSlot(name: string): StoredStringSlot & { clear(): void } {
-  const sharedValue = localStorageSlot(name);
+export function createInheritedTabStorage(name: string): StoredString & { clear(): void } {
+  const sharedValue = createLocalStorageItem(name);
   const tabValue = createTextStorage(() => sessionStorage, `raft-playground.${name}`);
   return {
     read: () => tabValue.read() ?? sharedValue.read(),
@@ -55,11 +55,11 @@ export function inheritedPerTabSlot(name: string): StoredStringSlot & { clear():
 }
 
 /** Returns one named string in `sessionStorage`, which survives reloads and lasts until the tab is closed. New tabs don't inherit it. */
-export function sessionStorageSlot(name: string): StoredStringSlot {
+export function createSessionStorageItem(name: string): StoredString {
   return createTextStorage(() => sessionStorage, `raft-playground.visit.${name}`);
 }
 
-function createTextStorage(getStorage: () => Storage, key: string): StoredStringSlot {
+function createTextStorage(getStorage: () => Storage, key: string): StoredString {
   return {
     read: () => (isEmbedded ? null : tryOr(() => getStorage().getItem(key), null)),
     write: (text) => !isEmbedded && tryOr(() => (getStorage().setItem(key, text), true), false),

@@ -1,12 +1,12 @@
 /** Remembers which saved run was open last, and reopens it on the next visit. */
 import type { InitialRunSource } from '../initialRun.ts';
-import { inheritedPerTabSlot } from './deviceStorage.ts';
+import { createInheritedTabStorage } from './deviceStorage.ts';
 
 /**
  * The id of the saved run that was open last, or empty if that run wasn't worth saving. It is stored here because startup needs
  * it synchronously.
  */
-const lastRunId = inheritedPerTabSlot('run');
+const lastRunId = createInheritedTabStorage('run');
 
 /** Opens the run that was open when the page was last closed, reloaded or crashed. Resolves to false if there is none. */
 export const openLastRun: InitialRunSource = async (page) => {

@@ -1,5 +1,5 @@
 /** Coordinates the browser tabs that share the saved runs, with a lock for each run and notifications about changes. */
-import { localStorageSlot, tryOr } from './deviceStorage.ts';
+import { createLocalStorageItem, tryOr } from './deviceStorage.ts';
 import type { SavedRunEdit } from './savedRunRow.ts';
 
 /** How long to wait for a run's lock. After a reload, the previous page may still hold it for a moment. */
@@ -9,10 +9,10 @@ const LOCK_TIMEOUT_MS = 1000;
  * Locks a saved run, so that no other tab writes it until the lock is released or this tab closes. Resolves to the function that
  * releases it, or to null if another tab holds the lock.
  */
-export type RunLocker = (id: string) => Promise<(() => void) | null>;
+export type SavedRunLocker = (id: string) => Promise<(() => void) | null>;
 
 /** Locks a saved run with the Web Locks API. In a browser without that API it always succeeds. */
-export const lockSavedRun: RunLocker = (id) => {
+export const lockSavedRun: SavedRunLocker = (id) => {
   if (!('locks' in navigator)) return Promise.resolve(() => undefined);
   return new Promise((resolve) => {
     const held = navigator.locks.request(
@@ -36,7 +36,7 @@ export interface TabBroadcast {
   subscribe(listener: (notification: SavedRunNotification) => void): void;
 }
 
-const broadcastSlot = localStorageSlot('kept');
+const broadcastSlot = createLocalStorageItem('kept');
 
 /**
  * Notifies other browser tabs of changes to saved runs through `localStorage` events. If that storage is unavailable, they see

@@ -4,7 +4,7 @@
  */
 import type { StoreApi } from 'zustand/vanilla';
 import type { PageController } from '../../../session/contract/page.ts';
-import { runMarkingPageBusy } from '../../../session/page/busy.ts';
+import { runAsPendingOperation } from '../../../session/page/busy.ts';
 import { animationFrameLoop } from '../../../session/page/frameLoop.ts';
 import { loadWords } from '../../state/language.tsx';
 import { isPageIdle } from '../App.tsx';
@@ -53,7 +53,7 @@ export async function withCodeConsent<T>({ store }: PageController, runs: boolea
 
 /** Runs `work` and renders only its final state. Rendering one step costs more than simulating a hundred. */
 export function withoutRendering<T>(page: PageController, work: () => Promise<T>): Promise<T> {
-  return runMarkingPageBusy(page.store, async () => {
+  return runAsPendingOperation(page.store, async () => {
     animationFrameLoop.hold(1);
     try {
       return await batchStoreUpdates(page.first.store, work);

@@ -6,7 +6,7 @@ import { lazy, useCallback, useEffect, useLayoutEffect, useMemo, useRef } from '
 import type { LogIndex, NodeId } from '../../../raft/types.ts';
 import type { ClusterHandle } from '../../../session/contract/cluster.ts';
 import { isLessonRun, hasStoryToShow } from '../../../session/facts/story/storyMoments.ts';
-import { sessionStorageSlot } from '../../../session/page/storage/deviceStorage.ts';
+import { createSessionStorageItem } from '../../../session/page/storage/deviceStorage.ts';
 import type { PresenterWords } from '../../../i18n/catalogue.ts';
 import { IconButton } from '../../components/Controls.tsx';
 import { LazyBoundary, lazyComponent } from '../../components/lazyComponent.tsx';
@@ -279,7 +279,7 @@ function useSpotlight({ title, text }: Slide, { entries }: PresenterWords): stri
 const NOTES_WINDOW_NAME = 'raft-playground-notes';
 
 /** Stores this tab's unique channel id, so that an open notes window keeps working after this tab is reloaded. */
-const storage = sessionStorageSlot('notes');
+const storage = createSessionStorageItem('notes');
 function notesChannelId(): string {
   const name = storage.read() ?? Math.random().toString(36).slice(2);
   storage.write(name);

@@ -11,7 +11,7 @@
 import { useEffect, useEffectEvent, useMemo, useState } from 'react';
 import type { HandlerExecutionTrace } from '../../../session/contract/pageCode.ts';
 import { eventAt } from '../../../session/facts/eventWindow.ts';
-import { runMarkingPageBusy } from '../../../session/page/busy.ts';
+import { runAsPendingOperation } from '../../../session/page/busy.ts';
 import type { Diagnostic } from '../../../trace/userCodeReport.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
 import { type EditorLineMark, useEditorState } from '../../state/editor/editorStore.ts';
@@ -58,7 +58,7 @@ function useHandlerRun(): { readonly run: DisplayedHandlerTrace | null; readonly
   );
   useEffect(() => {
     let isWanted = true;
-    void runMarkingPageBusy(page.store, async () => {
+    void runAsPendingOperation(page.store, async () => {
       // If the engine fails, the page has already reported the error.
       const run = await ask().catch(() => null);
       if (isWanted) setAnswer({ asked, run: run && { ...run, traceEvent: eventAt(cluster.store.getState().events, run.event) } });

@@ -9,7 +9,7 @@
 
 import type { SavedRun } from '../../../session/contract/engineProtocol.ts';
 import type { PageController } from '../../../session/contract/page.ts';
-import { runMarkingPageBusy } from '../../../session/page/busy.ts';
+import { runAsPendingOperation } from '../../../session/page/busy.ts';
 import { type RunWithViewSettings, openRunWithView, captureRunWithView } from '../../../session/page/savedView.ts';
 import { loadWords } from '../language.tsx';
 import { setPresenting, layoutStore } from '../layoutStore.ts';
@@ -172,7 +172,7 @@ export class BrowserHistorySync {
 
   async #changeRun(entry: BrowserHistoryEntry | null, hash: string): Promise<boolean> {
     this.#cacheCurrentRun();
-    return runMarkingPageBusy(this.#page.store, () => this.#open(entry, hash)).catch(() => false);
+    return runAsPendingOperation(this.#page.store, () => this.#open(entry, hash)).catch(() => false);
   }
 
   async #open(entry: BrowserHistoryEntry | null, hash: string): Promise<boolean> {

@@ -13,9 +13,9 @@ import { createStore } from 'zustand/vanilla';
 import { WHOLE_RAFT } from '../../../userCode/sources/wholeRaft.ts';
 import type { NodeId } from '../../../raft/types.ts';
 import type { PageController } from '../../../session/contract/page.ts';
-import { runMarkingPageBusy } from '../../../session/page/busy.ts';
+import { runAsPendingOperation } from '../../../session/page/busy.ts';
 import { isCodeTrusted, openTabs, trustCode } from '../../../session/page/code/consent.ts';
-import { sessionStorageSlot } from '../../../session/page/storage/deviceStorage.ts';
+import { createSessionStorageItem } from '../../../session/page/storage/deviceStorage.ts';
 import { startJob } from '../../../session/sandbox/jobs.ts';
 import type { Diagnostic } from '../../../trace/userCodeReport.ts';
 import { changedLineRange } from '../../../base/lineDiff.ts';
@@ -91,7 +91,7 @@ export function codeRunningOnNode(page: PageController, node: NodeId | null = nu
 }
 
 /** Saves the open document and rail for this tab, so that a reload restores them. */
-const editorStorage = sessionStorageSlot('desk');
+const editorStorage = createSessionStorageItem('desk');
 
 function loadLastDocument(): { readonly text: EditorDocumentSpec; readonly rail: string | null } | null {
   try {
@@ -144,7 +144,7 @@ class EditorSync {
     if (previousSource === null || lastValidSource === null || code === undefined) return;
     editorSyncStore.setState({ busy: true });
     const { signal } = this.#job;
-    await runMarkingPageBusy(this.#page.store, async () => {
+    await runAsPendingOperation(this.#page.store, async () => {
       if (code.text !== previousSource && (await (await this.#page.code()).remake({ ...code, text: previousSource })) !== 'done') return;
       const to = nodes ?? code.nodes;
       await this.#page.first.command({
@@ -192,9 +192,9 @@ class EditorSync {
     const { signal } = this.#job;
     const rest = new Promise((resolve) => setTimeout(resolve, afterMs));
     editorSyncStore.setState({ busy: true });
-    void runMarkingPageBusy(this.#page.store, () => rest.then(() => (signal.aborted ? undefined : this.#check(remakes, signal)))).finally(
-      () => this.#finish(signal),
-    );
+    void runAsPendingOperation(this.#page.store, () =>
+      rest.then(() => (signal.aborted ? undefined : this.#check(remakes, signal))),
+    ).finally(() => this.#finish(signal));
   }
 
   /** Clears `busy`, unless a newer change is already being handled. */

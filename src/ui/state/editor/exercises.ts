@@ -7,7 +7,7 @@ import { findCourseStep, courseSteps, type BuiltInCourseStep } from '../../../gr
 import type { LearnerCodeByStep } from '../../../grader/course/stepSources.ts';
 import type { DeclarationsByName } from '../../../grader/course/declarations.ts';
 import { type ExerciseRuleName, findRuleExercise, type RuleExercise, ruleExercises } from '../../../grader/rules/ruleExercises.ts';
-import { localStorageSlot } from '../../../session/page/storage/deviceStorage.ts';
+import { createLocalStorageItem } from '../../../session/page/storage/deviceStorage.ts';
 import { type ReadonlyStringMap, asRecord, PersistentMap } from '../persistentStore.ts';
 
 export interface RuleExerciseRef {
@@ -60,7 +60,7 @@ function isExerciseProgress(value: unknown): value is ExerciseProgress {
   return typeof done === 'boolean' && Number.isInteger(hints) && typeof at === 'number' && hasTexts;
 }
 
-const savedProgress = new PersistentMap<ExerciseProgress>(localStorageSlot('write'), isExerciseProgress);
+const savedProgress = new PersistentMap<ExerciseProgress>(createLocalStorageItem('write'), isExerciseProgress);
 
 export function useExerciseProgress(): ReadonlyStringMap<ExerciseProgress> {
   return useStore(savedProgress.store);

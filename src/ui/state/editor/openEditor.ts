@@ -5,7 +5,7 @@ import type { SavedRun } from '../../../session/contract/engineProtocol.ts';
 import type { PageController } from '../../../session/contract/page.ts';
 import { readFileText } from '../../../session/importedLogs/decodeBytes.ts';
 import { normalizePastedCode } from '../../../userCode/pastedCode.ts';
-import { runMarkingPageBusy } from '../../../session/page/busy.ts';
+import { runAsPendingOperation } from '../../../session/page/busy.ts';
 import { hasCodeCrashedTab, isCodeTrusted, trustCode } from '../../../session/page/code/consent.ts';
 import { firstVisitSetup } from '../../../session/page/initialRun.ts';
 import { loadWords } from '../language.tsx';
@@ -28,7 +28,7 @@ function hasCode(page: PageController): boolean {
  * complete implementation. Returns whether the run opened.
  */
 export function openEditor(page: PageController, text: EditorDocumentSpec = myRaftDocument): Promise<boolean> {
-  return runMarkingPageBusy(page.store, async () => {
+  return runAsPendingOperation(page.store, async () => {
     const { open } = editorStore.getState();
     const isOpen = hasCode(page) && open?.name === text.name && open.place === undefined;
     showTab('right', 'code');

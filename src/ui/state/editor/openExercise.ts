@@ -16,7 +16,7 @@ import type { PageController } from '../../../session/contract/page.ts';
 import { readCodeAnswerLink, readCodeTaskLink } from '../../../session/homework/codeHomework.ts';
 import { detectShareLinkKind } from '../../../session/links/link.ts';
 import { LinkError } from '../../../session/links/linkContents.ts';
-import { runMarkingPageBusy } from '../../../session/page/busy.ts';
+import { runAsPendingOperation } from '../../../session/page/busy.ts';
 import { hasCodeCrashedTab } from '../../../session/page/code/consent.ts';
 import { browserHistoryWriter } from '../address/runHistory.ts';
 import { editorStore, goToLine, openEditorDocument, showEditorRail, type EditorDocumentSpec } from './editorStore.ts';
@@ -43,7 +43,7 @@ import {
  * a notice reports an invalid id or a run that can't be opened.
  */
 export function openExercise(page: PageController, id: string): Promise<boolean> {
-  return runMarkingPageBusy(page.store, async () => {
+  return runAsPendingOperation(page.store, async () => {
     await waitForPendingPreviews();
     const place = findCourseExercise(id === 'rule' ? firstUnsolvedExercise(ruleExerciseIds) : id);
     const isOpen = await (place === null ? openHomework(page, id) : place.is === 'rule' ? openRule(page, place) : openStep(page, place));

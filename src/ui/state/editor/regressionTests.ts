@@ -5,7 +5,7 @@
 import { useStore } from 'zustand';
 import type { SavedCounterexample } from '../../../fuzzer/fuzzTypes.ts';
 import type { RegressionTest } from '../../../grader/testVerdict.ts';
-import { localStorageSlot } from '../../../session/page/storage/deviceStorage.ts';
+import { createLocalStorageItem } from '../../../session/page/storage/deviceStorage.ts';
 import { asRecord, PersistentMap } from '../persistentStore.ts';
 
 function isTest(value: unknown): value is RegressionTest {
@@ -15,7 +15,7 @@ function isTest(value: unknown): value is RegressionTest {
 }
 
 const savedTests = new PersistentMap(
-  localStorageSlot('keptTests'),
+  createLocalStorageItem('keptTests'),
   (value): value is RegressionTest[] => Array.isArray(value) && value.every(isTest),
 );
 const NONE: readonly RegressionTest[] = [];

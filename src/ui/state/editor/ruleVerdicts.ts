@@ -6,7 +6,7 @@ import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import type { RuleExampleRun, RuleVerdict } from '../../../grader/rules/gradeRule.ts';
 import type { PageController } from '../../../session/contract/page.ts';
-import { runMarkingPageBusy } from '../../../session/page/busy.ts';
+import { runAsPendingOperation } from '../../../session/page/busy.ts';
 import { isCodeTrusted, trustCode } from '../../../session/page/code/consent.ts';
 import { startJob } from '../../../session/sandbox/jobs.ts';
 import { editorStore, setFailedTestPlayer } from './editorStore.ts';
@@ -64,7 +64,7 @@ class LiveRuleGrader {
     const { open, text } = editorStore.getState();
     const place = findCourseExercise(open?.place);
     if (open === null || place?.is !== 'rule') return Promise.resolve(false);
-    return runMarkingPageBusy(this.#page.store, async () => {
+    return runAsPendingOperation(this.#page.store, async () => {
       await new Promise((resolve) => setTimeout(resolve, afterMs));
       const isHere = opens || this.#page.first.store.getState().setup.cluster.code?.rule === place.exercise.rule;
       if (signal.aborted || !isHere) return false;
@@ -86,7 +86,7 @@ class LiveRuleGrader {
         if (verdict.is === 'right') saveExerciseProgress(place.id, { done: true });
         setFailedTestPlayer(verdict.is === 'wrong' ? () => void this.play() : null);
         if (!('scene' in verdict)) return resolve(false);
-        if (verdict.scene.name !== shown) resolve(runMarkingPageBusy(this.#page.store, () => this.#show(verdict.scene, signal)));
+        if (verdict.scene.name !== shown) resolve(runAsPendingOperation(this.#page.store, () => this.#show(verdict.scene, signal)));
         shown = verdict.scene.name;
       };
       trustCode(text);

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { CrossTabStringSlot } from '../../../session/page/storage/deviceStorage.ts';
+import type { CrossTabStoredString } from '../../../session/page/storage/deviceStorage.ts';
 import { normalizePastedCode } from '../../../userCode/pastedCode.ts';
 import { SavedCodeDocument } from './savedSources.ts';
 import { changedLineNumbers } from '../../../base/lineDiff.ts';
@@ -17,7 +17,7 @@ class Device {
   /** `session` outlives a reload of the same tab; null: the browser forbids it. A tab that is `asleep` hears nothing. */
   open(session: Map<string, string> | null = new Map(), asleep = false): SavedCodeDocument {
     const tab = {};
-    const place = (key: string): CrossTabStringSlot => ({
+    const place = (key: string): CrossTabStoredString => ({
       read: () => this.kept.get(key) ?? null,
       write: (text) => {
         const others = [...this.kept].reduce((sum, [name, value]) => sum + (name === key ? 0 : value.length), 0);

@@ -11,10 +11,10 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import { createHash, hashDigest, addTextToHash } from '../../../base/hash.ts';
 import {
-  localStorageSlot,
-  type CrossTabStringSlot,
-  type StoredStringSlot,
-  sessionStorageSlot,
+  createLocalStorageItem,
+  type CrossTabStoredString,
+  type StoredString,
+  createSessionStorageItem,
 } from '../../../session/page/storage/deviceStorage.ts';
 import { asRecord } from '../persistentStore.ts';
 import { firstChangedLine } from '../../../base/lineDiff.ts';
@@ -45,12 +45,12 @@ export interface SavedCodeDocumentState {
 }
 
 export interface CodeDocumentStorageSlots {
-  readonly text: CrossTabStringSlot;
-  readonly versions: StoredStringSlot;
+  readonly text: CrossTabStoredString;
+  readonly versions: StoredString;
   /** Hashes of the sources that nodes have run. */
-  readonly ran: StoredStringSlot;
+  readonly ran: StoredString;
   /** Fallback storage with its own quota, for when the device's storage is full. */
-  readonly spare: StoredStringSlot;
+  readonly spare: StoredString;
 }
 
 /** Consecutive edits count as one change while they are at most this many lines and less than this many ms apart. */
@@ -197,10 +197,10 @@ export function getSavedCodeDocument(name: string, start: string): SavedCodeDocu
   const kept =
     documents.get(name) ??
     new SavedCodeDocument(start, {
-      text: localStorageSlot(`text.${name}`),
-      versions: localStorageSlot(`versions.${name}`),
-      ran: localStorageSlot(`ran.${name}`),
-      spare: sessionStorageSlot(`text.${name}`),
+      text: createLocalStorageItem(`text.${name}`),
+      versions: createLocalStorageItem(`versions.${name}`),
+      ran: createLocalStorageItem(`ran.${name}`),
+      spare: createSessionStorageItem(`text.${name}`),
     });
   documents.set(name, kept);
   return kept;

@@ -22,7 +22,7 @@ import {
   summarizeTestVerdicts,
 } from '../../../session/homework/codeHomework.ts';
 import { detectShareLinkKind } from '../../../session/links/link.ts';
-import { runMarkingPageBusy } from '../../../session/page/busy.ts';
+import { runAsPendingOperation } from '../../../session/page/busy.ts';
 import { isCodeTrusted } from '../../../session/page/code/consent.ts';
 import { startJob } from '../../../session/sandbox/jobs.ts';
 import { editorStore, setEditorMarks, setFailedTestPlayer } from './editorStore.ts';
@@ -188,7 +188,7 @@ class LiveTestRunner {
   #show(show: () => Promise<unknown>): Promise<void> {
     // Mark the tested source as run. Otherwise, if the user has edited it since, the editor would treat the run as someone else's code.
     editorStore.getState().open?.kept.markAsRun(verdictStore.getState().text ?? '');
-    return runMarkingPageBusy(this.#page.store, show).then(() => this.#markFailingLine());
+    return runAsPendingOperation(this.#page.store, show).then(() => this.#markFailingLine());
   }
 
   #request(): GradeRequest | null {
@@ -223,7 +223,7 @@ class LiveTestRunner {
     const alreadyRanAll = request?.quick === true && this.#lastRequest === JSON.stringify({ ...request, quick: false });
     if (request !== null && asked !== this.#lastRequest && !alreadyRanAll) {
       this.#lastRequest = asked;
-      void runMarkingPageBusy(this.#page.store, () => this.#grade(request));
+      void runAsPendingOperation(this.#page.store, () => this.#grade(request));
     } else void this.#updateStage();
   }
 

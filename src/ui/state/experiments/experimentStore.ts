@@ -29,7 +29,7 @@ import {
 } from '../../../session/experiments/experimentInput.ts';
 import type { TrialId } from '../../../session/experiments/trialProtocol.ts';
 import { ExperimentRunner, TrialRunLoader } from '../../../session/experiments/trialWorkers.ts';
-import { runMarkingPageBusy } from '../../../session/page/busy.ts';
+import { runAsPendingOperation } from '../../../session/page/busy.ts';
 import { buildSingleBranchFields } from '../../../session/contract/singleBranch.ts';
 import { browserHistoryWriter } from '../address/runHistory.ts';
 import { loadWords } from '../language.tsx';
@@ -207,7 +207,7 @@ const MAX_AUTOPLAY_EVENTS = 2000;
 function showTrial(page: PageController, trialId: TrialId, autoplay: boolean): Promise<void> {
   const { plan } = experimentStore.getState();
   const isWanted = (): boolean => activePage !== null && experimentStore.getState().plan === plan;
-  return runMarkingPageBusy(page.store, async () => {
+  return runAsPendingOperation(page.store, async () => {
     const words = await loadWords('numbers');
     const played = await runLoader.load(plan, trialId).catch((error: unknown) => {
       page.notify('bad', words.notPlayed(error instanceof Error ? error.message : String(error)));

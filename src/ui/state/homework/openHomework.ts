@@ -26,7 +26,7 @@ import { readAnswerLink, readTaskLink, writeTaskLink } from '../../../session/ho
 import { detectShareLinkKind } from '../../../session/links/link.ts';
 import { LinkError } from '../../../session/links/linkContents.ts';
 import { nodeIdsAfterCommands } from '../../../session/links/version1.ts';
-import { localStorageSlot } from '../../../session/page/storage/deviceStorage.ts';
+import { createLocalStorageItem } from '../../../session/page/storage/deviceStorage.ts';
 import type { HomeworkWords } from '../../../i18n/catalogue.ts';
 import { runLinkContentsOf } from '../address/shareLinks.ts';
 import { loadWords } from '../language.tsx';
@@ -112,7 +112,7 @@ export function usePastedAnswers(): PastedStudentAnswers {
 }
 
 /** Storage for a class's code answers and their grades so far (see classGrading.ts). */
-export const codeAnswersStorage = { text: localStorageSlot('codeAnswers'), grades: localStorageSlot('codeGrades') };
+export const codeAnswersStorage = { text: createLocalStorageItem('codeAnswers'), grades: createLocalStorageItem('codeGrades') };
 
 async function readCodeAnswers(text: string): Promise<ClassCodeAnswers | null> {
   const [{ parseClassCodeAnswers }, { withSavedGrades }] = await Promise.all([

@@ -11,7 +11,7 @@ import { decodeBytes, decodeFileBytes } from '../../../session/importedLogs/deco
 import type { LogSelectionRange } from '../../../session/importedLogs/fileRanges.ts';
 import { type LogImportRequest, importLogsInWorker } from '../../../session/importedLogs/logReader.ts';
 import type { LogFormatChoice } from '../../../session/importedLogs/workerProtocol.ts';
-import { localStorageSlot, sessionStorageSlot } from '../../../session/page/storage/deviceStorage.ts';
+import { createLocalStorageItem, createSessionStorageItem } from '../../../session/page/storage/deviceStorage.ts';
 import { chooseFiles } from '../files.ts';
 import { loadWords } from '../language.tsx';
 import { openDialog, showOverlayPage, uiStore } from '../uiStore.ts';
@@ -32,8 +32,8 @@ const MAX_SAVED_BYTES = 100_000_000;
 /** Maximum size after compression. Browsers give a site about five million characters of storage. */
 const MAX_COMPRESSED_BYTES = 3_500_000;
 
-const storage = sessionStorageSlot('logs');
-const placeStorage = sessionStorageSlot('logs-place');
+const storage = createSessionStorageItem('logs');
+const placeStorage = createSessionStorageItem('logs-place');
 
 /** The saved logs. The same tab writes and reads them, so they aren't validated. */
 interface SavedLogs extends Omit<LogImportRequest, 'files'> {
@@ -299,7 +299,7 @@ export function showImportSettings(expressing: number | null = null): void {
 }
 
 /** Saves the regular expression most recently used for parsing logs, on this device. */
-export const lastParsingRegexStorage = localStorageSlot('log-expression');
+export const lastParsingRegexStorage = createLocalStorageItem('log-expression');
 
 async function firstLines(file: File): Promise<string[]> {
   const head = new Uint8Array(await file.slice(0, FORMAT_DETECTION_BYTES).arrayBuffer());

@@ -18,7 +18,7 @@ import {
   type OpenLessonStepOptions,
 } from '../../../session/lessons/lessonRun.ts';
 import { buildUnmetGoalPlaceholders, type UnmetGoalPlaceholder } from '../../../session/lessons/practice.ts';
-import { localStorageSlot } from '../../../session/page/storage/deviceStorage.ts';
+import { createLocalStorageItem } from '../../../session/page/storage/deviceStorage.ts';
 import { translateToPageLanguage } from '../language.tsx';
 import { useClusterState } from '../PageProvider.tsx';
 import { setLessonAnnotations } from '../highlights.ts';
@@ -43,7 +43,7 @@ export interface LessonProgress {
 
 export type CourseProgress = ReadonlyStringMap<LessonProgress>;
 
-const lessons = new PersistentMap<LessonProgress>(localStorageSlot('lessons'), isLessonProgress);
+const lessons = new PersistentMap<LessonProgress>(createLocalStorageItem('lessons'), isLessonProgress);
 
 export function isLessonProgress(value: unknown): value is LessonProgress {
   if (typeof value !== 'object' || value === null) return false;

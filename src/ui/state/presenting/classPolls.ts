@@ -4,7 +4,7 @@
 import { useStore } from 'zustand';
 import type { PredictionLessonStep } from '../../../scenarios/lesson/lessonDocument.ts';
 import { correctAnswerOf, type LessonAnswer, isSameAnswer } from '../../../session/lessons/lessonAnswers.ts';
-import { localStorageSlot } from '../../../session/page/storage/deviceStorage.ts';
+import { createLocalStorageItem } from '../../../session/page/storage/deviceStorage.ts';
 import { PersistentMap } from '../persistentStore.ts';
 
 /** The result of one poll by show of hands. */
@@ -20,7 +20,7 @@ export const MAX_POLL_HAND_COUNT = 999;
 const MAX_SAVED_POLLS = 8;
 
 /** The polls for each question, newest last. Keys look like `figure-8 1`. */
-const votes = new PersistentMap<readonly ShowOfHandsPoll[]>(localStorageSlot('hands'), isPollList);
+const votes = new PersistentMap<readonly ShowOfHandsPoll[]>(createLocalStorageItem('hands'), isPollList);
 
 export function pollKeyOf(lesson: string, step: number): string {
   return `${lesson} ${step}`;

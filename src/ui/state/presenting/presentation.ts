@@ -9,7 +9,7 @@ import type { PageController } from '../../../session/contract/page.ts';
 import { isPlayingPredictionResult, hasStoryToShow } from '../../../session/facts/story/storyMoments.ts';
 import { buildLessonConditionContext } from '../../../session/lessons/conditions.ts';
 import { isPracticeStepDone } from '../../../session/lessons/practice.ts';
-import { sessionStorageSlot } from '../../../session/page/storage/deviceStorage.ts';
+import { createSessionStorageItem } from '../../../session/page/storage/deviceStorage.ts';
 import { initialHistoryEntry } from '../address/historyEntry.ts';
 import { loadWords } from '../language.tsx';
 import {
@@ -109,7 +109,7 @@ interface SavedPresentation {
   readonly minutes: number | null;
 }
 
-const storage = sessionStorageSlot('talk');
+const storage = createSessionStorageItem('talk');
 let resumed = initialHistoryEntry?.shows === 'room' ? loadPresentation() : null;
 
 export const presentationStore = createStore<PresentationState>(() => {
