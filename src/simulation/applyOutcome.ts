@@ -10,26 +10,21 @@ import type { LocalMs } from '../raft/types.ts';
 import type { Envelope } from '../trace/event.ts';
 import type { EventId, VirtualMs } from '../trace/ids.ts';
 import { toLocalTime, roundToMicros, toVirtualTime } from './clock.ts';
-import type { InFlightWrite } from './disk.ts';
+import type { InFlightDiskWrite } from './disk.ts';
 import { type TraceEventDraft, EMPTY_LIST } from './eventDraft.ts';
-import { NO_NODE_WORK, type NodeWorkForEvent } from './nodeWork.ts';
-import { isCut, transmitMessage, maybeDuplicateMessage } from './network.ts';
+import { NO_NODE_OPERATION, type NodeProcessOperation } from './nodeWork.ts';
+import { isNetworkLinkCut, transmitMessage, maybeDuplicateMessage } from './network.ts';
 import { putMessageInFlight, scheduleDiskWriteCompletion } from './queue.ts';
 import { failCrashedNodeRequests } from './requests.ts';
 import type { SimulationState } from './simulationState.ts';
-import type { SimulatedNodeSlot } from './slots.ts';
+import type { SimulatedNode } from './slots.ts';
 import { nextStallChangeAt } from './slowness.ts';
 
 /**
  * Carries out a step's `outcome`: sends its messages, schedules its writes and sets its deadline. Messages in `sendAfterPersist`
  * wait for the node's last pending write, or are sent at once if there is none.
  */
-export function applyNodeStepEffects(
-  state: SimulationState,
-  draft: TraceEventDraft,
-  slot: SimulatedNodeSlot,
-  outcome: NodeStepEffects,
-): void {
+export function applyNodeStepEffects(state: SimulationState, draft: TraceEventDraft, slot: SimulatedNode, outcome: NodeStepEffects): void {
   const { id } = draft.event;
   for (const message of draft.gated) send(state, draft, message);
   for (const message of outcome.sendNow) send(state, draft, message);
@@ -39,7 +34,7 @@ export function applyNodeStepEffects(
     const earliest = slot.writes.at(-1)?.doneAt ?? now;
     const isManual = disk.mode === 'manual';
     const doneAt = isManual ? Infinity : Math.max(earliest, roundToMicros(now + nextDurationMs(diskPrng, low, high)));
-    const pending: InFlightWrite = { write, cause: id, doneAt, gated: [] };
+    const pending: InFlightDiskWrite = { write, cause: id, doneAt, gated: [] };
     slot.writes.push(pending);
     if (doneAt < Infinity) scheduleDiskWriteCompletion(state, doneAt, slot.position, pending);
   }
@@ -52,12 +47,7 @@ export function applyNodeStepEffects(
 }
 
 /** Sets the local time at which the node needs its next timer event. If the deadline changed, records `cause` as the event that set it. */
-export function setNodeTimerDeadline(
-  state: SimulationState,
-  slot: SimulatedNodeSlot,
-  deadline: LocalMs | null,
-  cause: EventId | null,
-): void {
+export function setNodeTimerDeadline(state: SimulationState, slot: SimulatedNode, deadline: LocalMs | null, cause: EventId | null): void {
   if (deadline !== slot.deadline) {
     slot.deadline = deadline;
     slot.deadlineCause = cause;
@@ -81,7 +71,7 @@ function recordSent(state: SimulationState, event: TraceEventDraft['event'], env
 }
 
 /** Recomputes `slot.wakeAt`, the time of the node's next timer or stall. Call it whenever its deadline, clock, writes or status change. */
-export function scheduleNodeWakeUp(state: SimulationState, slot: SimulatedNodeSlot): void {
+export function scheduleNodeWakeUp(state: SimulationState, slot: SimulatedNode): void {
   const timer = timerDueAt(state, slot);
   const at = slot.slow === null ? timer : Math.min(timer, nextStallChangeAt(slot, slot.slow));
   slot.wakeAt = at > state.now ? at : state.now;
@@ -91,7 +81,7 @@ export function scheduleNodeWakeUp(state: SimulationState, slot: SimulatedNodeSl
  * Returns the virtual time at which the node's timer fires, which may be in the past. Infinity if it has no deadline, isn't up,
  * or the mode is manual.
  */
-export function timerDueAt(state: SimulationState, { deadline, status, clock }: SimulatedNodeSlot): VirtualMs {
+export function timerDueAt(state: SimulationState, { deadline, status, clock }: SimulatedNode): VirtualMs {
   return deadline === null || status !== 'up' || state.setup.network.mode === 'manual' ? Infinity : toVirtualTime(clock, deadline);
 }
 
@@ -99,7 +89,7 @@ export function timerDueAt(state: SimulationState, { deadline, status, clock }: 
  * Kills a node's process, discarding its memory, its inbox and its pending writes. Returns the failure replies for its pending
  * client requests.
  */
-export function killNodeProcess(state: SimulationState, slot: SimulatedNodeSlot, reason: RequestAbortReason): ClientReply[] {
+export function killNodeProcess(state: SimulationState, slot: SimulatedNode, reason: RequestAbortReason): ClientReply[] {
   slot.status = 'down';
   slot.node = null;
   slot.writes = [];
@@ -120,16 +110,16 @@ export function killNodeProcess(state: SimulationState, slot: SimulatedNodeSlot,
 export function handleMessageArrival(
   state: SimulationState,
   { event }: TraceEventDraft,
-  slot: SimulatedNodeSlot,
+  slot: SimulatedNode,
   envelope: Envelope,
   arrived: boolean,
-): NodeWorkForEvent {
+): NodeProcessOperation {
   const { message } = envelope;
-  const cut = !arrived && isCut(state.network, message.from, message.to);
+  const cut = !arrived && isNetworkLinkCut(state.network, message.from, message.to);
   event.kind = slot.status === 'down' || cut ? 'lost' : slot.status === 'paused' ? 'inbox' : 'deliver';
   event.message = cut ? { ...envelope, lost: 'cut' } : envelope;
   if (event.kind === 'inbox') slot.inbox.push({ kind: 'message', envelope });
-  if (event.kind !== 'deliver') return NO_NODE_WORK;
+  if (event.kind !== 'deliver') return NO_NODE_OPERATION;
   const now = toLocalTime(slot.clock, state.now);
   const input = { kind: 'message', now, message } as const;
   return { op: 'step', id: slot.id, input, message: envelope.id };

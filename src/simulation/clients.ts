@@ -30,7 +30,7 @@ export type AutoClientStepResult =
  * Returns true if a client with these settings can spend at least a microsecond, the resolution of virtual time, thinking or on
  * the network. Otherwise it could loop for ever within one instant.
  */
-export function clientAdvancesVirtualTime({ thinkMs, latencyMs }: Pick<AutoClientSettings, 'thinkMs' | 'latencyMs'>): boolean {
+export function hasNonzeroClientDelay({ thinkMs, latencyMs }: Pick<AutoClientSettings, 'thinkMs' | 'latencyMs'>): boolean {
   return thinkMs[1] >= MICROSECOND || latencyMs[1] >= MICROSECOND;
 }
 

@@ -9,10 +9,10 @@ import type { CommandRefusal, LinkEnd, LinkSettings, RunCommand, RefusedSettingN
 import type { MessageId } from '../trace/ids.ts';
 import { CLIENTS_MAX, NODE_ID_MAX, NODES_MAX } from '../trace/inputLimits.ts';
 import { validateDictCommand } from '../trace/request.ts';
-import { clientAdvancesVirtualTime } from './clients.ts';
+import { hasNonzeroClientDelay } from './clients.ts';
 import { checkInFlightLimit } from './limits.ts';
 import { findMessageInFlight } from './queue.ts';
-import { nodeSlotById, type SimulationState } from './simulationState.ts';
+import { getSimulatedNode, type SimulationState } from './simulationState.ts';
 import { userCodeOfNode } from './slots.ts';
 
 /** Returns the reason why `command` can't be executed at this moment, or null if it can. */
@@ -135,16 +135,16 @@ function checkStatus(state: SimulationState, id: NodeId, status: 'paused' | 'dow
 function checkNodeIsUp(state: SimulationState, id: NodeId): CommandRefusal | null {
   const unknown = checkNodeExists(state, id);
   if (unknown !== null) return unknown;
-  const { status } = nodeSlotById(state, id);
+  const { status } = getSimulatedNode(state, id);
   return status === 'up' ? null : { kind: 'notUp', node: id, status };
 }
 
 function checkHasPendingWrite(state: SimulationState, id: NodeId): CommandRefusal | null {
-  return nodeSlotById(state, id).writes.length > 0 ? null : { kind: 'writesNothing', node: id };
+  return getSimulatedNode(state, id).writes.length > 0 ? null : { kind: 'writesNothing', node: id };
 }
 
 function checkInboxHas(state: SimulationState, id: NodeId, nth: number): CommandRefusal | null {
-  const { length } = nodeSlotById(state, id).inbox;
+  const { length } = getSimulatedNode(state, id).inbox;
   return nth <= length ? null : { kind: 'nothingWaits', node: id, length, nth };
 }
 
@@ -189,7 +189,7 @@ function checkClientSettings({ thinkMs, latencyMs, loss, timeoutMs, key }: AutoC
     checkRange('clientRest', thinkMs) ??
     checkRange('clientLatency', latencyMs) ??
     checkAtLeast('clientTimeout', timeoutMs, 1) ??
-    (clientAdvancesVirtualTime({ thinkMs, latencyMs }) ? null : { kind: 'clientWithoutTime' }) ??
+    (hasNonzeroClientDelay({ thinkMs, latencyMs }) ? null : { kind: 'clientWithoutTime' }) ??
     checkProbability('clientLoss', loss) ??
     validateDictCommand({ set: [key, ''] })
   );

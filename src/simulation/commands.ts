@@ -12,7 +12,7 @@ import type { MessageId, VirtualMs } from '../trace/ids.ts';
 import { requestReceiver } from '../trace/request.ts';
 import { startClient, stopClient } from './clients.ts';
 import { jumpClockForward, toLocalTime, setClockRate, roundToMicros } from './clock.ts';
-import type { InFlightWrite } from './disk.ts';
+import type { InFlightDiskWrite } from './disk.ts';
 import type { TraceEventDraft } from './eventDraft.ts';
 import { addNetworkNode, duplicateEnvelope, partitionNetwork, cutOrHealLinks, setLinkSettings } from './network.ts';
 import { killNodeProcess, scheduleNodeWakeUp } from './applyOutcome.ts';
@@ -24,13 +24,13 @@ import {
   removeMessageInFlight,
 } from './queue.ts';
 import { registerPendingRequest, requestToNodeInput, resolveClientRequests } from './requests.ts';
-import { createJoiningNodeSlot, userCodeOfNode, type PausedNodeInboxItem, nodeStartParamsOf, type SimulatedNodeSlot } from './slots.ts';
+import { createJoiningSimulatedNode, userCodeOfNode, type PausedNodeInboxItem, nodeStartParamsOf, type SimulatedNode } from './slots.ts';
 import { setNodeSlowness } from './slowness.ts';
-import { type SimulationState, nodeSlotById } from './simulationState.ts';
-import { NO_NODE_WORK, type NodeWorkForEvent } from './nodeWork.ts';
+import { type SimulationState, getSimulatedNode } from './simulationState.ts';
+import { NO_NODE_OPERATION, type NodeProcessOperation } from './nodeWork.ts';
 
 /** Executes `command`, which must already be validated, and returns the work that a node has to do as a result. */
-export function executeCommand(state: SimulationState, draft: TraceEventDraft, command: RunCommand): NodeWorkForEvent {
+export function executeCommand(state: SimulationState, draft: TraceEventDraft, command: RunCommand): NodeProcessOperation {
   switch (command.type) {
     case 'campaign':
     case 'heartbeat':
@@ -60,31 +60,31 @@ export function executeCommand(state: SimulationState, draft: TraceEventDraft, c
       return addNode(state, draft, command.node);
     case 'startClient':
       startClient(state, command.client, command.settings);
-      return NO_NODE_WORK;
+      return NO_NODE_OPERATION;
     case 'stopClient':
       stopClient(state, command.client);
-      return NO_NODE_WORK;
+      return NO_NODE_OPERATION;
     case 'partition':
       partitionNetwork(state.network, command.groups);
-      return NO_NODE_WORK;
+      return NO_NODE_OPERATION;
     case 'cut':
       cutOrHealLinks(state.network, command.links, true);
-      return NO_NODE_WORK;
+      return NO_NODE_OPERATION;
     case 'heal':
       cutOrHealLinks(state.network, command.links, false);
-      return NO_NODE_WORK;
+      return NO_NODE_OPERATION;
     case 'network':
       setLinkSettings(state.network, command.link, command.settings);
-      return NO_NODE_WORK;
+      return NO_NODE_OPERATION;
     case 'disk':
       state.disk = command.settings;
       if (command.settings.mode === undefined) state.slots.forEach((slot) => scheduleWaitingWrites(state, slot));
-      return NO_NODE_WORK;
+      return NO_NODE_OPERATION;
     case 'slow':
-      draft.slot = nodeSlotById(state, command.node);
+      draft.slot = getSimulatedNode(state, command.node);
       setNodeSlowness(state, draft.slot, command.settings);
       scheduleNodeWakeUp(state, draft.slot);
-      return NO_NODE_WORK;
+      return NO_NODE_OPERATION;
     case 'code':
       return changeCode(state, command);
     case 'clockRate':
@@ -102,22 +102,22 @@ export function executeCommand(state: SimulationState, draft: TraceEventDraft, c
 }
 
 /** Returns the work of stepping node `id`. `input` builds the step's input from the node's local time. */
-function stepWork(state: SimulationState, draft: TraceEventDraft, id: NodeId, input: (now: LocalMs) => NodeInput): NodeWorkForEvent {
-  const slot = nodeSlotById(state, id);
+function stepWork(state: SimulationState, draft: TraceEventDraft, id: NodeId, input: (now: LocalMs) => NodeInput): NodeProcessOperation {
+  const slot = getSimulatedNode(state, id);
   draft.slot = slot;
   return { op: 'step', id, input: input(toLocalTime(slot.clock, state.now)), message: null };
 }
 
-function crash(state: SimulationState, draft: TraceEventDraft, id: NodeId, reason: string | null): NodeWorkForEvent {
-  const slot = nodeSlotById(state, id);
+function crash(state: SimulationState, draft: TraceEventDraft, id: NodeId, reason: string | null): NodeProcessOperation {
+  const slot = getSimulatedNode(state, id);
   draft.slot = slot;
   draft.event.replies = killNodeProcess(state, slot, { kind: 'crashed', node: id });
   slot.error = reason;
   return { op: 'stop', id };
 }
 
-function restart(state: SimulationState, draft: TraceEventDraft, id: NodeId): NodeWorkForEvent {
-  const slot = nodeSlotById(state, id);
+function restart(state: SimulationState, draft: TraceEventDraft, id: NodeId): NodeProcessOperation {
+  const slot = getSimulatedNode(state, id);
   draft.slot = slot;
   slot.status = 'up';
   slot.error = null;
@@ -126,47 +126,47 @@ function restart(state: SimulationState, draft: TraceEventDraft, id: NodeId): No
   return { op: 'start', id, start: nodeStartParamsOf(state.setup, slot, state.now, 0) };
 }
 
-function pause(state: SimulationState, draft: TraceEventDraft, id: NodeId): NodeWorkForEvent {
-  const slot = nodeSlotById(state, id);
+function pause(state: SimulationState, draft: TraceEventDraft, id: NodeId): NodeProcessOperation {
+  const slot = getSimulatedNode(state, id);
   draft.slot = slot;
   slot.status = 'paused';
   // A manual pause replaces any stall in progress, and lasts until the node is resumed.
   if (slot.slow !== null) slot.slow.stall = draft.event.stall ?? null;
   scheduleNodeWakeUp(state, slot);
-  return NO_NODE_WORK;
+  return NO_NODE_OPERATION;
 }
 
 /** Resumes a paused process. Like an event loop, it first handles what arrived in the meantime, and then its expired timers. */
-function resume(state: SimulationState, draft: TraceEventDraft, id: NodeId, keepInbox: boolean): NodeWorkForEvent {
-  const slot = nodeSlotById(state, id);
+function resume(state: SimulationState, draft: TraceEventDraft, id: NodeId, keepInbox: boolean): NodeProcessOperation {
+  const slot = getSimulatedNode(state, id);
   draft.slot = slot;
   slot.status = 'up';
   if (slot.slow !== null) slot.slow.stall = null;
   if (!keepInbox) slot.inbox.splice(0).forEach((item) => enqueueInboxItem(state, slot, item));
   scheduleNodeWakeUp(state, slot);
-  return NO_NODE_WORK;
+  return NO_NODE_OPERATION;
 }
 
 /** Moves an inbox item to the event queue, due immediately. */
-function enqueueInboxItem(state: SimulationState, { position }: SimulatedNodeSlot, item: PausedNodeInboxItem): void {
+function enqueueInboxItem(state: SimulationState, { position }: SimulatedNode, item: PausedNodeInboxItem): void {
   const due = { time: state.now, seq: nextQueueSequenceNumber(state), position };
   if (item.kind === 'disk') heapPush(state.queue, { ...due, ...item, durable: true });
   else if (item.kind === 'message') heapPush(state.queue, { ...due, ...item, arrived: true });
   else heapPush(state.queue, { ...due, ...item });
 }
 
-function takeFromInbox(state: SimulationState, draft: TraceEventDraft, id: NodeId, nth: number): NodeWorkForEvent {
-  const slot = nodeSlotById(state, id);
+function takeFromInbox(state: SimulationState, draft: TraceEventDraft, id: NodeId, nth: number): NodeProcessOperation {
+  const slot = getSimulatedNode(state, id);
   draft.slot = slot;
   slot.inbox.splice(nth - 1, 1).forEach((item) => enqueueInboxItem(state, slot, item));
-  return NO_NODE_WORK;
+  return NO_NODE_OPERATION;
 }
 
 /** Clocks have a resolution of one microsecond, so a deadline that is closer than this counts as due. */
 const ROUNDING_MS = 0.001;
 
-function fireTimer(state: SimulationState, draft: TraceEventDraft, id: NodeId, which: TimerKind): NodeWorkForEvent {
-  const slot = nodeSlotById(state, id);
+function fireTimer(state: SimulationState, draft: TraceEventDraft, id: NodeId, which: TimerKind): NodeProcessOperation {
+  const slot = getSimulatedNode(state, id);
   const local = toLocalTime(slot.clock, state.now);
   const { deadline } = slot;
   const now = deadline !== null && deadline - local < ROUNDING_MS ? Math.max(local, deadline) : local;
@@ -175,22 +175,22 @@ function fireTimer(state: SimulationState, draft: TraceEventDraft, id: NodeId, w
   return { op: 'step', id, input: { kind: which === 'due' ? 'timer' : which, now }, message: null };
 }
 
-function completeWrite(state: SimulationState, draft: TraceEventDraft, id: NodeId): NodeWorkForEvent {
-  const slot = nodeSlotById(state, id);
+function completeWrite(state: SimulationState, draft: TraceEventDraft, id: NodeId): NodeProcessOperation {
+  const slot = getSimulatedNode(state, id);
   draft.slot = slot;
   // Skip the writes that are already due: they complete by themselves in this instant.
   const next = slot.writes.find(({ doneAt }) => doneAt > state.now);
-  if (next === undefined) return NO_NODE_WORK;
+  if (next === undefined) return NO_NODE_OPERATION;
   heapRemoveWhere(state.queue, (item) => item.kind === 'disk' && item.done === next);
   completeAt(state, slot, next, state.now);
-  return NO_NODE_WORK;
+  return NO_NODE_OPERATION;
 }
 
 /**
  * Schedules the writes that were waiting for a command, when the disks leave manual mode. Each completes as soon as the one
  * before it has.
  */
-function scheduleWaitingWrites(state: SimulationState, slot: SimulatedNodeSlot): void {
+function scheduleWaitingWrites(state: SimulationState, slot: SimulatedNode): void {
   let earliest = state.now;
   for (const write of slot.writes) {
     if (write.doneAt === Infinity) completeAt(state, slot, write, earliest);
@@ -198,24 +198,24 @@ function scheduleWaitingWrites(state: SimulationState, slot: SimulatedNodeSlot):
   }
 }
 
-function completeAt(state: SimulationState, slot: SimulatedNodeSlot, write: InFlightWrite, time: VirtualMs): void {
+function completeAt(state: SimulationState, slot: SimulatedNode, write: InFlightDiskWrite, time: VirtualMs): void {
   write.doneAt = time;
   scheduleDiskWriteCompletion(state, time, slot.position, write);
 }
 
-function submitRequest(state: SimulationState, draft: TraceEventDraft, command: RequestCommand): NodeWorkForEvent {
+function submitRequest(state: SimulationState, draft: TraceEventDraft, command: RequestCommand): NodeProcessOperation {
   const to = requestReceiver(command);
-  const slot = nodeSlotById(state, to);
+  const slot = getSimulatedNode(state, to);
   const id = registerPendingRequest(state, command);
   draft.slot = slot;
   if (slot.status === 'up') return stepWork(state, draft, to, (now) => requestToNodeInput(command, id, now));
   if (slot.status === 'paused') {
     slot.inbox.push({ kind: 'request', request: id, command });
-    return NO_NODE_WORK;
+    return NO_NODE_OPERATION;
   }
   draft.event.replies = [{ request: id, status: 'refused', result: null, reason: { kind: 'down', node: to }, leader: null }];
   resolveClientRequests(state, draft.event.replies);
-  return NO_NODE_WORK;
+  return NO_NODE_OPERATION;
 }
 
 /** Returns the disk as a restarting node finds it: unchanged, unless an enabled bug overrides the `recover` rule. */
@@ -225,8 +225,8 @@ function recoverDisk(state: SimulationState, disk: Disk): Disk {
 }
 
 /** Starts a new node with an empty disk. Other nodes don't send to it until a configuration includes it. */
-function addNode(state: SimulationState, draft: TraceEventDraft, id: NodeId): NodeWorkForEvent {
-  const slot = createJoiningNodeSlot(id, state.slots.length);
+function addNode(state: SimulationState, draft: TraceEventDraft, id: NodeId): NodeProcessOperation {
+  const slot = createJoiningSimulatedNode(id, state.slots.length);
   state.slots.push(slot);
   addNetworkNode(state.network, id);
   draft.slot = slot;
@@ -237,22 +237,22 @@ function addNode(state: SimulationState, draft: TraceEventDraft, id: NodeId): No
 function changeCode(
   { setup: { cluster }, slots }: SimulationState,
   { text, nodes }: Extract<RunCommand, { type: 'code' }>,
-): NodeWorkForEvent {
+): NodeProcessOperation {
   const rule = cluster.code?.rule;
   for (const slot of slots) {
     if (!(nodes?.includes(slot.id) ?? userCodeOfNode(cluster, slot))) continue;
     slot.code = { text, ...(rule && { rule }) };
     slot.isCodeNew = true;
   }
-  return NO_NODE_WORK;
+  return NO_NODE_OPERATION;
 }
 
 function changeClocks(
   state: SimulationState,
   draft: TraceEventDraft,
   command: Extract<RunCommand, { type: 'clockRate' | 'advance' }>,
-): NodeWorkForEvent {
-  const slots = command.node === null ? state.slots : [nodeSlotById(state, command.node)];
+): NodeProcessOperation {
+  const slots = command.node === null ? state.slots : [getSimulatedNode(state, command.node)];
   for (const slot of slots) {
     if (command.type === 'advance') jumpClockForward(slot.clock, command.byMs);
     else {
@@ -263,14 +263,14 @@ function changeClocks(
     if (command.type === 'advance' && command.look !== false) checkDeadlinesAfterAdvance(state, slot);
   }
   if (command.node !== null) draft.slot = slots[0] ?? null;
-  return NO_NODE_WORK;
+  return NO_NODE_OPERATION;
 }
 
 /**
  * In manual mode, makes a node check its quorum, transfer and catch-up deadlines after its clock was moved. No timer fires by
  * itself in that mode.
  */
-function checkDeadlinesAfterAdvance(state: SimulationState, slot: SimulatedNodeSlot): void {
+function checkDeadlinesAfterAdvance(state: SimulationState, slot: SimulatedNode): void {
   const { node } = slot;
   if (node === null || state.setup.network.mode !== 'manual') return;
   const due = nextAuxiliaryDeadline(node);
@@ -283,22 +283,22 @@ function executeMessageCommand(
   state: SimulationState,
   draft: TraceEventDraft,
   command: Extract<RunCommand, { message: MessageId }>,
-): NodeWorkForEvent {
+): NodeProcessOperation {
   if (command.type === 'duplicate') {
     const copy = duplicateEnvelope(state.network, assertDefined(findMessageInFlight(state, command.message), 'message'), state.now);
     putMessageInFlight(state, copy);
     draft.event.sent = [copy];
-    return NO_NODE_WORK;
+    return NO_NODE_OPERATION;
   }
   const envelope = removeMessageInFlight(state, command.message);
   draft.event.message = envelope;
   draft.event.cause = envelope.sentBy;
   draft.event.removed = [envelope.id];
-  if (command.type === 'drop') return NO_NODE_WORK;
+  if (command.type === 'drop') return NO_NODE_OPERATION;
   const rescheduled = { ...envelope, deliverAt: newArrival(state, envelope, command) };
   putMessageInFlight(state, rescheduled);
   draft.event.sent = [rescheduled];
-  return NO_NODE_WORK;
+  return NO_NODE_OPERATION;
 }
 
 function newArrival(

@@ -10,7 +10,7 @@ import type { EventId, VirtualMs } from '../trace/ids.ts';
 import type { InitialNodeState } from '../trace/run.ts';
 
 /** A disk write whose fsync hasn't completed, with the messages (`gated`) that may be sent only once it has. */
-export interface InFlightWrite {
+export interface InFlightDiskWrite {
   readonly write: DiskWrite;
   /** The event that issued the write. */
   readonly cause: EventId;

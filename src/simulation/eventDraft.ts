@@ -3,7 +3,7 @@ import type { Mutable } from '../base/typeLevel.ts';
 import type { Message } from '../raft/messages.ts';
 import type { Envelope, EventKind, TraceEvent } from '../trace/event.ts';
 import type { EventId } from '../trace/ids.ts';
-import type { SimulatedNodeSlot } from './slots.ts';
+import type { SimulatedNode } from './slots.ts';
 import type { SimulationState } from './simulationState.ts';
 
 /** The empty array shared by all events that have no messages, writes, replies or recorded reasons for decisions. Must never be mutated. */
@@ -13,7 +13,7 @@ export interface TraceEventDraft {
   /** The event, with the fields that are known so far. */
   readonly event: Mutable<Omit<TraceEvent, 'sent'>> & { sent: Envelope[] };
   /** The node that the event concerns, if any. */
-  slot: SimulatedNodeSlot | null;
+  slot: SimulatedNode | null;
   /** The messages that were waiting for the disk and are sent with this event. */
   gated: readonly Message[];
 }
@@ -22,7 +22,7 @@ export interface TraceEventDraft {
 export function createEventDraft(
   { eventCount, now }: SimulationState,
   kind: EventKind,
-  slot: SimulatedNodeSlot | null,
+  slot: SimulatedNode | null,
   cause: EventId | null,
 ): TraceEventDraft {
   const event = {

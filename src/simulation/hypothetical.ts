@@ -9,9 +9,9 @@ import type { Envelope } from '../trace/event.ts';
 import { handleMessageArrival } from './applyOutcome.ts';
 import { executeCommand } from './commands.ts';
 import { createEventDraft, type TraceEventDraft } from './eventDraft.ts';
-import { nodeSlotById, type SimulationState } from './simulationState.ts';
+import { getSimulatedNode, type SimulationState } from './simulationState.ts';
 import { findCommandRefusal } from './commandChecks.ts';
-import type { NodeWorkForEvent } from './nodeWork.ts';
+import type { NodeProcessOperation } from './nodeWork.ts';
 
 export type HypotheticalInput =
   /**
@@ -27,7 +27,7 @@ export type HypotheticalCommand = Extract<RunCommand, { type: 'crash' | 'restart
 /** A hypothetical event that has begun, with the work that its node has to do. */
 interface HypotheticalEvent {
   readonly draft: TraceEventDraft;
-  readonly work: NodeWorkForEvent;
+  readonly work: NodeProcessOperation;
 }
 
 /**
@@ -36,7 +36,7 @@ interface HypotheticalEvent {
  */
 export function beginHypotheticalEvent(state: SimulationState, input: HypotheticalInput): HypotheticalEvent {
   if (input.kind === 'message') {
-    const slot = nodeSlotById(state, input.envelope.message.to);
+    const slot = getSimulatedNode(state, input.envelope.message.to);
     if (input.from === 'process' && slot.status === 'paused') slot.status = 'up';
     const draft = createEventDraft(state, 'deliver', slot, input.envelope.sentBy);
     return { draft, work: handleMessageArrival(state, draft, slot, input.envelope, input.from !== 'network') };

@@ -11,8 +11,8 @@ import type { NodeId } from '../raft/types.ts';
 import type { MessageId, VirtualMs } from '../trace/ids.ts';
 import { toLocalTime } from './clock.ts';
 import { isFarFromLimits } from './limits.ts';
-import { isCut } from './network.ts';
-import type { SimulatedNodeSlot } from './slots.ts';
+import { isNetworkLinkCut } from './network.ts';
+import type { SimulatedNode } from './slots.ts';
 import type { EventQueueItem, SimulationState } from './simulationState.ts';
 
 /** The steps that one node may compute ahead of their turn, in order. `inputs[i]` is the delivery of `messages[i]`. */
@@ -53,7 +53,7 @@ export function findPrecomputableNodeSteps(
 }
 
 /** Returns the consecutive message deliveries at the start of the items `due` for `slot`. */
-function leadingDeliveries(state: SimulationState, slot: SimulatedNodeSlot, due: EventQueueItem[]): PrecomputableNodeSteps[] {
+function leadingDeliveries(state: SimulationState, slot: SimulatedNode, due: EventQueueItem[]): PrecomputableNodeSteps[] {
   // A slow node may stall after any of its steps.
   if (slot.status !== 'up' || slot.isCodeNew || slot.slow !== null || due.length === 0) return [];
   due.sort((a, b) => a.time - b.time || a.seq - b.seq);
@@ -63,7 +63,7 @@ function leadingDeliveries(state: SimulationState, slot: SimulatedNodeSlot, due:
     const { time } = item;
     if (item.kind !== 'message' || slot.wakeAt < time) break;
     const { id, message } = item.envelope;
-    if (isCut(state.network, message.from, message.to)) break;
+    if (isNetworkLinkCut(state.network, message.from, message.to)) break;
     messages.push(id);
     inputs.push({ kind: 'message', now: toLocalTime(slot.clock, time), message });
   }

@@ -74,14 +74,14 @@ function linkIndex(network: Network, from: NodeId, to: NodeId): number {
 }
 
 /** Returns true if the link from `from` to `to` is cut. The opposite direction is independent. */
-export function isCut(network: Network, from: NodeId, to: NodeId): boolean {
+export function isNetworkLinkCut(network: Network, from: NodeId, to: NodeId): boolean {
   return network.cut[linkIndex(network, from, to)] === true;
 }
 
 /** Returns all links that are cut, one per direction, in cluster order. */
 export function listCutLinks(network: Network): LinkEnd[] {
   const { ids } = network;
-  return ids.flatMap((from) => ids.filter((to) => isCut(network, from, to)).map((to) => ({ from, to })));
+  return ids.flatMap((from) => ids.filter((to) => isNetworkLinkCut(network, from, to)).map((to) => ({ from, to })));
 }
 
 /** Cuts or heals the given links. Null means all links. */

@@ -4,7 +4,7 @@ import type { NodeStartParams } from '../raft/node.ts';
 import type { NodeId } from '../raft/types.ts';
 import type { MessageId } from '../trace/ids.ts';
 
-export type NodeWorkForEvent =
+export type NodeProcessOperation =
   /** The event involves no node's code. */
   | { readonly op: 'none' }
   | {
@@ -19,4 +19,4 @@ export type NodeWorkForEvent =
   /** Kill the node's process. */
   | { readonly op: 'stop'; readonly id: NodeId };
 
-export const NO_NODE_WORK: NodeWorkForEvent = { op: 'none' };
+export const NO_NODE_OPERATION: NodeProcessOperation = { op: 'none' };

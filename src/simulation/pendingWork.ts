@@ -4,7 +4,7 @@
 import type { DiskWrite } from '../raft/contract.ts';
 import type { NodeId } from '../raft/types.ts';
 import type { MessageId } from '../trace/ids.ts';
-import { nodeSlotById, type SimulationState } from './simulationState.ts';
+import { getSimulatedNode, type SimulationState } from './simulationState.ts';
 
 export interface NodePendingWork {
   /** The writes that have been issued but aren't durable yet, oldest first. */
@@ -20,7 +20,7 @@ export interface NodePendingWork {
  * @throws RangeError if the cluster has no such node
  */
 export function nodePendingWorkOf(state: SimulationState, id: NodeId): NodePendingWork {
-  const { position, writes, inbox } = nodeSlotById(state, id);
+  const { position, writes, inbox } = getSimulatedNode(state, id);
   const found: { readonly seq: number; readonly id: MessageId }[] = [];
   for (const item of state.queue) {
     if (item.kind === 'message' && item.arrived && item.position === position) found.push({ seq: item.seq, id: item.envelope.id });

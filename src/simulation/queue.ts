@@ -6,7 +6,7 @@ import { throwMissingValue } from '../base/assert.ts';
 import { heapPush, heapRemoveAt } from '../base/heap.ts';
 import type { Envelope } from '../trace/event.ts';
 import type { MessageId, VirtualMs } from '../trace/ids.ts';
-import type { InFlightWrite } from './disk.ts';
+import type { InFlightDiskWrite } from './disk.ts';
 import type { EventQueueItem, SimulationState } from './simulationState.ts';
 
 /** Returns the next sequence number, which orders queue items that are due at the same time. */
@@ -17,7 +17,7 @@ export function nextQueueSequenceNumber(state: SimulationState): number {
 }
 
 /** Schedules the completion of a disk write on the node whose index in the cluster is `position`. */
-export function scheduleDiskWriteCompletion(state: SimulationState, time: VirtualMs, position: number, done: InFlightWrite): void {
+export function scheduleDiskWriteCompletion(state: SimulationState, time: VirtualMs, position: number, done: InFlightDiskWrite): void {
   heapPush(state.queue, { time, seq: nextQueueSequenceNumber(state), position, kind: 'disk', done, durable: false });
 }
 

@@ -37,12 +37,12 @@ import { applyDiskWrite } from './disk.ts';
 import { executeCommand } from './commands.ts';
 import { createEventDraft, type TraceEventDraft } from './eventDraft.ts';
 import { LimitReached, checkRunLimits, checkInFlightLimit } from './limits.ts';
-import { NO_NODE_WORK, type NodeWorkForEvent } from './nodeWork.ts';
+import { NO_NODE_OPERATION, type NodeProcessOperation } from './nodeWork.ts';
 import { findPrecomputableNodeSteps, type PrecomputableNodeSteps } from './lookahead.ts';
 import { listCutLinks } from './network.ts';
 import { earliestDueTime, findMessageInFlight, listMessagesInFlight } from './queue.ts';
 import { requestToNodeInput, resolveClientRequests } from './requests.ts';
-import { nodeStartParamsOf, type SimulatedNodeSlot } from './slots.ts';
+import { nodeStartParamsOf, type SimulatedNode } from './slots.ts';
 import { beginOrEndStall } from './slowness.ts';
 import { cloneSimulationState, createSimulationState, type EventQueueItem, type SimulationState } from './simulationState.ts';
 import { beginHypotheticalEvent, type HypotheticalInput } from './hypothetical.ts';
@@ -269,19 +269,19 @@ export class Simulation {
    * that is Infinity, and so stays before any future event.
    * @throws LimitReached if the run has grown too large to continue. The state is unchanged in that case.
    */
-  next(until: VirtualMs): NodeWorkForEvent | null {
+  next(until: VirtualMs): NodeProcessOperation | null {
     const work = this.#next(until);
     return work === null || this.#draft?.slot?.isCodeNew !== true ? work : this.#withNewCode(work);
   }
 
-  #withNewCode(work: NodeWorkForEvent): NodeWorkForEvent {
+  #withNewCode(work: NodeProcessOperation): NodeProcessOperation {
     const slot = this.#draft?.slot;
     if (work.op !== 'step' || slot?.isCodeNew !== true || slot.code === undefined) return work;
     slot.isCodeNew = false;
     return { ...work, input: { ...work.input, code: slot.code } };
   }
 
-  #next(until: VirtualMs): NodeWorkForEvent | null {
+  #next(until: VirtualMs): NodeProcessOperation | null {
     assert(this.#draft === null, 'the event before has to be completed first');
     const state = this.#state;
     const recorded = this.#dueCommand();
@@ -297,11 +297,11 @@ export class Simulation {
       const refused = findCommandRefusal(state, recorded.command);
       if (refused === null) return executeCommand(state, draft, recorded.command);
       draft.event.refused = refused;
-      return NO_NODE_WORK;
+      return NO_NODE_OPERATION;
     }
     const top = state.queue[0];
     let time = top === undefined ? Infinity : top.time;
-    let waking: SimulatedNodeSlot | null = null;
+    let waking: SimulatedNode | null = null;
     // On a tie, queued items go before timers, so a heartbeat that arrives exactly at the deadline is in time.
     for (const slot of state.slots) {
       if (slot.wakeAt >= time) continue;
@@ -327,7 +327,7 @@ export class Simulation {
    * Returns a copy of the simulation in which `input` has begun, now or at virtual time `at` if that is later. The caller must
    * follow up with the copy's `complete` or `fail`.
    */
-  forkWith(input: HypotheticalInput, at: VirtualMs): { readonly copy: Simulation; readonly work: NodeWorkForEvent } {
+  forkWith(input: HypotheticalInput, at: VirtualMs): { readonly copy: Simulation; readonly work: NodeProcessOperation } {
     const copy = new Simulation(this.checkpoint());
     copy.#idleUntil(at);
     const { draft, work } = beginHypotheticalEvent(copy.#state, input);
@@ -375,7 +375,7 @@ export class Simulation {
     this.#publish(draft);
   }
 
-  #begin(kind: EventKind, slot: SimulatedNodeSlot | null, cause: EventId | null): TraceEventDraft {
+  #begin(kind: EventKind, slot: SimulatedNode | null, cause: EventId | null): TraceEventDraft {
     const draft = createEventDraft(this.#state, kind, slot, cause);
     this.#draft = draft;
     return draft;
@@ -405,7 +405,7 @@ export class Simulation {
     return null;
   }
 
-  #wake(slot: SimulatedNodeSlot): NodeWorkForEvent {
+  #wake(slot: SimulatedNode): NodeProcessOperation {
     // A process handles everything that is due before it stalls again, so even the slowest node makes progress.
     if (slot.slow !== null && timerDueAt(this.#state, slot) > this.#state.now) {
       const draft = this.#begin('command', slot, null);
@@ -420,7 +420,7 @@ export class Simulation {
     return { op: 'step', id: slot.id, input: { kind: 'timer', now }, message: null };
   }
 
-  #beginQueued(item: EventQueueItem, slot: SimulatedNodeSlot): NodeWorkForEvent {
+  #beginQueued(item: EventQueueItem, slot: SimulatedNode): NodeProcessOperation {
     switch (item.kind) {
       case 'message':
         return handleMessageArrival(this.#state, this.#begin('deliver', slot, item.envelope.sentBy), slot, item.envelope, item.arrived);
@@ -441,12 +441,12 @@ export class Simulation {
   }
 
   /** Begins the event for a client's turn: a step of its own, or the arrival of its request at a node. */
-  #beginClientTurn(client: SimulatedClient): NodeWorkForEvent {
+  #beginClientTurn(client: SimulatedClient): NodeProcessOperation {
     const state = this.#state;
     const turn = runNextClientStep(state, client);
     if (turn.kind === 'step') {
       this.#begin('client', null, turn.step.after).event.client = turn.step;
-      return NO_NODE_WORK;
+      return NO_NODE_OPERATION;
     }
     const draft = this.#begin('command', null, turn.cause);
     draft.event.command = turn.command;
@@ -454,7 +454,7 @@ export class Simulation {
     return executeCommand(state, draft, turn.command);
   }
 
-  #completeWrite({ done, durable }: Extract<EventQueueItem, { kind: 'disk' }>, slot: SimulatedNodeSlot): NodeWorkForEvent {
+  #completeWrite({ done, durable }: Extract<EventQueueItem, { kind: 'disk' }>, slot: SimulatedNode): NodeProcessOperation {
     const draft = this.#begin('disk', slot, done.cause);
     if (!durable) {
       applyDiskWrite(slot.disk, done.write);
@@ -463,7 +463,7 @@ export class Simulation {
     if (slot.status === 'paused') {
       slot.inbox.push({ kind: 'disk', done });
       scheduleNodeWakeUp(this.#state, slot);
-      return NO_NODE_WORK;
+      return NO_NODE_OPERATION;
     }
     draft.gated = done.gated;
     const now = toLocalTime(slot.clock, this.#state.now);

@@ -8,9 +8,9 @@ import type { Envelope, RequestRecord } from '../trace/event.ts';
 import type { EventId, MessageId, VirtualMs } from '../trace/ids.ts';
 import type { RunSetup } from '../trace/run.ts';
 import { cloneClient, type SimulatedClient } from './clientActor.ts';
-import type { InFlightWrite } from './disk.ts';
+import type { InFlightDiskWrite } from './disk.ts';
 import { cloneNetwork, createNetwork, type Network } from './network.ts';
-import { cloneNodeSlot, createNodeSlots, type SimulatedNodeSlot } from './slots.ts';
+import { cloneSimulatedNode, createSimulatedNodes, type SimulatedNode } from './slots.ts';
 import { diskPrng } from './prngStreams.ts';
 
 /** The time at which a queue item is due, and the position of its node. `seq`, the insertion order, breaks ties. */
@@ -29,7 +29,7 @@ export type EventQueueItem = Due &
     | /** `arrived` is true if the message comes from the inbox of a paused process, so the network can no longer affect it. */
       { readonly kind: 'message'; readonly envelope: Envelope; readonly arrived: boolean }
     /** `durable` is true if the write completed while the process was paused, so only the notification remains. */
-    | { readonly kind: 'disk'; readonly done: InFlightWrite; readonly durable: boolean }
+    | { readonly kind: 'disk'; readonly done: InFlightDiskWrite; readonly durable: boolean }
     | { readonly kind: 'request'; readonly request: RequestId; readonly command: RequestCommand }
     /** The node's clock was moved by a command. */
     | { readonly kind: 'clock' }
@@ -42,7 +42,7 @@ export interface SimulationState {
   nextSeq: number;
   /** The number of events since virtual time last advanced, or since the last command. */
   instantEvents: number;
-  slots: SimulatedNodeSlot[];
+  slots: SimulatedNode[];
   network: Network;
   disk: DiskSettings;
   diskPrng: Prng;
@@ -71,7 +71,7 @@ export function createSimulationState(setup: RunSetup, commands: readonly Record
     eventCount: 0,
     nextSeq: 1,
     instantEvents: 0,
-    slots: createNodeSlots(setup),
+    slots: createSimulatedNodes(setup),
     network: createNetwork(ids, setup.network, setup.seed),
     disk: setup.disk,
     diskPrng: diskPrng(setup.seed),
@@ -88,8 +88,8 @@ export function createSimulationState(setup: RunSetup, commands: readonly Record
 
 /** Returns a copy of `state` that can be advanced without affecting the original. Immutable parts are shared. */
 export function cloneSimulationState(state: SimulationState): SimulationState {
-  const slots = state.slots.map(cloneNodeSlot);
-  const copies = new Map<InFlightWrite, InFlightWrite>();
+  const slots = state.slots.map(cloneSimulatedNode);
+  const copies = new Map<InFlightDiskWrite, InFlightDiskWrite>();
   slots.forEach(({ writes }, i) => {
     writes.forEach((write, j) => copies.set(assertDefined(state.slots[i]?.writes[j], 'the write it is a copy of'), write));
   });
@@ -112,7 +112,7 @@ export function cloneSimulationState(state: SimulationState): SimulationState {
  * Copies a queue item. A pending write is referenced from both its slot and the queue, and messages are still added to it, so
  * both references in the copy must point to the same object. All other items are immutable.
  */
-function cloneItem(item: EventQueueItem, copies: ReadonlyMap<InFlightWrite, InFlightWrite>): EventQueueItem {
+function cloneItem(item: EventQueueItem, copies: ReadonlyMap<InFlightDiskWrite, InFlightDiskWrite>): EventQueueItem {
   if (item.kind !== 'disk' || item.durable) return item;
   return { ...item, done: assertDefined(copies.get(item.done), 'a write under way') };
 }
@@ -121,7 +121,7 @@ function cloneItem(item: EventQueueItem, copies: ReadonlyMap<InFlightWrite, InFl
  * Returns the simulation's record of the node named `id`.
  * @throws RangeError if the cluster has no such node
  */
-export function nodeSlotById(state: SimulationState, id: NodeId): SimulatedNodeSlot {
+export function getSimulatedNode(state: SimulationState, id: NodeId): SimulatedNode {
   const slot = state.slots.find((candidate) => candidate.id === id);
   if (slot === undefined) throw new RangeError(`no node ${id} in this cluster`);
   return slot;

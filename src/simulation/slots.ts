@@ -12,14 +12,14 @@ import type { Disk, Envelope, ObservedNode } from '../trace/event.ts';
 import type { EventId, VirtualMs } from '../trace/ids.ts';
 import { emptyInitialNode, type ClusterSetup, type InitialNodeState, type RunSetup } from '../trace/run.ts';
 import { toLocalTime, type NodeClock, createDriftFreeClock } from './clock.ts';
-import { cloneDisk, createInitialDisk, type InFlightWrite } from './disk.ts';
+import { cloneDisk, createInitialDisk, type InFlightDiskWrite } from './disk.ts';
 import { nodeProcessPrng } from './prngStreams.ts';
 import type { Diagnostic } from '../trace/userCodeReport.ts';
 
 /** An input that arrived while a node was paused, and waits until the node resumes. */
 export type PausedNodeInboxItem =
   | { readonly kind: 'message'; readonly envelope: Envelope }
-  | { readonly kind: 'disk'; readonly done: InFlightWrite }
+  | { readonly kind: 'disk'; readonly done: InFlightDiskWrite }
   | { readonly kind: 'clock' }
   | { readonly kind: 'request'; readonly request: RequestId; readonly command: RequestCommand };
 
@@ -37,7 +37,7 @@ export interface SlowNodeState {
 }
 
 /** The simulation's mutable record of one node: its process, disk, clock, pending writes, inbox and timer. */
-export interface SimulatedNodeSlot extends ObservedNode {
+export interface SimulatedNode extends ObservedNode {
   readonly id: NodeId;
   readonly position: number;
   status: 'up' | 'paused' | 'down';
@@ -49,7 +49,7 @@ export interface SimulatedNodeSlot extends ObservedNode {
   clockRate: number;
   clock: NodeClock;
   slow: SlowNodeState | null;
-  writes: InFlightWrite[];
+  writes: InFlightDiskWrite[];
   inbox: PausedNodeInboxItem[];
   /** The node's next deadline on its own clock. `deadlineCause` is the event that set it. */
   deadline: LocalMs | null;
@@ -70,16 +70,16 @@ export interface SimulatedNodeSlot extends ObservedNode {
  * Creates the simulation's record (slot) for each node in the run's starting configuration `setup`. Nodes that start up have no
  * process until the `NodeHost` boots them.
  */
-export function createNodeSlots(setup: RunSetup): SimulatedNodeSlot[] {
+export function createSimulatedNodes(setup: RunSetup): SimulatedNode[] {
   return setup.cluster.nodes.map(createSlot);
 }
 
 /** Creates the simulation's record (slot) for a node that joins a running cluster: up, with an empty disk. */
-export function createJoiningNodeSlot(id: NodeId, position: number): SimulatedNodeSlot {
+export function createJoiningSimulatedNode(id: NodeId, position: number): SimulatedNode {
   return createSlot(emptyInitialNode(id), position);
 }
 
-function createSlot(prepared: InitialNodeState, position: number): SimulatedNodeSlot {
+function createSlot(prepared: InitialNodeState, position: number): SimulatedNode {
   return {
     id: prepared.id,
     position,
@@ -103,7 +103,7 @@ function createSlot(prepared: InitialNodeState, position: number): SimulatedNode
  * Returns a copy of `slot`, the simulation's record of one node, that can be changed without affecting the original. Entries,
  * messages and commands are immutable, and shared.
  */
-export function cloneNodeSlot(slot: SimulatedNodeSlot): SimulatedNodeSlot {
+export function cloneSimulatedNode(slot: SimulatedNode): SimulatedNode {
   return {
     ...slot,
     node: slot.node === null ? null : cloneNode(slot.node),
@@ -119,7 +119,7 @@ export function cloneNodeSlot(slot: SimulatedNodeSlot): SimulatedNodeSlot {
  * Returns the parameters for starting the next process of the simulated node in `slot`, with a random number stream specific to
  * that process.
  */
-export function nodeStartParamsOf(setup: RunSetup, slot: SimulatedNodeSlot, now: VirtualMs, commitIndex: LogIndex): NodeStartParams {
+export function nodeStartParamsOf(setup: RunSetup, slot: SimulatedNode, now: VirtualMs, commitIndex: LogIndex): NodeStartParams {
   const { cluster, seed } = setup;
   const code = userCodeOfNode(cluster, slot);
   return {
@@ -136,7 +136,7 @@ export function nodeStartParamsOf(setup: RunSetup, slot: SimulatedNodeSlot, now:
 }
 
 /** Returns the user code that the node runs, or will run when it starts. Undefined if it runs the built-in implementation. */
-export function userCodeOfNode({ code }: ClusterSetup, slot: SimulatedNodeSlot): NodeUserCode | undefined {
+export function userCodeOfNode({ code }: ClusterSetup, slot: SimulatedNode): NodeUserCode | undefined {
   if (code === undefined || slot.code !== undefined) return slot.code;
   const { nodes, ...nodeCode } = code;
   return nodes?.includes(slot.id) === false ? undefined : nodeCode;

@@ -11,7 +11,7 @@ import type { RunCommand, NodeSlownessSettings } from '../trace/command.ts';
 import type { VirtualMs } from '../trace/ids.ts';
 import { roundToMicros } from './clock.ts';
 import type { TraceEventDraft } from './eventDraft.ts';
-import type { SimulatedNodeSlot, SlowNodeState } from './slots.ts';
+import type { SimulatedNode, SlowNodeState } from './slots.ts';
 import type { SimulationState } from './simulationState.ts';
 import { nodeStallPrng } from './prngStreams.ts';
 
@@ -19,7 +19,7 @@ import { nodeStallPrng } from './prngStreams.ts';
 const BUSY_ROUND_MS = 100;
 
 /** Applies new slowness settings to a node, and ends any stall in progress. */
-export function setNodeSlowness(state: SimulationState, slot: SimulatedNodeSlot, settings: NodeSlownessSettings): void {
+export function setNodeSlowness(state: SimulationState, slot: SimulatedNode, settings: NodeSlownessSettings): void {
   const { now } = state;
   const prng = slot.slow?.prng ?? nodeStallPrng(state.setup.seed, slot.position);
   const stall = slot.slow?.stall ?? null;
@@ -37,7 +37,7 @@ export function setNodeSlowness(state: SimulationState, slot: SimulatedNodeSlot,
  * Returns the time at which a slow node's next stall (a temporary freeze) begins or its current one ends, which may be in the
  * past. Infinity if neither is scheduled.
  */
-export function nextStallChangeAt({ status, writes }: SimulatedNodeSlot, { settings, stall, pauseAt, busyAt }: SlowNodeState): VirtualMs {
+export function nextStallChangeAt({ status, writes }: SimulatedNode, { settings, stall, pauseAt, busyAt }: SlowNodeState): VirtualMs {
   if (stall !== null) return stall.until ?? (writes.length === 0 ? 0 : Infinity);
   if (status !== 'up') return Infinity;
   return settings.waitsForDisk === true && writes.length > 0 ? 0 : Math.min(pauseAt, busyAt);
@@ -47,7 +47,7 @@ export function nextStallChangeAt({ status, writes }: SimulatedNodeSlot, { setti
  * Begins or ends a slow node's stall (a temporary freeze) when that is due. Records the reason on the event, and returns the
  * `pause` or `resume` command to execute.
  */
-export function beginOrEndStall({ now }: SimulationState, { event }: TraceEventDraft, slot: SimulatedNodeSlot): RunCommand {
+export function beginOrEndStall({ now }: SimulationState, { event }: TraceEventDraft, slot: SimulatedNode): RunCommand {
   const slow = assertDefined(slot.slow, 'a slow node');
   const { settings, stall, prng } = slow;
   const write = settings.waitsForDisk === true ? slot.writes.at(-1) : undefined;

@@ -7,7 +7,7 @@ import type { Rules } from '../../raft/rules.ts';
 import type { RaftNode } from '../../raft/state.ts';
 import type { Simulation } from '../../simulation/simulation.ts';
 import type { HypotheticalInput } from '../../simulation/hypothetical.ts';
-import type { NodeWorkForEvent } from '../../simulation/nodeWork.ts';
+import type { NodeProcessOperation } from '../../simulation/nodeWork.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import type { VirtualMs } from '../../trace/ids.ts';
 import { toNodeFailure } from '../host.ts';
@@ -44,7 +44,7 @@ export function dryRunEvent(
 }
 
 /** Runs the work and returns true if it is for a node with user code. Otherwise does nothing and returns false. */
-function tryRunUserCode(copy: Simulation, work: NodeWorkForEvent): boolean {
+function tryRunUserCode(copy: Simulation, work: NodeProcessOperation): boolean {
   if (work.op !== 'start' && work.op !== 'step') return false;
   // Changing the node is safe, because nothing else refers to the copy's nodes.
   const node = copy.observed.find(({ id }) => id === work.id)?.node as RaftNode;
@@ -60,7 +60,7 @@ function tryRunUserCode(copy: Simulation, work: NodeWorkForEvent): boolean {
   return true;
 }
 
-function runBuiltIn(copy: Simulation, work: NodeWorkForEvent, rules: Rules): readonly RecordedRuleCall[] {
+function runBuiltIn(copy: Simulation, work: NodeProcessOperation, rules: Rules): readonly RecordedRuleCall[] {
   if (work.op === 'step') {
     // Nothing else refers to the copy's nodes, and the dry run changes only a clone.
     const node = assertDefined(copy.observed.find(({ id }) => id === work.id)?.node, `process ${work.id}`) as Readonly<RaftNode>;

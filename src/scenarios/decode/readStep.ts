@@ -5,7 +5,7 @@ import { didYouMean } from '../../base/spelling.ts';
 import { formatQuotedList } from '../../base/quote.ts';
 import { listUnionMembers } from '../../base/typeLevel.ts';
 import type { Configuration, NodeId, ReadMode } from '../../raft/types.ts';
-import { clientAdvancesVirtualTime } from '../../simulation/clients.ts';
+import { hasNonzeroClientDelay } from '../../simulation/clients.ts';
 import type { AutoClientSettings } from '../../trace/client.ts';
 import type { LinkEnd, NetworkSettings, RunCommand, NodeSlownessSettings, TimerKind } from '../../trace/command.ts';
 import { CRASH_REASON_MAX, NODE_ID_MAX, NODES_MAX } from '../../trace/inputLimits.ts';
@@ -71,7 +71,7 @@ function readStartClient(input: JsonValueWithPath): RunCommand {
     timeoutMs: read('timeoutMs', (at) => readNumber(at, 'a number of milliseconds', { low: 1, high: MAX_SCENARIO_NUMERIC_VALUE })),
     ...(readOptional(fields.at('remembers'), false, readBoolean) && { remembers: true }),
   });
-  if (!clientAdvancesVirtualTime(settings)) {
+  if (!hasNonzeroClientDelay(settings)) {
     throwUnexpectedValue(
       input,
       'a client that rests, or whose messages take time, for 0.001 ms at least',

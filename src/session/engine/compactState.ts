@@ -5,7 +5,7 @@
 import type { RaftNode } from '../../raft/state.ts';
 import type { Entry, Log } from '../../raft/types.ts';
 import type { SimulationState } from '../../simulation/simulationState.ts';
-import type { SimulatedNodeSlot } from '../../simulation/slots.ts';
+import type { SimulatedNode } from '../../simulation/slots.ts';
 
 const CHUNK_SIZE = 128;
 
@@ -48,7 +48,7 @@ function isChunkOf<T extends object>(chunk: readonly object[], list: readonly T[
 
 /** Estimates the cost of copying `state`, as its number of log entries, dictionary keys, requests, operations and commands. */
 export function estimateStateCopyCost({ slots, requests, operations, commands }: SimulationState): number {
-  const ofSlot = ({ node, disk }: SimulatedNodeSlot): number =>
+  const ofSlot = ({ node, disk }: SimulatedNode): number =>
     disk.log.entries.length + (node === null ? 0 : node.log.entries.length + node.dict.size);
   return slots.reduce((sum, slot) => sum + ofSlot(slot), requests.length + operations.length + commands.length);
 }
@@ -92,7 +92,7 @@ export function compactCheckpointState(state: SimulationState, chunks: ListChunk
   };
 }
 
-function shareDicts(slots: readonly SimulatedNodeSlot[]): void {
+function shareDicts(slots: readonly SimulatedNode[]): void {
   const known: Dict[] = [];
   for (const { node } of slots) {
     if (node === null) continue;

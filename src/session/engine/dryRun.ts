@@ -20,10 +20,10 @@ import { paperRules, type Rules } from '../../raft/rules.ts';
 import type { RaftNode } from '../../raft/state.ts';
 import type { NodeId, Term } from '../../raft/types.ts';
 import { toLocalTime } from '../../simulation/clock.ts';
-import { isCut } from '../../simulation/network.ts';
+import { isNetworkLinkCut } from '../../simulation/network.ts';
 import type { Simulation } from '../../simulation/simulation.ts';
-import { type SimulationState, nodeSlotById } from '../../simulation/simulationState.ts';
-import type { SimulatedNodeSlot } from '../../simulation/slots.ts';
+import { type SimulationState, getSimulatedNode } from '../../simulation/simulationState.ts';
+import type { SimulatedNode } from '../../simulation/slots.ts';
 import type { HypotheticalInput } from '../../simulation/hypothetical.ts';
 import type { RecordedCommand } from '../../trace/command.ts';
 import type { TraceEvent } from '../../trace/event.ts';
@@ -156,7 +156,7 @@ function predictCrashLoss(
       diskVotedFor: disk.votedFor,
       diskLastIndex: lastIndex(disk.log),
       recovers: rules.recover === paperRules.recover,
-      unsent: nodeSlotById(simulation.checkpoint(), id).writes.reduce((sum, { gated }) => sum + gated.length, 0),
+      unsent: getSimulatedNode(simulation.checkpoint(), id).writes.reduce((sum, { gated }) => sum + gated.length, 0),
       leader,
       goesOn,
     },
@@ -256,7 +256,7 @@ function simulateRepeatedElections(state: SimulationState, candidate: NodeId, at
 
 /** Holds one trial election, in which `candidate`'s election timer fires at virtual time `at`. Mutates the nodes in `state`. */
 function simulateElection({ slots, network }: SimulationState, candidate: NodeId, at: VirtualMs, rules: Rules): DryRunElection {
-  const slotOf = (id: NodeId): SimulatedNodeSlot | undefined => slots.find((slot) => slot.id === id);
+  const slotOf = (id: NodeId): SimulatedNode | undefined => slots.find((slot) => slot.id === id);
   const asked = new Set<NodeId>();
   const unreached = new Set<NodeId>();
   const answers = new Map<NodeId, boolean>();
@@ -268,7 +268,7 @@ function simulateElection({ slots, network }: SimulationState, candidate: NodeId
       const { from, to } = message;
       // Ignore messages that aren't part of this election, such as those that the winner sends as leader.
       if ((from !== candidate && to !== candidate) || !message.type.includes('Vote')) continue;
-      const arrives = slotOf(to)?.status === 'up' && !isCut(network, from, to);
+      const arrives = slotOf(to)?.status === 'up' && !isNetworkLinkCut(network, from, to);
       if (!arrives) unreached.add(from === candidate ? to : from);
       else queue.push(message);
       if (!arrives || !('voteGranted' in message)) continue;
@@ -300,7 +300,7 @@ type ElectionInput = { readonly kind: 'campaign' } | { readonly kind: 'message';
  * Feeds one input to a node, completes its disk writes immediately, and returns all the messages that it sends. A node that
  * throws is marked as down.
  */
-function stepNodeInstantly(slot: SimulatedNodeSlot | undefined, input: ElectionInput, at: VirtualMs, rules: Rules): Message[] {
+function stepNodeInstantly(slot: SimulatedNode | undefined, input: ElectionInput, at: VirtualMs, rules: Rules): Message[] {
   if (slot?.status !== 'up' || slot.node === null) return [];
   const { node, clock } = slot;
   const now = toLocalTime(clock, at);

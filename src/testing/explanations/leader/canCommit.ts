@@ -9,9 +9,9 @@ import { stepRaftNode } from '../../../raft/node.ts';
 import { allVoters } from '../../../raft/members.ts';
 import type { NodeId } from '../../../raft/types.ts';
 import { toLocalTime } from '../../../simulation/clock.ts';
-import { isCut } from '../../../simulation/network.ts';
+import { isNetworkLinkCut } from '../../../simulation/network.ts';
 import type { Simulation } from '../../../simulation/simulation.ts';
-import type { SimulatedNodeSlot } from '../../../simulation/slots.ts';
+import type { SimulatedNode } from '../../../simulation/slots.ts';
 
 /** Enough heartbeat rounds to resend everything that a follower lacks, including a snapshot in small chunks. */
 const MAX_ROUNDS = 400;
@@ -27,7 +27,7 @@ type InputWithoutTime = NodeInput extends infer Input ? (Input extends NodeInput
 export function leaderCanCommitProposal(simulation: Simulation, leader: NodeId): boolean {
   const { slots, network, setup } = simulation.checkpoint();
   const rules = rulesWithBugs(setup.cluster.bugs);
-  const slotOf = (id: NodeId): SimulatedNodeSlot | undefined => slots.find((slot) => slot.id === id);
+  const slotOf = (id: NodeId): SimulatedNode | undefined => slots.find((slot) => slot.id === id);
   const memory = slotOf(leader)?.node ?? null;
   if (memory === null || slotOf(leader)?.status !== 'up') return false;
   const led = memory.currentTerm;
@@ -36,7 +36,7 @@ export function leaderCanCommitProposal(simulation: Simulation, leader: NodeId):
   const post = (message: Message): void => {
     const { from, to } = message;
     if (from !== leader && to !== leader) return;
-    if (!isCut(network, from, to) && !isCut(network, to, from) && slotOf(to)?.status === 'up') queue.push(message);
+    if (!isNetworkLinkCut(network, from, to) && !isNetworkLinkCut(network, to, from) && slotOf(to)?.status === 'up') queue.push(message);
   };
   const handle = (id: NodeId, input: InputWithoutTime): void => {
     const slot = slotOf(id);

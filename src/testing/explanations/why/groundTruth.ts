@@ -7,7 +7,7 @@ import type { Message } from '../../../raft/messages.ts';
 import type { RaftNode } from '../../../raft/state.ts';
 import type { Configuration, LogIndex, NodeId, Term } from '../../../raft/types.ts';
 import type { Simulation } from '../../../simulation/simulation.ts';
-import type { SimulatedNodeSlot } from '../../../simulation/slots.ts';
+import type { SimulatedNode } from '../../../simulation/slots.ts';
 import type { RunCommand } from '../../../trace/command.ts';
 import type { EventId } from '../../../trace/ids.ts';
 import type { RecordedRunHistory, RecordedCommit } from './runRecord.ts';
@@ -27,11 +27,11 @@ export class SimulationGroundTruth {
     return this.simulation.eventCount;
   }
 
-  get slots(): readonly SimulatedNodeSlot[] {
-    return this.simulation.observed as readonly SimulatedNodeSlot[];
+  get slots(): readonly SimulatedNode[] {
+    return this.simulation.observed as readonly SimulatedNode[];
   }
 
-  slot(id: NodeId): SimulatedNodeSlot {
+  slot(id: NodeId): SimulatedNode {
     const found = this.slots.find((slot) => slot.id === id);
     if (found === undefined) throw new Error(`no node ${id}`);
     return found;

@@ -9,7 +9,7 @@ import type { Message } from '../../../raft/messages.ts';
 import type { Rules } from '../../../raft/rules.ts';
 import type { NodeId, Term } from '../../../raft/types.ts';
 import type { Simulation } from '../../../simulation/simulation.ts';
-import type { SimulatedNodeSlot } from '../../../simulation/slots.ts';
+import type { SimulatedNode } from '../../../simulation/slots.ts';
 import type { SimulationState } from '../../../simulation/simulationState.ts';
 import type { RunCommand } from '../../../trace/command.ts';
 import type { Envelope, TraceEvent } from '../../../trace/event.ts';
@@ -153,8 +153,8 @@ export class ManualSimulationFork {
     }
   }
 
-  get #slots(): readonly SimulatedNodeSlot[] {
-    return this.simulation.observed as readonly SimulatedNodeSlot[];
+  get #slots(): readonly SimulatedNode[] {
+    return this.simulation.observed as readonly SimulatedNode[];
   }
 }
 

@@ -1,7 +1,7 @@
 /** Defines the form that adds an automatic client: its fields, their defaults and their validation. */
 import type { ReadMode } from '../../../raft/types.ts';
 import type { Frame } from '../../../session/contract/frame.ts';
-import { clientAdvancesVirtualTime } from '../../../simulation/clients.ts';
+import { hasNonzeroClientDelay } from '../../../simulation/clients.ts';
 import { type AutoClientSettings, defaultAutoClientSettings } from '../../../trace/client.ts';
 import { NODE_ID_MAX } from '../../../trace/inputLimits.ts';
 import type { LazyDialogWords, CoreUiWords } from '../../../i18n/catalogue.ts';
@@ -76,7 +76,7 @@ export function validateClientForm(
   const latencyMs = remarks.range('latency', words.latency.label, form.latency, MS_BOUNDS);
   const timeoutMs = remarks.number('timeout', words.timeout.label, form.timeout, { ...MS_BOUNDS, low: 1 });
   const loss = remarks.number('loss', words.loss.label, form.loss, { low: 0, high: 100, whole: false, unit: ' %' });
-  if (!Number.isNaN(thinkMs[1] + latencyMs[1]) && !clientAdvancesVirtualTime({ thinkMs, latencyMs })) {
+  if (!Number.isNaN(thinkMs[1] + latencyMs[1]) && !hasNonzeroClientDelay({ thinkMs, latencyMs })) {
     remarks.errors.push({ field: 'think', text: words.standsStill });
   }
   const { errors } = remarks;
