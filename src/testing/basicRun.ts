@@ -11,7 +11,7 @@ import { paperRules, type Rules } from '../raft/rules.ts';
 import type { CommandType } from '../trace/command.ts';
 import { emptyClusterSetup, type InitialNodeState } from '../trace/run.ts';
 
-export interface BasicRunOptions extends Pick<CheckedRunOptions, 'isFailure'> {
+export interface BasicRaftFuzzOptions extends Pick<CheckedRunOptions, 'isFailure'> {
   /** The rules that differ from the paper's. */
   readonly rules?: Partial<Rules>;
   /** The number of nodes. By default, a random number from two to five. */
@@ -20,7 +20,7 @@ export interface BasicRunOptions extends Pick<CheckedRunOptions, 'isFailure'> {
   readonly nodes?: readonly InitialNodeState[];
 }
 
-export interface BasicRun {
+export interface BasicRaftFuzzRun {
   readonly run: CheckedRun;
   /** Continues the run with random faults and writes for about `events` more events, or until it fails. */
   readonly advance: (events: number) => void;
@@ -29,7 +29,10 @@ export interface BasicRun {
 const EXCLUDED_COMMANDS = new Set<CommandType>(['read', 'transfer', 'change', 'addNode', 'compact', 'startClient', 'advance']);
 
 /** Creates the random test run for `seed`, at time 0. It uses only basic Raft: elections and replication under faults. */
-export function startBasicRun(seed: number, { rules, nodes, size = nodes?.length, ...options }: BasicRunOptions = {}): BasicRun {
+export function startBasicRaftFuzzing(
+  seed: number,
+  { rules, nodes, size = nodes?.length, ...options }: BasicRaftFuzzOptions = {},
+): BasicRaftFuzzRun {
   const prng = createPrng(seed);
   const generated = randomRunSetup(prng, seed, size === undefined ? [2, 3, 4, 5] : [size]);
   const { electionTimeoutMs, heartbeatMs, noOpOnElection, fastBacktracking, maxEntriesPerAppend, maxInflightAppends } =

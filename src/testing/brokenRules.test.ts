@@ -26,7 +26,7 @@ import type { Message } from '../raft/messages.ts';
 import type { RaftNode } from '../raft/state.ts';
 import { SimulationDriver, testRunSetup } from '../simulation/driver.testkit.ts';
 import { brokenRuleVariants } from './brokenVariants.ts';
-import { type RuleMutationScenario, ruleMutationScenarios } from './featureScenarios.ts';
+import { type BrokenRuleTestScenario, brokenRuleTestScenarios } from './featureScenarios.ts';
 
 const replies = ({ sendAfterPersist }: NodeStepEffects): readonly Message[] => sendAfterPersist;
 
@@ -57,8 +57,8 @@ function searching(fastBacktracking: boolean, rules: Rules): unknown {
   return next;
 }
 
-const scenarios: Record<keyof Rules, RuleMutationScenario> = {
-  ...ruleMutationScenarios,
+const scenarios: Record<keyof Rules, BrokenRuleTestScenario> = {
+  ...brokenRuleTestScenarios,
   stepsDown: (rules) => {
     const node = createTestNode({ rules });
     electLeader(node, 0, rules);

@@ -7,13 +7,13 @@ import type { FailureKind } from '../fuzzer/fuzzTypes.ts';
 import { attachChecker } from '../hosts/inline/harness.ts';
 import { paperRules, type Rules } from '../raft/rules.ts';
 import type { Violation } from '../trace/verdict.ts';
-import { type BasicRunOptions, startBasicRun } from './basicRun.ts';
+import { type BasicRaftFuzzOptions, startBasicRaftFuzzing } from './basicRun.ts';
 import { nodesWithLogs, entriesWithTerms } from './preparedLogs.ts';
 import { sampleForTestTier, chooseByTestTier } from './sweep.ts';
 
 /** Runs `seed` for about `events` events, and returns the violations that each of the two checkers found. */
-function runWithBothCheckers(seed: number, events: number, options: BasicRunOptions = {}) {
-  const { run, advance } = startBasicRun(seed, options);
+function runWithBothCheckers(seed: number, events: number, options: BasicRaftFuzzOptions = {}) {
+  const { run, advance } = startBasicRaftFuzzing(seed, options);
   const thorough = attachChecker(run.simulation, { thorough: true });
   advance(events);
   return { quick: run.violations, thorough: thorough.violations, failure: run.finding };
@@ -106,14 +106,14 @@ const MISTAKE_EVENTS = 1500;
 const MAX_SEEDS = 400;
 
 /** Returns the options of a run with the mistake, which continues past other failures until `breaks` is violated. */
-function optionsFor({ rules, breaks, size }: Mistake): BasicRunOptions {
+function optionsFor({ rules, breaks, size }: Mistake): BasicRaftFuzzOptions {
   return { rules, size, isFailure: (failure: FailureKind) => failure.kind === 'violated' && failure.violation.property === breaks };
 }
 
 /** Returns the first seed whose run violates `breaks`. It is searched for, because every change to the core moves it. */
 function seedThatShows(mistake: Mistake): number | null {
   for (let seed = 1; seed <= MAX_SEEDS; seed += 1) {
-    const { run, advance } = startBasicRun(seed, optionsFor(mistake));
+    const { run, advance } = startBasicRaftFuzzing(seed, optionsFor(mistake));
     advance(MISTAKE_EVENTS);
     if (run.finding?.property === mistake.breaks) return seed;
   }

@@ -29,7 +29,7 @@ const sandboxThread: SandboxThreadFactory = (_role, { onMessage }) => {
  * Creates a `Page` for tests that simulates on this thread and has a one-node run open, and the automation API (driver) that
  * controls it.
  */
-export async function createPageWithDriver(): Promise<{ readonly page: PageController; readonly driver: PlaygroundDriver }> {
+export async function createPageWithAutomation(): Promise<{ readonly page: PageController; readonly driver: PlaygroundDriver }> {
   vi.stubGlobal('requestAnimationFrame', () => 0);
   vi.stubGlobal('location', { search: '' });
   vi.stubGlobal('navigator', { languages: ['en'] });

@@ -3,12 +3,12 @@ import { beforeEach, expect, it } from 'vitest';
 import { WHOLE_RAFT } from '../userCode/sources/wholeRaft.ts';
 import type { PlaygroundDriver } from '../session/driving/drivingContract.ts';
 import type { ScenarioStepActionName, ScenarioDocument, StepDocument } from '../trace/scenario.ts';
-import { createPageWithDriver, ELECT_S1_SCENARIO_STEPS, manualNetworkScenario, runScenarioCliCommand } from './driverFixtures.ts';
+import { createPageWithAutomation, ELECT_S1_SCENARIO_STEPS, manualNetworkScenario, runScenarioCliCommand } from './driverFixtures.ts';
 import { chooseByTestTier } from './sweep.ts';
 
 let driver: PlaygroundDriver;
 beforeEach(async () => {
-  ({ driver } = await createPageWithDriver());
+  ({ driver } = await createPageWithAutomation());
 });
 
 const WRITE = { propose: { to: 'S1', set: ['x', '1'] } } as const;

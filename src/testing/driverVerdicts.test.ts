@@ -9,7 +9,7 @@ import type { PageController } from '../session/contract/page.ts';
 import type { PlaygroundDriver } from '../session/driving/drivingContract.ts';
 import type { ScenarioDocument, ScenarioState, StepDocument } from '../trace/scenario.ts';
 import {
-  createPageWithDriver,
+  createPageWithAutomation,
   ELECT_S1_SCENARIO_STEPS,
   rejectionMessageOf,
   manualNetworkScenario,
@@ -23,7 +23,7 @@ import { sampleForTestTier } from './sweep.ts';
 let page: PageController;
 let driver: PlaygroundDriver;
 beforeEach(async () => {
-  ({ page, driver } = await createPageWithDriver());
+  ({ page, driver } = await createPageWithAutomation());
 });
 
 const verdict = async (): Promise<string> => (await driver.checkProperties()).verdict;

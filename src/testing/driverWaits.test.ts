@@ -3,7 +3,7 @@ import { beforeEach, describe, expect, it } from 'vitest';
 import type { PlaygroundDriver } from '../session/driving/drivingContract.ts';
 import type { StepDocument } from '../trace/scenario.ts';
 import {
-  createPageWithDriver,
+  createPageWithAutomation,
   ELECT_S1_SCENARIO_STEPS,
   rejectionMessageOf,
   injectIntoTimeoutHandler,
@@ -13,7 +13,7 @@ import { onlyInFullTier } from './sweep.ts';
 
 let driver: PlaygroundDriver;
 beforeEach(async () => {
-  ({ driver } = await createPageWithDriver());
+  ({ driver } = await createPageWithAutomation());
   await driver.open({ nodes: 3, options: { heartbeatMs: 100 } });
 });
 

@@ -29,7 +29,7 @@ import type { DurableState, RaftNode } from '../raft/state.ts';
 import type { RaftOptions } from '../raft/types.ts';
 
 /** Runs a scenario under `rules` and returns its observable result, to be compared between correct and broken rules. */
-export type RuleMutationScenario = (rules: Rules) => unknown;
+export type BrokenRuleTestScenario = (rules: Rules) => unknown;
 
 type FeatureRule =
   | 'recover'
@@ -91,7 +91,7 @@ function requestThreeChanges(rules: Rules, commitFirst: boolean): unknown {
   return [first, second, ask(3, [])];
 }
 
-export const ruleMutationScenarios: Record<FeatureRule, RuleMutationScenario> = {
+export const brokenRuleTestScenarios: Record<FeatureRule, BrokenRuleTestScenario> = {
   recover: (rules) => {
     const disk: DurableState = {
       currentTerm: 3,

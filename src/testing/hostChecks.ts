@@ -22,12 +22,12 @@ import { defaultNetworkSettings, defaultRaftOptions, emptyClusterSetup, type Run
 import { findFirstDeepDifference } from './dataDifference.ts';
 
 /** Creates a fresh `NodeHost`, which runs the nodes' processes. The check that calls this function disposes of the host. */
-export type HostFactory = () => NodeHost;
+export type NodeHostFactory = () => NodeHost;
 
 export interface NodeHostContractCheck {
   readonly name: string;
   /** Runs the check, and rejects with a description of the problem if it fails. */
-  readonly run: (makeHost: HostFactory) => Promise<void>;
+  readonly run: (makeHost: NodeHostFactory) => Promise<void>;
 }
 
 function assertEqual(a: unknown, b: unknown, what: string): void {
@@ -203,7 +203,7 @@ async function busyTrace(simulation: Simulation, to: (until: VirtualMs) => unkno
   return traceDigest(hash);
 }
 
-async function withHost(makeHost: HostFactory, work: (host: NodeHost) => Promise<void>): Promise<void> {
+async function withHost(makeHost: NodeHostFactory, work: (host: NodeHost) => Promise<void>): Promise<void> {
   const host = makeHost();
   try {
     await work(host);
@@ -223,7 +223,7 @@ async function electS1(host: NodeHost): Promise<RaftNode> {
   return memory;
 }
 
-const checks: Record<string, (host: NodeHost, makeHost: HostFactory) => Promise<void>> = {
+const checks: Record<string, (host: NodeHost, makeHost: NodeHostFactory) => Promise<void>> = {
   'starts a process as the core does': async (host) => {
     assertEqual(await host.start(startOf()), createNode(startOf(), paperRules), 'memory');
   },
@@ -360,7 +360,7 @@ export const nodeHostContractChecks: readonly NodeHostContractCheck[] = Object.e
 }));
 
 /** Runs every check of the `NodeHost` contract on the implementation that `makeHost` creates, and returns one message per failure. */
-export async function runHostChecks(makeHost: HostFactory): Promise<string[]> {
+export async function runNodeHostChecks(makeHost: NodeHostFactory): Promise<string[]> {
   const failures: string[] = [];
   for (const { name, run } of nodeHostContractChecks) {
     try {

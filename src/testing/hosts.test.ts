@@ -5,8 +5,8 @@ import type { MessagePortHandover, NodeWorkerRequest } from '../hosts/worker/pro
 import { WorkerHost } from '../hosts/worker/workerHost.ts';
 import type { NodeInput, NodeStepEffects } from '../raft/contract.ts';
 import type { NodeId } from '../raft/types.ts';
-import { nodeHostContractChecks, runHostChecks } from './hostChecks.ts';
-import { describeHostContract } from './hostContract.ts';
+import { nodeHostContractChecks, runNodeHostChecks } from './hostChecks.ts';
+import { defineNodeHostTests } from './hostContract.ts';
 import { onlyInFullTier } from './sweep.ts';
 
 /**
@@ -31,9 +31,9 @@ class NodeWorkerStandIn {
 vi.stubGlobal('Worker', NodeWorkerStandIn);
 afterAll(() => vi.unstubAllGlobals());
 
-onlyInFullTier(describeHostContract)('InlineHost', () => new SameThreadHost());
+onlyInFullTier(defineNodeHostTests)('InlineHost', () => new SameThreadHost());
 // In threads of their own the same checks run in a browser.
-describeHostContract('WorkerHost without its threads', () => new WorkerHost());
+defineNodeHostTests('WorkerHost without its threads', () => new WorkerHost());
 
 it('the contract sees a host that loses a part of the memory', async () => {
   class Forgetful extends SameThreadHost {
@@ -43,7 +43,7 @@ it('the contract sees a host that loses a part of the memory', async () => {
       return outcome;
     }
   }
-  const failures = await runHostChecks(() => new Forgetful());
+  const failures = await runNodeHostChecks(() => new Forgetful());
   expect(failures.join('\n')).toMatch(/memory of S\d: votes/);
   expect(failures.length).toBeLessThan(nodeHostContractChecks.length);
 });

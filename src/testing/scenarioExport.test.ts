@@ -17,14 +17,14 @@ import type { RunCommand } from '../trace/command.ts';
 import type { ScenarioDocument } from '../trace/scenario.ts';
 import { createTraceHash, hashEvent, traceDigest } from '../trace/traceHash.ts';
 import { englishScenarioReasonFormatter } from '../i18n/en/scenarioReasons.ts';
-import { startBasicRun } from './basicRun.ts';
+import { startBasicRaftFuzzing } from './basicRun.ts';
 import { replayRun } from './replayRun.ts';
 import { chooseByTestTier } from './sweep.ts';
 
 /** A run with random faults, some of them given while nothing happened, and the hash of its trace. */
 function troubledRun(seed: number): ExportedRun & { readonly hash: string } {
   const hash = createTraceHash();
-  const { run, advance } = startBasicRun(seed);
+  const { run, advance } = startBasicRaftFuzzing(seed);
   const { simulation } = run;
   simulation.onEvent((event) => hashEvent(hash, event));
   const prng = createPrng(seed, 7);

@@ -17,7 +17,7 @@ export interface TimedCommandScript {
   readonly until: number;
 }
 
-export interface WorkerVsInlineHashes {
+export interface CrossThreadTraceHashes {
   readonly workers: string;
   readonly inline: string;
   readonly events: number;
@@ -26,7 +26,7 @@ export interface WorkerVsInlineHashes {
 }
 
 /** Runs `script` with the nodes in workers and then on this thread, and returns both trace hashes. */
-export async function compareWorkersWithInline(script: TimedCommandScript): Promise<WorkerVsInlineHashes> {
+export async function compareTracesAcrossThreads(script: TimedCommandScript): Promise<CrossThreadTraceHashes> {
   const workerHost = new WorkerHost();
   const there = withTraceHash(Simulation.create(script.setup));
   await bootNodes(there.simulation, workerHost);

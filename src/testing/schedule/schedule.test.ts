@@ -11,7 +11,7 @@ import { runScenario } from '../../scenarios/runner.ts';
 import { createSameThreadSimulation } from '../../session/engine/inlineWorld.ts';
 import type { StepDocument } from '../../trace/scenario.ts';
 import { englishScenarioReasonFormatter } from '../../i18n/en/scenarioReasons.ts';
-import { startBasicRun } from '../basicRun.ts';
+import { startBasicRaftFuzzing } from '../basicRun.ts';
 import { onlyInFullTier, sampleForTestTier, chooseByTestTier } from '../sweep.ts';
 import { checkTrace } from '../traceCheck/checkTrace.ts';
 import { scenarioTrace } from '../traceCheck/traces.testkit.ts';
@@ -20,7 +20,7 @@ const SEEDS = Array.from({ length: 24 }, (_, i) => i + 1);
 
 /** A run in which hardly anybody looks at clocks, so that most schedules have no times. */
 function untimedRun(seed: number, events = 250) {
-  const { run, advance } = startBasicRun(seed);
+  const { run, advance } = startBasicRaftFuzzing(seed);
   advance(events);
   return { run: run.simulation.toRun(), events: run.simulation.eventCount };
 }

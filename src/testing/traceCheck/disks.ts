@@ -6,7 +6,7 @@ import {
   nodesInTraceLine,
   termAt,
   type TraceLineCheck,
-  type TracedWrite,
+  type TracedDiskWrite,
 } from './format.ts';
 
 /**
@@ -14,7 +14,7 @@ import {
  * its disk's state.
  */
 export function diskWritesAreAtomic(): TraceLineCheck {
-  const pending = new Map<string, TracedWrite[]>();
+  const pending = new Map<string, TracedDiskWrite[]>();
   return function* ({ line, before }) {
     for (const { id, node, process } of nodesInTraceLine(line)) {
       const was = before?.processes[id];
@@ -42,7 +42,7 @@ function holdsSame(disk: TracedDisk, { term, votedFor, logTerms, snapshotIndex, 
 }
 
 /** Returns the disk after a write, applying the truncation first, then the snapshot, then the appended entries. */
-function afterWrite(disk: TracedDisk, { hardState, truncateFrom, snapshot, append }: TracedWrite): TracedDisk {
+function afterWrite(disk: TracedDisk, { hardState, truncateFrom, snapshot, append }: TracedDiskWrite): TracedDisk {
   const term = hardState?.currentTerm ?? disk.term;
   const votedFor = hardState === null ? disk.votedFor : hardState.votedFor;
   let { logTerms, snapshotIndex, snapshotTerm } = disk;

@@ -43,14 +43,14 @@ export interface TracedDisk {
   readonly snapshotTerm: number;
 }
 
-export interface TraceFileProcess {
+export interface TracedNodeProcess {
   readonly status: string;
   readonly disk: TracedDisk;
   readonly pendingWrites: readonly number[];
   readonly inbox: readonly number[];
 }
 
-export interface TracedWrite {
+export interface TracedDiskWrite {
   readonly id: number;
   readonly hardState: { readonly currentTerm: number; readonly votedFor: string | null } | null;
   readonly truncateFrom: number | null;
@@ -98,13 +98,13 @@ export interface TraceFileLine {
   readonly command: { readonly type: string } | null;
   readonly sent: readonly TracedEnvelope[];
   readonly removed: readonly number[];
-  readonly persist: readonly TracedWrite[];
+  readonly persist: readonly TracedDiskWrite[];
   readonly error: string | null;
   readonly consumed: number | null;
   readonly lost: readonly number[];
   readonly requests: readonly { readonly id: number; readonly status: string }[];
   readonly nodes: Readonly<Record<string, TracedNode>>;
-  readonly processes: Readonly<Record<string, TraceFileProcess>>;
+  readonly processes: Readonly<Record<string, TracedNodeProcess>>;
   /** The format version. Like `run`, it is only present on the first line. */
   readonly format?: number;
   readonly run?: {
@@ -147,6 +147,6 @@ export function handledMessageOf({ consumed, message }: TraceFileLine): TracedMe
 }
 
 /** Returns each node of a line together with its process state (status, disk and inbox). */
-export function nodesInTraceLine({ nodes, processes }: TraceFileLine): { id: string; node: TracedNode; process: TraceFileProcess }[] {
-  return Object.entries(nodes).map(([id, node]) => ({ id, node, process: processes[id] as TraceFileProcess }));
+export function nodesInTraceLine({ nodes, processes }: TraceFileLine): { id: string; node: TracedNode; process: TracedNodeProcess }[] {
+  return Object.entries(nodes).map(([id, node]) => ({ id, node, process: processes[id] as TracedNodeProcess }));
 }

@@ -13,7 +13,7 @@ import {
   insertBeforeEdit,
   applySourceReplacements,
   medianMatchCommitEdit,
-  appendNoOpOnElection,
+  noOpOnElectionEdit,
   optimisticNextIndexEdit,
   addPersistentFieldEdit,
   type SourceReplacement,
@@ -196,7 +196,7 @@ export const raftsWithSubtleMistakes: readonly BuggyRaft[] = [
   wrong(
     'counts old entries, after an empty one, in batches',
     'oldEntryIsNotCounted',
-    appendNoOpOnElection('{ term: node.currentTerm }'),
+    noOpOnElectionEdit('{ term: node.currentTerm }'),
     batchSizeLimitEdit(16),
     without('isOfMyTerm && '),
   ),
@@ -307,7 +307,7 @@ export const raftsWithSubtleMistakes: readonly BuggyRaft[] = [
   wrong(
     'counts answers from earlier terms, two entries at a time',
     'oldAnswerIsVoid',
-    appendNoOpOnElection('{ term: node.currentTerm }'),
+    noOpOnElectionEdit('{ term: node.currentTerm }'),
     batchSizeLimitEdit(2),
     ["'leader' || term !== node.currentTerm", "'leader'"],
   ),

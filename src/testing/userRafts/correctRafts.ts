@@ -10,15 +10,15 @@ import {
   applySourceReplacements,
   insertAfterEdit,
   insertBeforeEdit,
-  editBuiltIn,
-  appendNoOpOnElection,
+  editBuiltInRaft,
+  noOpOnElectionEdit,
   batchSizeLimitEdit,
   nextIndexBacktrackEdit,
   addVolatileFieldEdit,
   addPersistentFieldEdit,
   optimisticNextIndexEdit,
   medianMatchCommitEdit,
-  sendOnlyOnHeartbeats,
+  heartbeatOnlySendingEdits,
 } from './sourceEdits.ts';
 
 function readStyle(file: string): string {
@@ -52,13 +52,13 @@ export const correctRafts: Readonly<Record<string, string>> = {
   'TypeScript, Maps, other messages': raftsByCodingStyle.typed,
   'classes, lists, etcd’s names': raftsByCodingStyle.classes,
   'Figure 2 word for word': raftsByCodingStyle.literal,
-  'an empty entry on election': editBuiltIn(appendNoOpOnElection('{ term: node.currentTerm }')),
-  'an empty entry that isn’t applied': editBuiltIn(appendNoOpOnElection("{ term: node.currentTerm, command: 'no-op' }"), [
+  'an empty entry on election': editBuiltInRaft(noOpOnElectionEdit('{ term: node.currentTerm }')),
+  'an empty entry that isn’t applied': editBuiltInRaft(noOpOnElectionEdit("{ term: node.currentTerm, command: 'no-op' }"), [
     '    node.apply(',
     "    if (node.log[node.lastApplied].command !== 'no-op') node.apply(",
   ]),
-  'back by one': editBuiltIn(byOne),
-  'back by a term': editBuiltIn(
+  'back by one': editBuiltInRaft(byOne),
+  'back by a term': editBuiltInRaft(
     [
       'prevLogTerm) return reply({ success: false })',
       `prevLogTerm) {
@@ -72,11 +72,11 @@ export const correctRafts: Readonly<Record<string, string>> = {
       'Math.min(node.log.length, node.log.findLastIndex((entry) => entry.term === conflictTerm) + 1 || conflictIndex)',
     ),
   ),
-  'from the beginning of the log': editBuiltIn(['node.nextIndex[peer] = node.log.length', 'node.nextIndex[peer] = 1']),
-  'one entry to a message': editBuiltIn(batchSizeLimitEdit(1)),
-  'only with heartbeats': editBuiltIn(...sendOnlyOnHeartbeats),
-  'only with heartbeats, three entries, back by one': editBuiltIn(...sendOnlyOnHeartbeats, batchSizeLimitEdit(3), byOne),
-  'takes commands and counts copies with its heartbeats': editBuiltIn(
+  'from the beginning of the log': editBuiltInRaft(['node.nextIndex[peer] = node.log.length', 'node.nextIndex[peer] = 1']),
+  'one entry to a message': editBuiltInRaft(batchSizeLimitEdit(1)),
+  'only with heartbeats': editBuiltInRaft(...heartbeatOnlySendingEdits),
+  'only with heartbeats, three entries, back by one': editBuiltInRaft(...heartbeatOnlySendingEdits, batchSizeLimitEdit(3), byOne),
+  'takes commands and counts copies with its heartbeats': editBuiltInRaft(
     addVolatileFieldEdit('queue: []'),
     ['  node.log.push({ term: node.currentTerm, command });\n  onHeartbeatTimeout(node);\n', '  node.queue.push(command);\n'],
     insertAfterEdit("  node.role = 'leader';\n", '  node.queue = [];\n'),
@@ -86,43 +86,43 @@ export const correctRafts: Readonly<Record<string, string>> = {
       '  for (const command of node.queue.splice(0)) node.log.push({ term: node.currentTerm, command });\n  advanceCommitIndex(node);\n',
     ),
   ),
-  'an optimistic nextIndex': editBuiltIn(
+  'an optimistic nextIndex': editBuiltInRaft(
     optimisticNextIndexEdit,
     ['node.nextIndex[from] = node.matchIndex[from] + 1;', ''],
     nextIndexBacktrackEdit('node.matchIndex[from] + 1'),
   ),
-  'tells of each commit at once': editBuiltIn([
+  'tells of each commit at once': editBuiltInRaft([
     '    advanceCommitIndex(node);\n  } else',
     '    const known = node.commitIndex;\n    advanceCommitIndex(node);\n    if (node.commitIndex > known) onHeartbeatTimeout(node);\n  } else',
   ]),
-  'the term of its vote on disk': editBuiltIn(
+  'the term of its vote on disk': editBuiltInRaft(
     addPersistentFieldEdit('votedIn: 0'),
     insertAfterEdit('  node.votedFor = node.id;\n', '  node.votedIn = node.currentTerm;\n'),
     insertAfterEdit('    node.votedFor = from;\n', '    node.votedIn = term;\n'),
     ['node.votedFor === null ||', '(node.votedFor === null && node.votedIn < term) ||'],
   ),
-  'its last term on disk': editBuiltIn(
+  'its last term on disk': editBuiltInRaft(
     addPersistentFieldEdit('lastTerm: 0'),
     insertAfterEdit('command });\n', '  node.lastTerm = node.currentTerm;\n'),
     insertAfterEdit('Infinity, entry);\n  });\n', '  node.lastTerm = node.log.at(-1).term;\n'),
     ['lastLogTerm: node.log.at(-1).term', 'lastLogTerm: node.lastTerm'],
     ['myLastTerm = node.log.at(-1).term', 'myLastTerm = node.lastTerm'],
   ),
-  'commitIndex on disk': editBuiltIn(['  commitIndex: 0,\n', ''], addPersistentFieldEdit('commitIndex: 0')),
-  'the median is committed': editBuiltIn(medianMatchCommitEdit('all.sort((a, b) => a - b)[Math.floor((all.length - 1) / 2)]')),
-  'copies every entry': editBuiltIn(
+  'commitIndex on disk': editBuiltInRaft(['  commitIndex: 0,\n', ''], addPersistentFieldEdit('commitIndex: 0')),
+  'the median is committed': editBuiltInRaft(medianMatchCommitEdit('all.sort((a, b) => a - b)[Math.floor((all.length - 1) / 2)]')),
+  'copies every entry': editBuiltInRaft(
     ['node.log.slice(prevLogIndex + 1)', 'structuredClone(node.log.slice(prevLogIndex + 1))'],
     ['Infinity, entry)', 'Infinity, { ...entry })'],
     ['currentTerm, command }', 'currentTerm, command: { ...command }, index: node.log.length }'],
   ),
-  'stays with a leader that it hears': editBuiltIn(
+  'stays with a leader that it hears': editBuiltInRaft(
     [
       'onMessage(node, { term }) {\n',
       "onMessage(node, { type, term }) {\n  if (type === 'RequestVote' && node.leaderId !== null) return;\n",
     ],
     insertBeforeEdit('  const myLastIndex', '  if (node.leaderId !== null) return;\n'),
   ),
-  'notes a heartbeat, and looks when the timer runs out': editBuiltIn(
+  'notes a heartbeat, and looks when the timer runs out': editBuiltInRaft(
     addVolatileFieldEdit('heard: false'),
     ['  node.leaderId = from;\n  node.resetElectionTimer();', '  node.leaderId = from;\n  node.heard = true;'],
     insertAfterEdit(
@@ -130,7 +130,7 @@ export const correctRafts: Readonly<Record<string, string>> = {
       '  if (node.heard) {\n    node.heard = false;\n    return node.resetElectionTimer();\n  }\n',
     ),
   ),
-  'steps down when no majority answers': editBuiltIn(
+  'steps down when no majority answers': editBuiltInRaft(
     addVolatileFieldEdit('beats: 0'),
     addVolatileFieldEdit('answered: new Set()'),
     ['  }\n  onHeartbeatTimeout(node);', '  }\n  node.beats = 0;\n  broadcast(node);'],
@@ -149,7 +149,7 @@ function broadcast(node) {
 `,
     ),
   ),
-  'asks before it stands': editBuiltIn(
+  'asks before it stands': editBuiltInRaft(
     addVolatileFieldEdit('willing: new Set()'),
     ['onMessage(node, { term }) {\n', "onMessage(node, { type, term }) {\n  if (type === 'PreVote') return;\n"],
     insertAfterEdit(

@@ -6,13 +6,13 @@ import { MANUAL_SAVE_RAFT_SOURCE, SNAPSHOT_RAFT_SOURCE } from '../../userCode/so
 import { WHOLE_RAFT } from '../../userCode/sources/wholeRaft.ts';
 import { heldOutRaftsByStyle, raftsByCodingStyle } from './correctRafts.ts';
 import {
-  editBuiltIn,
+  editBuiltInRaft,
   insertAfterEdit,
   nextIndexBacktrackEdit,
   batchSizeLimitEdit,
   insertBeforeEdit,
   applySourceReplacements,
-  appendNoOpOnElection,
+  noOpOnElectionEdit,
   optimisticNextIndexEdit,
   addPersistentFieldEdit,
   addVolatileFieldEdit,
@@ -33,7 +33,7 @@ export const heldOutCorrectRafts: Readonly<Record<string, string>> = {
     ['node.log[index].term', 'node.log[index - 1].term'],
     ['node.log[node.lastApplied]', 'node.log[node.lastApplied - 1]'],
   ),
-  'one message under way to each peer': editBuiltIn(
+  'one message under way to each peer': editBuiltInRaft(
     addVolatileFieldEdit('busy: {}'),
     [
       'command });\n  onHeartbeatTimeout(node);',
@@ -43,11 +43,11 @@ export const heldOutCorrectRafts: Readonly<Record<string, string>> = {
     insertBeforeEdit('  if (success) {', '  node.busy[from] = false;\n'),
     insertAfterEdit('    advanceCommitIndex(node);\n', '    if (node.nextIndex[from] < node.log.length) sendEntries(node, from);\n'),
   ),
-  'deletes the conflict when it refuses': editBuiltIn([
+  'deletes the conflict when it refuses': editBuiltInRaft([
     'prevLogTerm) return reply({ success: false });',
     'prevLogTerm) {\n    node.log.splice(prevLogIndex);\n    return reply({ success: false });\n  }',
   ]),
-  'gives up when a majority refuses': editBuiltIn(
+  'gives up when a majority refuses': editBuiltInRaft(
     addVolatileFieldEdit('refusals: new Set()'),
     insertAfterEdit('  node.votes = new Set([node.id]);\n', '  node.refusals = new Set();\n'),
     insertBeforeEdit(
@@ -55,29 +55,29 @@ export const heldOutCorrectRafts: Readonly<Record<string, string>> = {
       "  if (!voteGranted && isMajority(node, node.refusals.add(from).size)) return void (node.role = 'follower');\n",
     ),
   ),
-  'ignores whatever comes from an earlier term': editBuiltIn(
+  'ignores whatever comes from an earlier term': editBuiltInRaft(
     ['if (term < node.currentTerm) return reply({ success: false });', 'if (term < node.currentTerm) return;'],
     insertBeforeEdit('  const myLastIndex', '  if (term < node.currentTerm) return;\n'),
   ),
-  'answers only when it votes': editBuiltIn([
+  'answers only when it votes': editBuiltInRaft([
     "  node.send(from, { type: 'RequestVoteReply'",
     "  if (voteGranted) node.send(from, { type: 'RequestVoteReply'",
   ]),
-  'applies when the next message or heartbeat comes': editBuiltIn(
+  'applies when the next message or heartbeat comes': editBuiltInRaft(
     ['index);\n  while (', 'index);\n}\n\nfunction applyAll(node) {\n  while ('],
     insertAfterEdit('onMessage(node, { term }) {\n', '  applyAll(node);\n'),
     insertAfterEdit('export function onHeartbeatTimeout(node) {\n', '  applyAll(node);\n'),
   ),
-  'counts its restarts on disk, with an empty entry and batches': editBuiltIn(
+  'counts its restarts on disk, with an empty entry and batches': editBuiltInRaft(
     addPersistentFieldEdit('elections: 0'),
     insertAfterEdit('  node.currentTerm += 1;\n', '  node.elections += 1;\n'),
-    appendNoOpOnElection('{ term: node.currentTerm, command: {} }'),
+    noOpOnElectionEdit('{ term: node.currentTerm, command: {} }'),
     batchSizeLimitEdit(5),
   ),
-  'backs up by chance': editBuiltIn(
+  'backs up by chance': editBuiltInRaft(
     nextIndexBacktrackEdit('node.matchIndex[from] + 1 + Math.floor(node.random() * (node.nextIndex[from] - node.matchIndex[from] - 1))'),
   ),
-  'has itself in matchIndex': editBuiltIn(
+  'has itself in matchIndex': editBuiltInRaft(
     [
       'const holders = node.peers.filter((peer) => node.matchIndex[peer] >= index);',
       'const holders = Object.values(node.matchIndex).filter((match) => match >= index);',
@@ -88,74 +88,77 @@ export const heldOutCorrectRafts: Readonly<Record<string, string>> = {
 };
 
 export const heldOutBuggyRafts: Readonly<Record<string, string>> = {
-  'counts voters by the first letter and a digit below 6': editBuiltIn([
+  'counts voters by the first letter and a digit below 6': editBuiltInRaft([
     'node.matchIndex[peer] >= index',
     "node.matchIndex[peer > 'S5' ? 'S5' : peer] >= index",
   ]),
-  'raises its term by one for a higher term': editBuiltIn(['  node.currentTerm = term;', '  node.currentTerm += 1;']),
-  'steps down for a higher term only if it is two ahead, as leader': editBuiltIn(
+  'raises its term by one for a higher term': editBuiltInRaft(['  node.currentTerm = term;', '  node.currentTerm += 1;']),
+  'steps down for a higher term only if it is two ahead, as leader': editBuiltInRaft(
     insertAfterEdit('onMessage(node, { term }) {\n', "  if (node.role === 'leader' && term === node.currentTerm + 1) return;\n"),
   ),
-  'frees its vote when its timer was restarted by a second request': editBuiltIn([
+  'frees its vote when its timer was restarted by a second request': editBuiltInRaft([
     '    node.votedFor = from;',
     '    node.votedFor = node.votedFor === from ? null : from;',
   ]),
-  'takes the first entry’s term for the last': editBuiltIn([
+  'takes the first entry’s term for the last': editBuiltInRaft([
     'myLastTerm = node.log.at(-1).term',
     'myLastTerm = (node.log[1] ?? node.log[0]).term',
   ]),
-  'votes for any log after a restart': editBuiltIn(
+  'votes for any log after a restart': editBuiltInRaft(
     addVolatileFieldEdit('hasHeard: false'),
     insertAfterEdit('  node.leaderId = from;\n', '  node.hasHeard = true;\n'),
     ['isFree && isUpToDate', 'isFree && (isUpToDate || !node.hasHeard)'],
   ),
-  'votes for any log of its former leader': editBuiltIn(
+  'votes for any log of its former leader': editBuiltInRaft(
     addVolatileFieldEdit('former: null'),
     insertAfterEdit('  node.leaderId = from;\n', '  node.former = from;\n'),
     ['isFree && isUpToDate', 'isFree && (isUpToDate || node.former === from)'],
   ),
-  'begins matchIndex at its commitIndex': editBuiltIn(['node.matchIndex[peer] = 0', 'node.matchIndex[peer] = node.commitIndex']),
-  'begins matchIndex at its last index': editBuiltIn(['node.matchIndex[peer] = 0', 'node.matchIndex[peer] = node.log.length - 1']),
-  'keeps nextIndex from its last term': editBuiltIn(['node.nextIndex[peer] = node.log.length', 'node.nextIndex[peer] ??= node.log.length']),
-  'adds up what is confirmed': editBuiltIn(
+  'begins matchIndex at its commitIndex': editBuiltInRaft(['node.matchIndex[peer] = 0', 'node.matchIndex[peer] = node.commitIndex']),
+  'begins matchIndex at its last index': editBuiltInRaft(['node.matchIndex[peer] = 0', 'node.matchIndex[peer] = node.log.length - 1']),
+  'keeps nextIndex from its last term': editBuiltInRaft([
+    'node.nextIndex[peer] = node.log.length',
+    'node.nextIndex[peer] ??= node.log.length',
+  ]),
+  'adds up what is confirmed': editBuiltInRaft(
     ['reply({ success: true, matchIndex })', 'reply({ success: true, matchIndex: entries.length })'],
     ['Math.max(node.matchIndex[from], matchIndex)', 'Math.min(node.log.length - 1, node.matchIndex[from] + matchIndex)'],
   ),
-  'looks for a conflict in the first entry only': editBuiltIn([
+  'looks for a conflict in the first entry only': editBuiltInRaft([
     STORES,
     'if (node.log[index] === undefined || (i === 0 && node.log[index].term !== entry.term)) node.log.splice(index, Infinity, entry);',
   ]),
-  'cuts its log after the last entry of a message with several': editBuiltIn(
+  'cuts its log after the last entry of a message with several': editBuiltInRaft(
     insertBeforeEdit('  // 5. ', '  if (entries.length > 2) node.log.length = prevLogIndex + entries.length + 1;\n'),
   ),
-  'accepts a later term at the entry before': editBuiltIn([
+  'accepts a later term at the entry before': editBuiltInRaft([
     'node.log[prevLogIndex]?.term !== prevLogTerm',
     '!(node.log[prevLogIndex]?.term >= prevLogTerm)',
   ]),
-  'commits before it checks': editBuiltIn(
+  'commits before it checks': editBuiltInRaft(
     insertBeforeEdit('  // 2. ', '  commit(node, Math.min(leaderCommit, prevLogIndex, node.log.length - 1));\n'),
   ),
-  'commits entries from the term before its own': editBuiltIn([
+  'commits entries from the term before its own': editBuiltInRaft([
     'node.log[index].term === node.currentTerm',
     'node.log[index].term >= node.currentTerm - 1',
   ]),
-  'deletes what isn’t committed when it steps down': editBuiltIn(
+  'deletes what isn’t committed when it steps down': editBuiltInRaft(
     insertBeforeEdit('  node.votedFor = null;\n  node.role', "  if (node.role === 'leader') node.log.length = node.commitIndex + 1;\n"),
   ),
-  'deletes what isn’t committed when it wins': editBuiltIn(
+  'deletes what isn’t committed when it wins': editBuiltInRaft(
     insertAfterEdit("  node.role = 'leader';\n", '  if (node.commitIndex > 0) node.log.length = node.commitIndex + 1;\n'),
   ),
-  'gives old entries its own term when it wins': editBuiltIn(
+  'gives old entries its own term when it wins': editBuiltInRaft(
     insertAfterEdit(
       "  node.role = 'leader';\n",
       '  node.log = node.log.map((entry, i) => (i > node.commitIndex ? { ...entry, term: node.currentTerm } : entry));\n',
     ),
   ),
-  'sends no heartbeat to a peer that has everything': editBuiltIn([
+  'sends no heartbeat to a peer that has everything': editBuiltInRaft([
     'node.peers) sendEntries(node, peer);',
     'node.peers) if (node.matchIndex[peer] === 0 || node.matchIndex[peer] < node.log.length - 1) sendEntries(node, peer);',
   ]),
-  'gives a peer up after twenty unanswered messages': editBuiltIn(
+  'gives a peer up after twenty unanswered messages': editBuiltInRaft(
     addVolatileFieldEdit('unanswered: {}'),
     insertAfterEdit(
       'function sendEntries(node, peer) {\n',
@@ -163,12 +166,12 @@ export const heldOutBuggyRafts: Readonly<Record<string, string>> = {
     ),
     insertBeforeEdit('  if (success) {', '  node.unanswered[from] = 0;\n'),
   ),
-  'is optimistic, and never takes nextIndex back': editBuiltIn(optimisticNextIndexEdit, nextIndexBacktrackEdit('node.nextIndex[from]')),
-  'keeps indexes in a byte': editBuiltIn([
+  'is optimistic, and never takes nextIndex back': editBuiltInRaft(optimisticNextIndexEdit, nextIndexBacktrackEdit('node.nextIndex[from]')),
+  'keeps indexes in a byte': editBuiltInRaft([
     'reply({ success: true, matchIndex })',
     'reply({ success: true, matchIndex: matchIndex & 255 })',
   ]),
-  'applies at most eight commands and skips the rest': editBuiltIn(
+  'applies at most eight commands and skips the rest': editBuiltInRaft(
     insertAfterEdit('Math.max(node.commitIndex, index);\n', '  node.lastApplied = Math.max(node.lastApplied, node.commitIndex - 8);\n'),
   ),
   'saves its vote after it has answered': applySourceReplacements(

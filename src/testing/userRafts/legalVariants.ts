@@ -6,14 +6,14 @@
 import { MANUAL_SAVE_RAFT_SOURCE, SNAPSHOT_RAFT_SOURCE } from '../../userCode/sources/variants.ts';
 import { raftsByCodingStyle } from './correctRafts.ts';
 import {
-  editBuiltIn,
+  editBuiltInRaft,
   insertAfterEdit,
   nextIndexBacktrackEdit,
   batchSizeLimitEdit,
   insertBeforeEdit,
   applySourceReplacements,
-  appendNoOpOnElection,
-  sendOnlyOnHeartbeats,
+  noOpOnElectionEdit,
+  heartbeatOnlySendingEdits,
   addPersistentFieldEdit,
   type SourceReplacement,
   addVolatileFieldEdit,
@@ -26,7 +26,7 @@ const FOLLOWS = "  node.role = 'follower';\n  node.leaderId = from;\n";
 const WINS = "  node.role = 'leader';\n";
 const COUNTS_VOTE = '  if (voteGranted) node.votes.add';
 const TAKES_COMMAND = '  node.log.push({ term: node.currentTerm, command });\n  onHeartbeatTimeout(node);\n';
-const EMPTY_ENTRY = appendNoOpOnElection('{ term: node.currentTerm }');
+const EMPTY_ENTRY = noOpOnElectionEdit('{ term: node.currentTerm }');
 
 const firstInOnMessage = (code: string): SourceReplacement => [
   ON_MESSAGE,
@@ -86,8 +86,8 @@ const elections: Readonly<Record<string, string>> = {
       "  if (m.type === 'PreVote' && m.term - 1 > r.currentTerm) follow(r, m.term - 1, null);\n",
     ),
   ),
-  'answers a repeated request for its vote with no': editBuiltIn([' || node.votedFor === from', '']),
-  'asks for votes three times before the next term': editBuiltIn(
+  'answers a repeated request for its vote with no': editBuiltInRaft([' || node.votedFor === from', '']),
+  'asks for votes three times before the next term': editBuiltInRaft(
     addVolatileFieldEdit('tries: 0'),
     [
       '  node.currentTerm += 1;\n',
@@ -96,52 +96,52 @@ const elections: Readonly<Record<string, string>> = {
     ['  node.votes = new Set([node.id]);', '  if (!isAgain) node.votes = new Set([node.id]);'],
   ),
   // The next two are safe because no other node has counted the candidate's vote for itself.
-  'gives way to a rival with a later name': editBuiltIn(
+  'gives way to a rival with a later name': editBuiltInRaft(
     insertBeforeEdit(
       '  const isFree',
       `  const yields = node.role === 'candidate' && term === node.currentTerm && from > node.id && isUpToDate;
   if (yields) Object.assign(node, { role: 'follower', votedFor: null });\n`,
     ),
   ),
-  'frees the vote for itself when it has lost': editBuiltIn(
+  'frees the vote for itself when it has lost': editBuiltInRaft(
     insertBeforeEdit(FOLLOWS, "  if (node.role === 'candidate') node.votedFor = null;\n"),
   ),
   // Safe because the leader has already won, and any recorded vote stops the node from voting for a rival.
-  'notes the leader as its vote': editBuiltIn(insertAfterEdit(FOLLOWS, '  node.votedFor = from;\n')),
-  'skips a term when an election has failed': editBuiltIn([
+  'notes the leader as its vote': editBuiltInRaft(insertAfterEdit(FOLLOWS, '  node.votedFor = from;\n')),
+  'skips a term when an election has failed': editBuiltInRaft([
     'node.currentTerm += 1',
     "node.currentTerm += node.role === 'candidate' ? 2 : 1",
   ]),
-  'has terms of its own, like ballots in Paxos': editBuiltIn([
+  'has terms of its own, like ballots in Paxos': editBuiltInRaft([
     '  node.currentTerm += 1;\n',
     '  do node.currentTerm += 1;\n  while ((node.currentTerm - Number(node.id.slice(1))) % (node.peers.length + 1) !== 0);\n',
   ]),
-  'restarts its timer in a new term, at each vote that it gets, and when it wins': editBuiltIn(
+  'restarts its timer in a new term, at each vote that it gets, and when it wins': editBuiltInRaft(
     insertBeforeEdit('  node.currentTerm = term;\n', '  node.resetElectionTimer();\n'),
     insertBeforeEdit(COUNTS_VOTE, '  if (voteGranted) node.resetElectionTimer();\n'),
     insertAfterEdit(WINS, '  node.resetElectionTimer();\n'),
   ),
-  'keeps the timer when it votes': editBuiltIn(['    node.resetElectionTimer();\n', '']),
-  'waits for its first heartbeat': editBuiltIn(['  }\n  onHeartbeatTimeout(node);', '  }']),
-  'counts votes as leader too': editBuiltIn(["node.role !== 'candidate' || term", "node.role === 'follower' || term"]),
-  'stays with its leader, and steps down without a quorum': editBuiltIn(
+  'keeps the timer when it votes': editBuiltInRaft(['    node.resetElectionTimer();\n', '']),
+  'waits for its first heartbeat': editBuiltInRaft(['  }\n  onHeartbeatTimeout(node);', '  }']),
+  'counts votes as leader too': editBuiltInRaft(["node.role !== 'candidate' || term", "node.role === 'follower' || term"]),
+  'stays with its leader, and steps down without a quorum': editBuiltInRaft(
     firstInOnMessage("  if (type === 'RequestVote' && (node.leaderId !== null || node.role === 'leader')) return;\n"),
     ...checkQuorum(3),
     commandsBroadcast,
   ),
-  'sends only with heartbeats, and steps down after two without a quorum': editBuiltIn(...sendOnlyOnHeartbeats, ...checkQuorum(2)),
+  'sends only with heartbeats, and steps down after two without a quorum': editBuiltInRaft(...heartbeatOnlySendingEdits, ...checkQuorum(2)),
 };
 
 const replication: Readonly<Record<string, string>> = {
   'closures, and lengths in place of indexes': raftsByCodingStyle.closures,
-  'leaves out a heartbeat to a peer that has just had entries': editBuiltIn(
+  'leaves out a heartbeat to a peer that has just had entries': editBuiltInRaft(
     addVolatileFieldEdit('served: {}'),
     ...onTick(`  for (const peer of node.peers) if (!node.served[peer]) sendEntries(node, peer);
   node.served = {};`),
     commandsBroadcast,
     insertAfterEdit('function sendEntries(node, peer) {\n', '  node.served[peer] = true;\n'),
   ),
-  'pipelines two entries to a message': editBuiltIn(
+  'pipelines two entries to a message': editBuiltInRaft(
     batchSizeLimitEdit(2),
     insertAfterEdit(
       '    leaderCommit: node.commitIndex,\n  });\n',
@@ -153,32 +153,32 @@ const replication: Readonly<Record<string, string>> = {
     nextIndexBacktrackEdit('Math.max(node.matchIndex[from] + 1, Math.min(retry, node.log.length))'),
     ['    sendEntries(node, from);\n', ''],
   ),
-  'forgets matchIndex at a refusal': editBuiltIn(insertBeforeEdit('    const between', '    node.matchIndex[from] = 0;\n')),
+  'forgets matchIndex at a refusal': editBuiltInRaft(insertBeforeEdit('    const between', '    node.matchIndex[from] = 0;\n')),
   // As the dissertation's TLA+ specification does.
-  'lets a late answer set matchIndex back': editBuiltIn(['Math.max(node.matchIndex[from], matchIndex)', 'matchIndex']),
-  'confirms its whole log if that ends in the leader’s term': editBuiltIn([
+  'lets a late answer set matchIndex back': editBuiltInRaft(['Math.max(node.matchIndex[from], matchIndex)', 'matchIndex']),
+  'confirms its whole log if that ends in the leader’s term': editBuiltInRaft([
     'const matchIndex = prevLogIndex + entries.length;',
     'const matchIndex = node.log.at(-1).term === term ? node.log.length - 1 : prevLogIndex + entries.length;',
   ]),
-  'stores four entries of a message, and says how far it got': editBuiltIn(
+  'stores four entries of a message, and says how far it got': editBuiltInRaft(
     ['entries.forEach', 'entries.slice(0, 4).forEach'],
     ['prevLogIndex + entries.length', 'prevLogIndex + Math.min(4, entries.length)'],
     ['reply({ success: true, matchIndex })', 'reply({ success: true, upTo: matchIndex })'],
     ['success, matchIndex }) {', 'success, upTo: matchIndex }) {'],
   ),
-  'confirms entries only with the message after them': editBuiltIn(
+  'confirms entries only with the message after them': editBuiltInRaft(
     insertBeforeEdit(
       '  // 3. and 4.',
       '  const had = entries.filter((entry, i) => node.log[prevLogIndex + 1 + i]?.term === entry.term).length;\n',
     ),
     ['reply({ success: true, matchIndex })', 'reply({ success: true, matchIndex: prevLogIndex + had })'],
   ),
-  'holds commands until its empty entry is committed': editBuiltIn(
+  'holds commands until its empty entry is committed': editBuiltInRaft(
     EMPTY_ENTRY,
     ...queued('node.log[node.commitIndex].term < node.currentTerm'),
   ),
   // Commands that are queued together are concurrent, so any order is linearizable.
-  'has one batch under way, the newest command first': editBuiltIn(
+  'has one batch under way, the newest command first': editBuiltInRaft(
     EMPTY_ENTRY,
     ...queued(
       'node.commitIndex < node.log.length - 1',
@@ -189,31 +189,31 @@ const replication: Readonly<Record<string, string>> = {
 
 const commitment: Readonly<Record<string, string>> = {
   // Safe because every possible future leader has the entry too (paper §5.4.2).
-  'commits an old entry that all nodes have': editBuiltIn([
+  'commits an old entry that all nodes have': editBuiltInRaft([
     'isOfMyTerm && isMajority(node, holders.length + 1)',
     'holders.length === node.peers.length || (isOfMyTerm && isMajority(node, holders.length + 1))',
   ]),
-  'learns from its followers what is committed': editBuiltIn(
+  'learns from its followers what is committed': editBuiltInRaft(
     ['reply({ success: true, matchIndex })', 'reply({ success: true, matchIndex, known: Math.min(node.commitIndex, matchIndex) })'],
     ['success, matchIndex }) {', 'success, matchIndex, known = 0 }) {'],
     insertBeforeEdit('    advanceCommitIndex(node);\n', '    commit(node, known);\n'),
   ),
   // As the dissertation's TLA+ specification does.
-  'lets commitIndex fall': editBuiltIn([
+  'lets commitIndex fall': editBuiltInRaft([
     'Math.max(node.commitIndex, index)',
     "node.role === 'leader' ? Math.max(node.commitIndex, index) : index",
   ]),
-  'as a follower, commits one message late': editBuiltIn(addVolatileFieldEdit('due: 0'), [
+  'as a follower, commits one message late': editBuiltInRaft(addVolatileFieldEdit('due: 0'), [
     '  commit(node, Math.min(leaderCommit, matchIndex));',
     '  commit(node, node.due);\n  node.due = Math.min(leaderCommit, matchIndex);',
   ]),
-  'counts copies at every second heartbeat': editBuiltIn(
+  'counts copies at every second heartbeat': editBuiltInRaft(
     addVolatileFieldEdit('beats: 0'),
     ['    advanceCommitIndex(node);\n', ''],
     ...onTick('  if (++node.beats % 2 === 0) advanceCommitIndex(node);\n  broadcast(node);'),
     commandsBroadcast,
   ),
-  'applies three entries at a time': editBuiltIn(
+  'applies three entries at a time': editBuiltInRaft(
     ['while (node.lastApplied < node.commitIndex) {', 'for (let i = 0; i < 3 && node.lastApplied < node.commitIndex; i += 1) {'],
     insertAfterEdit(ON_HEARTBEAT, '  commit(node, 0);\n'),
   ),
@@ -238,15 +238,15 @@ const storage: Readonly<Record<string, string>> = {
     ['  node.votedFor = node.id;\n  node.save();\n', '  node.votedFor = node.id;\n'],
     insertBeforeEdit('  becomeLeaderIfElected(node); // In', '  node.save();\n'),
   ),
-  'marks the entries that hold a command': editBuiltIn(
+  'marks the entries that hold a command': editBuiltInRaft(
     ['currentTerm, command }', "currentTerm, type: 'command', command }"],
     ['    node.apply(', "    if (node.log[node.lastApplied].type === 'command') node.apply("],
   ),
-  'keeps the command inside a payload': editBuiltIn(
+  'keeps the command inside a payload': editBuiltInRaft(
     ['currentTerm, command }', 'currentTerm, payload: { command } }'],
     ['node.lastApplied].command', 'node.lastApplied].payload.command'],
   ),
-  'has its leader and commitIndex on disk, with an empty entry': editBuiltIn(
+  'has its leader and commitIndex on disk, with an empty entry': editBuiltInRaft(
     ['  commitIndex: 0,\n', ''],
     ['  leaderId: null, // Where I send clients.\n', ''],
     addPersistentFieldEdit('commitIndex: 0'),

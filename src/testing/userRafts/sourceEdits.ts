@@ -19,9 +19,9 @@ export const insertAfterEdit = (was: string, more: string): SourceReplacement =>
 export const insertBeforeEdit = (was: string, more: string): SourceReplacement => [was, more + was];
 
 /** Returns the source of the built-in Raft with these edits applied. */
-export const editBuiltIn = (...edits: readonly SourceReplacement[]): string => applySourceReplacements(WHOLE_RAFT, ...edits);
+export const editBuiltInRaft = (...edits: readonly SourceReplacement[]): string => applySourceReplacements(WHOLE_RAFT, ...edits);
 
-export const appendNoOpOnElection = (entry: string): SourceReplacement =>
+export const noOpOnElectionEdit = (entry: string): SourceReplacement =>
   insertAfterEdit('    node.matchIndex[peer] = 0;\n  }\n', `  node.log.push(${entry});\n`);
 export const batchSizeLimitEdit = (maxEntries: number): SourceReplacement => [
   'slice(prevLogIndex + 1)',
@@ -52,7 +52,7 @@ export const medianMatchCommitEdit = (sorted: string): SourceReplacement =>
 `,
   );
 
-export const sendOnlyOnHeartbeats: readonly SourceReplacement[] = [
+export const heartbeatOnlySendingEdits: readonly SourceReplacement[] = [
   ['command });\n  onHeartbeatTimeout(node);', 'command });'],
   ['    sendEntries(node, from);\n', ''],
 ];

@@ -18,7 +18,7 @@ import { defaultDiskSettings, defaultNetworkSettings, emptyClusterSetup, type Ru
 import { findLeaderPeriods } from '../../../ui/features/compare/compareLayout.ts';
 import { buildClusterStatusHeadline } from '../../../i18n/en/headline.ts';
 import { plainText } from '../../../i18n/text.ts';
-import { replayAllEvents, replayRunMoments } from '../why/moments.ts';
+import { replayAllEvents, replayRunStates } from '../why/moments.ts';
 import { fuzzedRun, libraryScenarioRuns, type ReplayableRun, builtInRuns } from '../why/runs.ts';
 import { chooseByTestTier } from '../../sweep.ts';
 import { displayedRolePerView, displayedLeaderPerView } from './whoLeads.ts';
@@ -45,7 +45,7 @@ function untrue(run: ReplayableRun): string[] {
   const moments: Told[] = [];
   let watch: NodeRoleChangeTracker | null = null;
   let last = '';
-  for (const { frame, simulation } of replayRunMoments(run, () => true)) {
+  for (const { frame, simulation } of replayRunStates(run, () => true)) {
     if (watch === null) {
       const watching = (watch = new NodeRoleChangeTracker(simulation));
       changes.push(...currentNodeRoles(simulation));
@@ -148,7 +148,7 @@ it('a leader with three of five leads for as long as you like while the other tw
   const said = new Set<string>();
   const terms = new Set<number>();
   let commit = 0;
-  for (const { frame } of replayRunMoments({ setup, commands: simulation.toRun().commands, events: simulation.eventCount }, () => true)) {
+  for (const { frame } of replayRunStates({ setup, commands: simulation.toRun().commands, events: simulation.eventCount }, () => true)) {
     if (frame.time <= 300) continue;
     const { title } = buildClusterStatusHeadline(clusterHeadlineFacts(frame, setup.cluster.options));
     said.add(plainText(title[0]?.text ?? []));

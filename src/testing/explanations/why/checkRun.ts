@@ -6,7 +6,7 @@ import { plainText } from '../../../i18n/text.ts';
 import { whyWords as words } from '../../../i18n/en/why/whyWords.ts';
 import { explainMessages, explainNodesAndEntries, explainEventAndWhatIfs } from './allExplanations.ts';
 import { falseClaimsInExplanation } from './checkExplanation.ts';
-import { replayRunMoments } from './moments.ts';
+import { replayRunStates } from './moments.ts';
 import { SimulationGroundTruth } from './groundTruth.ts';
 import { RecordedRunHistory } from './runRecord.ts';
 import type { ReplayableRun } from './runs.ts';
@@ -41,7 +41,7 @@ export function findFalseClaimsInRun(
 ): string[] {
   const run = new RecordedRunHistory(made);
   const found = new Map<string, string>();
-  for (const { frame, simulation } of replayRunMoments(made, (event) => event % every === 0 || event % dryRuns === 0)) {
+  for (const { frame, simulation } of replayRunStates(made, (event) => event % every === 0 || event % dryRuns === 0)) {
     const now = new SimulationGroundTruth(run, simulation);
     coverage.moments += 1;
     for (const why of explanationsAt(frame, simulation, run, frame.eventCount % every === 0, frame.eventCount % dryRuns === 0)) {

@@ -12,7 +12,7 @@ import type { DryRunResult, DryRunNodeState } from '../../../session/contract/dr
 import type { RequestRecord } from '../../../trace/event.ts';
 import type { VoteCount } from '../../../session/facts/entryCopies.ts';
 import type { TruthByClaim } from './claims.ts';
-import { happensAsPredicted, isSameJson, actualNodeState } from './whatIfChecks.ts';
+import { matchesWhatIfPrediction, isSameJson, actualNodeState } from './whatIfChecks.ts';
 import { knownMatchIndex } from './memberChecks.ts';
 import type { SimulationGroundTruth } from './groundTruth.ts';
 
@@ -233,7 +233,7 @@ const links: {
   sent: ({ envelope }, now) => envelope.sentBy <= now.at || envelope.deliverAt !== null,
   arrives: ({ envelope: { id, message } }, now) =>
     now.simulation.inFlight(id).length === 1 && now.isLinkOpen(message.from, message.to) && now.slot(message.to).status !== 'down',
-  foreseen: ({ event }, now) => happensAsPredicted('hear', event, now),
+  foreseen: ({ event }, now) => matchesWhatIfPrediction('hear', event, now),
   lostOnItsWay: (_, __, about) => about.kind === 'lost' && about.event === null && about.envelope.lost !== null,
   campaigns: ({ node, time }, now) => now.simulation.timersOf(node).electionAt === time && now.isUp(node),
 };

@@ -11,7 +11,7 @@ import type { SimulatedNode } from '../../../simulation/slots.ts';
 import type { RunCommand } from '../../../trace/command.ts';
 import type { EventId } from '../../../trace/ids.ts';
 import type { RecordedRunHistory, RecordedCommit } from './runRecord.ts';
-import { ManualSimulationFork } from './manualFork.ts';
+import { HandSteppedSimulationCopy } from './manualFork.ts';
 
 export class SimulationGroundTruth {
   readonly run: RecordedRunHistory;
@@ -138,12 +138,12 @@ export class SimulationGroundTruth {
 
   /** Checks whether `id` would win an election started now, with the current network cuts. */
   wouldWin(id: NodeId): boolean {
-    return new ManualSimulationFork(this.simulation).runElection(id).wins;
+    return new HandSteppedSimulationCopy(this.simulation).runElection(id).wins;
   }
 
   /** Returns the state that would result from applying `command` with nothing else happening. */
   afterCommand(command: RunCommand): SimulationGroundTruth {
-    const fork = new ManualSimulationFork(this.simulation);
+    const fork = new HandSteppedSimulationCopy(this.simulation);
     fork.apply(command);
     return new SimulationGroundTruth(this.run, fork.simulation);
   }

@@ -21,14 +21,14 @@ const MAX_ROUNDS = 40;
 const MAX_ELECTIONS = 4;
 
 /** The result of an election that a test held on a copy of the simulation. */
-export interface ForkElectionResult {
+export interface HypotheticalElectionResult {
   readonly wins: boolean;
   /** The nodes whose last reply to the candidate granted the vote. Those whose last reply refused it are in `no`. */
   readonly yes: ReadonlySet<NodeId>;
   readonly no: ReadonlySet<NodeId>;
 }
 
-export class ManualSimulationFork {
+export class HandSteppedSimulationCopy {
   readonly simulation: Simulation;
   readonly #host: SameThreadHost;
   readonly events: TraceEvent[] = [];
@@ -43,8 +43,8 @@ export class ManualSimulationFork {
    * A further fork, advanced by the longest election timeout, so that no node ignores a vote request because it recently heard a
    * leader (dissertation §4.2.3).
    */
-  get later(): ManualSimulationFork {
-    const fork = new ManualSimulationFork(this.simulation);
+  get later(): HandSteppedSimulationCopy {
+    const fork = new HandSteppedSimulationCopy(this.simulation);
     const [, longest] = this.simulation.setup.cluster.options.electionTimeoutMs;
     fork.apply({ type: 'advance', node: null, byMs: longest, look: false });
     return fork;
@@ -85,7 +85,7 @@ export class ManualSimulationFork {
   }
 
   /** Starts an election on `candidate` and delivers its vote requests and replies wherever a link is open. */
-  runElection(candidate: NodeId): ForkElectionResult {
+  runElection(candidate: NodeId): HypotheticalElectionResult {
     const answers = new Map<NodeId, boolean>();
     const command = { type: 'campaign', node: candidate } as const;
     const leads = (): boolean => this.#slots.some(({ id, node }) => id === candidate && node?.role === 'leader');
@@ -158,7 +158,7 @@ export class ManualSimulationFork {
   }
 }
 
-function splitVotes(answers: ReadonlyMap<NodeId, boolean>): Pick<ForkElectionResult, 'yes' | 'no'> {
+function splitVotes(answers: ReadonlyMap<NodeId, boolean>): Pick<HypotheticalElectionResult, 'yes' | 'no'> {
   const those = (said: boolean) => new Set([...answers].flatMap(([id, answer]) => (answer === said ? [id] : [])));
   return { yes: those(true), no: those(false) };
 }

@@ -22,7 +22,7 @@ export function replayAllEvents({ setup, commands, events: count }: ReplayableRu
   return events;
 }
 
-export interface ReplayedRunMoment {
+export interface ReplayedRunState {
   /** The frame that the page would receive at this moment. */
   readonly frame: Frame;
   readonly simulation: Simulation;
@@ -32,10 +32,10 @@ export interface ReplayedRunMoment {
  * Replays a run, and yields its state after each event whose number `wanted` accepts. The simulation is shared, so each result is
  * only valid until the next one is requested.
  */
-export function* replayRunMoments(
+export function* replayRunStates(
   { setup, commands, events }: ReplayableRun,
   wanted: (event: number) => boolean,
-): Generator<ReplayedRunMoment> {
+): Generator<ReplayedRunState> {
   const { simulation, host } = startSameThreadRun(setup, commands);
   const frames = new EngineUpdateBuilder();
   const history = new BranchHistory(0, 0, 0, null);

@@ -11,7 +11,7 @@ import type { TraceEvent } from '../../../trace/event.ts';
 import type { TruthByClaim } from './claims.ts';
 import { checkEventNotes } from './noteChecks.ts';
 import { SimulationGroundTruth } from './groundTruth.ts';
-import { type ForkElectionResult, ManualSimulationFork } from './manualFork.ts';
+import { type HypotheticalElectionResult, HandSteppedSimulationCopy } from './manualFork.ts';
 
 /**
  * Verifies the page's answer to a "what if?" question: really performs `step` on a copy of the run, and checks the predicted
@@ -19,13 +19,13 @@ import { type ForkElectionResult, ManualSimulationFork } from './manualFork.ts';
  */
 export function checkWhatIfPrediction(step: WhatIfStep, dryRunResult: DryRunResult, now: SimulationGroundTruth): TruthByClaim {
   const { event, before, after, paper } = dryRunResult;
-  const fork = new ManualSimulationFork(now.simulation);
+  const fork = new HandSteppedSimulationCopy(now.simulation);
   const happened = performStep(fork, step, event);
   const then = new SimulationGroundTruth(now.run, fork.simulation);
   const byPaper =
     rulesWithBugs(now.simulation.setup.cluster.bugs) === paperRules
       ? null
-      : performStep(new ManualSimulationFork(now.simulation, paperRules), step, event);
+      : performStep(new HandSteppedSimulationCopy(now.simulation, paperRules), step, event);
   return {
     'that node stands so': isSameJson(actualNodeState(now, before.node), before),
     'it happens like that': happened !== null && isSameJson(comparablePartsOf(happened), comparablePartsOf(event)),
@@ -42,13 +42,13 @@ export function checkWhatIfPrediction(step: WhatIfStep, dryRunResult: DryRunResu
 }
 
 /** Checks whether performing `step` on a copy of the run produces the predicted `event`. */
-export function happensAsPredicted(step: WhatIfStep, event: TraceEvent, now: SimulationGroundTruth): boolean {
-  const happened = performStep(new ManualSimulationFork(now.simulation), step, event);
+export function matchesWhatIfPrediction(step: WhatIfStep, event: TraceEvent, now: SimulationGroundTruth): boolean {
+  const happened = performStep(new HandSteppedSimulationCopy(now.simulation), step, event);
   return happened !== null && isSameJson(comparablePartsOf(happened), comparablePartsOf(event));
 }
 
 /** Performs `step` and returns its event. To deliver a message to a frozen node, the node is resumed first. */
-function performStep(fork: ManualSimulationFork, step: WhatIfStep, { node, kind, message }: TraceEvent): TraceEvent | null {
+function performStep(fork: HandSteppedSimulationCopy, step: WhatIfStep, { node, kind, message }: TraceEvent): TraceEvent | null {
   if (node === null) return null;
   if (step !== 'hear') return fork.apply({ type: step, node });
   if (kind === 'deliver') fork.resume(node);
@@ -88,9 +88,9 @@ function withSortedKeys(of: unknown): unknown {
 function checkCrash(now: SimulationGroundTruth, id: NodeId, loss: CrashImpact | null, polls: readonly DryRunElection[]): TruthByClaim {
   if (loss === null) return { 'a crash takes something or nothing': false };
   const { unsent, leader, goesOn } = loss;
-  const fork = new ManualSimulationFork(now.simulation);
+  const fork = new HandSteppedSimulationCopy(now.simulation);
   fork.apply({ type: 'crash', node: id });
-  const rest = new ManualSimulationFork(fork.simulation);
+  const rest = new HandSteppedSimulationCopy(fork.simulation);
   rest.deliverLaterTerms();
   const crashed = new SimulationGroundTruth(now.run, rest.simulation);
   const future: TruthByClaim =
@@ -145,7 +145,7 @@ function checkRecovery(
 function checkCanCommit(now: SimulationGroundTruth, leader: NodeId, goesOn: boolean): TruthByClaim {
   const { transfer, commitIndex = 0, config } = now.memory(leader);
   if (transfer !== null) return {};
-  const fork = new ManualSimulationFork(now.simulation);
+  const fork = new HandSteppedSimulationCopy(now.simulation);
   const does = fork.canCommitMore(leader);
   const more = (new SimulationGroundTruth(now.run, fork.simulation).memory(leader).commitIndex ?? 0) > commitIndex;
   // With a bug enabled, progress isn't guaranteed.
@@ -167,8 +167,8 @@ function checkRestartedData(then: SimulationGroundTruth, { node: id, commitIndex
 
 /** Holds each predicted election on a copy of the run, and checks the votes and the result. */
 function checkElections(now: SimulationGroundTruth, polls: readonly DryRunElection[]): TruthByClaim {
-  const held = polls.map((poll) => ({ poll, election: new ManualSimulationFork(now.simulation).runElection(poll.candidate) }));
-  const every = (holds: (poll: DryRunElection, election: ForkElectionResult) => boolean): boolean =>
+  const held = polls.map((poll) => ({ poll, election: new HandSteppedSimulationCopy(now.simulation).runElection(poll.candidate) }));
+  const every = (holds: (poll: DryRunElection, election: HypotheticalElectionResult) => boolean): boolean =>
     held.every(({ poll, election }) => holds(poll, election));
   const rest = (said: ReadonlySet<NodeId>, { ahead }: DryRunElection): NodeId[] => [...said].filter((id) => !ahead.includes(id)).sort();
   return {
