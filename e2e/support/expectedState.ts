@@ -5,12 +5,12 @@ import { runScenarioResumable } from '../../src/scenarios/runner.ts';
 import { createSameThreadSimulation } from '../../src/session/engine/inlineWorld.ts';
 import { leaderDetectionInputOf } from '../../src/session/engine/leadershipInput.ts';
 import { computeLeadership } from '../../src/session/facts/whoLeads.ts';
-import type { ObservedNode } from '../../src/trace/event.ts';
+import type { ReadonlyNodeView } from '../../src/trace/event.ts';
 import { englishScenarioReasonFormatter } from '../../src/i18n/en/scenarioReasons.ts';
 
 export interface ExpectedNodeState {
   readonly id: string;
-  readonly status: ObservedNode['status'];
+  readonly status: ReadonlyNodeView['status'];
   readonly term: number;
   readonly leads: boolean;
   /** Whether the node is a stale leader: it still has the leader role but can no longer commit. */
@@ -69,7 +69,7 @@ function sampleMoments(text: string): ExpectedMoment[] {
     },
   });
   replay.simulation.observed.forEach(noteCommitted);
-  function noteCommitted({ id, node }: ObservedNode): void {
+  function noteCommitted({ id, node }: ReadonlyNodeView): void {
     if (node === null) return;
     const { log, commitIndex } = node;
     // Remember terms across events, because an entry can be committed and compacted in the same event.
@@ -93,7 +93,7 @@ function sampleMoments(text: string): ExpectedMoment[] {
   });
 }
 
-function expectedNodeState({ id, status, node, disk }: ObservedNode, old: boolean): ExpectedNodeState {
+function expectedNodeState({ id, status, node, disk }: ReadonlyNodeView, old: boolean): ExpectedNodeState {
   const { log, currentTerm } = node ?? disk;
   return {
     id,

@@ -2,7 +2,7 @@
 // `InvariantCheckContext`, which gives access to the whole cluster and its history.
 
 import type { LogIndex, NodeId, Role, Term } from '../raft/types.ts';
-import type { ObservedNode } from '../trace/event.ts';
+import type { ReadonlyNodeView } from '../trace/event.ts';
 import type { ViolationDetail } from '../trace/verdict.ts';
 import type { GhostState } from './ghostState.ts';
 import type { InvariantName } from './invariants.ts';
@@ -180,7 +180,7 @@ export interface InvariantCheckContext {
   readonly ids: readonly NodeId[];
   readonly ghost: GhostState;
   readonly previousStates: readonly PreviousNodeState[];
-  readonly observed: readonly ObservedNode[];
+  readonly observed: readonly ReadonlyNodeView[];
   /** Compares whole logs instead of only what changed. Tests use it to validate the incremental checks. */
   readonly thorough: boolean;
   /** Reports a violation of `property`, with the nodes involved and the log index concerned, if any. */

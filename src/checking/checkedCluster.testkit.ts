@@ -11,7 +11,7 @@ import { encodeSnapshotState } from '../raft/snapshotState.ts';
 import type { Message } from '../raft/messages.ts';
 import type { FollowerProgress, RaftNode } from '../raft/state.ts';
 import type { Configuration, Entry, Log, NodeId, RaftOptions, Snapshot, Term } from '../raft/types.ts';
-import type { Disk, ObservedNode, RequestRecord, TraceEvent } from '../trace/event.ts';
+import type { Disk, ReadonlyNodeView, RequestRecord, TraceEvent } from '../trace/event.ts';
 import { type ClusterSetup, emptyClusterSetup, type InitialNodeState } from '../trace/run.ts';
 import { testEnvelope, traceEvent } from '../trace/event.testkit.ts';
 import type { Violation } from '../trace/verdict.ts';
@@ -20,7 +20,7 @@ import { type Checker, createChecker } from './checker.ts';
 /** One node of a `CheckedCluster`, with its status, memory and disk open for a test to change. */
 export interface MutableTestNode {
   readonly id: NodeId;
-  status: ObservedNode['status'];
+  status: ReadonlyNodeView['status'];
   error: string | null;
   node: RaftNode | null;
   disk: Disk;

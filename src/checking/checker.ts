@@ -7,7 +7,7 @@
 import type { DiskWrite } from '../raft/contract.ts';
 import type { Message } from '../raft/messages.ts';
 import type { LogIndex, NodeId, Term } from '../raft/types.ts';
-import type { ObservedNode, RequestRecord, TraceEvent } from '../trace/event.ts';
+import type { ReadonlyNodeView, RequestRecord, TraceEvent } from '../trace/event.ts';
 import type { ClusterSetup } from '../trace/run.ts';
 import type { ViolationDetail, Violation } from '../trace/verdict.ts';
 import { GhostState } from './ghostState.ts';
@@ -63,7 +63,7 @@ export interface Checker {
    * `observed` is the state of all nodes after the event, in cluster order. `requests` lists all client requests of the run so
    * far; without it, replies to clients aren't checked.
    */
-  afterEvent(event: TraceEvent, observed: readonly ObservedNode[], requests?: readonly RequestRecord[]): readonly Violation[];
+  afterEvent(event: TraceEvent, observed: readonly ReadonlyNodeView[], requests?: readonly RequestRecord[]): readonly Violation[];
   /** Whether the replies that clients have got so far are linearizable; `unknown` if the search reached a cost limit. */
   readonly linearizable: LinearizabilityVerdict;
   /** Local reads that returned something other than the committed value. They are allowed, so they are only counted (dissertation §6.4). */
@@ -77,7 +77,7 @@ export interface Checker {
 }
 
 /** Creates the invariant checker for a run that starts with `cluster`, and checks the nodes' initial state, given in `observed`. */
-export function createChecker(cluster: ClusterSetup, observed: readonly ObservedNode[], options: CheckerOptions = {}): Checker {
+export function createChecker(cluster: ClusterSetup, observed: readonly ReadonlyNodeView[], options: CheckerOptions = {}): Checker {
   const ids = cluster.nodes.map(({ id }) => id);
   const checker = new RunChecker(ids, createGhostState(cluster), ClientHistoryChecker.of(cluster), options.thorough ?? false);
   checker.begin(cluster, observed);
@@ -112,7 +112,7 @@ class RunChecker implements Checker, InvariantCheckContext {
   readonly clients: ClientHistoryChecker;
   readonly thorough: boolean;
   previousStates: PreviousNodeState[];
-  observed: readonly ObservedNode[] = [];
+  observed: readonly ReadonlyNodeView[] = [];
   violations: Violation[] = [];
   staleReads: StaleReadStats = emptyStaleReadStats;
   #positions: Map<NodeId, number>;
@@ -129,7 +129,7 @@ class RunChecker implements Checker, InvariantCheckContext {
     this.#positions = new Map(ids.map((id, at) => [id, at]));
   }
 
-  begin(cluster: ClusterSetup, observed: readonly ObservedNode[]): void {
+  begin(cluster: ClusterSetup, observed: readonly ReadonlyNodeView[]): void {
     this.observed = observed;
     recordPreparedLogs(this, cluster);
     observed.forEach((observedNode, at) => {
@@ -145,7 +145,11 @@ class RunChecker implements Checker, InvariantCheckContext {
     return this.clients.verdict;
   }
 
-  afterEvent(event: TraceEvent, observed: readonly ObservedNode[], requests: readonly RequestRecord[] = NO_REQUESTS): readonly Violation[] {
+  afterEvent(
+    event: TraceEvent,
+    observed: readonly ReadonlyNodeView[],
+    requests: readonly RequestRecord[] = NO_REQUESTS,
+  ): readonly Violation[] {
     if (observed.length > this.ids.length) this.#addNodes(observed);
     if (event.node === null) return NO_VIOLATIONS;
     const at = this.#positions.get(event.node);
@@ -206,7 +210,7 @@ class RunChecker implements Checker, InvariantCheckContext {
   }
 
   /** Starts tracking nodes that have joined the cluster. They come last in `observed` and have no history. */
-  #addNodes(observed: readonly ObservedNode[]): void {
+  #addNodes(observed: readonly ReadonlyNodeView[]): void {
     const joined = observed.slice(this.ids.length).map(({ id }) => id);
     this.ids = [...this.ids, ...joined];
     this.#positions = new Map(this.ids.map((id, at) => [id, at]));
@@ -379,7 +383,7 @@ function lowestAppended(persist: readonly DiskWrite[]): LogIndex {
 }
 
 /** Checks how a node's disk differs from `previous`, then updates `previous`. */
-function checkDisk(context: InvariantCheckContext, at: number, previous: PreviousNodeState, observedNode: ObservedNode): void {
+function checkDisk(context: InvariantCheckContext, at: number, previous: PreviousNodeState, observedNode: ReadonlyNodeView): void {
   const { ghost, thorough } = context;
   const { disk, id } = observedNode;
   const { log } = disk;

@@ -2,11 +2,11 @@
 // bug in those can't hide itself from the checks.
 
 import type { LogIndex, Term } from '../raft/types.ts';
-import type { ObservedNode } from '../trace/event.ts';
+import type { ReadonlyNodeView } from '../trace/event.ts';
 
 /** The in-memory state of a running node, as the invariant checks see it. */
-export type ObservedNodeMemory = NonNullable<ObservedNode['node']>;
-export type ObservedDisk = ObservedNode['disk'];
+export type ObservedNodeMemory = NonNullable<ReadonlyNodeView['node']>;
+export type ObservedDisk = ReadonlyNodeView['disk'];
 export type ObservedLog = ObservedDisk['log'];
 export type ObservedEntry = ObservedLog['entries'][number];
 export type ObservedConfig = ObservedNodeMemory['config'];

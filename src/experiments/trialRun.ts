@@ -8,7 +8,7 @@ import type { NodeId, Term } from '../raft/types.ts';
 import { LimitReached } from '../simulation/limits.ts';
 import type { Simulation } from '../simulation/simulation.ts';
 import type { RunCommand, NodeSlownessSettings } from '../trace/command.ts';
-import type { ObservedNode, TraceEvent } from '../trace/event.ts';
+import type { ReadonlyNodeView, TraceEvent } from '../trace/event.ts';
 import type { VirtualMs } from '../trace/ids.ts';
 import { defaultNetworkSettings, emptyClusterSetup, type RunSetup } from '../trace/run.ts';
 import {
@@ -148,7 +148,7 @@ export class TrialCluster {
    * Returns the node that can accept writes, or null. It must be a leader that is up and not transferring its leadership, and a
    * majority must not have moved past its term. The short stalls of a slow node don't disqualify it.
    */
-  leader(): ObservedNode | null {
+  leader(): ReadonlyNodeView | null {
     const { observed } = this.simulation;
     for (const observedNode of observed) {
       const { node } = observedNode;

@@ -5,7 +5,7 @@
 import type { ObservedNodeMemory } from '../checking/logView.ts';
 import { lastIndex, lastTerm } from '../raft/log.ts';
 import type { LogIndex, NodeId } from '../raft/types.ts';
-import type { ObservedNode } from '../trace/event.ts';
+import type { ReadonlyNodeView } from '../trace/event.ts';
 import type { NonConvergenceReason, UnconvergedStatePart } from './fuzzTypes.ts';
 import type { CheckedRun } from './checkedRun.ts';
 import { checkRepliesAgainstLog } from './checkRequests.ts';
@@ -38,7 +38,7 @@ function shutDownNonMembers(run: CheckedRun): void {
   }
 }
 
-function nodeWithMax(observed: readonly ObservedNode[], measure: (node: ObservedNodeMemory) => number): ObservedNodeMemory | null {
+function nodeWithMax(observed: readonly ReadonlyNodeView[], measure: (node: ObservedNodeMemory) => number): ObservedNodeMemory | null {
   const nodes = observed.flatMap(({ node }) => (node === null ? [] : [node]));
   return nodes.reduce<ObservedNodeMemory | null>((max, node) => (max === null || measure(node) > measure(max) ? node : max), null);
 }
@@ -166,9 +166,9 @@ function waitUntil(run: CheckedRun, timeouts: number, done: () => boolean): bool
 }
 
 /** Returns a leader whose term no member of its configuration has moved past. Null if there is none. */
-export function newestLeader(run: CheckedRun): ObservedNode | null {
+export function newestLeader(run: CheckedRun): ReadonlyNodeView | null {
   const { observed } = run.simulation;
-  const leads = ({ node }: ObservedNode): boolean => {
+  const leads = ({ node }: ReadonlyNodeView): boolean => {
     if (node?.role !== 'leader') return false;
     const { config, currentTerm } = node;
     const members = [...config.voters, ...config.votersOutgoing, ...config.learners];
@@ -224,6 +224,6 @@ function serializeDict({ dict }: ObservedNodeMemory): string {
   return JSON.stringify([...dict].sort(([a], [b]) => (a < b ? -1 : 1)));
 }
 
-function serializeEntriesAfter({ log }: NonNullable<ObservedNode['node']>, from: LogIndex): string {
+function serializeEntriesAfter({ log }: NonNullable<ReadonlyNodeView['node']>, from: LogIndex): string {
   return JSON.stringify(log.entries.slice(from - log.snapshotIndex).map(({ term, command }) => [term, command]));
 }

@@ -11,7 +11,7 @@ import type { NodeId } from '../raft/types.ts';
 import { runToScenarioDocument } from '../scenarios/export/export.ts';
 import { captureRunForExport } from '../scenarios/export/exportedRun.ts';
 import { setupToScenarioFields } from '../scenarios/export/writeRun.ts';
-import type { ObservedNode, TraceEvent } from '../trace/event.ts';
+import type { ReadonlyNodeView, TraceEvent } from '../trace/event.ts';
 import type { ClusterUserCode, RunSetup } from '../trace/run.ts';
 import {
   blameLineByReverting,
@@ -165,7 +165,7 @@ function referenceCheckOf({ event, was, divergence }: RecordedEvent, failure: Fa
   return failure.kind === 'violated' && failure.violation.detail.kind === 'commitsOfOldTerm' ? 'entryTerm' : 'count';
 }
 
-function valuesOf({ node }: ObservedNode): NodeValues | null {
+function valuesOf({ node }: ReadonlyNodeView): NodeValues | null {
   if (node === null) return null;
   const { currentTerm: term, votedFor: vote, role, log, commitIndex } = node;
   return { term, vote, role, lastIndex: lastIndex(log), lastTerm: lastTerm(log), commitIndex };

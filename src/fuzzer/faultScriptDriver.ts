@@ -6,7 +6,7 @@ import { nextDurationMs, type Prng } from '../base/prng.ts';
 import type { Message } from '../raft/messages.ts';
 import type { NodeId } from '../raft/types.ts';
 import type { RunCommand } from '../trace/command.ts';
-import type { Envelope, ObservedNode } from '../trace/event.ts';
+import type { Envelope, ReadonlyNodeView } from '../trace/event.ts';
 import { isFollowerOf } from './converge.ts';
 import { randomChance, pickRandomElement, shuffledCopy } from '../base/random.ts';
 import { nodesClaimingLeadership, sendLinearizableRead, proposeWriteAndWait } from './staleReads.ts';
@@ -36,7 +36,7 @@ export class FaultScriptDriver {
     return this.run.simulation.observed.map(({ id }) => id);
   }
 
-  node(id: NodeId): ObservedNode['node'] {
+  node(id: NodeId): ReadonlyNodeView['node'] {
     return this.run.simulation.observed.find((one) => one.id === id)?.node ?? null;
   }
 

@@ -6,7 +6,7 @@ import { nextIntBelow, type Prng } from '../base/prng.ts';
 import { lastIndex, lastTerm } from '../raft/log.ts';
 import type { Simulation } from '../simulation/simulation.ts';
 import type { EventId } from '../trace/ids.ts';
-import type { ObservedNode } from '../trace/event.ts';
+import type { ReadonlyNodeView } from '../trace/event.ts';
 import type { Run } from '../trace/run.ts';
 import type { BudgetedFuzzStrategy, FuzzProgress } from './fuzzTypes.ts';
 import { randomChance, pickRandomElement } from '../base/random.ts';
@@ -137,7 +137,7 @@ export class StateCoverage {
  * Hashes the cluster's abstract state. Clusters that differ only in their node names, or by a constant offset in terms and
  * indexes, get the same hash.
  */
-function abstractState(observed: readonly ObservedNode[]): number {
+function abstractState(observed: readonly ReadonlyNodeView[]): number {
   let [term, index, entryTerm, commit] = [0, 0, 0, 0];
   for (const { node, disk } of observed) {
     const { currentTerm, log } = node ?? disk;

@@ -12,7 +12,7 @@ import { SameThreadHost, restoreSameThreadRun, runOneEvent } from '../hosts/inli
 import { lastIndex, lastTerm } from '../raft/log.ts';
 import type { NodeId } from '../raft/types.ts';
 import type { SimulationState } from '../simulation/simulationState.ts';
-import type { ObservedNode } from '../trace/event.ts';
+import type { ReadonlyNodeView } from '../trace/event.ts';
 import { isFollowerOf } from './converge.ts';
 import { isNetworkReliable, speedUpNetworkAndDisks, stopClients } from './repair.ts';
 import { randomChance, pickRandomElement, shuffledCopy } from '../base/random.ts';
@@ -80,7 +80,7 @@ export function requireLeaderInMajority(run: CheckedRun, majority: readonly Node
  * Returns the nodes that were made voters without ever receiving an entry. The paper's rules wait for a new voter to catch up
  * first, so such nodes don't excuse a missing leader (dissertation §4.2.1).
  */
-function absentVoters(observed: readonly ObservedNode[]): NodeId[] {
+function absentVoters(observed: readonly ReadonlyNodeView[]): NodeId[] {
   const wasAdded = (id: NodeId): boolean =>
     observed.some(({ node }) => node !== null && node.config.voters.includes(id) && !node.bootConfig.voters.includes(id));
   return observed.filter(({ id, disk }) => lastIndex(disk.log) === 0 && wasAdded(id)).map(({ id }) => id);
@@ -144,7 +144,7 @@ function requireCommit(run: CheckedRun, majority: readonly NodeId[]): void {
  * Picks a random set of nodes that is able to elect a leader. Starts with a voter that has the newest log, and adds nodes until
  * the set holds a quorum of every member's configuration. Null if there is no such set.
  */
-export function chooseElectableMajority(prng: Prng, observed: readonly ObservedNode[]): NodeId[] | null {
+export function chooseElectableMajority(prng: Prng, observed: readonly ReadonlyNodeView[]): NodeId[] | null {
   const nodes = observed.flatMap(({ node }) => (node === null ? [] : [node]));
   const newest = nodes.filter((node) => nodes.every((other) => compareLogs(node, other) >= 0) && voters(node).includes(node.id));
   if (newest.length === 0) return null;

@@ -3,7 +3,7 @@ import { nextIntBelow, type Prng } from '../base/prng.ts';
 import type { NodeId, DictCommand, ClientSessionFields } from '../raft/types.ts';
 import type { Simulation } from '../simulation/simulation.ts';
 import type { AutoClientSettings } from '../trace/client.ts';
-import type { LinkEnd, RunCommand, RequestCommand } from '../trace/command.ts';
+import type { LinkEnd, RunCommand, ClientRequestCommand } from '../trace/command.ts';
 import type { MessageId } from '../trace/ids.ts';
 import { usesLeaseReads } from './randomSetup.ts';
 import { randomChance, pickRandomElement } from '../base/random.ts';
@@ -184,7 +184,7 @@ function randomDictCommand(prng: Prng, simulation: Simulation, to: NodeId, stamp
  * Returns the next command of a client session. Retries the previous command instead if it wasn't acknowledged, and occasionally
  * even if it was.
  */
-function randomSessionRequest(prng: Prng, simulation: Simulation, to: NodeId): RequestCommand {
+function randomSessionRequest(prng: Prng, simulation: Simulation, to: NodeId): ClientRequestCommand {
   const client = pickRandomElement(prng, ['c1', 'c2', 'c3']);
   const last = simulation.requests.findLast((request) => request.op === 'propose' && request.command?.client === client);
   const before = last?.op === 'propose' ? last.command : null;

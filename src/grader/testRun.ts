@@ -11,7 +11,7 @@ import type { Entry, NodeId } from '../raft/types.ts';
 import { LimitReached } from '../simulation/limits.ts';
 import { Simulation } from '../simulation/simulation.ts';
 import type { RunCommand } from '../trace/command.ts';
-import type { ObservedNode, TraceEvent } from '../trace/event.ts';
+import type { ReadonlyNodeView, TraceEvent } from '../trace/event.ts';
 import type { EventId, VirtualMs } from '../trace/ids.ts';
 import type { ClusterUserCode, RunSetup } from '../trace/run.ts';
 import type { ViolationDetail, Violation } from '../trace/verdict.ts';
@@ -151,7 +151,7 @@ export class GraderTestRun {
     return this.simulation.now;
   }
 
-  observe(id: NodeId): ObservedNode {
+  observe(id: NodeId): ReadonlyNodeView {
     return assertDefined(this.simulation.observed[Number(id.slice(1)) - 1], id);
   }
 

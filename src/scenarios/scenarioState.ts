@@ -6,9 +6,9 @@ import { decodeSnapshotState } from '../raft/snapshotState.ts';
 import type { ClientSession } from '../raft/state.ts';
 import type { ClientId, NodeId } from '../raft/types.ts';
 import type { Simulation } from '../simulation/simulation.ts';
-import type { ObservedNode } from '../trace/event.ts';
+import type { ReadonlyNodeView } from '../trace/event.ts';
 import { type ClusterSetup, RUN_VERSION } from '../trace/run.ts';
-import type { ScenarioNodeState, ScenarioState, ScenarioSessionState } from '../trace/scenario.ts';
+import type { ScenarioNodeState, ScenarioState, ScenarioClientSessionState } from '../trace/scenario.ts';
 import type { FailureReasonFormatter } from './decodedScenario.ts';
 import type { ScenarioRunEnvironment } from './world.ts';
 
@@ -38,7 +38,7 @@ export function captureStateForExpectations(
 }
 
 /** Returns each node's state in the scenario format, keyed by node id, in cluster order. */
-export function toScenarioNodeStates(cluster: ClusterSetup, observed: readonly ObservedNode[]): Record<NodeId, ScenarioNodeState> {
+export function toScenarioNodeStates(cluster: ClusterSetup, observed: readonly ReadonlyNodeView[]): Record<NodeId, ScenarioNodeState> {
   const ids = observed.map(({ id }) => id);
   return Object.fromEntries(observed.map((each) => [each.id, nodeState(cluster, each, ids)]));
 }
@@ -53,11 +53,11 @@ function requestStates({ requests }: Simulation, formatter: FailureReasonFormatt
   }));
 }
 
-function nodeState(cluster: ClusterSetup, { node, disk }: ObservedNode, ids: readonly NodeId[]): ScenarioNodeState {
+function nodeState(cluster: ClusterSetup, { node, disk }: ReadonlyNodeView, ids: readonly NodeId[]): ScenarioNodeState {
   return node === null ? diskState(cluster, disk) : memoryState(node, ids);
 }
 
-function logState({ entries, snapshotIndex, snapshotTerm }: ObservedNode['disk']['log']) {
+function logState({ entries, snapshotIndex, snapshotTerm }: ReadonlyNodeView['disk']['log']) {
   return {
     log: entries.map(({ index, term, command }) => ({ index, term, command })),
     logTerms: entries.map(({ term }) => term),
@@ -67,7 +67,7 @@ function logState({ entries, snapshotIndex, snapshotTerm }: ObservedNode['disk']
   };
 }
 
-function memoryState(node: NonNullable<ObservedNode['node']>, ids: readonly NodeId[]): ScenarioNodeState {
+function memoryState(node: NonNullable<ReadonlyNodeView['node']>, ids: readonly NodeId[]): ScenarioNodeState {
   const { voters, votersOutgoing, learners } = node.config;
   // A leader also replicates to nodes that aren't in its configuration yet, or no longer are. Leave those out.
   const members = [...voters, ...votersOutgoing, ...learners];
@@ -96,7 +96,7 @@ function memoryState(node: NonNullable<ObservedNode['node']>, ids: readonly Node
 }
 
 /** Returns the state of a node that is down, from its disk alone. Its commit index is its snapshot's, since it has to relearn the rest. */
-function diskState(cluster: ClusterSetup, { currentTerm, votedFor, log, snapshot }: ObservedNode['disk']): ScenarioNodeState {
+function diskState(cluster: ClusterSetup, { currentTerm, votedFor, log, snapshot }: ReadonlyNodeView['disk']): ScenarioNodeState {
   const { snapshotIndex } = log;
   const boot = { voters: cluster.voters, votersOutgoing: [], learners: cluster.learners };
   const { voters, votersOutgoing, learners } = configAt(log, snapshot, boot, lastIndex(log)).config;
@@ -120,6 +120,6 @@ function diskState(cluster: ClusterSetup, { currentTerm, votedFor, log, snapshot
   };
 }
 
-function sessionStates(sessions: ReadonlyMap<ClientId, ClientSession>): Record<ClientId, ScenarioSessionState> {
+function sessionStates(sessions: ReadonlyMap<ClientId, ClientSession>): Record<ClientId, ScenarioClientSessionState> {
   return Object.fromEntries(Array.from(sessions, ([client, { seq, result, expired }]) => [client, { seq, result, expired }]));
 }

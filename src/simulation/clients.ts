@@ -12,7 +12,7 @@ import { nextIntBelow, nextDurationMs, nextFloat, type Prng } from '../base/prng
 import type { ClientReply } from '../raft/contract.ts';
 import type { ClientId, ClientRequest, DictCommand, RequestId } from '../raft/types.ts';
 import type { ClientOperation, AutoClientSettings, AutoClientStep } from '../trace/client.ts';
-import type { RequestCommand } from '../trace/command.ts';
+import type { ClientRequestCommand } from '../trace/command.ts';
 import type { EventId, VirtualMs } from '../trace/ids.ts';
 import { roundToMicros } from './clock.ts';
 import type { SimulatedClient } from './clientActor.ts';
@@ -24,7 +24,7 @@ const MICROSECOND = 0.001;
 /** The result of advancing an automatic client: either a step of the client itself, or its request arriving at a node. */
 export type AutoClientStepResult =
   | { readonly kind: 'step'; readonly step: AutoClientStep }
-  | { readonly kind: 'request'; readonly command: RequestCommand; readonly cause: EventId | null };
+  | { readonly kind: 'request'; readonly command: ClientRequestCommand; readonly cause: EventId | null };
 
 /**
  * Returns true if a client with these settings can spend at least a microsecond, the resolution of virtual time, thinking or on

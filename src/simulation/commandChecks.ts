@@ -5,7 +5,7 @@
 import { unreachable } from '../base/assert.ts';
 import type { ClientId, LogIndex, NodeId } from '../raft/types.ts';
 import type { AutoClientSettings } from '../trace/client.ts';
-import type { CommandRefusal, LinkEnd, LinkSettings, RunCommand, RefusedSettingName, NodeSlownessSettings } from '../trace/command.ts';
+import type { CommandRefusal, LinkEnd, LinkSettings, RunCommand, InvalidSettingName, NodeSlownessSettings } from '../trace/command.ts';
 import type { MessageId } from '../trace/ids.ts';
 import { CLIENTS_MAX, NODE_ID_MAX, NODES_MAX } from '../trace/inputLimits.ts';
 import { validateDictCommand } from '../trace/request.ts';
@@ -208,15 +208,15 @@ function checkIsInFlight(state: SimulationState, id: MessageId): CommandRefusal 
   return findMessageInFlight(state, id) === null ? { kind: 'notInFlight', message: id } : null;
 }
 
-function checkAtLeast(setting: RefusedSettingName, value: number, least: number): CommandRefusal | null {
+function checkAtLeast(setting: InvalidSettingName, value: number, least: number): CommandRefusal | null {
   return Number.isFinite(value) && value >= least ? null : { kind: 'belowLeast', setting, value, least };
 }
 
-function checkRange(setting: RefusedSettingName, [low, high]: readonly [number, number]): CommandRefusal | null {
+function checkRange(setting: InvalidSettingName, [low, high]: readonly [number, number]): CommandRefusal | null {
   return Number.isFinite(high) && low >= 0 && low <= high ? null : { kind: 'noRange', setting, low, high };
 }
 
-function checkProbability(setting: RefusedSettingName, value: number): CommandRefusal | null {
+function checkProbability(setting: InvalidSettingName, value: number): CommandRefusal | null {
   return value >= 0 && value <= 1 ? null : { kind: 'noProbability', setting, value };
 }
 

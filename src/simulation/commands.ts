@@ -6,7 +6,7 @@ import type { NodeInput } from '../raft/contract.ts';
 import { cloneLog } from '../raft/log.ts';
 import { nextAuxiliaryDeadline } from '../raft/step.ts';
 import type { LocalMs, NodeId } from '../raft/types.ts';
-import type { RequestCommand, RunCommand, TimerKind } from '../trace/command.ts';
+import type { ClientRequestCommand, RunCommand, TimerKind } from '../trace/command.ts';
 import type { Disk, Envelope } from '../trace/event.ts';
 import type { MessageId, VirtualMs } from '../trace/ids.ts';
 import { requestReceiver } from '../trace/request.ts';
@@ -203,7 +203,7 @@ function completeAt(state: SimulationState, slot: SimulatedNode, write: InFlight
   scheduleDiskWriteCompletion(state, time, slot.position, write);
 }
 
-function submitRequest(state: SimulationState, draft: TraceEventDraft, command: RequestCommand): NodeProcessOperation {
+function submitRequest(state: SimulationState, draft: TraceEventDraft, command: ClientRequestCommand): NodeProcessOperation {
   const to = requestReceiver(command);
   const slot = getSimulatedNode(state, to);
   const id = registerPendingRequest(state, command);

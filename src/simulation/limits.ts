@@ -1,7 +1,7 @@
 // Enforces the limits on the size of a run: events per instant, client requests, and messages in flight. At a limit, the run
 // stops before its next event and reports which limit it reached.
 
-import type { InFlightMessageLimit, ReachedRunLimit } from '../trace/command.ts';
+import type { InFlightLimitReached, ReachedRunLimit } from '../trace/command.ts';
 import { EVENTS_OF_INSTANT_MAX, IN_FLIGHT_MAX, REQUESTS_MAX } from '../trace/inputLimits.ts';
 import { countMessagesInFlight } from './queue.ts';
 import type { SimulationState } from './simulationState.ts';
@@ -43,7 +43,7 @@ export function checkRunLimits(state: SimulationState, time: number): ReachedRun
 }
 
 /** Returns a description of the exceeded limit if there are too many messages in flight to add another, and null otherwise. */
-export function checkInFlightLimit(state: SimulationState): InFlightMessageLimit | null {
+export function checkInFlightLimit(state: SimulationState): InFlightLimitReached | null {
   const inFlight = countMessagesInFlight(state, IN_FLIGHT_MAX);
   return inFlight <= IN_FLIGHT_MAX ? null : { kind: 'tooManyInFlight', now: state.now, inFlight, most: IN_FLIGHT_MAX };
 }

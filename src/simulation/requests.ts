@@ -3,12 +3,12 @@ import { unreachable } from '../base/assert.ts';
 import type { ClientReply, NodeInput } from '../raft/contract.ts';
 import type { RequestAbortReason } from '../raft/failureReasons.ts';
 import type { LocalMs, NodeId, RequestId } from '../raft/types.ts';
-import type { RequestCommand } from '../trace/command.ts';
+import type { ClientRequestCommand } from '../trace/command.ts';
 import { requestReceiver, toClientRequest } from '../trace/request.ts';
 import type { SimulationState } from './simulationState.ts';
 
 /** Converts a request command to the input that the node's `step` takes. */
-export function requestToNodeInput(command: RequestCommand, request: RequestId, now: LocalMs): NodeInput {
+export function requestToNodeInput(command: ClientRequestCommand, request: RequestId, now: LocalMs): NodeInput {
   const clientRequest = toClientRequest(command);
   switch (clientRequest.op) {
     case 'propose':
@@ -25,7 +25,7 @@ export function requestToNodeInput(command: RequestCommand, request: RequestId, 
 }
 
 /** Records a new pending request and returns its id. */
-export function registerPendingRequest(state: SimulationState, command: RequestCommand): RequestId {
+export function registerPendingRequest(state: SimulationState, command: ClientRequestCommand): RequestId {
   const id = state.requests.length + 1;
   state.requests.push({
     id,

@@ -18,8 +18,8 @@ import type { NodeStepEffects } from '../raft/contract.ts';
 import type { RaftNode } from '../raft/state.ts';
 import type { LocalMs, NodeId } from '../raft/types.ts';
 import type { AutoClientState, ClientOperation } from '../trace/client.ts';
-import type { CommandRefusal, InFlightMessageLimit, LinkEnd, RecordedCommand, RunCommand } from '../trace/command.ts';
-import type { Envelope, EventKind, ObservedNode, RequestRecord, TraceEvent } from '../trace/event.ts';
+import type { CommandRefusal, InFlightLimitReached, LinkEnd, RecordedCommand, RunCommand } from '../trace/command.ts';
+import type { Envelope, EventKind, ReadonlyNodeView, RequestRecord, TraceEvent } from '../trace/event.ts';
 import type { EventId, MessageId, VirtualMs } from '../trace/ids.ts';
 import { RUN_VERSION, type Run, type RunSetup } from '../trace/run.ts';
 import {
@@ -51,7 +51,7 @@ import { findCommandRefusal } from './commandChecks.ts';
 import type { Diagnostic } from '../trace/userCodeReport.ts';
 
 /** Called after each event has taken effect, with the event and the current state of all nodes. */
-export type EventListener = (event: TraceEvent, observed: readonly ObservedNode[]) => void;
+export type EventListener = (event: TraceEvent, observed: readonly ReadonlyNodeView[]) => void;
 
 /**
  * One simulated run in progress. Decides which event comes next, and applies the results of the nodes' steps, which a `NodeHost`
@@ -127,7 +127,7 @@ export class Simulation {
   }
 
   /** The observable state of each node, in cluster order. The array is live: every event updates it in place. */
-  get observed(): readonly ObservedNode[] {
+  get observed(): readonly ReadonlyNodeView[] {
     return this.#state.slots;
   }
 
@@ -217,7 +217,7 @@ export class Simulation {
   }
 
   /** Returns the limit if there are too many messages in flight to duplicate one, and null otherwise. */
-  checkInFlightLimit(): InFlightMessageLimit | null {
+  checkInFlightLimit(): InFlightLimitReached | null {
     return checkInFlightLimit(this.#state);
   }
 

@@ -3,7 +3,7 @@ import { assertDefined } from '../base/assert.ts';
 import type { Prng } from '../base/prng.ts';
 import type { NodeId, RequestId } from '../raft/types.ts';
 import type { ClientOperation } from '../trace/client.ts';
-import type { DiskSettings, RecordedCommand, RequestCommand } from '../trace/command.ts';
+import type { DiskSettings, RecordedCommand, ClientRequestCommand } from '../trace/command.ts';
 import type { Envelope, RequestRecord } from '../trace/event.ts';
 import type { EventId, MessageId, VirtualMs } from '../trace/ids.ts';
 import type { RunSetup } from '../trace/run.ts';
@@ -30,7 +30,7 @@ export type EventQueueItem = Due &
       { readonly kind: 'message'; readonly envelope: Envelope; readonly arrived: boolean }
     /** `durable` is true if the write completed while the process was paused, so only the notification remains. */
     | { readonly kind: 'disk'; readonly done: InFlightDiskWrite; readonly durable: boolean }
-    | { readonly kind: 'request'; readonly request: RequestId; readonly command: RequestCommand }
+    | { readonly kind: 'request'; readonly request: RequestId; readonly command: ClientRequestCommand }
     /** The node's clock was moved by a command. */
     | { readonly kind: 'clock' }
   );

@@ -7,8 +7,8 @@ import { cloneNode } from '../raft/clone.ts';
 import type { NodeStartParams } from '../raft/node.ts';
 import type { NodeUserCode, RaftNode } from '../raft/state.ts';
 import type { LocalMs, LogIndex, NodeId, RequestId } from '../raft/types.ts';
-import type { RequestCommand, NodeSlownessSettings, NodeStallPeriod } from '../trace/command.ts';
-import type { Disk, Envelope, ObservedNode } from '../trace/event.ts';
+import type { ClientRequestCommand, NodeSlownessSettings, NodeStallPeriod } from '../trace/command.ts';
+import type { Disk, Envelope, ReadonlyNodeView } from '../trace/event.ts';
 import type { EventId, VirtualMs } from '../trace/ids.ts';
 import { emptyInitialNode, type ClusterSetup, type InitialNodeState, type RunSetup } from '../trace/run.ts';
 import { toLocalTime, type NodeClock, createDriftFreeClock } from './clock.ts';
@@ -21,7 +21,7 @@ export type PausedNodeInboxItem =
   | { readonly kind: 'message'; readonly envelope: Envelope }
   | { readonly kind: 'disk'; readonly done: InFlightDiskWrite }
   | { readonly kind: 'clock' }
-  | { readonly kind: 'request'; readonly request: RequestId; readonly command: RequestCommand };
+  | { readonly kind: 'request'; readonly request: RequestId; readonly command: ClientRequestCommand };
 
 /** The state of a node that has been made slow: its settings, its current stall, and when the next stalls begin. */
 export interface SlowNodeState {
@@ -37,7 +37,7 @@ export interface SlowNodeState {
 }
 
 /** The simulation's mutable record of one node: its process, disk, clock, pending writes, inbox and timer. */
-export interface SimulatedNode extends ObservedNode {
+export interface SimulatedNode extends ReadonlyNodeView {
   readonly id: NodeId;
   readonly position: number;
   status: 'up' | 'paused' | 'down';

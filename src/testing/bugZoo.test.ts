@@ -11,7 +11,7 @@ import { decodeScenario } from '../scenarios/decode/decode.ts';
 import { runScenario } from '../scenarios/runner.ts';
 import { knownBugScenarios } from '../scenarios/scenarioZoo.ts';
 import { createSameThreadSimulation } from '../session/engine/inlineWorld.ts';
-import type { ObservedNode } from '../trace/event.ts';
+import type { ReadonlyNodeView } from '../trace/event.ts';
 import { englishScenarioReasonFormatter } from '../i18n/en/scenarioReasons.ts';
 import { sampleForTestTier } from './sweep.ts';
 
@@ -42,17 +42,17 @@ function play(text: string, bugs: readonly string[]): Played {
   return { violated: state.violations.map(({ property }) => property), stalled: worst / longest };
 }
 
-function isLed(observed: readonly ObservedNode[]): boolean {
+function isLed(observed: readonly ReadonlyNodeView[]): boolean {
   return observed.some(({ id, node }) => {
     if (node?.role !== 'leader' || node.commitIndex < lastIndex(node.log)) return false;
     const { currentTerm, config } = node;
-    const follows = (o: ObservedNode): boolean => o.node?.leaderId === id && o.node.currentTerm === currentTerm;
+    const follows = (o: ReadonlyNodeView): boolean => o.node?.leaderId === id && o.node.currentTerm === currentTerm;
     const votes = config.voters.filter((voter) => observed.some((o) => o.id === voter && follows(o)));
     return votes.length > config.voters.length / 2;
   });
 }
 
-function couldBeLed(observed: readonly ObservedNode[], voters: number): boolean {
+function couldBeLed(observed: readonly ReadonlyNodeView[], voters: number): boolean {
   return observed.filter(({ status }) => status === 'up').length > voters / 2;
 }
 

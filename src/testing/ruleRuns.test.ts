@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { type RuleId } from '../raft/ruleDescriptions.ts';
 import { createSameThreadSimulation } from '../session/engine/inlineWorld.ts';
-import { ruleFiredIn } from '../trace/noteRanking.ts';
+import { didRuleAffectEvent } from '../trace/noteRanking.ts';
 import { decodeScenario } from '../scenarios/decode/decode.ts';
 import { libraryScenarios } from '../scenarios/library.ts';
 import { exampleScenariosByRule, type RuleExampleScenarioRef } from '../scenarios/ruleExamples.ts';
@@ -18,7 +18,7 @@ describe('the run that is named for a rule', () => {
   it.each(Object.entries(exampleScenariosByRule) as [RuleId, RuleExampleScenarioRef][])('shows %s at work', (rule, run) => {
     const scenario = decodeScenario(textOf(run));
     let seen = false;
-    const world = createSameThreadSimulation(scenario.setup, { listener: (event) => void (seen ||= ruleFiredIn(event, rule)) });
+    const world = createSameThreadSimulation(scenario.setup, { listener: (event) => void (seen ||= didRuleAffectEvent(event, rule)) });
     runScenario(scenario, world, minimalFailureReasonFormatter);
     expect(seen).toBe(true);
   });

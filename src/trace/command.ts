@@ -128,7 +128,7 @@ export type RunCommand =
 export type CommandType = RunCommand['type'];
 
 /** The commands that send a client request to a node, and so get a reply. */
-export type RequestCommand = Extract<RunCommand, { type: 'propose' | 'read' | 'change' | 'transfer' }>;
+export type ClientRequestCommand = Extract<RunCommand, { type: 'propose' | 'read' | 'change' | 'transfer' }>;
 
 /** A command with its position in the run: it is executed at `time`, after `afterEvents` events. */
 export interface RecordedCommand {
@@ -147,7 +147,7 @@ export type CommandRefusal =
   | NetworkCommandRefusal
   | InvalidSettingRefusal
   | InvalidDictWriteRefusal
-  | InFlightMessageLimit;
+  | InFlightLimitReached;
 
 /** A reason for refusing a command that concerns a node, its process or its disk. */
 export type NodeCommandRefusal =
@@ -186,12 +186,12 @@ export type NetworkCommandRefusal =
 
 /** A refusal because a numeric setting is below its minimum, or isn't a valid range or probability. */
 export type InvalidSettingRefusal =
-  | { readonly kind: 'belowLeast'; readonly setting: RefusedSettingName; readonly value: number; readonly least: number }
-  | { readonly kind: 'noRange'; readonly setting: RefusedSettingName; readonly low: number; readonly high: number }
-  | { readonly kind: 'noProbability'; readonly setting: RefusedSettingName; readonly value: number };
+  | { readonly kind: 'belowLeast'; readonly setting: InvalidSettingName; readonly value: number; readonly least: number }
+  | { readonly kind: 'noRange'; readonly setting: InvalidSettingName; readonly low: number; readonly high: number }
+  | { readonly kind: 'noProbability'; readonly setting: InvalidSettingName; readonly value: number };
 
 /** The name of the numeric setting that an `InvalidSettingRefusal` is about. */
-export type RefusedSettingName =
+export type InvalidSettingName =
   | 'delay'
   | 'pauses'
   | 'busy'
@@ -221,9 +221,9 @@ export type ReachedRunLimit =
   /** Too many events occurred without virtual time advancing. */
   | { readonly kind: 'timeStandsStill'; readonly now: VirtualMs; readonly events: number }
   | { readonly kind: 'tooManyRequests'; readonly now: VirtualMs; readonly most: number }
-  | InFlightMessageLimit;
+  | InFlightLimitReached;
 
-export interface InFlightMessageLimit {
+export interface InFlightLimitReached {
   readonly kind: 'tooManyInFlight';
   readonly now: VirtualMs;
   readonly inFlight: number;

@@ -17,7 +17,7 @@ import type { Entry, LogIndex } from '../raft/types.ts';
 export type EncodedEntries = readonly (Entry | readonly [from: LogIndex, to: LogIndex])[];
 
 export type EncodedMessage = Exclude<Message, AppendEntries> | (Omit<AppendEntries, 'entries'> & { readonly entries: EncodedEntries });
-export type EncodedWrite = Omit<DiskWrite, 'append'> & { readonly append: EncodedEntries };
+export type EncodedDiskWrite = Omit<DiskWrite, 'append'> & { readonly append: EncodedEntries };
 
 /**
  * Encodes and decodes log entries at one end of a channel. An entry that both ends have already seen is identified by its log
@@ -66,11 +66,11 @@ export class DeduplicatingEntryCodec {
     return encoded.type === 'AppendEntries' ? { ...encoded, entries: this.decode(encoded.entries) } : encoded;
   }
 
-  encodeWrite(write: DiskWrite): EncodedWrite {
+  encodeWrite(write: DiskWrite): EncodedDiskWrite {
     return write.append.length > 0 ? { ...write, append: this.encode(write.append) } : write;
   }
 
-  decodeWrite(encoded: EncodedWrite): DiskWrite {
+  decodeWrite(encoded: EncodedDiskWrite): DiskWrite {
     return { ...encoded, append: this.decode(encoded.append) };
   }
 

@@ -115,7 +115,7 @@ type DeepReadonly<T> = T extends string | number | boolean | null | undefined
  * the nodes run on the simulation's own thread, that is the node object itself; if they run in workers, it is a copy that is
  * updated after every event.
  */
-export interface ObservedNode {
+export interface ReadonlyNodeView {
   readonly id: NodeId;
   readonly status: 'up' | 'paused' | 'down';
   /** The reason why the node went down unexpectedly, or null if it didn't. */

@@ -12,7 +12,7 @@ import type { TraceEvent } from './event.ts';
 export type EventSignificance = 'heartbeat' | 'step' | 'decision';
 
 /** Classifies `event` as a routine heartbeat, an ordinary step or a decision. */
-export function significanceOf(event: TraceEvent): EventSignificance {
+export function classifyEventSignificance(event: TraceEvent): EventSignificance {
   if (event.stall !== undefined) return 'step';
   if (event.kind === 'command' || event.error !== null) return 'decision';
   if (event.notes.some(isDecisionNote)) return 'decision';

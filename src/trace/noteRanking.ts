@@ -6,22 +6,24 @@ import type { RuleId } from '../raft/ruleDescriptions.ts';
 import type { Role } from '../raft/types.ts';
 import type { TraceEvent } from './event.ts';
 import type { EventId, VirtualMs } from './ids.ts';
-import { isRequestCommand } from './request.ts';
+import { isClientRequestCommand } from './request.ts';
 
 /**
  * Returns the `Note` (a recorded decision of a node) that best summarises `event`. Null if the event's kind, message or command
  * describes it better than any note.
  */
-export function mainNoteOf({ kind, error, refused, command, notes }: TraceEvent): Note | null {
+export function pickEventSummaryNote({ kind, error, refused, command, notes }: TraceEvent): Note | null {
   if (error !== null || refused !== undefined || kind === 'lost' || kind === 'inbox' || kind === 'client') return null;
   if (kind !== 'command') return mostImportantNote(notes);
   if (command === null) return null;
-  return isRequestCommand(command) ? mostImportantNote(notes.filter(({ what }) => responseNoteKinds.has(what))) : mostImportantNote(notes);
+  return isClientRequestCommand(command)
+    ? mostImportantNote(notes.filter(({ what }) => responseNoteKinds.has(what)))
+    : mostImportantNote(notes);
 }
 
 /** Returns the Raft rule behind the most important of the reasons (`Note`s) recorded in the event, or null if there is none. */
 export function decidingRuleOf(event: TraceEvent): RuleId | null {
-  const note = mainNoteOf(event);
+  const note = pickEventSummaryNote(event);
   // A completed write matters because of the messages that waited for it.
   return event.kind === 'disk' && event.error === null && note === null ? 'persistsFirst' : (note?.rule ?? null);
 }
@@ -160,6 +162,6 @@ export function ruleFiredByNote({ what, rule }: Note): RuleId | null {
 }
 
 /** Returns true if the Raft rule `rule` decided something in `event`. */
-export function ruleFiredIn(event: TraceEvent, rule: RuleId): boolean {
+export function didRuleAffectEvent(event: TraceEvent, rule: RuleId): boolean {
   return event.notes.some((note) => ruleFiredByNote(note) === rule);
 }

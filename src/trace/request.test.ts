@@ -1,7 +1,14 @@
 import { describe, expect, it } from 'vitest';
 import type { RequestRecord } from './event.ts';
 import { KEY_MAX, VALUE_MAX } from './inputLimits.ts';
-import { requestFromRecord, requestReceiver, toRequestCommand, isRequestCommand, toClientRequest, validateDictCommand } from './request.ts';
+import {
+  requestFromRecord,
+  requestReceiver,
+  toRequestCommand,
+  isClientRequestCommand,
+  toClientRequest,
+  validateDictCommand,
+} from './request.ts';
 
 const fate = { id: 1, to: 'S1', submittedAt: 0, status: 'ok', result: null, reason: null, leader: null, resolvedAt: 0 } as const;
 const requests: RequestRecord[] = [
@@ -23,13 +30,13 @@ it('asks another node for the very same, the client’s number with it', () => {
 it('reads from a command who is asked for what', () => {
   for (const request of requests) {
     const command = toRequestCommand(requestFromRecord(request), 'S3');
-    expect([isRequestCommand(command), requestReceiver(command), toClientRequest(command)]).toEqual([
+    expect([isClientRequestCommand(command), requestReceiver(command), toClientRequest(command)]).toEqual([
       true,
       'S3',
       requestFromRecord(request),
     ]);
   }
-  expect(isRequestCommand({ type: 'crash', node: 'S1' })).toBe(false);
+  expect(isClientRequestCommand({ type: 'crash', node: 'S1' })).toBe(false);
 });
 
 const longestKey = 'k'.repeat(KEY_MAX);

@@ -2,17 +2,17 @@
 
 import { unreachable } from '../base/assert.ts';
 import type { ClientRequest, DictCommand, NodeId } from '../raft/types.ts';
-import type { InvalidDictWriteRefusal, RequestCommand, RunCommand } from './command.ts';
+import type { InvalidDictWriteRefusal, ClientRequestCommand, RunCommand } from './command.ts';
 import type { RequestRecord } from './event.ts';
 import { KEY_MAX, VALUE_MAX } from './inputLimits.ts';
 
 /** Returns true if `command` sends a client request: a proposal, read, membership change or transfer. */
-export function isRequestCommand(command: RunCommand): command is RequestCommand {
+export function isClientRequestCommand(command: RunCommand): command is ClientRequestCommand {
   return command.type === 'propose' || command.type === 'read' || command.type === 'change' || command.type === 'transfer';
 }
 
 /** Returns the node to which the request is sent. */
-export function requestReceiver(command: RequestCommand): NodeId {
+export function requestReceiver(command: ClientRequestCommand): NodeId {
   switch (command.type) {
     case 'propose':
     case 'read':
@@ -27,7 +27,7 @@ export function requestReceiver(command: RequestCommand): NodeId {
 }
 
 /** Extracts the client request from a request command, without its receiver. */
-export function toClientRequest(command: RequestCommand): ClientRequest {
+export function toClientRequest(command: ClientRequestCommand): ClientRequest {
   switch (command.type) {
     case 'propose':
       return { op: 'propose', command: command.command };
@@ -43,7 +43,7 @@ export function toClientRequest(command: RequestCommand): ClientRequest {
 }
 
 /** Builds the command that sends `request` to node `to`. */
-export function toRequestCommand(request: ClientRequest, to: NodeId): RequestCommand {
+export function toRequestCommand(request: ClientRequest, to: NodeId): ClientRequestCommand {
   switch (request.op) {
     case 'propose':
       return { type: 'propose', to, command: request.command };

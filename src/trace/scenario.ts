@@ -294,7 +294,7 @@ export interface ScenarioNodeState {
   readonly config: Configuration;
   readonly state: Readonly<Record<string, DictValue>>;
   /** The sequence number and result of each client's latest command (thesis §6.3). */
-  readonly sessions: Readonly<Record<ClientId, ScenarioSessionState>>;
+  readonly sessions: Readonly<Record<ClientId, ScenarioClientSessionState>>;
   /**
    * On a candidate or pre-candidate, the nodes that have granted their vote so far. On a leader, those that elected it. Otherwise
    * empty.
@@ -305,7 +305,7 @@ export interface ScenarioNodeState {
   readonly matchIndex: Readonly<Record<NodeId, LogIndex>>;
 }
 
-export interface ScenarioSessionState {
+export interface ScenarioClientSessionState {
   readonly seq: number;
   readonly result: ClientReply['result'];
   readonly expired: boolean;
@@ -384,7 +384,7 @@ export interface ParsedChapter {
 }
 
 /** A position in a narrated run: the number of events so far, and the virtual time. */
-export interface StoryMoment {
+export interface StoryPlaybackPosition {
   readonly event: EventId;
   readonly time: VirtualMs;
 }
@@ -392,7 +392,7 @@ export interface StoryMoment {
 /** A chapter of a scenario's narration, whose end has been resolved to a position in the run by running the scenario. */
 export interface Chapter extends Omit<ParsedChapter, 'until'> {
   /** The moment at which the chapter ends and playback stops. It starts where the previous chapter ends. */
-  readonly until: StoryMoment;
+  readonly until: StoryPlaybackPosition;
 }
 
 /** A run's narration as parsed from a scenario file, with defaults filled in. */
@@ -407,7 +407,7 @@ export interface ParsedStory {
 }
 
 /** A scenario's narration, after running the scenario has determined the exact point in the run at which each chapter ends. */
-export interface ResolvedStory extends Omit<ParsedStory, 'chapters'> {
+export interface StoryWithChapterPositions extends Omit<ParsedStory, 'chapters'> {
   readonly description: string | null;
   readonly chapters: readonly Chapter[];
 }

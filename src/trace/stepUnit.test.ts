@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { type Note, note } from '../raft/notes.ts';
 import type { TraceEvent } from './event.ts';
 import { type StepUnit, stepUnits, stepStopsAt } from './stepUnit.ts';
-import { significanceOf } from './eventSignificance.ts';
+import { classifyEventSignificance } from './eventSignificance.ts';
 import { appendEntries, appendEntriesReply, testEnvelope, noOpEntries, traceEvent } from './event.testkit.ts';
 
 const event = (...notes: Pick<Note, 'what' | 'values'>[]): TraceEvent =>
@@ -47,28 +47,28 @@ describe('what a reader can pass over', () => {
   it('is the rhythm of an idle leader, on both sides, lost or not', () => {
     const heartbeat = testEnvelope(appendEntries());
     const acknowledged = testEnvelope(appendEntriesReply({ success: true }));
-    expect(significanceOf(traceEvent({ kind: 'timer', notes: [beat], sent: [heartbeat] }))).toBe('heartbeat');
-    expect(significanceOf(traceEvent({ message: heartbeat, notes: [accepted] }))).toBe('heartbeat');
-    expect(significanceOf(traceEvent({ message: acknowledged }))).toBe('heartbeat');
-    expect(significanceOf(traceEvent({ kind: 'lost', message: heartbeat }))).toBe('heartbeat');
+    expect(classifyEventSignificance(traceEvent({ kind: 'timer', notes: [beat], sent: [heartbeat] }))).toBe('heartbeat');
+    expect(classifyEventSignificance(traceEvent({ message: heartbeat, notes: [accepted] }))).toBe('heartbeat');
+    expect(classifyEventSignificance(traceEvent({ message: acknowledged }))).toBe('heartbeat');
+    expect(classifyEventSignificance(traceEvent({ kind: 'lost', message: heartbeat }))).toBe('heartbeat');
   });
 
   it('is no longer a heartbeat once entries or news travel with it', () => {
-    expect(significanceOf(traceEvent({ kind: 'timer', notes: [beat], sent: [full] }))).toBe('step');
-    expect(significanceOf(traceEvent({ kind: 'lost', message: full }))).toBe('step');
+    expect(classifyEventSignificance(traceEvent({ kind: 'timer', notes: [beat], sent: [full] }))).toBe('step');
+    expect(classifyEventSignificance(traceEvent({ kind: 'lost', message: full }))).toBe('step');
     const news = note('leaderKnown', 'recognisesLeader', { leader: 'S3', term: 4 });
-    expect(significanceOf(traceEvent({ message: testEnvelope(appendEntries()), notes: [news, accepted] }))).toBe('step');
+    expect(classifyEventSignificance(traceEvent({ message: testEnvelope(appendEntries()), notes: [news, accepted] }))).toBe('step');
   });
 
   it('is never a decision, a command or a failure', () => {
     const down = note('steppedDown', 'stepsDown', { from: 'leader', currentTerm: 2, messageTerm: 4 });
     const counted = note('commitAdvanced', 'mayCommit', { from: 0, to: 1, copies: 2, needed: 2, leaderCommit: null, proven: null });
     const toldSo = note('commitAdvanced', 'followerCommit', { from: 0, to: 1, copies: null, needed: null, leaderCommit: 1, proven: 1 });
-    expect(significanceOf(traceEvent({ notes: [down] }))).toBe('decision');
-    expect(significanceOf(traceEvent({ notes: [counted] }))).toBe('decision');
-    expect(significanceOf(traceEvent({ notes: [toldSo] }))).toBe('step');
-    expect(significanceOf(traceEvent({ kind: 'command', command: { type: 'crash', node: 'S1' } }))).toBe('decision');
-    expect(significanceOf(traceEvent({ kind: 'timer', notes: [beat], error: 'missing: entry 3' }))).toBe('decision');
+    expect(classifyEventSignificance(traceEvent({ notes: [down] }))).toBe('decision');
+    expect(classifyEventSignificance(traceEvent({ notes: [counted] }))).toBe('decision');
+    expect(classifyEventSignificance(traceEvent({ notes: [toldSo] }))).toBe('step');
+    expect(classifyEventSignificance(traceEvent({ kind: 'command', command: { type: 'crash', node: 'S1' } }))).toBe('decision');
+    expect(classifyEventSignificance(traceEvent({ kind: 'timer', notes: [beat], error: 'missing: entry 3' }))).toBe('decision');
   });
 });
 
@@ -76,7 +76,7 @@ describe('a snapshot on its way', () => {
   it('is news when it begins, and then a step at a time', () => {
     const sent = (offset: number) =>
       note('snapshotSent', 'sendsSnapshot', { peer: 'S4', lastIncludedIndex: 12, nextIndex: 1, offset, bytes: 40, total: 84 });
-    expect(significanceOf(traceEvent({ kind: 'timer', notes: [sent(0), beat] }))).toBe('decision');
-    expect(significanceOf(traceEvent({ kind: 'timer', notes: [sent(40), beat] }))).toBe('step');
+    expect(classifyEventSignificance(traceEvent({ kind: 'timer', notes: [sent(0), beat] }))).toBe('decision');
+    expect(classifyEventSignificance(traceEvent({ kind: 'timer', notes: [sent(40), beat] }))).toBe('step');
   });
 });

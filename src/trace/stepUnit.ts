@@ -2,7 +2,7 @@
 
 import type { Term } from '../raft/types.ts';
 import type { TraceEvent } from './event.ts';
-import { significanceOf } from './eventSignificance.ts';
+import { classifyEventSignificance } from './eventSignificance.ts';
 
 /**
  * The units by which the user can step through a run. After `auto`, they go from fine to coarse.
@@ -19,7 +19,7 @@ export const stepUnits = ['auto', 'event', 'decision', 'commit', 'election', 'te
 export type StepUnit = (typeof stepUnits)[number];
 
 /** What `stepStopsAt` must know about earlier events to decide whether stepping through a run stops at an event. */
-export interface StepStopFacts {
+export interface StepButtonStopContext {
   /** The highest term of any node before the event. */
   readonly highestTerm: Term;
   /** True if the event violates an invariant that held until then. */
@@ -27,12 +27,16 @@ export interface StepStopFacts {
 }
 
 /** Returns true if stepping by `unit` should stop at `event`. */
-export function stepStopsAt(unit: Exclude<StepUnit, 'auto'>, event: TraceEvent, { highestTerm, breaksInvariant }: StepStopFacts): boolean {
+export function stepStopsAt(
+  unit: Exclude<StepUnit, 'auto'>,
+  event: TraceEvent,
+  { highestTerm, breaksInvariant }: StepButtonStopContext,
+): boolean {
   switch (unit) {
     case 'event':
       return true;
     case 'decision':
-      return significanceOf(event) === 'decision';
+      return classifyEventSignificance(event) === 'decision';
     case 'commit':
       return event.notes.some((note) => note.what === 'commitAdvanced' && note.values.copies !== null);
     case 'election':
@@ -48,14 +52,14 @@ export function stepStopsAt(unit: Exclude<StepUnit, 'auto'>, event: TraceEvent, 
  * How far the step button, in its `auto` setting, looks for the next significant event (one in which a node decides something).
  * Measured in heartbeat intervals.
  */
-export const AUTO_STEP_RANGE_HEARTBEATS = 2;
+export const AUTO_STEP_LOOKAHEAD_HEARTBEATS = 2;
 
 /**
  * Picks the event at which stepping through a run in the `auto` unit stops: the first event in `near` that could have gone
  * another way, otherwise the first delivery, otherwise the first event. `near` is ordered in the direction of the step.
  */
 export function pickAutoStepStop(near: readonly TraceEvent[]): TraceEvent | undefined {
-  return near.find((event) => significanceOf(event) === 'decision') ?? near.find(({ kind }) => kind === 'deliver') ?? near[0];
+  return near.find((event) => classifyEventSignificance(event) === 'decision') ?? near.find(({ kind }) => kind === 'deliver') ?? near[0];
 }
 
 /** Returns the term of the election that `event` starts, or 0 if it starts none. */

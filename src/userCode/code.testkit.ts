@@ -7,7 +7,7 @@ import { allowUserCode } from '../hosts/nodeProgram.ts';
 import type { RaftOptions } from '../raft/types.ts';
 import { Simulation } from '../simulation/simulation.ts';
 import type { RunCommand } from '../trace/command.ts';
-import type { ObservedNode, TraceEvent } from '../trace/event.ts';
+import type { ReadonlyNodeView, TraceEvent } from '../trace/event.ts';
 import { defaultNetworkSettings, emptyClusterSetup, type ClusterUserCode } from '../trace/run.ts';
 import { createUserCodeProgram } from './userCodeProgram.ts';
 import { WHOLE_RAFT } from './sources/wholeRaft.ts';
@@ -70,8 +70,8 @@ export class UserCodeRun {
     return this.simulation.observed.map(({ node }) => node?.dict.get('x'));
   }
 
-  observe(id: string): ObservedNode {
-    return this.simulation.observed[Number(id.slice(1)) - 1] as ObservedNode;
+  observe(id: string): ReadonlyNodeView {
+    return this.simulation.observed[Number(id.slice(1)) - 1] as ReadonlyNodeView;
   }
 
   wait(ms = 500): this {

@@ -2,7 +2,7 @@
 
 import type { PreVoteReply, RequestVoteReply } from '../../raft/messages.ts';
 import type { NodeId, Term } from '../../raft/types.ts';
-import type { ObservedNode, TraceEvent } from '../../trace/event.ts';
+import type { ReadonlyNodeView, TraceEvent } from '../../trace/event.ts';
 import type { WhereVoteWasSeen } from '../../trace/verdict.ts';
 import { lastEntryOf, lastIndexOf, type ObservedNodeMemory } from '../logView.ts';
 import { hasQuorum } from '../quorums.ts';
@@ -248,7 +248,7 @@ export function recordReceivedVote(previous: PreviousNodeState, { from, forTerm,
  * Updates the count of disk writes that a node has issued and not yet seen complete. A frozen node sees completions only after it
  * resumes.
  */
-export function trackPendingWrites(previous: PreviousNodeState, { status }: ObservedNode, { kind, persist }: TraceEvent): void {
+export function trackPendingWrites(previous: PreviousNodeState, { status }: ReadonlyNodeView, { kind, persist }: TraceEvent): void {
   if (kind === 'disk' && status === 'up' && previous.pendingWrites > 0) previous.pendingWrites -= 1;
   previous.pendingWrites += persist.length;
 }
@@ -261,7 +261,7 @@ export function checkMajorityBecomesLeader(
   context: InvariantCheckContext,
   previous: PreviousNodeState,
   node: ObservedNodeMemory,
-  { disk }: ObservedNode,
+  { disk }: ReadonlyNodeView,
 ): void {
   const { id, config, currentTerm: term } = node;
   const ownVote = previous.pendingWrites === 0 && disk.currentTerm === term && disk.votedFor === id && node.ownVoteAt === null;

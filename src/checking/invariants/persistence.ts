@@ -5,13 +5,13 @@
 import type { AppendEntriesReply, InstallSnapshotReply, RequestVote } from '../../raft/messages.ts';
 import type { NodeId, Term } from '../../raft/types.ts';
 import type { UnpersistedAckDetail } from '../../trace/verdict.ts';
-import type { ObservedNode, TraceEvent } from '../../trace/event.ts';
+import type { ReadonlyNodeView, TraceEvent } from '../../trace/event.ts';
 import { entryAt, lastIndexOf, termAt } from '../logView.ts';
 import { recordDurableVote, isSelfVoteWithdrawn, recordPreVoteRound } from './electionSafety.ts';
 import type { InvariantCheckContext } from '../checkContext.ts';
 
 /** Checks each message that a node sent in `event` against the node's disk, and records the votes that the messages reveal. */
-export function checkPersistBeforeSend(context: InvariantCheckContext, at: number, sender: ObservedNode, event: TraceEvent): void {
+export function checkPersistBeforeSend(context: InvariantCheckContext, at: number, sender: ReadonlyNodeView, event: TraceEvent): void {
   const { sent } = event;
   for (let i = 0; i < sent.length; i += 1) {
     const envelope = sent[i];
@@ -53,14 +53,18 @@ export function checkPersistBeforeSend(context: InvariantCheckContext, at: numbe
  * Returns true if the step that sends the RequestVote also writes the candidate's vote, and the disk holds the log that the
  * request describes.
  */
-function isSavingOwnVote({ id, disk }: ObservedNode, { persist }: TraceEvent, { term, lastLogIndex, lastLogTerm }: RequestVote): boolean {
+function isSavingOwnVote(
+  { id, disk }: ReadonlyNodeView,
+  { persist }: TraceEvent,
+  { term, lastLogIndex, lastLogTerm }: RequestVote,
+): boolean {
   const writesVote = persist.some(({ hardState }) => hardState?.currentTerm === term && hardState.votedFor === id);
   return writesVote && termAt(disk.log, lastLogIndex) === lastLogTerm;
 }
 
 function checkVoteDurable(
   context: InvariantCheckContext,
-  sender: ObservedNode,
+  sender: ReadonlyNodeView,
   term: Term,
   candidate: NodeId,
   did: 'grants' | 'asks',
@@ -81,7 +85,7 @@ function checkVoteDurable(
  * Checks a reply with `installed` set: the disk must cover the log up to the snapshot's last index, through this snapshot or
  * earlier data.
  */
-function checkInstalled(context: InvariantCheckContext, sender: ObservedNode, message: InstallSnapshotReply): void {
+function checkInstalled(context: InvariantCheckContext, sender: ReadonlyNodeView, message: InstallSnapshotReply): void {
   const { disk } = sender;
   const { lastIncludedIndex: index, term } = message;
   if (disk.currentTerm > term) return;
@@ -107,7 +111,7 @@ function checkInstalled(context: InvariantCheckContext, sender: ObservedNode, me
  * Checks that the entries acknowledged by a successful AppendEntries reply are on disk. Skipped if the disk is in a later term,
  * since a newer leader may have overwritten them.
  */
-function checkAcknowledged(context: InvariantCheckContext, sender: ObservedNode, message: AppendEntriesReply): void {
+function checkAcknowledged(context: InvariantCheckContext, sender: ReadonlyNodeView, message: AppendEntriesReply): void {
   const { disk, node } = sender;
   const { matchIndex, term } = message;
   if (disk.currentTerm > term) return;
@@ -144,7 +148,7 @@ function checkAcknowledged(context: InvariantCheckContext, sender: ObservedNode,
   );
 }
 
-function checkWholePrefix(context: InvariantCheckContext, sender: ObservedNode, message: AppendEntriesReply): void {
+function checkWholePrefix(context: InvariantCheckContext, sender: ReadonlyNodeView, message: AppendEntriesReply): void {
   if (sender.node === null) return;
   for (let index = 1; index < message.matchIndex; index += 1) {
     const memoryTerm = entryAt(sender.node.log, index)?.term;

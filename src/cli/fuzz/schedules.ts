@@ -17,7 +17,7 @@ import {
 import type { ScenarioRunEnvironment } from '../../scenarios/world.ts';
 import { createSameThreadSimulation } from '../../session/engine/inlineWorld.ts';
 import type { Simulation } from '../../simulation/simulation.ts';
-import type { ObservedNode, TraceEvent } from '../../trace/event.ts';
+import type { ReadonlyNodeView, TraceEvent } from '../../trace/event.ts';
 import type { EventId } from '../../trace/ids.ts';
 import type { Run } from '../../trace/run.ts';
 import type { DetectedFailure } from '../../fuzzer/checkedRun.ts';
@@ -112,7 +112,7 @@ export function compareCausalConeReplay(run: Run, id: EventId): ExportReplayComp
       if (event.id === id) last = event;
     },
   });
-  const nodeIn = (simulation: Simulation, each: ObservedNode, requests: ExplicitEventSchedule['requests'] | null = null): string =>
+  const nodeIn = (simulation: Simulation, each: ReadonlyNodeView, requests: ExplicitEventSchedule['requests'] | null = null): string =>
     `${each.id} ${comparableNodeStateOf(simulation, each, schedule.timed, requests)}`;
   for (const each of original.simulation.observed) seen.add(nodeIn(original.simulation, each));
   while (original.simulation.eventCount < id && original.runOne(Infinity));

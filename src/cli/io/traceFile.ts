@@ -5,7 +5,7 @@ import type { Message } from '../../raft/messages.ts';
 import type { LogIndex, NodeId, Term } from '../../raft/types.ts';
 import { toScenarioNodeStates } from '../../scenarios/scenarioState.ts';
 import type { Simulation } from '../../simulation/simulation.ts';
-import type { Envelope, EventKind, ObservedNode, RequestRecord, TraceEvent } from '../../trace/event.ts';
+import type { Envelope, EventKind, ReadonlyNodeView, RequestRecord, TraceEvent } from '../../trace/event.ts';
 import type { MessageId } from '../../trace/ids.ts';
 import { RUN_VERSION, type RunSetup } from '../../trace/run.ts';
 import type { ScenarioNodeState } from '../../trace/scenario.ts';
@@ -73,7 +73,7 @@ const TRACE_FORMAT = 2;
 
 /** The state of a node's process, disk and queues after an event. */
 export interface NodeProcessTraceState {
-  readonly status: ObservedNode['status'];
+  readonly status: ReadonlyNodeView['status'];
   /**
    * The durable state, which would survive a crash. Entries are given by their terms only; the writes that stored them have their
    * contents.
@@ -183,7 +183,7 @@ export class TraceLineBuilder {
   }
 }
 
-function processOf({ id, status, disk }: ObservedNode, simulation: Simulation): NodeProcessTraceState {
+function processOf({ id, status, disk }: ReadonlyNodeView, simulation: Simulation): NodeProcessTraceState {
   const { writes, inbox } = simulation.pendingWorkOf(id);
   const { entries, snapshotIndex, snapshotTerm } = disk.log;
   return {

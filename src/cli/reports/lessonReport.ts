@@ -14,7 +14,7 @@ import { correctAnswerOf, findRulesBehindAnswer, feedbackForAnswer, correctOptio
 import { simulateLessonActions, simulateLessonSegment } from '../../session/lessons/lessonRun.ts';
 import { fewestActionsToSolve, goalStatus, isPracticeStepDone } from '../../session/lessons/practice.ts';
 import type { TraceEvent } from '../../trace/event.ts';
-import { significanceOf } from '../../trace/eventSignificance.ts';
+import { classifyEventSignificance } from '../../trace/eventSignificance.ts';
 
 export function formatLessonLines({ number, name, steps }: Lesson): string[] {
   return [`${number} ${name}`, ...steps.flatMap((step, i) => ['', `${i + 1} ${step.kind}, ${whenOf(step)}`, ...linesOf(step)])];
@@ -85,7 +85,7 @@ function formatOptions(options: readonly MultipleChoiceOption[], seen: LessonCon
 
 function eventsOf({ events }: { readonly events: readonly TraceEvent[] }): string[] {
   return events
-    .filter((event) => significanceOf(event) === 'decision')
+    .filter((event) => classifyEventSignificance(event) === 'decision')
     .map(
       (event) =>
         `  ${event.time.toFixed(1).padStart(8)}  ${plainText(describeEvent(event))} [${event.notes.map(({ what }) => what).join(' ')}]`,

@@ -14,7 +14,7 @@ import { runScenario } from '../../scenarios/runner.ts';
 import { minimalFailureReasonFormatter } from '../../scenarios/decodedScenario.ts';
 import { StepFailure } from '../../scenarios/world.ts';
 import type { EventId, VirtualMs } from '../../trace/ids.ts';
-import type { ObservedNode } from '../../trace/event.ts';
+import type { ReadonlyNodeView } from '../../trace/event.ts';
 import type { Run } from '../../trace/run.ts';
 import type { Violation } from '../../trace/verdict.ts';
 import { exampleRunScenarioJson } from './knownRuns.ts';
@@ -175,7 +175,7 @@ function runWithRule(exercise: RuleExercise, userRule: RuleImplementation, name:
 }
 
 /** Returns whether some node is leader and is followed by a majority in its term. */
-function hasLeader(observed: readonly ObservedNode[]): boolean {
+function hasLeader(observed: readonly ReadonlyNodeView[]): boolean {
   return observed.some(({ id, node }) => {
     if (node?.role !== 'leader') return false;
     const following = observed.filter((other) => other.node?.leaderId === id && other.node.currentTerm === node.currentTerm);

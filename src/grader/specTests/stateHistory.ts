@@ -3,12 +3,12 @@
  * event that caused it.
  */
 import type { NodeId } from '../../raft/types.ts';
-import type { ObservedNode } from '../../trace/event.ts';
+import type { ReadonlyNodeView } from '../../trace/event.ts';
 import type { EventId } from '../../trace/ids.ts';
 import type { TestExpectationMismatch } from '../testVerdict.ts';
 
 /** The in-memory state of a running node, as the grader's tests against the Raft specification see it. */
-export type SpecTestNodeState = NonNullable<ObservedNode['node']>;
+export type SpecTestNodeState = NonNullable<ReadonlyNodeView['node']>;
 
 /** Reduces each aspect of a node's state to one value, to find the event in which that aspect changed. */
 const aspects = {

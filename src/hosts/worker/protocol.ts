@@ -2,7 +2,7 @@
 import type { NodeStartParams } from '../../raft/node.ts';
 import type { NodeInput, NodeStepEffects } from '../../raft/contract.ts';
 import type { RaftNode } from '../../raft/state.ts';
-import type { DeduplicatingEntryCodec, EncodedMessage, EncodedWrite } from '../../trace/entryCodec.ts';
+import type { DeduplicatingEntryCodec, EncodedMessage, EncodedDiskWrite } from '../../trace/entryCodec.ts';
 import type { NodeMemoryPatch } from './memoryPatch.ts';
 import type { Diagnostic } from '../../trace/userCodeReport.ts';
 
@@ -41,7 +41,7 @@ type EncodedInput = Exclude<NodeInput, MessageInput> | (Omit<MessageInput, 'mess
 interface EncodedStepResult {
   readonly outcome: Omit<NodeStepEffects, 'sendNow' | 'persist' | 'sendAfterPersist'> & {
     readonly sendNow: readonly EncodedMessage[];
-    readonly persist: readonly EncodedWrite[];
+    readonly persist: readonly EncodedDiskWrite[];
     readonly sendAfterPersist: readonly EncodedMessage[];
   };
   readonly patch: NodeMemoryPatch;
@@ -92,6 +92,6 @@ export function decodeStepResults(text: string, known: DeduplicatingEntryCodec):
 }
 
 /** Drops the entries covered by a new snapshot from `known`, since messages will soon stop carrying them. */
-function forgetCompacted(writes: readonly Pick<EncodedWrite, 'snapshot'>[], known: DeduplicatingEntryCodec): void {
+function forgetCompacted(writes: readonly Pick<EncodedDiskWrite, 'snapshot'>[], known: DeduplicatingEntryCodec): void {
   for (const { snapshot } of writes) if (snapshot !== null) known.dropThrough(snapshot.lastIncludedIndex);
 }

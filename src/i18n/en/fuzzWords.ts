@@ -16,7 +16,7 @@ import {
   type UnconvergedStatePart,
   type ComparedOutputField,
 } from '../../fuzzer/fuzzTypes.ts';
-import { mainNoteOf } from '../../trace/noteRanking.ts';
+import { pickEventSummaryNote } from '../../trace/noteRanking.ts';
 import type { Violation } from '../../trace/verdict.ts';
 import {
   plainText,
@@ -172,7 +172,7 @@ function moment(
   { event, divergence }: CounterexampleKeyEvent,
 ): { readonly title: RichText; readonly detail: RichText } {
   // For a manually triggered step, describe what the node did instead of the command that triggered it.
-  const note = event.kind === 'command' ? mainNoteOf(event) : null;
+  const note = event.kind === 'command' ? pickEventSummaryNote(event) : null;
   const title = say`${note === null ? describeEventBriefly(event) : describeNote(event, note).brief}.`;
   if (divergence !== null) return { title, detail: divergenceSentences[divergence.aspect](node(event.node ?? ''), divergence) };
   return { title, detail: event.id === last ? describeFuzzFailure(harm) : [] };

@@ -3,12 +3,12 @@
 import { formatWithCommas } from '../../base/numberFormat.ts';
 import type { RequestFailureReason } from '../../raft/failureReasons.ts';
 import type { RefusalOrErrorMessage, EngineRefusalReason, ClientRequestRefusal } from '../../session/contract/refusalReason.ts';
-import type { RefusedSettingName } from '../../trace/command.ts';
+import type { InvalidSettingName } from '../../trace/command.ts';
 import type { StepUnit } from '../../trace/stepUnit.ts';
 import { plainText, say, type SentenceBuildersByKind, type RichText, buildSentenceForKind } from '../text.ts';
 import { capitalize, entry, node, formatTimelinePosition, nodeCommaList, term } from './nouns.ts';
 
-const settings: Record<RefusedSettingName, string> = {
+const settings: Record<InvalidSettingName, string> = {
   delay: 'a delay',
   pauses: 'the time of pauses',
   busy: 'the share of other programs',

@@ -9,8 +9,8 @@ import {
   type ScenarioDocument,
   type StepDocument,
   type StoryDocument,
-  type StoryMoment,
-  type ResolvedStory,
+  type StoryPlaybackPosition,
+  type StoryWithChapterPositions,
 } from '../../trace/scenario.ts';
 import type { ExportedRun } from './exportedRun.ts';
 import { setupToScenarioFields, commandToScenarioStep } from './writeRun.ts';
@@ -32,7 +32,7 @@ interface RunPoint {
  * Returns a scenario document that reproduces a run, including its `story` (the narration) if one is given. The run isn't
  * simulated again: the position of each command was recorded when it was given.
  */
-export function runToScenarioDocument(exported: ExportedRun, story: ResolvedStory | null = null): ScenarioDocument {
+export function runToScenarioDocument(exported: ExportedRun, story: StoryWithChapterPositions | null = null): ScenarioDocument {
   const { run, title } = exported;
   const points = pointsOf(exported);
   const exact = points.some(({ plain }) => !plain);
@@ -120,11 +120,11 @@ function nodeLines(nodes: ScenarioDocument['cluster']['nodes']): string {
 // Writing the story part of the document.
 
 /** The moment that the run has reached after the document's first `step` steps. */
-interface StepEnd extends StoryMoment {
+interface StepEnd extends StoryPlaybackPosition {
   readonly step: number;
 }
 
-function storyDocument({ cites, level, speed, chapters, ending }: ResolvedStory, ends: readonly StepEnd[]): StoryDocument {
+function storyDocument({ cites, level, speed, chapters, ending }: StoryWithChapterPositions, ends: readonly StepEnd[]): StoryDocument {
   return {
     ...(cites.length === 0 ? {} : { cites }),
     ...(level === null ? {} : { level }),

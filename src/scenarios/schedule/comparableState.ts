@@ -4,7 +4,7 @@
 
 import type { NodeId, RequestId } from '../../raft/types.ts';
 import type { Simulation } from '../../simulation/simulation.ts';
-import type { ObservedNode } from '../../trace/event.ts';
+import type { ReadonlyNodeView } from '../../trace/event.ts';
 
 /**
  * A simulation's state as strings that can be compared: one for each node, and one each for the requests, the messages in flight
@@ -39,7 +39,7 @@ export function comparableStateOf(simulation: Simulation, includeClocks: boolean
  */
 export function comparableNodeStateOf(
   simulation: Simulation,
-  { id, status, error, node, disk }: ObservedNode,
+  { id, status, error, node, disk }: ReadonlyNodeView,
   includeClocks: boolean,
   requests: readonly RequestId[] | null = null,
 ): string {
@@ -50,7 +50,7 @@ export function comparableNodeStateOf(
   );
 }
 
-function comparableMemory(node: NonNullable<ObservedNode['node']>, includeClocks: boolean): unknown {
+function comparableMemory(node: NonNullable<ReadonlyNodeView['node']>, includeClocks: boolean): unknown {
   const memory = { ...node, dict: [...node.dict], sessions: [...node.sessions] };
   if (includeClocks) return memory;
   const progress = Object.entries(node.progress).map(([id, each]): [NodeId, unknown] => [

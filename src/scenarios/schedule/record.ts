@@ -5,13 +5,13 @@ import { rulesWithBugs } from '../../bugs/registry.ts';
 import type { Rules } from '../../raft/rules.ts';
 import { nextAuxiliaryDeadline } from '../../raft/step.ts';
 import type { LocalMs, NodeId, RequestId } from '../../raft/types.ts';
-import type { Envelope, ObservedNode, TraceEvent } from '../../trace/event.ts';
+import type { Envelope, ReadonlyNodeView, TraceEvent } from '../../trace/event.ts';
 import type { EventId, MessageId } from '../../trace/ids.ts';
 import type { ScenarioRunEnvironment } from '../world.ts';
 
 /** The state of a node just before an event, as far as it determines which step of a manual-delivery scenario reproduces the event. */
 export interface NodeStateBeforeEvent {
-  readonly status: ObservedNode['status'];
+  readonly status: ReadonlyNodeView['status'];
   readonly leads: boolean;
   /** True if a `campaign` step would make the node start an election. */
   readonly mayCampaign: boolean;
@@ -78,7 +78,7 @@ function isDue(before: NodeStateBeforeEvent | null, hasCome: (deadline: LocalMs)
   return before?.clockDeadline !== null && before?.clockDeadline !== undefined && hasCome(before.clockDeadline);
 }
 
-function describeNode({ status, node }: ObservedNode, rules: Rules): NodeStateBeforeEvent {
+function describeNode({ status, node }: ReadonlyNodeView, rules: Rules): NodeStateBeforeEvent {
   if (node === null) return { status, leads: false, mayCampaign: false, clockDeadline: null };
   const leads = node.role === 'leader';
   const mayCampaign = !leads && node.role !== 'learner' && rules.mayCampaign(node.config, node.id);

@@ -6,7 +6,7 @@
 // handles a message before its previous write is durable, the schedule switches to `{"disk": {"mode": "manual"}}`, and from there
 // on each write has its own step. Consecutive deliveries share one step if a single filter selects exactly them.
 
-import { isRequestCommand } from '../../trace/request.ts';
+import { isClientRequestCommand } from '../../trace/request.ts';
 import { unreachable } from '../../base/assert.ts';
 import type { NodeId } from '../../raft/types.ts';
 import type { RunCommand } from '../../trace/command.ts';
@@ -316,7 +316,7 @@ class ScheduleWriter {
     const { command, node } = event;
     if (command === null) return;
     if (command.type === 'drop') return this.#lose(command.message);
-    if (isRequestCommand(command) && opensRequest === null) return this.#takeFromInbox(recorded);
+    if (isClientRequestCommand(command) && opensRequest === null) return this.#takeFromInbox(recorded);
     this.#addStep(commandStep(command, recorded, this.#options, inboxWaits), recorded);
     if (opensRequest !== null && before?.status === 'paused') this.#inboxOf(node).push({ kind: 'request', command });
   }

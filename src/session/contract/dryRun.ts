@@ -5,13 +5,13 @@
 import type { RecordedRuleCall } from '../../raft/dryRun.ts';
 import type { Note } from '../../raft/notes.ts';
 import type { LogIndex, NodeId, Role, Term } from '../../raft/types.ts';
-import type { ObservedNode, TraceEvent } from '../../trace/event.ts';
+import type { ReadonlyNodeView, TraceEvent } from '../../trace/event.ts';
 import type { EventId } from '../../trace/ids.ts';
 
 /** A node's status, role and term. For a node that is down, `term` is the term on its disk. */
 export interface NodeRoleSummary {
   readonly node: NodeId;
-  readonly status: ObservedNode['status'];
+  readonly status: ReadonlyNodeView['status'];
   readonly role: Role;
   readonly term: Term;
 }
@@ -23,7 +23,7 @@ export interface NodeRoleChange extends NodeRoleSummary {
   readonly event: EventId;
 }
 
-export function summarizeNodeRole({ id, status, node, disk }: ObservedNode): NodeRoleSummary {
+export function summarizeNodeRole({ id, status, node, disk }: ReadonlyNodeView): NodeRoleSummary {
   return { node: id, status, role: node?.role ?? 'follower', term: node?.currentTerm ?? disk.currentTerm };
 }
 

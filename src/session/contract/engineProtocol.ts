@@ -15,10 +15,10 @@ import type { HypotheticalInput } from '../../simulation/hypothetical.ts';
 import type { RecordedCommand, RunCommand } from '../../trace/command.ts';
 import type { Envelope, TraceEvent } from '../../trace/event.ts';
 import type { StepUnit } from '../../trace/stepUnit.ts';
-import type { EncodedEntries, EncodedMessage, EncodedWrite } from '../../trace/entryCodec.ts';
+import type { EncodedEntries, EncodedMessage, EncodedDiskWrite } from '../../trace/entryCodec.ts';
 import type { EventId, VirtualMs } from '../../trace/ids.ts';
 import type { RunSetup } from '../../trace/run.ts';
-import type { ResolvedStory } from '../../trace/scenario.ts';
+import type { StoryWithChapterPositions } from '../../trace/scenario.ts';
 import type { TraceChecksums } from '../../trace/traceChecksums.ts';
 import type { WorkProgress } from '../../trace/workProgress.ts';
 import type { RunIndependentPosition, RunSimulatedSoFar, SecondClusterRefusedCommand } from './comparison.ts';
@@ -78,7 +78,7 @@ export type EngineRequest =
   /** Returns the whole current branch as a `RunSimulatedSoFar`. */
   | { readonly op: 'played' }
   /** Exports the run up to the cursor as a scenario document, with `told` as its narration. */
-  | { readonly op: 'export'; readonly told: ResolvedStory | null }
+  | { readonly op: 'export'; readonly told: StoryWithChapterPositions | null }
   /** Exports the run up to the cursor as a manual-mode scenario. With `event`, only the steps that led to that event are included. */
   | { readonly op: 'schedule'; readonly event: EventId | null }
   /** Dry-runs each input against the displayed state, at virtual time `time`. */
@@ -196,7 +196,7 @@ export type EncodedEnvelope = Omit<Envelope, 'message'> & { readonly message: En
 export type EncodedEvent = Omit<TraceEvent, 'message' | 'sent' | 'persist'> & {
   readonly message: EncodedEnvelope | null;
   readonly sent: readonly EncodedEnvelope[];
-  readonly persist: readonly EncodedWrite[];
+  readonly persist: readonly EncodedDiskWrite[];
 };
 type EncodedLogDelta = Omit<NonNullable<NodeDelta['log']>, 'append'> & { readonly append: EncodedEntries };
 export type EncodedNodeDelta = Omit<NodeDelta, 'log'> & { readonly log: EncodedLogDelta | null };

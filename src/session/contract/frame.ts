@@ -5,7 +5,7 @@ import type { PendingMembershipChange, PendingRead, PendingLeadershipTransfer, F
 import type { ClientId, Configuration, DictValue, Entry, LogIndex, NodeId, Role, Term } from '../../raft/types.ts';
 import type { AutoClientState } from '../../trace/client.ts';
 import type { LinkEnd, NetworkSettings, RunCommand } from '../../trace/command.ts';
-import type { Envelope, ObservedNode, RequestRecord } from '../../trace/event.ts';
+import type { Envelope, ReadonlyNodeView, RequestRecord } from '../../trace/event.ts';
 import type { EventId, VirtualMs } from '../../trace/ids.ts';
 import type { FiringStatsByRule } from '../../trace/noteRanking.ts';
 import type { Violation } from '../../trace/verdict.ts';
@@ -88,7 +88,7 @@ export interface NodeFrame {
   readonly heartbeatAt: VirtualMs | null;
   readonly clockRate: number;
   /** The node's slowness settings and its current stall, if any. Absent if the node was never made slow. */
-  readonly slow?: NonNullable<ObservedNode['slow']>;
+  readonly slow?: NonNullable<ReadonlyNodeView['slow']>;
 }
 
 /**

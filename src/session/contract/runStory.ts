@@ -2,15 +2,15 @@
 // homework task or lesson step that the run belongs to.
 
 import type { EventId, VirtualMs } from '../../trace/ids.ts';
-import type { StoryMoment, ResolvedStory } from '../../trace/scenario.ts';
+import type { StoryPlaybackPosition, StoryWithChapterPositions } from '../../trace/scenario.ts';
 import type { Violation } from '../../trace/verdict.ts';
 
-export interface RunStory extends ResolvedStory {
+export interface RunStory extends StoryWithChapterPositions {
   readonly name: string | null;
   /** The first violation of each property that the run violates. */
   readonly violations: readonly Violation[];
   /** The moment at which the story ends. Playback stops there. */
-  readonly end: StoryMoment;
+  readonly end: StoryPlaybackPosition;
   /** The text of the scenario document, so that the story can be restarted. */
   readonly document: string;
   /** True if the run was rebuilt with a different setup, so that the story's moments no longer apply. */

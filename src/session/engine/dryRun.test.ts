@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { libraryScenarios } from '../../scenarios/library.ts';
-import { ruleFiredIn } from '../../trace/noteRanking.ts';
+import { didRuleAffectEvent } from '../../trace/noteRanking.ts';
 import { replayEventWithBug } from './dryRun.ts';
 import { openScenario } from './scenarioDocuments.ts';
 import { TestPage } from './page.testkit.ts';
@@ -19,7 +19,7 @@ describe('the same moment with a rule off', () => {
     expect(other?.notes.map(({ what }) => what)).toContain('commitAdvanced');
     expect(other?.id).toBe(held.id);
     // What has nothing to do with that rule is the same.
-    const voted = page.state.events.find((event) => ruleFiredIn(event, 'logIsUpToDate'));
+    const voted = page.state.events.find((event) => didRuleAffectEvent(event, 'logIsUpToDate'));
     expect(replayEventWithBug(page.engine.history, voted?.id ?? 0, 'commits-old-term')).toBeNull();
     page.applyUpdate(await page.engine.seekEvent(Infinity));
     expect(page.state.frame.eventCount).toBe(eventCount);

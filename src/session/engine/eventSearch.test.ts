@@ -2,7 +2,7 @@ import { beforeEach, expect, it } from 'vitest';
 import { minimalFailureReasonFormatter } from '../../scenarios/decodedScenario.ts';
 import { knownBugScenarios } from '../../scenarios/scenarioZoo.ts';
 import type { StepUnit } from '../../trace/stepUnit.ts';
-import { significanceOf } from '../../trace/eventSignificance.ts';
+import { classifyEventSignificance } from '../../trace/eventSignificance.ts';
 import { RequestRefusedError } from './cancellableWork.ts';
 import { openScenario } from './scenarioDocuments.ts';
 import { TestPage } from './page.testkit.ts';
@@ -69,7 +69,7 @@ it('a violation is found ahead and behind', async () => {
 it('auto goes from decision to decision through an election', async () => {
   const stops: number[] = [];
   while (!notes().includes('commitAdvanced')) stops.push(await on('auto'));
-  expect(stops).toEqual(page.state.events.filter((event) => significanceOf(event) === 'decision').map(({ id }) => id));
+  expect(stops).toEqual(page.state.events.filter((event) => classifyEventSignificance(event) === 'decision').map(({ id }) => id));
   for (const stop of [0, ...stops].toReversed().slice(1)) expect(await back('auto')).toBe(stop);
 });
 

@@ -10,8 +10,8 @@ import type { Simulation } from '../../simulation/simulation.ts';
 import type { SimulationState } from '../../simulation/simulationState.ts';
 import type { RecordedCommand } from '../../trace/command.ts';
 import type { TraceEvent } from '../../trace/event.ts';
-import { pickAutoStepStop, type StepUnit, AUTO_STEP_RANGE_HEARTBEATS, stepStopsAt, startedElectionTerm } from '../../trace/stepUnit.ts';
-import { significanceOf } from '../../trace/eventSignificance.ts';
+import { pickAutoStepStop, type StepUnit, AUTO_STEP_LOOKAHEAD_HEARTBEATS, stepStopsAt, startedElectionTerm } from '../../trace/stepUnit.ts';
+import { classifyEventSignificance } from '../../trace/eventSignificance.ts';
 import type { EventId, VirtualMs } from '../../trace/ids.ts';
 import type { WorkProgress } from '../../trace/workProgress.ts';
 import type { BranchHistory } from './history.ts';
@@ -48,7 +48,7 @@ export function* findNextEvent(
   let done = false;
   copy.simulation.onEvent((event) => {
     if (event.time <= horizon || near.length === 0) near.push(event);
-    done = event.time > horizon || significanceOf(event) === 'decision';
+    done = event.time > horizon || classifyEventSignificance(event) === 'decision';
   });
   const until = yield* simulateUntil(copy, last, () => done);
   return { event: pickAutoStepStop(near)?.id ?? null, until };
@@ -73,7 +73,7 @@ export function* findPreviousEvent(history: BranchHistory, stepUnit: StepUnit, s
 
 /** Returns how far, in virtual ms, an `auto` step looks for an interesting event. */
 function autoStepRangeMs({ setup }: Pick<Simulation, 'setup'>): VirtualMs {
-  return AUTO_STEP_RANGE_HEARTBEATS * setup.cluster.options.heartbeatMs;
+  return AUTO_STEP_LOOKAHEAD_HEARTBEATS * setup.cluster.options.heartbeatMs;
 }
 
 function* findPreviousAutoStop(history: BranchHistory, last: EventId, since: VirtualMs): Resumable<WorkProgress, EventId | null> {

@@ -5,7 +5,7 @@ import { rulesWithBugs } from '../../bugs/registry.ts';
 import { paperRules } from '../../raft/rules.ts';
 import type { Configuration } from '../../raft/types.ts';
 import type { Simulation } from '../../simulation/simulation.ts';
-import type { ObservedNode } from '../../trace/event.ts';
+import type { ReadonlyNodeView } from '../../trace/event.ts';
 import { NODES_MAX } from '../../trace/inputLimits.ts';
 import type { LeaderDetectionInput, NodeWithRole } from '../facts/whoLeads.ts';
 
@@ -22,7 +22,7 @@ export function leaderDetectionInputOf({
   return { nodes: observed.map(toLeadershipNode), cuts: conditions.cuts, ...(quorumSizes === null ? null : { enough: quorumSizes }) };
 }
 
-function toLeadershipNode({ id, status, node, disk }: ObservedNode): NodeWithRole {
+function toLeadershipNode({ id, status, node, disk }: ReadonlyNodeView): NodeWithRole {
   return {
     id,
     status,

@@ -1,6 +1,6 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import { ruleDescriptions, type RuleId } from '../../raft/ruleDescriptions.ts';
-import { ruleFiredIn } from '../../trace/noteRanking.ts';
+import { didRuleAffectEvent } from '../../trace/noteRanking.ts';
 import { TestPage, threeNodeSetup } from './page.testkit.ts';
 
 let page: TestPage;
@@ -16,7 +16,7 @@ describe('the rules that have fired', () => {
   const counted = () => {
     const firings: Record<string, unknown> = {};
     for (const rule of Object.keys(ruleDescriptions) as RuleId[]) {
-      const fired = page.state.events.filter((event) => event.id <= page.state.frame.eventCount && ruleFiredIn(event, rule));
+      const fired = page.state.events.filter((event) => event.id <= page.state.frame.eventCount && didRuleAffectEvent(event, rule));
       const last = fired.at(-1);
       if (last !== undefined) firings[rule] = { times: fired.length, event: last.id, time: last.time };
     }

@@ -1,7 +1,7 @@
 /** Detects changes in each node's status, role and term from one event to the next, and whether a leader has become unable to commit. */
 import type { NodeId } from '../../raft/types.ts';
 import type { Simulation } from '../../simulation/simulation.ts';
-import type { ObservedNode, TraceEvent } from '../../trace/event.ts';
+import type { ReadonlyNodeView, TraceEvent } from '../../trace/event.ts';
 import type { EventId } from '../../trace/ids.ts';
 import { type NodeRoleChange, summarizeNodeRole } from '../contract/dryRun.ts';
 import { computeLeadership } from '../facts/whoLeads.ts';
@@ -52,7 +52,7 @@ export class NodeRoleChangeTracker {
     return changes;
   }
 
-  #hasChanged(observed: readonly ObservedNode[], id: NodeId | null): boolean {
+  #hasChanged(observed: readonly ReadonlyNodeView[], id: NodeId | null): boolean {
     for (let i = 0; i < observed.length; i += 1) {
       const observedNode = observed[i];
       if (observedNode?.id !== id) continue;
@@ -67,7 +67,7 @@ export class NodeRoleChangeTracker {
   }
 }
 
-function toNodeChange(observedNode: ObservedNode, old: ReadonlySet<NodeId>, event: EventId): NodeRoleChange {
+function toNodeChange(observedNode: ReadonlyNodeView, old: ReadonlySet<NodeId>, event: EventId): NodeRoleChange {
   return { ...summarizeNodeRole(observedNode), old: old.has(observedNode.id), event };
 }
 

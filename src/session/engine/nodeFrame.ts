@@ -10,7 +10,7 @@ import type { FollowerProgress, RaftNode } from '../../raft/state.ts';
 import { beginStep } from '../../raft/step.ts';
 import type { ActiveConfig, Entry, LogIndex, Snapshot } from '../../raft/types.ts';
 import type { Simulation } from '../../simulation/simulation.ts';
-import type { ObservedNode } from '../../trace/event.ts';
+import type { ReadonlyNodeView } from '../../trace/event.ts';
 import type {
   ConfigChangeDisplayData,
   IncomingSnapshotDisplayData,
@@ -23,7 +23,7 @@ import type {
  * Builds the display state of a node, reusing the unchanged parts of its previous display state `before`. A node that is down
  * shows the contents of its disk.
  */
-export function buildNodeFrame(simulation: Simulation, observed: ObservedNode, before: NodeFrame | null): NodeFrame {
+export function buildNodeFrame(simulation: Simulation, observed: ReadonlyNodeView, before: NodeFrame | null): NodeFrame {
   const { id, status, error, node, clockRate, slow } = observed;
   const timers = simulation.timersOf(id);
   const heardAt = node?.leaderHeardAt ?? null;
@@ -74,7 +74,7 @@ type PersistentState = Pick<
 >;
 
 /** Returns the node's term, vote, log and configuration as it has them in memory, or from its disk if it is down. */
-function persistentStateOf(simulation: Simulation, observed: ObservedNode, before: NodeFrame | null): PersistentState {
+function persistentStateOf(simulation: Simulation, observed: ReadonlyNodeView, before: NodeFrame | null): PersistentState {
   const { node, disk } = observed;
   const log = node === null ? disk.log : node.log;
   const entries = sameEntries(before?.entries, log.entries);
@@ -104,8 +104,8 @@ function persistentStateOf(simulation: Simulation, observed: ObservedNode, befor
  */
 function actualDurableIndex(
   { setup }: Simulation,
-  { log, durableIndex }: NonNullable<ObservedNode['node']>,
-  disk: ObservedNode['disk']['log'],
+  { log, durableIndex }: NonNullable<ReadonlyNodeView['node']>,
+  disk: ReadonlyNodeView['disk']['log'],
 ): LogIndex {
   if (setup.cluster.bugs.length === 0) return durableIndex;
   let index = log.snapshotIndex;
@@ -117,14 +117,14 @@ function actualDurableIndex(
  * Returns the configuration in force at the node (paper §6). For a node that is down this means searching its log, so the result
  * from `before` is reused if the node was already down with the same log.
  */
-function configOf({ setup }: Simulation, { node, disk }: ObservedNode, before: NodeFrame | null): ActiveConfig {
+function configOf({ setup }: Simulation, { node, disk }: ReadonlyNodeView, before: NodeFrame | null): ActiveConfig {
   if (node !== null) return { config: node.config, index: node.configIndex };
   if (before?.status === 'down') return { config: before.config, index: before.configIndex };
   const { voters, learners } = setup.cluster;
   return configAt(disk.log, disk.snapshot, { voters, votersOutgoing: [], learners }, lastIndex(disk.log));
 }
 
-function peerProgressOf(simulation: Simulation, { id, node }: ObservedNode): NodeFrame['progress'] {
+function peerProgressOf(simulation: Simulation, { id, node }: ReadonlyNodeView): NodeFrame['progress'] {
   const progress: Record<string, FollowerProgress> = {};
   for (const [peer, known] of Object.entries(node?.progress ?? {})) {
     progress[peer] = {
@@ -149,7 +149,7 @@ function sameMap<K, V>(before: ReadonlyMap<K, V> | undefined, now: ReadonlyMap<K
   return before;
 }
 
-type Memory = ObservedNode['node'];
+type Memory = ReadonlyNodeView['node'];
 
 /** Snapshots are immutable, so each is decoded only once. */
 const snapshotFrameCache = new WeakMap<Snapshot, NodeSnapshotDisplayData>();

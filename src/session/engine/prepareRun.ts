@@ -6,7 +6,7 @@ import { startSameThreadRun, type SameThreadHost } from '../../hosts/inline/inli
 import type { Simulation } from '../../simulation/simulation.ts';
 import type { RecordedCommand, RunCommand } from '../../trace/command.ts';
 import type { EventId, VirtualMs } from '../../trace/ids.ts';
-import { isRequestCommand } from '../../trace/request.ts';
+import { isClientRequestCommand } from '../../trace/request.ts';
 import type { RunSetup } from '../../trace/run.ts';
 import type { WorkProgress } from '../../trace/workProgress.ts';
 import type { CommandResultIds } from '../contract/engineProtocol.ts';
@@ -16,7 +16,7 @@ import { takeCheckpoint, replayResumably, monitorSimulation, type MonitoredSimul
 
 /** Returns the event id and request id that `command` will get if it is applied now. A command's event is always the very next one. */
 export function predictCommandResultIds(simulation: Simulation, command: RunCommand): CommandResultIds {
-  return { event: simulation.eventCount + 1, request: isRequestCommand(command) ? simulation.requests.length + 1 : null };
+  return { event: simulation.eventCount + 1, request: isClientRequestCommand(command) ? simulation.requests.length + 1 : null };
 }
 
 /** The arguments of `Engine.open`, which opens a run: its starting configuration and, optionally, recorded commands to replay. */

@@ -13,7 +13,7 @@ import type { ScenarioRunEnvironment } from '../../scenarios/world.ts';
 import { roundToMicros } from '../../simulation/clock.ts';
 import type { Simulation } from '../../simulation/simulation.ts';
 import type { EventId, VirtualMs } from '../../trace/ids.ts';
-import type { Chapter, ParsedChapter, StoryMoment, ResolvedStory } from '../../trace/scenario.ts';
+import type { Chapter, ParsedChapter, StoryPlaybackPosition, StoryWithChapterPositions } from '../../trace/scenario.ts';
 import { createTraceHash, hashEvent, traceDigest } from '../../trace/traceHash.ts';
 import type { Violation } from '../../trace/verdict.ts';
 import type { EngineNotice, EngineUpdate } from '../contract/engineProtocol.ts';
@@ -76,7 +76,7 @@ function scenarioWorld({ world: { simulation, checker }, host }: OffscreenRun): 
 }
 
 /** Returns the run up to the playback position as the text of a scenario document that reproduces the same trace. */
-export function exportScenarioText(engine: Engine, narration: ResolvedStory | null = null): string {
+export function exportScenarioText(engine: Engine, narration: StoryWithChapterPositions | null = null): string {
   return formatScenarioJson(runToScenarioDocument(engine.exportRun(), narration));
 }
 
@@ -137,7 +137,7 @@ export class ChapterEndTracker {
   readonly #simulation: Simulation;
   readonly #chapters: readonly ParsedChapter[];
   /** Indexed by chapter. Undefined until that chapter's end has been reached. */
-  readonly #ends: (StoryMoment | undefined)[] = [];
+  readonly #ends: (StoryPlaybackPosition | undefined)[] = [];
   #lastEventAt: VirtualMs = 0;
 
   /** `simulation` must be at its start. */
@@ -165,7 +165,7 @@ export class ChapterEndTracker {
    * Returns the run's current moment. In manual mode this uses the time of the last event, because playback never advances the
    * clock beyond it.
    */
-  now(): StoryMoment {
+  now(): StoryPlaybackPosition {
     const { now, eventCount, setup } = this.#simulation;
     return { event: eventCount, time: setup.network.mode === 'manual' ? this.#lastEventAt : now };
   }
@@ -176,7 +176,7 @@ export class ChapterEndTracker {
    */
   chapters(): Chapter[] {
     const end = this.now();
-    let before: StoryMoment = { event: 0, time: 0 };
+    let before: StoryPlaybackPosition = { event: 0, time: 0 };
     return this.#chapters.map((chapter, i) => {
       const { until } = chapter;
       const fallback = until !== null && 'time' in until ? { event: end.event, time: Math.min(end.time, roundToMicros(until.time)) } : end;

@@ -11,7 +11,7 @@ import { attachChecker } from '../../hosts/inline/harness.ts';
 import { startSameThreadRun, type SameThreadHost, runToEventCount, runOneEvent } from '../../hosts/inline/inlineHost.ts';
 import { LimitReached } from '../../simulation/limits.ts';
 import type { Simulation } from '../../simulation/simulation.ts';
-import type { ObservedNode, TraceEvent } from '../../trace/event.ts';
+import type { ReadonlyNodeView, TraceEvent } from '../../trace/event.ts';
 import type { EventId, VirtualMs } from '../../trace/ids.ts';
 import { RUN_VERSION } from '../../trace/run.ts';
 import { buildNodeFrame } from '../engine/nodeFrame.ts';
@@ -229,7 +229,7 @@ class NodeFrameCache {
  * Returns values that change whenever a goal's result could. The last entry reveals a log that was truncated and regrown, and the
  * dict changes only when entries or a snapshot are applied.
  */
-function goalRelevantState({ status, node, disk }: ObservedNode): readonly unknown[] {
+function goalRelevantState({ status, node, disk }: ReadonlyNodeView): readonly unknown[] {
   const { currentTerm, log } = node ?? disk;
   return [status, node?.role, currentTerm, node?.commitIndex, node?.lastApplied, log.snapshotIndex, log.entries.length, log.entries.at(-1)];
 }

@@ -7,7 +7,7 @@ import type { RunCommand } from '../../trace/command.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import type { EventId, VirtualMs } from '../../trace/ids.ts';
 import type { RunSetup } from '../../trace/run.ts';
-import type { StoryMoment } from '../../trace/scenario.ts';
+import type { StoryPlaybackPosition } from '../../trace/scenario.ts';
 import type { ClusterHandle, ClusterState, ClusterSelection } from '../contract/cluster.ts';
 import type { CommandResultIds, EngineUpdate } from '../contract/engineProtocol.ts';
 import type { DryRunResult } from '../contract/dryRun.ts';
@@ -89,7 +89,7 @@ export abstract class EngineBackedCluster implements ClusterHandle {
    * Applies an update to the store. Pauses playback if a property has just been violated or a story's chapter has ended, and
    * returns the moment of that stop. Null if playback continues.
    */
-  protected applyUpdate(update: EngineUpdate): StoryMoment | null {
+  protected applyUpdate(update: EngineUpdate): StoryPlaybackPosition | null {
     const before = this.store.getState();
     this.store.setState(mergeEngineUpdate(before, update));
     this.#moveSelectionWithCursor(before);

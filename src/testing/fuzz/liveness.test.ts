@@ -4,7 +4,7 @@ import { chooseElectableMajority } from '../../fuzzer/liveness.ts';
 import { createTestNode } from '../../raft/node.testkit.ts';
 import type { RaftNode } from '../../raft/state.ts';
 import type { Configuration } from '../../raft/types.ts';
-import type { ObservedNode } from '../../trace/event.ts';
+import type { ReadonlyNodeView } from '../../trace/event.ts';
 
 /** S1 has the newest log; everybody goes by `config` unless told otherwise. */
 function nodesOf(config: Configuration, others: Record<string, Configuration> = {}): RaftNode[] {
@@ -17,7 +17,7 @@ function nodesOf(config: Configuration, others: Record<string, Configuration> = 
 
 /** The cores of 60 seeds, each as one word. */
 function cores(nodes: readonly RaftNode[]): Set<string | null> {
-  const observed = nodes.map((node) => ({ id: node.id, node }) as unknown as ObservedNode);
+  const observed = nodes.map((node) => ({ id: node.id, node }) as unknown as ReadonlyNodeView);
   return new Set(Array.from({ length: 60 }, (_, seed) => chooseElectableMajority(createPrng(seed), observed)?.sort().join(' ') ?? null));
 }
 

@@ -12,7 +12,7 @@ import { storyPosition } from '../../session/facts/story/storyFacts.ts';
 import { createPlaygroundPage } from '../../session/page/playgroundPage.ts';
 import { FakeBrowser, waitForEngines } from '../../session/page/fakeBrowser.testkit.ts';
 import { sampleForTestTier } from '../../testing/sweep.ts';
-import type { StoryMoment } from '../../trace/scenario.ts';
+import type { StoryPlaybackPosition } from '../../trace/scenario.ts';
 import { goToStoryMoment, isAtLastStoryStop, goToNextChapter, goToPreviousChapter, storyRailStore } from './storyNavigation.ts';
 
 const stories: readonly { id: string; text: string; options?: ComparisonSetupChange['options'] }[] = [
@@ -44,7 +44,7 @@ async function openStory(id: string, reducedMotion: boolean): Promise<{ bench: F
   return { bench, page, story: assertDefined(page.first.store.getState().story, 'a story') };
 }
 
-function momentOf(page: PageController): StoryMoment {
+function momentOf(page: PageController): StoryPlaybackPosition {
   const { eventCount, time } = page.first.store.getState().frame;
   return { event: eventCount, time };
 }
@@ -66,7 +66,7 @@ describe.each([
     'stops at the end of every chapter of %s, and then opens the ending',
     async (id) => {
       const { bench, page, story } = await openStory(id, reducedMotion);
-      const stops: StoryMoment[] = [];
+      const stops: StoryPlaybackPosition[] = [];
       // Playback also stops at the first violation of each property.
       for (let presses = story.chapters.length + story.violations.length + 1; presses > 0; presses -= 1) {
         if (isAtLastStoryStop(page.first.store.getState())) break;

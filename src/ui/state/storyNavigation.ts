@@ -14,7 +14,7 @@ import {
   isHomeworkRun,
 } from '../../session/facts/story/storyMoments.ts';
 import { createLocalStorageItem, createInheritedTabStorage } from '../../session/page/storage/deviceStorage.ts';
-import type { StoryMoment } from '../../trace/scenario.ts';
+import type { StoryPlaybackPosition } from '../../trace/scenario.ts';
 import { type ReadonlyStringMap, PersistentMap } from './persistentStore.ts';
 
 /** The state of the story panel that isn't part of the run. */
@@ -35,7 +35,7 @@ export function setStoryCollapsed(folded: boolean): void {
  * Seeks to a moment of the open story (a narrated run). If the user has intervened and so started a new branch of the run,
  * switches back to the narrated branch first.
  */
-export function goToStoryMoment(page: PageController, { event, time }: StoryMoment): void {
+export function goToStoryMoment(page: PageController, { event, time }: StoryPlaybackPosition): void {
   storyRailStore.setState({ ending: null });
   if (page.first.store.getState().frame.branch !== 0) page.switchBranch(0);
   page.first.seekEvent(event, time);
@@ -123,7 +123,7 @@ export interface StoryBookmark {
   readonly chapter: number;
   readonly of: number;
   /** The start of that chapter. */
-  readonly from: StoryMoment;
+  readonly from: StoryPlaybackPosition;
   /** True if the story has ever been watched to its end. */
   readonly seen: boolean;
   /** When the bookmark was saved, in ms since 1970. */
@@ -153,7 +153,7 @@ export function isBookmark(value: unknown): value is StoryBookmark {
   if (typeof value !== 'object' || value === null) return false;
   const { chapter, of, from, seen, at } = value as Partial<Record<keyof StoryBookmark, unknown>>;
   if (typeof from !== 'object' || from === null || typeof seen !== 'boolean') return false;
-  const { event, time } = from as Partial<Record<keyof StoryMoment, unknown>>;
+  const { event, time } = from as Partial<Record<keyof StoryPlaybackPosition, unknown>>;
   return [chapter, of, event, time, at].every((number) => typeof number === 'number' && number >= 0 && Number.isFinite(number));
 }
 

@@ -15,8 +15,8 @@ import type { RuleId } from '../../../raft/ruleDescriptions.ts';
 import type { LogIndex } from '../../../raft/types.ts';
 import type { AutoClientStep } from '../../../trace/client.ts';
 import type { Envelope, TraceEvent } from '../../../trace/event.ts';
-import { ruleFiredByNote, mainNoteOf, decidingRuleOf } from '../../../trace/noteRanking.ts';
-import { isRequestCommand } from '../../../trace/request.ts';
+import { ruleFiredByNote, pickEventSummaryNote, decidingRuleOf } from '../../../trace/noteRanking.ts';
+import { isClientRequestCommand } from '../../../trace/request.ts';
 import { type RichTextTemplateArgument, say, type RichText } from '../../text.ts';
 import { formatClientRequestShort } from '../clientWords.ts';
 import { messageNoun, messageWithRoute, messageWithSender } from '../messageWords.ts';
@@ -177,7 +177,7 @@ export function describeRuleDecision(event: TraceEvent, rule: RuleId): EventSide
  * messages that were lost as they were sent.
  */
 export function listEventSideEffects(event: TraceEvent): readonly EventSideEffect[] {
-  const top = mainNoteOf(event);
+  const top = pickEventSummaryNote(event);
   const rest = event.notes.filter((note) => note !== top);
   const gone = event.sent.filter(({ lost }) => lost !== null);
   return [
@@ -208,7 +208,7 @@ function buildEventSentence(event: TraceEvent): EventSentence {
   if (error !== null) {
     return { brief: say`${who} stops with an error`, full: say`${who} stops with an error: ${error}`, numbers: null };
   }
-  const note = mainNoteOf(event);
+  const note = pickEventSummaryNote(event);
   switch (kind) {
     case 'command':
       return describeCommandAndReaction(event, note);
@@ -245,7 +245,7 @@ function describeCommandAndReaction(event: TraceEvent, note: Note | null): Event
   const asked = describeCommandEvent(event);
   if (note === null || event.command === null) return asked;
   const { full, numbers } = describeNote(event, note);
-  if (!isRequestCommand(event.command)) return { brief: asked.brief, full, numbers };
+  if (!isClientRequestCommand(event.command)) return { brief: asked.brief, full, numbers };
   // The previous sentence has already named the command, so say "it" instead of repeating it.
   const answer =
     note.what === 'proposed' && event.command.type === 'propose'

@@ -1,5 +1,5 @@
 /** Computes where each section (chapter) of a narrated run lies on the timeline. */
-import type { StoryMoment } from '../../../trace/scenario.ts';
+import type { StoryPlaybackPosition } from '../../../trace/scenario.ts';
 import type { ClusterState } from '../../contract/cluster.ts';
 import { timelineAxisOf, eventAxisPosition } from '../timeline/timelineData.ts';
 import { storyPosition, storyOutlineRows } from './storyFacts.ts';
@@ -12,7 +12,7 @@ export interface ChapterSpan {
   readonly from: number;
   readonly to: number;
   /** The moment at which the chapter ends. Selecting the chapter moves the cursor there. */
-  readonly until: StoryMoment;
+  readonly until: StoryPlaybackPosition;
   /** True if the cursor is in this chapter. */
   readonly current: boolean;
 }
@@ -25,7 +25,7 @@ export function chapterSpans(state: Pick<ClusterState, 'story' | 'frame' | 'setu
   const { story, frame } = state;
   if (story === null || story.changed) return [];
   const axis = timelineAxisOf(state);
-  const at = ({ event, time }: StoryMoment): number => eventAxisPosition(axis, { id: event, time });
+  const at = ({ event, time }: StoryPlaybackPosition): number => eventAxisPosition(axis, { id: event, time });
   const rows = storyOutlineRows(story);
   const place = storyPosition(story, frame, rows);
   const parted = place.is === 'off' ? at(place) : Infinity;

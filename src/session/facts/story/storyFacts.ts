@@ -1,7 +1,7 @@
 // Derives what the side panel shows for a story (a narrated run): the rows of its outline, and where the current playback
 // position lies among them.
 
-import type { Chapter, StoryMoment } from '../../../trace/scenario.ts';
+import type { Chapter, StoryPlaybackPosition } from '../../../trace/scenario.ts';
 import type { Violation } from '../../../trace/verdict.ts';
 import type { Frame } from '../../contract/frame.ts';
 import type { RunStory } from '../../contract/runStory.ts';
@@ -12,8 +12,8 @@ import { isPlaybackPastMoment, hasPlaybackReachedMoment, isRunFollowingStory } f
  * an invariant violation.
  */
 export type StoryOutlineRow =
-  | { readonly kind: 'chapter'; readonly letter: string; readonly chapter: Chapter; readonly at: StoryMoment }
-  | { readonly kind: 'violation'; readonly violation: Violation; readonly at: StoryMoment };
+  | { readonly kind: 'chapter'; readonly letter: string; readonly chapter: Chapter; readonly at: StoryPlaybackPosition }
+  | { readonly kind: 'violation'; readonly violation: Violation; readonly at: StoryPlaybackPosition };
 
 /** Where the current playback position lies within a story (a narrated run). */
 export type StoryPosition =
@@ -26,7 +26,7 @@ export type StoryPosition =
   /** After the end of the narration. */
   | { readonly is: 'over' }
   /** The user issued a command, which branched off the story at this moment, in the chapter `left`. */
-  | ({ readonly is: 'off'; readonly left: StoryOutlineRow | null } & StoryMoment)
+  | ({ readonly is: 'off'; readonly left: StoryOutlineRow | null } & StoryPlaybackPosition)
   /** The run was rebuilt with a different setup, so the story no longer applies. */
   | { readonly is: 'changed' };
 

@@ -2,7 +2,7 @@
  * Compares the playback position with the marked points of a story (a narrated run), to decide where playback stops and whether a
  * lesson's answer must still be hidden.
  */
-import type { StoryMoment, ResolvedStory } from '../../../trace/scenario.ts';
+import type { StoryPlaybackPosition, StoryWithChapterPositions } from '../../../trace/scenario.ts';
 import type { Frame } from '../../contract/frame.ts';
 import type { RunStory } from '../../contract/runStory.ts';
 import type { ClusterState } from '../../contract/cluster.ts';
@@ -17,12 +17,12 @@ type FramePosition = Pick<Frame, 'eventCount' | 'time'> & Partial<Pick<Frame, 'n
  * A story saved by an earlier version may name a position that this run does not have, because another event now comes before
  * that time. Playback then cannot get closer than the event that `moment` names, so that counts as reached.
  */
-export function hasPlaybackReachedMoment({ eventCount, time, nextEventAt }: FramePosition, moment: StoryMoment): boolean {
+export function hasPlaybackReachedMoment({ eventCount, time, nextEventAt }: FramePosition, moment: StoryPlaybackPosition): boolean {
   return eventCount > moment.event || (eventCount === moment.event && (time >= moment.time || (nextEventAt ?? Infinity) < moment.time));
 }
 
 /** Returns whether the current playback position is strictly after `moment`, a point in the run. */
-export function isPlaybackPastMoment({ eventCount, time }: FramePosition, moment: StoryMoment): boolean {
+export function isPlaybackPastMoment({ eventCount, time }: FramePosition, moment: StoryPlaybackPosition): boolean {
   return eventCount > moment.event || (eventCount === moment.event && time > moment.time);
 }
 
@@ -85,7 +85,7 @@ export function isHomeworkRun({ story }: Pick<ClusterState, 'story'>): boolean {
  * Returns the narration of a story (a run told in chapters), without the chapters and ending that playback hasn't reached yet.
  * Null if the run has no narration, or no longer follows the narrated events.
  */
-export function narrationUpToCursor({ story, frame }: Pick<ClusterState, 'story' | 'frame'>): ResolvedStory | null {
+export function narrationUpToCursor({ story, frame }: Pick<ClusterState, 'story' | 'frame'>): StoryWithChapterPositions | null {
   if (story === null || !isRunFollowingStory(story, frame)) return null;
   const { description, cites, level, speed, ending } = story;
   const chapters = story.chapters.filter(({ until }) => hasPlaybackReachedMoment(frame, until));
@@ -96,7 +96,7 @@ export function narrationUpToCursor({ story, frame }: Pick<ClusterState, 'story'
  * Returns the next position at which playback of a story (a narrated run) stops automatically: the end of a chapter or of the
  * story. Null if none lies ahead.
  */
-export function findNextStoryPause({ story, frame }: Pick<ClusterState, 'story' | 'frame'>): StoryMoment | null {
+export function findNextStoryPause({ story, frame }: Pick<ClusterState, 'story' | 'frame'>): StoryPlaybackPosition | null {
   if (story === null || !isRunFollowingStory(story, frame)) return null;
   return [...story.chapters.map(({ until }) => until), story.end].find((moment) => !hasPlaybackReachedMoment(frame, moment)) ?? null;
 }
@@ -106,7 +106,7 @@ export function findNextStoryPause({ story, frame }: Pick<ClusterState, 'story' 
  * have stopped: the end of a chapter or of the story, or an invariant violation. Null if playback continues. The simulation may
  * already have passed that position; the extra events then stay recorded, to be played later.
  */
-export function findPassedPausePoint(before: Pick<ClusterState, 'story' | 'frame'>, frame: Frame): StoryMoment | null {
+export function findPassedPausePoint(before: Pick<ClusterState, 'story' | 'frame'>, frame: Frame): StoryPlaybackPosition | null {
   const stop = findNextStoryPause(before);
   const storyStop = stop !== null && hasPlaybackReachedMoment(frame, stop) ? stop : null;
   if (isPlayingPredictionResult(before) || !shouldPauseForViolation(before.frame, frame)) return storyStop;

@@ -13,7 +13,7 @@ import { isLogUpToDate } from '../../../raft/upToDate.ts';
 import { decodeScenario } from '../../../scenarios/decode/decode.ts';
 import { runScenarioResumable } from '../../../scenarios/runner.ts';
 import { minimalFailureReasonFormatter } from '../../../scenarios/decodedScenario.ts';
-import type { ObservedNode } from '../../../trace/event.ts';
+import type { ReadonlyNodeView } from '../../../trace/event.ts';
 import type { VirtualMs } from '../../../trace/ids.ts';
 import { SCENARIO_VERSION, type ScenarioDocument, type StepDocument } from '../../../trace/scenario.ts';
 import { createSameThreadSimulation } from '../../engine/inlineWorld.ts';
@@ -249,13 +249,13 @@ function firstDeviation(document: ScenarioDocument, history: LoggedElectionHisto
 function compareElection(
   { term, candidates, hasWinner, down, unheard }: LoggedElection,
   nodes: readonly NodeId[],
-  observed: readonly ObservedNode[],
+  observed: readonly ReadonlyNodeView[],
 ): ElectionReplayDeviation | null {
   if (!hasWinner) return observed.some(({ node }) => node?.role === 'leader' && node.currentTerm === term) ? 'wins' : null;
   const first = observed.find(({ id }) => id === nodes[candidates[0] ?? -1])?.node;
   if (first?.role === 'leader' && first.currentTerm === term) return null;
   const away = [...down, ...unheard].map(({ node }) => nodes[node]);
-  const refuses = ({ id, node }: ObservedNode): boolean =>
+  const refuses = ({ id, node }: ReadonlyNodeView): boolean =>
     node !== null &&
     first !== null &&
     first !== undefined &&

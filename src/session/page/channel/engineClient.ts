@@ -4,7 +4,7 @@
 import type { HypotheticalInput } from '../../../simulation/hypothetical.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
 import type { EventId, VirtualMs } from '../../../trace/ids.ts';
-import type { ResolvedStory } from '../../../trace/scenario.ts';
+import type { StoryWithChapterPositions } from '../../../trace/scenario.ts';
 import type { WorkProgress } from '../../../trace/workProgress.ts';
 import type { RunSimulatedSoFar } from '../../contract/comparison.ts';
 import type { EngineChannel, EngineRequest, EngineUpdate, DecodedEngineReply, EngineUpdateRequest } from '../../contract/engineProtocol.ts';
@@ -84,7 +84,7 @@ export interface EngineClient {
    */
   update(request: EngineUpdateRequest): Promise<EngineUpdate>;
   /** Returns the run up to the cursor, with the given narration, as the text of a scenario document. */
-  exportScenario(narration: ResolvedStory | null): Promise<string>;
+  exportScenario(narration: StoryWithChapterPositions | null): Promise<string>;
   /**
    * Returns the run up to the cursor as a manual-mode schedule. If `event` is given, only the steps that led to it are included.
    * @throws RefusedError or EngineFailure

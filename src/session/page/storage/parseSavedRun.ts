@@ -19,7 +19,7 @@ import {
 import { defaultClientV1 } from '../../../scenarios/defaultsV1.ts';
 import { readRunSetup, RUN_SETUP_JSON_KEYS } from '../../../scenarios/decode/readSetup.ts';
 import type { RecordedCommand, RunCommand } from '../../../trace/command.ts';
-import type { Chapter, Json, NextRun, StoryLevel, StoryMoment, StoryPointer } from '../../../trace/scenario.ts';
+import type { Chapter, Json, NextRun, StoryLevel, StoryPlaybackPosition, StoryPointer } from '../../../trace/scenario.ts';
 import type { TraceChecksums } from '../../../trace/traceChecksums.ts';
 import type { Violation } from '../../../trace/verdict.ts';
 import type { SavedBranch, SavedRun } from '../../contract/engineProtocol.ts';
@@ -193,7 +193,7 @@ function readObjectWithText<T extends StoryPointer | NextRun>(place: JsonValueWi
   return place.value as unknown as T;
 }
 
-function moment(place: JsonValueWithPath): StoryMoment {
+function moment(place: JsonValueWithPath): StoryPlaybackPosition {
   const { at } = readObjectFields(place, null);
   return { event: count(at('event')), time: time(at('time')) };
 }

@@ -1,28 +1,28 @@
 /** Records a plain copy of every node's state after each event of a run, as ground truth for the checkers' violation reports. */
 import type { NodeId } from '../../../raft/types.ts';
-import type { ObservedNode, TraceEvent } from '../../../trace/event.ts';
+import type { ReadonlyNodeView, TraceEvent } from '../../../trace/event.ts';
 
-export type RecordedLog = ObservedNode['disk']['log'];
+export type RecordedLog = ReadonlyNodeView['disk']['log'];
 
 /** One node's memory and disk after an event, with the mutable parts copied. */
-export type RecordedNodeState = Pick<ObservedNode, 'id' | 'node' | 'disk'>;
+export type RecordedNodeState = Pick<ReadonlyNodeView, 'id' | 'node' | 'disk'>;
 
 export class NodeStateHistory {
   /** The states that each node went through, oldest first. */
   readonly #states = new Map<NodeId, RecordedNodeState[]>();
   event: TraceEvent | null = null;
 
-  constructor(observed: readonly ObservedNode[]) {
+  constructor(observed: readonly ReadonlyNodeView[]) {
     for (const each of observed) this.#record(each);
   }
 
   /** Records the state after `event`. Only the event's own node can have changed. */
-  add(event: TraceEvent, observed: readonly ObservedNode[]): void {
+  add(event: TraceEvent, observed: readonly ReadonlyNodeView[]): void {
     this.event = event;
     for (const each of observed) if (each.id === event.node || !this.#states.has(each.id)) this.#record(each);
   }
 
-  #record({ id, node, disk }: ObservedNode): void {
+  #record({ id, node, disk }: ReadonlyNodeView): void {
     const states = this.#states.get(id) ?? [];
     this.#states.set(id, states);
     const copy = (log: RecordedLog): RecordedLog => ({ ...log, entries: log.entries.slice() });

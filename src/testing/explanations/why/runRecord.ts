@@ -2,14 +2,14 @@
 import { startSameThreadRun, runToEventCount } from '../../../hosts/inline/inlineHost.ts';
 import type { LogIndex, NodeId, Role, Term } from '../../../raft/types.ts';
 import type { LinkEnd } from '../../../trace/command.ts';
-import type { ObservedNode, TraceEvent } from '../../../trace/event.ts';
+import type { ReadonlyNodeView, TraceEvent } from '../../../trace/event.ts';
 import type { EventId } from '../../../trace/ids.ts';
 import type { ReplayableRun } from './runs.ts';
 
 /** The state of the node at which an event happened, right after that event. */
 export interface NodeAfterEvent {
   readonly node: NodeId;
-  readonly status: ObservedNode['status'];
+  readonly status: ReadonlyNodeView['status'];
   readonly role: Role;
   readonly term: Term;
   readonly commitIndex: LogIndex;
@@ -57,7 +57,7 @@ export class RecordedRunHistory {
     runToEventCount(simulation, host, count);
   }
 
-  #commit(event: TraceEvent | null, { id, node }: ObservedNode, before: LogIndex): void {
+  #commit(event: TraceEvent | null, { id, node }: ReadonlyNodeView, before: LogIndex): void {
     if (node === null) return;
     // Remember terms across events: an entry that is committed and compacted in one event was in the log before.
     const terms: (Term | undefined)[] = this.#terms.get(id) ?? [];
@@ -123,7 +123,7 @@ const linkCommands: ReadonlySet<string> = new Set(['partition', 'cut', 'heal', '
 
 const repairCommands: ReadonlySet<string> = new Set(['restart', 'resume', 'take', 'heal', 'partition', 'change', 'addNode']);
 
-function nodeStateOf({ id, status, node, disk }: ObservedNode): NodeAfterEvent {
+function nodeStateOf({ id, status, node, disk }: ReadonlyNodeView): NodeAfterEvent {
   return {
     node: id,
     status,

@@ -8,7 +8,7 @@ import { findNode } from '../../../session/facts/clusterFacts.ts';
 import { buildKeyValueTable } from '../../../session/facts/dictTable.ts';
 import { hasStoryToShow } from '../../../session/facts/story/storyMoments.ts';
 import { cursorAxisPosition, getSimulationEndPosition, eventAxisPosition } from '../../../session/facts/timeline/timelineData.ts';
-import type { StoryMoment } from '../../../trace/scenario.ts';
+import type { StoryPlaybackPosition } from '../../../trace/scenario.ts';
 import type { CoreUiWords } from '../../../i18n/catalogue.ts';
 import { plainText } from '../../../i18n/text.ts';
 import { Button, type ButtonProps } from '../../components/Button.tsx';
@@ -222,7 +222,7 @@ export function RunPlaybackBar() {
 
 interface SegmentPlaybackProps {
   readonly instead: ButtonProps | null;
-  readonly moments: readonly (StoryMoment & { readonly number: number; readonly label: string })[];
+  readonly moments: readonly (StoryPlaybackPosition & { readonly number: number; readonly label: string })[];
 }
 
 /**
@@ -238,7 +238,7 @@ export function SegmentPlaybackBar({ instead, moments }: SegmentPlaybackProps) {
     (state) => miniTimelineRange(timelineOf(cluster), getSimulationEndPosition(state), cursorAxisPosition(state, state.frame.time)),
     'shallow',
   );
-  const px = ({ event, time }: StoryMoment): number =>
+  const px = ({ event, time }: StoryPlaybackPosition): number =>
     axisToMiniTimelineX({ left: 0, right: width }, span, eventAxisPosition(timelineOf(cluster).axis, { id: event, time }));
   const inOrder = moments.toSorted((a, b) => a.event - b.event);
   return (

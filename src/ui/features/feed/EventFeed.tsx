@@ -6,7 +6,7 @@ import { memo, useEffect, useMemo, useRef, useState } from 'react';
 import { ruleDescriptions } from '../../../raft/ruleDescriptions.ts';
 import type { NodeId } from '../../../raft/types.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
-import { type EventSignificance, significanceOf } from '../../../trace/eventSignificance.ts';
+import { type EventSignificance, classifyEventSignificance } from '../../../trace/eventSignificance.ts';
 import type { EventId, VirtualMs } from '../../../trace/ids.ts';
 import { decidingRuleOf } from '../../../trace/noteRanking.ts';
 import type { RichText } from '../../../i18n/text.ts';
@@ -293,7 +293,7 @@ const interests = new WeakMap<TraceEvent, EventSignificance>();
 
 function interestOfCached(event: TraceEvent): EventSignificance {
   let interest = interests.get(event);
-  if (interest === undefined) interests.set(event, (interest = significanceOf(event)));
+  if (interest === undefined) interests.set(event, (interest = classifyEventSignificance(event)));
   return interest;
 }
 

@@ -19,7 +19,7 @@ import { timelineAxisOf } from '../../../session/facts/timeline/timelineData.ts'
 import { LatestOnlyQueue } from '../../../session/page/channel/latestOnlyQueue.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
 import type { EventId } from '../../../trace/ids.ts';
-import { ruleFiredIn, type RuleFiringStats, decidingRuleOf } from '../../../trace/noteRanking.ts';
+import { didRuleAffectEvent, type RuleFiringStats, decidingRuleOf } from '../../../trace/noteRanking.ts';
 import { Button } from '../../components/Button.tsx';
 import { IconButton } from '../../components/Controls.tsx';
 import { PaperSectionTag } from '../../components/InlineMarks.tsx';
@@ -75,8 +75,8 @@ function LastFiring({ rule, firing: { event: id, time } }: { rule: RuleId; firin
   const event = eventAt(events, id);
   const result = event === null ? null : ruled(event, rule);
   // If the cursor is past this decision, "previous" goes to this decision itself.
-  const before = id < eventCount ? id : (events.findLast((each) => each.id < id && ruleFiredIn(each, rule))?.id ?? null);
-  const after = events.find((each) => each.id > eventCount && ruleFiredIn(each, rule))?.id ?? null;
+  const before = id < eventCount ? id : (events.findLast((each) => each.id < id && didRuleAffectEvent(each, rule))?.id ?? null);
+  const after = events.find((each) => each.id > eventCount && didRuleAffectEvent(each, rule))?.id ?? null;
   const go = (to: number | null) => () => {
     if (to === null) return;
     page.pause();

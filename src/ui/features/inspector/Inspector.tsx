@@ -12,7 +12,7 @@ import { predictClientReply, requestsWaitingForEntry } from '../../../session/fa
 import { explainEvent } from '../../../session/facts/why/causeChain.ts';
 import { locateEntryOnNodes, explainEntry } from '../../../session/facts/why/whyEntry.ts';
 import type { Envelope, TraceEvent } from '../../../trace/event.ts';
-import { significanceOf } from '../../../trace/eventSignificance.ts';
+import { classifyEventSignificance } from '../../../trace/eventSignificance.ts';
 import type { EventId } from '../../../trace/ids.ts';
 import { Button } from '../../components/Button.tsx';
 import { RichTextView } from '../../components/RichTextView.tsx';
@@ -255,7 +255,7 @@ function LatestDecisionInspector() {
   const { latest } = useAllWords().inspector;
   const events = useClusterState((state) => state.events);
   const count = useClusterState((state) => state.frame.eventCount);
-  const event = useMemo(() => findEventBackward(events, count, (each) => significanceOf(each) === 'decision'), [events, count]);
+  const event = useMemo(() => findEventBackward(events, count, (each) => classifyEventSignificance(each) === 'decision'), [events, count]);
   if (event === null) {
     return <MissingSelectionNotice {...latest.none} />;
   }

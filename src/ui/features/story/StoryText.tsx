@@ -16,7 +16,7 @@ import {
   type StoryPosition,
   type StoryOutlineRow,
 } from '../../../session/facts/story/storyFacts.ts';
-import type { Chapter, NextRun, StoryMoment, StoryPointer, ParsedStory as StoryDocument } from '../../../trace/scenario.ts';
+import type { Chapter, NextRun, StoryPlaybackPosition, StoryPointer, ParsedStory as StoryDocument } from '../../../trace/scenario.ts';
 import type { FirstRenderWords } from '../../../i18n/catalogue.ts';
 import { Button, Kbd } from '../../components/Button.tsx';
 import { PaperSectionTag } from '../../components/InlineMarks.tsx';
@@ -41,7 +41,7 @@ import styles from './StoryText.module.css';
  * Renders a link to something in the run. Pointing at the link highlights its target, provided that the run is at the moment that
  * the text describes.
  */
-function LookLink({ look, until, onClick }: { look: StoryPointer; until: StoryMoment; onClick: () => void }) {
+function LookLink({ look, until, onClick }: { look: StoryPointer; until: StoryPlaybackPosition; onClick: () => void }) {
   const { first } = usePage();
   const ringing = useHighlightOnHover(() =>
     first.store.getState().frame.eventCount === until.event ? storyPointerToSelection(look) : null,

@@ -17,7 +17,7 @@ import {
   type Timeline,
   type TimelineMessage,
 } from '../../../session/facts/timeline/timelineData.ts';
-import { ruleFiredIn } from '../../../trace/noteRanking.ts';
+import { didRuleAffectEvent } from '../../../trace/noteRanking.ts';
 import type { Violation } from '../../../trace/verdict.ts';
 import type { CoreUiWords } from '../../../i18n/catalogue.ts';
 import { type TimelineMarkKind, type TimelineMessageFilter, timelineOf, timelineStore } from '../../state/timelineStore.ts';
@@ -150,7 +150,7 @@ export class TimelineSceneBuilder {
         rule === null
           ? []
           : state.events
-              .filter((event) => ruleFiredIn(event, rule))
+              .filter((event) => didRuleAffectEvent(event, rule))
               .map((event) => ({ at: eventAxisPosition(timeline.axis, event), lane: timeline.lanes.indexOf(event.node ?? '') })),
       ),
       // The numbered events belong to the first branch. On another branch, the same ids mean different events.
