@@ -15,14 +15,14 @@ import { useClusterState, usePage, usePageState } from '../state/PageProvider.ts
 import { useLayoutBreakpoint } from '../state/layoutStore.ts';
 import { useTimelineState } from '../state/timelineStore.ts';
 import { ErrorBoundary } from './ErrorBoundary.tsx';
-import type { AdjacentRunViewProps } from './ImportedLogsPage.tsx';
+import type { SimulationBesidePageProps } from './ImportedLogsPage.tsx';
 import { OverlayPanel } from './OverlayPanel.tsx';
 import { panelsInDock } from './panel.ts';
 import { PanelView } from './PanelView.tsx';
 import { useActionContext } from './useActionContext.ts';
 import styles from './ExperimentsPage.module.css';
 
-export function ExperimentsPage({ onFile, ...run }: AdjacentRunViewProps & { readonly onFile: () => void }) {
+export function ExperimentsPage({ onFile, ...run }: SimulationBesidePageProps & { readonly onFile: () => void }) {
   const page = usePage();
   const words = useExperimentWords();
   const isPhone = useLayoutBreakpoint() === 'mobile';
@@ -79,7 +79,12 @@ export function ExperimentsPage({ onFile, ...run }: AdjacentRunViewProps & { rea
  */
 const TIMELINE_SIZE = { frame: 118, lane: 22, lanes: 7 };
 
-function TrialRunView({ panels, transport, lanes, isPhone }: AdjacentRunViewProps & { readonly lanes: number; readonly isPhone: boolean }) {
+function TrialRunView({
+  panels,
+  transport,
+  lanes,
+  isPhone,
+}: SimulationBesidePageProps & { readonly lanes: number; readonly isPhone: boolean }) {
   const words = useExperimentWords();
   const { parts } = useWords().app;
   const plan = useExperiment((state) => state.plan);

@@ -18,7 +18,7 @@ import { PanelView } from './PanelView.tsx';
 import styles from './ImportedLogsPage.module.css';
 
 /** The components that an overlay page needs in order to show the current run beside its own content. */
-export interface AdjacentRunViewProps {
+export interface SimulationBesidePageProps {
   readonly panels: readonly PanelDefinition[];
   /** The badge that says whether all properties hold in the run. */
   readonly pill: ReactNode;
@@ -26,7 +26,7 @@ export interface AdjacentRunViewProps {
 }
 
 /** Renders the playground's run, with its stage and playback controls, beside the imported logs. */
-function RunBesideLogs({ panels, pill, transport }: AdjacentRunViewProps) {
+function RunBesideLogs({ panels, pill, transport }: SimulationBesidePageProps) {
   const { parts } = useWords().app;
   const words = useImportedLogWords().played;
   useEffect(() => {
@@ -55,7 +55,7 @@ function RunBesideLogs({ panels, pill, transport }: AdjacentRunViewProps) {
 export { ImportedLogsBar } from '../features/importedLogs/ImportedLogsView.tsx';
 
 /** Renders the imported logs and, on request, the playground's run beside them. */
-export function ImportedLogsPage(run: AdjacentRunViewProps) {
+export function ImportedLogsPage(run: SimulationBesidePageProps) {
   return (
     <>
       <ImportedTermColors />

@@ -14,7 +14,7 @@ import { usePage } from '../state/PageProvider.tsx';
 import { useLayoutBreakpoint } from '../state/layoutStore.ts';
 import { showOverlayPage, uiStore } from '../state/uiStore.ts';
 import { ErrorBoundary } from './ErrorBoundary.tsx';
-import type { AdjacentRunViewProps } from './ImportedLogsPage.tsx';
+import type { SimulationBesidePageProps } from './ImportedLogsPage.tsx';
 import type { PanelDefinition } from './panel.ts';
 import { TopBar } from './TopBar.tsx';
 import styles from './OverlayPage.module.css';
@@ -85,7 +85,7 @@ export function OverlayPage({ shows, panels }: { shows: OverlayPageName; panels:
 // asks for its texts.
 
 /** Props of every overlay page: the components for showing the run, and a callback that opens the file picker. */
-interface OverlayPageProps extends AdjacentRunViewProps {
+interface OverlayPageProps extends SimulationBesidePageProps {
   readonly onFile: () => void;
 }
 

@@ -15,7 +15,7 @@ export function NetworkSettingsWindow({ onClose }: { onClose: () => void }) {
   );
 }
 
-export function PropertiesWindow({ onClose }: { onClose: () => void }) {
+export function InvariantListPopover({ onClose }: { onClose: () => void }) {
   return (
     <TopBarPopover anchor="palette" title={useWords().invariants.label} width={462} onClose={onClose}>
       <InvariantList onGo={onClose} />

@@ -18,7 +18,7 @@ import { CalmLayout } from './calm/CalmLayout.tsx';
 import { ErrorBoundary } from './ErrorBoundary.tsx';
 import { MobileLayout, WideLayout } from './lazyLayouts.ts';
 import {
-  startOpenRunWatchers,
+  startCurrentRunWatchers,
   startUpdateChecks,
   Handout,
   Notices,
@@ -85,7 +85,7 @@ const dialogs: Record<DialogName, ComponentType<{ onClose: () => void }>> = {
   marks: lazyComponent(async () => (await import('../features/stage/SymbolHelpOverlay.tsx')).SymbolHelpOverlay),
   help: lazyComponent(async () => (await import('./HelpDialog.tsx')).HelpDialog),
   network: lazyComponent(async () => (await import('./PaletteWindows.tsx')).NetworkSettingsWindow),
-  properties: lazyComponent(async () => (await import('./PaletteWindows.tsx')).PropertiesWindow),
+  properties: lazyComponent(async () => (await import('./PaletteWindows.tsx')).InvariantListPopover),
   palette: lazyComponent(async () => (await import('./CommandPalette.tsx')).CommandPalette),
 };
 
@@ -186,7 +186,7 @@ function DeferredParts() {
   const words = useWords();
   useEffect(() => preloadLazyComponents(words), [words]);
   useEffect(() => {
-    startOpenRunWatchers(page);
+    startCurrentRunWatchers(page);
     startUpdateChecks(page);
   }, [page]);
   return (

@@ -16,7 +16,7 @@ import { usePageState } from '../state/PageProvider.tsx';
 import { type LayoutBreakpoint, setLayoutPreferences, useLayoutState } from '../state/layoutStore.ts';
 import { showTab, useUiState } from '../state/uiStore.ts';
 import type { StatusLineKind } from '../state/statusLineStore.ts';
-import { usePublishTimelineHeight } from './calm/CalmFrame.tsx';
+import { useTimelineHeightCss } from './calm/CalmFrame.tsx';
 import { ErrorBoundary } from './ErrorBoundary.tsx';
 import { ComparisonLayout, OverlayPanel } from './lazyParts.ts';
 import { findPanelOrFirst, panelsInDock, DEFAULT_INSPECTOR_WIDTH, type PanelDefinition, useAvailablePanels } from './panel.ts';
@@ -134,7 +134,7 @@ export function TimelineRegion({ panels, tight = false }: { panels: readonly Pan
   const line = STATUS_LINE_HEIGHTS[useStatusLineKind()];
   const low = useLayoutState((state) => state.short);
   const top = low ? Math.min(line, STATUS_LINE_HEIGHTS.violation) : line;
-  usePublishTimelineHeight(top + (folded ? HEIGHTS.folded : height));
+  useTimelineHeightCss(top + (folded ? HEIGHTS.folded : height));
   return (
     <section className={styles.region} style={{ '--status-line': `${top}px` } as CSSProperties} aria-label={words.regions.time}>
       <StatusLine />

@@ -42,7 +42,7 @@ export function startUpdateChecks(page: PageController): void {
  * Starts the services that react to changes in the open run: syncing the URL and browser history, warning if the run can't be
  * saved, and recording which Raft rules the user has seen being applied.
  */
-export function startOpenRunWatchers(page: PageController): void {
+export function startCurrentRunWatchers(page: PageController): void {
   import('../state/address/runHistory.ts').then(({ BrowserHistorySync }) => new BrowserHistorySync(page)).catch(() => undefined);
   import('../state/unsavedWarning.ts').then(({ warnIfUnsaved }) => warnIfUnsaved(page)).catch(() => undefined);
   // No rule can have fired before the first event, so delay the download until then.

@@ -24,7 +24,7 @@ export interface PhoneTab {
   readonly inMenu?: true;
 }
 
-export interface PanelWords {
+export interface PanelNameLabels {
   /** The text on the panel's tab, and the accessible name of its region. */
   readonly label: string;
   /** The panel's name at the start of an error message. */
@@ -35,7 +35,7 @@ export interface PanelWords {
 
 export interface PanelDefinition {
   readonly id: string;
-  readonly words: (words: FirstRenderWords) => PanelWords;
+  readonly words: (words: FirstRenderWords) => PanelNameLabels;
   /** Whether the panel shows one cluster, or compares two. A comparison has no space for all the panels of each cluster. */
   readonly of: 'cluster' | 'comparison';
   readonly dock: PanelDockPosition;

@@ -49,7 +49,7 @@ import {
   type RuleExerciseRef,
   ruleExerciseIds,
 } from '../state/editor/exercises.ts';
-import { CoursePresentation } from './editor/CourseParts.tsx';
+import { ExercisePresentationView } from './editor/CourseParts.tsx';
 
 // The editor's stores keep their subscribers for good, so this file shares its modules with no other.
 vi.hoisted(() => vi.resetModules());
@@ -203,7 +203,8 @@ describe('Write Raft', () => {
 
   it('a step is passed, in the bar of stages and in the presenter, only while the editor has the text that passed', async () => {
     const place = findCourseExercise('terms') ?? expect.unreachable();
-    const presented = async (): Promise<string> => /<div[^>]*test_.*/.exec(await html(<CoursePresentation />))?.[0] ?? expect.unreachable();
+    const presented = async (): Promise<string> =>
+      /<div[^>]*test_.*/.exec(await html(<ExercisePresentationView />))?.[0] ?? expect.unreachable();
     const expectFailure = () => until(async () => expect(await presented()).toContain('data-is="notYet"'));
     const GOOD = /data-is="passed"|All \d+ tests pass/;
     saveExerciseProgress('vote', { done: true });
@@ -244,10 +245,10 @@ describe('Write Raft', () => {
 
     const GOOD = new RegExp(`${CHECK_MARK}|${writeRaftCourseWords.rule.headlines.right}|${writeRaftCourseWords.rule.clean}`);
     showRuleExerciseSolution(place, place.exercise.temptingMistake);
-    const [presented, stages] = await Promise.all([html(<CoursePresentation />), doneStages(<RuleExerciseRail />)]);
+    const [presented, stages] = await Promise.all([html(<ExercisePresentationView />), doneStages(<RuleExerciseRail />)]);
     expect([presented, stages]).toEqual([expect.not.stringMatching(GOOD), solved - 1]);
     await until(async () => expect(await ruling()).toContain('data-verdict="wrong"'));
-    expect([await html(<CoursePresentation />), await doneStages(<RuleExerciseRail />)]).toEqual([
+    expect([await html(<ExercisePresentationView />), await doneStages(<RuleExerciseRail />)]).toEqual([
       expect.not.stringMatching(GOOD),
       solved - 1,
     ]);

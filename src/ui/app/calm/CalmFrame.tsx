@@ -10,7 +10,7 @@ import styles from './CalmFrame.module.css';
  * Publishes the timeline region's height as the CSS variable `--timeline` on the document. Notices are rendered outside the
  * layout and need it to sit above that region.
  */
-export function usePublishTimelineHeight(px: number): void {
+export function useTimelineHeightCss(px: number): void {
   useLayoutEffect(() => {
     const { style } = document.documentElement;
     style.setProperty('--timeline', `${px}px`);
@@ -58,7 +58,7 @@ export function CalmLayoutGrid({
   bare = false,
 }: CalmLayoutGridProps) {
   const { panels, regions } = useWords().app;
-  usePublishTimelineHeight(lanes ? HEIGHTS.lanes : HEIGHTS.strip);
+  useTimelineHeightCss(lanes ? HEIGHTS.lanes : HEIGHTS.strip);
   return (
     <div
       className={styles.page}

@@ -25,7 +25,7 @@ export function nodesAgree(frame: Frame, named: readonly NodeId[]): boolean {
  * Describes how the nodes' states disagree: one line for each node that differs from the leader or, without a leader, from the
  * node that has applied the most.
  */
-export function describeDisagreement(frame: Frame, named: readonly NodeId[]): string[] {
+export function describeNodeStateDifferences(frame: Frame, named: readonly NodeId[]): string[] {
   const nodes = nodesToCompare(frame, named);
   const leader = leaderAbleToCommit(frame);
   const noLeader = leader === null ? [explainNoLeader(frame)] : [];

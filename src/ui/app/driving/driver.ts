@@ -10,11 +10,11 @@ import { describeCommandRefusal } from '../../../i18n/en/refusals.ts';
 import { plainText } from '../../../i18n/text.ts';
 import { openUrlHash } from '../../state/address/openAddress.ts';
 import { shareUrlHashOf } from '../../state/address/shareLinks.ts';
-import { currentFrame, toDriverClusterState } from './driverState.ts';
-import { withCodeConsent, runOrThrowNotice, waitUntilIdle } from './pageCalls.ts';
+import { getDisplayedFrame, toDriverClusterState } from './driverState.ts';
+import { withConsentPromptAnswered, runThrowingIfRefused, waitUntilIdle } from './pageCalls.ts';
 import { ScenarioStepPlayer } from './stepPlayer.ts';
 import { checkProperties, playToEnd } from './verdicts.ts';
-import { sendRequestAndWait, waitForAgreement, waitForClientReplies, waitForCondition, waitForLeader } from './waits.ts';
+import { sendRequestAndWait, waitForNodeConvergence, waitForClientReplies, waitForCondition, waitForLeader } from './waits.ts';
 
 export function createAutomationDriver(page: PageController): PlaygroundDriver {
   let steps = new ScenarioStepPlayer(page);
@@ -30,7 +30,7 @@ export function createAutomationDriver(page: PageController): PlaygroundDriver {
   const act = (work: () => unknown): Promise<ClusterNow> =>
     call(async () => {
       await work();
-      return toDriverClusterState(currentFrame(page));
+      return toDriverClusterState(getDisplayedFrame(page));
     });
   return {
     version: 1,
@@ -38,7 +38,7 @@ export function createAutomationDriver(page: PageController): PlaygroundDriver {
       act(async () => {
         const runsCode = !('link' in source) || source.runCode === true;
         const otherwise = 'link' in source ? `${quoteForMessage(source.link)} is no link to a run.` : undefined;
-        await runOrThrowNotice(page, () => withCodeConsent(page, runsCode, () => openSource(page, source)), otherwise);
+        await runThrowingIfRefused(page, () => withConsentPromptAnswered(page, runsCode, () => openSource(page, source)), otherwise);
         steps = new ScenarioStepPlayer(page);
       }),
     now: () => act(() => undefined),
@@ -47,7 +47,7 @@ export function createAutomationDriver(page: PageController): PlaygroundDriver {
     playToEnd: () => act(async () => steps.continueAfter(await playToEnd(page))),
     checkProperties: () => call(() => checkProperties(page)),
     leader: ({ within } = {}) => call(() => waitForLeader(page, within)),
-    agreement: (nodes = [], { within } = {}) => act(() => waitForAgreement(page, nodes, within)),
+    agreement: (nodes = [], { within } = {}) => act(() => waitForNodeConvergence(page, nodes, within)),
     answer: ({ within } = {}) => call(() => waitForClientReplies(page, within)),
     write: (key, value, { to, within } = {}) =>
       call(() => sendRequestAndWait(page, to, within, (node) => steps.play({ propose: { to: node, set: [key, value] } }))),
@@ -55,7 +55,7 @@ export function createAutomationDriver(page: PageController): PlaygroundDriver {
       call(() =>
         sendRequestAndWait(page, from, within, (node) => steps.play({ read: { to: node, key, ...(mode !== undefined && { mode }) } })),
       ),
-    changeCode: (text) => act(() => runOrThrowNotice(page, () => withCodeConsent(page, true, () => replaceCode(page, text)))),
+    changeCode: (text) => act(() => runThrowingIfRefused(page, () => withConsentPromptAnswered(page, true, () => replaceCode(page, text)))),
     handlerRun: (event) => call(() => page.first.handlerRun({ event })),
     link: () => call(() => shareUrlHashOf(page, { branches: false, moment: true, view: false })),
     scenario: () => call(() => page.first.exportScenario()),

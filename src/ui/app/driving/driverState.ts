@@ -9,7 +9,7 @@ import { leadershipInFrame, displayedClusterTerm } from '../../../session/facts/
 import type { RequestRecord } from '../../../trace/event.ts';
 import { englishScenarioReasonFormatter } from '../../../i18n/en/scenarioReasons.ts';
 
-export function currentFrame(page: PageController): Frame {
+export function getDisplayedFrame(page: PageController): Frame {
   return page.first.store.getState().frame;
 }
 

@@ -27,7 +27,7 @@ export function waitUntilIdle({ store }: PageController): Promise<void> {
  * Runs `act` and waits until the page is idle. If `act` returns false or null, throws the first notice (pop-up message) that the
  * page showed meanwhile, or `otherwise` if there was none.
  */
-export async function runOrThrowNotice(
+export async function runThrowingIfRefused(
   page: PageController,
   act: () => Promise<unknown>,
   otherwise = 'The page refused, and gave no reason.',
@@ -42,7 +42,7 @@ export async function runOrThrowNotice(
 }
 
 /** Runs `act` and answers any prompt for consent to run user code: accepts it if `runs` is true, and declines it otherwise. */
-export async function withCodeConsent<T>({ store }: PageController, runs: boolean, act: () => Promise<T>): Promise<T> {
+export async function withConsentPromptAnswered<T>({ store }: PageController, runs: boolean, act: () => Promise<T>): Promise<T> {
   const stop = store.subscribe(({ codeAwaitingConsent }) => (runs ? codeAwaitingConsent?.run() : codeAwaitingConsent?.drop()));
   try {
     return await act();

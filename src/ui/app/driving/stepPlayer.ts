@@ -18,8 +18,8 @@ import type { Json, ScenarioState, StepDocument } from '../../../trace/scenario.
 import { describeScenarioStepFailure } from '../../../i18n/en/stepFailures.ts';
 import { englishScenarioReasonFormatter } from '../../../i18n/en/scenarioReasons.ts';
 import { plainText } from '../../../i18n/text.ts';
-import { currentFrame } from './driverState.ts';
-import { withCodeConsent, runOrThrowNotice, withoutRendering } from './pageCalls.ts';
+import { getDisplayedFrame } from './driverState.ts';
+import { withConsentPromptAnswered, runThrowingIfRefused, withoutRendering } from './pageCalls.ts';
 
 /**
  * The number of scenario steps played so far, and the steps that were refused. A scenario's `expect` step needs these to check
@@ -49,7 +49,7 @@ export class ScenarioStepPlayer {
    * would fail, or would report that the step had nothing to do.
    */
   async play(document: StepDocument): Promise<CommandResultIds | null> {
-    const { nodes, network, time } = currentFrame(this.#page);
+    const { nodes, network, time } = getDisplayedFrame(this.#page);
     const { at, ...step } = readScenarioStep(
       { path: 'step', value: document as Json },
       { ids: nodes.map(({ id }) => id), mode: network.mode, time },
@@ -67,7 +67,7 @@ export class ScenarioStepPlayer {
       case 'command':
         return this.#command(step.command);
       case 'run':
-        await runOrThrowNotice(page, () => page.playTo(currentFrame(page).time + step.byMs));
+        await runThrowingIfRefused(page, () => page.playTo(getDisplayedFrame(page).time + step.byMs));
         return null;
       case 'runEvents':
         await this.#runEvents(step);
@@ -87,7 +87,9 @@ export class ScenarioStepPlayer {
     const page = this.#page;
     let result: CommandResultIds | null = null;
     const give = async (): Promise<CommandResultIds | null> => (result = await page.first.command(command));
-    await runOrThrowNotice(page, () => withCodeConsent(page, true, give)).catch((error: Error) => this.#refuse(error.message));
+    await runThrowingIfRefused(page, () => withConsentPromptAnswered(page, true, give)).catch((error: Error) =>
+      this.#refuse(error.message),
+    );
     return result;
   }
 
@@ -108,12 +110,12 @@ export class ScenarioStepPlayer {
    */
   async #runEvents({ count, until }: Extract<ScenarioAction, { kind: 'runEvents' }>): Promise<void> {
     const page = this.#page;
-    const from = currentFrame(page).eventCount;
+    const from = getDisplayedFrame(page).eventCount;
     await this.#playToEvent(from + count);
-    const done = currentFrame(page).eventCount - from;
+    const done = getDisplayedFrame(page).eventCount - from;
     if (done + from - (this.#commandEvent ?? from) < count)
       throw new Error(`The step ${plainText(describeScenarioStepFailure({ kind: 'fewerEvents', done, count }))}`);
-    if (until !== null) await runOrThrowNotice(page, () => page.playTo(until));
+    if (until !== null) await runThrowingIfRefused(page, () => page.playTo(until));
   }
 
   async #planAndPlay(step: EngineQueryTable['plan']['given']): Promise<void> {
@@ -121,12 +123,12 @@ export class ScenarioStepPlayer {
     const { commands, endEvent, report } = await queryEngine(page, 'plan', step);
     if (report?.kind === 'idle') this.#refuse(englishScenarioReasonFormatter.idle(report.reason));
     if (report?.kind === 'failed') throw new Error(`The step ${plainText(describeScenarioStepFailure(report.reason))}`);
-    const { eventCount, endEvents } = currentFrame(page);
+    const { eventCount, endEvents } = getDisplayedFrame(page);
     // If the step begins with events instead of a command, leave the recorded future first, so that those events are simulated afresh.
     if (eventCount < Math.min(endEvents, commands[0]?.afterEvents ?? endEvent)) await branchAtCursor(page);
     for (const batch of groupByTime(commands)) {
       await this.#playToEvent(assertDefined(batch[0], 'a command').afterEvents);
-      await runOrThrowNotice(
+      await runThrowingIfRefused(
         page,
         async () => !(await Promise.all(batch.map(({ command }) => page.first.command(command)))).includes(null),
       );
@@ -138,14 +140,14 @@ export class ScenarioStepPlayer {
   async #playToEvent(event: EventId): Promise<void> {
     const page = this.#page;
     const hasNext = (): boolean => {
-      const { eventCount, endEvents, nextEventAt } = currentFrame(page);
+      const { eventCount, endEvents, nextEventAt } = getDisplayedFrame(page);
       return eventCount < event && (nextEventAt !== null || eventCount < endEvents);
     };
     const play = async (): Promise<boolean> => {
       while (hasNext()) if (!(await page.stepTo('event'))) return false;
       return true;
     };
-    if (hasNext()) await runOrThrowNotice(page, () => withoutRendering(page, play));
+    if (hasNext()) await runThrowingIfRefused(page, () => withoutRendering(page, play));
   }
 }
 

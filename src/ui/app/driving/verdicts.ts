@@ -18,8 +18,8 @@ import {
   formatViolationLine,
 } from '../../../i18n/en/scenarioReport.ts';
 import { englishScenarioReasonFormatter } from '../../../i18n/en/scenarioReasons.ts';
-import { currentFrame } from './driverState.ts';
-import { withCodeConsent, runOrThrowNotice, waitUntilIdle } from './pageCalls.ts';
+import { getDisplayedFrame } from './driverState.ts';
+import { withConsentPromptAnswered, runThrowingIfRefused, waitUntilIdle } from './pageCalls.ts';
 import type { PlayedScenarioSteps } from './stepPlayer.ts';
 
 /**
@@ -35,7 +35,7 @@ export async function playToEnd(page: PageController): Promise<PlayedScenarioSte
       // The page replays the old commands with the changed code, but `settle` and `deliver` may expand to different commands now.
       // Reopen the scenario.
       const text = JSON.stringify({ ...(parseJson(document) as object), ...setupToScenarioFields(setup) });
-      await runOrThrowNotice(page, () => withCodeConsent(page, true, () => page.openScenario(text, 'the run')));
+      await runThrowingIfRefused(page, () => withConsentPromptAnswered(page, true, () => page.openScenario(text, 'the run')));
       ({ scenario } = await queryEngine(page, 'audit', text));
     } else if (frame.branch !== 0 && frame.eventCount === frame.endEvents) {
       throw new Error('A command was given before the scenario’s end, which dropped its later steps. Call playToEnd() before the command.');
@@ -61,7 +61,7 @@ export async function checkProperties(page: PageController): Promise<PropertyChe
   }
   const unplayed = describeUnplayed(audit);
   if (unplayed !== null) {
-    const reason = `The run stands at event ${currentFrame(page).eventCount}, and ${unplayed}. Play the rest with: await cluster.playToEnd()`;
+    const reason = `The run stands at event ${getDisplayedFrame(page).eventCount}, and ${unplayed}. Play the rest with: await cluster.playToEnd()`;
     return { verdict: 'unknown', reasons: [reason] };
   }
   const failures = [...(scenario === null ? [] : failureLines(scenario)), ...stops.map(formatNodeError)];

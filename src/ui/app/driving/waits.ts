@@ -13,10 +13,10 @@ import type { Answer, ClusterNow } from '../../../session/driving/drivingContrac
 import { queryEngine } from '../../../session/driving/engineAccess.ts';
 import type { RequestRecord } from '../../../trace/event.ts';
 import type { VirtualMs } from '../../../trace/ids.ts';
-import { nodesAgree, describeDisagreement } from './agreement.ts';
-import { toDriverRequestOutcome, currentFrame, toDriverClusterState, leaderAbleToCommit } from './driverState.ts';
+import { nodesAgree, describeNodeStateDifferences } from './agreement.ts';
+import { toDriverRequestOutcome, getDisplayedFrame, toDriverClusterState, leaderAbleToCommit } from './driverState.ts';
 import { describeFaults, explainNoLeader, describePendingRequests, describeRequest, summarizeCluster } from './obstacles.ts';
-import { runOrThrowNotice, waitUntilIdle, withoutRendering } from './pageCalls.ts';
+import { runThrowingIfRefused, waitUntilIdle, withoutRendering } from './pageCalls.ts';
 
 /** Default timeout of a wait in virtual ms, enough for about thirty elections. */
 const DEFAULT_TIMEOUT_MS = 10_000;
@@ -48,16 +48,16 @@ export function waitForCondition(
 export async function waitForLeader(page: PageController, within?: VirtualMs): Promise<NodeId> {
   const isReached = (frame: Frame): boolean => leaderAbleToCommit(frame) !== null;
   await waitFor(page, { name: 'a leader that can commit', isReached, missing: (frame) => [explainNoLeader(frame)] }, within);
-  return assertDefined(leaderAbleToCommit(currentFrame(page)), 'a leader').id;
+  return assertDefined(leaderAbleToCommit(getDisplayedFrame(page)), 'a leader').id;
 }
 
-export function waitForAgreement(page: PageController, nodes: readonly NodeId[], within?: VirtualMs): Promise<void> {
-  const ids = currentFrame(page).nodes.map(({ id }) => id);
+export function waitForNodeConvergence(page: PageController, nodes: readonly NodeId[], within?: VirtualMs): Promise<void> {
+  const ids = getDisplayedFrame(page).nodes.map(({ id }) => id);
   for (const node of nodes) readKnownNodeId({ path: 'agreement', value: node }, ids);
   const goal: WaitGoal = {
     name: `agreement of ${nodes.length === 0 ? 'all members that run' : nodes.join(', ')}`,
     isReached: (frame) => nodesAgree(frame, nodes),
-    missing: (frame) => describeDisagreement(frame, nodes),
+    missing: (frame) => describeNodeStateDifferences(frame, nodes),
   };
   return waitFor(page, goal, within);
 }
@@ -75,7 +75,7 @@ export async function waitForClientReplies(page: PageController, within?: Virtua
     missing: async (frame) => describePendingRequests(frame, await pending(frame)),
   };
   await waitFor(page, goal, within);
-  const newest = currentFrame(page).requests.at(-1);
+  const newest = getDisplayedFrame(page).requests.at(-1);
   if (newest === undefined) throw new Error('No client has asked for anything.');
   return toDriverRequestOutcome(newest);
 }
@@ -90,12 +90,12 @@ export async function sendRequestAndWait(
   within: VirtualMs | undefined,
   send: (to: NodeId) => Promise<CommandResultIds | null>,
 ): Promise<Answer> {
-  const deadline = within === undefined ? null : currentFrame(page).time + validateTimeout(within);
+  const deadline = within === undefined ? null : getDisplayedFrame(page).time + validateTimeout(within);
   const id: RequestId = assertDefined((await send(node ?? (await waitForLeader(page, within))))?.request, 'a request');
   const record = async ({ requests }: Frame): Promise<RequestRecord> =>
     requests.findLast((each) => each.id === id) ?? assertDefined(await queryEngine(page, 'request', id), 'the request');
   const goal: WaitGoal = {
-    name: `the answer to ${describeRequest(await record(currentFrame(page)))}`,
+    name: `the answer to ${describeRequest(await record(getDisplayedFrame(page)))}`,
     isReached: async (frame) => (await record(frame)).status !== 'pending',
     missing: async (frame) => [
       ...describePendingRequests(frame, [await record(frame)]),
@@ -103,18 +103,22 @@ export async function sendRequestAndWait(
     ],
   };
   if (deadline === null) await waitFor(page, goal);
-  else if ((await playUntil(page, goal, deadline)) !== 'reached' && deadline !== Infinity && currentFrame(page).network.mode === 'timed') {
-    await runOrThrowNotice(page, () => page.playTo(deadline));
+  else if (
+    (await playUntil(page, goal, deadline)) !== 'reached' &&
+    deadline !== Infinity &&
+    getDisplayedFrame(page).network.mode === 'timed'
+  ) {
+    await runThrowingIfRefused(page, () => page.playTo(deadline));
   }
-  return toDriverRequestOutcome(await record(currentFrame(page)));
+  return toDriverRequestOutcome(await record(getDisplayedFrame(page)));
 }
 
 async function waitFor(page: PageController, goal: WaitGoal, within = DEFAULT_TIMEOUT_MS): Promise<void> {
   page.pause();
   await waitUntilIdle(page);
-  const end = await playUntil(page, goal, currentFrame(page).time + validateTimeout(within));
+  const end = await playUntil(page, goal, getDisplayedFrame(page).time + validateTimeout(within));
   if (end === 'reached') return;
-  const frame = currentFrame(page);
+  const frame = getDisplayedFrame(page);
   const { setup } = page.first.store.getState();
   const obstacles = [...(await goal.missing(frame)), ...describeFaults(frame, setup, await queryEngine(page, 'faults', null))];
   const why = end === 'atRest' ? 'nothing more happens by itself' : `it didn’t come within ${within} ms of virtual time`;
@@ -129,8 +133,8 @@ async function playUntil(
 ): Promise<'reached' | 'atRest' | 'late'> {
   let end: 'reached' | 'atRest' | 'late' = 'reached';
   const play = async (): Promise<boolean> => {
-    while (!(await isReached(currentFrame(page)))) {
-      const { nextEventAt, eventCount, endEvents } = currentFrame(page);
+    while (!(await isReached(getDisplayedFrame(page)))) {
+      const { nextEventAt, eventCount, endEvents } = getDisplayedFrame(page);
       if (nextEventAt === null && eventCount === endEvents) end = 'atRest';
       else if ((nextEventAt ?? 0) > deadline) end = 'late';
       if (end !== 'reached') break;
@@ -138,7 +142,7 @@ async function playUntil(
     }
     return true;
   };
-  await runOrThrowNotice(page, () => withoutRendering(page, play));
+  await runThrowingIfRefused(page, () => withoutRendering(page, play));
   return end;
 }
 

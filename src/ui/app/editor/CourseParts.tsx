@@ -49,7 +49,7 @@ export function RuleExerciseColumn() {
  * Shows the open coding exercise (a single rule or a course step) in presentation mode, beside and below the cluster diagram.
  * Each press of the presenter's clicker reveals one more thing.
  */
-export function CoursePresentation() {
+export function ExercisePresentationView() {
   const place = useOpenCourseExercise();
   return place === null ? null : <PresentedPlace key={place.id} place={place} />;
 }

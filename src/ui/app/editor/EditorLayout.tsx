@@ -27,14 +27,14 @@ import { PanelView } from '../PanelView.tsx';
 import { SplitHandle } from '../SplitHandle.tsx';
 import { TopBar } from '../TopBar.tsx';
 import wide from '../WideLayout.module.css';
-import { editorSideRails, editorStatusLines } from './slots.tsx';
+import { editorSidePanels, editorStatusLines } from './slots.tsx';
 import styles from './EditorLayout.module.css';
 
 /** The stage's default share of the width beside the rail. */
 const DEFAULT_STAGE_SHARE = 0.42;
 
 function useRail() {
-  return useEditorState(({ rail }) => (rail === null ? undefined : editorSideRails[rail]));
+  return useEditorState(({ rail }) => (rail === null ? undefined : editorSidePanels[rail]));
 }
 
 function WideCode() {

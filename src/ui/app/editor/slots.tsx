@@ -20,7 +20,7 @@ const loadCourseRail = () => import('../../features/editor/CourseRail.tsx');
 const step: RailEntry = { labelKey: 'task', Rail: lazyComponent(async () => (await loadCourseRail()).CourseStepRail) };
 
 /** The side panels that the code editor can show, by the id that `showEditorRail` takes. */
-export const editorSideRails: Readonly<Record<string, RailEntry>> = {
+export const editorSidePanels: Readonly<Record<string, RailEntry>> = {
   found: { labelKey: 'found', Rail: lazyComponent(async () => (await loadCounterexampleRail()).CounterexampleRail) },
   tests: { labelKey: 'tests', Rail: lazyComponent(async () => (await loadCourseRail()).TestsRail) },
   course: step,

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { isForEmbed, parseEmbedCommand, encodeEmbedMessage } from './embedMessaging.ts';
+import { isEmbedProtocolMessage, parseEmbedCommand, encodeEmbedMessage } from './embedMessaging.ts';
 import { oneMessagePerKind, type RejectionFacts, rejectionFacts, rejectionMessage } from '../../../scenarios/decode/rejection.testkit.ts';
 
 const letters = ['a', 'b', 'c'];
@@ -99,9 +99,9 @@ it('what no JSON could hold is refused as well', () => {
 });
 
 it.each([null, undefined, 'play', 7, {}, { type: 'play' }, [{ raftPlayground: 1 }]])('%j is not for us', (message) => {
-  expect(isForEmbed(message)).toBe(false);
+  expect(isEmbedProtocolMessage(message)).toBe(false);
 });
 
 it('what it tells bears the mark that it looks for', () => {
-  expect(isForEmbed(encodeEmbedMessage({ type: 'end' }))).toBe(true);
+  expect(isEmbedProtocolMessage(encodeEmbedMessage({ type: 'end' }))).toBe(true);
 });

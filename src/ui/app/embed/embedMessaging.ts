@@ -58,7 +58,7 @@ export function listenToHost(host: HostWindow, page: PageController, opening: Pr
     );
   };
   addEventListener('message', ({ source, data }: MessageEvent<unknown>) => {
-    if (source !== host || !isForEmbed(data)) return;
+    if (source !== host || !isEmbedProtocolMessage(data)) return;
     answer(data).catch((error: unknown) =>
       postToHost(host, { type: 'error', error: error instanceof Error ? error.message : String(error) }),
     );
@@ -204,7 +204,7 @@ export function encodeEmbedMessage(message: EmbedMessage): object {
  * Returns true if a `postMessage` message carries the marker of the protocol for controlling an embedded playground. Other
  * messages are ignored.
  */
-export function isForEmbed(message: unknown): boolean {
+export function isEmbedProtocolMessage(message: unknown): boolean {
   return typeof message === 'object' && message !== null && Object.hasOwn(message, PROTOCOL_KEY);
 }
 

@@ -18,7 +18,7 @@ import {
 } from '../../state/lessons/lessonNavigation.ts';
 import { useClusterState, usePage, usePageState } from '../../state/PageProvider.tsx';
 import { GuidedLayoutGrid, type GuidedLayoutProps } from './GuidedFrame.tsx';
-import { RunPlaybackBar, SegmentPlaybackBar } from './GuidedStage.tsx';
+import { RunPlaybackBar, RunExcerptPlaybackBar } from './GuidedStage.tsx';
 
 /** Renders the current step of a lesson, challenge or find-the-bug exercise, with only the panels and tools that it needs. */
 export function GuidedLesson(place: GuidedLayoutProps) {
@@ -74,7 +74,7 @@ function StepPlaybackBar({ view: { lesson, at, step } }: { view: OpenLessonState
       }
     : { children: words.again, icon: <RotateCcw size={14} />, onClick: () => replayLessonStep(page) };
   return (
-    <SegmentPlaybackBar
+    <RunExcerptPlaybackBar
       instead={!playing && (asks || over) ? instead : null}
       moments={moments.map((moment) => ({ ...moment, label: words.moment(moment.number) }))}
     />

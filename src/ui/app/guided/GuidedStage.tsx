@@ -229,7 +229,7 @@ interface SegmentPlaybackProps {
  * Renders playback controls for the part of a run that a lesson or narration plays. The progress bar marks the end of that part,
  * and the numbered points of interest in `moments`.
  */
-export function SegmentPlaybackBar({ instead, moments }: SegmentPlaybackProps) {
+export function RunExcerptPlaybackBar({ instead, moments }: SegmentPlaybackProps) {
   const cluster = useCluster();
   const marks = useRef<HTMLDivElement>(null);
   const width = useElementSize(marks)?.width ?? 0;

@@ -137,7 +137,7 @@ function Logs({ parts: { logColumnRangeOf, chooseCellWidth, matrixSizesFor, LogM
   );
 }
 
-const PresentedCourse = lazyComponent(async () => (await import('../editor/CourseParts.tsx')).CoursePresentation);
+const PresentedCourse = lazyComponent(async () => (await import('../editor/CourseParts.tsx')).ExercisePresentationView);
 
 interface PresenterProps {
   readonly panels: readonly PanelDefinition[];

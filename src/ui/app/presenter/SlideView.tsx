@@ -15,7 +15,7 @@ import { useGoalPreviews, useRevealStepAnnotations } from '../../state/lessons/l
 import { useClusterState, usePage } from '../../state/PageProvider.tsx';
 import { setPollHandCount, pollKeyOf, usePolls, currentPoll } from '../../state/presenting/classPolls.ts';
 import { performPresenterAction, usePresentationState } from '../../state/presenting/presentation.ts';
-import type { SlideAside, Slide } from './slide.ts';
+import type { SlideSideContent, Slide } from './slide.ts';
 import styles from './SlideView.module.css';
 
 interface AnswersToCountProps {
@@ -127,7 +127,7 @@ export function SlideView({ slide: { title, text, beside } }: { slide: Slide }) 
   );
 }
 
-function SlideAsideView({ beside }: { beside: SlideAside }) {
+function SlideAsideView({ beside }: { beside: SlideSideContent }) {
   switch (beside.is) {
     case 'answers':
       return <AnswersToCount {...beside} />;

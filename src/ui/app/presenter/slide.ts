@@ -24,18 +24,18 @@ export interface Slide {
   /** The heading, in the largest type. Null if the slide has only text. */
   readonly title: string | null;
   readonly text: readonly string[];
-  readonly beside: SlideAside | null;
+  readonly beside: SlideSideContent | null;
 }
 
 /** The extra content beside the caption of a slide in presentation mode, such as a question's possible answers or a task's goals. */
-export type SlideAside =
+export type SlideSideContent =
   /** Answers for a show of hands. `right` is the index of the correct one, or null until it is revealed. */
   | { readonly is: 'answers'; readonly answers: readonly string[]; readonly right: number | null }
   /** The rules that decided the outcome. `right` is the index of the correct answer to the previous step's question. */
   | { readonly is: 'rules'; readonly step: RevealAnswerLessonStep; readonly right: number }
   | { readonly is: 'goals'; readonly step: TaskLessonStep };
 
-export interface SlideWords {
+export interface SlideUiTexts {
   readonly lesson: LessonWords;
   readonly presenter: PresenterWords;
 }
@@ -53,7 +53,7 @@ export interface LessonSlideProgress {
 export function buildLessonSlide(
   { lesson, at, step }: OpenLessonState,
   { phase, card, asked, ahead }: LessonSlideProgress,
-  words: SlideWords,
+  words: SlideUiTexts,
 ): Slide {
   if (card) return { title: lesson.card.title, text: [lesson.card.rule, words.presenter.ahead(ahead)], beside: null };
   switch (step.kind) {
@@ -80,7 +80,7 @@ export function buildLessonSlide(
   }
 }
 
-function questionSlide(step: PredictionLessonStep, words: SlideWords): Slide {
+function questionSlide(step: PredictionLessonStep, words: SlideUiTexts): Slide {
   return {
     title: step.question,
     text: orderOf(step, words),
@@ -88,18 +88,18 @@ function questionSlide(step: PredictionLessonStep, words: SlideWords): Slide {
   };
 }
 
-function outcomeSlide(step: PredictionLessonStep, words: SlideWords): Slide {
+function outcomeSlide(step: PredictionLessonStep, words: SlideUiTexts): Slide {
   const { title, beside } = questionSlide(step, words);
   const text = [correctAnswerFeedback(step), ...(step.after === null ? [] : [step.after])];
   return { title, text, beside: beside?.is === 'answers' ? { ...beside, right: correctOptionIndex(step) } : beside };
 }
 
 /** Returns a line that labels the numbers of an answer, if an answer has more than one. */
-function orderOf({ asks }: PredictionLessonStep, { presenter }: SlideWords): readonly string[] {
+function orderOf({ asks }: PredictionLessonStep, { presenter }: SlideUiTexts): readonly string[] {
   return asks.by === 'numbers' && asks.numbers.length > 1 ? [presenter.order(asks.numbers.map(({ label }) => label))] : [];
 }
 
-function formatChoice(choice: PollOption, { asks }: PredictionLessonStep, { lesson, presenter }: SlideWords): string {
+function formatChoice(choice: PollOption, { asks }: PredictionLessonStep, { lesson, presenter }: SlideUiTexts): string {
   if (choice === null) return presenter.somethingElse;
   if (choice.by === 'choice') return (asks.by === 'choice' ? asks.options[choice.option]?.text : null) ?? '';
   if (choice.by === 'node') return choice.node ?? lesson.nobody;
@@ -138,7 +138,7 @@ interface PresentationProgress extends LessonSlideProgress {
 export function buildLessonSpeakerNotes(
   { lesson, at, step }: OpenLessonState,
   progress: PresentationProgress,
-  words: SlideWords,
+  words: SlideUiTexts,
 ): StepSpeakerNotes {
   const { phase, card, ahead } = progress;
   const { teacher } = words.presenter;
@@ -170,13 +170,13 @@ export function buildLessonSpeakerNotes(
   return { ...common, say: [step.words] };
 }
 
-function stepTitle(step: CourseLesson['steps'][number], { lesson }: SlideWords): string {
+function stepTitle(step: CourseLesson['steps'][number], { lesson }: SlideUiTexts): string {
   if (step.kind === 'predict') return step.question;
   return 'title' in step ? step.title : lesson.kind[step.kind];
 }
 
 /** Returns the answers that students are likely to give, each with its feedback. */
-function expectedAnswers(step: PredictionLessonStep, words: SlideWords): readonly AnticipatedStudentAnswer[] {
+function expectedAnswers(step: PredictionLessonStep, words: SlideUiTexts): readonly AnticipatedStudentAnswer[] {
   const right = correctAnswerOf(step);
   const place = correctOptionIndex(step);
   // No anticipated mistake is an empty list, so this answer gets the default feedback.
@@ -195,7 +195,7 @@ function expectedAnswers(step: PredictionLessonStep, words: SlideWords): readonl
  */
 const DISCUSS = { from: 0.3, to: 0.7 } as const;
 
-function advise(step: PredictionLessonStep, { votes, began }: PresentationProgress, { presenter }: SlideWords): string {
+function advise(step: PredictionLessonStep, { votes, began }: PresentationProgress, { presenter }: SlideUiTexts): string {
   const { advice } = presenter.teacher;
   const hands = currentPoll(votes, began)?.hands ?? [];
   const all = hands.reduce((sum, each) => sum + each, 0);
@@ -208,7 +208,7 @@ function advise(step: PredictionLessonStep, { votes, began }: PresentationProgre
 const MINUTE = 60_000;
 
 /** Says which lesson of the lecture this is and when it should end. Null if the lesson isn't part of a lecture plan. */
-function describeSchedule(lesson: CourseLesson, { plan, began }: PresentationProgress, { presenter }: SlideWords): string | null {
+function describeSchedule(lesson: CourseLesson, { plan, began }: PresentationProgress, { presenter }: SlideUiTexts): string | null {
   const at = plan?.parts.findIndex((part) => part.lesson === lesson.id) ?? -1;
   if (plan === null || at === -1) return null;
   const minutes = plan.parts.slice(0, at + 1).reduce((sum, part) => sum + part.minutes, plan.introMinutes);
