@@ -35,7 +35,7 @@ export function useCopyToClipboard(text: string, field: RefObject<HTMLInputEleme
  * Shows a link with a copy button, and copies the link as soon as it appears. If copying fails, the link is selected so that the
  * user can copy it with the keyboard.
  */
-export function LinkField({ link }: { link: string }) {
+export function CopyableLinkField({ link }: { link: string }) {
   const { app } = useWords();
   const { share: words } = useLazyDialogWords();
   const title = useClusterState((state) => state.title);

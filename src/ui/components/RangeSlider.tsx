@@ -1,6 +1,6 @@
 /** Provides a slider with two thumbs, for choosing a range. */
 import { useWords } from '../state/language.tsx';
-import { type CommonSliderProps, Track, type SliderRange } from './Slider.tsx';
+import { type CommonSliderProps, LazySliderTrack, type SliderRange } from './Slider.tsx';
 
 /** Renders a slider with two handles, for the minimum and maximum of a range. */
 export function RangeSlider({
@@ -15,7 +15,7 @@ export function RangeSlider({
 }) {
   const words = useWords().forms;
   return (
-    <Track
+    <LazySliderTrack
       {...rest}
       thumbs={[words.lowest(rest.label), words.highest(rest.label)]}
       values={[...value]}

@@ -27,7 +27,7 @@ interface ReadingPaneProps {
 }
 
 /** Renders one page of text in a scrolling area above a fixed footer, and tracks whether the user has scrolled to its end. */
-export function ReadingPane({ page, focused = false, footer, onClick, children }: ReadingPaneProps) {
+export function ScrollableTextPane({ page, focused = false, footer, onClick, children }: ReadingPaneProps) {
   const body = useRef<HTMLDivElement>(null);
   const [unread, setUnread] = useState(false);
   useLayoutEffect(() => {

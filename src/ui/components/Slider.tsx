@@ -12,7 +12,7 @@ const LazyTrack = lazyComponent(async () => (await import('./SliderTrack.tsx')).
 
 export type CommonSliderProps = Omit<SliderTrackProps, 'thumbs' | 'values' | 'onChange' | 'onCommit'>;
 
-export function Track(props: SliderTrackProps) {
+export function LazySliderTrack(props: SliderTrackProps) {
   return (
     <LazyBoundary fallback={<div className={styles.root} />}>
       <LazyTrack {...props} />
@@ -32,7 +32,7 @@ export function Slider({
   onCommit?: (value: number) => void;
 }) {
   return (
-    <Track
+    <LazySliderTrack
       {...rest}
       thumbs={[rest.label]}
       values={[value]}

@@ -6,7 +6,7 @@ import { experimentLink } from '../../../session/experiments/experimentInput.ts'
 import { Button } from '../../components/Button.tsx';
 import { SegmentedControl } from '../../components/Controls.tsx';
 import { Dialog } from '../../components/Dialog.tsx';
-import { LinkField } from '../../components/LinkField.tsx';
+import { CopyableLinkField } from '../../components/LinkField.tsx';
 import { Menu } from '../../components/Menu.tsx';
 import { LiveAnnouncement } from '../../components/RichTextView.tsx';
 import { useExperimentWords } from '../../state/language.tsx';
@@ -116,7 +116,7 @@ function ExportButtons({ form }: { form: PlotChartType }) {
         {open === 'flags' && <RealSystemConfigDialog system={system} onClose={close} />}
         {open !== null && open !== 'flags' && (
           <Dialog title={words.link.title} detail={words.link.detail} onClose={close}>
-            <LinkField link={open.link} />
+            <CopyableLinkField link={open.link} />
           </Dialog>
         )}
       </Suspense>

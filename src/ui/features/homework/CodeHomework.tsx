@@ -15,7 +15,7 @@ import { randomSeed } from '../../../session/homework/codeGrading.ts';
 import { type CodeTask, writeCodeTaskLink } from '../../../session/homework/codeHomework.ts';
 import { MAX_TASK_TEXT_LENGTH, MAX_TASK_TITLE_LENGTH } from '../../../session/homework/task.ts';
 import { Button } from '../../components/Button.tsx';
-import { LinkField } from '../../components/LinkField.tsx';
+import { CopyableLinkField } from '../../components/LinkField.tsx';
 import { downloadTextFile } from '../../state/files.ts';
 import { clearSavedAnswers, gradeCodeAnswers, gradesSavedStore, stopGrading } from '../../state/homework/classGrading.ts';
 import { openHomeworkLink, usePastedAnswers, pageUrlWithHash } from '../../state/homework/openHomework.ts';
@@ -76,7 +76,7 @@ export function CodeTaskForm({ kinds }: { kinds: ReactNode }) {
       </label>
       <div className={styles.foot}>
         {copied === link ? (
-          <LinkField link={pageUrlWithHash(link)} />
+          <CopyableLinkField link={pageUrlWithHash(link)} />
         ) : (
           <>
             <Button onClick={() => void openHomeworkLink(page, link)}>{form.tryIt}</Button>

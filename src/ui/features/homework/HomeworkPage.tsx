@@ -21,7 +21,7 @@ import { plainText } from '../../../i18n/text.ts';
 import { Button } from '../../components/Button.tsx';
 import { IconButton, SegmentedControl } from '../../components/Controls.tsx';
 import { LazyBoundary, lazyComponent } from '../../components/lazyComponent.tsx';
-import { LinkField } from '../../components/LinkField.tsx';
+import { CopyableLinkField } from '../../components/LinkField.tsx';
 import { RichTextView } from '../../components/RichTextView.tsx';
 import { gradeAnswersFile } from '../../state/openFiles.ts';
 import { downloadTextFile, chooseFiles } from '../../state/files.ts';
@@ -104,7 +104,7 @@ function TaskForm({ draft, kinds }: { draft: TaskDraft; kinds: ReactNode }) {
       </label>
       <div className={styles.foot}>
         {link !== null && copied === link ? (
-          <LinkField link={pageUrlWithHash(link)} />
+          <CopyableLinkField link={pageUrlWithHash(link)} />
         ) : (
           <>
             <Button

@@ -24,7 +24,7 @@ import { plainText } from '../../../i18n/text.ts';
 import { Button } from '../../components/Button.tsx';
 import { GoalList } from '../../components/GoalList.tsx';
 import { IconButton } from '../../components/Controls.tsx';
-import { LinkField } from '../../components/LinkField.tsx';
+import { CopyableLinkField } from '../../components/LinkField.tsx';
 import { RichTextView } from '../../components/RichTextView.tsx';
 import { openHomeworkTask, currentHomeworkRun, usePastedAnswers, pageUrlWithHash } from '../../state/homework/openHomework.ts';
 import { useHomeworkWords } from '../../state/language.tsx';
@@ -253,7 +253,7 @@ function TaskInProgress({ view, name }: { view: TaskView; name: string }) {
           <p>
             <strong>{summary(submitted.verdict)}</strong>
           </p>
-          <LinkField link={pageUrlWithHash(submitted.link)} />
+          <CopyableLinkField link={pageUrlWithHash(submitted.link)} />
           <p className={styles.small}>{words.handed}</p>
         </div>
       )}

@@ -15,7 +15,7 @@ import { IconButton } from '../../components/Controls.tsx';
 import { GlossaryText } from '../../components/GlossaryText.tsx';
 import { GoalList } from '../../components/GoalList.tsx';
 import { PaperSectionTag } from '../../components/InlineMarks.tsx';
-import { ContinueButton, ReadingPane, AnswerFeedbackText } from '../../components/ReadingPane.tsx';
+import { ContinueButton, ScrollableTextPane, AnswerFeedbackText } from '../../components/ReadingPane.tsx';
 import { useIsCalmPage } from '../../state/calmParts.ts';
 import { useLessonWords, useWords } from '../../state/language.tsx';
 import {
@@ -355,14 +355,14 @@ export function LessonContent({ view }: { view: OpenLessonState }) {
       ) : (
         <LessonHead view={view} card={card} />
       )}
-      <ReadingPane
+      <ScrollableTextPane
         page={[lesson.id, at, card, phase, showsFollowUp].join()}
         focused
         footer={card ? <CardFoot lesson={lesson} /> : <LessonFoot view={view} />}
         onClick={() => skipToLessonOutcome(page)}
       >
         {card ? <LessonSummary lesson={lesson} /> : <StepBody key={`${lesson.id} ${at}`} view={view} />}
-      </ReadingPane>
+      </ScrollableTextPane>
     </div>
   );
 }

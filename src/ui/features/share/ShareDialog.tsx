@@ -11,7 +11,7 @@ import type { LazyDialogWords, FirstRenderWords } from '../../../i18n/catalogue.
 import { Button } from '../../components/Button.tsx';
 import { Dialog, type DialogCoveredArea } from '../../components/Dialog.tsx';
 import { LazyBoundary } from '../../components/lazyComponent.tsx';
-import { LinkField, useCopyToClipboard } from '../../components/LinkField.tsx';
+import { CopyableLinkField, useCopyToClipboard } from '../../components/LinkField.tsx';
 import { browserHistoryWriter } from '../../state/address/runHistory.ts';
 import { shareUrlHashOf, type ShareLinkOptions, currentShortUrlHash } from '../../state/address/shareLinks.ts';
 import { buildEmbedSnippet, type EmbedPanel, embedPanels, defaultEmbedOptions } from '../../state/embed/embedOptions.ts';
@@ -248,7 +248,7 @@ export function ShareDialog({ onClose, pictured }: { onClose: () => void; pictur
   return (
     <Dialog title={words.title} detail={words.detail} onClose={onClose} {...(bounds === null ? {} : { over: bounds })}>
       <div className={styles.top}>
-        <LinkField link={link} />
+        <CopyableLinkField link={link} />
         <div>
           <LinkLengthMeter link={link} withoutBranches={several && held.branches ? linkOf({ ...held, branches: false }).length : null} />
           <LinkPartsTable

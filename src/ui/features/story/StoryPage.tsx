@@ -7,7 +7,7 @@ import type { CoreUiWords } from '../../../i18n/catalogue.ts';
 import { plainText } from '../../../i18n/text.ts';
 import { Button } from '../../components/Button.tsx';
 import { Dialog } from '../../components/Dialog.tsx';
-import { ContinueButton, ReadingPane } from '../../components/ReadingPane.tsx';
+import { ContinueButton, ScrollableTextPane } from '../../components/ReadingPane.tsx';
 import { RichTextView } from '../../components/RichTextView.tsx';
 import { useAllWords } from '../../state/language.tsx';
 import { useClusterState, usePage, usePageState } from '../../state/PageProvider.tsx';
@@ -30,12 +30,12 @@ export function StoryPage({ view }: { view: OpenStoryState }) {
   };
   return (
     <div className={styles.page} onPointerDown={({ clientX }) => (pressed.current = clientX)} onPointerUp={onPointerUp}>
-      <ReadingPane page={[story.name, place.is, open?.at.event, ended].join()} footer={<PageButtons view={view} />}>
+      <ScrollableTextPane page={[story.name, place.is, open?.at.event, ended].join()} footer={<PageButtons view={view} />}>
         <div className={styles.text} aria-live="polite">
           <PageText view={view} />
           <ChapterViolations view={view} />
         </div>
-      </ReadingPane>
+      </ScrollableTextPane>
     </div>
   );
 }
