@@ -1,8 +1,8 @@
 /** Assembles the Clients panel from components in different feature folders, which may not import each other. */
-import { ManualRequestsSection } from '../features/client/RequestList.tsx';
+import { UserSentRequestsSection } from '../features/client/RequestList.tsx';
 import { ClientsPanel } from '../features/clients/ClientsPanel.tsx';
 
 /** Lists all requests to the cluster, from the user and from automatic clients. */
 export function ClientsView() {
-  return <ClientsPanel manualRequests={<ManualRequestsSection />} />;
+  return <ClientsPanel manualRequests={<UserSentRequestsSection />} />;
 }

@@ -8,7 +8,7 @@ import { SegmentedControl } from '../components/Controls.tsx';
 import { ClientBar } from '../features/client/ClientBar.tsx';
 import { ComparePanel, ComparisonSideHeader, useComparisonLabels } from '../features/compare/ComparePanel.tsx';
 import { CompareLegend, CompareTimeline } from '../features/compare/CompareTimeline.tsx';
-import { InvariantsPill } from '../features/invariants/InvariantsPill.tsx';
+import { InvariantsStatusBadge } from '../features/invariants/InvariantsPill.tsx';
 import { useRunFiles } from '../features/run/useRunFiles.ts';
 import { StatusLine } from '../features/statusLine/StatusLine.tsx';
 import { PlayButtons } from '../features/transport/PlayButtons.tsx';
@@ -102,7 +102,7 @@ function ClusterSide({ side, title, panels }: { side: 'A' | 'B'; title: string; 
   return (
     <section className={styles.side} aria-label={regions.cluster(side, title)}>
       <ComparisonSideHeader side={side} title={title}>
-        <InvariantsPill short />
+        <InvariantsStatusBadge short />
       </ComparisonSideHeader>
       {panelsInDock(panels, 'stage').map((panel) => (
         <div key={panel.id} className={styles.stage}>

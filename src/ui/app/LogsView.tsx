@@ -2,7 +2,7 @@
 import { Suspense } from 'react';
 import { lastLogIndex } from '../../session/facts/clusterFacts.ts';
 import { LazyBoundary, lazyComponent } from '../components/lazyComponent.tsx';
-import { DictPanel } from '../features/dict/DictPanel.tsx';
+import { KeyValueDataPanel } from '../features/dict/DictPanel.tsx';
 import { LogsPanel } from '../features/logs/LogsPanel.tsx';
 import { useLayoutState } from '../state/layoutStore.ts';
 import { useClusterState, usePageState } from '../state/PageProvider.tsx';
@@ -15,7 +15,7 @@ export { LogLegend } from '../features/logs/LogLegend.tsx';
 export { LogMatrix } from '../features/logs/LogMatrix.tsx';
 export { LogIndexHeaderRow } from '../features/logs/MatrixOverlay.tsx';
 export { buildLogMatrixModel } from '../features/logs/matrixModel.ts';
-export { MatrixOverlay } from '../features/logs/MatrixOverlay.tsx';
+export { LogMatrixOverlay as MatrixOverlay } from '../features/logs/MatrixOverlay.tsx';
 export { MatrixRow } from '../features/logs/MatrixRow.tsx';
 
 const BeforeEntries = lazyComponent(async () => (await import('./EmptyLogsPlaceholder.tsx')).EmptyRaftLogsPlaceholder);
@@ -45,7 +45,7 @@ export function LogsView() {
     <>
       <LogsPanel />
       <Suspense>
-        <DictPanel />
+        <KeyValueDataPanel />
       </Suspense>
     </>
   );

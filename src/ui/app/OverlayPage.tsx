@@ -4,7 +4,7 @@
 import { type ComponentType, Suspense, useEffect, useRef } from 'react';
 import { Button } from '../components/Button.tsx';
 import { LazyBoundary, lazyComponent } from '../components/lazyComponent.tsx';
-import { InvariantsPill } from '../features/invariants/InvariantsPill.tsx';
+import { InvariantsStatusBadge } from '../features/invariants/InvariantsPill.tsx';
 import { useRunFiles } from '../features/run/useRunFiles.ts';
 import { MobilePlaybackBar } from '../features/transport/PlaybackBar.tsx';
 import type { OverlayPageName } from '../state/address/historyEntry.ts';
@@ -74,7 +74,7 @@ export function OverlayPage({ shows, panels }: { shows: OverlayPageName; panels:
             </main>
           }
         >
-          <View onFile={files.open} panels={panels} pill={<InvariantsPill short />} transport={<MobilePlaybackBar />} />
+          <View onFile={files.open} panels={panels} pill={<InvariantsStatusBadge short />} transport={<MobilePlaybackBar />} />
         </Suspense>
       </ErrorBoundary>
     </div>

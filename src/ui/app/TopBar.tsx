@@ -17,7 +17,7 @@ import { Menu } from '../components/Menu.tsx';
 import type { MenuEntry } from '../components/menuEntry.ts';
 import { TermNumber } from '../components/InlineMarks.tsx';
 import { termColors } from '../components/termColors.ts';
-import { InvariantsPill } from '../features/invariants/InvariantsPill.tsx';
+import { InvariantsStatusBadge } from '../features/invariants/InvariantsPill.tsx';
 import type { OverlayPageName } from '../state/address/historyEntry.ts';
 import { useWords } from '../state/language.tsx';
 import { useClusterState, usePage, usePageState } from '../state/PageProvider.tsx';
@@ -175,7 +175,7 @@ export function TopBar({
       {chip}
       <div className={styles.space} />
       {alone && <ClusterStatusSummary />}
-      {alone && <InvariantsPill />}
+      {alone && <InvariantsStatusBadge />}
       {over !== null && (
         <Button onClick={() => showOverlayPage(null)}>
           {words.app.bar.back} <Kbd>Esc</Kbd>
@@ -268,7 +268,7 @@ export function MobileHeader({ tabs, chip }: { tabs: readonly PhonePanel[]; chip
     <header className={styles.header}>
       <div className={styles.headerBar}>
         <h1 className={styles.headerName}>{name}</h1>
-        <InvariantsPill short />
+        <InvariantsStatusBadge short />
         <MobileMoreMenu tabs={tabs} />
       </div>
       <div className={styles.headerFacts}>

@@ -7,7 +7,7 @@ import { NODES_MAX } from '../../trace/inputLimits.ts';
 import { IconMenu } from '../components/Controls.tsx';
 import { LazyBoundary, lazyComponent } from '../components/lazyComponent.tsx';
 import { ClientBar } from '../features/client/ClientBar.tsx';
-import { AutopilotBar, CrashLeaderButton, NetworkPopover, PartitionButton } from '../features/faults/FaultButtons.tsx';
+import { RandomFaultsStatusBar, CrashLeaderButton, NetworkPopover, PartitionButton } from '../features/faults/FaultButtons.tsx';
 import { StagePanel } from '../features/stage/StagePanel.tsx';
 import { StatusLine, useStatusLineKind } from '../features/statusLine/StatusLine.tsx';
 import { useWords } from '../state/language.tsx';
@@ -61,7 +61,7 @@ function StageExtras() {
   );
 }
 
-const StoryStrip = lazyComponent(async () => (await import('../features/story/StoryPage.tsx')).StoryStrip);
+const StoryStrip = lazyComponent(async () => (await import('../features/story/StoryPage.tsx')).PhoneStorySummary);
 
 export interface PanelProps {
   /** True if the panel shares the page with another view, such as the second cluster of a comparison. */
@@ -73,7 +73,9 @@ export function StageView() {
   const invited = useStatusLineKind() === 'invitation';
   const hasStory = useClusterState(hasStoryToShow);
   // A phone has no space for the toolbar beside the invitation or a story. Its menu and a long press offer the same tools.
-  return <StagePanel underCaption={<AutopilotBar />} toolbarExtras={<StageExtras />} hideToolbar={phone && (invited || hasStory)} />;
+  return (
+    <StagePanel underCaption={<RandomFaultsStatusBar />} toolbarExtras={<StageExtras />} hideToolbar={phone && (invited || hasStory)} />
+  );
 }
 
 /** Renders a two-line strip of the run's narration, if it has one, and the status line, below the cluster diagram on a phone. */

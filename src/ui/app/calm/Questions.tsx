@@ -15,8 +15,8 @@ import { LazyBoundary, lazyComponent } from '../../components/lazyComponent.tsx'
 import { RichTextView, LiveAnnouncement } from '../../components/RichTextView.tsx';
 import { useAccidentalClickGuard } from '../../components/useAccidentalClickGuard.ts';
 import { ClientBar } from '../../features/client/ClientBar.tsx';
-import { AutopilotBar } from '../../features/faults/FaultButtons.tsx';
-import { SkipWaitButton, ViolationBar } from '../../features/statusLine/CurrentEvent.tsx';
+import { RandomFaultsStatusBar } from '../../features/faults/FaultButtons.tsx';
+import { SkipIdleTimeButton, ViolationBar } from '../../features/statusLine/CurrentEvent.tsx';
 import { FirstVisitInvitation } from '../../features/statusLine/StatusLine.tsx';
 import { autoOpenLayoutSection, showLayoutSection, useLayoutSectionShown } from '../../state/calmParts.ts';
 import { useAllWords } from '../../state/language.tsx';
@@ -47,7 +47,7 @@ export const SuggestedQuestions = memo(function Questions() {
   return (
     <div className={styles.questions}>
       <QuestionButton />
-      {playing ? <SkipWaitButton /> : <LastEventSummary />}
+      {playing ? <SkipIdleTimeButton /> : <LastEventSummary />}
     </div>
   );
 });
@@ -163,7 +163,7 @@ export const SuggestedActions = memo(function YourTurn({ away }: { away: boolean
     <>
       <div className={styles.turn}>
         <GettingStarted />
-        <AutopilotBar />
+        <RandomFaultsStatusBar />
         <ActiveToolPanel />
         {led && !away && <ActionButtons />}
       </div>

@@ -6,7 +6,7 @@ import { Code as CodeIcon, ListChecks } from 'lucide-react';
 import { type ComponentType, type CSSProperties, useEffect, useLayoutEffect, useMemo } from 'react';
 import { LazyBoundary } from '../../components/lazyComponent.tsx';
 import { ClientBar } from '../../features/client/ClientBar.tsx';
-import { ApplyFromNowMenu, RunningCodeStatus } from '../../features/editor/CodeStatus.tsx';
+import { SwitchCodeNowMenu, RunningCodeStatus } from '../../features/editor/CodeStatus.tsx';
 import { UserCodeEditor } from '../../features/editor/UserCodeEditor.tsx';
 import { PhoneEditor } from '../../features/editor/PhoneEditor.tsx';
 import { CodeFileMenu } from '../../features/editor/CodeFileMenu.tsx';
@@ -88,7 +88,7 @@ function Statuses() {
           <Status />
         </LazyBoundary>
       ))}
-      <ApplyFromNowMenu />
+      <SwitchCodeNowMenu />
     </div>
   );
 }

@@ -17,7 +17,7 @@ import { ForbiddenCommandsContext } from '../../components/forbiddenCommands.ts'
 import { ContextMenu } from '../../components/Menu.tsx';
 import type { MenuEntry } from '../../components/menuEntry.ts';
 import { LiveAnnouncement } from '../../components/RichTextView.tsx';
-import { AutopilotBar, NetworkPopover, PartitionButton } from '../../features/faults/FaultButtons.tsx';
+import { RandomFaultsStatusBar, NetworkPopover, PartitionButton } from '../../features/faults/FaultButtons.tsx';
 import { HeadlineTitle, useClusterHeadline } from '../../features/stage/StageHeadline.tsx';
 import { type NodeMenuContext, buildMessageMenu, buildNodeMenu, type StageMenu } from '../../features/stage/menus.ts';
 import { AutoSizedStage } from '../../features/stage/StagePanel.tsx';
@@ -65,7 +65,7 @@ export function GuidedStage({ acts, tools, onWrite, corner }: GuidedStageProps) 
         <StageHeadline />
         {corner}
       </div>
-      <AutopilotBar />
+      <RandomFaultsStatusBar />
       <div className={frameStyles.field} onClick={skip}>
         <AutoSizedStage />
       </div>

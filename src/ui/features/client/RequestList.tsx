@@ -22,7 +22,7 @@ export function RequestList({ client }: { client: ClientBarState }) {
 }
 
 /** Renders the requests that the user sent by hand as a section of a panel. Renders nothing if there are none. */
-export function ManualRequestsSection() {
+export function UserSentRequestsSection() {
   const words = useWords().client;
   const client = useClientBarState();
   if (client.requests.length === 0) return null;

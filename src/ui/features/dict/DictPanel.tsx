@@ -30,7 +30,7 @@ const ROW_PX = 20;
 const MAX_UNVIRTUALIZED_ROWS = 100;
 
 /** Shows the key-value data that each node has built by applying its log, with a column per node and a row per key. */
-export function DictPanel() {
+export function KeyValueDataPanel() {
   const words = useAllWords().dict;
   const frame = useFrameIgnoringHeartbeats();
   const table = useDictTable(frame);

@@ -10,14 +10,14 @@ import { createPortal } from 'react-dom';
 import type { EditorLineMark } from '../../state/editor/editorStore.ts';
 import { useEditorWords } from '../../state/language.tsx';
 import styles from './CodeEditor.module.css';
-import { type MountedLineMark, setLineMarksEffect } from './editorMarks.ts';
+import { type LineMarkWithElements, setLineMarksEffect } from './editorMarks.ts';
 import {
   computeMinimalTextEdit,
   createEditorExtensions,
-  foldEffectsExcept,
+  foldCodeOutsideRanges,
   programmaticEditAnnotation,
   syntaxHighlightLine,
-  unfoldEffectsAt,
+  unfoldCodeAtPosition,
 } from './editorSetup.ts';
 
 /** The operations that a parent component can perform on a `CodeEditor`. Line numbers start at 1. */
@@ -111,7 +111,7 @@ export function CodeEditor({
       });
   }, [view, text]);
   useLayoutEffect(() => {
-    if (unfolded !== undefined) view?.dispatch({ effects: foldEffectsExcept(view.state, unfolded) });
+    if (unfolded !== undefined) view?.dispatch({ effects: foldCodeOutsideRanges(view.state, unfolded) });
   }, [view, unfolded]);
   useImperativeHandle<EditorHandle | null, EditorHandle | null>(ref, () => view && createEditorHandle(view), [view]);
 
@@ -197,7 +197,7 @@ export function HighlightedLine({ text }: { text: string }) {
 }
 
 /** Gives each mark its container elements. A line reuses its elements when the marks change, so that a button in a note keeps the focus. */
-function useMountedMarks(marks: readonly EditorLineMark[]): readonly MountedLineMark[] {
+function useMountedMarks(marks: readonly EditorLineMark[]): readonly LineMarkWithElements[] {
   const [elements] = useState(() => new Map<string, HTMLElement>());
   return useMemo(() => {
     const element = (part: 'lane' | 'note', { line, tone }: EditorLineMark): HTMLElement => {
@@ -222,13 +222,13 @@ function createEditorHandle(view: EditorView): EditorHandle {
       const anchor = line.from + line.text.search(/\S|$/);
       view.dispatch({
         selection: { anchor },
-        effects: [...unfoldEffectsAt(view.state, anchor), EditorView.scrollIntoView(anchor, { y: 'center' })],
+        effects: [...unfoldCodeAtPosition(view.state, anchor), EditorView.scrollIntoView(anchor, { y: 'center' })],
       });
       view.focus();
     },
     revealLine: (number, [from, to] = [number, number]) => {
       const line = lineOf(number);
-      view.dispatch({ effects: unfoldEffectsAt(view.state, line.from) });
+      view.dispatch({ effects: unfoldCodeAtPosition(view.state, line.from) });
       const { scrollTop, clientHeight } = view.scrollDOM;
       const top = (of: number): number => view.lineBlockAt(lineOf(of).from).top / view.scaleY;
       const bottom = (of: number): number => view.lineBlockAt(lineOf(of).from).bottom / view.scaleY;

@@ -45,7 +45,7 @@ const SUGGESTED_EDIT_LINE = 'term <= node.currentTerm';
  * Renders the bar above the editor. It says which node ran which handler and when, with buttons for the handler's previous and
  * next call. If no step is shown, it suggests something to try.
  */
-export function HandlerStepBar({
+export function HandlerCallNavigationBar({
   shown: { run, ranOtherCode },
   short = false,
   children,
@@ -185,7 +185,7 @@ export function RunningCodeStatus() {
  * Renders the "From now on" menu, which applies an edit of the user's code without replaying the run. The past stays unchanged,
  * and all nodes or a single node switch to the new code at the current time.
  */
-export function ApplyFromNowMenu() {
+export function SwitchCodeNowMenu() {
   const page = usePageWithCommands();
   const { later: words } = useEditorWords();
   const text = useEditorState((state) => state.text);

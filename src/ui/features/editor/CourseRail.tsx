@@ -38,7 +38,7 @@ export function TextWithInlineCode({ text }: { text: string }) {
 }
 
 /** Lays out a sidebar of the code editor as a header, a scrolling body and an optional footer. */
-export function RailLayout({ head, foot, children }: { head: ReactNode; foot?: ReactNode; children: ReactNode }) {
+export function EditorSidePanelLayout({ head, foot, children }: { head: ReactNode; foot?: ReactNode; children: ReactNode }) {
   return (
     <div className={styles.rail}>
       <header className={styles.head}>{head}</header>
@@ -123,7 +123,7 @@ interface TaskRailProps {
  * Renders what single-rule exercises and course steps have in common: header, task text, hints and navigation. Use the task's id
  * as the React `key`.
  */
-export function ExerciseInstructionsRail({ place, positionLabel, task, isSolved, children }: TaskRailProps) {
+export function ExerciseInstructionsSidePanel({ place, positionLabel, task, isSolved, children }: TaskRailProps) {
   const page = usePage();
   const words = useWriteRaftWords().rail;
   const hints = Math.min(task.hints.length, useExerciseProgress()[place.id]?.hints ?? 0);
@@ -152,7 +152,7 @@ export function ExerciseInstructionsRail({ place, positionLabel, task, isSolved,
     </>
   );
   return (
-    <RailLayout head={<CourseHead place={place} positionLabel={positionLabel} isSolved={isSolved} />} foot={foot}>
+    <EditorSidePanelLayout head={<CourseHead place={place} positionLabel={positionLabel} isSolved={isSolved} />} foot={foot}>
       <h2 className={styles.question}>{task.question}</h2>
       <p className={styles.text}>
         <TextWithInlineCode text={task.text} /> <span className={styles.section}>{task.section}</span>
@@ -179,12 +179,12 @@ export function ExerciseInstructionsRail({ place, positionLabel, task, isSolved,
         )}
       </div>
       {children}
-    </RailLayout>
+    </EditorSidePanelLayout>
   );
 }
 
 /** Renders the code editor's sidebar for a course step. Renders nothing if the open code isn't a course step. */
-export function CourseStepRail() {
+export function CourseStepSidePanel() {
   const place = useOpenCourseExercise();
   return place?.is === 'step' ? <OpenStep key={place.id} place={place} step={place.step} /> : null;
 }
@@ -195,11 +195,11 @@ function OpenStep({ place, step }: { place: CourseExercise; step: BuiltInCourseS
   const steps = stepsOfCoursePart(step.part);
   const beside = steps.length === 1 ? '' : words.rail.step(steps.indexOf(step) + 1, steps.length);
   return (
-    <ExerciseInstructionsRail place={place} positionLabel={beside} task={words.steps[step.id]} isSolved={result?.kind === 'passed'}>
+    <ExerciseInstructionsSidePanel place={place} positionLabel={beside} task={words.steps[step.id]} isSolved={result?.kind === 'passed'}>
       <UserNodesSelector isOne={usesBuiltInPeers(step.part)} />
-      <GradingWarning />
+      <GradingFailureWarning />
       <TestList stage={step.part} />
-    </ExerciseInstructionsRail>
+    </ExerciseInstructionsSidePanel>
   );
 }
 
@@ -228,14 +228,14 @@ function UserNodesSelector({ isOne }: { isOne: boolean }) {
 }
 
 /** Shows a warning if grading failed for a reason that no single test reports, such as code that hangs. */
-export function GradingWarning() {
+export function GradingFailureWarning() {
   const words = useWriteRaftWords();
   const { result } = useTestResults();
   return result?.kind === 'evades' || result?.kind === 'stuck' ? <p className={styles.warning}>{words.unjudged(result)}</p> : null;
 }
 
 /** Renders the code editor's sidebar that lists all tests, for code that is written outside the course. */
-export function TestsRail() {
+export function TestsSidePanel() {
   const page = usePage();
   const { testList, tests, rail: words } = useWriteRaftWords();
   const { summary } = useTestResults();
@@ -253,10 +253,10 @@ export function TestsRail() {
     </>
   );
   return (
-    <RailLayout head={head} foot={<Button onClick={() => void getTestRunner(page).showDemoRun(true)}>{words.toCluster}</Button>}>
+    <EditorSidePanelLayout head={head} foot={<Button onClick={() => void getTestRunner(page).showDemoRun(true)}>{words.toCluster}</Button>}>
       <p className={styles.summary}>{summary === null ? testSummary.says : tests.summary(summary)}</p>
-      <GradingWarning />
+      <GradingFailureWarning />
       <TestList stage="holdOut" />
-    </RailLayout>
+    </EditorSidePanelLayout>
   );
 }

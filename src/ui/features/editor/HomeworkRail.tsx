@@ -14,10 +14,10 @@ import { useWriteRaftWords } from '../../state/language.tsx';
 import { showOverlayPage } from '../../state/uiStore.ts';
 import { codeHomeworkOf } from '../../state/editor/testResults.ts';
 import styles from './CourseRail.module.css';
-import { TextWithInlineCode, RailLayout, ResetCodeButton, GradingWarning } from './CourseRail.tsx';
+import { TextWithInlineCode, EditorSidePanelLayout, ResetCodeButton, GradingFailureWarning } from './CourseRail.tsx';
 import { TestList, useTestSummary } from './TestList.tsx';
 
-export function HomeworkRail() {
+export function HomeworkSidePanel() {
   const words = useWriteRaftWords().homework;
   const place = useEditorState(({ open }) => open?.place);
   const homework = codeHomeworkOf(place);
@@ -30,15 +30,19 @@ export function HomeworkRail() {
     </>
   );
   return (
-    <RailLayout key={place} head={head} foot={answer === null ? <SubmitForm task={task} /> : <SubmissionResult answer={answer} />}>
+    <EditorSidePanelLayout
+      key={place}
+      head={head}
+      foot={answer === null ? <SubmitForm task={task} /> : <SubmissionResult answer={answer} />}
+    >
       <h2 className={styles.question}>{task.title}</h2>
       {task.text !== '' && <p className={styles.text}>{task.text}</p>}
       <p className={styles.text}>
         <TextWithInlineCode text={words.toDo(task.stage)} />
       </p>
-      <GradingWarning />
+      <GradingFailureWarning />
       <TestList stage={task.stage} />
-    </RailLayout>
+    </EditorSidePanelLayout>
   );
 }
 

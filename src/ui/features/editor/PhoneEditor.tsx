@@ -10,7 +10,7 @@ import { type OpenEditorDocument, useEditorState } from '../../state/editor/edit
 import { useEditorWords } from '../../state/language.tsx';
 import { useLayoutState } from '../../state/layoutStore.ts';
 import { type EditorHandle, HighlightedLine } from './CodeEditor.tsx';
-import { EditorNotices, HandlerStepBar } from './CodeStatus.tsx';
+import { EditorNotices, HandlerCallNavigationBar } from './CodeStatus.tsx';
 import { AnnotatedEditor, ExecutedLinesAnnouncer } from './UserCodeEditor.tsx';
 import { findNodeFieldCompletions } from './editorSetup.ts';
 import styles from './PhoneEditor.module.css';
@@ -33,11 +33,11 @@ export function PhoneEditor({ stage }: { stage: ReactNode }) {
   if (open === null) return null;
   const isWhole = whole || typing;
   const strip = (
-    <HandlerStepBar shown={shown} short>
+    <HandlerCallNavigationBar shown={shown} short>
       <IconButton label={isWhole ? words.withStage : words.whole} onClick={() => setWhole(!isWhole)}>
         {isWhole ? <List size={16} /> : <TextSearch size={16} />}
       </IconButton>
-    </HandlerStepBar>
+    </HandlerCallNavigationBar>
   );
   const hasLines = !isWhole && (edited !== null || shown.marks.some(({ tone }) => tone === 'ran' || tone === 'decided'));
   return (

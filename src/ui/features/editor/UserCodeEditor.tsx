@@ -9,7 +9,7 @@ import { useEditorSyncState } from '../../state/editor/editorSync.ts';
 import { useEditorWords } from '../../state/language.tsx';
 import { useCluster, usePage } from '../../state/PageProvider.tsx';
 import { CodeEditor, type CodeEditorProps, type EditorHandle } from './CodeEditor.tsx';
-import { EditorNotices, seekToHandlerEvent, HandlerStepBar } from './CodeStatus.tsx';
+import { EditorNotices, seekToHandlerEvent, HandlerCallNavigationBar } from './CodeStatus.tsx';
 import styles from './UserCodeEditor.module.css';
 import { handlerOutcomeOf, executedLineRangeAround } from './tracedLines.ts';
 import { type EditorAnnotations, useEditorAnnotations } from './useEditorMarks.tsx';
@@ -25,7 +25,7 @@ export function UserCodeEditor(props: UserCodeEditorProps) {
   const shown = useEditorAnnotations('wide');
   return (
     <AnnotatedEditor shown={shown} {...props}>
-      {props.look !== 'rule' && <HandlerStepBar shown={shown} />}
+      {props.look !== 'rule' && <HandlerCallNavigationBar shown={shown} />}
     </AnnotatedEditor>
   );
 }

@@ -16,7 +16,7 @@ import {
 import type { EditorLineMark } from '../../state/editor/editorStore.ts';
 
 /** An annotation on a line of the code editor, with the DOM elements into which React renders its inline values (`lane`) and its note. */
-export interface MountedLineMark extends Pick<EditorLineMark, 'line' | 'tone' | 'columns'> {
+export interface LineMarkWithElements extends Pick<EditorLineMark, 'line' | 'tone' | 'columns'> {
   readonly lane: HTMLElement | null;
   readonly note: HTMLElement | null;
 }
@@ -57,7 +57,7 @@ interface MarkDecorations {
 }
 
 /** The CodeMirror effect that replaces all line marks. */
-export const setLineMarksEffect = StateEffect.define<readonly MountedLineMark[]>();
+export const setLineMarksEffect = StateEffect.define<readonly LineMarkWithElements[]>();
 
 /** Holds the marks' decorations. During edits they move with their lines until new marks are set. */
 const marksField = StateField.define<MarkDecorations>({
@@ -73,7 +73,7 @@ const marksField = StateField.define<MarkDecorations>({
   ],
 });
 
-function buildDecorations({ doc }: EditorState, marks: readonly MountedLineMark[]): MarkDecorations {
+function buildDecorations({ doc }: EditorState, marks: readonly LineMarkWithElements[]): MarkDecorations {
   const decorations: Range<Decoration>[] = [];
   const bars: Range<GutterMarker>[] = [];
   for (const { line: number, tone, columns, lane, note } of marks) {

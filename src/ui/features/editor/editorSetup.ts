@@ -196,7 +196,7 @@ const PARSE_TIMEOUT_MS = 100;
  * Returns effects that fold every top-level function outside the line ranges `open`, and unfold all others. If `open` is empty,
  * everything is unfolded.
  */
-export function foldEffectsExcept(state: EditorState, open: readonly (readonly [from: number, to: number])[]): StateEffect<unknown>[] {
+export function foldCodeOutsideRanges(state: EditorState, open: readonly (readonly [from: number, to: number])[]): StateEffect<unknown>[] {
   const { doc } = state;
   const effects: StateEffect<unknown>[] = [];
   foldedRanges(state).between(0, doc.length, (from, to) => void effects.push(unfoldEffect.of({ from, to })));
@@ -212,7 +212,7 @@ export function foldEffectsExcept(state: EditorState, open: readonly (readonly [
 }
 
 /** Returns effects that unfold any fold that hides the document position `at`. */
-export function unfoldEffectsAt(state: EditorState, at: number): StateEffect<unknown>[] {
+export function unfoldCodeAtPosition(state: EditorState, at: number): StateEffect<unknown>[] {
   const effects: StateEffect<unknown>[] = [];
   foldedRanges(state).between(at, at, (from, to) => void effects.push(unfoldEffect.of({ from, to })));
   return effects;

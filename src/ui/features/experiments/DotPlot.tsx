@@ -14,7 +14,7 @@ import { useElementSize } from '../../state/useElementSize.ts';
 import { onThemeChange, readCanvasPalette } from '../../viz/canvasPalette.ts';
 import { allTrialsTimedOut, paintPlot } from './paintPlot.ts';
 import {
-  dotAfterKeyPress,
+  moveDotSelection,
   nearestTrialDot,
   minPlotWidth,
   dotForTrial,
@@ -83,7 +83,7 @@ function InteractivePlot({ geometry }: { geometry: PlotGeometry }) {
   const choose = (found: PositionedTrialDot | null): void => void (found && selectTrial(page, found.dot, autoplay));
   const onKey = (event: KeyboardEvent): void => {
     if (event.altKey || event.ctrlKey || event.metaKey) return;
-    const next = dotAfterKeyPress(geometry, at ?? chosen, event.key, event.shiftKey);
+    const next = moveDotSelection(geometry, at ?? chosen, event.key, event.shiftKey);
     if (event.key === 'Enter') choose(at ?? chosen);
     else if (next === undefined) return;
     else setPointed(next && { ...next.dot, byKey: true });

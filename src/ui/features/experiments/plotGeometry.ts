@@ -181,7 +181,7 @@ export function nearestTrialDot(geometry: PlotGeometry, { x, y }: Point): Positi
  * middle of the column with the recommended settings if `from` is null. With `isFine`, the up and down keys move by a single dot.
  * Null if there is no such dot; undefined if the plot doesn't handle the key.
  */
-export function dotAfterKeyPress(
+export function moveDotSelection(
   geometry: PlotGeometry,
   from: PositionedTrialDot | null,
   key: string,

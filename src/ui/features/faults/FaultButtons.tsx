@@ -68,7 +68,7 @@ export function NetworkPopover() {
 }
 
 /** Shows that the autopilot is injecting random faults, with a button to stop it. Renders nothing while the autopilot is off. */
-export function AutopilotBar() {
+export function RandomFaultsStatusBar() {
   const page = usePage();
   const words = useWords().faults.autopilot;
   const pace = usePageState((state) => state.autopilot);

@@ -21,7 +21,7 @@ import { showTab } from '../../state/uiStore.ts';
 import { fuzzStore, showCounterexample, replayWithCorrectRules, useFuzzStore } from './fuzzStore.ts';
 import styles from './CounterexampleParts.module.css';
 
-export const useFuzzWords = () => use(loadWords('hunt'));
+export const useFuzzerUiTexts = () => use(loadWords('hunt'));
 
 /**
  * The numbered badge of one of the few events that explain a counterexample. The side panel, the code editor and the timeline all
@@ -41,7 +41,7 @@ export function KeyMomentBadge({ number, small = false }: { number: number; smal
  */
 export function useShowCounterexample(counterexample: FuzzCounterexample): () => Promise<boolean> {
   const page = usePage();
-  const words = useFuzzWords();
+  const words = useFuzzerUiTexts();
   return async () => {
     const { staged } = fuzzStore.getState();
     if (staged?.counterexample === counterexample && !staged.usesPaperRules) return true;
@@ -53,7 +53,7 @@ export function useShowCounterexample(counterexample: FuzzCounterexample): () =>
 
 export function KeyMomentList({ counterexample }: { counterexample: FuzzCounterexample }) {
   const page = usePage();
-  const words = useFuzzWords();
+  const words = useFuzzerUiTexts();
   const show = useShowCounterexample(counterexample);
   const isStaged = useFuzzStore(({ staged }) => staged?.counterexample === counterexample && !staged.usesPaperRules);
   const at = useClusterState(({ frame }) =>
@@ -97,8 +97,8 @@ export function KeyMomentList({ counterexample }: { counterexample: FuzzCountere
 }
 
 /** Shows which real implementations had the same bug, and which random run the counterexample was shrunk from. */
-export function CounterexampleBackground({ counterexample }: { counterexample: FuzzCounterexample }) {
-  const words = useFuzzWords();
+export function CounterexampleOriginInfo({ counterexample }: { counterexample: FuzzCounterexample }) {
+  const words = useFuzzerUiTexts();
   const { bugs, nodes } = counterexample.run.cluster;
   const bug = findKnownBug(counterexample.similarBug ?? bugs[0] ?? '');
   return (
@@ -117,7 +117,7 @@ export function CounterexampleBackground({ counterexample }: { counterexample: F
 
 export function PlayCounterexampleButton({ counterexample }: { counterexample: FuzzCounterexample }) {
   const page = usePage();
-  const words = useFuzzWords().find;
+  const words = useFuzzerUiTexts().find;
   const show = useShowCounterexample(counterexample);
   const isStaged = useFuzzStore(({ staged }) => staged?.counterexample === counterexample);
   const press = async (): Promise<void> => {
@@ -138,9 +138,9 @@ export function PlayCounterexampleButton({ counterexample }: { counterexample: F
  * Buttons that replay a counterexample's steps with the paper's rules, either in place of the faulty run or side by side with it.
  * Renders nothing if the counterexample has neither a bug nor user code.
  */
-export function CompareWithPaperButtons({ counterexample }: { counterexample: FuzzCounterexample }) {
+export function CorrectRaftComparisonButtons({ counterexample }: { counterexample: FuzzCounterexample }) {
   const page = usePage();
-  const words = useFuzzWords();
+  const words = useFuzzerUiTexts();
   const show = useShowCounterexample(counterexample);
   const usesPaperRules = useFuzzStore(({ staged }) => staged?.counterexample === counterexample && staged.usesPaperRules);
   const isCompared = usePageState(({ second }) => second !== null);
@@ -162,7 +162,7 @@ export function CompareWithPaperButtons({ counterexample }: { counterexample: Fu
 
 export function ExportCounterexampleMenu({ counterexample, label }: { counterexample: FuzzCounterexample; label: string }) {
   const page = usePage();
-  const words = useFuzzWords();
+  const words = useFuzzerUiTexts();
   const name = words.runTitle(counterexample);
   const copy = (text: string): void =>
     void copyToClipboard(text).then(

@@ -17,13 +17,13 @@ import { useClusterState, usePage } from '../../state/PageProvider.tsx';
 import { showTab, uiStore } from '../../state/uiStore.ts';
 import { getBackgroundFuzzer, backgroundFuzzStore, useBackgroundFuzz } from './backgroundFuzzer.ts';
 import {
-  CounterexampleBackground,
+  CounterexampleOriginInfo,
   ExportCounterexampleMenu,
   KeyMomentBadge,
   KeyMomentList,
-  CompareWithPaperButtons,
+  CorrectRaftComparisonButtons,
   PlayCounterexampleButton,
-  useFuzzWords,
+  useFuzzerUiTexts,
 } from './CounterexampleParts.tsx';
 import { returnToPreviousRun, fuzzStore, showCounterexample, useFuzzStore } from './fuzzStore.ts';
 import styles from './CounterexampleRail.module.css';
@@ -54,7 +54,7 @@ async function openCounterexampleRail(page: PageController, words: FuzzWords): P
  */
 export function BackgroundFuzzStatus() {
   const page = usePage();
-  const words = useFuzzWords();
+  const words = useFuzzerUiTexts();
   const name = useEditorState(({ open }) => open?.name ?? null);
   const source = useEditorState(({ lastValidSource }) => lastValidSource);
   const isUnchanged = useEditorState(({ open, lastValidSource }) => lastValidSource === open?.start && open.name !== 'guest');
@@ -107,9 +107,9 @@ export function BackgroundFuzzStatus() {
   );
 }
 
-export function CounterexampleRail() {
+export function CounterexampleSidePanel() {
   const page = usePage();
-  const words = useFuzzWords();
+  const words = useFuzzerUiTexts();
   const { counterexample: newest, fixed, stillFails, isStale } = useBackgroundFuzz();
   const staged = useFuzzStore((state) => state.staged);
   const backgroundWords = words.background;
@@ -162,7 +162,7 @@ export function CounterexampleRail() {
 }
 
 function FixedNotice({ counterexample, isStale }: { counterexample: FuzzCounterexample; isStale: boolean }) {
-  const words = useFuzzWords();
+  const words = useFuzzerUiTexts();
   return (
     <>
       <h2 className={styles.mended}>
@@ -178,7 +178,7 @@ function FixedNotice({ counterexample, isStale }: { counterexample: FuzzCountere
 }
 
 function CounterexampleDetails({ counterexample }: { counterexample: FuzzCounterexample }) {
-  const words = useFuzzWords();
+  const words = useFuzzerUiTexts();
   const usesPaperRules = useFuzzStore(({ staged }) => staged?.usesPaperRules === true);
   const isCurrent = useEditorState(({ text }) => text === counterexample.run.cluster.code?.text);
   useEffect(() => {
@@ -191,18 +191,18 @@ function CounterexampleDetails({ counterexample }: { counterexample: FuzzCounter
     <>
       <KeyMomentList counterexample={counterexample} />
       <div className={styles.buttons}>
-        <CompareWithPaperButtons counterexample={counterexample} />
+        <CorrectRaftComparisonButtons counterexample={counterexample} />
         <SaveAsTestButton counterexample={counterexample} />
         <ExportCounterexampleMenu counterexample={counterexample} label={words.find.share} />
       </div>
       {usesPaperRules && <p className={styles.without}>{words.find.isWithout}</p>}
-      <CounterexampleBackground counterexample={counterexample} />
+      <CounterexampleOriginInfo counterexample={counterexample} />
     </>
   );
 }
 
 function SaveAsTestButton({ counterexample }: { counterexample: FuzzCounterexample }) {
-  const words = useFuzzWords();
+  const words = useFuzzerUiTexts();
   const name = useEditorState(({ open }) => open?.name ?? '');
   const isSaved = useRegressionTests(name).some((test) => hasSameScenario(test, counterexample.kept));
   const toggle = (): void =>
@@ -235,7 +235,7 @@ function lineMarks({ moments, blame }: FuzzCounterexample): EditorLineMark[] {
 }
 
 function LineMarksLegend({ counterexample }: { counterexample: FuzzCounterexample }) {
-  const words = useFuzzWords().find;
+  const words = useFuzzerUiTexts().find;
   return (
     <span className={styles.marksHead}>
       <strong>{words.ran}</strong>

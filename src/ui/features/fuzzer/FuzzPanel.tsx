@@ -21,12 +21,12 @@ import { RichTextView, LiveAnnouncement } from '../../components/RichTextView.ts
 import { useIsResultStale } from '../../state/editor/staleness.ts';
 import { useClusterState, usePage } from '../../state/PageProvider.tsx';
 import {
-  CounterexampleBackground,
+  CounterexampleOriginInfo,
   ExportCounterexampleMenu,
   KeyMomentList,
-  CompareWithPaperButtons,
+  CorrectRaftComparisonButtons,
   PlayCounterexampleButton,
-  useFuzzWords,
+  useFuzzerUiTexts,
 } from './CounterexampleParts.tsx';
 import {
   returnToPreviousRun,
@@ -59,7 +59,7 @@ export function FuzzPanel() {
 }
 
 function FuzzTestForm() {
-  const words = useFuzzWords().panel;
+  const words = useFuzzerUiTexts().panel;
   const setup = useClusterState((state) => state.setup);
   const chosen = useFuzzStore((state) => state.choice);
   const { bugs, code, nodes } = setup.cluster;
@@ -121,7 +121,7 @@ function FuzzTestForm() {
 }
 
 function FuzzTestView({ test }: { test: FuzzTestState }) {
-  const all = useFuzzWords();
+  const all = useFuzzerUiTexts();
   const words = all.panel;
   const { choice, progress, end, seed } = test;
   const page = usePage();
@@ -187,7 +187,7 @@ function commandLineFor({ kind, bug, faults }: FuzzFormValues, seed: number): st
 
 function CounterexampleDetails({ counterexample, note }: { counterexample: FuzzCounterexample; note: string | null }) {
   const page = usePage();
-  const words = useFuzzWords();
+  const words = useFuzzerUiTexts();
   const staged = useFuzzStore((state) => state.staged);
   const blame = words.blame(counterexample);
   return (
@@ -197,7 +197,7 @@ function CounterexampleDetails({ counterexample, note }: { counterexample: FuzzC
       </p>
       <div className={styles.acts}>
         <PlayCounterexampleButton counterexample={counterexample} />
-        <CompareWithPaperButtons counterexample={counterexample} />
+        <CorrectRaftComparisonButtons counterexample={counterexample} />
         <ExportCounterexampleMenu counterexample={counterexample} label={words.find.keep} />
         {staged !== null && (
           <Button look="quiet" onClick={() => void returnToPreviousRun(page)}>
@@ -207,14 +207,14 @@ function CounterexampleDetails({ counterexample, note }: { counterexample: FuzzC
       </div>
       {staged?.usesPaperRules === true && <p className={styles.text}>{words.find.isWithout}</p>}
       <KeyMomentList counterexample={counterexample} />
-      <CounterexampleBackground counterexample={counterexample} />
+      <CounterexampleOriginInfo counterexample={counterexample} />
       {note !== null && <p className={styles.text}>{note}</p>}
     </>
   );
 }
 
 function FuzzStatistics({ test: { progress, seconds } }: { test: FuzzTestState }) {
-  const words = useFuzzWords().panel.figures;
+  const words = useFuzzerUiTexts().panel.figures;
   const { runs = 0, events = 0 } = progress ?? {};
   const figures = [
     [words.seconds, seconds.toFixed(1)],
@@ -235,7 +235,7 @@ function FuzzStatistics({ test: { progress, seconds } }: { test: FuzzTestState }
 }
 
 function ArmTable({ progress: { arms } }: { progress: FuzzProgress }) {
-  const words = useFuzzWords().panel;
+  const words = useFuzzerUiTexts().panel;
   const all = arms.reduce((sum, { events }) => sum + events, 0) || 1;
   const hasDivergences = arms.some(({ departed }) => departed > 0);
   return (

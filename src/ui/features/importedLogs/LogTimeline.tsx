@@ -16,7 +16,7 @@ import {
   type AxisRange,
   findEventNearPointer,
   clampAxisRange,
-  type LogTimelineScene,
+  type LogTimelineDrawingInput,
   logTimelineLayout,
   scrollAxisRangeTo,
   laneCenterY,
@@ -54,7 +54,7 @@ export function LogTimeline() {
   const answer = useImportedLogsState((state) =>
     logs.read.axis.of === 'time' && state.leaderSelection?.report.cluster === cluster ? state.leaderSelection : null,
   );
-  const scene = useMemo<LogTimelineScene | null>(() => {
+  const scene = useMemo<LogTimelineDrawingInput | null>(() => {
     const names = lanes.map((lane) => label(logs.read.trace.lanes[lane]?.node ?? ''));
     return box === null
       ? null

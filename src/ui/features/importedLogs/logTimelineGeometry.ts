@@ -13,7 +13,7 @@ export interface AxisRange {
 }
 
 /** Everything needed to draw the timeline of imported logs once. */
-export interface LogTimelineScene {
+export interface LogTimelineDrawingInput {
   readonly logs: ImportedLogs;
   /** The indexes of one cluster's lanes, from top to bottom. */
   readonly lanes: readonly number[];
@@ -38,17 +38,17 @@ export function logTimelineLayout(width: number, height: number, names: readonly
 }
 
 /** Returns the y position, in px, of the centre of the node's row number `row` in the timeline of imported logs. */
-export function laneCenterY({ layout }: LogTimelineScene, row: number): number {
+export function laneCenterY({ layout }: LogTimelineDrawingInput, row: number): number {
   return layout.lanes[row] ?? -100;
 }
 
 /** Converts a position on the time axis of the imported logs' timeline to an x coordinate in px. */
-export function axisToX({ view, layout: { left, right } }: LogTimelineScene, at: number): number {
+export function axisToX({ view, layout: { left, right } }: LogTimelineDrawingInput, at: number): number {
   return left + ((at - view.from) / (view.to - view.from)) * (right - left);
 }
 
 /** Converts an x position in px to a position on the timeline's axis. */
-export function xToAxis({ view, layout: { left, right } }: LogTimelineScene, x: number): number {
+export function xToAxis({ view, layout: { left, right } }: LogTimelineDrawingInput, x: number): number {
   return view.from + ((x - left) / (right - left)) * (view.to - view.from);
 }
 
@@ -56,7 +56,7 @@ export function xToAxis({ view, layout: { left, right } }: LogTimelineScene, x: 
  * Returns the position on the imported logs' timeline at which one run of a node's process ends. That is the process's last log
  * line, whether or not Raft wrote it.
  */
-export function lifetimeEndOf(logs: ImportedLogs, { until }: ProcessLifetime): number {
+export function processEndAxisPosition(logs: ImportedLogs, { until }: ProcessLifetime): number {
   const { axis } = logs.read;
   const last = axis.at[logs.momentAt(until)] ?? 0;
   return axis.of === 'time' && until.time !== null ? Math.max(last, until.time) : last;
@@ -70,7 +70,7 @@ export function fullAxisRange(logs: ImportedLogs, lanes: readonly number[]): Axi
   const report = axis.of === 'time' ? trace.why.find(({ cluster }) => cluster === trace.lanes[lanes[0] ?? 0]?.cluster) : undefined;
   const causes = report?.changes[0]?.went.filter(({ kind }) => kind !== 'led') ?? report?.closeCalls ?? [];
   const from = lives.reduce((min, life) => Math.min(min, axis.at[life.from] ?? 0), causes[0]?.at ?? Infinity);
-  const to = lives.reduce((max, life) => Math.max(max, lifetimeEndOf(logs, life)), -Infinity);
+  const to = lives.reduce((max, life) => Math.max(max, processEndAxisPosition(logs, life)), -Infinity);
   if (!Number.isFinite(from) || !Number.isFinite(to)) return { from: 0, to: 1 };
   const margin = Math.max(axis.of === 'time' ? 1 : 2, to - from) * 0.02;
   return { from: from - margin, to: to + margin };
@@ -101,7 +101,7 @@ export function scrollAxisRangeTo(view: AxisRange, at: number, whole: AxisRange)
  * Returns the index of the imported event nearest to the pointer, in the nearest node's row of the timeline. Null if none is
  * within 40 px.
  */
-export function findEventNearPointer(scene: LogTimelineScene, x: number, y: number): number | null {
+export function findEventNearPointer(scene: LogTimelineDrawingInput, x: number, y: number): number | null {
   const { logs, lanes } = scene;
   const row = lanes.reduce((best, _, i) => (Math.abs(laneCenterY(scene, i) - y) < Math.abs(laneCenterY(scene, best) - y) ? i : best), 0);
   let found: number | null = null;

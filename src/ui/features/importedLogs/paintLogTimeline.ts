@@ -21,7 +21,14 @@ import {
   paintMessageLines,
   ELECTION_MARK_OFFSET,
 } from '../../viz/lanePainting.ts';
-import { type LogTimelineScene, laneCenterY, axisToX, lifetimeEndOf, logAxisTicks, formatLogTime } from './logTimelineGeometry.ts';
+import {
+  type LogTimelineDrawingInput,
+  laneCenterY,
+  axisToX,
+  processEndAxisPosition,
+  logAxisTicks,
+  formatLogTime,
+} from './logTimelineGeometry.ts';
 
 interface LogPaintContext extends LanePaintContext {
   readonly words: ImportedLogWords;
@@ -32,7 +39,7 @@ const TICK_SPACING_PX = 90;
 const STUB_LENGTH_PX = 16;
 
 /** Draws the whole timeline of imported logs, including its axis and playhead. */
-export function paintLogTimeline(brush: LogPaintContext, scene: LogTimelineScene): void {
+export function paintLogTimeline(brush: LogPaintContext, scene: LogTimelineDrawingInput): void {
   const { ctx, palette } = brush;
   const { logs, layout, view } = scene;
   const count = Math.max(2, Math.floor((layout.right - layout.left) / TICK_SPACING_PX));
@@ -57,7 +64,7 @@ export function paintLogTimeline(brush: LogPaintContext, scene: LogTimelineScene
   paintAxis(brush, layout, ticks, playhead);
 }
 
-function playheadOf(scene: LogTimelineScene): PlayheadPositionAndLabel | null {
+function playheadOf(scene: LogTimelineDrawingInput): PlayheadPositionAndLabel | null {
   const { logs, moment, time } = scene;
   const { axis } = logs.read;
   const at = axis.at[moment];
@@ -72,7 +79,7 @@ function playheadOf(scene: LogTimelineScene): PlayheadPositionAndLabel | null {
  * Shades each second that contains events, if timestamps have only whole seconds. Within a shaded second, positions show order
  * rather than time.
  */
-function paintWholeSeconds({ ctx, palette }: LanePaintContext, scene: LogTimelineScene): void {
+function paintWholeSeconds({ ctx, palette }: LanePaintContext, scene: LogTimelineDrawingInput): void {
   const { of, at, resolution } = scene.logs.read.axis;
   const { left, lanesTop, lanesBottom } = scene.layout;
   const cell = axisToX(scene, scene.view.from + resolution) - left;
@@ -83,7 +90,7 @@ function paintWholeSeconds({ ctx, palette }: LanePaintContext, scene: LogTimelin
 }
 
 /** Marks the periods without a leader: red if the leader was lost, grey if the change was intended. The selected change gets a label. */
-function paintGaps(brush: LogPaintContext, scene: LogTimelineScene): void {
+function paintGaps(brush: LogPaintContext, scene: LogTimelineDrawingInput): void {
   const { ctx, palette, words } = brush;
   const { left, right, lanesTop, lanesBottom } = scene.layout;
   for (const change of scene.answer?.report.changes ?? []) {
@@ -104,7 +111,7 @@ function paintGaps(brush: LogPaintContext, scene: LogTimelineScene): void {
 }
 
 /** Draws each slow operation as a bar under its node's lane, from the time at which it started. */
-function paintDelays(brush: LogPaintContext, scene: LogTimelineScene): void {
+function paintDelays(brush: LogPaintContext, scene: LogTimelineDrawingInput): void {
   const { ctx, palette, words } = brush;
   const labelledTo = new Map<number, number>();
   for (const { kind, who, at, ms, count } of scene.answer === null ? [] : statementsCitingLogLines(scene.answer)) {
@@ -122,12 +129,12 @@ function paintDelays(brush: LogPaintContext, scene: LogTimelineScene): void {
   }
 }
 
-function paintLane(brush: LogPaintContext, scene: LogTimelineScene, row: number): void {
+function paintLane(brush: LogPaintContext, scene: LogTimelineDrawingInput, row: number): void {
   const { logs, layout, view } = scene;
   const { spans = [], lives = [] } = logs.read.trace.lanes[scene.lanes[row] ?? -1] ?? {};
   const { at } = logs.read.axis;
   const y = laneCenterY(scene, row);
-  const ends = lives.map((life) => ({ from: at[life.from] ?? 0, to: lifetimeEndOf(logs, life) }));
+  const ends = lives.map((life) => ({ from: at[life.from] ?? 0, to: processEndAxisPosition(logs, life) }));
   // The role is unknown before the first process lifetime, between two lifetimes, and after the last.
   let known = view.from;
   for (const { from, to } of [...ends, { from: view.to, to: view.to }]) {
@@ -154,7 +161,7 @@ function paintLane(brush: LogPaintContext, scene: LogTimelineScene, row: number)
 }
 
 /** Draws starts, stops, timeouts, leadership transfers and violations. */
-function paintMarks(brush: LanePaintContext, scene: LogTimelineScene): void {
+function paintMarks(brush: LanePaintContext, scene: LogTimelineDrawingInput): void {
   const { logs, lanes, layout } = scene;
   logs.read.trace.events.forEach((event, i) => {
     const [x, row] = [axisToX(scene, logs.read.axis.at[i] ?? 0), lanes.indexOf(event.lane)];
@@ -169,7 +176,7 @@ function paintMarks(brush: LanePaintContext, scene: LogTimelineScene): void {
 }
 
 /** Draws messages: a solid line if both ends were logged, and a dotted stub if only one was. */
-function paintMessages(brush: LanePaintContext, scene: LogTimelineScene): void {
+function paintMessages(brush: LanePaintContext, scene: LogTimelineDrawingInput): void {
   const { trace } = scene.logs.read;
   const rows = new Map(scene.lanes.map((lane, row) => [trace.lanes[lane]?.node, row]));
   for (const isWhole of [false, true]) {
@@ -190,7 +197,7 @@ function paintMessages(brush: LanePaintContext, scene: LogTimelineScene): void {
 
 /** Returns a message's line in px, or null if the message is out of view or belongs to another cluster. */
 function messageLineOf(
-  scene: LogTimelineScene,
+  scene: LogTimelineDrawingInput,
   { from, to, term, sent, received }: ImportedMessage,
   rows: ReadonlyMap<string | undefined, number>,
 ): TimelineMessageLine | null {

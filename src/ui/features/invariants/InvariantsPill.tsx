@@ -13,7 +13,7 @@ import styles from './InvariantsPill.module.css';
 const InvariantList = lazyComponent(async () => (await import('./InvariantList.tsx')).InvariantList);
 
 /** A small badge that shows whether Raft's invariants hold at the current playback position. A click opens the full list. */
-export function InvariantsPill({ short = false }: { short?: boolean }) {
+export function InvariantsStatusBadge({ short = false }: { short?: boolean }) {
   const words = useWords().invariants;
   const [open, setOpen] = useState(false);
   const status = useClusterState(

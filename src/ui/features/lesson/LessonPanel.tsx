@@ -45,7 +45,7 @@ import { setPresenting } from '../../state/layoutStore.ts';
 import { skipToLessonOutcome } from '../../state/storyNavigation.ts';
 import { showOverlayPage } from '../../state/uiStore.ts';
 import { PredictionStepView } from './Prediction.tsx';
-import { RevealStepView } from './Reveal.tsx';
+import { RevealAnswerStepView } from './Reveal.tsx';
 import { type OpenLessonState, usePredictedLogOverlay, useLesson } from './useLesson.ts';
 import styles from './LessonPanel.module.css';
 import body from './StepBody.module.css';
@@ -298,7 +298,7 @@ function StepBody({ view }: { view: OpenLessonState }) {
     case 'predict':
       return <PredictionStepView view={view} step={step} />;
     case 'reveal':
-      return <RevealStepView view={view} step={step} />;
+      return <RevealAnswerStepView view={view} step={step} />;
     case 'do':
       return <PracticeStep view={view} step={step} />;
     case 'show':

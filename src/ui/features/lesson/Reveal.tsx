@@ -89,7 +89,7 @@ function RuleMarkers({ rules }: { rules: readonly RuleBehindLessonAnswer[] }) {
  * Renders the lesson step that follows a "what will happen?" question. It shows what really happened and then, on a separate
  * page, asks what the user observed.
  */
-export function RevealStepView({ view: { lesson, at }, step }: { view: OpenLessonState; step: RevealAnswerLessonStep }) {
+export function RevealAnswerStepView({ view: { lesson, at }, step }: { view: OpenLessonState; step: RevealAnswerLessonStep }) {
   const asked = lesson.steps[at - 1];
   const { answer } = useLessonAttempt(lesson.id, at - 1);
   const plays = useLessonQuestionPhase(lesson.id, at) === 'plays';

@@ -45,9 +45,9 @@ import {
   buildLogMatrixModel,
   encodeLogCellStatuses,
   selectedLogColumns,
-  showsNoOp,
+  rangeHasNoOp,
 } from './matrixModel.ts';
-import { LogIndexHeaderRow, MatrixOverlay } from './MatrixOverlay.tsx';
+import { LogIndexHeaderRow, LogMatrixOverlay } from './MatrixOverlay.tsx';
 import { MatrixRow } from './MatrixRow.tsx';
 import styles from './LogMatrix.module.css';
 
@@ -164,7 +164,7 @@ export function LogMatrix({
                 )}
               </Fragment>
             ))}
-            <MatrixOverlay frame={frame} model={model} sizes={sizes} height={height} drawnAt={drawnAt} />
+            <LogMatrixOverlay frame={frame} model={model} sizes={sizes} height={height} drawnAt={drawnAt} />
             {marks !== null && (
               <LazyBoundary>
                 <LessonLayer marks={marks} matrix={{ frame, axis, sizes, height: height - 2 }} onWidth={setAnnotationEnd} />
@@ -182,7 +182,7 @@ export function LogMatrix({
         items={visibleLegendItems(frame, rows, leader !== null && frame.nodes.length > 1)}
         term={model.leader?.currentTerm ?? highestTerm(frame)}
         terms={termsForLegendSwatches(frame, rows, first)}
-        noOp={showsNoOp(frame, first, last)}
+        noOp={rangeHasNoOp(frame, first, last)}
       />
     </>
   );

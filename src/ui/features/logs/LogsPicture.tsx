@@ -18,7 +18,7 @@ import type {
   buildLogMatrixModel,
   encodeLogCellStatuses,
 } from './matrixModel.ts';
-import type { LogIndexHeaderRow, MatrixOverlay } from './MatrixOverlay.tsx';
+import type { LogIndexHeaderRow, LogMatrixOverlay } from './MatrixOverlay.tsx';
 import type { MatrixRow } from './MatrixRow.tsx';
 import styles from './LogsPicture.module.css';
 
@@ -28,7 +28,7 @@ interface LogMatrixParts extends MatrixLayoutFunctions {
   readonly termsForLegendSwatches: typeof termsForLegendSwatches;
   readonly LogLegend: typeof LogLegend;
   readonly LogIndexHeaderRow: typeof LogIndexHeaderRow;
-  readonly MatrixOverlay: typeof MatrixOverlay;
+  readonly MatrixOverlay: typeof LogMatrixOverlay;
   readonly MatrixRow: typeof MatrixRow;
   readonly encodeLogCellStatuses: typeof encodeLogCellStatuses;
 }

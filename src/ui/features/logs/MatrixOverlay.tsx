@@ -9,7 +9,7 @@ import type { DoomedEntryBlock } from '../../../session/facts/logFacts.ts';
 import { termColorVars } from '../../components/termColors.ts';
 import { useAllWords } from '../../state/language.tsx';
 import { columnX, type LogColumnRange, type MatrixSizes } from './geometry.ts';
-import { doomedEntriesBracketX, encodeVotersHoldingEntry, type LogMatrixModel } from './matrixModel.ts';
+import { conflictingEntriesBracketX, encodeVotersHoldingEntry, type LogMatrixModel } from './matrixModel.ts';
 import styles from './MatrixOverlay.module.css';
 import logMatrixStyles from './LogMatrix.module.css';
 
@@ -71,7 +71,7 @@ function DoomedEntriesNote({
 }
 
 /** Renders the layer on top of the log rows: the commit line, and the notes next to entries that will be overwritten. */
-export function MatrixOverlay({
+export function LogMatrixOverlay({
   frame,
   model,
   sizes,
@@ -113,7 +113,7 @@ export function MatrixOverlay({
             key={`${run.fromRow} ${run.from}`}
             run={run}
             term={node === undefined ? 0 : (logEntryAt(node, run.from)?.term ?? 0)}
-            x={doomedEntriesBracketX(model.axis, sizes, run)}
+            x={conflictingEntriesBracketX(model.axis, sizes, run)}
             top={rowTop(run.fromRow)}
             height={rowTop(run.toRow) - rowTop(run.fromRow) + sizes.cellHeight}
             words={{ top: Math.floor((run.toRow - run.fromRow) / 2) * sizes.rowPitch, height: sizes.cellHeight }}

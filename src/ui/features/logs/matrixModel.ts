@@ -59,7 +59,7 @@ export function buildLogMatrixModel(
   const ends = [
     columnX(axis, sizes, axis.last + 1),
     line + 8 + need.length * NEED_PX_PER_CHARACTER,
-    ...runs.map((run) => doomedEntriesBracketX(axis, sizes, run) + DOOM_NOTE_PX),
+    ...runs.map((run) => conflictingEntriesBracketX(axis, sizes, run) + DOOM_NOTE_PX),
   ];
   return {
     axis,
@@ -77,7 +77,7 @@ export function buildLogMatrixModel(
  * Returns the x of the bracket that marks, in the grid of logs, a block of entries that will be overwritten. It is just after the
  * last of them.
  */
-export function doomedEntriesBracketX(axis: LogColumnRange, sizes: MatrixSizes, run: DoomedEntryBlock): number {
+export function conflictingEntriesBracketX(axis: LogColumnRange, sizes: MatrixSizes, run: DoomedEntryBlock): number {
   return columnX(axis, sizes, run.to + 1) + 2;
 }
 
@@ -197,7 +197,7 @@ export function visibleLegendItems(frame: Frame, rows: readonly string[], leader
 }
 
 /** Returns whether any node has a no-op entry between indexes `first` and `last`. */
-export function showsNoOp({ nodes }: Frame, first: LogIndex, last: LogIndex): boolean {
+export function rangeHasNoOp({ nodes }: Frame, first: LogIndex, last: LogIndex): boolean {
   for (let index = first; index <= last; index += 1) if (nodes.some((node) => logEntryAt(node, index)?.command === null)) return true;
   return false;
 }

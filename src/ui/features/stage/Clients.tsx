@@ -5,20 +5,20 @@ import type { NodeId } from '../../../raft/types.ts';
 import { terminalPromptIconPath } from '../../viz/glyphPaths.ts';
 import { type ManualClientPlacement, REQUEST_LABEL_HEIGHT } from '../../viz/labels/clientPlaces.ts';
 import styles from './Clients.module.css';
-import type { ManualRequestLabel } from './requestLabels.ts';
+import type { UserSentRequestLabel } from './requestLabels.ts';
 
-export interface ManualClientMarkProps {
+export interface UserRequestsMarkProps {
   readonly node: NodeId;
   readonly place: ManualClientPlacement;
-  readonly lines: readonly ManualRequestLabel[];
+  readonly lines: readonly UserSentRequestLabel[];
 }
 
 /**
  * Draws the requests that the user sent by hand to one node: a terminal icon with an arrow to the node, and each request's
  * command and outcome.
  */
-export const ManualClientMark = memo(
-  function ClientMark({ node, place, lines }: ManualClientMarkProps) {
+export const UserRequestsMark = memo(
+  function ClientMark({ node, place, lines }: UserRequestsMarkProps) {
     const { terminal, text } = place;
     const arrow = { from: place.arrow.a, to: place.arrow.b };
     const angle = (Math.atan2(arrow.to.y - arrow.from.y, arrow.to.x - arrow.from.x) * 180) / Math.PI;

@@ -119,7 +119,7 @@ function Stroke({ link: { a, b } }: { link: Segment }) {
 }
 
 /** Previews the line that the user is dragging across the cluster diagram, and highlights the network links that it will cut on release. */
-export function CutDragOverlay({ slice, geometry }: { slice: CutLineDrag; geometry: StageGeometry }) {
+export function CutLineDragPreview({ slice, geometry }: { slice: CutLineDrag; geometry: StageGeometry }) {
   const links = allLinks(geometry);
   const crossed = new Set(linksCrossedBy(slice, links));
   return (

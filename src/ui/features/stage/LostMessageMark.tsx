@@ -12,7 +12,7 @@ import { directionChevronPath, crossPath, messageGlyphRadius } from '../../viz/g
 import { LOST_MESSAGE_STOP_FRACTION, messageProgressAt, type MessageTrack } from '../../viz/messageTracks.ts';
 import { MessageGlyph, moveMessageAlongTrack } from './MessageMark.tsx';
 import styles from './Message.module.css';
-import { placeTrail } from './MessageTrail.tsx';
+import { moveMessageTrailEnd } from './MessageTrail.tsx';
 
 /** Draws a message that never arrives. It travels to the point where it is lost, and then turns into a cross that fades out. */
 export const LostMessageMark = memo(
@@ -37,7 +37,7 @@ export const LostMessageMark = memo(
       const dead = reducedMotion || now >= lost.lostAt;
       const progress = dead ? lost.progress : Math.min(lost.progress, messageProgressAt(lost.envelope, now));
       moveMessageAlongTrack(head.current, track, progress);
-      placeTrail(trail.current, track, progress - (dead ? 2 : reach + 3) / track.length);
+      moveMessageTrailEnd(trail.current, track, progress - (dead ? 2 : reach + 3) / track.length);
       if (root.current === null) return;
       root.current.dataset['dead'] = String(dead);
       root.current.style.opacity = dead ? lostMessageCrossOpacity(now, lost.lostAt, holdMs).toFixed(2) : '';

@@ -11,7 +11,7 @@ import { type LinkMessageTrack, linkMessageTrackOf, type LinkMessageTracks } fro
 import styles from './Message.module.css';
 
 /** Moves the end of the trail drawn behind a message to `progress`, a fraction of the path from sender to receiver. */
-export function placeTrail(trail: SVGLineElement | null, track: MessageTrack, progress: number): void {
+export function moveMessageTrailEnd(trail: SVGLineElement | null, track: MessageTrack, progress: number): void {
   const { x, y } = pointOnTrack(track, Math.max(0, progress));
   trail?.setAttribute('x2', x.toFixed(2));
   trail?.setAttribute('y2', y.toFixed(2));
@@ -59,6 +59,6 @@ export function messageTrailEnd({ way, messages }: TrailGroup, stationary: Reado
 export function MessageTrail({ trail, stationary }: { trail: TrailGroup; stationary: ReadonlyMap<number, number> }) {
   const line = useRef<SVGLineElement>(null);
   const { track } = trail.way;
-  useClockAnimation((now) => placeTrail(line.current, track, messageTrailEnd(trail, stationary, now)));
+  useClockAnimation((now) => moveMessageTrailEnd(line.current, track, messageTrailEnd(trail, stationary, now)));
   return <line ref={line} x1={track.a.x} y1={track.a.y} className={styles.trail} style={termColorVars(trail.term)} />;
 }

@@ -30,7 +30,7 @@ import { type PlacedNode, type StageGeometry, layoutStage } from '../../viz/ring
 import { messageSpeedOnTrack } from '../../viz/messageTracks.ts';
 import { useStageLabelLayout } from './useStageLabelLayout.ts';
 import { shouldUseMessageCanvas } from './canvasThreshold.ts';
-import { CutLines, MessageDragOverlay, CutDragOverlay, useCutLines } from './CutLines.tsx';
+import { CutLines, MessageDragOverlay, CutLineDragPreview, useCutLines } from './CutLines.tsx';
 import { NetworkLinks } from './Links.tsx';
 import { HatchPatterns } from './HatchPatterns.tsx';
 import { linkMessageTrackOf, buildLinkMessageTracks, placeStationaryMessages } from './linkTracks.ts';
@@ -47,7 +47,7 @@ import {
   type StagePointerTarget,
   stagePointerTargetOf,
 } from './stageGestures.ts';
-import { ManualClientsLayer, LegendLayer, LostMessagesLayer, MessagesLayer, NodesLayer } from './StageLayers.tsx';
+import { UserSentRequestsLayer, LegendLayer, LostMessagesLayer, MessagesLayer, NodesLayer } from './StageLayers.tsx';
 import { useStageGestureHandlers } from './useStageActions.ts';
 import styles from './Stage.module.css';
 
@@ -194,7 +194,7 @@ export function Stage({ widthPx, heightPx }: { widthPx: number; heightPx: number
             <AutoClientsLayer frame={frame} geometry={geometry} places={places.autoClients} reducedMotion={reducedMotion} />
           </LazyBoundary>
         )}
-        <ManualClientsLayer clients={places.clients} />
+        <UserSentRequestsLayer clients={places.clients} />
         {starting !== null && <StartingNodeMark id={starting} geometry={geometry} />}
         <NodesLayer views={views} geometry={geometry} selection={selection} />
         <MessagesLayer
@@ -211,7 +211,7 @@ export function Stage({ widthPx, heightPx }: { widthPx: number; heightPx: number
             <LessonLayer marks={marks} geometry={geometry} taken={places.taken} lines={cuts.picture.lines} />
           </LazyBoundary>
         )}
-        {slice !== null && <CutDragOverlay slice={slice} geometry={geometry} />}
+        {slice !== null && <CutLineDragPreview slice={slice} geometry={geometry} />}
         {drag !== null && <MessageDragOverlay drag={drag} />}
       </svg>
       {playing && canvas}

@@ -23,7 +23,7 @@ import {
 } from '../../viz/glyphPaths.ts';
 import { type Box, boxesOverlap, type Point } from '../../viz/geometry.ts';
 import type { StageGeometry } from '../../viz/ring.ts';
-import { ManualClientMark } from './Clients.tsx';
+import { UserRequestsMark } from './Clients.tsx';
 import type { StageLabelLayout } from './useStageLabelLayout.ts';
 import { linkMessageTrackOf, type LinkMessageTracks } from './linkTracks.ts';
 import { LostMessageMark, type LostMessage } from './LostMessageMark.tsx';
@@ -251,8 +251,8 @@ export function LostMessagesLayer({
 }
 
 /** Draws the client requests that the user recently sent by hand, next to the nodes that received them. */
-export function ManualClientsLayer({ clients }: { clients: StageLabelLayout['clients'] }) {
-  return clients.map(({ node, lines, place }) => <ManualClientMark key={node} node={node} place={place} lines={lines} />);
+export function UserSentRequestsLayer({ clients }: { clients: StageLabelLayout['clients'] }) {
+  return clients.map(({ node, lines, place }) => <UserRequestsMark key={node} node={node} place={place} lines={lines} />);
 }
 
 /**

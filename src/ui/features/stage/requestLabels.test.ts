@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { makeFrame } from '../../../session/facts/frame.testkit.ts';
 import type { RequestRecord } from '../../../trace/event.ts';
-import { truncateText, recentManualRequests } from './requestLabels.ts';
+import { truncateText, findRecentUserRequests } from './requestLabels.ts';
 
 it('clips by letters, not in the middle of one', () => {
   expect(truncateText('set a key=of some length', 13)).toBe('set a key=of…');
@@ -22,7 +22,7 @@ const request = (id: number, is: Partial<Extract<RequestRecord, { op: 'propose' 
   resolvedAt: null,
   ...is,
 });
-const shown = (requests: RequestRecord[], time = 1000) => recentManualRequests(makeFrame([], { requests, time }));
+const shown = (requests: RequestRecord[], time = 1000) => findRecentUserRequests(makeFrame([], { requests, time }));
 
 it('shows what waits and what was answered a moment ago, three a node at most', () => {
   const lines = shown([1, 2, 3, 4].map((id) => request(id))).get('S5');
@@ -43,6 +43,6 @@ it('leaves to acting clients what they have asked', () => {
     requests: [1],
     attempts: 1,
   } as const;
-  const lines = recentManualRequests(makeFrame([], { requests: [request(1), request(2)], operations: { first: 0, list: [operation] } }));
+  const lines = findRecentUserRequests(makeFrame([], { requests: [request(1), request(2)], operations: { first: 0, list: [operation] } }));
   expect(lines.get('S5')?.map(({ id }) => id)).toEqual([2]);
 });

@@ -7,7 +7,7 @@ import type { CoreUiWords } from '../../../i18n/catalogue.ts';
 import { estimateTextWidth } from '../../viz/labels/textWidth.ts';
 
 /** The cluster diagram's label for one client request that the user sent by hand: its command and outcome, shortened to fit. */
-export interface ManualRequestLabel {
+export interface UserSentRequestLabel {
   readonly id: RequestId;
   readonly command: string;
   /** The unshortened command, for the tooltip. */
@@ -23,7 +23,7 @@ const WIDTH_STEP = 30;
 const MIN_WIDTH = 90;
 
 /** Returns a width in px that fits each of the given labels of client requests in the cluster diagram. */
-export function requestLabelsWidth(lines: readonly ManualRequestLabel[]): number {
+export function requestLabelsWidth(lines: readonly UserSentRequestLabel[]): number {
   const widest = Math.max(
     ...lines.map((line) => Math.max(estimateTextWidth(line.command, COMMAND_FONT), estimateTextWidth(line.outcome, OUTCOME_FONT))),
   );
@@ -42,7 +42,11 @@ const MAX_VALUE_CHARS = 7;
 const MAX_OUTCOME_CHARS = 22;
 
 /** Builds the label of one client request in the cluster diagram. `calm` selects the plainer wording of the default, simplified layout. */
-export function requestLabel(request: RequestRecord, words: CoreUiWords['stage']['request'], calm: boolean): ManualRequestLabel {
+export function buildClientRequestLabel(
+  request: RequestRecord,
+  words: CoreUiWords['stage']['request'],
+  calm: boolean,
+): UserSentRequestLabel {
   const fullCommand = words.asked(request);
   const outcome = truncateText(
     words.outcome(request, (value) => truncateText(value, MAX_VALUE_CHARS), calm),
@@ -59,7 +63,7 @@ const RESOLVED_VISIBLE_MS = 300;
  * Returns the client requests sent by hand that are to be shown at each node, oldest first: up to three that are pending or were
  * resolved in the last 300 virtual ms. Requests of automatic clients are left out, because they are shown at those clients.
  */
-export function recentManualRequests(frame: Frame): ReadonlyMap<NodeId, readonly RequestRecord[]> {
+export function findRecentUserRequests(frame: Frame): ReadonlyMap<NodeId, readonly RequestRecord[]> {
   const { requests, time } = frame;
   const automaticRequests = autoClientRequestIds(frame.operations);
   const byNode = new Map<NodeId, RequestRecord[]>();

@@ -72,7 +72,7 @@ export function useStageGestureHandlers(scene: StageGestureContext): StageGestur
 
   const slice = (drawn: CutLineDrag) => {
     const before = drawn.line === null ? null : (cuts.picture.lines[drawn.line] ?? null);
-    const commands = commandsForCutLine(cuts.links, cuts.cut, linksCrossedBy(drawn, cuts.links), before?.crosses ?? []);
+    const commands = buildLinkCutCommands(cuts.links, cuts.cut, linksCrossedBy(drawn, cuts.links), before?.crosses ?? []);
     if (commands.length > 0 || before !== null) cuts.remember({ a: drawn.a, b: drawn.b }, before);
     for (const command of commands) void cluster.command(command);
     if (tool === 'slice') page.setTool('select');
@@ -154,7 +154,7 @@ function finishMessageDrag(cluster: ClusterHandle, drag: MessageDrag | null): vo
  * Returns the commands for a cut line that the user has drawn or moved. Newly crossed links are cut in both directions. Links in
  * `before`, which the line crossed before it was moved, are healed if it no longer crosses them.
  */
-export function commandsForCutLine(
+export function buildLinkCutCommands(
   links: readonly LinkedNodePair[],
   cut: ReadonlyMap<string, LinkCutDirection>,
   crossed: readonly string[],

@@ -17,7 +17,7 @@ import {
 import { CUT_CAPTION_SIZE, placeCutCaptions } from '../../viz/labels/cutCaptions.ts';
 import { boxAround, type Box, type Point } from '../../viz/geometry.ts';
 import { nodeAndLabelBoxes, type StageGeometry } from '../../viz/ring.ts';
-import { type ManualRequestLabel, requestLabelsWidth, requestLabel, recentManualRequests } from './requestLabels.ts';
+import { type UserSentRequestLabel, requestLabelsWidth, buildClientRequestLabel, findRecentUserRequests } from './requestLabels.ts';
 
 /**
  * The positions of the labels that come and go in the cluster diagram: simulated clients, captions of cut links, and requests
@@ -29,7 +29,7 @@ export interface StageLabelLayout {
   /** The nodes that recently received manual requests, each with its labels and their position. */
   readonly clients: readonly {
     readonly node: NodeId;
-    readonly lines: readonly ManualRequestLabel[];
+    readonly lines: readonly UserSentRequestLabel[];
     readonly place: ManualClientPlacement;
   }[];
   /** The bounding boxes of everything placed so far, including the nodes and their labels. Moving labels avoid them. */
@@ -60,8 +60,8 @@ export function useStageLabelLayout(frame: Frame, geometry: StageGeometry, { lin
     return { notes: placed, ground: { stage, taken: [...before, ...boxes], lines } };
   }, [geometry, autoClients, lines]);
 
-  const labelsByNode = [...recentManualRequests(frame)]
-    .map(([node, requests]) => ({ node, lines: requests.map((request) => requestLabel(request, words, calm)) }))
+  const labelsByNode = [...findRecentUserRequests(frame)]
+    .map(([node, requests]) => ({ node, lines: requests.map((request) => buildClientRequestLabel(request, words, calm)) }))
     .sort((x, y) => (x.lines[0]?.id ?? 0) - (y.lines[0]?.id ?? 0));
   const key = JSON.stringify(labelsByNode.map((each) => [each.node, requestLabelsWidth(each.lines), each.lines.length]));
   const places = useMemo(() => {

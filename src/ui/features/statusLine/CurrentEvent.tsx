@@ -29,7 +29,7 @@ const IDLE_BEFORE_SKIP_MS = 3000;
 const MIN_SKIPPED_MS = 1500;
 
 /** Renders a button that skips to the next event. It appears only during playback, when nothing has happened for a while. */
-export function SkipWaitButton() {
+export function SkipIdleTimeButton() {
   const page = usePage();
   const { store } = useCluster();
   const words = useWords().statusLine.skip;
@@ -72,12 +72,12 @@ export function CurrentEventSummary({ touch }: { touch: boolean }) {
   };
   if (event === null || asked) {
     return touch ? (
-      <SkipWaitButton />
+      <SkipIdleTimeButton />
     ) : (
       <div className={styles.line} role="group" aria-label={words.statusLine.label}>
         <span className={`${styles.sentence} clip`}>{asked ? words.statusLine.asked : words.statusLine.nothingYet}</span>
         <span className={styles.space} />
-        <SkipWaitButton />
+        <SkipIdleTimeButton />
       </div>
     );
   }
@@ -106,7 +106,7 @@ export function CurrentEventSummary({ touch }: { touch: boolean }) {
             {words.app.why} <ChevronRight size={14} aria-hidden />
           </span>
         </button>
-        <SkipWaitButton />
+        <SkipIdleTimeButton />
         {spoken}
       </div>
     );
@@ -120,7 +120,7 @@ export function CurrentEventSummary({ touch }: { touch: boolean }) {
       </span>
       <PaperSectionTag sections={sections} />
       <span className={styles.space} />
-      <SkipWaitButton />
+      <SkipIdleTimeButton />
       <Cause event={event} />
       <Button look="quiet" title={words.statusLine.whyTitle} onClick={why(event.id)}>
         {words.app.why} <Kbd>W</Kbd>

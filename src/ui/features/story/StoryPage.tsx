@@ -12,7 +12,7 @@ import { RichTextView } from '../../components/RichTextView.tsx';
 import { useAllWords } from '../../state/language.tsx';
 import { useClusterState, usePage, usePageState } from '../../state/PageProvider.tsx';
 import { goToNextChapter, goToPreviousChapter, restartStory } from '../../state/storyNavigation.ts';
-import { ChapterText, StoryEnding, StoryNavButtons, StoryHead, StoryChapterList, type OpenStoryState, useStory } from './StoryText.tsx';
+import { ChapterText, StoryEnding, StoryNavButtons, StoryHeader, StoryChapterList, type OpenStoryState, useStory } from './StoryText.tsx';
 import styles from './StoryPage.module.css';
 
 /** The distance that a finger must travel to count as a swipe, in px. */
@@ -52,7 +52,7 @@ function PageText({ view }: { view: OpenStoryState }) {
     );
   if (ended && story.ending !== null) return <StoryEnding ending={story.ending} />;
   const chapter = open?.kind === 'chapter' ? open.chapter : ended ? story.chapters.at(-1) : undefined;
-  if (chapter === undefined) return <StoryHead view={view} />;
+  if (chapter === undefined) return <StoryHeader view={view} />;
   return (
     <>
       <h2 className={styles.title}>{chapter.name}</h2>
@@ -107,7 +107,7 @@ function PageButtons({ view: { place, reachedLastStop, ended, story } }: { view:
  * Shows the narration of a two-cluster comparison in two lines on a phone. A tap or an upward swipe opens the full text, and a
  * sideways swipe changes the chapter.
  */
-export function StoryStrip() {
+export function PhoneStorySummary() {
   const page = usePage();
   const view = useStory();
   const all = useAllWords();
@@ -148,7 +148,7 @@ export function StoryStrip() {
       {open && (
         <Dialog title={view.story.name ?? words.untitled} onClose={() => setOpen(false)} footer={<StoryNavButtons view={view} />}>
           <div className={styles.sheet}>
-            <StoryHead view={view} titled={false} />
+            <StoryHeader view={view} titled={false} />
             <StoryChapterList view={view} />
           </div>
         </Dialog>

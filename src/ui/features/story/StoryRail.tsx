@@ -6,14 +6,14 @@ import { setPresenting, useMediaQuery } from '../../state/layoutStore.ts';
 import { setStoryCollapsed, storyRailStore } from '../../state/storyNavigation.ts';
 import { usePageState } from '../../state/PageProvider.tsx';
 import { useAllWords } from '../../state/language.tsx';
-import { StoryNavButtons, StoryHead, StoryChapterList, type OpenStoryState, StoryProgress, useStory } from './StoryText.tsx';
+import { StoryNavButtons, StoryHeader, StoryChapterList, type OpenStoryState, StoryProgress, useStory } from './StoryText.tsx';
 import styles from './StoryRail.module.css';
 
 /**
  * Shows the narration of a story (a narrated run) in a side panel to the left of the cluster diagram. When collapsed, the panel
  * is a narrow strip that shows the progress.
  */
-export function StoryRail() {
+export function StorySidePanel() {
   const view = useStory();
   const { story: words, app } = useAllWords();
   const narrow = useMediaQuery('(max-width: 1023px)');
@@ -32,7 +32,7 @@ export function StoryRail() {
           <IconButton className={styles.fold ?? ''} label={words.fold} onClick={() => setStoryCollapsed(true)}>
             <ChevronLeft size={16} />
           </IconButton>
-          <StoryHead view={view} />
+          <StoryHeader view={view} />
         </header>
         <StoryChapterList view={view} />
       </div>

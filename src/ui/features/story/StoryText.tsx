@@ -251,7 +251,7 @@ export function StoryProgress({ view: { rows, open, place, next, ended }, uprigh
  * Renders the header of a story (a narrated run): its source, its name (if `titled`) and the user's progress through it. If the
  * run demonstrates a known bug, the header also quotes the rule that the Raft paper prescribes.
  */
-export function StoryHead({ view, titled = true }: { view: OpenStoryState; titled?: boolean }) {
+export function StoryHeader({ view, titled = true }: { view: OpenStoryState; titled?: boolean }) {
   const words = useAllWords().story;
   const name = useClusterState((state) => state.setup.cluster.bugs[0] ?? null);
   const bug = name === null ? null : findKnownBug(name);

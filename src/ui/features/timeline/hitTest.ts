@@ -5,7 +5,7 @@ import { ELECTION_MARK_OFFSET } from '../../viz/lanePainting.ts';
 import { commitLabelHalfWidth, formatCommitRange, milestoneMarkYOffset, MANUAL_STEP_TICK_HEIGHT } from './paintMarks.ts';
 import { isMessageVisible, messageStrokeOf } from './paintMessages.ts';
 import { laneY, type TimelineScene, violationPosition } from './timelineScene.ts';
-import { FLAG_LABEL_GAP } from './timelineLabels.ts';
+import { COMMAND_LABEL_GAP } from './timelineLabels.ts';
 
 /** The hit radius of a mark, in px. */
 const MARK_HIT_RADIUS = 6;
@@ -42,7 +42,7 @@ function hitChapter({ layout, chapters }: TimelineScene, x: number, y: number): 
 function hitFlag(scene: TimelineScene, x: number, y: number): TimelineHoverTarget | null {
   for (const { flag, row, room } of scene.flags) {
     const px = scene.view.applyX(flag.at);
-    const to = px + Math.max(8, FLAG_LABEL_GAP + room);
+    const to = px + Math.max(8, COMMAND_LABEL_GAP + room);
     const middle = scene.layout.flagRows[row] ?? 9;
     if (x >= px - 4 && x <= to + 2 && Math.abs(y - middle) <= 8) return { kind: 'event', event: flag.event };
   }

@@ -14,7 +14,7 @@ import {
   ELECTION_MARK_OFFSET,
 } from '../../viz/lanePainting.ts';
 import { isInView, laneY, type TimelinePaintContext, type TimelineScene, violationPosition } from './timelineScene.ts';
-import { truncateFlagLabel, FLAG_LABEL_GAP, type PlacedFlag } from './timelineLabels.ts';
+import { truncateCommandFlagLabel, COMMAND_LABEL_GAP, type PlacedCommandFlag } from './timelineLabels.ts';
 
 const COMMIT_GAP = 3;
 
@@ -207,13 +207,13 @@ export function paintCommandFlags(paintContext: TimelinePaintContext, scene: Tim
   ctx.rect(scene.layout.left - 2, 0, scene.layout.width - scene.layout.left + 2, scene.layout.height);
   ctx.clip();
   for (const placed of scene.flags) {
-    if (isInView(scene, placed.flag.at, placed.labelWidth + FLAG_LABEL_GAP)) paintFlag(paintContext, scene, placed);
+    if (isInView(scene, placed.flag.at, placed.labelWidth + COMMAND_LABEL_GAP)) paintFlag(paintContext, scene, placed);
   }
   ctx.restore();
   ctx.globalAlpha = 1;
 }
 
-function paintFlag({ ctx, palette }: TimelinePaintContext, scene: TimelineScene, placed: PlacedFlag): void {
+function paintFlag({ ctx, palette }: TimelinePaintContext, scene: TimelineScene, placed: PlacedCommandFlag): void {
   const { flag, row } = placed;
   const x = Math.round(scene.view.applyX(flag.at));
   const y = scene.layout.flagRows[row] ?? 9;
@@ -229,20 +229,20 @@ function paintFlag({ ctx, palette }: TimelinePaintContext, scene: TimelineScene,
   ctx.lineTo(x + 1.5, y + 5.5);
   ctx.lineTo(x - 0.25, y + 5.5);
   ctx.fill();
-  const label = truncateFlagLabel(placed);
+  const label = truncateCommandFlagLabel(placed);
   if (label === '') return;
   ctx.font = `${chosen ? 600 : 400} 11px ${palette.fontUi}`;
   ctx.textAlign = 'left';
   ctx.textBaseline = 'middle';
   ctx.fillStyle = chosen ? palette.foreground : palette.textSecondary;
-  ctx.fillText(label, x + FLAG_LABEL_GAP, y + 0.5);
+  ctx.fillText(label, x + COMMAND_LABEL_GAP, y + 0.5);
 }
 
 /**
  * Paints a short tick above the timeline's node rows for each step triggered by hand, such as delivering one message. There are
  * too many to label. Ticks for dropped messages are red.
  */
-export function paintManualSteps({ ctx, palette }: TimelinePaintContext, scene: TimelineScene): void {
+export function paintManualStepTicks({ ctx, palette }: TimelinePaintContext, scene: TimelineScene): void {
   const { lanesTop } = scene.layout;
   for (const { at, command } of scene.timeline.manualSteps) {
     if (!isInView(scene, at)) continue;

@@ -16,7 +16,7 @@ import {
   type PositionedAxisTick,
   ELECTION_MARK_OFFSET,
 } from '../../viz/lanePainting.ts';
-import { paintCommandFlagPoles, paintCommandFlags, paintLaneEventMarks, paintManualSteps } from './paintMarks.ts';
+import { paintCommandFlagPoles, paintCommandFlags, paintLaneEventMarks, paintManualStepTicks } from './paintMarks.ts';
 import { isInView, laneY, type TimelinePaintContext, type TimelineScene } from './timelineScene.ts';
 import { CHAPTER_MARKER_SIZE, type PlacedChapter } from './timelineLabels.ts';
 import { paintMessages } from './paintMessages.ts';
@@ -50,7 +50,7 @@ export function paintTimeline(paintContext: TimelinePaintContext, scene: Timelin
   paintInitialTimers(paintContext, scene);
   ctx.restore();
   paintChapters(paintContext, scene);
-  paintManualSteps(paintContext, scene);
+  paintManualStepTicks(paintContext, scene);
   paintCommandFlags(paintContext, scene);
   paintPlayhead(paintContext, layout, playheadPositionAndLabel(scene));
   ctx.save();

@@ -36,7 +36,7 @@ import {
   panCursorIntoView,
   timelineZoomLimits,
   visibleTimelineRanges,
-  scaleToFitStory,
+  computeStoryFitZoom,
   type TimelineZoomTransform,
   defaultTimelineScale,
   createTimelineZoomTransform,
@@ -244,11 +244,11 @@ export class TimelineController {
     const axis = timelineAxisOf({ setup });
     // A short test ends long before its timers fire, so the election timeout says nothing about its length.
     if (story?.passing === true && story.speed !== null) {
-      return scaleToFitStory(axis, defaultTimelineScale(axis, this.#layout, speed, 0), this.#layout, frame.endTime * 1.2);
+      return computeStoryFitZoom(axis, defaultTimelineScale(axis, this.#layout, speed, 0), this.#layout, frame.endTime * 1.2);
     }
     const usual = defaultTimelineScale(axis, this.#layout, speed, setup.cluster.options.electionTimeoutMs[1]);
     if (story === null || story.changed) return usual;
-    return scaleToFitStory(axis, usual, this.#layout, eventAxisPosition(axis, { id: story.end.event, time: story.end.time }));
+    return computeStoryFitZoom(axis, usual, this.#layout, eventAxisPosition(axis, { id: story.end.event, time: story.end.time }));
   }
 
   /**

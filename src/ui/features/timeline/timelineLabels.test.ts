@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { ChapterSpan } from '../../../session/facts/story/chapterSpans.ts';
 import { layoutLanes } from '../../viz/lanePainting.ts';
 import { CHAPTER_MARKER_SIZE, placeChapters } from './timelineLabels.ts';
-import { initialTimelineViewport, scaleToFitStory } from './timelineView.ts';
+import { initialTimelineViewport, computeStoryFitZoom } from './timelineView.ts';
 
 const layout = layoutLanes(1064, 184, 5, true);
 const chapter = (letter: string, from: number, to: number): ChapterSpan => ({
@@ -37,9 +37,9 @@ describe('a story’s chapters on the timeline', () => {
 
   it('are all in view at first, unless the run is so long that nothing could be read', () => {
     const width = layout.right - layout.left;
-    expect(scaleToFitStory('events', 22, layout, 356) * 356).toBeLessThan(width);
-    expect(scaleToFitStory('events', 22, layout, 10)).toBe(22);
-    expect(scaleToFitStory('events', 22, layout, 100_000)).toBe(22);
-    expect(scaleToFitStory('time', 0.1, layout, 4200) * 4200).toBeGreaterThan(0.9 * width);
+    expect(computeStoryFitZoom('events', 22, layout, 356) * 356).toBeLessThan(width);
+    expect(computeStoryFitZoom('events', 22, layout, 10)).toBe(22);
+    expect(computeStoryFitZoom('events', 22, layout, 100_000)).toBe(22);
+    expect(computeStoryFitZoom('time', 0.1, layout, 4200) * 4200).toBeGreaterThan(0.9 * width);
   });
 });

@@ -5,7 +5,7 @@ import type { LaneLayout } from '../../viz/lanePainting.ts';
 import type { TimelineZoomTransform } from './timelineView.ts';
 
 /** A flag above the timeline that marks a command such as a crash or a write, with its row and the space available for its label. */
-export interface PlacedFlag {
+export interface PlacedCommandFlag {
   readonly flag: CommandMark;
   /** The label, followed by the number of flags merged into this one, if any: `crash S1 +2`. */
   label: string;
@@ -18,12 +18,12 @@ export interface PlacedFlag {
 }
 
 /** The distance in px from the pole of a flag, which marks a command on the timeline, to the start of its label. */
-export const FLAG_LABEL_GAP = 10;
+export const COMMAND_LABEL_GAP = 10;
 const FLAG_GAP = 10;
 /** Flags closer together than this many px are merged. */
 const FLAG_MERGE_PX = 9;
 /** The narrowest space, in px, in which the label of a flag (a command's marker on the timeline) is still worth showing. */
-export const MIN_FLAG_LABEL_WIDTH = 22;
+export const MIN_COMMAND_LABEL_WIDTH = 22;
 
 /**
  * Assigns the timeline's command markers (flags) to rows so that their labels don't overlap. In time order, each flag takes the
@@ -32,19 +32,19 @@ export const MIN_FLAG_LABEL_WIDTH = 22;
  * `k` is the scale in px per unit of the axis. The result depends only on the scale, so labels don't jump while the timeline
  * pans.
  */
-export function placeFlags(
+export function placeCommandFlags(
   flags: readonly CommandMark[],
   k: number,
   rows: number,
   labelOf: (flag: CommandMark) => string,
   widthOf: (label: string) => number,
-): PlacedFlag[] {
-  const last: (PlacedFlag | undefined)[] = Array.from({ length: rows }, () => undefined);
-  const placed: PlacedFlag[] = [];
+): PlacedCommandFlag[] {
+  const last: (PlacedCommandFlag | undefined)[] = Array.from({ length: rows }, () => undefined);
+  const placed: PlacedCommandFlag[] = [];
   for (const flag of flags) {
     const px = flag.at * k;
     const poleOf = (row: number): number => (last[row]?.flag.at ?? -Infinity) * k;
-    const endOf = (row: number): number => poleOf(row) + FLAG_LABEL_GAP + (last[row]?.room ?? 0) + FLAG_GAP;
+    const endOf = (row: number): number => poleOf(row) + COMMAND_LABEL_GAP + (last[row]?.room ?? 0) + FLAG_GAP;
     const all = last.map((_, row) => row);
     const row = all.find((each) => px >= endOf(each)) ?? all.reduce((a, b) => (poleOf(b) < poleOf(a) ? b : a));
     const before = last[row];
@@ -54,10 +54,10 @@ export function placeFlags(
       before.room = before.labelWidth = widthOf(before.label);
       continue;
     }
-    if (before !== undefined) before.room = Math.min(before.room, px - poleOf(row) - FLAG_LABEL_GAP - FLAG_GAP);
+    if (before !== undefined) before.room = Math.min(before.room, px - poleOf(row) - COMMAND_LABEL_GAP - FLAG_GAP);
     const label = labelOf(flag);
     const labelWidth = widthOf(label);
-    const made: PlacedFlag = { flag, label, row, room: labelWidth, labelWidth, more: 0 };
+    const made: PlacedCommandFlag = { flag, label, row, room: labelWidth, labelWidth, more: 0 };
     last[row] = made;
     placed.push(made);
   }
@@ -68,9 +68,9 @@ export function placeFlags(
  * Returns the label of a flag that marks a command on the timeline, shortened with an ellipsis to fit its space. Returns an empty
  * string if there is hardly any space.
  */
-export function truncateFlagLabel({ label, room, labelWidth }: PlacedFlag): string {
+export function truncateCommandFlagLabel({ label, room, labelWidth }: PlacedCommandFlag): string {
   if (room >= labelWidth) return label;
-  if (room < MIN_FLAG_LABEL_WIDTH) return '';
+  if (room < MIN_COMMAND_LABEL_WIDTH) return '';
   const letters = Math.floor((label.length * room) / labelWidth) - 1;
   return `${label.slice(0, Math.max(1, letters)).trimEnd()}…`;
 }

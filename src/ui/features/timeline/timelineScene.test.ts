@@ -1,7 +1,7 @@
 import { describe, expect, it, test } from 'vitest';
 import type { CommandMark } from '../../../session/facts/timeline/timelineData.ts';
 import { layoutLanes } from '../../viz/lanePainting.ts';
-import { truncateFlagLabel, placeFlags } from './timelineLabels.ts';
+import { truncateCommandFlagLabel, placeCommandFlags } from './timelineLabels.ts';
 import {
   clampTimelineViewport,
   viewportForAxisRange,
@@ -23,7 +23,7 @@ const flag = (at: number): CommandMark => ({
   event: at,
 });
 const place = (flags: CommandMark[], k = 1) =>
-  placeFlags(
+  placeCommandFlags(
     flags,
     k,
     2,
@@ -51,7 +51,7 @@ test('no label covers the next flag of its row', () => {
       const next = inRow[i + 1];
       if (next !== undefined)
         expect(
-          each.flag.at + 10 + (truncateFlagLabel(each) === each.label ? each.label.length * 6 : Math.max(0, each.room)),
+          each.flag.at + 10 + (truncateCommandFlagLabel(each) === each.label ? each.label.length * 6 : Math.max(0, each.room)),
         ).toBeLessThanOrEqual(next.flag.at);
     });
   }
@@ -60,9 +60,9 @@ test('no label covers the next flag of its row', () => {
 test('flags at one place are counted, and a cut label says so', () => {
   const placed = place([flag(0), flag(1), flag(2), flag(3)]);
   expect(placed.map(({ more }) => more).reduce((a, b) => a + b)).toBe(2);
-  expect(placed.map(truncateFlagLabel).filter((label) => label.includes('+')).length).toBeGreaterThan(0);
+  expect(placed.map(truncateCommandFlagLabel).filter((label) => label.includes('+')).length).toBeGreaterThan(0);
   const [cut] = place([flag(0), flag(30), flag(50)]);
-  expect(cut && truncateFlagLabel(cut)).toBe('ten…');
+  expect(cut && truncateCommandFlagLabel(cut)).toBe('ten…');
 });
 
 test('zooming in gives labels their room', () => {

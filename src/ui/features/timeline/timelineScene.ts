@@ -23,7 +23,7 @@ import type { CoreUiWords } from '../../../i18n/catalogue.ts';
 import { type TimelineMarkKind, type TimelineMessageFilter, timelineOf, timelineStore } from '../../state/timelineStore.ts';
 import type { LanePaintContext, LaneLayout } from '../../viz/lanePainting.ts';
 import type { TimelineZoomTransform } from './timelineView.ts';
-import { type PlacedFlag, placeFlags, type PlacedChapter, placeChapters } from './timelineLabels.ts';
+import { type PlacedCommandFlag, placeCommandFlags, type PlacedChapter, placeChapters } from './timelineLabels.ts';
 
 /** Everything needed to paint one frame of the timeline, and to find what lies under the pointer. */
 export interface TimelineScene {
@@ -40,7 +40,7 @@ export interface TimelineScene {
   readonly path: CausePath;
   /** The label for the selected message's arrival, shown while that is after the playhead. Null if there is none. */
   readonly ahead: string | null;
-  readonly flags: readonly PlacedFlag[];
+  readonly flags: readonly PlacedCommandFlag[];
   readonly violations: readonly Violation[];
   /** The violations that the open story is known to reach after the playhead. */
   readonly violationsAhead: readonly Violation[];
@@ -101,7 +101,7 @@ class Memo<T> {
 export class TimelineSceneBuilder {
   readonly #cluster: ClusterHandle;
   readonly #words: CoreUiWords['timeline'];
-  readonly #flags = new Memo<readonly PlacedFlag[]>();
+  readonly #flags = new Memo<readonly PlacedCommandFlag[]>();
   readonly #path = new Memo<{ path: CausePath; ahead: string | null }>();
   readonly #violations = new Memo<readonly Violation[]>();
   readonly #ruleEvents = new Memo<TimelineScene['ruleEvents']>();
@@ -120,7 +120,7 @@ export class TimelineSceneBuilder {
     const knownEnd = Math.max(getSimulationEndPosition(state), cursor);
     const complete = (state.events.at(-1)?.id ?? 0) >= state.frame.endEvents;
     const flags = this.#flags.get([timeline, revision, view.k, layout.flagRows.length, stretch], () =>
-      placeFlags(
+      placeCommandFlags(
         timeline.flags.filter(({ at }) => stretch === null || at > 0),
         view.k,
         layout.flagRows.length,

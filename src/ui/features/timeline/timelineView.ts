@@ -39,7 +39,7 @@ export function defaultTimelineScale(axis: TimelineAxis, layout: LaneLayout, spe
  * Returns the timeline zoom at which a whole story (a narrated run) fits the width, or `baseScale` if the story is too long to be
  * readable that way. A short story is magnified at most eightfold, and not at all if the axis counts events instead of time.
  */
-export function scaleToFitStory(axis: TimelineAxis, baseScale: number, layout: LaneLayout, end: number): number {
+export function computeStoryFitZoom(axis: TimelineAxis, baseScale: number, layout: LaneLayout, end: number): number {
   const whole = (0.97 * (layout.right - layout.left)) / Math.max(1e-6, end);
   if (whole < baseScale / 16) return baseScale;
   return Math.min(axis === 'events' ? baseScale : 8 * baseScale, whole);
