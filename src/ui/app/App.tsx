@@ -14,7 +14,7 @@ import { ForbiddenCommandsContext } from '../components/forbiddenCommands.ts';
 import { LazyBoundary, lazyComponent } from '../components/lazyComponent.tsx';
 import { useTermColors } from '../components/termColors.ts';
 import { useWords, WordsProvider } from '../state/language.tsx';
-import { PageProvider, useClusterState, usePage, usePageState, useStateOfCluster } from '../state/PageProvider.tsx';
+import { PageProvider, useClusterState, usePage, usePageState, useGivenClusterState } from '../state/PageProvider.tsx';
 import { useLayoutState, watchWindowSize } from '../state/layoutStore.ts';
 import { useUiState } from '../state/uiStore.ts';
 import { ErrorBoundary, ErrorPanel } from './ErrorBoundary.tsx';
@@ -75,8 +75,8 @@ function Title(): null {
 function TermColors(): null {
   const { first } = usePage();
   const second = usePageState((state) => state.second);
-  const ofFirst = useStateOfCluster(first, ({ frame }) => frame.termsByColor ?? []);
-  const ofSecond = useStateOfCluster(second ?? first, ({ frame }) => frame.termsByColor ?? []);
+  const ofFirst = useGivenClusterState(first, ({ frame }) => frame.termsByColor ?? []);
+  const ofSecond = useGivenClusterState(second ?? first, ({ frame }) => frame.termsByColor ?? []);
   // Imported logs have their own terms and assign the colours themselves.
   const foreign = useUiState((state) => state.overlayPage === 'foreign');
   useTermColors(foreign ? null : mergeTermColorSlots(ofFirst, ofSecond));

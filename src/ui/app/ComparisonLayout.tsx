@@ -15,7 +15,7 @@ import { PlayButtons } from '../features/transport/PlayButtons.tsx';
 import { BranchMenu, VirtualTimeDisplay, BackToNowButton } from '../features/transport/PlaybackBar.tsx';
 import { SpeedControl } from '../features/transport/SpeedControl.tsx';
 import { useWords } from '../state/language.tsx';
-import { ClusterProvider, usePage, usePageState, useStateOfCluster } from '../state/PageProvider.tsx';
+import { ClusterProvider, usePage, usePageState, useGivenClusterState } from '../state/PageProvider.tsx';
 import type { LayoutBreakpoint } from '../state/layoutStore.ts';
 import { openDialog, showPhoneComparisonTab, useUiState } from '../state/uiStore.ts';
 import { ErrorBoundary } from './ErrorBoundary.tsx';
@@ -54,7 +54,7 @@ export function ComparisonLayout({ second, layout, panels }: CompareProps) {
   const { first } = usePage();
   const { app: words } = useWords();
   // Only one cluster has a selection at a time, and the inspector shows that cluster.
-  const inB = useStateOfCluster(second, (state) => panelsInDock(panels, 'over').some((panel) => isPanelAvailable(panel, state)));
+  const inB = useGivenClusterState(second, (state) => panelsInDock(panels, 'over').some((panel) => isPanelAvailable(panel, state)));
   return (
     <>
       <main className={styles.main} data-layout={layout}>

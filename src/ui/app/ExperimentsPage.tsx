@@ -10,7 +10,7 @@ import { TrialProgress, SimulationLimitationsList, ExperimentFields, ExperimentH
 import { StatusLine } from '../features/statusLine/StatusLine.tsx';
 import { PlaybackBar } from '../features/transport/PlaybackBar.tsx';
 import { useExperimentWords, useWords } from '../state/language.tsx';
-import { attachExperimentPage, openTrialOnStage, useExperiment } from '../state/experiments/experimentStore.ts';
+import { markExperimentPageVisible, openTrialInSimulator, useExperiment } from '../state/experiments/experimentStore.ts';
 import { useClusterState, usePage, usePageState } from '../state/PageProvider.tsx';
 import { useLayoutBreakpoint } from '../state/layoutStore.ts';
 import { useTimelineState } from '../state/timelineStore.ts';
@@ -28,7 +28,7 @@ export function ExperimentsPage({ onFile, ...run }: SimulationBesidePageProps & 
   const isPhone = useLayoutBreakpoint() === 'mobile';
   const hasRun = useExperiment(({ played }) => played !== null);
   const lanes = useExperiment(({ plan }) => Math.min(TIMELINE_SIZE.lanes, Math.max(...plan.columns.map(({ settings }) => settings.nodes))));
-  useEffect(() => attachExperimentPage(page), [page]);
+  useEffect(() => markExperimentPageVisible(page), [page]);
   // Escape closes the inspector first, and leaves the page only when nothing is selected.
   const onKey = (event: KeyboardEvent): void => {
     if (event.key !== 'Escape' || !hasRun || page.first.store.getState().selection === null) return;
@@ -144,7 +144,7 @@ function TrialExplanation({ played, isPhone }: { played: ReplayableTrial; isPhon
           <StatusLine place={isPhone ? 'phone' : 'row'} />
         </div>
       )}
-      <Button onClick={() => void openTrialOnStage(tools.page)}>{words.run.whole}</Button>
+      <Button onClick={() => void openTrialInSimulator(tools.page)}>{words.run.whole}</Button>
       <LiveAnnouncement text={isChosen ? plainText(reason) : ''} minIntervalMs={0} />
     </div>
   );

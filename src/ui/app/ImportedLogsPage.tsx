@@ -7,7 +7,7 @@ import { termsWithLeader } from '../../session/importedLogs/logs.ts';
 import { useTermColors } from '../components/termColors.ts';
 import { ImportedLogsView } from '../features/importedLogs/ImportedLogsView.tsx';
 import { ReplayedElections, SimulatedRunHeader } from '../features/importedLogs/ElectionReplay.tsx';
-import { useImportedLogsState, useOpenLogs } from '../state/importedLogs/importedLogsStore.ts';
+import { useImportedLogsState, useCurrentImportedLogs } from '../state/importedLogs/importedLogsStore.ts';
 import { useImportedLogWords, useWords } from '../state/language.tsx';
 import { useClusterState } from '../state/PageProvider.tsx';
 import { uiStore } from '../state/uiStore.ts';
@@ -69,7 +69,7 @@ export function ImportedLogsPage(run: SimulationBesidePageProps) {
  * while some are unused. The run beside the logs gets the remaining colours.
  */
 function ImportedTermColors(): null {
-  const logs = useOpenLogs();
+  const logs = useCurrentImportedLogs();
   const led = useMemo(() => termsWithLeader(logs.read.trace, logs.read.terms), [logs]);
   const next = useImportedLogsState(({ selectedLine }) => logs.adjacentEvent(selectedLine, 1)) ?? Infinity;
   const ofRun = useClusterState(({ frame }) => frame.termsByColor ?? [], 'shallow');

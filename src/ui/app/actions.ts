@@ -14,8 +14,8 @@ import type { FirstRenderWords } from '../../i18n/catalogue.ts';
 import type { RunFileActions } from '../features/run/useRunFiles.ts';
 import { addNode, sendCommandAndNotify, stopClients } from '../state/clusterActions.ts';
 import { setPresenting } from '../state/layoutStore.ts';
-import { shiftStepUnit, nextPlaybackSpeed, stepBack, stepForward } from '../state/stepping.ts';
-import { skipToLessonOutcome, goToNextChapter, goToPreviousChapter, togglePlayOrRestart } from '../state/storyNavigation.ts';
+import { selectAdjacentStepUnit, nextPlaybackSpeed, stepBack, stepForward } from '../state/stepping.ts';
+import { skipLessonAnswerPlayback, goToNextChapter, goToPreviousChapter, togglePlayOrRestart } from '../state/storyNavigation.ts';
 import { type DialogName, showOverlayPage, showTab, uiStore } from '../state/uiStore.ts';
 import { collapseStatusLine, showFirstVisitInvitation } from '../state/statusLineStore.ts';
 import { toggleFullLayout, toggleLogsPanel, toggleTimeline } from './layoutToggles.ts';
@@ -125,7 +125,12 @@ function stepSpeed(page: PageController, direction: -1 | 1): void {
 }
 
 const timeActions: readonly PageAction[] = [
-  { id: 'toggle', group: 'time', keys: ['Space'], run: ({ page }) => (skipToLessonOutcome(page) ? undefined : togglePlayOrRestart(page)) },
+  {
+    id: 'toggle',
+    group: 'time',
+    keys: ['Space'],
+    run: ({ page }) => (skipLessonAnswerPlayback(page) ? undefined : togglePlayOrRestart(page)),
+  },
   { id: 'stepForward', group: 'time', keys: ['ArrowRight'], keysLabel: '→', run: ({ page }) => stepForward(page) },
   { id: 'stepBack', group: 'time', keys: ['ArrowLeft'], keysLabel: '←', run: ({ page }) => stepBack(page) },
   {
@@ -142,8 +147,8 @@ const timeActions: readonly PageAction[] = [
     keysLabel: 'Shift ←',
     run: (tools) => withNode(tools, 'follow', (node) => tools.page.stepBack(node)),
   },
-  { id: 'finer', group: 'time', keys: [','], run: () => shiftStepUnit(-1) },
-  { id: 'coarser', group: 'time', keys: ['.'], run: () => shiftStepUnit(1) },
+  { id: 'finer', group: 'time', keys: [','], run: () => selectAdjacentStepUnit(-1) },
+  { id: 'coarser', group: 'time', keys: ['.'], run: () => selectAdjacentStepUnit(1) },
   { id: 'skipWait', group: 'time', keys: ['j'], run: ({ page }) => page.skipWait() },
   { id: 'end', group: 'time', keys: ['End'], run: ({ page }) => page.seekEnd() },
   { id: 'start', group: 'time', keys: ['Home'], run: ({ page }) => page.seekStart() },

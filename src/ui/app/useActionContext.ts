@@ -6,7 +6,7 @@ import type { PageController } from '../../session/contract/page.ts';
 import { runAfterNextPaint } from '../../session/page/frameLoop.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import { useRunFiles } from '../features/run/useRunFiles.ts';
-import { useDownloadManualScenario } from '../state/files.ts';
+import { useDownloadStepwiseScenario } from '../state/files.ts';
 import { useWords } from '../state/language.tsx';
 import { usePage } from '../state/PageProvider.tsx';
 import { layoutStore, setLayoutPreferences } from '../state/layoutStore.ts';
@@ -31,7 +31,7 @@ export function useActionContext(): PageActionContext {
   const page = usePage();
   const words = useWords();
   const files = useRunFiles();
-  const downloadSchedule = useDownloadManualScenario();
+  const downloadSchedule = useDownloadStepwiseScenario();
   return useMemo(
     () => ({
       page,

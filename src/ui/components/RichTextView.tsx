@@ -3,7 +3,7 @@
 import { type ReactNode, useEffect, useRef, useState } from 'react';
 import type { RichTextLinkTarget, RichTextLink, RichText, RichTextPart } from '../../i18n/text.ts';
 import { useCluster } from '../state/PageProvider.tsx';
-import { selectionForMention, useSelectMentionedItem, useHighlightOnHover } from '../state/highlights.ts';
+import { resolveTextLinkSelection, useTextLinkSelector, useHighlightOnHover } from '../state/highlights.ts';
 import { termColors } from './termColors.ts';
 import styles from './RichTextView.module.css';
 
@@ -32,9 +32,9 @@ function RichTextPartView({ part, noLinks }: { part: RichTextPart; noLinks: bool
  * can be reached elsewhere on the page. It is a span because a line could break between a button element and the comma after it.
  */
 function Link({ part, names }: { part: RichTextLink; names: Exclude<RichTextLinkTarget, { term: number }> }) {
-  const goTo = useSelectMentionedItem();
+  const goTo = useTextLinkSelector();
   const { store } = useCluster();
-  const highlightHandlers = useHighlightOnHover(() => selectionForMention(store.getState().frame, names));
+  const highlightHandlers = useHighlightOnHover(() => resolveTextLinkSelection(store.getState().frame, names));
   return (
     <span role="button" className={styles.link} tabIndex={-1} onClick={() => goTo(names)} {...highlightHandlers}>
       {part.text}

@@ -58,6 +58,6 @@ export function useClusterState<T>(selector: (state: ClusterState) => T, compare
 }
 
 /** Selects a value from the store of the given cluster, and compares it one level deep. */
-export function useStateOfCluster<T>(cluster: ClusterHandle, selector: (state: ClusterState) => T): T {
+export function useGivenClusterState<T>(cluster: ClusterHandle, selector: (state: ClusterState) => T): T {
   return useStore(cluster.store, useShallow(selector));
 }

@@ -6,7 +6,7 @@ import type { ClusterHandle } from '../../session/contract/cluster.ts';
 import type { PageController } from '../../session/contract/page.ts';
 import type { FirstRenderWords, CoreUiWords } from '../../i18n/catalogue.ts';
 import { translateToPageLanguage } from './language.tsx';
-import { beginStoryBookmark } from './storyNavigation.ts';
+import { beginTrackingStoryProgress } from './storyNavigation.ts';
 
 /**
  * Identifies, by its file name, a run that ships with the page: an example scenario, a scenario that demonstrates a known bug, or
@@ -42,7 +42,7 @@ export async function openBuiltInRun(page: PageController, words: FirstRenderWor
     return false;
   }
   const text = translateStory(english, translateToPageLanguage);
-  const bookmark = beginStoryBookmark(builtInRunKey(runId), text);
+  const bookmark = beginTrackingStoryProgress(builtInRunKey(runId), text);
   if (!(await page.openScenario(text, name))) return false;
   if (options !== undefined) await page.compare({ options });
   if (resume && bookmark?.seen === false) page.first.seekEvent(bookmark.from.event, bookmark.from.time);

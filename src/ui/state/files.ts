@@ -40,7 +40,7 @@ export async function copyToClipboard(
  * Returns a function that downloads the run, up to the current playback position, as a scenario with an explicit step for each
  * message delivery. Given an event, it exports only the steps that led to that event.
  */
-export function useDownloadManualScenario(): (event: EventId | null) => void {
+export function useDownloadStepwiseScenario(): (event: EventId | null) => void {
   const page = usePage();
   const cluster = useCluster();
   const words = useWords().schedule;

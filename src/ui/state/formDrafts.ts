@@ -13,7 +13,7 @@ export interface NumberRangeDraft {
 }
 
 /** Converts a numeric range to the text of its two fields. */
-export function toRangeInput([low, high]: readonly [number, number]): NumberRangeDraft {
+export function toNumberRangeDraft([low, high]: readonly [number, number]): NumberRangeDraft {
   return { low: String(low), high: String(high) };
 }
 
@@ -23,7 +23,7 @@ export interface FormFieldError<F extends string = string> {
 }
 
 /** Picks the errors and warnings about one field from those of the whole form. */
-export function messagesForField<F extends string>(
+export function pickFieldValidationMessages<F extends string>(
   { errors, warnings }: Readonly<Record<'errors' | 'warnings', readonly FormFieldError<F>[]>>,
   field: NoInfer<F>,
 ) {

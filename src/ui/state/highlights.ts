@@ -83,12 +83,12 @@ function selectorOf(what: ClusterSelection): string | null {
 }
 
 /** Returns a function that selects the node, entry, message or event that a sentence mentions. For an event it also seeks to that event. */
-export function useSelectMentionedItem(): (named: Exclude<RichTextLinkTarget, { term: number }>) => void {
+export function useTextLinkSelector(): (named: Exclude<RichTextLinkTarget, { term: number }>) => void {
   const cluster = useCluster();
   return useCallback(
     (named) => {
       if ('event' in named) cluster.seekEvent(named.event);
-      const place = selectionForMention(cluster.store.getState().frame, named);
+      const place = resolveTextLinkSelection(cluster.store.getState().frame, named);
       if (place !== null) cluster.select(place);
     },
     [cluster],
@@ -99,7 +99,7 @@ export function useSelectMentionedItem(): (named: Exclude<RichTextLinkTarget, { 
  * Returns what to select in the UI when the user follows a link in a sentence, such as to a node or a log entry. Null for an
  * entry that no node has.
  */
-export function selectionForMention(frame: Frame, named: Exclude<RichTextLinkTarget, { term: number }>): ClusterSelection | null {
+export function resolveTextLinkSelection(frame: Frame, named: Exclude<RichTextLinkTarget, { term: number }>): ClusterSelection | null {
   if ('node' in named) return { kind: 'node', node: named.node };
   if ('message' in named) return { kind: 'message', message: named.message };
   if ('event' in named) return { kind: 'event', event: named.event };

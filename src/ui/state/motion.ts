@@ -11,11 +11,11 @@ import { useReducedMotion } from './layoutStore.ts';
  * Returns an object whose `open` flag tells log cells whether to animate the change to the cluster state `frame`. The flag stays
  * false for users who prefer reduced motion.
  */
-export function useLogAnimationGate(frame: Frame): LogAnimationGate {
+export function useCellAnimationFlag(frame: Frame): LogCellAnimationFlag {
   const still = useReducedMotion();
   const playing = usePageState((state) => state.playing);
   const last = useRef(frame);
-  const gate = useRef<LogAnimationGate>({ open: false });
+  const gate = useRef<LogCellAnimationFlag>({ open: false });
   if (last.current !== frame) {
     gate.current.open = !still && shouldAnimate(last.current, frame, playing);
     last.current = frame;
@@ -40,7 +40,7 @@ export function shouldAnimate(before: FramePositionInRun, now: FramePositionInRu
 }
 
 /** Tells the cells of the log matrix whether to animate a change. The matrix sets this before the cells render. */
-export interface LogAnimationGate {
+export interface LogCellAnimationFlag {
   open: boolean;
 }
 
@@ -50,7 +50,7 @@ export interface LogAnimationGate {
  * The `pace` argument of `useClockAnimation` for a displayed number that counts up or down. It gives ten updates a second, which
  * is as fast as anyone reads.
  */
-export const COUNTER_UPDATE_RATE = 0;
+export const COUNTER_ANIMATION_PACE = 0;
 
 /**
  * Calls `place` with the virtual time on every tick of the playback clock. It is also called after every render, before the

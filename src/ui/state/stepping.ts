@@ -25,7 +25,7 @@ const unitsByLength = [...new Set<StepUnit>(['event', ...stepUnits])];
  * Changes how far the step buttons move playback, to the next coarser (1) or finer (−1) unit. Does nothing at either end of the
  * list of units.
  */
-export function shiftStepUnit(direction: -1 | 1): void {
+export function selectAdjacentStepUnit(direction: -1 | 1): void {
   const grain = unitsByLength[unitsByLength.indexOf(stepStore.getState().grain) + direction];
   if (grain !== undefined) setStepUnit(grain);
 }

@@ -6,7 +6,7 @@ import { lessonStepToSavedRun, simulateLessonSegment } from '../../session/lesso
 import { createPlaygroundPage } from '../../session/page/playgroundPage.ts';
 import { FakeBrowser, waitForEngines } from '../../session/page/fakeBrowser.testkit.ts';
 import { filterValidMapEntries } from './persistentStore.ts';
-import { type StoryBookmark, bookmarkOf, skipToLessonOutcome, isBookmark } from './storyNavigation.ts';
+import { type StoryBookmark, createStoryBookmark, skipLessonAnswerPlayback, isBookmark } from './storyNavigation.ts';
 
 it('jumps to the end of an outcome right after Again, before the engine has gone back', async () => {
   const lesson = courseLessons.find(({ id }) => id === 'first-election');
@@ -15,11 +15,11 @@ it('jumps to the end of an outcome right after Again, before the engine has gone
   const segment = simulateLessonSegment(step.run, step.at, step.until);
   const page = createPlaygroundPage(new FakeBrowser());
   await page.openSavedRun(lessonStepToSavedRun({ lesson, at: 3, segment, shown: 'outcome', ended: true }));
-  expect(skipToLessonOutcome(page)).toBe(false);
+  expect(skipLessonAnswerPlayback(page)).toBe(false);
 
   page.first.seekEvent(segment.from, step.at);
   page.play();
-  expect(skipToLessonOutcome(page)).toBe(true);
+  expect(skipLessonAnswerPlayback(page)).toBe(true);
   await waitForEngines();
   expect(page.first.store.getState().frame).toMatchObject({ eventCount: segment.to, time: segment.time });
 });
@@ -39,7 +39,7 @@ const story: RunStory = {
   end: { event: 9, time: 0 },
 };
 const at = (eventCount: number, before?: StoryBookmark) =>
-  bookmarkOf({ story, frame: { ...makeFrame([]), eventCount, branch: 0 } }, 5, before);
+  createStoryBookmark({ story, frame: { ...makeFrame([]), eventCount, branch: 0 } }, 5, before);
 
 describe('where a story was left', () => {
   it('is the chapter that was read last, from its beginning', () => {
@@ -54,7 +54,7 @@ describe('where a story was left', () => {
   });
 
   it('is nowhere in a run that somebody has changed', () => {
-    expect(bookmarkOf({ story: { ...story, changed: true }, frame: { ...makeFrame([]), eventCount: 4 } }, 5)).toBeNull();
+    expect(createStoryBookmark({ story: { ...story, changed: true }, frame: { ...makeFrame([]), eventCount: 4 } }, 5)).toBeNull();
   });
 });
 

@@ -25,10 +25,10 @@ interface StoryRailState {
   readonly ending: RunStory | null;
 }
 
-export const storyRailStore = createStore<StoryRailState>(() => ({ folded: null, ending: null }));
+export const storyPanelStore = createStore<StoryRailState>(() => ({ folded: null, ending: null }));
 
 export function setStoryCollapsed(folded: boolean): void {
-  storyRailStore.setState({ folded });
+  storyPanelStore.setState({ folded });
 }
 
 /**
@@ -36,7 +36,7 @@ export function setStoryCollapsed(folded: boolean): void {
  * switches back to the narrated branch first.
  */
 export function goToStoryMoment(page: PageController, { event, time }: StoryPlaybackPosition): void {
-  storyRailStore.setState({ ending: null });
+  storyPanelStore.setState({ ending: null });
   if (page.first.store.getState().frame.branch !== 0) page.switchBranch(0);
   page.first.seekEvent(event, time);
 }
@@ -65,7 +65,7 @@ export function togglePlayOrRestart(page: PageController): void {
 }
 
 /** If a lesson is playing what really happens after the user's prediction, skips to the end of that playback. Returns whether it did. */
-export function skipToLessonOutcome(page: PageController): boolean {
+export function skipLessonAnswerPlayback(page: PageController): boolean {
   const { story, frame } = page.first.store.getState();
   // Include the end event itself, because just after *Again* the frame is still there.
   const inOutcome = story?.lesson?.outcome === true && isRunFollowingStory(story, frame) && frame.eventCount <= story.end.event;
@@ -92,7 +92,7 @@ export function goToNextChapter(page: PageController): void {
   const place = storyPosition(story, frame);
   if (place.is === 'changed') restartStory(page);
   else if (place.is === 'off') goToStoryMoment(page, place);
-  else if (isAtLastStoryStop(state)) storyRailStore.setState({ ending: story });
+  else if (isAtLastStoryStop(state)) storyPanelStore.setState({ ending: story });
   else if (page.store.getState().playing || matchMedia('(prefers-reduced-motion: reduce)').matches)
     goToStoryMoment(page, adjacentStoryRows(storyOutlineRows(story), frame).next?.at ?? story.end);
   else page.play();
@@ -104,7 +104,7 @@ export function goToPreviousChapter(page: PageController): void {
   if (story === null) return;
   const place = storyPosition(story, frame);
   if (place.is === 'off') goToStoryMoment(page, place);
-  else if (storyRailStore.getState().ending === story) storyRailStore.setState({ ending: null });
+  else if (storyPanelStore.getState().ending === story) storyPanelStore.setState({ ending: null });
   else if (place.is !== 'changed')
     goToStoryMoment(page, adjacentStoryRows(storyOutlineRows(story), frame).previous?.at ?? { event: 0, time: 0 });
 }
@@ -136,7 +136,7 @@ export type StoryBookmarks = ReadonlyStringMap<StoryBookmark>;
  * Returns a bookmark for the current position in a story (a narrated run). Null if there is no story, nothing has been played
  * yet, or the user has branched off from the narrated events.
  */
-export function bookmarkOf(
+export function createStoryBookmark(
   { story, frame }: Pick<ClusterState, 'story' | 'frame'>,
   at: number,
   before?: StoryBookmark,
@@ -181,7 +181,7 @@ export function useBookmarks(): StoryBookmarks {
  * Declares that the story (narrated run) in the scenario text `document` is about to open, so that the user's progress through it
  * is saved under `key`. Returns the progress that is already saved, if any.
  */
-export function beginStoryBookmark(key: string, document: string): StoryBookmark | null {
+export function beginTrackingStoryProgress(key: string, document: string): StoryBookmark | null {
   open = { key, document };
   openStoryStorage.write(`${key}\n${document}`);
   return bookmarks.store.getState()[key] ?? null;
@@ -197,7 +197,7 @@ export function trackBookmarks(page: PageController): () => void {
   return page.first.store.subscribe((state, before) => {
     if (open === null || state.story?.document !== open.document || state.frame === before.frame) return;
     const known = bookmarks.store.getState()[open.key];
-    const now = bookmarkOf(state, Date.now(), known);
+    const now = createStoryBookmark(state, Date.now(), known);
     if (now === null || (known !== undefined && known.chapter === now.chapter && known.seen === now.seen)) return;
     bookmarks.put(open.key, (before) => ({ ...now, seen: now.seen || before?.seen === true }));
   });

@@ -28,7 +28,7 @@ import { SpeedControl } from '../../features/transport/SpeedControl.tsx';
 import { usePlayButtonAction } from '../../features/transport/usePlayButtonAction.ts';
 import { useAllWords, useWords } from '../../state/language.tsx';
 import { useCluster, useClusterState, usePage, usePageState } from '../../state/PageProvider.tsx';
-import { skipToLessonOutcome, togglePlayOrRestart } from '../../state/storyNavigation.ts';
+import { skipLessonAnswerPlayback, togglePlayOrRestart } from '../../state/storyNavigation.ts';
 import { timelineOf } from '../../state/timelineStore.ts';
 import { showTab } from '../../state/uiStore.ts';
 import { useElementSize } from '../../state/useElementSize.ts';
@@ -57,7 +57,7 @@ export function GuidedStage({ acts, tools, onWrite, corner }: GuidedStageProps) 
   const page = usePage();
   // A click that skips to a question's outcome must not select anything, or the inspector would cover the text.
   const skip = (): void => {
-    if (skipToLessonOutcome(page)) page.first.select(null);
+    if (skipLessonAnswerPlayback(page)) page.first.select(null);
   };
   return (
     <div className={frameStyles.stage}>

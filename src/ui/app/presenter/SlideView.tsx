@@ -11,7 +11,7 @@ import { Button } from '../../components/Button.tsx';
 import { PaperSectionTag } from '../../components/InlineMarks.tsx';
 import { useLesson } from '../../features/lesson/useLesson.ts';
 import { usePresenterWords } from '../../state/language.tsx';
-import { useGoalPreviews, useRevealStepAnnotations } from '../../state/lessons/lessonNavigation.ts';
+import { useUnmetGoalOverlays, useAnswerRevealAnnotations } from '../../state/lessons/lessonNavigation.ts';
 import { useClusterState, usePage } from '../../state/PageProvider.tsx';
 import { setPollHandCount, pollKeyOf, usePolls, currentPoll } from '../../state/presenting/classPolls.ts';
 import { performPresenterAction, usePresentationState } from '../../state/presenting/presentation.ts';
@@ -142,7 +142,7 @@ function SlideAsideView({ beside }: { beside: SlideSideContent }) {
 function Rules({ step }: { step: RevealAnswerLessonStep }) {
   const rules = useMemo(() => findRulesBehindAnswer(step), [step]);
   const gone = useMemo(() => findTruncatedLogEntries(step), [step]);
-  useRevealStepAnnotations(rules, gone);
+  useAnswerRevealAnnotations(rules, gone);
   return (
     <ol className={styles.rules}>
       {rules.map(({ event, left, sign, right, names, so, cites }) => (
@@ -167,7 +167,7 @@ function Goals({ step }: { step: TaskLessonStep }) {
     useClusterState((state) => JSON.stringify(step.goals.map((goal) => goalStatus(goal, buildLessonConditionContext(state))))),
   ) as GoalStatus[];
   const wanted = useMemo(() => step.goals.map(({ when }) => when), [step]);
-  useGoalPreviews(
+  useUnmetGoalOverlays(
     wanted,
     goals.every(({ reached }) => reached),
   );

@@ -13,7 +13,7 @@ import { translateToPageLanguage, useLazyDialogWords, useWords } from '../../sta
 import { useCluster, useClusterState } from '../../state/PageProvider.tsx';
 import { showTab } from '../../state/uiStore.ts';
 import styles from './AddClientDialog.module.css';
-import { messagesForField } from '../../state/formDrafts.ts';
+import { pickFieldValidationMessages } from '../../state/formDrafts.ts';
 import { type ClientFormValues, type ClientFormValidation, defaultClientForm, validateClientForm } from './clientForm.ts';
 
 const workloads: readonly ClientFormValues['does'][] = ['append', 'set', 'mixed'];
@@ -74,7 +74,12 @@ function WorkloadFields({ form, checked, change }: ClientFormPartProps) {
   const words = useLazyDialogWords().clients.form;
   return (
     <div className={styles.part}>
-      <TextField {...words.name} value={form.name} remarks={messagesForField(checked, 'name')} onChange={(name) => change({ name })} />
+      <TextField
+        {...words.name}
+        value={form.name}
+        remarks={pickFieldValidationMessages(checked, 'name')}
+        onChange={(name) => change({ name })}
+      />
       <div>
         <div className={styles.row}>
           <span>{words.writes}</span>
@@ -87,7 +92,12 @@ function WorkloadFields({ form, checked, change }: ClientFormPartProps) {
         </div>
         <p className={styles.sentence}>{words.does[form.does].sentence}</p>
       </div>
-      <TextField {...words.key} value={form.key} remarks={messagesForField(checked, 'key')} onChange={(key) => change({ key })} />
+      <TextField
+        {...words.key}
+        value={form.key}
+        remarks={pickFieldValidationMessages(checked, 'key')}
+        onChange={(key) => change({ key })}
+      />
       <div>
         <div className={styles.row}>
           <span>{words.reads}</span>
@@ -135,28 +145,28 @@ function TimingFields({ form, checked, change }: ClientFormPartProps) {
         {...words.think}
         unit="ms"
         value={form.think}
-        remarks={messagesForField(checked, 'think')}
+        remarks={pickFieldValidationMessages(checked, 'think')}
         onChange={(think) => change({ think })}
       />
       <NumberField
         {...words.timeout}
         unit="ms"
         value={form.timeout}
-        remarks={messagesForField(checked, 'timeout')}
+        remarks={pickFieldValidationMessages(checked, 'timeout')}
         onChange={(timeout) => change({ timeout })}
       />
       <RangeField
         {...words.latency}
         unit="ms"
         value={form.latency}
-        remarks={messagesForField(checked, 'latency')}
+        remarks={pickFieldValidationMessages(checked, 'latency')}
         onChange={(latency) => change({ latency })}
       />
       <NumberField
         {...words.loss}
         unit="%"
         value={form.loss}
-        remarks={messagesForField(checked, 'loss')}
+        remarks={pickFieldValidationMessages(checked, 'loss')}
         onChange={(loss) => change({ loss })}
       />
     </div>

@@ -5,7 +5,13 @@ import { hasNonzeroClientDelay } from '../../../simulation/clients.ts';
 import { type AutoClientSettings, defaultAutoClientSettings } from '../../../trace/client.ts';
 import { NODE_ID_MAX } from '../../../trace/inputLimits.ts';
 import type { LazyDialogWords, CoreUiWords } from '../../../i18n/catalogue.ts';
-import { type FormFieldError, FormValidator, type NumberBounds, type NumberRangeDraft, toRangeInput } from '../../state/formDrafts.ts';
+import {
+  type FormFieldError,
+  FormValidator,
+  type NumberBounds,
+  type NumberRangeDraft,
+  toNumberRangeDraft,
+} from '../../state/formDrafts.ts';
 
 /** The fields of the Add client form as typed, before validation. Numbers are kept as strings. */
 export interface ClientFormValues {
@@ -45,8 +51,8 @@ export function defaultClientForm(frame: Pick<Frame, 'clients'>): ClientFormValu
     key,
     reads: reads ?? 'never',
     session,
-    think: toRangeInput(thinkMs),
-    latency: toRangeInput(latencyMs),
+    think: toNumberRangeDraft(thinkMs),
+    latency: toNumberRangeDraft(latencyMs),
     timeout: String(timeoutMs),
     loss: String(loss * 100),
   };

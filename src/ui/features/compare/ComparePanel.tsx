@@ -11,7 +11,7 @@ import { PaperSectionTag } from '../../components/InlineMarks.tsx';
 import { LiveAnnouncement } from '../../components/RichTextView.tsx';
 import { termColors } from '../../components/termColors.ts';
 import { useLazyDialogWords } from '../../state/language.tsx';
-import { useCluster, useClusterState, usePage, useStateOfCluster } from '../../state/PageProvider.tsx';
+import { useCluster, useClusterState, usePage, useGivenClusterState } from '../../state/PageProvider.tsx';
 import styles from './ComparePanel.module.css';
 
 const QUIET_MS = 2000;
@@ -22,7 +22,7 @@ function MetricsTable({ second }: { second: ClusterHandle }) {
   const words = useLazyDialogWords().compare.figures;
   // Re-render only when a metric changes, which most frames don't do.
   useClusterState((state) => metricsCacheKey(state.frame));
-  useStateOfCluster(second, (state) => metricsCacheKey(state.frame));
+  useGivenClusterState(second, (state) => metricsCacheKey(state.frame));
   const rows = compareMetrics(cluster.store.getState().frame, second.store.getState().frame);
   return (
     <>
@@ -65,7 +65,7 @@ function Cell({ value }: { value: ComparisonMetricValue }) {
 export function useComparisonLabels(second: ClusterHandle): { readonly subject: string; readonly a: string; readonly b: string } {
   const words = useLazyDialogWords().compare;
   const a = useClusterState((state) => state.setup);
-  const b = useStateOfCluster(second, (state) => state.setup);
+  const b = useGivenClusterState(second, (state) => state.setup);
   const differences = diffSetups(a, b);
   return { subject: words.subject(differences), a: words.side(differences, a, 0), b: words.side(differences, b, 1) };
 }
@@ -80,7 +80,7 @@ export function ComparePanel({ second, onChange, exports }: { second: ClusterHan
   const words = compare.panel;
   const { subject } = useComparisonLabels(second);
   const a = useClusterState((state) => state.setup.cluster.options);
-  const b = useStateOfCluster(second, (state) => state.setup.cluster.options);
+  const b = useGivenClusterState(second, (state) => state.setup.cluster.options);
   return (
     <div className={styles.panel}>
       <header className={styles.head}>
@@ -112,7 +112,7 @@ export function ComparePanel({ second, onChange, exports }: { second: ClusterHan
 /** Lists the commands up to the cursor that cluster A accepted but cluster B refused. */
 function RefusedCommands({ second }: { second: ClusterHandle }) {
   const words = useLazyDialogWords().compare.panel;
-  const refused = useStateOfCluster(second, (state) => state.derived?.refused ?? []);
+  const refused = useGivenClusterState(second, (state) => state.derived?.refused ?? []);
   const now = useClusterState((state) => state.frame.moment.commands);
   const refusedSoFar = refused.filter(({ index }) => index < now);
   if (refusedSoFar.length === 0) return null;

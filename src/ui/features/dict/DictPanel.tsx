@@ -19,7 +19,7 @@ import { NodeName } from '../../components/InlineMarks.tsx';
 import { RichTextView } from '../../components/RichTextView.tsx';
 import { useIsCalmPage } from '../../state/calmParts.ts';
 import { useAllWords } from '../../state/language.tsx';
-import { type LogAnimationGate, useLogAnimationGate } from '../../state/motion.ts';
+import { type LogCellAnimationFlag, useCellAnimationFlag } from '../../state/motion.ts';
 import { useClusterState } from '../../state/PageProvider.tsx';
 import { useLayoutBreakpoint } from '../../state/layoutStore.ts';
 import { useFrameIgnoringHeartbeats } from '../../state/timelineStore.ts';
@@ -34,7 +34,7 @@ export function KeyValueDataPanel() {
   const words = useAllWords().dict;
   const frame = useFrameIgnoringHeartbeats();
   const table = useDictTable(frame);
-  const gate = useLogAnimationGate(frame);
+  const gate = useCellAnimationFlag(frame);
   const mobile = useLayoutBreakpoint() === 'mobile';
   const scroller = useRef<HTMLDivElement>(null);
   const shared = mobile || table.columns.length > 5;
@@ -84,7 +84,7 @@ function VirtualRows({
 }: {
   table: KeyValueTable;
   shared: boolean;
-  gate: LogAnimationGate;
+  gate: LogCellAnimationFlag;
   scroller: RefObject<HTMLDivElement | null>;
 }) {
   const rows = useVirtualizer({
@@ -203,7 +203,7 @@ interface DictRowProps {
   cells: readonly DictCellValue[];
   /** Shows the key once at the left instead of in every cell. */
   shared: boolean;
-  gate: LogAnimationGate;
+  gate: LogCellAnimationFlag;
   style?: CSSProperties;
 }
 
@@ -233,7 +233,7 @@ function sameCell(a: DictCellValue, b: DictCellValue | undefined): boolean {
   return a.node === b?.node && a.down === b.down && a.value === b.value && a.mark === b.mark;
 }
 
-function DictCell({ name, cell, shared, gate }: { name: string; cell: DictCellValue; shared: boolean; gate: LogAnimationGate }) {
+function DictCell({ name, cell, shared, gate }: { name: string; cell: DictCellValue; shared: boolean; gate: LogCellAnimationFlag }) {
   const [shown, setShown] = useState(cell.value);
   const [flashing, setFlashing] = useState(false);
   if (shown !== cell.value) {

@@ -8,7 +8,7 @@ import { usesBuiltInPeers, type BuiltInCourseStep, stepsOfCoursePart } from '../
 import { courseParts } from '../../../grader/testList.ts';
 import { Button } from '../../components/Button.tsx';
 import { IconButton, SegmentedControl } from '../../components/Controls.tsx';
-import { editorStore, showEditorRail, useEditorState } from '../../state/editor/editorStore.ts';
+import { editorStore, showEditorSidePanel, useEditorState } from '../../state/editor/editorStore.ts';
 import { useWriteRaftWords } from '../../state/language.tsx';
 import { useClusterState, usePage } from '../../state/PageProvider.tsx';
 import { setPresenting } from '../../state/layoutStore.ts';
@@ -241,7 +241,7 @@ export function TestsSidePanel() {
   const { summary } = useTestResults();
   const testSummary = useTestSummary();
   const close = (): void => {
-    showEditorRail(null);
+    showEditorSidePanel(null);
     showTab('phone', 'code');
   };
   const head = (

@@ -25,7 +25,7 @@ import {
   resumeTrials,
   markExperimentFieldInvalid,
   setExperimentField,
-  setExperimentSystem,
+  setModelledRaftSystem,
   stopTrials,
   useExperiment,
 } from '../../state/experiments/experimentStore.ts';
@@ -119,7 +119,7 @@ function SystemRow() {
       <select
         id={id}
         value={system ?? ''}
-        onChange={(event) => setExperimentSystem(MODELLED_RAFT_SYSTEMS.find((each) => each === event.target.value) ?? null)}
+        onChange={(event) => setModelledRaftSystem(MODELLED_RAFT_SYSTEMS.find((each) => each === event.target.value) ?? null)}
       >
         <option value="">{words.none}</option>
         {MODELLED_RAFT_SYSTEMS.map((each) => (

@@ -10,7 +10,7 @@ import { CopyableLinkField } from '../../components/LinkField.tsx';
 import { Menu } from '../../components/Menu.tsx';
 import { LiveAnnouncement } from '../../components/RichTextView.tsx';
 import { useExperimentWords } from '../../state/language.tsx';
-import { experimentStore, setExperimentSystem, useExperiment } from '../../state/experiments/experimentStore.ts';
+import { experimentStore, setModelledRaftSystem, useExperiment } from '../../state/experiments/experimentStore.ts';
 import { usePage } from '../../state/PageProvider.tsx';
 import { RESULT_EXPORT_FORMATS, downloadExperimentResult } from './exportResult.ts';
 import { DotPlot, StatisticsTable } from './DotPlot.tsx';
@@ -85,7 +85,7 @@ function ExportButtons({ form }: { form: PlotChartType }) {
           title={words.flags.buttonTitle}
           disabled={isInvalid}
           onClick={() => {
-            setExperimentSystem(system);
+            setModelledRaftSystem(system);
             setOpen('flags');
           }}
         >

@@ -11,7 +11,7 @@ import { SegmentedControl } from '../../components/Controls.tsx';
 import { Dialog } from '../../components/Dialog.tsx';
 import { useCopyToClipboard } from '../../components/LinkField.tsx';
 import { translateToPageLanguage, useExperimentWords } from '../../state/language.tsx';
-import { setExperimentSystem, useExperiment } from '../../state/experiments/experimentStore.ts';
+import { setModelledRaftSystem, useExperiment } from '../../state/experiments/experimentStore.ts';
 import styles from './Experiments.module.css';
 
 export function RealSystemConfigDialog({ system, onClose }: { system: ModelledRaftSystem; onClose: () => void }) {
@@ -51,7 +51,7 @@ export function RealSystemConfigDialog({ system, onClose }: { system: ModelledRa
           label={words.flags.system}
           value={system}
           options={MODELLED_RAFT_SYSTEMS.map((value) => ({ value, label: value }))}
-          onChange={setExperimentSystem}
+          onChange={setModelledRaftSystem}
         />
         <textarea ref={field} value={text} rows={Math.max(2, text.split('\n').length)} readOnly aria-label={words.flags.text} />
         <p aria-live="polite">

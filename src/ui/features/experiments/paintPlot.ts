@@ -2,7 +2,7 @@
 import type { ExperimentVariantStatistics } from '../../../experiments/experimentResult.ts';
 import type { PublishedReferenceStatistics } from '../../../experiments/experimentDefinition.ts';
 import type { CatalogueChunkWords } from '../../../i18n/catalogue.ts';
-import { recommendedColumnIndex } from '../../state/experiments/experimentStore.ts';
+import { getRecommendedSettingsIndex } from '../../state/experiments/experimentStore.ts';
 import type { CanvasPalette, DrawingContext } from '../../viz/canvasPalette.ts';
 import type { Point } from '../../viz/geometry.ts';
 import { variesOnlyElectionTimeout, type PlotGeometry, quantileToY } from './plotGeometry.ts';
@@ -89,7 +89,7 @@ export function paintPlot(context: PlotPaintContext, geometry: PlotGeometry): vo
 function paintBackground(context: PlotPaintContext, geometry: PlotGeometry): void {
   const { pen, palette, words } = context;
   const { box, visibleColumns, spread, answer, ticks } = geometry;
-  const advised = answer.advice.kind === 'compare' ? null : recommendedColumnIndex(answer);
+  const advised = answer.advice.kind === 'compare' ? null : getRecommendedSettingsIndex(answer);
   for (const { column, x } of visibleColumns) {
     const summary = answer.columns[column];
     if (column !== advised && !allTrialsTimedOut(summary)) continue;
@@ -151,7 +151,7 @@ function paintPercentiles(context: PlotPaintContext, geometry: PlotGeometry): vo
       const x = isAtEnd ? box.right + 6 : isNarrow ? last.x - spread / 2 : last.x + spread / 2 + 8;
       drawText(context, words.plot[share], x, taken, { align: isNarrow ? 'right' : 'left', isStrong: true, isOver: true });
     }
-    const advised = isJoined ? points[visibleColumns.findIndex(({ column }) => column === recommendedColumnIndex(answer))] : null;
+    const advised = isJoined ? points[visibleColumns.findIndex(({ column }) => column === getRecommendedSettingsIndex(answer))] : null;
     if (!advised) continue;
     pen.fillStyle = palette.foreground;
     drawDisc(pen, advised, 4.5);
@@ -168,7 +168,7 @@ function paintLabels(context: PlotPaintContext, geometry: PlotGeometry): void {
   for (const { column, x } of visibleColumns) {
     const summary = answer.columns[column];
     if (summary === undefined) continue;
-    const isStrong = column === recommendedColumnIndex(answer) && answer.advice.kind !== 'compare';
+    const isStrong = column === getRecommendedSettingsIndex(answer) && answer.advice.kind !== 'compare';
     const label = words.column(plan, column);
     pen.font = `11px ${palette.fontUi}`;
     const lines = isNumber ? [label.replace(/ ms$/, '')] : wrapText(pen, label, pitch - 8).slice(0, 2);

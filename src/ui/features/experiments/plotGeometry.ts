@@ -5,7 +5,7 @@
 import { scaleLinear, scaleLog } from 'd3';
 import type { ExperimentTrial } from '../../../experiments/trials.ts';
 import type { TrialId } from '../../../session/experiments/trialProtocol.ts';
-import { recommendedColumnIndex, type ExperimentState } from '../../state/experiments/experimentStore.ts';
+import { getRecommendedSettingsIndex, type ExperimentState } from '../../state/experiments/experimentStore.ts';
 import type { Box, Point } from '../../viz/geometry.ts';
 
 export type PlotChartType = 'dots' | 'curves';
@@ -120,7 +120,7 @@ function layOutColumns(data: PlotData, { left, right }: Box, form: PlotChartType
     columns.map((column, i) => ({ column, x: left + ((i + 0.5) * (right - left)) / columns.length }));
   if (form === 'curves' || !variesOnlyElectionTimeout(data) || all.length < 2) return evenly(all);
   if ((right - left) / all.length < MIN_COLUMN_PITCH.number)
-    return evenly(sampleColumns(all, [recommendedColumnIndex(answer), plan.usual]));
+    return evenly(sampleColumns(all, [getRecommendedSettingsIndex(answer), plan.usual]));
   const timeouts = plan.columns.map(({ settings }) => Number(settings.timeoutMs));
   const scale = scaleLog([timeouts[0] ?? 1, timeouts.at(-1) ?? 1], [left + 30, right - 30]);
   const xs = timeouts.map((ms) => scale(ms));
@@ -188,7 +188,7 @@ export function moveDotSelection(
   isFine: boolean,
 ): PositionedTrialDot | null | undefined {
   const { visibleColumns, columns, answer } = geometry;
-  const column = from?.dot.column ?? recommendedColumnIndex(answer) ?? visibleColumns[0]?.column ?? 0;
+  const column = from?.dot.column ?? getRecommendedSettingsIndex(answer) ?? visibleColumns[0]?.column ?? 0;
   const sizeOf = (of: number): number => columns[of]?.length ?? 0;
   const size = sizeOf(column);
   const rank = from?.rank ?? size >> 1;

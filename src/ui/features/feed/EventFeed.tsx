@@ -14,7 +14,7 @@ import { Button } from '../../components/Button.tsx';
 import { PaperSectionTag } from '../../components/InlineMarks.tsx';
 import { RichTextView } from '../../components/RichTextView.tsx';
 import { useAllWords, useLazyDialogWords } from '../../state/language.tsx';
-import { COUNTER_UPDATE_RATE, useClockAnimation } from '../../state/motion.ts';
+import { COUNTER_ANIMATION_PACE, useClockAnimation } from '../../state/motion.ts';
 import { useCluster, useClusterState } from '../../state/PageProvider.tsx';
 import styles from './EventFeed.module.css';
 
@@ -206,7 +206,7 @@ function CursorRow() {
   const ref = useRef<HTMLSpanElement>(null);
   useClockAnimation((now) => {
     if (ref.current !== null) ref.current.textContent = seconds(now);
-  }, COUNTER_UPDATE_RATE);
+  }, COUNTER_ANIMATION_PACE);
   return (
     <div className={styles.cursor}>
       <span ref={ref} />

@@ -11,8 +11,13 @@ import { plainText } from '../../../i18n/text.ts';
 import { Button } from '../../components/Button.tsx';
 import { IconButton } from '../../components/Controls.tsx';
 import { RichTextView, LiveAnnouncement } from '../../components/RichTextView.tsx';
-import { editorStore, type EditorLineMark, setEditorMarks, showEditorRail, useEditorState } from '../../state/editor/editorStore.ts';
-import { deleteRegressionTest, hasSameScenario, saveRegressionTest, useRegressionTests } from '../../state/editor/regressionTests.ts';
+import { editorStore, type EditorLineMark, setEditorMarks, showEditorSidePanel, useEditorState } from '../../state/editor/editorStore.ts';
+import {
+  deleteRegressionTest,
+  isTestOfCounterexample,
+  saveRegressionTest,
+  useRegressionTests,
+} from '../../state/editor/regressionTests.ts';
 import { useClusterState, usePage } from '../../state/PageProvider.tsx';
 import { showTab, uiStore } from '../../state/uiStore.ts';
 import { getBackgroundFuzzer, backgroundFuzzStore, useBackgroundFuzz } from './backgroundFuzzer.ts';
@@ -43,7 +48,7 @@ async function openCounterexampleRail(page: PageController, words: FuzzWords): P
   if (rail !== RAIL) previousRail = rail;
   if (counterexample === null) return;
   if (!(await showCounterexample(page, counterexample, words.runTitle(counterexample)))) return page.notify('bad', words.find.notOpened);
-  showEditorRail(RAIL);
+  showEditorSidePanel(RAIL);
   showTab('right', 'code');
   showTab('phone', 'rail');
 }
@@ -117,7 +122,7 @@ export function CounterexampleSidePanel() {
   const isFixed = fixed !== null && (newest === null || staged?.counterexample.moments.length === 0);
   const counterexample = isFixed ? null : (staged?.counterexample.run.cluster.code && staged.counterexample) || newest;
   const leave = async (): Promise<void> => {
-    showEditorRail(previousRail);
+    showEditorSidePanel(previousRail);
     if (fuzzStore.getState().staged !== null) await returnToPreviousRun(page);
   };
   return (
@@ -204,7 +209,7 @@ function CounterexampleDetails({ counterexample }: { counterexample: FuzzCounter
 function SaveAsTestButton({ counterexample }: { counterexample: FuzzCounterexample }) {
   const words = useFuzzerUiTexts();
   const name = useEditorState(({ open }) => open?.name ?? '');
-  const isSaved = useRegressionTests(name).some((test) => hasSameScenario(test, counterexample.kept));
+  const isSaved = useRegressionTests(name).some((test) => isTestOfCounterexample(test, counterexample.kept));
   const toggle = (): void =>
     isSaved
       ? deleteRegressionTest(name, counterexample.kept)

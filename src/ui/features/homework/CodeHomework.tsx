@@ -17,7 +17,7 @@ import { MAX_TASK_TEXT_LENGTH, MAX_TASK_TITLE_LENGTH } from '../../../session/ho
 import { Button } from '../../components/Button.tsx';
 import { CopyableLinkField } from '../../components/LinkField.tsx';
 import { downloadTextFile } from '../../state/files.ts';
-import { clearSavedAnswers, gradeCodeAnswers, gradesSavedStore, stopGrading } from '../../state/homework/classGrading.ts';
+import { clearSavedAnswers, gradeCodeAnswers, gradeSaveStatusStore, stopGrading } from '../../state/homework/classGrading.ts';
 import { openHomeworkLink, usePastedAnswers, pageUrlWithHash } from '../../state/homework/openHomework.ts';
 import { useHomeworkWords, useWriteRaftWords } from '../../state/language.tsx';
 import { usePage } from '../../state/PageProvider.tsx';
@@ -97,7 +97,7 @@ export function CodeSubmissionsTable({ batch }: { batch: ClassCodeAnswers }) {
   const { answers } = useHomeworkWords();
   const words = useWriteRaftWords().homework;
   const { progress } = usePastedAnswers();
-  const { isSaved } = useStore(gradesSavedStore);
+  const { isSaved } = useStore(gradeSaveStatusStore);
   const { task, terms } = batch;
   const rows = markDuplicateSubmissions(batch.rows);
   const [typed, setTyped] = useState(() => String(terms?.seed ?? randomSeed()));

@@ -28,7 +28,7 @@ import { CopyableLinkField } from '../../components/LinkField.tsx';
 import { RichTextView } from '../../components/RichTextView.tsx';
 import { openHomeworkTask, currentHomeworkRun, usePastedAnswers, pageUrlWithHash } from '../../state/homework/openHomework.ts';
 import { useHomeworkWords } from '../../state/language.tsx';
-import { useGoalPreviews } from '../../state/lessons/lessonNavigation.ts';
+import { useUnmetGoalOverlays } from '../../state/lessons/lessonNavigation.ts';
 import { useClusterState, usePage, usePageState } from '../../state/PageProvider.tsx';
 import { showOverlayPage } from '../../state/uiStore.ts';
 import styles from './HomeworkTaskPanel.module.css';
@@ -210,7 +210,7 @@ function TaskInProgress({ view, name }: { view: TaskView; name: string }) {
     ),
   ) as GoalStatus[];
   const isDone = goals.every(({ reached }) => reached);
-  useGoalPreviews(
+  useUnmetGoalOverlays(
     useMemo(() => task.goals.map(goalToCondition), [task]),
     isDone,
   );

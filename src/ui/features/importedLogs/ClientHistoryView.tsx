@@ -10,7 +10,7 @@ import {
   type ImportedClientHistory,
   type ClientHistoryOperation,
 } from '../../../session/importedLogs/clientHistories.ts';
-import { selectLogLine, useImportedLogsState, useOpenLogs } from '../../state/importedLogs/importedLogsStore.ts';
+import { selectLogLine, useImportedLogsState, useCurrentImportedLogs } from '../../state/importedLogs/importedLogsStore.ts';
 import { useImportedLogWords } from '../../state/language.tsx';
 import { pointerPositionIn } from '../../state/highlights.ts';
 import { useElementSize } from '../../state/useElementSize.ts';
@@ -24,7 +24,7 @@ import styles from './ClientHistoryView.module.css';
  */
 export function LinearizabilityResult({ history }: { history: ImportedClientHistory }) {
   const { history: words, ...all } = useImportedLogWords();
-  const { verdicts } = useOpenLogs().read;
+  const { verdicts } = useCurrentImportedLogs().read;
   const { found, operations, lastLine } = history;
   const verdict = verdicts.find(({ check }) => check === 'linearizability');
   const counts = (['ok', 'refused', 'unknown'] as const).map(
@@ -159,7 +159,7 @@ export interface SelectedClientHistory {
 
 /** Returns the client history that the selected line belongs to, or null if the logs contain no client operations. */
 export function useSelectedClientHistory(): SelectedClientHistory | null {
-  const { read } = useOpenLogs();
+  const { read } = useCurrentImportedLogs();
   const place = useImportedLogsState((state) => state.selectedLine);
   const all = useMemo(() => groupClientHistories(read), [read]);
   const history = useMemo(() => clientHistoryAtLine(all, place), [all, place]);
@@ -188,7 +188,7 @@ export function ClientHistoryView() {
  */
 export function ClientHistoryChartSection({ all, history }: SelectedClientHistory) {
   const words = useImportedLogWords();
-  const { trace, verdicts } = useOpenLogs().read;
+  const { trace, verdicts } = useCurrentImportedLogs().read;
   const { found } = history;
   const verdict = verdicts.find(({ check }) => check === 'linearizability');
   // Only the result `holds` confirms every reply. A violation for another key says nothing about this one.

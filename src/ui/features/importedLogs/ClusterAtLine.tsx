@@ -6,7 +6,7 @@ import type { ImportedMessage } from '../../../importers/importedTrace.ts';
 import type { InferredNodeState } from '../../../importers/knownState.ts';
 import { MessageShape, NodeShape } from '../../components/StageShapes.tsx';
 import { termColorVars } from '../../components/termColors.ts';
-import { useImportedLogsState, useOpenLogs } from '../../state/importedLogs/importedLogsStore.ts';
+import { useImportedLogsState, useCurrentImportedLogs } from '../../state/importedLogs/importedLogsStore.ts';
 import { useImportedLogWords } from '../../state/language.tsx';
 import { useElementSize } from '../../state/useElementSize.ts';
 import { chevronPath } from '../../viz/glyphPaths.ts';
@@ -22,7 +22,7 @@ import styles from './ClusterAtLine.module.css';
 
 /** Describes the event on the selected line, or the last event before it. */
 export function EventHeadline() {
-  const logs = useOpenLogs();
+  const logs = useCurrentImportedLogs();
   const words = useImportedLogWords();
   const { label } = useNodeNames();
   const { event: at, known } = useStateAtSelectedLine();
@@ -41,7 +41,7 @@ export function EventHeadline() {
 export function ClusterAtLogLine() {
   const area = useRef<HTMLDivElement>(null);
   const box = useElementSize(area);
-  const logs = useOpenLogs();
+  const logs = useCurrentImportedLogs();
   const words = useImportedLogWords();
   const names = useNodeNames();
   const { known, lanes } = useStateAtSelectedLine();
@@ -182,7 +182,7 @@ const COLUMNS = 12;
  */
 export function InferredRaftLogs() {
   const words = useImportedLogWords().logs;
-  const { trace } = useOpenLogs().read;
+  const { trace } = useCurrentImportedLogs().read;
   const { known, lanes } = useStateAtSelectedLine();
   const last = Math.max(0, ...lanes.map((lane) => known[lane]?.log.last ?? 0));
   const digits = String(Math.max(last, ...lanes.map((lane) => known[lane]?.term ?? 0))).length;

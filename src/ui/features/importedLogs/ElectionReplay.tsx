@@ -11,9 +11,9 @@ import {
   type LogsWithSimulatedRun,
   replayLogsInSimulator,
   selectLogEvent,
-  showRunBesideLogs,
+  showSimulationBesideLogs,
   useImportedLogsState,
-  useOpenLogs,
+  useCurrentImportedLogs,
   explainReplayDivergence,
 } from '../../state/importedLogs/importedLogsStore.ts';
 import { useImportedLogWords } from '../../state/language.tsx';
@@ -34,7 +34,7 @@ function useElectionReplay(): LogsWithSimulatedRun | null {
 export function ReplayElectionsButton() {
   const page = usePage();
   const words = useImportedLogWords();
-  const { lanes } = useOpenLogs().read.trace;
+  const { lanes } = useCurrentImportedLogs().read.trace;
   const isPlayed = useElectionReplay() !== null;
   const [isBusy, setBusy] = useState(false);
   const hasElection = lanes.some(({ spans }) => spans.some(({ role }) => role === 'candidate' || role === 'leader'));
@@ -69,7 +69,7 @@ function reveal(item: HTMLElement | null): void {
 
 function ElectionList({ played }: { played: LogsWithSimulatedRun }) {
   const page = usePage();
-  const logs = useOpenLogs();
+  const logs = useCurrentImportedLogs();
   const words = useImportedLogWords();
   // The index of the current election, or -1 after the last one.
   const now = useClusterState(({ story, frame }) => (story?.chapters ?? []).findIndex(({ until }) => !isPlaybackPastMoment(frame, until)));
@@ -127,7 +127,7 @@ export function SimulatedRunHeader({ children }: { children: ReactNode }) {
       {children}
       <ReplayElectionsButton />
       {!isPhone && (
-        <IconButton label={words.alone} onClick={() => showRunBesideLogs(false)}>
+        <IconButton label={words.alone} onClick={() => showSimulationBesideLogs(false)}>
           <X size={15} />
         </IconButton>
       )}

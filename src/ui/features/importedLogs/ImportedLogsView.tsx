@@ -10,18 +10,18 @@ import { IconButton, SegmentedControl } from '../../components/Controls.tsx';
 import { termColors } from '../../components/termColors.ts';
 import { showImportSettings } from '../../state/importedLogs/importLogFiles.ts';
 import {
-  updateLeaderReportSelection,
+  updateLeaderChangeSelection,
   importedLogsStore,
-  statementsCitingLogLines,
+  listSentencesCitingLogs,
   showSurroundingLines,
-  showRunBesideLogs,
+  showSimulationBesideLogs,
   selectLogCluster,
   selectLogFile,
   selectLogsTab,
-  stepLogEvent,
-  stepLogLine,
+  selectAdjacentLogEvent,
+  selectAdjacentLogLine,
   useImportedLogsState,
-  useOpenLogs,
+  useCurrentImportedLogs,
 } from '../../state/importedLogs/importedLogsStore.ts';
 import { useImportedLogWords } from '../../state/language.tsx';
 import { useLayoutBreakpoint } from '../../state/layoutStore.ts';
@@ -69,10 +69,10 @@ function handleReportKey({ key, target }: KeyboardEvent): boolean {
   if (key.toLowerCase() === 'a') showSurroundingLines(!leaderSelection.showsAllLines);
   else if ((key === 'Enter' && !isOnControl) || (key === '/' && !leaderSelection.showsAllLines)) showSurroundingLines(true);
   else if (/^[1-9]$/.test(key))
-    updateLeaderReportSelection({ sentence: statementsCitingLogLines(leaderSelection)[Number(key) - 1] ?? leaderSelection.sentence });
+    updateLeaderChangeSelection({ sentence: listSentencesCitingLogs(leaderSelection)[Number(key) - 1] ?? leaderSelection.sentence });
   else if ((key === 'ArrowDown' || key === 'ArrowUp') && !leaderSelection.showsAllLines) {
     const change = changes[changes.findIndex((each) => each === leaderSelection.change) + (key === 'ArrowDown' ? 1 : -1)];
-    if (change !== undefined) updateLeaderReportSelection({ change, sentence: null });
+    if (change !== undefined) updateLeaderChangeSelection({ change, sentence: null });
   } else return false;
   return true;
 }
@@ -81,11 +81,11 @@ function handleLogKey(key: string): boolean {
   switch (key) {
     case 'ArrowDown':
     case 'ArrowUp':
-      stepLogLine(key === 'ArrowDown' ? 1 : -1);
+      selectAdjacentLogLine(key === 'ArrowDown' ? 1 : -1);
       return true;
     case 'ArrowRight':
     case 'ArrowLeft':
-      stepLogEvent(key === 'ArrowRight' ? 1 : -1);
+      selectAdjacentLogEvent(key === 'ArrowRight' ? 1 : -1);
       return true;
     case '/':
       document.querySelector<HTMLElement>('[data-find]')?.focus();
@@ -101,7 +101,7 @@ const LEGEND_ROLES = ['leader', 'candidate', 'follower', null] as const;
 
 /** Renders the controls for stepping through the events of all files, the current event's time, and the legend of roles. */
 function EventStepper() {
-  const logs = useOpenLogs();
+  const logs = useCurrentImportedLogs();
   const words = useImportedLogWords();
   const { event: at, cluster } = useStateAtSelectedLine();
   // On a phone, the simulated run has a separate tab.
@@ -111,10 +111,10 @@ function EventStepper() {
   const time = useSelectedLineTimestamp();
   return (
     <div className={styles.steps}>
-      <IconButton label={words.steps.back} shortcut="←" onClick={() => stepLogEvent(-1)}>
+      <IconButton label={words.steps.back} shortcut="←" onClick={() => selectAdjacentLogEvent(-1)}>
         <ChevronLeft size={18} />
       </IconButton>
-      <IconButton label={words.steps.on} shortcut="→" onClick={() => stepLogEvent(1)}>
+      <IconButton label={words.steps.on} shortcut="→" onClick={() => selectAdjacentLogEvent(1)}>
         <ChevronRight size={18} />
       </IconButton>
       {time !== null && <p className={styles.stepsTime}>{formatLogTime(logs, time, axis.resolution < 1000)}</p>}
@@ -131,7 +131,7 @@ function EventStepper() {
       {!isBeside && !hasRun && (
         <div className={styles.run}>
           <ReplayElectionsButton />
-          <Button icon={<Columns2 size={14} />} title={words.played.besideTitle} onClick={() => showRunBesideLogs(true)}>
+          <Button icon={<Columns2 size={14} />} title={words.played.besideTitle} onClick={() => showSimulationBesideLogs(true)}>
             {words.played.beside}
           </Button>
         </div>
@@ -153,7 +153,7 @@ function EventStepper() {
  */
 function CheckResults() {
   const words = useImportedLogWords();
-  const { verdicts, trace } = useOpenLogs().read;
+  const { verdicts, trace } = useCurrentImportedLogs().read;
   const asked = verdicts
     .filter(({ result }) => result !== 'unasked')
     .toSorted((a, b) => Number(b.result === 'violated') - Number(a.result === 'violated'));
@@ -229,7 +229,7 @@ function CheckResultRow({ verdict }: { verdict: LogCheckVerdict }) {
 /** Describes one violation, with links to the lines that prove it. */
 function ViolationItem({ found }: { found: LogViolation }) {
   const words = useImportedLogWords();
-  const { trace } = useOpenLogs().read;
+  const { trace } = useCurrentImportedLogs().read;
   return (
     <div className={styles.found}>
       <p>{words.violation(trace, found)}</p>
@@ -248,7 +248,7 @@ function ViolationItem({ found }: { found: LogViolation }) {
  */
 export function ImportedLogsView({ run }: { run: ReactNode }) {
   const layout = useLayoutBreakpoint();
-  const { trace } = useOpenLogs().read;
+  const { trace } = useCurrentImportedLogs().read;
   useLogKeys();
   const isHistory = trace.lanes.length + trace.why.length === 0;
   return (
@@ -265,7 +265,7 @@ export function ImportedLogsView({ run }: { run: ReactNode }) {
  */
 function ViolationBanner() {
   const words = useImportedLogWords();
-  const { trace, verdicts } = useOpenLogs().read;
+  const { trace, verdicts } = useCurrentImportedLogs().read;
   const main = firstLogViolation(verdicts);
   const outcome = overallLogOutcome(trace, verdicts);
   if (main === null && outcome !== 'undecided') return null;
@@ -285,7 +285,7 @@ function ViolationBanner() {
 
 function WideLayout({ run }: { run: ReactNode }) {
   const words = useImportedLogWords().tabs;
-  const hasNodes = useOpenLogs().read.trace.lanes.length > 0;
+  const hasNodes = useCurrentImportedLogs().read.trace.lanes.length > 0;
   const answer = useImportedLogsState((state) => state.leaderSelection);
   const view = useImportedLogsState(({ tab }) => (tab === 'leader' || tab === 'verdicts' ? tab : 'text'));
   const views = (['leader', 'text', 'verdicts'] as const).filter((each) => (each === 'leader' ? answer !== null : hasNodes));
@@ -331,7 +331,7 @@ function WideLayout({ run }: { run: ReactNode }) {
 function PhoneLayout({ run }: { run: ReactNode }) {
   const words = useImportedLogWords().tabs;
   const shown = useSelectedClientHistory();
-  const { trace } = useOpenLogs().read;
+  const { trace } = useCurrentImportedLogs().read;
   const hasNodes = trace.lanes.length > 0;
   const answer = useImportedLogsState((state) => state.leaderSelection);
   const others = hasNodes ? (['text', 'picture', 'lanes', 'verdicts', 'run'] as const) : (['text', 'history', 'verdicts'] as const);
@@ -344,7 +344,7 @@ function PhoneLayout({ run }: { run: ReactNode }) {
           label={words.label}
           value={tab}
           options={tabs.map((value) => ({ value, label: words[value] }))}
-          onChange={(next) => (next === 'run' ? showRunBesideLogs(true) : selectLogsTab(next))}
+          onChange={(next) => (next === 'run' ? showSimulationBesideLogs(true) : selectLogsTab(next))}
         />
       </div>
       {hasNodes && (tab === 'text' || tab === 'lanes') && <EventHeadline />}
@@ -361,7 +361,7 @@ function PhoneLayout({ run }: { run: ReactNode }) {
 
 function TimelineSection() {
   const words = useImportedLogWords().lanes;
-  const { axis } = useOpenLogs().read;
+  const { axis } = useCurrentImportedLogs().read;
   return (
     <div className={styles.time}>
       <EventStepper />
@@ -376,7 +376,7 @@ function TimelineSection() {
  * check result.
  */
 export function ImportedLogsBar({ short = false }: { short?: boolean }) {
-  const logs = useOpenLogs();
+  const logs = useCurrentImportedLogs();
   const words = useImportedLogWords();
   const { trace, verdicts } = logs.read;
   const title = words.title(trace.files);
@@ -397,7 +397,7 @@ export function ImportedLogsBar({ short = false }: { short?: boolean }) {
 
 function ClusterSummary() {
   const { facts: words } = useImportedLogWords();
-  const { trace } = useOpenLogs().read;
+  const { trace } = useCurrentImportedLogs().read;
   const { known, lanes } = useStateAtSelectedLine();
   const terms = lanes.flatMap((lane) => known[lane]?.term ?? []);
   const term = terms.length === 0 ? null : Math.max(...terms);

@@ -1,7 +1,7 @@
 /** Renders a link to a line of the imported logs. */
 import type { ReactNode } from 'react';
 import type { LineRef } from '../../../importers/references.ts';
-import { selectLogLine, selectLogsTab, useOpenLogs } from '../../state/importedLogs/importedLogsStore.ts';
+import { selectLogLine, selectLogsTab, useCurrentImportedLogs } from '../../state/importedLogs/importedLogsStore.ts';
 import { useImportedLogWords } from '../../state/language.tsx';
 import { useLayoutBreakpoint } from '../../state/layoutStore.ts';
 import textColumnStyles from './LogTextPanel.module.css';
@@ -12,7 +12,7 @@ import textColumnStyles from './LogTextPanel.module.css';
  */
 export function LogLineLink({ to, children }: { to: LineRef; children?: ReactNode }) {
   const words = useImportedLogWords();
-  const { trace } = useOpenLogs().read;
+  const { trace } = useCurrentImportedLogs().read;
   const isPhone = useLayoutBreakpoint() === 'mobile';
   const go = (): void => {
     selectLogLine(to);

@@ -13,7 +13,7 @@ import {
   selectLogFile,
   showOnlyParsedLines,
   useImportedLogsState,
-  useOpenLogs,
+  useCurrentImportedLogs,
 } from '../../state/importedLogs/importedLogsStore.ts';
 import { useImportedLogWords } from '../../state/language.tsx';
 import { EventIcon } from './EventMark.tsx';
@@ -25,7 +25,7 @@ const LINE_PX = 23;
 
 /** Shows the lines of the selected log file, each preceded by the icon of its event. */
 export function LogTextPanel() {
-  const logs = useOpenLogs();
+  const logs = useCurrentImportedLogs();
   const words = useImportedLogWords();
   const place = useImportedLogsState((state) => state.selectedLine);
   const onlyTold = useImportedLogsState((state) => state.onlyParsedLines);
@@ -142,7 +142,7 @@ function Line({ logs, file, line, isSelected, top }: { logs: ImportedLogs; file:
 
 /** Links to the lines where the selected line's messages were sent or received. */
 function MessageEndLinks() {
-  const logs = useOpenLogs();
+  const logs = useCurrentImportedLogs();
   const names = useNodeNames();
   const { text: words } = useImportedLogWords();
   const place = useImportedLogsState((state) => state.selectedLine);
@@ -177,7 +177,7 @@ function MessageEndLinks() {
  * or by display name.
  */
 function FindField() {
-  const logs = useOpenLogs();
+  const logs = useCurrentImportedLogs();
   const { text: words } = useImportedLogWords();
   const [query, setQuery] = useState('');
   const [result, setResult] = useState('');

@@ -1,7 +1,7 @@
 /** Renders the timeline of imported logs on a canvas, and handles zooming, panning and clicks. */
 import { type KeyboardEvent, useEffect, useMemo, useRef, useState } from 'react';
 import { animationFrameLoop } from '../../../session/page/frameLoop.ts';
-import { selectLogEvent, useImportedLogsState, useOpenLogs } from '../../state/importedLogs/importedLogsStore.ts';
+import { selectLogEvent, useImportedLogsState, useCurrentImportedLogs } from '../../state/importedLogs/importedLogsStore.ts';
 import { useImportedLogWords } from '../../state/language.tsx';
 import { pointerPositionIn } from '../../state/highlights.ts';
 import { pixelRatio } from '../../state/layoutStore.ts';
@@ -31,7 +31,7 @@ const CLICK_PX = 4;
 
 /** Shows the imported logs as a timeline with one row per node. A click selects the log line of the nearest event. */
 export function LogTimeline() {
-  const logs = useOpenLogs();
+  const logs = useCurrentImportedLogs();
   const words = useImportedLogWords();
   const { label } = useNodeNames();
   const time = useSelectedLineTimestamp();

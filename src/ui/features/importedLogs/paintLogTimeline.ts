@@ -3,7 +3,7 @@
 
 import type { ImportedMessage } from '../../../importers/importedTrace.ts';
 import type { ImportedLogWords } from '../../../i18n/catalogue.ts';
-import { statementsCitingLogLines } from '../../state/importedLogs/importedLogsStore.ts';
+import { listSentencesCitingLogs } from '../../state/importedLogs/importedLogsStore.ts';
 import { canvasColorsOf } from '../../viz/canvasPalette.ts';
 import {
   type PlayheadPositionAndLabel,
@@ -114,7 +114,7 @@ function paintGaps(brush: LogPaintContext, scene: LogTimelineDrawingInput): void
 function paintDelays(brush: LogPaintContext, scene: LogTimelineDrawingInput): void {
   const { ctx, palette, words } = brush;
   const labelledTo = new Map<number, number>();
-  for (const { kind, who, at, ms, count } of scene.answer === null ? [] : statementsCitingLogLines(scene.answer)) {
+  for (const { kind, who, at, ms, count } of scene.answer === null ? [] : listSentencesCitingLogs(scene.answer)) {
     const isOne =
       kind === 'chore' || (kind === 'slowSync' && count === 1) || (kind === 'lateHeartbeat' && count < Math.max(3, scene.lanes.length));
     if (!isOne || ms === null) continue;

@@ -1,6 +1,6 @@
 /** Provides the display names of the nodes in imported logs. */
 import type { ImportedTrace } from '../../../importers/importedTrace.ts';
-import { useOpenLogs } from '../../state/importedLogs/importedLogsStore.ts';
+import { useCurrentImportedLogs } from '../../state/importedLogs/importedLogsStore.ts';
 
 /** A part of a log line: either a node's display name or verbatim text. */
 interface TextSpan {
@@ -48,7 +48,7 @@ const known = new WeakMap<ImportedTrace, NodeNames>();
 
 /** Returns the display names of the nodes in the open logs. */
 export function useNodeNames(): NodeNames {
-  const { trace } = useOpenLogs().read;
+  const { trace } = useCurrentImportedLogs().read;
   const names = known.get(trace) ?? buildNodeNames(trace);
   known.set(trace, names);
   return names;

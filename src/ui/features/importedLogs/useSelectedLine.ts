@@ -1,7 +1,7 @@
 /** Provides hooks for the time and the cluster's state at the selected line of the imported logs. */
 import { useMemo } from 'react';
 import type { InferredNodeState } from '../../../importers/knownState.ts';
-import { useImportedLogsState, useOpenLogs } from '../../state/importedLogs/importedLogsStore.ts';
+import { useImportedLogsState, useCurrentImportedLogs } from '../../state/importedLogs/importedLogsStore.ts';
 
 /** The state of an imported cluster at the selected log line. */
 export interface ClusterStateAtLine {
@@ -16,7 +16,7 @@ export interface ClusterStateAtLine {
 
 /** Returns the cluster's state as far as the logs reveal it at the selected line. */
 export function useStateAtSelectedLine(): ClusterStateAtLine {
-  const logs = useOpenLogs();
+  const logs = useCurrentImportedLogs();
   const place = useImportedLogsState((state) => state.selectedLine);
   const event = logs.momentAt(place);
   return useMemo(() => {
@@ -31,7 +31,7 @@ export function useStateAtSelectedLine(): ClusterStateAtLine {
  * sentence of the report on leader changes. Otherwise returns that of the last event before the line. Null if unknown.
  */
 export function useSelectedLineTimestamp(): number | null {
-  const logs = useOpenLogs();
+  const logs = useCurrentImportedLogs();
   return useImportedLogsState(({ selectedLine, leaderSelection }) => {
     const behind = leaderSelection?.sentence?.lines.find(({ file, line }) => file === selectedLine.file && line === selectedLine.line);
     return (logs.eventAt(selectedLine) === null ? behind?.at : undefined) ?? logs.event(logs.momentAt(selectedLine))?.time ?? null;

@@ -17,7 +17,7 @@ import type { EventId } from '../../../trace/ids.ts';
 import { Button } from '../../components/Button.tsx';
 import { RichTextView } from '../../components/RichTextView.tsx';
 import { useIsCalmPage } from '../../state/calmParts.ts';
-import { useDownloadManualScenario } from '../../state/files.ts';
+import { useDownloadStepwiseScenario } from '../../state/files.ts';
 import { useAllWords, useWords } from '../../state/language.tsx';
 import { useCluster, useClusterState } from '../../state/PageProvider.tsx';
 import {
@@ -220,7 +220,7 @@ function EventInspector({ id }: { id: EventId }) {
 /** Renders a button that downloads a scenario with only the steps that led to this event. */
 function SaveCausesButton({ id }: { id: EventId }) {
   const words = useAllWords().schedule;
-  const schedule = useDownloadManualScenario();
+  const schedule = useDownloadStepwiseScenario();
   return (
     <div className={styles.block}>
       <Button look="quiet" title={words.ledToTitle} onClick={() => schedule(id)}>

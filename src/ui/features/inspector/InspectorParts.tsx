@@ -15,9 +15,9 @@ import { RichTextView } from '../../components/RichTextView.tsx';
 import { termColorVars } from '../../components/termColors.ts';
 import { useIsCalmPage } from '../../state/calmParts.ts';
 import { useAllWords } from '../../state/language.tsx';
-import { COUNTER_UPDATE_RATE, useClockAnimation } from '../../state/motion.ts';
+import { COUNTER_ANIMATION_PACE, useClockAnimation } from '../../state/motion.ts';
 import { useCluster, useClusterState } from '../../state/PageProvider.tsx';
-import { useSelectMentionedItem } from '../../state/highlights.ts';
+import { useTextLinkSelector } from '../../state/highlights.ts';
 import { showTab } from '../../state/uiStore.ts';
 import inspectorStyles from './Inspector.module.css';
 import factTableStyles from './FactTable.module.css';
@@ -150,7 +150,7 @@ function PlayheadText({ text }: { text: (now: VirtualMs) => string }) {
   useClockAnimation((now) => {
     const written = text(now);
     if (ref.current !== null && ref.current.textContent !== written) ref.current.textContent = written;
-  }, COUNTER_UPDATE_RATE);
+  }, COUNTER_ANIMATION_PACE);
   return <span ref={ref} />;
 }
 
@@ -200,7 +200,7 @@ function CauseChain({ links }: { links: readonly CauseChainStep[] }) {
 
 function CauseChainRow({ link }: { link: CauseChainStep }) {
   const { inspector, why } = useAllWords();
-  const go = useSelectMentionedItem();
+  const go = useTextLinkSelector();
   const target = targetOf(link);
   const content = (
     <>

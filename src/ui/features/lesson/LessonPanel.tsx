@@ -35,14 +35,14 @@ import {
   useLessonAttempt,
   useLessonSummaryShown,
   useIsLessonCollapsed,
-  useGoalPreviews,
+  useUnmetGoalOverlays,
   useLessonQuestionPhase,
   useCourseProgress,
 } from '../../state/lessons/lessonNavigation.ts';
 import { openBuiltInRun } from '../../state/builtInRuns.ts';
 import { useClusterState, usePage } from '../../state/PageProvider.tsx';
 import { setPresenting } from '../../state/layoutStore.ts';
-import { skipToLessonOutcome } from '../../state/storyNavigation.ts';
+import { skipLessonAnswerPlayback } from '../../state/storyNavigation.ts';
 import { showOverlayPage } from '../../state/uiStore.ts';
 import { PredictionStepView } from './Prediction.tsx';
 import { RevealAnswerStepView } from './Reveal.tsx';
@@ -240,7 +240,7 @@ function PracticeStep({ view: { lesson, at }, step }: { view: OpenLessonState; s
   ) as GoalStatus[];
   const done = useClusterState((state) => isPracticeStepDone(step, buildLessonConditionContext(state)));
   const actions = useClusterState(({ frame, story }) => frame.moment.commands - (story?.lesson?.begins.commands ?? 0));
-  useGoalPreviews(wanted, done);
+  useUnmetGoalOverlays(wanted, done);
   const solvedByUser = done && !help.includes('solve');
   useEffect(() => {
     if (solvedByUser) saveLessonProgress(lesson.id, { done: at, actions });
@@ -359,7 +359,7 @@ export function LessonContent({ view }: { view: OpenLessonState }) {
         page={[lesson.id, at, card, phase, showsFollowUp].join()}
         focused
         footer={card ? <CardFoot lesson={lesson} /> : <LessonFoot view={view} />}
-        onClick={() => skipToLessonOutcome(page)}
+        onClick={() => skipLessonAnswerPlayback(page)}
       >
         {card ? <LessonSummary lesson={lesson} /> : <StepBody key={`${lesson.id} ${at}`} view={view} />}
       </ScrollableTextPane>

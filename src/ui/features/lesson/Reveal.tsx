@@ -24,7 +24,7 @@ import {
   replayLessonStep,
   useLessonAttempt,
   useLessonQuestionPhase,
-  useRevealStepAnnotations,
+  useAnswerRevealAnnotations,
 } from '../../state/lessons/lessonNavigation.ts';
 import { useCluster, useClusterState, usePage } from '../../state/PageProvider.tsx';
 import { timelineOf, useTimelineState } from '../../state/timelineStore.ts';
@@ -132,7 +132,7 @@ function RevealHighlights({
   // If the user drew a log, it is shown beside the actual log, which says more than marking removed entries.
   const isDrawn = asked.asks.by === 'drawing';
   const gone = useMemo(() => (isDrawn ? [] : findTruncatedLogEntries(step)), [step, isDrawn]);
-  useRevealStepAnnotations(rules, gone);
+  useAnswerRevealAnnotations(rules, gone);
   return <RuleMarkers rules={rules} />;
 }
 

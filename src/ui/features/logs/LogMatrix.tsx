@@ -22,7 +22,7 @@ import { highestCommittedIndex, highestTerm, lastLogIndex, currentLeader } from 
 import type { ReplicaCountingMode } from '../../../session/facts/entryCopies.ts';
 import { LazyBoundary, lazyComponent } from '../../components/lazyComponent.tsx';
 import { useAllWords } from '../../state/language.tsx';
-import { useLogAnimationGate } from '../../state/motion.ts';
+import { useCellAnimationFlag } from '../../state/motion.ts';
 import { useCluster, useClusterState } from '../../state/PageProvider.tsx';
 import { pointerPositionIn, usePredictedLog, useLessonAnnotations } from '../../state/highlights.ts';
 import { layoutStore } from '../../state/layoutStore.ts';
@@ -72,7 +72,7 @@ export function LogMatrix({
 }) {
   const words = useAllWords().logs;
   const selection = useClusterState((state) => state.selection);
-  const gate = useLogAnimationGate(frame);
+  const gate = useCellAnimationFlag(frame);
   const marks = useLessonAnnotations();
   const drawn = usePredictedLog();
   const drawnAt = drawn === null ? -1 : frame.nodes.findIndex(({ id }) => id === drawn.node);

@@ -7,7 +7,7 @@ import { type LogCellStatus, logEntryAt, lastLogIndex } from '../../../session/f
 import { OneShotAnimation, type StyleAnimation } from '../../components/Animated.tsx';
 import { termColorVars } from '../../components/termColors.ts';
 import { useAllWords } from '../../state/language.tsx';
-import type { LogAnimationGate } from '../../state/motion.ts';
+import type { LogCellAnimationFlag } from '../../state/motion.ts';
 import { columnX, xAfterColumn, type LogColumnRange, type MatrixSizes, TERM_ONLY_CELL_WIDTH } from './geometry.ts';
 import { decodeLogCellStatus } from './matrixModel.ts';
 import logCellStyles from './LogCell.module.css';
@@ -24,7 +24,7 @@ export interface LogCellProps {
   selected: boolean;
   /** Whether this entry is involved in an invariant violation. */
   broken: boolean;
-  gate: LogAnimationGate;
+  gate: LogCellAnimationFlag;
 }
 
 const FILL: StyleAnimation = { styles: { clipPath: ['inset(0% 100% 0% 0%)', 'inset(0% 0% 0% 0%)'] }, seconds: 0.18, linear: true };
@@ -102,7 +102,7 @@ function TruncatedCells({
   last: number;
   xOf: (index: number) => number;
   width: number;
-  gate: LogAnimationGate;
+  gate: LogCellAnimationFlag;
 }) {
   const [before, setBefore] = useState(entries);
   const [gone, setGone] = useState(none);
@@ -140,7 +140,7 @@ export interface LogCellsProps {
   selected: LogIndex | null;
   /** The comma-separated indexes of this node's entries that are involved in an invariant violation. */
   broken: string;
-  gate: LogAnimationGate;
+  gate: LogCellAnimationFlag;
 }
 
 /** Renders one node's log: its snapshot, its entries, and a line under the entries that have been applied. */

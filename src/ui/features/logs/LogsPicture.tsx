@@ -6,7 +6,7 @@ import type { Frame } from '../../../session/contract/frame.ts';
 import { highestCommittedIndex, highestTerm } from '../../../session/facts/clusterFacts.ts';
 import type { CommitBlocker } from '../../../session/facts/entryCopies.ts';
 import { useAllWords } from '../../state/language.tsx';
-import type { LogAnimationGate } from '../../state/motion.ts';
+import type { LogCellAnimationFlag } from '../../state/motion.ts';
 import { useClusterState } from '../../state/PageProvider.tsx';
 import { useFrameIgnoringHeartbeats } from '../../state/timelineStore.ts';
 import type { logColumnRangeOf, chooseCellWidth, MatrixSizes, matrixSizesFor } from './geometry.ts';
@@ -33,7 +33,7 @@ interface LogMatrixParts extends MatrixLayoutFunctions {
   readonly encodeLogCellStatuses: typeof encodeLogCellStatuses;
 }
 
-const NO_MOTION: LogAnimationGate = { open: false };
+const NO_MOTION: LogCellAnimationFlag = { open: false };
 
 /**
  * Renders the table of all nodes' Raft logs at a fixed width in px, without scrolling. `formatOmitted` writes the caption that

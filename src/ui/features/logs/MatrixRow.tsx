@@ -10,7 +10,7 @@ import { GlossaryWord } from '../../components/GlossaryText.tsx';
 import { NodeName, RoleIcon } from '../../components/InlineMarks.tsx';
 import { termColorVars } from '../../components/termColors.ts';
 import { useAllWords } from '../../state/language.tsx';
-import type { LogAnimationGate } from '../../state/motion.ts';
+import type { LogCellAnimationFlag } from '../../state/motion.ts';
 import { useCluster } from '../../state/PageProvider.tsx';
 import { type VisibleLogColumns, columnX, type LogColumnRange, type MatrixSizes } from './geometry.ts';
 import { LogCells } from './LogRow.tsx';
@@ -162,7 +162,7 @@ export function MatrixRow({
   columns: VisibleLogColumns;
   statuses: string;
   selection: ClusterSelection | null;
-  gate: LogAnimationGate;
+  gate: LogCellAnimationFlag;
 }) {
   const cluster = useCluster();
   const select = useCallback((id: NodeId) => cluster.select({ kind: 'node', node: id }), [cluster]);

@@ -15,7 +15,7 @@ import { translateToPageLanguage, useLazyDialogWords, useWords } from '../../sta
 import { useCluster, usePage } from '../../state/PageProvider.tsx';
 import { layoutStore } from '../../state/layoutStore.ts';
 import { showTab } from '../../state/uiStore.ts';
-import { messagesForField } from '../../state/formDrafts.ts';
+import { pickFieldValidationMessages } from '../../state/formDrafts.ts';
 import {
   countChangedSettings,
   type RunFormValidation,
@@ -47,7 +47,7 @@ function SeedPart({ form, checked, change }: RunFormSectionProps) {
       <NumberField
         {...fields.seed}
         value={form.seed}
-        remarks={messagesForField(checked, 'seed')}
+        remarks={pickFieldValidationMessages(checked, 'seed')}
         onChange={(seed) => change({ seed })}
         extra={
           <IconButton label={anotherSeed} onClick={() => change({ seed: randomSeed() })}>
@@ -79,28 +79,28 @@ function TimingPart({ form, checked, change }: RunFormSectionProps) {
         {...words.fields.election}
         unit="ms"
         value={form.election}
-        remarks={messagesForField(checked, 'election')}
+        remarks={pickFieldValidationMessages(checked, 'election')}
         onChange={(election) => change({ election })}
       />
       <NumberField
         {...words.fields.heartbeat}
         unit="ms"
         value={form.heartbeat}
-        remarks={messagesForField(checked, 'heartbeat')}
+        remarks={pickFieldValidationMessages(checked, 'heartbeat')}
         onChange={(heartbeat) => change({ heartbeat })}
       />
       <RangeField
         {...words.fields.latency}
         unit="ms"
         value={form.latency}
-        remarks={messagesForField(checked, 'latency')}
+        remarks={pickFieldValidationMessages(checked, 'latency')}
         onChange={(latency) => change({ latency })}
       />
       <RangeField
         {...words.fields.fsync}
         unit="ms"
         value={form.fsync}
-        remarks={messagesForField(checked, 'fsync')}
+        remarks={pickFieldValidationMessages(checked, 'fsync')}
         onChange={(fsync) => change({ fsync })}
       />
     </section>
@@ -117,14 +117,14 @@ function NetworkPart({ form, checked, change }: RunFormSectionProps) {
         {...words.fields.loss}
         unit="%"
         value={form.loss}
-        remarks={messagesForField(checked, 'loss')}
+        remarks={pickFieldValidationMessages(checked, 'loss')}
         onChange={(loss) => change({ loss })}
       />
       <NumberField
         {...words.fields.duplicate}
         unit="%"
         value={form.duplicate}
-        remarks={messagesForField(checked, 'duplicate')}
+        remarks={pickFieldValidationMessages(checked, 'duplicate')}
         onChange={(duplicate) => change({ duplicate })}
       />
       <Switch
@@ -177,7 +177,7 @@ function RaftPart({ form, checked, change }: RunFormSectionProps) {
           key={entry.key}
           entry={entry}
           value={form.options[entry.key]}
-          errors={messagesForField(checked, entry.key).errors}
+          errors={pickFieldValidationMessages(checked, entry.key).errors}
           onChange={(value) => change({ options: { ...form.options, [entry.key]: value } })}
         />
       ))}

@@ -13,7 +13,7 @@ import {
   type EditableRaftOptionKey,
   draftToRaftOptions,
   type NumberRangeDraft,
-  toRangeInput,
+  toNumberRangeDraft,
 } from '../../state/formDrafts.ts';
 
 /** The timing fields of the form for a new run that a preset sets together, all in ms. */
@@ -63,10 +63,10 @@ export function setupToRunForm({ seed, cluster, network, disk }: RunSetup): RunF
   return {
     size: String(Math.min(9, cluster.nodes.length)),
     seed: String(seed),
-    election: toRangeInput(options.electionTimeoutMs),
+    election: toNumberRangeDraft(options.electionTimeoutMs),
     heartbeat: String(options.heartbeatMs),
-    latency: toRangeInput(network.latencyMs),
-    fsync: toRangeInput(disk.fsyncMs),
+    latency: toNumberRangeDraft(network.latencyMs),
+    fsync: toNumberRangeDraft(disk.fsyncMs),
     loss: percent(network.loss),
     duplicate: percent(network.duplicate),
     reorder: network.reorder,

@@ -9,7 +9,7 @@ import { NodeShape } from '../../components/StageShapes.tsx';
 import { termColorVars } from '../../components/termColors.ts';
 import { useIsCalmPage } from '../../state/calmParts.ts';
 import { useWords } from '../../state/language.tsx';
-import { COUNTER_UPDATE_RATE, useClockAnimation } from '../../state/motion.ts';
+import { COUNTER_ANIMATION_PACE, useClockAnimation } from '../../state/motion.ts';
 import { useClusterState } from '../../state/PageProvider.tsx';
 import { checkMarkPath, crossPath, pauseIconPath, powerIconPath } from '../../viz/glyphPaths.ts';
 import { type NodeLabelPlacement, NODE_NAME_FONT, type LabelRowCount, COMPACT_NODE_NAME_FONT } from '../../viz/labels/nodeLabels.ts';
@@ -225,7 +225,7 @@ function ActivityText({ doing, label }: { doing: NodeDisplayData['doing']; label
     written.current = text;
     // Updating the text node is cheaper than replacing it.
     (line.current.firstChild ?? line.current).textContent = truncateToWidth(text, label.room, DETAIL_FONT);
-  }, COUNTER_UPDATE_RATE);
+  }, COUNTER_ANIMATION_PACE);
   const first = (doing.kind === 'timeout' && doing.first) || undefined;
   return <text ref={line} x={label.x} y={label.detailY} textAnchor={label.anchor} className={styles.detail} data-first={first} />;
 }

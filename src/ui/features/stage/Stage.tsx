@@ -20,7 +20,7 @@ import { ContextMenu } from '../../components/Menu.tsx';
 import { useIsCalmPage, useLayoutSectionShown } from '../../state/calmParts.ts';
 import { focusWithoutRing, wasFocusedByKeyboard } from '../../state/focus.ts';
 import { useWords } from '../../state/language.tsx';
-import { useClockAnimation, useLogAnimationGate } from '../../state/motion.ts';
+import { useClockAnimation, useCellAnimationFlag } from '../../state/motion.ts';
 import { useClusterState, usePageState } from '../../state/PageProvider.tsx';
 import { useLessonAnnotations } from '../../state/highlights.ts';
 import { useReducedMotion, useLayoutState } from '../../state/layoutStore.ts';
@@ -100,7 +100,7 @@ export function Stage({ widthPx, heightPx }: { widthPx: number; heightPx: number
   const speed = usePageState((state) => state.speed);
   const marks = useLessonAnnotations();
   const reducedMotion = useReducedMotion();
-  const gate = useLogAnimationGate(frame);
+  const gate = useCellAnimationFlag(frame);
   const { menu, openMenu, closeMenu } = useStageMenu();
   const svg = useRef<SVGSVGElement>(null);
 

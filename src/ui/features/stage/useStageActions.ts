@@ -9,7 +9,7 @@ import { showClientHistory } from '../../state/clusterActions.ts';
 import { useWords } from '../../state/language.tsx';
 import { useCluster, usePage } from '../../state/PageProvider.tsx';
 import { pointerPositionIn } from '../../state/highlights.ts';
-import { skipToLessonOutcome } from '../../state/storyNavigation.ts';
+import { skipLessonAnswerPlayback } from '../../state/storyNavigation.ts';
 import { bothLinkDirections, linksCrossedBy, type LinkCutDirection, type LinkedNodePair } from '../../viz/cutLines.ts';
 import { findNearestWithinRadius, type Point } from '../../viz/geometry.ts';
 import type { StageGeometry } from '../../viz/ring.ts';
@@ -90,7 +90,7 @@ export function useStageGestureHandlers(scene: StageGestureContext): StageGestur
       return envelope === undefined || linkTrack === null ? null : { envelope, track: linkTrack.track };
     },
     onClick: (target, at, alt) => {
-      if (!skipToLessonOutcome(page)) handleClick(cluster, target, alt, scene, () => menu(target, at));
+      if (!skipLessonAnswerPlayback(page)) handleClick(cluster, target, alt, scene, () => menu(target, at));
     },
     onContextMenu: menu,
     onCutDrawn: slice,

@@ -16,7 +16,7 @@ import { Button, Kbd } from '../../components/Button.tsx';
 import { RoleIcon, PaperSectionTag } from '../../components/InlineMarks.tsx';
 import { RichTextView, LiveAnnouncement } from '../../components/RichTextView.tsx';
 import { useAllWords, useWords } from '../../state/language.tsx';
-import { COUNTER_UPDATE_RATE, useClockAnimation } from '../../state/motion.ts';
+import { COUNTER_ANIMATION_PACE, useClockAnimation } from '../../state/motion.ts';
 import { compareWithoutBugs, rerunWithoutBugs } from '../../state/builtInRuns.ts';
 import { useCluster, useClusterState, usePage, usePageState } from '../../state/PageProvider.tsx';
 import { showTab } from '../../state/uiStore.ts';
@@ -37,7 +37,7 @@ export function SkipIdleTimeButton() {
   useClockAnimation((now) => {
     const waits = isLongWait(page.store.getState(), store.getState(), now);
     if (waits !== offered) setOffered(waits);
-  }, COUNTER_UPDATE_RATE);
+  }, COUNTER_ANIMATION_PACE);
   if (!offered) return null;
   return (
     <Button icon={<FastForward size={14} />} title={words.title} onClick={() => page.skipWait()}>

@@ -3,7 +3,7 @@ import { ChevronLeft, ChevronRight, Presentation } from 'lucide-react';
 import { useStore } from 'zustand';
 import { IconButton } from '../../components/Controls.tsx';
 import { setPresenting, useMediaQuery } from '../../state/layoutStore.ts';
-import { setStoryCollapsed, storyRailStore } from '../../state/storyNavigation.ts';
+import { setStoryCollapsed, storyPanelStore } from '../../state/storyNavigation.ts';
 import { usePageState } from '../../state/PageProvider.tsx';
 import { useAllWords } from '../../state/language.tsx';
 import { StoryNavButtons, StoryHeader, StoryChapterList, type OpenStoryState, StoryProgress, useStory } from './StoryText.tsx';
@@ -18,7 +18,7 @@ export function StorySidePanel() {
   const { story: words, app } = useAllWords();
   const narrow = useMediaQuery('(max-width: 1023px)');
   const compared = usePageState((state) => state.second !== null);
-  const folded = useStore(storyRailStore, (state) => state.folded) ?? (narrow || compared);
+  const folded = useStore(storyPanelStore, (state) => state.folded) ?? (narrow || compared);
   if (view === null) return null;
   if (folded) return <FoldedRail view={view} />;
   return (

@@ -13,7 +13,7 @@ import { TimelineLegend, MessageFilterControl } from '../../components/TimelineL
 import { Menu } from '../../components/Menu.tsx';
 import type { MenuAction } from '../../components/menuEntry.ts';
 import { useWords } from '../../state/language.tsx';
-import { COUNTER_UPDATE_RATE, useClockAnimation } from '../../state/motion.ts';
+import { COUNTER_ANIMATION_PACE, useClockAnimation } from '../../state/motion.ts';
 import { useCluster, useClusterState, usePage, usePageState } from '../../state/PageProvider.tsx';
 import { StepUnitField, StepUnitControl, PlayButtons } from './PlayButtons.tsx';
 import { MiniTimeline } from './MiniTimeline.tsx';
@@ -93,7 +93,7 @@ export function VirtualTimeDisplay() {
     if (!(firstChild instanceof Text) || firstChild.data === text) return;
     if (firstChild.length !== text.length) place.style.width = widthOf(text);
     firstChild.data = text;
-  }, COUNTER_UPDATE_RATE);
+  }, COUNTER_ANIMATION_PACE);
   if (manual) {
     return (
       <span className={styles.clock} data-testid="clock" title={words.countTitle}>

@@ -1,6 +1,6 @@
 /** Decides what the play button does at the current moment. */
 import { canPlaybackAdvance } from '../../../session/facts/clusterFacts.ts';
-import { useClusterState, usePage, usePageState, useStateOfCluster } from '../../state/PageProvider.tsx';
+import { useClusterState, usePage, usePageState, useGivenClusterState } from '../../state/PageProvider.tsx';
 import { isStoryFinished } from '../../state/storyNavigation.ts';
 
 /**
@@ -12,7 +12,7 @@ export function usePlayButtonAction(): 'pause' | 'play' | 'again' | 'off' {
   const playing = usePageState((state) => state.playing);
   const second = usePageState((state) => state.second);
   const more = useClusterState(canPlaybackAdvance);
-  const moreInSecond = useStateOfCluster(second ?? page.first, canPlaybackAdvance);
+  const moreInSecond = useGivenClusterState(second ?? page.first, canPlaybackAdvance);
   const storyEnded = useClusterState(isStoryFinished) && second === null;
   if (playing) return 'pause';
   if (storyEnded) return 'again';

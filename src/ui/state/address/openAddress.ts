@@ -28,7 +28,7 @@ export async function openUrlHash(page: PageController, hash: string): Promise<b
   const [, talk] = /^#talk=(\d{1,3})$/.exec(hash) ?? [];
   if (talk !== undefined) return (await import('../presenting/presentation.ts')).openLectureByLength(page, talk);
   const [write, place] = /^#write(?:=(.+))?$/.exec(hash) ?? [];
-  if (write !== undefined) return (await import('../editor/openEditor.ts')).openEditorAt(page, place ?? null);
+  if (write !== undefined) return (await import('../editor/openEditor.ts')).openEditorAtExercise(page, place ?? null);
   const named = parseShortUrlHash(hash);
   if (named === null) return false;
   return 'lesson' in named.offered ? openStep(page, named.offered.lesson, named.at) : openRun(page, named.offered, named.at);

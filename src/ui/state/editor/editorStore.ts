@@ -115,7 +115,7 @@ export function editorUrlHash(): string | null {
  * Shows the named sidebar of the code editor's layout beside the cluster diagram. Null hides the sidebar and gives its space to
  * the diagram.
  */
-export function showEditorRail(rail: string | null): void {
+export function showEditorSidePanel(rail: string | null): void {
   editorStore.setState({ rail });
 }
 
@@ -134,6 +134,6 @@ export function goToLine(line: number): void {
 }
 
 /** Sets the function that plays back the run of the test that the editor's code fails, or null if no test fails. */
-export function setFailedTestPlayer(play: (() => void) | null): void {
+export function registerFailedTestPlayback(play: (() => void) | null): void {
   editorStore.setState({ playFailedTest: play });
 }

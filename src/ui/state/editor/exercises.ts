@@ -74,7 +74,7 @@ export function saveExerciseProgress(id: string, change: Partial<ExerciseProgres
   savedProgress.put(id, (before = { done: false, hints: 0, at: 0 }) => ({ ...before, ...change }));
 }
 
-export function savedStepSolutions(): LearnerCodeByStep {
+export function getSavedLearnerCode(): LearnerCodeByStep {
   return Object.fromEntries(courseSteps.map(({ id }) => [id, exerciseProgressOf(id)?.written]));
 }
 

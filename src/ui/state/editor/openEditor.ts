@@ -11,8 +11,8 @@ import { firstVisitSetup } from '../../../session/page/initialRun.ts';
 import { loadWords } from '../language.tsx';
 import { downloadTextFile } from '../files.ts';
 import { showOverlayPage, showTab } from '../uiStore.ts';
-import { waitForPendingPreviews } from './previewRuns.ts';
-import { editorStore, type OpenEditorDocument, openEditorDocument, showEditorRail, type EditorDocumentSpec } from './editorStore.ts';
+import { waitForCodePreviews } from './previewRuns.ts';
+import { editorStore, type OpenEditorDocument, openEditorDocument, showEditorSidePanel, type EditorDocumentSpec } from './editorStore.ts';
 import { getSavedCodeDocument, MY_RAFT_DOCUMENT_NAME } from './savedSources.ts';
 import { checkCodeInSandbox, myRaftDocument, getEditorRunSync } from './editorSync.ts';
 
@@ -39,10 +39,10 @@ export function openEditor(page: PageController, text: EditorDocumentSpec = myRa
 }
 
 async function openRun(page: PageController, toOpen: EditorDocumentSpec): Promise<boolean> {
-  await waitForPendingPreviews();
+  await waitForCodePreviews();
   if (!hasCode(page)) runBeforeEditor = page.toSavedRun();
   getEditorRunSync(page);
-  showEditorRail(null);
+  showEditorSidePanel(null);
   const saved = openEditorDocument(toOpen);
   const { text: now, versions } = saved.store.getState();
   // The saved source may be half-written. If it doesn't load, run the latest version that did.
@@ -60,7 +60,7 @@ async function openRun(page: PageController, toOpen: EditorDocumentSpec): Promis
 }
 
 /** Opens the code editor for the URL hash `#write` (if `place` is null) or `#write=PLACE`, where `place` identifies an exercise. */
-export async function openEditorAt(page: PageController, place: string | null): Promise<boolean> {
+export async function openEditorAtExercise(page: PageController, place: string | null): Promise<boolean> {
   return place === null ? openEditor(page) : (await import('./openExercise.ts')).openExercise(page, place);
 }
 

@@ -19,14 +19,14 @@ import { LinkError } from '../../../session/links/linkContents.ts';
 import { runAsPendingOperation } from '../../../session/page/busy.ts';
 import { hasCodeCrashedTab } from '../../../session/page/code/consent.ts';
 import { browserHistoryWriter } from '../address/runHistory.ts';
-import { editorStore, goToLine, openEditorDocument, showEditorRail, type EditorDocumentSpec } from './editorStore.ts';
+import { editorStore, goToLine, openEditorDocument, showEditorSidePanel, type EditorDocumentSpec } from './editorStore.ts';
 import { getSavedCodeDocument } from './savedSources.ts';
 import { checkCodeInSandbox, getEditorRunSync } from './editorSync.ts';
 import { loadWords } from '../language.tsx';
 import { showOverlayPage, showTab } from '../uiStore.ts';
-import { getTestRunner, testsRailOfExercise, buildDemoRun } from './testResults.ts';
+import { getTestRunner, chooseExerciseTestPanel, buildDemoRun } from './testResults.ts';
 import { getRuleGrader } from './ruleVerdicts.ts';
-import { createDemoCluster, waitForPendingPreviews, showPreviewRun } from './previewRuns.ts';
+import { createDemoClusterRun, waitForCodePreviews, showCodePreviewRun } from './previewRuns.ts';
 import {
   type CourseExercise,
   findCourseExercise,
@@ -35,7 +35,7 @@ import {
   exerciseProgressOf,
   type RuleExerciseRef,
   ruleExerciseIds,
-  savedStepSolutions,
+  getSavedLearnerCode,
 } from './exercises.ts';
 
 /**
@@ -44,7 +44,7 @@ import {
  */
 export function openExercise(page: PageController, id: string): Promise<boolean> {
   return runAsPendingOperation(page.store, async () => {
-    await waitForPendingPreviews();
+    await waitForCodePreviews();
     const place = findCourseExercise(id === 'rule' ? firstUnsolvedExercise(ruleExerciseIds) : id);
     const isOpen = await (place === null ? openHomework(page, id) : place.is === 'rule' ? openRule(page, place) : openStep(page, place));
     if (!isOpen) return false;
@@ -59,14 +59,14 @@ export function openExercise(page: PageController, id: string): Promise<boolean>
 async function openRule(page: PageController, { id, exercise }: RuleExerciseRef): Promise<boolean> {
   getEditorRunSync(page);
   openEditorDocument({ name: id, start: wrapInRuleSignature(exercise, ''), file: `${exercise.rule}.js`, place: id, remakes: false });
-  showEditorRail('rule');
+  showEditorSidePanel('rule');
   const isOpen = await getRuleGrader(page).begin();
   if (isOpen) goToLine(2);
   return isOpen;
 }
 
 async function openStep(page: PageController, { id, step }: Extract<CourseExercise, { is: 'step' }>): Promise<boolean> {
-  const start = starterSourceOfStep(step, savedStepSolutions());
+  const start = starterSourceOfStep(step, getSavedLearnerCode());
   const before = exerciseProgressOf(id)?.start ?? start;
   const name = `step/${id}`;
   const saved = getSavedCodeDocument(name, before);
@@ -78,7 +78,7 @@ async function openStep(page: PageController, { id, step }: Extract<CourseExerci
 async function openWithCluster(page: PageController, toOpen: EditorDocumentSpec, writes: readonly string[]): Promise<boolean> {
   getEditorRunSync(page);
   const saved = openEditorDocument(toOpen);
-  showEditorRail(testsRailOfExercise(toOpen.place));
+  showEditorSidePanel(chooseExerciseTestPanel(toOpen.place));
   const { text: now } = saved.store.getState();
   // The saved source may be half-written. If it doesn't load, run the initial source instead.
   const text = now === toOpen.start || (await checkCodeInSandbox(now, undefined)).runs || hasCodeCrashedTab(now) ? now : toOpen.start;
@@ -86,7 +86,7 @@ async function openWithCluster(page: PageController, toOpen: EditorDocumentSpec,
   if (editorStore.getState().open?.kept !== saved) return false;
   saved.markAsRun(text);
   getTestRunner(page);
-  const shows = async (each: string): Promise<boolean> => showPreviewRun(page, await buildDemoRun(each));
+  const shows = async (each: string): Promise<boolean> => showCodePreviewRun(page, await buildDemoRun(each));
   // A user who declines to run source that crashed a tab still gets the editor, to fix it.
   if (!(await shows(text)) && !(hasCodeCrashedTab(text) && text !== toOpen.start && (await shows(toOpen.start)))) return false;
   page.play();
@@ -126,13 +126,13 @@ async function openHomework(page: PageController, place: string): Promise<boolea
 async function openAnswer(page: PageController, place: string): Promise<boolean> {
   const { name, code, task } = readCodeAnswerLink(`#${place}`);
   const title = (await loadWords('write')).homework.answerOf(name);
-  if (!(await showPreviewRun(page, createDemoCluster(title, { text: code }, 'S1', task.stage === 'snapshots'), false))) return false;
+  if (!(await showCodePreviewRun(page, createDemoClusterRun(title, { text: code }, 'S1', task.stage === 'snapshots'), false))) return false;
   getEditorRunSync(page);
   const saved = openEditorDocument({ name: documentNameOf('answer', place), start: code, place });
   // The verdict must be about the submitted code, so replace any edits made to it since.
   saved.replace(code, 'link');
   saved.markAsRun(code);
-  showEditorRail('homework');
+  showEditorSidePanel('homework');
   browserHistoryWriter.replaceHash(`#write=${place}`);
   getTestRunner(page);
   return true;

@@ -13,7 +13,7 @@ import { type ClusterUserCode, type Run, RUN_VERSION } from '../../../trace/run.
 import { buildSingleBranchFields } from '../../../session/contract/singleBranch.ts';
 import { loadWords } from '../language.tsx';
 
-export interface PreviewRun {
+export interface CodePreviewRun {
   readonly title: string;
   readonly run: Run;
   /** The event at which the run opens, and at which playback stops. */
@@ -38,7 +38,7 @@ const opening = new Set<Promise<unknown>>();
  * in the editor: a run that opens loads its own source there, so a late preview of the previous file would switch the editor
  * back.
  */
-export async function waitForPendingPreviews(): Promise<void> {
+export async function waitForCodePreviews(): Promise<void> {
   while (opening.size > 0) await Promise.allSettled(opening);
 }
 
@@ -47,9 +47,9 @@ export async function waitForPendingPreviews(): Promise<void> {
  * whether that succeeded. For the user's own code, a failure is reported in a notice.
  * @param isOwn false if the code is someone else's and needs the user's consent to run
  */
-export async function showPreviewRun(
+export async function showCodePreviewRun(
   page: PageController,
-  { title, run, event, events = event }: PreviewRun,
+  { title, run, event, events = event }: CodePreviewRun,
   isOwn = true,
 ): Promise<boolean> {
   const { version: _version, commands: all, ...setup } = run;
@@ -72,7 +72,7 @@ export async function showPreviewRun(
  * Returns true if the cluster diagram still shows the run that the code editor last opened automatically (for a test, an exercise
  * or a demonstration), and the user hasn't acted in that run.
  */
-export function isPreviewUntouched(page: PageController): boolean {
+export function isCodePreviewUnmodified(page: PageController): boolean {
   const run = page.toSavedRun();
   const [branch, another] = run?.branches ?? [];
   return (
@@ -84,7 +84,7 @@ export function isPreviewUntouched(page: PageController): boolean {
 }
 
 /** Returns true if the page shows exactly this run, which the code editor opens as a preview of the user's code, at this event. */
-export function isPreviewShown(page: PageController, { title, run, event }: PreviewRun): boolean {
+export function isCodePreviewShown(page: PageController, { title, run, event }: CodePreviewRun): boolean {
   const now = page.toSavedRun();
   const given = run.commands.filter(({ afterEvents }) => afterEvents < event);
   const has = now?.branches[0]?.commands.filter(({ afterEvents }) => afterEvents < event);
@@ -94,8 +94,8 @@ export function isPreviewShown(page: PageController, { title, run, event }: Prev
 /** How much of a preview is played before its event: this many events, or this many virtual ms in a spec test. */
 const LEAD_IN = { events: 60, specTestMs: 80 };
 
-export async function playPreviewRun(page: PageController, run: PreviewRun): Promise<void> {
-  if (!(await showPreviewRun(page, run))) return;
+export async function playCodePreviewRun(page: PageController, run: CodePreviewRun): Promise<void> {
+  if (!(await showCodePreviewRun(page, run))) return;
   const { time } = page.first.store.getState().frame;
   if (!isSpecTestRun(run.run)) page.first.seekEvent(Math.max(0, run.event - LEAD_IN.events));
   else if (time > LEAD_IN.specTestMs) page.seekTime(time - LEAD_IN.specTestMs);
@@ -104,7 +104,7 @@ export async function playPreviewRun(page: PageController, run: PreviewRun): Pro
 }
 
 /** Builds a run of five nodes with a client that keeps writing. The node `first` starts an election before the others. */
-export function createDemoCluster(title: string, code: ClusterUserCode, first: string, takesSnapshots: boolean): PreviewRun {
+export function createDemoClusterRun(title: string, code: ClusterUserCode, first: string, takesSnapshots: boolean): CodePreviewRun {
   const given: RunCommand[] = [
     { type: 'startClient', client: 'C1', settings: defaultAutoClientSettings },
     { type: 'campaign', node: first },

@@ -26,7 +26,7 @@ export function useRegressionTests(documentName: string): readonly RegressionTes
   return useStore(savedTests.store, (all) => all[documentName] ?? NONE);
 }
 
-export function hasSameScenario({ find }: RegressionTest, other: SavedCounterexample): boolean {
+export function isTestOfCounterexample({ find }: RegressionTest, other: SavedCounterexample): boolean {
   return JSON.stringify(find.scenario) === JSON.stringify(other.scenario);
 }
 
@@ -38,10 +38,10 @@ export function saveRegressionTest(documentName: string, test: RegressionTest): 
   savedTests.put(documentName, (all = []) => {
     let name = test.name;
     for (let number = 2; all.some((each) => each.name === name); number += 1) name = `${test.name} (${number})`;
-    return [...all.filter((each) => !hasSameScenario(each, test.find)), { ...test, name }];
+    return [...all.filter((each) => !isTestOfCounterexample(each, test.find)), { ...test, name }];
   });
 }
 
 export function deleteRegressionTest(documentName: string, find: SavedCounterexample): void {
-  savedTests.put(documentName, (all = []) => all.filter((each) => !hasSameScenario(each, find)));
+  savedTests.put(documentName, (all = []) => all.filter((each) => !isTestOfCounterexample(each, find)));
 }

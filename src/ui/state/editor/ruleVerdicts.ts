@@ -9,10 +9,10 @@ import type { PageController } from '../../../session/contract/page.ts';
 import { runAsPendingOperation } from '../../../session/page/busy.ts';
 import { isCodeTrusted, trustCode } from '../../../session/page/code/consent.ts';
 import { startJob } from '../../../session/sandbox/jobs.ts';
-import { editorStore, setFailedTestPlayer } from './editorStore.ts';
+import { editorStore, registerFailedTestPlayback } from './editorStore.ts';
 import { type ResultWithGradedCode, useIsResultStale } from './staleness.ts';
 import { loadWords } from '../language.tsx';
-import { isPreviewShown, playPreviewRun, showPreviewRun, type PreviewRun } from './previewRuns.ts';
+import { isCodePreviewShown, playCodePreviewRun, showCodePreviewRun, type CodePreviewRun } from './previewRuns.ts';
 import { findCourseExercise, saveExerciseProgress, type RuleExerciseRef } from './exercises.ts';
 
 /** The delay after a keystroke: longer than the gap between two keys, and shorter than the pause between two words. */
@@ -54,7 +54,7 @@ class LiveRuleGrader {
   /** Plays the run on the stage up to the event that shows the failure. */
   async play(): Promise<void> {
     const { scene } = ruleStore.getState();
-    if (scene !== null) await playPreviewRun(this.#page, await stageRunOf(scene));
+    if (scene !== null) await playCodePreviewRun(this.#page, await stageRunOf(scene));
   }
 
   #scheduleGrading(afterMs: number, opens = false): Promise<boolean> {
@@ -84,7 +84,7 @@ class LiveRuleGrader {
       const onVerdict = (verdict: NonNullable<RuleState['verdict']>): void => {
         ruleStore.setState({ verdict, text });
         if (verdict.is === 'right') saveExerciseProgress(place.id, { done: true });
-        setFailedTestPlayer(verdict.is === 'wrong' ? () => void this.play() : null);
+        registerFailedTestPlayback(verdict.is === 'wrong' ? () => void this.play() : null);
         if (!('scene' in verdict)) return resolve(false);
         if (verdict.scene.name !== shown) resolve(runAsPendingOperation(this.#page.store, () => this.#show(verdict.scene, signal)));
         shown = verdict.scene.name;
@@ -103,11 +103,11 @@ class LiveRuleGrader {
     if (signal.aborted) return false;
     editorStore.getState().open?.kept.markAsRun(scene.run.cluster.code?.text ?? '');
     ruleStore.setState({ scene });
-    return isPreviewShown(this.#page, run) || showPreviewRun(this.#page, run);
+    return isCodePreviewShown(this.#page, run) || showCodePreviewRun(this.#page, run);
   }
 }
 
-async function stageRunOf({ run, event, events }: RuleExampleRun): Promise<PreviewRun> {
+async function stageRunOf({ run, event, events }: RuleExampleRun): Promise<CodePreviewRun> {
   return { title: (await loadWords('write')).list.oneRule, run, event, events };
 }
 

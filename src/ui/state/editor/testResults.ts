@@ -25,12 +25,19 @@ import { detectShareLinkKind } from '../../../session/links/link.ts';
 import { runAsPendingOperation } from '../../../session/page/busy.ts';
 import { isCodeTrusted } from '../../../session/page/code/consent.ts';
 import { startJob } from '../../../session/sandbox/jobs.ts';
-import { editorStore, setEditorMarks, setFailedTestPlayer } from './editorStore.ts';
+import { editorStore, setEditorMarks, registerFailedTestPlayback } from './editorStore.ts';
 import { regressionTestStore } from './regressionTests.ts';
 import { type ResultWithGradedCode, useIsResultStale } from './staleness.ts';
 import { editorSyncStore } from './editorSync.ts';
 import { loadWords } from '../language.tsx';
-import { createDemoCluster, isPreviewShown, isPreviewUntouched, playPreviewRun, showPreviewRun, type PreviewRun } from './previewRuns.ts';
+import {
+  createDemoClusterRun,
+  isCodePreviewShown,
+  isCodePreviewUnmodified,
+  playCodePreviewRun,
+  showCodePreviewRun,
+  type CodePreviewRun,
+} from './previewRuns.ts';
 import { findCourseExercise, saveExerciseProgress } from './exercises.ts';
 
 /** The node that runs the student's code while the others run the built-in Raft. */
@@ -71,7 +78,7 @@ export function coursePartOfExercise(place: string | undefined): CoursePart {
  * Returns which of the editor's side panels lists an exercise's tests. The fuzzer runs alongside every one except `course`, where
  * the learner's Raft isn't complete yet.
  */
-export function testsRailOfExercise(place: string | undefined): 'tests' | 'homework' | 'course' | 'holdOut' {
+export function chooseExerciseTestPanel(place: string | undefined): 'tests' | 'homework' | 'course' | 'holdOut' {
   if (place === undefined) return 'tests';
   return codeHomeworkOf(place) !== null ? 'homework' : coursePartOfExercise(place) === 'holdOut' ? 'holdOut' : 'course';
 }
@@ -119,14 +126,14 @@ export function displayedTestOf({ verdicts, chosen }: Pick<TestResultsState, 've
  * Builds a demonstration run of five nodes with `text` as their code. In the first parts of the course only one node runs it,
  * unless `all` is true.
  */
-export async function buildDemoRun(text: string, all = false): Promise<PreviewRun> {
+export async function buildDemoRun(text: string, all = false): Promise<CodePreviewRun> {
   const { open } = editorStore.getState();
   const place = findCourseExercise(open?.place);
   const step = place?.is === 'step' ? place.step : null;
   const isOne = step !== null && usesBuiltInPeers(step.part) && !all;
   const { cluster } = await loadWords('write');
   const code = { text, ...(isOne && { nodes: [STUDENT_CODE_NODE_ID] }) };
-  return createDemoCluster(
+  return createDemoClusterRun(
     isOne ? cluster.one(STUDENT_CODE_NODE_ID) : cluster.all,
     code,
     step?.leads === true ? STUDENT_CODE_NODE_ID : 'S1',
@@ -134,7 +141,7 @@ export async function buildDemoRun(text: string, all = false): Promise<PreviewRu
   );
 }
 
-async function runOfTest(verdict: TestVerdict | null): Promise<PreviewRun | null> {
+async function runOfTest(verdict: TestVerdict | null): Promise<CodePreviewRun | null> {
   if (verdict === null || verdict.finding === null) return null;
   const { run, event } = verdict.finding;
   return { title: (await loadWords('ownTests')).titleOf(verdict), run, event };
@@ -170,19 +177,19 @@ class LiveTestRunner {
   async selectTest(key: string): Promise<void> {
     verdictStore.setState({ chosen: key });
     const run = await runOfTest(displayedTestOf(verdictStore.getState()));
-    if (run !== null) await this.#show(() => showPreviewRun(this.#page, run));
+    if (run !== null) await this.#show(() => showCodePreviewRun(this.#page, run));
   }
 
   async play(): Promise<void> {
     const run = await runOfTest(displayedTestOf(verdictStore.getState()));
-    if (run !== null) await this.#show(() => playPreviewRun(this.#page, run));
+    if (run !== null) await this.#show(() => playCodePreviewRun(this.#page, run));
   }
 
   /** Replaces the test's run on the stage with a demonstration cluster. */
   async showDemoRun(all: boolean): Promise<void> {
     const { lastValidSource, open } = editorStore.getState();
     const run = await buildDemoRun(lastValidSource ?? open?.start ?? '', all);
-    await this.#show(async () => (await showPreviewRun(this.#page, run)) && this.#page.play());
+    await this.#show(async () => (await showCodePreviewRun(this.#page, run)) && this.#page.play());
   }
 
   #show(show: () => Promise<unknown>): Promise<void> {
@@ -215,7 +222,7 @@ class LiveTestRunner {
       this.#lastRequest = '';
       this.#stagedSource = editorStore.getState().text;
       verdictStore.setState({ ...initialState, of: name });
-      setFailedTestPlayer(null);
+      registerFailedTestPlayback(null);
       this.#markFailingLine();
     }
     const request = this.#request();
@@ -255,7 +262,7 @@ class LiveTestRunner {
     const result: CodeTestResult =
       end.is === 'done' ? summarizeTestVerdicts(coursePartOfExercise(open.place), text, all) : { kind: 'stuck' };
     verdictStore.setState({ text, verdicts: new Map(all.map((verdict) => [testKeyOf(verdict), verdict])), result, summary });
-    setFailedTestPlayer(result.kind === 'notYet' ? () => void this.play() : null);
+    registerFailedTestPlayback(result.kind === 'notYet' ? () => void this.play() : null);
     const place = findCourseExercise(open.place);
     if (result.kind === 'passed' && place?.is === 'step')
       saveExerciseProgress(place.id, { done: true, written: extractLearnerDeclarations(place.step, open.start, text) });
@@ -274,12 +281,12 @@ class LiveTestRunner {
     if (state.result === null || lastValidSource === null || lastValidSource === this.#stagedSource || lastValidSource !== state.text)
       return;
     this.#stagedSource = lastValidSource;
-    if (!isPreviewUntouched(this.#page)) return;
+    if (!isCodePreviewUnmodified(this.#page)) return;
     const run = await runOfTest(displayedTestOf(state));
     const { cluster } = await loadWords('write');
     if (verdictStore.getState().of !== state.of) return;
     const isAtWork = [cluster.all, cluster.one(STUDENT_CODE_NODE_ID)].includes(this.#page.toSavedRun()?.title ?? '');
-    if (run !== null && !isPreviewShown(this.#page, run)) await this.#show(() => showPreviewRun(this.#page, run));
+    if (run !== null && !isCodePreviewShown(this.#page, run)) await this.#show(() => showCodePreviewRun(this.#page, run));
     else if (run === null && !isAtWork) await this.showDemoRun(false);
   }
 

@@ -110,7 +110,7 @@ export function setExperimentField(name: ExperimentSettingName, value: Experimen
   startExperiment({ ...input, values: { ...input.values, [name]: value }, origins, trial: null });
 }
 
-export function setExperimentSystem(system: ModelledRaftSystem | null): void {
+export function setModelledRaftSystem(system: ModelledRaftSystem | null): void {
   const { system: before = null, ...input } = experimentStore.getState().input;
   if (system !== before) startExperiment({ ...input, trial: null, ...(system && { system }) });
 }
@@ -171,7 +171,7 @@ function publishTrials(count: ExperimentState['count']): void {
  * Returns the index of the plot column (one combination of settings) that the experiment's result recommends. Null if it
  * recommends none.
  */
-export function recommendedColumnIndex({ advice }: ExperimentResult): number | null {
+export function getRecommendedSettingsIndex({ advice }: ExperimentResult): number | null {
   return 'column' in advice ? advice.column : null;
 }
 
@@ -181,7 +181,7 @@ function showExampleTrial(): void {
   if (activePage === null || input.trial !== null) return;
   const { advice } = answer;
   const exampleColumn =
-    advice.kind === 'freshRead' ? advice.stalest : advice.kind === 'fewElections' ? plan.usual : recommendedColumnIndex(answer);
+    advice.kind === 'freshRead' ? advice.stalest : advice.kind === 'fewElections' ? plan.usual : getRecommendedSettingsIndex(answer);
   const columnTrials = columns[exampleColumn ?? (advice.kind === 'belowMinimum' ? advice.best : 0)] ?? [];
   const trial = columnTrials[Math.floor(0.96 * columnTrials.length)];
   // A trial that never ended has a run that is too long to open without being asked.
@@ -256,7 +256,7 @@ async function openRun(page: PageController, run: SavedRun): Promise<boolean> {
  * Leaves the experiments page and opens the selected trial (one of the experiment's simulated runs) as an ordinary run, at its
  * current playback position. The browser's Back button returns to the experiment.
  */
-export async function openTrialOnStage(page: PageController): Promise<void> {
+export async function openTrialInSimulator(page: PageController): Promise<void> {
   const run = page.toSavedRun();
   if (run !== null) await openRun(page, { ...run, story: null });
 }
@@ -265,7 +265,7 @@ export async function openTrialOnStage(page: PageController): Promise<void> {
  * Tells the store that the experiments page has become visible, and returns a function to call when it is hidden. An experiment's
  * simulations run only while the page is visible.
  */
-export function attachExperimentPage(page: PageController): () => void {
+export function markExperimentPageVisible(page: PageController): () => void {
   // After Back, Forward or a reload, the URL hash may name a different experiment.
   const { hash } = browserHistoryWriter;
   if (!isHashOutdated && isExperimentHash(hash) && hash !== experimentHash(experimentStore.getState().input))

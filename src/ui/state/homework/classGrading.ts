@@ -9,7 +9,7 @@ import { startSandboxThread } from '../../../session/sandbox/sandboxThread.ts';
 import { pastedAnswersStore, codeAnswersStorage } from './openHomework.ts';
 
 /** A store for the grading of a class's homework. Its `isSaved` is true if the browser has stored the answers and all grades so far. */
-export const gradesSavedStore = createStore(() => ({ isSaved: true }));
+export const gradeSaveStatusStore = createStore(() => ({ isSaved: true }));
 
 let running = new AbortController();
 
@@ -30,7 +30,7 @@ export async function gradeCodeAnswers(given: ClassCodeAnswers, terms: GradingSe
   );
   const hasText = codeAnswersStorage.text.write(pastedAnswersStore.getState().text);
   const save = (next: CodeAnswerRow | null): void =>
-    gradesSavedStore.setState({ isSaved: saveGrades(codeAnswersStorage.grades, batch, next) && hasText });
+    gradeSaveStatusStore.setState({ isSaved: saveGrades(codeAnswersStorage.grades, batch, next) && hasText });
   // If the page is closed normally, record that no answer is running, so that it isn't mistaken for a crash.
   const leave = (): void => save(null);
   addEventListener('pagehide', leave);

@@ -88,7 +88,7 @@ export function useImportedLogsState<T>(selector: (state: ImportedLogsState) => 
 }
 
 /** Returns the imported log files that are open. Throws if none are, so call it only inside the imported logs page. */
-export function useOpenLogs(): ImportedLogs {
+export function useCurrentImportedLogs(): ImportedLogs {
   const logs = useImportedLogsState((state) => state.logs);
   if (logs === null) throw new Error('no logs are open');
   return logs;
@@ -129,14 +129,14 @@ export function openParsedLogs(read: LogImportData, wanted: LogImportRequest): v
     leaderSelection: answer,
     selectedLine: place === undefined || place === null ? { file: 0, line: 1 } : { file: place.file, line: place.line },
   });
-  if (isAnswered) updateLeaderReportSelection({});
+  if (isAnswered) updateLeaderChangeSelection({});
 }
 
 /**
  * Changes the selection in the analysis of why an imported cluster lost its leader (a report, a leader change or a sentence of
  * its explanation), and moves to the corresponding log line.
  */
-export function updateLeaderReportSelection(chosen: Partial<LeaderChangeSelection>): void {
+export function updateLeaderChangeSelection(chosen: Partial<LeaderChangeSelection>): void {
   const { leaderSelection: before } = importedLogsStore.getState();
   if (before === null) return;
   const answer = { ...before, ...chosen };
@@ -165,7 +165,7 @@ export function showOnlyParsedLines(onlyParsedLines: boolean): void {
   importedLogsStore.setState({ onlyParsedLines });
 }
 
-export function showRunBesideLogs(beside: boolean): void {
+export function showSimulationBesideLogs(beside: boolean): void {
   importedLogsStore.setState({ showsRun: beside });
 }
 
@@ -174,7 +174,7 @@ export function selectLogsTab(tab: ImportedLogsTab): void {
 }
 
 /** Selects the next (1) or previous (−1) visible line of the current file. */
-export function stepLogLine(step: -1 | 1): void {
+export function selectAdjacentLogLine(step: -1 | 1): void {
   const {
     logs,
     selectedLine: { file, line },
@@ -188,11 +188,11 @@ export function stepLogLine(step: -1 | 1): void {
 }
 
 /** Selects the next (1) or previous (−1) event across all files. */
-export function stepLogEvent(step: -1 | 1): void {
+export function selectAdjacentLogEvent(step: -1 | 1): void {
   const { logs, selectedLine } = importedLogsStore.getState();
   const next = logs?.event(logs.adjacentEvent(selectedLine, step)) ?? null;
   if (next !== null) selectLogLine(next);
-  else if (logs?.read.trace.events.length === 0) stepLogLine(step);
+  else if (logs?.read.trace.events.length === 0) selectAdjacentLogLine(step);
 }
 
 /** Switches to another imported log file, and selects its line for the same point in time. */
@@ -221,7 +221,7 @@ function defaultSelection(reports: readonly LeaderChangeReport[]): LeaderChangeS
  * Returns those sentences of the report on a leader change that cite lines of the imported logs, in the order in which they are
  * numbered.
  */
-export function statementsCitingLogLines({ report, change }: LeaderChangeSelection): LeaderLossStatement[] {
+export function listSentencesCitingLogs({ report, change }: LeaderChangeSelection): LeaderLossStatement[] {
   const first = change !== undefined || report.twoLeaders.length > 0 || report.firstLeader === null ? [] : [report.firstLeader];
   const own = change === undefined ? [] : [...change.went, ...change.wasnt];
   return [...first, ...report.twoLeaders, ...own, ...report.closeCalls, ...report.remarks].filter(({ lines }) => lines.length > 0);
@@ -230,7 +230,7 @@ export function statementsCitingLogLines({ report, change }: LeaderChangeSelecti
 /** Returns the line to select: the first line of the selected sentence, or else the line of the outcome. */
 function lineOfSelection(choice: LeaderChangeSelection): LineRef | undefined {
   const { sentence, change } = choice;
-  const outcome = change?.went.find(({ kind }) => kind === 'elected') ?? change?.went.at(-1) ?? statementsCitingLogLines(choice)[0];
+  const outcome = change?.went.find(({ kind }) => kind === 'elected') ?? change?.went.at(-1) ?? listSentencesCitingLogs(choice)[0];
   return sentence?.lines[0] ?? outcome?.lines.at(-1);
 }
 
@@ -248,7 +248,7 @@ export async function replayLogsInSimulator(page: PageController, words: Importe
   const cluster = logs.read.trace.lanes[logs.event(moment)?.lane ?? 0]?.cluster ?? 0;
   const story = extractElectionHistory(logs.read, cluster, moment);
   if (story === null) return page.notify('info', words.played.noElection);
-  showRunBesideLogs(true);
+  showSimulationBesideLogs(true);
   let followed: ElectionReplay;
   try {
     followed = await replayElectionsInWorker(story);

@@ -328,7 +328,7 @@ function phaseNow({ story }: ClusterState): LessonQuestionPhase {
  * While a lesson reveals an answer, marks in the page's panels where the Raft `rules` fired and which log entries were removed.
  * The marks last as long as the component is mounted.
  */
-export function useRevealStepAnnotations(rules: readonly RuleBehindLessonAnswer[], gone: readonly TruncatedLogEntry[]): void {
+export function useAnswerRevealAnnotations(rules: readonly RuleBehindLessonAnswer[], gone: readonly TruncatedLogEntry[]): void {
   useEffect(() => {
     setLessonAnnotations({ ghosts: [], rules, gone });
     return () => setLessonAnnotations(null);
@@ -339,7 +339,7 @@ export function useRevealStepAnnotations(rules: readonly RuleBehindLessonAnswer[
  * Draws, in the page's panels, previews of the cluster states that a lesson's unmet `goals` ask for, until `done` is true or the
  * component unmounts.
  */
-export function useGoalPreviews(goals: readonly LessonCondition[], done: boolean): void {
+export function useUnmetGoalOverlays(goals: readonly LessonCondition[], done: boolean): void {
   // Select a JSON string, so that frames with the same previews don't cause a re-render.
   const ghosts = useClusterState((state) =>
     done ? '[]' : JSON.stringify(buildUnmetGoalPlaceholders(goals, buildLessonConditionContext(state))),

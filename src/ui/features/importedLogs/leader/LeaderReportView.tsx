@@ -17,12 +17,12 @@ import { termColorVars } from '../../../components/termColors.ts';
 import { chooseFiles, copyToClipboard } from '../../../state/files.ts';
 import { addDroppedLogFiles, addLogFiles } from '../../../state/importedLogs/importLogFiles.ts';
 import {
-  updateLeaderReportSelection,
+  updateLeaderChangeSelection,
   type LeaderChangeSelection,
-  statementsCitingLogLines,
+  listSentencesCitingLogs,
   selectLogLine,
   showSurroundingLines,
-  useOpenLogs,
+  useCurrentImportedLogs,
 } from '../../../state/importedLogs/importedLogsStore.ts';
 import { useImportedLogWords } from '../../../state/language.tsx';
 import { useLayoutBreakpoint } from '../../../state/layoutStore.ts';
@@ -89,7 +89,7 @@ function AllChanges({ choice }: { choice: LeaderChangeSelection }) {
 }
 
 function ChangeRow({ choice, group }: { choice: LeaderChangeSelection; group: readonly LeaderChange[] }) {
-  const logs = useOpenLogs();
+  const logs = useCurrentImportedLogs();
   const words = useImportedLogWords().lostLeader;
   const change = group.find((each) => each === choice.change) ?? group[0];
   if (change === undefined) return null;
@@ -98,7 +98,7 @@ function ChangeRow({ choice, group }: { choice: LeaderChangeSelection; group: re
       type="button"
       className={styles.change}
       aria-pressed={change === choice.change}
-      onClick={() => updateLeaderReportSelection({ change, sentence: null })}
+      onClick={() => updateLeaderChangeSelection({ change, sentence: null })}
     >
       <span className={styles.when}>{choice.report.isTimed ? formatLogTime(logs, change.at, false) : ''}</span>{' '}
       <span className={styles.fromTo}>{words.fromTo(change)}</span> <span>{group.length > 1 ? words.group(group) : words.why(change)}</span>{' '}
@@ -136,7 +136,7 @@ function LeaderStrip({ report: { changes, firstLeader, until } }: { report: Lead
 
 /** Shows the log lines that support each numbered statement of the report, or the full log text around the selected one. */
 export function EvidenceLogLines({ choice }: { choice: LeaderChangeSelection }) {
-  const logs = useOpenLogs();
+  const logs = useCurrentImportedLogs();
   const words = useImportedLogWords().lostLeader.lines;
   const { files } = logs.read.trace;
   const count = files.reduce((sum, _, file) => sum + logs.lineCount(file), 0);
@@ -161,7 +161,7 @@ export function EvidenceLogLines({ choice }: { choice: LeaderChangeSelection }) 
       ) : (
         <>
           <ol>
-            {statementsCitingLogLines(choice).map((statement, i) => (
+            {listSentencesCitingLogs(choice).map((statement, i) => (
               <li
                 key={i}
                 ref={statement === choice.sentence ? chosen : null}
@@ -181,7 +181,7 @@ export function EvidenceLogLines({ choice }: { choice: LeaderChangeSelection }) 
 }
 
 function StatementLines({ statement }: { statement: LeaderLossStatement }) {
-  const logs = useOpenLogs();
+  const logs = useCurrentImportedLogs();
   const words = useImportedLogWords();
   const names = useNodeNames();
   const { trace } = logs.read;
@@ -194,7 +194,7 @@ function StatementLines({ statement }: { statement: LeaderLossStatement }) {
         const text = logs.text(line);
         const time = event === null ? line.at : event.time;
         const choose = (): void => {
-          updateLeaderReportSelection({ sentence: statement });
+          updateLeaderChangeSelection({ sentence: statement });
           selectLogLine(line);
         };
         return (
@@ -220,7 +220,7 @@ function StatementLines({ statement }: { statement: LeaderLossStatement }) {
  */
 export function LeaderReportView({ choice }: { choice: LeaderChangeSelection }) {
   const { lostLeader: words, lostEntries } = useImportedLogWords();
-  const { verdicts } = useOpenLogs().read;
+  const { verdicts } = useCurrentImportedLogs().read;
   const isPhone = useLayoutBreakpoint() === 'mobile';
   const { report, change } = choice;
   const { firstLeader, twoLeaders, closeCalls, clocksApartMs } = report;
@@ -281,9 +281,9 @@ function StatementItem({
         type="button"
         className={styles.sentence}
         aria-pressed={isChosen}
-        onClick={() => updateLeaderReportSelection({ sentence: isChosen ? null : statement })}
+        onClick={() => updateLeaderChangeSelection({ sentence: isChosen ? null : statement })}
       >
-        <span className={styles.number}>{statementsCitingLogLines(choice).indexOf(statement) + 1}</span>{' '}
+        <span className={styles.number}>{listSentencesCitingLogs(choice).indexOf(statement) + 1}</span>{' '}
         {children ?? words.statement(statement)}
       </button>
       {isPhone && isChosen && <StatementLines statement={statement} />}
@@ -293,7 +293,7 @@ function StatementItem({
 
 /** Shows the leader's longest silences, each compared with the election timeout. */
 function CloseCalls({ choice }: { choice: LeaderChangeSelection }) {
-  const logs = useOpenLogs();
+  const logs = useCurrentImportedLogs();
   const words = useImportedLogWords().lostLeader;
   const { closeCalls, electionTimeout } = choice.report;
   const longest = Math.max(...closeCalls.map(({ ms }) => ms ?? 0));
