@@ -5,7 +5,7 @@
 import type { ReactNode } from 'react';
 import type { MessageKind } from '../../session/facts/messageKind.ts';
 import type { NodeAppearance } from '../../session/facts/stageFacts.ts';
-import { crashCrossPath, messageGlyphParts, leaderNotchesPath } from '../viz/glyphPaths.ts';
+import { crashCrossPath, messageGlyphParts, buildLeaderMarkerPath } from '../viz/glyphPaths.ts';
 import styles from './StageShapes.module.css';
 
 interface NodeShapeProps {
@@ -34,7 +34,7 @@ export function NodeShape({ form, radius, numeral, paused = false, fill }: NodeS
         strokeDasharray={form === 'candidate' || form === 'preCandidate' ? `${dash * 0.59} ${dash * 0.41}` : undefined}
       />
       <circle r={radius + 6} className={styles.ring} />
-      <path d={leaderNotchesPath(radius + 6.5)} className={styles.notches} />
+      <path d={buildLeaderMarkerPath(radius + 6.5)} className={styles.notches} />
       {form === 'learner' && <circle r={radius - 4} className={styles.inner} />}
       {form === 'crashed' && <path d={crashCrossPath(radius)} className={styles.crash} />}
       {numeral !== null && (

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import type { LinkEnd } from '../../trace/command.ts';
 import { boxesOverlap, type Segment } from './geometry.ts';
-import { allLinks, linksCrossedBy, layoutNetworkCuts, cutDirectionsByLink, splitAtUncutLinks } from './cutLines.ts';
-import { CUT_CAPTION_SIZE, placeCutCaptions } from './labels/cutCaptions.ts';
+import { allLinks, linksCrossedBy, layoutNetworkCuts, cutDirectionsByLink, splitLineAroundLinks } from './cutLines.ts';
+import { LINK_CUT_CAPTION_SIZE, placeLinkCutCaptions } from './labels/cutCaptions.ts';
 import { nodeAndLabelBoxes, layoutStage } from './ring.ts';
 
 const ids = ['S1', 'S2', 'S3', 'S4', 'S5'];
@@ -49,7 +49,7 @@ describe('cuts', () => {
     expect(lines[0]?.crosses).toHaveLength(6);
     const [line] = lines;
     const open = links.filter((link) => link.key === 'S2-S3').map((link) => link.line);
-    expect(line === undefined ? [] : splitAtUncutLinks(line, open, 30)).toHaveLength(2);
+    expect(line === undefined ? [] : splitLineAroundLinks(line, open, 30)).toHaveLength(2);
   });
 
   it('draws several lines for several groups', () => {
@@ -94,11 +94,13 @@ describe('cuts', () => {
       ).lines;
       if (line === undefined) throw new Error('no line');
       const stage = { left: 0, top: 0, right: geometry.width, bottom: geometry.height };
-      const [note] = placeCutCaptions([line], { stage, taken, lines: [] });
+      const [note] = placeLinkCutCaptions([line], { stage, taken, lines: [] });
       if (note === null || note === undefined) throw new Error('no note');
       const { x, y } = note;
       for (const box of taken) {
-        expect(boxesOverlap(box, { left: x, top: y, right: x + CUT_CAPTION_SIZE.width, bottom: y + CUT_CAPTION_SIZE.height })).toBe(false);
+        expect(
+          boxesOverlap(box, { left: x, top: y, right: x + LINK_CUT_CAPTION_SIZE.width, bottom: y + LINK_CUT_CAPTION_SIZE.height }),
+        ).toBe(false);
         for (const end of [line.a, line.b]) expect(boxesOverlap(box, { left: end.x, top: end.y, right: end.x, bottom: end.y })).toBe(false);
       }
     }
@@ -108,7 +110,7 @@ describe('cuts', () => {
     const wide = layoutStage(791, 518, ids);
     const stage = { left: 0, top: 0, right: wide.width, bottom: wide.height };
     expect(
-      placeCutCaptions([{ a: { x: 386, y: 455 }, b: { x: 484, y: 153 } }], { stage, taken: nodeAndLabelBoxes(wide), lines: [] }),
+      placeLinkCutCaptions([{ a: { x: 386, y: 455 }, b: { x: 484, y: 153 } }], { stage, taken: nodeAndLabelBoxes(wide), lines: [] }),
     ).not.toContain(null);
   });
 

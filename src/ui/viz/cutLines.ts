@@ -200,7 +200,7 @@ function clampToStage({ x, y }: Point, { width, height }: StageGeometry): Point 
  * Splits `line`, which depicts a network partition, into segments, leaving a gap of `gap` px wherever it crosses one of the
  * working links `openLinks`.
  */
-export function splitAtUncutLinks(line: Segment, openLinks: readonly Segment[], gap: number): Segment[] {
+export function splitLineAroundLinks(line: Segment, openLinks: readonly Segment[], gap: number): Segment[] {
   const length = distance(line.a, line.b);
   if (length === 0) return [];
   const half = gap / 2 / length;

@@ -31,7 +31,7 @@ export const snapshotIconPath =
   'M-10.5 -10H10.5A1.5 1.5 0 0 1 12 -8.5V8.5A1.5 1.5 0 0 1 10.5 10H-10.5A1.5 1.5 0 0 1 -12 8.5V-8.5A1.5 1.5 0 0 1 -10.5 -10Z';
 
 /** The two vertical lines along the left edge of the snapshot glyph. */
-export const snapshotIconSpinePath = 'M-8.6 -6.5V6.5M-5.8 -6.5V6.5';
+export const snapshotIconEdgePath = 'M-8.6 -6.5V6.5M-5.8 -6.5V6.5';
 
 /** The SVG path of the icon for one chunk of a snapshot: a small sheet of paper. */
 export const snapshotChunkIconPath =
@@ -81,7 +81,7 @@ export const heldMessageRingPath = 'M-8.6 2.8A9.1 9.1 0 1 0 .6 -9.1M0 -11.5V-14.
  * Returns the SVG path of the three notches that mark a node as leader in the cluster diagram. They point outwards from the
  * node's ring, of radius `ring`.
  */
-export function leaderNotchesPath(ring: number): string {
+export function buildLeaderMarkerPath(ring: number): string {
   return [-17, 0, 17]
     .map((degrees) => {
       const angle = (degrees * Math.PI) / 180;
@@ -119,7 +119,7 @@ export const messageGlyphParts: Readonly<Record<MessageKind, readonly (readonly 
   preRequest: [['unreal', diamondPath(7.5)]],
   preGranted: [['unreal', diamondPath(8.5)], ['stroke', checkMarkPath]],
   preDenied: [['unreal', diamondPath(8)], ['stroke', crossPath(2.2)]],
-  snapshot: [['solid', snapshotIconPath], ['spine', snapshotIconSpinePath]],
+  snapshot: [['solid', snapshotIconPath], ['spine', snapshotIconEdgePath]],
   chunk: [['stroke', snapshotChunkStackPath], ['solid', snapshotChunkIconPath]],
   timeoutNow: [['solid', lightningBoltIconPath]],
   entries: [['solid', 'M-4-5.5H4Q5.5-5.5 5.5-4V4Q5.5 5.5 4 5.5H-4Q-5.5 5.5-5.5 4V-4Q-5.5-5.5-4-5.5Z']],
@@ -132,7 +132,7 @@ export const messageGlyphParts: Readonly<Record<MessageKind, readonly (readonly 
  * Returns the stacked squares that represent an AppendEntries message's entries, from back to front. There are at most three, for
  * the first, middle and last entry. Each is drawn at (x, −x).
  */
-export function appendEntriesSquaresOf(entries: readonly Entry[]): readonly { readonly term: Term; readonly x: number }[] {
+export function layoutEntryIconSquares(entries: readonly Entry[]): readonly { readonly term: Term; readonly x: number }[] {
   const shown = entries.length <= 3 ? entries : entries.filter((_, i) => i === 0 || i === entries.length >> 1 || i === entries.length - 1);
   return shown.map(({ term }, i) => ({ term, x: (i - (shown.length - 1) / 2) * 3 }));
 }
@@ -189,7 +189,7 @@ export function glyphRadius(kind: MessageKind, entries: number): number {
     case 'timeoutNow':
       return 7;
     case 'entries':
-      return 6 + 3 * (appendEntriesSquareCount(entries) - 1);
+      return 6 + 3 * (countEntryIconSquares(entries) - 1);
     case 'heartbeat':
       return 3.5;
     case 'ack':
@@ -205,6 +205,6 @@ export function messageGlyphRadius(message: Message): number {
 }
 
 /** Returns how many stacked squares (1 to 3) to draw in the icon of an AppendEntries message that carries this many entries. */
-export function appendEntriesSquareCount(entries: number): number {
+export function countEntryIconSquares(entries: number): number {
   return Math.min(3, Math.max(1, entries));
 }

@@ -64,7 +64,7 @@ export function messageSpeedOnTrack(track: MessageTrack, { sentAt, deliverAt }: 
  * Returns the position (0 to 1) of message `index` among `count` that wait for the user to deliver them, on a drawn path of the
  * given length. They are spread out so that each can be grabbed.
  */
-export function waitingMessagePosition(index: number, count: number, length: number): number {
+export function positionUndeliveredMessage(index: number, count: number, length: number): number {
   const pitch = Math.min(24, (length - 16) / Math.max(1, count));
   const progress = 0.5 + ((index - (count - 1) / 2) * pitch) / length;
   return Math.min(1, Math.max(0, progress));

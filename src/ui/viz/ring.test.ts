@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { distance, boxAreaOutsideBounds, boxesOverlap, overlapArea } from './geometry.ts';
 import { nodeAndLabelBoxes, layoutStage } from './ring.ts';
-import { messageDragOutcome, pointOnTrack, messageProgressAt, messageTrackBetween, waitingMessagePosition } from './messageTracks.ts';
+import { messageDragOutcome, pointOnTrack, messageProgressAt, messageTrackBetween, positionUndeliveredMessage } from './messageTracks.ts';
 
 const ids = (n: number) => Array.from({ length: n }, (_, i) => `S${i + 1}`);
 
@@ -85,10 +85,10 @@ describe('a message’s way', () => {
   });
 
   it('has room for messages that wait side by side', () => {
-    expect(waitingMessagePosition(0, 1, 120)).toBe(0.5);
-    const three = [0, 1, 2].map((i) => waitingMessagePosition(i, 3, 120) * 120);
+    expect(positionUndeliveredMessage(0, 1, 120)).toBe(0.5);
+    const three = [0, 1, 2].map((i) => positionUndeliveredMessage(i, 3, 120) * 120);
     expect(three).toEqual([36, 60, 84]);
-    const many = Array.from({ length: 40 }, (_, i) => waitingMessagePosition(i, 40, 120));
+    const many = Array.from({ length: 40 }, (_, i) => positionUndeliveredMessage(i, 40, 120));
     expect(Math.min(...many)).toBeGreaterThanOrEqual(0);
     expect(Math.max(...many)).toBeLessThanOrEqual(1);
   });

@@ -8,7 +8,7 @@ import type { NodeId } from '../../raft/types.ts';
 import {
   type NodeLabelPlacement,
   placeNodeLabels,
-  type RingNode,
+  type NodePositionOnCircle,
   type LabelRowCount,
   COMPACT_NODE_NAME_FONT,
   TYPICAL_LABEL_WIDTH,
@@ -18,7 +18,7 @@ import { estimateTextWidth } from './labels/textWidth.ts';
 import { boxAround, type Box, distance, type Point } from './geometry.ts';
 
 /** A node's position in the cluster diagram, together with the position of its label. */
-export interface PlacedNode extends RingNode {
+export interface PlacedNode extends NodePositionOnCircle {
   readonly label: NodeLabelPlacement;
 }
 
@@ -113,7 +113,7 @@ function layoutRing(
   const alone = ids.length === 1;
   const spare = height - spaceAbove(disc, rows) - spaceBelow(disc, rows) - ry * (1 + lowest);
   const centre = { x: width / 2, y: alone ? height / 2 : spaceAbove(disc, rows) + Math.max(0, spare) * 0.35 + ry };
-  const ring = ids.map((id, i): RingNode => {
+  const ring = ids.map((id, i): NodePositionOnCircle => {
     const angle = angles[i] ?? 0;
     return { id, angle, x: centre.x + (alone ? 0 : rx * Math.sin(angle)), y: centre.y - (alone ? 0 : ry * Math.cos(angle)) };
   });

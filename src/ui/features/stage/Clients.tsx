@@ -3,13 +3,13 @@
 import { memo } from 'react';
 import type { NodeId } from '../../../raft/types.ts';
 import { terminalPromptIconPath } from '../../viz/glyphPaths.ts';
-import { type ManualClientPlacement, REQUEST_LABEL_HEIGHT } from '../../viz/labels/clientPlaces.ts';
+import { type UserRequestsPlacement, REQUEST_LABEL_HEIGHT } from '../../viz/labels/clientPlaces.ts';
 import styles from './Clients.module.css';
 import type { UserSentRequestLabel } from './requestLabels.ts';
 
 export interface UserRequestsMarkProps {
   readonly node: NodeId;
-  readonly place: ManualClientPlacement;
+  readonly place: UserRequestsPlacement;
   readonly lines: readonly UserSentRequestLabel[];
 }
 

@@ -12,7 +12,7 @@ import {
   layoutNetworkCuts,
   type LinkCutDirection,
   cutDirectionsByLink,
-  splitAtUncutLinks,
+  splitLineAroundLinks,
   linkKey,
   type LinkedNodePair,
 } from '../../viz/cutLines.ts';
@@ -49,7 +49,7 @@ export const CutLines = memo(function CutLines({ picture, links, cut, cutTimes, 
         const place = captionPositions[i] ?? null;
         return (
           <g key={line.crosses.join()}>
-            {splitAtUncutLinks(line, open, HEALED_LINK_GAP).map((piece, j, all) => (
+            {splitLineAroundLinks(line, open, HEALED_LINK_GAP).map((piece, j, all) => (
               <CutSegment key={j} piece={piece} stopA={j > 0} stopB={j < all.length - 1} />
             ))}
             <Handle line={line} end="a" index={i} />

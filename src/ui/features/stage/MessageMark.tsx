@@ -16,7 +16,7 @@ import {
   messageBadgeNumber,
   heldMessageRingPath,
   messageGlyphRadius,
-  appendEntriesSquaresOf,
+  layoutEntryIconSquares,
 } from '../../viz/glyphPaths.ts';
 import { chooseMessageLabelSides, messageLabelOffset } from '../../viz/labels/messageSides.ts';
 import { estimateTextWidth } from '../../viz/labels/textWidth.ts';
@@ -49,7 +49,7 @@ function SnapshotIndex({ message, x }: { message: Message; x: number }) {
 
 /** Draws a message's entries as a stack of up to three squares. The newest is in front and shows the number of entries. */
 function Entries({ entries }: { entries: readonly Entry[] }) {
-  const stack = appendEntriesSquaresOf(entries);
+  const stack = layoutEntryIconSquares(entries);
   return stack.map(({ term, x }, i) => {
     const { fill, line, on } = termColors(term);
     return (

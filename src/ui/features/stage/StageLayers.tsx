@@ -19,7 +19,7 @@ import {
   diamondPath,
   messageLegendEntries,
   snapshotIconPath,
-  snapshotIconSpinePath,
+  snapshotIconEdgePath,
 } from '../../viz/glyphPaths.ts';
 import { type Box, boxesOverlap, type Point } from '../../viz/geometry.ts';
 import type { StageGeometry } from '../../viz/ring.ts';
@@ -110,7 +110,7 @@ function LegendSymbol({ mark }: { mark: MessageLegendSymbol }): ReactNode {
       return (
         <g transform="scale(.66)">
           <path d={snapshotIconPath} className={styles.solid} />
-          <path d={snapshotIconSpinePath} className={styles.spine} />
+          <path d={snapshotIconEdgePath} className={styles.spine} />
         </g>
       );
     case 'chunk':

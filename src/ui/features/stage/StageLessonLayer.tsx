@@ -8,7 +8,7 @@ import type { LessonAnnotations } from '../../state/highlights.ts';
 import { useLessonWords } from '../../state/language.tsx';
 import { useClusterState, usePageState } from '../../state/PageProvider.tsx';
 import { boxAround, type Box, boxesOverlap, type Segment } from '../../viz/geometry.ts';
-import { leaderNotchesPath } from '../../viz/glyphPaths.ts';
+import { buildLeaderMarkerPath } from '../../viz/glyphPaths.ts';
 import { type LabelCandidate, placementCost } from '../../viz/labels/labelSolver.ts';
 import { estimateTextWidth } from '../../viz/labels/textWidth.ts';
 import type { PlacedNode, StageGeometry } from '../../viz/ring.ts';
@@ -65,7 +65,7 @@ function GoalRing({ is, place, room }: { is: 'leader' | 'down'; place: PlacedNod
     <g data-testid="goal">
       <g transform={`translate(${place.x} ${place.y})`}>
         <circle r={ring} className={styles.ring} />
-        {is === 'leader' && <path d={leaderNotchesPath(ring)} className={styles.notches} />}
+        {is === 'leader' && <path d={buildLeaderMarkerPath(ring)} className={styles.notches} />}
       </g>
       {label !== null && (
         <text x={label.left} y={label.bottom - 3} className={styles.label}>

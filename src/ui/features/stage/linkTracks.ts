@@ -6,7 +6,7 @@ import type { NodeId } from '../../../raft/types.ts';
 import type { Envelope } from '../../../trace/event.ts';
 import { linkKey } from '../../viz/cutLines.ts';
 import type { StageGeometry } from '../../viz/ring.ts';
-import { type MessageTrack, messageTrackBetween, waitingMessagePosition } from '../../viz/messageTracks.ts';
+import { type MessageTrack, messageTrackBetween, positionUndeliveredMessage } from '../../viz/messageTracks.ts';
 
 /** The path along which the cluster diagram draws messages in one direction of a network link. */
 export interface LinkMessageTrack {
@@ -61,7 +61,7 @@ export function placeStationaryMessages(
   for (const [key, waiting] of byTrack) {
     const length = tracks.get(key)?.track.length ?? 1;
     // The oldest message is nearest to its receiver.
-    waiting.forEach(({ id }, i) => places.set(id, waitingMessagePosition(waiting.length - 1 - i, waiting.length, length)));
+    waiting.forEach(({ id }, i) => places.set(id, positionUndeliveredMessage(waiting.length - 1 - i, waiting.length, length)));
   }
   return places;
 }

@@ -16,7 +16,7 @@ import {
   messageGlyphParts,
   heldMessageRingPath,
   messageGlyphRadius,
-  appendEntriesSquaresOf,
+  layoutEntryIconSquares,
 } from '../../viz/glyphPaths.ts';
 import type { Point } from '../../viz/geometry.ts';
 
@@ -106,7 +106,7 @@ export class MessageSpriteCache {
   #appearanceKey(message: Message): string {
     let look = this.#appearanceKeys.get(message);
     if (look === undefined) {
-      const terms = message.type === 'AppendEntries' ? appendEntriesSquaresOf(message.entries).map(({ term }) => term) : [];
+      const terms = message.type === 'AppendEntries' ? layoutEntryIconSquares(message.entries).map(({ term }) => term) : [];
       this.#appearanceKeys.set(message, (look = [messageKind(message), senderTerm(message), messageBadgeNumber(message), ...terms].join()));
     }
     return look;
@@ -138,7 +138,7 @@ export class MessageSpriteCache {
     const kind = messageKind(message);
     const number = messageBadgeNumber(message);
     if (message.type === 'AppendEntries' && number !== null) {
-      const stack = appendEntriesSquaresOf(message.entries);
+      const stack = layoutEntryIconSquares(message.entries);
       for (const [i, { term, x }] of stack.entries()) {
         const { fill, line, on } = termColors(term);
         const square = new Path2D();

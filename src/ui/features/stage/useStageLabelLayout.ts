@@ -11,10 +11,10 @@ import type { NetworkCutDrawing } from '../../viz/cutLines.ts';
 import {
   type AutoClientPlacement,
   placeAutoClients,
-  type ManualClientPlacement,
-  placeManualClients,
+  type UserRequestsPlacement,
+  placeUserRequestLabels,
 } from '../../viz/labels/clientPlaces.ts';
-import { CUT_CAPTION_SIZE, placeCutCaptions } from '../../viz/labels/cutCaptions.ts';
+import { LINK_CUT_CAPTION_SIZE, placeLinkCutCaptions } from '../../viz/labels/cutCaptions.ts';
 import { boxAround, type Box, type Point } from '../../viz/geometry.ts';
 import { nodeAndLabelBoxes, type StageGeometry } from '../../viz/ring.ts';
 import { type UserSentRequestLabel, requestLabelsWidth, buildClientRequestLabel, findRecentUserRequests } from './requestLabels.ts';
@@ -30,7 +30,7 @@ export interface StageLabelLayout {
   readonly clients: readonly {
     readonly node: NodeId;
     readonly lines: readonly UserSentRequestLabel[];
-    readonly place: ManualClientPlacement;
+    readonly place: UserRequestsPlacement;
   }[];
   /** The bounding boxes of everything placed so far, including the nodes and their labels. Moving labels avoid them. */
   readonly taken: readonly Box[];
@@ -53,9 +53,11 @@ export function useStageLabelLayout(frame: Frame, geometry: StageGeometry, { lin
       ...autoClients.map(({ box }) => box),
       ...lines.flatMap(({ a, b }) => [boxAround(a, CUT_HANDLE_RADIUS), boxAround(b, CUT_HANDLE_RADIUS)]),
     ];
-    const placed = geometry.narrow ? lines.map(() => null) : placeCutCaptions(lines, { stage, taken: before, lines: [] });
+    const placed = geometry.narrow ? lines.map(() => null) : placeLinkCutCaptions(lines, { stage, taken: before, lines: [] });
     const boxes = placed.flatMap((at) =>
-      at === null ? [] : [{ left: at.x, top: at.y, right: at.x + CUT_CAPTION_SIZE.width, bottom: at.y + CUT_CAPTION_SIZE.height }],
+      at === null
+        ? []
+        : [{ left: at.x, top: at.y, right: at.x + LINK_CUT_CAPTION_SIZE.width, bottom: at.y + LINK_CUT_CAPTION_SIZE.height }],
     );
     return { notes: placed, ground: { stage, taken: [...before, ...boxes], lines } };
   }, [geometry, autoClients, lines]);
@@ -69,7 +71,7 @@ export function useStageLabelLayout(frame: Frame, geometry: StageGeometry, { lin
       const node = geometry.nodes.find((each) => each.id === id);
       return node === undefined ? [] : [{ node, width, requests }];
     });
-    return new Map(placeManualClients(manualClients, geometry, ground).map((place, i) => [manualClients[i]?.node.id, place]));
+    return new Map(placeUserRequestLabels(manualClients, geometry, ground).map((place, i) => [manualClients[i]?.node.id, place]));
   }, [key, geometry, ground]);
   const clients = labelsByNode.flatMap((each) => {
     const place = places.get(each.node);

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { boxesOverlap } from '../geometry.ts';
 import { nodeAndLabelBoxes, layoutStage } from '../ring.ts';
-import { placeManualClients } from './clientPlaces.ts';
+import { placeUserRequestLabels } from './clientPlaces.ts';
 
 const ids = ['S1', 'S2', 'S3', 'S4', 'S5'];
 
@@ -19,11 +19,11 @@ it.each([
       lines: [],
     };
     const askers = geometry.nodes.map((node) => ({ node, width: 90, requests: 1 }));
-    const places = placeManualClients(askers, geometry, ground);
+    const places = placeUserRequestLabels(askers, geometry, ground);
     for (const [i, { box }] of places.entries()) {
       for (const other of [...ground.taken, ...places.slice(0, i).map((place) => place.box)]) expect(boxesOverlap(box, other)).toBe(false);
     }
     expect(places[0]?.hasLabel).toBe(true);
-    expect(placeManualClients(askers.slice(0, 2), geometry, ground)).toEqual(places.slice(0, 2));
+    expect(placeUserRequestLabels(askers.slice(0, 2), geometry, ground)).toEqual(places.slice(0, 2));
   },
 );

@@ -22,7 +22,7 @@ import { type LabelCandidate, placementCost, type LabelObstacles } from './label
  * The position of the terminal icon, arrow and label that the cluster diagram draws for the client requests which the user has
  * sent by hand to one node.
  */
-export interface ManualClientPlacement extends LabelCandidate {
+export interface UserRequestsPlacement extends LabelCandidate {
   readonly terminal: Point;
   /** The arrow from the terminal icon to the node. */
   readonly arrow: Segment;
@@ -33,7 +33,7 @@ export interface ManualClientPlacement extends LabelCandidate {
 }
 
 /** A node to which the user has sent client requests by hand, and the size of the label that lists them in the cluster diagram. */
-export interface ManualClient {
+export interface NodeWithUserRequests {
   readonly node: PlacedNode;
   /** The width of the label's widest line, in px. Each of the `requests` takes two lines. */
   readonly width: number;
@@ -52,11 +52,11 @@ const ARROW_OVERLAP_COST = 8;
  * Finds a position in the cluster diagram for each client icon that shows requests which the user sent by hand. Earlier clients
  * are placed first, so a later one never moves them.
  */
-export function placeManualClients(
-  clients: readonly ManualClient[],
+export function placeUserRequestLabels(
+  clients: readonly NodeWithUserRequests[],
   geometry: StageGeometry,
   obstacles: LabelObstacles,
-): ManualClientPlacement[] {
+): UserRequestsPlacement[] {
   const taken = [...obstacles.taken];
   return clients.map((client) => {
     const spots = candidatePlacements(client, geometry, taken);
@@ -71,11 +71,11 @@ export function placeManualClients(
   });
 }
 
-function cheapestPlacement(spots: readonly ManualClientPlacement[], obstacles: LabelObstacles): ManualClientPlacement {
+function cheapestPlacement(spots: readonly UserRequestsPlacement[], obstacles: LabelObstacles): UserRequestsPlacement {
   return spots.map((spot) => ({ spot, cost: placementCost(spot, obstacles) })).reduce((a, b) => (b.cost < a.cost ? b : a)).spot;
 }
 
-function withoutLabel(spot: ManualClientPlacement): ManualClientPlacement {
+function withoutLabel(spot: UserRequestsPlacement): UserRequestsPlacement {
   const { x, y } = spot.terminal;
   return {
     ...spot,
@@ -89,11 +89,11 @@ function withoutLabel(spot: ManualClientPlacement): ManualClientPlacement {
   };
 }
 
-function candidatePlacements(client: ManualClient, geometry: StageGeometry, taken: readonly Box[]): ManualClientPlacement[] {
+function candidatePlacements(client: NodeWithUserRequests, geometry: StageGeometry, taken: readonly Box[]): UserRequestsPlacement[] {
   const { node } = client;
   const { disc, width, height } = geometry;
   const preferred = preferredTerminalPosition(node, disc);
-  const spots: ManualClientPlacement[] = [];
+  const spots: UserRequestsPlacement[] = [];
   for (const away of DISTANCES) {
     for (let i = 0; i < DIRECTIONS; i += 1) {
       const angle = (2 * Math.PI * i) / DIRECTIONS;
@@ -132,10 +132,10 @@ function withText(
   terminal: Point,
   arrow: Segment,
   side: 'below' | 'right' | 'left' | 'above',
-  { width: wide, requests }: ManualClient,
+  { width: wide, requests }: NodeWithUserRequests,
   width: number,
   penalty: number,
-): ManualClientPlacement {
+): UserRequestsPlacement {
   const high = requests * REQUEST_LABEL_HEIGHT;
   if (side === 'below' || side === 'above') {
     const left = Math.min(Math.max(terminal.x - wide / 2, 6), width - 6 - wide);

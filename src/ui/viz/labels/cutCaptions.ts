@@ -6,7 +6,7 @@ import { type LabelCandidate, placementCost, type LabelObstacles } from './label
  * The size, in px, of the two-line caption of a line that marks a network cut. The caption says when the cut was made and how
  * many links it affects.
  */
-export const CUT_CAPTION_SIZE = { width: 86, height: 28 } as const;
+export const LINK_CUT_CAPTION_SIZE = { width: 86, height: 28 } as const;
 /** The cost per px of a cut line that runs through a caption, which would make it unreadable. */
 const CUT_LINE_OVERLAP_COST = 50;
 
@@ -14,7 +14,7 @@ const CUT_LINE_OVERLAP_COST = 50;
  * Returns the top left corner of the caption of each line that marks cut network links, preferably near one of the line's ends.
  * An entry is null if every position would cover something.
  */
-export function placeCutCaptions(lines: readonly Segment[], obstacles: LabelObstacles): (Point | null)[] {
+export function placeLinkCutCaptions(lines: readonly Segment[], obstacles: LabelObstacles): (Point | null)[] {
   const taken = [...obstacles.taken];
   return lines.map((line) => {
     const spots = captionCandidates(line, obstacles.stage.right);
@@ -36,7 +36,7 @@ export function placeCutCaptions(lines: readonly Segment[], obstacles: LabelObst
  * the line in case the ends are crowded.
  */
 function captionCandidates({ a, b }: Segment, width: number): LabelCandidate[] {
-  const { width: wide, height: high } = CUT_CAPTION_SIZE;
+  const { width: wide, height: high } = LINK_CUT_CAPTION_SIZE;
   const spots: LabelCandidate[] = [];
   const add = (x: number, y: number, penalty: number): void => {
     const left = Math.max(6, Math.min(width - wide - 6, x));

@@ -27,7 +27,7 @@ export interface NodeLabelPlacement {
 }
 
 /** A node's position on the ring of nodes in the cluster diagram. */
-export interface RingNode extends Point {
+export interface NodePositionOnCircle extends Point {
   readonly id: NodeId;
   /** The node's angle on the ring in radians, clockwise from the top. */
   readonly angle: number;
@@ -74,7 +74,7 @@ export interface NodeLabelLayout {
 }
 
 /** Finds a position for the label of each node, in the order of `nodes`. */
-export function placeNodeLabels(nodes: readonly RingNode[], constraints: NodeLabelConstraints): NodeLabelLayout {
+export function placeNodeLabels(nodes: readonly NodePositionOnCircle[], constraints: NodeLabelConstraints): NodeLabelLayout {
   const discs = nodes.map((node) => boxAround(node, constraints.disc + 9));
   const stage = { left: 0, top: 0, right: constraints.width, bottom: constraints.height };
   const spots = nodes.map((node) => labelCandidates(node, constraints));
@@ -98,7 +98,7 @@ export function placeNodeLabels(nodes: readonly RingNode[], constraints: NodeLab
   return { places, clear };
 }
 
-function linkSegments(nodes: readonly RingNode[]): Segment[] {
+function linkSegments(nodes: readonly NodePositionOnCircle[]): Segment[] {
   return nodes.flatMap((a, i) => nodes.slice(i + 1).map((b) => ({ a, b })));
 }
 
@@ -106,7 +106,10 @@ function linkSegments(nodes: readonly RingNode[]): Segment[] {
  * Returns the candidate positions of a node's label. The preferred one has no penalty: above the node in the ring's upper half
  * and below it in the lower half, with the text running outwards.
  */
-function labelCandidates({ id, x, y, angle }: RingNode, { disc, rows, widest, width, height }: NodeLabelConstraints): NodeLabelCandidate[] {
+function labelCandidates(
+  { id, x, y, angle }: NodePositionOnCircle,
+  { disc, rows, widest, width, height }: NodeLabelConstraints,
+): NodeLabelCandidate[] {
   const wide =
     rows === 1
       ? estimateTextWidth(id, COMPACT_NODE_NAME_FONT) + 4
