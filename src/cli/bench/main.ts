@@ -202,11 +202,11 @@ function sandboxRows({ replayMs, framesPerSecond, frameMs }: UserCodeBenchResult
 
 async function browserRows(sections: ReadonlySet<string>): Promise<BenchRow[]> {
   // Imported lazily, because Playwright would add to the memory use that other sections measure.
-  const { benchUserCode, benchWorkersInBrowser: benchWorkerHost, launchBrowser, benchmarkWebPage } = await import('./pageBench.ts');
+  const { benchUserCode, benchWorkersInBrowser, launchBrowser, benchmarkWebPage } = await import('./pageBench.ts');
   const browser = await launchBrowser();
   const rows: BenchRow[] = [];
   if (sections.has('workers')) {
-    const { eventsPerSecond, roundTripsPerSecond } = await benchWorkerHost(browser);
+    const { eventsPerSecond, roundTripsPerSecond } = await benchWorkersInBrowser(browser);
     rows.push({
       label: 'five nodes in workers: events per second',
       result: formatRoundedCount(eventsPerSecond),

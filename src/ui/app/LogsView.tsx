@@ -15,7 +15,7 @@ export { LogLegend } from '../features/logs/LogLegend.tsx';
 export { LogMatrix } from '../features/logs/LogMatrix.tsx';
 export { LogIndexHeaderRow } from '../features/logs/MatrixOverlay.tsx';
 export { buildLogMatrixModel } from '../features/logs/matrixModel.ts';
-export { LogMatrixOverlay as MatrixOverlay } from '../features/logs/MatrixOverlay.tsx';
+export { LogMatrixOverlay } from '../features/logs/MatrixOverlay.tsx';
 export { MatrixRow } from '../features/logs/MatrixRow.tsx';
 
 const BeforeEntries = lazyComponent(async () => (await import('./EmptyLogsPlaceholder.tsx')).EmptyRaftLogsPlaceholder);

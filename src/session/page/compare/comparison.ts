@@ -45,13 +45,13 @@ export class ClusterComparisonController {
   async open(delegate: Omit<ComparisonClusterDelegate, 'lost'>, change: ComparisonSetupChange): Promise<void> {
     const { first, store } = this.#page;
     // Loaded on demand, when the user first starts a comparison.
-    const { openComparisonCluster: openSecondCluster } = await import('./secondCluster.ts');
+    const { openComparisonCluster } = await import('./secondCluster.ts');
     const since = first.store.getState().frame;
     this.#engine = createEngineClient(
       this.#start(),
       createSecondEngineListener(this.#page, this.#onLongCall, () => void this.#second?.crashLostNodes(), this.#handleFailure),
     );
-    const second = await openSecondCluster({ ...delegate, lost: this.#handleFailure }, this.#engine, change);
+    const second = await openComparisonCluster({ ...delegate, lost: this.#handleFailure }, this.#engine, change);
     this.#second = second;
     first.select(null);
     store.setState({ second });
