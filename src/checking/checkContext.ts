@@ -79,7 +79,7 @@ export class PreviousNodeState {
   }
 }
 
-/** Returns true if the node's term, vote, role, indexes, configuration and last entry are all unchanged since `rememberNodeMemory`. */
+/** Returns true if the node's term, vote, role, indexes, configuration and last entry are all unchanged since `recordNodeVolatileState`. */
 export function isMemoryUnchanged(previous: PreviousNodeState, node: ObservedNodeMemory): boolean {
   const { log } = node;
   return (
@@ -95,7 +95,7 @@ export function isMemoryUnchanged(previous: PreviousNodeState, node: ObservedNod
   );
 }
 
-/** Returns true if the term, vote, snapshot index and last entry on the disk are all unchanged since `rememberNodeDisk`. */
+/** Returns true if the term, vote, snapshot index and last entry on the disk are all unchanged since `recordNodeDiskState`. */
 export function isDiskUnchanged(previous: PreviousNodeState, disk: ObservedDisk): boolean {
   const { log } = disk;
   return (

@@ -138,7 +138,7 @@ function selectTimeoutColumns(columns: readonly ResolvedExperimentVariant[], atM
 
 /**
  * A one-word summary of why one run (trial) of an experiment measured what it did, such as `splitVote`. It is derived from a
- * `TrialTimeExplanation`, and trials are counted and labelled by it.
+ * `TrialDurationExplanation`, and trials are counted and labelled by it.
  */
 export type TrialExplanationCategory =
   | Exclude<TrialDurationExplanation['kind'], 'failover' | 'stall' | 'write' | 'rollingRestart' | 'read'>

@@ -67,7 +67,7 @@ function traceOf(...marks: ExecutedLineAction[]): CodeTrace {
   return { node: 'S1', text: '', handlers, lines: [], marks, decided: null, cut: false, slip: null };
 }
 
-describe('lineOfKeyMoment', () => {
+describe('findLineExplainingEvent', () => {
   const trace = traceOf(tested(1, 'ok'), set(2, 'matchIndex.S2'), set(3, 'matchIndex.S3', value.text), returned(4));
 
   it('prefers an error, then the last write that changed the diverging state, then the return', () => {
@@ -112,7 +112,7 @@ describe('lineOfDivergence', () => {
   });
 });
 
-describe('lineOfVolatileField', () => {
+describe('findVolatileFieldLine', () => {
   const source = ['const persistentState = {', '  currentTerm: 0,', '};', 'const volatileState = {', '  votedFor: null,', '};'].join('\n');
 
   it('finds a field only if it is declared in the volatile state', () => {

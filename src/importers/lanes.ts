@@ -5,7 +5,7 @@
 import type { ImportedEvent, ImportedNodeTimeline, RoleAndTermPeriod, ProcessLifetime } from './importedTrace.ts';
 import { NodeStateTracker } from './knownState.ts';
 
-/** The working state of a lane while `buildLanes` divides it into process lifetimes, and those into spans of one role and term. */
+/** The working state of a lane while `buildNodeTimelines` divides it into process lifetimes, and those into spans of one role and term. */
 interface OpenLane {
   readonly node: NodeStateTracker;
   readonly spans: RoleAndTermPeriod[];

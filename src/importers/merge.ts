@@ -3,12 +3,12 @@
 // Sorting by timestamp isn't enough, because clocks differ between machines, step backwards, or have only whole seconds. The
 // merged order therefore follows three rules, strongest first:
 //
-// 1. The events of one stream keep their order. A stream is usually one node's events: `buildNodeStream` joins its rotated files
+// 1. The events of one stream keep their order. A stream is usually one node's events: `orderNodeEvents` joins its rotated files
 //    and drops duplicate lines. A file that one process wrote for several nodes, such as a test's output, is a single stream.
-// 2. A receive comes after its send. `pairMessageEndpoints` decides which two lines belong to the same message.
+// 2. A receive comes after its send. `pairSendsWithReceives` decides which two lines belong to the same message.
 // 3. All other events are ordered by timestamp.
 //
-// `mergeStreams` visits the events in timestamp order. When it reaches a receive whose send hasn't been emitted yet, it first
+// `mergeEventStreams` visits the events in timestamp order. When it reaches a receive whose send hasn't been emitted yet, it first
 // emits the sender's stream up to that send, which may in turn pull other sends forward. In this example, n2's clock is 50 ms
 // behind:
 //
@@ -126,7 +126,7 @@ function sortByTime(streams: readonly EventStream[], tie: (a: UnmergedImportedEv
 /**
  * Merges streams of imported events (usually one per node) into one list. Each stream keeps its order, a receive comes after its
  * send, and all other events are ordered by timestamp.
- * @param messageOf the result of `pairMessageEndpoints`
+ * @param messageOf the result of `pairSendsWithReceives`
  * @param tie orders events that have equal times
  */
 export function mergeEventStreams(

@@ -16,7 +16,7 @@ import type { LogFormatId } from './references.ts';
 import type { WarningCollector } from './importWarnings.ts';
 import { EvidenceCollector } from './why/evidenceCollector.ts';
 
-/** The send or the receipt of a message, as one log line reports it. `pairMessageEndpoints` later joins the two into a message. */
+/** The send or the receipt of a message, as one log line reports it. `pairSendsWithReceives` later joins the two into a message. */
 export interface LoggedSendOrReceive {
   readonly type: ImportedMessageType;
   readonly from: NodeId;

@@ -1,6 +1,6 @@
 /**
  * Wraps the checks for `NodeHost` implementations, which run the nodes' processes (hostChecks.ts), as a Vitest suite. In a
- * browser, use `runHostChecks` instead.
+ * browser, use `runNodeHostChecks` instead.
  */
 import { describe, it } from 'vitest';
 import { nodeHostContractChecks, type NodeHostFactory } from './hostChecks.ts';

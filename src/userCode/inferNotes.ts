@@ -31,7 +31,7 @@ interface StateBefore {
   readonly matchIndex: LogIndex;
 }
 
-/** Records a node's state before a step, so that `inferNotes` can tell what the step changed and explain the node's decisions. */
+/** Records a node's state before a step, so that `inferDecisionNotes` can tell what the step changed and explain the node's decisions. */
 export function captureStateBeforeStep(memory: RaftNode, inbound: Message | null): StateBefore {
   const { role, currentTerm, votedFor, leaderId, commitIndex, lastApplied, log } = memory;
   const at = inbound?.type === 'AppendEntries' ? inbound.prevLogIndex : inbound?.type === 'InstallSnapshot' ? inbound.lastIncludedIndex : 0;

@@ -2,7 +2,7 @@
  * Defines the messages between the two threads that grade homework: one runs the student's submission, and the other decides the
  * verdicts. README.md in this folder explains the design.
  *
- * The submission thread writes batches of lines. The very first line holds the `SubmittedCodeFeatures`. After that there is one line
+ * The submission thread writes batches of lines. The very first line holds the `SubmittedCodeCapabilities`. After that there is one line
  * of JSON for each start and each input of a user node, and an empty line wherever `gradeUserCode` yields:
  *
  *   {"snapshots":false,"savesByHand":false,"keepsMore":false}

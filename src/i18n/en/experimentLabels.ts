@@ -108,7 +108,7 @@ interface MeasureWords {
   readonly axis: string;
   /** The label for trials that never ended. */
   readonly never: string;
-  /** The unit of `ColumnTrialStatistics.figure`, or null if this measure has no such figure. */
+  /** The unit of `ExperimentVariantStatistics.figure`, or null if this measure has no such figure. */
   readonly figure: string | null;
 }
 

@@ -67,7 +67,7 @@ export function* checkClientHistories(trace: ImportedTrace): Resumable<number, L
   if (found.length > 0) return { check, result: 'violated', asked, count: found.length, found };
   if (why !== null) return { check, result: 'undecided', asked, why };
   if (!operations.some(({ outcome }) => outcome === 'ok')) return { check, result: 'unasked', why: 'noAnswers' };
-  // An unread line may be a read. In that case, leave the verdict to `downgradeForUnreadInput`.
+  // An unread line may be a read. In that case, leave the verdict to `weakenVerdictsIfIncomplete`.
   const hasOnlyWrites = operations.every(({ outcome, what }) => outcome !== 'ok' || isPlainWrite(what));
   if (hasOnlyWrites && firstUnread.every((line) => line === Infinity)) return { check, result: 'unasked', why: 'onlyWrites' };
   return { check, result: 'holds', asked, ...(initial.length > 0 && { initial }) };

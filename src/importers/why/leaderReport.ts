@@ -1,6 +1,6 @@
 /**
  * Defines the report that answers "Why did we lose our leader?" as plain data, and ranks leader changes by severity. Members are
- * identified by `LeaderReportMember.name`. See docs/operate/leader-loss.md.
+ * identified by `MemberInLeaderReport.name`. See docs/operate/leader-loss.md.
  */
 import type { LogTimeMs } from '../timestamps.ts';
 import type { LineRef } from '../references.ts';

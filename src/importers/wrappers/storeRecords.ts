@@ -151,7 +151,7 @@ const HAS_RECORDS = /"(?:@?message|MESSAGE|line|values|textPayload|_source|msg)"
 const IS_SCENARIO = /"(?:steps|nodes)"\s*:\s*\[/;
 const MAX_DEPTH = 6;
 
-/** Returns whether `head`, the start of a file, looks like an export that `exportToJsonLines` can convert. */
+/** Returns whether `head`, the start of a file, looks like an export that `splitExportIntoRecords` can convert. */
 export function looksLikeLogExport(head: string): boolean {
   return JOURNAL.test(head.slice(0, 500)) || (DOCUMENT.test(head) && HAS_RECORDS.test(head) && !IS_SCENARIO.test(head));
 }

@@ -1,7 +1,7 @@
 // The message protocol between the page and the engine, which runs the simulation in a Web Worker.
 //
 // The page sends an `NumberedEngineRequest` with a call number, and the engine answers calls in order, each with one final `EngineReply`
-// carrying that number. A slow call may send `progress` replies first, and an `EngineCancel` can abort it. Most replies are an
+// carrying that number. A slow call may send `progress` replies first, and an `EngineCancelMessage` can abort it. Most replies are an
 // `EngineUpdate`, which holds only what changed since the previous update, so the page must apply every update in order. For
 // example:
 //

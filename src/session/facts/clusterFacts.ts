@@ -167,7 +167,7 @@ export function mayShowPredictions(frame: Frame): boolean {
 
 /**
  * Returns the first index at which the node's log conflicts with the committed log, so that a leader will remove the entry.
- * Infinity if there is none, or if `canPredictOutcome` is false.
+ * Infinity if there is none, or if `mayShowPredictions` is false.
  *
  * A conflict with the current leader's uncommitted entries does not count: that leader may fail before overwriting them, and this
  * node may then be elected (paper, Figure 8).

@@ -67,7 +67,7 @@ export function ScrollableTextPane({ page, focused = false, footer, onClick, chi
 }
 
 /**
- * Renders the primary button in the footer of a scrolling text pane (`ReadingPane`). While part of the text hasn't been visible
+ * Renders the primary button in the footer of a scrolling text pane (`ScrollableTextPane`). While part of the text hasn't been visible
  * yet, the button scrolls down instead of performing its action, unless `ready` is set.
  */
 export function ContinueButton({ ready = false, ...button }: ButtonProps & { ready?: boolean }) {

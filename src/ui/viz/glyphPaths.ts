@@ -24,7 +24,7 @@ export const lightningBoltCorners = [
 export const lightningBoltIconPath = `M${lightningBoltCorners.map((corner) => corner.join(' ')).join('L')}Z`;
 
 /**
- * The SVG path of the snapshot icon, a 24 × 20 sheet of paper. Together with `snapshotIconSpinePath` it matches the snapshot cell
+ * The SVG path of the snapshot icon, a 24 × 20 sheet of paper. Together with `snapshotIconEdgePath` it matches the snapshot cell
  * in the log view.
  */
 export const snapshotIconPath =

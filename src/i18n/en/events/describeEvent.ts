@@ -3,7 +3,7 @@
  *
  * An event can carry several notes, each of which records one decision of a node. For example, one AppendEntries can make a node
  * step down, delete entries and append others. `describeEvent` describes only the note that matters most to the user, which
- * `mainNoteOf` selects. `listEventSideEffects` describes the remaining notes in the order in which they happened. An event without
+ * `pickEventSummaryNote` selects. `listEventSideEffects` describes the remaining notes in the order in which they happened. An event without
  * notes is described by its kind.
  *
  * Every kind of note has a sentence builder. Those for elections are in electionNotes.ts, those for logs, snapshots and requests

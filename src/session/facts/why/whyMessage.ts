@@ -21,7 +21,7 @@ export interface MessageDeliveryPredictions {
 
 /**
  * Returns the hypothetical inputs to try on a copy of the simulation so that `explainMessage` can predict a message's effect.
- * They are in the order of the fields of `MessageDryRuns`. Empty if the message has already been delivered, lost or removed.
+ * They are in the order of the fields of `MessageDeliveryPredictions`. Empty if the message has already been delivered, lost or removed.
  */
 export function dryRunInputsForMessage(
   events: EventWindow,

@@ -19,7 +19,7 @@ const loadCounterexampleRail = () => import('../../features/fuzzer/Counterexampl
 const loadCourseRail = () => import('../../features/editor/CourseRail.tsx');
 const step: RailEntry = { labelKey: 'task', Rail: lazyComponent(async () => (await loadCourseRail()).CourseStepSidePanel) };
 
-/** The side panels that the code editor can show, by the id that `showEditorRail` takes. */
+/** The side panels that the code editor can show, by the id that `showEditorSidePanel` takes. */
 export const editorSidePanels: Readonly<Record<string, RailEntry>> = {
   found: { labelKey: 'found', Rail: lazyComponent(async () => (await loadCounterexampleRail()).CounterexampleSidePanel) },
   tests: { labelKey: 'tests', Rail: lazyComponent(async () => (await loadCourseRail()).TestsSidePanel) },

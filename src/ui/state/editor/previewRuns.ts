@@ -30,7 +30,7 @@ const SPEC_TEST_SPEED = 1 / 100;
 /** The title of the latest preview, and the number of commands that it had when it opened. */
 let lastPreview: { readonly title: string; readonly commands: number } | null = null;
 
-/** The runs that `showPreviewRun` has requested and that haven't opened yet. */
+/** The runs that `showCodePreviewRun` has requested and that haven't opened yet. */
 const opening = new Set<Promise<unknown>>();
 
 /**
