@@ -25,7 +25,7 @@ export const panelDefinitions: readonly PanelDefinition[] = [
     phone: null,
     scrolls: false,
     when: hasStoryToShow,
-    content: { load: async () => (await import('../features/story/StoryRail.tsx')).StorySidePanel },
+    content: { load: async () => (await import('../features/story/StoryRail.tsx')).StoryRail },
   },
   {
     id: 'lesson',

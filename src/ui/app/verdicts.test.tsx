@@ -34,8 +34,8 @@ import { fuzzStore, type FuzzTestState } from '../features/fuzzer/fuzzStore.ts';
 import { InvariantList } from '../features/invariants/InvariantList.tsx';
 import { InvariantsStatusBadge } from '../features/invariants/InvariantsPill.tsx';
 import { StepUnitField } from '../features/transport/PlayButtons.tsx';
-import { CourseStepSidePanel } from '../features/editor/CourseRail.tsx';
-import { RuleExerciseSidePanel, RuleVerdictView } from '../features/editor/RuleRail.tsx';
+import { CourseStepRail } from '../features/editor/CourseRail.tsx';
+import { RuleExerciseRail, RuleVerdictView } from '../features/editor/RuleRail.tsx';
 import { browserHistoryWriter } from '../state/address/runHistory.ts';
 import { editorStore } from '../state/editor/editorStore.ts';
 import * as files from '../state/files.ts';
@@ -210,20 +210,20 @@ describe('Write Raft', () => {
     saveExerciseProgress('vote', { done: true });
     expect(await openExercise(page, place.id)).toBe(true);
     await expectFailure();
-    expect([await doneStages(<CourseStepSidePanel />), exerciseProgressOf(place.id)?.done]).toEqual([0, false]);
+    expect([await doneStages(<CourseStepRail />), exerciseProgressOf(place.id)?.done]).toEqual([0, false]);
 
     showExerciseSolution(place);
     await until(async () => expect(await presented()).toMatch(GOOD));
-    expect(await doneStages(<CourseStepSidePanel />)).toBe(1);
+    expect(await doneStages(<CourseStepRail />)).toBe(1);
     saveExerciseProgress('vote', { done: false });
-    expect(await doneStages(<CourseStepSidePanel />)).toBe(0);
+    expect(await doneStages(<CourseStepRail />)).toBe(0);
     saveExerciseProgress('vote', { done: true });
 
     type((text) => text.replace('isFree && isUpToDate', 'true'));
-    const [now, stages] = await Promise.all([presented(), doneStages(<CourseStepSidePanel />)]);
+    const [now, stages] = await Promise.all([presented(), doneStages(<CourseStepRail />)]);
     expect([now, stages]).toEqual([expect.not.stringMatching(GOOD), 0]);
     await expectFailure();
-    expect([await presented(), await doneStages(<CourseStepSidePanel />)]).toEqual([expect.not.stringMatching(GOOD), 0]);
+    expect([await presented(), await doneStages(<CourseStepRail />)]).toEqual([expect.not.stringMatching(GOOD), 0]);
   });
 
   it('a solved rule says that every property holds only while that is so on the stage', async () => {
@@ -235,7 +235,7 @@ describe('Write Raft', () => {
     await until(async () =>
       expect([await ruling(), page.store.getState().pending]).toEqual([expect.stringContaining(writeRaftCourseWords.rule.clean), 0]),
     );
-    const solved = await doneStages(<RuleExerciseSidePanel />);
+    const solved = await doneStages(<RuleExerciseRail />);
 
     for (const change of [{ violation }, { violation: null, undecided: true } as const]) {
       setInvariants(({ property }) => (property === 'Linearizability' ? change : {}));
@@ -245,10 +245,10 @@ describe('Write Raft', () => {
 
     const GOOD = new RegExp(`${CHECK_MARK}|${writeRaftCourseWords.rule.headlines.right}|${writeRaftCourseWords.rule.clean}`);
     showRuleExerciseSolution(place, place.exercise.temptingMistake);
-    const [presented, stages] = await Promise.all([html(<ExercisePresentationView />), doneStages(<RuleExerciseSidePanel />)]);
+    const [presented, stages] = await Promise.all([html(<ExercisePresentationView />), doneStages(<RuleExerciseRail />)]);
     expect([presented, stages]).toEqual([expect.not.stringMatching(GOOD), solved - 1]);
     await until(async () => expect(await ruling()).toContain('data-verdict="wrong"'));
-    expect([await html(<ExercisePresentationView />), await doneStages(<RuleExerciseSidePanel />)]).toEqual([
+    expect([await html(<ExercisePresentationView />), await doneStages(<RuleExerciseRail />)]).toEqual([
       expect.not.stringMatching(GOOD),
       solved - 1,
     ]);

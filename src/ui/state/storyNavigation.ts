@@ -25,10 +25,10 @@ interface StoryRailState {
   readonly ending: RunStory | null;
 }
 
-export const storyPanelStore = createStore<StoryRailState>(() => ({ folded: null, ending: null }));
+export const storyRailStore = createStore<StoryRailState>(() => ({ folded: null, ending: null }));
 
 export function setStoryCollapsed(folded: boolean): void {
-  storyPanelStore.setState({ folded });
+  storyRailStore.setState({ folded });
 }
 
 /**
@@ -36,7 +36,7 @@ export function setStoryCollapsed(folded: boolean): void {
  * switches back to the narrated branch first.
  */
 export function goToStoryMoment(page: PageController, { event, time }: StoryPlaybackPosition): void {
-  storyPanelStore.setState({ ending: null });
+  storyRailStore.setState({ ending: null });
   if (page.first.store.getState().frame.branch !== 0) page.switchBranch(0);
   page.first.seekEvent(event, time);
 }
@@ -92,7 +92,7 @@ export function goToNextChapter(page: PageController): void {
   const place = storyPosition(story, frame);
   if (place.is === 'changed') restartStory(page);
   else if (place.is === 'off') goToStoryMoment(page, place);
-  else if (isAtLastStoryStop(state)) storyPanelStore.setState({ ending: story });
+  else if (isAtLastStoryStop(state)) storyRailStore.setState({ ending: story });
   else if (page.store.getState().playing || matchMedia('(prefers-reduced-motion: reduce)').matches)
     goToStoryMoment(page, adjacentStoryRows(storyOutlineRows(story), frame).next?.at ?? story.end);
   else page.play();
@@ -104,7 +104,7 @@ export function goToPreviousChapter(page: PageController): void {
   if (story === null) return;
   const place = storyPosition(story, frame);
   if (place.is === 'off') goToStoryMoment(page, place);
-  else if (storyPanelStore.getState().ending === story) storyPanelStore.setState({ ending: null });
+  else if (storyRailStore.getState().ending === story) storyRailStore.setState({ ending: null });
   else if (place.is !== 'changed')
     goToStoryMoment(page, adjacentStoryRows(storyOutlineRows(story), frame).previous?.at ?? { event: 0, time: 0 });
 }

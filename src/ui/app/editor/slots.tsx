@@ -17,21 +17,21 @@ interface RailEntry {
 
 const loadCounterexampleRail = () => import('../../features/fuzzer/CounterexampleRail.tsx');
 const loadCourseRail = () => import('../../features/editor/CourseRail.tsx');
-const step: RailEntry = { labelKey: 'task', Rail: lazyComponent(async () => (await loadCourseRail()).CourseStepSidePanel) };
+const step: RailEntry = { labelKey: 'task', Rail: lazyComponent(async () => (await loadCourseRail()).CourseStepRail) };
 
-/** The side panels that the code editor can show, by the id that `showEditorSidePanel` takes. */
+/** The side panels that the code editor can show, by the id that `showEditorRail` takes. */
 export const editorSidePanels: Readonly<Record<string, RailEntry>> = {
-  found: { labelKey: 'found', Rail: lazyComponent(async () => (await loadCounterexampleRail()).CounterexampleSidePanel) },
-  tests: { labelKey: 'tests', Rail: lazyComponent(async () => (await loadCourseRail()).TestsSidePanel) },
+  found: { labelKey: 'found', Rail: lazyComponent(async () => (await loadCounterexampleRail()).CounterexampleRail) },
+  tests: { labelKey: 'tests', Rail: lazyComponent(async () => (await loadCourseRail()).TestsRail) },
   course: step,
   holdOut: step,
   homework: {
     labelKey: 'task',
-    Rail: lazyComponent(async () => (await import('../../features/editor/HomeworkRail.tsx')).HomeworkSidePanel),
+    Rail: lazyComponent(async () => (await import('../../features/editor/HomeworkRail.tsx')).HomeworkRail),
   },
   rule: {
     labelKey: 'task',
-    Rail: lazyComponent(async () => (await import('../../features/editor/RuleRail.tsx')).RuleExerciseSidePanel),
+    Rail: lazyComponent(async () => (await import('../../features/editor/RuleRail.tsx')).RuleExerciseRail),
     Code: lazyComponent(async () => (await import('./CourseParts.tsx')).RuleExerciseColumn),
   },
 };

@@ -8,7 +8,7 @@ import { usesBuiltInPeers, type BuiltInCourseStep, stepsOfCoursePart } from '../
 import { courseParts } from '../../../grader/testList.ts';
 import { Button } from '../../components/Button.tsx';
 import { IconButton, SegmentedControl } from '../../components/Controls.tsx';
-import { editorStore, showEditorSidePanel, useEditorState } from '../../state/editor/editorStore.ts';
+import { editorStore, showEditorRail, useEditorState } from '../../state/editor/editorStore.ts';
 import { useWriteRaftWords } from '../../state/language.tsx';
 import { useClusterState, usePage } from '../../state/PageProvider.tsx';
 import { setPresenting } from '../../state/layoutStore.ts';
@@ -38,7 +38,7 @@ export function TextWithInlineCode({ text }: { text: string }) {
 }
 
 /** Lays out a sidebar of the code editor as a header, a scrolling body and an optional footer. */
-export function EditorSidePanelLayout({ head, foot, children }: { head: ReactNode; foot?: ReactNode; children: ReactNode }) {
+export function RailLayout({ head, foot, children }: { head: ReactNode; foot?: ReactNode; children: ReactNode }) {
   return (
     <div className={styles.rail}>
       <header className={styles.head}>{head}</header>
@@ -123,7 +123,7 @@ interface TaskRailProps {
  * Renders what single-rule exercises and course steps have in common: header, task text, hints and navigation. Use the task's id
  * as the React `key`.
  */
-export function ExerciseInstructionsSidePanel({ place, positionLabel, task, isSolved, children }: TaskRailProps) {
+export function ExerciseInstructionsRail({ place, positionLabel, task, isSolved, children }: TaskRailProps) {
   const page = usePage();
   const words = useWriteRaftWords().rail;
   const hints = Math.min(task.hints.length, useExerciseProgress()[place.id]?.hints ?? 0);
@@ -152,7 +152,7 @@ export function ExerciseInstructionsSidePanel({ place, positionLabel, task, isSo
     </>
   );
   return (
-    <EditorSidePanelLayout head={<CourseHead place={place} positionLabel={positionLabel} isSolved={isSolved} />} foot={foot}>
+    <RailLayout head={<CourseHead place={place} positionLabel={positionLabel} isSolved={isSolved} />} foot={foot}>
       <h2 className={styles.question}>{task.question}</h2>
       <p className={styles.text}>
         <TextWithInlineCode text={task.text} /> <span className={styles.section}>{task.section}</span>
@@ -179,12 +179,12 @@ export function ExerciseInstructionsSidePanel({ place, positionLabel, task, isSo
         )}
       </div>
       {children}
-    </EditorSidePanelLayout>
+    </RailLayout>
   );
 }
 
 /** Renders the code editor's sidebar for a course step. Renders nothing if the open code isn't a course step. */
-export function CourseStepSidePanel() {
+export function CourseStepRail() {
   const place = useOpenCourseExercise();
   return place?.is === 'step' ? <OpenStep key={place.id} place={place} step={place.step} /> : null;
 }
@@ -195,11 +195,11 @@ function OpenStep({ place, step }: { place: CourseExercise; step: BuiltInCourseS
   const steps = stepsOfCoursePart(step.part);
   const beside = steps.length === 1 ? '' : words.rail.step(steps.indexOf(step) + 1, steps.length);
   return (
-    <ExerciseInstructionsSidePanel place={place} positionLabel={beside} task={words.steps[step.id]} isSolved={result?.kind === 'passed'}>
+    <ExerciseInstructionsRail place={place} positionLabel={beside} task={words.steps[step.id]} isSolved={result?.kind === 'passed'}>
       <UserNodesSelector isOne={usesBuiltInPeers(step.part)} />
       <GradingFailureWarning />
       <TestList stage={step.part} />
-    </ExerciseInstructionsSidePanel>
+    </ExerciseInstructionsRail>
   );
 }
 
@@ -235,13 +235,13 @@ export function GradingFailureWarning() {
 }
 
 /** Renders the code editor's sidebar that lists all tests, for code that is written outside the course. */
-export function TestsSidePanel() {
+export function TestsRail() {
   const page = usePage();
   const { testList, tests, rail: words } = useWriteRaftWords();
   const { summary } = useTestResults();
   const testSummary = useTestSummary();
   const close = (): void => {
-    showEditorSidePanel(null);
+    showEditorRail(null);
     showTab('phone', 'code');
   };
   const head = (
@@ -253,10 +253,10 @@ export function TestsSidePanel() {
     </>
   );
   return (
-    <EditorSidePanelLayout head={head} foot={<Button onClick={() => void getTestRunner(page).showDemoRun(true)}>{words.toCluster}</Button>}>
+    <RailLayout head={head} foot={<Button onClick={() => void getTestRunner(page).showDemoRun(true)}>{words.toCluster}</Button>}>
       <p className={styles.summary}>{summary === null ? testSummary.says : tests.summary(summary)}</p>
       <GradingFailureWarning />
       <TestList stage="holdOut" />
-    </EditorSidePanelLayout>
+    </RailLayout>
   );
 }

@@ -14,10 +14,10 @@ import { useWriteRaftWords } from '../../state/language.tsx';
 import { showOverlayPage } from '../../state/uiStore.ts';
 import { codeHomeworkOf } from '../../state/editor/testResults.ts';
 import styles from './CourseRail.module.css';
-import { TextWithInlineCode, EditorSidePanelLayout, ResetCodeButton, GradingFailureWarning } from './CourseRail.tsx';
+import { TextWithInlineCode, RailLayout, ResetCodeButton, GradingFailureWarning } from './CourseRail.tsx';
 import { TestList, useTestSummary } from './TestList.tsx';
 
-export function HomeworkSidePanel() {
+export function HomeworkRail() {
   const words = useWriteRaftWords().homework;
   const place = useEditorState(({ open }) => open?.place);
   const homework = codeHomeworkOf(place);
@@ -30,11 +30,7 @@ export function HomeworkSidePanel() {
     </>
   );
   return (
-    <EditorSidePanelLayout
-      key={place}
-      head={head}
-      foot={answer === null ? <SubmitForm task={task} /> : <SubmissionResult answer={answer} />}
-    >
+    <RailLayout key={place} head={head} foot={answer === null ? <SubmitForm task={task} /> : <SubmissionResult answer={answer} />}>
       <h2 className={styles.question}>{task.title}</h2>
       {task.text !== '' && <p className={styles.text}>{task.text}</p>}
       <p className={styles.text}>
@@ -42,7 +38,7 @@ export function HomeworkSidePanel() {
       </p>
       <GradingFailureWarning />
       <TestList stage={task.stage} />
-    </EditorSidePanelLayout>
+    </RailLayout>
   );
 }
 

@@ -14,7 +14,7 @@ import { useClusterState, usePage } from '../../state/PageProvider.tsx';
 import { getRuleGrader, useRuleVerdict } from '../../state/editor/ruleVerdicts.ts';
 import { type RuleExerciseRef, ruleExerciseIds } from '../../state/editor/exercises.ts';
 import styles from './CourseRail.module.css';
-import { ExerciseInstructionsSidePanel, useOpenCourseExercise } from './CourseRail.tsx';
+import { ExerciseInstructionsRail, useOpenCourseExercise } from './CourseRail.tsx';
 
 /**
  * Returns the verdict on the user's function in a single-rule exercise, and the test case that illustrates it. That is the case
@@ -36,7 +36,7 @@ export function useRuleExerciseVerdict({ id, exercise }: RuleExerciseRef) {
  * Renders the side panel for an exercise in which the student implements a single Raft rule. Renders nothing if the editor's open
  * document isn't such an exercise.
  */
-export function RuleExerciseSidePanel() {
+export function RuleExerciseRail() {
   const place = useOpenCourseExercise();
   return place?.is === 'rule' ? <OpenRule key={place.id} place={place} /> : null;
 }
@@ -48,7 +48,7 @@ function OpenRule({ place }: { place: RuleExerciseRef }) {
   const numbers = told === null ? {} : ruleArgumentsByName(place.exercise, told.args);
   const beside = words.place(ruleExerciseIds.indexOf(place.id) + 1, ruleExerciseIds.length);
   return (
-    <ExerciseInstructionsSidePanel place={place} positionLabel={beside} task={task} isSolved={!isStale && verdict?.is === 'right'}>
+    <ExerciseInstructionsRail place={place} positionLabel={beside} task={task} isSolved={!isStale && verdict?.is === 'right'}>
       <section className={styles.numbers}>
         <h3>{words.inHand(at)}</h3>
         <dl>
@@ -63,7 +63,7 @@ function OpenRule({ place }: { place: RuleExerciseRef }) {
           ))}
         </dl>
       </section>
-    </ExerciseInstructionsSidePanel>
+    </ExerciseInstructionsRail>
   );
 }
 

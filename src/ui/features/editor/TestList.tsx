@@ -16,7 +16,7 @@ import {
 import { countTestStatuses, type TestVerdict } from '../../../grader/testVerdict.ts';
 import { Button } from '../../components/Button.tsx';
 import { RichTextView } from '../../components/RichTextView.tsx';
-import { goToLine, showEditorSidePanel, useEditorState } from '../../state/editor/editorStore.ts';
+import { goToLine, showEditorRail, useEditorState } from '../../state/editor/editorStore.ts';
 import { deleteRegressionTest, useRegressionTests } from '../../state/editor/regressionTests.ts';
 import { useEditorSyncState } from '../../state/editor/editorSync.ts';
 import { useWriteRaftWords } from '../../state/language.tsx';
@@ -27,7 +27,7 @@ import {
   getTestRunner,
   testKeyOf,
   displayedTestOf,
-  chooseExerciseTestPanel,
+  testsRailOfExercise,
   coursePartOfExercise,
   useEditorTestResults,
 } from '../../state/editor/testResults.ts';
@@ -247,7 +247,7 @@ export function TestsStatus() {
   const place = useEditorState(({ open }) => open?.place);
   if (isRule || gradedSource === null) return null;
   const open = (): void => {
-    showEditorSidePanel(chooseExerciseTestPanel(place));
+    showEditorRail(testsRailOfExercise(place));
     showTab('phone', 'rail');
   };
   return (

@@ -11,7 +11,7 @@ import { plainText } from '../../../i18n/text.ts';
 import { Button } from '../../components/Button.tsx';
 import { IconButton } from '../../components/Controls.tsx';
 import { RichTextView, LiveAnnouncement } from '../../components/RichTextView.tsx';
-import { editorStore, type EditorLineMark, setEditorMarks, showEditorSidePanel, useEditorState } from '../../state/editor/editorStore.ts';
+import { editorStore, type EditorLineMark, setEditorMarks, showEditorRail, useEditorState } from '../../state/editor/editorStore.ts';
 import {
   deleteRegressionTest,
   isTestOfCounterexample,
@@ -48,7 +48,7 @@ async function openCounterexampleRail(page: PageController, words: FuzzWords): P
   if (rail !== RAIL) previousRail = rail;
   if (counterexample === null) return;
   if (!(await showCounterexample(page, counterexample, words.runTitle(counterexample)))) return page.notify('bad', words.find.notOpened);
-  showEditorSidePanel(RAIL);
+  showEditorRail(RAIL);
   showTab('right', 'code');
   showTab('phone', 'rail');
 }
@@ -112,7 +112,7 @@ export function BackgroundFuzzStatus() {
   );
 }
 
-export function CounterexampleSidePanel() {
+export function CounterexampleRail() {
   const page = usePage();
   const words = useFuzzerUiTexts();
   const { counterexample: newest, fixed, stillFails, isStale } = useBackgroundFuzz();
@@ -122,7 +122,7 @@ export function CounterexampleSidePanel() {
   const isFixed = fixed !== null && (newest === null || staged?.counterexample.moments.length === 0);
   const counterexample = isFixed ? null : (staged?.counterexample.run.cluster.code && staged.counterexample) || newest;
   const leave = async (): Promise<void> => {
-    showEditorSidePanel(previousRail);
+    showEditorRail(previousRail);
     if (fuzzStore.getState().staged !== null) await returnToPreviousRun(page);
   };
   return (

@@ -28,7 +28,7 @@ interface LogMatrixParts extends MatrixLayoutFunctions {
   readonly termsForLegendSwatches: typeof termsForLegendSwatches;
   readonly LogLegend: typeof LogLegend;
   readonly LogIndexHeaderRow: typeof LogIndexHeaderRow;
-  readonly MatrixOverlay: typeof LogMatrixOverlay;
+  readonly LogMatrixOverlay: typeof LogMatrixOverlay;
   readonly MatrixRow: typeof MatrixRow;
   readonly encodeLogCellStatuses: typeof encodeLogCellStatuses;
 }
@@ -48,7 +48,7 @@ export function LogsPicture({
   formatOmitted: (before: number, after: number) => string;
   parts: LogMatrixParts;
 }) {
-  const { visibleLegendItems, termsForLegendSwatches, LogLegend, LogIndexHeaderRow, MatrixOverlay, MatrixRow, encodeLogCellStatuses } =
+  const { visibleLegendItems, termsForLegendSwatches, LogLegend, LogIndexHeaderRow, LogMatrixOverlay, MatrixRow, encodeLogCellStatuses } =
     parts;
   const { logs: words } = useAllWords();
   const frame = useFrameIgnoringHeartbeats();
@@ -88,7 +88,7 @@ export function LogsPicture({
             gate={NO_MOTION}
           />
         ))}
-        <MatrixOverlay frame={frame} model={model} sizes={sizes} height={height} drawnAt={-1} />
+        <LogMatrixOverlay frame={frame} model={model} sizes={sizes} height={height} drawnAt={-1} />
       </div>
       {before + after > 0 && <p className={styles.cut}>{formatOmitted(before, after)}</p>}
       <div className={styles.keyBelow}>

@@ -3,7 +3,7 @@ import { ChevronLeft, ChevronRight, Presentation } from 'lucide-react';
 import { useStore } from 'zustand';
 import { IconButton } from '../../components/Controls.tsx';
 import { setPresenting, useMediaQuery } from '../../state/layoutStore.ts';
-import { setStoryCollapsed, storyPanelStore } from '../../state/storyNavigation.ts';
+import { setStoryCollapsed, storyRailStore } from '../../state/storyNavigation.ts';
 import { usePageState } from '../../state/PageProvider.tsx';
 import { useAllWords } from '../../state/language.tsx';
 import { StoryNavButtons, StoryHeader, StoryChapterList, type OpenStoryState, StoryProgress, useStory } from './StoryText.tsx';
@@ -13,12 +13,12 @@ import styles from './StoryRail.module.css';
  * Shows the narration of a story (a narrated run) in a side panel to the left of the cluster diagram. When collapsed, the panel
  * is a narrow strip that shows the progress.
  */
-export function StorySidePanel() {
+export function StoryRail() {
   const view = useStory();
   const { story: words, app } = useAllWords();
   const narrow = useMediaQuery('(max-width: 1023px)');
   const compared = usePageState((state) => state.second !== null);
-  const folded = useStore(storyPanelStore, (state) => state.folded) ?? (narrow || compared);
+  const folded = useStore(storyRailStore, (state) => state.folded) ?? (narrow || compared);
   if (view === null) return null;
   if (folded) return <FoldedRail view={view} />;
   return (

@@ -32,7 +32,7 @@ import {
   isAtLastStoryStop,
   goToNextChapter,
   goToPreviousChapter,
-  storyPanelStore,
+  storyRailStore,
   restartStory,
 } from '../../state/storyNavigation.ts';
 import styles from './StoryText.module.css';
@@ -147,7 +147,7 @@ export function useStory(): OpenStoryState | null {
   const place = useClusterState(({ frame }) => (story === null ? null : storyPosition(story, frame, rows)), 'shallow');
   const next = useClusterState(({ frame }) => adjacentStoryRows(rows, frame).next);
   const toldOut = useClusterState(isAtLastStoryStop);
-  const asked = useStore(storyPanelStore, ({ ending }) => ending === story);
+  const asked = useStore(storyRailStore, ({ ending }) => ending === story);
   if (story === null || place === null) return null;
   const ended = isStoryEndingShown(place, toldOut, asked);
   return { story, rows, place, next, reachedLastStop: toldOut, ended, open: place.is === 'in' && !ended ? place.row : null };

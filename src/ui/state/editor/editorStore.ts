@@ -115,7 +115,7 @@ export function editorUrlHash(): string | null {
  * Shows the named sidebar of the code editor's layout beside the cluster diagram. Null hides the sidebar and gives its space to
  * the diagram.
  */
-export function showEditorSidePanel(rail: string | null): void {
+export function showEditorRail(rail: string | null): void {
   editorStore.setState({ rail });
 }
 

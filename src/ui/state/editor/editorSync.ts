@@ -22,7 +22,7 @@ import { changedLineRange } from '../../../base/lineDiff.ts';
 import type { EventId } from '../../../trace/ids.ts';
 import { browserHistoryWriter } from '../address/runHistory.ts';
 import { asRecord } from '../persistentStore.ts';
-import { editorUrlHash, editorStore, openEditorDocument, showEditorSidePanel, type EditorDocumentSpec } from './editorStore.ts';
+import { editorUrlHash, editorStore, openEditorDocument, showEditorRail, type EditorDocumentSpec } from './editorStore.ts';
 import { getSavedCodeDocument, MY_RAFT_DOCUMENT_NAME } from './savedSources.ts';
 
 /** The delay after the last keystroke. Checking the source and rerunning take the rest of half a second. */
@@ -177,10 +177,10 @@ class EditorSync {
     if (entry === undefined) {
       getSavedCodeDocument(SHARED_CODE_DOCUMENT_NAME, text).replace(text, 'link');
       openEditorDocument({ name: SHARED_CODE_DOCUMENT_NAME, start: text });
-      showEditorSidePanel(null);
+      showEditorRail(null);
     } else if (entry.text.name !== editorStore.getState().open?.name) {
       openEditorDocument(entry.text);
-      showEditorSidePanel(entry.rail);
+      showEditorRail(entry.rail);
     }
     editorStore.getState().open?.kept.markAsRun(text);
     this.#scheduleCheck(0, false);

@@ -12,7 +12,7 @@ import { loadWords } from '../language.tsx';
 import { downloadTextFile } from '../files.ts';
 import { showOverlayPage, showTab } from '../uiStore.ts';
 import { waitForCodePreviews } from './previewRuns.ts';
-import { editorStore, type OpenEditorDocument, openEditorDocument, showEditorSidePanel, type EditorDocumentSpec } from './editorStore.ts';
+import { editorStore, type OpenEditorDocument, openEditorDocument, showEditorRail, type EditorDocumentSpec } from './editorStore.ts';
 import { getSavedCodeDocument, MY_RAFT_DOCUMENT_NAME } from './savedSources.ts';
 import { checkCodeInSandbox, myRaftDocument, getEditorRunSync } from './editorSync.ts';
 
@@ -42,7 +42,7 @@ async function openRun(page: PageController, toOpen: EditorDocumentSpec): Promis
   await waitForCodePreviews();
   if (!hasCode(page)) runBeforeEditor = page.toSavedRun();
   getEditorRunSync(page);
-  showEditorSidePanel(null);
+  showEditorRail(null);
   const saved = openEditorDocument(toOpen);
   const { text: now, versions } = saved.store.getState();
   // The saved source may be half-written. If it doesn't load, run the latest version that did.

@@ -19,12 +19,12 @@ import { LinkError } from '../../../session/links/linkContents.ts';
 import { runAsPendingOperation } from '../../../session/page/busy.ts';
 import { hasCodeCrashedTab } from '../../../session/page/code/consent.ts';
 import { browserHistoryWriter } from '../address/runHistory.ts';
-import { editorStore, goToLine, openEditorDocument, showEditorSidePanel, type EditorDocumentSpec } from './editorStore.ts';
+import { editorStore, goToLine, openEditorDocument, showEditorRail, type EditorDocumentSpec } from './editorStore.ts';
 import { getSavedCodeDocument } from './savedSources.ts';
 import { checkCodeInSandbox, getEditorRunSync } from './editorSync.ts';
 import { loadWords } from '../language.tsx';
 import { showOverlayPage, showTab } from '../uiStore.ts';
-import { getTestRunner, chooseExerciseTestPanel, buildDemoRun } from './testResults.ts';
+import { getTestRunner, testsRailOfExercise, buildDemoRun } from './testResults.ts';
 import { getRuleGrader } from './ruleVerdicts.ts';
 import { createDemoClusterRun, waitForCodePreviews, showCodePreviewRun } from './previewRuns.ts';
 import {
@@ -59,7 +59,7 @@ export function openExercise(page: PageController, id: string): Promise<boolean>
 async function openRule(page: PageController, { id, exercise }: RuleExerciseRef): Promise<boolean> {
   getEditorRunSync(page);
   openEditorDocument({ name: id, start: wrapInRuleSignature(exercise, ''), file: `${exercise.rule}.js`, place: id, remakes: false });
-  showEditorSidePanel('rule');
+  showEditorRail('rule');
   const isOpen = await getRuleGrader(page).begin();
   if (isOpen) goToLine(2);
   return isOpen;
@@ -78,7 +78,7 @@ async function openStep(page: PageController, { id, step }: Extract<CourseExerci
 async function openWithCluster(page: PageController, toOpen: EditorDocumentSpec, writes: readonly string[]): Promise<boolean> {
   getEditorRunSync(page);
   const saved = openEditorDocument(toOpen);
-  showEditorSidePanel(chooseExerciseTestPanel(toOpen.place));
+  showEditorRail(testsRailOfExercise(toOpen.place));
   const { text: now } = saved.store.getState();
   // The saved source may be half-written. If it doesn't load, run the initial source instead.
   const text = now === toOpen.start || (await checkCodeInSandbox(now, undefined)).runs || hasCodeCrashedTab(now) ? now : toOpen.start;
@@ -132,7 +132,7 @@ async function openAnswer(page: PageController, place: string): Promise<boolean>
   // The verdict must be about the submitted code, so replace any edits made to it since.
   saved.replace(code, 'link');
   saved.markAsRun(code);
-  showEditorSidePanel('homework');
+  showEditorRail('homework');
   browserHistoryWriter.replaceHash(`#write=${place}`);
   getTestRunner(page);
   return true;

@@ -78,7 +78,7 @@ export function coursePartOfExercise(place: string | undefined): CoursePart {
  * Returns which of the editor's side panels lists an exercise's tests. The fuzzer runs alongside every one except `course`, where
  * the learner's Raft isn't complete yet.
  */
-export function chooseExerciseTestPanel(place: string | undefined): 'tests' | 'homework' | 'course' | 'holdOut' {
+export function testsRailOfExercise(place: string | undefined): 'tests' | 'homework' | 'course' | 'holdOut' {
   if (place === undefined) return 'tests';
   return codeHomeworkOf(place) !== null ? 'homework' : coursePartOfExercise(place) === 'holdOut' ? 'holdOut' : 'course';
 }
