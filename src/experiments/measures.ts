@@ -11,7 +11,7 @@ import type { LinkEnd } from '../trace/command.ts';
 import type { RequestRecord } from '../trace/event.ts';
 import type { ExperimentMetricName } from './experimentDefinition.ts';
 import type { MillisecondRange } from './experimentSettings.ts';
-import type { ElectionHistory, TrialCluster } from './trialRun.ts';
+import type { ElectionHistory, TrialCluster } from './trialCluster.ts';
 
 /** Explains the time that one run of an experiment measured, as data from which the page builds a sentence. */
 export type TrialDurationExplanation =

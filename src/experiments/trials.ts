@@ -24,7 +24,7 @@ import {
   nextConfigurableElectionTimeout,
   realSystemProfiles,
 } from './systems.ts';
-import { TrialCluster, TrialTooLong } from './trialRun.ts';
+import { TrialCluster, TrialTooLong } from './trialCluster.ts';
 
 export interface ResolvedExperimentVariant extends ExperimentVariant {
   readonly settings: ExperimentSettings;

@@ -1,6 +1,6 @@
 /** Explains why one trial of an experiment took as long as it did, for example because of a split vote or a slow disk. */
 import type { TrialDurationExplanation } from '../../experiments/measures.ts';
-import type { ElectionHistory, ElectionWithoutWinner } from '../../experiments/trialRun.ts';
+import type { ElectionHistory, ElectionWithoutWinner } from '../../experiments/trialCluster.ts';
 import { unreachable } from '../../base/assert.ts';
 import { joinTexts, say, type RichText } from '../text.ts';
 import { pluralize, joinWithAnd, node, nodes, term } from './nouns.ts';
