@@ -6,7 +6,7 @@ import { EvidenceIndex, type LossEvidenceLine, type TimestampedLines } from './e
 import type { ServerProduct } from './leaderReport.ts';
 import type { LeaderLossEvidence, LeaderLossEvidenceKind } from './evidence.ts';
 import type { EvidenceCollector, LogLinesOfWriter } from './evidenceCollector.ts';
-import { MemberNameResolver } from './roster.ts';
+import { MemberNameResolver } from './memberNameResolver.ts';
 
 /** The events parsed from imported logs, before the analysis of why the leader changed has been added. */
 export type TraceBeforeLeaderAnalysis = Omit<ImportedTrace, 'why'>;
