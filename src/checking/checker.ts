@@ -35,7 +35,7 @@ import {
 import { checkPersistBeforeSend } from './invariants/persistence.ts';
 import { checkStateMatchesSnapshot, checkSnapshot } from './invariants/snapshots.ts';
 import { checkAppliedEntriesCommitted, checkCommittedEntriesAgree, checkStoreAfterApply } from './invariants/stateMachine.ts';
-import { ClientHistoryChecker } from './linearizability/clientHistory.ts';
+import { ClientHistoryChecker } from './linearizability/clientHistoryChecker.ts';
 import { countStaleReads, emptyStaleReadStats, type StaleReadStats } from './linearizability/staleReads.ts';
 import type { LinearizabilityVerdict } from './linearizability/linearizability.ts';
 import { entryAt, sameEntry, type ObservedNodeMemory } from './logView.ts';

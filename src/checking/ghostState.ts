@@ -5,7 +5,7 @@
 import type { LogIndex, NodeId, Term } from '../raft/types.ts';
 import { CopyOnWriteArray, CopyOnWriteMap, CopyOnWriteIntMap } from './copyOnWrite.ts';
 import { type ObservedConfig, type ObservedEntry, type ObservedLog, termAt } from './logView.ts';
-import { type AppliedEntryEffect, ReferenceStateMachine } from './referenceState.ts';
+import { type AppliedEntryEffect, ReferenceStateMachine } from './referenceStateMachine.ts';
 
 /** Identifies an earlier state of a log by its last index and term. By the Log Matching property, these determine all its entries. */
 export interface EarlierLogVersion {

@@ -7,7 +7,7 @@ import { decodeSnapshotState } from '../../raft/snapshotState.ts';
 import type { DictValue, LogIndex, NodeId } from '../../raft/types.ts';
 import type { FirstSeenSnapshot } from '../ghostState.ts';
 import { entryAt, type ObservedEntry, type ObservedLog, type ObservedNodeMemory, type ObservedSnapshot } from '../logView.ts';
-import { ReferenceStateMachine } from '../referenceState.ts';
+import { ReferenceStateMachine } from '../referenceStateMachine.ts';
 import type { InvariantCheckContext } from '../checkContext.ts';
 
 /** Checks a node's snapshot after the start of its log has moved: its last term, its data, and the entry that follows it. */

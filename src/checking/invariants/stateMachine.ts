@@ -6,7 +6,7 @@
 import type { DictValue, LogIndex } from '../../raft/types.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import { entryAt, lastIndexOf, sameEntry, type ObservedEntry, type ObservedNodeMemory } from '../logView.ts';
-import { type AppliedEntryEffect, matchesValueSummary } from '../referenceState.ts';
+import { type AppliedEntryEffect, matchesValueSummary } from '../referenceStateMachine.ts';
 import type { InvariantCheckContext, PreviousNodeState } from '../checkContext.ts';
 import { checkLaterLeadersComplete } from './completeness.ts';
 import { reconstructCompactedEntries } from './snapshots.ts';

@@ -3,7 +3,7 @@
 // algorithm with Lowe's improvements ("Testing for linearizability", 2017).
 
 import { CopyOnWriteMap } from '../copyOnWrite.ts';
-import { SingleKeyHistoryChecker, type ExceededSearchLimit } from './keyHistory.ts';
+import { SingleKeyHistoryChecker, type ExceededSearchLimit } from './singleKeyHistoryChecker.ts';
 import {
   type OperationReturnValue,
   defaultLinearizabilityLimits,

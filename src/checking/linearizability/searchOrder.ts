@@ -1,4 +1,4 @@
-// The two linearizability searches that keyHistory.ts runs over the operations on one key. `advanceSearchFrontier` finds every
+// The two linearizability searches that singleKeyHistoryChecker.ts runs over the operations on one key. `advanceSearchFrontier` finds every
 // reachable search state, so that older operations can be dropped. `DepthFirstOrderSearch` finds a single order that explains all
 // results. Both skip states that they have already visited (Wing & Gong's search with Lowe's memoisation).
 
@@ -11,7 +11,7 @@ import {
   VisitedLinearizationSet,
   type PartialLinearization,
   type InternedTransitionCache,
-} from './searchSpace.ts';
+} from './internedTransitionCache.ts';
 
 /**
  * The part of a key's history that the linearizability checker still stores and can search. `operations` are in invocation order.

@@ -4,7 +4,7 @@ import type { ClientReply } from '../../raft/contract.ts';
 import type { DictValue, NodeId, RequestId } from '../../raft/types.ts';
 import type { RequestRecord, TraceEvent } from '../../trace/event.ts';
 import type { EventId } from '../../trace/ids.ts';
-import { matchesValueSummary, summarizeStoredValue, type ReferenceStateMachine } from '../referenceState.ts';
+import { matchesValueSummary, summarizeStoredValue, type ReferenceStateMachine } from '../referenceStateMachine.ts';
 
 type Result = ClientReply['result'];
 

@@ -1,6 +1,6 @@
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { runToCompletion } from '../../base/resumable.ts';
-import { ClientHistoryChecker } from '../../checking/linearizability/clientHistory.ts';
+import { ClientHistoryChecker } from '../../checking/linearizability/clientHistoryChecker.ts';
 import { allowUserCode } from '../../hosts/nodeProgram.ts';
 import { createUserCodeProgram } from '../../userCode/userCodeProgram.ts';
 import { sampleForTestTier, chooseByTestTier } from '../../testing/sweep.ts';

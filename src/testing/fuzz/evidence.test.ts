@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { afterEach, expect, it, vi } from 'vitest';
 import { runToCompletion } from '../../base/resumable.ts';
 import { rulesWithBugs } from '../../bugs/registry.ts';
-import { ClientHistoryChecker } from '../../checking/linearizability/clientHistory.ts';
+import { ClientHistoryChecker } from '../../checking/linearizability/clientHistoryChecker.ts';
 import { FUZZ_OPTIONS, parseFuzzSettings } from '../../cli/fuzz/settings.ts';
 import { parseArguments } from '../../cli/parser/options.ts';
 import { fuzzExportAndReplay } from '../../cli/fuzz/schedules.ts';

@@ -6,7 +6,7 @@ import type { ReactNode } from 'react';
 import { prerender } from 'react-dom/static';
 import { afterAll, afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { runToCompletion } from '../../base/resumable.ts';
-import { ClientHistoryChecker } from '../../checking/linearizability/clientHistory.ts';
+import { ClientHistoryChecker } from '../../checking/linearizability/clientHistoryChecker.ts';
 import { allowUserCode } from '../../hosts/nodeProgram.ts';
 import { runFuzzer } from '../../fuzzer/fuzzer.ts';
 import type { FuzzProgress } from '../../fuzzer/fuzzTypes.ts';

@@ -9,7 +9,7 @@ import type { RequestRecord, TraceEvent } from '../../trace/event.ts';
 import type { ClusterSetup } from '../../trace/run.ts';
 import type { KeyOperationWithOrigin, ViolationDetail } from '../../trace/verdict.ts';
 import { CopyOnWriteMap, CopyOnWriteIntMap } from '../copyOnWrite.ts';
-import { ReferenceStateMachine } from '../referenceState.ts';
+import { ReferenceStateMachine } from '../referenceStateMachine.ts';
 import {
   type InvokedOperation,
   createLinearizabilityChecker,

@@ -29,7 +29,7 @@ import {
   type PartialLinearization,
   InternedTransitionCache,
   renumberPartialLinearization,
-} from './searchSpace.ts';
+} from './internedTransitionCache.ts';
 import type { OperationReturnValue, LinearizabilityCostLimits, SequentialSpecification } from './objectModel.ts';
 import { operationsActiveAt, advanceSearchFrontier, DepthFirstOrderSearch } from './searchOrder.ts';
 

@@ -4,7 +4,7 @@ import { paperRules } from '../raft/rules.ts';
 import { encodeSnapshotState } from '../raft/snapshotState.ts';
 import { createTestNode } from '../raft/node.testkit.ts';
 import type { Command } from '../raft/types.ts';
-import { ReferenceStateMachine } from './referenceState.ts';
+import { ReferenceStateMachine } from './referenceStateMachine.ts';
 
 const config = { voters: ['S1'], votersOutgoing: [], learners: [] };
 const next = { voters: ['S1', 'S2'], votersOutgoing: [], learners: ['S3'] };

@@ -4,7 +4,7 @@ import type { ClientRequest, Command, DictCommand, ReadMode } from '../../raft/t
 import type { RequestRecord } from '../../trace/event.ts';
 import { emptyClusterSetup, type InitialNodeState } from '../../trace/run.ts';
 import { traceEvent } from '../../trace/event.testkit.ts';
-import { ClientHistoryChecker } from './clientHistory.ts';
+import { ClientHistoryChecker } from './clientHistoryChecker.ts';
 
 /** A history of S1's clients, written as commands and replies. */
 class Told {
