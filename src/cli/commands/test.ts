@@ -17,7 +17,7 @@ import { type CommandContext, defineCommand, EXIT_CODES } from '../parser/comman
 import type { OptionValues } from '../parser/options.ts';
 import { ArgumentError, errorMessage, UsageError } from '../parser/usageError.ts';
 import { commaSeparatedParser, choiceParser } from '../parser/values.ts';
-import type { UserSourceFile } from '../reports/testReport.ts';
+import type { UserSourceFile } from '../reports/testReportPrinter.ts';
 import { SERVE_PAGE_OPTIONS, servePage } from '../site/servePage.ts';
 import { WatchedFile } from '../site/siteServer.ts';
 import { parseGradingSeed } from '../userCode/codeOptions.ts';

@@ -19,7 +19,7 @@ import {
   type TestReportOptions,
   formatFailureAsScenario,
   TestReportPrinter,
-} from '../reports/testReport.ts';
+} from '../reports/testReportPrinter.ts';
 
 export interface SourceFileTestRequest {
   readonly file: UserSourceFile;

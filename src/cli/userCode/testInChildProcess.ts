@@ -2,7 +2,7 @@
 import { GRADING_TIMEOUT_MS } from '../../session/homework/codeGrading.ts';
 import { LAUNCH_COMMAND } from '../io/invocation.ts';
 import { EXIT_CODES } from '../parser/command.ts';
-import type { UserSourceFile } from '../reports/testReport.ts';
+import type { UserSourceFile } from '../reports/testReportPrinter.ts';
 import { HEAP_LIMIT_MB, OUT_OF_MEMORY, startUserCodeProcess } from './codeProcesses.ts';
 import { type TestChildProcessMessage, type SourceFileTestRequest, formatCodeProblem } from './testFile.ts';
 import { saveFailedTestRuns, testProgressLine, type TestRunnerEnvironment, type TestCommandSettings } from './testRun.ts';

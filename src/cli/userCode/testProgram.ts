@@ -11,7 +11,7 @@ import { UserCodeError } from '../../userCode/runtimeChecks.ts';
 import { resolveUserPath } from '../io/invocation.ts';
 import { yieldToEventLoop } from '../io/terminal.ts';
 import { EXIT_CODES } from '../parser/command.ts';
-import { didAllTestsPass, buildGradeResultJson, TestReportPrinter } from '../reports/testReport.ts';
+import { didAllTestsPass, buildGradeResultJson, TestReportPrinter } from '../reports/testReportPrinter.ts';
 import { startExternalNodePrograms } from './execPrograms.ts';
 import { saveFailedTestRuns, testProgressLine, type TestRunnerEnvironment, type TestCommandSettings } from './testRun.ts';
 

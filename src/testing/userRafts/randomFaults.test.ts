@@ -4,7 +4,7 @@
  */
 import { afterEach, expect, it, vi } from 'vitest';
 import { runToCompletion } from '../../base/resumable.ts';
-import { buildGradeResultJson, TestReportPrinter } from '../../cli/reports/testReport.ts';
+import { buildGradeResultJson, TestReportPrinter } from '../../cli/reports/testReportPrinter.ts';
 import { allowUserCode } from '../../hosts/nodeProgram.ts';
 import * as hunts from '../../fuzzer/fuzzer.ts';
 import type { FuzzProgress } from '../../fuzzer/fuzzTypes.ts';
