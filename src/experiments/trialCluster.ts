@@ -3,7 +3,7 @@
  * that take the measurements helpers to apply commands, wait for conditions, and record elections and the time without a leader.
  */
 import { createPrng, nextDurationMs, type Prng } from '../base/prng.ts';
-import { startSameThreadRun, applyCommandNow, type SameThreadRun, runOneEvent } from '../hosts/inline/inlineHost.ts';
+import { startSameThreadRun, applyCommandNow, type SameThreadRun, runOneEvent } from '../hosts/inline/sameThreadHost.ts';
 import type { NodeId, Term } from '../raft/types.ts';
 import { LimitReached } from '../simulation/limits.ts';
 import type { Simulation } from '../simulation/simulation.ts';

@@ -8,7 +8,7 @@
  */
 import type { Prng } from '../base/prng.ts';
 import type { ObservedNodeMemory } from '../checking/logView.ts';
-import { SameThreadHost, restoreSameThreadRun, runOneEvent } from '../hosts/inline/inlineHost.ts';
+import { SameThreadHost, restoreSameThreadRun, runOneEvent } from '../hosts/inline/sameThreadHost.ts';
 import { lastIndex, lastTerm } from '../raft/log.ts';
 import type { NodeId } from '../raft/types.ts';
 import type { SimulationState } from '../simulation/simulationState.ts';

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { createPrng, nextIntBelow } from '../base/prng.ts';
 import { shuffledCopy } from '../base/random.ts';
 import { SimulationHarness } from '../hosts/inline/harness.ts';
-import { startSameThreadRun, SameThreadHost, restoreSameThreadRun, runOneEvent } from '../hosts/inline/inlineHost.ts';
+import { startSameThreadRun, SameThreadHost, restoreSameThreadRun, runOneEvent } from '../hosts/inline/sameThreadHost.ts';
 import type { NodeId } from '../raft/types.ts';
 import { leaderDetectionInputOf } from '../session/engine/leadershipInput.ts';
 import { computeLeadership } from '../session/facts/whoLeads.ts';

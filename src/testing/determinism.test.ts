@@ -13,7 +13,7 @@ import {
   runToEventCount,
   runOneEvent,
   runUntilTime,
-} from '../hosts/inline/inlineHost.ts';
+} from '../hosts/inline/sameThreadHost.ts';
 import type { Simulation } from '../simulation/simulation.ts';
 import type { TraceEvent } from '../trace/event.ts';
 import { emptyClusterSetup, defaultNetworkSettings, type Run, type RunSetup } from '../trace/run.ts';

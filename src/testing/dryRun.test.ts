@@ -6,7 +6,7 @@
 import { describe, expect, it } from 'vitest';
 import { rulesWithBugs } from '../bugs/registry.ts';
 import { runMixedFaults } from '../fuzzer/fuzzRun.ts';
-import { startSameThreadRun, type SameThreadHost } from '../hosts/inline/inlineHost.ts';
+import { startSameThreadRun, type SameThreadHost } from '../hosts/inline/sameThreadHost.ts';
 import { dryRunEvent } from '../hosts/inline/dryRunEvent.ts';
 import { dryRunStep, type StepDryRun } from '../raft/dryRun.ts';
 import type { NodeInput } from '../raft/contract.ts';

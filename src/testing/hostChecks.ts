@@ -7,7 +7,7 @@ import { createPrng, nextIntBelow } from '../base/prng.ts';
 import { fuzzOneSeed } from '../fuzzer/fuzzRun.ts';
 import { bootNodes, runUntilTimeAsync } from '../hosts/drive.ts';
 import { NodeFailure, type NodeHost, type ProcessLost } from '../hosts/host.ts';
-import { startSameThreadRun, runToEventCount, runOneEvent } from '../hosts/inline/inlineHost.ts';
+import { startSameThreadRun, runToEventCount, runOneEvent } from '../hosts/inline/sameThreadHost.ts';
 import { cloneNode } from '../raft/clone.ts';
 import { createNode, stepRaftNode, type NodeStartParams } from '../raft/node.ts';
 import { paperRules } from '../raft/rules.ts';

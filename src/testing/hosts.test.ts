@@ -1,5 +1,5 @@
 import { afterAll, expect, it, vi } from 'vitest';
-import { SameThreadHost } from '../hosts/inline/inlineHost.ts';
+import { SameThreadHost } from '../hosts/inline/sameThreadHost.ts';
 import { createNodeWorkerHandler } from '../hosts/worker/nodeProcess.ts';
 import type { MessagePortHandover, NodeWorkerRequest } from '../hosts/worker/protocol.ts';
 import { WorkerHost } from '../hosts/worker/workerHost.ts';

@@ -1,5 +1,5 @@
 /** Replays a recorded run on this thread, for tests. */
-import { startSameThreadRun, runToEventCount } from '../hosts/inline/inlineHost.ts';
+import { startSameThreadRun, runToEventCount } from '../hosts/inline/sameThreadHost.ts';
 import { paperRules, type Rules } from '../raft/rules.ts';
 import type { EventListener, Simulation } from '../simulation/simulation.ts';
 import type { EventId } from '../trace/ids.ts';

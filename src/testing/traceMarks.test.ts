@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { startSameThreadRun, applyCommandNow, runOneEvent } from '../hosts/inline/inlineHost.ts';
+import { startSameThreadRun, applyCommandNow, runOneEvent } from '../hosts/inline/sameThreadHost.ts';
 import { defaultDiskSettings, defaultNetworkSettings, emptyClusterSetup } from '../trace/run.ts';
 import { findTraceDivergence, TraceChecksummer, type TraceChecksums } from '../trace/traceChecksums.ts';
 

@@ -1,7 +1,7 @@
 /** Checks that a run with user code is deterministic: when repeated, resumed from any checkpoint, run in workers, or traced. */
 import { describe, expect, it } from 'vitest';
 import { bootNodes, runUntilTimeAsync, restoreCheckpointOnHost } from '../hosts/drive.ts';
-import { startSameThreadRun, SameThreadHost, restoreSameThreadRun, runToEventCount } from '../hosts/inline/inlineHost.ts';
+import { startSameThreadRun, SameThreadHost, restoreSameThreadRun, runToEventCount } from '../hosts/inline/sameThreadHost.ts';
 import { allowUserCode } from '../hosts/nodeProgram.ts';
 import { createNodeWorkerHandler } from '../hosts/worker/nodeProcess.ts';
 import type { MessagePortHandover, NodeWorkerRequest } from '../hosts/worker/protocol.ts';

@@ -8,7 +8,7 @@
  * after `a` to deliver `d`, the program reads `start, a, d`. A replayed line must get the same reply as before; otherwise the
  * program is reported as non-deterministic.
  */
-import { startSameThreadRun, runToEventCount } from '../hosts/inline/inlineHost.ts';
+import { startSameThreadRun, runToEventCount } from '../hosts/inline/sameThreadHost.ts';
 import type { NodeProgram } from '../hosts/nodeProgram.ts';
 import type { Rules } from '../raft/rules.ts';
 import type { UserCodeState, RaftNode } from '../raft/state.ts';

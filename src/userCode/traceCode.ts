@@ -2,7 +2,7 @@
  * Records what each line of user code does during one step, for display beside the editor. The step is repeated on a copy of the
  * node, with source that has trace points (tracePoints.ts), so the run itself is unaffected.
  */
-import { startSameThreadRun, runToEventCount } from '../hosts/inline/inlineHost.ts';
+import { startSameThreadRun, runToEventCount } from '../hosts/inline/sameThreadHost.ts';
 import { cloneNode } from '../raft/clone.ts';
 import type { NodeInput } from '../raft/contract.ts';
 import type { Message } from '../raft/messages.ts';

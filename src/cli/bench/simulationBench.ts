@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { createPrng, nextIntBelow } from '../../base/prng.ts';
 import { attachChecker } from '../../hosts/inline/harness.ts';
-import { startSameThreadRun, applyCommandNow, runUntilTime } from '../../hosts/inline/inlineHost.ts';
+import { startSameThreadRun, applyCommandNow, runUntilTime } from '../../hosts/inline/sameThreadHost.ts';
 import { BranchHistory } from '../../session/engine/history.ts';
 import { takeCheckpoint, monitorSimulation } from '../../session/engine/replay.ts';
 import { TestPage } from '../../session/engine/page.testkit.ts';

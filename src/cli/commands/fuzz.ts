@@ -2,7 +2,7 @@
 import { accessSync, constants, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fuzzOneSeed, type FuzzRunResult } from '../../fuzzer/fuzzRun.ts';
-import { startSameThreadRun, runToEventCount } from '../../hosts/inline/inlineHost.ts';
+import { startSameThreadRun, runToEventCount } from '../../hosts/inline/sameThreadHost.ts';
 import { englishWords } from '../../i18n/en/en.ts';
 import { describeFuzzFailure } from '../../i18n/en/fuzzWords.ts';
 import { plainText } from '../../i18n/text.ts';

@@ -1,6 +1,6 @@
 /** Shrinks a failing run that the fuzzer found, and formats it as a scenario. */
 import { runToCompletion } from '../../base/resumable.ts';
-import { startSameThreadRun, runToEventCount } from '../../hosts/inline/inlineHost.ts';
+import { startSameThreadRun, runToEventCount } from '../../hosts/inline/sameThreadHost.ts';
 import type { FuzzRunResult } from '../../fuzzer/fuzzRun.ts';
 import { createFuzzTarget } from '../../fuzzer/fuzzTarget.ts';
 import { createReproductionRun, shrinkFailedRun } from '../../fuzzer/shrink.ts';

@@ -1,6 +1,6 @@
 /** Formats the verdicts on a user's Raft as text or JSON, and a failed test's run as a link or a scenario. */
 import { escapeAndTruncate } from '../../base/escapeText.ts';
-import { startSameThreadRun, runToEventCount } from '../../hosts/inline/inlineHost.ts';
+import { startSameThreadRun, runToEventCount } from '../../hosts/inline/sameThreadHost.ts';
 import { isSpecTest, coursePartOfTest } from '../../grader/testList.ts';
 import { type CodeGradeResult, countTestStatuses, type TestFailureDetail, type TestVerdict } from '../../grader/testVerdict.ts';
 import { runToScenarioDocument, formatScenarioJson } from '../../scenarios/export/export.ts';

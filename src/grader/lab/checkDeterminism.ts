@@ -1,6 +1,6 @@
 /** Checks that user code is deterministic, by replaying a run of one of the tests modelled on MIT's Raft lab. */
 import type { Resumable } from '../../base/resumable.ts';
-import { SameThreadHost, restoreSameThreadRun, runOneEvent } from '../../hosts/inline/inlineHost.ts';
+import { SameThreadHost, restoreSameThreadRun, runOneEvent } from '../../hosts/inline/sameThreadHost.ts';
 import { Simulation } from '../../simulation/simulation.ts';
 import type { SimulationState } from '../../simulation/simulationState.ts';
 import type { TraceEvent } from '../../trace/event.ts';

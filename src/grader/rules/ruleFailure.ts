@@ -6,7 +6,7 @@ import { assertDefined } from '../../base/assert.ts';
 import { SimulationHarness } from '../../hosts/inline/harness.ts';
 import { BuiltInRaftProgram } from '../../hosts/nodeProgram.ts';
 import { Simulation } from '../../simulation/simulation.ts';
-import { startSameThreadRun, runToEventCount } from '../../hosts/inline/inlineHost.ts';
+import { startSameThreadRun, runToEventCount } from '../../hosts/inline/sameThreadHost.ts';
 import { paperRules } from '../../raft/rules.ts';
 import type { NodeId, ClientRequestKind } from '../../raft/types.ts';
 import { decodeScenario } from '../../scenarios/decode/decode.ts';

@@ -9,7 +9,7 @@ import type { TraceEvent } from '../../trace/event.ts';
 import type { EventId, VirtualMs } from '../../trace/ids.ts';
 import type { Violation } from '../../trace/verdict.ts';
 import { createNodeProgram, type NodeProgram } from '../nodeProgram.ts';
-import { applyCommandNow, SameThreadHost, runOneEvent, runToEventCount, runUntilTime, startNodes } from './inlineHost.ts';
+import { applyCommandNow, SameThreadHost, runOneEvent, runToEventCount, runUntilTime, startNodes } from './sameThreadHost.ts';
 
 export interface InvariantCheckingOptions extends CheckerOptions {
   /** Whether the replies to clients are checked too. True by default. */

@@ -2,7 +2,7 @@
  * Derives the second run of a side-by-side comparison. That run is a pure function of the first run and of the settings that were
  * changed for the comparison.
  */
-import { startSameThreadRun, runOneEvent } from '../../hosts/inline/inlineHost.ts';
+import { startSameThreadRun, runOneEvent } from '../../hosts/inline/sameThreadHost.ts';
 import type { RecordedCommand } from '../../trace/command.ts';
 import type { EventId } from '../../trace/ids.ts';
 import type { RunSetup } from '../../trace/run.ts';

@@ -9,7 +9,7 @@
 import { assertDefined } from '../../base/assert.ts';
 import { rulesWithBugs } from '../../bugs/registry.ts';
 import { dryRunEvent, type EventDryRun } from '../../hosts/inline/dryRunEvent.ts';
-import { SameThreadHost, restoreSameThreadRun, runToEventCount } from '../../hosts/inline/inlineHost.ts';
+import { SameThreadHost, restoreSameThreadRun, runToEventCount } from '../../hosts/inline/sameThreadHost.ts';
 import { createNodeProgram } from '../../hosts/nodeProgram.ts';
 import type { NodeInput } from '../../raft/contract.ts';
 import { lastIndex, termAt } from '../../raft/log.ts';

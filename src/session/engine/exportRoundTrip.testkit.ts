@@ -1,5 +1,5 @@
 /** Test helper that checks that exporting a run as a scenario and opening it again gives exactly the same run. */
-import { startSameThreadRun, runToEventCount } from '../../hosts/inline/inlineHost.ts';
+import { startSameThreadRun, runToEventCount } from '../../hosts/inline/sameThreadHost.ts';
 import { minimalFailureReasonFormatter } from '../../scenarios/decodedScenario.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import type { EventId } from '../../trace/ids.ts';

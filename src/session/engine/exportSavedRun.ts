@@ -4,7 +4,7 @@
  */
 import { runToCompletion } from '../../base/resumable.ts';
 import { assertDefined } from '../../base/assert.ts';
-import { startSameThreadRun } from '../../hosts/inline/inlineHost.ts';
+import { startSameThreadRun } from '../../hosts/inline/sameThreadHost.ts';
 import { runToScenarioDocument, formatScenarioJson } from '../../scenarios/export/export.ts';
 import { captureRunForExport } from '../../scenarios/export/exportedRun.ts';
 import type { SavedRun } from '../contract/engineProtocol.ts';

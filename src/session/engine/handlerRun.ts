@@ -4,7 +4,7 @@
  * code.
  */
 import type { Resumable } from '../../base/resumable.ts';
-import { SameThreadHost, restoreSameThreadRun, runOneEvent } from '../../hosts/inline/inlineHost.ts';
+import { SameThreadHost, restoreSameThreadRun, runOneEvent } from '../../hosts/inline/sameThreadHost.ts';
 import { createNodeProgram } from '../../hosts/nodeProgram.ts';
 import { traceUserStep } from '../../userCode/traceCode.ts';
 import { cloneNode } from '../../raft/clone.ts';

@@ -1,6 +1,6 @@
 import { expect, it, test } from 'vitest';
 import { createChecker } from '../../checking/checker.ts';
-import { startSameThreadRun, applyCommandNow, runUntilTime } from '../../hosts/inline/inlineHost.ts';
+import { startSameThreadRun, applyCommandNow, runUntilTime } from '../../hosts/inline/sameThreadHost.ts';
 import { Simulation } from '../../simulation/simulation.ts';
 import { defaultNetworkSettings, emptyClusterSetup } from '../../trace/run.ts';
 import { RunMetricsCounter } from './metricsCounter.ts';

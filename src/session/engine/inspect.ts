@@ -3,7 +3,7 @@
  * expectations go through the scenario runner on a copy of the run, so they behave as they do in the `scenario` command.
  */
 import type { Resumable } from '../../base/resumable.ts';
-import { SameThreadHost, restoreSameThreadRun, runOneEvent } from '../../hosts/inline/inlineHost.ts';
+import { SameThreadHost, restoreSameThreadRun, runOneEvent } from '../../hosts/inline/sameThreadHost.ts';
 import { decodeScenario } from '../../scenarios/decode/decode.ts';
 import type { FailureReasonFormatter } from '../../scenarios/decodedScenario.ts';
 import { type ExpectationMismatch, findExpectationMismatches } from '../../scenarios/expectation.ts';

@@ -3,7 +3,7 @@
 import { assertDefined } from '../../base/assert.ts';
 import { runToCompletion, type Resumable } from '../../base/resumable.ts';
 import { type NodeHost, ProcessLost } from '../../hosts/host.ts';
-import { startSameThreadRun, SameThreadHost } from '../../hosts/inline/inlineHost.ts';
+import { startSameThreadRun, SameThreadHost } from '../../hosts/inline/sameThreadHost.ts';
 import { type NodeProgram, createNodeProgram } from '../../hosts/nodeProgram.ts';
 import { cloneNode } from '../../raft/clone.ts';
 import type { NodeInput, NodeStepEffects } from '../../raft/contract.ts';

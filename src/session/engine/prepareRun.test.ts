@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { startSameThreadRun, applyCommandNow, type SameThreadHost, runOneEvent } from '../../hosts/inline/inlineHost.ts';
+import { startSameThreadRun, applyCommandNow, type SameThreadHost, runOneEvent } from '../../hosts/inline/sameThreadHost.ts';
 import { defaultAutoClientSettings } from '../../trace/client.ts';
 import type { RecordedCommand } from '../../trace/command.ts';
 import { defaultDiskSettings, defaultNetworkSettings, emptyClusterSetup } from '../../trace/run.ts';

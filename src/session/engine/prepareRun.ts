@@ -2,7 +2,7 @@
 // one is complete.
 
 import type { Resumable } from '../../base/resumable.ts';
-import { startSameThreadRun, type SameThreadHost } from '../../hosts/inline/inlineHost.ts';
+import { startSameThreadRun, type SameThreadHost } from '../../hosts/inline/sameThreadHost.ts';
 import type { Simulation } from '../../simulation/simulation.ts';
 import type { RecordedCommand, RunCommand } from '../../trace/command.ts';
 import type { EventId, VirtualMs } from '../../trace/ids.ts';

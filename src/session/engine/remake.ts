@@ -8,7 +8,7 @@
  * S2" restarts that node. Commands that no longer apply are left out and reported.
  */
 import { assertDefined } from '../../base/assert.ts';
-import { runOneEvent } from '../../hosts/inline/inlineHost.ts';
+import { runOneEvent } from '../../hosts/inline/sameThreadHost.ts';
 import type { NodeId } from '../../raft/types.ts';
 import { catchRunLimit } from '../../simulation/limits.ts';
 import type { Simulation } from '../../simulation/simulation.ts';

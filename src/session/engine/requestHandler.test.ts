@@ -1,5 +1,5 @@
 import { afterEach, expect, it } from 'vitest';
-import { SameThreadHost } from '../../hosts/inline/inlineHost.ts';
+import { SameThreadHost } from '../../hosts/inline/sameThreadHost.ts';
 import { Engine } from './engine.ts';
 import { createEngineRequestHandler } from './requestHandler.ts';
 

@@ -2,7 +2,7 @@
 // which every delivery, loss and timer is an explicit step.
 
 import { unreachable } from '../../base/assert.ts';
-import { runOneEvent } from '../../hosts/inline/inlineHost.ts';
+import { runOneEvent } from '../../hosts/inline/sameThreadHost.ts';
 import { decodeScenario } from '../../scenarios/decode/decode.ts';
 import { ScenarioError } from '../../scenarios/decode/reader.ts';
 import type { FailureReasonFormatter } from '../../scenarios/decodedScenario.ts';

@@ -8,7 +8,7 @@
  * happens afterwards.
  */
 import { attachChecker } from '../../hosts/inline/harness.ts';
-import { startSameThreadRun, type SameThreadHost, runToEventCount, runOneEvent } from '../../hosts/inline/inlineHost.ts';
+import { startSameThreadRun, type SameThreadHost, runToEventCount, runOneEvent } from '../../hosts/inline/sameThreadHost.ts';
 import { LimitReached } from '../../simulation/limits.ts';
 import type { Simulation } from '../../simulation/simulation.ts';
 import type { ReadonlyNodeView, TraceEvent } from '../../trace/event.ts';

@@ -9,7 +9,7 @@
 
 import { assertDefined } from '../../base/assert.ts';
 import { createHash, hashDigest, addTextToHash } from '../../base/hash.ts';
-import { startSameThreadRun, applyCommandNow, runOneEvent } from '../../hosts/inline/inlineHost.ts';
+import { startSameThreadRun, applyCommandNow, runOneEvent } from '../../hosts/inline/sameThreadHost.ts';
 import { LimitReached } from '../../simulation/limits.ts';
 import type { RecordedCommand } from '../../trace/command.ts';
 import type { EventId, VirtualMs } from '../../trace/ids.ts';

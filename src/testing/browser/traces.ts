@@ -3,7 +3,7 @@
  * test can compare the two traces.
  */
 import { bootNodes, runUntilTimeAsync } from '../../hosts/drive.ts';
-import { startSameThreadRun, applyCommandNow, runUntilTime } from '../../hosts/inline/inlineHost.ts';
+import { startSameThreadRun, applyCommandNow, runUntilTime } from '../../hosts/inline/sameThreadHost.ts';
 import { WorkerHost } from '../../hosts/worker/workerHost.ts';
 import { Simulation } from '../../simulation/simulation.ts';
 import type { RunCommand } from '../../trace/command.ts';

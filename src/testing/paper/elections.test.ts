@@ -1,6 +1,6 @@
 /** Tests terms and leader election against §5.1 and §5.2 of the Raft paper. cases.ts lists the cases that are tested elsewhere. */
 import { expect, test } from 'vitest';
-import { startSameThreadRun, applyCommandNow } from '../../hosts/inline/inlineHost.ts';
+import { startSameThreadRun, applyCommandNow } from '../../hosts/inline/sameThreadHost.ts';
 import {
   appendEntries,
   deliver,

@@ -8,7 +8,7 @@ import { randomFault, randomClientRequest } from '../../fuzzer/randomCommand.ts'
 import { randomRunSetup } from '../../fuzzer/randomSetup.ts';
 import { randomChance, pickRandomElement } from '../../base/random.ts';
 import { openTraceFileWriter, TraceLineBuilder } from '../../cli/io/traceFile.ts';
-import { startSameThreadRun, applyCommandNow, runOneEvent } from '../../hosts/inline/inlineHost.ts';
+import { startSameThreadRun, applyCommandNow, runOneEvent } from '../../hosts/inline/sameThreadHost.ts';
 import { paperRules, type Rules } from '../../raft/rules.ts';
 import { decodeScenario } from '../../scenarios/decode/decode.ts';
 import { runScenario } from '../../scenarios/runner.ts';

@@ -3,7 +3,7 @@
  * window in the middle.
  */
 import { describe, expect, it } from 'vitest';
-import { startSameThreadRun, runOneEvent } from '../../../hosts/inline/inlineHost.ts';
+import { startSameThreadRun, runOneEvent } from '../../../hosts/inline/sameThreadHost.ts';
 import type { Role, Term } from '../../../raft/types.ts';
 import type { RunCommand } from '../../../trace/command.ts';
 import type { TraceEvent } from '../../../trace/event.ts';

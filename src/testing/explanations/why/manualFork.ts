@@ -3,7 +3,7 @@
  * until the test says so. Used to try out what an explanation predicts.
  */
 import { rulesWithBugs } from '../../../bugs/registry.ts';
-import { applyCommandNow, SameThreadHost, restoreSameThreadRun, runOneEvent } from '../../../hosts/inline/inlineHost.ts';
+import { applyCommandNow, SameThreadHost, restoreSameThreadRun, runOneEvent } from '../../../hosts/inline/sameThreadHost.ts';
 import { BuiltInRaftProgram } from '../../../hosts/nodeProgram.ts';
 import type { Message } from '../../../raft/messages.ts';
 import type { Rules } from '../../../raft/rules.ts';

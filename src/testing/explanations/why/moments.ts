@@ -2,7 +2,7 @@
  * Replays a run event by event, yielding the snapshot of the cluster (`Frame`) that the page would show together with the
  * simulation's real state.
  */
-import { startSameThreadRun, runToEventCount, runOneEvent } from '../../../hosts/inline/inlineHost.ts';
+import { startSameThreadRun, runToEventCount, runOneEvent } from '../../../hosts/inline/sameThreadHost.ts';
 import { initialClusterState } from '../../../session/page/initialRun.ts';
 import { EngineUpdateBuilder } from '../../../session/engine/frameBuilder.ts';
 import { BranchHistory } from '../../../session/engine/history.ts';

@@ -1,5 +1,5 @@
 /** Records a whole run by reading the nodes' state after every event, so that claims about the past and the future can be checked. */
-import { startSameThreadRun, runToEventCount } from '../../../hosts/inline/inlineHost.ts';
+import { startSameThreadRun, runToEventCount } from '../../../hosts/inline/sameThreadHost.ts';
 import type { LogIndex, NodeId, Role, Term } from '../../../raft/types.ts';
 import type { LinkEnd } from '../../../trace/command.ts';
 import type { ReadonlyNodeView, TraceEvent } from '../../../trace/event.ts';
