@@ -3,7 +3,7 @@
 
 import type { Message } from '../raft/messages.ts';
 import type { Rules } from '../raft/rules.ts';
-import { ClusterStateSpace } from './clusterSpace.ts';
+import { ClusterStateSpace } from './clusterStateSpace.ts';
 import type { RealNodeWithDisk } from './coreKeys.ts';
 import {
   type RealRaftSearchBounds,
@@ -43,7 +43,7 @@ export const exhaustivelyTestedBounds: RealRaftSearchBounds = {
 export interface ExploreOptions extends SearchLimits {
   /** Count states that differ only in node names once. Defaults to true. */
   readonly symmetry?: boolean;
-  /** Send replies eagerly and discard obsolete messages (see clusterSpace.ts). Defaults to true. */
+  /** Send replies eagerly and discard obsolete messages (see clusterStateSpace.ts). Defaults to true. */
   readonly reduced?: boolean;
   /** Check every step of the implementation against the model. Defaults to true, but has no effect with `slowDisks`. */
   readonly refine?: boolean;

@@ -13,7 +13,7 @@ import type { InternedNodeInboxes } from './inboxes.ts';
 
 // Nodes differ only in their names, so states that are permutations of each other behave alike. "S1 leads and S2 is behind"
 // needn't be explored again as "S3 leads and S1 is behind". Only the lexicographically smallest row of each class is stored,
-// which gives up to n! times fewer states. clusterSpace.test.ts confirms the symmetry: searches with and without it account for
+// which gives up to n! times fewer states. clusterStateSpace.test.ts confirms the symmetry: searches with and without it account for
 // the same number of states.
 
 /** One permutation, with caches of the ids to which it maps each node state, message and inbox. The caches fill on demand. */

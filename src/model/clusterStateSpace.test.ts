@@ -1,8 +1,8 @@
-// Checks the state-space reductions (clusterSpace.ts, symmetry.ts and `isObsolete`) against searches without them, using bounds
+// Checks the state-space reductions (clusterStateSpace.ts, symmetry.ts and `isObsolete`) against searches without them, using bounds
 // small enough for those searches to finish.
 import { describe, expect, it } from 'vitest';
 import { sampleForTestTier } from '../testing/sweep.ts';
-import { ClusterStateSpace } from './clusterSpace.ts';
+import { ClusterStateSpace } from './clusterStateSpace.ts';
 import { createRealRaftMachine } from './coreMachine.ts';
 import { exhaustivelyTestedBounds } from './exploration.ts';
 import type { ExplorableNodeMachine } from './machine.ts';
