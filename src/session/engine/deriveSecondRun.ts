@@ -13,7 +13,7 @@ import type { CancellableWork } from './cancellableWork.ts';
 import { predictCommandResultIds } from './prepareRun.ts';
 import { currentMoment, type SteppableRun, advanceToMoment } from './moments.ts';
 import { simulationProgress } from './replay.ts';
-import { RunMetricsCounter } from './metricsCounter.ts';
+import { RunMetricsCounter } from './runMetricsCounter.ts';
 
 /** The commands for the second cluster of a side-by-side comparison, and how they correspond to those of the first cluster's run. */
 export interface DerivedComparisonRun {

@@ -39,8 +39,8 @@ import { CancellableWork, RequestRefusedError } from './cancellableWork.ts';
 import { playRecordedRun, startRecordedRun, type OffscreenRun, predictCommandResultIds, type RunToOpen } from './prepareRun.ts';
 import { canPlayForwardTo, advanceToMoment } from './moments.ts';
 import { simulationProgress, replayResumably, type MonitoredSimulation } from './replay.ts';
-import { SeekableRun } from './shownRun.ts';
-import { LiveNodeWorkers } from './liveNodes.ts';
+import { SeekableRun } from './seekableRun.ts';
+import { LiveNodeWorkers } from './liveNodeWorkers.ts';
 
 /** Maximum number of events that a step looks ahead for its target. */
 const MAX_STEP_EVENTS = 20_000;

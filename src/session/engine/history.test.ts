@@ -3,7 +3,7 @@ import { createChecker } from '../../checking/checker.ts';
 import { startSameThreadRun, applyCommandNow, runUntilTime } from '../../hosts/inline/sameThreadHost.ts';
 import { Simulation } from '../../simulation/simulation.ts';
 import { defaultNetworkSettings, emptyClusterSetup } from '../../trace/run.ts';
-import { RunMetricsCounter } from './metricsCounter.ts';
+import { RunMetricsCounter } from './runMetricsCounter.ts';
 import { BranchHistory } from './history.ts';
 import { compactCheckpointState, ListChunkDeduplicator } from './compactState.ts';
 import { threeNodeSetup } from './page.testkit.ts';

@@ -11,7 +11,7 @@ import type { EventId, VirtualMs } from '../../trace/ids.ts';
 import { TraceChecksummer } from '../../trace/traceChecksums.ts';
 import type { NodeRoleChange } from '../contract/dryRun.ts';
 import { trimNodeRoleChanges, type RunEventSegment } from '../contract/runUpdates.ts';
-import type { RunMetricsCounter } from './metricsCounter.ts';
+import type { RunMetricsCounter } from './runMetricsCounter.ts';
 import { ListChunkDeduplicator, estimateStateCopyCost, compactCheckpointState } from './compactState.ts';
 
 /** Minimum number of events between two checkpoints. */

@@ -6,7 +6,7 @@ import type { Simulation } from '../../simulation/simulation.ts';
 import type { RecordedCommand } from '../../trace/command.ts';
 import type { VirtualMs } from '../../trace/ids.ts';
 import type { RunIndependentPosition } from '../contract/comparison.ts';
-import type { RunMetricsCounter } from './metricsCounter.ts';
+import type { RunMetricsCounter } from './runMetricsCounter.ts';
 
 /** A run that can be advanced one event at a time. */
 export interface SteppableRun {

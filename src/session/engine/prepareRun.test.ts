@@ -4,7 +4,7 @@ import { defaultAutoClientSettings } from '../../trace/client.ts';
 import type { RecordedCommand } from '../../trace/command.ts';
 import { defaultDiskSettings, defaultNetworkSettings, emptyClusterSetup } from '../../trace/run.ts';
 import { currentMoment, advanceToMoment, type SteppableRun } from './moments.ts';
-import { RunMetricsCounter } from './metricsCounter.ts';
+import { RunMetricsCounter } from './runMetricsCounter.ts';
 
 const cluster = emptyClusterSetup(3);
 const setup = { seed: 5, cluster, network: defaultNetworkSettings, disk: defaultDiskSettings };

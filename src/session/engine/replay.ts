@@ -14,7 +14,7 @@ import type { TraceChecksummer } from '../../trace/traceChecksums.ts';
 import type { WorkProgress } from '../../trace/workProgress.ts';
 import type { NodeRoleChange } from '../contract/dryRun.ts';
 import { trimNodeRoleChanges, type RunEventSegment } from '../contract/runUpdates.ts';
-import { RunMetricsCounter } from './metricsCounter.ts';
+import { RunMetricsCounter } from './runMetricsCounter.ts';
 import type { SimulationCheckpoint, BranchHistory } from './history.ts';
 import { NodeRoleChangeTracker, currentNodeRoles } from './nodeChanges.ts';
 import { EVENTS_PER_YIELD } from './cancellableWork.ts';

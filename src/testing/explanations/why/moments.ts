@@ -4,7 +4,7 @@
  */
 import { startSameThreadRun, runToEventCount, runOneEvent } from '../../../hosts/inline/sameThreadHost.ts';
 import { initialClusterState } from '../../../session/page/initialRun.ts';
-import { EngineUpdateBuilder } from '../../../session/engine/frameBuilder.ts';
+import { EngineUpdateBuilder } from '../../../session/engine/engineUpdateBuilder.ts';
 import { BranchHistory } from '../../../session/engine/history.ts';
 import { monitorSimulation } from '../../../session/engine/replay.ts';
 import type { Frame } from '../../../session/contract/frame.ts';

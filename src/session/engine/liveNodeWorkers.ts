@@ -12,7 +12,7 @@ import type { VirtualMs } from '../../trace/ids.ts';
 import type { DeadNodeWorker } from '../contract/engineProtocol.ts';
 import type { EngineRefusalReason } from '../contract/refusalReason.ts';
 import { type CheckpointReplay, monitorSimulation, type MonitoredSimulation } from './replay.ts';
-import type { SeekableRun } from './shownRun.ts';
+import type { SeekableRun } from './seekableRun.ts';
 
 /**
  * Runs the nodes during live playback, normally in one worker each, so that the run can play forwards from the current playback

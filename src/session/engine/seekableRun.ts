@@ -7,7 +7,7 @@ import type { NodeId } from '../../raft/types.ts';
 import type { RunCommand } from '../../trace/command.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import type { EventId, VirtualMs } from '../../trace/ids.ts';
-import { EngineUpdateBuilder } from './frameBuilder.ts';
+import { EngineUpdateBuilder } from './engineUpdateBuilder.ts';
 import { type SimulationCheckpoint, BranchHistory } from './history.ts';
 import type { CancellableWork } from './cancellableWork.ts';
 import {
