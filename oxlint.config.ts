@@ -30,10 +30,10 @@ const impureGlobals = [
   { name: 'crypto', message: 'Randomness comes from the seeded PRNG in base/.' },
 ];
 
-// Only frameLoop.ts requests animation frames, so that the phases of a frame run in a fixed order and their cost is known.
+// Only animationFrameLoop.ts requests animation frames, so that the phases of a frame run in a fixed order and their cost is known.
 const frames = ['requestAnimationFrame', 'cancelAnimationFrame'].map((name) => ({
   name,
-  message: 'Frames are asked of session/page/frameLoop.ts, in a phase.',
+  message: 'Frames are asked of session/page/animationFrameLoop.ts, in a phase.',
 }));
 
 const asProperties = (globals: readonly { readonly name: string; readonly message: string }[]) =>
@@ -85,7 +85,7 @@ export default defineConfig({
     },
     {
       files: ['src/**/*.{ts,tsx}'],
-      excludeFiles: ['src/session/page/frameLoop.ts'],
+      excludeFiles: ['src/session/page/animationFrameLoop.ts'],
       rules: {
         'no-restricted-globals': ['error', ...frames],
         'no-restricted-properties': [

@@ -1,5 +1,5 @@
 // Browser tests of rendering cost: a paused page draws no frames, and large numbers of messages are drawn on a canvas during playback.
-import type { AnimationFrameTiming } from '../src/session/page/frameLoop.ts';
+import type { AnimationFrameTiming } from '../src/session/page/animationFrameLoop.ts';
 import { FrameClock } from './support/frameClock.ts';
 import { Playground } from './support/playground.ts';
 import { expect, type Page, test } from './support/test.ts';

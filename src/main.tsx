@@ -8,7 +8,7 @@ import { isEmbedded } from './session/page/storage/deviceStorage.ts';
 import { openLastRun } from './session/page/storage/lastRun.ts';
 import { createPageWithRun } from './session/page/browserPage.ts';
 import type { PageController } from './session/contract/page.ts';
-import { animationFrameLoop } from './session/page/frameLoop.ts';
+import { animationFrameLoop } from './session/page/animationFrameLoop.ts';
 import { App } from './ui/app/App.tsx';
 import { ErrorPanel } from './ui/app/ErrorBoundary.tsx';
 import { preloadFirstLayout } from './ui/app/lazyLayouts.ts';

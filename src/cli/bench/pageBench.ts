@@ -7,7 +7,7 @@ import { serveSite } from '../../../tools/serve.mjs';
 import { WHOLE_RAFT } from '../../userCode/sources/wholeRaft.ts';
 import { writeRunLink } from '../../session/links/link.ts';
 import { LinkTestPage } from '../../session/links/runs.testkit.ts';
-import { animationFramePhases } from '../../session/page/frameLoop.ts';
+import { animationFramePhases } from '../../session/page/animationFrameLoop.ts';
 import { defaultDiskSettings, defaultNetworkSettings, emptyClusterSetup } from '../../trace/run.ts';
 import { RaftCluster } from '../playwright/raftCluster.ts';
 import { showEverything } from '../playwright/showEverything.ts';

@@ -1,7 +1,7 @@
 // Measures the page's cost while it is playing or paused. It uses processor time, which other programs on the machine hardly affect.
 
 import type { Browser, Page } from 'playwright';
-import { type AnimationFramePhase, animationFramePhases, type AnimationFrameTiming } from '../../session/page/frameLoop.ts';
+import { type AnimationFramePhase, animationFramePhases, type AnimationFrameTiming } from '../../session/page/animationFrameLoop.ts';
 import { median } from './benchTable.ts';
 import { type ChromeTraceEvent, cpuMsPerFrame } from './frameWork.ts';
 

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { chooseByTestTier } from '../../testing/sweep.ts';
 import { emptyClusterSetup } from '../../trace/run.ts';
 import { TestPage, threeNodeSetup } from '../engine/page.testkit.ts';
-import { RandomFaultAutopilot } from '../page/autopilot.ts';
+import { RandomFaultAutopilot } from '../page/randomFaultAutopilot.ts';
 import type { EngineUpdate, EncodedUpdate } from './engineProtocol.ts';
 import { EngineUpdateCodec } from './updateCodec.ts';
 

@@ -7,7 +7,7 @@ import type { VirtualMs } from '../../trace/ids.ts';
 import type { EngineQuery, EngineQueryTable } from '../contract/inspection.ts';
 import type { PageController } from '../contract/page.ts';
 import { runAsPendingOperation } from '../page/busy.ts';
-import { PrimaryCluster } from '../page/firstCluster.ts';
+import { PrimaryCluster } from '../page/primaryCluster.ts';
 
 /**
  * Sends a read-only query to the main cluster's simulation worker. The page counts as busy until the result arrives.

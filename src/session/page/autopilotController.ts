@@ -1,9 +1,9 @@
-/** Switches the autopilot, which injects random faults, on and off. The autopilot itself (autopilot.ts) is loaded on demand. */
+/** Switches the autopilot, which injects random faults, on and off. The autopilot itself (randomFaultAutopilot.ts) is loaded on demand. */
 import type { VirtualMs } from '../../trace/ids.ts';
 import type { Frame } from '../contract/frame.ts';
 import type { PageController } from '../contract/page.ts';
 import type { AutopilotFaultRate } from '../contract/pageState.ts';
-import type { RandomFaultAutopilot } from './autopilot.ts';
+import type { RandomFaultAutopilot } from './randomFaultAutopilot.ts';
 
 /**
  * Connects the autopilot, which injects random faults, to the page's main cluster. During playback, passes the autopilot every
@@ -37,7 +37,7 @@ export class AutopilotController {
 
   /** Loads the autopilot's module on demand, and starts it unless the pace has changed meanwhile. */
   async #start(pace: AutopilotFaultRate, seed: number, longestTimeoutMs: VirtualMs): Promise<void> {
-    const { RandomFaultAutopilot } = await import('./autopilot.ts');
+    const { RandomFaultAutopilot } = await import('./randomFaultAutopilot.ts');
     if (this.#page.store.getState().autopilot === pace) this.#autopilot = new RandomFaultAutopilot(seed, pace, longestTimeoutMs);
   }
 }

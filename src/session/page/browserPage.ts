@@ -4,7 +4,7 @@ import { WATCHDOG_TICK_INTERVAL_MS, WatchdogTimer } from '../../hosts/worker/wat
 import type { EngineReply, EngineChannel } from '../contract/engineProtocol.ts';
 import type { PageController } from '../contract/page.ts';
 import { acquireEngineThread } from './channel/engineThread.ts';
-import { animationFrameLoop } from './frameLoop.ts';
+import { animationFrameLoop } from './animationFrameLoop.ts';
 import { whenBrowserIdle, MAX_SCRIPT_DEFERRAL_MS } from './idle.ts';
 import { openInitialRun, type InitialRunSource } from './initialRun.ts';
 import { createPlaygroundPage } from './playgroundPage.ts';

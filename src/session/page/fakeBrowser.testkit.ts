@@ -5,7 +5,7 @@ import { Engine } from '../engine/engine.ts';
 import { createEngineRequestHandler } from '../engine/requestHandler.ts';
 import { createUserCodeHandler } from '../engine/handlerRun.ts';
 import { MirrorHost } from '../engine/page.testkit.ts';
-import { AnimationFrameLoop } from './frameLoop.ts';
+import { AnimationFrameLoop } from './animationFrameLoop.ts';
 import type { PageDependencies } from './playgroundPage.ts';
 
 /** The real `setTimeout`, captured before a test installs fake timers. */

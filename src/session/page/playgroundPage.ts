@@ -25,17 +25,17 @@ import {
   MIN_PLAYBACK_SPEED,
 } from '../contract/pageState.ts';
 import { EngineCallCancelledError, errorToFailure, EngineRefusedError } from './channel/engineClient.ts';
-import { SlowEngineCallTracker } from './channel/longCallTracker.ts';
+import { SlowEngineCallTracker } from './channel/slowEngineCallTracker.ts';
 import { LatestOnlyQueue } from './channel/latestOnlyQueue.ts';
-import { PrimaryCluster, type PrimaryClusterDelegate } from './firstCluster.ts';
-import { ClusterComparisonController } from './compare/comparison.ts';
-import { ChangedSettingsRerunTracker } from './compare/rerunTracker.ts';
+import { PrimaryCluster, type PrimaryClusterDelegate } from './primaryCluster.ts';
+import { ClusterComparisonController } from './compare/clusterComparisonController.ts';
+import { ChangedSettingsRerunTracker } from './compare/changedSettingsRerunTracker.ts';
 import { initialClusterState } from './initialRun.ts';
 import { changePendingOperationCount, runAsPendingOperation } from './busy.ts';
-import type { AnimationFrameLoop } from './frameLoop.ts';
+import type { AnimationFrameLoop } from './animationFrameLoop.ts';
 import { NoticeManager } from './pageNotices.ts';
 import { AutopilotController } from './autopilotController.ts';
-import { PlaybackController } from './playback.ts';
+import { PlaybackController } from './playbackController.ts';
 import { UndoManager } from './undo.ts';
 
 /** Real-time budget for each engine call during a long fast-forward. Other requests can be served between two such calls. */

@@ -8,7 +8,7 @@ import type { PageController } from '../../session/contract/page.ts';
 import type { PageState } from '../../session/contract/pageState.ts';
 import { documentTitleFacts } from '../../session/facts/clusterFacts.ts';
 import { mergeTermColorSlots } from '../../session/facts/termColorSlots.ts';
-import { animationFrameLoop } from '../../session/page/frameLoop.ts';
+import { animationFrameLoop } from '../../session/page/animationFrameLoop.ts';
 import type { FirstRenderWords } from '../../i18n/catalogue.ts';
 import { ForbiddenCommandsContext } from '../components/forbiddenCommands.ts';
 import { LazyBoundary, lazyComponent } from '../components/lazyComponent.tsx';

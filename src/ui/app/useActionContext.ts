@@ -3,7 +3,7 @@
 import { useMemo } from 'react';
 import type { ClusterHandle, ClusterState } from '../../session/contract/cluster.ts';
 import type { PageController } from '../../session/contract/page.ts';
-import { runAfterNextPaint } from '../../session/page/frameLoop.ts';
+import { runAfterNextPaint } from '../../session/page/animationFrameLoop.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import { useRunFiles } from '../features/run/useRunFiles.ts';
 import { useDownloadStepwiseScenario } from '../state/files.ts';

@@ -28,9 +28,9 @@ import { startSandboxThread, type SandboxThreadFactory, type SandboxFailure } fr
 import { runAsPendingOperation } from '../busy.ts';
 import { EngineCallCancelledError, type EngineClient, EngineClosedError, EngineRefusedError } from '../channel/engineClient.ts';
 import { codeConsent, openTabs } from './consent.ts';
-import { CodeChangeRerunState } from './remakeState.ts';
+import { CodeChangeRerunState } from './codeChangeRerunState.ts';
 
-/** The part of `EngineSupervisor` (firstCluster.ts) that is needed to use and replace the first cluster's engine. */
+/** The part of `EngineSupervisor` (primaryCluster.ts) that is needed to use and replace the first cluster's engine. */
 interface SupervisedEngine {
   readonly engine: EngineClient;
   readonly isUnresponsive: boolean;

@@ -26,7 +26,7 @@ import {
   cursorPositionOf,
   type RunThumbnail,
 } from './savedRunRow.ts';
-import { SavedRunCollection, type SavedRunsDependencies } from './savedRuns.ts';
+import { SavedRunCollection, type SavedRunsDependencies } from './savedRunCollection.ts';
 import { type SavedRunLocker, lockSavedRun, type SavedRunNotification, tabBroadcast } from './tabCoordination.ts';
 import { createIndexedDbStorage } from './runStorage.ts';
 import { type StoredString, createSessionStorageItem } from './deviceStorage.ts';

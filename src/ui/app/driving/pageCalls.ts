@@ -5,7 +5,7 @@
 import type { StoreApi } from 'zustand/vanilla';
 import type { PageController } from '../../../session/contract/page.ts';
 import { runAsPendingOperation } from '../../../session/page/busy.ts';
-import { animationFrameLoop } from '../../../session/page/frameLoop.ts';
+import { animationFrameLoop } from '../../../session/page/animationFrameLoop.ts';
 import { loadWords } from '../../state/language.tsx';
 import { isPageIdle } from '../App.tsx';
 import { noticeText } from '../noticeText.ts';

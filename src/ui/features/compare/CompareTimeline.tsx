@@ -4,7 +4,7 @@ import { useEffect, useRef } from 'react';
 import type { ClusterHandle } from '../../../session/contract/cluster.ts';
 import type { PageController } from '../../../session/contract/page.ts';
 import { timelineAxisOf, cursorAxisPosition, getSimulationEndPosition } from '../../../session/facts/timeline/timelineData.ts';
-import { animationFrameLoop, oncePerFrame } from '../../../session/page/frameLoop.ts';
+import { animationFrameLoop, oncePerFrame } from '../../../session/page/animationFrameLoop.ts';
 import type { CoreUiWords } from '../../../i18n/catalogue.ts';
 import { PlayheadSlider } from '../../components/Slider.tsx';
 import { useAllWords, useLazyDialogWords } from '../../state/language.tsx';

@@ -1,6 +1,6 @@
 /** Renders the timeline of imported logs on a canvas, and handles zooming, panning and clicks. */
 import { type KeyboardEvent, useEffect, useMemo, useRef, useState } from 'react';
-import { animationFrameLoop } from '../../../session/page/frameLoop.ts';
+import { animationFrameLoop } from '../../../session/page/animationFrameLoop.ts';
 import { selectLogEvent, useImportedLogsState, useCurrentImportedLogs } from '../../state/importedLogs/importedLogsStore.ts';
 import { useImportedLogWords } from '../../state/language.tsx';
 import { pointerPositionIn } from '../../state/highlights.ts';

@@ -11,7 +11,7 @@ import {
   totalSavedRunsSize,
   type UnreadableSavedRun,
 } from '../../../session/page/storage/savedRunRow.ts';
-import type { RestorableDeletedRun } from '../../../session/page/storage/savedRuns.ts';
+import type { RestorableDeletedRun } from '../../../session/page/storage/savedRunCollection.ts';
 import { RUN_VERSION } from '../../../trace/run.ts';
 import { Button } from '../../components/Button.tsx';
 import { IconButton } from '../../components/Controls.tsx';

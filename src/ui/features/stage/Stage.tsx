@@ -13,7 +13,7 @@ import type { ClusterSelection } from '../../../session/contract/cluster.ts';
 import type { Frame, NodeFrame } from '../../../session/contract/frame.ts';
 import { buildNodeDisplayData, type NodeDisplayData, nodePausedSince } from '../../../session/facts/stageFacts.ts';
 import { isFreePlayRun } from '../../../session/facts/story/storyMoments.ts';
-import { animationFrameLoop } from '../../../session/page/frameLoop.ts';
+import { animationFrameLoop } from '../../../session/page/animationFrameLoop.ts';
 import type { Envelope, TraceEvent } from '../../../trace/event.ts';
 import { LazyBoundary, lazyComponent } from '../../components/lazyComponent.tsx';
 import { ContextMenu } from '../../components/Menu.tsx';

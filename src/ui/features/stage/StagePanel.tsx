@@ -3,7 +3,7 @@
 import { MousePointer2, SquareTerminal } from 'lucide-react';
 import { type PointerEvent, type ReactNode, type RefObject, useLayoutEffect, useRef } from 'react';
 import type { StagePointerTool } from '../../../session/contract/pageState.ts';
-import { animationFrameLoop, oncePerFrame } from '../../../session/page/frameLoop.ts';
+import { animationFrameLoop, oncePerFrame } from '../../../session/page/animationFrameLoop.ts';
 import { Button } from '../../components/Button.tsx';
 import { useWords } from '../../state/language.tsx';
 import { usePage, usePageState } from '../../state/PageProvider.tsx';

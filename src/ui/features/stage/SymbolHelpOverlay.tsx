@@ -4,7 +4,7 @@
  */
 import { Dialog } from 'radix-ui';
 import { useEffect, useState } from 'react';
-import { runAfterNextPaint } from '../../../session/page/frameLoop.ts';
+import { runAfterNextPaint } from '../../../session/page/animationFrameLoop.ts';
 import type { LazyDialogWords } from '../../../i18n/catalogue.ts';
 import { Button, Kbd } from '../../components/Button.tsx';
 import { preventAutoFocus } from '../../state/focus.ts';

@@ -5,7 +5,7 @@
 import type { NodeId } from '../../../raft/types.ts';
 import type { ClusterHandle } from '../../../session/contract/cluster.ts';
 import type { PageController } from '../../../session/contract/page.ts';
-import { runAfterNextPaint, animationFrameLoop } from '../../../session/page/frameLoop.ts';
+import { runAfterNextPaint, animationFrameLoop } from '../../../session/page/animationFrameLoop.ts';
 import { showClientHistory } from '../../state/clusterActions.ts';
 import { showTab } from '../../state/uiStore.ts';
 import { bothLinkDirections } from '../../viz/cutLines.ts';

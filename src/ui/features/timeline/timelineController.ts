@@ -9,7 +9,7 @@
  */
 import type { ClusterHandle } from '../../../session/contract/cluster.ts';
 import { timelineTooltipFacts, type TimelineTooltipFacts } from '../../../session/facts/timeline/timelineDescriptions.ts';
-import { animationFrameLoop, oncePerFrame } from '../../../session/page/frameLoop.ts';
+import { animationFrameLoop, oncePerFrame } from '../../../session/page/animationFrameLoop.ts';
 import type { PageController } from '../../../session/contract/page.ts';
 import {
   timelineAxisOf,

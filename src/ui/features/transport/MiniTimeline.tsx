@@ -12,7 +12,7 @@ import {
   getSimulationEndPosition,
   type Timeline,
 } from '../../../session/facts/timeline/timelineData.ts';
-import { animationFrameLoop, oncePerFrame } from '../../../session/page/frameLoop.ts';
+import { animationFrameLoop, oncePerFrame } from '../../../session/page/animationFrameLoop.ts';
 import type { FirstRenderWords } from '../../../i18n/catalogue.ts';
 import { PlayheadSlider } from '../../components/Slider.tsx';
 import { useWords } from '../../state/language.tsx';

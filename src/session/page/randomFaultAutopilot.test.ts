@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { chooseByTestTier } from '../../testing/sweep.ts';
 import type { RunCommand } from '../../trace/command.ts';
 import { TestPage, threeNodeSetup } from '../engine/page.testkit.ts';
-import { RandomFaultAutopilot, autopilotFaultIntervals } from './autopilot.ts';
+import { RandomFaultAutopilot, autopilotFaultIntervals } from './randomFaultAutopilot.ts';
 
 /** Some virtual seconds with trouble, and what was done. */
 async function troubled(seed: number, ms = chooseByTestTier(3000, 20_000)): Promise<{ page: TestPage; done: RunCommand[] }> {

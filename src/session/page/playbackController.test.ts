@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { PlaybackSpeedMonitor } from './playback.ts';
+import { PlaybackSpeedMonitor } from './playbackController.ts';
 
 /** Two seconds of frames of 20 ms, in each of which `virtualMs` go by. */
 function play(speed: number, virtualMs: number): number | null {

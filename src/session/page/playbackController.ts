@@ -9,7 +9,7 @@
 import type { VirtualMs } from '../../trace/ids.ts';
 import type { PlaybackClock } from '../contract/page.ts';
 import { eventDisplayMs } from '../facts/story/playbackSpeed.ts';
-import { type AnimationFrameLoop, oncePerFrame, type OncePerFrame } from './frameLoop.ts';
+import { type AnimationFrameLoop, oncePerFrame, type OncePerFrame } from './animationFrameLoop.ts';
 import { FRAME_INTERVAL_MS, allowsLowFrameRate, ViewUpdateThrottle } from './framePacing.ts';
 
 /** The interval, in real ms, over which the actual speed is measured. */

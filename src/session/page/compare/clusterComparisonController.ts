@@ -7,7 +7,7 @@ import type { EngineChannel } from '../../contract/engineProtocol.ts';
 import type { PageController } from '../../contract/page.ts';
 import type { RefusalOrErrorMessage } from '../../contract/refusalReason.ts';
 import { createEngineClient, type EngineClient, type EngineListener } from '../channel/engineClient.ts';
-import type { ComparisonClusterDelegate, ComparisonCluster } from './secondCluster.ts';
+import type { ComparisonClusterDelegate, ComparisonCluster } from './comparisonCluster.ts';
 
 /** Owns the page's second cluster and its simulation worker while two clusters are being compared. */
 export class ClusterComparisonController {
@@ -45,7 +45,7 @@ export class ClusterComparisonController {
   async open(delegate: Omit<ComparisonClusterDelegate, 'lost'>, change: ComparisonSetupChange): Promise<void> {
     const { first, store } = this.#page;
     // Loaded on demand, when the user first starts a comparison.
-    const { openComparisonCluster } = await import('./secondCluster.ts');
+    const { openComparisonCluster } = await import('./comparisonCluster.ts');
     const since = first.store.getState().frame;
     this.#engine = createEngineClient(
       this.#start(),

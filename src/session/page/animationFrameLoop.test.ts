@@ -1,5 +1,5 @@
 import { beforeEach, expect, it } from 'vitest';
-import { AnimationFrameLoop, oncePerFrame } from './frameLoop.ts';
+import { AnimationFrameLoop, oncePerFrame } from './animationFrameLoop.ts';
 import { FRAME_INTERVAL_MS } from './framePacing.ts';
 
 let now = 0;
