@@ -5,7 +5,7 @@ import { describe, expect, it } from 'vitest';
 import type { Rules } from '../raft/rules.ts';
 import { emptyClusterSetup } from '../trace/run.ts';
 import type { Violation } from '../trace/verdict.ts';
-import { ManualDeliveryCluster } from './manualCluster.ts';
+import { ManualDeliveryCluster } from './manualDeliveryCluster.ts';
 import { nodesWithLogs, entriesWithTerms } from './preparedLogs.ts';
 
 const namesOf = (violations: readonly Violation[]): string[] => [...new Set(violations.map(({ property }) => property))].sort();

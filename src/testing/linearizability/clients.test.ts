@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { paperRules } from '../../raft/rules.ts';
 import { emptyClusterSetup } from '../../trace/run.ts';
-import { ManualDeliveryCluster } from '../manualCluster.ts';
+import { ManualDeliveryCluster } from '../manualDeliveryCluster.ts';
 
 /** S1 and S2 each believe themselves to lead, and each is asked to make x from nothing. */
 function twoLeaders(quorumSize: (voters: number) => number): ManualDeliveryCluster {

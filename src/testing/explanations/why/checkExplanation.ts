@@ -6,7 +6,7 @@ import { eventExplanationChecks } from './eventChecks.ts';
 import { membershipExplanationChecks } from './memberChecks.ts';
 import { nodeExplanationChecks } from './nodeChecks.ts';
 import { checkExplanationDetails } from './detailChecks.ts';
-import type { SimulationGroundTruth } from './groundTruth.ts';
+import type { SimulationGroundTruth } from './simulationGroundTruth.ts';
 
 const checks: ExplanationTruthChecks<WhyQuestions> = {
   ...nodeExplanationChecks,

@@ -7,8 +7,8 @@ import { whyWords as words } from '../../../i18n/en/why/whyWords.ts';
 import { explainMessages, explainNodesAndEntries, explainEventAndWhatIfs } from './allExplanations.ts';
 import { falseClaimsInExplanation } from './checkExplanation.ts';
 import { replayRunStates } from './moments.ts';
-import { SimulationGroundTruth } from './groundTruth.ts';
-import { RecordedRunHistory } from './runRecord.ts';
+import { SimulationGroundTruth } from './simulationGroundTruth.ts';
+import { RecordedRunHistory } from './recordedRunHistory.ts';
 import type { ReplayableRun } from './runs.ts';
 
 /**

@@ -1,6 +1,6 @@
 /** Types for splitting the answer to a "why?" question into individual claims, each of which is checked against the run. */
 import type { WhyQuestionOf, WhyQuestions } from '../../../session/facts/why/whyQuestions.ts';
-import type { SimulationGroundTruth } from './groundTruth.ts';
+import type { SimulationGroundTruth } from './simulationGroundTruth.ts';
 
 /** Maps the description of each claim to whether it is true. */
 export type TruthByClaim = Readonly<Record<string, boolean>>;

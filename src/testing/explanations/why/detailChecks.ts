@@ -14,7 +14,7 @@ import type { VoteCount } from '../../../session/facts/entryCopies.ts';
 import type { TruthByClaim } from './claims.ts';
 import { matchesWhatIfPrediction, isSameJson, actualNodeState } from './whatIfChecks.ts';
 import { knownMatchIndex } from './memberChecks.ts';
-import type { SimulationGroundTruth } from './groundTruth.ts';
+import type { SimulationGroundTruth } from './simulationGroundTruth.ts';
 
 type FactVerifier = (fact: SupportingEvidenceLine, now: SimulationGroundTruth, about: WhyQuestion) => boolean;
 

@@ -3,7 +3,7 @@ import type { Message } from '../../../raft/messages.ts';
 import type { LogIndex, NodeId } from '../../../raft/types.ts';
 import type { EntryReplicationState, LogEntryWhyQuestions, EntryBeingExplained } from '../../../session/facts/why/whyQuestions.ts';
 import type { ExplanationTruthChecks, TruthByClaim } from './claims.ts';
-import type { SimulationGroundTruth } from './groundTruth.ts';
+import type { SimulationGroundTruth } from './simulationGroundTruth.ts';
 
 export const entryExplanationChecks: ExplanationTruthChecks<LogEntryWhyQuestions> = {
   compacted: ({ node, index, through }, now) => ({

@@ -5,7 +5,7 @@ import type { EventId } from '../../../trace/ids.ts';
 import type { ExplanationTruthChecks } from './claims.ts';
 import { checkWhatIfPrediction } from './whatIfChecks.ts';
 import { checkEventNotes } from './noteChecks.ts';
-import type { SimulationGroundTruth } from './groundTruth.ts';
+import type { SimulationGroundTruth } from './simulationGroundTruth.ts';
 
 /** Checks whether the node was down right after that event. */
 function isDown(now: SimulationGroundTruth, event: EventId, id: NodeId): boolean {

@@ -2,7 +2,7 @@
 import type { Configuration, LogIndex, NodeId } from '../../../raft/types.ts';
 import type { MembershipWhyQuestions } from '../../../session/facts/why/whyQuestions.ts';
 import type { ExplanationTruthChecks } from './claims.ts';
-import type { SimulationGroundTruth } from './groundTruth.ts';
+import type { SimulationGroundTruth } from './simulationGroundTruth.ts';
 
 export const membershipExplanationChecks: ExplanationTruthChecks<MembershipWhyQuestions> = {
   joint: ({ node, index, config, tally }, now) => {

@@ -4,7 +4,7 @@ import type { NodeId, Term } from '../../../raft/types.ts';
 import type { MissingVotes, NodeWhyQuestions } from '../../../session/facts/why/whyQuestions.ts';
 import type { VoteCount } from '../../../session/facts/entryCopies.ts';
 import type { ExplanationTruthChecks, TruthByClaim } from './claims.ts';
-import type { SimulationGroundTruth } from './groundTruth.ts';
+import type { SimulationGroundTruth } from './simulationGroundTruth.ts';
 
 export const nodeExplanationChecks: ExplanationTruthChecks<NodeWhyQuestions> = {
   leads: ({ node, term, votes, followers, timed, latest, enough, committed }, now) => {

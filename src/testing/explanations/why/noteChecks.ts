@@ -9,7 +9,7 @@ import type { RaftNode } from '../../../raft/state.ts';
 import type { LogIndex, NodeId, RequestId, Term } from '../../../raft/types.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
 import type { TruthByClaim } from './claims.ts';
-import type { SimulationGroundTruth } from './groundTruth.ts';
+import type { SimulationGroundTruth } from './simulationGroundTruth.ts';
 
 /** An event and the state of its node right after it. */
 interface StateAfterEvent {

@@ -10,8 +10,8 @@ import type { DryRunResult, CrashImpact, DryRunElection, DryRunNodeState } from 
 import type { TraceEvent } from '../../../trace/event.ts';
 import type { TruthByClaim } from './claims.ts';
 import { checkEventNotes } from './noteChecks.ts';
-import { SimulationGroundTruth } from './groundTruth.ts';
-import { type HypotheticalElectionResult, HandSteppedSimulationCopy } from './manualFork.ts';
+import { SimulationGroundTruth } from './simulationGroundTruth.ts';
+import { type HypotheticalElectionResult, HandSteppedSimulationCopy } from './handSteppedSimulationCopy.ts';
 
 /**
  * Verifies the page's answer to a "what if?" question: really performs `step` on a copy of the run, and checks the predicted

@@ -10,8 +10,8 @@ import type { Simulation } from '../../../simulation/simulation.ts';
 import type { SimulatedNode } from '../../../simulation/slots.ts';
 import type { RunCommand } from '../../../trace/command.ts';
 import type { EventId } from '../../../trace/ids.ts';
-import type { RecordedRunHistory, RecordedCommit } from './runRecord.ts';
-import { HandSteppedSimulationCopy } from './manualFork.ts';
+import type { RecordedRunHistory, RecordedCommit } from './recordedRunHistory.ts';
+import { HandSteppedSimulationCopy } from './handSteppedSimulationCopy.ts';
 
 export class SimulationGroundTruth {
   readonly run: RecordedRunHistory;
