@@ -4,7 +4,7 @@
  */
 import type { NodeInput } from '../../raft/contract.ts';
 import type { RaftNode } from '../../raft/state.ts';
-import { DeduplicatingEntryCodec } from '../../trace/entryCodec.ts';
+import { DeduplicatingEntryCodec } from '../../trace/deduplicatingEntryCodec.ts';
 import { toNodeFailure, canBatchNextStep } from '../host.ts';
 import { type NodeProgram, createNodeProgram } from '../nodeProgram.ts';
 import { createNodeMemoryBaseline, computeNodeMemoryPatch, type NodeMemoryBaseline } from './memoryPatch.ts';

@@ -2,7 +2,7 @@
 import type { NodeStartParams } from '../../raft/node.ts';
 import type { NodeInput, NodeStepEffects } from '../../raft/contract.ts';
 import type { RaftNode } from '../../raft/state.ts';
-import type { DeduplicatingEntryCodec, EncodedMessage, EncodedDiskWrite } from '../../trace/entryCodec.ts';
+import type { DeduplicatingEntryCodec, EncodedMessage, EncodedDiskWrite } from '../../trace/deduplicatingEntryCodec.ts';
 import type { NodeMemoryPatch } from './memoryPatch.ts';
 import type { Diagnostic } from '../../trace/userCodeReport.ts';
 

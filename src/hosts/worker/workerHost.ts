@@ -9,7 +9,7 @@ import type { NodeStartParams } from '../../raft/node.ts';
 import type { NodeInput, NodeStepEffects } from '../../raft/contract.ts';
 import type { RaftNode } from '../../raft/state.ts';
 import type { NodeId } from '../../raft/types.ts';
-import { DeduplicatingEntryCodec } from '../../trace/entryCodec.ts';
+import { DeduplicatingEntryCodec } from '../../trace/deduplicatingEntryCodec.ts';
 import { CRASH_REASON_MAX } from '../../trace/inputLimits.ts';
 import { NodeFailure, ProcessLost, type NodeHost } from '../host.ts';
 import { applyNodeMemoryPatch } from './memoryPatch.ts';

@@ -15,7 +15,7 @@ import type { HypotheticalInput } from '../../simulation/hypothetical.ts';
 import type { RecordedCommand, RunCommand } from '../../trace/command.ts';
 import type { Envelope, TraceEvent } from '../../trace/event.ts';
 import type { StepUnit } from '../../trace/stepUnit.ts';
-import type { EncodedEntries, EncodedMessage, EncodedDiskWrite } from '../../trace/entryCodec.ts';
+import type { EncodedEntries, EncodedMessage, EncodedDiskWrite } from '../../trace/deduplicatingEntryCodec.ts';
 import type { EventId, VirtualMs } from '../../trace/ids.ts';
 import type { RunSetup } from '../../trace/run.ts';
 import type { StoryWithChapterPositions } from '../../trace/scenario.ts';

@@ -1,7 +1,7 @@
 /** Encodes the simulation worker's updates for the transfer to the page, and decodes them there. */
 import type { LogIndex } from '../../raft/types.ts';
 import type { Envelope, TraceEvent } from '../../trace/event.ts';
-import { DeduplicatingEntryCodec } from '../../trace/entryCodec.ts';
+import { DeduplicatingEntryCodec } from '../../trace/deduplicatingEntryCodec.ts';
 import type { NodeDelta } from './runUpdates.ts';
 import type { EngineUpdate, EncodedEnvelope, EncodedEvent, EncodedNodeDelta, EncodedUpdate } from './engineProtocol.ts';
 
@@ -9,7 +9,7 @@ import type { EngineUpdate, EncodedEnvelope, EncodedEvent, EncodedNodeDelta, Enc
  * Encodes and decodes the simulation worker's updates to the page, so that each log entry crosses the worker boundary only once.
  *
  * Events can contain whole logs, so the same entries would otherwise be copied many times. The worker and the page each hold one
- * instance, which remembers the entries transferred so far (see `trace/entryCodec.ts`). The two instances stay in sync only
+ * instance, which remembers the entries transferred so far (see `trace/deduplicatingEntryCodec.ts`). The two instances stay in sync only
  * because `encode` and `decode` visit an update's parts in the same order, and every update is decoded exactly once. As a side
  * effect, the page holds one object per entry, shared by all logs and messages.
  */

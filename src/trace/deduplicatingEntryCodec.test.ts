@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { createPrng, nextIntBelow } from '../base/prng.ts';
 import type { Entry } from '../raft/types.ts';
 import { chooseByTestTier } from '../testing/sweep.ts';
-import { DeduplicatingEntryCodec, type EncodedEntries } from './entryCodec.ts';
+import { DeduplicatingEntryCodec, type EncodedEntries } from './deduplicatingEntryCodec.ts';
 
 const entry = (index: number, term = 1): Entry => ({ index, term, command: { set: ['x', `${index} of ${term}`] } });
 const log = (length: number): Entry[] => Array.from({ length }, (_, i) => entry(i + 1));
