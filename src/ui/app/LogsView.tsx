@@ -18,7 +18,7 @@ export { buildLogMatrixModel } from '../features/logs/matrixModel.ts';
 export { LogMatrixOverlay } from '../features/logs/MatrixOverlay.tsx';
 export { MatrixRow } from '../features/logs/MatrixRow.tsx';
 
-const BeforeEntries = lazyComponent(async () => (await import('./EmptyLogsPlaceholder.tsx')).EmptyRaftLogsPlaceholder);
+const BeforeEntries = lazyComponent(async () => (await import('./EmptyRaftLogsPlaceholder.tsx')).EmptyRaftLogsPlaceholder);
 
 /**
  * Returns true if a placeholder should replace the logs. In the full layout without a story, empty logs would leave half the page

@@ -16,7 +16,7 @@ import { usePageState } from '../state/PageProvider.tsx';
 import { type LayoutBreakpoint, setLayoutPreferences, useLayoutState } from '../state/layoutStore.ts';
 import { showTab, useUiState } from '../state/uiStore.ts';
 import type { StatusLineKind } from '../state/statusLineStore.ts';
-import { useTimelineHeightCss } from './calm/CalmFrame.tsx';
+import { useTimelineHeightCss } from './calm/CalmLayoutGrid.tsx';
 import { ErrorBoundary } from './ErrorBoundary.tsx';
 import { ComparisonLayout, OverlayPanel } from './lazyParts.ts';
 import { findPanelOrFirst, panelsInDock, DEFAULT_INSPECTOR_WIDTH, type PanelDefinition, useAvailablePanels } from './panel.ts';

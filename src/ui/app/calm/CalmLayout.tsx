@@ -24,7 +24,7 @@ import { FullLayoutSwitch, MinimalTopBar } from '../TopBarParts.tsx';
 import { GuidedLayout } from '../lazyParts.ts';
 import { panelsInDock, type PanelDefinition, useAvailablePanels } from '../panel.ts';
 import { useActionMenu } from '../useActionMenu.ts';
-import { CalmLayoutGrid } from './CalmFrame.tsx';
+import { CalmLayoutGrid } from './CalmLayoutGrid.tsx';
 import styles from './CalmLayout.module.css';
 import nowColumnStyles from './NowColumn.module.css';
 

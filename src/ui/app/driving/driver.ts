@@ -12,7 +12,7 @@ import { openUrlHash } from '../../state/address/openAddress.ts';
 import { shareUrlHashOf } from '../../state/address/shareLinks.ts';
 import { getDisplayedFrame, toDriverClusterState } from './driverState.ts';
 import { withConsentPromptAnswered, runThrowingIfRefused, waitUntilIdle } from './pageCalls.ts';
-import { ScenarioStepPlayer } from './stepPlayer.ts';
+import { ScenarioStepPlayer } from './scenarioStepPlayer.ts';
 import { checkProperties, playToEnd } from './verdicts.ts';
 import { sendRequestAndWait, waitForNodeConvergence, waitForClientReplies, waitForCondition, waitForLeader } from './waits.ts';
 

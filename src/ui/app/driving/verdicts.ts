@@ -20,7 +20,7 @@ import {
 import { englishScenarioReasonFormatter } from '../../../i18n/en/scenarioReasons.ts';
 import { getDisplayedFrame } from './driverState.ts';
 import { withConsentPromptAnswered, runThrowingIfRefused, waitUntilIdle } from './pageCalls.ts';
-import type { PlayedScenarioSteps } from './stepPlayer.ts';
+import type { PlayedScenarioSteps } from './scenarioStepPlayer.ts';
 
 /**
  * Plays the run to its end, and throws if a scenario step fails. Returns the scenario's played steps, or null if the run didn't

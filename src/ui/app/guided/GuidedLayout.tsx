@@ -14,7 +14,7 @@ import { goToStoryMoment } from '../../state/storyNavigation.ts';
 import { useAllWords } from '../../state/language.tsx';
 import { panelsInDock } from '../panel.ts';
 import { PanelView } from '../PanelView.tsx';
-import { GuidedLayoutGrid, type GuidedLayoutProps } from './GuidedFrame.tsx';
+import { GuidedLayoutGrid, type GuidedLayoutProps } from './GuidedLayoutGrid.tsx';
 import { RunPlaybackBar } from './GuidedStage.tsx';
 
 /** Loaded lazily, because it imports the whole course. */

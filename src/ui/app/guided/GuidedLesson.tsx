@@ -17,7 +17,7 @@ import {
   useLessonQuestionPhase,
 } from '../../state/lessons/lessonNavigation.ts';
 import { useClusterState, usePage, usePageState } from '../../state/PageProvider.tsx';
-import { GuidedLayoutGrid, type GuidedLayoutProps } from './GuidedFrame.tsx';
+import { GuidedLayoutGrid, type GuidedLayoutProps } from './GuidedLayoutGrid.tsx';
 import { RunPlaybackBar, RunExcerptPlaybackBar } from './GuidedStage.tsx';
 
 /** Renders the current step of a lesson, challenge or find-the-bug exercise, with only the panels and tools that it needs. */

@@ -34,7 +34,7 @@ import { showTab } from '../../state/uiStore.ts';
 import { useElementSize } from '../../state/useElementSize.ts';
 import { MoreToolsMenu } from '../panelParts.tsx';
 import { pickQuickActions } from './quickActions.ts';
-import frameStyles from './GuidedFrame.module.css';
+import frameStyles from './GuidedLayoutGrid.module.css';
 import styles from './GuidedStage.module.css';
 
 /** Minimum interval between screen reader announcements of the headline. */

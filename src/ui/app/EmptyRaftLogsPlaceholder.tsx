@@ -6,7 +6,7 @@ import { useSavedRuns } from '../features/library/RecentRuns.tsx';
 import { useAllWords, useLazyDialogWords, useLibraryWords, useNoticeWords } from '../state/language.tsx';
 import { useClusterState, usePage } from '../state/PageProvider.tsx';
 import { openDialog, showOverlayPage } from '../state/uiStore.ts';
-import styles from './EmptyLogsPlaceholder.module.css';
+import styles from './EmptyRaftLogsPlaceholder.module.css';
 
 const MAX_RECENT_RUNS = 4;
 

@@ -17,7 +17,7 @@ import { usePage, usePageState } from '../../state/PageProvider.tsx';
 import { type LayoutBreakpoint, setPresenting, useMediaQuery } from '../../state/layoutStore.ts';
 import { openDialog, showTab, uiStore, useUiState } from '../../state/uiStore.ts';
 import { MinimalTopBar } from '../TopBarParts.tsx';
-import { CalmLayoutGrid } from '../calm/CalmFrame.tsx';
+import { CalmLayoutGrid } from '../calm/CalmLayoutGrid.tsx';
 import { SelectionExplanation } from '../calm/Questions.tsx';
 import { ErrorBoundary } from '../ErrorBoundary.tsx';
 import { findPanelOrFirst, panelsInDock, type PanelDefinition, useAvailablePanels } from '../panel.ts';
@@ -26,7 +26,7 @@ import { toggleFullLayout } from '../layoutToggles.ts';
 import { MobileMoreMenu } from '../TopBar.tsx';
 import { useActionMenu } from '../useActionMenu.ts';
 import { RunPlaybackBar, GuidedStage } from './GuidedStage.tsx';
-import styles from './GuidedFrame.module.css';
+import styles from './GuidedLayoutGrid.module.css';
 
 /** The title, progress and menu entries of a lesson, narrated run or homework task. */
 export interface GuidedHeader {

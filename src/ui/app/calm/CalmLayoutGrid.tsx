@@ -4,7 +4,7 @@
 import { type ReactNode, useLayoutEffect } from 'react';
 import { useWords } from '../../state/language.tsx';
 import type { LayoutBreakpoint } from '../../state/layoutStore.ts';
-import styles from './CalmFrame.module.css';
+import styles from './CalmLayoutGrid.module.css';
 
 /**
  * Publishes the timeline region's height as the CSS variable `--timeline` on the document. Notices are rendered outside the
