@@ -4,7 +4,7 @@ import { AnimatePresence } from 'framer-motion';
 import { Check, CircleAlert, Info, X } from 'lucide-react';
 import { type RefObject, useEffect, useLayoutEffect, useRef } from 'react';
 import type { Notice, SlowRequestProgress } from '../../session/contract/pageState.ts';
-import { type StyleAnimation, useEnterExitAnimation } from '../components/Animated.tsx';
+import { type StyleAnimation, useEnterExitAnimation } from '../components/OneShotAnimation.tsx';
 import { findAnchorButton } from '../components/AnchoredPopover.tsx';
 import { Button, Kbd } from '../components/Button.tsx';
 import { IconButton } from '../components/Controls.tsx';

@@ -1,7 +1,7 @@
 /** The container that slides in over the page for overlay panels (those whose position is `over`), such as the inspector. */
 import { AnimatePresence } from 'framer-motion';
 import type { HTMLAttributes, ReactNode } from 'react';
-import { type StyleAnimation, useEnterExitAnimation } from '../components/Animated.tsx';
+import { type StyleAnimation, useEnterExitAnimation } from '../components/OneShotAnimation.tsx';
 import { useWords } from '../state/language.tsx';
 import styles from './OverlayPanel.module.css';
 import { panelsInDock, DEFAULT_INSPECTOR_WIDTH, type PanelDefinition, useAvailablePanels } from './panel.ts';

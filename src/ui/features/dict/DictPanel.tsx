@@ -14,7 +14,7 @@ import {
   formatDictValue,
 } from '../../../session/facts/dictTable.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
-import { OneShotAnimation, type StyleAnimation } from '../../components/Animated.tsx';
+import { OneShotAnimation, type StyleAnimation } from '../../components/OneShotAnimation.tsx';
 import { NodeName } from '../../components/InlineMarks.tsx';
 import { RichTextView } from '../../components/RichTextView.tsx';
 import { useIsCalmPage } from '../../state/calmParts.ts';

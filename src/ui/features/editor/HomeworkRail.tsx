@@ -7,7 +7,7 @@ import { type CodeAnswer, type CodeTask, writeCodeAnswerLink } from '../../../se
 import { MAX_STUDENT_NAME_LENGTH } from '../../../session/homework/task.ts';
 import { CODE_MAX } from '../../../trace/inputLimits.ts';
 import { Button } from '../../components/Button.tsx';
-import { CopyableLinkField } from '../../components/LinkField.tsx';
+import { CopyableLinkField } from '../../components/CopyableLinkField.tsx';
 import { useEditorState } from '../../state/editor/editorStore.ts';
 import { usePastedAnswers, pageUrlWithHash } from '../../state/homework/openHomework.ts';
 import { useWriteRaftWords } from '../../state/language.tsx';

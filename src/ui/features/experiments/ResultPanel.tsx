@@ -6,7 +6,7 @@ import { experimentLink } from '../../../session/experiments/experimentInput.ts'
 import { Button } from '../../components/Button.tsx';
 import { SegmentedControl } from '../../components/Controls.tsx';
 import { Dialog } from '../../components/Dialog.tsx';
-import { CopyableLinkField } from '../../components/LinkField.tsx';
+import { CopyableLinkField } from '../../components/CopyableLinkField.tsx';
 import { Menu } from '../../components/Menu.tsx';
 import { LiveAnnouncement } from '../../components/RichTextView.tsx';
 import { useExperimentWords } from '../../state/language.tsx';

@@ -9,7 +9,7 @@ import { MODELLED_RAFT_SYSTEMS, type ModelledRaftSystem } from '../../../experim
 import { Button } from '../../components/Button.tsx';
 import { SegmentedControl } from '../../components/Controls.tsx';
 import { Dialog } from '../../components/Dialog.tsx';
-import { useCopyToClipboard } from '../../components/LinkField.tsx';
+import { useCopyToClipboard } from '../../components/CopyableLinkField.tsx';
 import { translateToPageLanguage, useExperimentWords } from '../../state/language.tsx';
 import { setModelledRaftSystem, useExperiment } from '../../state/experiments/experimentStore.ts';
 import styles from './Experiments.module.css';

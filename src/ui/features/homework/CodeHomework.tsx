@@ -15,7 +15,7 @@ import { randomSeed } from '../../../session/homework/codeGrading.ts';
 import { type CodeTask, writeCodeTaskLink } from '../../../session/homework/codeHomework.ts';
 import { MAX_TASK_TEXT_LENGTH, MAX_TASK_TITLE_LENGTH } from '../../../session/homework/task.ts';
 import { Button } from '../../components/Button.tsx';
-import { CopyableLinkField } from '../../components/LinkField.tsx';
+import { CopyableLinkField } from '../../components/CopyableLinkField.tsx';
 import { downloadTextFile } from '../../state/files.ts';
 import { clearSavedAnswers, gradeCodeAnswers, gradeSaveStatusStore, stopGrading } from '../../state/homework/classGrading.ts';
 import { openHomeworkLink, usePastedAnswers, pageUrlWithHash } from '../../state/homework/openHomework.ts';

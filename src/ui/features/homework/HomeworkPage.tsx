@@ -21,7 +21,7 @@ import { plainText } from '../../../i18n/text.ts';
 import { Button } from '../../components/Button.tsx';
 import { IconButton, SegmentedControl } from '../../components/Controls.tsx';
 import { LazyBoundary, lazyComponent } from '../../components/lazyComponent.tsx';
-import { CopyableLinkField } from '../../components/LinkField.tsx';
+import { CopyableLinkField } from '../../components/CopyableLinkField.tsx';
 import { RichTextView } from '../../components/RichTextView.tsx';
 import { gradeAnswersFile } from '../../state/openFiles.ts';
 import { downloadTextFile, chooseFiles } from '../../state/files.ts';

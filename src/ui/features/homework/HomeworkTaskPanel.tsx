@@ -24,7 +24,7 @@ import { plainText } from '../../../i18n/text.ts';
 import { Button } from '../../components/Button.tsx';
 import { GoalList } from '../../components/GoalList.tsx';
 import { IconButton } from '../../components/Controls.tsx';
-import { CopyableLinkField } from '../../components/LinkField.tsx';
+import { CopyableLinkField } from '../../components/CopyableLinkField.tsx';
 import { RichTextView } from '../../components/RichTextView.tsx';
 import { openHomeworkTask, currentHomeworkRun, usePastedAnswers, pageUrlWithHash } from '../../state/homework/openHomework.ts';
 import { useHomeworkWords } from '../../state/language.tsx';

@@ -15,7 +15,7 @@ import { IconButton } from '../../components/Controls.tsx';
 import { GlossaryText } from '../../components/GlossaryText.tsx';
 import { GoalList } from '../../components/GoalList.tsx';
 import { PaperSectionTag } from '../../components/InlineMarks.tsx';
-import { ContinueButton, ScrollableTextPane, AnswerFeedbackText } from '../../components/ReadingPane.tsx';
+import { ContinueButton, ScrollableTextPane, AnswerFeedbackText } from '../../components/ScrollableTextPane.tsx';
 import { useIsCalmPage } from '../../state/calmParts.ts';
 import { useLessonWords, useWords } from '../../state/language.tsx';
 import {

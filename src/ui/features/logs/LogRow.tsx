@@ -4,7 +4,7 @@ import { memo, useState } from 'react';
 import type { Entry, LogIndex, NodeId } from '../../../raft/types.ts';
 import type { NodeFrame } from '../../../session/contract/frame.ts';
 import { type LogCellStatus, logEntryAt, lastLogIndex } from '../../../session/facts/clusterFacts.ts';
-import { OneShotAnimation, type StyleAnimation } from '../../components/Animated.tsx';
+import { OneShotAnimation, type StyleAnimation } from '../../components/OneShotAnimation.tsx';
 import { termColorVars } from '../../components/termColors.ts';
 import { useAllWords } from '../../state/language.tsx';
 import type { LogCellAnimationFlag } from '../../state/motion.ts';

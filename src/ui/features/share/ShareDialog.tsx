@@ -11,7 +11,7 @@ import type { LazyDialogWords, FirstRenderWords } from '../../../i18n/catalogue.
 import { Button } from '../../components/Button.tsx';
 import { Dialog, type DialogCoveredArea } from '../../components/Dialog.tsx';
 import { LazyBoundary } from '../../components/lazyComponent.tsx';
-import { CopyableLinkField, useCopyToClipboard } from '../../components/LinkField.tsx';
+import { CopyableLinkField, useCopyToClipboard } from '../../components/CopyableLinkField.tsx';
 import { browserHistoryWriter } from '../../state/address/runHistory.ts';
 import { shareUrlHashOf, type ShareLinkOptions, currentShortUrlHash } from '../../state/address/shareLinks.ts';
 import { buildEmbedSnippet, type EmbedPanel, embedPanels, defaultEmbedOptions } from '../../state/embed/embedOptions.ts';

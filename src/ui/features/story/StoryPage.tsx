@@ -7,7 +7,7 @@ import type { CoreUiWords } from '../../../i18n/catalogue.ts';
 import { plainText } from '../../../i18n/text.ts';
 import { Button } from '../../components/Button.tsx';
 import { Dialog } from '../../components/Dialog.tsx';
-import { ContinueButton, ScrollableTextPane } from '../../components/ReadingPane.tsx';
+import { ContinueButton, ScrollableTextPane } from '../../components/ScrollableTextPane.tsx';
 import { RichTextView } from '../../components/RichTextView.tsx';
 import { useAllWords } from '../../state/language.tsx';
 import { useClusterState, usePage, usePageState } from '../../state/PageProvider.tsx';

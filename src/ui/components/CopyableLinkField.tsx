@@ -7,7 +7,7 @@ import { useLazyDialogWords, useWords } from '../state/language.tsx';
 import { useClusterState } from '../state/PageProvider.tsx';
 import { useLayoutBreakpoint } from '../state/layoutStore.ts';
 import { Button } from './Button.tsx';
-import styles from './LinkField.module.css';
+import styles from './CopyableLinkField.module.css';
 
 /**
  * Returns a function that copies `text` to the clipboard, whether it has been copied, and the label for the copy button. If the

@@ -6,7 +6,7 @@ import { createContext, type ReactNode, useContext, useEffect, useLayoutEffect, 
 import { flushSync } from 'react-dom';
 import { useWords } from '../state/language.tsx';
 import { Button, type ButtonProps } from './Button.tsx';
-import styles from './ReadingPane.module.css';
+import styles from './ScrollableTextPane.module.css';
 
 /** The blank space under the last line, in px. The text counts as read without scrolling to it. */
 const BOTTOM_SLACK_PX = 16;
