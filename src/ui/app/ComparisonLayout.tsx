@@ -8,7 +8,7 @@ import { SegmentedControl } from '../components/Controls.tsx';
 import { ClientBar } from '../features/client/ClientBar.tsx';
 import { ComparePanel, ComparisonSideHeader, useComparisonLabels } from '../features/compare/ComparePanel.tsx';
 import { CompareLegend, CompareTimeline } from '../features/compare/CompareTimeline.tsx';
-import { InvariantsStatusBadge } from '../features/invariants/InvariantsPill.tsx';
+import { InvariantsStatusBadge } from '../features/invariants/InvariantsStatusBadge.tsx';
 import { useRunFiles } from '../features/run/useRunFiles.ts';
 import { StatusLine } from '../features/statusLine/StatusLine.tsx';
 import { PlayButtons } from '../features/transport/PlayButtons.tsx';

@@ -2,7 +2,7 @@
 import { Suspense } from 'react';
 import { lastLogIndex } from '../../session/facts/clusterFacts.ts';
 import { LazyBoundary, lazyComponent } from '../components/lazyComponent.tsx';
-import { KeyValueDataPanel } from '../features/dict/DictPanel.tsx';
+import { KeyValueDataPanel } from '../features/dict/KeyValueDataPanel.tsx';
 import { LogsPanel } from '../features/logs/LogsPanel.tsx';
 import { useLayoutState } from '../state/layoutStore.ts';
 import { useClusterState, usePageState } from '../state/PageProvider.tsx';
@@ -13,9 +13,9 @@ export { visibleLegendItems, termsForLegendSwatches, encodeLogCellStatuses } fro
 export { logColumnRangeOf, chooseCellWidth, matrixSizesFor } from '../features/logs/geometry.ts';
 export { LogLegend } from '../features/logs/LogLegend.tsx';
 export { LogMatrix } from '../features/logs/LogMatrix.tsx';
-export { LogIndexHeaderRow } from '../features/logs/MatrixOverlay.tsx';
+export { LogIndexHeaderRow } from '../features/logs/LogMatrixOverlay.tsx';
 export { buildLogMatrixModel } from '../features/logs/matrixModel.ts';
-export { LogMatrixOverlay } from '../features/logs/MatrixOverlay.tsx';
+export { LogMatrixOverlay } from '../features/logs/LogMatrixOverlay.tsx';
 export { MatrixRow } from '../features/logs/MatrixRow.tsx';
 
 const BeforeEntries = lazyComponent(async () => (await import('./EmptyRaftLogsPlaceholder.tsx')).EmptyRaftLogsPlaceholder);

@@ -9,7 +9,7 @@ import { findAnchorButton } from '../components/AnchoredPopover.tsx';
 import { Button, Kbd } from '../components/Button.tsx';
 import { IconButton } from '../components/Controls.tsx';
 import { LiveAnnouncement } from '../components/RichTextView.tsx';
-import { NoNextEventNotice } from '../features/transport/NothingAheadNotice.tsx';
+import { NoNextEventNotice } from '../features/transport/NoNextEventNotice.tsx';
 import { useNoticeWords, useWords } from '../state/language.tsx';
 import { usePage, usePageState } from '../state/PageProvider.tsx';
 import { noticeText } from './noticeText.ts';

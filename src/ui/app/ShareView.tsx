@@ -4,7 +4,7 @@
  */
 import { lazy } from 'react';
 import { LogsPicture } from '../features/logs/LogsPicture.tsx';
-import type { ExportableViews } from '../features/share/picture/ExportSheet.tsx';
+import type { ExportableViews } from '../features/share/picture/OffscreenImageContent.tsx';
 import { ShareDialog } from '../features/share/ShareDialog.tsx';
 import { TimelinePicture } from '../features/timeline/TimelinePicture.tsx';
 import { useLazyDialogWords } from '../state/language.tsx';

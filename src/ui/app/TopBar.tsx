@@ -17,7 +17,7 @@ import { Menu } from '../components/Menu.tsx';
 import type { MenuEntry } from '../components/menuEntry.ts';
 import { TermNumber } from '../components/InlineMarks.tsx';
 import { termColors } from '../components/termColors.ts';
-import { InvariantsStatusBadge } from '../features/invariants/InvariantsPill.tsx';
+import { InvariantsStatusBadge } from '../features/invariants/InvariantsStatusBadge.tsx';
 import type { OverlayPageName } from '../state/address/historyEntry.ts';
 import { useWords } from '../state/language.tsx';
 import { useClusterState, usePage, usePageState } from '../state/PageProvider.tsx';

@@ -32,7 +32,7 @@ import { BackgroundFuzzStatus } from '../features/fuzzer/CounterexampleRail.tsx'
 import { FuzzPanel } from '../features/fuzzer/FuzzPanel.tsx';
 import { fuzzStore, type FuzzTestState } from '../features/fuzzer/fuzzStore.ts';
 import { InvariantList } from '../features/invariants/InvariantList.tsx';
-import { InvariantsStatusBadge } from '../features/invariants/InvariantsPill.tsx';
+import { InvariantsStatusBadge } from '../features/invariants/InvariantsStatusBadge.tsx';
 import { StepUnitField } from '../features/transport/PlayButtons.tsx';
 import { CourseStepRail } from '../features/editor/CourseRail.tsx';
 import { RuleExerciseRail, RuleVerdictView } from '../features/editor/RuleRail.tsx';

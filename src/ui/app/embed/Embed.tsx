@@ -8,7 +8,7 @@ import { firstVisitSetup } from '../../../session/page/initialRun.ts';
 import { LoadingFallback, LazyBoundary, lazyComponent } from '../../components/lazyComponent.tsx';
 import { StageHeadline } from '../../features/stage/StageHeadline.tsx';
 import { AutoSizedStage } from '../../features/stage/StagePanel.tsx';
-import { useStory } from '../../features/story/StoryText.tsx';
+import { useStory } from '../../features/story/StoryChapterList.tsx';
 import { PlayButtons } from '../../features/transport/PlayButtons.tsx';
 import { MiniTimeline } from '../../features/transport/MiniTimeline.tsx';
 import { openUrlHash } from '../../state/address/openAddress.ts';

@@ -7,7 +7,7 @@ import type { RunStory } from '../../../session/contract/runStory.ts';
 import { isLessonRun, isHomeworkRun } from '../../../session/facts/story/storyMoments.ts';
 import { lazyComponent } from '../../components/lazyComponent.tsx';
 import { StoryPage } from '../../features/story/StoryPage.tsx';
-import { useStory } from '../../features/story/StoryText.tsx';
+import { useStory } from '../../features/story/StoryChapterList.tsx';
 import { CalmPageContext } from '../../state/calmParts.ts';
 import { useClusterState, usePage } from '../../state/PageProvider.tsx';
 import { goToStoryMoment } from '../../state/storyNavigation.ts';

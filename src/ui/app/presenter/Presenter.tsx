@@ -13,7 +13,7 @@ import { LazyBoundary, lazyComponent } from '../../components/lazyComponent.tsx'
 import { ComparisonSideHeader, useComparisonLabels } from '../../features/compare/ComparePanel.tsx';
 import { useLesson } from '../../features/lesson/useLesson.ts';
 import type { MatrixSizes } from '../../features/logs/geometry.ts';
-import { useStory } from '../../features/story/StoryText.tsx';
+import { useStory } from '../../features/story/StoryChapterList.tsx';
 import { VirtualTimeDisplay } from '../../features/transport/PlaybackBar.tsx';
 import { useEditorState } from '../../state/editor/editorStore.ts';
 import { focusWithoutRing } from '../../state/focus.ts';

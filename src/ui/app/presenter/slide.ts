@@ -8,7 +8,7 @@ import { simulateLessonSegment } from '../../../session/lessons/lessonRun.ts';
 import type { LessonWords, PresenterWords, CoreUiWords } from '../../../i18n/catalogue.ts';
 import { plainText } from '../../../i18n/text.ts';
 import type { OpenLessonState } from '../../features/lesson/useLesson.ts';
-import type { OpenStoryState } from '../../features/story/StoryText.tsx';
+import type { OpenStoryState } from '../../features/story/StoryChapterList.tsx';
 import type { LessonQuestionPhase } from '../../state/lessons/lessonNavigation.ts';
 import {
   pollOptionsOf,

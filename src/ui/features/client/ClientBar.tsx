@@ -14,7 +14,7 @@ import { useWords } from '../../state/language.tsx';
 import { useClusterState } from '../../state/PageProvider.tsx';
 import { openDialog } from '../../state/uiStore.ts';
 import { ClientForm } from './ClientForm.tsx';
-import { type ClientBarState, useClientBarState } from './useClient.ts';
+import { type ClientBarState, useClientBarState } from './useClientBarState.ts';
 import requestsStyles from './Requests.module.css';
 import styles from './ClientBar.module.css';
 

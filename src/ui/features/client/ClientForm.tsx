@@ -13,7 +13,7 @@ import { PaperSectionTag } from '../../components/InlineMarks.tsx';
 import { Popover } from '../../components/Menu.tsx';
 import { translateToPageLanguage, useWords } from '../../state/language.tsx';
 import { useCluster, useClusterState, usePage, usePageState } from '../../state/PageProvider.tsx';
-import { stampWithSession, nextClientSequenceNumber } from './useClient.ts';
+import { stampWithSession, nextClientSequenceNumber } from './useClientBarState.ts';
 import {
   validateRequestDraft,
   type RequestDraftOperation,

@@ -6,7 +6,7 @@ import { useCluster, useClusterState } from '../../state/PageProvider.tsx';
 import { useWords } from '../../state/language.tsx';
 import { RedirectButton, RequestStateIcon, RetryMenu, wasDeduplicated } from './ClientBar.tsx';
 import styles from './Requests.module.css';
-import { type ClientBarState, useClientBarState } from './useClient.ts';
+import { type ClientBarState, useClientBarState } from './useClientBarState.ts';
 
 const MAX_LISTED_REQUESTS = 60;
 

@@ -2,7 +2,7 @@
 import type { ClientId, Command, DictCommand, NodeId, ReadMode } from '../../../raft/types.ts';
 import { validateDictCommand } from '../../../trace/request.ts';
 import type { CoreUiWords } from '../../../i18n/catalogue.ts';
-import type { SendableRequest } from './useClient.ts';
+import type { SendableRequest } from './useClientBarState.ts';
 
 /** The operations offered by the form in which the user sends client requests by hand. */
 export type RequestDraftOperation = 'set' | 'delete' | 'cas' | 'append' | 'read';

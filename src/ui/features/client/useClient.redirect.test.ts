@@ -4,7 +4,7 @@ import type { PageController } from '../../../session/contract/page.ts';
 import { createPlaygroundPage } from '../../../session/page/playgroundPage.ts';
 import { FakeBrowser, waitForEngines } from '../../../session/page/fakeBrowser.testkit.ts';
 import { currentLeader } from '../../../session/facts/clusterFacts.ts';
-import { sendWithRedirects } from './useClient.ts';
+import { sendWithRedirects } from './useClientBarState.ts';
 
 let bench: FakeBrowser;
 let page: PageController;

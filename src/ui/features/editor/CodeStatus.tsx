@@ -26,9 +26,9 @@ import {
 import { useAllWords, useEditorWords } from '../../state/language.tsx';
 import { useCluster, useClusterState, usePage, usePageState } from '../../state/PageProvider.tsx';
 import styles from './UserCodeEditor.module.css';
-import { MessageIcon } from './LineValues.tsx';
+import { MessageIcon } from './InlineLineValues.tsx';
 import { firstViolation, findCodeErrorEvent } from './tracedLines.ts';
-import type { EditorAnnotations } from './useEditorMarks.tsx';
+import type { EditorAnnotations } from './useEditorAnnotations.tsx';
 
 /** Pauses playback, seeks to an event and selects it, so that the editor shows the lines that it ran. Does nothing if there is no event. */
 export function seekToHandlerEvent(page: PageController, cluster: ClusterHandle, event: EventId | null | undefined): void {

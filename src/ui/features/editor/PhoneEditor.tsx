@@ -14,7 +14,7 @@ import { EditorNotices, HandlerCallNavigationBar } from './CodeStatus.tsx';
 import { AnnotatedEditor, ExecutedLinesAnnouncer } from './UserCodeEditor.tsx';
 import { findNodeFieldCompletions } from './editorSetup.ts';
 import styles from './PhoneEditor.module.css';
-import { type EditorAnnotations, useEditorAnnotations } from './useEditorMarks.tsx';
+import { type EditorAnnotations, useEditorAnnotations } from './useEditorAnnotations.tsx';
 
 /**
  * Renders the phone's code view. The cluster diagram (`stage`) is shown above the code, unless the user asked for the whole file

@@ -12,7 +12,7 @@ import { CodeEditor, type CodeEditorProps, type EditorHandle } from './CodeEdito
 import { EditorNotices, seekToHandlerEvent, HandlerCallNavigationBar } from './CodeStatus.tsx';
 import styles from './UserCodeEditor.module.css';
 import { handlerOutcomeOf, executedLineRangeAround } from './tracedLines.ts';
-import { type EditorAnnotations, useEditorAnnotations } from './useEditorMarks.tsx';
+import { type EditorAnnotations, useEditorAnnotations } from './useEditorAnnotations.tsx';
 
 /** In code with at least this many lines, functions that didn't run are folded. */
 const MIN_LINES_TO_FOLD = 400;

@@ -14,7 +14,7 @@ import { experimentStore, setModelledRaftSystem, useExperiment } from '../../sta
 import { usePage } from '../../state/PageProvider.tsx';
 import { RESULT_EXPORT_FORMATS, downloadExperimentResult } from './exportResult.ts';
 import { DotPlot, StatisticsTable } from './DotPlot.tsx';
-import { RealSystemConfigDialog } from './SystemConfigDialog.tsx';
+import { RealSystemConfigDialog } from './RealSystemConfigDialog.tsx';
 import { CURVE_DASHES } from './paintPlot.ts';
 import type { PlotChartType } from './plotGeometry.ts';
 import styles from './Experiments.module.css';

@@ -32,7 +32,7 @@ import { useStateAtSelectedLine, useSelectedLineTimestamp } from './useSelectedL
 import { ClientHistoryChartSection, LinearizabilityResult, ClientHistoryView, useSelectedClientHistory } from './ClientHistoryView.tsx';
 import { LogTimeline } from './LogTimeline.tsx';
 import { LeaderReportView, EvidenceLogLines } from './leader/LeaderReportView.tsx';
-import { EventHeadline, InferredRaftLogs, ClusterAtLogLine } from './ClusterAtLine.tsx';
+import { EventHeadline, InferredRaftLogs, ClusterAtLogLine } from './ClusterAtLogLine.tsx';
 import { formatLogTime } from './logTimelineGeometry.ts';
 import { ReplayElectionsButton } from './ElectionReplay.tsx';
 import { LogTextPanel } from './LogTextPanel.tsx';

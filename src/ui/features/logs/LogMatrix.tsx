@@ -47,7 +47,7 @@ import {
   selectedLogColumns,
   rangeHasNoOp,
 } from './matrixModel.ts';
-import { LogIndexHeaderRow, LogMatrixOverlay } from './MatrixOverlay.tsx';
+import { LogIndexHeaderRow, LogMatrixOverlay } from './LogMatrixOverlay.tsx';
 import { MatrixRow } from './MatrixRow.tsx';
 import styles from './LogMatrix.module.css';
 

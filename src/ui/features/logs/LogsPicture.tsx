@@ -18,7 +18,7 @@ import type {
   buildLogMatrixModel,
   encodeLogCellStatuses,
 } from './matrixModel.ts';
-import type { LogIndexHeaderRow, LogMatrixOverlay } from './MatrixOverlay.tsx';
+import type { LogIndexHeaderRow, LogMatrixOverlay } from './LogMatrixOverlay.tsx';
 import type { MatrixRow } from './MatrixRow.tsx';
 import styles from './LogsPicture.module.css';
 

@@ -20,7 +20,7 @@ import { useClusterState, usePage } from '../../state/PageProvider.tsx';
 import { layoutStore } from '../../state/layoutStore.ts';
 import { currentSidePanel } from '../../state/uiStore.ts';
 import { ImageExport } from './picture/ImageExport.tsx';
-import type { ExportableViews } from './picture/ExportSheet.tsx';
+import type { ExportableViews } from './picture/OffscreenImageContent.tsx';
 import { QrCode, MAX_QR_BYTES } from './QrCode.tsx';
 import styles from './ShareDialog.module.css';
 

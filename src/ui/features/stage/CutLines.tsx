@@ -20,7 +20,7 @@ import { crossPath } from '../../viz/glyphPaths.ts';
 import { distance, type Point, type Segment, shortenSegment } from '../../viz/geometry.ts';
 import type { StageGeometry } from '../../viz/ring.ts';
 import type { MessageDrag, CutLineDrag } from './stageGestures.ts';
-import styles from './Links.module.css';
+import styles from './NetworkLinks.module.css';
 
 export interface CutLinesProps {
   readonly picture: NetworkCutDrawing;

@@ -31,7 +31,7 @@ import { messageSpeedOnTrack } from '../../viz/messageTracks.ts';
 import { useStageLabelLayout } from './useStageLabelLayout.ts';
 import { shouldUseMessageCanvas } from './canvasThreshold.ts';
 import { CutLines, MessageDragOverlay, CutLineDragPreview, useCutLines } from './CutLines.tsx';
-import { NetworkLinks } from './Links.tsx';
+import { NetworkLinks } from './NetworkLinks.tsx';
 import { HatchPatterns } from './HatchPatterns.tsx';
 import { linkMessageTrackOf, buildLinkMessageTracks, placeStationaryMessages } from './linkTracks.ts';
 import { lostMessageDisplayMs, findRecentLostMessages } from './LostMessageMark.tsx';
@@ -48,7 +48,7 @@ import {
   stagePointerTargetOf,
 } from './stageGestures.ts';
 import { UserSentRequestsLayer, LegendLayer, LostMessagesLayer, MessagesLayer, NodesLayer } from './StageLayers.tsx';
-import { useStageGestureHandlers } from './useStageActions.ts';
+import { useStageGestureHandlers } from './useStageGestureHandlers.ts';
 import styles from './Stage.module.css';
 
 const RELAYOUT_MS = 240;

@@ -12,7 +12,15 @@ import { RichTextView } from '../../components/RichTextView.tsx';
 import { useAllWords } from '../../state/language.tsx';
 import { useClusterState, usePage, usePageState } from '../../state/PageProvider.tsx';
 import { goToNextChapter, goToPreviousChapter, restartStory } from '../../state/storyNavigation.ts';
-import { ChapterText, StoryEnding, StoryNavButtons, StoryHeader, StoryChapterList, type OpenStoryState, useStory } from './StoryText.tsx';
+import {
+  ChapterText,
+  StoryEnding,
+  StoryNavButtons,
+  StoryHeader,
+  StoryChapterList,
+  type OpenStoryState,
+  useStory,
+} from './StoryChapterList.tsx';
 import styles from './StoryPage.module.css';
 
 /** The distance that a finger must travel to count as a swipe, in px. */

@@ -6,7 +6,7 @@ import { setPresenting, useMediaQuery } from '../../state/layoutStore.ts';
 import { setStoryCollapsed, storyRailStore } from '../../state/storyNavigation.ts';
 import { usePageState } from '../../state/PageProvider.tsx';
 import { useAllWords } from '../../state/language.tsx';
-import { StoryNavButtons, StoryHeader, StoryChapterList, type OpenStoryState, StoryProgress, useStory } from './StoryText.tsx';
+import { StoryNavButtons, StoryHeader, StoryChapterList, type OpenStoryState, StoryProgress, useStory } from './StoryChapterList.tsx';
 import styles from './StoryRail.module.css';
 
 /**

@@ -19,7 +19,7 @@ import {
   OffscreenImageContent,
   imageContentKinds,
   type Theme,
-} from './ExportSheet.tsx';
+} from './OffscreenImageContent.tsx';
 import { domToSvg } from './domToSvg.ts';
 import { createSvgElement } from '../../../viz/svgElement.ts';
 import styles from './ImageExport.module.css';

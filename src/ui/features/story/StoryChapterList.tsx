@@ -35,7 +35,7 @@ import {
   storyRailStore,
   restartStory,
 } from '../../state/storyNavigation.ts';
-import styles from './StoryText.module.css';
+import styles from './StoryChapterList.module.css';
 
 /**
  * Renders a link to something in the run. Pointing at the link highlights its target, provided that the run is at the moment that

@@ -4,7 +4,7 @@ import { type ComponentType, type CSSProperties, memo, useEffect, useRef } from 
 import { createPortal } from 'react-dom';
 import { LazyBoundary } from '../../../components/lazyComponent.tsx';
 import { MAX_QR_BYTES, encodeQrCode, type QrCodePath } from '../QrCode.tsx';
-import styles from './ExportSheet.module.css';
+import styles from './OffscreenImageContent.module.css';
 
 export interface OffscreenImageContentProps {
   readonly parts: ExportableViews;

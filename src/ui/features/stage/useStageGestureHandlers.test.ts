@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { allLinks } from '../../viz/cutLines.ts';
 import { layoutStage } from '../../viz/ring.ts';
-import { buildLinkCutCommands } from './useStageActions.ts';
+import { buildLinkCutCommands } from './useStageGestureHandlers.ts';
 
 const links = allLinks(layoutStage(520, 520, ['S1', 'S2', 'S3']));
 const both = (a: string, b: string) => [

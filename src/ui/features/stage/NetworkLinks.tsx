@@ -4,7 +4,7 @@ import { memo } from 'react';
 import type { LinkCutDirection, LinkedNodePair } from '../../viz/cutLines.ts';
 import { oneWayArrowPath } from '../../viz/glyphPaths.ts';
 import { lerpPoint, segmentIntersection, distance, type Segment, shortenSegment } from '../../viz/geometry.ts';
-import styles from './Links.module.css';
+import styles from './NetworkLinks.module.css';
 
 export interface NetworkLinksProps {
   readonly links: readonly LinkedNodePair[];

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { note } from '../../../raft/notes.ts';
 import { makeNodeFrame } from '../../../session/facts/frame.testkit.ts';
 import { traceEvent } from '../../../trace/event.testkit.ts';
-import { restoredSnapshotIndex } from './DictPanel.tsx';
+import { restoredSnapshotIndex } from './KeyValueDataPanel.tsx';
 
 const installed = note('snapshotInstalled', 'keepsTail', {
   lastIncludedIndex: 12,

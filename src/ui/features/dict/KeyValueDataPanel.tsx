@@ -23,7 +23,7 @@ import { type LogCellAnimationFlag, useCellAnimationFlag } from '../../state/mot
 import { useClusterState } from '../../state/PageProvider.tsx';
 import { useLayoutBreakpoint } from '../../state/layoutStore.ts';
 import { useFrameIgnoringHeartbeats } from '../../state/timelineStore.ts';
-import styles from './DictPanel.module.css';
+import styles from './KeyValueDataPanel.module.css';
 
 const ROW_PX = 20;
 /** With more keys than this, the table is virtualised: only the visible rows are in the DOM. */

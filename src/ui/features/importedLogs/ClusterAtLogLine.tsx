@@ -18,7 +18,7 @@ import { pointOnTrack, messageTrackBetween } from '../../viz/messageTracks.ts';
 import { messageIconKindOf, ImportedRoleIcon } from './EventMark.tsx';
 import { useNodeNames } from './useNodeNames.ts';
 import { useStateAtSelectedLine } from './useSelectedLine.ts';
-import styles from './ClusterAtLine.module.css';
+import styles from './ClusterAtLogLine.module.css';
 
 /** Describes the event on the selected line, or the last event before it. */
 export function EventHeadline() {

@@ -19,7 +19,7 @@ import { changedLineNumbers } from '../../../base/lineDiff.ts';
 import { codeRunningOnNode, useEditorSyncState } from '../../state/editor/editorSync.ts';
 import { useEditorWords } from '../../state/language.tsx';
 import { useCluster, useClusterState, usePage, usePageState } from '../../state/PageProvider.tsx';
-import { hasInlineValues, InlineLineValues } from './LineValues.tsx';
+import { hasInlineValues, InlineLineValues } from './InlineLineValues.tsx';
 import { DiagnosticNote } from './DiagnosticNote.tsx';
 import {
   lineToScrollTo,

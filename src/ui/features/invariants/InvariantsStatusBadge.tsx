@@ -8,7 +8,7 @@ import { Popover } from '../../components/Menu.tsx';
 import { useClusterState } from '../../state/PageProvider.tsx';
 import { useWords } from '../../state/language.tsx';
 import { useUiState } from '../../state/uiStore.ts';
-import styles from './InvariantsPill.module.css';
+import styles from './InvariantsStatusBadge.module.css';
 
 const InvariantList = lazyComponent(async () => (await import('./InvariantList.tsx')).InvariantList);
 

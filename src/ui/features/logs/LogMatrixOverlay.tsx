@@ -10,7 +10,7 @@ import { termColorVars } from '../../components/termColors.ts';
 import { useAllWords } from '../../state/language.tsx';
 import { columnX, type LogColumnRange, type MatrixSizes } from './geometry.ts';
 import { conflictingEntriesBracketX, encodeVotersHoldingEntry, type LogMatrixModel } from './matrixModel.ts';
-import styles from './MatrixOverlay.module.css';
+import styles from './LogMatrixOverlay.module.css';
 import logMatrixStyles from './LogMatrix.module.css';
 
 /**
