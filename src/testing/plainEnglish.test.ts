@@ -15,7 +15,7 @@ const habits: readonly (readonly [habit: string, pattern: RegExp, left: number])
   ['“anew”, “seldom”', /\b(?:anew|seldom)\b/gi, 0],
   ['“is to become”, for what was asked', /\b(?:is|are) to (?:become|follow|hand|have|leave|replace)\b/g, 0],
   ['“takes a term over”, for switching to it', /\btakes? it over\b/g, 0],
-  ['“nobody”, where it is a node or the leader', /\bnobody\b/gi, 27],
+  ['“nobody”, where it is a node or the leader', /\bnobody\b/gi, 22],
 ];
 
 /** All that a reader may see: the page's sentences, the texts of runs and lessons, the documents. */
@@ -28,7 +28,7 @@ function textsUnder(path: string): string[] {
   return [readFileSync(path, 'utf8').replace(/\/\*[^]*?\*\/|^\s*\/\/.*$/gm, '')];
 }
 
-test.each(habits)('%s becomes rarer', (_, pattern, left) => {
+test.each(habits)('the phrase %s stays within its limit', (_, pattern, left) => {
   const found = texts.flatMap((text) => text.match(pattern) ?? []);
   expect(found.length, found.slice(0, 30).join('\n')).toBeLessThanOrEqual(left);
 });

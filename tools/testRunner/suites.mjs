@@ -72,7 +72,7 @@ export const suites = [
   },
   {
     name: 'types',
-    what: 'TypeScript, each environment under its own libraries',
+    what: 'TypeScript, for the core, workers, the page and Node',
     // Several checkers of one project would each work out the types that they share.
     command: [bin('@typescript/native/bin/tsc'), '--build', '--checkers', '1'],
     env: goHeap,
@@ -86,17 +86,17 @@ export const suites = [
   },
   {
     name: 'format',
-    what: 'code as Oxfmt writes it, which is Prettier’s form',
+    what: 'formatting, with Oxfmt',
     command: [bin('oxfmt/bin/oxfmt'), '--check'],
   },
   {
     name: 'boundaries',
-    what: 'who may import whom',
+    what: 'import rules between folders',
     command: ['--import', 'tsx', tool('boundaries.ts')],
   },
   {
     name: 'deadcode',
-    what: 'files, exports and packages that nobody uses',
+    what: 'files, exports and packages that are unused',
     command: [bin('knip/bin/knip.js'), '--config', 'tools/knip.json', '--cache', '--cache-location', join(cacheFolder, 'knip')],
   },
   {
