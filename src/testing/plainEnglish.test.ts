@@ -23,7 +23,7 @@ const texts = ['src/i18n/en', 'src/scenarios', 'docs', 'README.md'].flatMap((pat
 
 function textsUnder(path: string): string[] {
   if (statSync(path).isDirectory()) return readdirSync(path).flatMap((name) => textsUnder(join(path, name)));
-  if (!/\.(?:ts|json|md)$/.test(path) || /\.test\.ts$|schema\.json$/.test(path)) return [];
+  if (!/\.(?:ts|json|md)$/.test(path) || /\.test(?:kit)?\.ts$|schema\.json$/.test(path)) return [];
   // Comments are for whoever reads the code.
   return [readFileSync(path, 'utf8').replace(/\/\*[^]*?\*\/|^\s*\/\/.*$/gm, '')];
 }
