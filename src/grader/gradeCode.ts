@@ -31,7 +31,7 @@ import { runLabTest } from './lab/runLabTest.ts';
 import { checkDeterminism } from './lab/checkDeterminism.ts';
 import { detectMessageFormatDifference, markSkippedAsIncompatible } from './messageFormat.ts';
 import { gradeSpecTests, type IncompatibleMessagesRetest, passesSpecCase } from './specTests/gradeSpecTests.ts';
-import { TESTED_NODE } from './specTests/specCluster.ts';
+import { TESTED_NODE } from './specTests/specSetup.ts';
 import {
   isSpecTest,
   courseParts,

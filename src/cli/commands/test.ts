@@ -2,7 +2,7 @@
 import { existsSync, watchFile, writeFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import { quoteForMessage } from '../../base/quote.ts';
-import { TESTED_NODE } from '../../grader/specTests/specCluster.ts';
+import { TESTED_NODE } from '../../grader/specTests/specSetup.ts';
 import { courseParts } from '../../grader/testList.ts';
 import type { RegressionTest } from '../../grader/testVerdict.ts';
 import { decodeScenario } from '../../scenarios/decode/decode.ts';

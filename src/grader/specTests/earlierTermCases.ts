@@ -6,9 +6,9 @@ import type { MessageId } from '../../trace/ids.ts';
 import type { SpecTestIdOfPart } from '../testList.ts';
 import { repeatLogTerm } from './electionCases.ts';
 import { lateMessageCommitCases, awaitFollowerLogAck, replicateTo, establishLeader, makeCandidateHearLeader } from './replicationCases.ts';
-import { type SpecTestCluster, TESTED_NODE } from './specCluster.ts';
+import type { SpecTestCluster } from './specCluster.ts';
+import { TESTED_NODE, commandsForLogTerms } from './specSetup.ts';
 import { defineSpecTestCase, type SpecTestCase } from './specTestCase.ts';
-import { commandsForLogTerms } from './specSetup.ts';
 
 function expectNoOldCommit(c: SpecTestCluster): void {
   const violation = c.violations.find(({ detail }) => detail.kind === 'commitsOfOldTerm' && detail.node === TESTED_NODE);

@@ -5,9 +5,9 @@
 import type { NodeId, Term } from '../../raft/types.ts';
 import type { SpecTestIdOfPart } from '../testList.ts';
 import type { LastLogPosition } from '../testVerdict.ts';
-import { type SpecTestCluster, TESTED_NODE } from './specCluster.ts';
+import type { SpecTestCluster } from './specCluster.ts';
+import { TESTED_NODE, type SpecTestSetup } from './specSetup.ts';
 import { defineSpecTestCase, type SpecTestCase } from './specTestCase.ts';
-import type { SpecTestSetup } from './specSetup.ts';
 
 const sizes = [3, 5, 4, 7, 6, 2];
 

@@ -22,9 +22,9 @@ import { snapshotCases } from './snapshotCases.ts';
 import { persistenceCases } from './persistenceCases.ts';
 import { stressCases } from './stressCases.ts';
 import { replicateTo, replicationCases, establishLeader, logRepairCases } from './replicationCases.ts';
-import { SpecTestCluster, TESTED_NODE } from './specCluster.ts';
+import { SpecTestCluster } from './specCluster.ts';
+import { TESTED_NODE, commandsForLogTerms } from './specSetup.ts';
 import type { SpecTestCase } from './specTestCase.ts';
-import { commandsForLogTerms } from './specSetup.ts';
 
 /** The test cases of every spec test, by test id. */
 export const specCasesByTest: Readonly<Record<SpecTestId, readonly SpecTestCase[]>> = {

@@ -5,7 +5,8 @@
 import type { SpecTestIdOfPart } from '../testList.ts';
 import { expectSecondCandidateRefused, expectVoteDecision } from './electionCases.ts';
 import { replicateTo, establishLeader, commitCommands } from './replicationCases.ts';
-import { type SpecTestCluster, TESTED_NODE } from './specCluster.ts';
+import type { SpecTestCluster } from './specCluster.ts';
+import { TESTED_NODE } from './specSetup.ts';
 import { defineSpecTestCase, type SpecTestCase } from './specTestCase.ts';
 
 function expectTermSurvives(c: SpecTestCluster): void {

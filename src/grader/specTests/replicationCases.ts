@@ -7,7 +7,8 @@ import type { NodeId, Term } from '../../raft/types.ts';
 import type { SpecTestIdOfPart } from '../testList.ts';
 import type { TestFailureSeverity } from '../testVerdict.ts';
 import { expectSentToAll } from './electionCases.ts';
-import { type SpecTestCluster, TESTED_NODE } from './specCluster.ts';
+import type { SpecTestCluster } from './specCluster.ts';
+import { TESTED_NODE } from './specSetup.ts';
 import { isSameJson } from '../../base/sameJson.ts';
 import { defineSpecTestCase, type SpecTestCase } from './specTestCase.ts';
 

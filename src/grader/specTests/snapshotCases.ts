@@ -3,7 +3,8 @@ import type { NodeId } from '../../raft/types.ts';
 import type { SpecTestIdOfPart } from '../testList.ts';
 import { expectVoteDecision, repeatLogTerm } from './electionCases.ts';
 import { replicateTo, establishLeader, commitCommands, numberedCommands } from './replicationCases.ts';
-import { type SpecTestCluster, TESTED_NODE } from './specCluster.ts';
+import type { SpecTestCluster } from './specCluster.ts';
+import { TESTED_NODE } from './specSetup.ts';
 import { defineSpecTestCase, type SpecTestCase } from './specTestCase.ts';
 
 /** Asks a node to take a snapshot, and returns its snapshot index afterwards. */

@@ -10,7 +10,14 @@ import type { Envelope, TraceEvent } from '../../trace/event.ts';
 import type { EventId, MessageId } from '../../trace/ids.ts';
 import { valueAppendedByEntry, type ProgramUnderTest, GraderTestRun, TEST_APPEND_KEY } from '../testRun.ts';
 import type { TestFailureSeverity, TestFailureDetail, TestExpectationMismatch, TestSkipReason } from '../testVerdict.ts';
-import { commandsForLogTerms, SPEC_TEST_LATENCY_MS, buildSpecRunSetup, type SpecTestSetup, withShorterTimers } from './specSetup.ts';
+import {
+  commandsForLogTerms,
+  SPEC_TEST_LATENCY_MS,
+  buildSpecRunSetup,
+  type SpecTestSetup,
+  withShorterTimers,
+  TESTED_NODE,
+} from './specSetup.ts';
 import { type SpecTestNodeState, SpecTestStateHistory } from './stateHistory.ts';
 import { isSameJson } from '../../base/sameJson.ts';
 
@@ -25,12 +32,6 @@ export interface SpecClusterOptions {
    */
   readonly is?: 'amongOurs' | 'remark' | 'whole';
 }
-
-/**
- * The node whose behaviour the tests of a learner's Raft examine. In a cluster that also has built-in nodes, it is the only one
- * that runs user code.
- */
-export const TESTED_NODE = 'S2';
 
 const MAX_EVENTS = 20_000;
 

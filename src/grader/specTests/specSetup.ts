@@ -71,3 +71,9 @@ export function withShorterTimers<R extends RunSetup>(run: R, now: number): R {
   const options = { ...run.cluster.options, heartbeatMs, electionTimeoutMs: [low, 2 * low] as const };
   return { ...run, cluster: { ...run.cluster, options } };
 }
+
+/**
+ * The node whose behaviour the tests of a learner's Raft examine. In a cluster that also has built-in nodes, it is the only one
+ * that runs user code.
+ */
+export const TESTED_NODE = 'S2';

@@ -3,7 +3,7 @@ import type { NodeId } from '../../raft/types.ts';
 import type { SpecTestIdOfPart } from '../testList.ts';
 import { repeatLogTerm } from './electionCases.ts';
 import { replicateTo, establishLeader, commitCommands, numberedCommands } from './replicationCases.ts';
-import { TESTED_NODE } from './specCluster.ts';
+import { TESTED_NODE } from './specSetup.ts';
 import { defineSpecTestCase, type SpecTestCase } from './specTestCase.ts';
 
 function defineClusterCase(setup: SpecTestCase['setup'], play: SpecTestCase['play']): SpecTestCase {
