@@ -16,7 +16,7 @@ import { prepareSuite } from './testRunner/prerequisites.mjs';
 import { ProgressDisplay } from './testRunner/progress.mjs';
 import { runSuite } from './testRunner/runSuite.mjs';
 import { suites } from './testRunner/suites.mjs';
-import { failureText, describeSkippedTests, suiteLine, formatTimings } from './testRunner/summary.mjs';
+import { failureText, describeSkippedTests, suiteLine, formatTimings, listFailedTests } from './testRunner/summary.mjs';
 import { mergeTierResults, isFailed, skipsAsFailures, totalLine } from './testRunner/tally.mjs';
 
 /** @typedef {import('./testRunner/suites.mjs').Suite} Suite */
@@ -81,7 +81,7 @@ const lines = [
   ...(leftOut === null ? [] : [forbidsSkips ? `${leftOut} In the full tier that is a failure.` : leftOut]),
 ];
 const counted = forbidsSkips ? skipsAsFailures(all) : all;
-process.stdout.write(`\n${[...lines, totalLine(counted)].join('\n')}\n`);
+process.stdout.write(`\n${[...lines, ...listFailedTests(counted), totalLine(counted)].join('\n')}\n`);
 process.exitCode = counted.some(isFailed) ? 1 : 0;
 
 /** A single suite shows its output as it comes. Of several, only one that fails shows it. @param {import('./testRunner/plan.mjs').Job} job */
@@ -95,7 +95,7 @@ async function run({ suite, args }) {
     for (const line of failures.slice(failuresShown)) progress.print(`  ✘ ${line}`);
     failuresShown = failures.length;
   };
-  if (single === undefined) progress.running.set(suite.name, () => suite.framework?.progress(output) ?? '');
+  if (single === undefined) progress.running.set(suite.name, () => suite.framework?.progress(output, { args, isFull }) ?? '');
   const finished = await runSuite(suite, { args, env, ...(single === undefined ? { onOutput } : {}) });
   progress.running.delete(suite.name);
   if (single === undefined && finished.results.some(isFailed)) progress.print(failureText(finished));

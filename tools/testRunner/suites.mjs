@@ -22,7 +22,7 @@ const tool = (/** @type {string} */ name) => join(root, 'tools', name);
  * @typedef {object} Framework
  * @property {(file: string) => { args: string[], env: Record<string, string> }} reportTo makes it write its JSON report there
  * @property {(report: any) => import('./tally.mjs').TestResult[]} results
- * @property {(output: string) => string} progress how far it is, from its output so far
+ * @property {(output: string, job: { args: string[], isFull: boolean }) => string} progress how far it is, from its output so far
  * @property {(output: string) => string[]} failures a line for each test or file that has failed so far
  * @property {() => string[]} addedByFullTier arguments that select the tests that the full tier adds or enlarges
  */
@@ -31,17 +31,30 @@ const tool = (/** @type {string} */ name) => join(root, 'tools', name);
 const countOf = (output, pattern) => output.match(pattern)?.length ?? 0;
 const linesOf = (/** @type {string} */ output, /** @type {RegExp} */ pattern) => [...output.matchAll(pattern)].map(([, line = '']) => line);
 
+/** @type {string[] | undefined} */
+let cachedUnitTestFiles;
+
+function unitTestFiles() {
+  cachedUnitTestFiles ??= ['src', 'tools']
+    .flatMap((folder) => readdirSync(join(root, folder), { recursive: true, encoding: 'utf8' }).map((path) => join(folder, path)))
+    .filter(isTestFile);
+  return cachedUnitTestFiles;
+}
+
+const isTestFile = (/** @type {string} */ path) => /\.test\.tsx?$/.test(path);
+const isFullOnlyFile = (/** @type {string} */ path) => /\.full\.test\./.test(path);
+
 /** @type {Framework} */
 const vitest = {
   reportTo: (file) => ({ args: ['--reporter=default', '--reporter=json', `--outputFile.json=${file}`], env: {} }),
   results: resultsOfVitest,
-  progress: (output) => `${countOf(output, /^ [✓❯↓] \S+ \(\d+ test/gm)} files`,
+  progress: (output, { args, isFull }) => {
+    const total = args.filter(isTestFile).length || unitTestFiles().filter((path) => isFull || !isFullOnlyFile(path)).length;
+    return `${countOf(output, /^ [✓❯↓] \S+ \(\d+ test/gm)} of ${total} files`;
+  },
   failures: (output) => linesOf(output, /^ ❯ (\S+ \(\d+ test.*\)).*\n/gm),
   addedByFullTier: () =>
-    ['src', 'tools']
-      .flatMap((folder) => readdirSync(join(root, folder), { recursive: true, encoding: 'utf8' }).map((path) => join(folder, path)))
-      .filter((path) => /\.test\.tsx?$/.test(path))
-      .filter((path) => /\.full\.test\./.test(path) || /\/sweep\.ts';$/m.test(readFileSync(join(root, path), 'utf8'))),
+    unitTestFiles().filter((path) => isFullOnlyFile(path) || /\/sweep\.ts';$/m.test(readFileSync(join(root, path), 'utf8'))),
 };
 
 /** @type {Framework} */

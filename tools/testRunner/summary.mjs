@@ -1,11 +1,14 @@
 // Formats the summary that the test runner prints for finished suites.
 
+import { join, sep } from 'node:path';
+import { root } from '../bootstrap.mjs';
 import { isFailed, totalLine } from './tally.mjs';
 
 /** @typedef {import('./runSuite.mjs').SuiteRun} SuiteRun */
 /** @typedef {import('./tally.mjs').TestResult} TestResult */
 
 const SLOWEST_FILES = 10;
+const MAX_FAILED_TESTS = 10;
 const list = new Intl.ListFormat('en-GB');
 
 /** @param {number} seconds @returns {string} such as `4:05` */
@@ -66,4 +69,12 @@ export function describeSkippedTests(browsers, results) {
     parts.push(`${skipped.length} ${skipped.length === 1 ? 'test' : 'tests'} of ${files} that this system can’t run`);
   }
   return parts.length === 0 ? null : `Left out: ${parts.join(', and ')}.`;
+}
+
+/** @param {TestResult[]} results @returns {string[]} lines that name the first tests that failed; none if no test did */
+export function listFailedTests(results) {
+  const names = results.filter(isFailed).map(({ id }) => id.replace(join(root, sep), '').replace(/\n.*/s, ''));
+  if (names.length === 0) return [];
+  const more = names.length > MAX_FAILED_TESTS ? [`  and ${names.length - MAX_FAILED_TESTS} more`] : [];
+  return ['Failed:', ...names.slice(0, MAX_FAILED_TESTS).map((name) => `  ✘ ${name}`), ...more];
 }

@@ -1,10 +1,12 @@
+import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { root } from '../bootstrap.mjs';
 import { suites } from './suites.mjs';
-import { describeSkippedTests } from './summary.mjs';
+import { describeSkippedTests, listFailedTests } from './summary.mjs';
 
-function progressOf(name: string, output: string) {
+function progressOf(name: string, output: string, job = { args: ['a.test.ts', 'b.test.ts', 'c.test.ts', '--silent'], isFull: true }) {
   const framework = suites.find((suite) => suite.name === name)?.framework;
-  return [framework?.progress(output), framework?.failures(output)];
+  return [framework?.progress(output, job), framework?.failures(output)];
 }
 
 test('one sentence names every browser and test that was left out, and what would install them', () => {
@@ -30,7 +32,21 @@ test('nothing is said when everything ran, and apt-get is not named where it wou
 test('progress counts finished files and tests, and names those that failed', () => {
   const unit =
     ' ✓ src/a.test.ts (3 tests) 5ms\n     ✓ a slow test  400ms\n ❯ src/b.test.ts (1 test | 1 failed) 5ms\n ❯ src/b.test.ts:3:5\n';
-  expect(progressOf('unit', unit)).toEqual(['2 files', ['src/b.test.ts (1 test | 1 failed)']]);
+  expect(progressOf('unit', unit)).toEqual(['2 of 3 files', ['src/b.test.ts (1 test | 1 failed)']]);
   const e2e = 'Running 9 tests using 2 workers\n\n  ✓   1 [desktop] › a (1s)\n  ✘   2 [mobile] › b (2s)\n';
   expect(progressOf('e2e', e2e)).toEqual(['2 of 9 tests', ['[mobile] › b (2s)']]);
+});
+
+test('the total of unit test files has the full-only ones only in the full tier', () => {
+  const totalOf = (isFull: boolean) => Number(/of (\d+)/.exec(String(progressOf('unit', '', { args: [], isFull })[0]))?.[1]);
+  expect(totalOf(false)).toBeGreaterThan(100);
+  expect(totalOf(true)).toBeGreaterThan(totalOf(false));
+});
+
+test('the summary names at most ten failed tests, each on one line', () => {
+  const failed = Array.from({ length: 12 }, (_, i) => ({ id: `${join(root, 'a.test.ts')} case ${i}\nmore`, outcome: 'failed' as const }));
+  const passed = { id: 'b', outcome: 'passed' } as const;
+  expect(listFailedTests([passed])).toEqual([]);
+  expect(listFailedTests([passed, ...failed.slice(0, 1)])).toEqual(['Failed:', '  ✘ a.test.ts case 0']);
+  expect(listFailedTests(failed).slice(10)).toEqual(['  ✘ a.test.ts case 9', '  and 2 more']);
 });
