@@ -93,7 +93,7 @@ it('README.md and docs/learn/using-the-page.md count what there is', () => {
   const readme = textOf('README.md');
   for (const count of [
     `${courseLessons.length} short lessons`,
-    `${runs} recorded runs`,
+    `${runs} stories`,
     `${bugZoo.length} bugs`,
     `${invariants.length} invariants`,
   ])
