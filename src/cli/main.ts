@@ -1,8 +1,7 @@
 /** Chooses the command that a command line names, and runs it. */
 import { existsSync } from 'node:fs';
-import { didYouMean } from '../base/spelling.ts';
 import { quoteForMessage } from '../base/quote.ts';
-import { bundledLessons, bundledScenarios, mayNameBundledScenario } from './io/bundled.ts';
+import { bundledLessons, bundledScenarios, mayNameBundledScenario, suggestNames } from './io/bundled.ts';
 import { CLI_PROGRAM_NAME, resolveUserPath } from './io/invocation.ts';
 import { createStdioTerminal, type Terminal } from './io/terminal.ts';
 import { type CliCommand, type CommandContext, EXIT_CODES, type InstallDependentBehavior, runCommand } from './parser/command.ts';
@@ -73,6 +72,6 @@ async function help(topic: string | undefined, context: CommandContext): Promise
 
 function unknownCommand(what: string, word: string, otherNames: readonly string[], { printError }: Terminal): number {
   const names = [...COMMANDS.flatMap(({ name, alias }) => (alias === undefined ? [name] : [name, alias])), 'help', ...otherNames];
-  printError(`There is no ${what} ${quoteForMessage(word)}${didYouMean(word, names)}.\nTo list the commands: ${CLI_PROGRAM_NAME} --help`);
+  printError(`There is no ${what} ${quoteForMessage(word)}${suggestNames(word, names)}.\nTo list the commands: ${CLI_PROGRAM_NAME} --help`);
   return EXIT_CODES.usage;
 }

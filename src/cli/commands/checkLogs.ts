@@ -36,6 +36,9 @@ import { buildLogCheckJson, formatLogCheckFindings, formatLogCheckSummary } from
 
 const FORMAT_IDS = logFormats.map(({ id }) => id);
 
+const NOTHING_READ = `Nothing could be checked, because no line was recognised. The known formats are: ${FORMAT_IDS.join(', ')}.
+Other logs can be read with --expression. See docs/operate/log-formats.md`;
+
 const OPTIONS = {
   json: { help: 'Print the result as JSON, as in a pipe' },
   format: {
@@ -68,8 +71,9 @@ export const checkLogsCommand = defineCommand(
     if (operands.length === 0) throw new ArgumentError('Name the log files to check.');
     const sources = await openSources(operands, options, terminal);
     const trace = readTrace(sources, terminal);
-    for (const warning of trace.warnings) printError(`note: ${logImporterWords.trouble(trace, warning)}`);
-    if (trace.files.every(({ told }) => told === 0) && trace.why.length === 0) return EXIT_CODES.usage;
+    const warnings = trace.warnings.map((warning) => logImporterWords.trouble(trace, warning));
+    if (trace.files.every(({ told }) => told === 0) && trace.why.length === 0) throw new UsageError([...warnings, NOTHING_READ].join('\n'));
+    for (const warning of warnings) printError(`note: ${warning}`);
     const verdicts = runWithProgress(checkImportedTrace(trace), terminal, (share) => `Checking: ${Math.floor(100 * share)} %`);
     if (options.json || !terminal.isInteractive) {
       print(`${JSON.stringify(buildLogCheckJson(trace, verdicts), null, 2)}\n`);

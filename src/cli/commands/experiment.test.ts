@@ -114,7 +114,8 @@ describe('experiment', () => {
     expect([lines.length, lines[0]]).toEqual([1 + 14 * 5, 'timeoutMs,number,ms,elections,why']);
     const { code, out, err } = await call(...fields, '--for', 'etcd');
     expect([code, out]).toEqual([0, '--heartbeat-interval=100 --election-timeout=2000\n']);
-    for (const said of ['default is 1,000 ms', 'nodes: 3 (preset)', 'round trip: 2 ms;', 'leaves out']) expect(err).toContain(said);
+    for (const said of ['default is 1,000 ms', 'nodes: 3 (preset)', 'round trip: 2 ms (roundTripMs)', 'leaves out'])
+      expect(err).toContain(said);
     expect(JSON.parse((await call(...fields, '--for', 'consul', '--json')).out)).toMatchObject({
       system: 'Consul',
       flags: { timeoutMs: 4000 },

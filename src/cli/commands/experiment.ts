@@ -11,7 +11,7 @@ import {
   TRIAL_COUNT_RANGE,
   parseExperimentFieldInput,
 } from '../../experiments/experimentDefinition.ts';
-import type { PartialExperimentSettings } from '../../experiments/experimentSettings.ts';
+import { experimentSettingNames, type PartialExperimentSettings } from '../../experiments/experimentSettings.ts';
 import { buildAdvisedConfigSnippet } from '../../experiments/systemConfig.ts';
 import { MODELLED_RAFT_SYSTEMS } from '../../experiments/systems.ts';
 import { experimentWords as words } from '../../i18n/en/experimentWords.ts';
@@ -25,7 +25,12 @@ import type { Terminal } from '../io/terminal.ts';
 import { defineCommand, EXIT_CODES } from '../parser/command.ts';
 import { ArgumentError, UsageError } from '../parser/usageError.ts';
 import { integerParser, throwInvalidOptionValue, choiceParser } from '../parser/values.ts';
-import { formatExperimentResultJson, formatExperimentList, formatExperimentReport } from '../reports/experimentReport.ts';
+import {
+  explainAdvisedSettings,
+  formatExperimentResultJson,
+  formatExperimentList,
+  formatExperimentReport,
+} from '../reports/experimentReport.ts';
 
 const OPTIONS = {
   for: {
@@ -55,6 +60,7 @@ export const experimentCommand = defineCommand(
     },
     maxOperands: 'any',
     options: OPTIONS,
+    unknownOptionHint: hintAtField,
     examples: [
       ['election-timeout roundTripMs=20 --for etcd', 'Print the flags for etcd on a slow network'],
       ['election-timeout --play 7:841 > trial.json', 'Save trial 841 of the 7th column'],
@@ -66,7 +72,7 @@ export const experimentCommand = defineCommand(
       terminal.print(text);
       return EXIT_CODES.ok;
     };
-    if (options.list || name === 'list') return done(formatExperimentList());
+    if (options.list || name === 'list') return done(formatExperimentList(options.json));
     if (name === undefined) throw new ArgumentError(`Name an experiment: ${Object.keys(builtInExperimentJson).join(', ')}, or a file.`);
     const outputs = ['csv', 'json', 'play', 'source'].filter((option) => given.includes(option));
     if (outputs.length > 1) throw new ArgumentError(`Choose one of --${outputs.join(' and --')}.`);
@@ -77,34 +83,40 @@ export const experimentCommand = defineCommand(
     const system = options.for ?? null;
     if (system !== null && !recommendsElectionTimeout(experiment))
       throw new UsageError('--for needs an experiment that advises a timeout, such as election-timeout.');
-    const plan = planExperiment({ ...experiment, times: options.trials ?? experiment.times }, fieldValues(experiment, assignments), system);
+    const typed = fieldValues(experiment, assignments);
+    const plan = planExperiment({ ...experiment, times: options.trials ?? experiment.times }, typed, system);
     if (options.play !== undefined) return done(trialAsScenario(plan, options.play));
     const trials = await runTrialsOnThreads(plan, terminal, options.threads);
     if (options.csv) return done(formatCsv(words.dotTable(plan, trials)));
     const result = summarizeTrials(plan, trials);
     if (options.json) return done(formatExperimentResultJson(plan, result));
-    return system === null ? done(formatExperimentReport(plan, result, terminal.style)) : printAdvisedSettings(plan, result, terminal);
+    return system === null
+      ? done(formatExperimentReport(plan, result, typed, terminal.style))
+      : printAdvisedSettings(plan, result, typed, terminal);
   },
 );
 
 /** Prints the advised settings to standard output, so that a script can use them, and their explanation to standard error. */
-function printAdvisedSettings(plan: ExperimentPlan, result: ExperimentResult, { print, printError }: Terminal): number {
+function printAdvisedSettings(
+  plan: ExperimentPlan,
+  result: ExperimentResult,
+  typed: PartialExperimentSettings,
+  { print, printError }: Terminal,
+): number {
   const { headline, detail } = words.advice(plan, result);
   const flags = buildAdvisedConfigSnippet(plan, result);
-  const lines = [headline, detail];
-  if (flags !== null) {
-    const { warnings, notes } = words.flagNotes(plan, flags);
-    lines.push(
-      ...warnings.map((warning) => `Warning: ${warning}`),
-      ...notes,
-      `${words.leavesOut}:`,
-      ...words.leftOut(plan).map((each) => `  ${each}`),
-    );
-  }
+  const lines = [headline, detail, ...(flags === null ? [] : explainAdvisedSettings(plan, flags, typed))];
   printError(lines.map((line) => escapeAndTruncate(line, 1000)).join('\n'));
   if (flags === null) return EXIT_CODES.failed;
   print(`${flags.text}\n`);
   return EXIT_CODES.ok;
+}
+
+function hintAtField(option: string): string | null {
+  const [, name, value = 'VALUE'] = /^--?(\w+)(?:=(.*))?$/s.exec(option) ?? [];
+  return experimentSettingNames.some((each) => each === name)
+    ? `Set a field without dashes: ${name}=${escapeAndTruncate(value, 40)}`
+    : null;
 }
 
 function parseExperimentFile(name: string, text: string): ExperimentDefinition {

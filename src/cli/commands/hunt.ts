@@ -1,8 +1,9 @@
 /** `raft-playground hunt`: fuzzes a Raft implementation, shrinks the first counterexample, and prints it. docs/implement/fuzzing.md */
+import { existsSync } from 'node:fs';
 import type { FuzzProgress } from '../../fuzzer/fuzzTypes.ts';
 import { formatWithCommas } from '../../base/numberFormat.ts';
 import { escapeAndTruncate } from '../../base/escapeText.ts';
-import { bugZoo } from '../../bugs/zoo.ts';
+import { bugZoo, findKnownBug } from '../../bugs/zoo.ts';
 import { runFuzzer } from '../../fuzzer/fuzzer.ts';
 import {
   DEFAULT_FUZZ_EVENT_BUDGET,
@@ -14,6 +15,7 @@ import {
 import { allowUserCode } from '../../hosts/nodeProgram.ts';
 import { fuzzWords } from '../../i18n/en/fuzzWords.ts';
 import { formatCodeDiagnostic } from '../../i18n/en/diagnostics.ts';
+import { countWithNoun } from '../../i18n/en/nouns.ts';
 import { plainText } from '../../i18n/text.ts';
 import { paperRules } from '../../raft/rules.ts';
 import { decodeScenario } from '../../scenarios/decode/decode.ts';
@@ -26,15 +28,16 @@ import { checkUserCode, createUserCodeProgram } from '../../userCode/userCodePro
 import { formatBugDetectionHeader, formatBugDetectionRow, timeBugDetection } from '../bench/huntBench.ts';
 import { parseBugName } from '../fuzz/bugName.ts';
 import { SEED_OPTIONS, seedRange, type SeedRange, seedsIn } from '../fuzz/seeds.ts';
-import { formatBundledScenarioList, mayNameBundledScenario } from '../io/bundled.ts';
-import { displayFileName, readTextFile } from '../io/files.ts';
-import { LAUNCH_COMMAND } from '../io/invocation.ts';
-import { formatPassFailLine } from '../io/style.ts';
+import { mayNameBundledScenario } from '../io/bundled.ts';
+import { decodeJsonFile, displayFileName, readTextFile } from '../io/files.ts';
+import { LAUNCH_COMMAND, resolveUserPath } from '../io/invocation.ts';
+import { alignColumns, formatPassFailLine } from '../io/style.ts';
 import { joinLines, runWithProgress, type Terminal } from '../io/terminal.ts';
 import { defineCommand, EXIT_CODES } from '../parser/command.ts';
 import type { ParsedArguments } from '../parser/options.ts';
 import { ArgumentError, UsageError } from '../parser/usageError.ts';
 import { commaSeparatedParser, integerParser, throwInvalidOptionValue, choiceParser } from '../parser/values.ts';
+import { formatListJson } from '../reports/listReport.ts';
 import { codeNotAllowedError, ALLOW_USER_CODE_OPTION } from '../userCode/codeOptions.ts';
 
 const FORMATS = {
@@ -97,7 +100,9 @@ export const findCounterexampleCommand = defineCommand(
     const { list, json, as = 'scenario' } = parsed.options;
     if (list) {
       terminal.print(
-        formatBundledScenarioList(bugZoo.map(({ number, name, does }) => ({ id: name, name: `${String(number).padStart(2)}  ${does}` }))),
+        json
+          ? formatListJson(bugZoo.map(({ number, name, does }) => ({ name, title: does, number })))
+          : joinLines(alignColumns(bugZoo.map(({ number, name, does }) => [name, String(number).padStart(2), does]))),
       );
       return EXIT_CODES.ok;
     }
@@ -151,6 +156,7 @@ function progressLine(seed: number, { phase, runs, events }: FuzzProgress): stri
 }
 
 function counterexampleLines(counterexample: FuzzCounterexample, seed: number): string[] {
+  const { origin, scenario } = counterexample;
   const blame = fuzzWords.blame(counterexample);
   const source = counterexample.blame && counterexample.run.cluster.code?.text.split('\n')[counterexample.blame.line - 1];
   const moments = counterexample.moments.map((moment, i) => {
@@ -161,10 +167,27 @@ function counterexampleLines(counterexample: FuzzCounterexample, seed: number): 
     `${fuzzWords.label(counterexample)}: ${plainText(fuzzWords.title(counterexample))}`,
     plainText(fuzzWords.harm(counterexample)),
     ...(blame === null ? [] : [blame, `  ${counterexample.blame?.line} | ${source?.trim()}`]),
+    ...preparedStateLines(counterexample),
+    ...(moments.length === 0 ? [] : ['Key moments:']),
     ...moments,
-    `Seed ${seed}. ${fuzzWords.origin(counterexample)}`,
+    `Seed ${seed}. Found in random run ${formatWithCommas(origin.run)}, after ${countWithNoun(origin.events, 'event')}, and shrunk to ${countWithNoun(scenario.steps?.length ?? 0, 'step')}.`,
   ];
   return lines.map((line) => escapeAndTruncate(line, 600));
+}
+
+/** Returns a table of the state in which the nodes start, or nothing if they all start empty. */
+function preparedStateLines({ run }: FuzzCounterexample): string[] {
+  const { nodes } = run.cluster;
+  if (nodes.every(({ term }) => term === 0)) return [];
+  const rows = nodes.map(({ id, up, term, votedFor, commitIndex, log }) => [
+    up ? id : `${id} (down)`,
+    `${term}`,
+    votedFor ?? 'nobody',
+    `${commitIndex}`,
+    log.map((entry) => entry.term).join(' ') || 'empty',
+  ]);
+  const table = alignColumns([['node', 'term', 'voted for', 'commit', 'log (terms)'], ...rows]);
+  return ['The nodes start from a prepared state:', ...table.map((row) => `  ${row}`)];
 }
 
 function printZooTable(seeds: readonly number[], { print, progress }: Terminal): number {
@@ -184,7 +207,7 @@ function printZooTable(seeds: readonly number[], { print, progress }: Terminal):
 /** Returns null if the command line names no target. */
 function targetOf({ options, operands: [named], given }: HuntArguments): FuzzTargetSpec | null {
   const { nodes, rule, faults, core } = options;
-  const file = named !== undefined && !mayNameBundledScenario(named) ? named : null;
+  const file = named !== undefined && isPath(named) ? named : null;
   const bugs = [...(file === null && named !== undefined ? [named] : []), ...options.bug].map(parseBugName);
   const isCode = file !== null && !/\.json$/i.test(file);
   if (!isCode && (nodes ?? rule) !== undefined) throw new ArgumentError('--nodes and --rule need a file with your code.');
@@ -198,10 +221,15 @@ function targetOf({ options, operands: [named], given }: HuntArguments): FuzzTar
   const text = readTextFile(file);
   if (isCode)
     return { ...target, code: loadCode(file, { text: text.replace(/\r\n?/g, '\n'), ...(nodes && { nodes }), ...(rule && { rule }) }) };
-  const { seed: _seed, ...setup } = decodeScenario(text).setup;
+  const { seed: _seed, ...setup } = decodeJsonFile(file, () => decodeScenario(text)).setup;
   const { code } = setup.cluster;
   if (code !== undefined && !options['run-code']) throw codeNotAllowedError(file);
   return { ...target, setup, ...(code && { code: loadCode(file, code) }) };
+}
+
+/** Returns whether an argument names a file or a folder rather than a bug. A folder doesn't hide a bug of the same name. */
+function isPath(argument: string): boolean {
+  return !mayNameBundledScenario(argument) || (findKnownBug(argument) === null && existsSync(resolveUserPath(argument)));
 }
 
 /** Lets this process run user code. @throws UsageError if `code` has an error that keeps it from running */

@@ -1,11 +1,13 @@
 /** `raft-playground lesson`: plays a lesson on the command line, without a browser. */
 import { parseJson } from '../../scenarios/decode/json.ts';
 import { readLesson } from '../../scenarios/lesson/readLesson.ts';
-import { bundledLessons, formatBundledScenarioList, readFileOrExample } from '../io/bundled.ts';
+import { bundledLessons, readFileOrExample } from '../io/bundled.ts';
+import { decodeJsonFile } from '../io/files.ts';
 import { joinLines } from '../io/terminal.ts';
 import { defineCommand, EXIT_CODES } from '../parser/command.ts';
 import { ArgumentError } from '../parser/usageError.ts';
 import { formatLessonLines } from '../reports/lessonReport.ts';
+import { formatBundledList } from '../reports/listReport.ts';
 
 export const printLessonCommand = defineCommand(
   {
@@ -15,17 +17,19 @@ export const printLessonCommand = defineCommand(
     usage: ['FILE | NAME', '--list'],
     operands: { FILE: 'A lesson file; - is standard input', NAME: 'A bundled lesson or challenge' },
     maxOperands: 1,
-    options: { list: { help: 'List the bundled lessons and challenges' } },
+    options: { list: { help: 'List the bundled lessons and challenges' }, json: { help: 'With --list: print JSON' } },
     examples: [['first-election', 'Print the first lesson of the course']],
   },
-  async ({ options, operands: [file] }, { print }) => {
+  async ({ options, operands: [file] }, terminal) => {
     if (options.list) {
-      print(formatBundledScenarioList(await bundledLessons()));
+      terminal.print(formatBundledList(await bundledLessons(), options.json, terminal));
       return EXIT_CODES.ok;
     }
+    if (options.json) throw new ArgumentError('--json needs --list.');
     if (file === undefined) throw new ArgumentError('Name a lesson: a file, or one of --list.');
     const source = await readFileOrExample(file, 'lesson', bundledLessons);
-    print(joinLines(formatLessonLines(typeof source === 'string' ? readLesson(parseJson(source)) : source)));
+    const lesson = typeof source === 'string' ? readLesson(decodeJsonFile(file, () => parseJson(source))) : source;
+    terminal.print(joinLines(formatLessonLines(lesson, terminal.isInteractive)));
     return EXIT_CODES.ok;
   },
 );

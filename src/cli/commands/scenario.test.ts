@@ -175,7 +175,7 @@ describe('scenario FILE', () => {
     expect(withFacts(await scenario([fileOf('{"version": 1,')]))).toEqual({
       status: 2,
       stdout: '',
-      stderr: { path: 'line 1, column 15' },
+      stderr: { path: expect.stringMatching(/scenario\.json: line 1, column 15$/) as string },
     });
   });
 

@@ -17,14 +17,15 @@ import {
 import { createSameThreadSimulation } from '../../session/engine/inlineWorld.ts';
 import type { EventId } from '../../trace/ids.ts';
 import type { WorkProgress } from '../../trace/workProgress.ts';
-import { bundledScenarios, formatBundledScenarioList, readFileOrExample } from '../io/bundled.ts';
-import { runFileOperation } from '../io/files.ts';
+import { bundledScenarios, readFileOrExample } from '../io/bundled.ts';
+import { decodeJsonFile, runFileOperation } from '../io/files.ts';
 import { type Terminal, yieldToEventLoop } from '../io/terminal.ts';
 import { openTraceFileWriter, formatJsonInNodeOrder } from '../io/traceFile.ts';
 import { defineCommand, EXIT_CODES } from '../parser/command.ts';
 import type { OptionValues } from '../parser/options.ts';
 import { ArgumentError, UsageError } from '../parser/usageError.ts';
 import { integerParser } from '../parser/values.ts';
+import { formatBundledList } from '../reports/listReport.ts';
 import { formatScenarioProblems, formatScenarioSummary } from '../reports/scenarioReport.ts';
 import { codeNotAllowedError, ALLOW_USER_CODE_OPTION } from '../userCode/codeOptions.ts';
 
@@ -35,13 +36,13 @@ const OPTIONS = {
   schedule: { value: 'FILE', help: 'Write the run as a manual scenario, in which every delivery, loss, timer and write is a step' },
   event: { value: 'N', parse: integerParser(1), help: 'With --schedule: write only event N and what led to it' },
   'run-code': ALLOW_USER_CODE_OPTION,
-  list: { help: 'List the bundled scenarios' },
+  list: { help: 'List the bundled stories, bugs and comparisons' },
 } as const;
 
 export const runScenarioFileCommand = defineCommand(
   {
     name: 'scenario',
-    summary: 'Run a scenario and print how it ends',
+    summary: 'Run a scenario file or one of the bundled stories',
     description: 'On a terminal it prints a summary, and in a pipe the final state as JSON.',
     usage: ['[OPTIONS] FILE | NAME', '--list'],
     operands: { FILE: 'A scenario file; - is standard input', NAME: 'A bundled story, bug or comparison' },
@@ -55,13 +56,13 @@ export const runScenarioFileCommand = defineCommand(
   },
   async ({ options, operands: [file] }, terminal) => {
     if (options.list) {
-      terminal.print(formatBundledScenarioList(await bundledScenarios()));
+      terminal.print(formatBundledList(await bundledScenarios(), options.json, terminal));
       return EXIT_CODES.ok;
     }
     if (file === undefined) throw new ArgumentError('Name a scenario: a file, or one of --list.');
     if (options.event !== undefined && options.schedule === undefined) throw new ArgumentError('--event needs --schedule.');
     const source = await readFileOrExample(file, 'scenario', bundledScenarios);
-    const scenario = decodeScenario(typeof source === 'string' ? source : source.text);
+    const scenario = decodeJsonFile(file, () => decodeScenario(typeof source === 'string' ? source : source.text));
     if (holdsCode(scenario)) {
       if (!options['run-code']) throw codeNotAllowedError(file);
       allowUserCode((await import('../../userCode/userCodeProgram.ts')).createUserCodeProgram);

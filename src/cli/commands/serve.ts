@@ -1,12 +1,11 @@
 /** `raft-playground serve`, which also runs when no command is named. */
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { basename, join, sep } from 'node:path';
-import { didYouMean } from '../../base/spelling.ts';
 import { quoteForMessage } from '../../base/quote.ts';
-import { bundledLessons, bundledScenarios, mayNameBundledScenario } from '../io/bundled.ts';
+import { bundledLessons, bundledScenarios, mayNameBundledScenario, suggestNames } from '../io/bundled.ts';
 import { listFilesRecursively } from '../io/fileSlices.ts';
 import { runFileOperation } from '../io/files.ts';
-import { resolveUserPath } from '../io/invocation.ts';
+import { CLI_PROGRAM_NAME, resolveUserPath } from '../io/invocation.ts';
 import { packageVersion } from '../io/packageFolder.ts';
 import { defineCommand, EXIT_CODES } from '../parser/command.ts';
 import { UsageError } from '../parser/usageError.ts';
@@ -29,6 +28,8 @@ export const serveCommand = defineCommand(
       ...SERVE_PAGE_OPTIONS,
       version: { short: 'v', help: 'Print the version' },
     },
+    // A command line that starts with an option ends up here, even if it goes on to name another command.
+    unknownOptionHint: () => `Options go after the command that they belong to: ${CLI_PROGRAM_NAME} COMMAND [OPTIONS]`,
     examples: [
       ['n1.log n2.log n3.log', 'Look at a cluster’s logs'],
       ['"#lesson=a-write" --host 0.0.0.0', 'Serve a lesson to a class'],
@@ -62,7 +63,7 @@ async function addressOfName(name: string): Promise<string | null> {
   const found = items.find(({ id }) => id === name);
   if (found !== undefined) return `#${found.kind}=${name}`;
   throw new UsageError(
-    `There is no file, bundled scenario or lesson ${quoteForMessage(name)}${didYouMean(
+    `There is no file, bundled scenario or lesson ${quoteForMessage(name)}${suggestNames(
       name,
       items.map(({ id }) => id),
     )}.`,

@@ -54,7 +54,7 @@ test('--new writes a Raft that passes, and never over another file', async () =>
 test('a failed test is reported with its line, and the exit code is 1', async () => {
   const { code, out } = await run([twoVotes, '--stage', 'vote']);
   expect(code).toBe(1);
-  expect(out).toContain('✗ The second to ask in that term doesn’t.');
+  expect(out).toContain('✗ Failed test: “The second to ask in that term doesn’t.”');
   expect(out).toContain('two-votes.js:71  const voteGranted');
 });
 
@@ -66,7 +66,7 @@ test('its run is given as a link, and as a scenario that --kept plays with other
   expect(readRunLink(link).run).toMatchObject({ events: event, setup: { cluster: { code: { text: TWO_VOTES } } } });
   const kept = join(runs, 'secondGetsNone.json');
   expect(decodeScenario(readFileSync(kept, 'utf8')).setup.cluster.code?.text).toBe(TWO_VOTES);
-  expect((await run([twoVotes, '--stage', 'stand', '--kept', kept])).out).toContain('✗ secondGetsNone.json');
+  expect((await run([twoVotes, '--stage', 'stand', '--kept', kept])).out).toContain('✗ Failed test: “secondGetsNone.json”');
   expect((await run([file('right.js', WHOLE_RAFT), '--stage', 'stand', '--kept', kept])).code).toBe(0);
 });
 

@@ -6,14 +6,16 @@ import type { LessonWithId } from '../../scenarios/lesson/readLesson.ts';
 import { UsageError } from '../parser/usageError.ts';
 import { isFile, readTextFile } from './files.ts';
 import { CLI_PROGRAM_NAME, resolveUserPath } from './invocation.ts';
-import { alignColumns } from './style.ts';
-import { joinLines } from './terminal.ts';
 
 /** A bundled scenario, lesson or other item whose id can be given instead of a file name. */
 export interface BundledScenarioOrLesson {
   readonly id: string;
   readonly name: string;
+  /** The group in which `--list` shows it. */
+  readonly group: string;
 }
+
+const SCENARIO_GROUPS = { scenario: 'stories', bug: 'bugs', comparison: 'comparisons' } as const;
 
 /**
  * Returns all bundled scenarios, which are imported lazily because they are slow to load. `kind` is the key in the page's URL, as in
@@ -23,14 +25,20 @@ export async function bundledScenarios(): Promise<(BundledScenarioOrLesson & { r
   const { libraryScenarios } = await import('../../scenarios/library.ts');
   const { knownBugScenarios } = await import('../../scenarios/scenarioZoo.ts');
   const { optionComparisonPresets } = await import('../../scenarios/comparisons.ts');
-  return Object.entries({ scenario: libraryScenarios, bug: knownBugScenarios, comparison: optionComparisonPresets }).flatMap(
-    ([kind, items]) => items.map(({ id, name, text }) => ({ id, name, text, kind })),
+  const byKind = { scenario: libraryScenarios, bug: knownBugScenarios, comparison: optionComparisonPresets };
+  return (['scenario', 'bug', 'comparison'] as const).flatMap((kind) =>
+    byKind[kind].map(({ id, name, text }) => ({ id, name, text, kind, group: SCENARIO_GROUPS[kind] })),
   );
 }
 
-export async function bundledLessons(): Promise<LessonWithId[]> {
+export async function bundledLessons(): Promise<(LessonWithId & BundledScenarioOrLesson)[]> {
   const { courseLessons, challengeLessons, findTheBugLessons } = await import('../../scenarios/course.ts');
-  return [...courseLessons, ...challengeLessons, ...findTheBugLessons];
+  const groups: Record<string, readonly LessonWithId[]> = {
+    lessons: courseLessons,
+    challenges: challengeLessons,
+    'find-the-bug': findTheBugLessons,
+  };
+  return Object.entries(groups).flatMap(([group, lessons]) => lessons.map((lesson) => ({ ...lesson, group })));
 }
 
 /**
@@ -56,7 +64,7 @@ export async function readFileOrExample<T extends { readonly id: string }>(
   const found = items.find(({ id }) => id === argument);
   if (found !== undefined) return found;
   if (existsSync(resolveUserPath(argument))) return readTextFile(argument);
-  const suggestion = didYouMean(
+  const suggestion = suggestNames(
     argument,
     items.map(({ id }) => id),
   );
@@ -65,11 +73,13 @@ export async function readFileOrExample<T extends { readonly id: string }>(
   );
 }
 
-/**
- * Formats the list of built-in items that `--list` prints. If items share an id, only the first is listed, since only it can be
- * selected.
- */
-export function formatBundledScenarioList(items: readonly BundledScenarioOrLesson[]): string {
-  const reachable = items.filter((item) => items.find(({ id }) => id === item.id) === item);
-  return joinLines(alignColumns(reachable.map(({ id, name }) => [id, name])));
+const MAX_SUGGESTIONS = 4;
+
+/** Returns a suffix for an error message that suggests the names that start with `typed`, or else the closest spelling. */
+export function suggestNames(typed: string, names: readonly string[]): string {
+  const completions = [...new Set(names)].filter((name) => typed !== '' && name.startsWith(typed.toLowerCase()));
+  if (completions.length === 0) return didYouMean(typed, names);
+  const shown = completions.slice(0, MAX_SUGGESTIONS).map((name) => quoteForMessage(name));
+  if (completions.length > shown.length) shown.push(`one of ${completions.length - shown.length} more`);
+  return ` (did you mean ${new Intl.ListFormat('en-GB', { type: 'disjunction' }).format(shown)}?)`;
 }

@@ -1,6 +1,7 @@
 /** Reads and writes the files that the user names, so that every command reports file errors in the same way. */
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { escapeAndTruncate } from '../../base/escapeText.ts';
+import { ScenarioError } from '../../scenarios/decode/reader.ts';
 import { decodeFileBytes } from '../../session/importedLogs/decodeBytes.ts';
 import { errorMessage, UsageError } from '../parser/usageError.ts';
 import { resolveUserPath } from './invocation.ts';
@@ -55,4 +56,14 @@ export function readTextFile(name: string, maxBytes = Infinity): string {
     if (text.trim() === '') throw emptyFileError(name);
     return text;
   });
+}
+
+/** Calls `decode`, which parses the text of the file `name`. @throws UsageError that names the file if the text isn't JSON */
+export function decodeJsonFile<T>(name: string, decode: () => T): T {
+  try {
+    return decode();
+  } catch (error) {
+    const isSyntaxError = error instanceof ScenarioError && error.path.endsWith('(not valid JSON)');
+    throw isSyntaxError ? new UsageError(`${displayFileName(name)}: ${error.message}`) : error;
+  }
 }

@@ -46,7 +46,7 @@ export function defineCommand<const Specs extends OptionSpecs, Context = Command
   return {
     ...spec,
     run(args, context) {
-      const parsed = parseArguments(spec.options, args);
+      const parsed = parseArguments(spec.options, args, spec.unknownOptionHint);
       const [first = '', second] = parsed.operands;
       if (spec.maxOperands === 0 && parsed.operands.length > 0) throw new ArgumentError(`Unexpected argument ${quoteForMessage(first)}.`);
       if (spec.maxOperands === 1 && second !== undefined)

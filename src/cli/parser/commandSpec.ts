@@ -12,6 +12,8 @@ export interface CommandSpec<Specs extends OptionSpecs = OptionSpecs> {
   readonly operands?: Readonly<Record<string, string>>;
   readonly maxOperands: 0 | 1 | 'any';
   readonly options: Specs;
+  /** Returns a sentence to add to the error about an unknown option, given the whole argument. */
+  readonly unknownOptionHint?: (argument: string) => string | null;
   /** Each has the arguments after the command's name, and what they do. */
   readonly examples: readonly (readonly [args: string, effect: string])[];
   readonly exitCodes?: string;

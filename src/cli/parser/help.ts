@@ -46,7 +46,12 @@ export function programHelp(
     section(`Options without a command, which means "${defaultCommand.name}"`, definitionList(optionRows(defaultCommand.options)), style),
     section(
       'Examples',
-      [CLI_PROGRAM_NAME, `${CLI_PROGRAM_NAME} scenario figure-8-overwritten`, `${CLI_PROGRAM_NAME} help check-logs`],
+      [
+        CLI_PROGRAM_NAME,
+        `${CLI_PROGRAM_NAME} scenario --list`,
+        `${CLI_PROGRAM_NAME} scenario figure-8-overwritten`,
+        `${CLI_PROGRAM_NAME} help check-logs`,
+      ],
       style,
     ),
   ]);

@@ -57,7 +57,11 @@ export function asksForHelp(specs: OptionSpecs, args: readonly string[]): boolea
  * Parses a command line. Options may appear anywhere, as `--x 3` or `--x=3`, and everything after `--` is an operand.
  * @throws ArgumentError for an unknown option or an invalid value
  */
-export function parseArguments<Specs extends OptionSpecs>(specs: Specs, args: readonly string[]): ParsedArguments<Specs> {
+export function parseArguments<Specs extends OptionSpecs>(
+  specs: Specs,
+  args: readonly string[],
+  unknownOptionHint?: (argument: string) => string | null,
+): ParsedArguments<Specs> {
   const entries = Object.entries<OptionSpec>(specs);
   const spellings = [...spellingsOf({ ...specs, ...HELP_OPTION })].map(([name]) => `--${name}`);
   const lists: Record<string, unknown[]> = Object.fromEntries(entries.map(([name]) => [name, []]));
@@ -70,7 +74,10 @@ export function parseArguments<Specs extends OptionSpecs>(specs: Specs, args: re
     if (entry === undefined) {
       // `-json` is split into four short options, so the whole argument is shown.
       const typed = (args[token.index] ?? '').replace(/=.*/s, '');
-      throw new ArgumentError(`There is no option ${quoteForMessage(typed)}${didYouMean(typed, spellings)}.`);
+      const hint = unknownOptionHint?.(args[token.index] ?? '') ?? null;
+      throw new ArgumentError(
+        `There is no option ${quoteForMessage(typed)}${didYouMean(typed, spellings)}.${hint === null ? '' : ` ${hint}`}`,
+      );
     }
     const [name, spec] = entry;
     const isNextOption = token.inlineValue === false && spellings.includes(token.value.replace(/=.*/s, ''));

@@ -5,23 +5,75 @@ import { escapeAndTruncate } from '../../base/escapeText.ts';
 import type { ExperimentResult } from '../../experiments/experimentResult.ts';
 import type { ExperimentPlan } from '../../experiments/trials.ts';
 import { builtInExperiment, builtInExperimentJson } from '../../experiments/builtInExperiments.ts';
-import { buildAdvisedConfigSnippet } from '../../experiments/systemConfig.ts';
+import { type PartialExperimentSettings, resolveClusterTiming } from '../../experiments/experimentSettings.ts';
+import { type AdvisedTimeoutConfigSnippet, buildAdvisedConfigSnippet } from '../../experiments/systemConfig.ts';
+import { etcdHeartbeatMs } from '../../experiments/systems.ts';
 import { experimentWords as words } from '../../i18n/en/experimentWords.ts';
+import { describeTimeoutTuningRules, listRecommendedConfigRisks } from '../../i18n/en/systemWords.ts';
 import type { AnsiTextStyles } from '../io/style.ts';
+import { formatListJson } from './listReport.ts';
 
 /** Lists the bundled experiments, with the default values of their adjustable settings. */
-export function formatExperimentList(): string {
-  return Object.keys(builtInExperimentJson)
-    .map((id) => {
-      const { name, fields } = assertDefined(builtInExperiment(id), id);
-      const values = fields.map((field) => `${field.name}=${[field.value].flat().join('-')}`);
-      return `${id.padEnd(19)}${name}\n${''.padEnd(19)}${values.join(' ')}\n`;
-    })
-    .join('\n');
+export function formatExperimentList(isJson: boolean): string {
+  const items = Object.keys(builtInExperimentJson).map((id) => {
+    const { name, fields } = assertDefined(builtInExperiment(id), id);
+    return { name: id, title: name, fields: Object.fromEntries(fields.map((field) => [field.name, field.value])) };
+  });
+  if (isJson) return formatListJson(items);
+  return items.map(({ name, title, fields }) => `${name.padEnd(19)}${title}\n${''.padEnd(19)}${formatFieldArguments(fields)}\n`).join('\n');
 }
 
-export function formatExperimentReport(plan: ExperimentPlan, result: ExperimentResult, style: AnsiTextStyles): string {
-  const { name, fields, measure, times } = plan.question;
+/** Formats the values of fields as the `FIELD=VALUE` arguments that set them. */
+export function formatFieldArguments(values: PartialExperimentSettings): string {
+  return Object.entries(values)
+    .map(([name, value]) => `${name}=${[value].flat().join('-')}`)
+    .join(' ');
+}
+
+/** Lists the experiment's inputs, with the names by which they are set. Those that aren't in `typed` are marked as presets. */
+function inputLines({ question, values }: ExperimentPlan, typed: PartialExperimentSettings): string[] {
+  return question.fields.map(({ name, label, value }) => {
+    const remarks = [...(name === label ? [] : [name]), ...(name in typed ? [] : ['preset'])];
+    return `  ${label}: ${words.value(name, values[name] ?? value)}${remarks.length === 0 ? '' : ` (${remarks.join(', ')})`}`;
+  });
+}
+
+/** Returns the lines that accompany a system's advised settings: their risks, their inputs, and how the trials differ from them. */
+export function explainAdvisedSettings(
+  plan: ExperimentPlan,
+  flags: AdvisedTimeoutConfigSnippet,
+  typed: PartialExperimentSettings,
+): string[] {
+  const inputs = inputLines(plan, typed);
+  return [
+    ...listRecommendedConfigRisks(flags).map((warning) => `Warning: ${warning}`),
+    ...(inputs.length === 0 ? [] : ['This rests on:', ...inputs]),
+    describeTimeoutTuningRules(flags),
+    `${words.leavesOut}:`,
+    ...[...words.leftOut(plan), ...heartbeatDifference(flags)].map((each) => `  ${each}`),
+  ];
+}
+
+/** The trials always have ten heartbeats in a timeout, whereas etcd's flags follow its tuning guide, which may ask for more. */
+function heartbeatDifference({ system, settings, timeoutMs }: AdvisedTimeoutConfigSnippet): string[] {
+  const advisedMs = system === 'etcd' ? etcdHeartbeatMs(timeoutMs, settings) : null;
+  const simulatedMs = resolveClusterTiming(settings).heartbeatMs;
+  if (advisedMs === null || simulatedMs - advisedMs < 1) return [];
+  // At a failure, the last heartbeat is up to one interval old, and a follower's first tick comes up to one interval early.
+  const laterMs = 2 * (simulatedMs - advisedMs);
+  const ms = (count: number): string => `${formatWithCommas(Math.round(count))} ms`;
+  return [
+    `The trials had a heartbeat of ${ms(simulatedMs)} (ten ticks in a timeout), but the flags set ${ms(advisedMs)} (${formatWithCommas(timeoutMs / advisedMs)} ticks), to follow etcd’s tuning guide. With the flags, etcd outlasts somewhat longer stalls, and notices a failed leader up to ${ms(laterMs)} later.`,
+  ];
+}
+
+export function formatExperimentReport(
+  plan: ExperimentPlan,
+  result: ExperimentResult,
+  typed: PartialExperimentSettings,
+  style: AnsiTextStyles,
+): string {
+  const { name, measure, times } = plan.question;
   const leavesOut = words.leftOut(plan);
   const { headline, detail } = words.advice(plan, result);
   const rows = words.summaryTable(plan, result);
@@ -38,10 +90,7 @@ export function formatExperimentReport(plan: ExperimentPlan, result: ExperimentR
   );
   const { axis, dots } = words.measures[measure];
   const parts = [
-    [
-      name,
-      ...fields.map((field) => `  ${field.label}: ${words.value(field.name, plan.values[field.name] ?? field.value)} (${field.name})`),
-    ],
+    [name, ...inputLines(plan, typed)],
     [headline, detail],
     [`${axis}, in ${formatWithCommas(times)} ${dots} each:`, ...table],
     result.advice.kind === 'noMajority' ? [] : hopeless,

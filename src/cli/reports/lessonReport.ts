@@ -16,15 +16,17 @@ import { fewestActionsToSolve, goalStatus, isPracticeStepDone } from '../../sess
 import type { TraceEvent } from '../../trace/event.ts';
 import { classifyEventSignificance } from '../../trace/eventSignificance.ts';
 
-export function formatLessonLines({ number, name, steps }: Lesson): string[] {
-  return [`${number} ${name}`, ...steps.flatMap((step, i) => ['', `${i + 1} ${step.kind}, ${whenOf(step)}`, ...linesOf(step)])];
+/** Right answers and reached goals are marked with ✓ on a terminal. In a pipe the mark is x, which scripts may rely on. */
+export function formatLessonLines({ number, name, steps }: Lesson, isInteractive = false): string[] {
+  const mark = isInteractive ? '✓' : 'x';
+  return [`${number} ${name}`, ...steps.flatMap((step, i) => ['', `${i + 1} ${step.kind}, ${whenOf(step)}`, ...linesOf(step, mark)])];
 }
 
 function whenOf(step: LessonStep): string {
   return 'until' in step ? `${step.at} to ${step.until} ms` : `at ${step.at} ms`;
 }
 
-function linesOf(step: LessonStep): string[] {
+function linesOf(step: LessonStep, mark: string): string[] {
   switch (step.kind) {
     case 'show':
       return [
@@ -32,31 +34,31 @@ function linesOf(step: LessonStep): string[] {
         ...nodesOf(simulateLessonSegment(step.run, step.at, step.until)),
       ];
     case 'predict':
-      return prediction(step);
+      return prediction(step, mark);
     case 'reveal':
-      return reveal(step);
+      return reveal(step, mark);
     case 'do':
-      return practice(step);
+      return practice(step, mark);
     case 'play':
       return nodesOf(simulateLessonSegment(step.run, step.at, step.at));
   }
 }
 
-function prediction(step: PredictionLessonStep): string[] {
+function prediction(step: PredictionLessonStep, mark: string): string[] {
   const seen = simulateLessonSegment(step.run, step.at, step.until);
   const answer = correctAnswerOf(step);
-  const options = step.asks.by === 'choice' ? formatOptions(step.asks.options, seen) : [`  answer: ${JSON.stringify(answer)}`];
+  const options = step.asks.by === 'choice' ? formatOptions(step.asks.options, seen, mark) : [`  answer: ${JSON.stringify(answer)}`];
   return [...eventsOf(seen), ...nodesOf(seen), `  ${step.question}`, ...options, `  hears: ${feedbackForAnswer(step, answer, answer)}`];
 }
 
-function reveal(step: RevealAnswerLessonStep): string[] {
+function reveal(step: RevealAnswerLessonStep, mark: string): string[] {
   const rules = findRulesBehindAnswer(step).map(
     ({ event, left, sign, right, names, so }) => `  event ${event}: ${left} ${sign} ${right} (${names}) ${so}`,
   );
-  return [...rules, ...formatOptions(step.saw, simulateLessonSegment(step.run, step.at, step.until))];
+  return [...rules, ...formatOptions(step.saw, simulateLessonSegment(step.run, step.at, step.until), mark)];
 }
 
-function practice(step: TaskLessonStep): string[] {
+function practice(step: TaskLessonStep, mark: string): string[] {
   const formatAttempt = (what: string, steps: TaskLessonStep['solve']): string[] => {
     const seen = simulateLessonActions(step.run, step.at, steps);
     const goals = step.goals.map((goal) => goalStatus(goal, seen));
@@ -65,7 +67,7 @@ function practice(step: TaskLessonStep): string[] {
       ...eventsOf(seen),
       ...goals.map(
         ({ reached, text, figures }) =>
-          `  ${reached ? 'x' : ' '} ${text}${figures === null ? '' : `, ${figures.left} ${figures.sign} ${figures.right}`}`,
+          `  ${reached ? mark : ' '} ${text}${figures === null ? '' : `, ${figures.left} ${figures.sign} ${figures.right}`}`,
       ),
     ];
   };
@@ -78,18 +80,18 @@ function practice(step: TaskLessonStep): string[] {
   ];
 }
 
-function formatOptions(options: readonly MultipleChoiceOption[], seen: LessonConditionContext): string[] {
+function formatOptions(options: readonly MultipleChoiceOption[], seen: LessonConditionContext, mark: string): string[] {
   const right = correctOptionIndexes(options, seen);
-  return options.map(({ text }, i) => `  ${right.includes(i) ? 'x' : ' '} ${text}`);
+  return options.map(({ text }, i) => `  ${right.includes(i) ? mark : ' '} ${text}`);
 }
 
 function eventsOf({ events }: { readonly events: readonly TraceEvent[] }): string[] {
   return events
     .filter((event) => classifyEventSignificance(event) === 'decision')
-    .map(
-      (event) =>
-        `  ${event.time.toFixed(1).padStart(8)}  ${plainText(describeEvent(event))} [${event.notes.map(({ what }) => what).join(' ')}]`,
-    );
+    .map((event) => {
+      const notes = event.notes.length === 0 ? '' : ` [${event.notes.map(({ what }) => what).join(' ')}]`;
+      return `  ${event.time.toFixed(1).padStart(8)}  ${plainText(describeEvent(event))}${notes}`;
+    });
 }
 
 function nodesOf({ nodes }: Pick<LessonConditionContext, 'nodes'>): string[] {

@@ -18,6 +18,7 @@ import {
 import { formatLogTime } from '../../session/importedLogs/fileRanges.ts';
 import { formatPassFailLine, type AnsiTextStyles } from '../io/style.ts';
 import { joinLines } from '../io/terminal.ts';
+import { formatStallAdvice } from './stallReport.ts';
 
 /**
  * Returns the sentences that summarise a check of imported logs on standard error, alongside the JSON output. The most important
@@ -25,13 +26,20 @@ import { joinLines } from '../io/terminal.ts';
  */
 export function formatLogCheckFindings(trace: ImportedTrace, verdicts: readonly LogCheckVerdict[]): string[] {
   const outcome = overallLogOutcome(trace, verdicts);
-  const [summary, changes] = [logImporterWords.summary(trace, verdicts), leaderChangeLines(trace)];
+  const [summary, changes] = [ruleCheckLines(trace, verdicts), leaderChangeLines(trace)];
   return outcome === 'violated' || outcome === 'undecided' ? [...changes, ...summary] : [...summary, ...changes];
+}
+
+function ruleCheckLines(trace: ImportedTrace, verdicts: readonly LogCheckVerdict[]): string[] {
+  return logImporterWords.summary(trace, verdicts).map((line) => line.replace('these lines allow to check', 'could be checked'));
 }
 
 const STATUS = { holds: 'passed', partial: 'undecided', unchecked: 'undecided', undecided: 'undecided', violated: 'failed' } as const;
 
-/** Formats the summary that replaces the JSON on a terminal: the input's size, why leaders changed, and finally the verdict. */
+/**
+ * Formats the summary that replaces the JSON on a terminal: why leaders changed, the rule checks, and what to do about a stall. Rule
+ * checks that make the command fail come last, where they stay visible.
+ */
 export function formatLogCheckSummary(trace: ImportedTrace, verdicts: readonly LogCheckVerdict[], style: AnsiTextStyles): string {
   const lineCount = trace.files.reduce((sum, { lineStarts }) => sum + lineStarts.length - 1, 0);
   const sizes = [
@@ -39,16 +47,20 @@ export function formatLogCheckSummary(trace: ImportedTrace, verdicts: readonly L
     countWithNoun(lineCount, 'line'),
     ...(trace.lanes.length > 0 ? [countWithNoun(trace.lanes.length, 'node')] : []),
   ];
-  const summary = logImporterWords.summary(trace, verdicts);
-  const verdict = summary.pop() ?? '';
+  const section = (title: string, lines: readonly string[]): string[] =>
+    lines.length === 0 ? [] : ['', style.bold(`${title}:`), ...lines];
+  const outcome = overallLogOutcome(trace, verdicts);
+  const summary = ruleCheckLines(trace, verdicts);
+  const verdict = formatPassFailLine(STATUS[outcome], summary.pop() ?? '', style);
+  const checks = section('Rule checks', [...summary, verdict]);
   const changes = leaderChangeLines(trace);
-  const answer = changes.pop();
+  const report = mostSevereLeaderReport(trace.why);
+  const stall = section('Stall', report === undefined ? [] : formatStallAdvice(report));
   return joinLines([
     style.dim(`Read ${sizes.join(', ')}.`),
-    '',
-    ...(answer === undefined ? [] : [...changes, style.bold(answer), '']),
-    ...summary,
-    formatPassFailLine(STATUS[overallLogOutcome(trace, verdicts)], verdict, style),
+    ...section('Answer', changes.slice(-1)),
+    ...(changes.length > 1 ? ['', ...changes.slice(0, -1)] : []),
+    ...(outcome === 'violated' || outcome === 'undecided' ? [...stall, ...checks] : [...checks, ...stall]),
   ]);
 }
 
@@ -162,7 +174,7 @@ function placesOf(trace: ImportedTrace, statements: readonly LeaderLossStatement
   return [...new Set(statements.flatMap(({ lines }) => lines.map((line) => logImporterWords.place(trace, line))))];
 }
 
-/** Explains the leader changes. The evidence comes first and the conclusion last, where it stays visible in a terminal. */
+/** Explains the leader changes. The last line is the conclusion, and the others are its evidence. */
 function leaderChangeLines(trace: ImportedTrace): string[] {
   const report = mostSevereLeaderReport(trace.why);
   if (report === undefined) return [];

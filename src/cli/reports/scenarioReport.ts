@@ -18,6 +18,13 @@ import { joinLines } from '../io/terminal.ts';
 const MAX_STEP_LINES = 8;
 const MAX_LOG_ENTRIES = 16;
 
+const REQUEST_OUTCOMES = {
+  ok: 'succeeded',
+  refused: 'refused',
+  pending: 'still waiting for an answer',
+  unknown: 'with unknown outcome (the client can’t tell whether such a request took effect)',
+};
+
 /**
  * Returns a line for every warning, failed step and violation in a scenario's run. The lines go to standard error, alongside the
  * JSON output.
@@ -36,11 +43,15 @@ function stepProblems({ steps }: Scenario, { reports, unchecked }: ScenarioOutco
   ];
 }
 
+function isNote(problem: string): boolean {
+  return problem.startsWith('note: ');
+}
+
 function printableLine(line: string): string {
   return escapeAndTruncate(line, MAX_REPORT_LINE_LENGTH);
 }
 
-/** Formats the summary that replaces the JSON on a terminal: a table of the nodes, followed by the verdict. */
+/** Formats the summary that replaces the JSON on a terminal: a table of the nodes, the story's ending, and the verdict. */
 export function formatScenarioSummary(
   scenario: Scenario,
   outcome: ScenarioOutcome,
@@ -55,16 +66,22 @@ export function formatScenarioSummary(
     return [[escapeAndTruncate(id, 40), node.up ? node.role : 'down', `${node.term}`, `${node.commitIndex}`, log || 'empty']];
   });
   const [header = '', ...table] = alignColumns([['node', 'role', 'term', 'commit', 'log (terms)'], ...rows]);
-  const statuses = [...new Set(requests.map(({ status }) => status))];
-  const counts = statuses.map((status) => `${formatWithCommas(requests.filter((request) => request.status === status).length)} ${status}`);
+  const counts = Object.entries(REQUEST_OUTCOMES).flatMap(([status, outcomeText]) => {
+    const count = requests.filter((request) => request.status === status).length;
+    return count === 0 ? [] : [`${formatWithCommas(count)} ${outcomeText}`];
+  });
+  const hasClock = scenario.setup.network.mode !== 'manual' || time > 0;
+  // A story's ending describes the run that its author expected.
+  const ending = stepProblems(scenario, outcome).every(isNote) ? scenario.story.ending?.saw : null;
   return joinLines([
     ...(scenario.name ? [style.bold(escapeAndTruncate(scenario.name, 200))] : []),
-    `${countWithNoun(scenario.steps.length, 'step')}, ${countWithNoun(eventCount, 'event')}, ${formatWithCommas(Math.round(time))} ms of virtual time`,
-    ...(counts.length === 0 ? [] : [`Requests: ${counts.join(', ')}`]),
+    `${countWithNoun(scenario.steps.length, 'step')}, ${countWithNoun(eventCount, 'event')}${hasClock ? `, ${formatWithCommas(Math.round(time))} ms of virtual time` : ''}`,
+    ...(counts.length === 0 ? [] : [`Client requests: ${counts.join(', ')}`]),
     '',
     style.dim(header),
     ...table,
     '',
+    ...(ending ? [escapeAndTruncate(ending, 1000), ''] : []),
     ...verdictLines(scenario, outcome, style),
   ]);
 }
@@ -72,8 +89,8 @@ export function formatScenarioSummary(
 function verdictLines(scenario: Scenario, outcome: ScenarioOutcome, style: AnsiTextStyles): string[] {
   const { violations } = outcome.state;
   const problems = stepProblems(scenario, outcome).map(printableLine);
-  const failures = problems.filter((line) => !line.startsWith('note: '));
-  const notes = problems.filter((line) => line.startsWith('note: '));
+  const failures = problems.filter((line) => !isNote(line));
+  const notes = problems.filter(isNote);
   const firstOfEachProperty = violations.filter(
     (violation) => violations.find(({ property }) => property === violation.property) === violation,
   );

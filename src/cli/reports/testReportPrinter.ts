@@ -77,7 +77,9 @@ function verdictLines(
   const mark = status === 'passed' && finding !== null ? REMARK : marks[status];
   const { green, red, yellow } = createAnsiTextStyles(hasColor);
   const color = mark === marks.passed ? green : mark === marks.failed ? red : yellow;
-  const head = `  ${color(`${mark} ${escapeAndTruncate(graderWords.titleOf(verdict), MAX_LINE_LENGTH)}`)}`;
+  const title = escapeAndTruncate(graderWords.titleOf(verdict), MAX_LINE_LENGTH);
+  // A title states what should hold, so that of a failed test would read as a false claim.
+  const head = `  ${color(`${mark} ${status === 'failed' ? `Failed test: “${title}”` : title}`)}`;
   const explanation = graderWords.finding(verdict);
   if (finding === null || explanation === null) return [head];
   if (isShort) return [`${head} (${explanation.harm})`];
@@ -97,8 +99,8 @@ function verdictLines(
 
 function groupOf({ test }: TestVerdict): string {
   if (isSpecTest(test)) return graderWords.stages[coursePartOfTest(test)];
-  if (test === 'kept') return 'Kept runs';
-  return test === 'sameAgain' ? 'Made again' : test === 'randomFaults' ? 'Random faults' : 'The MIT lab';
+  if (test === 'kept') return 'Regression tests';
+  return test === 'sameAgain' ? 'Determinism' : test === 'randomFaults' ? 'Random faults' : 'The MIT lab';
 }
 
 /** One mistake fails many of the lab's tests in the same way, so only this many are shown in full. */
@@ -151,10 +153,13 @@ export class TestReportPrinter {
     const { green, red } = createAnsiTextStyles(this.#options.hasColor ?? false);
     const lines = [(didAllTestsPass(result) ? green : red)(graderWords.summary(result))];
     if (first === undefined && cleanRuns > 0) lines.push(`Nothing broke in ${cleanRuns} runs with random faults.`);
-    if (worst !== null && worst !== first) lines.push(`The shortest run that shows it: ${graderWords.titleOf(worst)}`);
+    if (worst !== null && worst !== first) lines.push(`The shortest run that shows it is in the test “${graderWords.titleOf(worst)}”`);
     if (first !== undefined) {
       const line = first.finding?.line ?? null;
-      lines.push(`Begin with: ${graderWords.titleOf(first)}`, ...(line === null ? [] : [`  ${formatSourceLocation(this.#file, line)}`]));
+      lines.push(
+        `Begin with the test “${graderWords.titleOf(first)}”`,
+        ...(line === null ? [] : [`  ${formatSourceLocation(this.#file, line)}`]),
+      );
       if (this.#options.links === false) lines.push('To watch a failed test’s run, add --link.');
     }
     this.#print(`\n${lines.join('\n')}\n`);

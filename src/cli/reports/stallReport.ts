@@ -1,0 +1,31 @@
+/** Names the longest stall in a cluster's logs, and the experiment that finds an election timeout to outlast it. */
+import { experimentPageWords } from '../../i18n/en/experimentPage.ts';
+import { formatDuration } from '../../i18n/en/lostLeaderClauses.ts';
+import type { LeaderChangeReport } from '../../importers/why/leaderReport.ts';
+import { experimentFromLogs } from '../../session/experiments/experimentFromLogs.ts';
+import { DEFAULT_EXPERIMENT_ID } from '../../session/experiments/experimentInput.ts';
+import { subcommandLaunchPrefix } from '../io/invocation.ts';
+import { formatFieldArguments } from './experimentReport.ts';
+
+/**
+ * Returns no lines unless the logs show a stall of at least half the election timeout. The last line is a command, with the inputs
+ * that the page takes from the same logs.
+ */
+export function formatStallAdvice(report: LeaderChangeReport): string[] {
+  const { question, values, origins, system } = experimentFromLogs(report, experimentPageWords.ofLogs(report));
+  const measuredMs = report.timing.longestStallMs ?? 0;
+  const { ms: timeoutMs, isLogged } = report.electionTimeout;
+  if (origins?.stallMs !== 'logs' || Number(values.stallMs) < timeoutMs / 2) return [];
+  const isMeasured = Math.ceil(measuredMs) >= Number(values.stallMs);
+  const names = question.fields.map(({ name }) => name).filter((name) => name in values);
+  const assumed = names.filter((name) => origins[name] === 'assumed');
+  const fields = formatFieldArguments(Object.fromEntries(names.map((name) => [name, values[name]])));
+  return [
+    isMeasured
+      ? `The longest stall took ${formatDuration(measuredMs)}. That is the longest slow write, late heartbeat or pause that a line reports.`
+      : `No line reports the whole stall. It cost the leader its lead, so it counts as one election timeout: ${isLogged ? '' : 'probably '}${formatDuration(timeoutMs)}.`,
+    'A gap between log lines doesn’t count, because an idle node writes none either.',
+    `To find an election timeout that outlasts the stall (${assumed.join(' and ')} ${assumed.length === 1 ? 'is' : 'are'} assumed), run:`,
+    `  ${subcommandLaunchPrefix('experiment')} ${DEFAULT_EXPERIMENT_ID} ${fields}${system ? ` --for ${system}` : ''}`,
+  ];
+}
