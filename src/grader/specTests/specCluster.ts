@@ -14,24 +14,12 @@ import {
   commandsForLogTerms,
   SPEC_TEST_LATENCY_MS,
   buildSpecRunSetup,
-  type SpecTestSetup,
   withShorterTimers,
   TESTED_NODE,
+  type SpecClusterOptions,
 } from './specSetup.ts';
 import { type SpecTestNodeState, SpecTestStateHistory } from './stateHistory.ts';
 import { isSameJson } from '../../base/sameJson.ts';
-
-/** The initial state of the cluster in one case of a test against Raft's specification. */
-export interface SpecClusterOptions {
-  readonly setup: SpecTestSetup;
-  /**
-   * Marks a special kind of case:
-   * - `amongOurs`: it runs among built-in nodes, because it needs a leader to do something that the user's leader might never do.
-   * - `remark`: failing it deviates from the paper but is harmless, so it gives only a remark.
-   * - `whole`: it tests all nodes, whereas other cases test S2.
-   */
-  readonly is?: 'amongOurs' | 'remark' | 'whole';
-}
 
 const MAX_EVENTS = 20_000;
 

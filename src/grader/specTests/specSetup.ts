@@ -77,3 +77,15 @@ export function withShorterTimers<R extends RunSetup>(run: R, now: number): R {
  * that runs user code.
  */
 export const TESTED_NODE = 'S2';
+
+/** The initial state of the cluster in one case of a test against Raft's specification. */
+export interface SpecClusterOptions {
+  readonly setup: SpecTestSetup;
+  /**
+   * Marks a special kind of case:
+   * - `amongOurs`: it runs among built-in nodes, because it needs a leader to do something that the user's leader might never do.
+   * - `remark`: failing it deviates from the paper but is harmless, so it gives only a remark.
+   * - `whole`: it tests all nodes, whereas other cases test S2.
+   */
+  readonly is?: 'amongOurs' | 'remark' | 'whole';
+}

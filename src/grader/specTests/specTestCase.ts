@@ -11,8 +11,8 @@
  *     c.expectRole('S2', 'leader');
  *   });
  */
-import type { SpecTestSetup } from './specSetup.ts';
-import type { SpecClusterOptions, SpecTestCluster } from './specCluster.ts';
+import { type SpecTestSetup, type SpecClusterOptions } from './specSetup.ts';
+import type { SpecTestCluster } from './specCluster.ts';
 
 /**
  * One case of a spec test (a test of user code against one statement of Raft's specification): the cluster that it starts with,
