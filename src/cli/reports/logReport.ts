@@ -26,12 +26,8 @@ import { formatStallAdvice } from './stallReport.ts';
  */
 export function formatLogCheckFindings(trace: ImportedTrace, verdicts: readonly LogCheckVerdict[]): string[] {
   const outcome = overallLogOutcome(trace, verdicts);
-  const [summary, changes] = [ruleCheckLines(trace, verdicts), leaderChangeLines(trace)];
+  const [summary, changes] = [logImporterWords.summary(trace, verdicts), leaderChangeLines(trace)];
   return outcome === 'violated' || outcome === 'undecided' ? [...changes, ...summary] : [...summary, ...changes];
-}
-
-function ruleCheckLines(trace: ImportedTrace, verdicts: readonly LogCheckVerdict[]): string[] {
-  return logImporterWords.summary(trace, verdicts).map((line) => line.replace('these lines allow to check', 'could be checked'));
 }
 
 const STATUS = { holds: 'passed', partial: 'undecided', unchecked: 'undecided', undecided: 'undecided', violated: 'failed' } as const;
@@ -50,7 +46,7 @@ export function formatLogCheckSummary(trace: ImportedTrace, verdicts: readonly L
   const section = (title: string, lines: readonly string[]): string[] =>
     lines.length === 0 ? [] : ['', style.bold(`${title}:`), ...lines];
   const outcome = overallLogOutcome(trace, verdicts);
-  const summary = ruleCheckLines(trace, verdicts);
+  const summary = logImporterWords.summary(trace, verdicts);
   const verdict = formatPassFailLine(STATUS[outcome], summary.pop() ?? '', style);
   const checks = section('Rule checks', [...summary, verdict]);
   const changes = leaderChangeLines(trace);

@@ -358,7 +358,7 @@ function summary(trace: ImportedTrace, verdicts: readonly LogCheckVerdict[]): st
     undecided: `No verdict. ${cause}`,
     unchecked: 'No rule could be checked: these lines say too little.',
     partial: `No violation in the lines that were read, but not all were. ${cause}`,
-    holds: `No violation of the ${held.length === 1 ? 'one rule' : `${held.length} rules`} that these lines allow to check.`,
+    holds: `No violation of the ${held.length === 1 ? 'one rule' : `${held.length} rules`} that could be checked.`,
   };
   const list = (title: string, items: readonly string[]): string[] => (items.length === 0 ? [] : [`${title}: ${items.join(', ')}.`]);
   return [
