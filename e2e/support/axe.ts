@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import type { Page } from 'playwright/test';
+import { waitForSelector } from './waiting.ts';
 
 /** The axe rules whose result depends on the theme. */
 const COLOR_RULES = ['color-contrast', 'link-in-text-block'];
@@ -33,8 +34,17 @@ export async function accessibilityViolations(page: Page, within = 'html', rules
 /** Returns the violations in the light theme, followed by the colour violations in the dark theme. */
 export async function accessibilityViolationsInBothThemes(page: Page, within = 'html'): Promise<string[]> {
   const light = await accessibilityViolations(page, within);
-  await page.emulateMedia({ colorScheme: 'dark' });
+  await switchTheme(page, 'dark');
   const dark = await accessibilityViolations(page, within, COLOR_RULES);
-  await page.emulateMedia({ colorScheme: 'light' });
+  await switchTheme(page, 'light');
   return [...light, ...dark.map((violation) => `dark: ${violation}`)];
+}
+
+/**
+ * Changes the system's colour scheme and waits until the page has followed it. The page only learns of the change in its next frame,
+ * and the colour transitions that start then must exist before a check can finish them.
+ */
+async function switchTheme(page: Page, colorScheme: 'light' | 'dark'): Promise<void> {
+  await page.emulateMedia({ colorScheme });
+  await waitForSelector(page, `html[data-theme=${colorScheme}]`);
 }
