@@ -23,18 +23,13 @@ function fileOf(document: unknown): string {
   return file;
 }
 
-/** Runs the command in a child process, as `npm run --silent scenario -- …` does, but without bundling. */
+/** Runs the command in a child process, as `npm run --silent scenario -- …` does. */
 function spawned(args: readonly string[], input = '') {
-  const program = `import { main } from './src/cli/main.ts'; await main(process.argv.slice(1), {});`;
-  const { status, stdout, stderr } = spawnSync(
-    process.execPath,
-    ['--import', 'tsx', '--input-type=module', '--eval', program, 'scenario', ...args],
-    {
-      cwd: root,
-      input,
-      encoding: 'utf8',
-    },
-  );
+  const { status, stdout, stderr } = spawnSync(process.execPath, ['tools/cli.mjs', 'scenario', ...args], {
+    cwd: root,
+    input,
+    encoding: 'utf8',
+  });
   return { status, stdout, stderr };
 }
 

@@ -1,8 +1,8 @@
-/** Gives tests a bundled `startCodeProcess`, as the commands use it. Loading the sources instead would cost each process a second. */
+/** Gives tests a bundled `startUserCodeProcess`, as the commands use it. Loading the sources instead would cost each process a second. */
 import { bundledProgram, childEntries } from '../../../tools/programs.mjs';
-import type { startUserCodeProcess } from './codeProcesses.ts';
+import type * as codeProcesses from './codeProcesses.ts';
 
-export async function loadBundledStartCodeProcess(): Promise<typeof startUserCodeProcess> {
+export async function loadBundledStartCodeProcess(): Promise<typeof codeProcesses.startUserCodeProcess> {
   const bundle = await bundledProgram('codeProcesses', 'src/cli/userCode/codeProcesses.ts', { codeProcess: childEntries.codeProcess });
-  return ((await import(/* @vite-ignore */ bundle)) as { startCodeProcess: typeof startUserCodeProcess }).startCodeProcess;
+  return ((await import(/* @vite-ignore */ bundle)) as typeof codeProcesses).startUserCodeProcess;
 }
