@@ -20,23 +20,23 @@ const of =
   (symmetry: boolean, reduced: boolean): Explored =>
     explored(machine, symmetry, reduced);
 
+/** A candidate that has noted a refusal is equivalent to one that never received it, since any message may be lost. */
+const withoutRefusals = (nodeKeys: string): string => nodeKeys.replaceAll(/S\dfalse,?/g, '').replaceAll(/,$/gm, '');
+
 function explored<Node, Message>(machine: ExplorableNodeMachine<Node, Message>, symmetry: boolean, reduced: boolean): Explored {
   const space = new ClusterStateSpace(machine, { symmetry, reduced });
   const nodes = new Set<string>();
+  const seenRows = new Set<string>();
   const { canonical } = space;
   const result = searchStateSpace({
     width: space.width,
     initial: () => space.initial(),
     next: (state, visit) => space.next(state, visit),
     check: (state) => {
-      // A candidate that notes who refused it is as one that never heard: a later vote is lost to it, as any message may be.
-      nodes.add(
-        space
-          .nodeKeysOf(state)
-          .join('\n')
-          .replaceAll(/S\dfalse,?/g, '')
-          .replaceAll(/,$/gm, ''),
-      );
+      // Most states differ only in their inboxes, so build the keys once for each row of node ids.
+      const row = state.subarray(0, machine.nodes).join();
+      if (!seenRows.has(row)) nodes.add(withoutRefusals(space.nodeKeysOf(state).join('\n')));
+      seenRows.add(row);
       return space.check(state);
     },
     ...(canonical === undefined ? {} : { canonical }),

@@ -92,6 +92,8 @@ export class ClusterStateSpace<Node, Message> implements StateSpace {
   readonly #termNotices: InternedAction[][] = [];
   readonly #received: InternedAction[][] = [];
   readonly #inboxEffects = new IntPairMemoizer<InboxEffects>();
+  readonly #obsolete = new IntPairMemoizer<boolean>();
+  readonly #ghostsAfterSpending: Record<keyof EntryAndCrashCounts, number[]> = { entries: [], crashes: [] };
   readonly #nodeChecks = new IntPairMemoizer<string | null>();
   readonly #pairChecks = new IntPairMemoizer<string | null>();
   readonly #held = new IntPairMemoizer<number | string>();
@@ -250,15 +252,18 @@ export class ClusterStateSpace<Node, Message> implements StateSpace {
     const actions: InternedAction[] = [];
     const answers: InternedAction[] = [];
     const remaining: number[] = [];
-    const { value } = this.#nodes.get(node);
-    for (const message of this.#inboxes.messagesOf(inbox)) {
+    const messages = this.#inboxes.messagesOf(inbox);
+    for (const message of messages) {
       const action = this.#onMessage(node, message);
       if (action.node !== node || action.violation !== null || !this.#reduced) actions.push(action);
       else if (action.to.some((bundle) => bundle >= 0)) answers.push(action);
-      if (!this.#machine.isObsolete(value, this.#messages.get(message), nodeMayCrash % 2 === 1)) remaining.push(message);
+      if (!this.#obsolete.getOrCompute(nodeMayCrash, message, this.#isObsolete)) remaining.push(message);
     }
-    return { actions, replies: answers, prunedInbox: this.#inboxes.intern(remaining) };
+    return { actions, replies: answers, prunedInbox: remaining.length === messages.length ? inbox : this.#inboxes.intern(remaining) };
   };
+
+  readonly #isObsolete = (nodeMayCrash: number, message: number): boolean =>
+    this.#machine.isObsolete(this.#nodes.get(nodeMayCrash >> 1).value, this.#messages.get(message), nodeMayCrash % 2 === 1);
 
   #highestTermOfOthers(state: Int32Array, position: number): number {
     let highest = 0;
@@ -271,7 +276,7 @@ export class ClusterStateSpace<Node, Message> implements StateSpace {
   #consumeBudget(ghost: number, spends: keyof EntryAndCrashCounts | null): number {
     if (spends === null) return ghost;
     const before = this.#ghosts.get(ghost);
-    return this.#ghosts.intern({ ...before, [spends]: before[spends] + 1 });
+    return (this.#ghostsAfterSpending[spends][ghost] ??= this.#ghosts.intern({ ...before, [spends]: before[spends] + 1 }));
   }
 
   readonly #commit = (ghost: number, node: number): number | string => {
@@ -317,8 +322,9 @@ export class ClusterStateSpace<Node, Message> implements StateSpace {
     const node = this.#nodes.intern({ value: action.node, promisedTo: typeof vote === 'string' ? promisedTo : vote });
     const sent = node === before ? action.sent : [...action.sent, ...machine.sendableMessages(action.node)];
     const to = new Int32Array(this.#size).fill(-1);
+    const receivers = sent.map((each) => machine.messageView(each).to);
     for (let position = 0; position < this.#size; position += 1) {
-      const mine = sent.filter((each) => machine.messageView(each).to === position);
+      const mine = sent.filter((_, i) => receivers[i] === position);
       if (mine.length > 0) to[position] = this.#inboxes.internBundle(mine.map((each) => this.#messages.intern(each)));
     }
     return { label: action.label, node, to, consumes: action.consumes, violation };
@@ -335,9 +341,10 @@ export class ClusterStateSpace<Node, Message> implements StateSpace {
   readonly #checkNode = (node: number, inbox: number): string | null => {
     const view = this.#viewOf(node);
     let verdict = checkNodeInvariants(view);
+    if (view.role !== 'leader') return verdict;
     for (const message of this.#inboxes.messagesOf(inbox)) {
       const { claim, term, from } = this.#machine.messageView(this.#messages.get(message));
-      if (view.role !== 'leader' || claim !== 'leads' || term !== view.term) continue;
+      if (claim !== 'leads' || term !== view.term) continue;
       verdict ??= `Election Safety: ${nodeNameAt(view.position)} and ${nodeNameAt(from)} were both elected in term ${term}`;
     }
     return verdict;

@@ -336,18 +336,22 @@ export function realNodeInvariantView({ memory, disk }: RealNodeWithDisk): NodeV
 
 /** Converts a message of the real Raft implementation to the form that the model checker's invariants read. */
 export function realMessageInvariantView(message: Message): MessageViewForInvariants {
-  const view = { from: positionOfId(message.from), to: positionOfId(message.to), term: message.term, match: 0 };
+  const match = message.type === 'AppendEntriesReply' ? message.matchIndex : 0;
+  return { from: positionOfId(message.from), to: positionOfId(message.to), term: message.term, match, claim: claimOf(message) };
+}
+
+function claimOf(message: Message): MessageViewForInvariants['claim'] {
   switch (message.type) {
     case 'RequestVote':
-      return { ...view, claim: 'asks' };
+      return 'asks';
     case 'RequestVoteReply':
-      return { ...view, claim: message.voteGranted ? 'grants' : 'nothing' };
+      return message.voteGranted ? 'grants' : 'nothing';
     case 'AppendEntries':
-      return { ...view, claim: 'leads' };
+      return 'leads';
     case 'AppendEntriesReply':
-      return { ...view, claim: message.success ? 'holds' : 'nothing', match: message.matchIndex };
+      return message.success ? 'holds' : 'nothing';
     default:
-      return { ...view, claim: 'nothing' };
+      return 'nothing';
   }
 }
 

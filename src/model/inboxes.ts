@@ -2,20 +2,22 @@
 // any later time, repeatedly or never. One set therefore models unbounded delay, reordering, loss and duplication, and resending
 // a message changes nothing.
 
-import { Interner } from './interning.ts';
+import { Interner, IntPairHashMap } from './interning.ts';
 
 export class InternedNodeInboxes {
-  readonly #all = new Interner<Inbox>(({ messages }) => messages.join());
+  readonly #all = new Interner<readonly number[]>((messages) => messages.join());
   readonly #bundles = new Interner<readonly number[]>((messages) => messages.join());
+  /** Caches the results of `add`. */
+  readonly #sums = new IntPairHashMap();
 
   /** Returns the ids of the messages in `inbox`, in ascending order. */
   messagesOf(inbox: number): readonly number[] {
-    return this.#all.get(inbox).messages;
+    return this.#all.get(inbox);
   }
 
   /** Returns the id of the inbox that holds exactly `messages`. */
   intern(messages: readonly number[]): number {
-    return this.#all.intern({ messages: sortedUnique(messages), withBundle: new Map() });
+    return this.#all.intern(sortedUnique(messages));
   }
 
   /** Returns the id of a bundle: a set of messages that one step sends to one node. */
@@ -25,21 +27,16 @@ export class InternedNodeInboxes {
 
   /** Returns the id of the inbox that results from adding `bundle` to `inbox`. */
   add(inbox: number, bundle: number): number {
-    const { withBundle, messages } = this.#all.get(inbox);
-    const known = withBundle.get(bundle);
-    if (known !== undefined) return known;
-    const added = this.intern([...messages, ...this.#bundles.get(bundle)]);
-    withBundle.set(bundle, added);
+    const known = this.#sums.get(inbox, bundle);
+    if (known >= 0) return known;
+    const messages = this.#all.get(inbox);
+    const missing = this.#bundles.get(bundle).filter((message) => !messages.includes(message));
+    const added = missing.length === 0 ? inbox : this.intern(messages.concat(missing));
+    this.#sums.add(inbox, bundle, added);
     return added;
   }
 }
 
-interface Inbox {
-  readonly messages: readonly number[];
-  /** Caches the results of `add`, by bundle id. */
-  readonly withBundle: Map<number, number>;
-}
-
 function sortedUnique(messages: readonly number[]): number[] {
-  return [...new Set(messages)].sort((a, b) => a - b);
+  return messages.toSorted((a, b) => a - b).filter((message, i, sorted) => i === 0 || message !== sorted[i - 1]);
 }
