@@ -67,11 +67,16 @@ const ASPECTS: readonly ComparedOutputField[] = [
 ];
 
 function firstDivergence(actual: StepResult, paper: StepResult): DivergenceFromPaper | null {
-  for (const aspect of ASPECTS) {
-    const [userSide, paperSide] = [actual[aspect], paper[aspect]];
-    if (userSide !== undefined && paperSide !== undefined && userSide !== paperSide) return { aspect, is: userSide, paper: paperSide };
+  let first: DivergenceFromPaper | null = null;
+  let aspect: ComparedOutputField;
+  // This runs for every step, and `paper` usually has only a few of the aspects.
+  for (aspect in paper) {
+    const userSide = actual[aspect];
+    const paperSide = paper[aspect];
+    if (userSide === paperSide || userSide === undefined || paperSide === undefined) continue;
+    if (first === null || ASPECTS.indexOf(aspect) < ASPECTS.indexOf(first.aspect)) first = { aspect, is: userSide, paper: paperSide };
   }
-  return null;
+  return first;
 }
 
 function logEnd(index: LogIndex, term: Term): string {
@@ -106,12 +111,12 @@ function resultOf(node: RaftNode, input: NodeInput, outcome: NodeStepEffects, de
  * the first difference. Meant for the built-in Raft with a replaced rule.
  */
 export function compareStepsWithReference(program: NodeProgram, onDivergence: (divergence: DivergenceFromPaper) => void): NodeProgram {
-  const fullResultOf = (node: RaftNode, input: NodeInput, outcome: NodeStepEffects, deadline: number | null): StepResult => ({
-    ...resultOf(node, input, outcome, deadline),
-    writes: outcome.persist.map(({ hardState }) => `${hardState?.currentTerm} ${hardState?.votedFor}`).join(),
-    replies: outcome.replies.map(({ status, result }) => `${status} ${String(result)}`).join(),
-    sends: outcome.sendNow.length + outcome.sendAfterPersist.length,
-  });
+  const fullResultOf = (node: RaftNode, input: NodeInput, outcome: NodeStepEffects, deadline: number | null): StepResult =>
+    Object.assign(resultOf(node, input, outcome, deadline), {
+      writes: outcome.persist.map(({ hardState }) => `${hardState?.currentTerm} ${hardState?.votedFor}`).join(),
+      replies: outcome.replies.map(({ status, result }) => `${status} ${String(result)}`).join(),
+      sends: outcome.sendNow.length + outcome.sendAfterPersist.length,
+    });
   return {
     create: (start) => program.create(start),
     step(node, input) {
@@ -186,24 +191,25 @@ function expectedByFigure2(node: RaftNode, input: NodeInput, ballots: Map<NodeId
 function onMessage(node: RaftNode, message: Message, ballots: Map<NodeId, VoteTally>): StepResult {
   const later = message.term > node.currentTerm;
   const stale = message.term < node.currentTerm;
-  const afterTermCheck: StepResult = {
+  // The cases below extend this object in place, which is several times faster than spreading it.
+  const expected: StepResult = {
     term: later ? message.term : node.currentTerm,
     vote: later ? null : node.votedFor,
     role: later ? 'follower' : node.role,
   };
   switch (message.type) {
     case 'RequestVote':
-      return { ...afterTermCheck, ...onRequestVote(node, message, stale, later) };
+      return Object.assign(expected, onRequestVote(node, message, stale, later));
     case 'RequestVoteReply':
-      if (later || stale || node.role !== 'candidate' || !message.voteGranted) return afterTermCheck;
-      return wins(node, message.from, ballots) ? { ...afterTermCheck, role: 'leader', matchIndex: 0 } : afterTermCheck;
+      if (later || stale || node.role !== 'candidate' || !message.voteGranted) return expected;
+      return wins(node, message.from, ballots) ? Object.assign(expected, { role: 'leader', matchIndex: 0 }) : expected;
     case 'AppendEntries':
-      if (stale) return { ...afterTermCheck, accepts: false, lastIndex: lastIndex(node.log), timer: false };
-      return { ...afterTermCheck, role: 'follower', timer: true, ...onEntries(node, message) };
+      if (stale) return Object.assign(expected, { accepts: false, lastIndex: lastIndex(node.log), timer: false });
+      return Object.assign(expected, { role: 'follower', timer: true }, onEntries(node, message));
     case 'AppendEntriesReply':
-      return later || node.role !== 'leader' ? afterTermCheck : { ...afterTermCheck, ...onAcknowledgement(node, message, stale) };
+      return later || node.role !== 'leader' ? expected : Object.assign(expected, onAcknowledgement(node, message, stale));
     case 'InstallSnapshot':
-      return stale ? afterTermCheck : { ...afterTermCheck, role: 'follower' };
+      return stale ? expected : Object.assign(expected, { role: 'follower' });
     case 'InstallSnapshotReply':
     case 'PreVote':
     case 'PreVoteReply':
