@@ -9,6 +9,8 @@ import type { MessageId, VirtualMs } from '../trace/ids.ts';
 import type { InFlightDiskWrite } from './disk.ts';
 import type { EventQueueItem, SimulationState } from './simulationState.ts';
 
+type QueuedMessage = Extract<EventQueueItem, { kind: 'message' }>;
+
 /** Returns the next sequence number, which orders queue items that are due at the same time. */
 export function nextQueueSequenceNumber(state: SimulationState): number {
   const seq = state.nextSeq;
@@ -60,29 +62,34 @@ export function countMessagesInFlight({ held, queue }: SimulationState, limit: n
 }
 
 /** Returns the message in flight with this id, or null. O(queue). */
-export function findMessageInFlight(state: SimulationState, id: MessageId): Envelope | null {
-  const held = state.held.get(id);
-  if (held !== undefined) return held;
-  const item = state.queue.find((each) => carries(each, id));
-  return item?.kind === 'message' ? item.envelope : null;
+export function findMessageInFlight({ held, queue }: SimulationState, id: MessageId): Envelope | null {
+  return held.get(id) ?? (queue[queueIndexOfMessage(queue, id)] as QueuedMessage | undefined)?.envelope ?? null;
 }
 
 /** Removes the message with this id from the network and returns it. The message must be in flight. O(queue). */
 export function removeMessageInFlight(state: SimulationState, id: MessageId): Envelope {
   const envelope = findMessageInFlight(state, id) ?? throwMissingValue(`message ${id} in flight`);
-  if (!state.held.delete(id))
-    heapRemoveAt(
-      state.queue,
-      state.queue.findIndex((each) => carries(each, id)),
-    );
+  if (!state.held.delete(id)) heapRemoveAt(state.queue, queueIndexOfMessage(state.queue, id));
   return envelope;
 }
 
-function carries(item: EventQueueItem, id: MessageId): boolean {
-  return isInFlight(item) && item.envelope.id === id;
+/** Where the previous search found its message. Ids are unique, so this affects only how long the next search takes. */
+let searchStart = 0;
+
+/**
+ * Returns the index in `queue` of the message in flight with this id, or −1. A command looks its message up several times, and the
+ * next command often concerns a neighbour, so the search starts at the previous match and wraps around.
+ */
+function queueIndexOfMessage(queue: readonly EventQueueItem[], id: MessageId): number {
+  for (let i = 0; i < queue.length; i += 1) {
+    const at = (searchStart + i) % queue.length;
+    const item = queue[at] as EventQueueItem;
+    if (isInFlight(item) && item.envelope.id === id) return (searchStart = at);
+  }
+  return -1;
 }
 
 /** Returns true for a message that is still on the network, as opposed to one requeued from an inbox. */
-function isInFlight(item: EventQueueItem): item is Extract<EventQueueItem, { kind: 'message' }> {
+function isInFlight(item: EventQueueItem): item is QueuedMessage {
   return item.kind === 'message' && !item.arrived;
 }
