@@ -140,8 +140,9 @@ export function readText(input: JsonValueWithPath, what: string, max: number): s
 /** Reads a string that must be one of `words`. The error suggests the closest match. */
 export function readEnum<W extends string>(input: JsonValueWithPath, words: readonly W[]): W {
   const word = words.find((each) => each === input.value);
+  if (word !== undefined) return word;
   const guess = typeof input.value === 'string' ? didYouMean(input.value, words) : '';
-  return word ?? throwUnexpectedValue(input, `one of ${formatQuotedList(words, 'or')}`, describeJsonValue(input.value) + guess);
+  return throwUnexpectedValue(input, `one of ${formatQuotedList(words, 'or')}`, describeJsonValue(input.value) + guess);
 }
 
 /** Reads either a single value or a list of values, and always returns a list. */
