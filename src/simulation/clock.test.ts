@@ -36,15 +36,21 @@ describe('a clock', () => {
 
 it('the last whole microsecond is never after the time it is asked for, and never a whole one before it', () => {
   const prng = createPrng(1);
+  const wrong: { time: number; expected: number }[] = [];
+  // `expect` is too slow to call for each case.
+  const check = (time: number, expected: number): void => {
+    if (!Object.is(floorToMicros(time), expected)) wrong.push({ time, expected });
+  };
   for (let i = 0; i < chooseByTestTier(1000, 20_000); i += 1) {
     const micros = nextIntBelow(prng, 2 ** (1 + nextIntBelow(prng, 24)));
     const whole = micros / 1000;
-    expect(floorToMicros(whole)).toBe(whole);
+    check(whole, whole);
     for (const after of [1e-10, 0.0004999, 0.0005, 0.0009]) {
-      expect(floorToMicros(whole + after)).toBe(whole);
-      expect(floorToMicros(whole - after)).toBe((micros - 1) / 1000);
+      check(whole + after, whole);
+      check(whole - after, (micros - 1) / 1000);
     }
   }
+  expect(wrong).toEqual([]);
 });
 
 it('time that runs on stops before what is due, however little is missing', () => {

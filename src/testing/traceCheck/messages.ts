@@ -95,17 +95,12 @@ function* comparePending(
   }
 }
 
-/** Compares two values as JSON, ignoring the order of keys. */
+/** Compares two values that were parsed from JSON, ignoring the order of keys. A missing field equals an undefined one. */
 function same(a: unknown, b: unknown): boolean {
-  return a === b || JSON.stringify(sorted(a)) === JSON.stringify(sorted(b));
-}
-
-function sorted(value: unknown): unknown {
-  if (typeof value !== 'object' || value === null) return value;
-  if (Array.isArray(value)) return value.map(sorted);
-  return Object.fromEntries(
-    Object.entries(value)
-      .map(([key, each]) => [key, sorted(each)] as const)
-      .sort(([a], [b]) => (a < b ? -1 : 1)),
-  );
+  if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return a === b;
+  if (Array.isArray(a) !== Array.isArray(b)) return false;
+  const [left, right] = [a as Record<string, unknown>, b as Record<string, unknown>];
+  for (const key in left) if (!same(left[key], right[key])) return false;
+  for (const key in right) if (left[key] === undefined && right[key] !== undefined) return false;
+  return true;
 }

@@ -43,7 +43,7 @@ export function leaderCanCommitProposal(simulation: Simulation, leader: NodeId):
     if (slot?.status !== 'up' || slot.node === null) return;
     const { node } = slot;
     const now = toLocalTime(slot.clock, simulation.now);
-    const { sendNow, persist, sendAfterPersist } = stepRaftNode(node, { ...input, now }, rules);
+    const { sendNow, persist, sendAfterPersist } = stepRaftNode(node, { now, ...input }, rules);
     for (const message of sendNow) post(message);
     for (const { id: write } of persist) handle(id, { kind: 'persisted', write });
     for (const message of sendAfterPersist) post(message);
