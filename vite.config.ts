@@ -40,8 +40,15 @@ export default defineConfig({
   test: {
     include: ['src/**/*.test.{ts,tsx}', 'tools/**/*.test.ts'],
     exclude: [...configDefaults.exclude, ...(process.env['FULL'] === '1' ? [] : ['**/*.full.test.ts'])],
-    // Simulations make many short-lived objects: a larger young generation and one collector thread cost less processor time.
-    execArgv: ['--min-semi-space-size=64', '--max-semi-space-size=64', '--single-threaded-gc', '--no-allocation-site-pretenuring'],
+    execArgv: [
+      // Simulations make many short-lived objects: a larger young generation and one collector thread cost less processor time.
+      '--min-semi-space-size=64',
+      '--max-semi-space-size=64',
+      '--single-threaded-gc',
+      '--no-allocation-site-pretenuring',
+      // Each new kind of run makes V8 optimise the simulation again. With less inlining that costs half as much, and the code is as fast.
+      '--max-inlined-bytecode-size-cumulative=100',
+    ],
     // Most tests run faster than their imports load, so test files share modules. A test that changes module state must restore it.
     isolate: false,
     sequence: await unitTestSequence(),
