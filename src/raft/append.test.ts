@@ -12,10 +12,12 @@ import {
   requestVote,
   logTermsOf,
   noteKindsOf,
+  installSnapshot,
+  testSnapshot,
 } from './node.testkit.ts';
 import { paperRules, type Rules, type LogTruncationFacts } from './rules.ts';
 import type { NodeStepEffects } from './contract.ts';
-import type { AppendEntriesReply } from './messages.ts';
+import type { AppendEntriesReply, Message } from './messages.ts';
 import type { RaftNode } from './state.ts';
 import type { Term } from './types.ts';
 
@@ -325,5 +327,36 @@ describe('the order of disk and answer', () => {
     expect(node.durableIndex).toBe(1);
     persistAll(node);
     expect(node.durableIndex).toBe(2);
+  });
+});
+
+describe('the reasons for an accepted message', () => {
+  it('name the election timer’s rule for a heartbeat', () => {
+    const { notes } = deliver(createTestNode({ term: 1 }), appendEntries());
+    expect(notes).toContainEqual({ what: 'heartbeatAccepted', rule: 'resetsElectionTimer', values: { leader: 'S2', term: 1 } });
+  });
+
+  it('say so when the reply acknowledges less than the log holds', () => {
+    const outcome = deliver(createTestNode({ log: [1, 1, 1] }), appendEntries({ prevLogIndex: 1, prevLogTerm: 1 }));
+    expect(noteValuesOf(outcome, 'ackedLess')).toEqual({ leader: 'S2', acked: 1, lastLogIndex: 3 });
+  });
+});
+
+describe('the rule that restarts the election timer', () => {
+  /** Returns what the rule is told about the logs when a follower with entries 1 and 2 compacted, and entry 3 in its log, gets `message`. */
+  function logsDiffer(message: Message): (boolean | undefined)[] {
+    const node = createTestNode({ log: [1, 1, 1], commitIndex: 2 });
+    feedInput(node, { kind: 'compact', upTo: 2 });
+    const told: (boolean | undefined)[] = [];
+    deliver(node, message, 0, { ...paperRules, resetsElectionTimer: (_, differ) => told.push(differ) > 0 });
+    return told;
+  }
+
+  it('is told that the logs differ only if the previous entry doesn’t match', () => {
+    expect(logsDiffer(appendEntries({ prevLogIndex: 4, prevLogTerm: 1 }))).toEqual([true]);
+    expect(logsDiffer(appendEntries({ prevLogIndex: 3, prevLogTerm: 1 }))).toEqual([false]);
+    expect(logsDiffer(appendEntries({ prevLogIndex: 1, prevLogTerm: 1 }))).toEqual([false]);
+    expect(logsDiffer(installSnapshot(testSnapshot(5, 1)))).toEqual([false]);
+    expect(logsDiffer(requestVote({ term: 2, lastLogIndex: 3, lastLogTerm: 1 }))).toEqual([false]);
   });
 });

@@ -206,6 +206,28 @@ describe('a node that is told to campaign before its promise to a leader is over
     expect([node.role, node.currentTerm, node.ownVoteAt]).toEqual(['leader', 2, null]);
   });
 
+  it('T6.4.1: ignores other candidates until then, but refuses one of its own term as usual', () => {
+    expect(noteKindsOf(deliver(campaigning(), requestVote({ from: 'S3', term: 3 }), 1149))).toEqual(['voteIgnored']);
+    expect(noteKindsOf(deliver(campaigning(), requestVote({ from: 'S3', term: 2 }), 1149))).toEqual(['voteRefused']);
+  });
+
+  it('is held back only as far as the rule says', () => {
+    const [early, late] = [campaigning(), campaigning()];
+    deliver(early, vote('S3'), 1020, { ...paperRules, ignoresVoteRequest: () => false });
+    deliver(late, vote('S3'), 1150, { ...paperRules, ignoresVoteRequest: () => true });
+    expect([early.role, late.role]).toEqual(['leader', 'leader']);
+  });
+
+  it('reports no leader once the promise is over', () => {
+    expect(noteValuesOf(deliver(campaigning(), preVote({ from: 'S3', term: 3 }), 1150), 'preVoteGranted').heardMsAgo).toBeNull();
+  });
+
+  it('T6.4.1: wins by its own vote from the moment that the promise is over', () => {
+    const node = campaigning();
+    deliver(node, vote('S3'), 1150);
+    expect(node.role).toBe('leader');
+  });
+
   it('T6.4.1: wins by those of others, which have promised nothing any more', () => {
     const node = campaigning();
     deliver(node, vote('S3'), 1020);
@@ -236,5 +258,21 @@ describe('a node that is told to campaign before its promise to a leader is over
     const free = campaigning({ options: { checkQuorum: false } });
     deliver(free, vote('S3'), 1020);
     expect(free.role).toBe('leader');
+  });
+});
+
+describe('leader stickiness', () => {
+  it('is reported by a learner too, long after the last heartbeat', () => {
+    const learner = watching({ voters: ['S2', 'S3'], learners: ['S1'] });
+    deliver(learner, appendEntries(), 1000);
+    expect(noteValuesOf(deliver(learner, preVote({ from: 'S3', term: 2 }), 1400), 'preVoteGranted').heardMsAgo).toBe(400);
+  });
+
+  it('binds a node again when its candidacy by TimeoutNow has ended', () => {
+    const node = watching({ term: 1, options: { preVote: true } });
+    deliver(node, timeoutNow(), 1000);
+    deliver(node, appendEntries({ from: 'S3', term: 2 }), 1010);
+    feedInput(node, { kind: 'election' }, 1020);
+    expect(noteKindsOf(deliver(node, requestVote({ from: 'S2', term: 3 }), 1030))).toEqual(['voteIgnored']);
   });
 });

@@ -326,3 +326,11 @@ describe('a change whose leader steps down', () => {
     ]);
   });
 });
+
+it('a change that removes nobody is committed without an extra heartbeat', () => {
+  const node = leading();
+  change(node, ['S1', 'S2', 'S3'], ['S4']);
+  persistAll(node);
+  const committed = ack(node, 'S2', 2);
+  expect([committed.replies, committed.sendNow]).toEqual([[ok], []]);
+});

@@ -295,3 +295,25 @@ describe('answering', () => {
     persistAll(node);
   });
 });
+
+describe('a rule that leaves pre-votes unanswered while the node asks for votes', () => {
+  const rules: Rules = { ...paperRules, answersPreVote: (isAsking) => !isAsking };
+
+  it.each([
+    ['preCandidate', true],
+    ['candidate', false],
+  ])('silences a %s, except about an earlier term', (role, usesPreVote) => {
+    const node = createTestNode({ term: 3, options: { preVote: usesPreVote } });
+    feedInput(node, { kind: 'election' });
+    expect(node.role).toBe(role);
+    expect(deliver(node, preVote({ term: 5 }), 0, rules)).toMatchObject({
+      notes: [{ what: 'preVoteDropped', rule: 'answersPreVote' }],
+      sendAfterPersist: [],
+    });
+    expect(replyOf(deliver(node, preVote({ term: 1 }), 0, rules)).voteGranted).toBe(false);
+  });
+
+  it('doesn’t silence a follower', () => {
+    expect(replyOf(deliver(asking(), preVote(), 0, rules)).voteGranted).toBe(true);
+  });
+});

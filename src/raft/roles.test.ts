@@ -26,6 +26,27 @@ describe('roles', () => {
     expect([same.node.currentTerm, same.node.votedFor, same.hardStateChanged]).toEqual([3, 'S2', false]);
   });
 
+  it('P5.2: a vote that a higher term cancels is recorded', () => {
+    const notesAfter = (term: number, votedFor: string | null) => {
+      const step = fresh({ term: 3, votedFor });
+      becomeFollower(step, term);
+      return step.notes;
+    };
+    expect(notesAfter(5, 'S2')).toMatchObject([{ what: 'voteVoid', values: { votedFor: 'S2', votedIn: 3, currentTerm: 5 } }]);
+    expect([notesAfter(3, 'S2'), notesAfter(5, null)]).toEqual([null, null]);
+  });
+
+  it('T3.10: only a candidate is released from its promise to a leader', () => {
+    expect(createTestNode().released).toBe(false);
+    for (const change of [becomeLeader, becomeCandidate, (step: StepInProgress) => becomeFollower(step, 1)]) {
+      const step = fresh();
+      becomeCandidate(step);
+      step.node.released = true;
+      change(step);
+      expect(step.node.released).toBe(false);
+    }
+  });
+
   it('Figure 4: a leader doesn’t campaign', () => {
     expect(() => becomeCandidate(leading())).toThrow(/a leader may not campaign/);
     expect(() => becomePreCandidate(leading())).toThrow(/a leader may not campaign/);

@@ -412,3 +412,13 @@ describe('chunks', () => {
 function rename({ from, ...rest }: { from?: string }): object {
   return from === undefined ? rest : { leader: from, ...rest };
 }
+
+describe('the rule that restores the configuration', () => {
+  it('is given the node’s own as well as the snapshot’s', () => {
+    const node = createTestNode();
+    const config: Configuration = { voters: ['S1', 'S2'], votersOutgoing: [], learners: [] };
+    const snapshot = testSnapshot(5, 1, { config, configIndex: 4 });
+    deliver(node, installSnapshot(snapshot), 0, { ...paperRules, restoredConfig: (_, own) => own });
+    expect([node.log.snapshotIndex, node.config.voters, node.configIndex]).toEqual([5, ['S1', 'S2', 'S3'], 0]);
+  });
+});
