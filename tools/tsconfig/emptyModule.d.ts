@@ -1,0 +1,2 @@
+// Replaces the packages that declarations.json leaves out.
+export {};
