@@ -4,6 +4,7 @@ import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, 
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
+import { limitBackgroundFuzzer, paceFrames } from './support/pace.ts';
 import { expect, test } from './support/test.ts';
 import { root } from '../tools/bootstrap.mjs';
 import { browserArguments } from '../tools/browser.mjs';
@@ -14,6 +15,8 @@ const logs = ['n1.log', 'n2.log', 'n3.log'].map((name) => join(root, 'src/import
 const npm = (folder: string, ...args: string[]): string =>
   // On Windows npm is a batch file, which only a shell can start.
   execFileSync('npm', args, { cwd: folder, encoding: 'utf8', stdio: ['ignore', 'pipe', 'ignore'], shell: process.platform === 'win32' });
+/** Takes whatever is in npm's cache from there. Installing from git would otherwise download every development package again. */
+const install = (folder: string, ...args: string[]): string => npm(folder, 'install', '--prefer-offline', '--no-audit', ...args);
 
 // One after another: packing fills the checkout's own `dist/` and `lib/`, so two at once would take files from each other.
 test.describe.configure({ mode: 'default' });
@@ -28,7 +31,7 @@ test.beforeAll(() => {
   test.setTimeout(600_000);
   packedIn = mkdtempSync(join(tmpdir(), 'packed-'));
   packed = join(packedIn, npm(root, 'pack', '--silent', '--pack-destination', packedIn).trim());
-  npm(packedIn, 'install', packed);
+  install(packedIn, packed);
   home = join(packedIn, 'node_modules/raft-playground');
 });
 test.afterAll(() => rmSync(packedIn, { recursive: true, force: true }));
@@ -39,9 +42,18 @@ test.beforeEach(() => {
 });
 test.afterEach(() => rmSync(folder, { recursive: true, force: true }));
 
-const sources: readonly [string, () => string][] = [
-  ['the packed file', () => packed],
-  ['a git address', () => `git+${pathToFileURL(root).href}`],
+/** Installs the checkout's last commit from a git address, which builds it. Returns the package's folder. */
+function installFromGit(): string {
+  // npm clones the repository three times, so it gets a copy without the history.
+  const repository = join(folder, 'last-commit.git');
+  execFileSync('git', ['clone', '--quiet', '--bare', '--depth=1', pathToFileURL(root).href, repository]);
+  install(folder, '--allow-git=root', `git+${pathToFileURL(repository).href}`);
+  return join(folder, 'node_modules/raft-playground');
+}
+
+const sources: readonly [name: string, installed: () => string][] = [
+  ['the packed file', () => home],
+  ['a git address', installFromGit],
 ];
 
 const { version } = JSON.parse(readFileSync(join(root, 'node_modules/@playwright/test/package.json'), 'utf8')) as {
@@ -54,18 +66,17 @@ test(
   async ({ page }) => {
     test.setTimeout(600_000);
     const [, example = ''] = /```ts\n([^]*?)```/.exec(readFileSync(join(root, 'docs/implement/playwright.md'), 'utf8')) ?? [];
-    npm(folder, 'install', packed, `@playwright/test@${version}`);
+    install(folder, packed, `@playwright/test@${version}`);
     writeFileSync(join(folder, 'package.json'), '{ "type": "module" }');
     const launchOptions = { args: browserArguments(), executablePath: process.env['CHROMIUM_PATH'] };
     // Beside other tests on a slow machine the page may take its time.
-    const config = { timeout: 120_000, use: { launchOptions } };
+    const config = { timeout: 120_000, workers: 1, use: { launchOptions } };
     writeFileSync(join(folder, 'playwright.config.ts'), `export default ${JSON.stringify(config)};`);
     writeFileSync(join(folder, 'cluster.spec.ts'), example);
-    expect(playwright()).toContain('1 passed');
-
-    writeFileSync(join(folder, 'cluster.spec.ts'), example.replace('toHold', 'not.toHold'));
+    writeFileSync(join(folder, 'negated.spec.ts'), example.replace('toHold', 'not.toHold'));
     const said = playwright();
-    expect(said).toContain('1 failed');
+    expect(said).toContain('1 passed');
+    expect(said).toMatch(/1 failed\S*\s+\S*\s*negated\.spec\.ts/);
     const [, link = ''] = /npx raft-playground "(#v1\S+)"/.exec(said) ?? [];
     await withProgram(join(folder, 'node_modules/raft-playground'), [link], async (address) => {
       await page.goto(address);
@@ -82,6 +93,8 @@ test(
     test.setTimeout(600_000);
     const main = join(home, 'lib/main.mjs');
     const file = join(folder, 'my-raft.js');
+    await limitBackgroundFuzzer(page);
+    await paceFrames(page, 'sparse');
     const watching = spawn(process.execPath, [main, 'test', '--new', file, '--watch', '--no-open', '--port', '0', '--stage', 'vote']);
     try {
       await page.goto(await addressSaid(watching.stderr.iterator({ destroyOnReturn: false })));
@@ -161,12 +174,10 @@ async function withProgram(installed: string, args: readonly string[], look: (ad
   }
 }
 
-for (const [name, source] of sources) {
+for (const [name, installed] of sources) {
   test(`${name} puts logs on the screen with one line`, { tag: '@full' }, async ({ page }) => {
-    // Installing from git builds the package first.
     test.setTimeout(600_000);
-    npm(folder, 'install', '--allow-git=root', source());
-    await withProgram(join(folder, 'node_modules/raft-playground'), logs, async (address) => {
+    await withProgram(installed(), logs, async (address) => {
       await page.goto(address);
       await expect(page.getByRole('banner')).toContainText('3 logs of etcd Raft');
     });
