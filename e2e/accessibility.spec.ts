@@ -28,7 +28,7 @@ test('axe finds nothing on the page with all panels, in the light theme', async 
 test('axe finds nothing on the calm page with its logs and timeline, light or dark', { tag: '@full' }, async ({ page }) => {
   const calm = await CalmPage.open(page);
   await calm.elect();
-  await calm.takeSuggestedAction('Write x = 1');
+  await calm.takeSuggestedAction('Write x = apple');
   await calm.cluster.agreement();
   await calm.key('ArrowLeft');
   await expect(calm.button('Close the timeline')).toBeVisible();

@@ -8,7 +8,7 @@ import { FrameClock } from './support/frameClock.ts';
 import { CalmPage } from './support/calmPage.ts';
 import { Playground } from './support/playground.ts';
 import { expect, type Locator, type Page, test } from './support/test.ts';
-import { suggestedActionWords } from '../src/i18n/en/sidePanelWords.ts';
+import { narrationWords } from '../src/i18n/en/narration.ts';
 
 const CONTROLS = 'button, a, input, select, textarea, summary, [role=button], [role=slider], [role=tab]';
 
@@ -104,7 +104,7 @@ test('a first visit: few controls, a frame that stands still, and parts that com
       await playground.idle();
       expect(await placesOf(frame)).toEqual(before);
     }
-    await expect(now).toContainText(suggestedActionWords.announced);
+    await expect(now).toContainText(narrationWords.canWrite);
     await expect(logs.or(lanes)).toHaveCount(0);
   });
 
@@ -118,14 +118,14 @@ test('a first visit: few controls, a frame that stands still, and parts that com
   });
 
   await test.step('a write opens the logs, and a question about it what the leader knows', async () => {
-    await playground.takeSuggestedAction('Write x = 1');
+    await playground.takeSuggestedAction('Write x = apple');
     await expect(logs).toContainText('x appears here once it’s committed.');
     await expect(logs).not.toContainText('matchIndex');
-    await button('Why isn’t x = 1 committed yet?').click();
+    await button('Why isn’t x = apple committed yet?').click();
     await expect(now.getByTestId('why')).toContainText('committed yet?');
     await logs.getByTitle(/matchIndex\[S1\]/).hover();
     await expect(page.getByRole('dialog', { name: 'matchIndex' })).toContainText('S2’s matchIndex[S1] = 1');
-    await button(/^Back: S2 leads/).click();
+    await button(/^Back: x\s=\sapple is waiting/).click();
     await expect(page.getByRole('dialog')).toBeHidden();
     await cluster.agreement();
   });
@@ -144,7 +144,7 @@ test('a first visit: few controls, a frame that stands still, and parts that com
   await test.step('going back opens the timeline', async () => {
     await playground.key('ArrowLeft');
     await expect(lanes).toBeVisible();
-    await expect(now.getByRole('group', { name: 'Just now' })).toContainText(/S\d/);
+    await expect(now.getByRole('list', { name: 'Your writes' })).toContainText('x = apple committed');
     expect(await accessibilityViolations(page)).toEqual([]);
     await page.mouse.click(900, 800, { button: 'right' });
     await page.getByRole('menu').getByText('All messages').click();
@@ -157,7 +157,7 @@ test('a second click undoes the first, and what was closed stays closed', { tag:
   const { logs, lanes, everything, button } = partsOf(page);
   const { cluster } = playground;
   await cluster.leader();
-  await playground.takeSuggestedAction('Write x = 1');
+  await playground.takeSuggestedAction('Write x = apple');
   await cluster.agreement();
 
   await test.step('the same pixel undoes a click', async () => {
@@ -200,7 +200,8 @@ test('the offered question is answered while the request form is open', { tag: '
   await calm.node('S3').locator('circle').first().click({ force: true });
   await expect(page.getByRole('combobox', { name: 'Send to' })).toHaveValue('node S3');
 
-  // This question is about a node.
+  // This question is about a node. It is offered only if the write was decided before the crash.
+  await calm.cluster.agreement();
   await calm.cluster.crash(await calm.leader());
   await calm.cluster.leader();
   await calm.button(/^Why did S\d win/).click();

@@ -1,3 +1,4 @@
+import { narrationWords } from '../src/i18n/en/narration.ts';
 import { CalmPage } from './support/calmPage.ts';
 import { keepNotices } from './support/notices.ts';
 import { expect, test } from './support/test.ts';
@@ -19,8 +20,12 @@ test('after Start a leader appears by itself, and another one when it is crashed
 
   await calm.takeSuggestedAction(`Crash ${first}`);
   await calm.expectRole(first, 'crashed');
+  await expect(calm.headline).toHaveText('The leader is down.');
+  await expect(calm.narration).not.toContainText(narrationWords.canWrite);
   const second = await calm.leader();
-  await expect(calm.headline).toHaveText(`${second} leads term 2.`);
+  await expect(calm.headline).toHaveText(`${second} took over from ${first}.`);
+  await expect(calm.narration).toContainText(`${second} leads term 2.`);
+  await expect(calm.narration).toContainText(narrationWords.canWrite);
   await calm.expectRole(second, 'leader');
 });
 

@@ -33,12 +33,12 @@ test.describe('a newcomer', () => {
     // How far it has played depends on the machine.
     await playground.key('Home');
     const first = await playground.elect();
-    await playground.takeSuggestedAction('Write x = 1');
+    await playground.takeSuggestedAction('Write x = apple');
     await playground.cluster.agreement();
     await playground.takeSuggestedAction(`Crash ${first}`);
     const second = await playground.elect();
-    await expect(now).toContainText('x = 1 is still there.');
-    await playground.expectDicts([second], 'x', '1');
+    await expect(now).toContainText('x = apple survived the crash.');
+    await playground.expectDicts([second], 'x', 'apple');
     await now.getByRole('button', { name: `Why did ${second} win?` }).click();
     await expect(now.getByTestId('why')).toContainText(`Why does ${second} lead?`);
   });

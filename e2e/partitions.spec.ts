@@ -12,13 +12,28 @@ test('a line drawn across the links cuts the leader off; its write is lost when 
   await expect(page.locator('[data-cut=both]')).toHaveCount(6);
   await expect(calm.link(old, companion)).toHaveAttribute('data-cut', 'none');
   await calm.send({ key: 'x', value: 'lost', to: old });
-  await calm.cluster.write('x', 'kept');
+  await expect(calm.headline).toHaveText('x = lost is waiting.');
+  await calm.cluster.leader();
+  await calm.cluster.agreement(...ring.filter((node) => node !== old && node !== companion));
   await calm.expectRole(old, 'old leader');
   await expect(calm.cell(old, 2)).toHaveAttribute('data-fate', 'doomed');
 
   await calm.takeSuggestedAction('Heal the cut');
   await calm.cluster.agreement();
   await calm.expectRole(old, 'follower');
+  await expect(calm.headline).toHaveText('x = lost is gone.');
+  await expect(calm.narration.getByRole('list', { name: 'Your writes' })).toContainText(`deleted from ${old} and ${companion}`);
+
+  // The headline names the write until the next action.
+  const healed = await calm.cluster.now();
+  await calm.cluster.until(({ time }) => time > healed.time + 1000);
+  await expect(calm.headline).toHaveText('x = lost is gone.');
+  await calm.button('Why was x = lost deleted?').click();
+  await expect(calm.headline).toContainText('deletes entries 1–2');
+  await calm.button(/^Back: /).click();
+  await calm.cluster.write('x', 'kept');
+  await calm.cluster.agreement();
+  await expect(calm.headline).toHaveText('x = kept is committed.');
   await calm.expectDicts([old], 'x', 'kept');
 
   await calm.choose('Partition the cluster');

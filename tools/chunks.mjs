@@ -7,6 +7,7 @@
 //   laterWords   the messages that describe events
 //   layouts      the full layout, the phone layout, and what the calm page adds after its first screen
 //   picture      the panels that are visible beside the stage at first
+//   narration    the text column of free play on the calm page, prefetched on its first screen
 //   panels       the remaining panels, prefetched before they are needed
 //
 // Rarely used parts (the library, lessons, dialogs) load on demand, in chunks that the bundler chooses. Workers are split
@@ -43,13 +44,9 @@ const groups = [
   },
   {
     name: 'picture',
-    test: pathsEndingIn(
-      'src/ui/app/LogsView.tsx',
-      'src/ui/features/timeline/Timeline.tsx',
-      'src/ui/features/statusLine/CurrentEvent.tsx',
-      'src/ui/app/calm/Questions.tsx',
-    ),
+    test: pathsEndingIn('src/ui/app/LogsView.tsx', 'src/ui/features/timeline/Timeline.tsx', 'src/ui/features/statusLine/CurrentEvent.tsx'),
   },
+  { name: 'narration', test: pathsEndingIn('src/ui/app/calm/Narration.tsx') },
   {
     name: 'panels',
     test: pathsEndingIn(

@@ -1,11 +1,12 @@
-/** Reports a node's unfinished disk writes and unhandled messages to code outside the simulation. */
-
-/** The disk writes and messages that a node hasn't finished processing. */
+/** Reports unfinished disk writes and unhandled messages to code outside the simulation. */
 import type { DiskWrite } from '../raft/contract.ts';
-import type { NodeId } from '../raft/types.ts';
+import { termAt } from '../raft/log.ts';
+import type { Message } from '../raft/messages.ts';
+import type { Entry, LogIndex, NodeId, Term } from '../raft/types.ts';
 import type { MessageId } from '../trace/ids.ts';
 import { getSimulatedNode, type SimulationState } from './simulationState.ts';
 
+/** The disk writes and messages that a node hasn't finished processing. */
 export interface NodePendingWork {
   /** The writes that have been issued but aren't durable yet, oldest first. */
   readonly writes: readonly DiskWrite[];
@@ -33,4 +34,21 @@ export function nodePendingWorkOf(state: SimulationState, id: NodeId): NodePendi
     writesByItself: (writes[0]?.doneAt ?? Infinity) < Infinity,
     inbox: found.map((message) => message.id),
   };
+}
+
+/**
+ * Returns whether the entry with this index and term exists anywhere outside the nodes' memory: on a disk, in an unfinished disk
+ * write, or in a message that hasn't been handled yet. O(queue).
+ */
+export function hasStoredOrPendingCopy({ slots, queue, held }: SimulationState, index: LogIndex, term: Term): boolean {
+  const isCopy = (entry: Entry) => entry.index === index && entry.term === term;
+  const carries = (message: Message) => message.type === 'AppendEntries' && message.entries.some(isCopy);
+  return (
+    [...held.values()].some(({ message }) => carries(message)) ||
+    [...queue, ...slots.flatMap(({ inbox }) => inbox)].some((item) => item.kind === 'message' && carries(item.envelope.message)) ||
+    slots.some(
+      ({ disk, writes }) =>
+        termAt(disk.log, index) === term || writes.some(({ write, gated }) => write.append.some(isCopy) || gated.some(carries)),
+    )
+  );
 }

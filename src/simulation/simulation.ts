@@ -16,7 +16,7 @@ import type { NodeStartParams } from '../raft/node.ts';
 import { nextDeadline } from '../raft/step.ts';
 import type { NodeStepEffects } from '../raft/contract.ts';
 import type { RaftNode } from '../raft/state.ts';
-import type { LocalMs, NodeId } from '../raft/types.ts';
+import type { LocalMs, LogIndex, NodeId, Term } from '../raft/types.ts';
 import type { AutoClientState, ClientOperation } from '../trace/client.ts';
 import type { CommandRefusal, InFlightLimitReached, LinkEnd, RecordedCommand, RunCommand } from '../trace/command.ts';
 import type { Envelope, EventKind, ReadonlyNodeView, RequestRecord, TraceEvent } from '../trace/event.ts';
@@ -46,7 +46,7 @@ import { nodeStartParamsOf, type SimulatedNode } from './slots.ts';
 import { beginOrEndStall } from './slowness.ts';
 import { cloneSimulationState, createSimulationState, type EventQueueItem, type SimulationState } from './simulationState.ts';
 import { beginHypotheticalEvent, type HypotheticalInput } from './hypothetical.ts';
-import { nodePendingWorkOf, type NodePendingWork } from './pendingWork.ts';
+import { hasStoredOrPendingCopy, nodePendingWorkOf, type NodePendingWork } from './pendingWork.ts';
 import { findCommandRefusal } from './commandChecks.ts';
 import type { Diagnostic } from '../trace/userCodeReport.ts';
 
@@ -155,6 +155,11 @@ export class Simulation {
   /** Returns a node's pending disk writes and unhandled messages. O(queue). */
   pendingWorkOf(id: NodeId): NodePendingWork {
     return nodePendingWorkOf(this.#state, id);
+  }
+
+  /** Returns whether a disk, an unfinished disk write or an unhandled message has the entry with this index and term. O(queue). */
+  hasStoredOrPendingCopy(index: LogIndex, term: Term): boolean {
+    return hasStoredOrPendingCopy(this.#state, index, term);
   }
 
   /** Returns the virtual times at which a node's timers fire. Null if the timer is off, the node is down, or the mode is manual. */

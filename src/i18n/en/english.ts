@@ -10,6 +10,8 @@ export const englishCatalogueLoaders = {
   first: async () => (await import('./first.ts')).firstRenderWords,
   /** Messages that describe and explain events, needed once the run has started. */
   later: async () => (await import('./later.ts')).afterFirstRenderWords,
+  /** The narration of free play in the default layout. */
+  narration: async () => (await import('./narration.ts')).narrationWords,
   /** Notifications about actions that succeeded or failed. */
   notices: async () => (await import('./noticeWords.ts')).noticeWords,
   /** Messages of dialogs and panels that are loaded only when the user opens one. */

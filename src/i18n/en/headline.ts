@@ -18,7 +18,6 @@ import type {
   OngoingLeaderOperation,
   ReplicationStatus,
   StaleLeaderFacts,
-  LastWriteStatus,
   SnapshotTransferStatus,
 } from '../../session/facts/headline/leaderFacts.ts';
 import type { LeaderCannotCommitReason } from '../../session/facts/whoLeads.ts';
@@ -26,7 +25,6 @@ import type { Violation } from '../../trace/verdict.ts';
 import { joinTexts, say, type RichText } from '../text.ts';
 import {
   pluralize,
-  formatKeyValueWrite,
   capitalize,
   describeClusterConfig,
   countWithNoun,
@@ -61,20 +59,18 @@ const MAX_NAMED_CANDIDATES = 3;
  * Builds the headline that summarises the cluster's state at the current playback position.
  * @param broken the latest invariant violation before this position, which is appended to the title
  * @param waits whether playback is waiting for the user to press play
- * @param log the status of the latest write; if given, the headline's detail text names that write instead of log indexes
  */
 export function buildClusterStatusHeadline(
   facts: ClusterHeadlineFacts,
   broken: Violation | null = null,
   waits = false,
-  log: LastWriteStatus | null = null,
 ): ClusterStatusHeadline {
-  const { title, detail } = describeMoment(facts, waits, log);
+  const { title, detail } = describeMoment(facts, waits);
   if (broken === null) return { title, detail };
   return { title: [...title, sentence(say`${broken.property} was violated at event ${broken.event}.`, null, 'bad')], detail };
 }
 
-function describeMoment(facts: ClusterHeadlineFacts, waits: boolean, log: LastWriteStatus | null): ClusterStatusHeadline {
+function describeMoment(facts: ClusterHeadlineFacts, waits: boolean): ClusterStatusHeadline {
   switch (facts.kind) {
     case 'starting':
       return { title: [sentence(say`Starting the nodes.`)], detail: [] };
@@ -107,7 +103,7 @@ function describeMoment(facts: ClusterHeadlineFacts, waits: boolean, log: LastWr
         detail: say`${facts.sound ? 'What was committed is safe on the disks of a majority.' : 'Only what they saved on disk is left.'} Restart a majority to go on.`,
       };
     case 'leads':
-      return { title: leaderTitle(facts), detail: leaderDetail(facts.detail, facts.leader, log) };
+      return { title: leaderTitle(facts), detail: leaderDetail(facts.detail, facts.leader) };
     case 'election':
       return {
         title: [sentence(say`No node leads ${term(facts.term)} yet.`, facts.term), sentence(election(facts), facts.term, 'plain')],
@@ -261,7 +257,7 @@ function taskTitle(task: OngoingLeaderOperation): RichText {
   }
 }
 
-function leaderDetail(detail: LeaderHeadlineDetail, leader: NodeId, log: LastWriteStatus | null): RichText {
+function leaderDetail(detail: LeaderHeadlineDetail, leader: NodeId): RichText {
   switch (detail.kind) {
     case 'deposed':
       return deposed(detail);
@@ -279,7 +275,7 @@ function leaderDetail(detail: LeaderHeadlineDetail, leader: NodeId, log: LastWri
       return joinTexts([
         describeUnavailable(detail.absent),
         detail.cutOff.length === 0 ? [] : say`${node(leader)} can’t reach ${nodes(detail.cutOff)}.`,
-        detail.snapshot !== null ? snapshotState(detail.snapshot) : log === null ? logState(detail.log) : describeLastWrite(log, leader),
+        detail.snapshot !== null ? snapshotState(detail.snapshot) : logState(detail.log),
       ]);
   }
 }
@@ -348,19 +344,6 @@ function snapshotState(snapshot: SnapshotTransferStatus): RichText {
   if (snapshot.kind === 'several') return say`${nodes(snapshot.nodes)} get a snapshot.`;
   const { node: receiver, through, bytes, total } = snapshot;
   return say`${node(receiver)} gets the snapshot through ${index(through)}${total === null ? '' : `: ${bytes} of ${total} characters`}.`;
-}
-
-function describeLastWrite(log: LastWriteStatus, leader: NodeId): RichText {
-  switch (log.kind) {
-    case 'elected':
-      return say`A majority voted for ${node(leader)}. As long as the others hear its heartbeats, none of them asks for votes.`;
-    case 'copying':
-      return say`${node(leader)} is sending ${formatKeyValueWrite(log)} to the others. Once it knows that ${spellNumber(log.needed)} of the ${spellNumber(log.voters)} have saved it, ${formatKeyValueWrite(log)} is committed.`;
-    case 'committed':
-      return say`${formatKeyValueWrite(log)} is committed. More than half of the nodes have saved it, and every later leader will have it too.`;
-    case 'inherited':
-      return say`${formatKeyValueWrite(log)} is still there. ${node(leader)} had saved it before it won this election.`;
-  }
 }
 
 function logState(log: ReplicationStatus): RichText {

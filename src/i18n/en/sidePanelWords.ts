@@ -3,7 +3,7 @@
 
 import type { DictValue, LogIndex, NodeId, Role } from '../../raft/types.ts';
 import { type NodeKeyValueColumn, type KeyValueAgreement, formatDictValue } from '../../session/facts/dictTable.ts';
-import type { SuggestedWhyQuestion, SuggestedAction } from '../../session/facts/suggestions.ts';
+import type { SuggestedAction } from '../../session/facts/suggestions.ts';
 import { say, type RichText } from '../text.ts';
 import { pluralize, formatKeyValueWrite, truncateText, nodes, formatTimelinePosition, roleWord } from './nouns.ts';
 
@@ -89,12 +89,10 @@ export const guidedLayoutWords = {
     `${key} is ${sides.map(({ node, value }) => `${value === undefined ? 'missing' : formatDictValue(value)} on ${node}`).join(' and ')}.`,
 };
 
-// Labels of the actions and questions that the default, simplified layout suggests once the run has started.
+// Labels of the actions that the default, simplified layout suggests once the run has started.
 
 export const suggestedActionWords = {
   label: 'Your turn',
-  /** Announced to screen readers when the action buttons appear. */
-  announced: 'You can write now.',
   offer: suggestionLabel,
   titles: {
     write: 'Ask the leader to store this value',
@@ -107,9 +105,6 @@ export const suggestedActionWords = {
   otherRequest: 'Send another request',
   request: { title: 'Your request', close: 'Close the request' },
   slice: { hint: 'Drag a line across the links to cut them.', stop: 'Cancel' },
-  question,
-  justNow: 'Just now',
-  whyEvent: 'Why did this happen?',
   back: (headline: string) => `Back: ${headline}`,
   showFigure2: 'Show Figure 2 of the paper',
   more: 'More',
@@ -128,16 +123,4 @@ function suggestionLabel(what: SuggestedAction): string {
     case 'heal':
       return 'Heal the cut';
   }
-}
-
-function question({ kind, about: { node }, hopeless = false, write }: SuggestedWhyQuestion): string {
-  const entry = write === undefined ? 'this entry' : formatKeyValueWrite(write);
-  return {
-    thinksItLeads: `Why does ${node} still think it leads?`,
-    notElected: hopeless ? `Why can’t ${node} win?` : `Why isn’t ${node} the leader yet?`,
-    waits: `Why isn’t ${entry} committed yet?`,
-    committed: `Why is ${entry} committed?`,
-    leads: `Why did ${node} win?`,
-    down: `What’s left of ${node}?`,
-  }[kind];
 }

@@ -23,6 +23,8 @@ export const stageNodeWords = {
   answer,
   half: { joining: 'votes in the new half only', leaving: 'votes in the old half only' },
   restart: 'Restart',
+  /** The word above the number in a node. */
+  term: 'term',
   emptyLog: 'log empty',
   starts: 'starting up',
   startsLabel: (id: NodeId) => `${id}: starting up`,

@@ -11,6 +11,7 @@ import type { FiringStatsByRule } from '../../trace/noteRanking.ts';
 import type { Violation } from '../../trace/verdict.ts';
 import type { RunMetrics, RunIndependentPosition } from './comparison.ts';
 import type { RecentClientOperations } from './clientOperations.ts';
+import type { UserActions } from './userActions.ts';
 
 /**
  * An immutable snapshot of one node for the UI. An unchanged node is the same object from frame to frame. A node that is down has
@@ -150,6 +151,8 @@ export interface Frame {
   readonly fsyncMs: readonly [low: number, high: number];
   /** The newest 200 client requests, oldest first. */
   readonly requests: readonly RequestRecord[];
+  /** What has become of the user's latest writes and latest command. Absent until a run is open. */
+  readonly userActions?: UserActions;
   /** The automatic clients in the order in which they started, including those that have stopped. */
   readonly clients: readonly AutoClientState[];
   /** The newest operations of the automatic clients. */

@@ -164,6 +164,7 @@ export class EngineUpdateBuilder {
   /** The commands that the page already has. Null if it has none for this branch. */
   #commands: readonly RecordedCommand[] | null = null;
   #marks: TraceChecksums | null = null;
+  #userActions: Frame['userActions'];
 
   /**
    * Makes the next update a full one, after a jump to another moment or run. Pass `keepEvents` if the branch is the same, so that
@@ -172,6 +173,7 @@ export class EngineUpdateBuilder {
   reset(keepEvents: boolean): void {
     this.#eventCount = -1;
     this.#violations = -1;
+    this.#userActions = undefined;
     this.#conditionsChanged = true;
     this.#requestsChanged = true;
     this.#clientsChanged = true;
@@ -221,6 +223,7 @@ export class EngineUpdateBuilder {
       frame.firings = world.tally.firings;
       this.#eventCount = simulation.eventCount;
     }
+    if (world.tally.userActions !== this.#userActions) frame.userActions = this.#userActions = world.tally.userActions;
     if (this.#conditionsChanged) {
       const { network, disk, cuts } = simulation.conditions;
       Object.assign(frame, { network, cuts, fsyncMs: disk.fsyncMs });

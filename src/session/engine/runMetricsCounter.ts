@@ -13,12 +13,15 @@ import type { TermColorSlots } from '../facts/termColorSlots.ts';
 import { initialTermColorSlots, assignTermColor } from '../facts/assignTermColors.ts';
 import { isMajority, computeLeadership } from '../facts/whoLeads.ts';
 import { leaderDetectionInputOf } from './leadershipInput.ts';
+import { noUserActions } from './userActionTracker.ts';
 
 /**
  * Accumulates metrics, counts of how often each Raft rule decided something, and the colours assigned to terms from the events of
  * one run. Each checkpoint stores a clone.
  */
 export class RunMetricsCounter {
+  /** What has become of the user's latest actions. `monitorSimulation` updates it, because that needs the checker too. */
+  userActions = noUserActions;
   readonly #firings = new Map<RuleId, Mutable<RuleFiringStats>>();
   #elections = 0;
   #leaders = 0;
@@ -128,6 +131,7 @@ export class RunMetricsCounter {
   clone(): RunMetricsCounter {
     const copy = new RunMetricsCounter();
     for (const [rule, firing] of this.#firings) copy.#firings.set(rule, { ...firing });
+    copy.userActions = this.userActions;
     copy.#elections = this.#elections;
     copy.#leaders = this.#leaders;
     copy.#messages = this.#messages;

@@ -7,7 +7,7 @@ export interface NodeKeyValueColumn {
   readonly node: NodeId;
   readonly down: boolean;
   readonly applied: LogIndex;
-  /** How many entries this node has applied fewer than the most advanced running node. */
+  /** How many entries that change data the most advanced running node has applied, and this node hasn't. */
   readonly behind: number;
   readonly dict: ReadonlyMap<string, DictValue>;
   /** True if a value differs from that of a node with the same lastApplied, which violates State Machine Safety (paper §5.4.3). */
@@ -42,16 +42,17 @@ export function buildKeyValueTable(
 ): KeyValueTable {
   const running = nodes.filter((node) => node.status !== 'down');
   const maxApplied = Math.max(0, ...running.map((node) => node.lastApplied));
+  const ahead = running.find((node) => node.lastApplied === maxApplied);
   const { conflicts, wrong } = findConflicts(hidesConclusions ? [] : running);
   const columns = nodes.map((node) => ({
     node: node.id,
     down: node.status === 'down',
     applied: node.lastApplied,
-    behind: node.status === 'down' ? 0 : maxApplied - node.lastApplied,
+    behind: node.status === 'down' || ahead === undefined ? 0 : countWritesAppliedAfter(ahead, node.lastApplied),
     dict: node.dict,
     wrong: wrong.has(node.id),
   }));
-  const newest = columns.find((column) => !column.down && column.behind === 0) ?? null;
+  const newest = columns.find((column) => column.node === ahead?.id) ?? null;
   return { keys: unionOfKeys(running, before), columns, newest, conflicts, hidesConclusions };
 }
 
@@ -86,6 +87,12 @@ export function summarizeKeyValueAgreement(table: KeyValueTable): KeyValueAgreem
 export function formatDictValue(value: DictValue | undefined): string {
   if (value === undefined) return '–';
   return typeof value === 'string' ? value : `[${value.join(', ')}]`;
+}
+
+/** Counts the entries after index `after` that the node has applied and that change data. Compacted entries are assumed to do so. */
+function countWritesAppliedAfter({ entries, snapshotIndex, lastApplied }: NodeFrame, after: LogIndex): number {
+  const applied = entries.slice(Math.max(0, after - snapshotIndex), lastApplied - snapshotIndex);
+  return lastApplied - after - applied.filter(({ command }) => command === null || 'config' in command || 'read' in command).length;
 }
 
 function findConflicts(running: readonly NodeFrame[]): { conflicts: Set<string>; wrong: Set<NodeId> } {

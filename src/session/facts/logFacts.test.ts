@@ -3,7 +3,7 @@ import type { Configuration, DictValue } from '../../raft/types.ts';
 import type { NodeFrame } from '../contract/frame.ts';
 import { tolerableNodeFailures } from './faultTolerance.ts';
 import { keyValueFreshness, summarizeKeyValueAgreement, buildKeyValueTable, formatDictValue } from './dictTable.ts';
-import { makeFrame, makeNodeFrame } from './frame.testkit.ts';
+import { makeEntries, makeFrame, makeNodeFrame } from './frame.testkit.ts';
 
 function node(id: string, lastApplied: number, values: Record<string, DictValue>, is = {}) {
   return makeNodeFrame(id, { lastApplied, dict: new Map(Object.entries(values)), ...is });
@@ -27,6 +27,14 @@ describe('dicts side by side', () => {
     const table = buildKeyValueTable([node('S1', 18, { y: '8' }), node('S3', 15, { y: '5' }), node('S4', 15, { y: '5' })]);
     expect(table.columns.map((column) => column.behind)).toEqual([0, 3, 3]);
     expect(summarizeKeyValueAgreement(table)).toEqual({ kind: 'behind', nodes: ['S3', 'S4'] });
+  });
+
+  it('counts only entries that change data as behind', () => {
+    const entries = makeEntries([1, 1, 2, 2], 0, [null, { set: ['x', '1'] }, null, { read: 'x' }]);
+    const table = buildKeyValueTable([node('S1', 2, { x: '1' }), node('S2', 4, { x: '1' }, { entries }), node('S3', 0, {})]);
+    expect(table.columns.map((column) => column.behind)).toEqual([0, 0, 1]);
+    expect(table.newest?.node).toBe('S2');
+    expect(summarizeKeyValueAgreement(table)).toEqual({ kind: 'behind', nodes: ['S3'] });
   });
 
   it('says so when all agree, leaving out those that are down', () => {

@@ -1,11 +1,11 @@
 /** Chooses the suggestions that the default layout shows at the current moment: up to three actions to try, and one "why?" question. */
-import type { NodeId } from '../../raft/types.ts';
+import type { DictCommand, NodeId } from '../../raft/types.ts';
 import type { RunCommand } from '../../trace/command.ts';
-import type { ClusterSelection } from '../contract/cluster.ts';
+import type { ClusterSelection, ClusterState } from '../contract/cluster.ts';
 import type { Frame } from '../contract/frame.ts';
-import { autoClientRequestIds } from '../contract/clientOperations.ts';
-import { leadershipInFrame, currentLeader } from './clusterFacts.ts';
-import { lastWriteStatus } from './headline/leaderFacts.ts';
+import { leadershipInFrame, currentLeader, logEntryAt } from './clusterFacts.ts';
+import { eventAt } from './eventWindow.ts';
+import { narrationFacts } from './headline/narrationFacts.ts';
 import { candidatesAboveTerm, canWinElection } from './headline/electionFacts.ts';
 import { planPartition } from './partitionShapes.ts';
 
@@ -35,37 +35,37 @@ export function suggestActions(frame: Frame): SuggestedAction[] {
   return typeof halves === 'string' ? actions : [...actions, { kind: 'cut', command: halves.commands[0] ?? null }];
 }
 
-/**
- * Returns the key that the user wrote last and the next higher number as its value, so that successive writes look different in
- * the logs.
- */
-function nextWrite({ requests, operations }: Frame): readonly [key: string, value: string] {
-  const automatic = autoClientRequestIds(operations);
-  const writes = requests.flatMap((request) =>
-    !automatic.has(request.id) && request.op === 'propose' && request.command !== null && 'set' in request.command
-      ? [request.command.set]
-      : [],
-  );
-  const key = writes.at(-1)?.[0] ?? 'x';
-  const numbers = writes.filter(([each, value]) => each === key && /^\d{1,9}$/.test(value)).map(([, value]) => Number(value));
-  return [key, String(Math.max(0, ...numbers) + 1)];
+/** The values of the suggested writes. They are words, so that nobody mistakes them for terms or indexes. */
+const VALUES = ['apple', 'pear', 'plum', 'fig', 'kiwi', 'lime', 'mango', 'peach', 'grape', 'lemon', 'melon', 'olive'];
+
+/** Returns the key that the user wrote last and the next word as its value, so that successive writes look different in the logs. */
+function nextWrite({ userActions }: Frame): readonly [key: string, value: string] {
+  const writes = (userActions?.writes ?? []).flatMap(({ command }) => ('set' in command ? [command.set] : []));
+  const last = writes.map(([, value]) => VALUES.indexOf(value)).findLast((at) => at >= 0) ?? -1;
+  return [writes.at(-1)?.[0] ?? 'x', VALUES[(last + 1) % VALUES.length] ?? ''];
 }
 
-/** A "why?" question that the page suggests, and the node or entry that it is about. */
-export interface SuggestedWhyQuestion {
-  /** The question's key, as returned by `whyQuestionKeyOf`. */
-  readonly kind: 'thinksItLeads' | 'notElected' | 'waits' | 'committed' | 'leads' | 'down';
-  readonly about: Extract<ClusterSelection, { readonly kind: 'node' | 'entry' }>;
-  /** True if the question is about a candidate that cannot win. */
-  readonly hopeless?: boolean;
-  readonly write?: { readonly key: string; readonly value: string };
-}
+type SelectionOf<K extends ClusterSelection['kind']> = Extract<ClusterSelection, { readonly kind: K }>;
 
 /**
- * Suggests a "Why?" question about the most surprising thing in the cluster, such as a stale leader or a candidate. Null if there
- * is no running leader and nothing else to ask about.
+ * A "why?" question that the page suggests, and the item whose inspector answers it. For a node or an entry, `kind` is the key
+ * that `whyQuestionKeyOf` returns.
  */
-export function suggestWhyQuestion(frame: Frame): SuggestedWhyQuestion | null {
+export type SuggestedWhyQuestion =
+  /** `hopeless` is true if the question is about a candidate that cannot win. */
+  | { readonly kind: 'thinksItLeads' | 'notElected' | 'leads' | 'down'; readonly about: SelectionOf<'node'>; readonly hopeless?: boolean }
+  | { readonly kind: 'waits' | 'committed'; readonly about: SelectionOf<'entry'>; readonly write: DictCommand }
+  | { readonly kind: 'deleted'; readonly about: SelectionOf<'event'>; readonly write: DictCommand };
+
+/**
+ * Suggests a "Why?" question about the most surprising thing in the cluster, such as a lost write, a stale leader or a candidate.
+ * Null if there is no running leader and nothing else to ask about.
+ */
+export function suggestWhyQuestion({ frame, events }: Pick<ClusterState, 'frame' | 'events'>): SuggestedWhyQuestion | null {
+  const write = narrationFacts(frame).kind === 'write' ? frame.userActions?.writes.at(-1) : undefined;
+  const deletion = write?.fate === 'gone' ? eventAt(events, write.deletions.at(-1)?.event ?? null) : null;
+  if (write !== undefined && deletion !== null)
+    return { kind: 'deleted', about: { kind: 'event', event: deletion.id }, write: write.command };
   const { leader, replaced, old } = leadershipInFrame(frame);
   const of = ({ id }: { id: NodeId }) => ({ kind: 'node', node: id }) as const;
   const unaware = replaced.find(({ id, status }) => status === 'up' && old.has(id));
@@ -77,7 +77,8 @@ export function suggestWhyQuestion(frame: Frame): SuggestedWhyQuestion | null {
     return down === undefined ? null : { kind: 'down', about: of(down) };
   }
   if (old.has(leader.id)) return { kind: 'thinksItLeads', about: of(leader) };
-  const log = lastWriteStatus(frame);
-  if (log?.kind !== 'copying' && log?.kind !== 'committed') return { kind: 'leads', about: of(leader) };
-  return { kind: log.kind === 'copying' ? 'waits' : 'committed', about: { kind: 'entry', node: leader.id, index: log.index }, write: log };
+  if (write === undefined || write.entry === null || logEntryAt(leader, write.entry.index)?.term !== write.entry.term)
+    return { kind: 'leads', about: of(leader) };
+  const about = { kind: 'entry', node: leader.id, index: write.entry.index } as const;
+  return { kind: write.fate === 'committed' ? 'committed' : 'waits', about, write: write.command };
 }

@@ -5,6 +5,7 @@
 import type { ReactNode } from 'react';
 import type { MessageKind } from '../../session/facts/messageKind.ts';
 import type { NodeAppearance } from '../../session/facts/stageFacts.ts';
+import { useWords } from '../state/language.tsx';
 import { crashCrossPath, messageGlyphParts, buildLeaderMarkerPath } from '../viz/glyphPaths.ts';
 import styles from './StageShapes.module.css';
 
@@ -24,6 +25,9 @@ export function NodeShape({ form, radius, numeral, paused = false, fill }: NodeS
   const circumference = 2 * Math.PI * radius;
   // Adjust the dash length so that a whole number of dashes fits around the circle.
   const dash = circumference / Math.round(circumference / 12.57);
+  const caption = useWords().stage.node.term;
+  const scale = Math.min(1, radius / 27);
+  const onFill = form === 'leader' ? 'var(--term-on)' : undefined;
   return (
     <>
       <circle
@@ -38,15 +42,25 @@ export function NodeShape({ form, radius, numeral, paused = false, fill }: NodeS
       {form === 'learner' && <circle r={radius - 4} className={styles.inner} />}
       {form === 'crashed' && <path d={crashCrossPath(radius)} className={styles.crash} />}
       {numeral !== null && (
-        <text
-          data-mark="term"
-          className={styles.numeral}
-          y={paused ? -4 : 0}
-          dy=".355em"
-          style={{ fontSize: numeralSize(numeral, radius, paused), fill: form === 'leader' ? 'var(--term-on)' : undefined }}
-        >
-          {numeral}
-        </text>
+        <>
+          <text
+            className={styles.numeral}
+            data-caption
+            y={(paused ? -13 : -9) * scale}
+            style={{ fontSize: Math.max(9, 11 * scale), fill: onFill }}
+          >
+            {caption}
+          </text>
+          <text
+            data-mark="term"
+            className={styles.numeral}
+            y={(paused ? -3 : 6) * scale}
+            dy=".355em"
+            style={{ fontSize: numeralSize(numeral, radius, paused), fill: onFill }}
+          >
+            {numeral}
+          </text>
+        </>
       )}
     </>
   );
@@ -54,7 +68,7 @@ export function NodeShape({ form, radius, numeral, paused = false, fill }: NodeS
 
 /** Returns the font size for a term number, reduced so that long numbers fit inside the disc. */
 function numeralSize(term: number | string, radius: number, paused: boolean): number {
-  const full = (paused ? 20 : 25) * Math.min(1, radius / 27);
+  const full = (paused ? 18 : 25) * Math.min(1, radius / 27);
   const digits = String(term).length;
   return digits < 3 ? full : Math.max(10, Math.min(full, (radius * 1.5) / (digits * 0.58)));
 }

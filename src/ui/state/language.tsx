@@ -49,6 +49,7 @@ export const translateToPageLanguage = (english: string): string => translation(
  * have loaded.
  */
 export const useLazyDialogWords = () => use(loadWords('asked'));
+export const useNarrationWords = () => use(loadWords('narration'));
 export const useNoticeWords = () => use(loadWords('notices'));
 export const useLessonWords = () => use(loadWords('teaching')).lesson;
 export const usePresenterWords = () => use(loadWords('teaching')).presenter;

@@ -10,8 +10,6 @@ import {
   raftGuaranteesApply,
   lastLogIndex,
   leadershipInFrame,
-  currentLeader,
-  votesForMajority,
 } from '../clusterFacts.ts';
 import { findCommitBlocker, countVotes, type VoterSetTally } from '../entryCopies.ts';
 import { membershipStatus } from '../members/memberFacts.ts';
@@ -213,42 +211,4 @@ function replicationStatus(frame: Frame, leader: NodeFrame): ReplicationStatus {
 /** Returns whether the node is a voter or learner in the leader's configuration. Other nodes are not reported as behind or unavailable. */
 function isMember(leader: NodeFrame, node: NodeFrame): boolean {
   return membershipStatus(leader.config, node.id) !== 'outside';
-}
-
-// A summary of the leader's log for beginners: the status of the last value that was written.
-
-export type LastWriteStatus =
-  /** The leader's log has no command yet. */
-  | { readonly kind: 'elected' }
-  /**
-   * `copying`: the entry is not committed until `needed` of the `voters` have stored it. `inherited`: it is committed, and comes
-   * from an earlier leader's term.
-   */
-  | {
-      readonly kind: 'copying' | 'committed' | 'inherited';
-      readonly index: LogIndex;
-      readonly key: string;
-      readonly value: string;
-      readonly needed: number;
-      readonly voters: number;
-    };
-
-/**
- * Returns the status of the last write in the leader's log. Null if a simple summary would not be accurate, for example without a
- * leader, with a bug switched on, in a joint configuration, or if the last command is not a `set`.
- */
-export function lastWriteStatus(frame: Frame): LastWriteStatus | null {
-  const leader = currentLeader(frame);
-  if (leader === null || !raftGuaranteesApply(frame)) return null;
-  const { config, currentTerm } = leader;
-  const voters = config.voters.length;
-  if (voters < 2 || config.votersOutgoing.length > 0) return null;
-  const last = leader.entries.findLast(({ command }) => command !== null);
-  if (last === undefined) return leader.snapshotIndex === 0 ? { kind: 'elected' } : null;
-  if (last.command === null || !('set' in last.command)) return null;
-  const [key, value] = last.command.set;
-  const write = { index: last.index, key, value, voters, needed: votesForMajority(config, frame) };
-  if (last.index <= highestCommittedIndex(frame)) return { kind: last.term === currentTerm ? 'committed' : 'inherited', ...write };
-  // An entry from an earlier term is not committed by counting copies (paper §5.4.2).
-  return last.term === currentTerm ? { kind: 'copying', ...write } : null;
 }

@@ -4,13 +4,10 @@
  */
 import { PanelRight, Pause, Play, RotateCcw, Search } from 'lucide-react';
 import { useEffect, useState } from 'react';
-import { plainText } from '../../../i18n/text.ts';
 import { Button, Kbd } from '../../components/Button.tsx';
-import { GlossaryText } from '../../components/GlossaryText.tsx';
 import { LazyBoundary, lazyComponent, MountWhenIdle } from '../../components/lazyComponent.tsx';
-import { RichTextView, LiveAnnouncement } from '../../components/RichTextView.tsx';
+import { LiveAnnouncement } from '../../components/RichTextView.tsx';
 import { useAccidentalClickGuard } from '../../components/useAccidentalClickGuard.ts';
-import { HeadlineTitle, useClusterHeadline } from '../../features/stage/StageHeadline.tsx';
 import { AutoSizedStage } from '../../features/stage/StagePanel.tsx';
 import { usePlayButtonAction } from '../../features/transport/usePlayButtonAction.ts';
 import { CalmPageContext, setLayoutSectionPreference, resetLogsOnNewRun, useLayoutSectionShown } from '../../state/calmParts.ts';
@@ -74,9 +71,8 @@ function CalmBar() {
 
 // The first screen doesn't need these. They are prefetched after it is painted, so that they are ready by the first click.
 
-const SuggestedQuestions = lazyComponent(async () => (await import('./Questions.tsx')).SuggestedQuestions);
-const SelectionExplanation = lazyComponent(async () => (await import('./Questions.tsx')).SelectionExplanation);
-const SuggestedActions = lazyComponent(async () => (await import('./Questions.tsx')).SuggestedActions);
+const Narration = lazyComponent(async () => (await import('./Narration.tsx')).Narration);
+const SuggestedActions = lazyComponent(async () => (await import('./SuggestedActions.tsx')).SuggestedActions);
 const CalmSidePanel = lazyComponent(async () => (await import('./CalmSides.tsx')).CalmSidePanel);
 const CalmTimeStrip = lazyComponent(async () => (await import('./CalmSides.tsx')).CollapsedTimelineStrip);
 const CalmTimeline = lazyComponent(async () => (await import('./CalmSides.tsx')).CalmTimeline);
@@ -84,11 +80,7 @@ const StepAndSpeedControls = lazyComponent(async () => (await import('./CalmSide
 
 function PreloadCalmParts(): null {
   useEffect(() => {
-    void Promise.allSettled(
-      [SuggestedQuestions, SelectionExplanation, CalmSidePanel, CalmTimeStrip, CalmTimeline, StepAndSpeedControls].map(({ preload }) =>
-        preload(),
-      ),
-    );
+    void Promise.allSettled([Narration, CalmSidePanel, CalmTimeStrip, CalmTimeline, StepAndSpeedControls].map(({ preload }) => preload()));
   }, []);
   return null;
 }
@@ -139,50 +131,32 @@ function PrimaryPlayButton({ first }: { first: boolean }) {
   );
 }
 
-const QUIET_MS = 1000;
-
 /**
  * Renders the text column, which describes the cluster's current state, or introduces Raft before the run has started (`first`).
  * The panel `answer`, which explains the selection, replaces that text.
  */
 function NarrationColumn({ first, answer }: { first: boolean; answer: PanelDefinition | null }) {
-  const { title, detail } = useClusterHeadline();
   const { now, first: words } = useWords().calm;
   const computers = useClusterState((state) => state.frame.nodes.length);
-  const sentences = title.map(({ text }) => plainText(text));
-  const spoken = first ? `${words.sentence(computers)} ${words.then}` : [...sentences, plainText(detail)].join(' ');
+  const introduction = first ? `${words.sentence(computers)} ${words.then}` : '';
   return (
     <section className={nowColumnStyles.column} aria-label={now} data-region="now">
-      {answer !== null ? (
-        <LazyBoundary>
-          <SelectionExplanation panel={answer} back={sentences[0] ?? now} />
-        </LazyBoundary>
-      ) : first ? (
-        <div key="first" className={nowColumnStyles.first}>
+      {first && answer === null ? (
+        <div className={nowColumnStyles.first}>
           <h2 className={nowColumnStyles.sentence}>{words.sentence(computers)}</h2>
           <p className={nowColumnStyles.then}>{words.then}</p>
         </div>
       ) : (
-        <div key="now" className={nowColumnStyles.now}>
-          <h2 className={nowColumnStyles.title}>
-            <HeadlineTitle title={title} explained />
-          </h2>
-          <p className={nowColumnStyles.detail}>
-            {detail.map((part, i) =>
-              typeof part === 'string' ? <GlossaryText key={i} text={part} /> : <RichTextView key={i} text={[part]} />,
-            )}
-          </p>
-          <LazyBoundary>
-            <SuggestedQuestions />
-          </LazyBoundary>
-        </div>
+        <LazyBoundary fallback={<div className={nowColumnStyles.now} />}>
+          <Narration answer={answer} />
+        </LazyBoundary>
       )}
       <MountWhenIdle>
         <LazyBoundary>
           <SuggestedActions away={answer !== null} />
         </LazyBoundary>
       </MountWhenIdle>
-      <LiveAnnouncement text={spoken} minIntervalMs={QUIET_MS} initialText={spoken} />
+      <LiveAnnouncement text={introduction} minIntervalMs={0} initialText={introduction} />
     </section>
   );
 }

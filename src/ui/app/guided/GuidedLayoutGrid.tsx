@@ -18,7 +18,7 @@ import { type LayoutBreakpoint, setPresenting, useMediaQuery } from '../../state
 import { openDialog, showTab, uiStore, useUiState } from '../../state/uiStore.ts';
 import { MinimalTopBar } from '../TopBarParts.tsx';
 import { CalmLayoutGrid } from '../calm/CalmLayoutGrid.tsx';
-import { SelectionExplanation } from '../calm/Questions.tsx';
+import { SelectionExplanation } from '../calm/SelectionExplanation.tsx';
 import { ErrorBoundary } from '../ErrorBoundary.tsx';
 import { findPanelOrFirst, panelsInDock, type PanelDefinition, useAvailablePanels } from '../panel.ts';
 import { PanelView } from '../PanelView.tsx';

@@ -20,6 +20,7 @@ import { useIsCalmPage } from '../../state/calmParts.ts';
 import { useDownloadStepwiseScenario } from '../../state/files.ts';
 import { useAllWords, useWords } from '../../state/language.tsx';
 import { useCluster, useClusterState } from '../../state/PageProvider.tsx';
+import { useUiState } from '../../state/uiStore.ts';
 import {
   FieldValueTable,
   MissingSelectionNotice,
@@ -205,7 +206,10 @@ function EventInspector({ id }: { id: EventId }) {
   const { event: labels } = useAllWords().inspector;
   const events = useClusterState((state) => state.events);
   const happened = useClusterState((state) => id <= state.frame.eventCount);
-  const event = eventAt(events, id);
+  const selection = useClusterState((state) => state.selection);
+  const asksDeletion = useUiState(({ chosenQuestion }) => chosenQuestion?.about === selection && chosenQuestion.question === 'deleted');
+  const whole = eventAt(events, id);
+  const event = useMemo(() => (whole !== null && asksDeletion ? onlyDeletion(whole) : whole), [whole, asksDeletion]);
   if (event === null) {
     return <MissingSelectionNotice {...labels.gone(id)} />;
   }
@@ -215,6 +219,12 @@ function EventInspector({ id }: { id: EventId }) {
       {happened && <SaveCausesButton id={id} />}
     </>
   );
+}
+
+/** Reduces an event to its deletion of entries, which a more important decision, such as stepping down, would otherwise hide. */
+function onlyDeletion(event: TraceEvent): TraceEvent {
+  const notes = event.notes.filter(({ what }) => what === 'truncated');
+  return notes.length === 0 ? event : { ...event, notes };
 }
 
 /** Renders a button that downloads a scenario with only the steps that led to this event. */

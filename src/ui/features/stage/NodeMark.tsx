@@ -234,9 +234,9 @@ const SQUARE_PITCH = 12;
 const DIGIT_WIDTH = 6.6;
 /** A log of up to this many entries leaves space for a value of `MAX_VALUE_CHARS` characters. */
 const SHORT_LOG_LENGTH = 3;
-const MAX_VALUE_CHARS = 8;
+const MAX_VALUE_CHARS = 9;
 
-/** Returns a text such as `x = 1` if the dict has exactly one key and the text is short enough, otherwise null. */
+/** Returns a text such as `x = pear` if the dict has exactly one key and the text is short enough, otherwise null. */
 function onlyValue(dict: NodeFrame['dict'] | undefined): string | null {
   const [pair] = dict?.size === 1 ? dict : [];
   const text = pair?.join(' = ') ?? null;

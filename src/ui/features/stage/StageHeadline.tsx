@@ -1,60 +1,44 @@
 // The headline above the cluster diagram, which summarises the state of the cluster in a sentence or two.
 
-import { type RefObject, useLayoutEffect, useRef, useState } from 'react';
+import { type ComponentType, type RefObject, useLayoutEffect, useRef, useState } from 'react';
 import { latestViolationBeforeCursor } from '../../../session/facts/brokenInvariants.ts';
 import { clusterHeadlineFacts, type ClusterHeadlineFacts } from '../../../session/facts/headline/headlineFacts.ts';
-import { type LastWriteStatus, lastWriteStatus } from '../../../session/facts/headline/leaderFacts.ts';
 import type { Violation } from '../../../trace/verdict.ts';
 import type { FirstRenderWords } from '../../../i18n/catalogue.ts';
-import { plainText } from '../../../i18n/text.ts';
-import { GlossaryWord } from '../../components/GlossaryText.tsx';
+import { plainText, type RichText } from '../../../i18n/text.ts';
 import { RichTextView, LiveAnnouncement } from '../../components/RichTextView.tsx';
 import { termColors } from '../../components/termColors.ts';
-import { useIsCalmPage } from '../../state/calmParts.ts';
 import { useWords } from '../../state/language.tsx';
 import { useClusterState, usePageState } from '../../state/PageProvider.tsx';
 import styles from './StageHeadline.module.css';
 
 /**
- * Renders the sentences of the status summary above the cluster diagram, each in the colour of its Raft term. With `explained`, a
- * Raft term mentioned in the first sentence opens the glossary's definition of "term".
+ * Renders the sentences of the status summary above the cluster diagram, each in the colour of its Raft term. `Text` renders the
+ * words of one sentence.
  */
 export function HeadlineTitle({
   title,
-  explained = false,
-}: Pick<ReturnType<FirstRenderWords['headline']>, 'title'> & { explained?: boolean }) {
+  Text = RichTextView,
+}: Pick<ReturnType<FirstRenderWords['headline']>, 'title'> & { Text?: ComponentType<{ text: RichText }> }) {
   return title.map(({ text, term, tone }, i) => (
     <span key={i}>
       {i > 0 && ' '}
       <span className={styles.part} data-tone={tone} style={term === null ? undefined : { color: termColors(term).ink }}>
-        {text.map((part, at) =>
-          explained && i === 0 && typeof part !== 'string' && 'term' in part.names ? (
-            <GlossaryWord key={at} entry="term" currentValue={String(part.names.term)} inText>
-              {part.text}
-            </GlossaryWord>
-          ) : (
-            <RichTextView key={at} text={[part]} />
-          ),
-        )}
+        <Text text={text} />
       </span>
     </span>
   ));
 }
 
-/** Returns the headline above the cluster diagram: a title that summarises the cluster's current state, and a line of detail. */
-export function useClusterHeadline(): ReturnType<FirstRenderWords['headline']> {
-  const calm = useIsCalmPage();
+/** Returns the headline above the cluster diagram: a title that summarises the cluster's current state, a line of detail, and their facts. */
+export function useClusterHeadline(): ReturnType<FirstRenderWords['headline']> & { readonly facts: ClusterHeadlineFacts } {
   // Select the facts as a JSON string, so that the many frames with the same headline cause no render.
   const facts = useClusterState((state) =>
-    JSON.stringify([
-      clusterHeadlineFacts(state.frame, state.setup.cluster.options),
-      latestViolationBeforeCursor(state.frame),
-      calm ? lastWriteStatus(state.frame) : null,
-    ]),
+    JSON.stringify([clusterHeadlineFacts(state.frame, state.setup.cluster.options), latestViolationBeforeCursor(state.frame)]),
   );
   const isPaused = usePageState((state) => !state.playing);
-  const [now, broken, log] = JSON.parse(facts) as [ClusterHeadlineFacts, Violation | null, LastWriteStatus | null];
-  return useWords().headline(now, broken, isPaused, log);
+  const [now, broken] = JSON.parse(facts) as [ClusterHeadlineFacts, Violation | null];
+  return { ...useWords().headline(now, broken, isPaused), facts: now };
 }
 
 /** The inner size of an element, in px. */

@@ -1,0 +1,218 @@
+// Builds the text column of free play: the headline with its explanation, the suggested question, and the list of the user's writes.
+
+import type { DictCommand, NodeId } from '../../raft/types.ts';
+import type { FaultResult } from '../../session/facts/headline/faultResults.ts';
+import type { ClusterHeadlineFacts } from '../../session/facts/headline/headlineFacts.ts';
+import type { NarrationFacts } from '../../session/facts/headline/narrationFacts.ts';
+import type { WriteFate } from '../../session/facts/headline/writeFates.ts';
+import type { SuggestedWhyQuestion } from '../../session/facts/suggestions.ts';
+import { joinTexts, plainText, type RichText, say } from '../text.ts';
+import type { ClusterStatusHeadline, HeadlineTitleSentence } from './headline.ts';
+import { capitalize, formatKeyValueWrite, index, node, nodes, pluralize, spellNumber, term, truncateText } from './nouns.ts';
+
+export const narrationWords = {
+  narrate,
+  question,
+  /** Announced to screen readers whenever the button that writes becomes usable. */
+  canWrite: 'You can write now.',
+  writes: { label: 'Your writes', name: capitalizedName, state: writeState },
+};
+
+export interface NarrationText {
+  readonly title: readonly HeadlineTitleSentence[];
+  readonly paragraphs: readonly RichText[];
+  /** The state of the cluster, if the title is about something else. After a write, it starts with the result of a later fault. */
+  readonly status: ClusterStatusHeadline | null;
+}
+
+/** Builds the narration. `cluster` is the headline for `clusterFacts`, which it uses if nothing is more important. */
+function narrate(facts: NarrationFacts, clusterFacts: ClusterHeadlineFacts, cluster: ClusterStatusHeadline): NarrationText {
+  const steady = clusterFacts.kind === 'leads' && clusterFacts.detail.kind === 'log' ? clusterFacts.detail : null;
+  const whoLeads = { title: cluster.title, detail: [] };
+  switch (facts.kind) {
+    case 'broken':
+      // The cluster's title ends with the violation.
+      return { title: cluster.title.slice(-1), paragraphs: [], status: { title: cluster.title.slice(0, -1), detail: cluster.detail } };
+    case 'write': {
+      const [title, ...paragraphs] = describeWrite(facts.write);
+      const noOp = facts.noOp === null ? [] : say`Entry ${index(facts.noOp)} is a no-op, an empty entry that a new leader adds.`;
+      const since = facts.fault === null ? [] : [{ text: describeFault(facts.fault)[0], term: null, tone: 'plain' as const }];
+      return outcome([title, ...paragraphs, noOp], { title: [...since, ...cluster.title], detail: [] });
+    }
+    case 'survived':
+      return outcome(
+        [
+          say`${capitalizedName(facts.write.command)} survived the crash.`,
+          say`${node(facts.node)} is down, but ${node(facts.successor)} already had it when it won the election. A node without it couldn’t have won.`,
+        ],
+        whoLeads,
+      );
+    case 'fault':
+      return outcome(describeFault(facts.fault), steady === null ? cluster : whoLeads);
+    case 'cluster': {
+      const allWell = steady !== null && steady.cutOff.length + steady.absent.down.length + steady.absent.paused.length === 0;
+      const detail =
+        allWell && facts.elected !== null
+          ? say`A majority voted for ${node(facts.elected)}. As long as the others hear its heartbeats, none of them asks for votes.`
+          : cluster.detail;
+      return { title: cluster.title, paragraphs: [detail], status: null };
+    }
+  }
+}
+
+/** A title, followed by the paragraphs that explain it. */
+type Outcome = readonly [title: RichText, ...paragraphs: RichText[]];
+
+function outcome([text, ...paragraphs]: Outcome, status: ClusterStatusHeadline): NarrationText {
+  return { title: [{ text, term: null, tone: 'strong' }], paragraphs: paragraphs.filter(({ length }) => length > 0), status };
+}
+
+// Writes.
+
+function writeName(command: DictCommand): string {
+  if ('set' in command) return formatKeyValueWrite({ key: command.set[0], value: command.set[1] });
+  if ('delete' in command) return `the removal of ${truncateText(command.delete, 12)}`;
+  return 'cas' in command
+    ? `the compare-and-set of ${truncateText(command.cas[0], 12)}`
+    : `the append to ${truncateText(command.append[0], 12)}`;
+}
+
+/** Names a write at the start of a sentence. A key keeps its spelling. */
+function capitalizedName(command: DictCommand): string {
+  return 'set' in command ? writeName(command) : capitalize(writeName(command));
+}
+
+type FateOf<K extends WriteFate['kind']> = Extract<WriteFate, { kind: K }>;
+
+const STRAY_COPY = 'No node has it in its log, but a message or a disk still has a copy.';
+
+function describeWrite(write: WriteFate): Outcome {
+  const name = capitalizedName(write.command);
+  switch (write.kind) {
+    case 'unhandled':
+      return [say`${name} is waiting.`, say`${node(write.to)} hasn’t handled it yet.`];
+    case 'refused':
+      return [say`${name} was refused.`, say`${node(write.to)} didn’t add it to its log. Only an active leader accepts writes.`];
+    case 'waiting': {
+      const noOk = write.reply === 'unknown' ? say`Your client got no OK, but it may still be committed.` : [];
+      return [say`${name} is waiting.`, joinTexts([describeCopies(write), noOk])];
+    }
+    case 'doomed': {
+      const { holders } = write;
+      const copies = holders.length === 0 ? STRAY_COPY : say`${nodes(holders)} still ${pluralize(holders.length, 'has', 'have')} it.`;
+      return [say`${name} can no longer be committed.`, say`${copies} A newer leader has committed a conflicting entry.`];
+    }
+    case 'committed': {
+      const safe = 'A majority saved it, so every later leader will have it.';
+      if (write.reply === 'ok') return [say`${name} is committed.`, say`${safe} Your client got OK.`];
+      if (write.reply === 'pending') return [say`${name} is committed.`, say`${safe} ${node(write.to)} hasn’t replied to your client yet.`];
+      return [say`${name} is committed, although your client got no OK.`, say`${safe} A write without OK hasn’t necessarily failed.`];
+    }
+    case 'gone':
+      return [say`${name} is gone.`, ...whyGone(write)];
+  }
+}
+
+function describeCopies({ copies, nodes: all, needed, leader }: FateOf<'waiting'>): RichText {
+  if (copies === 0) return [STRAY_COPY];
+  const have = `${copies === 1 && all === 1 ? 'the only node' : `${spellNumber(copies)} of ${spellNumber(all)} nodes`} ${pluralize(copies, 'has', 'have')} it`;
+  if (needed !== null && copies < needed) return say`Only ${have}. It takes ${spellNumber(needed)} to commit it.`;
+  return leader === null
+    ? say`${capitalize(have)}, but no leader has committed it yet.`
+    : say`${capitalize(have)}. ${node(leader)} commits it once it knows that a majority has saved it.`;
+}
+
+function whyGone({ to, had, nodes: all, minority, deletedFrom, replacedBy }: FateOf<'gone'>): RichText[] {
+  if (had.length === 0) return [say`${node(to)} crashed before it handled the write, so your client never got OK.`];
+  const uncommitted = minority
+    ? say`Only ${nodes(had)} had it. ${capitalize(spellNumber(had.length))} of ${spellNumber(all)} isn’t a majority, so it was never committed`
+    : say`${nodes(had)} had it, but no leader committed it`;
+  const removed =
+    replacedBy === null
+      ? say`${nodes(had)} crashed before saving it to disk.`
+      : say`${node(replacedBy.leader)} won ${term(replacedBy.term)} without it, and ${nodes(deletedFrom)} had to delete it.`;
+  return [say`${uncommitted}, and your client never got OK.`, removed];
+}
+
+/** Returns a write's state in a few words, for the list of writes. */
+function writeState(write: WriteFate): string {
+  const on = (copies: number) =>
+    copies === write.nodes && copies > 2 ? `on all ${spellNumber(copies)}` : `on ${spellNumber(copies)} of ${spellNumber(write.nodes)}`;
+  switch (write.kind) {
+    case 'unhandled':
+      return `waiting for ${write.to}`;
+    case 'refused':
+      return `refused by ${write.to}`;
+    case 'waiting':
+    case 'committed':
+      return `${write.kind}, ${on(write.copies)}`;
+    case 'doomed':
+      return 'can’t be committed';
+    case 'gone':
+      return write.deletedFrom.length === 0 ? 'lost in a crash' : `deleted from ${plainText(nodes(write.deletedFrom))}`;
+  }
+}
+
+// Faults and repairs.
+
+function describeFault(fault: FaultResult): Outcome {
+  switch (fault.kind) {
+    case 'down':
+    case 'frozen':
+      return [say`${node(fault.node)} is ${fault.kind}.`];
+    case 'leaderDown':
+      return [say`The leader is down.`];
+    case 'tookOver':
+      return [say`${node(fault.successor)} took over from ${node(fault.node)}.`, say`${node(fault.node)} is still down.`];
+    case 'partitioned':
+      return [fault.side === null ? say`Some links are cut.` : say`${nodesAre(fault.side)} partitioned from the rest.`];
+    case 'back':
+      return [say`${node(fault.node)} is back.`, say`It missed no committed entry.`];
+    case 'catchingUp': {
+      const them = pluralize(fault.missing, 'it', 'them');
+      return [
+        say`${node(fault.node)} is back and has missed ${spellNumber(fault.missing)} ${pluralize(fault.missing, 'entry', 'entries')}.`,
+        fault.from === null
+          ? say`It needs a leader that can send ${them}.`
+          : say`The leader, ${node(fault.from)}, is bringing it up to date.`,
+      ];
+    }
+    case 'caughtUp':
+      return [say`${node(fault.node)} has caught up.`, say`It now has every entry that was committed before it came back.`];
+    case 'healed':
+      return describeHeal(fault);
+  }
+}
+
+function describeHeal({ missed, behind }: Extract<FaultResult, { kind: 'healed' }>): Outcome {
+  if (missed.length === 0) return [say`The network has healed.`];
+  if (behind.length > 0) return [say`The network has healed, but ${nodesAre(behind)} still behind.`];
+  const have = pluralize(missed.length, 'has', 'have');
+  return [
+    say`${nodes(missed)} ${have} caught up.`,
+    say`${pluralize(missed.length, 'It', 'They')} now ${have} every entry that was committed before the network healed.`,
+  ];
+}
+
+function nodesAre(ids: readonly NodeId[]): RichText {
+  return say`${nodes(ids)} ${pluralize(ids.length, 'is', 'are')}`;
+}
+
+function question(asked: SuggestedWhyQuestion): string {
+  switch (asked.kind) {
+    case 'waits':
+      return `Why isn’t ${writeName(asked.write)} committed yet?`;
+    case 'committed':
+      return `Why is ${writeName(asked.write)} committed?`;
+    case 'deleted':
+      return `Why was ${writeName(asked.write)} deleted?`;
+    case 'thinksItLeads':
+      return `Why does ${asked.about.node} still think it leads?`;
+    case 'notElected':
+      return asked.hopeless === true ? `Why can’t ${asked.about.node} win?` : `Why isn’t ${asked.about.node} the leader yet?`;
+    case 'leads':
+      return `Why did ${asked.about.node} win?`;
+    case 'down':
+      return `What’s left of ${asked.about.node}?`;
+  }
+}

@@ -1,0 +1,60 @@
+// Defines what the engine records about the user's latest actions. The narration needs this history, such as which nodes once had
+// an entry, and the state of the nodes at one moment doesn't contain it.
+
+import type { DictCommand, LogIndex, NodeId, RequestId, Term } from '../../raft/types.ts';
+import type { RunCommand } from '../../trace/command.ts';
+import type { RequestRecord } from '../../trace/event.ts';
+import type { EventId } from '../../trace/ids.ts';
+
+/** Identifies a log entry: no two entries have the same index and term (paper §5.3). */
+export interface EntryPosition {
+  readonly index: LogIndex;
+  readonly term: Term;
+}
+
+/** The user's latest writes and latest command, up to the cursor. Requests of automatic clients don't count. */
+export interface UserActions {
+  /** The last three writes, oldest first. */
+  readonly writes: readonly TrackedWrite[];
+  readonly latest: TrackedCommand | null;
+}
+
+/** One of the user's writes, and what has happened to its log entry. */
+export interface TrackedWrite {
+  /** The position of the write among the run's commands, counted from 1. */
+  readonly number: number;
+  readonly request: RequestId;
+  readonly to: NodeId;
+  readonly command: DictCommand;
+  readonly reply: RequestRecord['status'];
+  /** Null until a leader has appended the write. */
+  readonly entry: EntryPosition | null;
+  /**
+   * `superseded`: another entry was committed at its index, but a copy of this one still exists. `gone`: no log, disk or message
+   * has it. Only `committed` and `gone` are final.
+   */
+  readonly fate: 'open' | 'superseded' | 'committed' | 'gone';
+  /** The number of commands that had been given when the fate became final. Null until then. */
+  readonly settledAfter: number | null;
+  /** The nodes that have the entry: in memory, or on disk if they are down. Not updated once the fate is final. */
+  readonly holders: readonly NodeId[];
+  /** The nodes that have had the entry at any time before its fate became final. */
+  readonly had: readonly NodeId[];
+  /** The events in which a node deleted the entry to match the log of `leader`, which leads `term`. Oldest first. */
+  readonly deletions: readonly { readonly event: EventId; readonly node: NodeId; readonly leader: NodeId; readonly term: Term }[];
+}
+
+/** A command of the user, with the state of the cluster when it was given. */
+export interface TrackedCommand {
+  /** The position of the command among the run's commands, counted from 1. */
+  readonly number: number;
+  readonly command: RunCommand;
+  /** The node that had won the latest election, if it was still leading just before the command. */
+  readonly leader: NodeId | null;
+  /** The first node to be elected after the command. */
+  readonly successor: NodeId | null;
+  /** The last committed entry when the command was given. */
+  readonly committed: EntryPosition | null;
+  /** The nodes that lacked `committed` at that time. */
+  readonly behind: readonly NodeId[];
+}

@@ -1,0 +1,102 @@
+// Follows the user's latest writes and latest command through the events of a run. The state is immutable and is stored in each
+// checkpoint, so a moment has the same state however it was reached.
+
+import { termAt } from '../../raft/log.ts';
+import type { NodeId, Term } from '../../raft/types.ts';
+import type { Simulation } from '../../simulation/simulation.ts';
+import type { ReadonlyNodeView, TraceEvent } from '../../trace/event.ts';
+import type { EntryPosition, TrackedWrite, UserActions } from '../contract/userActions.ts';
+
+const MAX_WRITES = 3;
+
+export interface UserActionTracking extends UserActions {
+  /** The winner of the latest election, for as long as it leads. */
+  readonly leader: NodeId | null;
+  /** The term of the latest election that had a winner. */
+  readonly ledTerm: Term;
+}
+
+export const noUserActions: UserActionTracking = { writes: [], latest: null, leader: null, ledTerm: 0 };
+
+/**
+ * Returns the state after `event`, which is `before` itself if nothing has changed.
+ * @param committed the last entry that has been committed, up to and including this event
+ */
+export function trackUserActions(
+  before: UserActionTracking,
+  event: TraceEvent,
+  simulation: Simulation,
+  committed: EntryPosition | null,
+): UserActionTracking {
+  let { writes, latest, leader, ledTerm } = before;
+  const { commandsDone: number, observed } = simulation;
+  const { command } = event;
+  // Stalls and the requests of automatic clients are command events too, but the simulation doesn't count them.
+  if (command !== null && number > (latest?.number ?? 0)) {
+    const behind = observed.filter((node) => committed !== null && !holds(node, committed, true)).map(({ id }) => id);
+    latest = { number, command, leader, successor: null, committed, behind };
+    if (command.type === 'propose' && command.command !== null && event.refused === undefined) {
+      const sent = { number, request: simulation.requests.length, to: command.to, command: command.command };
+      writes = [...writes, { ...sent, ...unhandledWrite }].slice(-MAX_WRITES);
+    }
+  }
+  // An event without a node can still drop the last copy of an entry. It changes no node, so any of them will do.
+  const view = observed.find(({ id }) => id === event.node) ?? observed[0];
+  if (view === undefined) return before;
+  if (view.node?.role !== 'leader') leader = view.id === leader ? null : leader;
+  else if (view.node.currentTerm > ledTerm) {
+    leader = view.id;
+    ledTerm = view.node.currentTerm;
+    if (latest?.successor === null) latest = { ...latest, successor: leader };
+  }
+  for (const [i, write] of writes.entries()) {
+    const next = trackWrite(write, event, view, simulation, committed);
+    if (next !== write) writes = writes.with(i, next);
+  }
+  return writes === before.writes && latest === before.latest && leader === before.leader && ledTerm === before.ledTerm
+    ? before
+    : { writes, latest, leader, ledTerm };
+}
+
+const unhandledWrite = { reply: 'pending', entry: null, fate: 'open', settledAfter: null, holders: [], had: [], deletions: [] } as const;
+
+/** Updates a write after `event`, which happened at the node `view`. Returns the same object if nothing has changed. */
+function trackWrite(
+  before: TrackedWrite,
+  event: TraceEvent,
+  view: ReadonlyNodeView,
+  simulation: Simulation,
+  committed: EntryPosition | null,
+): TrackedWrite {
+  const reply = simulation.requests[before.request - 1]?.status ?? before.reply;
+  let write = reply === before.reply ? before : { ...before, reply };
+  if (write.settledAfter !== null) return write;
+  const settle = (fate: 'committed' | 'gone') => ({ ...write, fate, settledAfter: simulation.commandsDone });
+  for (const { what, values } of event.notes)
+    if (what === 'proposed' && values.request === write.request) write = { ...write, entry: { index: values.index, term: values.term } };
+  const { entry, holders, had, deletions } = write;
+  if (entry === null) return reply === 'pending' ? write : settle('gone');
+
+  const { id } = view;
+  const held = holders.includes(id);
+  // The leader that commits an entry may compact it in the same step.
+  const has = holds(view, entry, held && view.node?.role === 'leader');
+  if (has && !held) write = { ...write, holders: [...holders, id], had: had.includes(id) ? had : [...had, id] };
+  if (held && !has) {
+    const message = event.message?.message;
+    const deletion = message === undefined ? [] : [{ event: event.id, node: id, leader: message.from, term: message.term }];
+    write = { ...write, holders: holders.filter((holder) => holder !== id), deletions: [...deletions, ...deletion] };
+  }
+  // An index is first committed by a leader, in an event of its own.
+  if (write.fate === 'open' && (committed?.index ?? 0) >= entry.index) {
+    if (has) return settle('committed');
+    write = { ...write, fate: 'superseded' };
+  }
+  return write.holders.length > 0 || simulation.hasStoredOrPendingCopy(entry.index, entry.term) ? write : settle('gone');
+}
+
+/** Returns whether the node has the entry in memory, or on disk if it is down. If it has compacted that index, returns `ifCompacted`. */
+function holds({ node, disk }: ReadonlyNodeView, { index, term }: EntryPosition, ifCompacted: boolean): boolean {
+  const { log } = node ?? disk;
+  return index < log.snapshotIndex ? ifCompacted : termAt(log, index) === term;
+}

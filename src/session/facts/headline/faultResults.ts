@@ -1,0 +1,80 @@
+// Describes the result of the user's latest command, if that was a fault or a repair: who has taken over, and who is catching up.
+
+import type { NodeId } from '../../../raft/types.ts';
+import type { Frame, NodeFrame } from '../../contract/frame.ts';
+import type { EntryPosition, TrackedCommand } from '../../contract/userActions.ts';
+import { currentLeader, entryCommitStatus, findNode, lastLogIndex, mayShowPredictions, termAt } from '../clusterFacts.ts';
+import { displayedClusterMembership, membershipStatus } from '../members/memberFacts.ts';
+import { listPartitionGroups, partitionFromCuts } from '../partitionGroups.ts';
+import { reachablePeers } from '../whoLeads.ts';
+
+export type FaultResult =
+  /** `down` is for a node that wasn't the leader, and `leaderDown` for a leader that has no successor yet. */
+  | { readonly kind: 'down' | 'leaderDown' | 'frozen'; readonly node: NodeId }
+  | { readonly kind: 'tookOver'; readonly node: NodeId; readonly successor: NodeId }
+  /** `side` is the smaller side if the cuts split the cluster cleanly in two, and otherwise null. */
+  | { readonly kind: 'partitioned'; readonly side: readonly NodeId[] | null }
+  /** The node was restarted or resumed, and lacks `missing` of the entries committed before that. `from` is a leader that can send them. */
+  | { readonly kind: 'catchingUp'; readonly node: NodeId; readonly missing: number; readonly from: NodeId | null }
+  /** The node was restarted or resumed. `back` means that it had missed no committed entry. */
+  | { readonly kind: 'back' | 'caughtUp'; readonly node: NodeId }
+  /** Of the running nodes, those in `missed` lacked a committed entry when the network healed, and those in `behind` still lack it. */
+  | { readonly kind: 'healed'; readonly missed: readonly NodeId[]; readonly behind: readonly NodeId[] };
+
+/** Returns null if the latest command is no fault or repair, a lesson hides conclusions, or Raft's guarantees don't apply. */
+export function latestFaultResult(frame: Frame): FaultResult | null {
+  const latest = frame.userActions?.latest ?? null;
+  if (latest === null || !mayShowPredictions(frame)) return null;
+  const { command, leader, successor } = latest;
+  if (command.type === 'partition' || command.type === 'cut' || command.type === 'heal') {
+    if (frame.cuts.length > 0) return { kind: 'partitioned', side: smallerSide(frame) };
+    return command.type === 'heal' ? healResult(frame, latest) : null;
+  }
+  const node = 'node' in command && command.node !== null ? findNode(frame, command.node) : null;
+  if (node === null) return null;
+  if (command.type === 'crash' && node.status === 'down') {
+    if (leader !== node.id) return { kind: 'down', node: node.id };
+    return successor === null ? { kind: 'leaderDown', node: node.id } : { kind: 'tookOver', node: node.id, successor };
+  }
+  if (command.type === 'pause' && node.status === 'paused') return { kind: 'frozen', node: node.id };
+  const isBack = (command.type === 'restart' || command.type === 'resume') && isRunningMember(frame, node);
+  return isBack ? returnResult(frame, node, latest) : null;
+}
+
+function returnResult(frame: Frame, node: NodeFrame, { committed, behind }: TrackedCommand): FaultResult {
+  if (committed === null || !behind.includes(node.id)) return { kind: 'back', node: node.id };
+  if (hasCommittedEntry(node, committed)) return { kind: 'caughtUp', node: node.id };
+  let matched = Math.min(lastLogIndex(node), committed.index - 1);
+  while (matched > 0 && entryCommitStatus(frame, node, matched) !== 'committed') matched -= 1;
+  const leader = currentLeader(frame);
+  const canSend =
+    leader?.status === 'up' &&
+    leader.currentTerm >= node.currentTerm &&
+    hasCommittedEntry(leader, committed) &&
+    reachablePeers(frame, leader).includes(node);
+  return { kind: 'catchingUp', node: node.id, missing: committed.index - matched, from: canSend ? leader.id : null };
+}
+
+function healResult(frame: Frame, { committed, behind }: TrackedCommand): FaultResult {
+  const missed = frame.nodes.filter((node) => behind.includes(node.id) && isRunningMember(frame, node));
+  return {
+    kind: 'healed',
+    missed: missed.map(({ id }) => id),
+    behind: missed.filter((node) => committed !== null && !hasCommittedEntry(node, committed)).map(({ id }) => id),
+  };
+}
+
+function hasCommittedEntry(node: NodeFrame, { index, term }: EntryPosition): boolean {
+  return index <= node.snapshotIndex || termAt(node, index) === term;
+}
+
+function isRunningMember(frame: Frame, { id, status }: NodeFrame): boolean {
+  return status !== 'down' && membershipStatus(displayedClusterMembership(frame).config, id) !== 'outside';
+}
+
+function smallerSide({ nodes, cuts }: Frame): NodeId[] | null {
+  const ids = nodes.map(({ id }) => id);
+  const [small, large, third] = listPartitionGroups(ids, partitionFromCuts(ids, cuts)).sort((a, b) => a.length - b.length);
+  const isClean = small !== undefined && large !== undefined && third === undefined && cuts.length === 2 * small.length * large.length;
+  return isClean ? small : null;
+}

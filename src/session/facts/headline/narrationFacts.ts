@@ -1,0 +1,59 @@
+/**
+ * Chooses what the headline of free play is about. It is the first of these that applies:
+ *
+ * 1. a broken property;
+ * 2. the fate of the user's latest write;
+ * 3. the result of the user's latest fault or repair;
+ * 4. the state of the cluster (headlineFacts.ts): trouble with the leader, an election, or nothing unusual.
+ *
+ * An outcome under 2 or 3 stays until the user acts again. A write that is still undecided then keeps the headline.
+ */
+import type { LogIndex, NodeId } from '../../../raft/types.ts';
+import type { Frame } from '../../contract/frame.ts';
+import { latestViolationBeforeCursor } from '../brokenInvariants.ts';
+import { currentLeader, logEntryAt, mayShowPredictions } from '../clusterFacts.ts';
+import { type FaultResult, latestFaultResult } from './faultResults.ts';
+import { type WriteFate, writeFates } from './writeFates.ts';
+
+export type NarrationFacts =
+  | { readonly kind: 'broken' }
+  /** `fault` is the result of a later command. `noOp` is the index of the no-op before the user's first write. */
+  | { readonly kind: 'write'; readonly write: WriteFate; readonly fault: FaultResult | null; readonly noOp: LogIndex | null }
+  /** The write was committed before the leader `node` crashed, and `successor` has been elected since. */
+  | { readonly kind: 'survived'; readonly write: WriteFate; readonly node: NodeId; readonly successor: NodeId }
+  | { readonly kind: 'fault'; readonly fault: FaultResult }
+  /** `elected` is the leader if other nodes voted for it and nothing has been written yet. */
+  | { readonly kind: 'cluster'; readonly elected: NodeId | null };
+
+export function narrationFacts(frame: Frame): NarrationFacts {
+  if (latestViolationBeforeCursor(frame) !== null) return { kind: 'broken' };
+  const [write] = writeFates(frame);
+  const fault = latestFaultResult(frame);
+  if (write !== undefined && isLatestWriteCurrent(frame))
+    return { kind: 'write', write, fault, noOp: fault === null ? noOpBeforeFirstWrite(frame) : null };
+  if (write?.kind === 'committed' && fault?.kind === 'tookOver') return { ...fault, kind: 'survived', write };
+  return fault === null ? { kind: 'cluster', elected: leaderWithoutWrites(frame) } : { kind: 'fault', fault };
+}
+
+/** Returns whether the latest write was undecided when the user last acted, or was the last action before the network healed. */
+function isLatestWriteCurrent({ userActions }: Frame): boolean {
+  const write = userActions?.writes.at(-1);
+  const latest = userActions?.latest ?? null;
+  if (write === undefined || latest === null) return false;
+  return (write.settledAfter ?? Infinity) >= latest.number || (latest.command.type === 'heal' && write.number === latest.number - 1);
+}
+
+/** The first write opens the logs, where the user finds an entry that they didn't write. */
+function noOpBeforeFirstWrite(frame: Frame): LogIndex | null {
+  const write = frame.userActions?.writes.at(-1);
+  const leader = currentLeader(frame);
+  if (leader === null || frame.userActions?.writes.length !== 1 || leader.currentTerm !== write?.entry?.term) return null;
+  const before = logEntryAt(leader, write.entry.index - 1);
+  return before?.command === null ? before.index : null;
+}
+
+function leaderWithoutWrites(frame: Frame): NodeId | null {
+  const leader = currentLeader(frame);
+  if (leader === null || !mayShowPredictions(frame) || leader.config.voters.length < 2 || leader.snapshotIndex > 0) return null;
+  return leader.entries.every(({ command }) => command === null) ? leader.id : null;
+}

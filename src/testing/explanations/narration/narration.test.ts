@@ -1,0 +1,264 @@
+// Follows the narration of free play through chosen runs, including faults that the suggested buttons can't cause.
+
+import { expect, it } from 'vitest';
+import { assertDefined } from '../../../base/assert.ts';
+import { narrationFacts } from '../../../session/facts/headline/narrationFacts.ts';
+import { writeFates } from '../../../session/facts/headline/writeFates.ts';
+import { suggestWhyQuestion } from '../../../session/facts/suggestions.ts';
+import { explainEntry } from '../../../session/facts/why/whyEntry.ts';
+import { explainNode, whyQuestionKeyOf } from '../../../session/facts/why/whyNode.ts';
+import { defaultAutoClientSettings } from '../../../trace/client.ts';
+import { defaultDiskSettings, defaultNetworkSettings, emptyClusterSetup } from '../../../trace/run.ts';
+import type { Violation } from '../../../trace/verdict.ts';
+import { chooseByTestTier } from '../../sweep.ts';
+import { CRASH, PARTITION, Player, WRITE } from './player.testkit.ts';
+
+const quickRun = (size = 5, seed = 1) =>
+  Player.start({ seed, cluster: emptyClusterSetup(size), network: defaultNetworkSettings, disk: defaultDiskSettings }, 2000);
+
+/** Commits x = apple, and then writes x = pear to S2 while that is in a minority. */
+async function writeInMinority(): Promise<Player> {
+  const player = await Player.start();
+  await player.press(WRITE, 300);
+  await player.press(PARTITION);
+  await player.press(WRITE, 60);
+  return player;
+}
+
+/** Plays event by event until the title matches. */
+async function stepUntil(player: Player, title: RegExp): Promise<void> {
+  for (let steps = 0; steps < 500 && !title.test(player.text.title); steps += 1)
+    player.page.applyUpdate(await player.page.engine.step(null));
+  expect(player.text.title).toMatch(title);
+}
+
+it('follows a value from its write to the next leader, and undoes each fault in its place', async () => {
+  const player = await Player.start();
+  expect(player.buttons).toEqual(['Write x = apple', 'Crash S2', 'Cut the network']);
+  expect(player.text).toMatchObject({ title: 'S2 leads term 1.', question: 'Why did S2 win?' });
+  expect(player.text.body).toContain('none of them asks for votes.');
+  await player.press(WRITE);
+  expect(player.text).toMatchInlineSnapshot(`
+    {
+      "body": "Only one of five nodes has it. It takes three to commit it. Entry 1 is a no-op, an empty entry that a new leader adds. S2 leads term 1.",
+      "question": "Why isn’t x = apple committed yet?",
+      "title": "x = apple is waiting.",
+      "writes": [
+        "x = apple: waiting, on one of five",
+      ],
+    }
+  `);
+  await player.wait(300);
+  expect(player.text).toMatchObject({ title: 'x = apple is committed.', question: 'Why is x = apple committed?' });
+  await player.press(CRASH);
+  expect(player.text.title).toBe('The leader is down.');
+  expect(player.commandOf(WRITE)).toBeNull();
+  await player.wait(1000);
+  expect(player.text).toMatchInlineSnapshot(`
+    {
+      "body": "S2 is down, but S4 already had it when it won the election. A node without it couldn’t have won. S4 leads term 2.",
+      "question": "Why did S4 win?",
+      "title": "x = apple survived the crash.",
+      "writes": [
+        "x = apple: committed, on all five",
+      ],
+    }
+  `);
+  await player.press(PARTITION);
+  expect(player.buttons).toEqual(['Write x = pear', 'Restart S2', 'Heal the cut']);
+  await player.press(CRASH);
+  await player.press(PARTITION);
+  expect(player.buttons).toEqual(['Write x = pear', `Crash ${player.page.leader.id}`, 'Cut the network']);
+});
+
+it('tells that a write in the minority is gone, until the next action', async () => {
+  const player = await writeInMinority();
+  expect(player.text.body).toContain('Only two of five nodes have it.');
+  await player.wait(1000);
+  expect(player.text.title).toBe('x = pear can no longer be committed.');
+  await player.press(PARTITION, 3000);
+  expect(player.text).toMatchInlineSnapshot(`
+    {
+      "body": "Only S2 and S3 had it. Two of five isn’t a majority, so it was never committed, and your client never got OK. S4 won term 3 without it, and S2 and S3 had to delete it. S2 and S3 have caught up. S4 leads term 3.",
+      "question": "Why was x = pear deleted?",
+      "title": "x = pear is gone.",
+      "writes": [
+        "x = pear: deleted from S2 and S3",
+        "x = apple: committed, on all five",
+      ],
+    }
+  `);
+  await player.press(CRASH);
+  expect(player.text.title).toBe('The leader is down.');
+});
+
+it('tells that a restarted node has missed entries, and then that it has caught up', async () => {
+  const player = await Player.start();
+  await player.press(WRITE, 300);
+  await player.press(CRASH, 1000);
+  await player.press(WRITE, 300);
+  await player.press(CRASH);
+  expect(player.text.title).toBe('S2 is back and has missed two entries.');
+  await player.wait(3000);
+  expect(player.text.title).toBe('S2 has caught up.');
+});
+
+it('tells the same after a rewind past a checkpoint, on a new branch, and after a reload', async () => {
+  const player = await writeInMinority();
+  const { engine } = player.page;
+  await player.wait(1000);
+  const beforeHeal = { event: engine.simulation.eventCount, text: player.text };
+  await player.press(PARTITION, 25_000);
+  const { text, time } = player;
+  expect(engine.history.checkpointBefore(() => true).eventCount).toBeGreaterThan(beforeHeal.event + 1000);
+  player.page.applyUpdate(await engine.seekEvent(beforeHeal.event));
+  expect(player.text).toEqual(beforeHeal.text);
+  player.page.applyUpdate(await engine.seekTime(time));
+  expect(player.text).toMatchObject({ title: text.title, body: text.body, writes: text.writes });
+
+  player.page.applyUpdate(await engine.seekEvent(beforeHeal.event));
+  await player.press(WRITE, 300);
+  expect(player.text.writes).toEqual(['x = plum: committed, on three of five', ...beforeHeal.text.writes]);
+  const { setup, commands, endTime, endEvents } = engine.playedRun();
+  const reloaded = new Player();
+  reloaded.page.applyUpdate(await reloaded.page.engine.open({ setup, commands, until: { time: endTime, events: endEvents } }));
+  expect(reloaded.text.writes).toEqual([]);
+  reloaded.page.applyUpdate(await reloaded.page.engine.seekTime(endTime));
+  expect(reloaded.text).toEqual(player.text);
+});
+
+it.each(['in flight', 'held', 'in an inbox'])('doesn’t call a write gone while its last copy is %s', async (where) => {
+  const player = await Player.start();
+  await player.give({ type: 'partition', groups: [['S2', 'S3']] });
+  if (where === 'in an inbox') await player.give({ type: 'pause', node: 'S3' });
+  await player.press(WRITE);
+  const { id } = assertDefined(
+    player.page.state.frame.inFlight.findLast(({ message }) => message.to === 'S3'),
+    'the entry on its way',
+  );
+  if (where === 'held') await player.give({ type: 'hold', message: id });
+  await player.give({ type: 'crash', node: 'S2' });
+  if (where !== 'in flight') await player.wait(100);
+  expect(player.text.title).toBe('x = apple is waiting.');
+  expect(player.text.body).toContain('a message or a disk still has a copy');
+  await player.give(where === 'in an inbox' ? { type: 'crash', node: 'S3' } : { type: 'drop', message: id });
+  expect(player.text).toMatchObject({ title: 'x = apple is gone.', writes: ['x = apple: lost in a crash'] });
+});
+
+it.each(['a disk', 'an unfinished disk write'])('doesn’t call a write gone while %s has it', async (where) => {
+  const player = await Player.start();
+  const slowDisk = () => player.give({ type: 'slow', node: 'S2', settings: { fsyncMs: [2000, 2000] } });
+  await player.give({ type: 'partition', groups: [['S1', 'S3', 'S4', 'S5']] });
+  if (where !== 'a disk') await slowDisk();
+  await player.press(WRITE, 700);
+  if (where === 'a disk') await slowDisk();
+  await player.press(PARTITION, 500);
+  expect(player.text.title).toBe('x = apple can no longer be committed.');
+  expect(player.text.body).toContain('No node has it in its log');
+  await player.wait(5000);
+  expect(player.text.title).toBe('x = apple is gone.');
+});
+
+it('tells that a write without OK was committed', async () => {
+  const player = await Player.start();
+  await player.press(WRITE, 10);
+  await player.press(CRASH);
+  expect(player.text.body).toContain('Your client got no OK, but it may still be committed.');
+  await stepUntil(player, /^x = apple is committed, although your client got no OK\.$/);
+});
+
+it('tells of writes that never reach a log', async () => {
+  const player = await Player.start();
+  await player.give({ type: 'propose', to: 'S1', command: { delete: 'x' } });
+  expect(player.text).toMatchObject({ title: 'The removal of x was refused.', writes: ['The removal of x: refused by S1'] });
+  await player.give({ type: 'pause', node: 'S2' });
+  expect(player.text.title).toBe('S2 is frozen.');
+  await player.press(WRITE);
+  expect(player.text.body).toContain('S2 hasn’t handled it yet.');
+  await player.press(CRASH);
+  expect(player.text.body).toContain('S2 crashed before it handled the write');
+});
+
+it('follows a write that is compacted as soon as it is committed, and ignores automatic clients', async () => {
+  const player = await Player.start({ cluster: emptyClusterSetup(5, { snapshotThreshold: 1 }) });
+  await player.give({ type: 'startClient', client: 'C1', settings: defaultAutoClientSettings });
+  await player.press(WRITE, 2000);
+  expect(player.page.leader.snapshotIndex).toBeGreaterThan(3);
+  expect(player.text).toMatchObject({ title: 'x = apple is committed.', writes: ['x = apple: committed, on all five'] });
+});
+
+it('draws no conclusion while a lesson hides them or a bug is on, and puts a broken property first', async () => {
+  const player = await writeInMinority();
+  const { frame } = player.page.state;
+  for (const unsure of [
+    { ...frame, hidesConclusions: true },
+    { ...frame, bugs: ['half-is-enough'] },
+  ]) {
+    expect(narrationFacts(unsure)).toEqual({ kind: 'cluster', elected: null });
+    expect(writeFates(unsure)).toEqual([]);
+  }
+  const violation = { property: 'Election Safety', event: 7 } as Violation;
+  const invariants = frame.invariants.slice(0, 1).map((invariant) => ({ ...invariant, violation }));
+  player.page.state = { ...player.page.state, frame: { ...frame, invariants } };
+  expect(player.text).toMatchObject({ title: 'Election Safety was violated at event 7.', writes: [] });
+  expect(player.text.body).toMatch(/^S2 leads term 1/);
+});
+
+it('doesn’t blame a minority if a majority had the write but none of them saved it', async () => {
+  const player = await Player.start();
+  await player.give({ type: 'disk', settings: { fsyncMs: [2000, 2000] } });
+  await player.press(WRITE, 45);
+  for (const { id } of player.page.state.frame.nodes) await player.give({ type: 'crash', node: id });
+  await player.wait(100);
+  expect(player.text.title).toBe('x = apple is gone.');
+  expect(player.text.body).toMatch(/^S1, S2, S3, S4 and S5 had it, but no leader committed it, .* crashed before saving it to disk\./);
+});
+
+it('goes on with the user’s own key, and has no network to cut around one node', async () => {
+  const player = await quickRun(1);
+  expect(player.text.body).not.toContain('the others');
+  await player.give({ type: 'propose', to: 'S1', command: { set: ['k', '41'] } });
+  expect(player.buttons).toEqual(['Write k = apple', 'Crash S1']);
+});
+
+it('calls a leader with three of five the leader, for ten seconds in which the other two ask for votes', async () => {
+  const player = await quickRun();
+  const { id, currentTerm, config } = player.page.leader;
+  const others = config.voters.filter((voter) => voter !== id);
+  await player.give({ type: 'partition', groups: [[id, ...others.slice(2)], others.slice(0, 2)] });
+  const stepMs = chooseByTestTier(250, 10);
+  for (let ms = 0; ms < 10_000; ms += stepMs) {
+    await player.wait(stepMs);
+    expect(player.text.body).toMatch(new RegExp(`^${id} leads term ${currentTerm}(, with three of five)?\\.`));
+  }
+  expect(player.text.body).toContain('for votes and can’t win.');
+  expect(player.text.question).toMatch(/^Why can’t S\d win\?$/);
+});
+
+it('offers only questions that the inspector answers', async () => {
+  const seen = new Set<string>();
+  for (const seed of chooseByTestTier([1], [1, 2, 3])) {
+    const player = await quickRun(5, seed);
+    await player.press(PARTITION);
+    await player.press(WRITE, 1000);
+    for (const button of [2, 0, 2, 0, 1, 2, 1, 1, 0, 2, 1, 2]) {
+      await player.press(button);
+      for (let ms = 0; ms < 300 * seed; ms += 15) {
+        await player.wait(15);
+        const { frame, events } = player.page.state;
+        const question = suggestWhyQuestion({ frame, events });
+        if (question === null) continue;
+        const { about, kind } = question;
+        seen.add(kind);
+        if (about.kind === 'event') {
+          expect(events.find(({ id }) => id === about.event)?.notes.map(({ what }) => what)).toContain('truncated');
+          continue;
+        }
+        const node = player.page.node(about.node);
+        const answers = about.kind === 'node' ? explainNode(frame, events, node) : [explainEntry(frame, events, node, about.index)];
+        expect(answers.map((why) => (why === null ? null : whyQuestionKeyOf(why)))).toContain(kind);
+      }
+    }
+  }
+  expect([...seen].sort()).toEqual(['committed', 'deleted', 'down', 'leads', 'notElected', 'thinksItLeads', 'waits']);
+});
