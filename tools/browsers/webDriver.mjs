@@ -1,6 +1,8 @@
 // Starts WebKitGTK's W3C WebDriver server on a virtual display (Xvfb).
 
 import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { request } from 'node:http';
 import { createServer } from 'node:net';
 
 /** The virtual screen's width, height and colour depth. It is larger than any page under test. */
@@ -28,17 +30,26 @@ export async function startDriver(home) {
     // Don't use desktop services.
     GIO_USE_VFS: 'local',
     NO_AT_BRIDGE: '1',
+    // Paint directly. Without a GPU, compositing runs on emulated OpenGL, which costs more than the page itself.
+    WEBKIT_DISABLE_COMPOSITING_MODE: '1',
+    WEBKIT_SKIA_ENABLE_CPU_RENDERING: '1',
+    // The page has no sound or video, so don't scan the media plugins.
+    GST_PLUGIN_SYSTEM_PATH_1_0: '',
+    // Pages and workers end too soon to repay the optimising compilers, so reserve those for the hottest code.
+    JSC_useFTLJIT: '0',
+    JSC_thresholdForOptimizeAfterWarmUp: '20000',
+    JSC_thresholdForOptimizeAfterLongWarmUp: '20000',
+    JSC_thresholdForOptimizeSoon: '20000',
     // As root, the browser only starts with its sandbox disabled.
     ...(process.getuid?.() === 0 ? { WEBKIT_DISABLE_SANDBOX_THIS_IS_DANGEROUS: '1' } : {}),
   };
   endTogether(spawn('WebKitWebDriver', [`--port=${port}`], { stdio: ['ignore', 'ignore', 'inherit'], env }));
   /** @type {Call} */
   const call = async (method, path, body) => {
-    const response = await fetch(`http://127.0.0.1:${port}${path}`, {
-      method,
-      ...(body === undefined ? {} : { body: JSON.stringify(body) }),
-    });
-    const { value } = /** @type {{ value: any }} */ (await response.json());
+    // `fetch` takes several times as much processor time, and a test makes thousands of calls.
+    const sent = request({ host: '127.0.0.1', port, method, path }).end(body === undefined ? undefined : JSON.stringify(body));
+    const [response] = await once(sent, 'response');
+    const { value } = JSON.parse(Buffer.concat(await response.toArray()).toString());
     if (typeof value?.error === 'string') throw new Error(`${value.error}: ${value.message}`);
     return value;
   };
