@@ -119,9 +119,11 @@ function commandsFor(emit) {
     'script.evaluate': (params) => viewOf(params.target).run(`() => (${toExpression(params.expression)}\n)`, callOf(params)),
     'script.callFunction': (params) => viewOf(params.target).run(params.functionDeclaration, callOf(params)),
     'script.disown': nothing,
-    'script.addPreloadScript': ({ functionDeclaration, userContexts = [] }) => {
+    'script.addPreloadScript': ({ functionDeclaration, userContexts = [], contexts = [] }) => {
       const script = uniqueId('script');
       for (const id of userContexts) visitOf(id).preloads.set(script, functionDeclaration);
+      // A script for one page also runs in the other pages of its user context.
+      for (const context of contexts) viewOf({ context }).visit.preloads.set(script, functionDeclaration);
       return { script };
     },
 
