@@ -16,7 +16,7 @@ import { useTermColors } from '../components/termColors.ts';
 import { useWords, WordsProvider } from '../state/language.tsx';
 import { PageProvider, useClusterState, usePage, usePageState, useGivenClusterState } from '../state/PageProvider.tsx';
 import { useLayoutState, watchWindowSize } from '../state/layoutStore.ts';
-import { useUiState } from '../state/uiStore.ts';
+import { useMode } from '../state/mode.ts';
 import { ErrorBoundary, ErrorPanel } from './ErrorBoundary.tsx';
 import { Shell } from './Shell.tsx';
 import styles from './App.module.css';
@@ -78,7 +78,7 @@ function TermColors(): null {
   const ofFirst = useGivenClusterState(first, ({ frame }) => frame.termsByColor ?? []);
   const ofSecond = useGivenClusterState(second ?? first, ({ frame }) => frame.termsByColor ?? []);
   // Imported logs have their own terms and assign the colours themselves.
-  const foreign = useUiState((state) => state.overlayPage === 'foreign');
+  const foreign = useMode() === 'foreign';
   useTermColors(foreign ? null : mergeTermColorSlots(ofFirst, ofSecond));
   return null;
 }

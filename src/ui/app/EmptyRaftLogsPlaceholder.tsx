@@ -5,7 +5,8 @@ import { TimelineThumbnail } from '../features/library/LibraryCard.tsx';
 import { useSavedRuns } from '../features/library/RecentRuns.tsx';
 import { useAllWords, useLazyDialogWords, useLibraryWords, useNoticeWords } from '../state/language.tsx';
 import { useClusterState, usePage } from '../state/PageProvider.tsx';
-import { openDialog, showOverlayPage } from '../state/uiStore.ts';
+import { showOverlayPage } from '../state/mode.ts';
+import { openDialog } from '../state/uiStore.ts';
 import styles from './EmptyRaftLogsPlaceholder.module.css';
 
 const MAX_RECENT_RUNS = 4;

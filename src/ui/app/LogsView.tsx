@@ -5,6 +5,7 @@ import { LazyBoundary, lazyComponent } from '../components/lazyComponent.tsx';
 import { KeyValueDataPanel } from '../features/dict/KeyValueDataPanel.tsx';
 import { LogsPanel } from '../features/logs/LogsPanel.tsx';
 import { useLayoutState } from '../state/layoutStore.ts';
+import { useMode } from '../state/mode.ts';
 import { useClusterState, usePageState } from '../state/PageProvider.tsx';
 
 // These re-exports serve views that draw the logs at their own size: exported images, embedded pages and the presenter. As a
@@ -25,7 +26,8 @@ const BeforeEntries = lazyComponent(async () => (await import('./EmptyRaftLogsPl
  * blank.
  */
 function useShowsPlaceholder(): boolean {
-  const whole = useLayoutState(({ everything, layout, presenting }) => everything && layout !== 'mobile' && !presenting);
+  const presenting = useMode() === 'room';
+  const whole = useLayoutState(({ everything, layout }) => everything && layout !== 'mobile') && !presenting;
   const alone = usePageState(({ second }) => second === null);
   const empty = useClusterState(({ story, frame }) => story === null && frame.nodes.every((node) => lastLogIndex(node) === 0));
   // Keep showing the logs when the user has only rewound to before the first entry.

@@ -9,9 +9,11 @@ import { LoadingFallback, LazyBoundary, lazyComponent, MountWhenIdle } from '../
 import { type RunFileActions, useRunFiles } from '../features/run/useRunFiles.ts';
 import { StageHeadline } from '../features/stage/StageHeadline.tsx';
 import { Stage } from '../features/stage/Stage.tsx';
+import { isOverlayPageName } from '../state/address/historyEntry.ts';
 import { isChunkLoadError, useWords } from '../state/language.tsx';
 import { useClusterState, usePage, usePageState } from '../state/PageProvider.tsx';
 import { useLayoutBreakpoint, useLayoutState } from '../state/layoutStore.ts';
+import { type RunMode, useMode, useRunMode } from '../state/mode.ts';
 import { trackBookmarks } from '../state/storyNavigation.ts';
 import { type DialogName, openDialog, useUiState } from '../state/uiStore.ts';
 import { CalmLayout } from './calm/CalmLayout.tsx';
@@ -202,24 +204,30 @@ function DeferredParts() {
   );
 }
 
-/** Renders the current layout, overlay page or presentation, with dialogs and notices above it. */
+/** Renders the layout of the run's mode. */
+function RunLayout({ mode }: { mode: RunMode }) {
+  const layout = useLayoutBreakpoint();
+  const everything = useLayoutState((state) => state.everything);
+  if (mode === 'editor') return <EditorLayout layout={layout} />;
+  if (layout === 'mobile') return <MobileLayout />;
+  return everything || mode === 'comparison' ? <WideLayout layout={layout} /> : <CalmLayout layout={layout} panels={panelDefinitions} />;
+}
+
+/** Renders the page's mode, with dialogs and notices above it. */
 export function Shell() {
   const page = usePage();
-  const layout = useLayoutBreakpoint();
-  const over = useUiState((state) => state.overlayPage);
-  const presenting = useLayoutState((state) => state.presenting);
-  // A comparison always uses the full layout.
-  const compared = usePageState((state) => state.second !== null);
-  const calm = useLayoutState((state) => !state.everything) && !compared;
-  const hasCode = useClusterState(({ setup }) => setup.cluster.code !== undefined);
+  const mode = useMode();
+  const runMode = useRunMode();
   const words = useWords();
   useKeyboardShortcuts();
   useUncaughtErrors();
   useEffect(() => trackBookmarks(page), [page]);
   return (
     <DropZone>
-      <Suspense fallback={<LoadingFallback />}>{over !== null && <OverlayPage shows={over} panels={panelDefinitions} />}</Suspense>
-      {presenting && (
+      <Suspense fallback={<LoadingFallback />}>
+        {isOverlayPageName(mode) && <OverlayPage shows={mode} panels={panelDefinitions} />}
+      </Suspense>
+      {mode === 'room' && (
         <ErrorBoundary part={words.app.parts.presentation}>
           <LazyBoundary>
             <Presenter panels={panelDefinitions} />
@@ -227,17 +235,9 @@ export function Shell() {
         </ErrorBoundary>
       )}
       {/* Hide the layout instead of unmounting it, to preserve typed text, open sections and scroll positions. */}
-      <Activity mode={over !== null || presenting ? 'hidden' : 'visible'}>
+      <Activity mode={mode === runMode ? 'visible' : 'hidden'}>
         <Suspense fallback={<LoadingFallback />}>
-          {hasCode && !compared ? (
-            <EditorLayout layout={layout} />
-          ) : layout === 'mobile' ? (
-            <MobileLayout />
-          ) : calm ? (
-            <CalmLayout layout={layout} panels={panelDefinitions} />
-          ) : (
-            <WideLayout layout={layout} />
-          )}
+          <RunLayout mode={runMode} />
         </Suspense>
       </Activity>
       <MountWhenIdle>

@@ -13,10 +13,10 @@ import type { RunCommand } from '../../trace/command.ts';
 import type { FirstRenderWords } from '../../i18n/catalogue.ts';
 import type { RunFileActions } from '../features/run/useRunFiles.ts';
 import { addNode, sendCommandAndNotify, stopClients } from '../state/clusterActions.ts';
-import { setPresenting } from '../state/layoutStore.ts';
 import { selectAdjacentStepUnit, nextPlaybackSpeed, stepBack, stepForward } from '../state/stepping.ts';
 import { skipLessonAnswerPlayback, goToNextChapter, goToPreviousChapter, togglePlayOrRestart } from '../state/storyNavigation.ts';
-import { type DialogName, showOverlayPage, showTab, uiStore } from '../state/uiStore.ts';
+import { isOverlayPageShown, setPresenting, showOverlayPage } from '../state/mode.ts';
+import { type DialogName, showTab } from '../state/uiStore.ts';
 import { collapseStatusLine, showFirstVisitInvitation } from '../state/statusLineStore.ts';
 import { toggleFullLayout, toggleLogsPanel, toggleTimeline } from './layoutToggles.ts';
 
@@ -114,7 +114,7 @@ function selectByNumber({ page, cluster, words }: PageActionContext, key: string
 }
 
 function handleEscape(page: PageController, cluster: ClusterHandle): void {
-  if (uiStore.getState().overlayPage !== null) showOverlayPage(null);
+  if (isOverlayPageShown()) showOverlayPage(null);
   else if (page.store.getState().tool !== 'select') page.setTool('select');
   else if (cluster.store.getState().selection !== null) cluster.select(null);
   else collapseStatusLine(cluster.store.getState());
@@ -339,7 +339,7 @@ const pageActions: readonly PageAction[] = [
     run: (tools) => tools.openDialog('palette'),
   },
   { id: 'waysIn', group: 'page', keys: [], run: () => showFirstVisitInvitation() },
-  { id: 'marks', group: 'page', keys: ['?'], run: (tools) => tools.openDialog(uiStore.getState().overlayPage === null ? 'marks' : 'help') },
+  { id: 'marks', group: 'page', keys: ['?'], run: (tools) => tools.openDialog(isOverlayPageShown() ? 'help' : 'marks') },
   { id: 'help', group: 'page', keys: [], run: (tools) => tools.openDialog('help') },
   { id: 'themeSystem', group: 'page', keys: [], run: ({ page }) => page.setTheme('system') },
   { id: 'themeLight', group: 'page', keys: [], run: ({ page }) => page.setTheme('light') },

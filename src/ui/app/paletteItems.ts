@@ -14,7 +14,8 @@ import { autoOpenLayoutSection, setLayoutSectionPreference } from '../state/calm
 import { sendCommandAndNotify } from '../state/clusterActions.ts';
 import { layoutStore, setLayoutPreferences, textSizes } from '../state/layoutStore.ts';
 import { playbackSpeeds } from '../state/stepping.ts';
-import { showOverlayPage, showTab } from '../state/uiStore.ts';
+import { showOverlayPage } from '../state/mode.ts';
+import { showTab } from '../state/uiStore.ts';
 import { type PageAction, type PageActionId, allPageActions, type PageActionContext, shortcutLabel } from './actions.ts';
 import type { PanelDefinition } from './panel.ts';
 import { panelDefinitions } from './panels.ts';

@@ -5,7 +5,7 @@ import { useCallback, useSyncExternalStore } from 'react';
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import { createLocalStorageItem, hasStoredData } from '../../session/page/storage/deviceStorage.ts';
-import { initialHistoryEntry } from './address/historyEntry.ts';
+import { screenStore } from './mode.ts';
 import { asRecord, PersistentStore } from './persistentStore.ts';
 
 // Larger text scales the whole page, so a "page px" can be larger than a window px. Breakpoints apply to page px: a 1280 px
@@ -109,15 +109,11 @@ const savedPreferences = new PersistentStore<LayoutPreferences>(createLocalStora
 // must be saved before anything else is.
 if (!hasStoredData()) savedPreferences.change(() => ({ everything: false }));
 
-interface LayoutState extends LayoutPreferences, PageScaleAndLayout {
-  /** True in presentation mode, which shows little and makes it large. It survives a reload but isn't saved as a preference. */
-  readonly presenting: boolean;
-}
+type LayoutState = LayoutPreferences & PageScaleAndLayout;
 
 export const layoutStore = createStore<LayoutState>(() => {
   const choices = savedPreferences.store.getState();
-  const presenting = initialHistoryEntry?.shows === 'room';
-  return { ...choices, ...measureWindow(choices.textSize, presenting), presenting };
+  return { ...choices, ...measureWindow(choices.textSize) };
 });
 
 export function useLayoutState<T>(selector: (state: LayoutState) => T): T {
@@ -131,14 +127,8 @@ export function useLayoutBreakpoint(): LayoutBreakpoint {
 /** Changes some layout preferences and saves them. */
 export function setLayoutPreferences(choices: Partial<LayoutPreferences>): void {
   layoutStore.setState(choices);
-  const { textSize, presenting } = layoutStore.getState();
-  if (choices.textSize !== undefined) layoutStore.setState(measureWindow(textSize, presenting));
+  if (choices.textSize !== undefined) layoutStore.setState(measureWindow(choices.textSize));
   savedPreferences.change((now) => ({ ...asRecord(now), ...choices }));
-}
-
-/** Enters or leaves presentation mode. */
-export function setPresenting(presenting: boolean): void {
-  layoutStore.setState({ presenting, ...measureWindow(layoutStore.getState().textSize, presenting) });
 }
 
 /** Sets a panel's size, clamped to its limits. Null restores the default. */
@@ -151,17 +141,17 @@ function clampSize(which: ResizablePanel, size: number): number {
   return Math.min(maxScale, Math.max(min, size));
 }
 
-/** Updates the scale and layout whenever the window is resized. Returns a function that stops this. */
+/** Updates the scale and layout whenever the window or the screen changes. Returns a function that stops this. */
 export function watchWindowSize(): () => void {
-  const measure = (): void => layoutStore.setState(({ textSize, presenting }) => measureWindow(textSize, presenting));
+  const measure = (): void => layoutStore.setState(({ textSize }) => measureWindow(textSize));
   const show = ({ scale }: PageScaleAndLayout): void => document.documentElement.style.setProperty('--scale', String(scale));
   measure();
   show(layoutStore.getState());
   window.addEventListener('resize', measure);
-  const stop = layoutStore.subscribe(show);
+  const stops = [layoutStore.subscribe(show), screenStore.subscribe(measure)];
   return () => {
     window.removeEventListener('resize', measure);
-    stop();
+    for (const stop of stops) stop();
   };
 }
 
@@ -170,11 +160,11 @@ export function pixelRatio(): number {
   return (window.devicePixelRatio || 1) * layoutStore.getState().scale;
 }
 
-function measureWindow(textSize: TextSize, presenting: boolean): PageScaleAndLayout {
+function measureWindow(textSize: TextSize): PageScaleAndLayout {
   if (typeof innerWidth === 'undefined') return { scale: 1, layout: 'desktop', short: false };
   const metrics = computeScaleAndLayout(innerWidth, innerHeight, textSize);
   // Only the scale changes, so that the layout hidden behind the presentation stays as it was.
-  return presenting ? { ...metrics, scale: presentationScale(innerWidth, innerHeight) } : metrics;
+  return screenStore.getState() === 'room' ? { ...metrics, scale: presentationScale(innerWidth, innerHeight) } : metrics;
 }
 
 /** Parses saved preferences, which another version may have written. Missing or invalid fields get their defaults. */

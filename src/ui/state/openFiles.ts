@@ -13,7 +13,7 @@ import { openUrlHash } from './address/openAddress.ts';
 import { importLogFiles } from './importedLogs/importLogFiles.ts';
 import { gradePastedAnswers } from './homework/openHomework.ts';
 import { loadWords } from './language.tsx';
-import { showOverlayPage } from './uiStore.ts';
+import { showOverlayPage } from './mode.ts';
 
 // A saved run becomes a file when the page can't read or replay it and the user downloads it. Another version of the page may be
 // able to open it.

@@ -1,11 +1,10 @@
-// Holds UI state that is never part of a run: the selected tabs, the open dialog and the overlay page.
+// Holds UI state that is never part of a run, such as the selected tabs and the open dialog.
 
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import type { ClientId } from '../../raft/types.ts';
 import type { ClusterHandle, ClusterSelection } from '../../session/contract/cluster.ts';
 import { createLocalStorageItem } from '../../session/page/storage/deviceStorage.ts';
-import { initialHistoryEntry, type OverlayPageName } from './address/historyEntry.ts';
 import { autoOpenLayoutSection, isLayoutSectionShown, showLayoutSection } from './calmParts.ts';
 import { layoutStore, setLayoutPreferences } from './layoutStore.ts';
 
@@ -34,8 +33,6 @@ interface UiState {
   readonly dialog: DialogName | null;
   /** Characters typed after a dialog was requested and before it finished loading. */
   readonly typedAhead: string;
-  /** The overlay page that replaces the run on screen, or null. */
-  readonly overlayPage: OverlayPageName | null;
   /** True if the overlay page shows the run beside its own content. */
   readonly showsRunBeside: boolean;
   readonly compareSide: PhoneComparisonTab;
@@ -57,17 +54,10 @@ function loadTabs(): UiState['tabs'] {
   return { left: left || null, right: right || null, phone: phone || null };
 }
 
-/** Returns the overlay page to restore after a reload. Imported logs are restored later, once they have been read again. */
-function initialOverlayPage(): OverlayPageName | null {
-  const shows = initialHistoryEntry?.shows ?? 'run';
-  return shows === 'run' || shows === 'room' || shows === 'foreign' ? null : shows;
-}
-
 export const uiStore = createStore<UiState>(() => ({
   tabs: loadTabs(),
   dialog: null,
   typedAhead: '',
-  overlayPage: initialOverlayPage(),
   showsRunBeside: false,
   compareSide: 'a',
   operation: null,
@@ -124,12 +114,4 @@ export function bufferKeysForDialog({ key, ctrlKey, metaKey }: Pick<KeyboardEven
   if (key === 'Escape') openDialog(null);
   else if (key === '?' && uiStore.getState().dialog === 'marks') openDialog('help');
   else if (key.length === 1 && !ctrlKey && !metaKey) uiStore.setState(({ typedAhead }) => ({ typedAhead: typedAhead + key }));
-}
-
-/**
- * Shows an overlay page (a full-page view) in place of the run, or the run again if `over` is null. Opening a run closes the
- * overlay page automatically.
- */
-export function showOverlayPage(over: OverlayPageName | null): void {
-  uiStore.setState({ overlayPage: over });
 }

@@ -31,6 +31,7 @@ import {
   usePresentationState,
 } from '../../state/presenting/presentation.ts';
 import { useFrameIgnoringHeartbeats } from '../../state/timelineStore.ts';
+import { isOverlayPageShown, screenStore } from '../../state/mode.ts';
 import { uiStore } from '../../state/uiStore.ts';
 import { useElementSize } from '../../state/useElementSize.ts';
 import { panelsInDock, type PanelDefinition } from '../panel.ts';
@@ -159,8 +160,8 @@ export function Presenter({ panels }: PresenterProps) {
   useEffect(() => {
     beginPresentation(page);
     if (root.current !== null) focusWithoutRing(root.current);
-    // Overlay pages such as the library use the normal scale, so opening one ends the presentation.
-    return uiStore.subscribe(({ overlayPage }) => overlayPage !== null && endPresentation());
+    // Opening an overlay page, such as the library, also ends the lecture plan.
+    return screenStore.subscribe(() => isOverlayPageShown() && endPresentation());
   }, [page]);
   return (
     <div

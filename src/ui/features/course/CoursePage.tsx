@@ -23,7 +23,7 @@ import { clearPolls } from '../../state/presenting/classPolls.ts';
 import { startLecture } from '../../state/presenting/presentation.ts';
 import { useLayoutBreakpoint } from '../../state/layoutStore.ts';
 import { useSeenRaftRules } from '../../state/rulesSeen.ts';
-import { showOverlayPage } from '../../state/uiStore.ts';
+import { showOverlayPage } from '../../state/mode.ts';
 import { clearExerciseProgress, useExerciseProgress } from '../../state/editor/exercises.ts';
 import styles from './CoursePage.module.css';
 import { downloadTextFile } from '../../state/files.ts';

@@ -11,8 +11,8 @@ import { IconButton, SegmentedControl } from '../../components/Controls.tsx';
 import { editorStore, showEditorRail, useEditorState } from '../../state/editor/editorStore.ts';
 import { useWriteRaftWords } from '../../state/language.tsx';
 import { useClusterState, usePage } from '../../state/PageProvider.tsx';
-import { setPresenting } from '../../state/layoutStore.ts';
-import { showOverlayPage, showTab } from '../../state/uiStore.ts';
+import { setPresenting, showOverlayPage } from '../../state/mode.ts';
+import { showTab } from '../../state/uiStore.ts';
 import { openExercise, showExerciseSolution } from '../../state/editor/openExercise.ts';
 import { getTestRunner, STUDENT_CODE_NODE_ID } from '../../state/editor/testResults.ts';
 import {

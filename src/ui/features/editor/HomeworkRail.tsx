@@ -11,7 +11,7 @@ import { CopyableLinkField } from '../../components/CopyableLinkField.tsx';
 import { useEditorState } from '../../state/editor/editorStore.ts';
 import { usePastedAnswers, pageUrlWithHash } from '../../state/homework/openHomework.ts';
 import { useWriteRaftWords } from '../../state/language.tsx';
-import { showOverlayPage } from '../../state/uiStore.ts';
+import { showOverlayPage } from '../../state/mode.ts';
 import { codeHomeworkOf } from '../../state/editor/testResults.ts';
 import styles from './CourseRail.module.css';
 import { TextWithInlineCode, RailLayout, ResetCodeButton, GradingFailureWarning } from './CourseRail.tsx';

@@ -30,7 +30,7 @@ import { openHomeworkTask, currentHomeworkRun, usePastedAnswers, pageUrlWithHash
 import { useHomeworkWords } from '../../state/language.tsx';
 import { useUnmetGoalOverlays } from '../../state/lessons/lessonNavigation.ts';
 import { useClusterState, usePage, usePageState } from '../../state/PageProvider.tsx';
-import { showOverlayPage } from '../../state/uiStore.ts';
+import { showOverlayPage } from '../../state/mode.ts';
 import styles from './HomeworkTaskPanel.module.css';
 
 /**

@@ -41,9 +41,8 @@ import {
 } from '../../state/lessons/lessonNavigation.ts';
 import { openBuiltInRun } from '../../state/builtInRuns.ts';
 import { useClusterState, usePage } from '../../state/PageProvider.tsx';
-import { setPresenting } from '../../state/layoutStore.ts';
 import { skipLessonAnswerPlayback } from '../../state/storyNavigation.ts';
-import { showOverlayPage } from '../../state/uiStore.ts';
+import { setPresenting, showOverlayPage } from '../../state/mode.ts';
 import { PredictionStepView } from './Prediction.tsx';
 import { RevealAnswerStepView } from './Reveal.tsx';
 import { type OpenLessonState, usePredictedLogOverlay, useLesson } from './useLesson.ts';

@@ -11,7 +11,7 @@ import { openBuiltInRun } from '../../state/builtInRuns.ts';
 import { usePage } from '../../state/PageProvider.tsx';
 import { useLayoutBreakpoint } from '../../state/layoutStore.ts';
 import { type StoryBookmarks, useBookmarks } from '../../state/storyNavigation.ts';
-import { showOverlayPage } from '../../state/uiStore.ts';
+import { showOverlayPage } from '../../state/mode.ts';
 import { DifficultyLevel, LibraryCard, type OpenLibraryRunHandler } from './LibraryCard.tsx';
 import { LibrarySuggestions, ContinueStoryCard, LibraryNav } from './LibrarySidebars.tsx';
 import { type LibraryItem, type LibrarySection, buildLibrarySections } from './librarySections.ts';

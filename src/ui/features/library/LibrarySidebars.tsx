@@ -10,7 +10,7 @@ import { useImportedLogsState } from '../../state/importedLogs/importedLogsStore
 import { useLibraryWords } from '../../state/language.tsx';
 import { usePage } from '../../state/PageProvider.tsx';
 import type { StoryBookmarks } from '../../state/storyNavigation.ts';
-import { showOverlayPage } from '../../state/uiStore.ts';
+import { showOverlayPage } from '../../state/mode.ts';
 import { ViolatedPropertyTag, DifficultyLevel, type OpenLibraryRunHandler, TimelineThumbnail, StoryProgressBadge } from './LibraryCard.tsx';
 import { daysAgo, findLastUnfinishedRun, type LibraryItem, type LibrarySection, findNextUnseenRun } from './librarySections.ts';
 import styles from './LibrarySidebars.module.css';

@@ -18,7 +18,7 @@ import { IconButton } from '../../components/Controls.tsx';
 import { downloadScenario, scenarioFileName } from '../../state/files.ts';
 import { useLibraryWords, useNoticeWords } from '../../state/language.tsx';
 import { usePage } from '../../state/PageProvider.tsx';
-import { showOverlayPage } from '../../state/uiStore.ts';
+import { showOverlayPage } from '../../state/mode.ts';
 import { TimelineThumbnail } from './LibraryCard.tsx';
 import { daysAgo } from './librarySections.ts';
 import styles from './RecentRuns.module.css';

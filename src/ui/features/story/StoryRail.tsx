@@ -2,7 +2,8 @@
 import { ChevronLeft, ChevronRight, Presentation } from 'lucide-react';
 import { useStore } from 'zustand';
 import { IconButton } from '../../components/Controls.tsx';
-import { setPresenting, useMediaQuery } from '../../state/layoutStore.ts';
+import { setPresenting } from '../../state/mode.ts';
+import { useMediaQuery } from '../../state/layoutStore.ts';
 import { setStoryCollapsed, storyRailStore } from '../../state/storyNavigation.ts';
 import { usePageState } from '../../state/PageProvider.tsx';
 import { useAllWords } from '../../state/language.tsx';

@@ -12,6 +12,8 @@ export type OverlayPageName = (typeof overlayPageNames)[number];
 /** The screen that the page shows: the run, the run in presentation mode (`room`), or an overlay page. */
 export type AppScreenName = 'run' | 'room' | OverlayPageName;
 
+export const isOverlayPageName = (name: string): name is OverlayPageName => overlayPageNames.some((each) => each === name);
+
 const screenNames: readonly unknown[] = ['run', 'room', ...overlayPageNames];
 
 export interface BrowserHistoryEntry {

@@ -12,8 +12,8 @@ import type { PageController } from '../../../session/contract/page.ts';
 import { runAsPendingOperation } from '../../../session/page/busy.ts';
 import { type RunWithViewSettings, openRunWithView, captureRunWithView } from '../../../session/page/savedView.ts';
 import { loadWords } from '../language.tsx';
-import { setPresenting, layoutStore } from '../layoutStore.ts';
-import { openDialog, showOverlayPage, uiStore } from '../uiStore.ts';
+import { screenStore } from '../mode.ts';
+import { openDialog, uiStore } from '../uiStore.ts';
 import { parseHistoryEntry, type BrowserHistoryEntry, type AppScreenName } from './historyEntry.ts';
 import { openUrlHash } from './openAddress.ts';
 import { addressBarHash } from './shareLinks.ts';
@@ -53,7 +53,7 @@ export class BrowserHistorySync {
     const follow = (): void => this.#syncChapter();
     page.first.store.subscribe(follow);
     page.store.subscribe(follow);
-    watchScreen(() => this.#onScreenChanged());
+    screenStore.subscribe(() => this.#onScreenChanged());
     window.addEventListener('popstate', ({ state }) => {
       browserHistoryWriter.discardPending();
       this.#navigation = this.#navigation.then(() => this.#moveTo(parseHistoryEntry(state)));
@@ -83,7 +83,7 @@ export class BrowserHistorySync {
 
   #onRunOpened(): void {
     this.#changing = false;
-    this.#showsTrial = !this.#isNavigating && currentScreen() === 'numbers';
+    this.#showsTrial = !this.#isNavigating && screenStore.getState() === 'numbers';
     if (this.#isNavigating || this.#showsTrial) return;
     // The engine was restarted with the same run, which needs no new entry.
     if (isSameRun(this.#cachedRuns.get(this.#entry.run)?.run ?? null, this.#page.toSavedRun())) {
@@ -96,7 +96,7 @@ export class BrowserHistorySync {
       return;
     }
     // Opening a run closes the overlay page, unless that page shows the run beside it.
-    const shows = currentScreen();
+    const shows = screenStore.getState();
     this.#entry = this.#newRun(shows === 'room' || uiStore.getState().showsRunBeside ? shows : 'run');
     this.#hash = addressBarHash(this.#page) ?? '';
     browserHistoryWriter.push(this.#entry, this.#hash);
@@ -105,7 +105,7 @@ export class BrowserHistorySync {
   /** Updates the history after an overlay page or a presentation has opened or closed. */
   #onScreenChanged(): void {
     if (this.#isNavigating || this.#changing) return;
-    const shows = currentScreen();
+    const shows = screenStore.getState();
     const { run, shows: before, above } = this.#entry;
     if (shows === before) return;
     if (shows !== 'run') {
@@ -156,7 +156,7 @@ export class BrowserHistorySync {
     if (isOpen && entry !== null) await this.#show(entry);
     this.#isNavigating = false;
     // If the run couldn't be opened, keep the current one and restore its URL.
-    this.#entry = isOpen ? { ...this.#entry, shows: currentScreen() } : { ...this.#entry, above: 0 };
+    this.#entry = isOpen ? { ...this.#entry, shows: screenStore.getState() } : { ...this.#entry, above: 0 };
     this.#write(isOpen ? hash : this.#hash);
   }
 
@@ -167,7 +167,7 @@ export class BrowserHistorySync {
       (await import('../importedLogs/importLogFiles.ts')
         .then(({ restoreImportedLogs }) => restoreImportedLogs(this.#page))
         .catch(() => false));
-    showScreen(isThere ? shows : 'run');
+    screenStore.setState(isThere ? shows : 'run');
   }
 
   async #changeRun(entry: BrowserHistoryEntry | null, hash: string): Promise<boolean> {
@@ -190,7 +190,7 @@ export class BrowserHistorySync {
 
 /** Returns the current run's short URL hash. Null if it has none, or if the Experiments page is open, which writes its own. */
 function currentHash(page: PageController): string | null {
-  return currentScreen() === 'numbers' ? null : addressBarHash(page);
+  return screenStore.getState() === 'numbers' ? null : addressBarHash(page);
 }
 
 /** Returns the hash that the page was loaded with. The user may have changed it before this module started listening. */
@@ -202,22 +202,6 @@ function initialHash(): string {
 function isSameRun(a: SavedRun | null, b: SavedRun | null): boolean {
   const decisive = (run: SavedRun | null): string => JSON.stringify([run?.setup, run?.branches.map(({ commands }) => commands)]);
   return decisive(a) === decisive(b);
-}
-
-/** Returns the name of the current screen. */
-function currentScreen(): AppScreenName {
-  return uiStore.getState().overlayPage ?? (layoutStore.getState().presenting ? 'room' : 'run');
-}
-
-function showScreen(shows: AppScreenName): void {
-  if (shows === currentScreen()) return;
-  setPresenting(shows === 'room');
-  showOverlayPage(shows === 'room' || shows === 'run' ? null : shows);
-}
-
-function watchScreen(listener: () => void): void {
-  uiStore.subscribe((now, before) => now.overlayPage !== before.overlayPage && listener());
-  layoutStore.subscribe((now, before) => now.presenting !== before.presenting && listener());
 }
 
 /**

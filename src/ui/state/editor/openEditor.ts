@@ -10,7 +10,8 @@ import { hasCodeCrashedTab, isCodeTrusted, trustCode } from '../../../session/pa
 import { firstVisitSetup } from '../../../session/page/initialRun.ts';
 import { loadWords } from '../language.tsx';
 import { downloadTextFile } from '../files.ts';
-import { showOverlayPage, showTab } from '../uiStore.ts';
+import { showOverlayPage } from '../mode.ts';
+import { showTab } from '../uiStore.ts';
 import { waitForCodePreviews } from './previewRuns.ts';
 import { editorStore, type OpenEditorDocument, openEditorDocument, showEditorRail, type EditorDocumentSpec } from './editorStore.ts';
 import { getSavedCodeDocument, MY_RAFT_DOCUMENT_NAME } from './savedSources.ts';

@@ -23,7 +23,8 @@ import { editorStore, goToLine, openEditorDocument, showEditorRail, type EditorD
 import { getSavedCodeDocument } from './savedSources.ts';
 import { checkCodeInSandbox, getEditorRunSync } from './editorSync.ts';
 import { loadWords } from '../language.tsx';
-import { showOverlayPage, showTab } from '../uiStore.ts';
+import { showOverlayPage } from '../mode.ts';
+import { showTab } from '../uiStore.ts';
 import { getTestRunner, testsRailOfExercise, buildDemoRun } from './testResults.ts';
 import { getRuleGrader } from './ruleVerdicts.ts';
 import { createDemoClusterRun, waitForCodePreviews, showCodePreviewRun } from './previewRuns.ts';

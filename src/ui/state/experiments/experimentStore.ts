@@ -34,7 +34,8 @@ import { buildSingleBranchFields } from '../../../session/contract/singleBranch.
 import { browserHistoryWriter } from '../address/runHistory.ts';
 import { loadWords } from '../language.tsx';
 import { timelineStore } from '../timelineStore.ts';
-import { showOverlayPage, uiStore } from '../uiStore.ts';
+import { showOverlayPage } from '../mode.ts';
+import { uiStore } from '../uiStore.ts';
 
 export interface ExperimentState {
   readonly input: ExperimentInput;

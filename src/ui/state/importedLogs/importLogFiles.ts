@@ -14,7 +14,8 @@ import type { LogFormatChoice } from '../../../session/importedLogs/workerProtoc
 import { createLocalStorageItem, createSessionStorageItem } from '../../../session/page/storage/deviceStorage.ts';
 import { chooseFiles } from '../files.ts';
 import { loadWords } from '../language.tsx';
-import { openDialog, showOverlayPage, uiStore } from '../uiStore.ts';
+import { showOverlayPage } from '../mode.ts';
+import { openDialog, uiStore } from '../uiStore.ts';
 import {
   importedLogsStore,
   type LogImportState,

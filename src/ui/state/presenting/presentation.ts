@@ -27,10 +27,9 @@ import {
   resetLessonStep,
   playStepSolution,
 } from '../lessons/lessonNavigation.ts';
-import { setPresenting } from '../layoutStore.ts';
+import { setPresenting } from '../mode.ts';
 import { stepBack, stepForward } from '../stepping.ts';
 import { goToNextChapter, goToPreviousChapter } from '../storyNavigation.ts';
-import { showOverlayPage } from '../uiStore.ts';
 import { pollOptionsOf, setPollHandCount, pollKeyOf, startNewPoll } from './classPolls.ts';
 
 /**
@@ -173,7 +172,6 @@ export function beginPresentation(page: PageController): void {
 export async function startLecture(page: PageController, plan: LecturePlan): Promise<void> {
   await beginLesson(page, plan.parts[0]?.lesson ?? '');
   presentationStore.setState({ plan });
-  showOverlayPage(null);
   setPresenting(true);
 }
 
