@@ -12,7 +12,7 @@ import { animationFrameLoop } from './session/page/animationFrameLoop.ts';
 import { App } from './ui/app/App.tsx';
 import { ErrorPanel } from './ui/app/ErrorBoundary.tsx';
 import { preloadFirstLayout } from './ui/app/lazyLayouts.ts';
-import { openFromUrl, openFromUrlOnFirstVisit } from './ui/state/address/historyEntry.ts';
+import { initialHistoryEntry } from './ui/state/address/historyEntry.ts';
 import { loadTranslation, loadWords, tagChunkLoadErrors, pageLanguage } from './ui/state/language.tsx';
 import { fatalErrorWords } from './i18n/en/failure.ts';
 import './ui/styles/tokens.css';
@@ -38,6 +38,12 @@ function exposeDriver(page: PageController): void {
   Object.defineProperties(window, { playground });
 }
 
+/** Opens what the URL's hash names. The routes are loaded only if there is a hash. */
+async function openFromUrl(page: PageController): Promise<boolean> {
+  const { hash } = location;
+  return hash.length > 1 && (await import('./ui/app/routes/routes.ts')).openInitialUrlHash(page, hash);
+}
+
 /**
  * Starts the app. This is a function because a module with top-level `await` can't share a chunk with the modules that it imports
  * lazily.
@@ -50,7 +56,8 @@ async function start(container: HTMLElement): Promise<void> {
     const notes = new URLSearchParams(location.search).get('notes');
     if (notes !== null) return await (await import('./ui/features/notes/NotesPage.tsx')).startSpeakerNotes(root, notes);
     // Create the page first, so that its workers start while the texts are loading.
-    const page = createPageWithRun([openFromUrlOnFirstVisit, openLastRun, openFromUrl]);
+    // After a reload, the saved run with the user's changes takes precedence over the URL.
+    const page = createPageWithRun(initialHistoryEntry === null ? [openFromUrl, openLastRun] : [openLastRun, openFromUrl]);
     exposeDriver(page);
     const [words] = await Promise.all([loadWords('first'), preloadFirstLayout()]);
     root.render(<App page={page} words={words} />);

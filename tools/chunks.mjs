@@ -63,7 +63,7 @@ const groups = [
       'src/ui/features/stage/targetMenu.ts',
       'src/ui/state/siteUpdates.ts',
       'src/ui/state/unsavedWarning.ts',
-      'src/ui/state/address/runHistory.ts',
+      'src/ui/app/routes/runHistory.ts',
       'src/session/page/storage/autosave.ts',
       'src/i18n/en/noticeWords.ts',
     ),

@@ -76,6 +76,17 @@ test('the rule "cycle" catches files that need each other, once', () => {
   expect(violationsIn(files).map(({ rule }) => rule)).toEqual(['cycle']);
 });
 
+test.each([
+  ['src/ui/state', ['cycle']],
+  ['src/ui/app', []],
+])('a cycle through import() in %s breaks the rules %j', (folder, rules) => {
+  const files = new Map([
+    [`${folder}/a.ts`, `import './b.ts';`],
+    [`${folder}/b.ts`, `void import('./a.ts');`],
+  ]);
+  expect(violationsIn(files).map(({ rule }) => rule)).toEqual(rules);
+});
+
 describe('the rule "name"', () => {
   const broken = (first: string, second: string, path = 'src/trace/b.ts') =>
     violationsIn(

@@ -249,11 +249,12 @@ function findWorkerCodeInPage(all: readonly ParsedFile[]): ArchitectureViolation
   return found;
 }
 
-/** Finds cycles of value imports. Type imports are handled by `findTypeCycles`. */
+/** Finds cycles of value imports, which within ui/state include `import()`. Type imports are handled by `findTypeCycles`. */
 function findImportCycles(all: readonly ParsedFile[]): ArchitectureViolation[] {
   const targets = new Map<string, string[]>();
   for (const { path, edges } of all) {
-    const values = edges.filter(({ kind, specifier }) => kind === 'value' && isRelative(specifier));
+    const kinds = isUnder(path, 'src/ui/state') ? ['value', 'dynamic'] : ['value'];
+    const values = edges.filter(({ kind, specifier }) => kinds.includes(kind) && isRelative(specifier));
     targets.set(
       path,
       values.map(({ specifier }) => targetOf(path, specifier)),

@@ -9,7 +9,7 @@ import { ClientBar } from '../features/client/ClientBar.tsx';
 import { ComparePanel, ComparisonSideHeader, useComparisonLabels } from '../features/compare/ComparePanel.tsx';
 import { CompareLegend, CompareTimeline } from '../features/compare/CompareTimeline.tsx';
 import { InvariantsStatusBadge } from '../features/invariants/InvariantsStatusBadge.tsx';
-import { useRunFiles } from '../features/run/useRunFiles.ts';
+import { useRunFiles } from './useRunFiles.ts';
 import { StatusLine } from '../features/statusLine/StatusLine.tsx';
 import { PlayButtons } from '../features/transport/PlayButtons.tsx';
 import { BranchMenu, VirtualTimeDisplay, BackToNowButton } from '../features/transport/PlaybackBar.tsx';
@@ -20,7 +20,8 @@ import type { LayoutBreakpoint } from '../state/layoutStore.ts';
 import { openDialog, showPhoneComparisonTab, useUiState } from '../state/uiStore.ts';
 import { ErrorBoundary } from './ErrorBoundary.tsx';
 import { OverlayPanel } from './OverlayPanel.tsx';
-import { panelsInDock, isPanelAvailable, type PanelDefinition, phoneTabPanels, phonePanelLabels } from './panel.ts';
+import { phoneTabPanels, phonePanelLabels } from './phonePanels.ts';
+import { panelsInDock, isPanelAvailable, type PanelDefinition } from './panel.ts';
 import { PanelView } from './PanelView.tsx';
 import styles from './ComparisonLayout.module.css';
 

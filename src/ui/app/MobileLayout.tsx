@@ -9,7 +9,8 @@ import { ClusterProvider, useClusterState, usePage, usePageState } from '../stat
 import { showTab, useUiState } from '../state/uiStore.ts';
 import { ErrorBoundary } from './ErrorBoundary.tsx';
 import { ComparisonSideSwitch, GuidedLayout } from './lazyParts.ts';
-import { findPanelOrFirst, type PanelDefinition, type PhonePanel, phoneTabPanels, phonePanelLabels } from './panel.ts';
+import { type PhonePanel, phoneTabPanels, phonePanelLabels } from './phonePanels.ts';
+import { findPanelOrFirst, type PanelDefinition } from './panel.ts';
 import { panelDefinitions as all } from './panels.ts';
 import { PanelView } from './PanelView.tsx';
 import { MobileHeader } from './TopBar.tsx';

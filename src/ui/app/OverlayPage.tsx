@@ -5,7 +5,7 @@ import { type ComponentType, Suspense, useEffect, useRef } from 'react';
 import { Button } from '../components/Button.tsx';
 import { LazyBoundary, lazyComponent } from '../components/lazyComponent.tsx';
 import { InvariantsStatusBadge } from '../features/invariants/InvariantsStatusBadge.tsx';
-import { useRunFiles } from '../features/run/useRunFiles.ts';
+import { useRunFiles } from './useRunFiles.ts';
 import { MobilePlaybackBar } from '../features/transport/PlaybackBar.tsx';
 import type { OverlayPageName } from '../state/address/historyEntry.ts';
 import { focusWithoutRing } from '../state/focus.ts';

@@ -6,7 +6,7 @@ import { Activity, type ComponentType, type DragEvent, type ReactNode, Suspense,
 import type { EngineOutage as Trouble } from '../../session/contract/pageState.ts';
 import { Button } from '../components/Button.tsx';
 import { LoadingFallback, LazyBoundary, lazyComponent, MountWhenIdle } from '../components/lazyComponent.tsx';
-import { type RunFileActions, useRunFiles } from '../features/run/useRunFiles.ts';
+import { type RunFileActions, useRunFiles } from './useRunFiles.ts';
 import { StageHeadline } from '../features/stage/StageHeadline.tsx';
 import { Stage } from '../features/stage/Stage.tsx';
 import { isOverlayPageName } from '../state/address/historyEntry.ts';
@@ -142,7 +142,7 @@ function useCliFiles(files: RunFileActions): void {
   const { notHanded } = useWords().files;
   useEffect(() => {
     if (!new URLSearchParams(location.search).has('handed')) return;
-    import('../state/cliFiles.ts')
+    import('./routes/cliFiles.ts')
       .then(({ openCliFiles }) => openCliFiles(page, files.openFiles))
       .catch(() => page.notify('bad', notHanded));
   }, [files, page, notHanded]);

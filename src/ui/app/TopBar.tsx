@@ -25,7 +25,7 @@ import { setLayoutPreferences, textSizes, useLayoutState } from '../state/layout
 import { showOverlayPage } from '../state/mode.ts';
 import { openDialog, showTab } from '../state/uiStore.ts';
 import { LazyEnabledBugsChip, FullLayoutSwitch, Logo } from './TopBarParts.tsx';
-import { type PhonePanel, phonePanelLabels } from './panel.ts';
+import { type PhonePanel, phonePanelLabels } from './phonePanels.ts';
 import { useActionMenu } from './useActionMenu.ts';
 import styles from './TopBar.module.css';
 

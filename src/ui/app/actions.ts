@@ -11,7 +11,7 @@ import { isLessonRun, hasStoryToShow } from '../../session/facts/story/storyMome
 import { crashLeader } from '../../session/page/faultActions.ts';
 import type { RunCommand } from '../../trace/command.ts';
 import type { FirstRenderWords } from '../../i18n/catalogue.ts';
-import type { RunFileActions } from '../features/run/useRunFiles.ts';
+import type { RunFileActions } from './useRunFiles.ts';
 import { addNode, sendCommandAndNotify, stopClients } from '../state/clusterActions.ts';
 import { selectAdjacentStepUnit, nextPlaybackSpeed, stepBack, stepForward } from '../state/stepping.ts';
 import { skipLessonAnswerPlayback, goToNextChapter, goToPreviousChapter, togglePlayOrRestart } from '../state/storyNavigation.ts';

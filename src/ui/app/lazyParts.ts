@@ -43,7 +43,7 @@ export function startUpdateChecks(page: PageController): void {
  * saved, and recording which Raft rules the user has seen being applied.
  */
 export function startCurrentRunWatchers(page: PageController): void {
-  import('../state/address/runHistory.ts').then(({ BrowserHistorySync }) => new BrowserHistorySync(page)).catch(() => undefined);
+  import('./routes/runHistory.ts').then(({ BrowserHistorySync }) => new BrowserHistorySync(page)).catch(() => undefined);
   import('../state/unsavedWarning.ts').then(({ warnIfUnsaved }) => warnIfUnsaved(page)).catch(() => undefined);
   // No rule can have fired before the first event, so delay the download until then.
   const stop = page.first.store.subscribe(({ frame }) => {

@@ -61,21 +61,6 @@ export function panelsInDock(
   return all.filter((panel) => panel.dock === dock && panel.of === of);
 }
 
-export interface PhonePanel extends PanelDefinition {
-  readonly phone: PhoneTab;
-}
-
-/** Returns the panels that have their own tab on a phone, in list order. */
-export function phoneTabPanels(all: readonly PanelDefinition[], of: PanelDefinition['of'] = 'cluster'): readonly PhonePanel[] {
-  return all.filter((panel): panel is PhonePanel => panel.of === of && panel.phone !== null && !('under' in panel.phone));
-}
-
-/** Returns the panel's tab text and accessible name on a phone. */
-export function phonePanelLabels(panel: PanelDefinition, words: FirstRenderWords): { readonly label: string; readonly name: string } {
-  const { label, phone = { label, name: label } } = panel.words(words);
-  return phone;
-}
-
 /** Returns the panel with the given id, or else the first one. Null if the list is empty. */
 export function findPanelOrFirst<T extends PanelDefinition>(among: readonly T[], id: string | null): T | null {
   return among.find((panel) => panel.id === id) ?? among[0] ?? null;

@@ -10,7 +10,8 @@ import { WordsProvider } from '../state/language.tsx';
 import { showTab } from '../state/uiStore.ts';
 import { MobileLayout } from './MobileLayout.tsx';
 import { WideLayout } from './WideLayout.tsx';
-import { type PanelDefinition, phoneTabPanels } from './panel.ts';
+import { phoneTabPanels } from './phonePanels.ts';
+import { type PanelDefinition } from './panel.ts';
 import { panelDefinitions } from './panels.ts';
 
 // Test files share loaded modules, and one that an earlier file has loaded would not get the mock below.

@@ -5,7 +5,7 @@ import type { ClusterHandle, ClusterState } from '../../session/contract/cluster
 import type { PageController } from '../../session/contract/page.ts';
 import { runAfterNextPaint } from '../../session/page/animationFrameLoop.ts';
 import type { TraceEvent } from '../../trace/event.ts';
-import { useRunFiles } from '../features/run/useRunFiles.ts';
+import { useRunFiles } from './useRunFiles.ts';
 import { useDownloadStepwiseScenario } from '../state/files.ts';
 import { useWords } from '../state/language.tsx';
 import { usePage } from '../state/PageProvider.tsx';

@@ -36,7 +36,7 @@ import { InvariantsStatusBadge } from '../features/invariants/InvariantsStatusBa
 import { StepUnitField } from '../features/transport/PlayButtons.tsx';
 import { CourseStepRail } from '../features/editor/CourseRail.tsx';
 import { RuleExerciseRail, RuleVerdictView } from '../features/editor/RuleRail.tsx';
-import { browserHistoryWriter } from '../state/address/runHistory.ts';
+import { browserHistoryWriter } from '../state/address/historyWriter.ts';
 import { editorStore } from '../state/editor/editorStore.ts';
 import * as files from '../state/files.ts';
 import { WordsProvider } from '../state/language.tsx';

@@ -1,7 +1,4 @@
-/**
- * Holds the state of the status line, and decides whether it shows a first-time visitor's invitation to get started, a violation
- * or the latest event.
- */
+/** Holds the state of the status line: whether it invites a first-time visitor to get started, and which violation is collapsed. */
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import type { ClusterState } from '../../session/contract/cluster.ts';
@@ -30,20 +27,6 @@ export function useStatusLine<T>(selector: (state: StatusLineState) => T): T {
 }
 
 export type StatusLineKind = 'invitation' | 'violation' | 'happened';
-
-/**
- * Decides what the status line shows for a cluster. An invariant violation appears only while playback is at the event in which
- * it was found.
- */
-export function statusLineKindOf(
-  { frame, derived }: Pick<ClusterState, 'frame' | 'derived'>,
-  { invites, folded }: Pick<StatusLineState, 'invites' | 'folded'>,
-  compared: boolean,
-): StatusLineKind {
-  if (invites && derived === null && !compared) return 'invitation';
-  const event = violationAtPlayhead({ frame });
-  return event !== null && event !== folded ? 'violation' : 'happened';
-}
 
 /** Returns the event at the playhead if it violated a property, or else null. */
 export function violationAtPlayhead({ frame }: Pick<ClusterState, 'frame'>): EventId | null {

@@ -5,7 +5,7 @@ import { createStore } from 'zustand/vanilla';
 import type { ClientId } from '../../raft/types.ts';
 import type { ClusterHandle, ClusterSelection } from '../../session/contract/cluster.ts';
 import { createLocalStorageItem } from '../../session/page/storage/deviceStorage.ts';
-import { autoOpenLayoutSection, isLayoutSectionShown, showLayoutSection } from './calmParts.ts';
+import { autoOpenLayoutSection, showLayoutSection } from './calmParts.ts';
 import { layoutStore, setLayoutPreferences } from './layoutStore.ts';
 
 /** An area of the layout that has tabs. */
@@ -79,13 +79,6 @@ export function showTab(place: TabbedLayoutArea, panel: string): void {
   const tabs = { ...uiStore.getState().tabs, [place]: panel };
   uiStore.setState({ tabs });
   tabsStorage.write([tabs.left, tabs.right, tabs.phone].join(' '));
-}
-
-/** Returns the id of the panel beside the cluster diagram, for including in a shareable link. Null if the user hasn't opened one. */
-export function currentSidePanel(): string | null {
-  const { right } = uiStore.getState().tabs;
-  if (layoutStore.getState().everything) return right;
-  return isLayoutSectionShown('logs') ? (right ?? 'logs') : null;
 }
 
 /** Selects `about` (such as a node or a log entry), and opens the inspector panel's answer to the "Why?" question `question`. */

@@ -8,7 +8,7 @@ import { EngineRefusedError } from '../../../session/page/channel/engineClient.t
 import { SCENARIO_VERSION, type ScenarioDocument } from '../../../trace/scenario.ts';
 import { describeCommandRefusal } from '../../../i18n/en/refusals.ts';
 import { plainText } from '../../../i18n/text.ts';
-import { openUrlHash } from '../../state/address/openAddress.ts';
+import { openUrlHash } from '../routes/routes.ts';
 import { shareUrlHashOf } from '../../state/address/shareLinks.ts';
 import { getDisplayedFrame, toDriverClusterState } from './driverState.ts';
 import { withConsentPromptAnswered, runThrowingIfRefused, waitUntilIdle } from './pageCalls.ts';

@@ -11,7 +11,7 @@ import { AutoSizedStage } from '../../features/stage/StagePanel.tsx';
 import { useStory } from '../../features/story/StoryChapterList.tsx';
 import { PlayButtons } from '../../features/transport/PlayButtons.tsx';
 import { MiniTimeline } from '../../features/transport/MiniTimeline.tsx';
-import { openUrlHash } from '../../state/address/openAddress.ts';
+import { openUrlHash } from '../routes/routes.ts';
 import { shareUrlHashOf, currentShortUrlHash } from '../../state/address/shareLinks.ts';
 import { type EmbedPanel, parseEmbedOptions } from '../../state/embed/embedOptions.ts';
 import { loadWords, useWords } from '../../state/language.tsx';

@@ -7,6 +7,7 @@ import { type ReactNode, useState } from 'react';
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import { courseParts } from '../../../grader/testList.ts';
+import type { PageController } from '../../../session/contract/page.ts';
 import { formatCsv } from '../../../session/homework/submissions.ts';
 import { isCountedSubmission, markDuplicateSubmissions } from '../../../session/homework/duplicates.ts';
 import { type ClassCodeAnswers, type CodeAnswerRow, classCodeResultTotals } from '../../../session/homework/codeBatch.ts';
@@ -18,10 +19,15 @@ import { Button } from '../../components/Button.tsx';
 import { CopyableLinkField } from '../../components/CopyableLinkField.tsx';
 import { downloadTextFile } from '../../state/files.ts';
 import { clearSavedAnswers, gradeCodeAnswers, gradeSaveStatusStore, stopGrading } from '../../state/homework/classGrading.ts';
-import { openHomeworkLink, usePastedAnswers, pageUrlWithHash } from '../../state/homework/openHomework.ts';
+import { usePastedAnswers, pageUrlWithHash } from '../../state/homework/openHomework.ts';
 import { useHomeworkWords, useWriteRaftWords } from '../../state/language.tsx';
 import { usePage } from '../../state/PageProvider.tsx';
 import styles from './HomeworkPage.module.css';
+
+/** Opens the link of a coding task or answer, given from its `#` on. */
+async function openInEditor(page: PageController, link: string): Promise<void> {
+  await (await import('../../state/editor/openExercise.ts')).openExercise(page, link.slice(1));
+}
 
 /** Holds the form's contents outside React, so that they survive while the teacher tries the task. */
 const draftStore = createStore<CodeTask>(() => ({ title: '', text: '', stage: 'vote' }));
@@ -79,7 +85,7 @@ export function CodeTaskForm({ kinds }: { kinds: ReactNode }) {
           <CopyableLinkField link={pageUrlWithHash(link)} />
         ) : (
           <>
-            <Button onClick={() => void openHomeworkLink(page, link)}>{form.tryIt}</Button>
+            <Button onClick={() => void openInEditor(page, link)}>{form.tryIt}</Button>
             <Button look="strong" onClick={() => setCopied(link)}>
               {form.copy}
             </Button>
@@ -226,7 +232,7 @@ function SubmissionRow({ row, retry }: { row: CodeAnswerRow; retry: (() => void)
       </td>
       <td className={styles.open}>
         {answer !== null && link !== null && (
-          <button type="button" aria-label={words.open(name)} onClick={() => void openHomeworkLink(page, link)}>
+          <button type="button" aria-label={words.open(name)} onClick={() => void openInEditor(page, link)}>
             {words.openShort}
           </button>
         )}

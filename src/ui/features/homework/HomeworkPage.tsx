@@ -23,7 +23,7 @@ import { IconButton, SegmentedControl } from '../../components/Controls.tsx';
 import { LazyBoundary, lazyComponent } from '../../components/lazyComponent.tsx';
 import { CopyableLinkField } from '../../components/CopyableLinkField.tsx';
 import { RichTextView } from '../../components/RichTextView.tsx';
-import { gradeAnswersFile } from '../../state/openFiles.ts';
+import { readFileText } from '../../../session/importedLogs/decodeBytes.ts';
 import { downloadTextFile, chooseFiles } from '../../state/files.ts';
 import {
   pastedAnswersStore,
@@ -382,7 +382,7 @@ function PasteAnswersForm({ isNone }: { isNone: boolean }) {
   const id = useId();
   const open = (): void =>
     chooseFiles(([file]) => {
-      if (file !== undefined) void gradeAnswersFile(file);
+      if (file !== undefined) void readFileText(file).then((text) => gradePastedAnswers(text, null));
     }, false);
   return (
     <form

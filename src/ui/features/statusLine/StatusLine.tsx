@@ -11,7 +11,7 @@ import { LoadingFallback, lazyComponent } from '../../components/lazyComponent.t
 import { useWords } from '../../state/language.tsx';
 import { openBuiltInRun } from '../../state/builtInRuns.ts';
 import { useClusterState, usePage, usePageState } from '../../state/PageProvider.tsx';
-import { dismissFirstVisitInvitation, statusLineKindOf, type StatusLineKind, useStatusLine } from '../../state/statusLineStore.ts';
+import { dismissFirstVisitInvitation, type StatusLineKind, useStatusLine, violationAtPlayhead } from '../../state/statusLineStore.ts';
 import { diamondPath } from '../../viz/glyphPaths.ts';
 import styles from './StatusLine.module.css';
 
@@ -142,7 +142,12 @@ export function useStatusLineKind(): StatusLineKind {
   const invites = useStatusLine((state) => state.invites);
   const folded = useStatusLine((state) => state.folded);
   const compared = usePageState((state) => state.second !== null);
-  return useClusterState((state) => statusLineKindOf(state, { invites, folded }, compared));
+  return useClusterState((state) => {
+    if (invites && state.derived === null && !compared) return 'invitation';
+    // A violation appears only while playback is at the event in which it was found.
+    const event = violationAtPlayhead(state);
+    return event !== null && event !== folded ? 'violation' : 'happened';
+  });
 }
 
 /**

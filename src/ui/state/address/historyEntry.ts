@@ -1,6 +1,4 @@
-// Defines the state that the page stores with each browser history entry, and opens the run named in the URL at start-up.
-
-import type { InitialRunSource } from '../../../session/page/initialRun.ts';
+// Defines the state that the page stores with each browser history entry.
 
 /**
  * The overlay pages, which replace the run on screen. `foreign` is the imported logs and `numbers` is the experiments. Their
@@ -34,13 +32,3 @@ export function parseHistoryEntry(state: unknown): BrowserHistoryEntry | null {
 
 /** The history entry that was current when the page loaded. Null on a first visit, as opposed to a reload. */
 export const initialHistoryEntry = typeof history === 'undefined' ? null : parseHistoryEntry(history.state);
-
-/** Opens the run named in the URL's hash. The code that parses it is loaded only if there is a hash. */
-export const openFromUrl: InitialRunSource = async (page) => {
-  const { hash } = location;
-  return hash.length > 1 && (await import('./openAddress.ts')).openUrlHash(page, hash);
-};
-
-/** Opens the URL's run only on a first visit. After a reload, the saved run with the user's changes takes precedence. */
-export const openFromUrlOnFirstVisit: InitialRunSource = (page) =>
-  initialHistoryEntry === null ? openFromUrl(page) : Promise.resolve(false);

@@ -14,7 +14,9 @@ import { buildSingleBranchFields } from '../../../session/contract/singleBranch.
 import { editorUrlHash, editorStore } from '../editor/editorStore.ts';
 import { parseBuiltInRunKey, type BuiltInRunId } from '../builtInRuns.ts';
 import { currentStoryKey } from '../storyNavigation.ts';
-import { currentSidePanel } from '../uiStore.ts';
+import { isLayoutSectionShown } from '../calmParts.ts';
+import { layoutStore } from '../layoutStore.ts';
+import { uiStore } from '../uiStore.ts';
 
 /**
  * The contents of a short URL hash that names a built-in run or lesson, such as `#scenario=figure-8-overwritten&at=c` or
@@ -125,6 +127,13 @@ export function shareUrlHashOf(page: PageController, parts: ShareLinkOptions): s
 /** Returns a URL hash that always encodes the whole run, so that it opens the same even if the built-in runs change. */
 export function encodedRunHashOf(page: PageController, parts: ShareLinkOptions): string {
   return writeRunLink(runLinkContentsOf(page, parts));
+}
+
+/** Returns the id of the panel beside the cluster diagram, for including in a shareable link. Null if the user hasn't opened one. */
+export function currentSidePanel(): string | null {
+  const { right } = uiStore.getState().tabs;
+  if (layoutStore.getState().everything) return right;
+  return isLayoutSectionShown('logs') ? (right ?? 'logs') : null;
 }
 
 /** Collects the contents of a link to the current run, with the requested parts. */

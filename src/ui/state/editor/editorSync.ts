@@ -20,7 +20,7 @@ import { startJob } from '../../../session/sandbox/jobs.ts';
 import type { Diagnostic } from '../../../trace/userCodeReport.ts';
 import { changedLineRange } from '../../../base/lineDiff.ts';
 import type { EventId } from '../../../trace/ids.ts';
-import { browserHistoryWriter } from '../address/runHistory.ts';
+import { browserHistoryWriter } from '../address/historyWriter.ts';
 import { asRecord } from '../persistentStore.ts';
 import { editorUrlHash, editorStore, openEditorDocument, showEditorRail, type EditorDocumentSpec } from './editorStore.ts';
 import { getSavedCodeDocument, MY_RAFT_DOCUMENT_NAME } from './savedSources.ts';

@@ -60,11 +60,6 @@ async function openRun(page: PageController, toOpen: EditorDocumentSpec): Promis
   return false;
 }
 
-/** Opens the code editor for the URL hash `#write` (if `place` is null) or `#write=PLACE`, where `place` identifies an exercise. */
-export async function openEditorAtExercise(page: PageController, place: string | null): Promise<boolean> {
-  return place === null ? openEditor(page) : (await import('./openExercise.ts')).openExercise(page, place);
-}
-
 /** Returns to the run that was open before the editor, or starts a new one. The user's source stays saved. */
 export async function leaveEditor(page: PageController): Promise<void> {
   if (runBeforeEditor === null || (await page.openSavedRun(runBeforeEditor)) !== null) await page.newRun(firstVisitSetup);

@@ -31,7 +31,7 @@ import type { TrialId } from '../../../session/experiments/trialProtocol.ts';
 import { ExperimentRunner, TrialRunLoader } from '../../../session/experiments/trialWorkers.ts';
 import { runAsPendingOperation } from '../../../session/page/busy.ts';
 import { buildSingleBranchFields } from '../../../session/contract/singleBranch.ts';
-import { browserHistoryWriter } from '../address/runHistory.ts';
+import { browserHistoryWriter } from '../address/historyWriter.ts';
 import { loadWords } from '../language.tsx';
 import { timelineStore } from '../timelineStore.ts';
 import { showOverlayPage } from '../mode.ts';
@@ -270,7 +270,7 @@ export function markExperimentPageVisible(page: PageController): () => void {
   // After Back, Forward or a reload, the URL hash may name a different experiment.
   const { hash } = browserHistoryWriter;
   if (!isHashOutdated && isExperimentHash(hash) && hash !== experimentHash(experimentStore.getState().input))
-    void startFromHash(page, hash);
+    void startExperimentFromHash(page, hash);
   isHashOutdated = false;
   activePage = page;
   activate(page);
@@ -293,7 +293,7 @@ export function markExperimentPageVisible(page: PageController): () => void {
 }
 
 /** Starts the experiment in a URL hash and returns true. If the hash is invalid, notifies the user and returns false. */
-async function startFromHash(page: PageController, hash: string): Promise<boolean> {
+export async function startExperimentFromHash(page: PageController, hash: string): Promise<boolean> {
   try {
     startExperiment(parseExperimentHash(hash));
     return true;
@@ -303,16 +303,6 @@ async function startFromHash(page: PageController, hash: string): Promise<boolea
     else throw error;
     return false;
   }
-}
-
-/**
- * Opens the experiments page with the experiment in a URL hash. Returns true if the hash is valid and the page already has a run
- * open behind the experiments page.
- */
-export async function openExperimentFromUrl(page: PageController, hash: string): Promise<boolean> {
-  if (!(await startFromHash(page, hash))) return false;
-  showOverlayPage('numbers');
-  return page.toSavedRun() !== null;
 }
 
 function showExperiment(input: ExperimentInput): void {

@@ -23,23 +23,12 @@ import {
   type TaskGoal,
 } from '../../../session/homework/task.ts';
 import { readAnswerLink, readTaskLink, writeTaskLink } from '../../../session/homework/taskLinks.ts';
-import { detectShareLinkKind } from '../../../session/links/link.ts';
 import { LinkError } from '../../../session/links/linkContents.ts';
 import { nodeIdsAfterCommands } from '../../../session/links/version1.ts';
 import { createLocalStorageItem } from '../../../session/page/storage/deviceStorage.ts';
 import type { HomeworkWords } from '../../../i18n/catalogue.ts';
 import { runLinkContentsOf } from '../address/shareLinks.ts';
 import { loadWords } from '../language.tsx';
-
-/**
- * Opens a homework link, given from its `#` on. Returns whether that succeeded; if not, a notice explains why and the current run
- * stays open.
- */
-export async function openHomeworkLink(page: PageController, hash: string): Promise<boolean> {
-  const kind = detectShareLinkKind(hash);
-  if (kind === 'w' || kind === 'c') return (await import('../editor/openExercise.ts')).openExercise(page, hash.slice(1));
-  return kind === 'a' ? openHomeworkAnswer(page, hash) : openHomeworkTask(page, hash, null);
-}
 
 /** Opens a task at its start for the student `name`, which is null if they haven't entered one yet. */
 export function openHomeworkTask(page: PageController, link: string, name: string | null): Promise<boolean> {

@@ -1,47 +1,29 @@
-/**
- * Opens whatever a URL hash names: a built-in run, a lesson, a lecture, an experiment, homework, the editor, or a run encoded in
- * the hash itself.
- */
+// Opens the runs that addresses name: a lesson's step, a built-in run, or a run that is encoded in the address itself.
+
 import { errorToFailure } from '../../../session/page/channel/engineClient.ts';
 import { storyOutlineRows } from '../../../session/facts/story/storyFacts.ts';
 import { type RunLinkContents, LinkError, fingerprintRun } from '../../../session/links/linkContents.ts';
-import { isShareLinkFragment, detectShareLinkKind, readRunLink } from '../../../session/links/link.ts';
+import { readRunLink } from '../../../session/links/link.ts';
 import type { PageController } from '../../../session/contract/page.ts';
 import { restoreViewSettings } from '../../../session/page/savedView.ts';
 import type { RunStory } from '../../../session/contract/runStory.ts';
 import { RUN_VERSION } from '../../../trace/run.ts';
 import type { LazyDialogWords } from '../../../i18n/catalogue.ts';
-import { loadWords } from '../language.tsx';
-import { builtInRunKey, parseBuiltInRunKey, type BuiltInRunId, openBuiltInRun } from '../builtInRuns.ts';
-import { showTab } from '../uiStore.ts';
-import { parseShortUrlHash, currentShortUrlHash } from './shareLinks.ts';
+import { loadWords } from '../../state/language.tsx';
+import { builtInRunKey, parseBuiltInRunKey, type BuiltInRunId, openBuiltInRun } from '../../state/builtInRuns.ts';
+import { showTab } from '../../state/uiStore.ts';
+import { currentShortUrlHash } from '../../state/address/shareLinks.ts';
 
-/**
- * Opens what `hash` names and returns whether that succeeded. On failure the current run stays open, and a notice explains why,
- * unless the hash names nothing at all.
- */
-export async function openUrlHash(page: PageController, hash: string): Promise<boolean> {
-  const kind = detectShareLinkKind(hash);
-  if (kind === 'q' || /^#ask(=|$)/.test(hash)) return (await import('../experiments/experimentStore.ts')).openExperimentFromUrl(page, hash);
-  if (kind !== null && kind !== 'r') return (await import('../homework/openHomework.ts')).openHomeworkLink(page, hash);
-  if (isShareLinkFragment(hash)) return openLink(page, hash);
-  const [, talk] = /^#talk=(\d{1,3})$/.exec(hash) ?? [];
-  if (talk !== undefined) return (await import('../presenting/presentation.ts')).openLectureByLength(page, talk);
-  const [write, place] = /^#write(?:=(.+))?$/.exec(hash) ?? [];
-  if (write !== undefined) return (await import('../editor/openEditor.ts')).openEditorAtExercise(page, place ?? null);
-  const named = parseShortUrlHash(hash);
-  if (named === null) return false;
-  return 'lesson' in named.offered ? openStep(page, named.offered.lesson, named.at) : openRun(page, named.offered, named.at);
-}
-
-async function openStep(page: PageController, lesson: string, at: string | null): Promise<boolean> {
+/** Opens a lesson at the step `at`, counted from 1, or else where the student left off. */
+export async function openLessonAt(page: PageController, lesson: string, at: string | null): Promise<boolean> {
   const step = /^[1-9]\d?$/.test(at ?? '') ? Number(at) - 1 : undefined;
-  const isOpen = await (await import('../lessons/lessonNavigation.ts')).openLesson(page, lesson, step);
+  const isOpen = await (await import('../../state/lessons/lessonNavigation.ts')).openLesson(page, lesson, step);
   if (!isOpen) page.notify('bad', (await loadWords('asked')).share.noLesson(lesson));
   return isOpen;
 }
 
-async function openRun(page: PageController, runId: BuiltInRunId, at: string | null): Promise<boolean> {
+/** Opens a built-in run at `at`: a chapter's letter, an event number or a time. */
+export async function openBuiltInRunAt(page: PageController, runId: BuiltInRunId, at: string | null): Promise<boolean> {
   if (at !== null && isAlreadyOpen(page, runId)) page.pause();
   else if (!(await openBuiltInRun(page, await loadWords('first'), runId))) return false;
   const { story, frame } = page.first.store.getState();
@@ -68,7 +50,7 @@ function isAlreadyOpen(page: PageController, runId: BuiltInRunId): boolean {
   );
 }
 
-async function openLink(page: PageController, hash: string): Promise<boolean> {
+export async function openRunLink(page: PageController, hash: string): Promise<boolean> {
   const { share: words } = await loadWords('asked');
   try {
     const link = readRunLink(hash);

@@ -1,19 +1,19 @@
 // Detects and opens files other than scenarios: user code, images with an embedded run, saved runs, experiments, homework answers
 // and other systems' logs.
 
-import { escapeAndTruncate } from '../../base/escapeText.ts';
-import type { PageController } from '../../session/contract/page.ts';
-import { readFileText } from '../../session/importedLogs/decodeBytes.ts';
-import { findSubmissions } from '../../session/homework/submissions.ts';
-import { isPng, extractRunFromImage } from '../../session/links/runInImage.ts';
-import { runAsPendingOperation } from '../../session/page/busy.ts';
-import { SAVED_RUN_TEXT_PATTERN, parseSavedRun } from '../../session/page/storage/parseSavedRun.ts';
-import { openRunWithView } from '../../session/page/savedView.ts';
-import { openUrlHash } from './address/openAddress.ts';
-import { importLogFiles } from './importedLogs/importLogFiles.ts';
-import { gradePastedAnswers } from './homework/openHomework.ts';
-import { loadWords } from './language.tsx';
-import { showOverlayPage } from './mode.ts';
+import { escapeAndTruncate } from '../../../base/escapeText.ts';
+import type { PageController } from '../../../session/contract/page.ts';
+import { readFileText } from '../../../session/importedLogs/decodeBytes.ts';
+import { findSubmissions } from '../../../session/homework/submissions.ts';
+import { isPng, extractRunFromImage } from '../../../session/links/runInImage.ts';
+import { runAsPendingOperation } from '../../../session/page/busy.ts';
+import { SAVED_RUN_TEXT_PATTERN, parseSavedRun } from '../../../session/page/storage/parseSavedRun.ts';
+import { openRunWithView } from '../../../session/page/savedView.ts';
+import { openUrlHash } from './routes.ts';
+import { importLogFiles } from '../../state/importedLogs/importLogFiles.ts';
+import { gradePastedAnswers } from '../../state/homework/openHomework.ts';
+import { loadWords } from '../../state/language.tsx';
+import { showOverlayPage } from '../../state/mode.ts';
 
 // A saved run becomes a file when the page can't read or replay it and the user downloads it. Another version of the page may be
 // able to open it.
@@ -71,12 +71,8 @@ async function tryOpenAnswers(file: File): Promise<boolean> {
   // Try a cheap pattern first, because log files are long and rarely contain a link.
   if (!/(#|%23)v\d/i.test(head) || findSubmissions(head).submissions.every(({ link }) => link === null)) return false;
   showOverlayPage('homework');
-  await gradeAnswersFile(file);
-  return true;
-}
-
-export async function gradeAnswersFile(file: File): Promise<void> {
   await gradePastedAnswers(await readFileText(file), null);
+  return true;
 }
 
 /** Size in bytes above which a file can't be an experiment. */
@@ -91,12 +87,14 @@ async function tryOpenExperiment(page: PageController, file: File): Promise<bool
   // A scenario has none of these keys, and an experiment with a typo in one of them still has another.
   if (!/^\s*(?:(?:```|~~~).*\s*)?\{/.test(text) || !/"(?:measure|vary|leavesOut)"\s*:/.test(text) || /"cluster"\s*:/.test(text))
     return false;
-  await (await import('./experiments/experimentStore.ts')).openExperimentFile(page, escapeAndTruncate(file.name, MAX_NAME_LENGTH), text);
+  await (
+    await import('../../state/experiments/experimentStore.ts')
+  ).openExperimentFile(page, escapeAndTruncate(file.name, MAX_NAME_LENGTH), text);
   return true;
 }
 
-export { listDroppedFiles } from './importedLogs/importLogFiles.ts';
-export { readFileText } from '../../session/importedLogs/decodeBytes.ts';
+export { listDroppedFiles } from '../../state/importedLogs/importLogFiles.ts';
+export { readFileText } from '../../../session/importedLogs/decodeBytes.ts';
 
 /**
  * Opens a single code file; or the first file if it is an image, a saved run, an experiment or homework answers; or else all
@@ -105,7 +103,7 @@ export { readFileText } from '../../session/importedLogs/decodeBytes.ts';
 export async function openNonScenarioFiles(page: PageController, files: readonly File[]): Promise<boolean> {
   const [first] = files;
   if (first !== undefined && files.length === 1 && /\.[cm]?[jt]s$/i.test(first.name))
-    return (await import('./editor/openEditor.ts')).openCodeFile(page, first).then(() => true);
+    return (await import('../../state/editor/openEditor.ts')).openCodeFile(page, first).then(() => true);
   if (
     first !== undefined &&
     ((await tryOpenImage(page, first)) ||

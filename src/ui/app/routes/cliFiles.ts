@@ -1,7 +1,7 @@
 /** Opens the files that were named on the `raft-playground` command line. The page fetches them from that command's local server. */
-import type { PageController } from '../../session/contract/page.ts';
-import { initialHistoryEntry } from './address/historyEntry.ts';
-import { importLogFiles } from './importedLogs/importLogFiles.ts';
+import type { PageController } from '../../../session/contract/page.ts';
+import { initialHistoryEntry } from '../../state/address/historyEntry.ts';
+import { importLogFiles } from '../../state/importedLogs/importLogFiles.ts';
 
 /**
  * Fetches the files that were named on the command line that serves this page, and passes them to `open`. After a reload, the
@@ -19,7 +19,7 @@ export async function openCliFiles(page: PageController, open: (files: readonly 
  * connection drops.
  */
 async function followWatchedFile(page: PageController): Promise<void> {
-  const { showWatchedFile } = await import('./editor/openEditor.ts');
+  const { showWatchedFile } = await import('../../state/editor/openEditor.ts');
   return new Promise((_, failed) => {
     const source = new EventSource('./handed/watched');
     // Handle updates in order: the first must open a run before the second can change it.

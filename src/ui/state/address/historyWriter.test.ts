@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { RateLimitedHistoryWriter, MAX_HISTORY_WRITES, HISTORY_RATE_WINDOW_MS } from './runHistory.ts';
+import { RateLimitedHistoryWriter, MAX_HISTORY_WRITES, HISTORY_RATE_WINDOW_MS } from './historyWriter.ts';
 import type { BrowserHistoryEntry } from './historyEntry.ts';
 
 /** As WebKit counts them. */

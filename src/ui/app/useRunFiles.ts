@@ -1,14 +1,14 @@
 /** Opens files and pasted text, and exports the current run as a file or to the clipboard. Nothing leaves the user's machine. */
 import { useMemo } from 'react';
-import { escapeAndTruncate } from '../../../base/escapeText.ts';
-import { EngineCallCancelledError, errorToFailure } from '../../../session/page/channel/engineClient.ts';
-import type { ClusterHandle } from '../../../session/contract/cluster.ts';
-import type { PageController } from '../../../session/contract/page.ts';
-import { useCluster, usePage } from '../../state/PageProvider.tsx';
-import type { ScenarioDocument } from '../../../trace/scenario.ts';
-import type { FirstRenderWords } from '../../../i18n/catalogue.ts';
-import { chooseFiles, downloadScenario, scenarioFileName, copyToClipboard } from '../../state/files.ts';
-import { useWords } from '../../state/language.tsx';
+import { escapeAndTruncate } from '../../base/escapeText.ts';
+import { EngineCallCancelledError, errorToFailure } from '../../session/page/channel/engineClient.ts';
+import type { ClusterHandle } from '../../session/contract/cluster.ts';
+import type { PageController } from '../../session/contract/page.ts';
+import { useCluster, usePage } from '../state/PageProvider.tsx';
+import type { ScenarioDocument } from '../../trace/scenario.ts';
+import type { FirstRenderWords } from '../../i18n/catalogue.ts';
+import { chooseFiles, downloadScenario, scenarioFileName, copyToClipboard } from '../state/files.ts';
+import { useWords } from '../state/language.tsx';
 
 /** A size limit above that of any accepted document. Larger files aren't read, and larger pastes aren't parsed. */
 const MAX_FILE_SIZE = 20_000_000;
@@ -42,7 +42,7 @@ async function openFiles(
 ): Promise<void> {
   // If the module that recognises other file types fails to load, treat the file as a scenario. The scenario parser then reports
   // what is wrong with it.
-  const others = await import('../../state/openFiles.ts').catch(() => null);
+  const others = await import('./routes/openFiles.ts').catch(() => null);
   const inFolders = entries.some(({ isDirectory }) => isDirectory) ? await others?.listDroppedFiles(entries).catch(() => []) : [];
   const files = inFolders !== undefined && inFolders.length > 0 ? inFolders : given;
   const [file] = files;
@@ -93,7 +93,7 @@ async function copy(page: PageController, cluster: ClusterHandle, words: FileWor
 }
 
 async function testOf(scenario: string): Promise<string> {
-  const { scenarioToPlaywrightTest } = await import('../../../session/driving/playwrightExport.ts');
+  const { scenarioToPlaywrightTest } = await import('../../session/driving/playwrightExport.ts');
   return scenarioToPlaywrightTest(JSON.parse(scenario) as ScenarioDocument);
 }
 
