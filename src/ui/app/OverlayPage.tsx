@@ -12,13 +12,20 @@ import { focusWithoutRing } from '../state/focus.ts';
 import { useWords } from '../state/language.tsx';
 import { usePage } from '../state/PageProvider.tsx';
 import { useLayoutBreakpoint } from '../state/layoutStore.ts';
-import { showOverlayPage } from '../state/mode.ts';
+import { screenStore, showOverlayPage } from '../state/mode.ts';
+import { isPreviewOpening } from '../state/runPreview.ts';
 import { uiStore } from '../state/uiStore.ts';
 import { ErrorBoundary } from './ErrorBoundary.tsx';
 import type { SimulationBesidePageProps } from './ImportedLogsPage.tsx';
 import type { PanelDefinition } from './panel.ts';
 import { TopBar } from './TopBar.tsx';
 import styles from './OverlayPage.module.css';
+
+/** Closes the overlay page, unless the new run is an experiment's trial or appears beside imported logs. */
+function closeForNewRun(): void {
+  const isBesideLogs = screenStore.getState() === 'foreign' && uiStore.getState().showsRunBeside;
+  if (!isBesideLogs && !isPreviewOpening('experiment')) showOverlayPage(null);
+}
 
 /**
  * Renders one of the pages that cover the simulator (`overlayPages`) and pauses the run behind it. Opening another run or
@@ -35,12 +42,9 @@ export function OverlayPage({ shows, panels }: { shows: OverlayPageName; panels:
     if (root.current?.contains(document.activeElement) === false) focusWithoutRing(root.current);
     page.pause();
     const stops = [
-      page.first.store.subscribe(
-        (now, before) => now.setup !== before.setup && !uiStore.getState().showsRunBeside && showOverlayPage(null),
-      ),
+      page.first.store.subscribe((now, before) => now.setup !== before.setup && closeForNewRun()),
       page.store.subscribe(
-        (now, before) =>
-          now.second !== before.second && (now.second !== null || !uiStore.getState().showsRunBeside) && showOverlayPage(null),
+        (now, before) => now.second !== before.second && (now.second === null ? closeForNewRun() : showOverlayPage(null)),
       ),
     ];
     return () => stops.forEach((stop) => stop());

@@ -208,7 +208,9 @@ export class Autosaver {
     const run = this.#page.toSavedRun();
     if (run === null || this.#row === null) return;
     if (isUntouchedRun(run)) {
-      this.#dependencies.rememberLastRun(null);
+      // An experiment's trial only covers the user's run, which a reload must restore. A preview of code reopens from its address.
+      const isTrial = run.story?.passing === true && run.setup.cluster.code === undefined;
+      if (!isTrial) this.#dependencies.rememberLastRun(null);
       return;
     }
     const view = captureViewSettings(this.#page);

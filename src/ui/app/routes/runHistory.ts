@@ -6,60 +6,60 @@
 //
 // Closing a screen goes back in the history instead of adding an entry. For example, run A → library → course makes three
 // entries, the last with `above: 2`, and closing the course calls `history.go(-2)`.
+//
+// The run of an experiment's trial gets no entry. The entry's own run returns once no overlay page covers the trial.
 
 import type { SavedRun } from '../../../session/contract/engineProtocol.ts';
 import type { PageController } from '../../../session/contract/page.ts';
 import { runAsPendingOperation } from '../../../session/page/busy.ts';
-import { type RunWithViewSettings, openRunWithView, captureRunWithView } from '../../../session/page/savedView.ts';
+import { type RunWithViewSettings, openRunWithView } from '../../../session/page/savedView.ts';
 import { loadWords } from '../../state/language.tsx';
-import { screenStore } from '../../state/mode.ts';
+import { isOverlayPageShown, screenStore } from '../../state/mode.ts';
+import { captureUserRun, isPreviewOpening, previewStore, returnFromPreview, waitForPreviews } from '../../state/runPreview.ts';
 import { openDialog, uiStore } from '../../state/uiStore.ts';
 import { parseHistoryEntry, type BrowserHistoryEntry, type AppScreenName } from '../../state/address/historyEntry.ts';
 import { browserHistoryWriter } from '../../state/address/historyWriter.ts';
-import { openUrlHash } from './routes.ts';
 import { addressBarHash } from '../../state/address/shareLinks.ts';
+import { openUrlHash } from './routes.ts';
 
 /** Maximum number of runs cached for Back and Forward. Older ones are still listed under Recent. */
 const MAX_CACHED_RUNS = 20;
+
+/** A run that the user has left, with the tabs that were selected beside it, such as the editor's. */
+type CachedRun = RunWithViewSettings & Pick<ReturnType<typeof uiStore.getState>, 'tabs'>;
 
 /** Keeps the browser's history and the open run in step, in both directions. */
 export class BrowserHistorySync {
   readonly #page: PageController;
   /** The runs that the user has left, by their id in the history. The most recent comes last. */
-  readonly #cachedRuns = new Map<string, RunWithViewSettings>();
+  readonly #cachedRuns = new Map<string, CachedRun>();
   /** The current history entry. `#hash` is its URL from the `#` on. */
   #entry: BrowserHistoryEntry;
   #hash = '';
+  /** The short URL hash of the run that an experiment's trial has replaced. */
+  #hashBehindTrial = '';
   #runs = 0;
-  /** True while Back or Forward is being handled. The run being opened then already has an entry. */
-  #isNavigating = false;
+  /** The number of navigations that are queued or being handled. Meanwhile, changes of the run or the screen write no entries. */
+  #navigations = 0;
   /** True while another run is being opened and has no entry yet. */
   #changing = false;
   /** True after asking the browser to go back to the run's own entry. */
   #returning = false;
-  /**
-   * True while the page temporarily shows the run of an experiment's trial. That run gets no entry, and the entry's own run is
-   * restored afterwards.
-   */
-  #showsTrial = false;
-  #navigation: Promise<void> = Promise.resolve();
 
   constructor(page: PageController) {
     this.#page = page;
     const there = parseHistoryEntry(history.state);
     const missed = there === null && location.hash !== initialHash();
     this.#entry = there ?? this.#newRun();
+    browserHistoryWriter.acknowledgeNavigation();
     if (!missed) this.#write(currentHash(page) ?? location.hash);
     page.watchRuns({ beforeSwitch: () => this.#onRunLeaving(), opened: () => this.#onRunOpened() });
     const follow = (): void => this.#syncChapter();
     page.first.store.subscribe(follow);
     page.store.subscribe(follow);
     screenStore.subscribe(() => this.#onScreenChanged());
-    window.addEventListener('popstate', ({ state }) => {
-      browserHistoryWriter.discardPending();
-      this.#navigation = this.#navigation.then(() => this.#moveTo(parseHistoryEntry(state)));
-    });
-    if (missed || this.#entry.shows === 'foreign') this.#navigation = this.#moveTo(there);
+    window.addEventListener('popstate', ({ state }) => this.#onPopState(parseHistoryEntry(state)));
+    if (missed || this.#entry.shows === 'foreign') this.#onPopState(there);
     else this.#onScreenChanged();
   }
 
@@ -69,23 +69,24 @@ export class BrowserHistorySync {
   }
 
   #cacheCurrentRun(): void {
-    const left = captureRunWithView(this.#page);
-    if (left === null || this.#showsTrial) return;
+    const left = captureUserRun(this.#page);
+    if (left === null) return;
     this.#cachedRuns.delete(this.#entry.run);
-    this.#cachedRuns.set(this.#entry.run, left);
+    this.#cachedRuns.set(this.#entry.run, { ...left, tabs: uiStore.getState().tabs });
     const [oldest] = this.#cachedRuns.keys();
     if (this.#cachedRuns.size > MAX_CACHED_RUNS && oldest !== undefined) this.#cachedRuns.delete(oldest);
   }
 
   #onRunLeaving(): void {
+    if (!isTrialShown()) this.#hashBehindTrial = addressBarHash(this.#page) ?? '';
+    if (isPreviewOpening('experiment')) return;
     this.#changing = true;
-    if (!this.#isNavigating) this.#cacheCurrentRun();
+    if (this.#navigations === 0) this.#cacheCurrentRun();
   }
 
   #onRunOpened(): void {
     this.#changing = false;
-    this.#showsTrial = !this.#isNavigating && screenStore.getState() === 'numbers';
-    if (this.#isNavigating || this.#showsTrial) return;
+    if (this.#navigations > 0 || isPreviewOpening('experiment')) return;
     // The engine was restarted with the same run, which needs no new entry.
     if (isSameRun(this.#cachedRuns.get(this.#entry.run)?.run ?? null, this.#page.toSavedRun())) {
       this.#onScreenChanged();
@@ -96,44 +97,56 @@ export class BrowserHistorySync {
       this.#onScreenChanged();
       return;
     }
-    // Opening a run closes the overlay page, unless that page shows the run beside it.
-    const shows = screenStore.getState();
-    this.#entry = this.#newRun(shows === 'room' || uiStore.getState().showsRunBeside ? shows : 'run');
-    this.#hash = addressBarHash(this.#page) ?? '';
-    browserHistoryWriter.push(this.#entry, this.#hash);
+    this.#push(this.#newRun(screenStore.getState()), addressBarHash(this.#page) ?? '');
   }
 
   /** Updates the history after an overlay page or a presentation has opened or closed. */
   #onScreenChanged(): void {
-    if (this.#isNavigating || this.#changing) return;
+    if (this.#navigations > 0 || this.#changing) return;
+    if (!isOverlayPageShown() && (isTrialShown() || isPreviewOpening('experiment'))) return this.#leaveTrial();
     const shows = screenStore.getState();
     const { run, shows: before, above } = this.#entry;
     if (shows === before) return;
-    if (shows !== 'run') {
-      this.#returning = false;
-      this.#entry = { run, shows, above: before !== 'run' && above === 0 ? 0 : above + 1 };
-      browserHistoryWriter.push(this.#entry, browserHistoryWriter.hash);
-    } else if (before === 'numbers' && (above === 0 || (this.#showsTrial && this.#page.store.getState().second !== null))) {
-      // The experiment keeps its entry and URL, and the displayed run gets an entry of its own.
-      this.#showsTrial = false;
-      this.#entry = this.#newRun();
-      this.#hash = addressBarHash(this.#page) ?? '';
-      browserHistoryWriter.push(this.#entry, this.#hash);
-    } else if (above === 0) {
+    // An experiment's address belongs to its own entry only.
+    const runHash = isTrialShown() ? this.#hashBehindTrial : (addressBarHash(this.#page) ?? '');
+    const hash = before === 'numbers' ? runHash : browserHistoryWriter.hash;
+    if (shows !== 'run') this.#push({ run, shows, above: before !== 'run' && above === 0 ? 0 : above + 1 }, hash);
+    else if (above === 0 && before === 'numbers') this.#push({ run, shows, above }, hash);
+    else if (above === 0) {
       this.#entry = { run, shows, above };
-      this.#write(browserHistoryWriter.hash);
+      this.#write(hash);
     } else if (!this.#returning) {
       this.#returning = true;
       history.go(-above);
     }
   }
 
+  /** Returns to the user's run. If they have started a comparison of the trial, that becomes their run instead. */
+  #leaveTrial(): void {
+    if (isTrialShown() && this.#page.store.getState().second !== null) {
+      this.#cacheCurrentRun();
+      previewStore.setState({ owner: null });
+      return this.#push(this.#newRun(), '');
+    }
+    this.#navigate(async () => {
+      await waitForPreviews('experiment');
+      if (isTrialShown() && !(await returnFromPreview(this.#page, 'experiment'))) previewStore.setState({ owner: null });
+    });
+  }
+
   /** Keeps the story's current chapter in the URL. */
   #syncChapter(): void {
-    if (this.#isNavigating || this.#changing || this.#page.store.getState().playing || this.#page.first.store.getState().story === null)
-      return;
+    if (this.#navigations > 0 || this.#changing || this.#returning) return;
+    if (this.#page.store.getState().playing || this.#page.first.store.getState().story === null) return;
     const address = currentHash(this.#page);
     if (address !== null && address !== browserHistoryWriter.hash) this.#write(address);
+  }
+
+  #push(entry: BrowserHistoryEntry, hash: string): void {
+    this.#entry = entry;
+    this.#hash = hash;
+    this.#returning = false;
+    browserHistoryWriter.push(entry, hash);
   }
 
   #write(hash: string): void {
@@ -142,23 +155,41 @@ export class BrowserHistorySync {
   }
 
   /** Handles Back, Forward or an edited URL. `entry` is null for a URL that the user typed or clicked. */
-  async #moveTo(entry: BrowserHistoryEntry | null): Promise<void> {
-    const there = parseHistoryEntry(history.state);
+  #onPopState(entry: BrowserHistoryEntry | null): void {
+    browserHistoryWriter.acknowledgeNavigation();
+    const { hash } = location;
+    this.#navigate(() => this.#moveTo(entry, hash));
+  }
+
+  /** Queues a navigation. The page is busy until all have been handled. */
+  #navigate(handle: () => Promise<void>): void {
+    this.#navigations += 1;
+    const previous = browserHistoryWriter.navigation;
+    browserHistoryWriter.navigation = runAsPendingOperation(this.#page.store, async () => {
+      await previous.then(handle).catch(reportError);
+      this.#navigations -= 1;
+      this.#onScreenChanged();
+    });
+  }
+
+  async #moveTo(entry: BrowserHistoryEntry | null, hash: string): Promise<void> {
+    await waitForPreviews('experiment');
     // The user has navigated again in the meantime.
-    if (entry?.run !== there?.run || entry?.shows !== there?.shows) return;
+    if (this.#navigations > 1) return;
     // An open dialog belongs to the previous screen.
     if (!this.#returning) openDialog(null);
     this.#returning = false;
-    this.#isNavigating = true;
-    const { hash } = location;
-    const isOpen = (entry?.run === this.#entry.run && !this.#showsTrial) || (await this.#changeRun(entry, hash));
+    // The experiments page reads its address when it appears, so between two of its entries it must be closed, by reopening the run.
+    const keepsRun = entry?.run === this.#entry.run && !(entry.shows === 'numbers' && screenStore.getState() === 'numbers');
+    const isOpen = keepsRun || (await this.#changeRun(entry, hash));
     if (isOpen) this.#entry = entry ?? this.#newRun();
-    // A typed URL has no entry, and opening it has already selected the right screen.
+    // A typed URL has no entry, and its route has already selected the screen.
     if (isOpen && entry !== null) await this.#show(entry);
-    this.#isNavigating = false;
     // If the run couldn't be opened, keep the current one and restore its URL.
     this.#entry = isOpen ? { ...this.#entry, shows: screenStore.getState() } : { ...this.#entry, above: 0 };
-    this.#write(isOpen ? hash : this.#hash);
+    if (isOpen) this.#hash = hash;
+    // If the user has navigated again, the browser is at another entry, which hasn't been handled yet.
+    if (this.#navigations === 1) this.#write(this.#hash);
   }
 
   async #show({ shows }: BrowserHistoryEntry): Promise<void> {
@@ -173,7 +204,7 @@ export class BrowserHistorySync {
 
   async #changeRun(entry: BrowserHistoryEntry | null, hash: string): Promise<boolean> {
     this.#cacheCurrentRun();
-    return runAsPendingOperation(this.#page.store, () => this.#open(entry, hash)).catch(() => false);
+    return this.#open(entry, hash).catch(() => false);
   }
 
   async #open(entry: BrowserHistoryEntry | null, hash: string): Promise<boolean> {
@@ -184,9 +215,14 @@ export class BrowserHistorySync {
       return isNamed && openUrlHash(this.#page, hash);
     }
     const failure = await openRunWithView(this.#page, left);
-    if (failure !== null) this.#page.notify('bad', (await loadWords('asked')).share.notOpened(failure));
+    if (failure === null) uiStore.setState({ tabs: left.tabs });
+    else this.#page.notify('bad', (await loadWords('asked')).share.notOpened(failure));
     return failure === null;
   }
+}
+
+function isTrialShown(): boolean {
+  return previewStore.getState().owner === 'experiment';
 }
 
 /** Returns the current run's short URL hash. Null if it has none, or if the Experiments page is open, which writes its own. */

@@ -4,6 +4,7 @@
  */
 import { Check, CircleAlert, X } from 'lucide-react';
 import { Fragment, useEffect } from 'react';
+import { useStore } from 'zustand';
 import type { FuzzCounterexample } from '../../../fuzzer/fuzzTypes.ts';
 import type { PageController } from '../../../session/contract/page.ts';
 import type { CatalogueChunkWords } from '../../../i18n/catalogue.ts';
@@ -19,6 +20,7 @@ import {
   useRegressionTests,
 } from '../../state/editor/regressionTests.ts';
 import { useClusterState, usePage } from '../../state/PageProvider.tsx';
+import { previewStore } from '../../state/runPreview.ts';
 import { showTab, uiStore } from '../../state/uiStore.ts';
 import { getBackgroundFuzzer, backgroundFuzzStore, useBackgroundFuzz } from './backgroundFuzzer.ts';
 import {
@@ -67,7 +69,7 @@ export function BackgroundFuzzStatus() {
   const rule = useClusterState(({ setup }) => setup.cluster.code?.rule);
   const isStaged = useFuzzStore(({ staged }) => staged !== null);
   // A counterexample's run has its own nodes. While one is on the stage, keep fuzzing the nodes of the user's previous run.
-  const previousNodes = useFuzzStore((state) => state.previousRun?.setup.cluster.code?.nodes?.join());
+  const previousNodes = useStore(previewStore, ({ returnTo }) => returnTo.fuzzer?.run.setup.cluster.code?.nodes?.join());
   const currentNodes = useClusterState(({ setup }) => setup.cluster.code?.nodes?.join());
   const nodes = isStaged ? previousNodes : currentNodes;
   const shouldFuzz = rule === undefined && !INCOMPLETE_CODE_RAILS.includes(rail) && nodes !== '';

@@ -20,6 +20,7 @@ import { SegmentedControl } from '../../components/Controls.tsx';
 import { RichTextView, LiveAnnouncement } from '../../components/RichTextView.tsx';
 import { useIsResultStale } from '../../state/editor/staleness.ts';
 import { useClusterState, usePage } from '../../state/PageProvider.tsx';
+import { previewStore } from '../../state/runPreview.ts';
 import {
   CounterexampleOriginInfo,
   ExportCounterexampleMenu,
@@ -139,8 +140,8 @@ function FuzzTestView({ test }: { test: FuzzTestState }) {
   const isStale = useIsResultStale(test);
   const isClean = counterexample === null && end?.is === 'done' && isFuzzPassConclusive(runCounts) && !isStale;
   const restart = (): void => {
-    const { staged, previousRun } = fuzzStore.getState();
-    void startFuzzTest(choice, (staged && previousRun?.setup) ?? page.first.store.getState().setup);
+    const previous = fuzzStore.getState().staged && previewStore.getState().returnTo.fuzzer;
+    void startFuzzTest(choice, previous?.run.setup ?? page.first.store.getState().setup);
   };
   return (
     <>

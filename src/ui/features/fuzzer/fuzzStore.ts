@@ -11,13 +11,13 @@ import {
   type FuzzProgress,
   type FuzzTargetSpec,
 } from '../../../fuzzer/fuzzTypes.ts';
-import type { SavedRun } from '../../../session/contract/engineProtocol.ts';
 import type { PageController } from '../../../session/contract/page.ts';
 import { counterexampleToSavedRun } from '../../../session/links/counterexampleLink.ts';
 import { trustCode } from '../../../session/page/code/consent.ts';
 import { type JobOutcome, startJob } from '../../../session/sandbox/jobs.ts';
 import type { RunSetup } from '../../../trace/run.ts';
 import type { ResultWithGradedCode } from '../../state/editor/staleness.ts';
+import { previewRun, previewStore, returnFromPreview } from '../../state/runPreview.ts';
 import { timelineStore } from '../../state/timelineStore.ts';
 
 export interface FuzzFormValues {
@@ -44,11 +44,9 @@ interface FuzzStoreState {
   readonly test: FuzzTestState | null;
   /** The counterexample that is open on the stage, and whether its steps are shown with the paper's rules instead of the faulty ones. */
   readonly staged: { readonly counterexample: FuzzCounterexample; readonly usesPaperRules: boolean } | null;
-  /** The run that was open before the first counterexample, for the user to return to. */
-  readonly previousRun: SavedRun | null;
 }
 
-export const fuzzStore = createStore<FuzzStoreState>(() => ({ choice: null, test: null, staged: null, previousRun: null }));
+export const fuzzStore = createStore<FuzzStoreState>(() => ({ choice: null, test: null, staged: null }));
 
 export function useFuzzStore<T>(selector: (state: FuzzStoreState) => T): T {
   return useStore(fuzzStore, selector);
@@ -115,38 +113,23 @@ export function cancelFuzzTest(): void {
 
 // Showing a counterexample on the stage.
 
-const watchedPages = new WeakSet<PageController>();
-/** True while this module opens a run itself. Opening any other run clears the staged counterexample. */
-let isOpeningOwnRun = false;
-
 function setStaged(staged: FuzzStoreState['staged']): void {
   fuzzStore.setState({ staged });
   timelineStore.setState({ numbered: staged?.usesPaperRules === false ? staged.counterexample.moments.map(({ event }) => event) : [] });
 }
 
-async function openKeepingStaged(page: PageController, open: () => Promise<boolean>): Promise<boolean> {
-  if (!watchedPages.has(page)) page.watchRuns({ beforeSwitch: () => isOpeningOwnRun || setStaged(null) });
-  watchedPages.add(page);
-  isOpeningOwnRun = true;
-  try {
-    return await open();
-  } finally {
-    isOpeningOwnRun = false;
-  }
-}
+previewStore.subscribe(({ owner }) => owner !== 'fuzzer' && fuzzStore.getState().staged !== null && setStaged(null));
 
 /**
  * Opens the run of a fuzzer counterexample, paused at the failure, and remembers the user's previous run. Resolves to whether it
  * was opened.
  */
 export async function showCounterexample(page: PageController, counterexample: FuzzCounterexample, title: string): Promise<boolean> {
-  const before = fuzzStore.getState().staged === null ? page.toSavedRun() : fuzzStore.getState().previousRun;
   const { code } = counterexample.run.cluster;
   if (code !== undefined) trustCode(code.text);
   page.endComparison();
-  if (!(await openKeepingStaged(page, async () => (await page.openSavedRun(counterexampleToSavedRun(counterexample, title))) === null)))
-    return false;
-  fuzzStore.setState({ previousRun: before });
+  const run = counterexampleToSavedRun(counterexample, title);
+  if (!(await previewRun(page, 'fuzzer', async () => (await page.openSavedRun(run)) === null))) return false;
   setStaged({ counterexample, usesPaperRules: false });
   return true;
 }
@@ -154,7 +137,7 @@ export async function showCounterexample(page: PageController, counterexample: F
 /** Replays the displayed fuzzer counterexample with the Raft paper's correct rules, in place of the enabled bug or the user's code. */
 export async function replayWithCorrectRules(page: PageController, counterexample: FuzzCounterexample, title: string): Promise<void> {
   page.endComparison();
-  if (!(await openKeepingStaged(page, () => page.rerun({ bugs: [], core: true }, title)))) return;
+  if (!(await previewRun(page, 'fuzzer', () => page.rerun({ bugs: [], core: true }, title)))) return;
   setStaged({ counterexample, usesPaperRules: true });
   page.seekEnd();
 }
@@ -173,10 +156,8 @@ export function updateShownCounterexample(counterexample: FuzzCounterexample | n
 
 /** Reopens the run that the user had open before viewing one of the fuzzer's counterexamples. */
 export async function returnToPreviousRun(page: PageController): Promise<void> {
-  const { previousRun } = fuzzStore.getState();
-  if (previousRun === null) return;
   page.endComparison();
-  if ((await page.openSavedRun(previousRun)) !== null || previousRun.setup.cluster.code === undefined) return;
+  if (!(await returnFromPreview(page, 'fuzzer')) || page.first.store.getState().setup.cluster.code === undefined) return;
   // The user may have edited the code in the meantime, so rerun with the editor's current source.
   (await import('../../state/editor/editorSync.ts')).getEditorRunSync(page).rerunNow();
 }

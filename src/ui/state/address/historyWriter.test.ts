@@ -64,7 +64,7 @@ it('an entry that had to wait comes after the one before it, with its last addre
   expect(entries).toEqual(['/#before', '/#renamed']);
   for (let i = 0; i < MAX_HISTORY_WRITES; i += 1) bar.replaceHash('#before');
   bar.push(entry, '#left');
-  bar.discardPending();
+  bar.acknowledgeNavigation();
   vi.advanceTimersByTime(2 * HISTORY_RATE_WINDOW_MS);
   expect(entries.at(-1)).toBe('/#before');
 });

@@ -26,6 +26,10 @@ export class RateLimitedHistoryWriter {
   readonly #writeTimes: number[] = [];
   #waiting: Change | null = null;
   #timer: ReturnType<typeof setTimeout> | null = null;
+  /** The URL's hash after the last write or acknowledged navigation. */
+  #knownHash: string | null = null;
+  /** Resolves once the page has handled the navigations that the browser has reported so far. */
+  navigation: Promise<void> = Promise.resolve();
 
   /** The current URL hash, including a change that is still delayed. */
   get hash(): string {
@@ -46,9 +50,10 @@ export class RateLimitedHistoryWriter {
     this.replace(this.#waiting?.entry ?? parseHistoryEntry(history.state), hash);
   }
 
-  /** Discards a delayed change. Call it when the user has navigated to another entry. */
-  discardPending(): void {
+  /** Call this when the user has navigated to another entry. It discards a delayed change, and allows writes to the new entry. */
+  acknowledgeNavigation(): void {
     this.#waiting = null;
+    this.#knownHash = location.hash;
   }
 
   #change(change: Change): void {
@@ -58,6 +63,8 @@ export class RateLimitedHistoryWriter {
 
   #write(): void {
     this.#timer = null;
+    // The user has set an address that the browser hasn't reported yet, and a write would replace it.
+    if (this.#knownHash !== null && this.#knownHash !== location.hash) this.#waiting = null;
     if (this.#waiting === null) return;
     const now = performance.now();
     while ((this.#writeTimes[0] ?? now) <= now - HISTORY_RATE_WINDOW_MS) this.#writeTimes.shift();
@@ -71,6 +78,7 @@ export class RateLimitedHistoryWriter {
     const address = location.pathname + location.search + hash;
     if (isNew) history.pushState(entry, '', address);
     else history.replaceState(entry, '', address);
+    this.#knownHash = location.hash;
   }
 }
 

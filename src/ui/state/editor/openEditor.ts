@@ -1,7 +1,6 @@
 /** Opens and leaves the Write Raft editor, from a button, a URL, an opened file or a watched file. Also downloads its source. */
 import { escapeAndTruncate } from '../../../base/escapeText.ts';
 import { WHOLE_RAFT } from '../../../userCode/sources/wholeRaft.ts';
-import type { SavedRun } from '../../../session/contract/engineProtocol.ts';
 import type { PageController } from '../../../session/contract/page.ts';
 import { readFileText } from '../../../session/importedLogs/decodeBytes.ts';
 import { normalizePastedCode } from '../../../userCode/pastedCode.ts';
@@ -12,13 +11,10 @@ import { loadWords } from '../language.tsx';
 import { downloadTextFile } from '../files.ts';
 import { showOverlayPage } from '../mode.ts';
 import { showTab } from '../uiStore.ts';
-import { waitForCodePreviews } from './previewRuns.ts';
+import { previewRun, returnFromPreview, waitForPreviews } from '../runPreview.ts';
 import { editorStore, type OpenEditorDocument, openEditorDocument, showEditorRail, type EditorDocumentSpec } from './editorStore.ts';
 import { getSavedCodeDocument, MY_RAFT_DOCUMENT_NAME } from './savedSources.ts';
 import { checkCodeInSandbox, myRaftDocument, getEditorRunSync } from './editorSync.ts';
-
-/** The run without user code that was open before the editor, restored on leaving. */
-let runBeforeEditor: SavedRun | null = null;
 
 function hasCode(page: PageController): boolean {
   return page.first.store.getState().setup.cluster.code !== undefined;
@@ -40,8 +36,8 @@ export function openEditor(page: PageController, text: EditorDocumentSpec = myRa
 }
 
 async function openRun(page: PageController, toOpen: EditorDocumentSpec): Promise<boolean> {
-  await waitForCodePreviews();
-  if (!hasCode(page)) runBeforeEditor = page.toSavedRun();
+  // A run that opens loads its own source into the editor, so a late preview of the previous document would switch back to that.
+  await waitForPreviews('editor');
   getEditorRunSync(page);
   showEditorRail(null);
   const saved = openEditorDocument(toOpen);
@@ -52,7 +48,8 @@ async function openRun(page: PageController, toOpen: EditorDocumentSpec): Promis
   for (const each of new Set([text, WHOLE_RAFT])) {
     trustCode(each);
     saved.markAsRun(each);
-    if (await page.newRun({ ...firstVisitSetup, cluster: { ...firstVisitSetup.cluster, code: { text: each } } })) {
+    const setup = { ...firstVisitSetup, cluster: { ...firstVisitSetup.cluster, code: { text: each } } };
+    if (await previewRun(page, 'editor', () => page.newRun(setup))) {
       page.play();
       return true;
     }
@@ -62,7 +59,7 @@ async function openRun(page: PageController, toOpen: EditorDocumentSpec): Promis
 
 /** Returns to the run that was open before the editor, or starts a new one. The user's source stays saved. */
 export async function leaveEditor(page: PageController): Promise<void> {
-  if (runBeforeEditor === null || (await page.openSavedRun(runBeforeEditor)) !== null) await page.newRun(firstVisitSetup);
+  if (!(await returnFromPreview(page, 'editor'))) await page.newRun(firstVisitSetup);
 }
 
 /**

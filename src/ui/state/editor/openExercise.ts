@@ -23,11 +23,12 @@ import { editorStore, goToLine, openEditorDocument, showEditorRail, type EditorD
 import { getSavedCodeDocument } from './savedSources.ts';
 import { checkCodeInSandbox, getEditorRunSync } from './editorSync.ts';
 import { loadWords } from '../language.tsx';
+import { waitForPreviews } from '../runPreview.ts';
 import { showOverlayPage } from '../mode.ts';
 import { showTab } from '../uiStore.ts';
 import { getTestRunner, testsRailOfExercise, buildDemoRun } from './testResults.ts';
 import { getRuleGrader } from './ruleVerdicts.ts';
-import { createDemoClusterRun, waitForCodePreviews, showCodePreviewRun } from './previewRuns.ts';
+import { createDemoClusterRun, showCodePreviewRun } from './previewRuns.ts';
 import {
   type CourseExercise,
   findCourseExercise,
@@ -45,7 +46,8 @@ import {
  */
 export function openExercise(page: PageController, id: string): Promise<boolean> {
   return runAsPendingOperation(page.store, async () => {
-    await waitForCodePreviews();
+    // A late preview of the previous document would switch the editor back to it.
+    await waitForPreviews('editor');
     const place = findCourseExercise(id === 'rule' ? firstUnsolvedExercise(ruleExerciseIds) : id);
     const isOpen = await (place === null ? openHomework(page, id) : place.is === 'rule' ? openRule(page, place) : openStep(page, place));
     if (!isOpen) return false;

@@ -12,6 +12,7 @@ import type { EventId } from '../../../trace/ids.ts';
 import { type ClusterUserCode, type Run, RUN_VERSION } from '../../../trace/run.ts';
 import { buildSingleBranchFields } from '../../../session/contract/singleBranch.ts';
 import { loadWords } from '../language.tsx';
+import { previewRun, previewStore } from '../runPreview.ts';
 
 export interface CodePreviewRun {
   readonly title: string;
@@ -27,27 +28,12 @@ const isSpecTestRun = ({ cluster, network }: Run): boolean =>
   cluster.code?.rule === undefined && network.mode === 'timed' && network.latencyMs.every((ms) => ms === 10);
 const SPEC_TEST_SPEED = 1 / 100;
 
-/** The title of the latest preview, and the number of commands that it had when it opened. */
-let lastPreview: { readonly title: string; readonly commands: number } | null = null;
-
-/** The runs that `showCodePreviewRun` has requested and that haven't opened yet. */
-const opening = new Set<Promise<unknown>>();
-
-/**
- * Resolves once all previews (runs that the editor opens automatically) have opened. Await it before opening another source file
- * in the editor: a run that opens loads its own source there, so a late preview of the previous file would switch the editor
- * back.
- */
-export async function waitForCodePreviews(): Promise<void> {
-  while (opening.size > 0) await Promise.allSettled(opening);
-}
-
 /**
  * Opens a run that the code editor shows as a preview of the code (such as a test's run), paused at its `event`, and returns
  * whether that succeeded. For the user's own code, a failure is reported in a notice.
  * @param isOwn false if the code is someone else's and needs the user's consent to run
  */
-export async function showCodePreviewRun(
+export function showCodePreviewRun(
   page: PageController,
   { title, run, event, events = event }: CodePreviewRun,
   isOwn = true,
@@ -57,15 +43,13 @@ export async function showCodePreviewRun(
   if (isOwn && setup.cluster.code !== undefined) trustCode(setup.cluster.code.text);
   const branches = buildSingleBranchFields({ endTime: 0, endEvents: events, commands });
   const story = { ...emptyStory(title, { event, time: 0 }, isSpecTestRun(run) ? SPEC_TEST_SPEED : null), passing: true as const };
-  const opened = page.openSavedRun({ setup, title, story, ...branches, time: 0, events: event });
-  opening.add(opened);
-  const failure = await opened.finally(() => opening.delete(opened));
-  if (failure === null) {
-    lastPreview = { title, commands: commands.length };
+  return previewRun(page, 'editor', async () => {
+    const failure = await page.openSavedRun({ setup, title, story, ...branches, time: 0, events: event });
     // The event's time is known only after the run has been simulated, and playback stops at the story's end, so set the end now.
-    page.first.store.setState(({ frame }) => ({ story: { ...story, end: { event, time: frame.time } } }));
-  } else if (isOwn) page.notify('bad', (await loadWords('asked')).share.notOpened(failure));
-  return failure === null;
+    if (failure === null) page.first.store.setState(({ frame }) => ({ story: { ...story, end: { event, time: frame.time } } }));
+    else if (isOwn) page.notify('bad', (await loadWords('asked')).share.notOpened(failure));
+    return failure === null;
+  });
 }
 
 /**
@@ -75,11 +59,12 @@ export async function showCodePreviewRun(
 export function isCodePreviewUnmodified(page: PageController): boolean {
   const run = page.toSavedRun();
   const [branch, another] = run?.branches ?? [];
+  const { editor: preview } = previewStore.getState().latest;
   return (
-    lastPreview !== null &&
-    run?.title === lastPreview.title &&
+    preview?.story?.passing === true &&
+    run?.title === preview.title &&
     another === undefined &&
-    (branch?.commands.length ?? 0) <= lastPreview.commands
+    (branch?.commands.length ?? 0) <= (preview.branches[0]?.commands.length ?? 0)
   );
 }
 

@@ -33,8 +33,9 @@ import { runAsPendingOperation } from '../../../session/page/busy.ts';
 import { buildSingleBranchFields } from '../../../session/contract/singleBranch.ts';
 import { browserHistoryWriter } from '../address/historyWriter.ts';
 import { loadWords } from '../language.tsx';
+import { previewRun } from '../runPreview.ts';
 import { timelineStore } from '../timelineStore.ts';
-import { showOverlayPage } from '../mode.ts';
+import { screenStore, showOverlayPage } from '../mode.ts';
 import { uiStore } from '../uiStore.ts';
 
 export interface ExperimentState {
@@ -86,8 +87,6 @@ let activePage: PageController | null = null;
 /** The `performance.now()` up to which `tookMs` has been counted. The timer below publishes the next finished trials. */
 let lastUpdateAt = 0;
 let timer: ReturnType<typeof setTimeout> | undefined;
-/** The number of trial runs that are being opened. */
-let pendingOpens = 0;
 /** True if an experiment was started while its page was hidden, so the URL hash doesn't name it yet. */
 let isHashOutdated = false;
 
@@ -207,21 +206,21 @@ const MAX_AUTOPLAY_EVENTS = 2000;
 
 function showTrial(page: PageController, trialId: TrialId, autoplay: boolean): Promise<void> {
   const { plan } = experimentStore.getState();
-  const isWanted = (): boolean => activePage !== null && experimentStore.getState().plan === plan;
+  const isWanted = (): boolean => screenStore.getState() === 'numbers' && experimentStore.getState().plan === plan;
   return runAsPendingOperation(page.store, async () => {
     const words = await loadWords('numbers');
     const played = await runLoader.load(plan, trialId).catch((error: unknown) => {
       page.notify('bad', words.notPlayed(error instanceof Error ? error.message : String(error)));
       return null;
     });
+    // Don't replace a run that Back or a new address is opening.
+    await browserHistoryWriter.navigation;
     if (played === null || !isWanted()) return;
     const title = words.runTitle(plan, trialId);
     const story = { ...emptyStory(title, { event: played.endEvents, time: played.endTime }, null), passing: true as const };
     uiStore.setState({ showsRunBeside: true });
     timelineStore.setState({ stretch: timelineRangeOf(played) });
-    pendingOpens += 1;
-    const isOpen = await openRun(page, { ...toSavedRun(played, title), story });
-    pendingOpens -= 1;
+    const isOpen = await previewRun(page, 'experiment', () => openRun(page, { ...toSavedRun(played, title), story }));
     if (!isOpen || !isWanted()) return;
     experimentStore.setState({ played });
     const [from = 0] = played.spans[0] ?? [];
@@ -249,7 +248,7 @@ function toSavedRun({ run: { version: _version, commands, ...setup }, endTime, e
 
 async function openRun(page: PageController, run: SavedRun): Promise<boolean> {
   const failure = await page.openSavedRun(run);
-  if (failure !== null && pendingOpens <= 1) page.notify('bad', (await loadWords('asked')).share.notOpened(failure));
+  if (failure !== null) page.notify('bad', (await loadWords('asked')).share.notOpened(failure));
   return failure === null;
 }
 
@@ -274,14 +273,7 @@ export function markExperimentPageVisible(page: PageController): () => void {
   isHashOutdated = false;
   activePage = page;
   activate(page);
-  // If any other run is opened, leave the experiments page so that the user sees that run.
-  const stop = page.first.store.subscribe((now, before) => {
-    if (now.setup === before.setup || pendingOpens > 0) return;
-    uiStore.setState({ showsRunBeside: false });
-    showOverlayPage(null);
-  });
   return () => {
-    stop();
     stopRunner();
     runLoader.end();
     activePage = null;

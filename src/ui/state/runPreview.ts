@@ -1,0 +1,66 @@
+// Shows a run in place of the user's own, and returns to theirs afterwards. The experiments preview a trial, the fuzzer a
+// counterexample, and the editor the runs of the user's code.
+
+import { createStore } from 'zustand/vanilla';
+import type { SavedRun } from '../../session/contract/engineProtocol.ts';
+import type { PageController } from '../../session/contract/page.ts';
+import { captureRunWithView, openRunWithView, type RunWithViewSettings } from '../../session/page/savedView.ts';
+
+export type PreviewOwner = 'experiment' | 'fuzzer' | 'editor';
+
+interface PreviewState {
+  /** Whose preview is the open run. Null if it was opened in any other way. */
+  readonly owner: PreviewOwner | null;
+  /** The run that each owner returns to. They differ because previews nest, as a counterexample does in the editor. */
+  readonly returnTo: Partial<Record<PreviewOwner, RunWithViewSettings | null>>;
+  /** Each owner's latest preview, as it was when it opened. */
+  readonly latest: Partial<Record<PreviewOwner, SavedRun | null>>;
+}
+
+export const previewStore = createStore<PreviewState>(() => ({ owner: null, returnTo: {}, latest: {} }));
+
+/** The previews that have been requested and haven't opened yet. */
+const opening = new Map<Promise<unknown>, PreviewOwner>();
+const watchedPages = new WeakSet<PageController>();
+
+/**
+ * Opens a preview with `open`, which resolves to whether it succeeded. The first of several previews in a row remembers the
+ * current run for `returnFromPreview`. For the editor, all runs with user code count as such a row, however they were opened.
+ */
+export function previewRun(page: PageController, owner: PreviewOwner, open: () => Promise<boolean>): Promise<boolean> {
+  if (!watchedPages.has(page)) page.watchRuns({ beforeSwitch: () => undefined, opened: () => recordOpenedRun(page) });
+  watchedPages.add(page);
+  const state = previewStore.getState();
+  const current = captureUserRun(page);
+  const isFirst = owner === 'editor' ? current?.run.setup.cluster.code === undefined : state.owner !== owner;
+  if (isFirst) previewStore.setState({ returnTo: { ...state.returnTo, [owner]: current } });
+  const opened: Promise<boolean> = open().finally(() => opening.delete(opened));
+  opening.set(opened, owner);
+  return opened;
+}
+
+function recordOpenedRun(page: PageController): void {
+  const owner = [...opening.values()].at(-1) ?? null;
+  previewStore.setState(({ latest }) => ({ owner, latest: owner === null ? latest : { ...latest, [owner]: page.toSavedRun() } }));
+}
+
+/** Reopens the run that `owner`'s previews replaced, as the user left it. Returns false if there is none or it can't be opened. */
+export async function returnFromPreview(page: PageController, owner: PreviewOwner): Promise<boolean> {
+  const run = previewStore.getState().returnTo[owner] ?? null;
+  return run !== null && (await openRunWithView(page, run)) === null;
+}
+
+/** Captures the open run or, if that is an experiment's trial, the run that the trial replaced. */
+export function captureUserRun(page: PageController): RunWithViewSettings | null {
+  const { owner, returnTo } = previewStore.getState();
+  return owner === 'experiment' ? (returnTo.experiment ?? null) : captureRunWithView(page);
+}
+
+export function isPreviewOpening(owner: PreviewOwner): boolean {
+  return [...opening.values()].includes(owner);
+}
+
+/** Resolves once none of `owner`'s previews is still opening. */
+export async function waitForPreviews(owner: PreviewOwner): Promise<void> {
+  while (isPreviewOpening(owner)) await Promise.allSettled([...opening].flatMap(([opened, of]) => (of === owner ? [opened] : [])));
+}
