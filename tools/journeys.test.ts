@@ -18,6 +18,7 @@ const onlyFull: Record<string, readonly string[]> = {
   'they first build a page of their own, and every journey runs its nodes in workers': ['hosts'],
   'they need runs of very many events, or the sandbox in two tabs': ['long', 'crashedTab'],
   'they don’t fit into the processor time of the quick tier': ['walk', 'hostile'],
+  'Back and Forward have their quick journey in history.spec.ts': ['navigation'],
   'they test the tests': ['fixtures'],
   'the page is in English, and the translation is a pseudo-language': ['i18n'],
   'the fixture has its quick journey in driving.spec.ts, and the core its unit tests': [

@@ -1,0 +1,127 @@
+/** Browser tests of Back, Forward, reload and Esc between the page's modes, on the page that a new visitor gets. */
+import { editorWords } from '../src/i18n/en/editorWords.ts';
+import { createExperimentInput, experimentHash } from '../src/session/experiments/experimentInput.ts';
+import { mouseInput } from './support/lessons.ts';
+import { allModes, isRunMode, type Mode, ModeNavigator, type Place, tinyExperiment } from './support/modes.ts';
+import { expect, test } from './support/test.ts';
+
+/**
+ * Returns a walk from the first mode in which each two modes are neighbours at least once. Going Back and Forward at every step then
+ * crosses each pair in both directions, at half the cost of also opening each mode from the other.
+ */
+function walkThroughAllPairs(modes: readonly Mode[]): Mode[] {
+  const pairs = modes.flatMap((a, i) => modes.slice(i + 1).map((b) => [a, b]));
+  const walk = modes.slice(0, 1);
+  while (pairs.length > 0) {
+    const here = walk.at(-1);
+    const at = pairs.findIndex((pair) => pair.some((mode) => mode === here));
+    walk.push(...(pairs.splice(Math.max(0, at), 1)[0] ?? []).filter((mode) => mode !== here));
+  }
+  return walk;
+}
+
+// A small window is cheaper to paint. The action timeout is for the long tests, whose own timeout is generous.
+test.use({ viewport: { width: 1280, height: 720 }, actionTimeout: 20_000 });
+
+test.describe('between modes', { tag: '@full' }, () => {
+  test('Back, Forward and Esc work between every two modes', async ({ page }) => {
+    test.setTimeout(600_000);
+    const modes = await ModeNavigator.open(page);
+    let here = await modes.arriveAt({ mode: 'freePlay' });
+    /** Where Esc leads from a mode that covers the run. */
+    let run: Pick<Place, 'mode'> & Partial<Place> = here;
+    for (const to of walkThroughAllPairs(allModes).slice(1)) {
+      await test.step(`${here.mode} to ${to}`, async () => {
+        const from = here;
+        // A run that is opened during a presentation is presented.
+        const mode = from.mode === 'presenter' && isRunMode(to) ? 'presenter' : to;
+        await modes.enter(to, from.mode);
+        here = await modes.arriveAt({ mode }, from);
+        await modes.go(-1);
+        await modes.arriveAt(from);
+        await modes.go(1);
+        await modes.arriveAt(here);
+
+        await modes.press('Escape');
+        if (isRunMode(to)) {
+          run = here = await modes.arriveAt({ mode: to, hash: here.hash });
+          return;
+        }
+        await modes.arriveAt(run);
+        await modes.go((JSON.parse(here.entry) as { above: number }).above);
+        await modes.arriveAt(here);
+      });
+    }
+  });
+
+  test('a reload keeps each mode, and Esc then leads to the run that it covered', async ({ page }) => {
+    test.setTimeout(300_000);
+    const modes = await ModeNavigator.open(page);
+    let run = await modes.arriveAt({ mode: 'freePlay' });
+    const order: Mode[] = ['freePlay', 'homework', 'comparison', 'editor', 'library', 'story', 'presenter', 'course', 'lesson'];
+    for (const mode of [...order, 'importedLogs', 'experiments'] as const) {
+      await test.step(mode, async () => {
+        const saved = await modes.savedRunId();
+        await modes.enter(mode, run.mode);
+        const here = await modes.arriveAt({ mode }, run);
+        if (isRunMode(mode)) {
+          run = here;
+          await expect.poll(() => modes.savedRunId()).not.toBe(saved);
+        }
+        await page.reload();
+        await modes.arriveAt(here);
+        await modes.press('Escape');
+        await modes.arriveAt(run);
+      });
+    }
+  });
+
+  test('leaving the experiments or the editor returns to the user’s run, however they were opened', async ({ page }) => {
+    const modes = await ModeNavigator.open(page, './#lesson=first-election&at=2');
+    const { hash } = await modes.arriveAt({ mode: 'lesson' });
+    await modes.setHash(experimentHash(createExperimentInput(tinyExperiment)));
+    const experiments = await modes.arriveAt({ mode: 'experiments' });
+    await modes.press('Escape');
+    await modes.arriveAt({ mode: 'lesson', hash });
+    await modes.go(-1);
+    await modes.arriveAt(experiments);
+    await modes.enter('editor', 'experiments');
+    await modes.arriveAt({ mode: 'editor' });
+    await page.getByTitle(editorWords.menu.label).click();
+    await page.getByRole('menuitem', { name: editorWords.menu.leave }).click();
+    await modes.arriveAt({ mode: 'lesson', hash });
+  });
+});
+
+test.describe('an address is opened', { tag: '@full' }, () => {
+  const hash = '#lesson=a-write&at=2';
+
+  test('if it is set while the previous address is still opening', async ({ page }) => {
+    const modes = await ModeNavigator.open(page, './#lesson=first-election&at=2');
+    await modes.arriveAt({ mode: 'lesson' });
+    await page.evaluate(async (second) => {
+      location.hash = '#scenario=first-election&at=a';
+      // The page starts to open the first address within microtasks, and needs a worker's reply to finish.
+      for (let i = 0; i < 20; i += 1) await Promise.resolve();
+      location.hash = second;
+    }, hash);
+    await modes.arriveAt({ mode: 'lesson', hash });
+  });
+
+  test('if it is set just after a prediction is answered, and the outcome opens before the browser reports it', async ({ page }) => {
+    // Hold back the event, to stand for a browser that reports a new address in a later task.
+    await page.addInitScript(() => addEventListener('popstate', (event) => event.stopImmediatePropagation(), { once: true }));
+    const modes = await ModeNavigator.open(page, './#lesson=first-election&at=2');
+    await modes.arriveAt({ mode: 'lesson' });
+    await mouseInput.choose(page.getByRole('radio', { name: 'S1', exact: true }));
+    await page.getByRole('button', { name: 'Find out', disabled: false }).evaluate((button: HTMLElement, to) => {
+      button.click();
+      location.hash = to;
+    }, hash);
+    await expect(page.getByRole('banner')).toContainText('3 of 5');
+    await modes.playground.idle();
+    await page.evaluate(() => dispatchEvent(new PopStateEvent('popstate', { state: null })));
+    await modes.arriveAt({ mode: 'lesson', hash });
+    await expect(page.getByRole('banner')).toContainText('A write');
+  });
+});
