@@ -17,7 +17,7 @@ import { SpeedControl } from '../features/transport/SpeedControl.tsx';
 import { useWords } from '../state/language.tsx';
 import { ClusterProvider, usePage, usePageState, useGivenClusterState } from '../state/PageProvider.tsx';
 import type { LayoutBreakpoint } from '../state/layoutStore.ts';
-import { openDialog, showPhoneComparisonTab, useUiState } from '../state/uiStore.ts';
+import { openDialog, uiStore, useUiState } from '../state/uiStore.ts';
 import { ErrorBoundary } from './ErrorBoundary.tsx';
 import { OverlayPanel } from './OverlayPanel.tsx';
 import { phoneTabPanels, phonePanelLabels } from './phonePanels.ts';
@@ -130,7 +130,7 @@ export function ComparisonSideSwitch({ second, panels }: { second: ClusterHandle
           { value: 'b', label: `B ${b}`, title: b },
           ...phoneTabPanels(panels, 'comparison').map((panel) => ({ value: panel.id, label: phonePanelLabels(panel, words).label })),
         ]}
-        onChange={showPhoneComparisonTab}
+        onChange={(compareSide) => uiStore.setState({ compareSide })}
       />
     </div>
   );

@@ -6,7 +6,7 @@ import type { ClusterState } from '../../session/contract/cluster.ts';
 import type { RunStory } from '../../session/contract/runStory.ts';
 import type { PageController } from '../../session/contract/page.ts';
 import { canPlaybackAdvance } from '../../session/facts/clusterFacts.ts';
-import { adjacentStoryRows, storyPosition, storyOutlineRows, type StoryPosition } from '../../session/facts/story/storyFacts.ts';
+import { adjacentStoryRows, storyPosition, storyOutlineRows } from '../../session/facts/story/storyFacts.ts';
 import {
   hasPlaybackReachedMoment,
   isRunFollowingStory,
@@ -26,10 +26,6 @@ interface StoryRailState {
 }
 
 export const storyRailStore = createStore<StoryRailState>(() => ({ folded: null, ending: null }));
-
-export function setStoryCollapsed(folded: boolean): void {
-  storyRailStore.setState({ folded });
-}
 
 /**
  * Seeks to a moment of the open story (a narrated run). If the user has intervened and so started a new branch of the run,
@@ -107,14 +103,6 @@ export function goToPreviousChapter(page: PageController): void {
   else if (storyRailStore.getState().ending === story) storyRailStore.setState({ ending: null });
   else if (place.is !== 'changed')
     goToStoryMoment(page, adjacentStoryRows(storyOutlineRows(story), frame).previous?.at ?? { event: 0, time: 0 });
-}
-
-/**
- * Returns true if the closing text of a story (a narrated run) should be shown: playback is past all its chapters, or is at the
- * end of the last one and the user has `asked` to continue.
- */
-export function isStoryEndingShown({ is }: StoryPosition, isAtLastStop: boolean, asked: boolean): boolean {
-  return is === 'over' || (is === 'in' && isAtLastStop && asked);
 }
 
 /** Records how far the user got in a story (a narrated run) on this device. */

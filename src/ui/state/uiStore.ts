@@ -93,10 +93,6 @@ export function selectClientOperation(operation: UiState['operation']): void {
   uiStore.setState({ operation });
 }
 
-export function showPhoneComparisonTab(compareSide: PhoneComparisonTab): void {
-  uiStore.setState({ compareSide });
-}
-
 /** Opens a dialog and closes any other. Null closes the open one. */
 export function openDialog(dialog: DialogName | null): void {
   uiStore.setState({ dialog, typedAhead: '' });

@@ -28,7 +28,6 @@ import { useClusterState, usePage, usePageState } from '../../state/PageProvider
 import { useHighlightOnHover } from '../../state/highlights.ts';
 import {
   goToStoryMoment,
-  isStoryEndingShown,
   isAtLastStoryStop,
   goToNextChapter,
   goToPreviousChapter,
@@ -149,7 +148,8 @@ export function useStory(): OpenStoryState | null {
   const toldOut = useClusterState(isAtLastStoryStop);
   const asked = useStore(storyRailStore, ({ ending }) => ending === story);
   if (story === null || place === null) return null;
-  const ended = isStoryEndingShown(place, toldOut, asked);
+  // The closing text follows all chapters, or the last one if the user has asked to continue.
+  const ended = place.is === 'over' || (place.is === 'in' && toldOut && asked);
   return { story, rows, place, next, reachedLastStop: toldOut, ended, open: place.is === 'in' && !ended ? place.row : null };
 }
 

@@ -4,7 +4,7 @@ import { useStore } from 'zustand';
 import { IconButton } from '../../components/Controls.tsx';
 import { setPresenting } from '../../state/mode.ts';
 import { useMediaQuery } from '../../state/layoutStore.ts';
-import { setStoryCollapsed, storyRailStore } from '../../state/storyNavigation.ts';
+import { storyRailStore } from '../../state/storyNavigation.ts';
 import { usePageState } from '../../state/PageProvider.tsx';
 import { useAllWords } from '../../state/language.tsx';
 import { StoryNavButtons, StoryHeader, StoryChapterList, type OpenStoryState, StoryProgress, useStory } from './StoryChapterList.tsx';
@@ -30,7 +30,7 @@ export function StoryRail() {
           <IconButton className={styles.present ?? ''} label={app.bar.present} shortcut="Shift P" onClick={() => setPresenting(true)}>
             <Presentation size={14} />
           </IconButton>
-          <IconButton className={styles.fold ?? ''} label={words.fold} onClick={() => setStoryCollapsed(true)}>
+          <IconButton className={styles.fold ?? ''} label={words.fold} onClick={() => storyRailStore.setState({ folded: true })}>
             <ChevronLeft size={16} />
           </IconButton>
           <StoryHeader view={view} />
@@ -48,7 +48,7 @@ function FoldedRail({ view }: { view: OpenStoryState }) {
   const name = open?.kind === 'chapter' ? open.chapter.name : (open?.violation.property ?? story.name ?? words.untitled);
   return (
     <div className={styles.folded} data-folded>
-      <IconButton label={words.unfold} onClick={() => setStoryCollapsed(false)}>
+      <IconButton label={words.unfold} onClick={() => storyRailStore.setState({ folded: false })}>
         <ChevronRight size={16} />
       </IconButton>
       <StoryProgress view={view} upright />

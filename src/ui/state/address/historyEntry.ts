@@ -10,7 +10,7 @@ export type OverlayPageName = (typeof overlayPageNames)[number];
 /** The screen that the page shows: the run, the run in presentation mode (`room`), or an overlay page. */
 export type AppScreenName = 'run' | 'room' | OverlayPageName;
 
-export const isOverlayPageName = (name: string): name is OverlayPageName => overlayPageNames.some((each) => each === name);
+export const isOverlayPageName = (name: string): name is OverlayPageName => (overlayPageNames as readonly string[]).includes(name);
 
 const screenNames: readonly unknown[] = ['run', 'room', ...overlayPageNames];
 
