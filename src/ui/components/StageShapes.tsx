@@ -20,12 +20,16 @@ interface NodeShapeProps {
   readonly fill?: string | undefined;
 }
 
+/** A smaller disc has room only for the number, not for the word "term" above it. */
+const MIN_CAPTION_RADIUS = 24;
+
 /** Draws a node as a disc with rings. The shape shows its role and the colour its term, and the term number is written inside. */
 export function NodeShape({ form, radius, numeral, paused = false, fill }: NodeShapeProps) {
   const circumference = 2 * Math.PI * radius;
   // Adjust the dash length so that a whole number of dashes fits around the circle.
   const dash = circumference / Math.round(circumference / 12.57);
   const caption = useWords().stage.node.term;
+  const hasCaption = radius >= MIN_CAPTION_RADIUS;
   const scale = Math.min(1, radius / 27);
   const onFill = form === 'leader' ? 'var(--term-on)' : undefined;
   return (
@@ -41,26 +45,21 @@ export function NodeShape({ form, radius, numeral, paused = false, fill }: NodeS
       <path d={buildLeaderMarkerPath(radius + 6.5)} className={styles.notches} />
       {form === 'learner' && <circle r={radius - 4} className={styles.inner} />}
       {form === 'crashed' && <path d={crashCrossPath(radius)} className={styles.crash} />}
+      {numeral !== null && hasCaption && (
+        <text className={styles.numeral} data-caption y={(paused ? -13 : -9) * scale} style={{ fontSize: 11 * scale, fill: onFill }}>
+          {caption}
+        </text>
+      )}
       {numeral !== null && (
-        <>
-          <text
-            className={styles.numeral}
-            data-caption
-            y={(paused ? -13 : -9) * scale}
-            style={{ fontSize: Math.max(9, 11 * scale), fill: onFill }}
-          >
-            {caption}
-          </text>
-          <text
-            data-mark="term"
-            className={styles.numeral}
-            y={(paused ? -3 : 6) * scale}
-            dy=".355em"
-            style={{ fontSize: numeralSize(numeral, radius, paused), fill: onFill }}
-          >
-            {numeral}
-          </text>
-        </>
+        <text
+          data-mark="term"
+          className={styles.numeral}
+          y={(paused ? -3 : hasCaption ? 6 : 0) * scale}
+          dy=".355em"
+          style={{ fontSize: numeralSize(numeral, radius, paused), fill: onFill }}
+        >
+          {numeral}
+        </text>
       )}
     </>
   );
