@@ -334,3 +334,11 @@ it('a change that removes nobody is committed without an extra heartbeat', () =>
   const committed = ack(node, 'S2', 2);
   expect([committed.replies, committed.sendNow]).toEqual([[ok], []]);
 });
+
+it('the round of a removal is recorded only for the removed node', () => {
+  const node = leading({ learners: ['S4'] });
+  change(node, ['S1', 'S2', 'S3']);
+  persistAll(node);
+  ack(node, 'S2', 2);
+  expect(node.removedInRound).toEqual({ S4: node.round });
+});
