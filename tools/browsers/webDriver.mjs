@@ -30,8 +30,6 @@ export async function startDriver(home) {
     // Don't use desktop services.
     GIO_USE_VFS: 'local',
     NO_AT_BRIDGE: '1',
-    // Paint directly. Without a GPU, compositing runs on emulated OpenGL, which costs more than the page itself.
-    WEBKIT_DISABLE_COMPOSITING_MODE: '1',
     WEBKIT_SKIA_ENABLE_CPU_RENDERING: '1',
     // The page has no sound or video, so don't scan the media plugins.
     GST_PLUGIN_SYSTEM_PATH_1_0: '',
