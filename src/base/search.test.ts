@@ -40,3 +40,18 @@ test('without a match there are three guesses, the nearest first', () => {
   expect(found('purple leader')[0]).toBe('An old leader returns');
   expect(search('qqqq')).toEqual({ guessed: true, items: items.slice(0, 3) });
 });
+
+test('an item’s texts are read once, and not before the first query', () => {
+  let reads = 0;
+  const item = {
+    get texts() {
+      reads += 1;
+      return ['Crash S2'];
+    },
+  };
+  const searchOne = createSearch([item], { fillers: [], synonyms: [] });
+  searchOne('');
+  expect(reads).toBe(0);
+  for (const query of ['crash', 'carsh']) expect(searchOne(query).items).toHaveLength(1);
+  expect(reads).toBe(1);
+});

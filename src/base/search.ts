@@ -58,25 +58,31 @@ function splitIntoWords(text: string): string[] {
   );
 }
 
-/** Indexes `items` once and returns a function that searches them. Items of equal rank keep their original order. */
+/**
+ * Returns a function that searches `items`. Items of equal rank keep their original order. They are indexed on the first query, so a
+ * list that has a search field opens no slower for it.
+ */
 export function createSearch<T extends SearchableItem>(
   items: readonly T[],
   { fillers, synonyms }: StopWordsAndSynonyms,
 ): (query: string) => SearchHits<T> {
-  const indexed = items.map((item) => ({ item, texts: item.texts.map((text) => ` ${splitIntoWords(text).join(' ')} `) }));
+  let index: { item: T; texts: string[] }[] | undefined;
+  const indexed = () => (index ??= items.map((item) => ({ item, texts: item.texts.map((text) => ` ${splitIntoWords(text).join(' ')} `) })));
   const best = (rankOf: (texts: readonly string[]) => number): T[] =>
-    indexed
+    indexed()
       .map(({ item, texts }) => ({ item, rank: rankOf(texts) }))
       .filter(({ rank }) => rank < Infinity)
       .sort((a, b) => a.rank - b.rank)
       .map(({ item }) => item);
-  const known = [
-    ...new Set(
-      [...indexed.flatMap(({ texts }) => texts.slice(0, SHORT_TEXT_COUNT)), ...synonyms.flatMap(({ typed }) => typed)].flatMap(
-        splitIntoWords,
+  let known: string[] | undefined;
+  const knownWords = () =>
+    (known ??= [
+      ...new Set(
+        [...indexed().flatMap(({ texts }) => texts.slice(0, SHORT_TEXT_COUNT)), ...synonyms.flatMap(({ typed }) => typed)].flatMap(
+          splitIntoWords,
+        ),
       ),
-    ),
-  ];
+    ]);
   const withoutStopWords = (words: readonly string[]): readonly string[] => {
     const left = words.filter((word) => !fillers.includes(word));
     return left.length === 0 ? words : left;
@@ -101,7 +107,7 @@ export function createSearch<T extends SearchableItem>(
     const words = splitIntoWords(query).slice(0, MAX_QUERY_WORDS);
     const found = words.length === 0 ? items : matching(words);
     if (found.length > 0) return { items: found, guessed: false };
-    const corrected = withoutStopWords(words).map((word) => findClosestSpelling(word, known) ?? word);
+    const corrected = withoutStopWords(words).map((word) => findClosestSpelling(word, knownWords()) ?? word);
     const guesses = new Set([...matching(corrected), ...best((texts) => -similarity(texts, corrected))]);
     return { items: [...guesses].slice(0, MAX_GUESSES), guessed: true };
   };

@@ -3,7 +3,7 @@
  * the palette itself.
  */
 import type { ScenarioLibraryWords } from '../../i18n/catalogue.ts';
-import { buildLibrarySections } from '../features/library/librarySections.ts';
+import { librarySections } from '../features/library/librarySections.ts';
 import { lessonsByKind, openLesson } from '../state/lessons/lessonNavigation.ts';
 import { openBuiltInRun } from '../state/builtInRuns.ts';
 import type { PaletteContext, PaletteItem } from './paletteItems.ts';
@@ -13,7 +13,7 @@ export function libraryPaletteItems(
   words: ScenarioLibraryWords,
 ): PaletteItem[] {
   return [
-    ...buildLibrarySections(words)
+    ...librarySections(words)
       .flatMap(({ items }) => items)
       .map(({ key, name, texts, offered }) => ({
         id: key,

@@ -14,7 +14,7 @@ import { type StoryBookmarks, useBookmarks } from '../../state/storyNavigation.t
 import { showOverlayPage } from '../../state/mode.ts';
 import { DifficultyLevel, LibraryCard, type OpenLibraryRunHandler } from './LibraryCard.tsx';
 import { LibraryNav } from './LibraryNav.tsx';
-import { type LibraryItem, type LibrarySection, buildLibrarySections } from './librarySections.ts';
+import { type LibraryItem, type LibrarySection, librarySections } from './librarySections.ts';
 import { RecentRuns, useSavedRuns } from './RecentRuns.tsx';
 import styles from './Library.module.css';
 
@@ -120,7 +120,7 @@ export function Library({ onFile }: { onFile: () => void }) {
   const words = useLibraryWords();
   const { vocabulary } = useLazyDialogWords().find;
   const marks = useBookmarks();
-  const steps = useMemo(() => buildLibrarySections(words), [words]);
+  const steps = librarySections(words);
   const { keeping, rows } = useSavedRuns();
   const [query, setQuery] = useState('');
   const [filter, setFilter] = useState(noFilter);

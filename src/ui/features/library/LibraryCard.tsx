@@ -81,7 +81,9 @@ export const LibraryCard = memo(function Card({ item, mark, current, onOpen }: C
         tabIndex={current ? 0 : -1}
         onClick={(event) => onOpen(item, event.shiftKey)}
       >
-        <TimelineThumbnail paths={sketches[item.key]?.paths ?? []} />
+        <span className={styles.thumbnail}>
+          <TimelineThumbnail paths={sketches[item.key]?.paths ?? []} />
+        </span>
         <span className={styles.text}>
           <span className={styles.name}>
             {item.number !== null && <span className={styles.number}>{item.number} </span>}

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { createSearch } from '../../../base/search.ts';
 import { englishWords } from '../../../i18n/en/en.ts';
-import { buildLibrarySections } from './librarySections.ts';
+import { librarySections } from './librarySections.ts';
 
-const items = buildLibrarySections(englishWords).flatMap((step) => step.items);
+const items = librarySections(englishWords).flatMap((step) => step.items);
 const search = createSearch(items, englishWords.find.vocabulary);
 const keys = (query: string) => search(query).items.map(({ key }) => key);
 

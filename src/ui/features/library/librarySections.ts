@@ -74,11 +74,20 @@ function itemOf(
   };
 }
 
+const sectionsByWords = new WeakMap<ScenarioLibraryWords['library'], readonly LibrarySection[]>();
+
+/** Returns the library's sections. They are built once for each language, because that parses every built-in run. */
+export function librarySections(words: ScenarioLibraryWords): readonly LibrarySection[] {
+  const sections = sectionsByWords.get(words.library) ?? buildSections(words);
+  sectionsByWords.set(words.library, sections);
+  return sections;
+}
+
 /**
  * Builds the sections of the library of example runs: the nine that follow the course, then the known bugs and the side-by-side
  * comparisons.
  */
-export function buildLibrarySections(words: ScenarioLibraryWords): LibrarySection[] {
+function buildSections(words: ScenarioLibraryWords): LibrarySection[] {
   const { knownBugs, knownBugsDetail, comparisons, comparisonsDetail } = words.library;
   const course = scenarioLibraryTopics.map(({ title, scenarios }, i) => ({
     id: title,
