@@ -3,6 +3,7 @@
  * screen, and in free play with the mouse and form fields.
  */
 import { accessibilityViolationsInBothThemes } from './support/axe.ts';
+import { paceFrames } from './support/pace.ts';
 import { type ClientRequestForm, Playground } from './support/playground.ts';
 import { playStory, shippedStory } from './support/stories.ts';
 import { expect, type Locator, type Page, test } from './support/test.ts';
@@ -40,6 +41,7 @@ test.describe('with motion', () => {
 
 test('the lab is finished without sight, using only the keyboard', { tag: '@full' }, async ({ page }) => {
   test.slow();
+  await paceFrames(page, 'sparse');
   await page.goto('./#lab');
   const hear = (text: string | RegExp) => expect(page.locator('[aria-live=polite]').filter({ hasText: text })).toHaveCount(1, SLOWLY);
   const entry = (name: string) => page.getByRole('table', { name: 'The .log files' }).getByRole('cell', { name, exact: true });
@@ -84,6 +86,7 @@ async function doFirstTwoSteps(page: Page): Promise<void> {
 }
 
 test('the lab is reached from its story, and keeps its progress after Back and Forward', { tag: '@full' }, async ({ page }) => {
+  await paceFrames(page, 'sparse');
   await page.goto('./#scenario=raftos-lab');
   await tabToAndPress(page, 'Do the lab yourself');
   await expect(page).toHaveURL(/#lab$/);
@@ -97,6 +100,7 @@ test('the lab is reached from its story, and keeps its progress after Back and F
 
 test('a lab that is stuck survives a reload and a link', { tag: '@full' }, async ({ page, context }) => {
   test.slow();
+  await paceFrames(page, 'sparse');
   await page.goto('./#lab');
   await doFirstTwoSteps(page);
 
@@ -127,6 +131,7 @@ test.describe('on a phone', { tag: '@full' }, () => {
 
   test('the lab is finished with at most ten controls in view', async ({ page }) => {
     test.slow();
+    await paceFrames(page, 'sparse');
     await page.goto('./#lab');
     const expectFewControls = async () => expect(await page.locator(CONTROLS).filter({ visible: true }).count()).toBeLessThanOrEqual(10);
     for (const [i, name] of ['Start', 'Write a value', 'Crash S1', 'Write a second value', 'Restart S1'].entries()) {

@@ -1,4 +1,5 @@
 import { keepNotices } from './support/notices.ts';
+import { paceFrames } from './support/pace.ts';
 import { expect, type Page, test } from './support/test.ts';
 import { Playground } from './support/playground.ts';
 
@@ -29,6 +30,7 @@ test.describe('with everything shown', { tag: '@full' }, () => {
   test('the property that a bug breaks sees it, and by the paper’s rule the same run is clean', async ({ page }) => {
     test.slow();
     await keepNotices(page);
+    await paceFrames(page, 'fast');
     const playground = await Playground.open(page);
     await playground.setSpeed();
     for (const { bug, name, breaks } of [
