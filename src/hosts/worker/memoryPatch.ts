@@ -14,7 +14,8 @@ import { compactLog, entryAt, appendOrOverwriteEntry, truncateFrom } from '../..
 import { decodeSnapshotState } from '../../raft/snapshotState.ts';
 import type { IncomingSnapshot, FollowerProgress, RaftNode, ClientSession } from '../../raft/state.ts';
 import type { NodeStepEffects } from '../../raft/contract.ts';
-import type { ClientId, DictCommand, DictValue, Entry, Log, NodeId, Snapshot } from '../../raft/types.ts';
+import type { ClientId, DictValue, Entry, Log, NodeId, Snapshot } from '../../raft/types.ts';
+import { keyOfCommand } from '../../trace/commandKey.ts';
 
 /** The fields of a node that never change, or that need special handling in a patch. */
 type NonScalarField =
@@ -304,7 +305,7 @@ function diffApplied(node: RaftNode, appliedBefore: number, patch: NodeMemoryPat
     const command = entryAt(node.log, index)?.command ?? null;
     if (command === null || 'config' in command || 'read' in command) continue;
     if ('delete' in command) deletes = true;
-    const key = keyOf(command);
+    const key = keyOfCommand(command);
     touched.set(key, node.dict.get(key) ?? null);
     const session = command.client === undefined ? undefined : node.sessions.get(command.client);
     if (command.client !== undefined && session !== undefined) clients.set(command.client, session);
@@ -313,12 +314,6 @@ function diffApplied(node: RaftNode, appliedBefore: number, patch: NodeMemoryPat
   if (deletes && node.lastApplied > appliedBefore + 1) patch.order = [...node.dict.keys()];
   // With a session limit, a new session may expire another one, so send them all.
   if (clients.size > 0) patch.clients = node.options.maxSessions === null ? [...clients] : [...node.sessions];
-}
-
-function keyOf(command: DictCommand): string {
-  if ('set' in command) return command.set[0];
-  if ('delete' in command) return command.delete;
-  return 'cas' in command ? command.cas[0] : command.append[0];
 }
 
 function diffProgress(node: RaftNode, baseline: NodeMemoryBaseline, patch: NodeMemoryPatch): void {
