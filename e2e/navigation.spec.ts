@@ -1,8 +1,11 @@
 /** Browser tests of Back, Forward, reload and Esc between the page's modes, on the page that a new visitor gets. */
+import { courseStepInstructions } from '../src/i18n/en/courseTasks.ts';
 import { createExperimentInput, experimentHash } from '../src/session/experiments/experimentInput.ts';
 import { mouseInput } from './support/lessons.ts';
 import { allModes, isRunMode, type Mode, ModeNavigator, type Place, tinyExperiment } from './support/modes.ts';
 import { expect, test } from './support/test.ts';
+import { Visitor } from './support/visitor.ts';
+import { solveAndContinue } from './support/writeCourse.ts';
 
 /**
  * Returns a walk from the first mode in which each two modes are neighbours at least once. Going Back and Forward at every step then
@@ -155,4 +158,25 @@ test.describe('an address is opened', { tag: '@full' }, () => {
     await modes.arriveAt({ mode: 'lesson', hash });
     await expect(page.getByRole('banner')).toContainText('A write');
   });
+});
+
+test('Back and Forward visit each exercise, also if several have the same code', { tag: '@full' }, async ({ page }) => {
+  test.slow();
+  const visitor = await Visitor.arrive(page, mouseInput, 'sparse');
+  // The solution of “append” is also that of “apply”, and the code that “repair” starts with.
+  await page.goto('./#write=append');
+  for (const id of ['append', 'apply']) await solveAndContinue(visitor, id);
+  await expect(page).toHaveURL(/#write=repair$/);
+
+  for (const [entries, id] of [
+    [-1, 'apply'],
+    [-1, 'append'],
+    [1, 'apply'],
+    [1, 'repair'],
+  ] as const) {
+    await page.evaluate((delta) => history.go(delta), entries);
+    await expect(page.getByRole('heading', { name: courseStepInstructions[id].question })).toBeVisible();
+    await expect(page.locator('[data-tests]')).toHaveAttribute('data-tests', /passed|failed|remark/);
+    await expect(page).toHaveURL(new RegExp(`#write=${id}$`));
+  }
 });

@@ -95,17 +95,21 @@ export class BrowserHistorySync {
   #onRunOpened(): void {
     this.#changing = false;
     if (this.#navigations > 0 || isPreviewOpening('experiment')) return;
-    // The engine was restarted with the same run, which needs no new entry.
-    if (isSameRun(this.#cachedRuns.get(this.#entry.run)?.run ?? null, this.#page.toSavedRun())) {
+    const hash = addressBarHash(this.#page) ?? '';
+    // The engine was restarted with the same run, which needs no new entry. Two exercises may share a run, and still get one each.
+    if (
+      !areDifferentExercises(hash, this.#hash) &&
+      isSameRun(this.#cachedRuns.get(this.#entry.run)?.run ?? null, this.#page.toSavedRun())
+    ) {
       this.#onScreenChanged();
       return;
     }
     // In the editor, Back should lead to the previous exercise, not through every run that its tests displayed.
-    if (this.#page.toSavedRun()?.story?.passing === true && this.#hash !== '' && addressBarHash(this.#page) === this.#hash) {
+    if (this.#page.toSavedRun()?.story?.passing === true && hash !== '' && hash === this.#hash) {
       this.#onScreenChanged();
       return;
     }
-    this.#push(this.#newRun(screenStore.getState()), addressBarHash(this.#page) ?? '');
+    this.#push(this.#newRun(screenStore.getState()), hash);
   }
 
   /** Updates the history after an overlay page or a presentation has opened or closed. */
@@ -148,10 +152,12 @@ export class BrowserHistorySync {
     const { playing, pending } = this.#page.store.getState();
     const { story } = this.#page.first.store.getState();
     if (playing || story === null) return;
-    // A pending seek may be about to change the chapter. An exercise or a lesson's step can't wait, as it may start playing at once.
+    // A pending seek may be about to change the chapter. A lesson's step can't wait, as it may start playing at once.
     if (pending > 0 && story.chapters.length > 0) return;
     const address = currentHash(this.#page);
-    if (address !== null && address !== browserHistoryWriter.hash) this.#write(address);
+    if (address === null || address === browserHistoryWriter.hash) return;
+    // The editor shows the next exercise before that exercise's run opens and gets an entry.
+    if (pending === 0 || !areDifferentExercises(address, this.#hash)) this.#write(address);
   }
 
   #push(entry: BrowserHistoryEntry, hash: string): void {
@@ -226,7 +232,8 @@ export class BrowserHistorySync {
       if (!isNamed) this.#page.notify('info', (await loadWords('asked')).share.gone);
       return isNamed && openUrlHash(this.#page, hash);
     }
-    const failure = await openRunWithView(this.#page, left);
+    browserHistoryWriter.restoringHash = hash;
+    const failure = await openRunWithView(this.#page, left).finally(() => (browserHistoryWriter.restoringHash = null));
     if (failure === null) uiStore.setState({ panel: left.panel });
     else this.#page.notify('bad', (await loadWords('asked')).share.notOpened(failure));
     return failure === null;
@@ -246,6 +253,10 @@ function currentHash(page: PageController): string | null {
 function initialHash(): string {
   const [load] = performance.getEntriesByType('navigation');
   return load === undefined ? location.hash : new URL(load.name).hash;
+}
+
+function areDifferentExercises(a: string, b: string): boolean {
+  return a !== b && [a, b].every((hash) => hash.startsWith('#write'));
 }
 
 function isSameRun(a: SavedRun | null, b: SavedRun | null): boolean {

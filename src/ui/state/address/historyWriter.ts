@@ -31,6 +31,8 @@ export class RateLimitedHistoryWriter {
   #knownHash: string | null = null;
   /** Resolves once the page has handled the navigations that the browser has reported so far. */
   navigation: Promise<void> = Promise.resolve();
+  /** The hash of the entry whose run is being restored after Back or Forward. Null at all other times. */
+  restoringHash: string | null = null;
 
   /** The current URL hash, including a change that is still delayed. */
   get hash(): string {

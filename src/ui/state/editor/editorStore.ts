@@ -102,11 +102,10 @@ export function openEditorDocument(text: EditorDocumentSpec): SavedCodeDocument 
 }
 
 /**
- * Returns the short URL hash of the code editor's open document. Null if none is open, or it is neither an exercise nor the
+ * Returns the short URL hash of a document, by default the open one. Null if there is none, or it is neither an exercise nor the
  * user's own Raft implementation.
  */
-export function editorUrlHash(): string | null {
-  const { open } = editorStore.getState();
+export function editorUrlHash(open: EditorDocumentSpec | null = editorStore.getState().open): string | null {
   if (open?.place !== undefined) return `#write=${open.place}`;
   return open?.name === MY_RAFT_DOCUMENT_NAME ? '#write' : null;
 }

@@ -173,7 +173,12 @@ class EditorSync {
     const known = [...this.#recentDocuments, { text: myRaftDocument, column: null }].filter(({ text: { name, start } }) =>
       getSavedCodeDocument(name, start).isKnownSource(text),
     );
-    const entry = known.find((each) => each.text.name !== SHARED_CODE_DOCUMENT_NAME) ?? known[0];
+    // Several exercises may have had the same source. After Back or Forward, the address says which one is meant.
+    const { restoringHash } = browserHistoryWriter;
+    const entry =
+      known.find((each) => restoringHash !== null && editorUrlHash(each.text) === restoringHash) ??
+      known.find((each) => each.text.name !== SHARED_CODE_DOCUMENT_NAME) ??
+      known[0];
     if (entry === undefined) {
       getSavedCodeDocument(SHARED_CODE_DOCUMENT_NAME, text).replace(text, 'link');
       openEditorDocument({ name: SHARED_CODE_DOCUMENT_NAME, start: text });
