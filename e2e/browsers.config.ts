@@ -3,6 +3,20 @@ import { defineConfig } from 'playwright/test';
 import { createBrowserLauncher, nonChromiumBrowsers } from '../tools/browsers/findBrowsers.mjs';
 import chromium from './playwright.config.ts';
 
+/** Preferences that save processor time. None of them changes process isolation, storage or what a page may do. */
+const firefoxUserPrefs = {
+  // Every frame is drawn in software.
+  'layout.frame_rate': 20,
+  // Under WebDriver, Firefox records a stack for every promise and callback.
+  'javascript.options.asyncstack': false,
+  // Pages are short-lived, so compile a function only when it is first called.
+  'dom.script_loader.delazification.strategy': 0,
+  // The server is on this machine, and no later test can use the cache or the list of visited pages.
+  'network.http.accept-encoding.secure': 'identity',
+  'browser.cache.disk.enable': false,
+  'places.history.enabled': false,
+};
+
 /** The Chromium configuration with one project per browser found. Example: `npm run browsers -- --project=webkit time.spec.ts`. */
 export default defineConfig({
   ...chromium,
@@ -21,7 +35,7 @@ export default defineConfig({
         use: {
           browserName: 'firefox',
           channel: 'moz-firefox',
-          launchOptions: { executablePath, args: [] },
+          launchOptions: { executablePath, args: [], firefoxUserPrefs },
           viewport: { width: 1440, height: 900 },
         },
       },

@@ -25,9 +25,18 @@ export function startBidiServer(welcome) {
     socket.on('close', () => process.exit());
     welcome({
       tell: (message) => socket.send(JSON.stringify(message)),
-      onCommand: (hear) => socket.on('message', (/** @type {Buffer} */ data) => void hear(JSON.parse(String(data)))),
+      onCommand: (hear) => socket.on('message', (/** @type {Buffer} */ data) => void hear(JSON.parse(withoutPollSnapshots(String(data))))),
     });
   });
+}
+
+/**
+ * Playwright's script in the page describes the accessibility tree whenever an assertion is polled and doesn't hold yet, which is
+ * slow in these browsers. Only the report of a failure uses that description, and Playwright takes another when a test has failed.
+ * @param {string} command
+ */
+function withoutPollSnapshots(command) {
+  return command.replace('ariaSnapshotForExpectFailure(element, options) {', '$& return;');
 }
 
 /**

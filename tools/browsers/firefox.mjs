@@ -37,6 +37,13 @@ function relay(client, browser) {
   const opened = new Promise((resolve) => browser.on('open', resolve));
   client.onCommand(async (command) => {
     await opened;
+    const { method, params } = command;
+    // Reporting every request is slow, so it only begins when a test intercepts requests.
+    if (method === 'session.subscribe') params.events = params.events.filter((/** @type {string} */ name) => name !== 'network');
+    if (method === 'network.addIntercept' && params.phases.includes('beforeRequestSent'))
+      await ask('session.subscribe', { events: ['network'] });
+    // A new window would load Firefox's whole user interface again.
+    if (method === 'browsingContext.create') params.type = 'tab';
     asked.set(command.id, command);
     browser.send(JSON.stringify(command));
   });

@@ -30,6 +30,8 @@ export async function startDriver(home) {
     // Don't use desktop services.
     GIO_USE_VFS: 'local',
     NO_AT_BRIDGE: '1',
+    // There is no graphics card, and emulating one costs more than painting directly.
+    WEBKIT_DISABLE_COMPOSITING_MODE: '1',
     WEBKIT_SKIA_ENABLE_CPU_RENDERING: '1',
     // The page has no sound or video, so don't scan the media plugins.
     GST_PLUGIN_SYSTEM_PATH_1_0: '',
