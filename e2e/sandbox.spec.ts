@@ -6,10 +6,12 @@ import { createServer, type RequestListener, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { WHOLE_RAFT } from '../src/userCode/sources/wholeRaft.ts';
 import { answerLinksOf, raftWithTimeoutCode, openHomeworkAnswers } from './support/codeAnswers.ts';
+import { limitBackgroundFuzzer } from './support/pace.ts';
 import { Playground } from './support/playground.ts';
 import { expect, test } from './support/test.ts';
 
 test.use({ everything: true });
+test.beforeEach(({ page }) => limitBackgroundFuzzer(page));
 
 const servers: Server[] = [];
 test.afterEach(() => {
