@@ -8,17 +8,34 @@
 import { allowUserCode, type NodeProgram } from './hosts/nodeProgram.ts';
 import { createNodeWorkerHandler } from './hosts/worker/nodeProcess.ts';
 import type { MessagePortHandover, NodeWorkerRequest } from './hosts/worker/protocol.ts';
-import { WorkerHost } from './hosts/worker/workerHost.ts';
-import { createGradingMessageHandler } from './grader/grading/gradingThread.ts';
 import { freezeBuiltIns } from './userCode/frozenBuiltIns.ts';
 import { createUserCodeProgram } from './userCode/userCodeProgram.ts';
 import type { EngineReply, NumberedEngineRequest, EngineCancelMessage, EnginePing } from './session/contract/engineProtocol.ts';
-import { Engine } from './session/engine/engine.ts';
-import { createUserCodeHandler } from './session/engine/handlerRun.ts';
-import { createEngineRequestHandler } from './session/engine/requestHandler.ts';
-import { type JobRequest, sandboxJobsByName, createJobHandler } from './session/sandbox/jobTable.ts';
+import type { JobRequest } from './session/sandbox/jobTable.ts';
 import { runCpuSpeedProbe, createSlowWorkerCheck } from './hosts/worker/probe.ts';
-import { englishScenarioReasonFormatter } from './i18n/en/scenarioReasons.ts';
+
+/** Evaluates the modules that a node doesn't need. They are part of the same script, so nothing is fetched. */
+async function loadServices() {
+  const { WorkerHost } = await import('./hosts/worker/workerHost.ts');
+  const { createGradingMessageHandler } = await import('./grader/grading/gradingThread.ts');
+  const { Engine } = await import('./session/engine/engine.ts');
+  const { createUserCodeHandler } = await import('./session/engine/handlerRun.ts');
+  const { createEngineRequestHandler } = await import('./session/engine/requestHandler.ts');
+  const { englishScenarioReasonFormatter } = await import('./i18n/en/scenarioReasons.ts');
+  const { sandboxJobsByName, createJobHandler } = await import('./session/sandbox/jobTable.ts');
+  return {
+    WorkerHost,
+    createGradingMessageHandler,
+    Engine,
+    createUserCodeHandler,
+    createEngineRequestHandler,
+    englishScenarioReasonFormatter,
+    sandboxJobsByName,
+    createJobHandler,
+  };
+}
+
+type Services = Awaited<ReturnType<typeof loadServices>>;
 
 const ALIVE_INTERVAL_MS = 200;
 /** Number of 500 ms timer beats after which a node's step counts as stuck, which amounts to 1 to 1.5 seconds. */
@@ -70,7 +87,8 @@ function enableUserCode(port: MessagePort): () => void {
   return signalAlive;
 }
 
-function serveAsEngine(port: MessagePort): void {
+function serveAsEngine(port: MessagePort, services: Services): void {
+  const { Engine, WorkerHost, createEngineRequestHandler, createUserCodeHandler, englishScenarioReasonFormatter } = services;
   const signalAlive = enableUserCode(port);
   const postToPage = (answer: EngineReply): void => port.postMessage(answer);
   const start = (name: string): Worker => new NodeWorker(script, { name });
@@ -101,7 +119,7 @@ function serveAsEngine(port: MessagePort): void {
   };
 }
 
-function serveAsJobRunner(port: MessagePort): void {
+function serveAsJobRunner(port: MessagePort, { createJobHandler, sandboxJobsByName, englishScenarioReasonFormatter }: Services): void {
   const signalAlive = enableUserCode(port);
   const handleOrder = createJobHandler(sandboxJobsByName, {
     postReport: (report) => port.postMessage(report),
@@ -112,7 +130,7 @@ function serveAsJobRunner(port: MessagePort): void {
   port.onmessage = ({ data }: MessageEvent<JobRequest>) => handleOrder(data);
 }
 
-function serveAsGradingSide(role: 'answer' | 'grader', port: MessagePort): void {
+function serveAsGradingSide(role: 'answer' | 'grader', port: MessagePort, { createGradingMessageHandler }: Services): void {
   const serve = createGradingMessageHandler(role);
   port.onmessage = ({ data }: MessageEvent<unknown>) => port.postMessage(serve(data));
 }
@@ -123,17 +141,27 @@ function serveAsNode(port: MessagePort): void {
   port.onmessage = ({ data }: MessageEvent<NodeWorkerRequest>) => port.postMessage(answer(data));
 }
 
+/** A node's worker is started without a role. Messages wait in `port` until it has a listener. */
+async function takeRole(role: string | undefined, port: MessagePort): Promise<void> {
+  if (role === undefined) {
+    freezeBuiltIns();
+    return serveAsNode(port);
+  }
+  // A probe loads the services too, because it must take longer than the start of any healthy worker.
+  const services = await loadServices();
+  if (role === 'probe') return port.postMessage(runCpuSpeedProbe());
+  if (role === 'answer' || role === 'grader') return serveAsGradingSide(role, port, services);
+  freezeBuiltIns();
+  return role === 'engine' ? serveAsEngine(port, services) : serveAsJobRunner(port, services);
+}
+
 // Ignore promises that user code leaves rejected, such as that of a blocked `fetch`. They are harmless here.
 self.addEventListener('unhandledrejection', (event) => event.preventDefault());
 
 self.addEventListener(
   'message',
   ({ data: { port, role } }: MessageEvent<MessagePortHandover & { readonly role?: string }>) => {
-    if (role === 'probe') return port.postMessage(runCpuSpeedProbe());
-    if (role === 'answer' || role === 'grader') return serveAsGradingSide(role, port);
-    freezeBuiltIns();
-    if (role === 'engine') return serveAsEngine(port);
-    return role === 'jobs' ? serveAsJobRunner(port) : serveAsNode(port);
+    takeRole(role, port).catch(reportError);
   },
   { once: true },
 );
