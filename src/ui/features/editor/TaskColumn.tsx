@@ -3,7 +3,7 @@
  * current task, its hints and solution, and its tests.
  */
 import { X } from 'lucide-react';
-import { type ReactNode, useEffect, useRef, useState } from 'react';
+import { type ReactNode, useEffect, useMemo, useRef, useState } from 'react';
 import { type BuiltInCourseStep, offsetsStep } from '../../../grader/course/courseSteps.ts';
 import { findDeclarationRanges } from '../../../grader/course/declarations.ts';
 import { unadaptedFunctionsIn } from '../../../grader/course/stepSources.ts';
@@ -32,7 +32,8 @@ import { Groups, ReplayTestButton, TestList, Tests, useTestSummary, useTestResul
 
 /** Returns the course task that is open in the editor, or null if the open code isn't part of the course. */
 export function useOpenCourseExercise(): CourseExercise | null {
-  return findCourseExercise(useEditorState(({ open }) => open?.place));
+  const id = useEditorState(({ open }) => open?.place);
+  return useMemo(() => findCourseExercise(id), [id]);
 }
 
 /** Moves the cursor to the first line of a function's body. */
@@ -117,7 +118,9 @@ export function TaskColumn({ place, task, isSolved, children }: TaskColumnProps)
   const words = useWriteRaftWords().column;
   const hints = Math.min(task.hints.length, useExerciseProgress()[place.id]?.hints ?? 0);
   const open = useEditorState((state) => state.open);
-  const isSolution = useEditorState(({ text }) => text === solutionOfExercise(place, open?.start ?? ''));
+  const start = open?.start ?? '';
+  const solution = useMemo(() => solutionOfExercise(place, start), [place, start]);
+  const isSolution = useEditorState(({ text }) => text === solution);
   // The text that the solution has replaced is the newest version, also after a reload.
   const version = open?.kept.store.getState().versions[0];
   const replaced = isSolution && version?.before === 'solution' ? version.text : null;
