@@ -49,6 +49,8 @@ export const test = baseTest.extend<PageOptions, WorkerFixtures>({
     if (fresh || browserName !== 'chromium' || !isUsual) {
       const context = await newContext();
       await use(context);
+      // Playwright takes a screenshot of every tab that is open when a context closes, in case the test fails later.
+      if (testInfo.status === 'passed') await Promise.all(context.pages().map((page) => page.close()));
       await context.close();
       return;
     }
