@@ -36,5 +36,9 @@ export type ArchiveKind = (typeof MAGIC_BYTES)[number][0];
 
 /** Returns the kind of archive that `bytes` start with, or null if they aren't an archive. */
 export function detectArchiveKind(bytes: Uint8Array): ArchiveKind | null {
-  return MAGIC_BYTES.find(([, at, mark]) => String.fromCharCode(...bytes.subarray(at, at + mark.length)) === mark)?.[0] ?? null;
+  return (
+    MAGIC_BYTES.find(
+      ([, at, mark]) => bytes[at] === mark.charCodeAt(0) && String.fromCharCode(...bytes.subarray(at, at + mark.length)) === mark,
+    )?.[0] ?? null
+  );
 }

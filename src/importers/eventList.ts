@@ -55,7 +55,9 @@ function sendsInRow(columns: EventColumns, row: number): readonly number[] {
   const from = firstSendOfRow(columns, row);
   const count = (columns.sendsEnd[row] as number) - from;
   if (count === 0) return NO_SENDS;
-  return count === 1 ? [columns.sends[from] as number] : Array.from(columns.sends.subarray(from, from + count));
+  const sends = [columns.sends[from] as number];
+  for (let i = 1; i < count; i += 1) sends.push(columns.sends[from + i] as number);
+  return sends;
 }
 
 /**

@@ -40,5 +40,7 @@ export function asNumber(value: unknown): number | undefined {
 
 /** Returns a copy of `value` without the properties that are undefined. */
 export function omitUndefined<T extends object>(value: { readonly [K in keyof T]: T[K] | undefined }): Partial<T> {
-  return Object.fromEntries(Object.entries(value).filter(([, each]) => each !== undefined)) as Partial<T>;
+  const defined: Partial<T> = {};
+  for (const key in value) if (value[key] !== undefined) defined[key] = value[key];
+  return defined;
 }

@@ -52,7 +52,15 @@ export function buildNodeTimelines(
   });
   for (const lane of lanes) if (lane.last !== null) endLifetime(lane, 'file', endOf(lane.last, null));
   const faults = findFaultPeriods(named, events);
-  return named.map((name, i) => ({ ...name, spans: lanes[i]?.spans ?? [], lives: lanes[i]?.lives ?? [], faults: faults[i] ?? [] }));
+  return named.map(({ cluster, node, label, isOnlyFile }, i) => ({
+    cluster,
+    node,
+    label,
+    isOnlyFile,
+    spans: lanes[i]?.spans ?? [],
+    lives: lanes[i]?.lives ?? [],
+    faults: faults[i] ?? [],
+  }));
 }
 
 function endSpan(lane: OpenLane, to: number | null): void {

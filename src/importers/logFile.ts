@@ -70,7 +70,7 @@ export class LogFileReader {
     this.#lines = { lineStarts: new Uint32Array(1), firstLine, encoding: detectEncoding(bytes), isOpen: false };
     this.format = this.#chooseFormat();
     if (this.format === undefined) return;
-    this.#layout = new LogFileLayout(source.head ?? firstLinesOfFile(bytes, decode), this.format);
+    this.#layout = new LogFileLayout(source.head ?? firstLinesOfFile(bytes, decode, this.#lines.encoding), this.format);
     record.collector.profiles = this.format.profiles ?? [];
     record.collector.searchesPhrases = this.format.findsEvidence !== true;
     this.#reader = this.format.reader(record);
@@ -159,9 +159,12 @@ export class LogFileReader {
     if (this.format !== undefined && parsedLines === 0 && !this.record.collector.hasEvidence)
       this.#warnings.add('nothingTold', { file, line: this.#lines.firstLine });
     if (beginning === 'missing') this.#warnings.add('noBeginning', { file, line: this.#lines.firstLine });
+    const { lineStarts, firstLine, encoding, isOpen } = this.#lines;
     return {
-      ...this.#lines,
-      isOpen: this.#lines.isOpen && !/[}\]]\s*$/.test(this.#rawLine(lastLineNumber(this.#lines)).slice(-10)),
+      lineStarts,
+      firstLine,
+      encoding,
+      isOpen: isOpen && !/[}\]]\s*$/.test(this.#rawLine(lastLineNumber(this.#lines)).slice(-10)),
       name: this.#source.name,
       format: this.format?.id ?? null,
       isServerLog: this.format?.isServerLog === true,
@@ -249,9 +252,9 @@ export class LogFileReader {
     }
     if (expression !== undefined) return expression.format(name);
     if (format === undefined && isRaftosStateMachine(name)) return raftosFormat;
-    const detected = format === undefined ? detectFormat(bytes, this.#decode) : { format, also: null };
+    const detected = format === undefined ? detectFormat(bytes, this.#decode, this.#lines.encoding) : { format, also: null };
     if (detected === null) {
-      const system = detectUnsupportedSystem(firstLinesOfFile(bytes, this.#decode));
+      const system = detectUnsupportedSystem(firstLinesOfFile(bytes, this.#decode, this.#lines.encoding));
       this.#warnings.add('unknownFormat', place, system && { system });
       return undefined;
     }

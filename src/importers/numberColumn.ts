@@ -5,12 +5,12 @@ type NumberArray = Uint8Array | Int32Array | Uint32Array | Float64Array;
 /** Returns a copy of `array` with the given length. */
 export function resized<A extends NumberArray>(array: A, length: number): A {
   const copy = new (array.constructor as new (length: number) => A)(length);
-  copy.set(array.subarray(0, length));
+  copy.set(length < array.length ? array.subarray(0, length) : array);
   return copy;
 }
 
 /** Returns the capacity to which a full array grows. */
-export const nextCapacity = (length: number): number => length + (length >> 1) + 16;
+export const nextCapacity = (length: number): number => length + (length >> 1) + 128;
 
 /** A typed array that grows as numbers are added. */
 export class NumberColumn<A extends NumberArray> {

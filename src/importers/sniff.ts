@@ -52,14 +52,14 @@ export function detectSignificantLineFormat(text: string): LogFormatId | undefin
 }
 
 /** Returns the lines in the first `FORMAT_DETECTION_BYTES` of a file. */
-export function firstLinesOfFile(bytes: Uint8Array, decode: TextDecodeFunction): string[] {
-  return decode(bytes.subarray(0, FORMAT_DETECTION_BYTES), detectEncoding(bytes)).split(/\r?\n/);
+export function firstLinesOfFile(bytes: Uint8Array, decode: TextDecodeFunction, encoding = detectEncoding(bytes)): string[] {
+  return decode(bytes.subarray(0, FORMAT_DETECTION_BYTES), encoding).split(/\r?\n/);
 }
 
 /** Returns the format that matches most of the examined lines. Returns null if no line matches any format, or if the file is an archive. */
-export function detectFormat(bytes: Uint8Array, decode: TextDecodeFunction): DetectedFormat | null {
+export function detectFormat(bytes: Uint8Array, decode: TextDecodeFunction, encoding = detectEncoding(bytes)): DetectedFormat | null {
   if (detectArchiveKind(bytes) !== null) return null;
-  const columns = detectLogTableColumns(firstLinesOfFile(bytes, decode));
+  const columns = detectLogTableColumns(firstLinesOfFile(bytes, decode, encoding));
   const matches = new Map<DetectableFormat, { count: number; line: number; text: string; from: number; to: number }>();
   let [read, until] = [0, Infinity];
   const examine = (whole: string, line: number): void => {
@@ -77,7 +77,7 @@ export function detectFormat(bytes: Uint8Array, decode: TextDecodeFunction): Det
       break;
     }
   };
-  const scan = scanLines(bytes, detectEncoding(bytes), decode, { line: examine, warn: () => undefined });
+  const scan = scanLines(bytes, encoding, decode, { line: examine, warn: () => undefined });
   while (scan.next().done !== true) if (read > until) break;
   const [best, second] = [...matches].toSorted(([, a], [, b]) => b.count - a.count);
   if (best === undefined) return null;

@@ -57,7 +57,7 @@ export class NodeLogTracker {
     const isComplete = !this.#skipsChanges.has(lane);
     const commit = reported.commit === undefined ? (before?.commit ?? null) : { index: reported.commit, term };
     const reportedLog =
-      reported.log === undefined ? null : { ...toRunLengthLog(reported.log), lane, at, nodeTerm: term, leads: role === 'leader' };
+      reported.log === undefined ? null : { lane, at, nodeTerm: term, leads: role === 'leader', ...toRunLengthLog(reported.log) };
     const log = reportedLog ?? before?.log ?? null;
     this.#nodes.set(lane, { file, term, role, commit, log });
 
@@ -98,7 +98,7 @@ export class NodeLogTracker {
       rules.onLeader(term, candidacy.log, at, candidacy.asked);
     if (kind === 'start') this.#candidacies.delete(lane);
     if (reported.log === undefined) return;
-    const log = { ...toRunLengthLog(reported.log), lane, at, nodeTerm: term, leads: false };
+    const log = { lane, at, nodeTerm: term, leads: false, ...toRunLengthLog(reported.log) };
     rules.onLog(log);
     // A snapshot contains only committed entries.
     const commit = kind === 'snapshot' ? log.last : reported.commit;

@@ -171,7 +171,9 @@ class SystemReader implements LogLineParser {
         node,
         facts: { kind, group, endpoint, evidence },
       } = line;
-      [record.line, record.time] = [line.line, line.time];
+      // Passing through one array with the time would turn the line into a float, and make V8 convert the layout of every event.
+      record.line = line.line;
+      record.time = line.time;
       if (node === undefined) {
         record.warnMissing('writerUnknown');
         continue;

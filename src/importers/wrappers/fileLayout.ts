@@ -49,14 +49,15 @@ export class LogFileLayout {
   constructor(head: readonly string[], format: LogFormatDefinition) {
     this.#format = format;
     this.#columns = detectLogTableColumns(head);
-    this.#writers = new UniqueLogWriterNames(head.map((line) => stripLogLineWrappers(line, this.#columns)));
+    const stripped = head.map((line) => stripLogLineWrappers(line, this.#columns));
+    this.#writers = new UniqueLogWriterNames(stripped);
     this.#hardWrapping = format.isServerLog === true && this.#columns === null ? detectHardWrapping(head) : null;
     const [first = '', ...rest] = head.filter((line) => line.trim() !== '');
     const isUnnamed = (line: string): boolean => stripLogLineWrappers(line, this.#columns).writer === '';
     this.#partialFirstLine =
       !isUnnamed(first) && rest.length > 0 && rest.every(isUnnamed) && !hasKnownPrefix(first) ? first.trim() : undefined;
     // A user's regular expression is written for the raw lines, so don't unwrap them.
-    const lines = format.id === 'expression' ? [] : head.map((line) => this.unwrap(line));
+    const lines = format.id === 'expression' ? [] : stripped.map((found, i) => this.#withWriter(found, head[i] ?? ''));
     // If a line's only timestamp is in its prefix, that is really the program's own, in a form that the format doesn't know.
     this.#isWrapped = lines.some(({ text, time }) => time !== '' && format.stampOf(text) !== null);
     this.zone = new TimeZoneResolver(
@@ -76,7 +77,11 @@ export class LogFileLayout {
 
   unwrap(line: string): UnwrappedLine {
     if (this.#format.id === 'expression') return { text: line, writer: '', time: '' };
-    const found = this.#writers.disambiguate(stripLogLineWrappers(line, this.#columns));
+    return this.#withWriter(stripLogLineWrappers(line, this.#columns), line);
+  }
+
+  #withWriter(stripped: UnwrappedLine, line: string): UnwrappedLine {
+    const found = this.#writers.disambiguate(stripped);
     return this.#partialFirstLine !== undefined && line.trim() === this.#partialFirstLine ? { ...found, writer: '' } : found;
   }
 

@@ -3,6 +3,7 @@
  * An excerpt rarely proves a cause, so these are often all that it has to offer. They never change a diagnosis.
  */
 import { groupBy } from '../../../base/groupBy.ts';
+import { memoizeByText } from '../../../base/memoizeByText.ts';
 import type { LineRef } from '../../references.ts';
 import type { ConnectionError } from '../evidence.ts';
 import { buildLeaderLossStatement, type EvidenceIndex, type LossEvidenceLine } from '../evidenceIndex.ts';
@@ -14,7 +15,7 @@ import {
   SYMPTOM_KINDS,
 } from '../leaderReport.ts';
 import { CONTEXT_PATTERNS, type LineDetailKind, PROBLEM_PATTERNS } from './detailPatterns.ts';
-import { type IncidentPeriod, type NearbyLine, readNearbyLines } from './nearbyLines.ts';
+import { type IncidentPeriod, MAX_LINE_LENGTH, type NearbyLine, readNearbyLines } from './nearbyLines.ts';
 
 /** A line, with the other member and the values that its sentence names. */
 type DetailLine = NearbyLine & Partial<Readonly<Record<'peer' | 'a' | 'b', string | undefined>>>;
@@ -33,8 +34,9 @@ export function findDetails(index: EvidenceIndex, report: LeaderChangeReport, te
   const isPlanned = change?.wanted === true && change.certain && change.went.some(({ kind }) => kind === 'handedOver');
   if ((isExplained && isEveryLogComplete(report)) || isPlanned) return [];
   const lines = readNearbyLines(index, incidentPeriod(report), textAt);
-  const [problems, context] = [matchPatterns(index, lines, PROBLEM_PATTERNS), matchPatterns(index, lines, CONTEXT_PATTERNS)];
-  const connections = failedConnections(lines);
+  const searched = lines.map((line) => ({ line, matches: matchesIn(line) }));
+  const [problems, context] = [matchPatterns(index, searched, 'problems'), matchPatterns(index, searched, 'context')];
+  const connections = failedConnections(searched);
   const understood = new Set([...problems, ...context, ...connections].map(({ text }) => text));
   const errors = otherErrors(lines.filter(({ text, evidence }) => evidence.every(omitsError) && !understood.has(text)));
   return [
@@ -76,17 +78,48 @@ function statement(kind: LoggedDetailKind, lines: readonly DetailLine[], more: P
 
 type PatternMatch = DetailLine & { readonly pattern: LineDetailKind };
 
-function matchPatterns({ parts }: EvidenceIndex, lines: readonly NearbyLine[], table: Record<string, RegExp[]>): PatternMatch[] {
+interface SearchedLine {
+  readonly line: NearbyLine;
+  readonly matches: ReturnType<typeof searchLine>;
+}
+
+const [PROBLEM_TABLE, CONTEXT_TABLE] = [Object.entries(PROBLEM_PATTERNS), Object.entries(CONTEXT_PATTERNS)];
+
+/** Returns the named groups for each kind of detail that a line states. */
+function matchTable(table: readonly [string, RegExp[]][], text: string) {
+  const matches = [];
+  for (const [rank, [kind, patterns]] of table.entries()) {
+    const pattern = patterns.find((each) => each.test(text));
+    if (pattern !== undefined) matches.push({ rank, kind: kind as LineDetailKind, groups: pattern.exec(text)?.groups ?? {} });
+  }
+  return matches;
+}
+
+const searchLine = (text: string) => ({
+  problems: matchTable(PROBLEM_TABLE, text),
+  context: matchTable(CONTEXT_TABLE, text),
+  connectionError: CONNECTION_ERROR.exec(text)?.[0],
+});
+const searchLineCached = memoizeByText(2000, searchLine);
+
+/** Followed logs have the same lines searched at every update. A truncated line isn't cached, as it would keep the whole one in memory. */
+const matchesIn = ({ text }: NearbyLine) => (text.length < MAX_LINE_LENGTH ? searchLineCached(text) : searchLine(text));
+
+/** Returns the matches in the order of the table, and then of the lines. */
+function matchPatterns({ parts }: EvidenceIndex, lines: readonly SearchedLine[], table: 'problems' | 'context'): PatternMatch[] {
   const nameOf = (id: string | undefined): string | undefined => parts.members.find(({ ids }) => ids.includes(id ?? ''))?.name ?? id;
-  const matches: PatternMatch[] = [];
-  for (const [kind, patterns] of Object.entries(table))
-    for (const line of lines) {
-      const pattern = patterns.find((each) => each.test(line.text));
-      if (pattern === undefined) continue;
-      const { self, peer, a, b } = pattern.exec(line.text)?.groups ?? {};
-      matches.push({ ...line, pattern: kind as LineDetailKind, by: nameOf(self) ?? line.by, peer: nameOf(peer), a, b });
-    }
-  return matches.filter(({ by, peer }) => by !== peer);
+  return lines
+    .flatMap(({ line, matches }) => matches[table].map((match) => ({ line, ...match })))
+    .sort((a, b) => a.rank - b.rank)
+    .map(({ line, kind, groups: { self, peer, a, b } }) => ({
+      pattern: kind,
+      ...line,
+      by: nameOf(self) ?? line.by,
+      peer: nameOf(peer),
+      a,
+      b,
+    }))
+    .filter(({ by, peer }) => by !== peer);
 }
 
 /** etcd forgets its peers while it shuts down, and then logs their requests as coming from unknown members. */
@@ -125,15 +158,15 @@ const REMOTE_ADDRESS =
   /lookup (?!for )([\w.-]+)|(?:dial tcp (?!\S*-[>＞\\])|-(?:[>＞]|\\u003e))([\w.:[\]-]+:\d+)|node \d+ \(\/?([^\s)]+)\)/;
 
 /** A line that names no member counts only if the writer was the caller, since the other end may otherwise be a client. */
-function failedConnections(lines: readonly NearbyLine[]): DetailLine[] {
-  const found = lines.flatMap((line) => {
-    const error = CONNECTION_ERROR.exec(line.text)?.[0] ?? ERROR_TEXTS[line.evidence[0]?.error ?? 'other'];
+function failedConnections(lines: readonly SearchedLine[]): DetailLine[] {
+  const found = lines.flatMap(({ line, matches }) => {
+    const error = matches.connectionError ?? ERROR_TEXTS[line.evidence[0]?.error ?? 'other'];
     if (error === undefined) return [];
     const address = REMOTE_ADDRESS.exec(line.text)?.slice(1).join('');
     const peer = line.evidence.find(({ kind }) => kind === 'link' || kind === 'stated')?.peer;
     const isCaller = address !== undefined && /dial tcp|fallback ping|lookup |Connection to node/.test(line.text);
     const a = /lookup \S+ on /.test(line.text) ? `name lookup: ${error}` : error;
-    return peer !== undefined || isCaller ? { ...line, peer, a, b: address } : [];
+    return peer !== undefined || isCaller ? { peer, a, b: address, ...line } : [];
   });
   const named = found.filter(({ peer }) => peer !== undefined);
   const others = found.filter(({ peer, b }) => peer === undefined && !named.some((line) => line.b === b));

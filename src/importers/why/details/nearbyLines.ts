@@ -19,7 +19,7 @@ export interface IncidentPeriod {
 /** This many lines of each log are read on either side of the incident's start. */
 const LINES_EACH_WAY = 60;
 const MAX_LOGS = 7;
-const MAX_LINE_LENGTH = 1200;
+export const MAX_LINE_LENGTH = 1200;
 
 export function readNearbyLines(index: EvidenceIndex, period: IncidentPeriod, textAt: (line: LineRef) => string): NearbyLine[] {
   const { logs, items } = index.parts;
