@@ -34,8 +34,11 @@ export function parseRecordedFaults(text: string): RecordedFault[] {
 const nodeOf = (name: string): string => `n${/(\d)\D*$/.exec(name)?.[1]}`;
 
 /** Returns each violation, cause and member state in the answer that no injected fault accounts for. */
-export function findUnfoundedClaims({ how, files }: FilteredLogSubset, faults: readonly RecordedFault[]): string[] {
-  const trace = importNamedTexts(files);
+export function findUnfoundedClaims(
+  { how, files }: FilteredLogSubset,
+  faults: readonly RecordedFault[],
+  trace = importNamedTexts(files),
+): string[] {
   // Before the first fault, the members are still starting.
   const isFounded = (who: readonly string[], at: number, named: RecordedFault['truths']): boolean =>
     at < (faults[0]?.from ?? 0) ||

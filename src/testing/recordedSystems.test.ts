@@ -47,10 +47,11 @@ describe.each([
   it('says nothing wrong when logs are missing, filtered or cut', { timeout: 120_000 }, () => {
     const whole = importNamedTexts(files).why[0]?.changes ?? [];
     const claims = sampleForTestTier(generateFilteredLogSubsets(files), 6).flatMap((reduced) => {
-      const { why, clusters } = importNamedTexts(reduced.files);
+      const trace = importNamedTexts(reduced.files);
+      const { why, clusters } = trace;
       const reports = why.filter(({ cluster }) => clusters[cluster]?.title?.startsWith('stream') !== true);
       return [
-        ...findUnfoundedClaims(reduced, faults),
+        ...findUnfoundedClaims(reduced, faults, trace),
         ...reports.flatMap((report) => findLeaderReportContradictions(report, whole)).map((claim) => `${reduced.how}: ${claim}`),
       ];
     });

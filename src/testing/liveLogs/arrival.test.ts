@@ -1,10 +1,13 @@
 /** Feeds the logs of correct clusters to `LiveLogs` in random pieces and orders. No step may show a violation, and the end is that of files. */
+import { createHash } from 'node:crypto';
 import fc from 'fast-check';
-import { describe, expect, it } from 'vitest';
+import { afterAll, describe, expect, it } from 'vitest';
 import { runToCompletion } from '../../base/resumable.ts';
 import { checkImportedTrace } from '../../importers/checks/checkImportedTrace.ts';
-import { encode, explainedChanges, linesOf, listSamples, newLiveLogs, sampleTexts, violationKinds } from './live.testkit.ts';
+import { encode, explainedChanges, importFiles, linesOf, listSamples, newLiveLogs, sampleTexts, violationKinds } from './live.testkit.ts';
 import type { LiveLogInput } from '../../importers/live/liveLogs.ts';
+import type { LogImportFunction } from '../../importers/live/snapshot.ts';
+import type { ImportedTrace } from '../../importers/importedTrace.ts';
 import { importNamedTexts, type NamedText } from '../../importers/read.testkit.ts';
 import { chooseByTestTier } from '../sweep.ts';
 import { randomTrace } from '../traceCheck/traces.testkit.ts';
@@ -65,7 +68,18 @@ function piecesOf(
   });
 }
 
+const imports = new Map<string, ImportedTrace>();
+
+/** Different ways of delivery often assemble the same files, byte for byte. Those are imported once. */
+const importOnce: LogImportFunction = (files) => {
+  const key = JSON.stringify(files.map((file) => ({ ...file, bytes: createHash('sha1').update(file.bytes).digest('hex') })));
+  const trace = imports.get(key) ?? importFiles(files);
+  imports.set(key, trace);
+  return trace;
+};
+
 describe.each(cases)('the logs of $name', ({ files }) => {
+  afterAll(() => imports.clear());
   const trace = importNamedTexts(files);
   const atOnce = { trace, verdicts: runToCompletion(checkImportedTrace(trace)) };
   const characters = files.map(([, text]) => text.split(''));
@@ -73,7 +87,7 @@ describe.each(cases)('the logs of $name', ({ files }) => {
     linesOf(text).map((line) => (files.length > 1 ? `[pod/${name.replace('.log', '')}/raft] ${line}` : line)),
   );
 
-  function follow(names: readonly string[], pieces: ReturnType<typeof piecesOf>, logs = newLiveLogs()): typeof atOnce {
+  function follow(names: readonly string[], pieces: ReturnType<typeof piecesOf>, logs = newLiveLogs(undefined, importOnce)): typeof atOnce {
     const inputs: LiveLogInput[] = names.map((name) => logs.open(name));
     for (const { file, text } of pieces) {
       inputs[file % names.length]?.write(encode(text));
@@ -113,7 +127,7 @@ describe.each(cases)('the logs of $name', ({ files }) => {
   });
 
   it('show no violation when old lines are discarded', () => {
-    forAllSchedules((schedule) => void follow(names, piecesOf(characters, schedule), newLiveLogs({ lines: 60, bytes: 1e6 })));
+    forAllSchedules((schedule) => void follow(names, piecesOf(characters, schedule), newLiveLogs({ lines: 60, bytes: 1e6 }, importOnce)));
   });
 
   it('show no violation in one stream without names', () => {

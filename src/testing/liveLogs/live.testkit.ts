@@ -5,12 +5,12 @@ import { decode, type NamedText, sampleBytes } from '../../importers/read.testki
 import { importLogs } from '../../importers/read.ts';
 import { LiveLogs } from '../../importers/live/liveLogs.ts';
 import type { LiveLogLimits } from '../../importers/live/oldestLines.ts';
-import type { CheckedLogs } from '../../importers/live/snapshot.ts';
+import type { CheckedLogs, LogImportFunction } from '../../importers/live/snapshot.ts';
 
 export const encode = (text: string): Uint8Array => new TextEncoder().encode(text);
 export const linesOf = (text: string): string[] => text.split(/(?<=\n)/);
-export const newLiveLogs = (limits?: LiveLogLimits): LiveLogs =>
-  new LiveLogs((files) => runToCompletion(importLogs(files, decode)), decode, limits);
+export const importFiles: LogImportFunction = (files) => runToCompletion(importLogs(files, decode));
+export const newLiveLogs = (limits?: LiveLogLimits, importer = importFiles): LiveLogs => new LiveLogs(importer, decode, limits);
 export const retainedTexts = (logs: LiveLogs): NamedText[] =>
   logs.snapshot().files.map(({ name, bytes }) => [name, decode(bytes, 'utf-8')]);
 
