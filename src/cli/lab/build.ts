@@ -12,6 +12,8 @@ const OLDEST_GO = 19;
 /** The first minor version of Go with `synctest.Test`. */
 const VIRTUAL_TIME_GO = 25;
 const MAX_COMPILER_LINES = 12;
+/** Linking is much faster without a symbol table and DWARF. Stack traces need neither. */
+const WITHOUT_DEBUG_INFO = '-ldflags=-s -w';
 
 export interface InspectedLab {
   readonly goVersion: string;
@@ -41,7 +43,8 @@ export class LabBuilder {
     if (listed.code !== 0) throw (await this.#outdatedGoError(goVersion, Number(minor), listed)) ?? compileError(listed);
     writeFileSync(this.#path('packages.json'), listed.stdout);
     const folder = join(this.#sources, 'instrument');
-    const built = await this.#go('build', '-o', this.#path('instrument.exe'), ...readdirSync(folder).map((name) => join(folder, name)));
+    const files = readdirSync(folder).map((name) => join(folder, name));
+    const built = await this.#go('build', WITHOUT_DEBUG_INFO, '-o', this.#path('instrument.exe'), ...files);
     if (built.code !== 0) throw instrumentationError(built);
     const found = JSON.parse(await this.#instrument('inspect', {})) as Pick<InspectedLab, 'fields' | 'predicates' | 'tests'>;
     return { ...found, goVersion, hasVirtualTime: Number(minor) >= VIRTUAL_TIME_GO };
@@ -52,7 +55,7 @@ export class LabBuilder {
     await this.#instrument('rewrite', { fields, virtualTime });
     const program = this.#path(virtualTime ? 'virtual-time.exe' : 'real-time.exe');
     const compile = (...options: string[]) => this.#go('test', '-c', '-vet=off', '-o', program, ...options, '.');
-    const built = await compile('-overlay', this.#path('overlay.json'), '-ldflags=-s -w');
+    const built = await compile('-overlay', this.#path('overlay.json'), WITHOUT_DEBUG_INFO);
     if (built.code === 0) return program;
     const plain = await compile();
     throw plain.code === 0 ? instrumentationError(built) : compileError(plain);

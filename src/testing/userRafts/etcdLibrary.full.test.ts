@@ -34,7 +34,7 @@ function build(source: string): string {
   if (!built.has(source)) {
     writeFileSync(`${program}.go`, source);
     const env = { ...process.env, GOPATH, GO111MODULE: 'off', CGO_ENABLED: '0' };
-    execFileSync('go', ['build', '-o', program, `${program}.go`], { env });
+    execFileSync('go', ['build', '-ldflags=-s -w', '-o', program, `${program}.go`], { env });
     built.set(source, program);
   }
   return `"${program}"`;
