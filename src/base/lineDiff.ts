@@ -65,9 +65,13 @@ export function diffLines(lines: readonly string[], original: readonly string[],
   const width = b.length + 1;
   const common = new Uint16Array((a.length + 1) * width);
   const at = (i: number, j: number): number => common[i * width + j] ?? 0;
+  // Numbers compare faster than strings. An empty line of `a` matches nothing.
+  const idByLine = new Map(b.map((line, j) => [line, j]));
+  const ids = b.map((line) => idByLine.get(line));
   for (let i = a.length - 1; i >= 0; i -= 1) {
+    const id = a[i] === '' ? -1 : (idByLine.get(a[i] ?? '') ?? -1);
     for (let j = b.length - 1; j >= 0; j -= 1) {
-      common[i * width + j] = a[i] === b[j] && a[i] !== '' ? at(i + 1, j + 1) + 1 : Math.max(at(i + 1, j), at(i, j + 1));
+      common[i * width + j] = id === ids[j] ? at(i + 1, j + 1) + 1 : Math.max(at(i + 1, j), at(i, j + 1));
     }
   }
   const changes: DiffHunk[] = [];

@@ -175,10 +175,11 @@ function resume(state: SimulationState, draft: TraceEventDraft, id: NodeId, keep
 
 /** Moves an inbox item to the event queue, due immediately. */
 function enqueueInboxItem(state: SimulationState, { position }: SimulatedNode, item: PausedNodeInboxItem): void {
-  const due = { time: state.now, seq: nextQueueSequenceNumber(state), position };
-  if (item.kind === 'disk') heapPush(state.queue, { ...due, ...item, durable: true });
-  else if (item.kind === 'message') heapPush(state.queue, { ...due, ...item, arrived: true });
-  else heapPush(state.queue, { ...due, ...item });
+  const time = state.now;
+  const seq = nextQueueSequenceNumber(state);
+  if (item.kind === 'disk') heapPush(state.queue, { time, seq, position, ...item, durable: true });
+  else if (item.kind === 'message') heapPush(state.queue, { time, seq, position, ...item, arrived: true });
+  else heapPush(state.queue, { time, seq, position, ...item });
 }
 
 function takeFromInbox(state: SimulationState, draft: TraceEventDraft, id: NodeId, nth: number): NodeProcessOperation {

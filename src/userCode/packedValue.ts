@@ -46,7 +46,7 @@ const TYPED_ARRAYS = [Int32Array, Uint32Array, Uint8Array, Float64Array];
 const MAX_DEPTH = 200;
 
 const out: SerializedUserCodeValue[number][] = [];
-const seen: object[] = [];
+let seen: object[] = [];
 /** An index of `seen`, built once that list is too long for a linear search. */
 let seenIndexes: Map<object, number> | null = null;
 let size = 0;
@@ -65,7 +65,7 @@ export function packUserValue(
   log: OmittedLog | null = null,
 ): SerializedUserCodeValue {
   size = 0;
-  seen.length = 0;
+  seen = [];
   seenIndexes = null;
   constants = known;
   omittedLog = log;

@@ -11,7 +11,7 @@ import type { UserSourceCheckResult, Diagnostic } from '../trace/userCodeReport.
 import type { ClusterUserCode } from '../trace/run.ts';
 import { findLintWarnings } from './lintWarnings.ts';
 import { UserCodeError } from './runtimeChecks.ts';
-import { loadUserSourceCached } from './loadCode.ts';
+import { loadUserSourceCached, memoizeBySource } from './loadCode.ts';
 import { loadUserRaftCached, type UserRaftModule } from './raftModule.ts';
 import { stepUserNode, switchToUserCode } from './userNode.ts';
 import { extractUserRule, type UserRuleFunction } from './userRule.ts';
@@ -97,6 +97,13 @@ export function createUserCodeProgram(code: ClusterUserCode, rules: Rules): Node
  * implementation, or a single Raft rule if `rule` is given. This executes the top level of the source.
  */
 export function checkUserCode(source: string, rule?: string): UserSourceCheckResult {
+  return rule === undefined ? checkRaftCached(source) : checkSource(source, rule);
+}
+
+/** The grader asks about the same source for every failure. */
+const checkRaftCached = memoizeBySource(checkSource);
+
+function checkSource(source: string, rule?: string): UserSourceCheckResult {
   try {
     const loaded = loadUserSourceCached(source);
     if (rule !== undefined) extractUserRule(loaded, rule);

@@ -44,8 +44,18 @@ const storedOf = (node: RaftNode): StoredProcess => node.own as UserCodeState & 
 function captureState(node: RaftNode, message: Message | null) {
   const { log, currentTerm, votedFor, role, commitIndex, electionDeadline, heartbeatDeadline } = node;
   const next = message === null ? undefined : node.progress[message.from]?.nextIndex;
-  const state = { currentTerm, votedFor, role, commitIndex, electionDeadline, heartbeatDeadline };
-  return { ...state, last: lastIndex(log), lastTerm: lastTerm(log), snapshotIndex: log.snapshotIndex, next };
+  return {
+    currentTerm,
+    votedFor,
+    role,
+    commitIndex,
+    electionDeadline,
+    heartbeatDeadline,
+    last: lastIndex(log),
+    lastTerm: lastTerm(log),
+    snapshotIndex: log.snapshotIndex,
+    next,
+  };
 }
 
 interface Step {

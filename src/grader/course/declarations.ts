@@ -1,5 +1,6 @@
 /** Splits a source into its top-level declarations, and replaces or locates them by name. */
 import { parser } from '@lezer/javascript';
+import { memoizeByText } from '../../base/memoizeByText.ts';
 
 /** The source of top-level declarations by name, in source order. Each includes the comment above it. */
 export type DeclarationsByName = Readonly<Record<string, string>>;
@@ -13,7 +14,10 @@ interface DeclarationRange {
 
 const typeScriptParser = parser.configure({ dialect: 'ts' });
 
-export function findDeclarationRanges(source: string): ReadonlyMap<string, DeclarationRange> {
+/** Cached, because every step of the course is assembled from the same few sources. */
+export const findDeclarationRanges = memoizeByText(32, parseDeclarationRanges);
+
+function parseDeclarationRanges(source: string): ReadonlyMap<string, DeclarationRange> {
   const found = new Map<string, DeclarationRange>();
   let comment: { from: number; to: number } | null = null;
   const touches = (from: number): boolean => comment !== null && /^[ \t]*\n?[ \t]*$/.test(source.slice(comment.to, from));

@@ -68,7 +68,8 @@ export class NodeRoleChangeTracker {
 }
 
 function toNodeChange(observedNode: ReadonlyNodeView, old: ReadonlySet<NodeId>, event: EventId): NodeRoleChange {
-  return { ...summarizeNodeRole(observedNode), old: old.has(observedNode.id), event };
+  const { node, status, role, term } = summarizeNodeRole(observedNode);
+  return { node, status, role, term, old: old.has(node), event };
 }
 
 function oldLeaders(simulation: Simulation): ReadonlySet<NodeId> {
