@@ -5,6 +5,7 @@
  * therefore share the loaded code, and none of them can leave state behind for another.
  */
 import type { Program } from '@babel/types';
+import { memoizeByText } from '../base/memoizeByText.ts';
 import type { Diagnostic } from '../trace/userCodeReport.ts';
 import { isFrozenBuiltIn } from './frozenBuiltIns.ts';
 import {
@@ -154,19 +155,16 @@ function isBuiltIn(value: object): boolean {
  * cached, because a user who is typing produces a new one twice a second.
  */
 export function memoizeBySource<Made>(make: (key: string) => Made): (key: string) => Made {
-  const cache = new Map<string, { readonly made: Made } | UserCodeError>();
-  return (key) => {
-    let known = cache.get(key);
-    if (known === undefined) {
-      try {
-        known = { made: make(key) };
-      } catch (error) {
-        if (!(error instanceof UserCodeError)) throw error;
-        known = error;
-      }
-      if (cache.size >= 16) cache.delete(cache.keys().next().value as string);
-      cache.set(key, known);
+  const cached = memoizeByText(16, (key): { readonly made: Made } | UserCodeError => {
+    try {
+      return { made: make(key) };
+    } catch (error) {
+      if (!(error instanceof UserCodeError)) throw error;
+      return error;
     }
+  });
+  return (key) => {
+    const known = cached(key);
     if (known instanceof UserCodeError) throw known;
     return known.made;
   };
