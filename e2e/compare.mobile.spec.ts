@@ -1,6 +1,7 @@
 /** Browser tests of a comparison on a phone. */
 import { expect, test } from './support/test.ts';
 import { visibleControls } from './support/controls.ts';
+import { FrameClock } from './support/frameClock.ts';
 import { Playground } from './support/playground.ts';
 
 test('on a phone the two clusters are stacked, with one metric each', { tag: '@full' }, async ({ page }) => {
@@ -41,4 +42,28 @@ test('on a phone the stage shows what the story of two clusters says', { tag: '@
   await expect(page.getByText('By the end of this chapter:')).toBeVisible();
   await page.getByRole('button', { name: 'Logs' }).tap();
   await expect(page.getByRole('list', { name: 'Key' })).toContainText('cfg 1v: a change to 1 voter');
+});
+
+test.describe('with motion', { tag: '@full' }, () => {
+  test.use({ reducedMotion: 'no-preference' });
+
+  test('a chapter of a comparison can be paused and resumed', async ({ page }) => {
+    const playground = await Playground.openDefault(page, './#comparison=pre-vote');
+    const column = page.getByRole('region', { name: 'Comparison' });
+    const button = (name: string) => column.getByRole('button', { name, exact: true });
+    await expect(button('Start')).toBeVisible();
+    await playground.idle();
+    const frames = await FrameClock.hold(page);
+    await button('Start').tap();
+    await frames.runUntil(() => column.getByText('Still playing').isVisible());
+    await expect(button('Pause')).toBeInViewport({ ratio: 1 });
+    expect((await visibleControls(page)).slice(10)).toEqual([]);
+    await button('Pause').tap();
+    await expect(column).toContainText('Paused partway');
+    await button('Play').tap();
+    await expect(column).toContainText('Still playing');
+    await frames.runUntil(() => button('Next').isVisible());
+    await expect(column.getByRole('heading', { name: 'S5 is cut off' })).toBeVisible();
+    await expect(column.getByRole('progressbar')).toBeHidden();
+  });
 });

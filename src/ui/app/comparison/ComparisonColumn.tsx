@@ -10,6 +10,8 @@ import { useComparisonLabels, useHasOwnSteps } from '../../features/compare/useC
 import { ViolationBar } from '../../features/statusLine/CurrentEvent.tsx';
 import type { OpenStoryState } from '../../features/story/StoryParts.tsx';
 import { StoryPage } from '../../features/story/StoryPage.tsx';
+import { PlayButton } from '../../features/transport/PlayButton.tsx';
+import { useShowsEverything } from '../../state/frameParts.ts';
 import { useLazyDialogWords, useWords } from '../../state/language.tsx';
 import { useLayoutState } from '../../state/layoutStore.ts';
 import { ClusterProvider, useClusterState, useGivenClusterState, usePage, usePageState } from '../../state/PageProvider.tsx';
@@ -55,8 +57,9 @@ function Story({ second, story }: { second: ClusterHandle; story: OpenStoryState
   // A phone has no room for the verdicts below the stages.
   const phone = useLayoutState((state) => state.phone);
   const hasOwnSteps = useHasOwnSteps(second);
+  const hasTimeBar = useShowsEverything() || !phone;
   return (
-    <StoryPage view={story} clusterName="A">
+    <StoryPage view={story} clusterName="A" playButton={!hasTimeBar && <PlayButton variant="plain" className={styles.play} />}>
       {phone && hasOwnSteps && story.ended && <ComparisonVerdicts second={second} />}
       <RefusedCommands second={second} />
     </StoryPage>

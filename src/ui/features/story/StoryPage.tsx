@@ -18,12 +18,14 @@ interface StoryPageProps {
   readonly view: OpenStoryState;
   /** In a comparison, the name of the cluster whose violations the story lists. */
   readonly clusterName?: string | undefined;
+  /** Shown until a chapter has played to its end, in a layout that has no time bar. */
+  readonly playButton?: ReactNode;
   /** Rendered below the text. */
   readonly children?: ReactNode;
 }
 
 /** Shows a story (a narrated run) one chapter at a time. A sideways swipe changes the chapter. */
-export function StoryPage({ view, clusterName, children }: StoryPageProps) {
+export function StoryPage({ view, clusterName, playButton, children }: StoryPageProps) {
   const page = usePage();
   const { story, place, open, ended } = view;
   const pressed = useRef(0);
@@ -37,7 +39,10 @@ export function StoryPage({ view, clusterName, children }: StoryPageProps) {
   };
   return (
     <div className={styles.page} onPointerDown={({ clientX }) => (pressed.current = clientX)} onPointerUp={onPointerUp}>
-      <ScrollableTextPane page={[story.name, place.is, open?.at.event, ended].join()} footer={<PageButtons view={view} />}>
+      <ScrollableTextPane
+        page={[story.name, place.is, open?.at.event, ended].join()}
+        footer={<PageButtons view={view} playButton={playButton} />}
+      >
         <div className={styles.text} aria-live="polite" data-ahead={isAhead}>
           {isAhead && !playing && <p>{words.textIsAhead}</p>}
           <PageText view={view} />
@@ -100,7 +105,7 @@ function ChapterViolations({ view: { story, place, open }, clusterName }: StoryP
   ));
 }
 
-function PageButtons({ view: { place, reachedLastStop, ended, story } }: { view: OpenStoryState }) {
+function PageButtons({ view: { place, reachedLastStop, ended, story }, playButton }: StoryPageProps) {
   const page = usePage();
   const words = useAllWords().story;
   const playing = usePageState((state) => state.playing);
@@ -115,6 +120,7 @@ function PageButtons({ view: { place, reachedLastStop, ended, story } }: { view:
   return (
     <>
       {place.is !== 'begin' && <Button onClick={() => goToPreviousChapter(page)}>{words.back}</Button>}
+      {progress !== null && playButton}
       {progress !== null && (
         <label className={styles.progress}>
           {playing ? words.stillPlaying : words.pausedEarly}
