@@ -30,7 +30,7 @@ export async function runSuite(suite, { args, env, onOutput }) {
   mkdirSync(reports, { recursive: true });
   const reportFile = join(reports, `${suite.name}-${process.pid}.json`);
   const reporting = suite.framework?.reportTo(reportFile);
-  const tests = suite.tests === undefined || args.some((argument) => argument.includes('.spec')) ? [] : [suite.tests];
+  const tests = suite.tests === undefined || hasFileFilter(args) ? [] : [suite.tests];
   const stream = onOutput === undefined ? 'inherit' : 'pipe';
 
   const started = performance.now();
@@ -59,6 +59,14 @@ export async function runSuite(suite, { args, env, onOutput }) {
   const results = suite.framework?.results(takeReport(reportFile)) ?? (exitCode === 0 ? [{ id: suite.name, outcome: 'passed' }] : []);
   const seconds = (performance.now() - started) / 1000;
   return { suite, results: withExitCode(results, exitCode, suite.name), output, seconds, processorSeconds: stopMeasuring() };
+}
+
+/**
+ * Returns whether Playwright's arguments select files. A word after an option may be its value, and counts only if it has `.spec`.
+ * @param {string[]} args
+ */
+export function hasFileFilter(args) {
+  return args.some((argument, i) => argument.includes('.spec') || (!argument.startsWith('-') && !/^-[^=]*$/.test(args[i - 1] ?? '')));
 }
 
 /** @param {string} file @returns {unknown} null if the program didn't write it */
