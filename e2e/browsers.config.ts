@@ -17,7 +17,14 @@ const firefoxUserPrefs = {
   'places.history.enabled': false,
 };
 
-/** The Chromium configuration with one project per browser found. Example: `npm run browsers -- --project=webkit time.spec.ts`. */
+/** Playwright can't emulate reduced motion over WebDriver BiDi, so these tests get a browser that is launched with the setting. */
+const REDUCED_MOTION_TESTS = 'reducedMotion.spec.ts';
+const reducedMotionOptions = {
+  firefox: { firefoxUserPrefs: { ...firefoxUserPrefs, 'ui.prefersReducedMotion': 1 } },
+  webkit: { args: ['--reduced-motion'] },
+};
+
+/** The Chromium configuration with projects for each browser found. Example: `npm run browsers -- --project=webkit time.spec.ts`. */
 export default defineConfig({
   ...chromium,
   // These browsers belong to the full tier, so the tag @full makes no difference.
@@ -29,16 +36,11 @@ export default defineConfig({
     const executablePath = createBrowserLauncher(name);
     if (executablePath === null) return [];
     // Playwright drives both browsers as a Firefox that speaks WebDriver BiDi (see tools/browsers/).
+    const use = { browserName: 'firefox', channel: 'moz-firefox', viewport: { width: 1440, height: 900 } } as const;
+    const launchOptions = { executablePath, args: [], firefoxUserPrefs };
     return [
-      {
-        name,
-        use: {
-          browserName: 'firefox',
-          channel: 'moz-firefox',
-          launchOptions: { executablePath, args: [], firefoxUserPrefs },
-          viewport: { width: 1440, height: 900 },
-        },
-      },
+      { name, testIgnore: REDUCED_MOTION_TESTS, use: { ...use, launchOptions } },
+      { name, testMatch: REDUCED_MOTION_TESTS, use: { ...use, launchOptions: { ...launchOptions, ...reducedMotionOptions[name] } } },
     ];
   }),
 });

@@ -40,27 +40,4 @@ test.describe('with everything shown', { tag: '@full' }, () => {
     await choose(page, 'As the system');
     await expect.poll(() => background(page)).toBe(light);
   });
-
-  test('with reduced motion nothing is animated, and a run goes as ever', async ({ page }) => {
-    await page.emulateMedia({ reducedMotion: 'reduce' });
-    const playground = await Playground.open(page);
-    const leader = await playground.elect();
-    await playground.send({ key: 'x', value: '1' });
-    await playground.cluster.agreement();
-    await playground.expectDicts([leader], 'x', '1');
-    await playground.select(leader);
-    const moving = () =>
-      document
-        .getAnimations()
-        .filter(({ playState, effect }) => playState === 'running' && Number(effect?.getComputedTiming().duration ?? 0) > 1).length;
-    expect(await page.evaluate(moving)).toBe(0);
-    const width = await page.getByRole('group', { name: 'Inspector' }).evaluate((panel) => panel.getBoundingClientRect().width);
-    expect(width).toBeGreaterThan(300);
-    // An animation of no duration is one all the same, and a surface that waits for its end may stay for ever.
-    await page.getByRole('button', { name: /^Speed, / }).click();
-    const surface = page.getByRole('dialog', { name: 'Speed' });
-    expect(await surface.evaluate((panel) => getComputedStyle(panel).animationName)).toBe('none');
-    await page.keyboard.press('Escape');
-    await expect(surface).toBeHidden();
-  });
 });

@@ -20,6 +20,7 @@ const onlyFull: Record<string, readonly string[]> = {
   'they don’t fit into the processor time of the quick tier': ['clip', 'walk', 'hostile', 'mitLab', 'unequalNodes', 'diskFaults'],
   'Back and Forward have their quick journey in history.spec.ts': ['navigation'],
   'the recorder has its quick journey in recorder.spec.ts': ['recorderTools', 'generatedTests'],
+  'most quick journeys have reduced motion': ['reducedMotion'],
   'they test the tests and the benchmark': ['fixtures', 'bench'],
   'the page is in English, and the translation is a pseudo-language': ['i18n'],
   'the fixture has its quick journey in driving.spec.ts, and the core its unit tests': [

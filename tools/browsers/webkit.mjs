@@ -1,7 +1,7 @@
 // Lets Playwright drive the system's WebKit. WebKitGTK's driver only speaks W3C WebDriver, so this program translates the subset
 // of WebDriver BiDi that the browser tests need.
 
-import { existsSync, readdirSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { startBidiServer, insertTextScript } from './bidiServer.mjs';
 import { toExpression } from './realm.mjs';
@@ -9,6 +9,7 @@ import { uniqueId, UserContext } from './views.mjs';
 import { startDriver } from './webDriver.mjs';
 
 const home = process.argv[process.argv.indexOf('--profile') + 1] ?? '.';
+if (process.argv.includes('--reduced-motion')) disableGtkAnimations();
 const call = await startDriver(home);
 
 startBidiServer((client) => {
@@ -153,6 +154,14 @@ function commandsFor(emit) {
     'emulation.setScreenOrientationOverride': nothing,
     'emulation.setScreenSettingsOverride': nothing,
   };
+}
+
+/** WebKitGTK takes `prefers-reduced-motion` from GTK's settings. */
+function disableGtkAnimations() {
+  for (const version of ['gtk-3.0', 'gtk-4.0']) {
+    mkdirSync(join(home, version), { recursive: true });
+    writeFileSync(join(home, version, 'settings.ini'), '[Settings]\ngtk-enable-animations=false\n');
+  }
 }
 
 /** @returns {string} the browser that comes with the library, whatever machine and version this is */

@@ -133,7 +133,7 @@ export const suites = [
     name: 'browsers',
     what: 'the main journeys in Firefox and WebKit',
     command: [bin('playwright/cli.js'), 'test', '--config', 'e2e/browsers.config.ts'],
-    tests: '(everywhere|sandbox).spec.ts',
+    tests: '(everywhere|sandbox|reducedMotion).spec.ts',
     needsBrowser: 'others',
     isFullOnly: true,
     framework: playwright,
