@@ -17,7 +17,7 @@ async function busyPage(page: Page): Promise<Playground> {
   return playground;
 }
 
-// The first visit in freePlay.spec.ts has axe look at four screens of free play.
+// The first-visit test in freePlay.spec.ts runs axe on four more screens of free play.
 test('axe finds nothing on the page with all panels, in the light theme', async ({ page }) => {
   const playground = await FreePlayPage.open(page, { nodes: 3 });
   await playground.cluster.write('x', '1');
@@ -51,7 +51,7 @@ test.describe('with everything shown', { tag: '@full' }, () => {
     expect(await accessibilityViolationsInBothThemes(page, '[data-region=right]')).toEqual([]);
   });
 
-  test('axe finds nothing in windows and small surfaces, light or dark', async ({ page }) => {
+  test('axe finds nothing in dialogs and popovers, light or dark', async ({ page }) => {
     const playground = await busyPage(page);
     for (const [key, title] of [
       ['n', 'New run'],
@@ -60,7 +60,7 @@ test.describe('with everything shown', { tag: '@full' }, () => {
       ['Control+k', 'Find anything'],
     ] as const) {
       await playground.key(key);
-      // The first names the marks.
+      // The first ? opens the legend, and the second opens the help dialog.
       if (key === '?') await playground.key(key);
       const dialog = page.getByRole('dialog', { name: title });
       await expect(dialog).toBeVisible();

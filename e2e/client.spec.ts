@@ -2,7 +2,7 @@ import { FreePlayPage } from './support/freePlayPage.ts';
 import { expect, test } from './support/test.ts';
 import { Playground } from './support/playground.ts';
 
-test('a value that is set reaches the dict of every node; its client is told when the leader crashes before', async ({ page }) => {
+test('a write is applied on every node, and the client is told if the leader crashes before replying', async ({ page }) => {
   const playground = await FreePlayPage.open(page);
   await playground.elect();
   await playground.send({ key: 'colour', value: 'teal' });
@@ -36,7 +36,7 @@ test('a value that is set reaches the dict of every node; its client is told whe
 test.describe('with everything shown', { tag: '@full' }, () => {
   test.use({ everything: true });
 
-  test('delete, compare-and-set and append do what they say', async ({ page }) => {
+  test('compare-and-set, append and delete report their results and update every node', async ({ page }) => {
     const playground = await Playground.open(page);
     await playground.elect();
     const all = await playground.nodes();
@@ -70,7 +70,7 @@ test.describe('with everything shown', { tag: '@full' }, () => {
     await playground.expectDicts(all, 'list', '[a, b]');
   });
 
-  test('a follower refuses, names the leader, and the request can go there, or by itself with “Follow the redirect” on', async ({
+  test('a follower rejects a write and names the leader; a click on Ask, or the “Follow the redirect” switch, resends it there', async ({
     page,
   }) => {
     const playground = await Playground.open(page);
@@ -89,7 +89,7 @@ test.describe('with everything shown', { tag: '@full' }, () => {
     await page.getByRole('switch', { name: 'Follow the redirect' }).click();
     await page.keyboard.press('Escape');
     await playground.send({ key: 'second', value: '2', to: follower });
-    // Refused, and taken by the leader.
+    // The follower has rejected the request, and the leader has accepted the redirected one.
     await expect(playground.newestRequest).toContainText('waiting for a majority');
     await playground.cluster.agreement();
     await playground.expectDicts(await playground.nodes(), 'second', '2');

@@ -1,7 +1,7 @@
 import { expect, test } from './support/test.ts';
 import { Playground } from './support/playground.ts';
 
-test('on a phone a client stands on the stage, and its history in the side panel', { tag: '@full' }, async ({ page }) => {
+test('on a phone, tapping a client on the stage opens its history in the side panel', { tag: '@full' }, async ({ page }) => {
   const playground = await Playground.openDefault(page);
   await playground.elect();
   await page.getByRole('button', { name: 'More', exact: true }).click();

@@ -2,7 +2,7 @@ import { FreePlayPage } from './support/freePlayPage.ts';
 import { expect, test, type Page } from './support/test.ts';
 import { Playground } from './support/playground.ts';
 
-/** What a client does is chosen in a window; `fill` changes its defaults. */
+/** Adds an automatic client through its dialog. `fill` changes the default settings. */
 async function addClient(
   page: Page,
   fill: (field: (label: string) => ReturnType<Page['getByLabel']>) => Promise<void> = async () => undefined,
@@ -16,7 +16,7 @@ async function addClient(
 
 const interval = (page: Page, name: RegExp) => page.getByRole('group', { name: 'Operations as intervals' }).getByRole('button', { name });
 
-/** The values of the list `key`, as the longest of all dicts has it. */
+/** Returns the values of the list `key`, from the node that has the longest one. */
 async function listOf(playground: Playground, key: string): Promise<string[]> {
   await playground.tab('Logs').click();
   const cells = playground.page.getByTestId(new RegExp(`^dict-S\\d-${key}$`));
@@ -25,7 +25,7 @@ async function listOf(playground: Playground, key: string): Promise<string[]> {
   return longest.match(/c\d\.\d+/g) ?? [];
 }
 
-test('a client asks over and over, and its history shows as intervals that follow the cursor', async ({ page }) => {
+test('an automatic client sends repeated requests, shown as intervals up to the playhead', async ({ page }) => {
   const playground = await FreePlayPage.open(page, { nodes: 3 });
   await playground.elect();
   await playground.openRequestForm();
@@ -45,7 +45,7 @@ test('a client asks over and over, and its history shows as intervals that follo
   await expect(playground.inspector).toContainText('c1 asks');
   await page.keyboard.press('Escape');
 
-  // From the stage it is one click to what it is at.
+  // Clicking the client on the stage shows its current operation.
   await playground.showView('Logs');
   await page.getByTestId('actor-c1').locator(':scope > rect').first().click();
   await expect(detail).toContainText(/c1 #\d/);
@@ -62,7 +62,7 @@ test('a client asks over and over, and its history shows as intervals that follo
 test.describe('with everything shown', { tag: '@full' }, () => {
   test.use({ everything: true });
 
-  test('when the leader crashes clients try again, and every command takes effect once', async ({ page }) => {
+  test('clients retry after the leader crashes, and no command is applied twice', async ({ page }) => {
     test.slow();
     const playground = await Playground.open(page);
     await playground.elect();
@@ -88,7 +88,7 @@ test.describe('with everything shown', { tag: '@full' }, () => {
     await expect(page.getByTestId('invariants-pill')).toContainText('hold');
   });
 
-  test('fields are checked, and the palette opens the same window', async ({ page }) => {
+  test('the command palette opens the Add a client dialog, which rejects an invalid loss rate', async ({ page }) => {
     const playground = await Playground.open(page);
     await page.keyboard.press('ControlOrMeta+k');
     await page.getByRole('combobox', { name: 'Find anything' }).fill('add a client');

@@ -22,7 +22,7 @@ async function save(clip: ClipDialogDriver) {
 
 /** Decodes the first and the last frame, and tells which terms' colours fill an area of the stage and of the logs. */
 async function describeEnds(page: Page, file: Uint8Array, type: string) {
-  // The page's own policy allows no video.
+  // The app's Content Security Policy blocks video, so decode in a blank page.
   const viewer = await page.context().newPage();
   await viewer.route('**/viewer', (route) => route.fulfill({ contentType: 'text/html', body: '' }));
   await viewer.goto(new URL('viewer', page.url()).href);
@@ -128,7 +128,7 @@ test.describe('a clip', { tag: '@full' }, () => {
     expect(new Set(files.map((file) => Buffer.from(file).toString('base64'))).size).toBe(1);
   });
 
-  test('keeps nothing of earlier frames, although it repaints only what changes', async ({ page }) => {
+  test('has no stale pixels: an incremental repaint matches a full one', async ({ page }) => {
     const { writtenAt, recoveredAt } = await openFailover(page);
     const clip = await ClipDialogDriver.open(page);
     const picture = () => clip.preview.evaluate((canvas: HTMLCanvasElement) => canvas.toDataURL());
@@ -142,7 +142,7 @@ test.describe('a clip', { tag: '@full' }, () => {
     };
     for (const time of [writtenAt + 8, writtenAt + 16, writtenAt + 150, recoveredAt]) {
       const updated = await pixelsAfter(() => clip.dialog.getByRole('textbox', { name: 'To' }).fill(String(time / 1000)));
-      // Another theme changes every pixel.
+      // Switching the theme forces a full repaint.
       await pixelsAfter(() => clip.dialog.getByRole('radio', { name: 'Dark' }).click());
       const whole = await pixelsAfter(() => clip.dialog.getByRole('radio', { name: 'Light' }).click());
       // Anti-aliasing differs slightly where a repainted area ends.
@@ -179,7 +179,7 @@ test.describe('a clip', { tag: '@full' }, () => {
     expect(licences).toContain('## gifenc');
   });
 
-  test('opens from the recorder, says what is impossible, and can be cancelled', async ({ page }) => {
+  test('opens from the recorder, rejects unsupported formats and invalid ranges, and can be cancelled', async ({ page }) => {
     await openFailover(page);
     await page.evaluate(() => Reflect.deleteProperty(window, 'VideoEncoder'));
     await page.keyboard.press('r');

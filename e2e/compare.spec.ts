@@ -73,7 +73,7 @@ test('a built-in comparison loses its story when the user changes a setting', { 
   await expect(column(page)).not.toContainText('PreVote keeps a working leader in place');
 });
 
-test.describe('the wrong and the right way', { tag: '@full' }, () => {
+test.describe('a comparison of a wrong and a right procedure', { tag: '@full' }, () => {
   const verdict = (page: Page, letter: 'A' | 'B'): Locator => page.getByRole('region', { name: `Verdict for ${letter}` });
 
   test('each side has a verdict, which rewinds and survives a reload', async ({ page }) => {

@@ -8,7 +8,7 @@ import { Visitor } from './support/visitor.ts';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
-/** Between them they ask in every way there is. */
+/** Together, these lessons cover every kind of question. */
 for (const id of ['first-election', 'old-leader-returns', 'figure-8']) {
   test(`the lesson ${id} by touch`, { tag: id === 'first-election' ? [] : '@full' }, async ({ page }) => {
     test.slow();
@@ -20,7 +20,7 @@ for (const id of ['first-election', 'old-leader-returns', 'figure-8']) {
   });
 }
 
-test('a story stands under its stage, and Next waits until a chapter has been in view', { tag: '@full' }, async ({ page }) => {
+test('a story’s text is below the stage, and Next appears after scrolling to the chapter’s end', { tag: '@full' }, async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 664 });
   const playground = await Playground.openDefault(page, './#scenario=old-leader-returns&at=b');
   const story = page.getByRole('region', { name: 'Story' });

@@ -8,7 +8,7 @@ import { EditorPageObject } from './support/editorPage.ts';
 
 test.use({ fresh: true });
 
-/** Ends the tab's process as a full memory does, without `pagehide`. */
+/** Kills the tab's process like an out-of-memory crash, without `pagehide`. */
 async function crash(page: Page): Promise<void> {
   const session = await page.context().newCDPSession(page);
   const crashed = page.waitForEvent('crash');
@@ -17,10 +17,10 @@ async function crash(page: Page): Promise<void> {
   await page.close();
 }
 
-/** No trial ends and no deadline passes, however slow the machine is. */
+/** Keeps the code's probation period and the timeouts from expiring, however slow the machine is. */
 const withoutLongTimers = (page: Page): Promise<void> => disableLongTimers(page, 10_000);
 
-test('a text that was running when its tab crashed waits for a click in a new tab', { tag: '@full' }, async ({ context }) => {
+test('user code that was running when its tab crashed needs confirmation in a new tab', { tag: '@full' }, async ({ context }) => {
   test.slow();
   const first = await context.newPage();
   await withoutLongTimers(first);
@@ -40,7 +40,7 @@ test('a text that was running when its tab crashed waits for a click in a new ta
   await expect(next.getByText(/didn’t come back|\bhung\b/)).toHaveCount(0);
 });
 
-test('leaving the page is no crash, even if the browser aborts a listener as Firefox does', { tag: '@full' }, async ({ page }) => {
+test('navigating away isn’t treated as a crash, even if a listener is aborted as in Firefox', { tag: '@full' }, async ({ page }) => {
   await withoutLongTimers(page);
   const { cluster } = await Playground.open(page, { nodes: 3, code: { text: `${WHOLE_RAFT}// Mine.` } });
   const leader = await cluster.leader();
@@ -60,7 +60,7 @@ test('leaving the page is no crash, even if the browser aborts a listener as Fir
   await expect(page.getByTestId(`node-${leader}`)).toHaveAccessibleName(/leader/);
 });
 
-test('a class’s grades and seed outlive the tab, and the answer under way isn’t run again', { tag: '@full' }, async ({ context }) => {
+test('grades and seed survive a tab crash, and the answer being graded isn’t run again', { tag: '@full' }, async ({ context }) => {
   test.slow();
   const first = await context.newPage();
   await withoutLongTimers(first);

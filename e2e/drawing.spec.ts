@@ -15,14 +15,14 @@ async function untilQuiet(): Promise<void> {
   }
 }
 
-/** Runs in the page. Of the pixels that either picture has ink in, the share that differs clearly. */
+/** Runs in the page. Returns the fraction of non-background pixels that differ clearly between two screenshots. */
 async function differingInk(pictures: readonly number[][]): Promise<number> {
   const [a = [], b = []] = await Promise.all(
     pictures.map(async (bytes) => {
       const image = await createImageBitmap(new Blob([new Uint8Array(bytes)]));
       const context = new OffscreenCanvas(image.width, image.height).getContext('2d');
       context?.drawImage(image, 0, 0);
-      // Red tells the terms' blue from the white ground.
+      // The red channel is enough to distinguish the blue term colour from the white background.
       return context?.getImageData(0, 0, image.width, image.height).data.filter((_, i) => i % 4 === 0) ?? [];
     }),
   );
@@ -32,7 +32,7 @@ async function differingInk(pictures: readonly number[][]): Promise<number> {
 
 const canvasOf = (page: Page) => page.getByTestId('message-canvas');
 
-test('a crowd of messages is on a canvas while it plays, looks the same and can be clicked; a paused page draws nothing', async ({
+test('during playback, many messages are drawn on a clickable canvas that matches the SVG; a paused page draws no frames', async ({
   page,
 }) => {
   const playground = await Playground.openDefault(page);

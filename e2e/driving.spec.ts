@@ -31,7 +31,7 @@ test('a leader that is cut off commits nothing', async ({ cluster }) => {
   await cluster.until((now) => now.nodes[old]?.state['x'] === 'kept');
 });
 
-test.describe('what was done by hand is copied', { tag: '@full' }, () => {
+test.describe('a run is copied to the clipboard', { tag: '@full' }, () => {
   test.beforeEach(async ({ cluster }) => {
     await cluster.open({ nodes: 3, seed: 3 });
     const old = await cluster.leader();
@@ -50,7 +50,7 @@ test.describe('what was done by hand is copied', { tag: '@full' }, () => {
     return page.evaluate(() => navigator.clipboard.readText());
   };
 
-  test('as a test, which passes and does the same again', async ({ cluster }) => {
+  test('as a Playwright test that passes and reaches the same state', async ({ cluster }) => {
     const before = await cluster.now();
     const source = await copied(cluster, 'Copy as Playwright test');
     await cluster.open();
@@ -58,7 +58,7 @@ test.describe('what was done by hand is copied', { tag: '@full' }, () => {
     expect(await cluster.now()).toEqual(before);
   });
 
-  test('as a scenario, which is the same run', async ({ cluster }) => {
+  test('as a scenario that reaches the same state', async ({ cluster }) => {
     const before = await cluster.now();
     const scenario = await copied(cluster, 'Copy as scenario');
     await cluster.open({ scenario });
@@ -66,7 +66,7 @@ test.describe('what was done by hand is copied', { tag: '@full' }, () => {
   });
 });
 
-test('says what a program did wrong, and what never came true', { tag: '@full' }, async ({ cluster }) => {
+test('invalid calls and timed-out waits reject with descriptive errors', { tag: '@full' }, async ({ cluster }) => {
   await expect(cluster.open({ scenario: '{"version":1,"cluster":{"nodes":[]}}' })).rejects.toThrow('cluster.nodes');
   await cluster.open({ nodes: 3 });
   await expect(cluster.crash('S4')).rejects.toThrow('S4');
@@ -77,7 +77,7 @@ test('says what a program did wrong, and what never came true', { tag: '@full' }
   expect((await cluster.now()).nodes['S1']?.up).toBe(false);
 });
 
-test('an error says what stood in the way, and begins at the line of the test', { tag: '@full' }, async ({ cluster }) => {
+test('an error gives its cause, and its stack trace starts in the test file', { tag: '@full' }, async ({ cluster }) => {
   await cluster.open({ nodes: 3 });
   const leader = await cluster.leader();
   await cluster.cutOff(leader);
@@ -99,7 +99,7 @@ test('an error says what stood in the way, and begins at the line of the test', 
   }
 });
 
-test('code that throws is named with its line, and its run does not hold', { tag: '@full' }, async ({ sharedCluster: cluster }) => {
+test('an exception in user code reports its line and fails toHoldEveryProperty', { tag: '@full' }, async ({ sharedCluster: cluster }) => {
   const text = WHOLE_RAFT.replace('export function onElectionTimeout(node) {', "$& throw new Error('boom');");
   const line = text.split('\n').findIndex((each) => each.includes('boom')) + 1;
   await cluster.open({ nodes: 3, code: { text } });
@@ -129,7 +129,7 @@ test('every documented test id is on the page', { tag: '@full' }, async ({ clust
   const missing = new Set(kept);
   const look = async (): Promise<void> => {
     await expect(page.locator('html')).toHaveAttribute('data-idle', 'true');
-    // Numbers are those of this run.
+    // The numbers in the documented ids are examples, so match any number.
     for (const name of missing)
       if ((await page.getByTestId(new RegExp(`^${name.replace(/\d+/g, '\\d+')}$`)).count()) > 0) missing.delete(name);
   };

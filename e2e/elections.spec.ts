@@ -32,7 +32,7 @@ test('after Start a leader appears by itself, and another one when it is crashed
 test.describe('with everything shown', { tag: '@full' }, () => {
   test.use({ everything: true });
 
-  test('once it plays, a leader appears by itself', async ({ page }) => {
+  test('a leader is elected during playback', async ({ page }) => {
     const playground = new Playground(page);
     await playground.load();
     await expect(playground.headline).toContainText('No node leads');
@@ -53,7 +53,7 @@ test.describe('with everything shown', { tag: '@full' }, () => {
       () => playground.crashLeader.click(),
       (leader) => playground.chooseFromNodeMenu(leader, 'Crash'),
       (leader) => playground.crash(leader),
-      // With nothing selected.
+      // With nothing selected, C crashes the leader.
       () => playground.key('Escape').then(() => playground.key('c')),
     ];
     for (const crash of ways) {

@@ -28,7 +28,7 @@ test.afterAll(() => {
   server.close();
 });
 
-/** The frame with this title, seen and at rest. */
+/** Scrolls the iframe with this title into view, and returns it once it is idle. */
 async function frameOf(page: Page, title: string): Promise<FrameLocator> {
   const element = page.getByTitle(title, { exact: true });
   await element.scrollIntoViewIfNeeded();
@@ -46,7 +46,7 @@ function headline(frame: FrameLocator) {
   return frame.getByRole('heading', { level: 2 }).first();
 }
 
-test('the page around leads a run by messages, and hears what it shows', async ({ page }) => {
+test('the host page controls an embedded run by postMessage, and receives its headline and errors', async ({ page }) => {
   await page.goto(course);
   const frame = await frameOf(page, 'An old leader returns');
   const told = page.locator('output');
@@ -55,7 +55,7 @@ test('the page around leads a run by messages, and hears what it shows', async (
   await expect(headline(frame)).toContainText('S3 leads term 2.');
   await expect(told).toHaveText(await headline(frame).innerText());
   await page.getByRole('button', { name: 'Play on' }).click();
-  // To where the next chapter ends.
+  // Playback continues to the end of the next chapter.
   await expect(frame.getByRole('button', { name: '(d) S1 follows, and its entry is gone' })).toHaveAttribute('aria-current', 'step');
   await page.evaluate(() => {
     const { contentWindow } = document.getElementById('figure') as HTMLIFrameElement;
@@ -65,7 +65,7 @@ test('the page around leads a run by messages, and hears what it shows', async (
 });
 
 test(
-  'three runs come up at their moments, keep nothing, and leave keys and focus to the page around',
+  'embedded runs open at their linked positions, use no storage, and leave keys and focus to the host page',
   { tag: '@full' },
   async ({ page }) => {
     test.slow();
@@ -89,7 +89,7 @@ test(
       .evaluate(async () => [localStorage.length, sessionStorage.length, (await indexedDB.databases()).length]);
     expect(kept).toEqual([0, 0, 0]);
 
-    // Clicked into, it hands the keys back: they turn slides.
+    // A focused iframe forwards key presses to the host page, which may use them to change slides.
     await page.evaluate(() => addEventListener('keydown', ({ key }) => (document.title = key)));
     await figure8.getByRole('button', { name: /^\(d\)/ }).click();
     await expect(figure8.getByRole('button', { name: /^\(d\)/ })).toHaveAttribute('aria-current', 'step');

@@ -96,7 +96,7 @@ test.describe('a newcomer', () => {
     await expect(desk.strip).not.toContainText('One Vote');
     await expect(playground.headline).toContainText('S2');
 
-    // Browsers each have their own way with the end of a line that has a note under it, and with several lines at once.
+    // Browsers differ in how they handle typing at the end of a line with a diagnostic below it, and multi-line input.
     await desk.change('if (voteGranted) {', 'if (voteGranted {');
     await expect(desk.diagnostic).toBeVisible();
     await page.keyboard.type(' x');
@@ -110,56 +110,52 @@ test.describe('a newcomer', () => {
   });
 });
 
-test(
-  'a run: elect, crash, cut, write, go back and do something else, share it, and load the page again',
-  { tag: '@full' },
-  async ({ page }) => {
-    test.slow();
-    const playground = await Playground.open(page);
-    // Words that explain themselves can be told from others.
-    await expect(page.getByRole('button', { name: 'commit index', exact: true })).toHaveCSS('text-decoration-style', 'dotted');
-    const first = await playground.elect();
-    await playground.key('c');
-    await playground.expectRole(first, 'down');
-    const second = await playground.elect();
-    await playground.restart(first);
+test('free play: elect, crash, partition, write, branch from the past, share and reload', { tag: '@full' }, async ({ page }) => {
+  test.slow();
+  const playground = await Playground.open(page);
+  // Glossary terms have a dotted underline.
+  await expect(page.getByRole('button', { name: 'commit index', exact: true })).toHaveCSS('text-decoration-style', 'dotted');
+  const first = await playground.elect();
+  await playground.key('c');
+  await playground.expectRole(first, 'down');
+  const second = await playground.elect();
+  await playground.restart(first);
 
-    // The leader and a neighbour on one side: what it takes there can't commit.
-    const ring = await playground.nodes();
-    const companion = ring[(ring.indexOf(second) + 1) % ring.length] ?? '';
-    const majority = await playground.others(second, companion);
-    await playground.slice([second, companion]);
-    await playground.send({ key: 'x', value: 'lost', to: second });
-    await expect(playground.cell(second, 3)).toHaveText(/x = lost/);
-    expect(majority).toContain(await playground.cluster.leader());
-    await playground.send({ key: 'x', value: 'kept' });
-    await playground.cluster.agreement(...majority);
-    await playground.expectDicts(majority, 'x', 'kept');
-    await expect(playground.dict(second, 'x')).not.toContainText(/lost|kept/);
+  // Partition the leader and one neighbour from the rest, so that its writes can't commit.
+  const ring = await playground.nodes();
+  const companion = ring[(ring.indexOf(second) + 1) % ring.length] ?? '';
+  const majority = await playground.others(second, companion);
+  await playground.slice([second, companion]);
+  await playground.send({ key: 'x', value: 'lost', to: second });
+  await expect(playground.cell(second, 3)).toHaveText(/x = lost/);
+  expect(majority).toContain(await playground.cluster.leader());
+  await playground.send({ key: 'x', value: 'kept' });
+  await playground.cluster.agreement(...majority);
+  await playground.expectDicts(majority, 'x', 'kept');
+  await expect(playground.dict(second, 'x')).not.toContainText(/lost|kept/);
 
-    const branches = page.getByRole('button', { name: /^Branch: / });
-    await playground.key('Home');
-    await playground.cluster.leader();
-    await playground.crash(majority.find((node) => node !== first) ?? '');
-    await expect(branches).toHaveAccessibleName(/one of 2$/);
-    const there = await standing(playground);
+  const branches = page.getByRole('button', { name: /^Branch: / });
+  await playground.key('Home');
+  await playground.cluster.leader();
+  await playground.crash(majority.find((node) => node !== first) ?? '');
+  await expect(branches).toHaveAccessibleName(/one of 2$/);
+  const there = await standing(playground);
 
-    await page.keyboard.press('Shift+S');
-    const link = await page.getByRole('dialog', { name: 'Share' }).getByRole('textbox', { name: 'Link' }).inputValue();
-    await page.keyboard.press('Escape');
-    await playground.key('End');
-    await page.reload();
-    await expect(playground.playButton('Play')).toBeVisible();
-    await playground.idle();
-    await expect(branches).toHaveAccessibleName(/one of 2$/);
+  await page.keyboard.press('Shift+S');
+  const link = await page.getByRole('dialog', { name: 'Share' }).getByRole('textbox', { name: 'Link' }).inputValue();
+  await page.keyboard.press('Escape');
+  await playground.key('End');
+  await page.reload();
+  await expect(playground.playButton('Play')).toBeVisible();
+  await playground.idle();
+  await expect(branches).toHaveAccessibleName(/one of 2$/);
 
-    await page.goto('about:blank');
-    await page.goto(link);
-    await expect(playground.playButton('Play')).toBeVisible();
-    await playground.idle();
-    expect(await standing(playground)).toBe(there);
-  },
-);
+  await page.goto('about:blank');
+  await page.goto(link);
+  await expect(playground.playButton('Play')).toBeVisible();
+  await playground.idle();
+  expect(await standing(playground)).toBe(there);
+});
 
 test('a reload right after an action keeps that action', { tag: '@full' }, async ({ page }) => {
   const playground = await Playground.open(page, { nodes: 3 });
@@ -181,7 +177,7 @@ test('a reload right after an action keeps that action', { tag: '@full' }, async
 test.describe('with motion', () => {
   test.use({ contextOptions: { reducedMotion: 'no-preference' } });
 
-  test('what comes with the page: a lesson’s question, a story, a comparison', { tag: '@full' }, async ({ page }) => {
+  test('built-in content plays: a lesson’s question, a story and a comparison', { tag: '@full' }, async ({ page }) => {
     test.slow();
     const playground = await Playground.open(page);
     const [lesson] = courseLessons;
@@ -196,7 +192,7 @@ test.describe('with motion', () => {
     const story = page.getByRole('region', { name: 'Story' });
     const chapter = page.getByTitle('Chapters');
     await expect(chapter).toHaveText('3 of 5');
-    // The button is there only while the chapter plays.
+    // The Skip ahead button exists only while the chapter plays.
     const frames = await FrameClock.hold(page);
     await page.keyboard.press('PageDown');
     await frames.runUntil(async () => (await chapter.textContent()) === '4 of 5');
@@ -213,14 +209,14 @@ test.describe('with motion', () => {
   });
 });
 
-test('the wrong and the right way, side by side', { tag: '@full' }, async ({ page }) => {
+test('the disk-space comparison ends with a violation in cluster A and none in B', { tag: '@full' }, async ({ page }) => {
   test.slow();
   await playStory(await Visitor.arrive(page, mouseInput), shippedStory('comparison/disk-space'));
   await expect(page.getByRole('region', { name: 'Verdict for A' })).toContainText('After that, Leader Completeness was violated.');
   await expect(page.getByRole('region', { name: 'Verdict for B' })).toContainText('B: No property is violated so far.');
 });
 
-test('in other places: a run inside another page, and the logs of another system', { tag: '@full' }, async ({ page }) => {
+test('an embedded run follows its host page, and etcd logs can be imported', { tag: '@full' }, async ({ page }) => {
   test.slow();
   await page.goto('./embed.html');
   const element = page.getByTitle('An old leader returns', { exact: true });
@@ -241,7 +237,7 @@ test('in other places: a run inside another page, and the logs of another system
   await expect(page.getByRole('img', { name: 'n3, candidate, term 3' })).toBeVisible();
 });
 
-/** All that tells one moment from another. */
+/** Returns the clock, headline and facts, which identify the displayed moment. */
 async function standing({ page, facts, headline }: Playground): Promise<string> {
   return [await page.getByTestId('clock').innerText(), await headline.innerText(), await facts.innerText()].join('\n');
 }
@@ -277,7 +273,7 @@ test('an operator enters a round trip, gets a timeout, and looks at one failure'
   await expect(playground.node('S1')).toBeVisible();
 });
 
-test('a learner writes the vote by themselves, in a working cluster', { tag: '@full' }, async ({ page }) => {
+test('a learner implements the vote handler, guided by failing tests', { tag: '@full' }, async ({ page }) => {
   test.slow();
   const desk = await EditorPageObject.prepare(page);
   await page.goto('./#write=vote');
@@ -286,7 +282,7 @@ test('a learner writes the vote by themselves, in a working cluster', { tag: '@f
   await expect(failed).toContainText(specTestWords.firstGetsVote[0]);
   await expect(desk.whoRuns).toContainText('S2 runs this');
 
-  // Lengths alone: one test is left, and its run is on the stage.
+  // Comparing only log lengths leaves one failing test, whose run is shown on the stage.
   await desk.write(STUDENT_VOTE_HANDLER.replace(/lastLogTerm === mine.*;/, 'lastLogIndex >= node.log.length - 1;'));
   await expect(failed).toContainText(specTestWords.laterTermWins[0]);
   await expect(failed.getByRole('term')).toHaveText(['Expected', 'What happened', 'Why it matters Differs from the paper']);
@@ -297,7 +293,7 @@ test('a learner writes the vote by themselves, in a working cluster', { tag: '@f
   await desk.playground.idle();
   await expect(desk.text.locator('.cm-line.cm-tone-blamed')).toContainText('isNew');
 
-  // Without the comparison no line is wrong, so none is red.
+  // Omitting the log comparison is reported as missing code, so no line is marked red.
   await desk.retype('&& isNew;', '/* isNew */;');
   await expect(failed.getByRole('button', { name: /Something is missing near line/ })).toBeVisible();
   await expect(desk.text.locator('.cm-line.cm-tone-warn')).toContainText('const yes');
@@ -312,7 +308,7 @@ test('a learner writes the vote by themselves, in a working cluster', { tag: '@f
   await expect(desk.whoRuns).toContainText('S2 runs this');
   await expect(page.getByRole('heading', { name: /S1 leads term 1/ })).toBeVisible();
 
-  // The next function builds on it, also after a reload.
+  // The next exercise keeps this code, even after a reload.
   await column.getByRole('button', { name: 'Next' }).click();
   await expect(column).toContainText(writeRaftCourseWords.steps.terms.question);
   await expect(page).toHaveURL(/#write=terms$/);

@@ -16,7 +16,7 @@ test.use({ everything: true });
 const ownAddress = experimentHash(createExperimentInput(smallExperiment));
 
 test(
-  'a dropped question is answered; a trial plays and shows why; Back and Esc lead to the reader’s own run',
+  'a dropped experiment runs, a trial opens with its explanation, and Back and Esc return to the user’s run',
   { tag: '@full' },
   async ({ page }) => {
     await page.emulateMedia({ reducedMotion: 'no-preference' });
@@ -91,7 +91,7 @@ test.describe('a new visitor', () => {
   });
 });
 
-test('a link gives the same trials on any number of workers, and its pictures hold the question', { tag: '@full' }, async ({ page }) => {
+test('four workers give the same trials as one thread, and exported images embed the link', { tag: '@full' }, async ({ page }) => {
   await page.addInitScript(() => Object.defineProperty(navigator, 'hardwareConcurrency', { value: 4 }));
   const playground = await Playground.openDefault(page, `./${ownAddress}`);
   const desk = new ExperimentsPageObject(page);
@@ -125,7 +125,7 @@ test('a link gives the same trials on any number of workers, and its pictures ho
   await expect(playground.messages).toContainText('This link was cut off');
 });
 
-test('a question with a control character gives a well-formed picture, and its numbers go on to the next question', async ({ page }) => {
+test('SVG export replaces a control character, and inputs carry over to the next experiment', async ({ page }) => {
   await Playground.openDefault(page, `./${experimentHash(createExperimentInput({ ...smallExperiment, name: 'a \u001b b' }))}`);
   const desk = new ExperimentsPageObject(page);
   await desk.type('round trip', '7');
@@ -141,7 +141,7 @@ test('a question with a control character gives a well-formed picture, and its n
   await expect(page.getByRole('combobox', { name: 'system' })).toHaveValue('Consul');
 });
 
-test('the advice and its picture warn of a round trip that the system’s manual rules out', { tag: '@full' }, async ({ page }) => {
+test('the advice and its SVG warn when the round trip exceeds the system’s documented limit', { tag: '@full' }, async ({ page }) => {
   await Playground.openDefault(page, `./${ownAddress}`);
   const desk = new ExperimentsPageObject(page);
   const warning = page
@@ -159,27 +159,23 @@ test('the advice and its picture warn of a round trip that the system’s manual
   await expect(warning).toBeHidden();
 });
 
-test(
-  'logs lead to the question with their own numbers; endless work can be stopped; Back leads to the logs',
-  { tag: '@full' },
-  async ({ page }) => {
-    await Playground.open(page);
-    const desk = new ExperimentsPageObject(page);
-    await desk.dropFile('n3.log', await readFile(new URL('../src/importers/samples/etcd-zap/n3.log', import.meta.url), 'utf8'));
-    await page.getByRole('button', { name: 'Would a shorter timeout do?' }).click();
-    await expect(page.getByRole('textbox', { name: 'longest stall from your log files' })).toHaveValue('268 ms');
-    await expect(page.getByRole('textbox', { name: 'one write to disk assumed' })).toBeVisible();
-    await desk.type('nodes from your log files', '9');
-    await desk.type('one write to disk', '0-5000');
-    await page.getByRole('button', { name: 'Stop' }).click();
-    await expect(desk.advice).toHaveText('Stopped before there were enough runs for advice.');
-    await expect.poll(() => page.workers().filter((worker) => worker.url().includes('dotWorker'))).toEqual([]);
-    await page.goBack();
-    await expect(page.getByRole('region', { name: 'Why the leader changed' })).toBeVisible();
-  },
-);
+test('imported logs prefill an experiment, Stop ends its workers, and Back returns to the logs', { tag: '@full' }, async ({ page }) => {
+  await Playground.open(page);
+  const desk = new ExperimentsPageObject(page);
+  await desk.dropFile('n3.log', await readFile(new URL('../src/importers/samples/etcd-zap/n3.log', import.meta.url), 'utf8'));
+  await page.getByRole('button', { name: 'Would a shorter timeout do?' }).click();
+  await expect(page.getByRole('textbox', { name: 'longest stall from your log files' })).toHaveValue('268 ms');
+  await expect(page.getByRole('textbox', { name: 'one write to disk assumed' })).toBeVisible();
+  await desk.type('nodes from your log files', '9');
+  await desk.type('one write to disk', '0-5000');
+  await page.getByRole('button', { name: 'Stop' }).click();
+  await expect(desk.advice).toHaveText('Stopped before there were enough runs for advice.');
+  await expect.poll(() => page.workers().filter((worker) => worker.url().includes('dotWorker'))).toEqual([]);
+  await page.goBack();
+  await expect(page.getByRole('region', { name: 'Why the leader changed' })).toBeVisible();
+});
 
-test('lesson 3 ends at the paper’s figure, and Esc leads back to its card', { tag: '@full' }, async ({ page }) => {
+test('lesson 3 links to the paper’s experiment, and Esc returns to the lesson’s summary', { tag: '@full' }, async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await Playground.openDefault(page, './#lesson=random-timeouts&at=5');
   const lesson = page.getByRole('region', { name: 'Lesson' });

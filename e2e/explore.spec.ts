@@ -1,4 +1,4 @@
-/** Browser tests of Explore: every entry of the overview leads to its place, and the text column says only what is true. */
+/** Browser tests of Explore: every entry opens its destination, and the text column reflects the user's progress. */
 import { readFileSync } from 'node:fs';
 import { exploreWords } from '../src/i18n/en/exploreWords.ts';
 import { accessibilityViolationsInBothThemes } from './support/axe.ts';
@@ -101,12 +101,12 @@ test('Explore leads to the lessons and to the known bugs, and back to the run', 
 });
 
 test.describe('Explore', { tag: '@full' }, () => {
-  test('every entry leads to its place', async ({ page }) => {
+  test('every entry opens its destination', async ({ page }) => {
     test.slow();
     await follow(await Visitor.arrive(page, undefined, 'sparse'), Object.keys(journeys) as EntryId[]);
   });
 
-  test('the cards under Play lead to their places', async ({ page }) => {
+  test('the cards under Play open their dialogs and the raftos lab', async ({ page }) => {
     const visitor = await Visitor.arrive(page);
     await visitor.open('Explore');
     for (const [card, dialog] of [

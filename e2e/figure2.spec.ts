@@ -2,7 +2,7 @@ import { FreePlayPage } from './support/freePlayPage.ts';
 import { expect, test } from './support/test.ts';
 import { Playground } from './support/playground.ts';
 
-test('Figure 2 says of a rule whether it has decided anything, up to the playhead', async ({ page }) => {
+test('Figure 2 shows whether each rule has fired, up to the playhead', async ({ page }) => {
   const playground = await FreePlayPage.open(page, { nodes: 3 });
   await playground.leader();
   await playground.button('Logs').click();
@@ -18,7 +18,7 @@ test('Figure 2 says of a rule whether it has decided anything, up to the playhea
 test.describe('with everything shown', { tag: '@full' }, () => {
   test.use({ everything: true });
 
-  test('Figure 2 lights the rule that decides, and tells what would come without it', async ({ page }) => {
+  test('Figure 2 highlights the rule that fired, and shows the outcome with that rule off', async ({ page }) => {
     test.slow();
     const playground = await Playground.open(page);
     await playground.openFromLibrary(/^Figure 8: an entry on a majority, overwritten/);
@@ -37,7 +37,7 @@ test.describe('with everything shown', { tag: '@full' }, () => {
     const off = panel.getByRole('region', { name: 'The same moment with this rule off' });
     await expect(off).toContainText('S1 commits entries 1–2');
 
-    // Up to the playhead only: before the first event nothing has fired.
+    // Rules are counted up to the playhead, so none has fired before the first event.
     await page.keyboard.press('Escape');
     await playground.key('Home');
     await expect(rule).toContainText('never');
@@ -48,7 +48,7 @@ test.describe('with everything shown', { tag: '@full' }, () => {
       .click();
     await expect(page.getByRole('button', { name: /^bug on: commits-old-term/ })).toBeVisible();
 
-    // What was seen is remembered over runs.
+    // The count of rules seen persists across runs.
     await page.getByRole('button', { name: 'Learn', exact: true }).click();
     await expect(page.getByRole('region', { name: 'Rules you have seen at work' })).toContainText(/[1-9]\d* of 52/);
   });

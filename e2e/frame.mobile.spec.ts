@@ -7,7 +7,7 @@ import { expect, test } from './support/test.ts';
 
 const BUDGET = 10;
 
-test('the first minute has the desktop’s words and buttons, and Start moves nothing', async ({ page }) => {
+test('free play on a phone stays within the control budget, and the nodes and play button don’t move', async ({ page }) => {
   const playground = await Playground.openDefault(page);
   expect(await controlNames(page)).toEqual(['Explore', 'Help', 'Start']);
   const places = async () => {
@@ -49,7 +49,7 @@ for (const address of ['#scenario=figure-8-overwritten&at=c', '#lesson=a-write',
 }
 
 for (const mode of ['homework', 'editor', 'lab', 'presenter', 'experiments', 'importedLogs'] as const) {
-  test(`${mode} opens within the budget`, { tag: '@full' }, async ({ page }) => {
+  test(`${mode} opens within the control budget`, { tag: '@full' }, async ({ page }) => {
     const modes = await ModeNavigator.open(page, mode === 'presenter' ? './#lesson=first-election&at=4' : './');
     await modes.playground.idle();
     await modes.enter(mode, 'freePlay');

@@ -20,10 +20,10 @@ const budgets: Partial<Record<Mode, number>> = {
 };
 const FREE_PLAY_BUDGET = 28;
 const EVERYTHING_BUDGET = 60;
-/** These buttons open a part of the side panel, and give way to it under *Show everything*. */
+/** These buttons open a part of the side panel, which replaces them under *Show everything*. */
 const OPENERS = ['More views', 'Write or read'];
 
-test('free play fills the frame within its budget, and Show everything only adds to it', async ({ page }) => {
+test('free play stays within its control budget, and Show everything keeps its controls and texts', async ({ page }) => {
   const playground = await Playground.openDefault(page);
   expect(await controlNames(page)).toEqual(['Learn', 'Write Raft', 'Explore', 'Find Ctrl K', 'Help', 'Show everything', 'Start']);
   await playground.elect();
@@ -43,7 +43,7 @@ test('free play fills the frame within its budget, and Show everything only adds
 });
 
 for (const [mode, budget] of Object.entries(budgets) as [Mode, number][]) {
-  test(`${mode} fills the frame within its budget`, { tag: '@full' }, async ({ page }) => {
+  test(`${mode} has the standard layout and stays within its control budget`, { tag: '@full' }, async ({ page }) => {
     const modes = await ModeNavigator.open(page, mode === 'presenter' ? './#lesson=first-election&at=4' : './');
     await modes.playground.idle();
     await modes.enter(mode, 'freePlay');

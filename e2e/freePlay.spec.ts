@@ -28,7 +28,7 @@ function placesOf(elements: Locator): Promise<string[]> {
   );
 }
 
-/** Two slow clicks on one pixel, near the right end of `first`. The second has to meet `second`. */
+/** Clicks the same pixel twice, near the right edge of `first`. The second click must hit `second`. */
 async function clickTwice(playground: Playground, first: Locator, second: Locator, afterwards?: () => Promise<void>): Promise<void> {
   await playground.waitUntilClickable(first);
   const { x, y } = await first.evaluate((element) => {
@@ -45,7 +45,7 @@ async function clickTwice(playground: Playground, first: Locator, second: Locato
 
 type ActionName = keyof typeof userActionWords.names;
 
-/** They act on the run or on the browser, and need no part of the page. Other journeys have them, and a lesson's and a story's own. */
+/** Actions that open no panel or dialog, or that belong to a lesson or story. Other tests cover them. */
 type NeedsNoPart =
   | `${'step' | 'node' | 'theme' | 'copy'}${string}`
   | `${string}Chapter`
@@ -72,13 +72,13 @@ type NeedsNoPart =
   | 'clear'
   | 'palette';
 
-test('a first visit: few controls, a frame that stands still, and parts that come with their use', async ({ page }) => {
+test('a first visit has few controls, no layout shift, and panels that open when needed', async ({ page }) => {
   test.slow();
   const playground = await Playground.openDefault(page);
   const { now, logs, lanes, everything, button } = partsOf(page);
   const { cluster, inspector } = playground;
 
-  await test.step('at most twelve controls, and one is black', async () => {
+  await test.step('at most twelve controls are visible, and only Start is black', async () => {
     await expect(now).toContainText('Five computers are about to choose a leader.');
     await expect(page.locator('[data-first]')).toHaveText('times out in 186 ms');
     const controls = page.locator(CONTROLS).filter({ visible: true });
@@ -90,7 +90,7 @@ test('a first visit: few controls, a frame that stands still, and parts that com
     expect(await accessibilityViolations(page)).toEqual([]);
   });
 
-  await test.step('nothing changes its place in the ten seconds after Start, which are 500 ms of the run', async () => {
+  await test.step('the layout doesn’t shift in the first 500 ms of virtual time', async () => {
     const frame = page
       .locator('[data-focus=node] > g > circle:first-child, h1')
       .or(button(/^(Start|Play|Learn|Explore|Help)$/))
@@ -108,7 +108,7 @@ test('a first visit: few controls, a frame that stands still, and parts that com
     await expect(logs.or(lanes)).toHaveCount(0);
   });
 
-  await test.step('? names the marks', async () => {
+  await test.step('? opens the legend', async () => {
     await page.keyboard.press('?');
     const names = page.getByRole('dialog', { name: 'What the marks mean' });
     await expect(names).toContainText(/The number is the term.*A filled disc is the leader.*The ring is a timer/);
@@ -117,7 +117,7 @@ test('a first visit: few controls, a frame that stands still, and parts that com
     await expect(names).toBeHidden();
   });
 
-  await test.step('a write opens the logs, and a question about it what the leader knows', async () => {
+  await test.step('a write opens the logs, and asking why shows the leader’s matchIndex', async () => {
     await playground.takeSuggestedAction('Write x = apple');
     await expect(logs).toContainText('x appears here once it’s committed.');
     await expect(logs).not.toContainText('matchIndex');
@@ -130,7 +130,7 @@ test('a first visit: few controls, a frame that stands still, and parts that com
     await cluster.agreement();
   });
 
-  await test.step('every answer begins at its top', async () => {
+  await test.step('the inspector scrolls to the top when the selection changes', async () => {
     await playground.key('2');
     await now.getByText('Everything that S2 stores').click();
     await inspector.getByRole('row').last().scrollIntoViewIfNeeded();
@@ -152,7 +152,7 @@ test('a first visit: few controls, a frame that stands still, and parts that com
   });
 });
 
-test('a second click undoes the first, and what was closed stays closed', { tag: '@full' }, async ({ page }) => {
+test('a second click undoes the first, and a closed side panel stays closed', { tag: '@full' }, async ({ page }) => {
   const playground = await Playground.openDefault(page);
   const { logs, lanes, everything, button } = partsOf(page);
   const { cluster } = playground;
@@ -160,7 +160,7 @@ test('a second click undoes the first, and what was closed stays closed', { tag:
   await playground.takeSuggestedAction('Write x = apple');
   await cluster.agreement();
 
-  await test.step('the same pixel undoes a click', async () => {
+  await test.step('clicking the same position again reverses the action', async () => {
     await clickTwice(playground, button('Partition the network'), button('Heal the network'));
     await clickTwice(playground, button('Crash S2'), button('Restart S2'));
     await clickTwice(playground, everything, page.getByRole('switch', { name: 'Show everything', checked: true }));
@@ -170,7 +170,7 @@ test('a second click undoes the first, and what was closed stays closed', { tag:
   await playground.key('ArrowLeft');
   await expect(lanes).toBeVisible();
 
-  await test.step('what was closed stays closed, also after a link has shown it', async () => {
+  await test.step('the side panel stays closed, even after a shared link has shown it', async () => {
     await playground.key('End');
     await page.keyboard.press('Shift+S');
     const link = await page.getByRole('dialog', { name: 'Share' }).getByRole('textbox', { name: 'Link' }).inputValue();
@@ -195,7 +195,7 @@ test('the offered question is answered while the request form is open', { tag: '
   await playground.button('Why isn’t x = 1 committed yet?').click();
   await expect(playground.narration.getByTestId('why')).toContainText('committed yet?');
 
-  // A click on a node only says whom to ask.
+  // While the request form is open, clicking a node only sets the target node.
   await playground.openRequestForm();
   await playground.node('S3').locator('circle').first().click({ force: true });
   await expect(page.getByRole('combobox', { name: 'Target node' })).toHaveValue('node S3');
@@ -209,13 +209,13 @@ test('the offered question is answered while the request form is open', { tag: '
 });
 
 test(
-  'a link answers in the column, a cut may begin on the headline, and a broken property shows in red',
+  'a network link opens in the inspector, a cut can start on the headline, and a violation offers a run without the bug',
   { tag: '@full' },
   async ({ page }) => {
     const playground = await Playground.openDefault(page);
     const { now } = partsOf(page);
     await playground.cluster.open({ nodes: 4, bugs: ['half-is-enough'] });
-    // A horizontal link has no height, so Playwright takes it for hidden.
+    // A horizontal link has no height, so Playwright considers it hidden.
     const [one, other] = [await playground.positionOf('S1'), await playground.positionOf('S2')];
     await page.mouse.click((one.x + other.x) / 2, one.y);
     await expect(now.getByRole('slider').first()).toBeVisible();
@@ -240,14 +240,14 @@ test(
   },
 );
 
-test('what Find offers works without Show everything', { tag: '@full' }, async ({ page }) => {
+test('the actions in Find work without Show everything', { tag: '@full' }, async ({ page }) => {
   test.slow();
   const playground = await Playground.openDefault(page);
   const { now, logs, lanes, everything, button } = partsOf(page);
   const dialog = (name: string | RegExp) => page.getByRole('dialog', { name });
   await playground.elect();
 
-  // A new action has to be named here, or above.
+  // Every new action must be listed in `passing`, `staying` or `NeedsNoPart`.
   const passing = {
     why: now.getByTestId('why'),
     slice: now.getByText('Drag a line across the links'),
@@ -294,7 +294,7 @@ test('what Find offers works without Show everything', { tag: '@full' }, async (
     await find(labelOf(id));
     await expect(shown, id).toBeVisible();
   }
-  // The autopilot plays, so the page doesn't come to rest.
+  // The autopilot starts playback, so the page never becomes idle.
   await button(/^Find/).click();
   await page.getByRole('option', { name: labelOf('autopilotCalm') }).click();
   const autopilot = page.getByRole('group', { name: /autopilot/i });

@@ -48,7 +48,7 @@ test('fuzzing finds a known bug, and its run opens with the mistake, without it,
   await button('Start the fuzz test').click();
   await expect(button('Test again')).toBeVisible({ timeout: 60_000 });
   await expect(panel.getByRole('heading')).toContainText('leads without the committed entry');
-  // The stage is the reader's until they ask.
+  // The stage keeps the user's run until they click Show it.
   await expect(pill).toContainText('hold');
 
   await button('Show it').click();
@@ -73,7 +73,7 @@ test('fuzzing finds a known bug, and its run opens with the mistake, without it,
   expect(await playground.nodes()).toHaveLength(5);
 });
 
-/** A round's budget, in which the broken line is found. Budgets count events, so that is so on every machine. */
+/** A fuzzing round's budget, enough to find the broken line. It counts events, so it doesn't depend on the machine's speed. */
 const HUNT_EVENTS = 20_000;
 
 test('the background fuzzer names the broken line, and says when it is fixed', { tag: '@full' }, async ({ page }) => {
@@ -108,7 +108,7 @@ test('the background fuzzer names the broken line, and says when it is fixed', {
   await desk.change('true && true', 'isUpToDate');
   await expect(column.getByRole('heading')).toHaveText('Fixed');
 
-  // A fix holds for the text that made it, and the next change can undo it.
+  // "Fixed" applies only to the source that was checked, so the next edit clears it.
   await desk.beforeAnyCheck(async () => {
     await desk.retype('isFree && isUpToDate', 'isFree && true');
     await expect(column).not.toContainText('Fixed');

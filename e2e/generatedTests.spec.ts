@@ -75,7 +75,7 @@ test.describe('a generated test', { tag: '@full' }, () => {
     for (const [, fails] of pairs) await expectBothToFail(cluster, scenarioOf(...steps, { expect: fails }));
   });
 
-  test('has loops and variables for any text and name, and goes on after a refused step', async ({ cluster }) => {
+  test('handles loops, special characters and reserved names, and continues after a refused step', async ({ cluster }) => {
     const value = '`${i}` ${x} \\ "it\'s"';
     const write: StepDocument[] = [{ propose: { to: leader, set: ['k{i}', value] }, note: 'two\nlines' }, { run: 100 }];
     const stored = { everyNode: { state: { 'k{i}': value } } };
@@ -111,13 +111,13 @@ test.describe('a generated test', { tag: '@full' }, () => {
     await expectSameRun(cluster, scenarioOf(...steps));
   });
 
-  test('changes disks', async ({ cluster }) => {
+  test('reproduces scenarios with disk faults', async ({ cluster }) => {
     for (const name of ['replace-node', 'restore-backup-stale', 'full-disk-deleted', 'lost-quorum']) {
       await expectSameRun(cluster, read(`library/${name}.json`));
     }
   });
 
-  test('repeats stories of the library', async ({ cluster }) => {
+  test('reproduces library stories', async ({ cluster }) => {
     for (const name of ['figure-8-overwritten', 'snapshot-by-hand', 'joint-consensus', 'lease-read', 'refused']) {
       await expectSameRun(cluster, read(`library/${name}.json`));
     }

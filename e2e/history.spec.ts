@@ -9,7 +9,7 @@ import { Playground } from './support/playground.ts';
 
 const clock = (page: Page): Promise<string> => page.getByTestId('clock').innerText();
 
-test('Back closes the library over the run that was there, and Forward opens it again', async ({ page }) => {
+test('Back closes the library and leaves the run unchanged, and Forward reopens it', async ({ page }) => {
   const playground = await FreePlayPage.open(page, { nodes: 3 });
   await playground.leader();
   const there = await playground.cluster.now();
@@ -27,7 +27,7 @@ test('Back closes the library over the run that was there, and Forward opens it 
 test.describe('with everything shown', { tag: '@full' }, () => {
   test.use({ everything: true });
 
-  test('Back closes the course and the library and Forward opens them again, over the run that was there', async ({ page }) => {
+  test('Back and Forward close and reopen the course and the library, and leave the run unchanged', async ({ page }) => {
     const playground = await Playground.open(page);
     const leader = await playground.elect();
     const there = await clock(page);
@@ -43,7 +43,7 @@ test.describe('with everything shown', { tag: '@full' }, () => {
     await page.goForward();
     await expect(course).toBeVisible();
 
-    // From one to the other; the button closes both.
+    // Open the library from the course. "Back to your run" closes both.
     await page.keyboard.press('o');
     await expect(library).toBeVisible();
     await page.goBack();
@@ -58,7 +58,7 @@ test.describe('with everything shown', { tag: '@full' }, () => {
     await page.reload();
     await expect(library).toBeVisible();
 
-    // What is opened from there comes after it, and no window stays over another run.
+    // A story opened from the library adds a history entry, and Back closes any open dialog.
     await page
       .getByRole('main')
       .getByRole('button', { name: /^Figure 7/ })
@@ -78,7 +78,7 @@ test.describe('with everything shown', { tag: '@full' }, () => {
     expect([await clock(page), await playground.leader()]).toEqual([there, leader]);
   });
 
-  test('other systems’ logs are there again after a reload, at the same line; what is too large says so', async ({ page }) => {
+  test('imported logs and the selected line survive a reload; logs too large to store show a notice', async ({ page }) => {
     const playground = await Playground.open(page);
     const there = await clock(page);
     const drop = async (files: readonly { readonly name: string; readonly text: string }[]): Promise<void> => {
@@ -115,7 +115,7 @@ test.describe('with everything shown', { tag: '@full' }, () => {
     await page.goForward();
     await expect(line).toHaveText(selected, { useInnerText: true });
 
-    // Nothing squeezes random digits well.
+    // Random digits compress poorly, so this file is too large to store.
     let seed = 1;
     const noise = Array.from({ length: 1_200_000 }, () => (seed = (seed * 48_271) % 2_147_483_647).toString(36)).join('\n');
     await drop([{ name: 'large.log', text: `${logs[0]?.text}\n${noise}` }]);
@@ -128,7 +128,7 @@ test.describe('with everything shown', { tag: '@full' }, () => {
     await expect(page.getByRole('banner')).toContainText('n1.log');
   });
 
-  test('a lecture goes on after a reload with its plan and its notes, and after its tab was left and found again', async ({ page }) => {
+  test('a lecture keeps its plan and speaker notes after a reload and a back/forward cache restore', async ({ page }) => {
     await page.clock.setFixedTime('2026-03-02T10:00');
     await page.goto('./#talk=50');
     const slide = page.getByRole('region', { name: 'Slide' });
@@ -150,7 +150,7 @@ test.describe('with everything shown', { tag: '@full' }, () => {
     await page.keyboard.press('PageDown');
     await expect(slide).not.toHaveText(first);
 
-    // As browsers do it with a page that they keep in memory.
+    // Dispatch the events that browsers send for the back/forward cache.
     const passes = (event: string): Promise<boolean> =>
       page.evaluate((type) => dispatchEvent(new PageTransitionEvent(type, { persisted: true })), event);
     await passes('pagehide');

@@ -17,7 +17,7 @@ import { noticeWords } from '../src/i18n/en/noticeWords.ts';
 
 test.use({ everything: true });
 
-// Text from a stranger is text.
+// HTML in a student's name must be shown as plain text.
 const NAME = 'Ben <b>Osei</b>';
 
 test('a task from this run, done on a phone, comes back as a link and is graded', { tag: '@full' }, async ({ page, browser, baseURL }) => {
@@ -82,7 +82,7 @@ test('a task from this run, done on a phone, comes back as a link and is graded'
   await playground.expectRole(leader, 'down');
 });
 
-test('the table numbers the rows that its notes name, and its totals are the command’s', { tag: '@full' }, async ({ page }) => {
+test('the grading table numbers its rows, marks a duplicate, and shows totals', { tag: '@full' }, async ({ page }) => {
   const task = await makeTask();
   const [ada = '', bob = ''] = [await makeAnswer(task, 'Ada'), await makeAnswer(task, 'Bob')].map(answerUrl);
   const playground = await Playground.open(page);
@@ -140,23 +140,19 @@ test.describe('a student', () => {
     await expect(sheet).toContainText(homeworkWords.task.done);
   });
 
-  test(
-    'is offered the actions that the task allows, and no link that is older than the last of them',
-    { tag: '@full' },
-    async ({ page }) => {
-      const { sheet } = await begin(new Playground(page), { allowed: ['pause', 'cut'] });
-      const acts = page.getByRole('group', { name: 'What you can do' });
-      await expect(acts.getByRole('button', { disabled: false })).toHaveText(['Freeze', 'Isolate', '', 'Why?']);
-      await sheet.getByRole('button', { name: 'Hand in' }).click();
-      await expect(sheet.getByRole('textbox', { name: 'Link' })).toBeVisible();
-      await acts.getByRole('button', { name: 'Isolate' }).click();
-      await expect(acts.getByRole('button', { name: 'Reconnect' })).toBeEnabled();
-      await expect(sheet.getByRole('button', { name: 'Hand in again' })).toBeEnabled();
-      await expect(sheet.getByRole('textbox', { name: 'Link' })).toBeHidden();
-    },
-  );
+  test('is offered only the allowed actions, and a new action hides the outdated answer link', { tag: '@full' }, async ({ page }) => {
+    const { sheet } = await begin(new Playground(page), { allowed: ['pause', 'cut'] });
+    const acts = page.getByRole('group', { name: 'What you can do' });
+    await expect(acts.getByRole('button', { disabled: false })).toHaveText(['Freeze', 'Isolate', '', 'Why?']);
+    await sheet.getByRole('button', { name: 'Hand in' }).click();
+    await expect(sheet.getByRole('textbox', { name: 'Link' })).toBeVisible();
+    await acts.getByRole('button', { name: 'Isolate' }).click();
+    await expect(acts.getByRole('button', { name: 'Reconnect' })).toBeEnabled();
+    await expect(sheet.getByRole('button', { name: 'Hand in again' })).toBeEnabled();
+    await expect(sheet.getByRole('textbox', { name: 'Link' })).toBeHidden();
+  });
 
-  test('keeps a link while time passes, until its verdict is no longer the run’s', async ({ page }) => {
+  test('keeps the answer link while time passes, until the verdict changes', async ({ page }) => {
     const playground = new Playground(page);
     const { sheet, follower } = await begin(playground, { allowed: ['timeout'] });
     const link = sheet.getByRole('textbox', { name: 'Link' });

@@ -21,7 +21,7 @@ test('markup in a key and a value is shown as text', { tag: '@full' }, async ({ 
   await playground.cluster.agreement();
   await expect(playground.newestRequest).toContainText('got OK at index');
   await expect(playground.newestRequest).toContainText('<img src=x');
-  // Key and value stand side by side.
+  // The cell shows the key, followed by the value.
   await expect(playground.dict(leader, markup)).toHaveText(/^<img src=x onerror=.*<img src=x onerror=/);
   await expect(page.locator('img, b')).toHaveCount(0);
   await playground.cell(leader, 2).click();
@@ -33,33 +33,29 @@ test('markup in a key and a value is shown as text', { tag: '@full' }, async ({ 
   await expect(page).toHaveTitle(/Raft/);
 });
 
-test(
-  'an empty key, a value that is too long and a command to a crashed node are refused with a sentence',
-  { tag: '@full' },
-  async ({ page }) => {
-    const playground = await Playground.open(page);
-    await playground.elect();
-    await playground.send({ key: '', value: '1' });
-    const problem = page.getByRole('form', { name: 'Client request' }).getByRole('alert');
-    await expect(problem).toHaveText('The key is empty; give it a name, such as x.');
-    await playground.send({ key: 'x', value: 'v'.repeat(10_240) });
-    await expect(problem).toHaveText('The value is 10,240 characters long; at most 8,192 are allowed.');
-    await expect(page.getByText('nothing sent yet')).toBeVisible();
-    await playground.send({ key: 'x', value: 'v'.repeat(8_192) });
-    await expect(problem).toBeHidden();
-    const { leader } = await playground.cluster.agreement();
-    await expect(playground.newestRequest).toContainText('got OK at index 2');
+test('an empty key, an oversized value and a request to a crashed node each show an error', { tag: '@full' }, async ({ page }) => {
+  const playground = await Playground.open(page);
+  await playground.elect();
+  await playground.send({ key: '', value: '1' });
+  const problem = page.getByRole('form', { name: 'Client request' }).getByRole('alert');
+  await expect(problem).toHaveText('The key is empty; give it a name, such as x.');
+  await playground.send({ key: 'x', value: 'v'.repeat(10_240) });
+  await expect(problem).toHaveText('The value is 10,240 characters long; at most 8,192 are allowed.');
+  await expect(page.getByText('nothing sent yet')).toBeVisible();
+  await playground.send({ key: 'x', value: 'v'.repeat(8_192) });
+  await expect(problem).toBeHidden();
+  const { leader } = await playground.cluster.agreement();
+  await expect(playground.newestRequest).toContainText('got OK at index 2');
 
-    const [down = ''] = await playground.others(leader ?? '');
-    await playground.crash(down);
-    await playground.send({ key: 'x', value: '1', to: down });
-    await expect(playground.newestRequest).toContainText(`${down} is down`);
-    await playground.crashLeader.click();
-    await playground.idle();
-    await playground.send({ key: 'x', value: '1' });
-    await expect(problem).toContainText('no leader right now');
-  },
-);
+  const [down = ''] = await playground.others(leader ?? '');
+  await playground.crash(down);
+  await playground.send({ key: 'x', value: '1', to: down });
+  await expect(playground.newestRequest).toContainText(`${down} is down`);
+  await playground.crashLeader.click();
+  await playground.idle();
+  await playground.send({ key: 'x', value: '1' });
+  await expect(problem).toContainText('no leader right now');
+});
 
 const brokenFiles: readonly [what: string, text: string, sentence: RegExp][] = [
   ['no JSON', '{ "version": 1,, }', /broken\.json: line 1, column 16/],
@@ -72,7 +68,7 @@ const brokenFiles: readonly [what: string, text: string, sentence: RegExp][] = [
   ['a picture', '\u0089PNG\r\n\u0000', /broken\.json: line 1, column 1/],
 ];
 
-test('a broken scenario file changes nothing and says what and where', { tag: '@full' }, async ({ page }) => {
+test('an invalid scenario file leaves the run unchanged, and the error gives its location', { tag: '@full' }, async ({ page }) => {
   const playground = await Playground.open(page);
   const leader = await playground.elect();
   await playground.send({ key: 'kept', value: 'yes' });
@@ -88,7 +84,7 @@ test('a broken scenario file changes nothing and says what and where', { tag: '@
 });
 
 test(
-  'an impossible cluster is refused with sentences, and the run stays; an even one is allowed, with a warning',
+  'invalid cluster settings show errors and keep the run; an even cluster size is allowed, with a warning',
   { tag: '@full' },
   async ({ page }) => {
     const playground = await Playground.open(page);
@@ -129,7 +125,7 @@ test(
     await playground.idle();
     expect(await playground.nodes()).toHaveLength(4);
 
-    // The last settings are kept, and the folded form says so.
+    // The dialog remembers the last settings, and its collapsed section counts the changed ones.
     await playground.newRun({ seed: 77 });
     await playground.chooseFromMore('Settings of this run');
     await expect(dialog.getByRole('radiogroup', { name: 'Nodes' }).getByRole('radio', { name: '4' })).toBeChecked();

@@ -62,14 +62,14 @@ const rough: TimedCommandScript = {
   until: 6000,
 };
 
-test('nodes in workers keep the host contract', { tag: '@full' }, async ({ page }) => {
+test('nodes in workers satisfy the host contract', { tag: '@full' }, async ({ page }) => {
   await harness(page);
   const broken = await page.evaluate(() => (window as unknown as WithHarness).harness.contract());
   expect(broken).toEqual([]);
 });
 
 for (const [name, script] of Object.entries({ quiet, rough })) {
-  test(`a ${name} run gives one trace, byte for byte, in workers and on one thread`, { tag: '@full' }, async ({ page }) => {
+  test(`a ${name} run has byte-identical traces in workers and on one thread`, { tag: '@full' }, async ({ page }) => {
     await harness(page);
     const traces = await page.evaluate((s) => (window as unknown as WithHarness).harness.traces(s), script);
     expect(traces.events).toBeGreaterThan(300);

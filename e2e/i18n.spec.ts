@@ -5,18 +5,18 @@
 import { expect, test } from './support/test.ts';
 import { findUntranslatedTexts } from './support/untranslatedTexts.ts';
 
-/** What a run itself holds: commands, node names, units. */
+/** Text that needs no translation: a shortcut, a key from the run, and units. */
 const data = /^(\(Ctrl\+K\)|[\d–]+ ms|x|ms|s|kB)$/;
 
-/** Texts of the first view that are still written where they are shown. It may only fall. */
+/** The number of hard-coded strings allowed on the first screen. Never raise it. */
 const STILL_OUTSIDE = 1;
 
 test.describe('with everything shown', { tag: '@full' }, () => {
   test.use({ everything: true });
 
-  test('texts outside of the room of words become fewer', async ({ page }) => {
+  test('the pseudo-locale covers the first screen (within an allowance), properties, lessons and stories', async ({ page }) => {
     await page.goto('./?lang=en-XA');
-    // Every part of the first view, those that load later as well.
+    // Wait for the lazy-loaded parts of the first screen.
     await page.waitForLoadState('networkidle');
     await expect(page.getByRole('heading', { level: 2 }).first()).toContainText('⟦');
     await expect(page.locator('html')).toHaveAttribute('data-idle', 'true');

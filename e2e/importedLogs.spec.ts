@@ -9,7 +9,7 @@ import { Playground } from './support/playground.ts';
 
 test.use({ everything: true });
 
-/** Drops files on the page, whatever is on show. */
+/** Drops files on the page, in any mode. */
 async function drop(
   page: Page,
   files: readonly { readonly name: string; readonly text: string }[],
@@ -69,7 +69,7 @@ test('the files of raftos open as one table', { tag: '@full' }, async ({ page })
   expect(await accessibilityViolations(page)).toEqual([]);
 });
 
-test('one member’s log gets no more of an answer than it shows, and nothing in it is green', async ({ page }) => {
+test('a single member’s log reports the missing logs, and doesn’t claim that no data was lost', async ({ page }) => {
   await Playground.open(page);
   const answer = page.getByRole('region', { name: 'Why the leader changed' });
   const [leader, ...others] = await samples('etcd-faults/killed/', ['n2.log', 'n1.log', 'n3.log']);
@@ -85,7 +85,7 @@ test('one member’s log gets no more of an answer than it shows, and nothing in
 });
 
 test(
-  'three logs of etcd are one cluster: they say why the leader was lost; a line selects node, message and moment; a vote given twice is found in the text',
+  'three etcd logs merge into one cluster, explain a leader change, link lines to events, and reveal a double vote',
   { tag: '@full' },
   async ({ page }) => {
     const playground = await Playground.open(page);
@@ -142,7 +142,7 @@ test(
       /votes for .*n3\.log:120.* and for .*n3\.log:121.* in term 4/,
     );
 
-    // What nobody knows changes nothing, and says what was tried.
+    // A file in an unknown format keeps the current logs open, and the dialog lists the formats tried.
     await drop(page, [{ name: 'notes.txt', text: 'dear diary\r\ntoday the cluster\r\nfell over\r\n<img src=x>' }]);
     const dialog = page.getByRole('dialog', { name: 'Nothing here can be read' });
     await expect(dialog).toContainText('today the cluster');
@@ -173,7 +173,7 @@ test.describe('a new visitor', () => {
   });
 });
 
-test('a dropped folder is opened, with logs that are packed, wrapped and newest first', { tag: '@full' }, async ({ page }, testInfo) => {
+test('a dropped folder opens, with gzipped, prefixed and newest-first logs', { tag: '@full' }, async ({ page }, testInfo) => {
   const folder = testInfo.outputPath('logs');
   await mkdir(`${folder}/old`, { recursive: true });
   for (const { name, text } of await samples('etcd-text/', ['n1.log', 'n2.log', 'n3.log'])) {
@@ -181,7 +181,7 @@ test('a dropped folder is opened, with logs that are packed, wrapped and newest 
     await writeFile(`${folder}/old/${name}.gz`, gzipSync(lines.map((line) => `[pod/etcd-${name[1]}/etcd] ${line}\n`).join('')));
   }
   await Playground.open(page);
-  // No script of a page can make a folder to drop.
+  // Page scripts can't create a folder to drop, so use the DevTools protocol.
   const browser = await page.context().newCDPSession(page);
   for (const type of ['dragEnter', 'dragOver', 'drop'] as const)
     await browser.send('Input.dispatchDragEvent', { type, x: 400, y: 300, data: { items: [], files: [folder], dragOperationsMask: 1 } });
@@ -191,7 +191,7 @@ test('a dropped folder is opened, with logs that are packed, wrapped and newest 
   await expect(page.getByRole('region', { name: 'Verdicts' })).toContainText('n1.log has its newest line first');
 });
 
-test('a history that isn’t linearizable opens at the answer that no order explains', { tag: '@full' }, async ({ page }) => {
+test('a non-linearizable history opens at the offending reply', { tag: '@full' }, async ({ page }) => {
   await page.emulateMedia({ colorScheme: 'dark', reducedMotion: 'reduce' });
   await Playground.open(page);
   await drop(page, await samples('', ['jepsen.log']));
@@ -206,7 +206,7 @@ test('a history that isn’t linearizable opens at the answer that no order expl
 test.describe('a new visitor', () => {
   test.use({ everything: false });
 
-  test('sees a violation above every view, and nothing green without evidence', { tag: '@full' }, async ({ page }) => {
+  test('sees a violation across views, and an undecided verdict for truncated input', { tag: '@full' }, async ({ page }) => {
     await Playground.open(page);
     const finding = page.getByRole('region', { name: 'Result of the checks' });
     const badge = page.getByRole('banner').locator('[data-outcome]');
@@ -239,7 +239,7 @@ test.describe('a new visitor', () => {
   });
 });
 
-test('a log that nobody knows is read with an expression, which can’t hang the page', { tag: '@full' }, async ({ page }) => {
+test('an unknown log format is parsed with a custom regex, which can’t hang the page', { tag: '@full' }, async ({ page }) => {
   await Playground.open(page);
   const text = [
     'boot',
@@ -266,7 +266,7 @@ test('a log that nobody knows is read with an expression, which can’t hang the
   await expect(page.getByRole('img', { name: 'n1, leader, term 1' })).toBeVisible();
   await expect(page.getByRole('img', { name: /^n2, / })).toBeVisible();
 
-  // It is remembered, and another format can be tried.
+  // The expression is remembered, and another format can be selected.
   await page.getByRole('button', { name: 'own.log', exact: true }).click();
   await page.getByRole('menuitem', { name: 'own expression' }).click();
   const read = page.getByRole('dialog', { name: 'How this log was read' });
@@ -277,7 +277,7 @@ test('a log that nobody knows is read with an expression, which can’t hang the
   await expect(unread).toContainText('own.log:1: no line of this file tells anything');
   await unread.getByRole('button', { name: 'Close' }).last().click();
 
-  // A line that no preview reaches.
+  // The line that causes catastrophic backtracking is beyond the preview.
   await drop(page, [{ name: 'late.log', text: `${'n1 in epoch 1\n'.repeat(30_000)}${'a'.repeat(60)}!\n` }]);
   await unread.getByRole('button', { name: 'Read with an expression…' }).click();
   await page.getByRole('textbox', { name: 'Regular expression' }).fill('^(a+)+$|(?<term>1)$');
@@ -287,7 +287,7 @@ test('a log that nobody knows is read with an expression, which can’t hang the
   );
 });
 
-test('our nodes follow three logs of etcd beside them, each side with its own time', { tag: '@full' }, async ({ page }) => {
+test('elections from etcd logs are simulated beside the logs, with independent playback', { tag: '@full' }, async ({ page }) => {
   const playground = await Playground.open(page);
   await drop(page, await samples('etcd-text/', ['n1.log', 'n2.log', 'n3.log']));
   const line = page.getByRole('listbox', { name: 'Lines of the file' }).getByRole('option', { selected: true });
@@ -301,14 +301,14 @@ test('our nodes follow three logs of etcd beside them, each side with its own ti
   await text.getByRole('button', { name: 'Simulate these elections' }).click();
   const electionMenu = text.getByRole('button', { name: /^Term \d/ });
   await expect(electionMenu).toHaveText('Term 2: n1 wins');
-  // A line is the logs' own matter, and so is time that of the run.
+  // Playing the simulated run doesn't change the selected log line.
   await expect(line).toContainText('n1 became leader at term 4');
   await expect(text).toContainText('n1 campaigns in term 2 and wins.');
   await run.getByRole('button', { name: 'Play', exact: true }).click();
   await expect(run).toContainText('n1 leads term 2');
   await expect(line).toContainText('n1 became leader at term 4');
 
-  // An election is shown on both sides.
+  // Choosing an election moves both the logs and the simulated run to it.
   await electionMenu.click();
   const elections = page.getByRole('menuitem', { name: /Term \d/ });
   await expect(elections).toHaveText([/2: n1/, /3: n3/, /4: n1/, /5: no node/, /6: no node/, /7: no node/]);
@@ -319,7 +319,7 @@ test('our nodes follow three logs of etcd beside them, each side with its own ti
   await page.getByRole('tab', { name: 'Logged nodes' }).click();
   await expect(page.getByRole('img', { name: 'n3, leader, term 3' })).toBeVisible();
 
-  // Escape closes the inspector, and not the page.
+  // Escape closes only the inspector, and the imported logs stay open.
   await playground.node('n3').click();
   await expect(page.getByRole('group', { name: 'Inspector' })).toBeVisible();
   await page.keyboard.press('Escape');

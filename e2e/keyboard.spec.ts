@@ -7,7 +7,7 @@ import { assertDefined } from '../src/base/assert.ts';
 
 const termMark = assertDefined(helpWords.marks.term[0], 'the description of the term mark');
 
-test('the keys write, select, crash, pause, time out and name the marks', async ({ page }) => {
+test('keyboard shortcuts write, select, crash, freeze, trigger a timeout and open the legend', async ({ page }) => {
   const playground = await FreePlayPage.open(page, { nodes: 3 });
   const leader = await playground.leader();
   await playground.key('s');
@@ -38,7 +38,7 @@ test('the keys write, select, crash, pause, time out and name the marks', async 
 test.describe('with everything shown', { tag: '@full' }, () => {
   test.use({ everything: true });
 
-  test('a whole experiment by keyboard alone', async ({ page }) => {
+  test('free play works with the keyboard alone', async ({ page }) => {
     const playground = new Playground(page);
     await playground.load();
     const press = (...names: string[]) => names.reduce((before, name) => before.then(() => page.keyboard.press(name)), Promise.resolve());
@@ -82,7 +82,7 @@ test.describe('with everything shown', { tag: '@full' }, () => {
       await expect(playground.inspector).toBeHidden();
     });
 
-    await test.step('from event to event', async () => {
+    await test.step('step between events', async () => {
       const clock = page.getByTestId('clock');
       const before = await clock.innerText();
       // Several events may share a millisecond.
@@ -97,7 +97,7 @@ test.describe('with everything shown', { tag: '@full' }, () => {
       await expect(clock).not.toHaveText('0.000 s');
     });
 
-    await test.step('help and the list of actions', async () => {
+    await test.step('help and the command palette', async () => {
       await press('?');
       await expect(page.getByRole('dialog', { name: 'What the marks mean' })).toContainText(termMark);
       await press('?');
@@ -115,7 +115,7 @@ test.describe('with everything shown', { tag: '@full' }, () => {
     });
   });
 
-  test('Tab reaches every region, and shows where it is', async ({ page }) => {
+  test('Tab reaches every region, with a visible focus indicator', async ({ page }) => {
     const playground = await Playground.open(page);
     await playground.elect();
     await page.keyboard.press('Escape');
@@ -127,7 +127,7 @@ test.describe('with everything shown', { tag: '@full' }, () => {
         const focused = document.activeElement;
         if (focused === null || focused === document.body) return null;
         const region = focused.closest('section[aria-label],header,[data-region=client]');
-        // What lies over the focused thing's own edge would cover its outline, so its frame has it.
+        // Where content would cover an element's outline, its parent's ::after draws the focus ring.
         const framed = focused.parentElement === null ? 'none' : getComputedStyle(focused.parentElement, '::after').outlineStyle;
         const { outlineStyle } = getComputedStyle(focused);
         const name = focused.getAttribute('aria-label') ?? focused.textContent ?? focused.tagName;
@@ -136,7 +136,7 @@ test.describe('with everything shown', { tag: '@full' }, () => {
         return {
           name: name.slice(0, 60),
           region: region?.getAttribute('aria-label') ?? region?.getAttribute('data-region') ?? region?.tagName ?? '',
-          // In a drawing and in fields the mark of the focus is drawn otherwise.
+          // SVG elements and form fields indicate focus without an outline.
           marked: inSvg || field || outlineStyle !== 'none' || framed !== 'none',
         };
       });
@@ -150,7 +150,7 @@ test.describe('with everything shown', { tag: '@full' }, () => {
     expect(unseen).toEqual([]);
   });
 
-  test('the log is walked with the arrow keys, and each entry says why; what is typed into a field, or for a window, is nothing else', async ({
+  test('arrow keys select log entries for the inspector; typing in a field or the command palette triggers no keyboard shortcuts', async ({
     page,
   }) => {
     const playground = await Playground.open(page);
@@ -178,7 +178,7 @@ test.describe('with everything shown', { tag: '@full' }, () => {
     await expect(page.getByRole('dialog')).toBeHidden();
     await expect(playground.playButton('Play')).toBeVisible();
 
-    // Before the window is there, too.
+    // Keys typed while the command palette is still loading go to it too.
     const [other = ''] = await playground.others(leader);
     await playground.select(other);
     let release = (): void => undefined;

@@ -19,7 +19,7 @@ const sizes = [
   [320, 640],
 ] as const;
 
-/** A cluster in trouble: two acting clients, a cut, two leaders, requests refused and waiting, long values. */
+/** Returns a scenario that crowds the stage: two clients, a partition, two leaders, refused and pending requests, long values. */
 function troubled(nodes: readonly string[]): string {
   const [first = '', ...others] = nodes;
   const last = nodes.at(-1) ?? first;
@@ -43,8 +43,8 @@ function troubled(nodes: readonly string[]): string {
 }
 
 /**
- * What is wrong in the page as it stands: words of the stage that cover other
- * words of it or a disc, or leave it; bars whose parts meet or stick out.
+ * Runs in the page. Lists layout faults: stage labels that overlap each other or a node, or leave the stage,
+ * and toolbar controls that overlap or overflow.
  */
 function faults(): string[] {
   const found: string[] = [];
@@ -59,7 +59,7 @@ function faults(): string[] {
   const stage = document.querySelector('svg[data-tool]');
   if (stage !== null) {
     const nodes = [...stage.querySelectorAll('[data-node]')];
-    // Glyphs stand closer than the boxes of their lines.
+    // Line boxes are larger than their glyphs, so allow a small overlap.
     const loose = 3;
     const words = [...stage.querySelectorAll('[data-node] text, [data-testid^=client-] text, [data-testid^=actor-] text')].filter(
       (text) => shown(text) && (text.textContent ?? '') !== '',
@@ -76,7 +76,7 @@ function faults(): string[] {
           found.push(`“${name(text)}” meets the disc of ${node.getAttribute('data-node')}`);
     }
   }
-  // What is cut off by something that clips on purpose is no fault.
+  // Measure only the visible part: clipping by an ancestor's overflow is intentional.
   const seen = (element: Element, bar: Element): DOMRect => {
     let { left, top, right, bottom } = element.getBoundingClientRect();
     for (let up = element.parentElement; up !== null && up !== bar; up = up.parentElement) {
@@ -114,7 +114,7 @@ function faults(): string[] {
 }
 
 async function settled(page: Page): Promise<void> {
-  // Two frames: one in which parts are measured, one in which they have given way.
+  // Wait two frames: one for components to measure themselves, and one for them to adapt.
   await page.evaluate(() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done))));
 }
 
@@ -129,7 +129,7 @@ async function faultsAtEverySize(page: Page): Promise<string[]> {
   return wrong;
 }
 
-test('in free play no two labels meet and nothing leaves its box, on a laptop and a tablet', async ({ page }) => {
+test('free play has no overlap or overflow on a laptop and a tablet', async ({ page }) => {
   const playground = await FreePlayPage.open(page);
   await playground.cluster.open({ scenario: troubled(['S1', 'S2', 'S3', 'S4', 'S5']) });
   await playground.key('End');
@@ -143,14 +143,14 @@ test('in free play no two labels meet and nothing leaves its box, on a laptop an
   }
 });
 
-test('the same holds for free play without its logs in every window, also with a bug on', { tag: '@full' }, async ({ page }) => {
+test('free play with a bug on and logs closed has no overlap or overflow at any window size', { tag: '@full' }, async ({ page }) => {
   const playground = await FreePlayPage.open(page, { bugs: ['half-is-enough'] });
   await playground.cluster.write('x', '1');
   await playground.idle();
   expect(await faultsAtEverySize(page)).toEqual([]);
 });
 
-test('the same holds for the recorder in every window', { tag: '@full' }, async ({ page }) => {
+test('the recorder has no overlap or overflow at any window size', { tag: '@full' }, async ({ page }) => {
   await new RecorderPage(page).recordWrite();
   expect(await faultsAtEverySize(page)).toEqual([]);
 });
@@ -162,7 +162,7 @@ test.describe('with everything shown', { tag: '@full' }, () => {
     ['short', [1, 5, 9, 12], (i: number) => `S${i + 1}`],
     ['long', [3, 7, 12], (i: number) => `warehouse-eu-west-${i + 1}`],
   ] as const) {
-    test(`no two labels meet and nothing leaves its box, with ${label} names`, async ({ page }) => {
+    test(`nothing overlaps or overflows with ${label} node names`, async ({ page }) => {
       test.slow();
       const playground = await Playground.open(page);
       const wrong: string[] = [];
@@ -182,12 +182,12 @@ test.describe('with everything shown', { tag: '@full' }, () => {
     });
   }
 
-  test('the bars of a story have room for their controls in every window', async ({ page }) => {
+  test('a story has no overlap or overflow at any window size', async ({ page }) => {
     await Playground.openDefault(page, './#scenario=joint-consensus&at=b');
     expect(await faultsAtEverySize(page)).toEqual([]);
   });
 
-  test('selecting a node moves none', async ({ page }) => {
+  test('selecting a node doesn’t move it', async ({ page }) => {
     const playground = await Playground.open(page);
     await playground.elect();
     for (const [width, height] of [
@@ -206,7 +206,7 @@ test.describe('with everything shown', { tag: '@full' }, () => {
     }
   });
 
-  test('larger type is chosen in Explore, remembered, and leaves nothing small on a projector', async ({ page }) => {
+  test('125 % text size enlarges all text, fits a projector, and survives a reload', async ({ page }) => {
     await page.setViewportSize({ width: 1280, height: 720 });
     const playground = await Playground.open(page);
     await page.getByRole('button', { name: 'Explore' }).click();
@@ -226,10 +226,10 @@ test.describe('with everything shown', { tag: '@full' }, () => {
       });
     expect(await smallest()).toBeGreaterThanOrEqual(13.74);
     expect(await page.evaluate(faults)).toEqual([]);
-    // The last row of five is in view with the others.
+    // The last of the five log rows is still fully visible.
     await playground.elect();
     await expect(playground.row('S5')).toBeInViewport({ ratio: 1 });
-    // What a pointer does is where it points.
+    // A context menu opens at the pointer despite the scaling.
     const { x, y } = await playground.positionOf('S2');
     await page.mouse.click(x, y, { button: 'right' });
     const menu = page.getByRole('menu', { name: 'Actions on S2' });
@@ -241,7 +241,7 @@ test.describe('with everything shown', { tag: '@full' }, () => {
     expect(await smallest()).toBeGreaterThanOrEqual(13.74);
   });
 
-  test('panels close, take another size, and are found so again', async ({ page }) => {
+  test('resized and closed panels keep their state after a reload', async ({ page }) => {
     const playground = await Playground.open(page);
     const timeline = page.getByRole('separator', { name: 'Height of the timeline' });
     await timeline.focus();

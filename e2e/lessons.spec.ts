@@ -26,12 +26,12 @@ async function press(page: Page, ...keys: string[]): Promise<void> {
   for (const key of keys) await page.keyboard.press(key);
 }
 
-/** Opens a lesson from the course, by its place there. */
+/** Opens a lesson from the course list with the keyboard. */
 async function begin(playground: Playground, name: RegExp): Promise<void> {
   const { page } = playground;
   await press(page, 'u');
   await expect(row(page, name)).toBeVisible();
-  // Where the course goes on has the focus.
+  // The next lesson to start or continue has the focus.
   await expect(page.locator(':focus')).toHaveAccessibleName(/Start$|Continue$/);
   const rows = await page.getByRole('main').getByRole('listitem').allInnerTexts();
   const at = await page.evaluate(() =>
@@ -51,7 +51,7 @@ async function tabTo(page: Page, name: string): Promise<void> {
   await expect(wanted).toBeFocused();
 }
 
-test('with common misconceptions: gets feedback, a replay, and help to the end', async ({ page }) => {
+test('wrong answers get specific feedback, and Show solution completes the task', async ({ page }) => {
   test.slow();
   const playground = await Playground.openDefault(page);
   await begin(playground, /First election/);
@@ -81,7 +81,7 @@ test('with common misconceptions: gets feedback, a replay, and help to the end',
   await expect(panel(page).getByRole('checkbox', { name: 'Three of four vote for it' })).toBeChecked();
 });
 
-test('from one lesson to the course and into another, where a wrong log is corrected', { tag: '@full' }, async ({ page }) => {
+test('a second lesson opens from the course, and corrects a wrong log prediction', { tag: '@full' }, async ({ page }) => {
   const playground = await Playground.openDefault(page);
   await begin(playground, /First election/);
   await press(page, 'Escape');
@@ -94,7 +94,7 @@ test('from one lesson to the course and into another, where a wrong log is corre
 });
 
 test(
-  'Figure 8 by right answers: quiet while it asks, then why, then by hand, and done in the course',
+  'the Figure 8 lesson hides spoilers, accepts the right answers and the task, and is marked done',
   { tag: '@full' },
   async ({ page }) => {
     test.slow();
@@ -105,7 +105,7 @@ test(
     await expect(question(page)).toHaveText(headingOf(figure8, 1));
     await expect(question(page)).toBeFocused();
     await playground.idle();
-    // The page tells what is so, and nothing that follows from it.
+    // While the question is open, the page must not give away the answer.
     for (const given of [
       'will be overwritten',
       'needs an entry from term',
@@ -128,7 +128,7 @@ test(
 
     await expect(question(page)).toHaveText(headingOf(figure8, 3));
     await playground.idle();
-    // The page's own keys do it: a write, a crash, whole links, and an election.
+    // Solve the task with keyboard shortcuts: write, crash, heal, and trigger an election.
     await press(page, 'Escape', 's');
     await expect(page.getByRole('textbox', { name: 'key' })).toBeFocused();
     await page.keyboard.type('x');
@@ -153,7 +153,7 @@ test(
   },
 );
 
-test('with everything shown, what a lesson speaks of stands in the panels, and goes with it', { tag: '@full' }, async ({ page }) => {
+test('with everything shown, a lesson’s markers appear in the panels and are cleared later', { tag: '@full' }, async ({ page }) => {
   const playground = new Playground(page);
   await showEverything(page.context());
   await page.goto('./#lesson=figure-8&at=3');
@@ -178,7 +178,7 @@ test('with everything shown, what a lesson speaks of stands in the panels, and g
   await expect(page.getByTestId('goal')).toHaveCount(0);
 });
 
-test('every kind of task is done by mouse, with what its step shows', { tag: '@full' }, async ({ page }) => {
+test('every kind of task can be solved by mouse, with the controls of its step', { tag: '@full' }, async ({ page }) => {
   test.slow();
   const playground = await Playground.openDefault(page, './#lesson=why-agree-at-all&at=5');
   const acts = page.getByRole('group', { name: 'What you can do' });
@@ -203,7 +203,7 @@ test('every kind of task is done by mouse, with what its step shows', { tag: '@f
     await playground.idle();
   };
 
-  // A question has no tools, and its alarm is one plain sentence that comes with the answer.
+  // A question step has no tools. The violation appears with the answer, as a plain headline.
   await expect(question(page)).toHaveText('Which replies will the two clients get?');
   await expect(acts.or(form).or(page.getByRole('toolbar')).or(page.getByRole('grid'))).toHaveCount(0);
   await page.getByRole('button', { name: 'Just watch' }).click();
@@ -258,10 +258,10 @@ test('every kind of task is done by mouse, with what its step shows', { tag: '@f
   await expect(page.getByRole('button', { name: 'Start' })).toBeVisible();
 });
 
-test.describe('for who likes motion', { tag: '@full' }, () => {
+test.describe('with motion', { tag: '@full' }, () => {
   test.use({ reducedMotion: 'no-preference' });
 
-  test('what comes of a question plays at once, and what there is to say comes with its end', async ({ page }) => {
+  test('submitting a prediction plays the outcome, and the verdict appears when it ends', async ({ page }) => {
     const playground = new Playground(page);
     const clock = page.getByRole('region', { name: 'Time' }).getByRole('slider');
     await page.goto('./#lesson=first-election&at=4');
@@ -281,7 +281,7 @@ test.describe('for who likes motion', { tag: '@full' }, () => {
     await playground.idle();
     await expect(clock).toHaveAttribute('aria-valuenow', '45');
 
-    // The same stretch once more; Space is at its end at once.
+    // Again replays the outcome, and Space skips to its end.
     const again = page.getByRole('button', { name: 'Again', exact: true });
     await playground.waitUntilClickable(again);
     await playground.playUntil(
@@ -294,7 +294,7 @@ test.describe('for who likes motion', { tag: '@full' }, () => {
   });
 });
 
-test('a step tells its end only after it has played, and a task says when to press Play', { tag: '@full' }, async ({ page }) => {
+test('a step shows its conclusion only after playing, and a task says when to press Play', { tag: '@full' }, async ({ page }) => {
   const playground = await Playground.openDefault(page, './#lesson=why-agree-at-all&at=1');
   const ending = panel(page).getByText('now S3 leads');
   await expect(panel(page)).toContainText('Watch S1');
@@ -323,7 +323,7 @@ test('the last lesson shows a clock’s rate in full, and leads on to the challe
   await expect(page).toHaveURL(new RegExp(`lesson=${challengeLessons[0]?.id}`));
 });
 
-test('a challenge ticks what already holds, and selecting a node closes the request to select one', { tag: '@full' }, async ({ page }) => {
+test('a challenge ticks goals already met, and selecting a node closes “Select a node first”', { tag: '@full' }, async ({ page }) => {
   // The notice's timer must not be what closes it.
   await page.addInitScript(() => {
     const setTimeout = window.setTimeout.bind(window);

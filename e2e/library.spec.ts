@@ -20,7 +20,7 @@ test('a search by section finds Figure 8, which opens as a story', async ({ page
 test.describe('with everything shown', { tag: '@full' }, () => {
   test.use({ everything: true });
 
-  test('search by section, open by keyboard, a seen mark that stays, and back to the same moment', async ({ page }) => {
+  test('a story is found and opened by keyboard and stays marked as seen; Esc returns to the run', async ({ page }) => {
     test.slow();
     const playground = await Playground.open(page);
     await playground.key('o');
@@ -46,7 +46,7 @@ test.describe('with everything shown', { tag: '@full' }, () => {
     await playground.key('ArrowRight');
     const clock = await page.getByTestId('clock').innerText();
     await playground.openLibrary();
-    // The run itself is among the recent ones above.
+    // Take the last match, because the run is also listed under Recent.
     await expect(cards.filter({ hasText: 'Figure 8: an entry on a majority' }).last()).toHaveAccessibleName(/ seen$/);
     await page.keyboard.press('Escape');
     await expect(playground.headline).toBeVisible();

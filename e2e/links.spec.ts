@@ -3,7 +3,7 @@ import { FreePlayPage } from './support/freePlayPage.ts';
 import { expect, showEverything, test, type Page } from './support/test.ts';
 import { Playground } from './support/playground.ts';
 
-/** Opens Share and gives the link, which is copied by then. */
+/** Opens Share, checks that the link was copied to the clipboard, and returns it. */
 async function share(page: Page): Promise<string> {
   await page.keyboard.press('Shift+S');
   const dialog = page.getByRole('dialog', { name: 'Share' });
@@ -15,7 +15,7 @@ async function share(page: Page): Promise<string> {
   return link;
 }
 
-/** All that tells one moment of one run from another. */
+/** Returns the displayed state as text, to compare runs and positions. */
 async function pictureOf({ page, facts, headline }: Playground): Promise<string> {
   const logs = page.getByRole('region', { name: 'Logs', exact: true });
   const branch = page.getByRole('button', { name: /^Branch: / });
@@ -32,7 +32,7 @@ async function clockAndHeadline({ page, headline }: Playground): Promise<string>
   return `${await page.getByTestId('clock').innerText()} ${await headline.innerText()}`;
 }
 
-test('the link that Share gives opens the run at its moment; one that is cut off changes nothing', async ({ page }) => {
+test('a shared link restores the run and its position; a truncated link changes nothing', async ({ page }) => {
   const playground = await FreePlayPage.open(page, { nodes: 3 });
   const leader = await playground.leader();
   await playground.cluster.write('x', '1');
@@ -54,12 +54,7 @@ test('the link that Share gives opens the run at its moment; one that is cut off
 test.describe('with everything shown', { tag: '@full' }, () => {
   test.use({ everything: true });
 
-  test('crash a leader, go back, drop a message instead, send the link: a colleague sees both futures', async ({
-    page,
-    context,
-    browser,
-    baseURL,
-  }) => {
+  test('a shared link restores both branches of a run in another browser context', async ({ page, context, browser, baseURL }) => {
     test.slow();
     await context.grantPermissions(['clipboard-read', 'clipboard-write']);
     const playground = await Playground.open(page);
@@ -124,7 +119,7 @@ test.describe('with everything shown', { tag: '@full' }, () => {
     expect(await clockAndHeadline(playground)).toBe(bug);
   });
 
-  test('an address that is typed before the page listens for it is opened all the same', async ({ page }) => {
+  test('a URL hash that is set before the history module has loaded still opens', async ({ page }) => {
     let release = (): void => undefined;
     const held = new Promise<void>((resolve) => (release = resolve));
     await page.route('**/runHistory-*.js', async (route) => {

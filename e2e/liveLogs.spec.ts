@@ -58,7 +58,7 @@ function routineLines(count: number): string {
   return Array.from({ length: count }, (_, i) => line(i)).join('');
 }
 
-test('piped logs grow on the page, but don’t move a user who has gone back', async ({ page }) => {
+test('piped logs update live, but keep the position of a user who has stepped back', async ({ page }) => {
   const { answer, backToNow, node } = partsOf(page);
   const { stdin } = await serve(page, '-');
   await expect(page.getByRole('heading', { name: 'Waiting for a line about Raft.' })).toBeVisible();

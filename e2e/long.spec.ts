@@ -19,7 +19,7 @@ const timeless = JSON.stringify({
 
 const strip = (page: Page) => page.getByRole('region', { name: 'Under way' });
 
-/** The page with something of the user's in it. */
+/** Opens the page and commits a write, so that tests can check that the run survives. */
 async function withRun(page: Page) {
   const playground = await Playground.open(page);
   const leader = await playground.elect();
@@ -40,7 +40,7 @@ async function expectRunThere(playground: Playground, leader: string) {
 test.describe('with everything shown', { tag: '@full' }, () => {
   test.use({ everything: true });
 
-  test('a scenario that takes for ever says how far it is; cancelled, by a click or a key, it leaves the run as it was', async ({
+  test('an endless scenario shows its progress while opening; cancelling by button or Esc leaves the current run unchanged', async ({
     page,
   }) => {
     await keepNotices(page);
@@ -65,7 +65,7 @@ test.describe('with everything shown', { tag: '@full' }, () => {
     await expectRunThere(playground, leader);
   });
 
-  test('messages that double without end stop at a sentence, and what is there can be watched', async ({ page }) => {
+  test('runaway message duplication stops at the in-flight limit, and the partial run is usable', async ({ page }) => {
     const { playground } = await withRun(page);
     await playground.openFile('duplicates.json', duplicates);
     await expect(playground.messages).toContainText(
@@ -78,13 +78,13 @@ test.describe('with everything shown', { tag: '@full' }, () => {
     await expect(playground.messages).not.toContainText('The engine');
   });
 
-  test('a client for whom no time would pass is refused, and the run stays', async ({ page }) => {
+  test('a client with near-zero delays is rejected, and the current run is kept', async ({ page }) => {
     const { playground, leader } = await withRun(page);
     await playground.openFile('timeless.json', timeless);
     await expect(playground.messages).toContainText(
       'timeless.json: steps[0].startClient: expected a client that rests, or whose messages take time, for 0.001 ms at least',
     );
-    // A name that would turn the sentence round is spelled out.
+    // A right-to-left override in a file name is escaped in the error message.
     await playground.backToRun();
     await playground.openFile('\u202Enosj.json', '{');
     await expect(playground.messages).toContainText('\\u202enosj.json: line 1, column 2');

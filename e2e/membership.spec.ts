@@ -4,7 +4,7 @@ import { expect, test } from './support/test.ts';
 import { addNode, chooseMembership, expectRoleLabel, assignMemberRoles } from './support/members.ts';
 import { Playground } from './support/playground.ts';
 
-test('a node is added, and its menu makes it a learner and then a voter; the Members window takes its vote again', async ({ page }) => {
+test('an added node becomes a learner and then a voter by its menu, and the Members dialog demotes it', async ({ page }) => {
   const playground = await FreePlayPage.open(page, { nodes: 3, seed: 7 });
   await playground.cluster.write('x', '1');
   await playground.choose('Add a node');
@@ -27,7 +27,7 @@ test('a node is added, and its menu makes it a learner and then a voter; the Mem
 test.describe('with everything shown', { tag: '@full' }, () => {
   test.use({ everything: true });
 
-  test('a node is added, listens as a learner, and votes once it has caught up', async ({ page }) => {
+  test('an added node catches up as a learner, and counts towards the majority once promoted', async ({ page }) => {
     await keepNotices(page);
     const playground = await Playground.open(page, { nodes: 3, seed: 7 });
     await playground.elect();
@@ -52,7 +52,7 @@ test.describe('with everything shown', { tag: '@full' }, () => {
     await expect(playground.newestRequest).toContainText('members S1 S2 S3 S4');
   });
 
-  test('the leader is removed: it says so before, and steps down when the change is committed', async ({ page }) => {
+  test('removing the leader shows a warning, goes through joint consensus, and ends with a new leader', async ({ page }) => {
     const playground = await Playground.open(page, { nodes: 5, seed: 7 });
     const leader = await playground.elect();
     const dialog = await assignMemberRoles(playground, { [leader]: 'Out' });
@@ -95,7 +95,7 @@ test.describe('with everything shown', { tag: '@full' }, () => {
     expect(await playground.term()).toBe(term + 1);
   });
 
-  test('an added node is there from then on, in a worker of its own, which ends where the run goes on from before', async ({ page }) => {
+  test('an added node gets its own worker, which ends when the run branches from before the addition', async ({ page }) => {
     const playground = await Playground.open(page, { nodes: 3, seed: 7 });
     const workers = (nodes: number) => expect.poll(() => page.workers().length).toBe(nodes + 1);
     await playground.elect();

@@ -2,21 +2,21 @@ import { FreePlayPage } from './support/freePlayPage.ts';
 import { expect, test } from './support/test.ts';
 import { centerOf, Playground } from './support/playground.ts';
 
-/** A leader has just been given `x=1`; time stands still with the four copies of it on their way. */
+/** Sends `x=1` to the leader, and pauses with its AppendEntries in flight. */
 async function withEntriesFlying(playground: Playground): Promise<{ leader: string; to: string }> {
-  // Event by event: how fast the machine is would else decide where heartbeats fly.
+  // Advance by events, so that heartbeat positions don't depend on the machine's speed.
   await playground.cluster.until(({ leader, nodes }) => leader !== null && nodes[leader]?.commitIndex === 1);
   const leader = await playground.leader();
   await playground.send({ key: 'x', value: '1' });
   await playground.idle();
   await expect(playground.messageInFlight(/^AppendEntries .* 1 entry/)).toHaveCount(4);
   const [, , to = ''] = await playground.others(leader);
-  // They leave the leader together: let them part.
+  // The messages start at the same point, so advance until they no longer overlap.
   await playground.cluster.until(({ nodes }) => Object.values(nodes).filter(({ log }) => log.length === 2).length === 2);
   return { leader, to: await stillFlying(playground, leader, to) };
 }
 
-/** The first one that still flies is as good as another. */
+/** Returns a follower whose AppendEntries is still in flight, preferring `wanted`. */
 async function stillFlying(playground: Playground, leader: string, wanted: string): Promise<string> {
   for (const to of [wanted, ...(await playground.others(leader))]) {
     if ((await playground.messageInFlight(new RegExp(`^AppendEntries ${leader} to ${to}, 1 entry`)).count()) > 0) return to;
@@ -61,7 +61,7 @@ test('a message in flight is clicked, read, and dropped; the leader sends it aga
 test.describe('with everything shown', { tag: '@full' }, () => {
   test.use({ everything: true });
 
-  test('what if a node crashed, timed out, or heard a message now: nothing happens; what a message would do is what it does', async ({
+  test('What if previews a crash, timeout or delivery without changing the run, and the delivery preview matches the real result', async ({
     page,
   }) => {
     const playground = await Playground.open(page);
@@ -74,11 +74,11 @@ test.describe('with everything shown', { tag: '@full' }, () => {
     await expect(whatIf).toContainText('could win the election that follows');
     await expect(whatIf.getByRole('listitem').filter({ hasText: 'requests that would end' })).toContainText('outcome unknown');
     await whatIf.getByRole('radio', { name: 'crashed' }).press('ArrowRight');
-    // The focus goes there a moment after the key.
+    // Focus moves asynchronously after the key press.
     await expect(whatIf.getByRole('radio', { name: 'sent heartbeats' })).toBeFocused();
     await page.keyboard.press('Space');
     await expect(whatIf.getByRole('heading', { name: `What if ${leader}’s heartbeat timer fired now?` })).toBeVisible();
-    // The question stays when another node is selected; a follower has another timer.
+    // The What if choice persists when another node is selected. For a follower it uses the election timer.
     await playground.select(to);
     await expect(whatIf.getByRole('heading', { name: `What if ${to}’s election timer fired now?` })).toBeVisible();
     await expect(whatIf).toContainText(/would vote for it|would not/);
@@ -143,7 +143,7 @@ test.describe('with everything shown', { tag: '@full' }, () => {
     const from = await centerOf(glyph);
     const [start, end] = [await playground.positionOf(leader), await playground.positionOf(to)];
     const length = Math.hypot(end.x - start.x, end.y - start.y);
-    // Square to its way, well off it.
+    // Drag the message 120 px, perpendicular to its link.
     const off = { x: (-(end.y - start.y) / length) * 120, y: ((end.x - start.x) / length) * 120 };
     await page.mouse.move(from.x, from.y);
     await page.mouse.down();
@@ -156,7 +156,7 @@ test.describe('with everything shown', { tag: '@full' }, () => {
     await expect(playground.cell(to, 2)).toHaveCount(0);
   });
 
-  test('with every message lost nobody is elected; with the network whole again somebody is', async ({ page }) => {
+  test('no leader is elected at 100 % message loss, and one is elected at 0 %', async ({ page }) => {
     const playground = await Playground.open(page);
     await page.getByRole('button', { name: /^Network: / }).click();
     const loss = page.getByRole('slider', { name: 'Loss' });

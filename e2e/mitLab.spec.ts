@@ -23,7 +23,7 @@ const heading = (page: Page, name: string) => page.getByRole('heading', { name, 
 const markedLine = (page: Page) => page.getByRole('group', { name: 'Source of raft.go' }).locator('[aria-current]');
 
 test.describe('a failed run of the MIT lab', { tag: '@full' }, () => {
-  test('opens at the failure, with its line, its entry and its partition; steps lead to theirs, and a reload keeps all', async ({
+  test('opens at the failure’s source line, log entry and partition; steps select their lines, and a reload keeps the step', async ({
     page,
   }) => {
     await page.setViewportSize({ width: 1440, height: 900 });

@@ -106,7 +106,7 @@ test.describe('between modes', { tag: '@full' }, () => {
   });
 });
 
-test.describe('an address is opened', { tag: '@full' }, () => {
+test.describe('a URL hash is opened', { tag: '@full' }, () => {
   const hash = '#lesson=a-write&at=2';
 
   test('with a single write to the history, and Back and Forward need none', async ({ page }) => {
@@ -143,7 +143,7 @@ test.describe('an address is opened', { tag: '@full' }, () => {
   });
 
   test('if it is set just after a prediction is answered, and the outcome opens before the browser reports it', async ({ page }) => {
-    // Hold back the event, to stand for a browser that reports a new address in a later task.
+    // Suppress the popstate event, to simulate a browser that fires it in a later task.
     await page.addInitScript(() => addEventListener('popstate', (event) => event.stopImmediatePropagation(), { once: true }));
     const modes = await ModeNavigator.open(page, './#lesson=first-election&at=2');
     await modes.arriveAt({ mode: 'lesson' });

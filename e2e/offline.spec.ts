@@ -65,7 +65,7 @@ test.describe('for a new visitor', () => {
 });
 
 test(
-  'after one visit the page works without a connection: its run, the library, lessons, code, numbers',
+  'after one visit, the saved run, library, lessons, user code, experiments and embeds work offline',
   { tag: '@full' },
   async ({ page, site, context }) => {
     const playground = await Playground.open(page);
@@ -100,7 +100,7 @@ test(
   },
 );
 
-/** As far as an earlier version did it on every address but `localhost`. */
+/** A minimal copy of the service worker that an earlier version registered on every host except `localhost`. */
 const earlierWorker = `
   const { scope } = registration;
   const page = '<h1>An earlier version</h1><script>navigator.serviceWorker.register("serviceWorker.js")</script>';
@@ -110,12 +110,12 @@ const earlierWorker = `
 `;
 
 test(
-  'on a machine’s own address the browser keeps nothing, and what an earlier version has kept there goes',
+  'on 127.0.0.1 nothing is cached, and an earlier version’s service worker and cache are removed',
   { tag: '@full' },
   async ({ page }) => {
     const local = await deploySite('/', '127.0.0.1');
     local.overrideFile('serviceWorker.js', earlierWorker);
-    // A page of this version would take it away at once.
+    // Register from a stub page, because the current app would unregister the worker immediately.
     local.overrideFile('embed.html', '<h1>Before</h1>');
     await page.goto(`${local.url}embed`);
     await page.evaluate(async () => {
@@ -134,40 +134,36 @@ test(
   },
 );
 
-test(
-  'renewed while it is open, the site keeps the old page whole, and the new one is taken by a click',
-  { tag: '@full' },
-  async ({ page, site }) => {
-    const playground = await Playground.open(page);
-    const leader = await playground.elect();
-    await isKept(playground);
-    await site.deployNewVersion();
+test('after a new deployment the open page keeps working, and Update loads the new version', { tag: '@full' }, async ({ page, site }) => {
+  const playground = await Playground.open(page);
+  const leader = await playground.elect();
+  await isKept(playground);
+  await site.deployNewVersion();
 
-    await playground.play();
-    await comeBack(page);
-    await expect.poll(() => workerOf(page)).toBe('and a newer one');
-    await expect(playground.messages).not.toContainText(noticeWords.text({ kind: 'newerVersion' }));
-    await playground.pause();
-    await expect(playground.messages).toContainText(noticeWords.text({ kind: 'newerVersion' }));
+  await playground.play();
+  await comeBack(page);
+  await expect.poll(() => workerOf(page)).toBe('and a newer one');
+  await expect(playground.messages).not.toContainText(noticeWords.text({ kind: 'newerVersion' }));
+  await playground.pause();
+  await expect(playground.messages).toContainText(noticeWords.text({ kind: 'newerVersion' }));
 
-    // The server has none of its parts any more.
-    await playground.openLibrary();
-    await playground.backToRun();
-    await playground.messages.getByRole('button', { name: 'Update' }).click();
-    await expect(page.locator('script[src*="-renewed"]').first()).toBeAttached();
-    await expect(playground.messages).toContainText('Here’s your last run');
-    expect(await playground.leader()).toBe(leader);
-  },
-);
+  // The server no longer has the old version's chunks, so the library must load from the cache.
+  await playground.openLibrary();
+  await playground.backToRun();
+  await playground.messages.getByRole('button', { name: 'Update' }).click();
+  await expect(page.locator('script[src*="-renewed"]').first()).toBeAttached();
+  await expect(playground.messages).toContainText('Here’s your last run');
+  expect(await playground.leader()).toBe(leader);
+});
 
-test.describe('in a browser that keeps no sites', () => {
+test.describe('with service workers blocked', () => {
   test.use({ serviceWorkers: 'block' });
 
-  test('a part that is gone says so, and the run is there after loading the page again', { tag: '@full' }, async ({ page, site }) => {
+  test('a chunk that fails to load shows an error, and a reload restores the run', { tag: '@full' }, async ({ page, site }) => {
     const playground = await Playground.open(page);
     const leader = await playground.elect();
     await site.deployNewVersion();
-    // A small one is left out.
+    // A minor chunk, such as the glossary's, only causes a notice.
     await playground.facts.getByRole('button', { name: 'term', exact: true }).hover();
     await expect(playground.messages).toContainText(fatalErrorWords.missing);
     await playground.crash(leader);
@@ -177,7 +173,7 @@ test.describe('in a browser that keeps no sites', () => {
     await expect(failure).toContainText(fatalErrorWords.missing);
     await failure.getByRole('button', { name: 'Reload' }).click();
     await expect(playground.messages).toContainText('Here’s your last run');
-    // The library is, too.
+    // The reload has also reopened the library.
     await playground.backToRun();
     await playground.expectRole(leader, 'down');
   });

@@ -19,9 +19,9 @@ const npm = (folder: string, ...args: string[]): string =>
 /** Takes whatever is in npm's cache from there. Installing from git would otherwise download every development package again. */
 const install = (folder: string, ...args: string[]): string => npm(folder, 'install', '--prefer-offline', '--no-audit', ...args);
 
-// One after another: packing fills the checkout's own `dist/` and `lib/`, so two at once would take files from each other.
+// Run sequentially: packing writes the checkout's `dist/` and `lib/`, so parallel runs would conflict.
 test.describe.configure({ mode: 'default' });
-// The program serves the page at an address of its own, whose storage a shared context would keep.
+// The CLI serves the page on another origin, whose storage a shared context wouldn't clear.
 test.use({ fresh: true });
 
 let packedIn = '';
@@ -69,7 +69,7 @@ function createProject(): void {
 
 function configureBrowser(): void {
   const launchOptions = { args: browserArguments(), executablePath: process.env['CHROMIUM_PATH'] };
-  // Beside other tests on a slow machine the page may take its time.
+  // The timeout is generous, because the page can be slow while other tests run.
   const config = { timeout: 120_000, workers: 1, use: { launchOptions } };
   writeFileSync(join(folder, 'playwright.config.ts'), `export default ${JSON.stringify(config)};`);
 }
@@ -121,39 +121,35 @@ test(
     const [, link = ''] = /npx raft-playground "(#v1\S+)"/.exec(said) ?? [];
     await withProgram(join(folder, 'node_modules/raft-playground'), [link], async (address) => {
       await page.goto(address);
-      // Where the test was, and not at the beginning.
+      // The link opens at the time that the test had reached.
       await expect(page.getByTestId('clock')).toHaveText(/^0\.[1-9]/);
     });
   },
 );
 
-test(
-  'the page follows a Raft that is saved in another editor, and a failed test’s link opens its run',
-  { tag: '@full' },
-  async ({ page }) => {
-    test.setTimeout(600_000);
-    const main = join(home, 'lib/main.mjs');
-    const file = join(folder, 'my-raft.js');
-    await limitBackgroundFuzzer(page);
-    await paceFrames(page, 'sparse');
-    const watching = spawn(process.execPath, [main, 'test', '--new', file, '--watch', '--no-open', '--port', '0', '--stage', 'vote']);
-    try {
-      await page.goto(await addressSaid(watching.stderr.iterator({ destroyOnReturn: false })));
-      await expect(page.locator('[data-editor]')).toContainText('A whole Raft');
-      writeFileSync(file, readFileSync(file, 'utf8').replace('A whole Raft', 'My Raft').replace('&& isFree', ''));
-      await expect(page.locator('[data-editor]')).toContainText('My Raft');
-    } finally {
-      watching.kill();
-    }
-    const { status, stdout } = spawnSync(process.execPath, [main, 'test', file, '--stage', 'vote', '--link'], { encoding: 'utf8' });
-    expect(status).toBe(1);
-    await withProgram(home, [/'(#v1\S+)'/.exec(stdout)?.[1] ?? ''], async (address) => {
-      await page.goto(address);
-      await page.getByRole('button', { name: 'Run it', exact: true }).click();
-      await expect(page.getByTestId('clock')).toHaveText(/^0\.0[1-9]/);
-    });
-  },
-);
+test('test --watch updates the page when the file is saved, and a failed test’s link opens its run', { tag: '@full' }, async ({ page }) => {
+  test.setTimeout(600_000);
+  const main = join(home, 'lib/main.mjs');
+  const file = join(folder, 'my-raft.js');
+  await limitBackgroundFuzzer(page);
+  await paceFrames(page, 'sparse');
+  const watching = spawn(process.execPath, [main, 'test', '--new', file, '--watch', '--no-open', '--port', '0', '--stage', 'vote']);
+  try {
+    await page.goto(await addressSaid(watching.stderr.iterator({ destroyOnReturn: false })));
+    await expect(page.locator('[data-editor]')).toContainText('A whole Raft');
+    writeFileSync(file, readFileSync(file, 'utf8').replace('A whole Raft', 'My Raft').replace('&& isFree', ''));
+    await expect(page.locator('[data-editor]')).toContainText('My Raft');
+  } finally {
+    watching.kill();
+  }
+  const { status, stdout } = spawnSync(process.execPath, [main, 'test', file, '--stage', 'vote', '--link'], { encoding: 'utf8' });
+  expect(status).toBe(1);
+  await withProgram(home, [/'(#v1\S+)'/.exec(stdout)?.[1] ?? ''], async (address) => {
+    await page.goto(address);
+    await page.getByRole('button', { name: 'Run it', exact: true }).click();
+    await expect(page.getByTestId('clock')).toHaveText(/^0\.0[1-9]/);
+  });
+});
 
 test(
   'the packed file has everything that its documents and usage texts refer to, and no script that npm warns of',
@@ -197,7 +193,7 @@ test('every command that takes files expands a pattern in quotes, which is how c
   });
 });
 
-/** What it prints, however it ends. */
+/** Runs Playwright in the project folder, and returns its output regardless of the exit code. */
 function playwright(): string {
   const { stdout, stderr } = spawnSync(
     process.execPath,
@@ -230,7 +226,7 @@ async function withProgram(installed: string, args: readonly string[], look: (ad
 }
 
 for (const [name, installed] of sources) {
-  test(`${name} puts logs on the screen with one line`, { tag: '@full' }, async ({ page }) => {
+  test(`the CLI installed from ${name} opens log files in the page`, { tag: '@full' }, async ({ page }) => {
     test.setTimeout(600_000);
     await withProgram(installed(), logs, async (address) => {
       await page.goto(address);

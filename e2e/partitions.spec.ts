@@ -62,7 +62,7 @@ test('a line drawn across the links cuts the leader off; its write is lost when 
 test.describe('with everything shown', { tag: '@full' }, () => {
   test.use({ everything: true });
 
-  /** Sliced on the stage: the leader and its neighbour on one side, so two of five decide nothing and the other three elect. */
+  /** Draws a cut that leaves the leader with one neighbour: those two can't commit, and the other three elect a new leader. */
   test('a leader cut off with the minority commits nothing; the majority goes on; healed, its entry is overwritten', async ({ page }) => {
     const playground = await Playground.open(page);
     const old = await playground.elect();
@@ -112,11 +112,11 @@ test.describe('with everything shown', { tag: '@full' }, () => {
     await expect(first).toContainText(/stopped leading|lost|may still commit/);
   });
 
-  test('a single link is cut and healed at itself; the partition window offers the usual experiments and counts majorities', async ({
+  test('a link is cut and healed from its context menu; the Partition dialog offers presets and shows which group has a majority', async ({
     page,
   }) => {
     const playground = await Playground.open(page);
-    // At the beginning nothing is on the link that the pointer could meet instead.
+    // At time 0 there is no message on the link to intercept the click.
     await playground.key('Home');
     const link = playground.link('S1', 'S2');
     const onIt = async (): Promise<void> => {

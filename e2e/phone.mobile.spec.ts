@@ -18,7 +18,7 @@ async function noSidewaysScroll(page: Page): Promise<void> {
   expect(content).toBeLessThanOrEqual(window ?? 0);
 }
 
-test('a value reaches every node’s data; Why tells of the entry, and what if the leader crashed now', async ({ page }) => {
+test('a write reaches every node, and the logs, inspector, timeline and What if fit the screen’s width', async ({ page }) => {
   const playground = await Playground.openDefault(page);
   const leader = await playground.elect();
   await page.getByRole('button', { name: 'Write something else' }).tap();
@@ -43,7 +43,7 @@ test('a value reaches every node’s data; Why tells of the entry, and what if t
   await noSidewaysScroll(page);
 });
 
-test('elect, crash, elect again, with a finger', { tag: '@full' }, async ({ page }) => {
+test('the leader is crashed by touch, and another is elected', { tag: '@full' }, async ({ page }) => {
   const playground = await Playground.openDefault(page);
   const hasLeader = async () => /^S\d leads term \d+\.$/.test(await playground.headline.innerText());
   await playground.find('1x', /^Speed/);
@@ -60,7 +60,7 @@ test('elect, crash, elect again, with a finger', { tag: '@full' }, async ({ page
   await expect(playground.headline).not.toContainText(`${leader} leads`);
 });
 
-test('a long press on a node opens its menu, the strip scrubs, and the timeline leads to Why', { tag: '@full' }, async ({ page }) => {
+test('a long press opens a node’s menu, a tap moves the playhead, and the timeline opens Why', { tag: '@full' }, async ({ page }) => {
   const playground = await Playground.openDefault(page);
   const leader = await playground.elect();
   const { x, y } = await playground.positionOf(leader);
@@ -84,7 +84,7 @@ test('a long press on a node opens its menu, the strip scrubs, and the timeline 
   await expect(playground.inspector).toBeVisible();
 });
 
-test('in every view what is to be touched is large enough, and axe finds nothing', { tag: '@full' }, async ({ page }) => {
+test('touch targets are at least 44 px high in every view, and axe finds nothing', { tag: '@full' }, async ({ page }) => {
   const playground = await Playground.openDefault(page);
   await playground.elect();
   for (const name of ['Logs', 'Timeline', 'Stage', 'Why']) {
@@ -94,7 +94,7 @@ test('in every view what is to be touched is large enough, and axe finds nothing
       elements
         .filter((element) => element.tabIndex >= 0)
         .map((element) => ({ element, box: element.getBoundingClientRect(), after: getComputedStyle(element, '::after') }))
-        // A larger reach may be drawn around a small button.
+        // A small button may enlarge its touch target with ::after.
         .filter(({ box, after }) => Math.max(box.height, Number.parseFloat(after.height) || 0) < 43.5 && box.width > 0)
         .map(({ element, box }) => `${element.getAttribute('aria-label') ?? element.textContent} is ${Math.round(box.height)} px high`),
     );
@@ -118,7 +118,7 @@ test('a link to a line of imported logs opens the log files in place of the node
   expect(await accessibilityViolationsInBothThemes(page)).toEqual([]);
 });
 
-test('a question’s fields fold to their labelled values, and a tap on a dot shows its run', { tag: '@full' }, async ({ page }) => {
+test('an experiment’s inputs collapse to a summary, and tapping a trial shows its run', { tag: '@full' }, async ({ page }) => {
   await Playground.openDefault(page, `./${experimentHash(createExperimentInput(smallExperiment))}`);
   const desk = new ExperimentsPageObject(page);
   await desk.waitForResult();

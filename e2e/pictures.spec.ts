@@ -8,7 +8,7 @@ import { Playground } from './support/playground.ts';
 import { type RendererMatch, compareRenderer } from './support/renderer.ts';
 import { expect, type Page, test } from './support/test.ts';
 
-/** By their short addresses: a run is the same every time. */
+/** The URL hash of each screenshot. Runs are deterministic, so a hash always gives the same state. */
 const moments = {
   beginning: '',
   election: '#scenario=first-election&at=9',
@@ -22,7 +22,7 @@ const moments = {
   question: '#lesson=figure-8&at=2',
 };
 
-/** Two looks have the default page, and two show everything. */
+/** Two variants use the default page, and two use *Show everything*. */
 const looks = {
   light: { viewport: { width: 1440, height: 900 } },
   dark: { viewport: { width: 1440, height: 900 }, colorScheme: 'dark', everything: true },
@@ -32,7 +32,7 @@ const looks = {
 
 type Moment = keyof typeof moments;
 
-/** The quick tier compares these, in the light look. */
+/** The quick tier compares these moments, in the light variant. */
 const SAMPLE: readonly Moment[] = ['beginning', 'cut-in-two'];
 
 /**
@@ -59,8 +59,8 @@ for (const [look, options] of Object.entries(looks)) {
     test.use({ ...options, deviceScaleFactor: 0.5, contextOptions: { reducedMotion: 'reduce' } });
     const quick = look === 'light' ? SAMPLE : [];
     const others = (Object.keys(moments) as Moment[]).filter((name) => !quick.includes(name));
-    if (quick.length > 0) test(`${quick.length} moments look as they did: ${look}`, ({ page }) => compare(page, look, quick));
-    test(`${others.length} moments look as they did: ${look}`, { tag: '@full' }, ({ page }) => compare(page, look, others));
+    if (quick.length > 0) test(`${quick.length} screenshots match: ${look}`, ({ page }) => compare(page, look, quick));
+    test(`${others.length} screenshots match: ${look}`, { tag: '@full' }, ({ page }) => compare(page, look, others));
   });
 }
 
@@ -73,7 +73,7 @@ async function compare(page: Page, look: string, names: readonly Moment[]): Prom
   }
   test.slow();
   const tolerance = tolerances[likeness];
-  // No notice goes away by itself, however slow the machine is.
+  // Keep notices from timing out, however slow the machine is.
   await disableLongTimers(page, 2500);
   for (const name of names) {
     await page.goto('about:blank');
@@ -81,7 +81,7 @@ async function compare(page: Page, look: string, names: readonly Moment[]): Prom
     await expect(page.getByTestId(/^node-S1$/).first()).toBeVisible();
     await new Playground(page).idle();
     await expect(page.locator('[data-fresh]')).toHaveCount(0);
-    // One comparison gives up as soon as the page stands still, but a part of the page may still be loading then.
+    // Retry, because toHaveScreenshot fails once the page is stable, even if a part is still loading.
     await expect
       .soft(() => expect(page).toHaveScreenshot([look, `${name}.png`], { scale: 'device', ...tolerance }))
       .toPass({ timeout: 20_000, intervals: [1000, 4000] });

@@ -19,7 +19,7 @@ test('a command is typed into Find, undone and redone', async ({ page }) => {
 test.describe('with everything shown', { tag: '@full' }, () => {
   test.use({ everything: true });
 
-  test('a cut in one click, everything by its words, and the way back', async ({ page }) => {
+  test('partition presets, command palette searches, undo, redo and focus restoration work', async ({ page }) => {
     await keepNotices(page);
     const playground = await Playground.open(page);
     const leader = await playground.elect();
@@ -27,7 +27,7 @@ test.describe('with everything shown', { tag: '@full' }, () => {
     const find = async (typed: string): Promise<void> => {
       await page.keyboard.press('Control+k');
       await page.getByRole('combobox', { name: 'Find anything' }).fill(typed);
-      // What can be opened comes a little later.
+      // Results for content that can be opened load asynchronously.
       await expect(page.getByRole('option').first()).toBeVisible();
       await page.keyboard.press('Enter');
       await playground.idle();
@@ -65,7 +65,7 @@ test.describe('with everything shown', { tag: '@full' }, () => {
       await expect(page.getByText('Figure 8: an entry on a majority, overwritten').first()).toBeVisible();
     });
 
-    await test.step('whatever goes gives the focus back: a window, a menu, the inspector, the library', async () => {
+    await test.step('closing a dialog, a menu, the inspector or the library restores focus', async () => {
       const opener = page.getByRole('button', { name: 'Help', exact: true });
       await opener.focus();
       await page.keyboard.press('Enter');
@@ -81,7 +81,7 @@ test.describe('with everything shown', { tag: '@full' }, () => {
       await expect(page.getByRole('group', { name: 'Inspector' })).toBeFocused();
       await page.keyboard.press('Escape');
       await expect(partition).toBeFocused();
-      // It was a pointer that led there, so Space is the page’s and opens no menu.
+      // The button was focused by mouse, so Space controls playback instead of opening its menu.
       await playground.key('Space');
       await expect(page.getByRole('menu')).toBeHidden();
 
@@ -91,7 +91,7 @@ test.describe('with everything shown', { tag: '@full' }, () => {
     });
   });
 
-  test('time stands still behind the partition window; the autopilot injects faults until stopped', async ({ page }) => {
+  test('the autopilot starts playback and can be stopped; the Partition dialog pauses playback while open', async ({ page }) => {
     const playground = await Playground.open(page);
     await playground.chooseFromMoreTools('Autopilot: wild');
     await expect(playground.playButton('Pause')).toBeVisible();

@@ -9,7 +9,7 @@ import { Playground } from './support/playground.ts';
 
 test.beforeEach(({ page }) => page.setViewportSize({ width: 1280, height: 720 }));
 
-/** Texts that are to be seen and smaller than 16 px of the window. */
+/** Returns the visible texts that are rendered smaller than 16 px. */
 const smallTexts = (page: Page): Promise<string[]> =>
   page.evaluate(() => {
     const small: string[] = [];
@@ -31,7 +31,7 @@ const smallTexts = (page: Page): Promise<string[]> =>
     return small;
   });
 
-test('a lesson is presented in large type, goes on by the clicker, and counts hands', async ({ page }) => {
+test('a presented lesson has large text, advances with PageDown, and records a show of hands', async ({ page }) => {
   const playground = await Playground.openDefault(page, './#lesson=figure-8&at=1');
   await expect(page.getByRole('region', { name: 'Lesson' })).toBeVisible();
   await page.getByRole('banner').getByRole('button', { name: 'More' }).click();
@@ -59,7 +59,7 @@ test('a lesson is presented in large type, goes on by the clicker, and counts ha
   await expect(slide).toContainText('22 hands');
 });
 
-test('answers name their numbers, and the logs stay closed until they are needed or asked for', { tag: '@full' }, async ({ page }) => {
+test('numeric answer options are labelled, and the logs stay closed until L is pressed', { tag: '@full' }, async ({ page }) => {
   const playground = await Playground.openDefault(page, './#lesson=first-election&at=4');
   await expect(page.getByRole('region', { name: 'Lesson' })).toBeVisible();
   await page.keyboard.press('Shift+P');
@@ -76,7 +76,7 @@ test('answers name their numbers, and the logs stay closed until they are needed
   await expect(logs).toBeVisible();
 });
 
-test('Figure 8 from the first step to the last, and the notes follow and drive', { tag: '@full' }, async ({ page }) => {
+test('Figure 8 is presented to the end, and the notes window follows and controls it', { tag: '@full' }, async ({ page }) => {
   test.slow();
   const playground = new Playground(page);
   await page.goto('./#lesson=figure-8&at=1');
@@ -110,7 +110,7 @@ test('Figure 8 from the first step to the last, and the notes follow and drive',
   await expect(slide.getByRole('checkbox', { name: 'S1 commits entry 2 with it' })).toBeChecked();
   await on('This time S1, S2 and S3 also have an entry 3');
 
-  // From the other window.
+  // Control the presentation from the notes window.
   await notes.keyboard.press('PageDown');
   await expect(slide).toContainText('What will S2 and S3 say this time?');
   await notes.getByRole('button', { name: 'Blank' }).click();
@@ -125,7 +125,7 @@ test('Figure 8 from the first step to the last, and the notes follow and drive',
   await expect(notes.getByRole('status')).toContainText('The presentation has ended');
 });
 
-test('a comparison has both its clusters, each with its headline, and one text', { tag: '@full' }, async ({ page }) => {
+test('a presented comparison shows both clusters’ headlines and one slide', { tag: '@full' }, async ({ page }) => {
   await page.goto('./#comparison=pre-vote');
   await expect(page.getByRole('region', { name: /^Cluster B/ })).toBeVisible();
   await page.keyboard.press('Shift+P');

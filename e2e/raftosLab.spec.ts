@@ -9,7 +9,7 @@ import { playStory, shippedStory } from './support/stories.ts';
 import { expect, type Locator, type Page, test } from './support/test.ts';
 import { Visitor } from './support/visitor.ts';
 
-/** The lab runs in real time, and its rebuilding takes a quarter of a minute. */
+/** The lab runs in real time, and rebuilding the log takes about 15 seconds. */
 const SLOWLY = { timeout: 40_000 };
 /** The controls that count towards a mode's limit. Nodes don't, in the diagram or as links in a sentence. */
 const CONTROLS =
@@ -39,7 +39,7 @@ test.describe('with motion', () => {
   });
 });
 
-test('the lab is finished without sight, using only the keyboard', { tag: '@full' }, async ({ page }) => {
+test('the lab can be finished with the keyboard and screen reader announcements', { tag: '@full' }, async ({ page }) => {
   test.slow();
   await paceFrames(page, 'sparse');
   await page.goto('./#lab');
@@ -98,7 +98,7 @@ test('the lab is reached from its story, and keeps its progress after Back and F
   await expect(terminal(page, 'S1')).toContainText('Done writing BEST_HACKATHON');
 });
 
-test('a lab that is stuck survives a reload and a link', { tag: '@full' }, async ({ page, context }) => {
+test('a lab without a majority is restored by a reload and by a shared link', { tag: '@full' }, async ({ page, context }) => {
   test.slow();
   await paceFrames(page, 'sparse');
   await page.goto('./#lab');
@@ -155,12 +155,12 @@ test('a new visitor repeats the raftos lab in free play', async ({ page }) => {
 test.describe('with everything shown', () => {
   test.use({ everything: true });
 
-  test('the raftos lab is done by hand', { tag: '@full' }, async ({ page }) => {
+  test('the raftos lab is repeated with the panels’ controls', { tag: '@full' }, async ({ page }) => {
     await doLab(await Playground.open(page), panelControls);
   });
 });
 
-/** What the two layouts have different controls for. */
+/** The actions whose controls differ between the default layout and *Show everything*. */
 interface Controls {
   show(playground: Playground, view: 'Terminals and files' | 'Logs'): Promise<void>;
   send(playground: Playground, request: ClientRequestForm): Promise<void>;
@@ -231,7 +231,7 @@ async function doLab(playground: Playground, controls: Controls): Promise<void> 
     }
   });
 
-  await test.step('the leader is killed; the others hear of nobody, then of a new one', async () => {
+  await test.step('the leader is killed; the others log no leader, then a new one', async () => {
     await controls.crashLeader(playground, old);
     await expect(tail(old)).toContainText('Crashed');
     await playground.elect();

@@ -38,7 +38,7 @@ test.describe('with everything shown', { tag: '@full' }, () => {
     await playground.cluster.answer();
     await expect(playground.newestRequest).toContainText('read x (ReadIndex) is 7');
 
-    // Without CheckQuorum nobody promises anything, so there is no lease: it goes the ReadIndex way.
+    // Without CheckQuorum there is no lease, so the read falls back to ReadIndex.
     await sendRead(playground, 'x', 'by lease');
     await expect(playground.newestRequest).toContainText('waiting');
     await playground.cluster.answer();
@@ -50,7 +50,7 @@ test.describe('with everything shown', { tag: '@full' }, () => {
     await expect(playground.newestRequest).toContainText(`${follower} is not the leader`);
   });
 
-  test('a retry with the client’s number takes effect once, and without one again', async ({ page }) => {
+  test('a retry is applied once with a client session, and twice without one', async ({ page }) => {
     const playground = await Playground.open(page, { nodes: 3, seed: 7 });
     await playground.elect();
     const all = await playground.nodes();

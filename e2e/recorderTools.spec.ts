@@ -15,7 +15,7 @@ async function typeScenario(page: Page, fields: object): Promise<void> {
   await page.keyboard.insertText(JSON.stringify({ version: 1, cluster: { nodes: ['S1', 'S2', 'S3'] }, ...fields }));
 }
 
-test('a recorded lost write passes as the test on its tab', { tag: '@full' }, async ({ page }) => {
+test('the Playwright test generated from a recorded lost write passes', { tag: '@full' }, async ({ page }) => {
   const recorder = new RecorderPage(page);
   await recorder.recordLostWrite();
   await expect(page.getByRole('region', { name: /^Step \d+ in Playwright$/ })).toContainText('cluster.until');
@@ -27,7 +27,7 @@ test('a recorded lost write passes as the test on its tab', { tag: '@full' }, as
   await runGeneratedTest(source, recorder.playground.cluster);
 });
 
-test('an invalid JSON draft leaves the run alone, survives a reload, and is completed', { tag: '@full' }, async ({ page }) => {
+test('an invalid JSON draft keeps the run, survives a reload, and is fixed by autocomplete', { tag: '@full' }, async ({ page }) => {
   const recorder = new RecorderPage(page);
   await recorder.recordWrite();
   const error = editorOf(page).getByRole('alert');

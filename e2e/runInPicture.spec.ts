@@ -7,7 +7,7 @@ import { FreePlayPage } from './support/freePlayPage.ts';
 import { expect, showEverything, test, type Page } from './support/test.ts';
 import { Playground } from './support/playground.ts';
 
-/** Saves the picture that Share shows; gives its bytes as text, one character each. */
+/** Downloads the image from the Share dialog, and returns its bytes as a Latin-1 string. */
 async function savePicture(page: Page, format: 'PNG' | 'SVG'): Promise<string> {
   await page.keyboard.press('Shift+S');
   const picture = page.getByRole('dialog', { name: 'Share' }).getByRole('region', { name: 'Picture' });
@@ -32,7 +32,7 @@ async function drop(page: Page, name: string, type: string, content: string): Pr
   await page.getByRole('main').dispatchEvent('drop', { dataTransfer: carried });
 }
 
-/** All that tells one moment of one run from another. */
+/** Returns the displayed state as text, to compare runs and positions. */
 async function shown({ page, facts, headline }: Playground): Promise<string> {
   const logs = page.getByRole('region', { name: 'Logs', exact: true });
   return [await page.getByTestId('clock').innerText(), await headline.innerText(), await facts.innerText(), await logs.ariaSnapshot()].join(
@@ -40,7 +40,7 @@ async function shown({ page, facts, headline }: Playground): Promise<string> {
   );
 }
 
-test('a saved picture that is dropped on the page opens its run at its moment', async ({ page }) => {
+test('dropping an exported PNG restores its run and position', async ({ page }) => {
   const playground = await FreePlayPage.open(page, { nodes: 3 });
   const leader = await playground.leader();
   const there = await playground.cluster.crash(leader);
@@ -54,7 +54,7 @@ test('a saved picture that is dropped on the page opens its run at its moment', 
 test.describe('with everything shown', { tag: '@full' }, () => {
   test.use({ everything: true });
 
-  test('a picture that is dropped on another page opens its run at its moment; without its text it says that it holds none', async ({
+  test('an exported PNG or SVG restores its run in another browser context; a PNG stripped of its metadata shows an error', async ({
     page,
     browser,
     baseURL,
@@ -87,12 +87,12 @@ test.describe('with everything shown', { tag: '@full' }, () => {
     await elsewhere.close();
   });
 
-  test('the picture is what the page shows, and needs nothing of it', async ({ page }) => {
+  test('an exported SVG names every node, and doesn’t depend on the page’s CSS', async ({ page }) => {
     const playground = await Playground.open(page);
     await playground.elect();
     const svg = await savePicture(page, 'SVG');
     expect(svg).not.toMatch(/var\(|foreignObject|class=|style=/);
-    // Elsewhere, since the page takes no text for a document.
+    // Parse in a blank page, because the app's Trusted Types policy blocks DOMParser.
     const elsewhere = await page.context().newPage();
     const texts = await elsewhere.evaluate((text) => {
       const picture = new DOMParser().parseFromString(text, 'image/svg+xml');

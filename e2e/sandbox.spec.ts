@@ -18,7 +18,7 @@ test.afterEach(() => {
   for (const server of servers.splice(0)) server.close().closeAllConnections();
 });
 
-/** A server on this machine, for the length of the test. */
+/** Starts a local HTTP server that counts connections, and is closed after the test. */
 async function listening(answer: RequestListener): Promise<{ host: string; connections: number }> {
   const seen = { host: '', connections: 0 };
   const server = createServer(answer).on('connection', () => (seen.connections += 1));
@@ -31,15 +31,15 @@ async function listening(answer: RequestListener): Promise<{ host: string; conne
 const STANDS = 'export function onElectionTimeout(node) {';
 
 /**
- * The whole Raft, in which `node` also runs this script when its election timer fires. The page tells learners that they have no network
- * and counts their loops, but only in what it can read: a script made of text gets past that, and meets the sandbox itself.
+ * Returns the complete Raft, changed so that `node` runs `script` on an election timeout. The script is evaluated from a string,
+ * which the page's source checks and loop counters don't see, so that only the sandbox restricts it.
  */
 function raftThatRuns(script: string, node: string): string {
   const run = `[].flat[['con', 'structor'].join('')](${JSON.stringify(script)})()`;
   return WHOLE_RAFT.replace(STANDS, `${STANDS} if (node.id === '${node}' && ${run}) node.currentTerm += 1000;`);
 }
 
-/** Tries every way out once, and gives whether all of them have failed by now. */
+/** A script that tries each forbidden API once, and returns whether all attempts have failed yet. */
 const waysOut = (host: string): string => `
   const events = (thing, yes) => new Promise((reached, failed) => { thing[yes] = reached; thing.onerror = failed; });
   const ways = [
@@ -65,7 +65,7 @@ const waysOut = (host: string): string => `
   return self.origin === 'null' && self.failed === ways.length;
 `;
 
-test('a Raft of one’s own runs, takes a change, and reaches neither network nor storage nor page', async ({ page }) => {
+test('user code runs, can be replaced, and can’t reach the network, storage or page', async ({ page }) => {
   const listener = await listening((_request, response) =>
     response.writeHead(200, { 'access-control-allow-origin': '*', 'content-type': 'text/javascript' }).end(),
   );
@@ -86,14 +86,14 @@ test('a Raft of one’s own runs, takes a change, and reaches neither network no
   await cluster.leader();
 });
 
-test('code that never comes back is ended, in a node’s worker and in the engine, and the run stays', { tag: '@full' }, async ({ page }) => {
+test('an infinite loop in a node’s worker or the engine is terminated, and the run survives', { tag: '@full' }, async ({ page }) => {
   const playground = await Playground.open(page, { nodes: 3, code: { text: WHOLE_RAFT } });
   const { cluster, messages } = playground;
   const leader = await cluster.leader();
   const follower = leader === 'S1' ? 'S2' : 'S1';
   const before = await cluster.agreement();
 
-  // The leader's timer has fired in the past, which the engine plays on its own thread.
+  // The leader's election timeout is in the past, so the engine hits the loop while replaying on its own thread.
   await expect(cluster.changeCode(raftThatRuns('for (;;);', leader))).rejects.toThrow('didn’t come back');
   await expect(messages).toContainText('The code didn’t come back');
   expect(await cluster.now()).toEqual(before);
@@ -109,12 +109,12 @@ test('code that never comes back is ended, in a node’s worker and in the engin
   expect(await cluster.now()).toMatchObject({ event: after.event, nodes: after.nodes });
 });
 
-test('a link’s code waits for a click, once, and in another page as well', { tag: '@full' }, async ({ page, baseURL }) => {
+test('code in a shared link needs consent once, and again when embedded', { tag: '@full' }, async ({ page, baseURL }) => {
   const author = await Playground.open(page, { nodes: 3, code: { text: `${WHOLE_RAFT}// By a stranger.` } });
   const leader = await author.cluster.leader();
   const link = await author.cluster.link();
 
-  // Now this browser is a reader's, who has never seen the text.
+  // Clear the storage, to act as a recipient who has never approved this code.
   await page.evaluate(() => localStorage.clear());
   await page.goto('about:blank');
   await page.goto(`${baseURL}${link}`);
@@ -128,7 +128,7 @@ test('a link’s code waits for a click, once, and in another page as well', { t
   await page.goto(`${baseURL}${link}`);
   await expect(page.getByTestId(`node-${leader}`)).toHaveAccessibleName(/leader/);
 
-  // With the least that docs/teach/embedding.md asks for.
+  // Embed the run with the minimum sandbox permissions from docs/teach/embedding.md.
   const around = `<iframe title="run" width="900" height="600" sandbox="allow-scripts allow-same-origin" src="${baseURL}?embed=1${link}"></iframe>`;
   const course = await listening((_request, response) => response.setHeader('content-type', 'text/html').end(around));
   await page.goto(`http://${course.host}/`);
@@ -137,7 +137,7 @@ test('a link’s code waits for a click, once, and in another page as well', { t
   await expect(embedded.getByTestId(`node-${leader}`)).toHaveAccessibleName(/leader/);
 });
 
-test('each answer of a class gets its own grade, whatever the ones before it do', { tag: '@full' }, async ({ page }) => {
+test('homework answers that patch prototypes or exhaust memory don’t affect later grades', { tag: '@full' }, async ({ page }) => {
   test.slow();
   await Playground.open(page);
   await openHomeworkAnswers(

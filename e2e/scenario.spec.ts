@@ -69,7 +69,7 @@ test.describe('with everything shown', { tag: '@full' }, () => {
       rows: await Promise.all(nodes.map((node) => playground.row(node).getAttribute('aria-label'))),
       logs: await Promise.all(nodes.map((node) => playground.log(node).allInnerTexts())),
     });
-    // One event more, so that nothing is on its way to the screen any more.
+    // Step once more, so that no render is still pending.
     await playground.key('ArrowRight');
     const before = await state();
     const { name, text } = await exported(page);
@@ -87,7 +87,7 @@ test.describe('with everything shown', { tag: '@full' }, () => {
     expect(await state()).toEqual(before);
   });
 
-  test('a run is saved as a schedule and goes the same way by hand; so does what led to one event', async ({ page }) => {
+  test('an exported event schedule, whole or reduced to one event’s causes, replays to the same leader', async ({ page }) => {
     const playground = await Playground.open(page);
     const leader = await playground.elect();
     await playground.key('ArrowRight');
@@ -161,7 +161,7 @@ test.describe('with everything shown', { tag: '@full' }, () => {
     await expect(page.getByText('Drop a scenario, a picture of a run, or the logs of a real cluster.')).toBeHidden();
   });
 
-  test('a document that is pasted opens, into a field it is only text; what is no scenario, or far too much, is refused in a sentence', async ({
+  test('a pasted scenario opens unless a text field has the focus; invalid or oversized pasted text shows an error message', async ({
     page,
     context,
   }) => {
@@ -193,7 +193,7 @@ test.describe('with everything shown', { tag: '@full' }, () => {
     await paste(text);
     await expect(page.getByRole('banner')).toContainText('pasted');
     await expect(playground.row('A')).toBeVisible();
-    // Over the library too, which goes.
+    // Pasting also works while the library is open, and closes it.
     await playground.key('Home');
     const library = await playground.openLibrary();
     await paste(text.replaceAll('pasted', 'pasted again'));

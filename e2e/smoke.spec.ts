@@ -8,7 +8,7 @@ import { builtSite } from '../tools/site.mjs';
 // A first load, with nothing in the cache.
 test.use({ fresh: true });
 
-/** Collects what a visitor's console would show in red. */
+/** Collects uncaught errors, console errors and failed requests. */
 function complaintsOf(page: Page): string[] {
   const complaints: string[] = [];
   page.on('pageerror', (error) => complaints.push(error.message));
@@ -19,7 +19,7 @@ function complaintsOf(page: Page): string[] {
   return complaints;
 }
 
-test('the built site works under any path and asks no other host for anything', async ({ page }) => {
+test('the built site loads under a subpath and makes no third-party requests', async ({ page }) => {
   const site = await builtSite();
   const types: Record<string, string> = { '.html': 'text/html', '.js': 'text/javascript', '.css': 'text/css' };
   const server = createServer((request, response) => {
@@ -49,7 +49,7 @@ test('the built site works under any path and asks no other host for anything', 
   }
 });
 
-test('the page opens without a complaint in the console', { tag: '@full' }, async ({ page }) => {
+test('the page loads without console errors', { tag: '@full' }, async ({ page }) => {
   const complaints = complaintsOf(page);
   await page.goto('./');
   await expect(page).toHaveTitle(/Raft Playground/);

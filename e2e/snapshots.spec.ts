@@ -13,7 +13,7 @@ test('a node’s menu takes a snapshot, and a follower that was down is restored
   await playground.chooseFromNodeMenu(leader, 'Take snapshot now');
   await expect(page.getByTestId(`snapshot-${leader}`)).toHaveText(/≤2$/);
   await expect(playground.cell(leader, 2)).toHaveCount(0);
-  // What was sent before may still bring it the entries.
+  // Wait for InstallSnapshot, or an earlier AppendEntries could still deliver the entries.
   await playground.cluster.until(({ inFlight }) => inFlight.some(({ type, to }) => type === 'InstallSnapshot' && to === behind));
   await playground.cluster.restart(behind);
   await playground.cluster.agreement();
@@ -24,12 +24,12 @@ test('a node’s menu takes a snapshot, and a follower that was down is restored
 test.describe('with everything shown', { tag: '@full' }, () => {
   test.use({ everything: true });
 
-  test('a snapshot by hand; a follower that needs what is gone gets it chunk by chunk', async ({ page }) => {
+  test('after a manual snapshot, a lagging follower receives it in chunks', async ({ page }) => {
     const playground = await Playground.open(page, { nodes: 3, seed: 7 });
     const leader = await playground.elect();
     const [behind = '', other = ''] = await playground.others(leader);
     await playground.crash(behind);
-    // More than one chunk of 1,024 characters.
+    // Make the snapshot larger than one chunk of 1,024 characters.
     await playground.send({ key: 'long', value: 'v'.repeat(1500) });
     await playground.send({ key: 'x', value: '1' });
     await playground.cluster.agreement();
@@ -41,7 +41,7 @@ test.describe('with everything shown', { tag: '@full' }, () => {
     await expect(playground.cell(other, 2)).toBeVisible();
     await expect(playground.inspector.getByRole('table', { name: 'Snapshot' })).toContainText('2 keys, 0 sessions');
 
-    // What was sent before may still bring it the entries.
+    // Wait for InstallSnapshot, or an earlier AppendEntries could still deliver the entries.
     await playground.cluster.until(({ inFlight }) => inFlight.some(({ type, to }) => type === 'InstallSnapshot' && to === behind));
     await playground.restart(behind);
     await playground.cluster.until(({ inFlight }) => inFlight.some(({ type }) => type === 'InstallSnapshotReply'));

@@ -52,20 +52,20 @@ test.describe('with everything shown', { tag: '@full' }, () => {
     await playground.node(leader).getByText('Restart').locator('..').click({ force: true });
     await expect(playground.node(leader)).toHaveAccessibleName(new RegExp(`^${leader}, follower`));
 
-    // It makes a node the target of the client bar.
+    // This menu item makes the node the target of the request form.
     await playground.chooseFromNodeMenu(leader, 'Write or read…');
     await expect(page.getByRole('combobox', { name: 'Target node' })).toHaveValue(`node ${leader}`);
     await expect(page.getByRole('textbox', { name: 'key' })).toBeFocused();
   });
 
-  test('a timeout by hand makes a candidate of a follower, and a leader in the next term', async ({ page }) => {
+  test('Trigger timeout makes a follower a candidate, and then the leader of the next term', async ({ page }) => {
     const playground = await Playground.open(page);
     const leader = await playground.elect();
     const term = await playground.term();
     const [follower = ''] = await playground.others(leader);
     await playground.chooseFromNodeMenu(follower, 'Trigger timeout');
     await playground.expectRole(follower, 'candidate');
-    // Its vote for itself has to be on its disk before it may ask for others.
+    // A candidate must persist its own vote before it requests others.
     await expect(playground.headline).toContainText(`${follower} has no vote yet and needs three.`);
     await playground.cluster.until(({ inFlight }) => inFlight.filter(({ type }) => type === 'RequestVote').length === 4);
     await expect(playground.headline).toContainText(`${follower} has one vote and needs three.`);
@@ -75,7 +75,7 @@ test.describe('with everything shown', { tag: '@full' }, () => {
     await playground.expectRole(leader, 'follower');
   });
 
-  test('what is selected in one view is in every view; after a click the arrows still belong to time, and Space to play', async ({
+  test('the stage and the logs share one selection; after a mouse click, the arrow keys still step and Space still plays', async ({
     page,
   }) => {
     const playground = await Playground.open(page);
@@ -120,7 +120,7 @@ test.describe('with everything shown', { tag: '@full' }, () => {
     expect((await Promise.all(down)).reduce((sum, count) => sum + count)).toBe(1);
   });
 
-  test('among the nodes and the messages the arrows go, once Tab has come there', async ({ page }) => {
+  test('after tabbing to the stage, the arrow keys move focus between nodes and Enter selects one', async ({ page }) => {
     const playground = await Playground.open(page);
     const leader = await playground.elect();
     await page.getByTestId('invariants-pill').focus();
@@ -137,7 +137,7 @@ test.describe('with everything shown', { tag: '@full' }, () => {
     expect(await playground.leader()).toBe(leader);
   });
 
-  test('a node is made slow from its menu, and its link holds that', async ({ page }) => {
+  test('a node is made slow from its menu, and a shared link keeps that setting', async ({ page }) => {
     const playground = await Playground.open(page);
     const leader = await playground.elect();
     await playground.chooseFromNodeMenu(leader, 'Make it slow…');

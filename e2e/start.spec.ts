@@ -7,7 +7,7 @@ import { statusLineWords } from '../src/i18n/en/appWords.ts';
 
 const happened = (page: Page) => page.getByRole('group', { name: 'What just happened' });
 
-test('a step goes as far as the step unit says, and Why follows', async ({ page }) => {
+test('stepping moves by the selected unit, and the inspector follows', async ({ page }) => {
   await keepNotices(page);
   const playground = await (await FreePlayPage.open(page)).showEverything();
   await playground.stepBy('decision');
@@ -35,7 +35,7 @@ test('a step goes as far as the step unit says, and Why follows', async ({ page 
 test.describe('with everything shown', { tag: '@full' }, () => {
   test.use({ everything: true });
 
-  test('the page waits before its first election and explains its words; one press, and it is watched from its first timer on', async ({
+  test('the page starts paused and shows glossary popovers; Play elects the node whose timer the headline said would expire first', async ({
     page,
   }) => {
     const playground = await Playground.open(page);
@@ -44,7 +44,7 @@ test.describe('with everything shown', { tag: '@full' }, () => {
     await expect(playground.headline).toHaveText(/^No node leads yet\. S\d’s timer runs out first, at 0\.\d{3} s\.$/);
     const first = (await playground.headline.innerText()).match(/S\d/)?.[0] ?? '';
 
-    // Under the pointer, by keyboard, and one at a time.
+    // Glossary popovers open on hover, one at a time, and close with Escape.
     const meaning = (name: string) => page.getByRole('dialog', { name, exact: true });
     await page.getByRole('button', { name: 'commit index', exact: true }).hover();
     await expect(meaning('commit index')).toContainText('Now: 0');
@@ -65,7 +65,7 @@ test.describe('with everything shown', { tag: '@full' }, () => {
     await expect(playground.fact('leader')).toHaveCSS('color', 'rgb(47, 94, 145)');
   });
 
-  test('a violation has its bar at its event and nowhere else', async ({ page }) => {
+  test('the violation bar appears at the violating event, and not before it', async ({ page }) => {
     const playground = await Playground.open(page);
     const document = {
       version: 1,

@@ -10,7 +10,7 @@ import type { SavedRun } from '../src/session/contract/engineProtocol.ts';
 
 const clock = async (page: Page): Promise<number> => Number.parseFloat(await page.getByTestId('clock').innerText());
 
-/** All that says which moment of which run it is. */
+/** Returns the displayed state, to compare runs and positions. */
 async function shown(playground: Playground) {
   const { page, facts, headline } = playground;
   const rows = page.getByRole('region', { name: 'Logs', exact: true }).getByRole('button', { name: /^S\d, / });
@@ -46,7 +46,7 @@ async function reload(playground: Playground): Promise<void> {
   await playground.idle();
 }
 
-test('after a reload the run is at its moment, with what was done to it', async ({ page }) => {
+test('a reload restores the run’s position and the user’s actions', async ({ page }) => {
   await keepNotices(page);
   const playground = await FreePlayPage.open(page, { nodes: 3 });
   const leader = await playground.leader();
@@ -61,7 +61,7 @@ test('after a reload the run is at its moment, with what was done to it', async 
 test.describe('with everything shown', { tag: '@full' }, () => {
   test.use({ everything: true });
 
-  test('reloaded in the middle of playing, the page is where it was, with every branch', async ({ page }) => {
+  test('a reload during playback restores the position, selection and branches', async ({ page }) => {
     await keepNotices(page);
     const playground = await Playground.open(page);
     const leader = await playground.elect();
@@ -148,7 +148,7 @@ test.describe('with everything shown', { tag: '@full' }, () => {
     expect(await shown(playground)).toEqual(here);
   });
 
-  test('a browser that saves nothing is said to once, with the way to keep the run', async ({ page }) => {
+  test('when storage is unavailable, a notice appears once and offers Share', async ({ page }) => {
     await page.addInitScript(() => {
       Object.defineProperty(window, 'indexedDB', { get: () => undefined });
       for (const name of ['localStorage', 'sessionStorage']) {
@@ -175,7 +175,7 @@ test.describe('with everything shown', { tag: '@full' }, () => {
     await expect(playground.messages).not.toContainText('This browser');
   });
 
-  test('the largest scenario takes no other run’s place, and one row of another version breaks nothing', async ({ page }) => {
+  test('a scenario of nearly 5 MB evicts no saved run, and an unreadable record can be downloaded', async ({ page }) => {
     test.slow();
     await keepNotices(page);
     const playground = await Playground.open(page);
@@ -209,7 +209,7 @@ test.describe('with everything shown', { tag: '@full' }, () => {
     await expect(playground.fact('leader')).toHaveText(/^S\d$/);
   });
 
-  test('two tabs in the course: what is done in one is there in the other', async ({ page, context }) => {
+  test('course progress is shared between two tabs', async ({ page, context }) => {
     const playground = await Playground.open(page);
     const other = new Playground(await context.newPage());
     await other.load();

@@ -8,7 +8,7 @@ const column = (page: Page) => page.getByRole('region', { name: 'Story' });
 const chapters = (page: Page) => page.getByRole('banner').getByTitle('Chapters');
 const foot = (page: Page, name: string | RegExp) => column(page).getByRole('button', { name });
 
-/** Opens a scenario of the library by how its name begins. */
+/** Opens the library scenario whose name matches. */
 async function open(page: Page, name: RegExp): Promise<Playground> {
   const playground = await Playground.open(page);
   await playground.openFromLibrary(name);
@@ -62,7 +62,7 @@ test.describe('with everything shown', { tag: '@full' }, () => {
     await expect(playground.cell('S2', 2)).toHaveText(/x = two/);
     await expect(playground.cell('S3', 2)).toHaveCount(0);
 
-    // Slowly on, and then there at once.
+    // Start the next chapter slowly, then skip to its end.
     await playground.setSpeed('1/100×');
     await playground.playUntil(
       async () => (await chapters(page).innerText()) === '2 of 5',
@@ -71,7 +71,7 @@ test.describe('with everything shown', { tag: '@full' }, () => {
     );
     await expect(playground.fact('leader')).toHaveText('S5');
 
-    // The first chapter's disc on the timeline, which shows the whole story.
+    // Click the first chapter's marker on the timeline, which spans the whole story.
     await page.getByRole('group', { name: 'Timeline' }).click({ position: { x: 72, y: 9 } });
     await playground.idle();
     await expect(chapters(page)).toHaveText('1 of 5');
@@ -103,7 +103,7 @@ test.describe('with everything shown', { tag: '@full' }, () => {
     await expect(playground.headline).toHaveText('No node leads term 1.');
   });
 
-  test('what a known bug’s run violates stands in its story, and what is offered at the end opens', async ({ page }) => {
+  test('a known bug’s story has a chapter for its violation, and ends by offering the run without the bug', async ({ page }) => {
     const playground = await open(page, /^1 Commits an old term by counting/);
     await expect(column(page)).toContainText(storyWords.asks);
     await playground.goToChapter(/^Commit Rule, event 35/);

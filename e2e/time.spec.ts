@@ -6,7 +6,7 @@ import { Playground } from './support/playground.ts';
 const time = (page: Page) => page.getByRole('region', { name: 'Time' });
 const button = (page: Page, name: string) => time(page).getByRole('button', { name, exact: true });
 
-/** Everything of the cluster that the page shows without a clock: facts, roles and terms, logs. */
+/** Returns the displayed cluster state, without the clock: facts, roles, terms and logs. */
 async function pictureOf({ page, facts }: Playground): Promise<string> {
   const logs = page.getByRole('region', { name: 'Logs', exact: true });
   return `${await facts.textContent()}\n${await logs.ariaSnapshot()}`;
@@ -39,7 +39,7 @@ test('a step back shows the earlier state; acting there starts a branch, and the
 test.describe('with everything shown', { tag: '@full' }, () => {
   test.use({ everything: true });
 
-  test('time stands still on Pause and goes on on Play', async ({ page }) => {
+  test('the clock stops while paused and advances on Play, and Space toggles playback', async ({ page }) => {
     const playground = await Playground.open(page);
     await playground.key('ArrowRight');
     const still = await clock(playground);
@@ -78,7 +78,7 @@ test.describe('with everything shown', { tag: '@full' }, () => {
     expect(await clock(playground)).toBe(times[11]);
   });
 
-  test('every way to another moment: Home and End, a click on the time axis, a drag of the playhead, an event of the feed', async ({
+  test('seeking works by Home and End, clicking the time axis, dragging the playhead, and clicking an event in the event list', async ({
     page,
   }) => {
     const playground = await Playground.open(page);
@@ -101,7 +101,7 @@ test.describe('with everything shown', { tag: '@full' }, () => {
     if (box === null || at === null) throw new Error('The timeline has no place.');
     const axisY = at.y + at.height / 2;
     await page.mouse.click((box.x + 64 + at.x) / 2, axisY);
-    // A scrub asks once per animation frame, so the page may still look idle here.
+    // Scrubbing seeks once per animation frame, so the page may still look idle here.
     await expect.poll(() => clock(playground)).toBeLessThan(now);
     await playground.idle();
     const half = await clock(playground);
@@ -165,7 +165,7 @@ test.describe('with everything shown', { tag: '@full' }, () => {
     await expect(branches).toHaveAccessibleName(`Branch: crash ${leader}, one of 2`);
   });
 
-  test('in a scenario without a clock, acting in the past keeps what had not happened yet from happening', async ({ page }) => {
+  test('with a manual network, a branch from the past omits the scenario’s later steps', async ({ page }) => {
     await keepNotices(page);
     const playground = await Playground.open(page);
     const steps = [{ campaign: 'S1' }, { settle: true }, { propose: { to: 'S1', set: ['x', '1'] } }, { settle: true }];
@@ -182,7 +182,7 @@ test.describe('with everything shown', { tag: '@full' }, () => {
     await expect(playground.fact('leader')).toHaveText('none');
   });
 
-  test('while time stands still, every countdown to one timer says the same, whichever node is selected', async ({ page }) => {
+  test('while paused, the stage and the inspector show the same election countdown for each follower', async ({ page }) => {
     const playground = await Playground.open(page);
     const leader = await playground.elect();
     await playground.idle();
@@ -195,10 +195,10 @@ test.describe('with everything shown', { tag: '@full' }, () => {
     }
   });
 
-  test('a step draws what it changed, and not the whole page', async ({ page }) => {
+  test('rendering a step takes fewer than 80,000 function calls on average', async ({ page }) => {
     const playground = await Playground.open(page);
     const steps = 10;
-    // What comes late is there.
+    // Warm up, so that lazy-loaded parts aren't counted.
     for (let step = 0; step < steps; step += 1) await playground.key('ArrowRight');
     const browser = await page.context().newCDPSession(page);
     await browser.send('Profiler.enable');
@@ -208,7 +208,7 @@ test.describe('with everything shown', { tag: '@full' }, () => {
     const calls = result
       .filter(({ url }) => url.startsWith('http'))
       .flatMap(({ functions }) => functions.map(({ ranges }) => ranges[0]?.count ?? 0));
-    // Some 30,000; where the layouts are drawn again too, 165,000.
+    // A step takes about 30,000 calls, or 165,000 if the layout components re-render too.
     expect(calls.reduce((sum, count) => sum + count, 0) / steps).toBeLessThan(80_000);
   });
 });

@@ -5,17 +5,17 @@ import { pathToFileURL } from 'node:url';
 import { expect, test, type Page } from './support/test.ts';
 import { builtSite } from '../tools/site.mjs';
 
-/** Everything that can be read on the page. */
+/** Returns the page's visible text. */
 async function words(page: Page): Promise<string> {
   return (await page.locator('body').innerText()).replace(/\s+/g, ' ').trim();
 }
 
 const fileAddress = async (): Promise<string> => pathToFileURL(join(await builtSite(), 'index.html')).href;
 
-/** Opens the page, and gives every one of those sentences that was to be seen before it had started. */
+/** Opens the page, and returns the startup error messages that were visible at any time while it loaded. */
 async function seenWhileStarting(page: Page): Promise<string[]> {
   await page.addInitScript(() => {
-    // Each time something is parsed or drawn, until the page has started.
+    // Check for visible messages on every DOM mutation.
     const seen: string[] = [];
     Object.assign(window, { seen });
     const look = (): void => {
@@ -30,7 +30,7 @@ async function seenWhileStarting(page: Page): Promise<string[]> {
   return page.evaluate(() => (window as unknown as { seen: string[] }).seen);
 }
 
-test('a script that is missing, or that the browser can’t read, is said', async ({ page }) => {
+test('a missing or unparsable script shows a startup error', async ({ page }) => {
   await page.route('**/assets/index-*.js', (route) => route.fulfill({ status: 404 }));
   await page.goto('./');
   await expect(page.getByText('The page’s scripts could not be loaded')).toBeVisible();
@@ -40,7 +40,7 @@ test('a script that is missing, or that the browser can’t read, is said', asyn
   await expect(page.getByText('This browser is too old for the page')).toBeVisible();
 });
 
-test('opened as a file, the page says why nothing comes, and the way out', { tag: '@full' }, async ({ page }) => {
+test('opened from file://, the page explains that it needs a web server', { tag: '@full' }, async ({ page }) => {
   await page.goto(await fileAddress());
   await expect(page.getByText('Browsers don’t load a page’s modules')).toBeVisible();
   expect(await words(page)).toBe(
@@ -48,7 +48,7 @@ test('opened as a file, the page says why nothing comes, and the way out', { tag
   );
 });
 
-test('without scripts it names them, and the server that it needs too', { tag: '@full' }, async ({ browser, baseURL }) => {
+test('with JavaScript disabled, the page asks for JavaScript and a web server', { tag: '@full' }, async ({ browser, baseURL }) => {
   const context = await browser.newContext({ javaScriptEnabled: false });
   const page = await context.newPage();
   for (const address of [baseURL ?? '', await fileAddress()]) {
@@ -60,9 +60,9 @@ test('without scripts it names them, and the server that it needs too', { tag: '
   await context.close();
 });
 
-test('a browser without modules in workers is told so', { tag: '@full' }, async ({ page }) => {
+test('a browser without module workers gets a startup error', { tag: '@full' }, async ({ page }) => {
   await page.addInitScript(() => {
-    // As before they had them: the options are not looked at.
+    // Ignore the options argument, as browsers without module workers do.
     const Given = window.Worker;
     window.Worker = class extends Given {
       constructor(address: string | URL) {
@@ -74,12 +74,12 @@ test('a browser without modules in workers is told so', { tag: '@full' }, async 
   await expect(page.getByText('This browser can’t run modules in workers')).toBeVisible();
 });
 
-test('nothing of it is ever seen where the page starts', { tag: '@full' }, async ({ page }) => {
+test('no startup error flashes during a normal load', { tag: '@full' }, async ({ page }) => {
   expect(await seenWhileStarting(page)).toEqual([]);
 });
 
 test(
-  'nor on a server that forbids inline styles and scripts, and addresses as scripts; and there the cluster runs too',
+  'under a strict Content Security Policy with Trusted Types, no startup error flashes and a leader is elected',
   { tag: '@full' },
   async ({ page }) => {
     await page.route('**/*', async (route) => {

@@ -7,7 +7,7 @@ import { writeRaftCourseWords } from '../src/i18n/en/writeRaftWords.ts';
 
 const VERDICTS = ['passed', 'remark', 'failed'].map((status) => `[data-status=${status}], [data-tests=${status}]`).join();
 
-test('verdicts turn grey with the keystroke, and stay so when a result for the older text arrives', { tag: '@full' }, async ({ page }) => {
+test('test results become stale on an edit, and stay stale when a result for older code arrives', { tag: '@full' }, async ({ page }) => {
   test.slow();
   const desk = await EditorPageObject.open(page);
   const status = page.locator('[data-tests]');
@@ -39,27 +39,23 @@ test('verdicts turn grey with the keystroke, and stay so when a result for the o
   await expect(page.locator('[data-test=refusalKeepsTimer]')).toHaveAttribute('data-status', 'remark');
 });
 
-test(
-  'a step offers Next only for the text that has passed, and a skipped test is not among those that pass',
-  { tag: '@full' },
-  async ({ page }) => {
-    const desk = await EditorPageObject.prepare(page);
-    await page.goto('./#write=copy');
-    const column = page.getByRole('region', { name: 'Task' });
-    const status = page.locator('[data-tests]');
-    await expect(status).toHaveAttribute('data-tests', 'failed');
-    await desk.text.focus();
-    await page.keyboard.press('ControlOrMeta+a');
-    await page.keyboard.insertText(legalRaftVariants['has terms of its own, like ballots in Paxos'] ?? '');
-    await expect(status).toContainText(/^\d+ tests pass, \d+ skipped\.$/);
-    const [passed = 0, skipped = 0] = (await status.innerText()).match(/\d+/g)?.map(Number) ?? [];
-    expect(passed + skipped).toBe(12);
-    await expect(column.locator('li[data-status=skipped]')).toHaveCount(skipped);
-    await expect(column.getByRole('button', { name: 'Next' })).toBeVisible();
-    await desk.beforeAnyCheck(async () => {
-      await page.keyboard.insertText(' ');
-      await expect(column.getByRole('button', { name: 'Next' })).toBeHidden();
-      await expect(page.locator(VERDICTS)).toHaveCount(0);
-    });
-  },
-);
+test('an exercise offers Next only for the code that passed, and counts skipped tests separately', { tag: '@full' }, async ({ page }) => {
+  const desk = await EditorPageObject.prepare(page);
+  await page.goto('./#write=copy');
+  const column = page.getByRole('region', { name: 'Task' });
+  const status = page.locator('[data-tests]');
+  await expect(status).toHaveAttribute('data-tests', 'failed');
+  await desk.text.focus();
+  await page.keyboard.press('ControlOrMeta+a');
+  await page.keyboard.insertText(legalRaftVariants['has terms of its own, like ballots in Paxos'] ?? '');
+  await expect(status).toContainText(/^\d+ tests pass, \d+ skipped\.$/);
+  const [passed = 0, skipped = 0] = (await status.innerText()).match(/\d+/g)?.map(Number) ?? [];
+  expect(passed + skipped).toBe(12);
+  await expect(column.locator('li[data-status=skipped]')).toHaveCount(skipped);
+  await expect(column.getByRole('button', { name: 'Next' })).toBeVisible();
+  await desk.beforeAnyCheck(async () => {
+    await page.keyboard.insertText(' ');
+    await expect(column.getByRole('button', { name: 'Next' })).toBeHidden();
+    await expect(page.locator(VERDICTS)).toHaveCount(0);
+  });
+});

@@ -10,7 +10,7 @@ import { momentKindOf, type ExpectedMoment, distinctMomentsOf, type ExpectedNode
 
 test.use({ everything: true });
 
-/** Runs that share a page. */
+/** How many runs each test checks on one page. */
 const TOGETHER = 24;
 
 const offered = [
@@ -20,14 +20,14 @@ const offered = [
 const parts = Array.from({ length: Math.ceil(offered.length / TOGETHER) }, (_, i) => offered.slice(i * TOGETHER, (i + 1) * TOGETHER));
 
 for (const [i, part] of parts.entries()) {
-  test(`wherever a run is paused, every view says what is so: ${i + 1} of ${parts.length}`, { tag: '@full' }, async ({ page }) => {
+  test(`every view matches the expected state in built-in runs: ${i + 1} of ${parts.length}`, { tag: '@full' }, async ({ page }) => {
     test.setTimeout(600_000);
     const playground = await Playground.open(page);
     for (const run of part) await visit(playground, run, distinctMomentsOf(run.text));
   });
 }
 
-/** Between them, these runs come to every kind of moment. */
+/** Together, these runs reach every kind of moment. */
 const SAMPLE = [
   'lease-never-ends',
   'forgets-its-vote',
@@ -37,7 +37,7 @@ const SAMPLE = [
   'keeps-timer-on-refusal',
 ];
 
-test('at one moment of each kind, every view says what is so', { tag: '@full' }, async ({ page }) => {
+test('every view matches the expected state at one moment of each kind', { tag: '@full' }, async ({ page }) => {
   test.slow();
   const playground = await Playground.open(page);
   const seen = new Set<string>();
@@ -66,7 +66,7 @@ async function visit(playground: Playground, { kind, id }: (typeof offered)[numb
 
 type Shown = Awaited<ReturnType<typeof shown>>;
 
-/** What can be read on the page now. */
+/** Reads the state that each view currently displays. */
 async function shown(page: Page) {
   return page.evaluate(() => {
     const text = (element: Element | null | undefined) => (element?.textContent ?? '').trim();
@@ -83,7 +83,7 @@ async function shown(page: Page) {
         node: cell.dataset['node'] ?? '',
         index: Number(cell.dataset['index']),
         term: Number(/^t(?:erm\s)?(\d+)/.exec(text(cell))?.[1]),
-        // With a bug on it is what somebody believes.
+        // With a bug enabled, entries are marked as believed to be committed.
         committed: /^(committed|believed)/.test(cell.dataset['fate'] ?? ''),
       })),
       inspector: {
@@ -96,7 +96,7 @@ async function shown(page: Page) {
   });
 }
 
-/** In which the page says otherwise than it is. */
+/** Lists the mismatches between the displayed state and the expected state. */
 function differences(page: Shown, moment: ExpectedMoment, asked: ExpectedNodeState | undefined): string[] {
   const { nodes, leaders, hindered, committed, broken } = moment;
   const leader = nodes.find(({ id }) => id === leaders[0]);

@@ -31,7 +31,7 @@ const cellsOf = (page: Page, node: string, name: RegExp) =>
 
 test('the first minute: write, crash the leader, partition and heal', async ({ page }) => {
   test.slow();
-  // An announcement that is put off never comes, so each one below must be made as soon as playback has stopped.
+  // Disable delayed announcements, so that each one below must be made as soon as playback has stopped.
   await disableLongTimers(page, 400);
   const playground = await Playground.openDefault(page);
   const now = page.getByRole('region', { name: 'Now', exact: true });
@@ -44,7 +44,7 @@ test('the first minute: write, crash the leader, partition and heal', async ({ p
       () => page.keyboard.press('Enter'),
     );
   const headline = (name: RegExp) => now.getByRole('heading', { level: 2, name });
-  /** Takes a suggested action. The way there from the play button is short. */
+  /** Activates a suggested action, and checks that it is only a few Tab presses from the play button. */
   const take = async (name: RegExp) => {
     await moveTo(play);
     await activate(page.getByRole('button', { name: 'Skip to your turn' }), 'Tab', 1);
@@ -106,7 +106,7 @@ test('the first minute: write, crash the leader, partition and heal', async ({ p
   });
 });
 
-test('lesson 1', { tag: '@full' }, async ({ page }) => {
+test('lesson 1 can be completed with the keyboard and accessible names', { tag: '@full' }, async ({ page }) => {
   test.slow();
   const { id, steps, card } = assertDefined(courseLessons[0], 'lesson 1');
   const premiseOf = (at: number) => (steps[at]?.kind === 'predict' ? steps[at].words : 'a prediction');
@@ -122,7 +122,7 @@ test('lesson 1', { tag: '@full' }, async ({ page }) => {
   };
   await proceed('Next');
 
-  await test.step('a question comes with its premise', async () => {
+  await test.step('a question has its premise as its accessible description', async () => {
     await expect(heading).toHaveAccessibleName(/^How many nodes can be down/);
     await expect(heading).toBeFocused();
     await expect(heading).toHaveAccessibleDescription(premiseOf(1));

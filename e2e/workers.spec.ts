@@ -10,7 +10,7 @@ import { WatchdogClock } from './support/watchdogClock.ts';
 
 test.use({ everything: true });
 
-/** Done in the thread itself, in a task of its own: the browser ends no thread while a debugger's command runs in it. */
+/** These run in the worker. The loop has its own task, because the browser can't terminate a worker during a debugger command. */
 const waysToDie = {
   'loops without end': () => {
     setTimeout(() => {
@@ -32,7 +32,7 @@ const waysToDie = {
 
 test.beforeEach(({ page }) => paceFrames(page, 'sparse'));
 
-/** Gives one beat after another until `element` has the text. */
+/** Ticks the watchdog until `element` has the text. */
 async function beatUntil(beat: () => Promise<void>, element: Locator, text: string | RegExp): Promise<void> {
   await expect(async () => {
     await beat();
@@ -47,14 +47,14 @@ async function workerOf(page: Page, name: string): Promise<Worker> {
   throw new Error(`no worker ${name}`);
 }
 
-/** Has the thread do `deed`; it may not live to answer. */
+/** Runs `deed` in the worker without waiting, because the worker may die before it replies. */
 function does(worker: Worker, deed: () => void): void {
   worker.evaluate(deed).catch(() => undefined);
 }
 
 const card = (page: Page): Locator => page.getByRole('alert', { name: 'Engine' });
 
-/** One more for the engine, which carries the messages and draws the events. */
+/** Expects one worker per node, plus one for the engine. */
 async function expectWorkers(page: Page, nodes: number): Promise<void> {
   await expect.poll(() => page.workers().length).toBe(nodes + 1);
 }
@@ -66,7 +66,7 @@ async function exported(page: Page): Promise<string> {
   return readFile(await (await download).path(), 'utf8');
 }
 
-/** All that can be read of the moment at hand. */
+/** Returns the displayed state: clock, facts, node rows and logs. */
 async function look(playground: Playground, nodes: readonly string[]): Promise<unknown> {
   const { page, facts } = playground;
   return {
@@ -96,7 +96,7 @@ test('every node runs in a worker of its own; a crash ends it, a restart starts 
   await playground.newRun({ size: 7 });
   await playground.elect();
   await expectWorkers(page, 7);
-  // With nothing asked of it, and nothing playing.
+  // A worker's error is detected even while playback is paused and the worker is idle.
   does(await workerOf(page, 'node S7'), waysToDie.throws);
   await expect(playground.messages).toContainText(`S7 stopped: ${reasons.throws}`);
   await playground.idle();
@@ -105,11 +105,11 @@ test('every node runs in a worker of its own; a crash ends it, a restart starts 
 });
 
 test(
-  'a node’s worker that is lost, in whatever way, is that node’s crash; the run goes on, and is the same when it is opened again',
+  'a node worker that hangs, closes or throws counts as a crash; the run continues, and its export replays identically',
   { tag: '@full' },
   async ({ page }) => {
     test.setTimeout(180_000);
-    // Of nine, four may be lost.
+    // Nine nodes tolerate four failures, one for each way to die.
     const playground = await Playground.open(page);
     const clock = await WatchdogClock.ofEngine(await workerOf(page, 'network'));
     await playground.cluster.open({ nodes: 9 });
@@ -117,14 +117,14 @@ test(
     const nodes = await playground.nodes();
     const victims = [leader, ...(await playground.others(leader))].slice(0, ways.length);
     const doomed = new Set<Worker>();
-    // Every healthy worker has its turn between two beats.
+    // Let every healthy worker respond between two watchdog ticks.
     const beat = async (): Promise<void> => {
       await Promise.allSettled(page.workers().flatMap((worker) => (doomed.has(worker) ? [] : [worker.evaluate(() => null)])));
       await clock.beat();
     };
     await playground.play();
     for (const [i, way] of ways.entries()) {
-      // A node may have been given another thread just then, and the old one is nobody's.
+      // Retry, because the node's worker may have just been replaced, and killing the old one has no effect.
       await expect(async () => {
         if (!(await playground.messages.innerText()).includes(`${victims[i]} stopped`)) {
           const worker = await workerOf(page, `node ${victims[i]}`);
@@ -163,7 +163,7 @@ test(
 );
 
 test(
-  'an engine whose worker is lost, in any way, is reported; its run opens in another as it was, or is saved and left',
+  'an engine worker that hangs, closes or throws is reported; its run can be restored, or exported and replaced',
   { tag: '@full' },
   async ({ page }) => {
     test.slow();
@@ -189,7 +189,7 @@ test(
       await card(page).getByRole('button', { name: 'Go back to the last moment' }).click();
       await expect(card(page)).toBeHidden();
       await playground.idle();
-      // Whatever the old threads were at, they are gone; those of nodes come up when the run goes on.
+      // All old workers are terminated. Node workers start again when the run continues.
       await expectWorkers(page, 0);
       expect(await look(playground, nodes)).toEqual(before);
       await write(way.slice(0, 5));
@@ -210,14 +210,14 @@ test(
   },
 );
 
-/** Blocks a worker in its next answer. Resolves when it is blocked, with the way to release it. */
+/** Blocks a worker at its next reply. Resolves once it is blocked, with a function that releases it. */
 async function holdNextAnswer(page: Page, worker: Worker): Promise<() => Promise<void>> {
   const asked = page.waitForRequest('**/held');
   let release = (): void => undefined;
   const released = new Promise<void>((resolve) => (release = resolve));
   await page.route('**/held', (route) => released.then(() => route.fulfill({ body: '' })), { times: 1 });
   await worker.evaluate(() => {
-    // A node answers over a port, and the engine as a worker.
+    // A node replies through a MessagePort, and the engine through `self.postMessage`.
     const sender = self.name === 'network' ? self : MessagePort.prototype;
     const postMessage = Reflect.get(sender, 'postMessage') as (...all: unknown[]) => void;
     Reflect.set(sender, 'postMessage', function (this: unknown, ...all: unknown[]) {
@@ -235,11 +235,11 @@ async function holdNextAnswer(page: Page, worker: Worker): Promise<() => Promise
   };
 }
 
-/** A beat that comes this late says that its own thread was blocked, for longer than any worker may be silent. */
+/** A watchdog tick this late means that the watchdog's own thread was blocked for longer than any worker's timeout. */
 const BLOCKED_MS = 6000;
 
 test(
-  'what takes its time is taken for no death: the page, a node, and an engine that is waited for',
+  'watchdogs don’t treat a slow node or a blocked page as a crash, and Keep waiting lets a slow engine recover',
   { tag: '@full' },
   async ({ page }) => {
     const pageClock = await WatchdogClock.ofPage(page);
@@ -250,7 +250,7 @@ test(
     const leader = await playground.elect();
     await playground.play();
 
-    // The node takes three seconds, then the engine is blocked and hears nothing, then the node takes three more.
+    // The node is silent for three seconds, then the engine's thread is blocked, then the node is silent for three more.
     const releaseNode = await holdNextAnswer(page, await workerOf(page, `node ${leader}`));
     await engineClock.beat(6);
     await engineClock.beat(1, BLOCKED_MS);

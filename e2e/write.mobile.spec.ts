@@ -6,7 +6,7 @@ import { builtInRaftLineOf, EditorPageObject } from './support/editorPage.ts';
 
 test.use({ everything: true });
 
-test('a tap changes one of the lines that ran, and the whole text is a tap away', { tag: '@full' }, async ({ page }) => {
+test('tapping an executed line edits it, and the full source shows the edit', { tag: '@full' }, async ({ page }) => {
   const desk = await EditorPageObject.prepare(page);
   await Playground.openDefault(page);
   await page.getByRole('button', { name: 'Explore' }).tap();

@@ -19,7 +19,7 @@ test.describe('a new visitor', () => {
   });
 });
 
-test('a message shows the lines that made it, to eyes, keys and screen readers', { tag: '@full' }, async ({ page }) => {
+test('the editor annotates an event’s executed lines, with keyboard and screen reader support', { tag: '@full' }, async ({ page }) => {
   const desk = await EditorPageObject.open(page);
   const { playground, strip, text } = desk;
   await desk.toFirstLeader();
@@ -33,7 +33,7 @@ test('a message shows the lines that made it, to eyes, keys and screen readers',
   await expect(desk.decided).toContainText('2 > 2.5 no');
   await expect(text).toBeFocused();
 
-  // In the editor C is a letter. After Esc it's the page's key again, and Tab doesn't lead back in.
+  // In the editor, letters are typed as text. After Esc they are shortcuts again, and Tab leaves the editor.
   await page.keyboard.press('ControlOrMeta+End');
   await page.keyboard.type('node.vot');
   await expect(page.getByRole('listbox', { name: 'Suggestions' }).getByRole('option')).toHaveText(['votedFor', 'votes']);
@@ -42,13 +42,13 @@ test('a message shows the lines that made it, to eyes, keys and screen readers',
   await page.keyboard.press('Escape');
   await page.keyboard.press('Tab');
   await expect(page.locator('[data-editor]:focus-within')).toHaveCount(0);
-  // Tab has led to the request form, which would take the letter.
+  // Tab has focused the request form, which would capture the W shortcut.
   await playground.key('Escape');
   await playground.key('w');
   await expect(page.getByRole('group', { name: 'Inspector' })).toBeFocused();
 });
 
-test('errors show their line, the nodes go on, and a change can begin now', { tag: '@full' }, async ({ page }) => {
+test('code errors are shown inline, and an edit can be applied as a rolling upgrade', { tag: '@full' }, async ({ page }) => {
   const desk = await EditorPageObject.open(page);
   const { playground, diagnostic, whoRuns } = desk;
   await desk.toFirstLeader();
@@ -57,7 +57,7 @@ test('errors show their line, the nodes go on, and a change can begin now', { ta
   await expect(page.locator('.cm-lineNumbers .cm-tone-warn').first()).toHaveText(String(builtInRaftLineOf('if (voteGranted) {')));
   await expect(playground.facts).toContainText('S2');
 
-  // Half a line is there after a reload.
+  // The draft with the syntax error survives a reload.
   await page.reload();
   await expect(whoRuns).toHaveText(editorWords.who.lastWhole);
   await playground.key('F8');
@@ -78,7 +78,7 @@ test('errors show their line, the nodes go on, and a change can begin now', { ta
 });
 
 test(
-  'nothing replaces the reader’s text for good: no link, reset, file or other tab',
+  'user code is recoverable after a reset or a shared link, and an opened file syncs to another tab',
   { tag: '@full' },
   async ({ page, context, browser }) => {
     test.slow();
@@ -105,7 +105,7 @@ test(
     const saved = `\uFEFF${WHOLE_RAFT.replace('A whole Raft', 'From a file').replaceAll('\n', '\r\n')}`;
     await (await chooser).setFiles({ name: 'raft.ts', mimeType: 'text/plain', buffer: Buffer.from(saved, 'utf16le') });
     await expect.poll(() => desk.downloadSource()).toBe(WHOLE_RAFT.replace('A whole Raft', 'From a file'));
-    // Each page tests and hunts in the background.
+    // Close both pages, because each runs tests and the fuzzer in the background.
     await Promise.all([tab.page.close(), page.close()]);
 
     const bob = await EditorPageObject.open(await browser.newPage());

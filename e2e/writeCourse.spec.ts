@@ -10,7 +10,7 @@ import { writeRaftCourseWords } from '../src/i18n/en/writeRaftWords.ts';
 
 test.use({ everything: true });
 
-test('one rule: a wrong answer shows its failure and who had it, the right one a clean rerun', { tag: '@full' }, async ({ page }) => {
+test('a rule exercise shows a wrong answer’s violation and real-world bug, and accepts a right one', { tag: '@full' }, async ({ page }) => {
   const desk = await EditorPageObject.prepare(page);
   await page.goto('./#write=rule/followerCommit');
   const verdict = page.locator('[data-verdict]');
@@ -23,7 +23,7 @@ test('one rule: a wrong answer shows its failure and who had it, the right one a
   await expect(page.getByRole('listitem').filter({ hasText: 'ScyllaDB' })).toContainText('#9965');
   expect(await accessibilityViolations(page)).toEqual([]);
 
-  // Hints, then the solution, which gives way to the reader's text again.
+  // Show the hints and the solution, then restore the user's code.
   for (const name of ['Hint', 'Hint', 'Solution']) await column.getByRole('button', { name, exact: true }).click();
   await expect(verdict).toContainText('That’s right.');
   await column.getByRole('button', { name: 'Bring my text back' }).click();
@@ -55,7 +55,7 @@ test('one rule: a wrong answer shows its failure and who had it, the right one a
   await expect(room).toContainText(writeRaftCourseWords.rule.headlines.unwritten);
   await room.getByRole('button', { name: /End|Leave/ }).click();
 
-  // One step back, however many runs the rule has shown.
+  // A single Back returns to the previous exercise, however many runs this one has shown.
   await expect(column).toBeVisible();
   await desk.playground.idle();
   await page.goBack();
@@ -119,7 +119,7 @@ test('a step keeps its task in view, and later functions folded until they are a
   expect(await accessibilityViolationsInBothThemes(page)).toEqual([]);
 });
 
-test('the ending gives the code as a file and as a link, which one click declines', { tag: '@full' }, async ({ page, browser }) => {
+test('the ending offers the code as a file and as a link, whose recipient can decline it', { tag: '@full' }, async ({ page, browser }) => {
   test.slow();
   await EditorPageObject.prepare(page);
   await page.goto('./#write=hold-out');
@@ -146,7 +146,7 @@ test('the ending gives the code as a file and as a link, which one click decline
 });
 
 test(
-  'a part as homework comes back as a link, and its code runs only at the teacher’s click',
+  'a coding homework is handed in as a link, and its code runs only after the teacher confirms',
   { tag: '@full' },
   async ({ page, browser, baseURL }) => {
     test.slow();

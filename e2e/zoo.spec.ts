@@ -3,7 +3,7 @@ import { paceFrames } from './support/pace.ts';
 import { expect, type Page, test } from './support/test.ts';
 import { Playground } from './support/playground.ts';
 
-/** The list of all invariants, from the pill. */
+/** Opens the list of properties, and returns the entry with this name. */
 async function invariant(page: Page, name: string) {
   await page.getByTestId('invariants-pill').click();
   return page.getByRole('region', { name: 'List of properties' }).getByRole('listitem').filter({ hasText: name });
@@ -27,7 +27,7 @@ test('a known bug breaks its property, and the same run without it is clean', as
 test.describe('with everything shown', { tag: '@full' }, () => {
   test.use({ everything: true });
 
-  test('the property that a bug breaks sees it, and by the paper’s rule the same run is clean', async ({ page }) => {
+  test('a bug’s property is shown as violated, and holds in the same run without the bug', async ({ page }) => {
     test.slow();
     await keepNotices(page);
     await paceFrames(page, 'fast');
@@ -61,7 +61,7 @@ test.describe('with everything shown', { tag: '@full' }, () => {
     }
   });
 
-  test('with the bug on the left and without it on the right; and a new run can have one on', async ({ page }) => {
+  test('Compare both shows a run with and without its bug, and New run can enable a bug', async ({ page }) => {
     const playground = await Playground.open(page);
     await playground.openFromLibrary(/^21 Counts half of four/);
     await chip(page).click();

@@ -25,7 +25,7 @@ test('one node elects itself and commits alone', { tag: '@full' }, async ({ clus
   expect(await cluster.write('x', '1')).toMatchObject({ to: 'S1', status: 'ok' });
 });
 
-test('nine nodes go on without four, and not without a fifth', { tag: '@full' }, async ({ cluster }) => {
+test('nine nodes commit with four down, but not with five', { tag: '@full' }, async ({ cluster }) => {
   await cluster.open({ nodes: 9 });
   const leader = await cluster.leader();
   const [fifth = '', ...others] = Object.keys((await cluster.now()).nodes).filter((node) => node !== leader);
@@ -41,7 +41,7 @@ test('nine nodes go on without four, and not without a fifth', { tag: '@full' },
 
 for (const preVote of [false, true]) {
   test(
-    `a follower that was cut off ${preVote ? 'asks first with PreVote, and disturbs nobody' : 'comes back with a higher term, and all vote again'}`,
+    `a follower that was cut off ${preVote ? 'rejoins without disrupting the leader, with PreVote' : 'raises the term when it rejoins'}`,
     { tag: '@full' },
     async ({ cluster }) => {
       await cluster.open({ options: { preVote } });

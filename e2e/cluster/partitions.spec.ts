@@ -1,6 +1,6 @@
 import { expect, test } from '../support/cluster.ts';
 
-test('a leader with the majority goes on, and the minority elects nobody', { tag: '@full' }, async ({ cluster }) => {
+test('a leader with the majority keeps committing, and the minority elects no leader', { tag: '@full' }, async ({ cluster }) => {
   const leader = await cluster.leader();
   await cluster.agreement();
   const [a = '', b = '', ...minority] = Object.keys((await cluster.now()).nodes).filter((node) => node !== leader);
@@ -11,7 +11,7 @@ test('a leader with the majority goes on, and the minority elects nobody', { tag
   for (const node of minority) expect(nodes[node]).toMatchObject({ commitIndex: 1, state: {} });
 });
 
-test('a node that is cut off answers a local read with an old value, and no other', { tag: '@full' }, async ({ cluster }) => {
+test('an isolated follower serves a stale local read, but refuses a default read', { tag: '@full' }, async ({ cluster }) => {
   await cluster.write('x', 'old');
   const leader = await cluster.leader();
   await cluster.agreement();

@@ -3,7 +3,7 @@ import type { ScenarioDocument } from '../../src/trace/scenario.ts';
 import { expect, test } from '../support/cluster.ts';
 
 test(
-  'a mistake of a real implementation breaks a property, which is named; without it the same run is clean',
+  'toHoldEveryProperty names the property that a known bug violates, and passes without the bug',
   { tag: '@full' },
   async ({ sharedCluster: cluster }) => {
     const scenario = await readFile(new URL('../../src/scenarios/zoo/21-half-is-enough.json', import.meta.url), 'utf8');

@@ -1,6 +1,6 @@
 import { expect, test } from '../support/cluster.ts';
 
-test('a node that was down gets what it has missed', { tag: '@full' }, async ({ cluster }) => {
+test('a restarted node catches up on the entries that it missed', { tag: '@full' }, async ({ cluster }) => {
   const leader = await cluster.leader();
   const away = leader === 'S1' ? 'S2' : 'S1';
   await cluster.crash(away);
@@ -25,7 +25,7 @@ test('a command that is sent again in its session takes effect once', { tag: '@f
   expect(nodes[to]?.state).toEqual({ list: ['1', '2'] });
 });
 
-test('a snapshot brings a follower what no log has any more, and outlives its crash', { tag: '@full' }, async ({ cluster }) => {
+test('a follower gets compacted entries as a snapshot, which survives its crash', { tag: '@full' }, async ({ cluster }) => {
   await cluster.open({ nodes: 3 });
   const leader = await cluster.leader();
   const [behind = ''] = ['S1', 'S2'].filter((node) => node !== leader);
