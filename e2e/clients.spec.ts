@@ -62,7 +62,7 @@ test('an automatic client sends repeated requests, shown as intervals up to the 
 test.describe('with everything shown', { tag: '@full' }, () => {
   test.use({ everything: true });
 
-  test('clients retry after the leader crashes, and no command is applied twice', async ({ page }) => {
+  test('clients retry after the leader crashes, and acknowledged commands are applied once', async ({ page }) => {
     test.slow();
     const playground = await Playground.open(page);
     await playground.elect();
@@ -82,7 +82,12 @@ test.describe('with everything shown', { tag: '@full' }, () => {
     await expect(page.getByTestId('actor-c2')).toHaveAccessibleName(/stopped$/);
     await expect(page.getByRole('button', { name: 'Stop all' })).toBeHidden();
 
+    const acknowledged = await interval(page, / got OK/).evaluateAll((all) =>
+      all.flatMap((each) => each.getAttribute('aria-label')?.match(/c\d\.\d+/) ?? []),
+    );
+    expect(acknowledged.length).toBeGreaterThan(0);
     const values = await listOf(playground, 'list');
+    expect(values).toEqual(expect.arrayContaining(acknowledged));
     expect(values.length).toBeGreaterThan(4);
     expect(new Set(values).size).toBe(values.length);
     await expect(page.getByTestId('invariants-pill')).toContainText('hold');

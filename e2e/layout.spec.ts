@@ -187,7 +187,7 @@ test.describe('with everything shown', { tag: '@full' }, () => {
     expect(await faultsAtEverySize(page)).toEqual([]);
   });
 
-  test('selecting a node doesn’t move it', async ({ page }) => {
+  test('selecting a node moves no node', async ({ page }) => {
     const playground = await Playground.open(page);
     await playground.elect();
     for (const [width, height] of [
@@ -196,10 +196,12 @@ test.describe('with everything shown', { tag: '@full' }, () => {
     ] as const) {
       await page.setViewportSize({ width, height });
       await settled(page);
-      const before = await playground.positionOf('S3');
-      await page.mouse.click(before.x, before.y);
+      const positions = async () => Promise.all((await playground.nodes()).map((node) => playground.positionOf(node)));
+      const before = await positions();
+      const { x, y } = await playground.positionOf('S3');
+      await page.mouse.click(x, y);
       await expect(playground.inspector).toBeVisible();
-      expect(await playground.positionOf('S3')).toEqual(before);
+      expect(await positions()).toEqual(before);
       expect(await page.evaluate(faults)).toEqual([]);
       await playground.key('Escape');
       await expect(playground.inspector).toBeHidden();

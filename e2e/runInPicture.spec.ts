@@ -87,7 +87,7 @@ test.describe('with everything shown', { tag: '@full' }, () => {
     await elsewhere.close();
   });
 
-  test('an exported SVG names every node, and doesn’t depend on the page’s CSS', async ({ page }) => {
+  test('an exported SVG names every node and the leader, and doesn’t depend on the page’s CSS', async ({ page }) => {
     const playground = await Playground.open(page);
     await playground.elect();
     const svg = await savePicture(page, 'SVG');
@@ -99,6 +99,6 @@ test.describe('with everything shown', { tag: '@full' }, () => {
       return [...picture.querySelectorAll('text')].map(({ textContent }) => textContent).join(' ');
     }, svg);
     for (const node of await playground.nodes()) expect(texts).toContain(node);
-    expect(texts).toContain(await playground.leader());
+    expect(texts).toMatch(new RegExp(`${await playground.leader()} ?leader`));
   });
 });

@@ -78,7 +78,7 @@ test('code errors are shown inline, and an edit can be applied as a rolling upgr
 });
 
 test(
-  'user code is recoverable after a reset or a shared link, and an opened file syncs to another tab',
+  'user code is recoverable after a reset, an opened file or a shared link, and syncs to another tab',
   { tag: '@full' },
   async ({ page, context, browser }) => {
     test.slow();
@@ -100,11 +100,15 @@ test(
     expect(await desk.downloadSource()).toBe(anns);
 
     const tab = await EditorPageObject.open(await context.newPage());
+    await tab.change('Ann’s Raft', 'Ann’s newer Raft');
     const chooser = tab.page.waitForEvent('filechooser');
     await tab.choose('Open a file…');
     const saved = `\uFEFF${WHOLE_RAFT.replace('A whole Raft', 'From a file').replaceAll('\n', '\r\n')}`;
     await (await chooser).setFiles({ name: 'raft.ts', mimeType: 'text/plain', buffer: Buffer.from(saved, 'utf16le') });
     await expect.poll(() => desk.downloadSource()).toBe(WHOLE_RAFT.replace('A whole Raft', 'From a file'));
+    await tab.choose('Earlier versions…');
+    await tab.page.getByRole('button', { name: 'Go back to this version' }).first().click();
+    expect(await tab.downloadSource()).toBe(anns.replace('Ann’s Raft', 'Ann’s newer Raft'));
     // Close both pages, because each runs tests and the fuzzer in the background.
     await Promise.all([tab.page.close(), page.close()]);
 
