@@ -60,6 +60,10 @@ test.describe('with motion', { tag: '@full' }, () => {
     expect((await visibleControls(page)).slice(10)).toEqual([]);
     await button('Pause').tap();
     await expect(column).toContainText('Paused partway');
+    await playground.chooseFromMore('All metrics and the timeline');
+    await expect(page.getByRole('slider', { name: 'Playhead' })).toBeVisible();
+    await expect(page.getByRole('button', { name: 'Play', exact: true })).toHaveCount(1);
+    await page.getByRole('button', { name: 'Back to the clusters' }).tap();
     await button('Play').tap();
     await expect(column).toContainText('Still playing');
     await frames.runUntil(() => button('Next').isVisible());

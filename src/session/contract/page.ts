@@ -112,7 +112,8 @@ export interface PageController {
 
   /**
    * Starts a comparison: a second cluster with the same seed and commands, but with `change` applied. Later commands go to both
-   * clusters. Resolves to false and shows the reason if the second cluster failed to start.
+   * clusters. Resolves to false and shows the reason if the second cluster failed to start. Also resolves to false if the comparison
+   * is ended or replaced before it has started.
    */
   compare(change: ComparisonSetupChange): Promise<boolean>;
   /** Closes the second cluster and leaves the first unchanged. */

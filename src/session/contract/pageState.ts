@@ -4,7 +4,7 @@
 import { defaultNetworkSettings } from '../../trace/run.ts';
 import type { WorkProgress } from '../../trace/workProgress.ts';
 import type { ClusterHandle } from './cluster.ts';
-import { emptyRunMetrics, runStartMoment } from './comparison.ts';
+import { type ComparisonSetupChange, emptyRunMetrics, runStartMoment } from './comparison.ts';
 import type { EngineRequest } from './engineProtocol.ts';
 import type { Frame } from './frame.ts';
 import type { UserNoticeContent, NoticeButtonLabel } from './notice.ts';
@@ -55,7 +55,9 @@ export interface PageState {
   readonly failure: string | null;
   /** The engine's fault, or null if the engine is healthy. */
   readonly trouble: EngineOutage | null;
-  /** The second cluster of a comparison, or null if there is no comparison. */
+  /** How the second cluster differs from the first. Set from the moment that a comparison is requested until it ends. */
+  readonly compared: ComparisonSetupChange | null;
+  /** The second cluster of a comparison. Null if there is no comparison, and while that cluster is starting. */
   readonly second: ClusterHandle | null;
   readonly playing: boolean;
   /** The playback speed in virtual seconds per real second, from 1/1000 to 100. Infinity means as fast as possible. */
@@ -82,6 +84,7 @@ export const initialPageState: PageState = {
   phase: 'boot',
   failure: null,
   trouble: null,
+  compared: null,
   second: null,
   playing: false,
   speed: INITIAL_SPEED,

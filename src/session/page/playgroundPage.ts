@@ -314,7 +314,6 @@ class PlaygroundPage implements PageController {
 
   async compare(change: ComparisonSetupChange): Promise<boolean> {
     const { playing } = this.store.getState();
-    this.endComparison();
     this.pause();
     // The second cluster can follow commands, but not edits of a document.
     const { story } = this.first.store.getState();
@@ -329,15 +328,9 @@ class PlaygroundPage implements PageController {
       goTo: (moment: RunIndependentPosition) => this.first.sendRequest({ op: 'follow', moment }, true),
     };
     return runAsPendingOperation(this.store, async () => {
-      try {
-        await this.#comparison.open(delegate, change);
-        if (playing) this.play();
-        return true;
-      } catch (error) {
-        this.notify('bad', { kind: 'twinNotStarted', reason: errorToFailure(error) });
-        this.endComparison();
-        return false;
-      }
+      const opened = await this.#comparison.open(delegate, change);
+      if (opened && playing) this.play();
+      return opened;
     });
   }
 

@@ -41,17 +41,18 @@ export async function openRunWithView(page: PageController, { run, view }: RunWi
 
 /** Captures the page's current selection, speed and comparison. */
 export function captureViewSettings({ store, first }: PageController): SavedViewSettings {
-  const { speed, second } = store.getState();
+  const { speed, compared } = store.getState();
   return {
     selection: first.store.getState().selection,
     speed: speed === Infinity ? null : speed,
-    compared: second?.store.getState().derived?.change ?? null,
+    compared,
   };
 }
 
 /** Applies saved view settings to the page: the playback speed, any side-by-side comparison, and the selected item. */
 export async function restoreViewSettings(page: PageController, { selection, speed, compared }: SavedViewSettings): Promise<void> {
   page.setSpeed(speed ?? Infinity);
-  if (compared !== null) await page.compare(compared);
+  // If the comparison didn't start, the user may have opened another run.
+  if (compared !== null && !(await page.compare(compared))) return;
   if (selection !== null) page.first.select(selection);
 }

@@ -41,7 +41,7 @@ export function OverlayPage({ shows }: { shows: OverlayPageName }) {
     const stops = [
       page.first.store.subscribe((now, before) => now.setup !== before.setup && closeForNewRun()),
       page.store.subscribe(
-        (now, before) => now.second !== before.second && (now.second === null ? closeForNewRun() : showOverlayPage(null)),
+        (now, before) => now.compared !== before.compared && (now.compared === null ? closeForNewRun() : showOverlayPage(null)),
       ),
     ];
     return () => stops.forEach((stop) => stop());

@@ -5,7 +5,7 @@ import { CircleAlert } from 'lucide-react';
 import { Activity, type ComponentType, type DragEvent, type ReactNode, useEffect, useRef, useState } from 'react';
 import type { EngineOutage as Trouble } from '../../session/contract/pageState.ts';
 import { Button } from '../components/Button.tsx';
-import { LoadingFallback, LazyBoundary, lazyComponent, MountWhenIdle } from '../components/lazyComponent.tsx';
+import { LazyBoundary, lazyComponent, MountWhenIdle } from '../components/lazyComponent.tsx';
 import { RetryingSuspense } from '../components/RetryingSuspense.tsx';
 import { type RunFileActions, useRunFiles } from './useRunFiles.ts';
 import { StageHeadline } from '../features/stage/StageHeadline.tsx';
@@ -17,8 +17,7 @@ import { type RunMode, useMode, useRunMode } from '../state/mode.ts';
 import { trackBookmarks } from '../state/storyNavigation.ts';
 import { type DialogName, openDialog, useUiState } from '../state/uiStore.ts';
 import { ErrorBoundary } from './ErrorBoundary.tsx';
-import { Frame } from './frame/Frame.tsx';
-import { TopBar } from './frame/TopBar.tsx';
+import { LoadingMode } from './frame/LoadingMode.tsx';
 import { FreePlay } from './freePlay/FreePlay.tsx';
 import {
   startCurrentRunWatchers,
@@ -221,16 +220,6 @@ const runModes: Readonly<Record<RunMode, ComponentType>> = {
   lab: LabMode,
   recorder: RecorderMode,
 };
-
-/** Keeps the top bar on screen while a mode's code is loading. */
-function LoadingMode() {
-  const { loading } = useWords().app;
-  return (
-    <LoadingFallback>
-      <Frame bar={<TopBar />} column={null} stage={<p className={styles.loading}>{loading}</p>} />
-    </LoadingFallback>
-  );
-}
 
 /** Renders the page's mode, with dialogs and notices above it. */
 export function Shell() {

@@ -26,7 +26,7 @@ export function modeOfRun(state: ClusterState): RunMode {
 /** Returns the mode of the open run, whether or not it is covered. */
 export function useRunMode(): RunMode {
   const mode = useStore(usePage().first.store, modeOfRun);
-  return usePageState(({ second }) => second !== null) ? 'comparison' : mode;
+  return usePageState(({ compared }) => compared !== null) ? 'comparison' : mode;
 }
 
 /** Returns the mode that the user sees. */

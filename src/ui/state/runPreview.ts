@@ -72,7 +72,7 @@ let lastFreePlay: RunWithViewSettings | null = null;
 
 /** Remembers the open run for `returnToFreePlay`, if it is the user's own free play. Call it before another run opens. */
 export function rememberFreePlay(page: PageController): void {
-  const isOwn = previewStore.getState().owner === null && page.store.getState().second === null;
+  const isOwn = previewStore.getState().owner === null && page.store.getState().compared === null;
   if (isOwn && modeOfRun(page.first.store.getState()) === 'freePlay') lastFreePlay = captureRunWithView(page);
 }
 

@@ -157,10 +157,10 @@ export class UserCodeEngineRouter implements UserCodeControls {
     const update = await (needsNewEngine ? this.#moveToNewEngine(request, true) : supervisor.engine.update(request));
     this.#blockedQueries.clear();
     // When the run moves to a new sandboxed engine, restart the comparison, since its second engine may not be able to run user code.
-    const compared = needsNewEngine ? page.store.getState().second?.store.getState().derived?.change : undefined;
-    if (compared !== undefined) page.endComparison();
+    const compared = needsNewEngine ? page.store.getState().compared : null;
+    if (compared !== null) page.endComparison();
     await this.#remakeState.show(update, () => this.#showAsSameRun(update, request, update.remade));
-    if (compared !== undefined) await page.compare(compared);
+    if (compared !== null) await page.compare(compared);
     return 'done';
   }
 

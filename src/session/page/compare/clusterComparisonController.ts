@@ -1,12 +1,11 @@
 // Starts and ends the second cluster of a side-by-side comparison, and decides which of the two clusters has the next event.
 
-import { WATCHDOG_TICK_INTERVAL_MS } from '../../../hosts/worker/watchdogTimer.ts';
 import type { VirtualMs } from '../../../trace/ids.ts';
 import type { ComparisonSetupChange } from '../../contract/comparison.ts';
 import type { EngineChannel } from '../../contract/engineProtocol.ts';
 import type { PageController } from '../../contract/page.ts';
 import type { RefusalOrErrorMessage } from '../../contract/refusalReason.ts';
-import { createEngineClient, type EngineClient, type EngineListener } from '../channel/engineClient.ts';
+import { createEngineClient, type EngineClient, type EngineListener, errorToFailure } from '../channel/engineClient.ts';
 import type { ComparisonClusterDelegate, ComparisonCluster } from './comparisonCluster.ts';
 
 /** Owns the page's second cluster and its simulation worker while two clusters are being compared. */
@@ -17,6 +16,8 @@ export class ClusterComparisonController {
   /** Null if there is no comparison, and while the second cluster is still starting. */
   #second: ComparisonCluster | null = null;
   #engine: EngineClient | null = null;
+  /** Increases whenever a comparison ends, so that its late results and errors can be ignored. */
+  #generation = 0;
 
   constructor(page: PageController, start: () => EngineChannel, onLongCall: EngineListener['onLongCall']) {
     this.#page = page;
@@ -39,32 +40,47 @@ export class ClusterComparisonController {
   }
 
   /**
-   * Starts the second cluster with `change` applied, and brings it to the first cluster's current moment.
-   * @throws RefusedError, EngineFailure or EngineClosedError
+   * Starts the second cluster with `change` applied, and brings it to the first cluster's current moment. Returns false if that
+   * failed, which a notice explains, or if the comparison was ended or replaced in the meantime.
    */
-  async open(delegate: Omit<ComparisonClusterDelegate, 'lost'>, change: ComparisonSetupChange): Promise<void> {
+  async open(delegate: Omit<ComparisonClusterDelegate, 'lost'>, change: ComparisonSetupChange): Promise<boolean> {
     const { first, store } = this.#page;
-    // Loaded on demand, when the user first starts a comparison.
-    const { openComparisonCluster } = await import('./comparisonCluster.ts');
-    const since = first.store.getState().frame;
-    this.#engine = createEngineClient(
-      this.#start(),
-      createSecondEngineListener(this.#page, this.#onLongCall, () => void this.#second?.crashLostNodes(), this.#handleFailure),
-    );
-    const second = await openComparisonCluster({ ...delegate, lost: this.#handleFailure }, this.#engine, change);
-    this.#second = second;
-    first.select(null);
-    store.setState({ second });
-    const { frame } = first.store.getState();
-    if (frame.branch !== since.branch || frame.endEvents !== since.endEvents) await second.open();
+    this.end();
+    const generation = this.#generation;
+    const isCurrent = (): boolean => generation === this.#generation;
+    const lost = (reason: RefusalOrErrorMessage): void => {
+      if (isCurrent() && this.#second !== null) this.#fail('twinLost', reason);
+    };
+    store.setState({ compared: change });
+    try {
+      // Loaded on demand, when the user first starts a comparison.
+      const { ComparisonCluster, createSecondEngineListener } = await import('./comparisonCluster.ts');
+      if (!isCurrent()) return false;
+      const since = first.store.getState().frame;
+      this.#engine = createEngineClient(
+        this.#start(),
+        createSecondEngineListener(this.#page, this.#onLongCall, () => void this.#second?.crashLostNodes(), lost),
+      );
+      const second = new ComparisonCluster({ ...delegate, lost }, this.#engine, change);
+      await second.open();
+      if (!isCurrent()) return false;
+      this.#second = second;
+      first.select(null);
+      store.setState({ second });
+      const { frame } = first.store.getState();
+      if (frame.branch !== since.branch || frame.endEvents !== since.endEvents) await second.open();
+    } catch (error) {
+      if (isCurrent()) this.#fail('twinNotStarted', errorToFailure(error));
+    }
+    return isCurrent();
   }
 
   end(): void {
-    this.#second?.close();
+    this.#generation += 1;
     this.#engine?.close();
     this.#second = null;
     this.#engine = null;
-    if (this.#page.store.getState().second !== null) this.#page.store.setState({ second: null });
+    if (this.#page.store.getState().compared !== null) this.#page.store.setState({ second: null, compared: null });
   }
 
   /** Forwards one beat of the page's watchdog timer to the second engine's client. */
@@ -72,39 +88,8 @@ export class ClusterComparisonController {
     this.#engine?.beat(inTime);
   }
 
-  #handleFailure = (reason: RefusalOrErrorMessage): void => {
-    if (this.#second === null) return;
-    this.#page.notify('bad', { kind: 'twinLost', reason });
+  #fail(kind: 'twinLost' | 'twinNotStarted', reason: RefusalOrErrorMessage): void {
+    this.#page.notify('bad', { kind, reason });
     this.end();
-  };
-}
-
-/**
- * Returns the listener for the second engine. If it is silent the user is offered to end the comparison, and if it dies the
- * comparison ends. `crashLostNodes` and `onDeath` do nothing until the second cluster has started.
- */
-function createSecondEngineListener(
-  page: PageController,
-  onLongCall: EngineListener['onLongCall'],
-  crashLostNodes: () => void,
-  onDeath: (reason: string) => void,
-): EngineListener {
-  return {
-    onSilence: (beats) => {
-      if (beats === null) return;
-      page.notify(
-        'bad',
-        { kind: 'twinSilent', seconds: (beats * WATCHDOG_TICK_INTERVAL_MS) / 1000 },
-        {
-          label: { kind: 'endComparison' },
-          run: () => {
-            page.endComparison();
-          },
-        },
-      );
-    },
-    onDeath,
-    onProcessLost: crashLostNodes,
-    onLongCall,
-  };
+  }
 }

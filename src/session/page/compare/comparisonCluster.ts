@@ -6,6 +6,7 @@
 // command, so command counts are translated between the two: if it refused one of three commands, "after command 3" in the first
 // run is "after command 2" here. If the clusters have different steps, they share only the commands that the user adds.
 
+import { WATCHDOG_TICK_INTERVAL_MS } from '../../../hosts/worker/watchdogTimer.ts';
 import type { RunCommand } from '../../../trace/command.ts';
 import type { EventId, VirtualMs } from '../../../trace/ids.ts';
 import {
@@ -25,7 +26,7 @@ import { translateCommandBetweenRuns } from '../../contract/translateCommand.ts'
 import type { PageController } from '../../contract/page.ts';
 import { emptyFrame } from '../../contract/pageState.ts';
 import type { RefusalOrErrorMessage } from '../../contract/refusalReason.ts';
-import { type EngineClient, errorToFailure } from '../channel/engineClient.ts';
+import { type EngineClient, type EngineListener, errorToFailure } from '../channel/engineClient.ts';
 import { EngineBackedCluster } from '../engineCluster.ts';
 
 /** The callbacks that the second cluster of a side-by-side comparison needs from the main cluster and the page. */
@@ -112,11 +113,6 @@ export class ComparisonCluster extends EngineBackedCluster {
         this.#handleUpdate(await this.engine.update({ op: 'tend' }));
       }),
     );
-  }
-
-  /** Terminates this cluster's workers. */
-  close(): void {
-    this.engine.close();
   }
 
   /** Seeks to an event of this run, and moves the first cluster to the same time. */
@@ -261,21 +257,31 @@ export class ComparisonCluster extends EngineBackedCluster {
 }
 
 /**
- * Creates the second cluster of a side-by-side comparison and brings it to the original cluster's playback position. Closes the
- * new cluster's simulation worker on failure.
- * @throws RefusedError, EngineFailure or EngineClosedError
+ * Returns the listener for the second engine. If it is silent the user is offered to end the comparison, and if it dies the
+ * comparison ends. `crashLostNodes` and `onDeath` do nothing until the second cluster has started.
  */
-export async function openComparisonCluster(
-  delegate: ComparisonClusterDelegate,
-  engine: EngineClient,
-  change: ComparisonSetupChange,
-): Promise<ComparisonCluster> {
-  const second = new ComparisonCluster(delegate, engine, change);
-  try {
-    await second.open();
-    return second;
-  } catch (error) {
-    second.close();
-    throw error;
-  }
+export function createSecondEngineListener(
+  page: PageController,
+  onLongCall: EngineListener['onLongCall'],
+  crashLostNodes: () => void,
+  onDeath: (reason: string) => void,
+): EngineListener {
+  return {
+    onSilence: (beats) => {
+      if (beats === null) return;
+      page.notify(
+        'bad',
+        { kind: 'twinSilent', seconds: (beats * WATCHDOG_TICK_INTERVAL_MS) / 1000 },
+        {
+          label: { kind: 'endComparison' },
+          run: () => {
+            page.endComparison();
+          },
+        },
+      );
+    },
+    onDeath,
+    onProcessLost: crashLostNodes,
+    onLongCall,
+  };
 }

@@ -11,7 +11,6 @@ import { ViolationBar } from '../../features/statusLine/CurrentEvent.tsx';
 import type { OpenStoryState } from '../../features/story/StoryParts.tsx';
 import { StoryPage } from '../../features/story/StoryPage.tsx';
 import { PlayButton } from '../../features/transport/PlayButton.tsx';
-import { useShowsEverything } from '../../state/frameParts.ts';
 import { useLazyDialogWords, useWords } from '../../state/language.tsx';
 import { useLayoutState } from '../../state/layoutStore.ts';
 import { ClusterProvider, useClusterState, useGivenClusterState, usePage, usePageState } from '../../state/PageProvider.tsx';
@@ -25,10 +24,12 @@ interface ComparisonColumnProps {
   readonly second: ClusterHandle;
   /** Null if the user has started the comparison. */
   readonly story: OpenStoryState | null;
+  /** True if a story needs a play button of its own, because no time bar is shown. */
+  readonly hasPlayButton: boolean;
   readonly onDownloadB: () => void;
 }
 
-export function ComparisonColumn({ second, story, onDownloadB }: ComparisonColumnProps) {
+export function ComparisonColumn({ second, story, hasPlayButton, onDownloadB }: ComparisonColumnProps) {
   const { first } = usePage();
   const { regions } = useWords().app;
   const titles = useComparisonLabels(second);
@@ -45,7 +46,11 @@ export function ComparisonColumn({ second, story, onDownloadB }: ComparisonColum
         inspectorHeading={selectsInB ? <ClusterHeading letter="B" title={titles.b} /> : <ClusterHeading letter="A" title={titles.a} />}
       >
         <ClusterProvider cluster={first}>
-          {story === null ? <Description second={second} onDownloadB={onDownloadB} /> : <Story second={second} story={story} />}
+          {story === null ? (
+            <Description second={second} onDownloadB={onDownloadB} />
+          ) : (
+            <Story second={second} story={story} hasPlayButton={hasPlayButton} />
+          )}
           <SuggestedActions away={story !== null} />
         </ClusterProvider>
       </TextColumn>
@@ -53,20 +58,19 @@ export function ComparisonColumn({ second, story, onDownloadB }: ComparisonColum
   );
 }
 
-function Story({ second, story }: { second: ClusterHandle; story: OpenStoryState }) {
+function Story({ second, story, hasPlayButton }: { second: ClusterHandle; story: OpenStoryState; hasPlayButton: boolean }) {
   // A phone has no room for the verdicts below the stages.
   const phone = useLayoutState((state) => state.phone);
   const hasOwnSteps = useHasOwnSteps(second);
-  const hasTimeBar = useShowsEverything() || !phone;
   return (
-    <StoryPage view={story} clusterName="A" playButton={!hasTimeBar && <PlayButton variant="plain" className={styles.play} />}>
+    <StoryPage view={story} clusterName="A" playButton={hasPlayButton && <PlayButton variant="plain" className={styles.play} />}>
       {phone && hasOwnSteps && story.ended && <ComparisonVerdicts second={second} />}
       <RefusedCommands second={second} />
     </StoryPage>
   );
 }
 
-function Description({ second, onDownloadB }: Omit<ComparisonColumnProps, 'story'>) {
+function Description({ second, onDownloadB }: Pick<ComparisonColumnProps, 'second' | 'onDownloadB'>) {
   const words = useLazyDialogWords().compare.panel;
   const titles = useComparisonLabels(second);
   return (

@@ -23,6 +23,7 @@ import { returnToFreePlay } from '../../state/runPreview.ts';
 import { openDialog } from '../../state/uiStore.ts';
 import { ErrorBoundary } from '../ErrorBoundary.tsx';
 import { Frame } from '../frame/Frame.tsx';
+import { LoadingMode } from '../frame/LoadingMode.tsx';
 import { OpenRunTitle } from '../frame/OpenRunTitle.tsx';
 import { TimeBar, TimeBarPlayButton } from '../frame/TimeBar.tsx';
 import timeBar from '../frame/TimeBar.module.css';
@@ -44,7 +45,7 @@ function useTimeBarHeight(second: ClusterHandle): number {
 
 export function ComparisonMode() {
   const second = usePageState((state) => state.second);
-  if (second === null) return null;
+  if (second === null) return <LoadingMode />;
   return (
     <ClusterProvider cluster={second}>
       <WithDownloadOfB second={second} />
@@ -88,7 +89,14 @@ function ComparisonFrame({ second, onDownloadB }: { second: ClusterHandle; onDow
       columnWidth={story === null ? 'normal' : 'medium'}
       phoneTextShare={36}
       bar={<ComparisonTopBar second={second} story={story} more={more} />}
-      column={<ComparisonColumn second={second} story={story} onDownloadB={onDownloadB} />}
+      column={
+        <ComparisonColumn
+          second={second}
+          story={story}
+          hasPlayButton={phone && !everything && !showsAllMetrics}
+          onDownloadB={onDownloadB}
+        />
+      }
       foot={story === null && <PlaybackFooter />}
       stage={
         <ComparisonStages second={second} detailed={everything}>

@@ -46,7 +46,7 @@ function isAlreadyOpen(page: PageController, runId: BuiltInRunId): boolean {
     !('lesson' in shown) &&
     !('comparison' in runId) &&
     builtInRunKey(shown) === builtInRunKey(runId) &&
-    page.store.getState().second === null
+    page.store.getState().compared === null
   );
 }
 

@@ -135,7 +135,7 @@ export class BrowserHistorySync {
 
   /** Returns to the user's run. If they have started a comparison of the trial, that becomes their run instead. */
   #leaveTrial(): void {
-    if (isTrialShown() && this.#page.store.getState().second !== null) {
+    if (isTrialShown() && this.#page.store.getState().compared !== null) {
       this.#cacheCurrentRun();
       previewStore.setState({ owner: null });
       return this.#push(this.#newRun(), '');
