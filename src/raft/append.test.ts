@@ -52,7 +52,7 @@ describe('the append table, follower 1 2', () => {
   });
 });
 
-describe('taking entries', () => {
+describe('handling AppendEntries', () => {
   it('P5.3: a late, shorter message never shortens the log, whatever it carries', () => {
     const node = createTestNode({ log: [1, 1, 1, 1, 1] });
     const before = logTermsOf(node);
@@ -62,7 +62,7 @@ describe('taking entries', () => {
         const outcome = deliver(node, appendEntries({ prevLogIndex, prevLogTerm: Math.min(prevLogIndex, 1), terms }));
         expect(logTermsOf(node)).toEqual(before);
         expect(outcome.persist).toEqual([]);
-        // It proves no more than it carries, however much more the log holds.
+        // matchIndex covers only the entries in the message, even if the log is longer.
         expect(replyOf(outcome)).toMatchObject({ success: true, matchIndex: prevLogIndex + count });
       }
     }
@@ -105,17 +105,17 @@ describe('taking entries', () => {
     expect(noteKindsOf(outcome)).toEqual(['steppedDown', 'leaderKnown', 'heartbeatAccepted']);
     expect([node.role, node.leaderId, node.votes]).toEqual(['follower', 'S2', {}]);
     expect(noteValuesOf(outcome, 'steppedDown')).toEqual({ from: 'candidate', currentTerm: 1, messageTerm: 1 });
-    // Its term and its vote are what they were.
+    // Its term and vote are unchanged.
     expect(outcome.persist).toEqual([]);
   });
 
-  it('P5.2: two leaders of one term cannot be: the node stops rather than go on', () => {
+  it('P5.2: a leader throws on a message from another leader of the same term', () => {
     const node = createTestNode();
     electLeader(node);
     expect(() => deliver(node, appendEntries())).toThrow(/S1 leads term 1 and hears S2 lead it too/);
   });
 
-  it('P5.2: says of each heartbeat whose it is', () => {
+  it('P5.2: records the leader and term of each heartbeat', () => {
     const node = createTestNode();
     const heard = (
       [
@@ -139,7 +139,7 @@ describe('taking entries', () => {
     expect(noteValuesOf(deliver(createTestNode(), appendEntries()), 'leaderKnown')).toEqual({ leader: 'S2', term: 1 });
   });
 
-  it('P5.3: what takes an entry’s place is the entry of the message, of whichever term', () => {
+  it('P5.3: the truncated note gives the new entry’s term, and is not recorded for a heartbeat', () => {
     const outcome = deliver(createTestNode({ log: [1, 2] }), appendEntries({ term: 5, prevLogIndex: 1, prevLogTerm: 1, terms: [3, 4] }));
     expect(noteValuesOf(outcome, 'truncated')).toEqual({ from: 2, to: 2, haveTerm: 2, newTerm: 3 });
     const broken: Rules = { ...paperRules, truncationPoint: ({ prevLogIndex }) => prevLogIndex + 1 };
@@ -152,7 +152,7 @@ describe('taking entries', () => {
     expect(noteKindsOf(heartbeat)).not.toContain('truncated');
   });
 
-  it('P5.3: a learner takes entries as a follower does', () => {
+  it('P5.3: a learner appends entries like a follower', () => {
     const node = createTestNode({ id: 'S4', learners: ['S4'] });
     expect(replyOf(deliver(node, appendEntries({ to: 'S4', terms: [1] }))).success).toBe(true);
     expect([node.role, logTermsOf(node)]).toEqual(['learner', [1]]);
@@ -168,7 +168,7 @@ describe('after compaction', () => {
     return node;
   }
 
-  it('P7: what is compacted was committed, so it agrees: only what comes after it is taken', () => {
+  it('P7: AppendEntries skips compacted entries and appends only the new ones', () => {
     const node = compacted();
     const outcome = deliver(node, appendEntries({ prevLogIndex: 1, prevLogTerm: 1, terms: [1, 1, 1, 1, 1] }));
     expect(replyOf(outcome)).toMatchObject({ success: true, matchIndex: 6 });
@@ -176,7 +176,7 @@ describe('after compaction', () => {
     expect(outcome.persist).toMatchObject([{ truncateFrom: null, append: entriesWithTerms([1], 6) }]);
   });
 
-  it('P7: nor are terms compared there: a message that begins before proves no conflict', () => {
+  it('P7: the terms of compacted entries are not checked for conflicts', () => {
     const node = compacted();
     const outcome = deliver(node, appendEntries({ term: 9, prevLogIndex: 0, prevLogTerm: 0, terms: [8, 8, 8, 1] }));
     expect([replyOf(outcome).success, node.log.snapshotIndex, logTermsOf(node)]).toEqual([true, 3, [1, 1]]);
@@ -186,14 +186,14 @@ describe('after compaction', () => {
     expect(noteValuesOf(outcome, 'appended')).toEqual({ from: 5, to: 4, already: 4 });
   });
 
-  it('P5.3: at the snapshot’s end they are', () => {
+  it('P5.3: prevLogTerm is still checked at the snapshot’s last index', () => {
     const outcome = deliver(compacted(), appendEntries({ term: 9, prevLogIndex: 3, prevLogTerm: 2 }));
     expect(noteValuesOf(outcome, 'appendRefused')).toMatchObject({ prevLogIndex: 3, prevLogTerm: 2, haveTerm: 1 });
   });
 });
 
-describe('the rule where to cut', () => {
-  it('P5.3: is told the first conflict, or that there is none', () => {
+describe('the truncationPoint rule', () => {
+  it('P5.3: receives the index of the first conflict, or null', () => {
     const told: LogTruncationFacts[] = [];
     const rules: Rules = {
       ...paperRules,
@@ -211,15 +211,15 @@ describe('the rule where to cut', () => {
     ]);
   });
 
-  it('P5.3: broken, cuts nothing where nothing is', () => {
+  it('P5.3: causes no truncation if it returns an index beyond the log', () => {
     const rules: Rules = { ...paperRules, truncationPoint: ({ prevLogIndex }) => prevLogIndex + 1 };
     const outcome = deliver(createTestNode({ log: [1] }), appendEntries({ prevLogIndex: 1, prevLogTerm: 1, terms: [1] }), 0, rules);
     expect(noteKindsOf(outcome)).not.toContain('truncated');
   });
 });
 
-describe('the refusal’s hint', () => {
-  it('P5.3: beyond the end: where the log ends', () => {
+describe('the conflict hint of a rejected AppendEntries', () => {
+  it('P5.3: is the index after the last entry if the log is too short', () => {
     const reply = replyOf(deliver(createTestNode({ log: [1, 1] }), appendEntries({ term: 2, prevLogIndex: 7, prevLogTerm: 2 })));
     expect(reply).toMatchObject({ success: false, conflictTerm: null, conflictIndex: 3 });
   });
@@ -250,7 +250,7 @@ describe('the order of disk and answer', () => {
     ]);
   });
 
-  it('P Fig. 2: where term and vote are written apart, a bug, the log goes with the last write', () => {
+  it('P Fig. 2: if a broken rule writes term and vote separately, log changes go in the last write', () => {
     const rules: Rules = { ...paperRules, hardStateWrites: (state) => [{ ...state, votedFor: null }, state] };
     const node = createTestNode({ log: [1, 1] });
     deliver(node, appendEntries({ term: 2, prevLogIndex: 1, prevLogTerm: 1, terms: [2] }), 0, rules);
@@ -269,7 +269,7 @@ describe('the order of disk and answer', () => {
     expect(campaigning.writes.map(({ selfVoteTerm }) => selfVoteTerm)).toEqual([null, 1]);
   });
 
-  it('P Fig. 2: the rule of what is written is told what was and what is', () => {
+  it('P Fig. 2: hardStateWrites receives the new and the previous hard state', () => {
     const told: unknown[] = [];
     const rules: Rules = {
       ...paperRules,
@@ -287,14 +287,14 @@ describe('the order of disk and answer', () => {
     ]);
   });
 
-  it('P Fig. 2: a vote that a broken rule takes back is taken back on disk, too', () => {
+  it('P Fig. 2: a vote cleared by a broken rule is also cleared on disk', () => {
     const rules: Rules = { ...paperRules, voteAfterTermChange: () => null };
     const node = createTestNode();
     feedInput(node, { kind: 'campaign' }, 0, rules);
     expect(deliver(node, appendEntries(), 0, rules).persist).toMatchObject([{ hardState: { currentTerm: 1, votedFor: null } }]);
   });
 
-  it('P Fig. 2: an answer that repeats a promise still waits for the write that carries it', () => {
+  it('P Fig. 2: the reply to a duplicate RequestVote also waits for the pending write', () => {
     const node = createTestNode();
     deliver(node, requestVote());
     const again = deliver(node, requestVote());
@@ -308,20 +308,20 @@ describe('the order of disk and answer', () => {
     expect(deliver(node, appendReply()).persist).toEqual([]);
   });
 
-  it('P Fig. 2: durableIndex follows the writes, also across a cut that a later write carries', () => {
+  it('P Fig. 2: durableIndex advances with completed writes, excluding entries truncated since', () => {
     const node = createTestNode({ log: [1] });
     deliver(node, appendEntries({ prevLogIndex: 1, prevLogTerm: 1, terms: [1, 1, 1] }));
     expect(node.durableIndex).toBe(1);
     deliver(node, appendEntries({ from: 'S3', term: 2, prevLogIndex: 2, prevLogTerm: 1, terms: [2] }));
     expect([logTermsOf(node), node.durableIndex]).toEqual([[1, 1, 2], 1]);
-    // The first write has put 2–4 on disk, of which 3 and 4 are cut by now.
+    // The first write puts entries 2–4 on disk, but 3 and 4 have since been truncated.
     feedInput(node, { kind: 'persisted', write: 1 });
     expect(node.durableIndex).toBe(2);
     feedInput(node, { kind: 'persisted', write: 2 });
     expect(node.durableIndex).toBe(3);
   });
 
-  it('P Fig. 2: a cut takes durability back at once', () => {
+  it('P Fig. 2: truncation lowers durableIndex immediately', () => {
     const node = createTestNode({ log: [1, 1, 1] });
     deliver(node, appendEntries({ term: 2, prevLogIndex: 1, prevLogTerm: 1, terms: [2] }));
     expect(node.durableIndex).toBe(1);
@@ -330,13 +330,13 @@ describe('the order of disk and answer', () => {
   });
 });
 
-describe('the reasons for an accepted message', () => {
+describe('the notes for an accepted AppendEntries', () => {
   it('name the election timer’s rule for a heartbeat', () => {
     const { notes } = deliver(createTestNode({ term: 1 }), appendEntries());
     expect(notes).toContainEqual({ what: 'heartbeatAccepted', rule: 'resetsElectionTimer', values: { leader: 'S2', term: 1 } });
   });
 
-  it('say so when the reply acknowledges less than the log holds', () => {
+  it('include ackedLess when the reply acknowledges only part of the log', () => {
     const outcome = deliver(createTestNode({ log: [1, 1, 1] }), appendEntries({ prevLogIndex: 1, prevLogTerm: 1 }));
     expect(noteValuesOf(outcome, 'ackedLess')).toEqual({ leader: 'S2', acked: 1, lastLogIndex: 3 });
   });

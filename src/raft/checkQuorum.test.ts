@@ -27,8 +27,8 @@ function leading(is: TestNodeSpec = {}, now = 1000): RaftNode {
   return node;
 }
 
-describe('a leader that hears no majority', () => {
-  it('T6.2: steps down in the same term after the least election timeout', () => {
+describe('a leader with CheckQuorum', () => {
+  it('T6.2: steps down in the same term after the minimum election timeout without a majority', () => {
     const node = leading();
     expect(feedInput(node, { kind: 'heartbeat' }, 1100).deadline).toBe(1150);
     expect(noteKindsOf(feedInput(node, { kind: 'timer' }, 1149))).toEqual([]);
@@ -38,7 +38,7 @@ describe('a leader that hears no majority', () => {
     expect(node.electionDeadline).toBe(1150 + node.electionTimeoutMs);
   });
 
-  it('T6.2: goes on as long as a majority answers, and looks again a timeout after the last answer of it', () => {
+  it('T6.2: stays leader while a majority replies, and checks again one timeout after the majority’s last contact', () => {
     const node = leading({ voters: ['S1', 'S2', 'S3', 'S4', 'S5'] });
     deliver(node, appendReply({ from: 'S2', matchIndex: 0 }), 1040);
     deliver(node, appendReply({ from: 'S3', matchIndex: 0 }), 1090);
@@ -53,33 +53,33 @@ describe('a leader that hears no majority', () => {
     expect(noteValuesOf(outcome, 'quorumLost')).toEqual({ term: 1, heard: 2, needed: 3, timeoutMs: 150 });
   });
 
-  it('T6.2: a refusal is an answer, too', () => {
+  it('T6.2: counts a rejection as contact', () => {
     const node = leading();
     deliver(node, appendReply({ success: false, matchIndex: 0 }), 1100);
     feedInput(node, { kind: 'timer' }, 1150);
     expect([node.role, node.quorumDeadline]).toEqual(['leader', 1250]);
   });
 
-  it('T6.2: learners don’t make it a majority', () => {
+  it('T6.2: does not count learners towards the majority', () => {
     const node = leading({ voters: ['S1', 'S2'], learners: ['S3'] });
     deliver(node, appendReply({ from: 'S3', matchIndex: 0 }), 1140);
     feedInput(node, { kind: 'timer' }, 1150);
     expect(node.role).toBe('follower');
   });
 
-  it('T6.2: a single voter always hears itself', () => {
+  it('T6.2: stays leader if it is the only voter', () => {
     const node = leading({ voters: ['S1'] });
     feedInput(node, { kind: 'timer' }, 1150);
     expect([node.role, node.quorumDeadline]).toEqual(['leader', 1300]);
   });
 
-  it('T6.2: is looked for when the clock is moved, while heartbeats wait for their timer', () => {
+  it('T6.2: checks the quorum on a clock input, without sending heartbeats', () => {
     const node = leading();
     expect(noteKindsOf(feedInput(node, { kind: 'clock' }, 5000))).toEqual(['quorumLost']);
     expect(node.role).toBe('follower');
   });
 
-  it('T6.2: with the option off it leads for ever', () => {
+  it('T6.2: does not step down when the option is off', () => {
     const node = createTestNode();
     electLeader(node, 1000);
     expect(node.quorumDeadline).toBeNull();
@@ -88,10 +88,10 @@ describe('a leader that hears no majority', () => {
   });
 });
 
-describe('a node that hears a leader', () => {
+describe('leader stickiness at a node with a recent leader', () => {
   const message = requestVote({ from: 'S3', term: 7 });
 
-  it('P6, T4.2.3: passes over a vote request within the least timeout: no answer, and no term taken over', () => {
+  it('P6, T4.2.3: ignores RequestVote within the minimum election timeout, without replying or adopting the term', () => {
     const node = watching();
     deliver(node, appendEntries(), 1000);
     const outcome = deliver(node, message, 1149);
@@ -108,34 +108,34 @@ describe('a node that hears a leader', () => {
     expect([node.currentTerm, node.votedFor]).toEqual([7, 'S3']);
   });
 
-  it('T3.10: doesn’t pass over one that the leader asked for', () => {
+  it('T3.10: does not ignore the RequestVote of a leadership transfer', () => {
     const node = watching();
     deliver(node, appendEntries(), 1000);
     deliver(node, { ...message, transfer: true }, 1010);
     expect([node.currentTerm, node.votedFor]).toEqual([7, 'S3']);
   });
 
-  it('P5.1: answers a request of an earlier term, so that the asker learns the term', () => {
+  it('P5.1: rejects a stale RequestVote with the current term', () => {
     const node = watching({ term: 9 });
     deliver(node, appendEntries({ term: 9 }), 1000);
     const outcome = deliver(node, message, 1010);
     expect(outcome.sendAfterPersist).toMatchObject([{ type: 'RequestVoteReply', term: 9, voteGranted: false }]);
   });
 
-  it('P6: passes over a request of its own term, too', () => {
+  it('P6: also ignores a RequestVote for the current term', () => {
     const node = watching({ term: 7 });
     deliver(node, appendEntries({ term: 7 }), 1000);
     expect(noteKindsOf(deliver(node, message, 1010))).toEqual(['voteIgnored']);
   });
 
-  it('P6: with the option off it takes part in every election', () => {
+  it('P6: does not apply with CheckQuorum off', () => {
     const node = createTestNode();
     deliver(node, appendEntries(), 1000);
     deliver(node, message, 1001);
     expect(node.votedFor).toBe('S3');
   });
 
-  it('P6: hears none until one speaks; a node that campaigns believes in none once it has kept its promise', () => {
+  it('P6: does not apply before the first heartbeat, or to a node that campaigns after the timeout', () => {
     const passesOverAll: Rules = { ...paperRules, ignoresVoteRequest: () => true };
     for (const rules of [paperRules, passesOverAll]) {
       const fresh = watching();
@@ -151,7 +151,7 @@ describe('a node that hears a leader', () => {
     }
   });
 
-  it.each([false, true])('T6.4.1: keeps what it promised that leader, though it is told to campaign (asking first: %s)', (asksFirst) => {
+  it.each([false, true])('T6.4.1: still applies after a forced campaign (PreVote: %s)', (asksFirst) => {
     const node = watching({ options: { preVote: asksFirst } });
     deliver(node, appendEntries(), 1000);
     feedInput(node, { kind: 'campaign' }, 1010);
@@ -163,7 +163,7 @@ describe('a node that hears a leader', () => {
     expect([node.currentTerm, node.votedFor]).toEqual([7, 'S3']);
   });
 
-  it('T3.10: owes nothing to a leader that told it to campaign', () => {
+  it('T3.10: ends when the leader sends TimeoutNow', () => {
     const node = watching();
     deliver(node, appendEntries(), 1000);
     deliver(node, timeoutNow(), 1010);
@@ -172,7 +172,7 @@ describe('a node that hears a leader', () => {
     expect([node.currentTerm, node.votedFor]).toEqual([7, 'S3']);
   });
 
-  it('P6: a leader passes over requests while a majority answers it', () => {
+  it('P6: makes a leader ignore RequestVote while a majority replies to it', () => {
     const node = leading();
     deliver(node, appendReply({ matchIndex: 0 }), 1100);
     const outcome = deliver(node, message, 1249);
@@ -193,7 +193,7 @@ describe('a node that is told to campaign before its promise to a leader is over
   }
   const vote = (from: string) => requestVoteReply({ from, term: 2, forTerm: 2 });
 
-  it('T6.4.1: doesn’t win by its own vote until then', () => {
+  it('T6.4.1: does not count its own vote until stickiness expires', () => {
     const node = campaigning();
     expect(node.votes).toEqual({ S1: true });
     const held = deliver(node, vote('S3'), 1020);
@@ -206,36 +206,36 @@ describe('a node that is told to campaign before its promise to a leader is over
     expect([node.role, node.currentTerm, node.ownVoteAt]).toEqual(['leader', 2, null]);
   });
 
-  it('T6.4.1: ignores other candidates until then, but refuses one of its own term as usual', () => {
+  it('T6.4.1: ignores candidates of later terms, but rejects one of its own term as usual', () => {
     expect(noteKindsOf(deliver(campaigning(), requestVote({ from: 'S3', term: 3 }), 1149))).toEqual(['voteIgnored']);
     expect(noteKindsOf(deliver(campaigning(), requestVote({ from: 'S3', term: 2 }), 1149))).toEqual(['voteRefused']);
   });
 
-  it('is held back only as far as the rule says', () => {
+  it('delays its own vote only within the timeout, and only if ignoresVoteRequest returns true', () => {
     const [early, late] = [campaigning(), campaigning()];
     deliver(early, vote('S3'), 1020, { ...paperRules, ignoresVoteRequest: () => false });
     deliver(late, vote('S3'), 1150, { ...paperRules, ignoresVoteRequest: () => true });
     expect([early.role, late.role]).toEqual(['leader', 'leader']);
   });
 
-  it('reports no leader once the promise is over', () => {
+  it('reports no leader contact once stickiness has expired', () => {
     expect(noteValuesOf(deliver(campaigning(), preVote({ from: 'S3', term: 3 }), 1150), 'preVoteGranted').heardMsAgo).toBeNull();
   });
 
-  it('T6.4.1: wins by its own vote from the moment that the promise is over', () => {
+  it('T6.4.1: counts its own vote as soon as stickiness expires', () => {
     const node = campaigning();
     deliver(node, vote('S3'), 1150);
     expect(node.role).toBe('leader');
   });
 
-  it('T6.4.1: wins by those of others, which have promised nothing any more', () => {
+  it('T6.4.1: wins immediately if the other nodes’ votes form a majority', () => {
     const node = campaigning();
     deliver(node, vote('S3'), 1020);
     deliver(node, vote('S2'), 1030);
     expect([node.role, node.ownVoteAt]).toEqual(['leader', null]);
   });
 
-  it('T6.4.1: waits no longer when it hears of a later term, or campaigns anew', () => {
+  it('T6.4.1: cancels its delayed vote on a higher term or a new campaign', () => {
     for (const leave of [
       (node: RaftNode) => deliver(node, requestVoteReply({ from: 'S2', term: 9, forTerm: 2, voteGranted: false }), 1030),
       (node: RaftNode) => feedInput(node, { kind: 'campaign' }, 1030),
@@ -248,7 +248,7 @@ describe('a node that is told to campaign before its promise to a leader is over
     }
   });
 
-  it('T3.10: wins at once when that leader told it to, and promised nobody anything where the option is off', () => {
+  it('T3.10: counts its own vote immediately after TimeoutNow, or with CheckQuorum off', () => {
     const told = watching();
     deliver(told, appendEntries(), 1000);
     deliver(told, timeoutNow(), 1010);
@@ -262,13 +262,13 @@ describe('a node that is told to campaign before its promise to a leader is over
 });
 
 describe('leader stickiness', () => {
-  it('is reported by a learner too, long after the last heartbeat', () => {
+  it('has expired at a learner long after the last heartbeat, whose age is still reported', () => {
     const learner = watching({ voters: ['S2', 'S3'], learners: ['S1'] });
     deliver(learner, appendEntries(), 1000);
     expect(noteValuesOf(deliver(learner, preVote({ from: 'S3', term: 2 }), 1400), 'preVoteGranted').heardMsAgo).toBe(400);
   });
 
-  it('binds a node again when its candidacy by TimeoutNow has ended', () => {
+  it('applies again after a candidacy started by TimeoutNow has ended', () => {
     const node = watching({ term: 1, options: { preVote: true } });
     deliver(node, timeoutNow(), 1000);
     deliver(node, appendEntries({ from: 'S3', term: 2 }), 1010);

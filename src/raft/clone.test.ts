@@ -14,11 +14,11 @@ function busyLeader(): RaftNode {
   return node;
 }
 
-it('gives an equal node', () => {
+it('cloneNode returns an equal node', () => {
   expect(cloneNode(busyLeader())).toEqual(busyLeader());
 });
 
-it('goes on by itself, whichever side moves', () => {
+it('a cloned node is unaffected by the original’s steps, and reaches the same state on the same input', () => {
   const moves: ((node: RaftNode) => void)[] = [
     (node) => persistAll(node),
     (node) => deliver(node, appendReply({ matchIndex: 2 })),
@@ -41,7 +41,7 @@ it('goes on by itself, whichever side moves', () => {
   }
 });
 
-it('survives structured cloning, as it is posted to workers', () => {
+it('a node survives structuredClone, which posting it to a worker requires', () => {
   const node = busyLeader();
   expect(structuredClone(node)).toEqual(node);
 });

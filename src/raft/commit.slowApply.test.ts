@@ -7,7 +7,7 @@ const applyMs = [10, 10] as const;
 const commit = (node: RaftNode, leaderCommit: number, now: number) =>
   feedInput(node, { kind: 'message', message: appendEntries({ terms: [1, 1], leaderCommit }), applyMs }, now);
 
-it('applies one entry at a time', () => {
+it('a slow state machine applies one entry at a time', () => {
   const node = createTestNode();
   expect(noteValuesOf(commit(node, 1, 0), 'applyStarted')).toEqual({ index: 1, forMs: 10 });
   commit(node, 2, 5);
@@ -20,13 +20,13 @@ it('applies one entry at a time', () => {
   expect(at(20)).toEqual([2, null]);
 });
 
-it('applies the rest at once when it is no longer slow', () => {
+it('the remaining entries are applied at once when the state machine is no longer slow', () => {
   const node = createTestNode();
   commit(node, 2, 0);
   expect(noteValuesOf(feedInput(node, { kind: 'timer' }, 10), 'applied')).toMatchObject({ from: 1, to: 2 });
 });
 
-it('holds a lease read until everything committed is applied, and uses no lease that a peer may break', () => {
+it('a lease read waits until committed entries are applied, and does not use a lease that is unsafe with a peer', () => {
   const node = createTestNode({ options: { checkQuorum: true } });
   electLeader(node);
   feedInput(node, { kind: 'message', message: appendReply({ round: node.round }), applyMs });

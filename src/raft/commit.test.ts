@@ -52,7 +52,7 @@ describe('the leader', () => {
     feedInput(node, { kind: 'propose', request: 1, command: setXCommand });
     for (const from of ['S2', 'S3', 'S4']) deliver(node, appendReply({ from }));
     expect(node.commitIndex).toBe(1);
-    // Its own copy comes later and commits nothing again.
+    // Its own write completes later and doesn't commit the entry again.
     const [late] = persistAll(node);
     expect(late && [noteKindsOf(late), noteValuesOf(late, 'durable')]).toEqual([['durable'], { lastIndex: 1 }]);
   });
@@ -72,13 +72,13 @@ describe('the leader', () => {
     expect([node.commitIndex, node.lastApplied]).toEqual([3, 3]);
   });
 
-  it('P8: the no-op of its term commits what lies before', () => {
+  it('P8: commits earlier entries by committing its no-op', () => {
     const node = leaderOf([1, 2], true);
     for (const from of ['S2', 'S3']) deliver(node, appendReply({ from, term: 3, matchIndex: 3 }));
     expect(node.commitIndex).toBe(3);
   });
 
-  it('P5.3: the commit index is the majority’s, not the fastest’s', () => {
+  it('P5.3: sets commitIndex to the highest index replicated on a majority', () => {
     const node = leaderOf([]);
     for (let request = 1; request <= 5; request += 1) feedInput(node, { kind: 'propose', request, command: setXCommand });
     persistAll(node);
@@ -113,13 +113,13 @@ describe('the leader', () => {
     expect(joint.commitIndex).toBe(0);
     deliver(joint, appendReply({ from: 'S5' }));
     expect(joint.commitIndex).toBe(1);
-    // No entry brought this configuration, so none ends it.
+    // This joint configuration didn't come from a log entry, so the leader appends no entry to leave it.
     expect(joint.log.entries).toHaveLength(1);
   });
 });
 
 describe('a leader that steps down', () => {
-  it('T6.4: a read through the log that its leader lost took no effect; an entry that changes nothing may', () => {
+  it('T6.4: refuses pending log reads, and reports pending proposals as unknown, even no-ops', () => {
     const node = leaderOf([]);
     feedInput(node, { kind: 'propose', request: 1, command: null });
     feedInput(node, { kind: 'read', request: 2, key: 'x', mode: 'log' });
@@ -132,7 +132,7 @@ describe('a leader that steps down', () => {
     ]);
   });
 
-  it('P8: tells each of its clients that it can’t know', () => {
+  it('P8: replies with status unknown to every pending proposal', () => {
     const node = leaderOf([]);
     for (const request of [1, 2, 3]) feedInput(node, { kind: 'propose', request, command: setXCommand });
     const outcome = deliver(node, requestVoteReply({ term: 9, voteGranted: false }));
@@ -142,7 +142,7 @@ describe('a leader that steps down', () => {
 });
 
 describe('a follower', () => {
-  it('P Fig. 2: commits min(leaderCommit, last index that this message proves)', () => {
+  it('P Fig. 2: commits min(leaderCommit, index of the last new entry)', () => {
     // A tail that no leader has confirmed: the heartbeat proves nothing beyond prevLogIndex.
     const node = createTestNode({ log: [1, 1, 2, 2] });
     const outcome = deliver(node, appendEntries({ term: 3, prevLogIndex: 2, prevLogTerm: 1, leaderCommit: 4 }));
@@ -152,7 +152,7 @@ describe('a follower', () => {
     expect(node.commitIndex).toBe(4);
   });
 
-  it('P Fig. 2: commits nothing on a refusal, and never goes back', () => {
+  it('P Fig. 2: commits nothing from a rejected AppendEntries, and never lowers commitIndex', () => {
     const node = createTestNode({ log: [1, 1] });
     deliver(node, appendEntries({ prevLogIndex: 2, prevLogTerm: 1, leaderCommit: 2 }));
     expect(node.commitIndex).toBe(2);
@@ -161,7 +161,7 @@ describe('a follower', () => {
     expect(node.commitIndex).toBe(2);
   });
 
-  it('P Fig. 2: a late message that proves less commits nothing, whatever its leader has committed', () => {
+  it('P Fig. 2: ignores leaderCommit in a late message that ends at or before commitIndex', () => {
     const node = createTestNode({ log: [1, 1, 1], commitIndex: 2 });
     for (const count of [0, 1, 2]) {
       const outcome = deliver(node, appendEntries({ terms: new Array<number>(count).fill(1), leaderCommit: 3 }));
@@ -169,7 +169,7 @@ describe('a follower', () => {
     }
   });
 
-  it('P5.3: never commits by counting, not even as the only voter: who leads may be another', () => {
+  it('P5.3: never commits by counting replicas, even as the only voter', () => {
     const node = createTestNode({ voters: ['S1'], log: [1] });
     deliver(node, requestVote({ lastLogTerm: 1, lastLogIndex: 1 }));
     const [outcome] = persistAll(node);
@@ -193,7 +193,7 @@ describe('a follower', () => {
     expect(node.dict.get('k')).toBe('2@1');
   });
 
-  it('P Fig. 2: a prepared commit index is applied at the start', () => {
+  it('P Fig. 2: applies entries up to a given initial commitIndex on startup', () => {
     const node = createTestNode({ log: [1, 1], commitIndex: 1 });
     expect([node.commitIndex, node.lastApplied, node.dict.get('k')]).toEqual([1, 1, '1@1']);
   });

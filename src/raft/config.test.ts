@@ -25,8 +25,8 @@ function append(term: Term, prevLogIndex: LogIndex, prevLogTerm: Term, entries: 
   return { ...appendEntries({ term, prevLogIndex, prevLogTerm, leaderCommit }), entries };
 }
 
-describe('the configuration in force', () => {
-  it('P6: is the latest of the log up to an index, then the snapshot’s, then the first', () => {
+describe('the active configuration', () => {
+  it('P6: is the latest one in the log up to an index, else the snapshot’s, else the initial one', () => {
     const entries = [...entriesWithTerms([1]), entry(2, 1, wide), ...entriesWithTerms([1], 3), entry(4, 1, narrow)];
     const log = { entries, snapshotIndex: 0, snapshotTerm: 0 };
     const inForce = [0, 1, 2, 3, 4].map((upTo) => configAt(log, null, boot, upTo));
@@ -42,11 +42,11 @@ describe('the configuration in force', () => {
     expect([3, 4].map((upTo) => configAt(rest, snapshot, boot, upTo).index)).toEqual([2, 4]);
   });
 
-  it('P6: is joint when an old half has to agree', () => {
+  it('P6: is joint when it has outgoing voters', () => {
     expect([isJoint(boot), isJoint({ ...boot, votersOutgoing: ['S9'] })]).toEqual([false, true]);
   });
 
-  it('P6: is the same when all three lists are', () => {
+  it('P6: equals another only if voters, outgoing voters and learners all match', () => {
     const [a, b] = [
       ['S1', 'S2'],
       ['S1', 'S3'],
@@ -58,7 +58,7 @@ describe('the configuration in force', () => {
     }
   });
 
-  it('P6: takes effect on a follower when the entry comes, committed or not: the last of several', () => {
+  it('P6: is the last one that a follower has appended, even if uncommitted', () => {
     const node = createTestNode();
     const outcome = deliver(node, append(1, 0, 0, [entry(1, 1, wide), entry(2, 1, narrow), ...entriesWithTerms([1], 3)]));
     expect([node.config, node.configIndex, node.commitIndex]).toEqual([narrow, 2, 0]);
@@ -66,7 +66,7 @@ describe('the configuration in force', () => {
     expect(noteKindsOf(outcome).filter((what) => what === 'configInForce')).toHaveLength(1);
   });
 
-  it('P6: what the log had already isn’t taken again', () => {
+  it('P6: is not adopted again when its entry is resent', () => {
     const node = createTestNode();
     const entries = [entry(1, 1, wide), ...entriesWithTerms([1], 2)];
     deliver(node, append(1, 0, 0, entries));
@@ -76,7 +76,7 @@ describe('the configuration in force', () => {
     expect(noteKindsOf(deliver(node, append(1, 0, 0, entries)))).not.toContain('configInForce');
   });
 
-  it('P6: is the one before when the entry is cut', () => {
+  it('P6: reverts to the previous one when its entry is truncated', () => {
     const node = createTestNode();
     deliver(node, append(1, 0, 0, [...entriesWithTerms([1]), entry(2, 1, wide), entry(3, 1, narrow)]));
     const outcome = deliver(node, append(2, 2, 1, entriesWithTerms([2], 3)));
@@ -88,8 +88,8 @@ describe('the configuration in force', () => {
   });
 });
 
-describe('a node’s place in it', () => {
-  it('T4.2.1: a learner that is promoted, and a voter that is not one any more, at once', () => {
+describe('a node’s role in the configuration', () => {
+  it('T4.2.1: promotion to voter and demotion to learner take effect on append', () => {
     const node = createTestNode({ id: 'S4', learners: ['S4'] });
     expect([node.role, node.electionDeadline]).toEqual(['learner', null]);
     deliver(node, append(1, 0, 0, [entry(1, 1, wide)]), 100);
@@ -98,7 +98,7 @@ describe('a node’s place in it', () => {
     expect(node.role).toBe('learner');
   });
 
-  it('T4.2.2: one that leaves waits for elections until that is committed: it may hold the only copy', () => {
+  it('T4.2.2: a removed voter keeps its election timer until the removal is committed', () => {
     const node = createTestNode();
     deliver(node, append(1, 0, 0, [entry(1, 1, narrow)]), 100);
     expect([node.role, node.electionDeadline]).toEqual(['follower', 100 + node.electionTimeoutMs]);
@@ -111,23 +111,23 @@ describe('a node’s place in it', () => {
     expect(noteKindsOf(feedInput(node, { kind: 'campaign' }, 5000))).toEqual(['campaignIgnored']);
   });
 
-  it('T4.2.2: nobody who was never a voter waits for elections', () => {
+  it('T4.2.2: a node that was never a voter has no election timer', () => {
     const node = createTestNode({ id: 'S9' });
     expect(node.electionDeadline).toBeNull();
     deliver(node, { ...append(1, 0, 0, [entry(1, 1, wide)]), to: 'S9' }, 100);
     expect(node.electionDeadline).toBeNull();
   });
 
-  it('P6: a voter of one half is a voter, though the other makes it a learner', () => {
+  it('P6: an outgoing voter is still a voter, even if it is also listed as a learner', () => {
     const node = createTestNode({ id: 'S4', votersOutgoing: ['S4'], learners: ['S4'] });
     expect([node.role, node.electionDeadline === null]).toEqual(['follower', false]);
   });
 
-  it('P5.2: a configuration that doesn’t change a node’s place leaves its timer alone', () => {
+  it('P5.2: a configuration that keeps the node’s role does not restart its election timer', () => {
     const node = createTestNode();
     deliver(node, append(1, 0, 0, []), 100);
     const { electionDeadline, electionTimeoutMs } = node;
-    // Hearing the leader restarts it once, adopting the configuration not again.
+    // The AppendEntries restarts the timer once. Adopting the configuration must not restart it again.
     deliver(node, append(1, 0, 0, [entry(1, 1, wide)]), 100);
     const once = createTestNode();
     deliver(once, append(1, 0, 0, []), 100);

@@ -11,7 +11,7 @@ const without = (id: string): Configuration => ({
   learners: [],
 });
 
-/** S1 of three, which S2 has told of a configuration that leaves `id` out. */
+/** S1 of three nodes, after receiving from S2 a configuration that removes `id`. */
 function told(id: string, leaderCommit = 0): RaftNode {
   const node = createTestNode();
   const entries = [{ index: 1, term: 1, command: { config: without(id) } }];
@@ -19,21 +19,21 @@ function told(id: string, leaderCommit = 0): RaftNode {
   return node;
 }
 
-describe('a node that leaves', () => {
-  it('T4.2.2: watches elections until it knows that the change is committed, and campaigns by its timer', () => {
+describe('a node that is being removed', () => {
+  it('T4.2.2: still starts an election on timeout while the removal is uncommitted', () => {
     const node = told('S1');
     expect([node.role, needsElectionTimer(node, paperRules)]).toEqual(['follower', true]);
     expect(feedInput(node, { kind: 'timer' }, 1000).notes.map(({ what }) => what)).toContain('electionStarted');
     expect(node.votes).toEqual({});
   });
 
-  it('does nothing when it is told to campaign, as it is no voter of its configuration', () => {
+  it('ignores a campaign command, as it is not a voter in its configuration', () => {
     const node = told('S1');
     expect(feedInput(node, { kind: 'campaign' }).notes).toMatchObject([{ what: 'campaignIgnored' }]);
     expect(node.role).toBe('follower');
   });
 
-  it('falls silent when the commit reaches it', () => {
+  it('stops its election timer once it learns that the removal is committed', () => {
     const node = told('S1', 1);
     expect([node.commitIndex, node.electionDeadline, needsElectionTimer(node, paperRules)]).toEqual([1, null, false]);
   });
@@ -50,15 +50,15 @@ describe('a node that leaves', () => {
   });
 });
 
-describe('whom a leader sends to', () => {
-  it('fuzz seed 11328: a new leader sends to who leaves, too, so that it hears a leader and doesn’t campaign', () => {
+describe('a leader’s replication targets', () => {
+  it('fuzz seed 11328: include a node whose removal is not yet committed', () => {
     const node = told('S3');
     electLeader(node, 1000);
     expect(node.role).toBe('leader');
     expect(Object.keys(node.progress).sort()).toEqual(['S2', 'S3']);
   });
 
-  it('is its configuration alone once that is committed', () => {
+  it('exclude a node whose removal is committed', () => {
     const node = told('S3', 1);
     expect(replicationTargets(node)).toEqual(['S2']);
     electLeader(node, 1000);

@@ -8,8 +8,8 @@ import { appendEntries, createTestNode, requestVote } from './node.testkit.ts';
 const old = appendEntries({ term: 1, prevLogIndex: 2, prevLogTerm: 1 });
 const hear = (message: typeof old) => ({ kind: 'message', now: 10, message }) as const;
 
-describe('foresee', () => {
-  it('gives what the step gives, and leaves the node as it is', () => {
+describe('dryRunStep', () => {
+  it('returns the same result as a real step without mutating the node', () => {
     const node = createTestNode({ log: [1, 1, 2], term: 2 });
     const before = cloneNode(node);
     const input = { kind: 'message', now: 10, message: requestVote({ term: 3, lastLogIndex: 3, lastLogTerm: 2 }) } as const;
@@ -20,7 +20,7 @@ describe('foresee', () => {
     expect(after).toEqual(node);
   });
 
-  it('writes down every rule that is asked, in order, with what it said', () => {
+  it('records every rule call in order, with its arguments and result', () => {
     const node = createTestNode({ log: [1, 1, 2], term: 2 });
     expect(dryRunStep(node, hear(old), paperRules).ruleCalls).toEqual([
       { rule: 'stepsDown', args: [1, 2], says: false },
@@ -28,14 +28,14 @@ describe('foresee', () => {
     ]);
   });
 
-  it('goes by the rules it is given: what would be asked if one said otherwise', () => {
+  it('uses the rules passed to it', () => {
     const node = createTestNode({ log: [1, 1, 2], term: 2 });
     const { ruleCalls, outcome } = dryRunStep(node, hear({ ...old, entries: [] }), { ...paperRules, isStale: () => false });
     expect(ruleCalls.map(({ rule, says }) => [rule, says])).toContainEqual(['matchesPrevious', true]);
     expect(outcome?.notes.map(({ what }) => what)).toContain('heartbeatAccepted');
   });
 
-  it('says why the step would throw, and what it had asked until then', () => {
+  it('returns the error of a step that throws, and the rule calls before it', () => {
     const leader = createTestNode({ voters: ['S1'], term: 1 });
     stepRaftNode(leader, { kind: 'campaign', now: 0 }, paperRules);
     stepRaftNode(leader, { kind: 'persisted', now: 1, write: 1 }, paperRules);

@@ -143,7 +143,7 @@ describe('the vote table', () => {
     expect(granted(deliver(node, requestVote({ from: 'S3', lastLogIndex: 9, lastLogTerm: 1 })))).toBe(false);
   });
 
-  it('T4.2.1: a learner votes when asked: the asker may know that it is a voter', () => {
+  it('T4.2.1: a learner grants votes, as it may have been promoted without knowing', () => {
     const learner = createTestNode({ id: 'S4', learners: ['S4'] });
     expect(granted(deliver(learner, requestVote({ to: 'S4' })))).toBe(true);
     expect([learner.role, learner.votedFor, learner.electionDeadline]).toEqual(['learner', 'S2', null]);
@@ -172,7 +172,7 @@ describe('counting votes', () => {
     expect(noteValuesOf(outcome, 'becameLeader')).toEqual({ term: 1, votes: 3, needed: 3 });
   });
 
-  it('P5.2: the rule that counts is told the truth, and broken, it makes nobody count who doesn’t campaign', () => {
+  it('P5.2: countsVote receives the correct facts, and cannot make a follower count votes', () => {
     const told: VoteReplyFacts[] = [];
     const rules: Rules = {
       ...paperRules,
@@ -193,7 +193,7 @@ describe('counting votes', () => {
     ]);
   });
 
-  it('P5.2: says of every answer what it made, and which it passed over', () => {
+  it('P5.2: records a note for a counted reply and for an ignored one', () => {
     const node = createTestNode({ voters: ['S1', 'S2', 'S3', 'S4', 'S5'] });
     feedInput(node, { kind: 'campaign' });
     for (const from of ['S2', 'S4']) deliver(node, requestVoteReply({ from, voteGranted: false }));
@@ -209,7 +209,7 @@ describe('counting votes', () => {
     });
   });
 
-  it('P5.2: a refusal of an earlier request, told by a voter that is in this term by now, hides no vote', () => {
+  it('P5.2: a late rejection of an earlier request does not block that voter’s vote in the current term', () => {
     const node = createTestNode();
     feedInput(node, { kind: 'campaign' });
     feedInput(node, { kind: 'campaign' });
@@ -220,24 +220,24 @@ describe('counting votes', () => {
     expect(node.role).toBe('leader');
   });
 
-  it('P5.2: an answer names the term of the request beside the voter’s own', () => {
+  it('P5.2: a reply carries both the request’s term and the voter’s term', () => {
     const [stale] = deliver(createTestNode({ term: 5 }), requestVote({ term: 3 })).sendAfterPersist;
     expect(stale).toEqual(requestVoteReply({ from: 'S1', to: 'S2', term: 5, forTerm: 3, voteGranted: false }));
     const [fresh] = deliver(createTestNode({ term: 2 }), requestVote({ term: 3 })).sendAfterPersist;
     expect(fresh).toEqual(requestVoteReply({ from: 'S1', to: 'S2', term: 3, forTerm: 3 }));
   });
 
-  it('P5.1: a refusal with a later term still makes a follower, whatever it answers', () => {
+  it('P5.1: a reply with a higher term makes the candidate step down, whichever request it answers', () => {
     const node = createTestNode();
     feedInput(node, { kind: 'campaign' });
     deliver(node, requestVoteReply({ term: 4, forTerm: 0, voteGranted: false }));
     expect([node.role, node.currentTerm]).toEqual(['follower', 4]);
-    // Nobody votes for a term that it hasn't asked about; if it came, the term counts all the same.
+    // A granted vote can't normally have a higher term. If it does, the term is still adopted.
     deliver(node, requestVoteReply({ term: 6 }));
     expect(node.currentTerm).toBe(6);
   });
 
-  it('P5.2: its own vote counts nothing once it follows another', () => {
+  it('P5.2: its own vote is not counted if it becomes durable after stepping down', () => {
     const node = createTestNode();
     feedInput(node, { kind: 'campaign' });
     deliver(node, appendEntries());
@@ -245,7 +245,7 @@ describe('counting votes', () => {
     expect([node.role, node.votes, outcomes.map(noteKindsOf)]).toEqual(['follower', {}, [['durable']]]);
   });
 
-  it('P Fig. 2: a write says whether it carries the node’s vote for itself', () => {
+  it('P Fig. 2: a pending write records whether it contains the node’s vote for itself', () => {
     const voting = createTestNode();
     deliver(voting, requestVote());
     expect(voting.writes).toEqual([{ id: 1, lastIndex: 0, selfVoteTerm: null }]);
@@ -273,7 +273,7 @@ describe('counting votes', () => {
     expect(node.role).toBe('leader');
   });
 
-  it('P Fig. 2: a vote for itself that became durable only after the next campaign does not count there', () => {
+  it('P Fig. 2: its own vote from the previous term does not count when that write completes late', () => {
     const node = createTestNode();
     feedInput(node, { kind: 'campaign' });
     feedInput(node, { kind: 'campaign' });
@@ -304,7 +304,7 @@ describe('counting votes', () => {
     expect(node.role).toBe('candidate');
   });
 
-  it('P5.2: a vote of an earlier term counts nothing', () => {
+  it('P5.2: a vote from an earlier term is ignored', () => {
     const node = createTestNode();
     feedInput(node, { kind: 'campaign' });
     feedInput(node, { kind: 'campaign' });
@@ -313,7 +313,7 @@ describe('counting votes', () => {
     expect(node.role).toBe('candidate');
   });
 
-  it('P5.2: a vote of a node without a vote, or a refusal, makes no leader', () => {
+  it('P5.2: a learner’s vote and a rejection do not count towards the majority', () => {
     const node = createTestNode({ learners: ['S4'] });
     feedInput(node, { kind: 'campaign' });
     persistAll(node);
@@ -349,7 +349,7 @@ describe('counting votes', () => {
     expect(node.progress['S2']).toMatchObject({ nextIndex: 4, matchIndex: 0, state: 'stream' });
   });
 
-  it('P8: its first entry is a no-op of its own term, unless that is switched off', () => {
+  it('P8: a new leader appends a no-op, unless noOpOnElection is off', () => {
     const withNoOp = createTestNode({ log: [1, 1] });
     electLeader(withNoOp);
     expect(withNoOp.log.entries.at(-1)).toEqual({ index: 3, term: 2, command: null });
@@ -394,7 +394,7 @@ describe('terms', () => {
     });
   }
 
-  it('P8: a leader that steps down tells its clients that it cannot know', () => {
+  it('P8: a leader that steps down replies with status unknown to a pending proposal', () => {
     const node = createTestNode();
     electLeader(node);
     feedInput(node, { kind: 'propose', request: 7, command: { set: ['x', '1'] } });

@@ -36,7 +36,7 @@ describe('with HashiCorp’s timers', () => {
     expect(silent.role).toBe('candidate');
   });
 
-  it('a follower helps nobody to win until its own timer has given up the leader', () => {
+  it('a follower grants no vote or pre-vote until its own timer has timed out the leader', () => {
     const node = follower(1);
     feedInput(node, { kind: 'timer' }, 200);
     expect(deliver(node, requestVote({ from: 'S3', term: 5 }), 399).notes).toMatchObject([
@@ -49,11 +49,11 @@ describe('with HashiCorp’s timers', () => {
     expect(noteKindsOf(deliver(node, requestVote({ from: 'S3', term: 5 }), 401))).toContain('voteGranted');
   });
 
-  it('a hand-over isn’t refused', () => {
+  it('a follower grants the vote for a leadership transfer', () => {
     expect(noteKindsOf(deliver(follower(1), requestVote({ from: 'S3', term: 2, transfer: true }), 2))).toContain('voteGranted');
   });
 
-  it('a heartbeat is answered ahead of the disk with what is durable, once the term is', () => {
+  it('a heartbeat reply acknowledges the durable entries without waiting for the disk, once the term is durable', () => {
     const node = createTestNode({ options });
     const heartbeatAfter = (index: number) => deliver(node, appendEntries({ prevLogIndex: index, prevLogTerm: 1 }));
     deliver(node, appendEntries({ terms: [1] }));
@@ -135,7 +135,7 @@ describe('a reply while a write is pending', () => {
   const heartbeat = appendEntries({ prevLogIndex: 2, prevLogTerm: 1 });
   const waitsForDisk = { sendNow: [], sendAfterPersist: [{ success: true }] };
 
-  it('claims nothing beyond the durable entries, and says so', () => {
+  it('acknowledges only the durable entries, and records answeredAheadOfDisk', () => {
     const outcome = deliver(writing(), heartbeat);
     expect(outcome.sendNow).toMatchObject([{ matchIndex: 1, prevLogIndex: 1 }]);
     expect(noteValuesOf(outcome, 'answeredAheadOfDisk')).toEqual({ leader: 'S2', acked: 1 });
@@ -153,7 +153,7 @@ describe('a reply while a write is pending', () => {
     expect(deliver(writing(), { ...heartbeat, term: 2 })).toMatchObject(waitsForDisk);
   });
 
-  it('takes the usual way once nothing is pending', () => {
+  it('goes through sendAfterPersist again once the write has completed', () => {
     const node = writing();
     persistAll(node);
     expect(deliver(node, heartbeat)).toMatchObject(waitsForDisk);

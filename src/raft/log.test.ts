@@ -57,7 +57,7 @@ describe.each([0, 1, 3, 8])('a log of which %d entries are compacted', (compacte
     }
   });
 
-  it('P5.3: takes entries at the end or in place, and leaves no gap', () => {
+  it('P5.3: appends or overwrites an entry, and throws on a gap or a compacted index', () => {
     const log = logOf(terms, compacted);
     appendOrOverwriteEntry(log, { index: 9, term: 7, command: null });
     expect([lastIndex(log), lastTerm(log)]).toEqual([9, 7]);
@@ -67,7 +67,7 @@ describe.each([0, 1, 3, 8])('a log of which %d entries are compacted', (compacte
     if (compacted > 0) expect(() => appendOrOverwriteEntry(log, { index: compacted, term: 7, command: null })).toThrow(/snapshot/);
   });
 
-  it('P7: forgets what goes into a snapshot, and keeps the rest', () => {
+  it('P7: drops entries up to the compaction index and keeps the rest', () => {
     for (let upTo = compacted; upTo <= 9; upTo += 1) {
       const log = logOf(terms, compacted);
       compactLog(log, upTo, 4);
@@ -76,7 +76,7 @@ describe.each([0, 1, 3, 8])('a log of which %d entries are compacted', (compacte
     if (compacted > 0) expect(() => compactLog(logOf(terms, compacted), compacted - 1, 1)).toThrow(/cannot compact/);
   });
 
-  it('P5.3: is cut at an index', () => {
+  it('P5.3: truncates from an index, but not inside the snapshot', () => {
     const log = logOf(terms, compacted);
     for (const beyond of [9, 99]) {
       truncateFrom(log, beyond);
@@ -95,7 +95,7 @@ describe('a log', () => {
     expect(lastIndexOfTerm(log, 0, 0)).toBeNull();
   });
 
-  it('P5.3: goes on by itself after a copy', () => {
+  it('P5.3: can be truncated without affecting its clone', () => {
     const log = logOf(terms, 3);
     const copy = cloneLog(log);
     truncateFrom(log, 5);

@@ -41,7 +41,7 @@ function write(node: RaftNode, now: LocalMs, count = 1): void {
 const four = ['S1', 'S2', 'S3', 'S4'];
 
 describe('a new voter', () => {
-  it('T4.2.1: is sent entries before it is in the configuration, and counts for nothing', () => {
+  it('T4.2.1: is replicated to before it joins the configuration, but does not count towards commits', () => {
     const node = leading();
     const outcome = change(node, four);
     expect(noteValuesOf(outcome, 'catchUpStarted')).toEqual({ peers: ['S4'], round: 1, target: 2 });
@@ -59,7 +59,7 @@ describe('a new voter', () => {
     expect(node.commitIndex).toBe(2);
   });
 
-  it('T4.2.1: that has caught up comes into the configuration', () => {
+  it('T4.2.1: joins the configuration once it has caught up', () => {
     const node = leading();
     change(node, four);
     const sent = refusal(node, 'S4', 1010);
@@ -72,7 +72,7 @@ describe('a new voter', () => {
     expect(node.progress['S4']).toMatchObject({ matchIndex: 2, state: 'stream', nextIndex: 4 });
   });
 
-  it('T4.2.1: a learner that has everything needs no catching up', () => {
+  it('T4.2.1: skips catch-up only if it is a learner that already has the whole log', () => {
     const node = leading({ learners: ['S4'] });
     ack(node, 'S4', 2);
     expect(noteKindsOf(change(node, four))).toEqual(['proposed', 'configInForce']);
@@ -84,13 +84,13 @@ describe('a new voter', () => {
     expect(ack(behind, 'S4', 2).notes.map(({ what }) => what)).toContain('caughtUp');
   });
 
-  it('T4.2.1: learners may lag, and who leaves may, too', () => {
+  it('T4.2.1: adding a learner or removing a voter needs no catch-up', () => {
     expect(leading().config.learners).toEqual([]);
     expect(noteKindsOf(change(leading(), ['S1', 'S2', 'S3'], ['S4']))).toContain('configInForce');
     expect(noteKindsOf(change(leading(), ['S1', 'S2']))).toContain('configInForce');
   });
 
-  it('T4.2.1: everybody who joins is waited for', () => {
+  it('T4.2.1: joins only when all new voters have caught up', () => {
     const node = leading();
     change(node, [...four, 'S5']);
     ack(node, 'S4', 2, 1010);
@@ -99,7 +99,7 @@ describe('a new voter', () => {
   });
 });
 
-describe('rounds', () => {
+describe('catch-up rounds', () => {
   it('T4.2.1: a round that took an election timeout is followed by another, up to where the log ends by then', () => {
     const node = leading();
     change(node, four);
@@ -111,20 +111,20 @@ describe('rounds', () => {
     expect(noteValuesOf(quick, 'caughtUp')).toEqual({ peers: ['S4'], rounds: 2 });
   });
 
-  it('T4.2.1: one that was quicker than an election timeout is enough, though more has come meanwhile', () => {
+  it('T4.2.1: a round shorter than an election timeout completes the catch-up, even if the log has grown', () => {
     const node = leading();
     change(node, four);
     write(node, 1010, 3);
     expect(noteValuesOf(ack(node, 'S4', 2, 1149), 'caughtUp')).toEqual({ peers: ['S4'], rounds: 1 });
   });
 
-  it('T4.2.1: whoever has everything has caught up, however long it took', () => {
+  it('T4.2.1: a node with the whole log has caught up, even after a slow round', () => {
     const node = leading();
     change(node, four);
     expect(noteValuesOf(ack(node, 'S4', 2, 1290), 'caughtUp')).toEqual({ peers: ['S4'], rounds: 1 });
   });
 
-  it('T4.2.1: of two that joined, one that has everything is not enough', () => {
+  it('T4.2.1: another round starts if only one of two new voters has the whole log', () => {
     const node = leading();
     change(node, [...four, 'S5']);
     write(node, 1010);
@@ -133,7 +133,7 @@ describe('rounds', () => {
     expect(noteValuesOf(outcome, 'catchUpStarted')).toEqual({ peers: ['S4', 'S5'], round: 2, target: 3 });
   });
 
-  it('T4.2.1: after ten rounds it is given up', () => {
+  it('T4.2.1: the change is refused after ten slow rounds', () => {
     const node = leading();
     change(node, four);
     let [now, target] = [1000, 2];
@@ -153,7 +153,7 @@ describe('rounds', () => {
 });
 
 describe('a new voter that doesn’t answer', () => {
-  it('T4.2.1: is given up after an election timeout, and the cluster stays as it is', () => {
+  it('T4.2.1: fails the change after an election timeout, leaving the configuration unchanged', () => {
     const node = leading();
     change(node, four);
     expect(feedInput(node, { kind: 'clock' }, 1299).replies).toEqual([]);
@@ -165,7 +165,7 @@ describe('a new voter that doesn’t answer', () => {
     expect([node.change, node.config.voters, Object.keys(node.progress)]).toEqual([null, ['S1', 'S2', 'S3'], ['S2', 'S3']]);
   });
 
-  it('T4.2.1: is waited for as long as it answers, if slowly', () => {
+  it('T4.2.1: gets a later deadline if it does reply, even with a rejection', () => {
     const node = leading();
     change(node, four);
     refusal(node, 'S4', 1200);
@@ -176,7 +176,7 @@ describe('a new voter that doesn’t answer', () => {
     expect(node.change).toBeNull();
   });
 
-  it('T4.2.1: of two it is the silent one that is named, and the one heard longest ago that sets the time', () => {
+  it('T4.2.1: with two new voters, the one silent for longer sets the deadline and is named in the refusal', () => {
     const node = leading();
     change(node, [...four, 'S5']);
     refusal(node, 'S4', 1250);
@@ -186,18 +186,18 @@ describe('a new voter that doesn’t answer', () => {
     expect(feedInput(node, { kind: 'clock' }, 1500).replies[0]?.reason).toMatchObject({ kind: 'silent', peer: 'S5', timeoutMs: 300 });
   });
 
-  it('T4.2.1: what it answered before the round counts from the round’s beginning', () => {
+  it('T4.2.1: times out from the start of the round, not from an earlier reply', () => {
     const node = leading({ learners: ['S4'] });
     ack(node, 'S4', 1, 1000);
     feedInput(node, { kind: 'change', request: 7, voters: four, learners: [] }, 1200);
     expect(node.change?.catchUp?.deadline).toBe(1500);
     expect(feedInput(node, { kind: 'clock' }, 1499).replies).toEqual([]);
     expect(noteValuesOf(feedInput(node, { kind: 'clock' }, 1500), 'catchUpGivenUp')).toEqual({ peer: 'S4', matchIndex: 1, target: 2 });
-    // A learner stays one.
+    // S4 is still a learner, so the leader keeps replicating to it.
     expect(Object.keys(node.progress)).toEqual(['S2', 'S3', 'S4']);
   });
 
-  it('T4.2.1: is woken for', () => {
+  it('T4.2.1: makes the leader schedule a wake-up for the catch-up deadline', () => {
     const node = leading();
     change(node, four);
     node.heartbeatDeadline = 9999;

@@ -25,7 +25,7 @@ const lastOf = ({ log }: RaftNode): number => log.snapshotIndex + log.entries.le
 const ackOf = (node: RaftNode, from: NodeId, round = node.round): Message =>
   appendReply({ from, matchIndex: lastOf(node), prevLogIndex: lastOf(node), round });
 
-/** Asks for these members at `now`. `acking` acknowledge all that follows. */
+/** Requests this membership at `now`. The nodes in `acking` acknowledge all resulting entries. */
 function change(node: RaftNode, voters: NodeId[], learners: NodeId[], acking: NodeId[], now = 1000): NodeStepEffects {
   const outcome = feedInput(node, { kind: 'change', request: 1, voters, learners }, now);
   for (let step = 0; step < 3; step += 1) {
@@ -69,7 +69,7 @@ describe.each(['single', 'joint'] as const)('after a %s change', (membership) =>
   });
 });
 
-describe('a late acknowledgement of a node that votes again', () => {
+describe('a late acknowledgement from before a voter was removed and re-added', () => {
   /** S3 is a voter again since 1000 ms. `late` is a copy of its last reply before the removal. */
   function rejoined(): { node: RaftNode; late: Message } {
     const node = afterRemoval({ checkQuorum: true });
@@ -79,13 +79,13 @@ describe('a late acknowledgement of a node that votes again', () => {
     return { node, late };
   }
 
-  it('T6.2: keeps no leader in office', () => {
+  it('T6.2: does not count for CheckQuorum', () => {
     const { node, late } = rejoined();
     deliver(node, late, 1140);
     expect(noteKindsOf(feedInput(node, { kind: 'clock' }, 1150))).toContain('quorumLost');
   });
 
-  it('T6.4: gives no lease, and confirms no read', () => {
+  it('T6.4: does not grant a lease or confirm a read', () => {
     const { node, late } = rejoined();
     deliver(node, late, 1140);
     expect(noteKindsOf(feedInput(node, { kind: 'read', request: 2, key: 'x', mode: 'lease' }, 1140))).toContain('leaseMissing');
@@ -94,7 +94,7 @@ describe('a late acknowledgement of a node that votes again', () => {
   });
 });
 
-it('T3.10: a late acknowledgement makes no successor of a node that has not caught up', () => {
+it('T3.10: a late acknowledgement does not make a rejoining node a valid transfer target', () => {
   const node = afterRemoval();
   const late = ackOf(node, 'S3');
   change(node, ['S1', 'S2', 'S3'], [], []);
@@ -103,7 +103,7 @@ it('T3.10: a late acknowledgement makes no successor of a node that has not caug
   expect(outcome.replies).toMatchObject([{ status: 'refused', reason: { kind: 'targetHasNoVote' } }]);
 });
 
-it('T4.2.1: a reply to a catch-up that was given up doesn’t count for the next', () => {
+it('T4.2.1: a reply from an aborted catch-up does not count for the next catch-up', () => {
   const node = afterRemoval();
   change(node, ['S1', 'S2', 'S4'], [], []);
   const late = ackOf(node, 'S4');
@@ -113,7 +113,7 @@ it('T4.2.1: a reply to a catch-up that was given up doesn’t count for the next
   expect(node.config.voters).toEqual(['S1', 'S2']);
 });
 
-it('no round is begun for another node, nor after a heartbeat', () => {
+it('no extra heartbeat round starts when adding a different node, or re-adding one after a heartbeat', () => {
   const node = afterRemoval();
   const { round } = node;
   change(node, ['S1', 'S2'], ['S4'], ['S2']);
@@ -123,13 +123,13 @@ it('no round is begun for another node, nor after a heartbeat', () => {
   expect(node.round).toBe(round + 1);
 });
 
-it('removals are forgotten with the term, as rounds are counted anew', () => {
+it('removedInRound is cleared when the term changes', () => {
   const node = afterRemoval();
   deliver(node, appendReply({ term: 2 }), 1000);
   expect([node.role, node.removedInRound]).toEqual(['follower', {}]);
 });
 
-it('a node that is named like a property of every object is not taken for a removed one', () => {
+it('a node named “constructor” is not mistaken for a removed node', () => {
   const node = createTestNode({ voters: ['S1', 'S2', 'constructor'] });
   electLeader(node, 1000);
   expect(noteKindsOf(deliver(node, ackOf(node, 'constructor'), 1000))).toContain('matchAdvanced');

@@ -36,10 +36,10 @@ const only = (voters: NodeId[], learners: NodeId[] = []): Configuration => ({ vo
 const reasonOf = (outcome: NodeStepEffects): RequestFailureReason | null | undefined => outcome.replies[0]?.reason;
 const ok = { request: 7, status: 'ok', result: null, reason: null, leader: 'S1' };
 
-describe('a change while leadership is handed over', () => {
+describe('a membership change during a leadership transfer', () => {
   const transfer = (node: RaftNode, target: NodeId): NodeStepEffects => feedInput(node, { kind: 'transfer', request: 8, target }, 1000);
 
-  it('T3.10: stays joint, and goes on in the step in which the transfer is given up', () => {
+  it('T3.10: stays joint, and resumes in the step in which the transfer times out', () => {
     const node = leading({ voters: ['S1', 'S2', 'S3', 'S4'] });
     change(node, ['S1', 'S2', 'S3']);
     persistAll(node);
@@ -53,7 +53,7 @@ describe('a change while leadership is handed over', () => {
     expect([node.config, node.configIndex, node.change?.request]).toEqual([only(['S1', 'S2', 'S3']), 3, 7]);
   });
 
-  it('T3.10: appends nothing when a catch-up ends, nor loses patience meanwhile', () => {
+  it('T3.10: neither completes nor times out its catch-up until the transfer ends', () => {
     const node = leading();
     change(node, ['S1', 'S2', 'S3', 'S4'], [], 1000);
     expect(noteValuesOf(transfer(node, 'S2'), 'changeRests')).toEqual({ target: 'S2' });
@@ -62,7 +62,7 @@ describe('a change while leadership is handed over', () => {
     const outcome = feedInput(node, { kind: 'timer' }, 1150);
     expect(noteKindsOf(outcome)).toEqual(expect.arrayContaining(['transferGivenUp', 'caughtUp', 'configInForce']));
     expect(node.configIndex).toBe(2);
-    // A deadline that lies behind would wake the node without end.
+    // A deadline in the past would wake the node in an endless loop.
     const patient = leading();
     change(patient, ['S1', 'S2', 'S3', 'S4'], [], 1000);
     feedInput(patient, { kind: 'transfer', request: 8, target: 'S2' }, 1290);
@@ -73,13 +73,13 @@ describe('a change while leadership is handed over', () => {
     expect([noteKindsOf(over).includes('catchUpGivenUp'), patient.change]).toEqual([true, null]);
   });
 
-  it('T3.10: a transfer without a change says nothing of one', () => {
+  it('T3.10: changeRests is not recorded if no change is pending', () => {
     expect(noteKindsOf(transfer(leading(), 'S2'))).not.toContain('changeRests');
   });
 });
 
 describe('joint consensus', () => {
-  it('P6: goes by both halves from the moment the entry is appended, and by the new one when that is committed', () => {
+  it('P6: requires both majorities once the joint entry is appended, and switches to the new configuration on its commit', () => {
     const node = leading({ voters: ['S1', 'S2', 'S3', 'S4'] });
     const outcome = change(node, ['S1', 'S2']);
     const joint: Configuration = { voters: ['S1', 'S2'], votersOutgoing: ['S1', 'S2', 'S3', 'S4'], learners: [] };
@@ -102,7 +102,7 @@ describe('joint consensus', () => {
     expect([done.replies, node.change]).toEqual([[ok], null]);
   });
 
-  it('P6, T4.2.2: who leaves hears of it until the new configuration is committed, and of the commit', () => {
+  it('P6, T4.2.2: the leader replicates to a removed node until the removal commits, and sends it that commit', () => {
     const node = leading();
     change(node, ['S1', 'S2']);
     persistAll(node);
@@ -116,7 +116,7 @@ describe('joint consensus', () => {
     expect(feedInput(node, { kind: 'heartbeat' }).sendNow.map(({ to }) => to)).toEqual(['S2']);
   });
 
-  it('P6: learners come and go by one entry, as nobody’s vote changes', () => {
+  it('P6: is skipped when only learners are added or removed', () => {
     const node = leading();
     const outcome = change(node, ['S1', 'S2', 'S3'], ['S4']);
     expect([node.config, node.configIndex]).toEqual([only(['S1', 'S2', 'S3'], ['S4']), 2]);
@@ -130,7 +130,7 @@ describe('joint consensus', () => {
     expect([node.config.learners, Object.keys(node.progress)]).toEqual([[], ['S2', 'S3']]);
   });
 
-  it('P6: whole: three nodes become three others, one of them the leader’s successor', () => {
+  it('P6: end to end: a cluster replaces two of three voters, including the leader, and elects a new voter', () => {
     const voters = ['S1', 'S2', 'S3'];
     const cluster = new TestCluster({ S1: { voters }, S2: { voters }, S3: { voters }, S4: { voters: [] }, S5: { voters: [] } });
     cluster.campaign('S1');
@@ -149,10 +149,10 @@ describe('joint consensus', () => {
   });
 });
 
-describe('one server at a time', () => {
+describe('a single-server change', () => {
   const options = { membership: 'single' } as const;
 
-  it('T4.1: one entry, in force at once, committed by the new majority', () => {
+  it('T4.1: is one entry that takes effect immediately and is committed by the new majority', () => {
     const node = leading({ voters: ['S1', 'S2', 'S3', 'S4'], options });
     change(node, ['S1', 'S2', 'S3']);
     expect([node.config, node.configIndex]).toEqual([only(['S1', 'S2', 'S3']), 2]);
@@ -161,7 +161,7 @@ describe('one server at a time', () => {
     expect([node.commitIndex, node.change]).toEqual([2, null]);
   });
 
-  it('T4.1: more than one is refused; none and one are not', () => {
+  it('T4.1: is refused only if it adds or removes more than one voter', () => {
     expect(change(leading({ options }), ['S1', 'S2']).replies).toEqual([]);
     const two = change(leading({ options }), ['S1']);
     expect(reasonOf(two)).toEqual({ kind: 'severalVoters', moved: ['S2', 'S3'] });
@@ -203,20 +203,20 @@ describe('a change is refused', () => {
     expect(change(node, everybody, ['S5']).replies).toEqual([]);
   });
 
-  it('T4.2.1: while another catches up', () => {
+  it('T4.2.1: while another change is in its catch-up phase', () => {
     const node = leading();
     change(node, [...everybody, 'S4']);
     expect(node.configIndex).toBe(0);
     expect(reasonOf(change(node, everybody, ['S5'], 1000, 8))).toEqual({ kind: 'changeUnderWay', node: 'S1' });
   });
 
-  it('P8: by who doesn’t lead', () => {
+  it('P8: by a node that is not the leader', () => {
     expect(reasonOf(change(createTestNode(), ['S1']))).toEqual({ kind: 'notLeader', node: 'S1', leader: null });
   });
 });
 
 describe('a leader that isn’t in the new configuration', () => {
-  it('T4.2.2: leads until that is committed, without counting itself, then steps down', () => {
+  it('T4.2.2: leads without counting itself until its removal is committed, then steps down', () => {
     const node = leading({ options: { membership: 'single' } });
     change(node, ['S2', 'S3']);
     persistAll(node);
@@ -236,7 +236,7 @@ describe('a leader that isn’t in the new configuration', () => {
     expect(noteKindsOf(feedInput(node, { kind: 'campaign' }))).toEqual(['campaignIgnored']);
   });
 
-  it('T4.2.2: if its time comes before that is committed it campaigns: it may hold the only copy', () => {
+  it('T4.2.2: can be re-elected if it is deposed before its removal is committed', () => {
     const node = leading({ options: { membership: 'single' } });
     change(node, ['S2', 'S3']);
     persistAll(node);
@@ -245,7 +245,7 @@ describe('a leader that isn’t in the new configuration', () => {
     const outcome = feedInput(node, { kind: 'timer' }, 2000);
     expect([node.role, node.currentTerm]).toEqual(['candidate', 3]);
     expect(outcome.sendAfterPersist.map(({ to }) => to)).toEqual(['S2', 'S3']);
-    // Its own vote is nobody's.
+    // Its own vote doesn't count.
     persistAll(node, 2000);
     deliver(node, requestVoteReply({ from: 'S2', term: 3 }), 2000);
     expect(node.role).toBe('candidate');
@@ -253,7 +253,7 @@ describe('a leader that isn’t in the new configuration', () => {
     expect(node.role).toBe('leader');
   });
 
-  it('T4.2.1: one that makes itself a learner becomes one', () => {
+  it('T4.2.1: becomes a learner if the change demotes it', () => {
     const node = leading({ options: { membership: 'single' } });
     change(node, ['S2', 'S3'], ['S1']);
     persistAll(node);
@@ -266,7 +266,7 @@ describe('a leader that isn’t in the new configuration', () => {
 describe('a committed configuration', () => {
   const everybody = ['S1', 'S2', 'S3'];
 
-  it('T4.2.1: that of an earlier change neither ends one that catches up, nor takes its new voters away', () => {
+  it('T4.2.1: does not complete a later change that is catching up, or drop that change’s new voters', () => {
     const node = leading();
     change(node, everybody, ['S9']);
     persistAll(node);
@@ -278,7 +278,7 @@ describe('a committed configuration', () => {
     expect([beat.replies, Object.keys(node.progress)]).toEqual([[], ['S2', 'S3', 'S9', 'S4']]);
   });
 
-  it('T4.1: a new leader goes on from a joint one only when an entry of its own term is committed', () => {
+  it('T4.1: if it is joint, a new leader leaves it only after committing an entry of its own term', () => {
     const node = createTestNode();
     const joint: Configuration = { voters: ['S1', 'S2'], votersOutgoing: everybody, learners: [] };
     deliver(node, {
@@ -300,7 +300,7 @@ describe('a committed configuration', () => {
 });
 
 describe('a change whose leader steps down', () => {
-  it('P8: nobody can know yet whether it will commit', () => {
+  it('P8: is answered with status unknown', () => {
     const node = leading();
     change(node, ['S1', 'S2']);
     const outcome = deliver(node, requestVoteReply({ term: 9, voteGranted: false }), 1010);

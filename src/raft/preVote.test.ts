@@ -25,7 +25,7 @@ function replyOf(outcome: NodeStepEffects): PreVoteReply {
   return reply;
 }
 
-describe('asking', () => {
+describe('requesting pre-votes', () => {
   it('T9.6: a timeout asks every other voter about the next term, and changes neither term nor vote', () => {
     const node = asking({ log: [1, 2], voters: ['S1', 'S2'], votersOutgoing: ['S3'], learners: ['S4'] });
     const outcome = feedInput(node, { kind: 'timer' }, 300);
@@ -48,13 +48,13 @@ describe('asking', () => {
     expect(third.sendAfterPersist).toMatchObject(new Array(3).fill({ type: 'RequestVote', term: 1, transfer: false }));
   });
 
-  it('T9.6: a single voter needs to ask nobody', () => {
+  it('T9.6: a single voter becomes a candidate immediately', () => {
     const node = asking({ voters: ['S1'] });
     expect(noteKindsOf(feedInput(node, { kind: 'campaign' }))).toEqual(['preVoteStarted', 'preVoteCounted', 'electionStarted']);
     expect(node.role).toBe('candidate');
   });
 
-  it('T9.6: a refusal counts nothing; the same voter twice counts once', () => {
+  it('T9.6: a rejection does not count, and a duplicate grant counts once', () => {
     const node = asking({ voters: ['S1', 'S2', 'S3', 'S4', 'S5'] });
     feedInput(node, { kind: 'campaign' });
     deliver(node, preVoteReply({ voteGranted: false }));
@@ -63,7 +63,7 @@ describe('asking', () => {
     expect([node.role, node.votes]).toEqual(['preCandidate', { S1: true, S2: false, S3: true }]);
   });
 
-  it('T9.6: an answer to an earlier question, or to who asks no more, is ignored', () => {
+  it('T9.6: a reply is ignored if it is for an earlier term or the node is not a pre-candidate', () => {
     const node = asking({ term: 3, voters: ['S1', 'S2', 'S3'] });
     feedInput(node, { kind: 'campaign' });
     const late = deliver(node, preVoteReply({ term: 2, forTerm: 3 }));
@@ -79,7 +79,7 @@ describe('asking', () => {
     expect(follower.votes).toEqual({});
   });
 
-  it('T9.6: the rule that counts is told the truth, and broken, it makes nobody count who doesn’t ask', () => {
+  it('T9.6: countsVote receives the correct facts, and cannot make a follower count pre-votes', () => {
     const told: VoteReplyFacts[] = [];
     const rules: Rules = {
       ...paperRules,
@@ -103,7 +103,7 @@ describe('asking', () => {
     ]);
   });
 
-  it('T9.6: asked twice about one term, an answer counts for the time that it answers', () => {
+  it('T9.6: replies to an earlier round for the same term are ignored', () => {
     const node = asking({ voters: ['S1', 'S2', 'S3', 'S4', 'S5'] });
     const rounds = [0, 400].map((now) => feedInput(node, { kind: 'campaign' }, now).sendNow[0]);
     expect(rounds).toMatchObject([
@@ -125,7 +125,7 @@ describe('asking', () => {
     expect([node.role, node.currentTerm]).toEqual(['candidate', 1]);
   });
 
-  it('T9.6: of two answers to one question, as a copy may bring, the yes counts', () => {
+  it('T9.6: if a voter both grants and rejects in one round, the grant counts', () => {
     const node = asking({ voters: ['S1', 'S2', 'S3', 'S4', 'S5'] });
     feedInput(node, { kind: 'campaign' });
     deliver(node, preVoteReply({ voteGranted: false }));
@@ -136,7 +136,7 @@ describe('asking', () => {
     expect(node.votes).toEqual({ S1: true, S2: true });
   });
 
-  it('T9.6: a yes from a voter that is in the asked term already is counted, not stepped down for; its no is', () => {
+  it('T9.6: a grant from a voter already in the proposed term counts, but its rejection causes a step-down', () => {
     const node = asking();
     feedInput(node, { kind: 'campaign' });
     deliver(node, preVoteReply({ term: 1 }));
@@ -157,14 +157,14 @@ describe('asking', () => {
     expect(node.role).toBe('candidate');
   });
 
-  it('T9.6: an answer of a later term is taken over, and ends the question', () => {
+  it('T9.6: a rejection with a higher term makes the node a follower in that term', () => {
     const node = asking({ log: [1] });
     feedInput(node, { kind: 'campaign' });
     deliver(node, preVoteReply({ term: 5, forTerm: 2, voteGranted: false }));
     expect(node).toMatchObject({ role: 'follower', currentTerm: 5, votes: {} });
   });
 
-  it('T9.6: asks anew when nobody wins, without raising the term', () => {
+  it('T9.6: retries on timeout without raising the term', () => {
     const node = asking({ term: 4 });
     feedInput(node, { kind: 'campaign' });
     deliver(node, preVoteReply({ term: 4, forTerm: 5, voteGranted: false }));
@@ -173,7 +173,7 @@ describe('asking', () => {
     expect([node.currentTerm, node.votes]).toEqual([4, { S1: true }]);
   });
 
-  it('P5.2: who hears the leader of its term stops asking', () => {
+  it('P5.2: a pre-candidate steps down on AppendEntries from the current leader', () => {
     const node = asking({ term: 1 });
     feedInput(node, { kind: 'campaign' });
     const outcome = deliver(node, appendEntries(), 10);
@@ -181,7 +181,7 @@ describe('asking', () => {
     expect(node).toMatchObject({ role: 'follower', leaderId: 'S2', votes: {} });
   });
 
-  it('T9.6: a candidate that was not elected asks first again', () => {
+  it('T9.6: a candidate whose election times out becomes a pre-candidate again', () => {
     const node = asking({ voters: ['S1', 'S2'] });
     feedInput(node, { kind: 'campaign' });
     deliver(node, preVoteReply());
@@ -190,7 +190,7 @@ describe('asking', () => {
     expect([node.role, node.currentTerm]).toEqual(['preCandidate', 1]);
   });
 
-  it('T9.6: a learner and a leader ask nobody', () => {
+  it('T9.6: a learner and a leader ignore a campaign command', () => {
     const learner = asking({ id: 'S4', learners: ['S4'] });
     expect(noteValuesOf(feedInput(learner, { kind: 'campaign' }), 'campaignIgnored')).toEqual({ role: 'learner', voter: false });
     const leader = createTestNode();
@@ -200,8 +200,8 @@ describe('asking', () => {
   });
 });
 
-describe('answering', () => {
-  it('T9.6: says yes to a log as good as its own, and promises nothing: no term, no vote, no timer', () => {
+describe('handling PreVote', () => {
+  it('T9.6: grants it for an up-to-date log, without changing term, vote or timer', () => {
     const node = createTestNode({ log: [1, 2], term: 2 });
     const { electionDeadline } = node;
     const outcome = deliver(node, preVote({ term: 3, lastLogIndex: 2, lastLogTerm: 2 }), 50);
@@ -221,7 +221,7 @@ describe('answering', () => {
     expect([outcome.persist, outcome.sendNow]).toEqual([[], []]);
   });
 
-  it('P5.4.1: says no to a log that is behind', () => {
+  it('P5.4.1: rejects a candidate whose log is behind', () => {
     const node = createTestNode({ log: [1, 2] });
     for (const behind of [
       { lastLogIndex: 9, lastLogTerm: 1 },
@@ -233,14 +233,14 @@ describe('answering', () => {
     expect(replyOf(deliver(node, preVote({ term: 3, lastLogIndex: 1, lastLogTerm: 3 }))).voteGranted).toBe(true);
   });
 
-  it('T9.6: a pre-vote of an earlier term is refused with the term, so that the asker learns it', () => {
+  it('T9.6: rejects a stale pre-vote with the current term', () => {
     const node = createTestNode({ term: 7 });
     const outcome = deliver(node, preVote({ term: 3 }));
     expect(replyOf(outcome)).toMatchObject({ term: 7, forTerm: 3, voteGranted: false });
     expect(noteKindsOf(outcome)).toEqual(['preVoteRefused']);
   });
 
-  it('T9.6: about its own term it answers by the vote it has given', () => {
+  it('T9.6: grants a pre-vote for the current term unless it has voted for another node', () => {
     const message = preVote({ term: 4 });
     expect(replyOf(deliver(createTestNode({ term: 4, votedFor: 'S3' }), message)).voteGranted).toBe(false);
     expect(replyOf(deliver(createTestNode({ term: 4, votedFor: 'S2' }), message)).voteGranted).toBe(true);
@@ -249,7 +249,7 @@ describe('answering', () => {
     expect(replyOf(deliver(createTestNode({ term: 3, votedFor: 'S3' }), message)).voteGranted).toBe(true);
   });
 
-  it('T9.6, P6: says no within the least timeout of hearing a leader, and yes after it', () => {
+  it('T9.6, P6: rejects within the minimum election timeout of leader contact, and grants afterwards', () => {
     const node = createTestNode();
     deliver(node, appendEntries(), 1000);
     const message = preVote({ term: 2 });
@@ -258,7 +258,7 @@ describe('answering', () => {
     expect(replyOf(deliver(node, message, 1150)).voteGranted).toBe(true);
   });
 
-  it('T9.6, P6: a leader that a majority answers says no; one that nobody answers says yes', () => {
+  it('T9.6, P6: a leader rejects until it has had no contact with a majority for an election timeout', () => {
     const node = createTestNode({ options: { noOpOnElection: false } });
     electLeader(node, 1000);
     const message = preVote({ term: 2 });
@@ -267,12 +267,12 @@ describe('answering', () => {
     expect([replyOf(late).voteGranted, node.role, node.currentTerm]).toEqual([true, 'leader', 1]);
   });
 
-  it('T4.2.1: a learner would vote, too', () => {
+  it('T4.2.1: a learner also grants pre-votes', () => {
     const learner = createTestNode({ id: 'S4', learners: ['S4'] });
     expect(replyOf(deliver(learner, preVote({ to: 'S4' }))).voteGranted).toBe(true);
   });
 
-  it('T4.2.1: the rule who may is told whether the node is a learner', () => {
+  it('T4.2.1: mayGrantVotes is told whether the node is a learner', () => {
     const rules: Rules = { ...paperRules, mayGrantVotes: (isLearner) => !isLearner };
     const follower = deliver(createTestNode({ rules }), preVote(), 0, rules);
     const learner = deliver(createTestNode({ id: 'S4', learners: ['S4'], rules }), preVote({ to: 'S4' }), 0, rules);
@@ -280,14 +280,14 @@ describe('answering', () => {
     expect(learner.notes).toMatchObject([{ what: 'preVoteRefused', rule: 'mayGrantVotes' }]);
   });
 
-  it('T9.6: the rule that answers stale ones, broken, drops those and no others', () => {
+  it('T9.6: a broken answersStalePreVote rule drops only stale pre-votes', () => {
     const rules: Rules = { ...paperRules, answersStalePreVote: () => false };
     const dropped = deliver(createTestNode({ term: 3, rules }), preVote({ term: 2 }), 0, rules);
     expect([noteKindsOf(dropped), dropped.sendAfterPersist]).toEqual([['preVoteDropped'], []]);
     expect(replyOf(deliver(createTestNode({ term: 3, rules }), preVote({ term: 3 }), 0, rules)).voteGranted).toBe(true);
   });
 
-  it('P Fig. 2: an answer waits for what was written before', () => {
+  it('P Fig. 2: the reply waits for pending writes', () => {
     const node = createTestNode();
     deliver(node, appendEntries({ terms: [1] }));
     const outcome = deliver(node, preVote({ term: 2, lastLogIndex: 1, lastLogTerm: 1 }), 500);

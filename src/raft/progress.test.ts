@@ -21,7 +21,7 @@ import type { AppendEntriesReply } from './messages.ts';
 import type { FollowerProgress, RaftNode } from './state.ts';
 import type { LogIndex, RaftOptions } from './types.ts';
 
-/** Leads term 2 with entries 1–9 of term 1; S2's progress is as told. */
+/** The leader of term 2, with entries 1–9 of term 1. `is` overrides S2's progress. */
 function leading(is: Partial<FollowerProgress> = {}, options: Partial<RaftOptions> = {}): RaftNode {
   const node = createTestNode({ log: new Array<number>(9).fill(1), options: { noOpOnElection: false, ...options } });
   electLeader(node, 1000);
@@ -34,14 +34,14 @@ const refusal = (prevLogIndex: LogIndex, conflictIndex: LogIndex): AppendEntries
   appendReply({ term: 2, success: false, matchIndex: 0, prevLogIndex, conflictIndex });
 const progressOf = (node: RaftNode): FollowerProgress => node.progress['S2'] ?? expect.fail();
 
-/** What S1's own vote and S2's make of its campaign. */
+/** Completes S1's election with its own vote and S2's, and returns the notes. */
 function elected(node: RaftNode): readonly Note[] {
   const outcomes = [...persistAll(node), deliver(node, requestVoteReply({ term: node.currentTerm }))];
   return outcomes.flatMap(({ notes }) => notes);
 }
 
 describe('a new leader', () => {
-  it('P Fig. 2: knows nothing of the others but that its own log may be theirs', () => {
+  it('P Fig. 2: starts a follower at matchIndex 0, with nextIndex after its own last entry', () => {
     expect(progressOf(leading())).toEqual({
       nextIndex: 10,
       matchIndex: 0,
@@ -57,13 +57,13 @@ describe('a new leader', () => {
     });
   });
 
-  it('P5.2: a heartbeat says how many it went to', () => {
+  it('P5.2: records how many peers a heartbeat was sent to', () => {
     expect(noteValuesOf(feedInput(leading(), { kind: 'heartbeat' }), 'heartbeatSent')).toEqual({ term: 2, peers: 2 });
   });
 });
 
-describe('what is appended', () => {
-  it('P5.3, P6, P8: says by which rule', () => {
+describe('the note for an entry that the leader appends', () => {
+  it('P5.3, P6, P8: names the rule for a no-op, a command, a read and a configuration', () => {
     const node = createTestNode({ log: [1], commitIndex: 1 });
     const noOp = feedInput(node, { kind: 'campaign' }).notes.concat(elected(node));
     persistAll(node, 1000);
@@ -76,19 +76,19 @@ describe('what is appended', () => {
   });
 });
 
-describe('what must not be', () => {
-  it('P5.3: a leader that would send after an entry it doesn’t have stops rather than go on', () => {
+describe('replication assertions', () => {
+  it('P5.3: a leader throws if nextIndex is beyond its log', () => {
     expect(() => feedInput(leading({ nextIndex: 99 }), { kind: 'heartbeat' })).toThrow(/S1 has no entry 98 to check S2 against/);
   });
 
-  it('P Fig. 2: nor does it send to somebody it knows nothing of', () => {
+  it('P Fig. 2: a leader throws when sending to a node without a progress record', () => {
     const node = leading();
     expect(() => sendAppendEntriesNow(beginStep(node, paperRules, 1000), 'S9')).toThrow(/S1 keeps no progress for S9/);
   });
 });
 
-describe('an answer', () => {
-  it('P Fig. 2: is told: what it brought, that it is late, or that it is nobody’s', () => {
+describe('an AppendEntries reply', () => {
+  it('P Fig. 2: is recorded as advancing matchIndex, as stale, or as coming from an unknown node', () => {
     const node = leading();
     expect(noteValuesOf(deliver(node, ack(4, 0)), 'matchAdvanced')).toEqual({ peer: 'S2', from: 0, to: 4 });
     expect(noteValuesOf(deliver(node, ack(3, 0)), 'ackStale')).toEqual({ peer: 'S2', acked: 3, matchIndex: 4 });
@@ -97,7 +97,7 @@ describe('an answer', () => {
     expect(noteValuesOf(stray, 'replyIgnored')).toEqual({ peer: 'S9', askedTerm: 2, currentTerm: 2, role: 'leader', why: 'stranger' });
   });
 
-  it('P5.1, T6.4: to what it sent as leader of an earlier term says nothing, though it carries the present term', () => {
+  it('P5.1, T6.4: is ignored if it answers a request from an earlier term, even if it carries the current term', () => {
     const node = leading();
     const before = structuredClone(node.progress);
     for (const success of [true, false]) {
@@ -113,8 +113,8 @@ describe('an answer', () => {
   });
 });
 
-describe('what is in flight', () => {
-  it('T10.2.2: are messages with entries: a heartbeat without any takes no room', () => {
+describe('the in-flight window', () => {
+  it('T10.2.2: counts messages with entries, but not empty heartbeats', () => {
     const node = leading({}, { maxInflightAppends: 2 });
     feedInput(node, { kind: 'heartbeat' });
     expect(progressOf(node).inflight).toEqual([]);
@@ -122,13 +122,13 @@ describe('what is in flight', () => {
     expect(progressOf(node).inflight).toEqual([10]);
   });
 
-  it('T10.2.2: isn’t kept where there is no limit', () => {
+  it('T10.2.2: is not tracked without maxInflightAppends', () => {
     const node = leading();
     feedInput(node, { kind: 'propose', request: 1, command: setXCommand });
     expect(progressOf(node).inflight).toEqual([]);
   });
 
-  it('T10.2.2: is none when the search begins', () => {
+  it('T10.2.2: is cleared when probing starts', () => {
     const node = leading({ inflight: [9] }, { maxInflightAppends: 1 });
     const outcome = deliver(node, refusal(9, 4));
     expect(outcome.sendNow).toMatchObject([{ prevLogIndex: 3, entries: { length: 6 } }]);
@@ -136,8 +136,8 @@ describe('what is in flight', () => {
   });
 });
 
-describe('a success', () => {
-  it('P5.3: ends the search, also when the probe was empty', () => {
+describe('a successful AppendEntries reply', () => {
+  it('P5.3: ends probing, even if the probe had no entries', () => {
     const node = leading({ state: 'probe', nextIndex: 4 }, { probeWithEntries: false });
     expect(feedInput(node, { kind: 'heartbeat' }).sendNow[0]).toMatchObject({ to: 'S2', prevLogIndex: 3, entries: [] });
     const outcome = deliver(node, ack(3, 3));
@@ -145,7 +145,7 @@ describe('a success', () => {
     expect(progressOf(node)).toMatchObject({ state: 'stream', nextIndex: 10, matchIndex: 3 });
   });
 
-  it('P Fig. 2: a late one of more than is being sent again moves nextIndex beyond it', () => {
+  it('P Fig. 2: moves nextIndex past the acknowledged entries if it arrives late, during a resend', () => {
     for (const nextIndex of [3, 4, 5]) {
       const node = leading({ nextIndex, matchIndex: 1, inflight: [2] }, { maxInflightAppends: 1, maxEntriesPerAppend: 1 });
       const outcome = deliver(node, ack(4, 3));
@@ -155,15 +155,15 @@ describe('a success', () => {
   });
 });
 
-describe('a refusal', () => {
-  it('P5.3: of a probe that isn’t the one under way is late', () => {
+describe('an AppendEntries rejection', () => {
+  it('P5.3: is stale unless it answers the current probe', () => {
     const node = leading({ state: 'probe', nextIndex: 5 });
     for (const prevLogIndex of [2, 3, 5, 9]) expect(noteKindsOf(deliver(node, refusal(prevLogIndex, 1)))).toEqual(['ackStale']);
     expect(progressOf(node)).toMatchObject({ state: 'probe', nextIndex: 5, rollbacks: 0 });
     expect(noteKindsOf(deliver(node, refusal(4, 1)))).toEqual(['rolledBack']);
   });
 
-  it('P5.3: of what is known to match, or was not sent since, is late', () => {
+  it('P5.3: is stale unless its prevLogIndex lies between matchIndex and nextIndex', () => {
     const node = leading({ nextIndex: 6, matchIndex: 3 });
     for (const prevLogIndex of [2, 3, 6, 7]) {
       const late = deliver(node, refusal(prevLogIndex, 1));
@@ -174,12 +174,12 @@ describe('a refusal', () => {
     expect(noteKindsOf(deliver(node, refusal(5, 5)))).toEqual(['rolledBack']);
   });
 
-  it('P5.3: by terms, goes by the hint also after a common point was found', () => {
+  it('P5.3: with fast backtracking, follows the conflict hint even after an earlier match', () => {
     const node = leading({ matchIndex: 3 });
     expect(deliver(node, refusal(8, 6)).sendNow).toMatchObject([{ prevLogIndex: 5 }]);
   });
 
-  it('P5.3: by terms, after the leader’s own last entry of the follower’s term', () => {
+  it('P5.3: with fast backtracking, resumes after the leader’s last entry of the conflicting term', () => {
     const node = createTestNode({ log: [1, 1, 2, 2, 4, 4, 4], options: { noOpOnElection: false } });
     electLeader(node, 1000);
     const outcome = deliver(
@@ -189,11 +189,11 @@ describe('a refusal', () => {
     expect(outcome.sendNow).toMatchObject([{ prevLogIndex: 4 }]);
   });
 
-  it('P5.3: never back to what is known to match, whatever the hint', () => {
+  it('P5.3: never moves nextIndex to matchIndex or below, whatever the hint', () => {
     expect(deliver(leading({ matchIndex: 3 }), refusal(8, 1)).sendNow).toMatchObject([{ prevLogIndex: 3 }]);
   });
 
-  it('P5.3: one by one, goes back by one while it searches, whatever was known before', () => {
+  it('P5.3: without fast backtracking, lowers nextIndex by one while probing', () => {
     const node = leading({ matchIndex: 3, state: 'probe', nextIndex: 8 }, { fastBacktracking: false });
     expect(deliver(node, refusal(7, 1)).sendNow).toMatchObject([{ prevLogIndex: 6 }]);
   });
@@ -215,7 +215,7 @@ describe('a follower that isn’t heard', () => {
     return node;
   }
 
-  it('P5.3: is sent again what it hasn’t acknowledged, when nothing was heard for the least election timeout', () => {
+  it('P5.3: is resent its unacknowledged entries after the minimum election timeout', () => {
     const node = streaming();
     expect(toS2(beat(node, 1159))).toEqual([[5, []]]);
     const outcome = beat(node, 1160);
@@ -228,7 +228,7 @@ describe('a follower that isn’t heard', () => {
     expect(progressOf(node)).toMatchObject({ nextIndex: 6, matchIndex: 2, state: 'stream', rollbacks: 0, sentAgainAt: 1160 });
   });
 
-  it('P5.3: once in such a time, without end, and no more when it is heard', () => {
+  it('P5.3: is resent entries once per timeout until it replies', () => {
     const node = streaming();
     beat(node, 1160);
     expect(toS2(beat(node, 1309))).toEqual([[5, []]]);
@@ -240,13 +240,13 @@ describe('a follower that isn’t heard', () => {
     expect(noteKindsOf(beat(node, 1800)).filter((what) => what === 'sentAgain')).toHaveLength(1);
   });
 
-  it('T10.2: all of it, in as many messages as the options want', () => {
+  it('T10.2: is resent entries within the batch size and in-flight limits', () => {
     const split = streaming({ maxEntriesPerAppend: 2 });
     expect(toS2(beat(split, 1160))).toEqual([
       [2, [3, 4]],
       [4, [5]],
     ]);
-    // A window that is full opens again: what filled it is lost.
+    // A full window is reset, because the messages in it are presumed lost.
     const narrow = streaming({ maxEntriesPerAppend: 1, maxInflightAppends: 2 });
     expect([toS2(beat(narrow, 1100)), progressOf(narrow).inflight]).toEqual([[[4, []]], [3, 4]]);
     expect([toS2(beat(narrow, 1160)), progressOf(narrow).inflight]).toEqual([
@@ -258,17 +258,17 @@ describe('a follower that isn’t heard', () => {
     ]);
   });
 
-  it('P5.3: is looked for no longer: after what matches it can’t refuse', () => {
+  it('P5.3: is switched from probing to streaming from matchIndex', () => {
     const node = streaming({ probeWithEntries: false });
     deliver(node, appendReply({ success: false, matchIndex: 0, prevLogIndex: 5, conflictTerm: null, conflictIndex: 3 }), 1020);
     expect([progressOf(node).state, progressOf(node).nextIndex, toS2(beat(node, 1169))]).toEqual(['probe', 3, [[2, []]]]);
     expect([toS2(beat(node, 1170)), progressOf(node).state]).toEqual([[[2, [3, 4, 5]]], 'stream']);
-    // Of a new leader nothing is known to match: all of it goes out, and cuts what conflicts.
+    // A new leader's matchIndex is 0, so it resends the whole log.
     const fresh = leading();
     expect(toS2(beat(fresh, 1150))).toEqual([[0, [1, 2, 3, 4, 5, 6, 7, 8, 9]]]);
   });
 
-  it('P7: gets the snapshot where the log begins too late, and no chunk of it twice as fast', () => {
+  it('P7: gets the snapshot if the entries are compacted, with no extra resend of chunks', () => {
     const node = createTestNode({ log: [1, 1, 1], commitIndex: 3 });
     electLeader(node, 1000);
     feedInput(node, { kind: 'compact', upTo: 3 }, 1000);
@@ -281,7 +281,7 @@ describe('a follower that isn’t heard', () => {
     expect([noteKindsOf(next).includes('sentAgain'), next.sendNow.length]).toEqual([false, 2]);
   });
 
-  it('P5.2: has acknowledged all there is: a heartbeat is enough', () => {
+  it('P5.2: gets only a heartbeat if it has acknowledged every entry', () => {
     const node = streaming();
     deliver(node, appendReply({ matchIndex: 5, prevLogIndex: 2 }), 1020);
     expect(toS2(beat(node, 1500))).toEqual([[5, []]]);

@@ -40,12 +40,12 @@ describe('quorums', () => {
     expect(hasQuorum(paperRules, joint, yesOf(['S1', 'S2', 'S4', 'S5']))).toBe(false);
   });
 
-  it('P5.2: a no is no yes, and learners have no say', () => {
+  it('P5.2: rejections and learners’ votes do not count', () => {
     const config: Configuration = { voters: ids(3), votersOutgoing: [], learners: ['S4', 'S5'] };
     expect(hasQuorum(paperRules, config, { S1: true, S2: false, S4: true, S5: true })).toBe(false);
   });
 
-  it('P5.3: the index that a quorum holds is the highest for which there is a quorum', () => {
+  it('P5.3: quorumIndex is the highest index that a quorum has', () => {
     const config: Configuration = { voters: ids(4), votersOutgoing: ids(3, 3), learners: [] };
     const voters = allVoters(config);
     for (let code = 0; code < 3 ** voters.length; code += 1) {
@@ -55,7 +55,7 @@ describe('quorums', () => {
     }
   });
 
-  it('P6: members are named once, whichever parts of the configuration they are in', () => {
+  it('P6: a member of both halves of a joint configuration is listed once', () => {
     const config: Configuration = { voters: ['S1', 'S2'], votersOutgoing: ['S2', 'S3'], learners: ['S4'] };
     expect(otherMembers(config, 'S1')).toEqual(['S2', 'S3', 'S4']);
     expect(allVoters(config)).toEqual(['S1', 'S2', 'S3']);

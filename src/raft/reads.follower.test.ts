@@ -19,7 +19,7 @@ describe('a follower', () => {
     return node;
   }
 
-  it('asks its leader, only in this mode and if it knows one', () => {
+  it('sends ReadIndex to the leader only for a follower read, and only if it knows the leader', () => {
     const outcome = read(waiting(), 3);
     expect(outcome.sendNow).toEqual([{ type: 'ReadIndex', from: 'S1', to: 'S2', term: 1, request: 3 }]);
     expect(noteValuesOf(outcome, 'readIndexAsked')).toEqual({ request: 3, key: 'x', leader: 'S2' });
@@ -35,7 +35,7 @@ describe('a follower', () => {
     expect(node.followerReads).toMatchObject([{ request: 1, readIndex: null }]);
   });
 
-  it('otherwise waits without a deadline, and ignores a second reply', () => {
+  it('waits without a deadline until the read index is applied, and ignores a second reply', () => {
     const node = waiting();
     expect(noteValuesOf(answer(node, 1, 2), 'readAwaitsApply')).toEqual({ request: 1, readIndex: 2, lastApplied: 1 });
     expect(nextAuxiliaryDeadline(node)).toBe(310);
@@ -43,7 +43,7 @@ describe('a follower', () => {
     expect(deliver(node, appendEntries({ terms: [1, 1], leaderCommit: 2 })).replies).toMatchObject([{ request: 1, status: 'ok' }]);
   });
 
-  it('refuses if the leader does, or is silent for an election timeout', () => {
+  it('refuses the read if the leader refuses or does not reply within an election timeout', () => {
     const node = waiting();
     expect(answer(node, 1, null).replies).toMatchObject([{ request: 1, reason: { kind: 'readIndexRefused', asked: 'S2' } }]);
     expect(feedInput(node, { kind: 'timer' }, 309).replies).toEqual([]);
@@ -61,7 +61,7 @@ describe('a leader', () => {
     return node;
   }
 
-  it('serves such a read itself', () => {
+  it('starts a follower-mode read itself', () => {
     expect(noteKindsOf(read(elected(), 1))).toContain('readStarted');
   });
 
@@ -76,7 +76,7 @@ describe('a leader', () => {
     expect(noteValuesOf(confirmed, 'readIndexAnswered')).toEqual({ request: 7, follower: 'S3', readIndex: 1 });
   });
 
-  it('waits for its first commit, and refuses once it has stepped down', () => {
+  it('defers ReadIndex before its first commit, and refuses it after stepping down', () => {
     const node = elected();
     expect(ask(node).sendNow).toEqual([]);
     expect(deliver(node, appendReply({ term: 2, success: false })).sendAfterPersist).toMatchObject([reply(null)]);

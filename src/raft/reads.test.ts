@@ -18,7 +18,7 @@ import type { LocalMs, ReadMode } from './types.ts';
 
 const five = ['S1', 'S2', 'S3', 'S4', 'S5'];
 
-/** Leads term 1 of five since 1000 ms; its no-op is committed. Everybody has answered round 1 then, unless told. */
+/** The leader of five nodes in term 1 since 1000 ms. S2 and S3 have acknowledged round 1, so its no-op is committed. */
 function leading(is: TestNodeSpec = {}): RaftNode {
   const node = createTestNode({ voters: five, ...is });
   electLeader(node, 1000);
@@ -35,7 +35,7 @@ const ack = (node: RaftNode, from: string, round: number, matchIndex: number, no
 const served = (result: unknown, request = 7): object => ({ request, status: 'ok', result, reason: null, leader: 'S1' });
 
 describe('ReadIndex', () => {
-  it('T6.4: asks whether this node still leads, and answers when a majority says so', () => {
+  it('T6.4: starts a heartbeat round, and serves the read once a majority confirms leadership', () => {
     const node = leading();
     const outcome = read(node, 'readIndex');
     expect(outcome.replies).toEqual([]);
@@ -67,7 +67,7 @@ describe('ReadIndex', () => {
     expect(ack(node, 'S3', 3, 1).replies).toEqual([served('v')]);
   });
 
-  it('T6.4: says how many confirmed', () => {
+  it('T6.4: records how many nodes confirmed leadership', () => {
     const node = createTestNode({ voters: ['S1', 'S2', 'S3', 'S4'] });
     electLeader(node, 1000);
     for (const from of ['S2', 'S3']) deliver(node, appendReply({ from, round: 1 }), 1000);
@@ -76,13 +76,13 @@ describe('ReadIndex', () => {
     expect(noteValuesOf(ack(node, 'S3', 2, 1), 'readServed')).toMatchObject({ confirmed: 3, needed: 3 });
   });
 
-  it('T6.4: asks even where a lease is held', () => {
+  it('T6.4: starts a heartbeat round even if the leader holds a lease', () => {
     const node = leading({ options: { checkQuorum: true } });
     const outcome = read(node, 'readIndex', 1001);
     expect([outcome.replies, outcome.sendNow.length]).toEqual([[], 4]);
   });
 
-  it('T6.4: a late answer takes no confirmation back', () => {
+  it('T6.4: a late reply does not lower ackedRound', () => {
     const node = leading();
     read(node, 'readIndex');
     ack(node, 'S2', 2, 1);
@@ -118,7 +118,7 @@ describe('ReadIndex', () => {
     expect(answered.replies).toMatchObject([{ request: 7, status: 'ok', result: '2@1' }]);
   });
 
-  it('T6.4: a read that waits doesn’t change those that don’t', () => {
+  it('T6.4: starting a deferred read does not change the index or round of other reads', () => {
     const node = createTestNode({ voters: five, log: [1, 1], commitIndex: 2 });
     electLeader(node, 1000);
     read(node, 'readIndex', 1000, 7);
@@ -131,7 +131,7 @@ describe('ReadIndex', () => {
     ]);
   });
 
-  it('T6.4: sees everything that was committed when it came', () => {
+  it('T6.4: returns a write that was committed before the read arrived', () => {
     const node = leading();
     feedInput(node, { kind: 'propose', request: 1, command: { set: ['k', 'new'] } });
     persistAll(node);
@@ -142,7 +142,7 @@ describe('ReadIndex', () => {
     expect(ack(node, 'S3', 2, 2).replies).toEqual([served('new')]);
   });
 
-  it('T6.4: learners confirm nothing; a single voter needs nobody', () => {
+  it('T6.4: learners do not count towards confirmation, and a single voter serves the read immediately', () => {
     const node = createTestNode({ voters: ['S1', 'S2'], learners: ['S3'] });
     electLeader(node, 1000);
     ack(node, 'S2', 1, 1);
@@ -155,7 +155,7 @@ describe('ReadIndex', () => {
     expect([outcome.replies, noteValuesOf(outcome, 'readServed').confirmed]).toEqual([[served(null)], 1]);
   });
 
-  it('T6.4: of a leader that steps down is refused: it took no effect', () => {
+  it('T6.4: a pending read is refused when the leader steps down', () => {
     const node = leading();
     read(node, 'readIndex');
     const outcome = deliver(node, requestVoteReply({ term: 9, voteGranted: false }), 1010);
@@ -165,7 +165,7 @@ describe('ReadIndex', () => {
     expect(node.reads).toEqual([]);
   });
 
-  it('P8: is asked of a leader', () => {
+  it('P8: a follower refuses readIndex, lease and log reads with notLeader', () => {
     for (const mode of ['readIndex', 'lease', 'log'] as const) {
       const outcome = read(createTestNode(), mode);
       expect(outcome.replies).toMatchObject([{ request: 7, status: 'refused', reason: { kind: 'notLeader', node: 'S1', leader: null } }]);
@@ -191,7 +191,7 @@ describe('a read through the log', () => {
 });
 
 describe('a local read', () => {
-  it('T6.4: is answered by anybody at once, with what it has', () => {
+  it('T6.4: is served immediately from a follower’s applied state', () => {
     const node = createTestNode({ log: [1, 1], commitIndex: 1 });
     const outcome = read(node, 'local');
     expect(outcome.replies).toEqual([{ ...served('1@1'), leader: null }]);
@@ -210,17 +210,17 @@ describe('a local read', () => {
 });
 
 describe('a lease', () => {
-  /** 150 ms are the least election timeout; clocks differ by a quarter at most: the lease is 120 ms. */
+  /** With a minimum election timeout of 150 ms and at most 25% clock drift, the lease lasts 120 ms. */
   const options = { checkQuorum: true, clockDriftBound: 0.25 };
 
-  it('T6.4.1: answers at once, for as long as no other leader can be, counted from the beginning of the round', () => {
+  it('T6.4.1: serves reads immediately until it expires, then falls back to ReadIndex', () => {
     const node = leading({ options });
     const outcome = read(node, 'lease', 1119);
     expect([outcome.replies, outcome.sendNow]).toEqual([[served('v')], []]);
     expect(noteValuesOf(outcome, 'readServed')).toMatchObject({ mode: 'lease', confirmed: null, needed: null, sinceMs: 119, leaseMs: 120 });
     const late = read(node, 'lease', 1120);
     expect(noteValuesOf(late, 'leaseMissing')).toEqual({ request: 7, leaseMs: 120, sinceMs: 120 });
-    // Then it goes the ReadIndex way.
+    // The read falls back to ReadIndex.
     expect([late.replies, noteValuesOf(late, 'readStarted').mode, late.sendNow.length]).toEqual([[], 'lease', 4]);
     ack(node, 'S2', 2, 1, 1125);
     const confirmed = ack(node, 'S3', 2, 1, 1130);
@@ -229,7 +229,7 @@ describe('a lease', () => {
     expect(read(node, 'lease', 1240).replies).toEqual([]);
   });
 
-  it('T6.4.1: counts from the latest round that a majority has answered, not from the answers', () => {
+  it('T6.4.1: runs from the start of the latest round that a majority has acknowledged', () => {
     const node = leading({ options });
     feedInput(node, { kind: 'heartbeat' }, 1040);
     feedInput(node, { kind: 'heartbeat' }, 1080);
@@ -241,7 +241,7 @@ describe('a lease', () => {
     expect(noteValuesOf(read(node, 'lease', 1100), 'readServed').sinceMs).toBe(20);
   });
 
-  it('T6.4.1: none before a round was answered, none without CheckQuorum: others could be elected', () => {
+  it('T6.4.1: is not held before a round is acknowledged, or without CheckQuorum', () => {
     const node = createTestNode({ options: { ...options, noOpOnElection: false }, log: [1], commitIndex: 1, term: 0 });
     electLeader(node, 1000);
     expect(node.currentTerm).toBe(1);
@@ -251,13 +251,13 @@ describe('a lease', () => {
     expect(unwatched.roundsBegan).toEqual([]);
   });
 
-  it('T3.10, T6.4.1: none once a transfer told somebody to campaign', () => {
+  it('T3.10, T6.4.1: is invalid once a leadership transfer has sent TimeoutNow', () => {
     const node = leading({ options });
     feedInput(node, { kind: 'transfer', request: 1, target: 'S2' }, 1000);
     expect(noteValuesOf(read(node, 'lease', 1010), 'leaseMissing').sinceMs).toBeNull();
   });
 
-  it('T6.4: none before an entry of the leader’s own term is committed', () => {
+  it('T6.4: is not used before an entry of the leader’s own term is committed', () => {
     const node = createTestNode({ voters: five, log: [1], commitIndex: 1, options });
     electLeader(node, 1000);
     for (const from of ['S2', 'S3']) deliver(node, appendReply({ from, term: 2, round: 1, matchIndex: 1 }), 1000);
@@ -265,10 +265,10 @@ describe('a lease', () => {
     expect([outcome.replies, noteKindsOf(outcome)]).toEqual([[], ['readWaits', 'readStarted']]);
   });
 
-  it('T6.4.1: remembers the rounds that still matter, and no others', () => {
+  it('T6.4.1: keeps a round’s start time until a later round is confirmed or four timeouts have passed', () => {
     const node = leading({ options });
     for (let now = 1010; now <= 1500; now += 10) feedInput(node, { kind: 'heartbeat' }, now);
-    // Unanswered rounds may yet be answered; those of longer ago than four timeouts help nobody.
+    // Unacknowledged rounds are kept for up to four timeouts, because replies may still arrive.
     expect(node.roundsBegan[0]).toEqual({ round: 1, at: 1000 });
     ack(node, 'S2', 30, 1, 1505);
     ack(node, 'S3', 28, 1, 1505);
@@ -281,7 +281,7 @@ describe('a lease', () => {
     expect(node.roundsBegan.at(-1)).toEqual({ round: node.round, at: 1871 });
   });
 
-  it('P5.2: a new leadership knows no rounds of the last', () => {
+  it('P5.2: is reset, with the heartbeat rounds, when the leader steps down', () => {
     const node = leading({ options });
     feedInput(node, { kind: 'propose', request: 1, command: setXCommand }, 1000);
     deliver(node, requestVoteReply({ term: 9, voteGranted: false }), 1010);

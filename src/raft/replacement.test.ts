@@ -10,7 +10,7 @@ function receive(node: RaftNode, commands: readonly Command[], leaderCommit = 0)
   return deliver(node, appendEntries({ entries: commands.map((command, i) => ({ index: i + 1, term: 1, command })), leaderCommit }));
 }
 
-it('campaigns only once it has been added itself, and says why not', () => {
+it('a replacement node does not campaign until it has been added itself, and records why', () => {
   const node = createTestNode({ voters: [], predecessorIndex: 1 });
   const refusal = () => noteValuesOf(feedInput(node, { kind: 'campaign' }), 'campaignIgnored');
   const log = [config('S1', 'S2'), config('S2'), config('S1', 'S2')];
@@ -24,14 +24,14 @@ it('campaigns only once it has been added itself, and says why not', () => {
   expect(noteKindsOf(feedInput(node, { kind: 'campaign' }))).toContain('electionStarted');
 });
 
-it('takes no snapshot without a configuration, and says so once for each commit', () => {
+it('a node without a configuration takes no snapshot, and records compactRefused once per commit', () => {
   const node = createTestNode({ voters: [], options: { snapshotThreshold: 1 } });
   expect(noteValuesOf(receive(node, [null], 1), 'compactRefused')).toEqual({ upTo: 1, lastApplied: 1, snapshotIndex: 0, noConfig: true });
   expect(noteKindsOf(receive(node, [null], 1))).not.toContain('compactRefused');
   expect(noteKindsOf(receive(node, [null, config('S2')], 2))).toContain('snapshotTaken');
 });
 
-it('has a predecessor and bugs of its own only if it is started with them', () => {
+it('a node has the predecessorIndex and bugs fields only if it is started with them', () => {
   const own = { predecessorIndex: 0, bugs: [] };
   expect(createTestNode(own)).toMatchObject(own);
   expect(Object.keys(createTestNode()).filter((key) => key in own)).toEqual([]);

@@ -14,37 +14,37 @@ function after(...commands: DictCommand[]): { dict: Record<string, DictValue>; r
 }
 
 describe('the dict', () => {
-  it('sets, and sets again', () => {
+  it('set overwrites an existing value', () => {
     expect(after({ set: ['x', '1'] }, { set: ['x', '2'] })).toEqual({ dict: { x: '2' }, result: null });
   });
 
-  it('deletes, and says whether it was there', () => {
+  it('delete removes a key and returns whether it existed', () => {
     expect(after({ set: ['x', '1'] }, { delete: 'x' })).toEqual({ dict: {}, result: true });
     expect(after({ delete: 'x' })).toEqual({ dict: {}, result: false });
   });
 
-  it('compares and sets, and says whether it did', () => {
+  it('cas swaps only on a match and returns whether it did', () => {
     expect(after({ set: ['x', '1'] }, { cas: ['x', '1', '2'] })).toEqual({ dict: { x: '2' }, result: true });
     expect(after({ set: ['x', '1'] }, { cas: ['x', '0', '2'] })).toEqual({ dict: { x: '1' }, result: false });
     expect(after({ cas: ['x', '', '2'] })).toEqual({ dict: {}, result: false });
   });
 
-  it('compares with null for a key that is absent, and only then', () => {
+  it('cas with null matches only an absent key', () => {
     expect(after({ cas: ['x', null, '1'] })).toEqual({ dict: { x: '1' }, result: true });
     expect(after({ set: ['x', '1'] }, { cas: ['x', null, '2'] })).toEqual({ dict: { x: '1' }, result: false });
     expect(after({ set: ['x', ''] }, { cas: ['x', null, '2'] })).toEqual({ dict: { x: '' }, result: false });
   });
 
-  it('appends to a list and returns its length; a list equals no text', () => {
+  it('append returns the new length, and cas does not match a list against a string', () => {
     expect(after({ append: ['l', 'a'] }, { append: ['l', 'b'] })).toEqual({ dict: { l: ['a', 'b'] }, result: 2 });
     expect(after({ append: ['l', 'a'] }, { cas: ['l', 'a', 'b'] })).toEqual({ dict: { l: ['a'] }, result: false });
   });
 
-  it('makes no list of a text', () => {
+  it('append to a string has no effect', () => {
     expect(after({ set: ['x', '1'] }, { append: ['x', 'a'] })).toEqual({ dict: { x: '1' }, result: null });
   });
 
-  it('takes any text as key', () => {
+  it('accepts keys such as __proto__ and toString', () => {
     expect(after({ set: ['__proto__', '1'] }, { set: ['constructor', '2'] }).result).toBe(null);
     const dict = new Map<string, DictValue>();
     applyCommand(dict, { set: ['__proto__', '1'] });
@@ -52,7 +52,7 @@ describe('the dict', () => {
     expect(applyCommand(dict, { cas: ['toString', null, 'x'] })).toBe(true);
   });
 
-  it('never changes a list that it has given out: an older state of the node may hold it', () => {
+  it('append does not mutate the previous list', () => {
     const dict = new Map<string, DictValue>();
     applyCommand(dict, { append: ['l', 'a'] });
     const before = dict.get('l');
@@ -61,7 +61,7 @@ describe('the dict', () => {
   });
 });
 
-/** A cluster of one: what it takes commits as soon as it is on disk. */
+/** A single-node cluster, in which an entry commits as soon as it is on disk. */
 function loneLeader(options: Partial<RaftOptions> = {}): RaftNode {
   const node = createTestNode({ voters: ['S1'], options });
   electLeader(node);
@@ -87,7 +87,7 @@ function replyTo(outcome: NodeStepEffects): ClientReply {
 const add = (client: string, seq: number, value = `${client}${seq}`): DictCommand => ({ append: ['l', value], client, seq });
 
 describe('client sessions', () => {
-  it('T6.3: a command that comes twice takes effect once and is answered the same', () => {
+  it('T6.3: a duplicate command takes effect once and returns the same result', () => {
     const node = loneLeader();
     expect(replyTo(applied(node, add('A', 1)))).toMatchObject({ status: 'ok', result: 1, reason: null });
     const again = applied(node, add('A', 1));
@@ -98,7 +98,7 @@ describe('client sessions', () => {
     expect(node.sessions.get('A')).toEqual({ seq: 2, result: 2, usedAt: 4, expired: false });
   });
 
-  it('T6.3: a command before the client’s latest is refused: what it returned is not kept', () => {
+  it('T6.3: a command older than the client’s latest is refused', () => {
     const node = loneLeader();
     applied(node, add('A', 1));
     applied(node, add('A', 2));
@@ -115,7 +115,7 @@ describe('client sessions', () => {
     expect(noteKindsOf(applied(node, add('A', 2)))).not.toContain('sessionOpened');
   });
 
-  it('T6.3: clients don’t touch each other’s sessions, and without a client nothing is kept', () => {
+  it('T6.3: each client has its own session, and commands without a client are not deduplicated', () => {
     const node = loneLeader();
     applied(node, add('A', 1));
     expect(replyTo(applied(node, add('B', 1))).result).toBe(2);
@@ -124,7 +124,7 @@ describe('client sessions', () => {
     expect([...node.sessions.keys()]).toEqual(['A', 'B']);
   });
 
-  it('T6.3: a command without a number is the client’s command 0', () => {
+  it('T6.3: the sequence number defaults to 0', () => {
     const node = loneLeader();
     applied(node, { append: ['l', 'a'], client: 'A' });
     applied(node, { append: ['l', 'a'], client: 'A' });
@@ -139,8 +139,8 @@ describe('client sessions', () => {
   });
 });
 
-describe('a limit of sessions', () => {
-  it('T6.3: one session too many, and that which was used longest ago expires', () => {
+describe('maxSessions', () => {
+  it('T6.3: the least recently used session expires when the limit is exceeded', () => {
     const node = loneLeader({ maxSessions: 2 });
     applied(node, add('A', 1));
     expect(noteKindsOf(applied(node, add('B', 1)))).not.toContain('sessionExpired');
@@ -149,7 +149,7 @@ describe('a limit of sessions', () => {
     expect(noteValuesOf(applied(node, add('C', 1)), 'sessionExpired')).toEqual({ client: 'B', index: 5, usedAt: 3 });
     expect(node.sessions.get('B')).toEqual({ seq: 1, result: null, usedAt: 3, expired: true });
     expect([node.sessions.get('A')?.expired, node.sessions.get('C')?.expired]).toEqual([false, false]);
-    // An expired one takes no place: the next to go is the older of the two that are open.
+    // Expired sessions don't count towards the limit, so the older of the two open ones expires next.
     expect(noteValuesOf(applied(node, add('D', 1)), 'sessionExpired')).toMatchObject({ client: 'A' });
     expect(node.sessions.get('B')?.usedAt).toBe(3);
   });

@@ -39,7 +39,7 @@ function chunkOf(outcome: NodeStepEffects): InstallSnapshot {
   return message;
 }
 
-describe('a follower that needs what is compacted', () => {
+describe('a follower that needs compacted entries', () => {
   it('P7: gets the snapshot', () => {
     const node = leading();
     const outcome = deliver(node, lacksAll, 1010);
@@ -67,7 +67,7 @@ describe('a follower that needs what is compacted', () => {
     expect(node.progress['S2']).toMatchObject({ state: 'snapshot', snapshotIndex: 3, snapshotOffset: 0, inflight: [] });
   });
 
-  it('P7: only if it does: the entry before the first one that is held is known', () => {
+  it('P7: gets AppendEntries instead if it only needs entries after the snapshot', () => {
     const node = leading();
     const outcome = deliver(node, { ...lacksAll, conflictIndex: 4 }, 1010);
     expect(outcome.sendNow).toMatchObject([
@@ -77,7 +77,7 @@ describe('a follower that needs what is compacted', () => {
     expect(chunkOf(deliver(further, { ...lacksAll, conflictIndex: 3 }, 1010)).lastIncludedIndex).toBe(3);
   });
 
-  it('Fig. 13: gets it chunk by chunk, each after the answer to the one before', () => {
+  it('Fig. 13: gets the snapshot in chunks, each after its reply to the previous one', () => {
     const node = leading({ snapshotChunkBytes: 50 });
     const whole = node.snapshot?.data ?? expect.fail();
     let chunk = chunkOf(deliver(node, lacksAll));
@@ -93,13 +93,13 @@ describe('a follower that needs what is compacted', () => {
     expect(chunk.data.length).toBeGreaterThan(0);
   });
 
-  it('Fig. 13: a snapshot that fills its chunks ends with the last full one', () => {
+  it('Fig. 13: gets a single, final chunk if the snapshot is exactly the chunk size', () => {
     const { data } = leading().snapshot ?? expect.fail();
     const node = leading({ snapshotChunkBytes: data.length });
     expect(chunkOf(deliver(node, lacksAll))).toMatchObject({ done: true, data });
   });
 
-  it('P7: a lost chunk is sent again by the heartbeat, and is the heartbeat', () => {
+  it('P7: gets the unacknowledged chunk again in place of a heartbeat', () => {
     const node = leading({ snapshotChunkBytes: 50 });
     deliver(node, lacksAll);
     deliver(node, snapshotReply(3, { term: 2, installed: false, nextOffset: 50 }));
@@ -110,7 +110,7 @@ describe('a follower that needs what is compacted', () => {
     ]);
   });
 
-  it('Fig. 13: the same answer twice sends the next chunk once; a follower that lost what it had is begun anew', () => {
+  it('Fig. 13: gets no extra chunk for a duplicate reply, and can restart from offset 0', () => {
     const node = leading({ snapshotChunkBytes: 50 });
     deliver(node, lacksAll);
     const answer = snapshotReply(3, { term: 2, installed: false, nextOffset: 50 });
@@ -119,7 +119,7 @@ describe('a follower that needs what is compacted', () => {
     expect(chunkOf(deliver(node, { ...answer, nextOffset: 0 })).offset).toBe(0);
   });
 
-  it('P7: gets entries neither by new commands nor by late refusals until it has the snapshot', () => {
+  it('P7: gets no entries during the snapshot transfer, despite new commands or late rejections', () => {
     const node = leading();
     deliver(node, lacksAll);
     const outcome = feedInput(node, { kind: 'propose', request: 1, command: setXCommand });
@@ -131,12 +131,12 @@ describe('a follower that needs what is compacted', () => {
     expect(noteKindsOf(deliver(near, { ...lacksAll, prevLogIndex: 2 }))).toEqual(['ackStale']);
   });
 
-  it('P7: a newer snapshot takes the place of the one under way', () => {
+  it('P7: restarts with the newer snapshot if the leader compacts again', () => {
     const node = leading({ snapshotChunkBytes: 50 });
     deliver(node, lacksAll);
     deliver(node, snapshotReply(3, { term: 2, installed: false, nextOffset: 50 }));
     feedInput(node, { kind: 'compact', upTo: 4 });
-    // An answer about the old one leads nowhere.
+    // A reply about the old snapshot doesn't continue that transfer.
     expect(deliver(node, snapshotReply(3, { term: 2, installed: false, nextOffset: 100 })).sendNow).toMatchObject([
       { lastIncludedIndex: 4, offset: 0 },
     ]);
@@ -147,8 +147,8 @@ describe('a follower that needs what is compacted', () => {
   });
 });
 
-describe('once it is installed', () => {
-  it('P7: it counts as acknowledged, and what follows is sent', () => {
+describe('a reply to InstallSnapshot', () => {
+  it('P7: advances matchIndex once installed, and the following entries are sent', () => {
     const node = leading();
     deliver(node, lacksAll);
     const outcome = deliver(node, snapshotReply(3, { term: 2, round: 1 }), 1020);
@@ -159,7 +159,7 @@ describe('once it is installed', () => {
     ]);
   });
 
-  it('P7: an earlier one’s answer makes no stream of it', () => {
+  it('P7: does not end the transfer if it is for an older snapshot', () => {
     const node = leading();
     deliver(node, lacksAll);
     const outcome = deliver(node, snapshotReply(2, { term: 2 }));
@@ -167,14 +167,14 @@ describe('once it is installed', () => {
     expect(outcome.sendNow).toEqual([]);
   });
 
-  it('P7: what follows begins right after it, wherever the search was', () => {
+  it('P7: resumes replication right after the snapshot, regardless of the previous nextIndex', () => {
     const node = leading();
     deliver(node, { ...lacksAll, conflictIndex: 3 });
     expect(node.progress['S2']).toMatchObject({ state: 'snapshot', nextIndex: 3 });
     expect(deliver(node, snapshotReply(3, { term: 2 })).sendNow).toMatchObject([{ type: 'AppendEntries', prevLogIndex: 3 }]);
   });
 
-  it('P Fig. 2: a late answer moves nothing back', () => {
+  it('P Fig. 2: does not lower matchIndex or nextIndex if it arrives late', () => {
     const node = leading();
     deliver(node, appendReply({ term: 2, matchIndex: 5 }));
     const late = deliver(node, snapshotReply(3, { term: 2 }));
@@ -182,7 +182,7 @@ describe('once it is installed', () => {
     expect([noteKindsOf(late), late.sendNow]).toEqual([[], []]);
   });
 
-  it('P7: the same answer again, or a late one about a chunk, sends nothing again', () => {
+  it('P7: causes no resend if it is a duplicate or a late chunk reply', () => {
     const node = leading({ snapshotChunkBytes: 50 });
     deliver(node, lacksAll);
     deliver(node, snapshotReply(3, { term: 2 }));
@@ -191,7 +191,7 @@ describe('once it is installed', () => {
     expect(node.progress['S2']).toMatchObject({ state: 'stream', matchIndex: 3, nextIndex: 6 });
   });
 
-  it('P5.3: a late answer ends no search that has begun since', () => {
+  it('P5.3: does not end probing that started after the installation', () => {
     const node = leading();
     deliver(node, lacksAll);
     deliver(node, snapshotReply(3, { term: 2 }));
@@ -201,7 +201,7 @@ describe('once it is installed', () => {
     expect(node.progress['S2']).toMatchObject({ state: 'probe', nextIndex: 5 });
   });
 
-  it('P7: acknowledgements of entries end the sending only when they reach the snapshot', () => {
+  it('P7: can be replaced by an AppendEntries reply, but only one that reaches the snapshot index', () => {
     const node = leading();
     deliver(node, lacksAll);
     expect(deliver(node, appendReply({ term: 2, matchIndex: 2, prevLogIndex: 0 })).sendNow).toEqual([]);
@@ -210,12 +210,12 @@ describe('once it is installed', () => {
     expect(node.progress['S2']).toMatchObject({ state: 'stream', matchIndex: 3, nextIndex: 6 });
   });
 
-  it('P5.3: it may make a majority', () => {
+  it('P5.3: can complete a majority and advance commitIndex', () => {
     const node = createTestNode({ log: [1, 1], commitIndex: 2 });
     electLeader(node, 0);
     deliver(node, appendReply({ from: 'S3', term: 2, matchIndex: 3, prevLogIndex: 2 }));
     expect(node.commitIndex).toBe(3);
-    // S3 alone commits entry 4 with S1; the snapshot holds entry 4 before S2 has anything.
+    // With five voters, S1 and S3 aren't enough. S2's snapshot reply completes the majority for entry 3.
     const five = createTestNode({ voters: ['S1', 'S2', 'S3', 'S4', 'S5'], log: [1, 1], commitIndex: 2 });
     electLeader(five, 0);
     deliver(five, appendReply({ from: 'S3', term: 2, matchIndex: 3, prevLogIndex: 2 }));
@@ -224,7 +224,7 @@ describe('once it is installed', () => {
     expect([five.commitIndex, noteKindsOf(outcome)]).toEqual([3, ['matchAdvanced', 'commitAdvanced', 'applied']]);
   });
 
-  it('P5.1: answers of an earlier term, of strangers and to a node that leads no more are ignored', () => {
+  it('P5.1: is ignored from an earlier term, from an unknown node, or after stepping down', () => {
     const node = leading();
     deliver(node, lacksAll);
     const before = structuredClone(node.progress);
@@ -242,7 +242,7 @@ describe('once it is installed', () => {
     expect(noteKindsOf(deliver(node, snapshotReply(3, { term: 9 })))).toEqual(['replyIgnored']);
   });
 
-  it('P7: whole: a follower that was away, with chunks that are lost and doubled, has what the others have', () => {
+  it('P7: end to end: a partitioned follower catches up despite lost and duplicated chunks', () => {
     const options: Partial<RaftOptions> = { snapshotThreshold: 4, snapshotChunkBytes: 30 };
     const cluster = new TestCluster({ S1: { options }, S2: { options }, S3: { options } });
     cluster.campaign('S1');

@@ -53,7 +53,7 @@ describe('proposing', () => {
     expect(noteValuesOf(outcome, 'proposed')).toEqual({ index: 1, term: 1, request: 7 });
   });
 
-  it('P8: everybody else refuses and names the leader', () => {
+  it('P8: a follower refuses and names the leader if it knows one', () => {
     const follower = createTestNode();
     expect(feedInput(follower, { kind: 'propose', request: 1, command: setXCommand }).replies).toEqual([
       { request: 1, status: 'refused', result: null, reason: { kind: 'notLeader', node: 'S1', leader: null }, leader: null },
@@ -87,7 +87,7 @@ describe('streaming', () => {
     expect(node.progress['S2']).toMatchObject({ nextIndex: 4, matchIndex: 0, state: 'stream' });
   });
 
-  it('T10.2.2: keeps to the limit of messages in flight, and goes on when one is answered', () => {
+  it('T10.2.2: respects maxInflightAppends, and sends more after an acknowledgement', () => {
     const node = streamingLeader({ maxInflightAppends: 2 });
     expect(shapes(proposeTo(node, 5))).toEqual([
       [0, 1],
@@ -99,7 +99,7 @@ describe('streaming', () => {
     expect(node.progress['S2']?.inflight).toEqual([2, 5]);
   });
 
-  it('T10.2.2: a heartbeat at the limit carries no entries; its answer sets free what it proves', () => {
+  it('T10.2.2: a heartbeat carries no entries while the window is full, and its reply frees the window', () => {
     const node = streamingLeader({ maxInflightAppends: 1 });
     proposeTo(node, 3);
     const beat = feedInput(node, { kind: 'heartbeat' });
@@ -108,7 +108,7 @@ describe('streaming', () => {
     expect(shapes(answered.sendNow)).toEqual([[1, 2]]);
   });
 
-  it('T10.2.2: keeps to the limit of entries per message', () => {
+  it('T10.2.2: respects maxEntriesPerAppend', () => {
     const node = createTestNode({ log: [1, 1, 1, 1, 1, 1, 1], options: { maxEntriesPerAppend: 3, noOpOnElection: false } });
     electLeader(node);
     deliver(node, appendReply({ term: 2, success: false, matchIndex: 0, prevLogIndex: 7, conflictIndex: 1 }));
@@ -140,7 +140,7 @@ describe('streaming', () => {
     expect(noteKindsOf(late)).toEqual(['ackStale']);
   });
 
-  it('P Fig. 2: a late refusal moves nothing back', () => {
+  it('P Fig. 2: a late rejection does not lower matchIndex or nextIndex', () => {
     const node = streamingLeader();
     proposeTo(node, 3);
     deliver(node, appendReply({ matchIndex: 3 }));
@@ -149,11 +149,11 @@ describe('streaming', () => {
     expect([noteKindsOf(late), late.sendNow]).toEqual([['ackStale'], []]);
   });
 
-  it('P Fig. 2: a follower that refuses what it had acknowledged is sent nothing for that, looked for or not', () => {
+  it('P Fig. 2: a rejection at an already acknowledged index causes no resend, even while probing', () => {
     const node = streamingLeader();
     proposeTo(node, 3);
     deliver(node, appendReply({ matchIndex: 2 }));
-    // Entry 3 builds on what it has lost; so does what is sent to look for the common point.
+    // The follower has lost acknowledged entries, so it rejects both entry 3 and the probe that follows.
     deliver(node, appendReply({ success: false, prevLogIndex: 3, conflictIndex: 1, matchIndex: 0 }));
     expect(node.progress['S2']).toMatchObject({ matchIndex: 2, nextIndex: 3, state: 'probe' });
     for (let times = 0; times < 3; times += 1) {
@@ -162,7 +162,7 @@ describe('streaming', () => {
     }
   });
 
-  it('P5.1: answers of an earlier term, of strangers and to a node that leads no more are ignored', () => {
+  it('P5.1: replies are ignored from an earlier term, from an unknown node, or after stepping down', () => {
     const node = streamingLeader();
     proposeTo(node, 1);
     const before = structuredClone(node.progress);
@@ -183,14 +183,14 @@ describe('probe, then stream', () => {
     return { node, refused };
   }
 
-  it('P5.3: after a refusal only one message looks for the common point', () => {
+  it('P5.3: only one probe is sent after a rejection', () => {
     const { node, refused } = refusedLeader();
     expect(shapes(refused.sendNow)).toEqual([[0, 3]]);
     expect(node.progress['S2']).toMatchObject({ state: 'probe', nextIndex: 1, rollbacks: 1 });
     expect(shapes(feedInput(node, { kind: 'propose', request: 1, command: setXCommand }).sendNow)).toEqual([]);
   });
 
-  it('P5.3: the same refusal twice is answered once', () => {
+  it('P5.3: a duplicate rejection causes no second probe', () => {
     const { node } = refusedLeader();
     const again = deliver(node, appendReply({ term: 2, success: false, matchIndex: 0, prevLogIndex: 3, conflictIndex: 1 }));
     expect(again.sendNow).toEqual([]);
@@ -203,7 +203,7 @@ describe('probe, then stream', () => {
     expect(node.progress['S2']).toMatchObject({ state: 'probe', nextIndex: 1 });
   });
 
-  it('P5.3: a late answer to what was sent before the search ends no search', () => {
+  it('P5.3: a late acknowledgement below the probed index does not end probing', () => {
     const { node } = refusedLeader({ maxEntriesPerAppend: 1 });
     node.progress = { S2: testProgress({ nextIndex: 3, matchIndex: 1, state: 'probe', rollbacks: 1 }) };
     for (const late of [
@@ -218,7 +218,7 @@ describe('probe, then stream', () => {
     expect(node.progress['S2']).toMatchObject({ state: 'stream', nextIndex: 4, matchIndex: 3 });
   });
 
-  it('P5.3: once the common point was found, a loss leads back to it at once, also without fast backtracking', () => {
+  it('P5.3: a rejection while streaming resends from matchIndex, even without fast backtracking', () => {
     const node = streamingLeader({ fastBacktracking: false });
     proposeTo(node, 9);
     deliver(node, appendReply({ matchIndex: 3, prevLogIndex: 2 }));
@@ -226,8 +226,8 @@ describe('probe, then stream', () => {
     expect(shapes(gap.sendNow)).toEqual([[3, 6]]);
   });
 
-  it('T10.2: entries that overtake each other cost a bounded number of messages, not a storm', () => {
-    // Found by fuzz seed 23: each late answer had all that followed sent again.
+  it('T10.2: reordered AppendEntries cause a bounded number of messages', () => {
+    // Found by fuzz seed 23: each late reply caused all later entries to be resent.
     const options: Partial<RaftOptions> = { maxEntriesPerAppend: 1, noOpOnElection: false };
     const storm = new TestCluster({ S1: { options }, S2: { options } });
     storm.campaign('S1');
@@ -244,7 +244,7 @@ describe('probe, then stream', () => {
     expect(logTermsOf(storm.node('S2'))).toHaveLength(count);
   });
 
-  it('P5.3: the first success ends the search and the stream begins', () => {
+  it('P5.3: the first successful reply switches from probing to streaming', () => {
     const { node } = refusedLeader({ maxEntriesPerAppend: 1 });
     const found = deliver(node, appendReply({ term: 2, matchIndex: 1, prevLogIndex: 0 }));
     expect(shapes(found.sendNow)).toEqual([
@@ -285,7 +285,7 @@ function roundTrips(leader: Term[], follower: Term[], fastBacktracking: boolean)
 describe('backtracking', () => {
   const run = (term: Term, count: number): Term[] => new Array<Term>(count).fill(term);
 
-  it('P5.3: many entries of one term that the leader lacks cost one rejection; one by one they cost one each', () => {
+  it('P5.3: a term that the leader lacks costs one rejection, or one per entry without fast backtracking', () => {
     const leader = [1, ...run(3, 20)];
     const follower = [1, ...run(2, 20)];
     expect(roundTrips(leader, follower, true)).toBe(1);
@@ -297,8 +297,8 @@ describe('backtracking', () => {
     expect(roundTrips(run(1, 30), run(1, 4), false)).toBe(26);
   });
 
-  it('P5.3: a term that the leader has too: it goes on after its own last entry of it', () => {
-    // At 8 the follower has term 2, of which the leader's last is 4; the follower's 5–8 of it go.
+  it('P5.3: a conflicting term that the leader also has costs one rejection', () => {
+    // The follower has term 2 at index 8. The leader's last entry of that term is 4, so the follower's 5–8 are replaced.
     expect(roundTrips([1, 2, 2, 2, 4, 4, 4, 4], [1, 2, 2, 2, 2, 2, 2, 2], true)).toBe(1);
     expect(roundTrips([1, 2, 2, 2, 4, 4, 4, 4], [1, 2, 2, 2, 2, 2, 2, 2], false)).toBe(4);
   });
@@ -308,7 +308,7 @@ describe('backtracking', () => {
     expect(roundTrips([1, ...run(9, 9)], [1, ...run(2, 3), ...run(3, 3), ...run(4, 3)], false)).toBe(9);
   });
 
-  it('P5.3: each answer leads strictly back and never below what is known to match', () => {
+  it('P5.3: each rejection lowers nextIndex but keeps it above matchIndex', () => {
     const node = createTestNode({ log: [1, 1, 1, 1, 1], options: { noOpOnElection: false } });
     electLeader(node);
     deliver(node, appendReply({ term: 2, matchIndex: 2 }));

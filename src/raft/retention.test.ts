@@ -91,12 +91,12 @@ function decide(progress: FollowerProgress, leader: LeaderSpec = {}) {
 }
 
 describe('a leader that is sending a snapshot', () => {
-  it('takes no new one, however long the backlog grows', () => {
+  it('takes no new snapshot, however long the backlog grows', () => {
     expect(decide(receiving(), { lastApplied: 1000 })).toEqual({ limit: 100, notes: [], recovery: catchUp() });
     expect(decide(receiving({ recovery: null }), { lastApplied: 1000 })).toEqual({ limit: 100, notes: [], recovery: null });
   });
 
-  it('waits from the moment that a snapshot is due', () => {
+  it('limits compaction only once a new snapshot is due', () => {
     expect([109, 110].map((lastApplied) => decide(receiving(), { lastApplied }).limit)).toEqual([109, 100]);
   });
 
@@ -124,7 +124,7 @@ describe('a leader that is sending a snapshot', () => {
     expect(decide(progress, { lastApplied: 1000 }).limit).toBe(100);
   });
 
-  it('says that it keeps the log if the follower is lagging', () => {
+  it('records logKept if the follower is lagging', () => {
     expect(decide(receiving({ recovery: catchUp({ phase: 'lagging' }) })).notes).toEqual([
       { what: 'logKept', peer: 'S2', from: 101, lastApplied: 120 },
     ]);
@@ -132,7 +132,7 @@ describe('a leader that is sending a snapshot', () => {
 });
 
 describe('a leader whose follower has installed a snapshot', () => {
-  it('keeps the entries that it hasn’t sent yet, says so once, and treats the follower as lagging', () => {
+  it('keeps unsent entries, records logKept once, and marks the follower as lagging', () => {
     const progress = installed('catchingUp', { nextIndex: 120 });
     const recovery = catchUp({ backlogEnd: 110, phase: 'lagging', reportedFor: 100 });
     expect(decide(progress)).toEqual({ limit: 105, notes: [{ what: 'logKept', peer: 'S2', from: 106, lastApplied: 120 }], recovery });

@@ -19,7 +19,7 @@ function leading(): StepInProgress {
 }
 
 describe('roles', () => {
-  it('P5.1: a term never falls', () => {
+  it('P5.1: becomeFollower throws on a lower term, and keeps the vote in the same term', () => {
     expect(() => becomeFollower(fresh({ term: 3 }), 2)).toThrow(/term may not fall from 3 to 2/);
     const same = fresh({ term: 3, votedFor: 'S2' });
     becomeFollower(same, 3);
@@ -36,7 +36,7 @@ describe('roles', () => {
     expect([notesAfter(3, 'S2'), notesAfter(5, null)]).toEqual([null, null]);
   });
 
-  it('T3.10: only a candidate is released from its promise to a leader', () => {
+  it('T3.10: a role change clears the exemption from leader stickiness', () => {
     expect(createTestNode().released).toBe(false);
     for (const change of [becomeLeader, becomeCandidate, (step: StepInProgress) => becomeFollower(step, 1)]) {
       const step = fresh();
@@ -52,14 +52,14 @@ describe('roles', () => {
     expect(() => becomePreCandidate(leading())).toThrow(/a leader may not campaign/);
   });
 
-  it('P5.2, P6: nor does who has no vote', () => {
+  it('P5.2, P6: a non-voter may not campaign', () => {
     for (const is of [{ id: 'S4', learners: ['S4'] }, { id: 'S9' }]) {
       expect(() => becomeCandidate(fresh(is))).toThrow(/no voter and may not campaign/);
       expect(() => becomePreCandidate(fresh(is))).toThrow(/no voter and may not campaign/);
     }
   });
 
-  it('Figure 4: only a candidate comes to lead', () => {
+  it('Figure 4: only a candidate may become leader', () => {
     expect(() => becomeLeader(fresh())).toThrow(/a follower may not become leader/);
     expect(() => becomeLeader(leading())).toThrow(/a leader may not become leader/);
   });

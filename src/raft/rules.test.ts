@@ -9,42 +9,42 @@ describe('membership', () => {
     expect(['S1', 'S2', 'S3', 'S4'].map((id) => paperRules.mayCampaign(config, id))).toEqual([true, true, false, false]);
   });
 
-  it('P6: one change at a time: the last one is committed and not joint', () => {
+  it('P6: a change is allowed only if the previous configuration is committed and not joint', () => {
     expect(paperRules.oneChangeAtATime(2, 1, false)).toBe(false);
     expect(paperRules.oneChangeAtATime(2, 2, false)).toBe(true);
     expect(paperRules.oneChangeAtATime(2, 3, false)).toBe(true);
     expect(paperRules.oneChangeAtATime(2, 2, true)).toBe(false);
   });
 
-  it('T4.2.1: caught up is to hold what was there when the round began', () => {
+  it('T4.2.1: a node has caught up once its matchIndex reaches the round’s target', () => {
     expect([4, 5, 6].map((match) => paperRules.isCaughtUp(match, 5))).toEqual([false, true, true]);
   });
 });
 
 describe('the disk', () => {
-  it('P Fig. 2: a process that starts again has what its disk has', () => {
+  it('P Fig. 2: recover returns the state on disk unchanged', () => {
     const disk = { currentTerm: 3, votedFor: 'S2', log: { entries: [], snapshotIndex: 0, snapshotTerm: 0 }, snapshot: null };
     expect(paperRules.recover(disk)).toEqual(disk);
   });
 });
 
 describe('snapshots', () => {
-  it('P7: no further than applied, further than the last', () => {
+  it('P7: compaction must go beyond the last snapshot, but not beyond lastApplied', () => {
     expect([2, 3, 5, 6].map((upTo) => paperRules.mayCompact(upTo, 5, 2))).toEqual([false, true, true, false]);
   });
 
-  it('P7: only what is beyond the commit index is installed', () => {
+  it('P7: a snapshot is installed only if it ends beyond commitIndex', () => {
     expect([4, 5, 6].map((last) => paperRules.installsSnapshot(last, 5))).toEqual([false, false, true]);
   });
 });
 
 describe('time', () => {
-  it('P6: the least timeout is over when it is reached', () => {
+  it('P6: vote requests are no longer ignored at exactly the minimum election timeout', () => {
     const ignores = (heardMsAgo: number | null): boolean => paperRules.ignoresVoteRequest({ heardMsAgo, leastTimeoutMs: 150 });
     expect([null, 0, 149, 150].map(ignores)).toEqual([false, true, true, false]);
   });
 
-  it('T6.4.1: a lease is shorter than the least timeout by what a clock may run too fast', () => {
+  it('T6.4.1: a lease is the minimum election timeout, shortened by the clock drift bound', () => {
     expect(paperRules.leaseMs(150, 0)).toBe(150);
     expect(paperRules.leaseMs(150, 0.5)).toBe(100);
   });
@@ -53,13 +53,13 @@ describe('time', () => {
 describe('backtracking', () => {
   const facts = { fast: true, nextIndex: 9, conflictTerm: 2, conflictIndex: 4, lastOfConflictTerm: 6 };
 
-  it('P5.3: by a term: after the leader’s last entry of it, or to where the follower’s begins', () => {
+  it('P5.3: fast backtracking goes past the leader’s last entry of the conflicting term, or else to conflictIndex', () => {
     expect(paperRules.backtrack(facts)).toBe(7);
     expect(paperRules.backtrack({ ...facts, lastOfConflictTerm: null })).toBe(4);
     expect(paperRules.backtrack({ ...facts, conflictTerm: null, lastOfConflictTerm: null })).toBe(4);
   });
 
-  it('P5.3: or by one', () => {
+  it('P5.3: without fast backtracking, nextIndex decreases by one', () => {
     expect(paperRules.backtrack({ ...facts, fast: false })).toBe(8);
   });
 });

@@ -7,7 +7,7 @@ function compacted(keepEntries: number) {
   return { node, taken: noteValuesOf(feedInput(node, { kind: 'compact', upTo: 4 }), 'snapshotTaken') };
 }
 
-it('keeps the last entries, also across snapshots, and none by default', () => {
+it('keepEntries retains the last compacted entries, also across snapshots, and none if it is 0', () => {
   const { node, taken } = compacted(2);
   expect(taken.kept).toBe(2);
   expect(node.snapshot?.trailing).toEqual({ entries: entriesWithTerms([1, 1], 3), snapshotIndex: 2, snapshotTerm: 1 });
@@ -26,7 +26,7 @@ it.each([
   expect(deliver(node, refusal).sendNow).toMatchObject([message]);
 });
 
-it('goes on with a snapshot that it has begun to send, even if a late reply reaches into the kept entries', () => {
+it('a snapshot transfer continues even if a late reply moves matchIndex into the retained entries', () => {
   const { node } = compacted(2);
   electLeader(node);
   deliver(node, appendReply({ term: 2, success: false, matchIndex: 0, prevLogIndex: 5, conflictIndex: 1 }));

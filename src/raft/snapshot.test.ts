@@ -44,7 +44,7 @@ function apply(node: RaftNode, command: DictCommand): NodeStepEffects {
 const compact = (node: RaftNode, upTo: LogIndex | null = null): NodeStepEffects => feedInput(node, { kind: 'compact', upTo });
 
 describe('a snapshot', () => {
-  it('P7: stands for the entries that it forgets, and goes to the disk with its boundary', () => {
+  it('P7: replaces the compacted entries, and is persisted with its last index and term', () => {
     const node = createTestNode({ log: [1, 1, 2, 2], commitIndex: 3 });
     const outcome = compact(node);
     expect(noteValuesOf(outcome, 'snapshotTaken')).toEqual({ from: 0, to: 3, term: 2, bytes: node.snapshot?.data.length });
@@ -60,7 +60,7 @@ describe('a snapshot', () => {
     expect([node.commitIndex, node.lastApplied, node.dict.get('k')]).toEqual([3, 3, '3@2']);
   });
 
-  it('P7: of less than is applied holds the state of then, also on top of another', () => {
+  it('P7: taken below lastApplied contains the state at that index, also after an earlier snapshot', () => {
     const node = loneLeader({ maxSessions: 1 });
     apply(node, { append: ['l', 'a'], client: 'A', seq: 1 });
     apply(node, { append: ['l', 'b'], client: 'B', seq: 1 });
@@ -86,7 +86,7 @@ describe('a snapshot', () => {
     expect([node.dict.size, node.lastApplied, logTermsOf(node)]).toEqual([0, 5, [1]]);
   });
 
-  it('P7: never beyond what is applied, nor before the last', () => {
+  it('P7: is refused beyond lastApplied, and at or before the previous snapshot', () => {
     const node = createTestNode({ log: [1, 1, 1, 1], commitIndex: 3 });
     expect(noteValuesOf(compact(node, 4), 'compactRefused')).toEqual({ upTo: 4, lastApplied: 3, snapshotIndex: 0 });
     compact(node, 2);
@@ -104,7 +104,7 @@ describe('a snapshot', () => {
     expect(node.snapshot).toBeNull();
   });
 
-  it('P6, P7: holds the configuration in force at its end, not the latest', () => {
+  it('P6, P7: contains the configuration as of its last index, not the latest one', () => {
     const node = createTestNode({ voters: ['S1', 'S2'], log: [1] });
     const config: Configuration = { voters: ['S1', 'S2'], votersOutgoing: [], learners: ['S3'] };
     node.log.entries.push({ index: 2, term: 1, command: { config } }, ...entriesWithTerms([1], 3));
@@ -120,21 +120,21 @@ describe('a snapshot', () => {
   });
 });
 
-describe('the threshold', () => {
-  it('P7: takes a snapshot whenever so many entries have been applied since the last', () => {
+describe('snapshotThreshold', () => {
+  it('P7: triggers a snapshot each time that many entries have been applied', () => {
     const node = loneLeader({ snapshotThreshold: 3 });
     const taken = [2, 3, 4, 5, 6, 7].map(() => noteKindsOf(apply(node, setXCommand)).includes('snapshotTaken'));
     expect(taken).toEqual([false, true, false, false, true, false]);
     expect([node.log.snapshotIndex, node.lastApplied]).toEqual([6, 7]);
   });
 
-  it('P7: leaves it alone when there is none', () => {
+  it('P7: triggers no snapshot when unset', () => {
     const node = loneLeader();
     for (let i = 0; i < 50; i += 1) apply(node, setXCommand);
     expect(node.snapshot).toBeNull();
   });
 
-  it('P7: what was put in and compacted by one step is written once, in the snapshot', () => {
+  it('P7: a step that applies and compacts an entry writes only the snapshot', () => {
     const node = createTestNode({ voters: ['S1'], options: { snapshotThreshold: 1, noOpOnElection: false } });
     electLeader(node);
     const outcome = apply(node, { set: ['x', '1'] });
@@ -142,7 +142,7 @@ describe('the threshold', () => {
     expect([node.log.entries, node.durableIndex]).toEqual([[], 1]);
   });
 
-  it('P7: waits while a leader sends the last one to somebody who answers', () => {
+  it('P7: is deferred during a snapshot transfer, until the follower is silent for an election timeout', () => {
     const node = createTestNode({ voters: ['S1', 'S2', 'S3'], log: [1, 1, 1], commitIndex: 3, options: { snapshotThreshold: 3 } });
     electLeader(node, 1000);
     expect(node.log.snapshotIndex).toBe(3);
@@ -185,7 +185,7 @@ describe('a process that starts from a snapshot', () => {
     );
   }
 
-  it('P7: has its state, and applies what comes after', () => {
+  it('P7: restores the snapshot’s state and applies later committed entries', () => {
     const sessions = new Map([['A', { seq: 4, result: null, usedAt: 5, expired: false }]]);
     const node = start(testSnapshot(5, 2, { config, configIndex: 3, sessions }), entriesWithTerms([2, 3], 6), 6);
     expect(node).toMatchObject({ commitIndex: 6, lastApplied: 6, durableIndex: 7, config, configIndex: 3 });
@@ -197,13 +197,13 @@ describe('a process that starts from a snapshot', () => {
     expect([node.commitIndex, node.lastApplied, node.dict.get('k'), node.config.voters.length]).toEqual([5, 5, 'snapshot 5', 3]);
   });
 
-  it('P6: goes by the last configuration of its log, committed or not', () => {
+  it('P6: uses the last configuration in its log, even if uncommitted', () => {
     const entries: Entry[] = [{ index: 6, term: 2, command: { config: { ...config, learners: ['S7'] } } }, ...entriesWithTerms([3], 7)];
     const node = start(testSnapshot(5, 2, { config, configIndex: 3 }), entries);
     expect([node.config.learners, node.configIndex]).toEqual([['S7'], 6]);
   });
 
-  it('T6.4.1: may have promised a leader to elect no other: with CheckQuorum it waits as if it had just heard one', () => {
+  it('T6.4.1: with CheckQuorum, ignores RequestVote for the minimum election timeout after a restart', () => {
     const options = { ...testOptions, checkQuorum: true };
     const ignores = (is: Partial<NodeStartParams>, now: number): boolean =>
       noteKindsOf(deliver(start(null, [], 0, { now: 1000, ...is }), requestVote({ term: 9 }), now)).includes('voteIgnored');
@@ -213,7 +213,7 @@ describe('a process that starts from a snapshot', () => {
     expect(start(null, [], 0, { restarted: true }).leaderHeardAt).toBeNull();
   });
 
-  it('P5.2: without one it starts from nothing', () => {
+  it('P5.2: starts with empty state if there is no snapshot', () => {
     const node = start(null, []);
     expect([node.lastApplied, node.dict.size, node.sessions.size, node.configIndex]).toEqual([0, 0, 0, 0]);
   });
@@ -228,8 +228,8 @@ function replyOf(outcome: NodeStepEffects): InstallSnapshotReply {
   return reply;
 }
 
-describe('installing', () => {
-  it('P7: a follower that lacks it takes the state over: dict, sessions, configuration, commit', () => {
+describe('installing a snapshot', () => {
+  it('P7: replaces the follower’s dict, sessions, configuration and commitIndex', () => {
     const config: Configuration = { voters: ['S1', 'S2'], votersOutgoing: [], learners: ['S3'] };
     const sessions = new Map([['A', { seq: 4, result: 1, usedAt: 5, expired: false }]]);
     const snapshot = testSnapshot(5, 1, { config, configIndex: 3, sessions });
@@ -251,7 +251,7 @@ describe('installing', () => {
     expect(noteValuesOf(outcome, 'configInForce')).toMatchObject({ index: 3, config });
   });
 
-  it('P7, Fig. 13: what follows a matching entry stays', () => {
+  it('P7, Fig. 13: keeps the later entries if the log matches at the snapshot’s last index', () => {
     const node = createTestNode({ log: [1, 1, 1, 1, 1] });
     const outcome = deliver(node, installSnapshot(testSnapshot(3, 1)));
     expect(node.log).toEqual({ entries: entriesWithTerms([1, 1], 4), snapshotIndex: 3, snapshotTerm: 1 });
@@ -260,7 +260,7 @@ describe('installing', () => {
     expect([node.commitIndex, node.dict.get('k'), node.durableIndex]).toEqual([3, 'snapshot 3', 5]);
   });
 
-  it('P7, Fig. 13: a log that conflicts goes, also on the disk', () => {
+  it('P7, Fig. 13: discards a conflicting log, also on disk', () => {
     const node = createTestNode({ log: [1, 1, 1, 1, 1] });
     const outcome = deliver(node, installSnapshot(testSnapshot(3, 2), { term: 3 }));
     expect(node.log).toEqual({ entries: [], snapshotIndex: 3, snapshotTerm: 2 });
@@ -270,7 +270,7 @@ describe('installing', () => {
     expect(node.durableIndex).toBe(3);
   });
 
-  it('P7, Fig. 13: a log that ends at the snapshot, whatever it has there, is replaced', () => {
+  it('P7, Fig. 13: replaces a conflicting log that ends at the snapshot’s last index, without truncating', () => {
     const node = createTestNode({ log: [1, 1, 1] });
     const outcome = deliver(node, installSnapshot(testSnapshot(3, 2), { term: 3 }));
     expect(node.log).toEqual({ entries: [], snapshotIndex: 3, snapshotTerm: 2 });
@@ -278,7 +278,7 @@ describe('installing', () => {
     expect(outcome.persist).toMatchObject([{ truncateFrom: null }]);
   });
 
-  it('P7: one that brings nothing new changes nothing, but is acknowledged', () => {
+  it('P7: a stale snapshot is acknowledged but changes nothing', () => {
     const node = createTestNode({ log: [1, 1, 1, 1], commitIndex: 3 });
     for (const index of [2, 3]) {
       const outcome = deliver(node, installSnapshot(testSnapshot(index, 1)));
@@ -298,7 +298,7 @@ describe('installing', () => {
     expect([node.config, node.configIndex, noteKindsOf(outcome).includes('configInForce')]).toEqual([config, 3, false]);
   });
 
-  it('P6: the snapshot’s is in force by its entry’s index, also if it says the same; and another of the same index', () => {
+  it('P6: adopts the snapshot’s configuration if either its index or its members differ', () => {
     const node = createTestNode();
     deliver(node, installSnapshot(testSnapshot(5, 1, { configIndex: 3 })));
     expect([node.configIndex, node.config.voters.length]).toEqual([3, 3]);
@@ -309,7 +309,7 @@ describe('installing', () => {
     expect([other.configIndex, other.config.learners]).toEqual([1, ['S3']]);
   });
 
-  it('P6: a configuration that is cut with the log is not', () => {
+  it('P6: drops a configuration whose entry is discarded with the log', () => {
     const node = createTestNode({ log: [1, 1] });
     const config: Configuration = { voters: ['S1', 'S2'], votersOutgoing: [], learners: [] };
     deliver(node, { ...appendEntries({ prevLogIndex: 2, prevLogTerm: 1 }), entries: [{ index: 3, term: 1, command: { config } }] });
@@ -318,12 +318,12 @@ describe('installing', () => {
   });
 });
 
-describe('chunks', () => {
+describe('snapshot chunks', () => {
   const snapshot = testSnapshot(5, 1);
   const chunks = snapshotChunks(snapshot, 40);
   const [first, second, third] = [chunks[0] ?? expect.fail(), chunks[1] ?? expect.fail(), chunks[2] ?? expect.fail()];
 
-  it('Fig. 13: are put together in order, and the last one installs', () => {
+  it('Fig. 13: are assembled in order, and the last one installs the snapshot', () => {
     const node = createTestNode();
     for (const chunk of chunks.slice(0, -1)) {
       const outcome = deliver(node, chunk);
@@ -343,7 +343,7 @@ describe('chunks', () => {
     expect([node.snapshot, node.incoming, node.dict.get('k')]).toEqual([snapshot, null, 'snapshot 5']);
   });
 
-  it('Fig. 13: one that isn’t waited for is refused with the one that is', () => {
+  it('Fig. 13: an out-of-order chunk is rejected with the expected offset', () => {
     const node = createTestNode();
     const early = deliver(node, second);
     expect(replyOf(early)).toMatchObject({ installed: false, nextOffset: 0 });
@@ -361,7 +361,7 @@ describe('chunks', () => {
     expect(node.incoming?.data).toBe(first.data);
   });
 
-  it('Fig. 13: what there is of another snapshot is dropped', () => {
+  it('Fig. 13: a partial snapshot is discarded when a different one starts', () => {
     const others = [{ from: 'S3' }, { term: 2 }, { lastIncludedIndex: 6 }, { lastIncludedTerm: 0 }];
     for (const other of others) {
       const node = createTestNode();
@@ -374,7 +374,7 @@ describe('chunks', () => {
     }
   });
 
-  it('P7: when entries came meanwhile by another way, the rest isn’t wanted', () => {
+  it('P7: a partial snapshot is discarded once its entries were committed through AppendEntries', () => {
     const node = createTestNode();
     deliver(node, first);
     deliver(node, appendEntries({ terms: [1, 1, 1, 1, 1], leaderCommit: 5 }));
@@ -382,7 +382,7 @@ describe('chunks', () => {
     expect([replyOf(outcome).installed, node.incoming]).toEqual([true, null]);
   });
 
-  it('P5.1: an earlier leader’s is refused and heeded in nothing', () => {
+  it('P5.1: a stale leader’s chunk is rejected without changing state', () => {
     const node = createTestNode({ term: 3 });
     const { electionDeadline } = node;
     const outcome = deliver(node, first, 50);
@@ -391,7 +391,7 @@ describe('chunks', () => {
     expect([node.incoming, node.leaderId, node.electionDeadline]).toEqual([null, null, electionDeadline]);
   });
 
-  it('P5.2: its sender leads: the timer restarts, a candidate follows', () => {
+  it('P5.2: a chunk counts as leader contact: the election timer restarts and a candidate steps down', () => {
     const node = createTestNode();
     feedInput(node, { kind: 'campaign' });
     deliver(node, first, 70);
@@ -401,20 +401,20 @@ describe('chunks', () => {
     expect(() => deliver(leader, first)).toThrow(/S1 leads term 1 and hears S2 lead it too/);
   });
 
-  it('P Fig. 2: the answer waits for the disk', () => {
+  it('P Fig. 2: no reply is sent ahead of the disk', () => {
     const node = createTestNode();
     deliver(node, requestVote());
     for (const chunk of chunks) expect(deliver(node, chunk).sendNow).toEqual([]);
   });
 });
 
-/** The message's fields by the names that the gathered chunks have. */
+/** Maps a message's field names to those of `node.incoming`. */
 function rename({ from, ...rest }: { from?: string }): object {
   return from === undefined ? rest : { leader: from, ...rest };
 }
 
 describe('the rule that restores the configuration', () => {
-  it('is given the node’s own as well as the snapshot’s', () => {
+  it('can keep the node’s own configuration instead of the snapshot’s', () => {
     const node = createTestNode();
     const config: Configuration = { voters: ['S1', 'S2'], votersOutgoing: [], learners: [] };
     const snapshot = testSnapshot(5, 1, { config, configIndex: 4 });

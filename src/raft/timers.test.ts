@@ -51,7 +51,7 @@ describe('the election timer', () => {
     expect(restarts(createTestNode(), requestVote())).toBe(true);
   });
 
-  it('P5.2: does not restart on refusing one: an old log, a vote given away, an old term', () => {
+  it('P5.2: does not restart on refusing a vote for an outdated log, an earlier vote or a stale term', () => {
     expect(restarts(createTestNode({ log: [1, 1] }), requestVote({ term: 9 }))).toBe(false);
     expect(restarts(createTestNode({ term: 1, votedFor: 'S3' }), requestVote())).toBe(false);
     expect(restarts(createTestNode({ term: 5 }), requestVote({ term: 4 }))).toBe(false);
@@ -61,7 +61,7 @@ describe('the election timer', () => {
     expect(restarts(createTestNode(), requestVoteReply({ term: 9, voteGranted: false }))).toBe(false);
   });
 
-  it('P5.2: a leader has none; it starts again when it steps down', () => {
+  it('P5.2: is off for a leader, and restarts when it steps down', () => {
     const node = createTestNode();
     electLeader(node, 50);
     expect(node.electionDeadline).toBeNull();
@@ -86,15 +86,15 @@ describe('the heartbeat timer', () => {
     expect(outcome.deadline).toBe(181);
   });
 
-  it('P5.2: is not for followers', () => {
+  it('P5.2: does nothing on a follower', () => {
     const outcome = feedInput(createTestNode(), { kind: 'heartbeat' });
     expect([outcome.sendNow, noteKindsOf(outcome)]).toEqual([[], []]);
   });
 });
 
 describe('a node with a broken rule', () => {
-  // Found by reading: the simulation would have fired such a timer at one moment for ever.
-  it('is not woken again and again by a deadline that leads nowhere', () => {
+  // Such a timer would make the simulation loop forever at one instant of virtual time.
+  it('keeps no election deadline if it cannot campaign', () => {
     const refusalsRestart: Rules = { ...paperRules, resetsElectionTimer: () => true };
     const leader = createTestNode();
     electLeader(leader);
@@ -103,7 +103,7 @@ describe('a node with a broken rule', () => {
     const refusing = createTestNode({ term: 1, votedFor: 'S2' });
     deliver(refusing, requestVote({ from: 'S3' }), 10, refusalsRestart);
     expect(refusing.electionDeadline).toBe(10 + refusing.electionTimeoutMs);
-    // Of an earlier term nothing restarts it, not even then.
+    // Even with this rule, a request from an earlier term doesn't restart the timer.
     const follower = createTestNode({ term: 5 });
     const before = follower.electionDeadline;
     deliver(follower, requestVote({ term: 4 }), 10, refusalsRestart);
@@ -111,7 +111,7 @@ describe('a node with a broken rule', () => {
 
     const anybodyCampaigns: Rules = { ...paperRules, mayCampaign: () => true };
     const learner = createTestNode({ id: 'S4', learners: ['S4'], rules: anybodyCampaigns });
-    // The timer that a broken rule has started leads nowhere by the right one.
+    // The broken rule started this timer. It fires under the correct rule, which starts no election.
     const outcome = feedInput(learner, { kind: 'timer' }, 300);
     expect(noteValuesOf(outcome, 'campaignIgnored')).toEqual({ role: 'learner', voter: false });
     expect(outcome.deadline).toBeNull();
@@ -119,7 +119,7 @@ describe('a node with a broken rule', () => {
 });
 
 describe('a deadline', () => {
-  it('P5.2: is over when it is reached, the election’s and the heartbeat’s', () => {
+  it('P5.2: fires at exactly its time, for both election and heartbeat', () => {
     const node = createTestNode();
     const at = node.electionDeadline ?? expect.fail();
     expect(noteKindsOf(feedInput(node, { kind: 'timer' }, at))).toEqual(['electionStarted']);
@@ -129,7 +129,7 @@ describe('a deadline', () => {
     expect(noteKindsOf(feedInput(leader, { kind: 'timer' }, 1050))).toEqual(['heartbeatSent']);
   });
 
-  it('P5.2: the next one is the earliest there is', () => {
+  it('P5.2: nextDeadline returns the earliest pending one', () => {
     const deadlines: readonly [Partial<RaftNode>, number | null][] = [
       [{}, null],
       [{ electionDeadline: 5 }, 5],

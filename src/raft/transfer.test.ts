@@ -22,7 +22,7 @@ import type { RaftNode } from './state.ts';
 
 const five = ['S1', 'S2', 'S3', 'S4', 'S5'];
 
-/** Leads term 1 since 1000 ms; its no-op, entry 1, is durable here, and on S2 if told. */
+/** The leader of term 1 since 1000 ms. Its no-op, entry 1, is durable locally, and on S2 if `acked`. */
 function leading(is: TestNodeSpec = {}, acked = false): RaftNode {
   const node = createTestNode({ voters: five, learners: ['S6'], ...is });
   electLeader(node, 1000);
@@ -33,8 +33,8 @@ function leading(is: TestNodeSpec = {}, acked = false): RaftNode {
 const transfer = (node: RaftNode, target: string, now = 1000, request = 7): NodeStepEffects =>
   feedInput(node, { kind: 'transfer', request, target }, now);
 
-describe('a transfer', () => {
-  it('T3.10: tells a target that has everything to campaign at once', () => {
+describe('a leadership transfer', () => {
+  it('T3.10: sends TimeoutNow immediately to an up-to-date target', () => {
     const node = leading({}, true);
     const outcome = transfer(node, 'S2');
     expect(noteValuesOf(outcome, 'transferStarted')).toEqual({ target: 'S2', matchIndex: 1, lastLogIndex: 1 });
@@ -54,11 +54,11 @@ describe('a transfer', () => {
     expect(noteKindsOf(deliver(node, appendReply({ matchIndex: 2, prevLogIndex: 1 }), 1020))).not.toContain('timeoutNowSent');
     const caughtUp = deliver(node, appendReply({ matchIndex: 4, prevLogIndex: 2 }), 1030);
     expect(caughtUp.sendNow).toContainEqual(timeoutNow({ from: 'S1', to: 'S2' }));
-    // It is told once.
+    // TimeoutNow is sent only once.
     expect(noteKindsOf(deliver(node, appendReply({ matchIndex: 4, prevLogIndex: 4 }), 1040))).not.toContain('timeoutNowSent');
   });
 
-  it('T3.10: sends the target what it has not been sent', () => {
+  it('T3.10: sends the target any unsent entries', () => {
     const node = leading({ options: { maxInflightAppends: 1 } });
     for (let request = 1; request <= 2; request += 1) feedInput(node, { kind: 'propose', request, command: setXCommand }, 1000);
     node.progress['S2'] = { ...(node.progress['S2'] ?? expect.fail()), inflight: [], nextIndex: 2 };
@@ -66,7 +66,7 @@ describe('a transfer', () => {
     expect(outcome.sendNow).toMatchObject([{ type: 'AppendEntries', to: 'S2', prevLogIndex: 1, entries: [{ index: 2 }, { index: 3 }] }]);
   });
 
-  it('T3.10: takes no commands meanwhile, nor changes, nor another transfer', () => {
+  it('T3.10: makes the leader refuse proposals, log reads, membership changes and other transfers', () => {
     const node = leading({}, true);
     transfer(node, 'S2');
     const refused = [
@@ -84,7 +84,7 @@ describe('a transfer', () => {
     expect([node.log.entries.length, node.transfer?.target]).toEqual([1, 'S2']);
   });
 
-  it('T3.10: is given up after an election timeout, and then commands are taken again', () => {
+  it('T3.10: is aborted after an election timeout, and proposals are accepted again', () => {
     const node = leading({}, true);
     transfer(node, 'S2');
     feedInput(node, { kind: 'timer' }, 1149);
@@ -108,7 +108,7 @@ describe('a transfer', () => {
     expect(node.transfer).toBeNull();
   });
 
-  it('T3.10: has failed when somebody else leads the next term; of a later one nobody can say who led before it', () => {
+  it('T3.10: is refused if another node leads the next term, and unknown if another leads a later term', () => {
     const node = leading({}, true);
     transfer(node, 'S2');
     const outcome = deliver(node, appendEntries({ from: 'S3', term: 2, prevLogIndex: 1, prevLogTerm: 1 }), 1020);
@@ -136,7 +136,7 @@ describe('a transfer', () => {
     });
   });
 
-  it('T3.10: is unknown when its leader stopped leading and hears of no other', () => {
+  it('T3.10: ends with status unknown if the old leader steps down and hears from no new leader', () => {
     const node = leading({}, true);
     transfer(node, 'S2');
     deliver(node, requestVote({ term: 2, transfer: true, lastLogIndex: 1, lastLogTerm: 1 }), 1010);
@@ -151,8 +151,8 @@ describe('a transfer', () => {
     expect(node.transfer).toBeNull();
   });
 
-  it('T3.10: ends at once when its target votes no more', () => {
-    // By the paper's rules a configuration that comes while leadership is handed over can't be.
+  it('T3.10: is aborted when the target is no longer a voter', () => {
+    // Under the paper's rules, the configuration can't change during a transfer.
     const rules = { ...paperRules, changeRests: () => false };
     const node = createTestNode({ voters: ['S1', 'S2', 'S3'], rules });
     electLeader(node, 1000, rules);
@@ -167,7 +167,7 @@ describe('a transfer', () => {
     expect(feedInput(node, { kind: 'propose', request: 9, command: setXCommand }, 1011, rules).replies).toEqual([]);
   });
 
-  it('T3.10: tells its target also when its leader leaves with the same answer', () => {
+  it('T3.10: sends TimeoutNow even if the same acknowledgement commits the leader’s removal', () => {
     const node = createTestNode({ voters: ['S1', 'S2'], options: { membership: 'single' } });
     electLeader(node, 1000);
     deliver(node, appendReply({ from: 'S2', matchIndex: 1 }), 1000);
@@ -182,7 +182,7 @@ describe('a transfer', () => {
     expect(outcome.sendNow.map(({ type }) => type)).toContain('TimeoutNow');
   });
 
-  it('T3.10: goes to another voter, and to nobody else', () => {
+  it('T3.10: is refused if the target is the leader itself, a learner or a non-member', () => {
     const node = leading({}, true);
     const reasons = ['S1', 'S6', 'S9'].map((target) => transfer(node, target).replies[0]?.reason);
     expect(reasons).toEqual([
@@ -193,7 +193,7 @@ describe('a transfer', () => {
     expect(node.transfer).toBeNull();
   });
 
-  it('P6: one that is about to leave is no target, nor a learner that was a voter', () => {
+  it('P6: is refused if the target is only an outgoing voter', () => {
     const node = createTestNode({ voters: ['S1', 'S2'], votersOutgoing: ['S1', 'S3'] });
     node.role = 'candidate';
     node.votes = { S1: true, S2: true };
@@ -202,7 +202,7 @@ describe('a transfer', () => {
     expect(transfer(node, 'S3').replies[0]?.reason).toEqual({ kind: 'targetHasNoVote', node: 'S1', target: 'S3' });
   });
 
-  it('P8: is asked of a leader', () => {
+  it('P8: is refused by a node that is not the leader', () => {
     const outcome = transfer(createTestNode(), 'S2');
     expect(outcome.replies).toMatchObject([
       { request: 7, status: 'refused', reason: { kind: 'notLeader', node: 'S1', leader: null }, leader: null },
@@ -210,7 +210,7 @@ describe('a transfer', () => {
     expect(noteValuesOf(outcome, 'requestRefused')).toMatchObject({ request: 7, op: 'transfer', leader: null, role: 'follower' });
   });
 
-  it('T3.10: whole: the target leads after one round trip, though everybody heard the leader a moment ago', () => {
+  it('T3.10: end to end: the target leads the next term despite CheckQuorum and PreVote', () => {
     const options = { checkQuorum: true, preVote: true };
     const cluster = new TestCluster({ S1: { options }, S2: { options }, S3: { options } });
     cluster.campaign('S1');
@@ -226,8 +226,8 @@ describe('a transfer', () => {
   });
 });
 
-describe('being told to campaign', () => {
-  it('T3.10: campaigns without a pre-vote, and says that nobody may ignore it', () => {
+describe('handling TimeoutNow', () => {
+  it('T3.10: campaigns without a pre-vote, and sets the transfer flag in RequestVote', () => {
     const node = createTestNode({ term: 1, options: { preVote: true, checkQuorum: true } });
     deliver(node, appendEntries(), 1000);
     const outcome = deliver(node, timeoutNow(), 1001);
@@ -240,12 +240,12 @@ describe('being told to campaign', () => {
     ]);
   });
 
-  it('P5.2: other elections are nobody’s wish', () => {
+  it('P5.2: an ordinary election does not set the transfer flag', () => {
     const node = createTestNode();
     expect(feedInput(node, { kind: 'campaign' }).sendAfterPersist).toMatchObject([{ transfer: false }, { transfer: false }]);
   });
 
-  it('T3.10: not for an earlier term, not a learner, not who has no vote', () => {
+  it('T3.10: ignores it from an earlier term, and as a learner, non-member or leader', () => {
     const ignoring = [
       createTestNode({ term: 2 }),
       createTestNode({ term: 1, id: 'S4', learners: ['S4'] }),
@@ -263,7 +263,7 @@ describe('being told to campaign', () => {
     expect(leader.role).toBe('leader');
   });
 
-  it('T3.10: a later term is taken over, and the order is obeyed', () => {
+  it('T3.10: adopts a higher term and then campaigns', () => {
     const node = createTestNode({ term: 1 });
     deliver(node, timeoutNow({ term: 5 }));
     expect([node.role, node.currentTerm]).toEqual(['candidate', 6]);
