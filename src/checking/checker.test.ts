@@ -13,7 +13,7 @@ import {
 } from './checkedCluster.testkit.ts';
 
 describe('createChecker', () => {
-  it('gives the same empty list for every event that breaks nothing', () => {
+  it('returns the same empty array for every event without a violation', () => {
     const watch = clusterWithLeader();
     const first = watch.event('S1', () => undefined);
     expect(first).toEqual([]);
@@ -21,7 +21,7 @@ describe('createChecker', () => {
     expect(watch.quick.afterEvent(traceEvent({ node: null }), watch.slots)).toBe(first);
   });
 
-  it('says when and where', () => {
+  it('reports the time, event and nodes of a violation', () => {
     const watch = clusterWithLeader();
     watch.event(
       'S1',
@@ -50,7 +50,7 @@ describe('createChecker', () => {
     ]);
   });
 
-  it('tells what goes on being wrong once, and no more than ten of a kind', () => {
+  it('reports a repeated violation once, and at most ten of a kind', () => {
     const watch = clusterWithCommit();
     for (let i = 0; i < 40; i += 1) {
       watch.event('S1', (node) => {
@@ -62,7 +62,7 @@ describe('createChecker', () => {
     expect(new Set(order.map((v) => JSON.stringify(v.detail))).size).toBe(10);
   });
 
-  it('goes on from a clone as from the original, and neither disturbs the other', () => {
+  it('a clone keeps the earlier commits and is unaffected by later events in the original', () => {
     const watch = clusterWithCommit();
     const before = watch.quick.clone();
     const wrong = (): void => {
@@ -83,7 +83,7 @@ describe('createChecker', () => {
     expect(watch.quick.clone().violations).toEqual(watch.quick.violations);
   });
 
-  it('follows a cluster that grows, and so does a clone of before', () => {
+  it('checks nodes that join later, also in a clone taken before they joined', () => {
     const watch = clusterWithCommit();
     const before = watch.quick.clone();
     expect(watch.join('S4')).toEqual([]);
@@ -111,13 +111,13 @@ describe('createChecker', () => {
     expect(violatedProperties(before.afterEvent(traceEvent({ node: 'S5' }), watch.slots))).toEqual(['Election Safety']);
   });
 
-  it('looks at the start, whether a node is up or down', () => {
+  it('checks the initial state of a running node at once, and that of a stopped node when it restarts', () => {
     const watch = new CheckedCluster([{ log: logWithTerms(1), term: 1, commitIndex: 2 }, { log: logWithTerms(2), term: 1, up: false }, {}]);
     expect(watch.quick.violations.map(({ property, event, nodes }) => [property, event, nodes])).toEqual([['State Order', 0, ['S1']]]);
     expect(violatedProperties(watch.restart('S2'))).toEqual(['State Order']);
   });
 
-  it('reads the list of nodes afresh each time', () => {
+  it('checks the node list passed with each event, not a cached one', () => {
     const watch = clusterWithLeader();
     const slots = structuredClone(watch.slots);
     const node = slots[1]?.node;
@@ -128,7 +128,7 @@ describe('createChecker', () => {
 });
 
 describe('invariants', () => {
-  it('lists them by number, the paper’s five marked', () => {
+  it('are numbered 1 to 16, and the five from Figure 3 are marked', () => {
     expect(invariants.map(({ number }) => number)).toEqual(Array.from({ length: 16 }, (_, i) => i + 1));
     expect(invariants.filter(({ figure3 }) => figure3).map(({ property }) => property)).toEqual([
       'Election Safety',

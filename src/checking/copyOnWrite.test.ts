@@ -2,14 +2,14 @@ import { describe, expect, it } from 'vitest';
 import { CopyOnWriteArray, CopyOnWriteMap, CopyOnWriteIntMap } from './copyOnWrite.ts';
 
 describe('CopyOnWriteArray', () => {
-  it('keeps what is put in, across chunks and with holes', () => {
+  it('stores values across chunks and allows holes', () => {
     const array = new CopyOnWriteArray<number>();
     array.set(700, 7);
     array.set(1, 1);
     expect([array.get(700), array.get(1), array.get(2), array.get(9000), array.length]).toEqual([7, 1, undefined, undefined, 701]);
   });
 
-  it('lets a copy and its original go separate ways, whichever writes first', () => {
+  it('keeps a clone and its original independent, whichever is written first', () => {
     const first = new CopyOnWriteArray<string>();
     for (let i = 0; i < 600; i += 1) first.set(i, 'old');
     const second = first.clone();
@@ -24,7 +24,7 @@ describe('CopyOnWriteArray', () => {
 });
 
 describe('CopyOnWriteIntMap', () => {
-  it('keeps what is put in, however far apart', () => {
+  it('stores and deletes values at widely spaced keys', () => {
     const series = new CopyOnWriteIntMap<string>();
     const numbers = [-3, 0, 255, 256, 1_000_000_000, 2 ** 40];
     for (const at of numbers) series.set(at, `${at}`);
@@ -34,7 +34,7 @@ describe('CopyOnWriteIntMap', () => {
     expect([series.get(-3), series.get(255), series.get(2 ** 40), series.get(1)]).toEqual(['-3', undefined, `${2 ** 40}`, undefined]);
   });
 
-  it('lets a copy and its original go separate ways, whichever writes first', () => {
+  it('keeps a clone and its original independent, whichever is written first', () => {
     const first = new CopyOnWriteIntMap<number>();
     for (let at = 0; at < 600; at += 1) first.set(at, 1);
     const second = first.clone();
@@ -51,7 +51,7 @@ describe('CopyOnWriteIntMap', () => {
 });
 
 describe('CopyOnWriteMap', () => {
-  it('lets a copy and its original go separate ways, whichever writes first', () => {
+  it('keeps a clone and its original independent, whichever is written first', () => {
     const first = new CopyOnWriteMap<string, number>();
     first.set('a', 1);
     const second = first.clone();

@@ -9,7 +9,7 @@ const config = (voters: string, outgoing = ''): ObservedConfig => ({
   learners: ['z'],
 });
 
-describe('overlap', () => {
+describe('quorum overlap', () => {
   it.each([
     ['abc', 'abc', true],
     ['abc', 'abcd', true],
@@ -28,7 +28,7 @@ describe('overlap', () => {
     expect(quorumsOverlap(config(b), config(a))).toBe(meets);
   });
 
-  it('of a joint configuration is that of either half', () => {
+  it('holds for a joint configuration if it holds for either half', () => {
     expect(quorumsOverlap(config('abc'), config('def', 'abc'))).toBe(true);
     expect(quorumsOverlap(config('def', 'abc'), config('def'))).toBe(true);
     expect(quorumsOverlap(config('def', 'abc'), config('ghi', 'def'))).toBe(true);
@@ -36,7 +36,7 @@ describe('overlap', () => {
     expect(quorumsOverlap(config('def', 'abc'), config('ghi'))).toBe(false);
   });
 
-  it('says the same as a look at every pair of majorities', () => {
+  it('agrees with a brute-force check of every pair of majorities', () => {
     const all = 'abcde';
     const some = Array.from({ length: 31 }, (_, i) => names(all).filter((_name, bit) => ((i + 1) >> bit) & 1));
     for (const a of some) {
@@ -50,7 +50,7 @@ describe('overlap', () => {
     }
   });
 
-  it('takes no time for as many as there may be', () => {
+  it('is computed for configurations of up to 64 voters', () => {
     const many = (from: number, to: number): string[] => Array.from({ length: to - from }, (_, i) => `S${from + i}`);
     const of = (voters: string[], votersOutgoing: string[] = []): ObservedConfig => ({ voters, votersOutgoing, learners: [] });
     expect(quorumsOverlap(of(many(0, 40), many(24, 64)), of(many(0, 40)))).toBe(true);

@@ -23,14 +23,14 @@ const commands: Command[] = [
   { read: 'x' },
   { append: ['x', '4'] },
   { delete: 'x', ...of('c', 1) },
-  // Two sessions are kept: a is used last at 5, so that it has expired by now.
+  // Only two sessions are kept. Client a's was last used at index 5, so it has expired by now.
   { append: ['list', '2'], ...of('a', 3) },
   { delete: 'nothing', ...of('b', 3) },
   { append: ['list', '3'] },
 ];
 
-describe('Replica', () => {
-  it('comes to the state that nodes come to, entry by entry', () => {
+describe('ReferenceStateMachine', () => {
+  it('matches a real node’s state after every entry', () => {
     const replica = new ReferenceStateMachine(config, 2);
     const node = createTestNode({ options: { maxSessions: 2 } });
     let inForce = { config, configIndex: 0 };
@@ -44,7 +44,7 @@ describe('Replica', () => {
     });
   });
 
-  it('says what each entry did', () => {
+  it('returns the effect of each entry', () => {
     const replica = new ReferenceStateMachine(config, 2);
     const effects = commands.map((command, i) => replica.apply({ index: i + 1, command }));
     expect(effects.flatMap(({ ifReapplied }, i) => (ifReapplied === null ? [] : [i + 1]))).toEqual([5, 6, 13]);
@@ -52,7 +52,7 @@ describe('Replica', () => {
     expect([effects[0]?.key, effects[8]?.key, effects[9]?.key, effects[11]?.value]).toEqual([null, null, null, null]);
   });
 
-  it('goes on from a copy without disturbing the original', () => {
+  it('is unaffected by entries applied to its clone', () => {
     const replica = new ReferenceStateMachine(config, null);
     replica.apply({ index: 1, command: { set: ['x', '1'], client: 'a', seq: 1 } });
     const before = replica.toSnapshotData();

@@ -33,7 +33,7 @@ describe('Leader Completeness', () => {
     expect(watch.thorough.violations).toEqual([]);
   });
 
-  it('is broken by a later leader without one', () => {
+  it('is broken by a later leader that lacks a committed entry', () => {
     const watch = clusterWithCommit();
     watch.event('S3', (node, disk) => {
       becomeFollower(node, 2, null);
@@ -50,7 +50,7 @@ describe('Leader Completeness', () => {
     });
   });
 
-  it('is broken by a later leader with another entry in its place', () => {
+  it('is broken by a later leader with a different entry at a committed index', () => {
     const watch = clusterWithCommit();
     watch.event('S3', (node, disk) => {
       becomeFollower(node, 2, null);
@@ -74,7 +74,7 @@ describe('Leader Completeness', () => {
     });
   });
 
-  it('lets a leader lack what was committed after its election, in its own term or a later one', () => {
+  it('allows a stale leader to lack an entry committed in a later term', () => {
     const watch = clusterWithLeader();
     watch.event('S3', (node, disk) => {
       node.currentTerm = 2;
@@ -103,7 +103,7 @@ describe('Leader Completeness', () => {
     expect(watch.thorough.violations).toEqual([]);
   });
 
-  it('lets an old leader commit what the later one has, though it appended it after its own election', () => {
+  it('allows a stale leader to commit entries that the newer leader already has', () => {
     const watch = clusterWithLeader();
     const both = [makeEntry(3, 2), makeEntry(4, 2)];
     watch.event('S1', (node, disk) => {
@@ -161,7 +161,7 @@ describe('Leader Completeness', () => {
     });
   });
 
-  it('counts what a prepared start has committed', () => {
+  it('covers entries that are committed in the initial state', () => {
     const watch = new CheckedCluster([
       { log: logWithTerms(1, 1), term: 1, commitIndex: 2 },
       { log: logWithTerms(1, 1), term: 1 },
@@ -172,7 +172,7 @@ describe('Leader Completeness', () => {
     expect(violatedProperties(watch.event('S3', (node) => becomeLeader(node, 'S1', 'S2')))).toEqual(['Leader Completeness']);
   });
 
-  it('lets Figure 8 begin, where nothing is committed', () => {
+  it('allows S5’s election in Figure 8, where nothing is committed', () => {
     const watch = new CheckedCluster([
       { log: logWithTerms(1, 2), term: 2 },
       { log: logWithTerms(1, 2), term: 2 },
@@ -236,7 +236,7 @@ describe('Commit Rule', () => {
     expect(watch.quick.violations).toEqual([]);
   });
 
-  it('is broken without a majority', () => {
+  it('is broken by a commit without a majority', () => {
     const found = clusterWithLeader().event('S1', (node) => commitUpTo(node, 3));
     expect(violatedProperties(found)).toEqual(['Commit Rule']);
     expect(found[0]?.detail).toEqual({
@@ -250,13 +250,13 @@ describe('Commit Rule', () => {
     });
   });
 
-  it('is broken when the majority holds it only in memory', () => {
+  it('is broken when the majority has the entry only in memory', () => {
     const watch = clusterWithLeader();
     watch.event('S2', (node) => appendToLog(node, makeEntry(3, 2)), { persist: makeDiskWrite([makeEntry(3, 2)]) });
     expect(violatedProperties(watch.event('S1', (node) => commitUpTo(node, 3)))).toEqual(['Commit Rule']);
   });
 
-  it('is broken by half of an even cluster', () => {
+  it('is broken by a commit with only half of an even-sized cluster', () => {
     const start = { term: 1, log: logWithTerms(1) };
     const watch = new CheckedCluster([start, start, start, start]);
     for (const id of ['S1', 'S2']) {
@@ -273,7 +273,7 @@ describe('Commit Rule', () => {
     expect(violatedProperties(watch.event('S1', (node) => commitUpTo(node, 2)))).toEqual(['Commit Rule']);
   });
 
-  it('asks for both majorities of a joint configuration', () => {
+  it('requires both majorities of a joint configuration', () => {
     /** S1 has committed 3 and appended the joint configuration at 4; `holders` besides S1 have it on disk. */
     const joint = (...holders: NodeId[]): string[] => {
       const watch = clusterWithCommit();
@@ -326,7 +326,7 @@ describe('Commit Rule', () => {
     expect(violatedProperties(found)).toEqual(['Commit Rule']);
   });
 
-  it('lets the configuration that was in force before the step decide', () => {
+  it('accepts a quorum of the configuration that was active before the step', () => {
     const watch = clusterWithCommit();
     watch.event('S2', (node, disk) => {
       appendToLog(node, makeEntry(4, 2));
@@ -343,7 +343,7 @@ describe('Commit Rule', () => {
     expect(watch.quick.violations).toEqual([]);
   });
 
-  it('counts a disk whose snapshot holds the entry, if it is the same', () => {
+  it('counts a snapshot on disk as a copy of the entry only if the term matches', () => {
     for (const [snapshotTerm, expected] of [
       [2, []],
       [1, ['Commit Rule']],
@@ -365,7 +365,7 @@ describe('Commit Rule', () => {
     expect(violatedProperties(found)).toEqual(['Commit Rule']);
   });
 
-  it('asks nothing of a follower’s commit or a prepared one', () => {
+  it('does not apply to a follower’s commit or to the initial commitIndex', () => {
     const watch = new CheckedCluster([{ log: logWithTerms(1, 1), term: 5, commitIndex: 2 }, {}, {}]);
     watch.event('S2', (node) => {
       node.currentTerm = 5;

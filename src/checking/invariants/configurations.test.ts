@@ -19,7 +19,7 @@ import {
   makeDiskWrite,
 } from '../checkedCluster.testkit.ts';
 
-/** What S1, which leads and has committed entry 3, breaks by appending a configuration. */
+/** Returns the properties that S1, the leader with entry 3 committed, violates by appending this configuration. */
 function appending(voters: readonly NodeId[], outgoing: readonly NodeId[] = []): string[] {
   return violatedProperties(clusterWithCommit().event('S1', (node) => appendConfiguration(node, voters, outgoing)));
 }
@@ -55,7 +55,7 @@ describe('Configurations', () => {
     expect(watch.quick.violations).toEqual([]);
   });
 
-  it('are broken by a second one before the first is committed', () => {
+  it('are broken by a second change before the first is committed', () => {
     const watch = clusterWithCommit();
     expect(watch.event('S1', (node) => appendConfiguration(node, ['S1', 'S2']))).toEqual([]);
     const found = watch.event('S1', (node) => appendConfiguration(node, ['S1', 'S2', 'S3']));
@@ -89,7 +89,7 @@ describe('Configurations', () => {
     });
   });
 
-  it('are broken by one whose quorums need not meet those of the one before', () => {
+  it('are broken by a configuration whose quorums may not overlap those of the previous one', () => {
     expect(appending(['S1', 'S2', 'S3', 'S4'])).toEqual([]);
     expect(appending(['S1', 'S2', 'S3', 'S4', 'S5'])).toEqual(['Configurations']);
     expect(appending(['S1', 'S2', 'S3', 'S4', 'S5'], ['S1', 'S2', 'S3'])).toEqual([]);
@@ -98,7 +98,7 @@ describe('Configurations', () => {
     expect(appending([])).toEqual(['Configurations']);
   });
 
-  it('are in force as soon as they are in the log, and no longer than that', () => {
+  it('are broken by a node that ignores an appended configuration or keeps a truncated one', () => {
     const watch = clusterWithCommit();
     watch.event('S1', (node) => appendConfiguration(node, ['S1', 'S2']));
     const joint = watch.node('S1').log.entries.slice(3);
@@ -122,7 +122,7 @@ describe('Configurations', () => {
       Object.assign(node, { config: other.node('S1').config, configIndex: 4 });
     });
     expect(other.quick.violations).toEqual([]);
-    // Term 3 has another entry there; S3 keeps the configuration that went with it.
+    // An entry of term 3 overwrites the configuration entry, but S3 keeps using that configuration.
     const cut = other.event(
       'S3',
       (node) => {
@@ -134,7 +134,7 @@ describe('Configurations', () => {
     expect(violatedProperties(cut)).toEqual(['Configurations']);
   });
 
-  it('come with a snapshot', () => {
+  it('are broken by a node that installs a snapshot without adopting its configuration', () => {
     const config = { voters: ['S1', 'S2'], votersOutgoing: [], learners: [] };
     const restored = (takesOver: boolean): string[] => {
       const watch = clusterWithCommit();
@@ -169,7 +169,7 @@ describe('Configurations', () => {
     expect(restored(false)).toEqual(['Configurations']);
   });
 
-  it('of a prepared log are taken as they are', () => {
+  it('may include several uncommitted changes in the initial log', () => {
     const change = (index: number, voters: readonly NodeId[]) =>
       ({ index, term: 1, command: { config: { voters, votersOutgoing: [], learners: [] } } }) as const;
     const log = [change(1, ['S1', 'S2']), change(2, ['S1'])];

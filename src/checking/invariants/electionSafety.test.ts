@@ -43,7 +43,7 @@ describe('Election Safety', () => {
     expect(watch.thorough.violations).toEqual(watch.quick.violations);
   });
 
-  it('is all that a second leader breaks that lacks what the first has committed in the same term', () => {
+  it('is the only violation reported when a second leader of a term lacks the first one’s commits', () => {
     const watch = clusterWithCommit();
     watch.event('S3', (node) => {
       becomeCandidate(node);
@@ -53,7 +53,7 @@ describe('Election Safety', () => {
     expect(violatedProperties(watch.thorough.violations)).toEqual(['Election Safety']);
   });
 
-  it('counts a leader that moves on to a later term in one step', () => {
+  it('tracks a leader that raises its term without stepping down', () => {
     const watch = clusterWithLeader();
     watch.event('S1', (node) => {
       node.currentTerm = 3;
@@ -66,7 +66,7 @@ describe('Election Safety', () => {
     expect(violatedProperties(found)).toEqual(['Election Safety']);
   });
 
-  it('is broken by a second leader long after the first is gone', () => {
+  it('is broken by a second leader of a term after the first has crashed', () => {
     const watch = clusterWithLeader();
     watch.crash('S1');
     watch.event('S3', (node, disk) => {
@@ -78,7 +78,7 @@ describe('Election Safety', () => {
 });
 
 describe('a leader', () => {
-  it('has the votes of a quorum, as disks and messages show them', () => {
+  it('violates Election Safety if it is elected without a quorum of votes', () => {
     const watch = clusterWithLeader();
     watch.event('S3', (node, disk) => {
       node.currentTerm = 2;
@@ -96,7 +96,7 @@ describe('a leader', () => {
     });
   });
 
-  it('may count its own vote before it is durable: that is Persist Before Send’s to tell', () => {
+  it('may count its own vote before the vote is durable', () => {
     const watch = clusterWithLeader();
     watch.event('S3', (node) => {
       node.currentTerm = 2;
@@ -109,7 +109,7 @@ describe('a leader', () => {
     expect(watch.event('S3', (node) => becomeLeader(node, 'S1', 'S2'))).toEqual([]);
   });
 
-  it('has votes that were given and are over by now', () => {
+  it('may count the vote of a node that has since moved to a later term', () => {
     const watch = clusterWithLeader();
     watch.event('S3', (node, disk) => {
       node.currentTerm = 2;
@@ -125,7 +125,7 @@ describe('a leader', () => {
     expect(watch.quick.violations).toEqual([]);
   });
 
-  it('of a joint configuration has both quorums, and does not count itself where it is in neither', () => {
+  it('needs both quorums of a joint configuration, and may not count itself if it is not a voter', () => {
     const joint = (voters: NodeId[], outgoing: NodeId[], ...granted: NodeId[]): string[] => {
       const config = { voters, votersOutgoing: outgoing, learners: [] };
       const start = { term: 1, log: [{ index: 1, term: 1, command: { config } }] };
@@ -142,7 +142,7 @@ describe('a leader', () => {
 });
 
 describe('Votes For Oneself', () => {
-  it('is broken by a leader whose vote is somebody else’s', () => {
+  it('is broken by a leader that voted for another node', () => {
     const watch = clusterWithLeader();
     watch.event('S3', (node) => {
       becomeFollower(node, 3, null);
@@ -182,7 +182,7 @@ function asking(): CheckedCluster {
 const nothing = (): void => undefined;
 
 describe('pre-votes', () => {
-  it('may change role and nothing else, until a majority makes a candidate', () => {
+  it('allow a node to become a pre-candidate, then a candidate once a majority has granted them', () => {
     const watch = asking();
     watch.event('S1', nothing, deliveryOf(preVoteReply()));
     watch.event('S1', becomeCandidate, deliveryOf(preVoteReply({ from: 'S3' })));
@@ -205,7 +205,7 @@ describe('pre-votes', () => {
     }
   });
 
-  it('are forgotten when the node has asked no more in between', () => {
+  it('no longer count after the node has returned to follower', () => {
     const watch = asking();
     watch.event('S1', nothing, deliveryOf(preVoteReply()));
     watch.event('S1', (node) => {
@@ -216,7 +216,7 @@ describe('pre-votes', () => {
     expect(violatedProperties(watch.event('S1', becomeCandidate, last))).toEqual(['Votes For Oneself']);
   });
 
-  it('are forgotten when the node asks anew', () => {
+  it('no longer count after the node starts a new round', () => {
     const watch = asking();
     watch.event('S1', nothing, deliveryOf(preVoteReply()));
     watch.event('S1', nothing, asked(2));
@@ -224,7 +224,7 @@ describe('pre-votes', () => {
     expect(violatedProperties(watch.event('S1', becomeCandidate, last))).toEqual(['Votes For Oneself']);
   });
 
-  it('are asked of nobody when the leader hands over, or where PreVote is off', () => {
+  it('are required before an election, except after TimeoutNow or with PreVote off', () => {
     const watch = new CheckedCluster([{}, {}, {}], { preVote: true });
     watch.event('S1', becomeCandidate, deliveryOf(timeoutNow()));
     expect(watch.quick.violations).toEqual([]);
@@ -235,7 +235,7 @@ describe('pre-votes', () => {
     expect(violatedProperties(on.event('S1', becomeCandidate, { kind: 'timer' }))).toEqual(['Votes For Oneself']);
   });
 
-  it('answered must leave term and vote alone', () => {
+  it('must not change the term or vote of the node that answers', () => {
     const watch = new CheckedCluster([{}, {}, {}], { preVote: true });
     const found = watch.event('S1', (node) => becomeFollower(node, 1, 'S2'), deliveryOf(preVote()));
     expect(violatedProperties(found)).toEqual(['Votes For Oneself']);
@@ -259,7 +259,7 @@ describe('pre-votes', () => {
     expect(asking().event('S1', (node) => void (node.role = 'follower'), deliveryOf(preVote()))).toEqual([]);
   });
 
-  it('may teach a later term, and no other', () => {
+  it('allow the node to adopt the higher term of a reply, but no other term', () => {
     const watch = asking();
     watch.event('S1', (node) => becomeFollower(node, 4, null), deliveryOf(preVoteReply({ term: 4, voteGranted: false })));
     expect(watch.quick.violations).toEqual([]);
@@ -309,7 +309,7 @@ describe('One Vote', () => {
     expect(violatedProperties(watch.event('S2', (node) => becomeFollower(node, 1, 'S3')))).toEqual(['One Vote']);
   });
 
-  it('lets a vote that was only in memory be another after a crash', () => {
+  it('allows a different vote after a crash if the first was only in memory', () => {
     const watch = new CheckedCluster([{}, {}, {}]);
     watch.event('S2', (node) => becomeFollower(node, 1, 'S1'));
     watch.crash('S2');
@@ -322,7 +322,7 @@ describe('One Vote', () => {
     expect(watch.thorough.violations).toEqual([]);
   });
 
-  it('is broken when a durable vote is another after a crash', () => {
+  it('is broken when a durable vote is lost or changed after a crash', () => {
     const watch = new CheckedCluster([{}, {}, {}]);
     watch.event('S2', (node, disk) => {
       becomeFollower(node, 1, 'S1');
@@ -333,14 +333,14 @@ describe('One Vote', () => {
     expect(violatedProperties(watch.event('S2', (node) => becomeFollower(node, 1, 'S3')))).toEqual(['One Vote']);
   });
 
-  it('is reported once, though memory and disk both come to show it', () => {
+  it('reports a second vote once, not again when it reaches the disk', () => {
     const watch = new CheckedCluster([{ term: 1, votedFor: 'S1' }, {}, {}]);
     watch.event('S1', (node) => becomeFollower(node, 1, 'S3'));
     watch.fsync('S1');
     expect(watch.quick.violations).toHaveLength(1);
   });
 
-  it('is broken when a vote that was sent is another after a crash', () => {
+  it('is broken when a node sends a vote, crashes and then votes differently', () => {
     const watch = new CheckedCluster([{}, {}, {}]);
     watch.event('S2', (node) => becomeFollower(node, 1, 'S1'), { sent: [reply('S2', 'S1', 1)] });
     watch.crash('S2');
@@ -348,7 +348,7 @@ describe('One Vote', () => {
     expect(violatedProperties(watch.event('S2', (node) => becomeFollower(node, 1, 'S3')))).toEqual(['One Vote']);
   });
 
-  it('does not carry over into the next term', () => {
+  it('holds when the vote is cleared in the next term', () => {
     const watch = new CheckedCluster([{}, {}, {}]);
     watch.event('S2', (node) => becomeFollower(node, 1, 'S1'));
     watch.event('S2', (node) => becomeFollower(node, 2, null));
@@ -372,7 +372,7 @@ describe('One Vote', () => {
     expect(violatedProperties(watch.event('S2', (node) => becomeFollower(node, 1, 'S3')))).toEqual(['One Vote']);
   });
 
-  it('is broken by a disk whose term and vote were written apart', () => {
+  it('is broken when the vote on disk changes within a term', () => {
     const watch = new CheckedCluster([{ term: 1, votedFor: 'S1' }, {}, {}]);
     const found = watch.event('S1', (_, disk) => {
       disk.votedFor = 'S3';
@@ -380,7 +380,7 @@ describe('One Vote', () => {
     expect(violatedProperties(found)).toEqual(['One Vote']);
   });
 
-  it('counts a refusal as no vote', () => {
+  it('does not count a rejected RequestVote as a vote', () => {
     const watch = new CheckedCluster([{}, {}, {}]);
     watch.event('S2', () => undefined, { sent: [{ ...reply('S2', 'S1', 1), voteGranted: false }] });
     watch.event('S2', (node, disk) => {

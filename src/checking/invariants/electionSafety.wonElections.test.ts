@@ -15,7 +15,7 @@ const nothing = (): void => undefined;
 const hardState = (term: number, votedFor: string) =>
   [{ id: 1, hardState: { currentTerm: term, votedFor }, truncateFrom: null, snapshot: null, append: [] }] as const;
 
-/** S1 of so many has asked for votes in term 1, and its own is on its disk. */
+/** A cluster in which S1 is a candidate in term 1, with its own vote on disk. */
 function candidate(nodes: number): CheckedCluster {
   const watch = new CheckedCluster(Array.from({ length: nodes }, () => ({})));
   watch.event('S1', becomeCandidate, { kind: 'timer', persist: hardState(1, 'S1') });
@@ -24,7 +24,7 @@ function candidate(nodes: number): CheckedCluster {
 }
 
 describe('Won Elections', () => {
-  it('holds when the last vote makes the leader', () => {
+  it('holds when the candidate becomes leader on the deciding vote', () => {
     const watch = candidate(3);
     watch.grantVotes('S1', 'S2');
     watch.event('S1', (node) => becomeLeader(node, 'S2', 'S3'), deliveryOf(requestVoteReply()));
@@ -32,7 +32,7 @@ describe('Won Elections', () => {
     expect(watch.thorough.violations).toEqual([]);
   });
 
-  it('is broken by a candidate that passes a vote over', () => {
+  it('is broken by a candidate that ignores the deciding vote', () => {
     const watch = candidate(3);
     const found = watch.event('S1', nothing, deliveryOf(requestVoteReply()));
     expect(violatedProperties(found)).toEqual(['Won Elections']);
@@ -46,7 +46,7 @@ describe('Won Elections', () => {
     expect(found[0]?.nodes).toEqual(['S1']);
   });
 
-  it('counts each voter once, only a yes, and only for this term', () => {
+  it('counts only granted votes of the current term, once per voter', () => {
     const watch = candidate(5);
     for (const is of [{}, {}, { from: 'S3', voteGranted: false }, { from: 'S4', forTerm: 0 }]) {
       expect(watch.event('S1', nothing, deliveryOf(requestVoteReply(is)))).toEqual([]);
@@ -54,7 +54,7 @@ describe('Won Elections', () => {
     expect(violatedProperties(watch.event('S1', nothing, deliveryOf(requestVoteReply({ from: 'S5' }))))).toEqual(['Won Elections']);
   });
 
-  it('counts the candidate’s own vote when it knows that it is on its disk', () => {
+  it('counts the candidate’s own vote only after it is notified that the write completed', () => {
     const watch = new CheckedCluster([{}, {}, {}]);
     watch.event('S1', becomeCandidate, { kind: 'timer', persist: hardState(1, 'S1') });
     expect(watch.event('S1', nothing, deliveryOf(requestVoteReply()))).toEqual([]);
@@ -66,7 +66,7 @@ describe('Won Elections', () => {
     expect(violatedProperties(watch.emit('S1', { kind: 'disk' }))).toEqual(['Won Elections']);
   });
 
-  it('forgets what was given in another term, before the candidacy, or to the process that died', () => {
+  it('discards received votes after a new term, a step-down or a crash', () => {
     const leaves: ((watch: CheckedCluster) => void)[] = [
       (watch) => void watch.event('S1', becomeCandidate, { kind: 'timer' }),
       (watch) => {
@@ -90,13 +90,13 @@ describe('Won Elections', () => {
     }
   });
 
-  it('holds for who has left its candidacy, and hears of votes too late', () => {
+  it('holds when the deciding vote arrives after the candidate has stepped down', () => {
     const watch = candidate(3);
     watch.event('S1', (node) => becomeFollower(node, 1, 'S1'));
     expect(watch.event('S1', nothing, deliveryOf(requestVoteReply()))).toEqual([]);
   });
 
-  it('asks for both halves of a joint configuration', () => {
+  it('requires both majorities of a joint configuration', () => {
     const watch = candidate(5);
     watch.event('S1', (node) => {
       node.config = { voters: ['S1', 'S2', 'S3'], votersOutgoing: ['S1', 'S4', 'S5'], learners: [] };

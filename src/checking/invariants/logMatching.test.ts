@@ -33,7 +33,7 @@ describe('Log Matching', () => {
     expect(watch.thorough.violations).toEqual([]);
   });
 
-  it('is broken by a start with the same entry after different ones', () => {
+  it('is broken by initial logs that share an entry but differ before it', () => {
     const watch = new CheckedCluster([
       { log: logWithTerms(1, 2), term: 2 },
       { log: logWithTerms(2, 2), term: 2 },
@@ -62,7 +62,7 @@ describe('Log Matching', () => {
     });
   });
 
-  it('holds when a copy of the same entry comes from another worker', () => {
+  it('compares entries by value, not by object identity', () => {
     const watch = clusterWithLeader();
     watch.event('S1', (node) => appendToLog(node, makeEntry(4, 2, '7')));
     watch.event('S2', (node) => appendToLog(node, makeEntry(3, 2), makeEntry(4, 2, '7')));
@@ -86,7 +86,7 @@ describe('Log Matching', () => {
     expect(found[0]?.index).toBe(3);
   });
 
-  it('holds when the conflicting tail is cut first', () => {
+  it('holds when the conflicting tail is truncated first', () => {
     const watch = new CheckedCluster([{ log: logWithTerms(1, 2), term: 2 }, { log: logWithTerms(1, 1, 1), term: 2 }, {}]);
     watch.event(
       'S2',
@@ -116,7 +116,7 @@ describe('Log Matching', () => {
     expect(violatedProperties(found)).toEqual(['Log Matching']);
   });
 
-  it('compares what follows a snapshot that lies beyond the old log', () => {
+  it('checks the entries after a snapshot that ends beyond the node’s previous log', () => {
     const watch = clusterWithCommit();
     watch.event('S1', (node) => appendToLog(node, makeEntry(4, 2, '7')));
     const found = watch.event('S3', (node) => {
@@ -128,7 +128,7 @@ describe('Log Matching', () => {
     expect(violatedProperties(found)).toEqual(['Log Matching']);
   });
 
-  it('counts the end of a snapshot as the entry before', () => {
+  it('treats a snapshot’s last term as the term of the preceding entry', () => {
     const watch = clusterWithLeader();
     watch.event('S2', (node) => appendToLog(node, makeEntry(3, 2)));
     const found = watch.event('S3', (node) => {
@@ -165,7 +165,7 @@ describe('Leader Append-Only', () => {
     expect(found[0]).toMatchObject({ index: 3, nodes: ['S1'] });
   });
 
-  it('is broken by a leader that overwrites one', () => {
+  it('is broken by a leader that overwrites an entry', () => {
     const watch = clusterWithLeader();
     const found = watch.event(
       'S1',
@@ -177,13 +177,13 @@ describe('Leader Append-Only', () => {
     expect(violatedProperties(found)).toContain('Leader Append-Only');
   });
 
-  it('is broken by a leader that cuts and puts the same back', () => {
+  it('is broken by a leader that truncates an entry and appends it again', () => {
     const watch = clusterWithLeader();
     const found = watch.event('S1', () => undefined, { persist: makeDiskWrite([makeEntry(3, 2)], 3) });
     expect(violatedProperties(found)).toEqual(['Leader Append-Only']);
   });
 
-  it('lets a leader that has stepped down be overwritten', () => {
+  it('allows overwriting entries after the leader has stepped down', () => {
     const watch = clusterWithLeader();
     watch.event('S1', (node) => {
       becomeFollower(node, 3, null);
@@ -204,8 +204,8 @@ describe('Leader Append-Only', () => {
 });
 
 describe('Truncation Safety', () => {
-  /** S1 has committed 3; S2 holds it and doesn't know. */
-  it('is broken by cutting an entry that another node has committed', () => {
+  /** S1 has committed entry 3. S2 has the entry but doesn't know that it is committed. */
+  it('is broken by truncating an entry that another node has committed', () => {
     const watch = clusterWithCommit();
     const found = watch.event('S2', (node) => {
       node.log.entries.length = 2;
@@ -223,13 +223,13 @@ describe('Truncation Safety', () => {
     });
   });
 
-  it('is broken by cutting and putting back the same entry', () => {
+  it('is broken by truncating a committed entry and appending it again', () => {
     const watch = clusterWithCommit();
     const found = watch.event('S2', () => undefined, { persist: makeDiskWrite([makeEntry(3, 2)], 3) });
     expect(violatedProperties(found)).toEqual(['Truncation Safety']);
   });
 
-  it('is broken by a disk that loses it', () => {
+  it('is broken by a disk that loses a committed entry', () => {
     const watch = clusterWithCommit();
     const found = watch.event('S2', (_, disk) => {
       disk.log.entries.length = 2;
@@ -237,7 +237,7 @@ describe('Truncation Safety', () => {
     expect(violatedProperties(found)).toEqual(['Truncation Safety', 'Match Index']);
   });
 
-  it('holds when what is cut conflicts with what is committed there', () => {
+  it('holds when the truncated entries conflict with the committed ones', () => {
     const watch = new CheckedCluster([
       { log: logWithTerms(1, 2), term: 2, commitIndex: 2 },
       { log: logWithTerms(1, 2), term: 2 },
@@ -255,7 +255,7 @@ describe('Truncation Safety', () => {
     expect(watch.thorough.violations).toEqual([]);
   });
 
-  it('holds for a copy that an earlier leader takes away before it hears of the later commit (fuzz seed 8586)', () => {
+  it('allows truncating a committed entry only in a term before that of the commit (fuzz seed 8586)', () => {
     // S3 has the entry, but in no quorum: S1 and S2 have committed it in term 5, and S3 is still in term 3.
     const copyOfS3 = (): CheckedCluster => {
       const watch = new CheckedCluster([
@@ -287,7 +287,7 @@ describe('Truncation Safety', () => {
     expect(cutIn(5).quick.violations).toHaveLength(2);
   });
 
-  it('is broken by taking a compacted prevLogIndex for a conflict (openraft #511)', () => {
+  it('is broken by treating a compacted prevLogIndex as a conflict (openraft #511)', () => {
     const watch = clusterWithCommit();
     watch.event('S2', (node, disk) => {
       commitUpTo(node, 2);
@@ -305,7 +305,7 @@ describe('Truncation Safety', () => {
     expect(violatedProperties(found)).toEqual(['Truncation Safety']);
   });
 
-  it('holds when a snapshot takes the place of a tail that nobody committed', () => {
+  it('holds when a snapshot replaces an uncommitted tail', () => {
     const watch = new CheckedCluster([
       { log: logWithTerms(1, 2, 2), term: 2, commitIndex: 3 },
       { log: logWithTerms(1, 2, 2), term: 2 },
@@ -325,7 +325,7 @@ describe('Truncation Safety', () => {
     expect(watch.thorough.violations).toEqual([]);
   });
 
-  it('holds when what is cut was not committed', () => {
+  it('holds when the truncated entries were not committed', () => {
     const watch = clusterWithLeader();
     watch.event('S3', (node) => {
       node.currentTerm = 3;
@@ -337,7 +337,7 @@ describe('Truncation Safety', () => {
     expect(watch.thorough.violations).toEqual([]);
   });
 
-  it('is broken by cutting below one’s own commitIndex or into a snapshot', () => {
+  it('is broken by truncating at the node’s own commitIndex or inside its snapshot', () => {
     const watch = clusterWithCommit();
     watch.event('S1', (node) => {
       compactUpTo(node, 3, 2);

@@ -18,13 +18,13 @@ import {
   type CheckedCluster,
 } from '../checkedCluster.testkit.ts';
 
-/** What the change, as one event of S1, is found to break. */
+/** Applies `change` as one event of S1 and returns the violated properties. */
 function broken(watch: CheckedCluster, change: (node: RaftNode, disk: Disk) => void): string[] {
   return violatedProperties(watch.event('S1', change));
 }
 
 describe('Monotone State', () => {
-  it('is broken by a term that falls', () => {
+  it('is broken when the term decreases in memory and on disk', () => {
     const found = broken(clusterWithCommit(), (node, disk) => {
       node.currentTerm = 1;
       disk.currentTerm = 1;
@@ -35,7 +35,7 @@ describe('Monotone State', () => {
     expect(found).toEqual(['Monotone State', 'State Order']);
   });
 
-  it('is broken by a commitIndex or lastApplied that falls', () => {
+  it('is broken when commitIndex or lastApplied decreases', () => {
     expect(
       broken(clusterWithCommit(), (node) => {
         node.lastApplied = 2;
@@ -44,14 +44,14 @@ describe('Monotone State', () => {
     expect(broken(clusterWithCommit(), (node) => commitUpTo(node, 2))).toEqual(['Monotone State']);
   });
 
-  it('is broken by a term that falls alone', () => {
+  it('is broken when the term decreases only in memory', () => {
     const found = clusterWithCommit().event('S3', (node) => {
       node.currentTerm = 0;
     });
     expect(violatedProperties(found)).toContain('Monotone State');
   });
 
-  it('names what fell and how far', () => {
+  it('reports the field that decreased, with its old and new value', () => {
     const watch = clusterWithCommit();
     watch.event('S1', (node) => {
       node.lastApplied = 1;
@@ -59,7 +59,7 @@ describe('Monotone State', () => {
     expect(watch.quick.violations[0]?.detail).toEqual({ kind: 'fell', node: 'S1', what: 'lastApplied', from: 3, to: 1 });
   });
 
-  it('is broken by a snapshot that falls', () => {
+  it('is broken when the snapshot index decreases', () => {
     const watch = clusterWithCommit();
     expect(broken(watch, (node) => compactUpTo(node, 3, 2))).toEqual([]);
     const { dict, sessions } = watch.node('S1');
@@ -67,7 +67,7 @@ describe('Monotone State', () => {
     expect(broken(watch, (node) => replaceLogWithSnapshot(node, earlier, [makeEntry(3, 2)]))).toEqual(['Monotone State']);
   });
 
-  it('is broken by a disk whose term falls, or that is ahead of memory', () => {
+  it('is broken when the term on disk decreases or is ahead of memory', () => {
     expect(
       broken(clusterWithCommit(), (_, disk) => {
         disk.currentTerm = 1;
@@ -82,13 +82,13 @@ describe('Monotone State', () => {
     ).toEqual(['Monotone State']);
   });
 
-  it('lets what is volatile fall over a restart', () => {
+  it('allows a restart to reset volatile state', () => {
     const watch = clusterWithCommit();
     watch.crash('S1');
     watch.restart('S1');
     expect(watch.quick.violations).toEqual([]);
     expect(watch.thorough.violations).toEqual([]);
-    // And what is committed again is the same.
+    // Committing the same entries again is allowed too.
     watch.event('S1', (node) => commitUpTo(node, 3));
     expect(watch.quick.violations).toEqual([]);
   });
@@ -103,7 +103,7 @@ describe('Monotone State', () => {
     expect(violatedProperties(found)).toContain('Monotone State');
   });
 
-  it('is broken by a matchIndex that falls within the leader’s term', () => {
+  it('is broken when a matchIndex decreases within the leader’s term', () => {
     expect(
       broken(clusterWithCommit(), (node) => {
         node.progress['S2'] = makeProgress(2);
@@ -111,7 +111,7 @@ describe('Monotone State', () => {
     ).toEqual(['Monotone State']);
   });
 
-  it('sees matchIndex fall in a step that also appends', () => {
+  it('detects a decreasing matchIndex in a step that also appends', () => {
     expect(
       broken(clusterWithCommit(), (node) => {
         node.log.entries.push(makeEntry(4, 2));
@@ -173,7 +173,7 @@ describe('State Order', () => {
     expect(broken(clusterWithLeader(), (node) => node.log.entries.push(makeEntry(4, 3)))).toEqual(['State Order']);
   });
 
-  it('is broken by terms that fall along the log', () => {
+  it('is broken by terms that decrease along the log', () => {
     expect(broken(clusterWithLeader(), (node) => node.log.entries.push(makeEntry(4, 1)))).toEqual(['State Order']);
   });
 
@@ -181,13 +181,13 @@ describe('State Order', () => {
     expect(broken(clusterWithLeader(), (node) => node.log.entries.splice(1, 1))).toContain('State Order');
   });
 
-  it('is broken by an entry in the wrong place', () => {
+  it('is broken by an entry whose index does not match its position', () => {
     expect(broken(clusterWithLeader(), (node) => node.log.entries.push(makeEntry(5, 2)))).toEqual(['State Order']);
   });
 });
 
 describe('Match Index', () => {
-  it('holds up to what is durable', () => {
+  it('holds when the follower has the entries up to matchIndex on disk', () => {
     const watch = clusterWithLeader();
     watch.event('S1', (node) => {
       node.progress['S2'] = makeProgress(2);
@@ -196,7 +196,7 @@ describe('Match Index', () => {
     expect(watch.thorough.violations).toEqual([]);
   });
 
-  it('is broken beyond the other’s disk', () => {
+  it('is broken by a matchIndex beyond the follower’s durable log', () => {
     const watch = clusterWithLeader();
     watch.event('S2', (node) => appendToLog(node, makeEntry(3, 2)));
     const found = watch.event('S1', (node) => {
@@ -206,7 +206,7 @@ describe('Match Index', () => {
     expect(found[0]?.detail).toEqual({ kind: 'matchBeyondDisk', node: 'S1', term: 2, peer: 'S2', matchIndex: 3, lastIndex: 2 });
   });
 
-  it('is broken by another entry there', () => {
+  it('is broken when the follower has a different entry at matchIndex', () => {
     const watch = clusterWithLeader();
     watch.event('S2', (node, disk) => {
       appendToLog(node, makeEntry(3, 1));
@@ -219,7 +219,7 @@ describe('Match Index', () => {
     expect(found[0]?.detail).toEqual({ kind: 'matchOfOtherTerm', node: 'S1', term: 2, peer: 'S2', matchIndex: 3, ownTerm: 2, peerTerm: 1 });
   });
 
-  it('asks nothing of a node that has moved on to a later term', () => {
+  it('is not checked for a follower that has moved to a later term', () => {
     const watch = clusterWithLeader();
     watch.event('S2', (node, disk) => {
       appendToLog(node, makeEntry(3, 2));
@@ -250,7 +250,7 @@ describe('Match Index', () => {
     expect(violatedProperties(watch.restart('S2'))).toEqual(['Truncation Safety', 'Monotone State', 'Match Index']);
   });
 
-  it('holds below a snapshot of either side', () => {
+  it('holds when the leader or the follower has compacted the entry at matchIndex', () => {
     const watch = clusterWithCommit();
     watch.event('S2', (node, disk) => {
       commitUpTo(node, 3);
@@ -268,7 +268,7 @@ describe('Match Index', () => {
     expect(watch.thorough.violations).toEqual([]);
   });
 
-  it('holds after an install that is durable, and is broken before', () => {
+  it('holds for an installed snapshot only once it is durable', () => {
     for (const [synced, expected] of [
       [true, []],
       [false, ['Match Index']],
@@ -295,7 +295,7 @@ describe('Match Index', () => {
     }
   });
 
-  it('is looked at for nodes that have joined', () => {
+  it('is checked for nodes that joined later', () => {
     const watch = clusterWithCommit();
     watch.join('S4');
     watch.join('S5');
@@ -311,7 +311,7 @@ describe('Match Index', () => {
     expect(found[0]?.detail).toEqual({ kind: 'matchBeyondDisk', node: 'S1', term: 2, peer: 'S5', matchIndex: 1, lastIndex: 0 });
   });
 
-  it('asks nothing of a node that the leader does not replicate to', () => {
+  it('is not checked for a node that the leader does not replicate to', () => {
     const watch = clusterWithLeader();
     watch.event('S1', (node) => {
       node.progress = { S2: makeProgress(2) };
@@ -322,7 +322,7 @@ describe('Match Index', () => {
     expect(watch.quick.violations).toEqual([]);
   });
 
-  it('is broken by a nextIndex that is not above it', () => {
+  it('is broken by a nextIndex that is not above matchIndex', () => {
     const watch = clusterWithLeader();
     const found = watch.event('S1', (node) => {
       node.progress['S2'] = makeProgress(2, 2);

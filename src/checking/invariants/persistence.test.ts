@@ -36,7 +36,7 @@ describe('Persist Before Send, votes', () => {
     expect(watch.thorough.violations).toEqual([]);
   });
 
-  it('is broken when it is only in memory', () => {
+  it('is broken when the vote is only in memory', () => {
     const watch = new CheckedCluster([{}, {}, {}, {}, {}]);
     const found = watch.event('S2', (node) => becomeFollower(node, 4, 'S5'), { sent: [requestVoteReply()] });
     expect(violatedProperties(found)).toEqual(['Persist Before Send']);
@@ -63,7 +63,7 @@ describe('Persist Before Send, votes', () => {
     expect(violatedProperties(found)).toEqual(['Persist Before Send']);
   });
 
-  it('lets an old grant leave when the disk has reached a later term, and a refusal at once', () => {
+  it('allows sending an old vote once a later term is on disk, and a rejection without a write', () => {
     const watch = new CheckedCluster([{}, {}, {}, {}, {}]);
     watch.event(
       'S2',
@@ -77,7 +77,7 @@ describe('Persist Before Send, votes', () => {
     expect(watch.quick.violations).toEqual([]);
   });
 
-  it('is broken by a candidate that asks before its own vote is on disk', () => {
+  it('is broken by a candidate that sends RequestVote before its own vote is on disk', () => {
     const watch = new CheckedCluster([{}, {}, {}, {}, {}]);
     const sent = [requestVote({ term: 1 })];
     expect(violatedProperties(watch.event('S5', becomeCandidate, { sent }))).toEqual(['Persist Before Send']);
@@ -104,7 +104,7 @@ describe('Persist Before Send, acknowledgements', () => {
     expect(watch.thorough.violations).toEqual([]);
   });
 
-  it('is broken when the last of it is only in memory', () => {
+  it('is broken when the last acknowledged entry is only in memory', () => {
     const found = clusterWithLeader().event('S2', (node) => appendToLog(node, makeEntry(3, 2)), { sent: [ack()] });
     expect(violatedProperties(found)).toEqual(['Persist Before Send']);
     expect(found[0]?.detail).toEqual({
@@ -116,7 +116,7 @@ describe('Persist Before Send, acknowledgements', () => {
     });
   });
 
-  it('is broken when the disk holds another entry there', () => {
+  it('is broken when the disk has a different entry at matchIndex', () => {
     const watch = clusterWithLeader();
     watch.event('S2', (node, disk) => {
       appendToLog(node, makeEntry(3, 1));
@@ -141,7 +141,7 @@ describe('Persist Before Send, acknowledgements', () => {
     expect(found[0]?.detail).toEqual({ kind: 'acknowledgedNotDurable', node: 'S3', term: 2, index: 2, disk: { is: 'earlier', term: 1 } });
   });
 
-  it('lets an acknowledgement leave although memory has gone on to a later term', () => {
+  it('allows acknowledging durable entries after memory has moved to a later term', () => {
     const watch = clusterWithLeader();
     watch.event('S2', (node, disk) => {
       appendToLog(node, makeEntry(3, 2));
@@ -159,7 +159,7 @@ describe('Persist Before Send, acknowledgements', () => {
     expect(watch.thorough.violations).toEqual([]);
   });
 
-  it('holds for what a snapshot covers', () => {
+  it('holds for entries covered by a snapshot', () => {
     const watch = clusterWithCommit();
     watch.event(
       'S2',
@@ -178,11 +178,11 @@ describe('Persist Before Send, acknowledgements', () => {
       },
       { sent: [ack({ matchIndex: 2 })] },
     );
-    // The disk's snapshot went back, and nothing else is wrong.
+    // The only violation is that the snapshot index on disk decreased.
     expect(violatedProperties(watch.quick.violations)).toEqual(['Monotone State']);
   });
 
-  it('holds for an installed snapshot that is on disk, and is broken before', () => {
+  it('holds for an installed snapshot only once it is on disk', () => {
     const snapshot = testSnapshot(3, 2, { dict: new Map() });
     const reply = snapshotReply(3, { from: 'S3', term: 2 });
     const install = (synced: boolean, term = 2): CheckedCluster => {
@@ -206,13 +206,13 @@ describe('Persist Before Send, acknowledgements', () => {
     const found = install(false).quick.violations;
     expect(violatedProperties(found)).toEqual(['Persist Before Send']);
     expect(found[0]?.detail).toEqual({ kind: 'installedNotDurable', node: 'S3', term: 2, index: 3, disk: { is: 'earlier', term: 1 } });
-    // A chunk in the middle promises nothing.
+    // The reply to an intermediate chunk doesn't claim that anything is durable.
     const watch = clusterWithCommit();
     watch.event('S3', nothing, { sent: [{ ...reply, installed: false, nextOffset: 7 }] });
     expect(watch.quick.violations).toEqual([]);
   });
 
-  it('is broken by saying so with less, or something else, on disk', () => {
+  it('is broken by acknowledging a snapshot while the log on disk is shorter or conflicts', () => {
     const said = (terms: readonly number[], diskTerm = 2): string[] => {
       const watch = clusterWithCommit();
       watch.event('S3', (node, disk) => {
@@ -231,11 +231,11 @@ describe('Persist Before Send, acknowledgements', () => {
     expect(said([1, 1, 2])).toEqual([]);
     expect(said([1, 1])).toEqual(['Persist Before Send']);
     expect(said([1, 1, 1])).toEqual(['Persist Before Send']);
-    // In a later term what was there may have been overwritten.
+    // In a later term, the acknowledged entries may have been overwritten.
     expect(said([1, 1], 3)).toEqual([]);
   });
 
-  it('asks nothing of a refusal, nor of an acknowledgement of a term that is over on disk', () => {
+  it('does not apply to a rejection, or to an acknowledgement from a term older than the one on disk', () => {
     const watch = clusterWithLeader();
     watch.event('S2', nothing, { sent: [ack({ success: false })] });
     watch.event(

@@ -24,7 +24,7 @@ function started(): CheckedCluster {
 
 const x7 = { dict: new Map([['x', '7']]) };
 
-/** S3, with an empty log, installs `snapshot`; `change` is what it does besides. */
+/** S3, with an empty log, installs `snapshot` and applies `change` in the same event. */
 function installing(snapshot: Snapshot, change: (node: RaftNode) => void = () => undefined): CheckedCluster {
   const start = { term: 1, log: [...logWithTerms(1), makeEntry(2, 1, '7')], commitIndex: 2 };
   const watch = new CheckedCluster([start, start, { term: 1 }]);
@@ -42,8 +42,8 @@ function installing(snapshot: Snapshot, change: (node: RaftNode) => void = () =>
   return watch;
 }
 
-describe('what a snapshot holds', () => {
-  it('is the same on every node that took it at the same index', () => {
+describe('the snapshot content check', () => {
+  it('accepts identical snapshots taken at the same index', () => {
     const watch = started();
     for (const id of ['S1', 'S2', 'S3']) {
       watch.event(id, (node, disk) => {
@@ -55,7 +55,7 @@ describe('what a snapshot holds', () => {
     expect(watch.thorough.violations).toEqual([]);
   });
 
-  it('is reported when it differs, whoever was first', () => {
+  it('reports different snapshots at the same index', () => {
     const watch = started();
     watch.event('S1', (node) => compactUpTo(node, 2, 1));
     const found = watch.event('S2', (node) => {
@@ -73,14 +73,14 @@ describe('what a snapshot holds', () => {
     });
   });
 
-  it('is made again from the entries by the thorough checker, so that even the first is found', () => {
+  it('detects a wrong first snapshot only in the thorough checker', () => {
     const watch = started();
     watch.event('S1', (node) => replaceLogWithSnapshot(node, testSnapshot(2, 1, { dict: new Map([['x', '8']]) })));
     expect(watch.quick.violations).toEqual([]);
     expect(violatedProperties(watch.thorough.violations)).toEqual(['Log Matching']);
   });
 
-  it('holds sessions and the configuration, too', () => {
+  it('also compares sessions and configIndex', () => {
     for (const is of [
       { ...x7, configIndex: 1 },
       { ...x7, sessions: new Map([['c', { seq: 1, result: null, usedAt: 2, expired: false }]]) },
@@ -93,7 +93,7 @@ describe('what a snapshot holds', () => {
     }
   });
 
-  it('has to be there, for the end of the log', () => {
+  it('reports a compacted log whose snapshot is missing or ends at another index', () => {
     const watch = started();
     const found = watch.event('S1', (node) => {
       node.log = { entries: [], snapshotIndex: 2, snapshotTerm: 1 };
@@ -109,7 +109,7 @@ describe('what a snapshot holds', () => {
     ).toEqual(['Log Matching']);
   });
 
-  it('is what is on disk, too', () => {
+  it('also covers the snapshot on disk', () => {
     const watch = started();
     watch.event('S1', (node) => compactUpTo(node, 2, 1));
     const found = watch.event('S1', (node, disk) => {
@@ -120,8 +120,8 @@ describe('what a snapshot holds', () => {
   });
 });
 
-describe('installing', () => {
-  it('puts the snapshot’s state in the place of everything before', () => {
+describe('the snapshot installation check', () => {
+  it('accepts a correct installation followed by further commits', () => {
     const watch = installing(testSnapshot(2, 1, x7));
     expect(watch.quick.violations).toEqual([]);
     expect(watch.thorough.violations).toEqual([]);
@@ -132,7 +132,7 @@ describe('installing', () => {
     expect(watch.thorough.violations).toEqual([]);
   });
 
-  it('is broken by a dict that stays as it was', () => {
+  it('reports a dict that was not restored from the snapshot', () => {
     const found = installing(testSnapshot(2, 1, x7), (node) => {
       node.dict = new Map();
     }).quick.violations;
@@ -140,11 +140,11 @@ describe('installing', () => {
     expect(violatedProperties(found)).toEqual(['State Machine Safety']);
   });
 
-  it('is broken by a snapshot that nobody has committed', () => {
+  it('reports a snapshot of uncommitted entries', () => {
     expect(violatedProperties(installing(testSnapshot(3, 1, x7)).quick.violations)).toEqual(['State Machine Safety']);
   });
 
-  it('is broken by a restart that takes another state from it', () => {
+  it('reports a restart whose state differs from the snapshot', () => {
     const watch = started();
     watch.event('S1', (node, disk) => {
       compactUpTo(node, 2, 1);
@@ -156,7 +156,7 @@ describe('installing', () => {
     expect(watch.restart('S1')).toEqual([]);
   });
 
-  it('is broken by a tail that does not follow the snapshot (hashicorp/raft PR 704)', () => {
+  it('reports a retained log tail that conflicts with the snapshot (hashicorp/raft PR 704)', () => {
     // S1 and S2 have committed 3 of term 2; S3 has 3 and 4 of term 1.
     const start = { term: 2, log: logWithTerms(1, 1, 2), commitIndex: 3 };
     const kept = (keep: boolean): string[] => {
@@ -177,7 +177,7 @@ describe('installing', () => {
     expect(kept(true)).toContain('Log Matching');
   });
 
-  it('is broken by losing newer entries that are committed', () => {
+  it('reports the loss of committed entries after the snapshot', () => {
     const watch = clusterWithCommit();
     watch.event('S1', (node) => compactUpTo(node, 2, 1));
     const snapshot = testSnapshot(2, 1, { dict: new Map() });
@@ -195,7 +195,7 @@ describe('installing', () => {
 });
 
 describe('compaction', () => {
-  it('in the step that commits still shows what was committed', () => {
+  it('in the same step as a commit does not hide the committed entries from the checker', () => {
     const watch = clusterWithCommit();
     watch.event('S1', (node, disk) => {
       appendToLog(node, makeEntry(4, 2, '7'));

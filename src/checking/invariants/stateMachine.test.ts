@@ -27,14 +27,14 @@ const installed = (lastIncludedIndex: number, lastIncludedTerm: number): Note =>
 });
 
 describe('State Machine Safety', () => {
-  it('holds when a follower commits the same', () => {
+  it('holds when a follower commits the same entries as the leader', () => {
     const watch = clusterWithCommit();
     watch.event('S2', (node) => commitUpTo(node, 3), applied(1, 3));
     expect(watch.quick.violations).toEqual([]);
     expect(watch.thorough.violations).toEqual([]);
   });
 
-  it('is broken by a follower that commits its own tail instead', () => {
+  it('is broken by a follower that commits its own conflicting entry', () => {
     const watch = clusterWithCommit();
     watch.event('S3', (node) => appendToLog(node, makeEntry(3, 1, '7')));
     const found = watch.event('S3', (node) => commitUpTo(node, 3));
@@ -49,7 +49,7 @@ describe('State Machine Safety', () => {
     });
   });
 
-  it('is broken by two prepared nodes with different commits', () => {
+  it('is broken by two nodes that start with different committed entries', () => {
     const watch = new CheckedCluster([
       { log: logWithTerms(1, 1), term: 2, commitIndex: 2 },
       { log: logWithTerms(1, 2), term: 2, commitIndex: 2 },
@@ -91,7 +91,7 @@ describe('State Machine Safety', () => {
     expect(violatedProperties(watch.event('S2', (node) => commitUpTo(node, 3), applied(2, 3)))).toEqual(['State Machine Safety']);
   });
 
-  it('lets application go on after a snapshot, and from nowhere else', () => {
+  it('requires applying to resume right after an installed snapshot', () => {
     const after = (from: number): string[] => {
       const watch = clusterWithCommit();
       watch.event('S1', (node) => compactUpTo(node, 2, 1));
@@ -111,7 +111,7 @@ describe('State Machine Safety', () => {
     expect(after(1)).toEqual(['State Machine Safety']);
   });
 
-  it('compares what is committed after a snapshot', () => {
+  it('compares committed entries that follow a snapshot', () => {
     const watch = clusterWithCommit();
     const found = watch.event('S3', (node) => {
       appendToLog(node, makeEntry(3, 1, '7'));
@@ -137,7 +137,7 @@ describe('State Machine Safety', () => {
     expect(watch.thorough.violations).toEqual([]);
   });
 
-  it('is broken by a compaction that changes nothing else but forgets the last term', () => {
+  it('is broken by a compaction that loses the last included term', () => {
     const watch = clusterWithCommit();
     const found = watch.event('S1', (node) => compactUpTo(node, 2, 0));
     expect(violatedProperties(found)).toContain('State Machine Safety');
@@ -186,8 +186,8 @@ function started(...commands: DictCommand[]): CheckedCluster {
   ]);
 }
 
-describe('what an entry does', () => {
-  it('is the same everywhere', () => {
+describe('the check of an applied entry’s effect', () => {
+  it('passes when the nodes reach the same state', () => {
     const watch = started({ set: ['x', '7'] }, { append: ['list', 'a'] }, { delete: 'x' });
     for (let index = 1; index <= 3; index += 1) watch.event('S2', (node) => commitUpTo(node, index));
     expect(watch.quick.violations).toEqual([]);
@@ -198,7 +198,7 @@ describe('what an entry does', () => {
     ['set', { set: ['x', '7'] }, '7'],
     ['delete', { delete: 'x' }, null],
     ['append', { append: ['x', 'a'] }, { length: 1, last: 'a' }],
-  ] as const)('is seen when it isn’t: %s', (_, command, wanted) => {
+  ] as const)('reports a wrong value after %s', (_, command, wanted) => {
     const watch = started(command);
     const found = watch.event('S2', (node) => {
       commitUpTo(node, 1);
@@ -208,7 +208,7 @@ describe('what an entry does', () => {
     expect(found[0]?.detail).toEqual({ kind: 'otherEffect', node: 'S2', index: 1, key: 'x', has: '8', wanted });
   });
 
-  it('is looked at for every key of a step that applies several', () => {
+  it('covers every key when one step applies several entries', () => {
     const watch = started({ set: ['x', '1'] }, { set: ['y', '1'] }, { set: ['x', '2'] });
     expect(watch.event('S2', (node) => commitUpTo(node, 3))).toEqual([]);
     const other = started({ set: ['x', '1'] }, { set: ['y', '1'] }, { set: ['x', '2'] });
@@ -220,8 +220,8 @@ describe('what an entry does', () => {
   });
 });
 
-describe('a command that came again', () => {
-  it('does nothing', () => {
+describe('a duplicate client command', () => {
+  it('causes no violation if it takes effect once', () => {
     const watch = started(twice, twice, { append: ['list', 'b'] });
     for (let index = 1; index <= 3; index += 1) watch.event('S2', (node) => commitUpTo(node, index));
     expect(watch.node('S2').dict.get('list')).toEqual(['a', 'b']);
@@ -229,7 +229,7 @@ describe('a command that came again', () => {
     expect(watch.thorough.violations).toEqual([]);
   });
 
-  it('is seen to take effect twice', () => {
+  it('violates Linearizability if it takes effect twice', () => {
     const watch = started(twice, twice);
     watch.event('S2', (node) => commitUpTo(node, 1));
     const found = watch.event('S2', (node) => {
@@ -240,7 +240,7 @@ describe('a command that came again', () => {
     expect(found[0]?.detail).toEqual({ kind: 'effectTwice', node: 'S2', index: 2, key: 'list', has: ['a', 'a'] });
   });
 
-  it('is seen within a step that applies several', () => {
+  it('violates Linearizability if it takes effect twice within one step', () => {
     const watch = started(twice, twice, { append: ['list', 'b'] });
     const found = watch.event('S2', (node) => {
       commitUpTo(node, 3);

@@ -5,7 +5,7 @@ import type { RequestRecord } from '../../trace/event.ts';
 import { traceEvent } from '../../trace/event.testkit.ts';
 import { appendToLog, commitUpTo, makeEntry, logWithTerms, CheckedCluster } from '../checkedCluster.testkit.ts';
 
-/** S1 has committed x = 7; S2 has it and doesn't know. */
+/** S1 has committed x = 7. S2 has the entry but doesn't know that it is committed. */
 function started(): CheckedCluster {
   const log = [...logWithTerms(1), makeEntry(2, 1, '7')];
   return new CheckedCluster([
@@ -35,7 +35,7 @@ function read(watch: CheckedCluster, mode: ReadMode, result: ClientReply['result
 }
 
 describe('stale reads', () => {
-  it('are local reads that were answered with less than what is committed', () => {
+  it('are counted, without a violation, when a local read does not return the committed value', () => {
     const watch = started();
     expect(watch.quick.staleReads).toEqual({ count: 0, latest: null });
     read(watch, 'local', null);
@@ -55,21 +55,21 @@ describe('stale reads', () => {
     expect(watch.quick.staleReads.count).toBe(1);
     read(watch, 'local', ['7']);
     expect(watch.quick.staleReads.count).toBe(2);
-    // They are allowed: nobody promised more.
+    // Local reads aren't guaranteed to be linearizable, so this is allowed.
     expect(watch.quick.violations).toEqual([]);
     expect(watch.quick.linearizable).toBe('linearizable');
   });
 
-  it('of other kinds, and reads that were refused, are none', () => {
+  it('do not include ReadIndex reads or refused reads', () => {
     const watch = started();
     read(watch, 'readIndex', null);
     read(watch, 'local', null, 'refused');
     expect(watch.quick.staleReads.count).toBe(0);
-    // But this one promised to be linearizable.
+    // The ReadIndex read, however, must be linearizable.
     expect(watch.quick.linearizable).toBe('not');
   });
 
-  it('are counted on from a copy', () => {
+  it('are counted separately in a cloned checker', () => {
     const watch = started();
     read(watch, 'local', null);
     const copy = watch.quick.clone();
@@ -77,7 +77,7 @@ describe('stale reads', () => {
     expect([copy.staleReads.count, watch.quick.staleReads.count]).toEqual([1, 2]);
   });
 
-  it('are checked against what was committed in that copy’s run', () => {
+  it('are checked against a cloned checker’s own commits, not the original’s', () => {
     const watch = started();
     const copy = watch.quick.clone();
     watch.event('S1', (node) => {

@@ -40,7 +40,7 @@ class Told {
     return this;
   }
 
-  /** The same, to go on from by itself. */
+  /** Returns an independent copy. */
   copy(): Told {
     const copy = new Told();
     copy.history = this.history.clone();
@@ -57,7 +57,7 @@ class Told {
 const entry = (index: number, term: number, command: Command) => ({ index, term, command });
 
 describe('ClientHistoryChecker', () => {
-  it('takes requests for invocations and replies for returns', () => {
+  it('treats requests as invocations and replies as returns', () => {
     const told = new Told()
       .ask({ set: ['x', '1'] })
       .ask({ cas: ['x', '1', '2'] })
@@ -83,7 +83,7 @@ describe('ClientHistoryChecker', () => {
     expect(told.history.verdict).toBe('not');
   });
 
-  it('takes a refusal for never, and an unknown outcome for any time from then on', () => {
+  it('assumes that a refused request never takes effect, and that one of unknown outcome may do so later', () => {
     const told = new Told().ask({ set: ['x', '1'] }).ask({ set: ['y', '1'] });
     told.reply(1, 'refused');
     told.reply(2, 'unknown');
@@ -95,13 +95,13 @@ describe('ClientHistoryChecker', () => {
     expect(before.verdict).toBe('linearizable');
   });
 
-  it('leaves no-ops alone', () => {
+  it('ignores no-ops', () => {
     const told = new Told().ask(null);
     expect(told.reply(1, 'ok')).toEqual([]);
     expect(told.history.verdict).toBe('linearizable');
   });
 
-  it('begins with what a prepared log has committed; what it has beyond may commit or not', () => {
+  it('starts from the initial log’s committed entries, and allows the rest to commit later', () => {
     const log = [entry(1, 1, { set: ['x', '1'] }), entry(2, 1, { set: ['y', '1'] }), entry(3, 2, { delete: 'x' })];
     const start = [
       { log, commitIndex: 2 },
@@ -117,11 +117,11 @@ describe('ClientHistoryChecker', () => {
     expect(swaps(['1', true], ['1', false])).toEqual([]);
     expect(swaps(['1', false], [null, true])).toEqual([]);
     expect(swaps(['2', true])).toHaveLength(1);
-    // The entry stands in two logs and is one: it deletes once.
+    // The entry is in two logs but is one operation, so it deletes only once.
     expect(swaps(['1', false], [null, true], ['1', true], ['1', false])).toHaveLength(1);
   });
 
-  it('takes reads for operations, but not the local ones, and no changes or transfers', () => {
+  it('checks reads, but ignores local reads, membership changes and leadership transfers', () => {
     const told = new Told().ask({ set: ['x', '1'] });
     told.reply(1, 'ok');
     told.read('x', 'local').read('x', 'lease').read('x', 'log').read('x', 'readIndex').read('x', 'readIndex');
@@ -131,7 +131,7 @@ describe('ClientHistoryChecker', () => {
     expect(told.reply(6, 'ok', null)).toHaveLength(1);
   });
 
-  it('knows lists by what they hold', () => {
+  it('compares lists by content', () => {
     const told = new Told().ask({ append: ['x', 'a'] }).ask({ append: ['x', 'b'] });
     told.reply(1, 'ok', 1);
     told.reply(2, 'ok', 2);
@@ -140,7 +140,7 @@ describe('ClientHistoryChecker', () => {
     expect(told.reply(4, 'ok', ['b', 'a'])).toHaveLength(1);
   });
 
-  it('begins after prepared configurations, reads and sessions', () => {
+  it('handles configurations, reads and session commands in the initial log', () => {
     const config = { voters: ['S1'], votersOutgoing: [], learners: [] };
     const log = [
       entry(1, 1, { config }),
@@ -166,10 +166,10 @@ describe('ClientHistoryChecker', () => {
   });
 });
 
-describe('a command of a session', () => {
+describe('a command with a client session', () => {
   const append: DictCommand = { append: ['x', 'a'], client: 'c', seq: 1 };
 
-  /** Whether the list x may hold `items` after what was told; each on a copy. */
+  /** Returns whether a read of x may return `items` after this history. Works on a copy. */
   const mayHold = (told: Told, items: readonly string[]): boolean => {
     const copy = told.copy();
     copy.read('x', 'log');
@@ -187,7 +187,7 @@ describe('a command of a session', () => {
     expect(told.history.verdict).toBe('linearizable');
   });
 
-  it('begins with the first try: what it did may be seen before the second is sent', () => {
+  it('may take effect from the first attempt, before the retry is sent', () => {
     const told = new Told().ask(append);
     told.reply(1, 'unknown');
     told.read('x', 'log');
@@ -219,7 +219,7 @@ describe('a command of a session', () => {
     expect(twice.history.verdict).toBe('not');
   });
 
-  it('refused took no effect now, but an earlier try may have', () => {
+  it('may take effect after a refused retry, but not if every attempt was refused', () => {
     const told = new Told().ask(append).ask(append);
     told.reply(2, 'refused');
     expect([mayHold(told, []), mayHold(told, ['a'])]).toEqual([true, true]);
@@ -236,13 +236,13 @@ describe('a command of a session', () => {
     expect(mayHold(never, [])).toBe(false);
   });
 
-  it('may still take effect when its client has gone on, once', () => {
+  it('may still take effect, at most once, after the client has sent its next command', () => {
     const told = new Told().ask(append);
     told.reply(1, 'unknown');
     told.ask({ append: ['x', 'b'], client: 'c', seq: 2 });
     told.reply(2, 'ok', 1);
     expect([mayHold(told, ['b']), mayHold(told, ['b', 'a']), mayHold(told, ['b', 'a', 'a'])]).toEqual([true, true, false]);
-    // Nobody sends it again; should somebody all the same, its answer says nothing.
+    // Clients don't retry an older command. If one does, the reply is ignored.
     told.ask(append);
     expect(told.reply(3, 'refused')).toEqual([]);
     expect([mayHold(told, ['b']), mayHold(told, ['b', 'a'])]).toEqual([true, true]);
@@ -252,7 +252,7 @@ describe('a command of a session', () => {
     expect([mayHold(late, ['a', 'b']), mayHold(late, ['b', 'a'])]).toEqual([true, false]);
   });
 
-  it('is not checked when the number stands for two commands', () => {
+  it('is not checked when two different commands share a sequence number', () => {
     const told = new Told().ask(append).ask({ append: ['x', 'b'], client: 'c', seq: 1 });
     expect(told.reply(1, 'ok', 1)).toEqual([]);
     expect(told.reply(2, 'ok', 1)).toEqual([]);
@@ -260,7 +260,7 @@ describe('a command of a session', () => {
     expect(told.history.verdict).toBe('linearizable');
   });
 
-  it('of another client with the same number is another', () => {
+  it('is distinct from another client’s command with the same sequence number', () => {
     const told = new Told().ask(append).ask({ append: ['x', 'a'], client: 'd', seq: 1 });
     expect(told.reply(1, 'ok', 1)).toEqual([]);
     expect(told.reply(2, 'ok', 2)).toEqual([]);

@@ -41,7 +41,7 @@ function verdict(lines: readonly Line<KeyValueOperation>[], options: Linearizabi
   return check.verdict();
 }
 
-describe('histories by hand, each with its nearest wrong one', () => {
+describe('accepts a linearizable history and rejects a similar wrong one', () => {
   const pairs: readonly [string, readonly Line<KeyValueOperation>[], readonly Line<KeyValueOperation>[]][] = [
     [
       'a read after a set',
@@ -59,7 +59,7 @@ describe('histories by hand, each with its nearest wrong one', () => {
       ],
     ],
     [
-      'a read beside a set sees before or after, and the next sees no earlier',
+      'a read concurrent with a set sees the old or new value, and later reads never go back',
       [
         [1, set('a')],
         [2, read],
@@ -103,7 +103,7 @@ describe('histories by hand, each with its nearest wrong one', () => {
       ],
     ],
     [
-      'of two compare-and-sets from the same value one swaps',
+      'only one of two compare-and-sets from the same value succeeds',
       [
         [1, cas(null, 'a')],
         [2, cas(null, 'b')],
@@ -118,7 +118,7 @@ describe('histories by hand, each with its nearest wrong one', () => {
       ],
     ],
     [
-      'a delete finds what is there, once',
+      'only one of two concurrent deletes finds the key',
       [
         [1, set('a')],
         [1, '=', null],
@@ -137,7 +137,7 @@ describe('histories by hand, each with its nearest wrong one', () => {
       ],
     ],
     [
-      'appends count up, and no two answer the same',
+      'the lengths returned by appends determine the list order',
       [
         [1, append('a')],
         [2, append('b')],
@@ -156,7 +156,7 @@ describe('histories by hand, each with its nearest wrong one', () => {
       ],
     ],
     [
-      'an append to text makes no list',
+      'an append to a string has no effect',
       [
         [1, set('a')],
         [1, '=', null],
@@ -194,7 +194,7 @@ describe('histories by hand, each with its nearest wrong one', () => {
       ],
     ],
     [
-      'an operation still under way may have taken effect',
+      'a pending operation may have taken effect',
       [
         [1, set('a')],
         [2, read],
@@ -222,7 +222,7 @@ describe('histories by hand, each with its nearest wrong one', () => {
       ],
     ],
     [
-      'a set of what is there already may yet be needed later',
+      'two concurrent sets of the same value allow two successful deletes',
       [
         [1, set('a')],
         [2, remove],
@@ -251,8 +251,8 @@ describe('histories by hand, each with its nearest wrong one', () => {
     expect(verdict(wrong)).toBe('not');
   });
 
-  // Fuzz seed 329 of the broad arm: the one that stood alone was taken for the end of a single past.
-  it.each(['a', 'b'])('an operation that nobody overlaps leaves open which of two sets was the last: %s', (last) => {
+  // Found by broad fuzzing, seed 329: the checker assumed a single possible state after an operation that overlapped no other.
+  it.each(['a', 'b'])('either of two concurrent sets may be last, even after a non-overlapping operation: %s', (last) => {
     const sets: readonly Line<KeyValueOperation>[] = [
       [1, set('a')],
       [2, set('b')],
@@ -266,7 +266,7 @@ describe('histories by hand, each with its nearest wrong one', () => {
     expect(verdict([...sets, ...alone, [4, read], [4, '=', value(last)]])).toBe('linearizable');
   });
 
-  it('tells a refusal that comes after the effect was seen', () => {
+  it('reports an operation that is refused after its effect was observed', () => {
     const check = createLinearizabilityChecker(dictSequentialSpec);
     const found = play(check, [
       [1, set('a')],
@@ -277,7 +277,7 @@ describe('histories by hand, each with its nearest wrong one', () => {
     expect(found).toMatchObject({ key: 'x', operation: { id: 1, call: set('a') }, answer: null, prefix: 2 });
   });
 
-  it('keeps keys apart, and starts each from its given state', () => {
+  it('checks keys independently, each from its given initial state', () => {
     const check = createLinearizabilityChecker(dictSequentialSpec, { startOf: (key) => encodeKeyState(key === 'x' ? 'old' : null) });
     check.invoke(1, 'y', { delete: 'y' });
     play(check, [
@@ -288,7 +288,7 @@ describe('histories by hand, each with its nearest wrong one', () => {
     expect(check.verdict()).toBe('linearizable');
   });
 
-  it('knows the register’s nil', () => {
+  it('starts the register model at nil', () => {
     const check = createLinearizabilityChecker<RegisterCall>(registerModel);
     expect(
       play(check, [
@@ -306,8 +306,8 @@ describe('histories by hand, each with its nearest wrong one', () => {
   });
 });
 
-describe('what is said of a wrong answer', () => {
-  it('names the answer, what the key could hold, and what was under way; later answers add nothing', () => {
+describe('the report of a non-linearizable answer', () => {
+  it('lists the answer, the possible values and the pending operations, and is not repeated for later answers', () => {
     const check = createLinearizabilityChecker(dictSequentialSpec);
     const found = play(check, [
       [1, set('a')],
@@ -341,8 +341,8 @@ describe('what is said of a wrong answer', () => {
   });
 });
 
-describe('the cost', () => {
-  it('forgets what everybody has had the answer to', () => {
+describe('memory and search limits', () => {
+  it('discards completed operations', () => {
     const check = createLinearizabilityChecker(dictSequentialSpec);
     for (let id = 1; id <= 500; id += 1) {
       play(check, [
@@ -359,7 +359,7 @@ describe('the cost', () => {
     ).not.toBeNull();
   });
 
-  it.each([true, false])('forgets even beside an operation that never ends, and still knows its place (swapped: %s)', (swapped) => {
+  it.each([true, false])('bounds memory while one operation stays pending, and accepts its late result (swapped: %s)', (swapped) => {
     const check = createLinearizabilityChecker(dictSequentialSpec);
     play(check, [[1, cas('700', 'seen')]]);
     for (let id = 2; id <= 3_000; id += 1) {
@@ -371,7 +371,7 @@ describe('the cost', () => {
       ]);
       expect(check.size).toBeLessThan(1_200);
     }
-    // Nobody has seen it swap between two reads, so whether it did can only be told by what followed.
+    // No read observed the swap, but the next set could have overwritten it, so both results are valid.
     play(check, [[1, '=', swapped]]);
     expect(check.verdict()).toBe('linearizable');
     expect(
@@ -382,7 +382,7 @@ describe('the cost', () => {
     ).not.toBeNull();
   });
 
-  it('says which limit was reached instead of “not”', () => {
+  it('returns the verdict “unknown” and names the limit that was exceeded', () => {
     const tooMany: Line<KeyValueOperation>[] = [];
     for (let id = 1; id <= 5; id += 1) tooMany.push([id, set(String(id))], [id, '?']);
     const unknown = createLinearizabilityChecker(dictSequentialSpec, { limits: { unknown: 3 } });
