@@ -11,7 +11,7 @@ describe('a clock', () => {
     expect([toLocalTime(createDriftFreeClock(), 12.345), toVirtualTime(createDriftFreeClock(), 12.345)]).toEqual([12.345, 12.345]);
   });
 
-  it('never goes back, and wakes no deadline early by more than the rounding, whatever is done to it', () => {
+  it('stays monotonic and converts deadlines within rounding error, under random rate changes and jumps', () => {
     for (let seed = 1; seed <= chooseByTestTier(20, 200); seed += 1) {
       const prng = createPrng(seed);
       const clock = createDriftFreeClock();
@@ -34,7 +34,7 @@ describe('a clock', () => {
   });
 });
 
-it('the last whole microsecond is never after the time it is asked for, and never a whole one before it', () => {
+it('floorToMicros rounds down to a whole microsecond, even very close to a boundary', () => {
   const prng = createPrng(1);
   const wrong: { time: number; expected: number }[] = [];
   // `expect` is too slow to call for each case.
@@ -53,7 +53,7 @@ it('the last whole microsecond is never after the time it is asked for, and neve
   expect(wrong).toEqual([]);
 });
 
-it('time that runs on stops before what is due, however little is missing', () => {
+it('advancing to just before the next event does not run it, however small the gap', () => {
   const driver = new SimulationDriver(testRunSetup());
   for (let i = 0; i < 200; i += 1) {
     const { simulation } = driver;
@@ -92,7 +92,7 @@ describe('a node’s clock rate', () => {
     }
   });
 
-  it('counts from the moment it is changed', () => {
+  it('applies from the moment it is changed', () => {
     const driver = new SimulationDriver(testRunSetup({ cluster: emptyClusterSetup(1) }));
     const timeout = driver.node('S1').electionTimeoutMs;
     driver.runFor(100);
@@ -118,7 +118,7 @@ describe('a node’s clock rate', () => {
   });
 });
 
-// A disk does one write after the other, whoever says when: chance, or a step. P Figure 2
+// A disk completes writes in order, whether a random delay or a command completes them (paper, Figure 2).
 
 const slow: DiskSettings = { fsyncMs: [100, 100] };
 const byHand: DiskSettings = { fsyncMs: [100, 100], mode: 'manual' };
@@ -126,7 +126,7 @@ const disk = (settings: DiskSettings): RunCommand => ({ type: 'disk', settings }
 const write: RunCommand = { type: 'write', node: 'S1' };
 const value = (text: string): RunCommand => ({ type: 'propose', to: 'S1', command: { set: ['x', text] } });
 
-/** A leader that is alone, with a write that takes 100 ms from 20 ms on. */
+/** A single-node leader with a 100 ms write that started at 20 ms. */
 function writing(): SimulationDriver {
   const driver = new SimulationDriver(testRunSetup({ size: 1 }));
   driver.apply({ type: 'campaign', node: 'S1' });
@@ -136,7 +136,7 @@ function writing(): SimulationDriver {
   return driver;
 }
 
-/** When each entry after the no-op became durable, in that order; nothing else may have happened to the log. */
+/** Runs to 1000 ms and returns when each further entry became durable. Asserts that no step failed and no write is pending. */
 function durable(driver: SimulationDriver): [index: number, time: number][] {
   const found: [number, number][] = [];
   const before = driver.observed('S1').disk.log.entries.length;
@@ -151,7 +151,7 @@ function durable(driver: SimulationDriver): [index: number, time: number][] {
 }
 
 describe('the writes of one disk', () => {
-  it('wait for the slow one before them when disks complete them by themselves again', () => {
+  it('wait for an earlier slow write when the disk leaves manual mode', () => {
     const driver = writing();
     for (const command of [disk(byHand), value('2'), value('3'), disk(slow), value('4')]) driver.apply(command);
     expect(durable(driver)).toEqual([
@@ -162,7 +162,7 @@ describe('the writes of one disk', () => {
     ]);
   });
 
-  it('are done at once when nothing is before them, and later ones take their time', () => {
+  it('complete immediately on leaving manual mode if no slow write is ahead, while new ones take fsyncMs', () => {
     const driver = writing();
     for (const command of [disk(byHand), value('2'), write, disk(slow), value('3')]) driver.apply(command);
     expect(durable(driver)).toEqual([
@@ -172,7 +172,7 @@ describe('the writes of one disk', () => {
     ]);
   });
 
-  it('are completed by hand from the oldest on, as many as are asked for in one moment', () => {
+  it('complete oldest first in manual mode, one per write command', () => {
     const driver = writing();
     for (const command of [disk(byHand), value('2'), value('3'), write, write]) driver.apply(command);
     driver.runUntil(500);
@@ -181,7 +181,7 @@ describe('the writes of one disk', () => {
     expect(durable(driver)).toEqual([[4, 500]]);
   });
 
-  it('keep their order when one that is due is asked for, and none is forgotten', () => {
+  it('all complete in order when a write command targets one that is already due', () => {
     const driver = writing();
     for (const command of [disk(byHand), value('2'), write, disk({ fsyncMs: [0, 0] }), value('3'), write, value('4')])
       driver.apply(command);

@@ -37,7 +37,7 @@ describe('a crash', () => {
     expect(driver.observed(leader).disk.log.entries.length).toBe(before + 1);
   });
 
-  it('P Fig. 2: takes the messages with it that waited for the disk', () => {
+  it('P Fig. 2: drops the messages that were waiting for the disk', () => {
     const { driver, leader, followers } = slowDisks();
     const [victim = ''] = followers;
     driver.propose(leader, { set: ['x', '1'] });
@@ -51,7 +51,7 @@ describe('a crash', () => {
     expect(driver.observed(victim).disk.log.entries.length).toBe(taken - 1);
   });
 
-  it('P Fig. 2: without one, the acknowledgement leaves when the write is durable', () => {
+  it('P Fig. 2: without a crash, the acknowledgement is sent when the write is durable', () => {
     const { driver, leader, followers } = slowDisks();
     const [follower = ''] = followers;
     driver.propose(leader, { set: ['x', '1'] });
@@ -64,7 +64,7 @@ describe('a crash', () => {
     expect(event?.sent[0]?.message).toMatchObject({ success: true, matchIndex: index });
   });
 
-  it('P Fig. 2: a vote is not heard of before it is durable, and binds after the restart', () => {
+  it('P Fig. 2: loses a vote only if it is not durable, and RequestVote is not sent before the write', () => {
     const driver = new SimulationDriver(testRunSetup({ disk: { fsyncMs: [20, 20] }, network: { latencyMs: [1, 1] } }));
     driver.apply({ type: 'campaign', node: 'S1' });
     driver.runFor(19);
@@ -82,7 +82,7 @@ describe('a crash', () => {
     expect(driver.node('S3')).toMatchObject({ currentTerm: 1, votedFor: 'S1' });
   });
 
-  it('P8: leaves its clients without knowing', () => {
+  it('P8: ends pending client requests with status unknown', () => {
     const { driver, leader } = slowDisks();
     const request = driver.propose(leader, { set: ['x', '1'] });
     const event = driver.apply({ type: 'crash', node: leader });
@@ -103,7 +103,7 @@ describe('a crash', () => {
     expect(() => driver.apply({ type: 'crash', node: 'S9' })).toThrow(RangeError);
   });
 
-  it('makes what is sent to the node a lost message, on delivery', () => {
+  it('causes messages to the node to be lost on delivery', () => {
     const driver = new SimulationDriver(testRunSetup());
     const leader = driver.runUntilLeader();
     const victim = leader === 'S1' ? 'S2' : 'S1';
@@ -113,7 +113,7 @@ describe('a crash', () => {
     for (const event of lost) expect(event).toMatchObject({ node: victim, message: { message: { to: victim }, lost: null } });
   });
 
-  it('draws other timeouts in the next life', () => {
+  it('gives the node a different random election timeout after the restart', () => {
     const driver = new SimulationDriver(
       testRunSetup({ cluster: emptyClusterSetup(3, { ...defaultRaftOptions, electionTimeoutMs: [1000, 90_000] }) }),
     );

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { paperRules, type Rules } from '../raft/rules.ts';
 import { SimulationDriver, testRunSetup } from './driver.testkit.ts';
 
-/** Rules that throw when a command's entry of `term` is checked against the log. */
+/** Rules whose `matchesPrevious` throws once after `arm` is called. */
 function throwing(): { rules: Rules; arm: () => void } {
   let armed = false;
   const rules: Rules = {
@@ -20,7 +20,7 @@ function throwing(): { rules: Rules; arm: () => void } {
 }
 
 describe('a node that throws', () => {
-  it('is crashed, says why, and its work and its clients are answered', () => {
+  it('is marked down with the error, and its step’s effects and its timers are discarded', () => {
     const { rules, arm } = throwing();
     const driver = new SimulationDriver(testRunSetup(), [], rules);
     const leader = driver.runUntilLeader();
@@ -51,7 +51,7 @@ describe('a node that throws', () => {
     expect(driver.node(victim).dict.get('x')).toBe('1');
   });
 
-  it('when it leads, leaves its clients without knowing', () => {
+  it('ends pending client requests with status unknown if it was the leader', () => {
     let armed = false;
     const rules: Rules = {
       ...paperRules,
@@ -72,7 +72,7 @@ describe('a node that throws', () => {
     expect(driver.runUntilLeader()).not.toBe(leader);
   });
 
-  it('can throw while it starts', () => {
+  it('during a restart stays down, and the event has the error', () => {
     const rules: Rules = { ...paperRules, mayCampaign: (config, id) => paperRules.mayCampaign(config, id) };
     const driver = new SimulationDriver(testRunSetup(), [], rules);
     driver.runUntilLeader();

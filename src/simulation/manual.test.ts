@@ -24,7 +24,7 @@ describe('manual mode', () => {
     expect([driver.simulation.now, driver.simulation.nextEventAt()]).toEqual([0, null]);
   });
 
-  it('keeps every message until it is delivered, without chance, and writes at once', () => {
+  it('holds messages without random loss or duplication, and completes writes immediately', () => {
     const driver = manual();
     driver.apply({ type: 'campaign', node: 'S1' });
     expect(driver.runUntil(Infinity)).toMatchObject([{ kind: 'disk', node: 'S1', time: 0 }]);
@@ -36,7 +36,7 @@ describe('manual mode', () => {
     expect(driver.inFlight()).toHaveLength(2);
   });
 
-  it('elects and commits by hand', () => {
+  it('elects a leader and commits through explicit deliveries', () => {
     const driver = manual();
     driver.apply({ type: 'campaign', node: 'S1' });
     driver.runUntil(Infinity);
@@ -58,7 +58,7 @@ describe('manual mode', () => {
     expect(driver.simulation.now).toBe(0);
   });
 
-  it('drops what is sent into a cut, and loses what is delivered over one', () => {
+  it('loses messages that are sent or delivered across a partition', () => {
     const driver = manual();
     driver.apply({ type: 'campaign', node: 'S1' });
     driver.runUntil(Infinity);
@@ -71,7 +71,7 @@ describe('manual mode', () => {
     expect(driver.inFlight()).toEqual([]);
   });
 
-  it('doubles a message into another that waits', () => {
+  it('holds a duplicated message like the original', () => {
     const driver = manual();
     driver.apply({ type: 'campaign', node: 'S1' });
     driver.runUntil(Infinity);
@@ -84,7 +84,7 @@ describe('manual mode', () => {
     ]);
   });
 
-  it('lets virtual time pass on request, and with it every clock; nothing happens by that', () => {
+  it('advanceManualTime advances virtual time and node clocks without events, and the run can be replayed', () => {
     const driver = manual();
     driver.apply({ type: 'clockRate', node: 'S2', rate: 2 });
     driver.simulation.advanceManualTime(5000);
@@ -101,7 +101,7 @@ describe('manual mode', () => {
     expect([again.simulation.now, again.node('S2')]).toEqual([5000, driver.node('S2')]);
   });
 
-  it('fires the timers whose time has come, or the one that is named', () => {
+  it('the timer command fires the due timers, or the named one', () => {
     const driver = manual();
     const { electionDeadline } = driver.node('S1');
     driver.apply({ type: 'timer', node: 'S1', which: 'due' });
@@ -115,7 +115,7 @@ describe('manual mode', () => {
     expect(driver.node('S2').role).toBe('candidate');
   });
 
-  it('completes writes by hand, the oldest first, when disks wait for it', () => {
+  it('a manual disk completes writes on command, oldest first', () => {
     const driver = manual();
     driver.apply({ type: 'disk', settings: { fsyncMs: [0, 0], mode: 'manual' } });
     driver.apply({ type: 'campaign', node: 'S1' });
@@ -130,7 +130,7 @@ describe('manual mode', () => {
     expect(driver.simulation.checkCommand({ type: 'write', node: 'S1' })).toEqual({ kind: 'writesNothing', node: 'S1' });
   });
 
-  it('completes a write before its time in timed mode too, once', () => {
+  it('the write command also completes a write early in timed mode, only once', () => {
     const driver = new SimulationDriver(testRunSetup({ disk: { fsyncMs: [50, 50] } }));
     driver.apply({ type: 'campaign', node: 'S1' });
     driver.apply({ type: 'write', node: 'S1' });
@@ -138,7 +138,7 @@ describe('manual mode', () => {
     expect(driver.runUntil(60).filter(({ kind, node }) => kind === 'disk' && node === 'S1')).toEqual([]);
   });
 
-  it('hands a process that goes on what waited, one by one, when its inbox waits', () => {
+  it('a node resumed with keepInbox handles one queued message per take command', () => {
     const driver = manual();
     driver.apply({ type: 'pause', node: 'S3' });
     driver.apply({ type: 'campaign', node: 'S1' });

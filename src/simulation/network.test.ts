@@ -17,14 +17,14 @@ import type { Message } from '../raft/messages.ts';
 const ids = ['S1', 'S2', 'S3'];
 const message: Message = { type: 'RequestVoteReply', from: 'S1', to: 'S2', term: 1, forTerm: 1, voteGranted: true };
 
-/** Posts one message; what becomes of it, and of its stray copy, is added to `out`. */
+/** Sends one message, and adds its envelope and that of any duplicate to `out`. */
 function send(network: Network, content: Message, now: number, out: Envelope[]): void {
   const first = transmitMessage(network, content, now, 1);
   const copy = maybeDuplicateMessage(network, first, now);
   out.push(first, ...(copy === null ? [] : [copy]));
 }
 
-/** What becomes of `count` messages of one link, one sent each ms. */
+/** Sends `count` messages over one link, one per ms, and returns their envelopes. */
 function sendMany(count: number, settings: Partial<NetworkSettings>, link: Partial<NetworkSettings> | null = null): Envelope[] {
   const network = createNetwork(ids, { ...defaultNetworkSettings, ...settings }, 5);
   if (link !== null) setLinkSettings(network, { from: 'S1', to: 'S2' }, link);
@@ -37,7 +37,7 @@ const arrivals = (sent: readonly Envelope[]): number[] => sent.map(({ deliverAt 
 const falls = (times: readonly number[]): number => times.filter((time, i) => i > 0 && time < (times[i - 1] ?? 0)).length;
 
 describe('a link', () => {
-  it('takes a latency within its range, to the microsecond, over the whole range', () => {
+  it('draws latencies from the whole configured range, in whole microseconds', () => {
     const delays = sendMany(2000, { latencyMs: [10, 15] }).map(({ sentAt, deliverAt }) => (deliverAt ?? 0) - sentAt);
     expect(Math.min(...delays)).toBeGreaterThanOrEqual(10 - 1e-9);
     expect(Math.max(...delays)).toBeLessThanOrEqual(15 + 1e-9);
@@ -54,7 +54,7 @@ describe('a link', () => {
     expect(sendMany(100, { loss: 1 }).every(({ lost: why }) => why === 'loss')).toBe(true);
   });
 
-  it('duplicates about the configured share, also lost ones, and each copy takes its own time', () => {
+  it('duplicates about the configured share, including lost messages, with a separate latency for each copy', () => {
     const sent = sendMany(10_000, { duplicate: 0.1, loss: 0.5 });
     const copies = sent.filter(({ copyOf }) => copyOf !== null);
     expect(Math.abs(copies.length - 1000)).toBeLessThan(120);
@@ -64,14 +64,14 @@ describe('a link', () => {
     expect(new Set(sent.map(({ id }) => id)).size).toBe(sent.length);
   });
 
-  it('may overtake with reorder on, and keeps the order with it off, copies included', () => {
+  it('reorders messages with reorder on, and is FIFO with it off, duplicates included', () => {
     expect(falls(arrivals(sendMany(2000, { latencyMs: [5, 50], reorder: true })))).toBeGreaterThan(500);
     expect(falls(arrivals(sendMany(2000, { latencyMs: [5, 50], reorder: false })))).toBe(0);
     const withCopies = sendMany(2000, { latencyMs: [5, 50], reorder: false, duplicate: 0.3, loss: 0.3 });
     expect(falls(arrivals(withCopies))).toBe(0);
   });
 
-  it('keeps the order also when it gets faster', () => {
+  it('stays FIFO when its latency drops', () => {
     const network = createNetwork(ids, { ...defaultNetworkSettings, latencyMs: [100, 100], reorder: false }, 5);
     const out: Envelope[] = [];
     send(network, message, 0, out);
@@ -80,7 +80,7 @@ describe('a link', () => {
     expect(arrivals(out)).toEqual([100, 100]);
   });
 
-  it('has settings of its own, until the network’s are set for all', () => {
+  it('keeps per-link settings until network-wide settings replace them', () => {
     expect(sendMany(50, { loss: 0 }, { loss: 1 }).every(({ lost }) => lost === 'loss')).toBe(true);
     const network = createNetwork(ids, defaultNetworkSettings, 5);
     setLinkSettings(network, { from: 'S1', to: 'S2' }, { loss: 1 });
@@ -114,7 +114,7 @@ describe('FIFO links of a whole cluster', () => {
   });
 });
 
-describe('a cut', () => {
+describe('a cut link', () => {
   /** A leader and one of its followers. */
   function pair(): { driver: SimulationDriver; leader: string; follower: string } {
     const driver = new SimulationDriver(testRunSetup());
@@ -123,7 +123,7 @@ describe('a cut', () => {
     return { driver, leader, follower: leader === 'S1' ? 'S2' : 'S1' };
   }
 
-  it('loses what is sent into it, in its direction only', () => {
+  it('loses messages in the cut direction only', () => {
     const { driver, leader, follower } = pair();
     driver.apply({ type: 'cut', links: [{ from: leader, to: follower }] });
     const sent = driver.runFor(120).flatMap((event) => event.sent);
@@ -133,7 +133,7 @@ describe('a cut', () => {
     expect(sent.filter(({ message: m }) => m.to !== follower).every(({ lost }) => lost === null)).toBe(true);
   });
 
-  it('takes what is in flight if it is still there on delivery', () => {
+  it('loses an in-flight message if it is still cut at delivery time', () => {
     const { driver, leader, follower } = pair();
     driver.apply({ type: 'heartbeat', node: leader });
     const [flying] = driver.inFlight({ from: leader, to: follower }).slice(-1);
@@ -142,7 +142,7 @@ describe('a cut', () => {
     expect(event).toMatchObject({ kind: 'lost', node: follower, message: { lost: 'cut' } });
   });
 
-  it('leaves what is in flight alone if it is healed before delivery', () => {
+  it('delivers an in-flight message if it is healed before delivery time', () => {
     const { driver, leader, follower } = pair();
     driver.apply({ type: 'heartbeat', node: leader });
     const [flying] = driver.inFlight({ from: leader, to: follower }).slice(-1);
@@ -153,7 +153,7 @@ describe('a cut', () => {
     expect(event).toMatchObject({ kind: 'deliver', node: follower });
   });
 
-  it('between groups leaves a node in no group alone, and replaces every cut before', () => {
+  it('a partition isolates nodes that are in no group, and replaces all earlier cuts', () => {
     const network = createNetwork(['A', 'B', 'C', 'D'], defaultNetworkSettings, 1);
     partitionNetwork(network, [['A', 'B']]);
     const keys = (): string[] => listCutLinks(network).map(({ from, to }) => from + to);
@@ -164,7 +164,7 @@ describe('a cut', () => {
     expect(keys()).toEqual([]);
   });
 
-  it('is healed all at once, too', () => {
+  it('heal without a list of links restores every link', () => {
     const driver = new SimulationDriver(testRunSetup());
     driver.apply({ type: 'partition', groups: [['S1'], ['S2', 'S3']] });
     expect(driver.simulation.conditions.cuts).toHaveLength(4);
@@ -204,7 +204,7 @@ describe('a message in flight', () => {
     expect(driver.runFor(50).find(({ message: m, kind }) => m?.id === ask.id && kind === 'deliver')?.time).toBe(17);
   });
 
-  it('is doubled: both arrive', () => {
+  it('can be duplicated, and both copies arrive', () => {
     const { driver, ask } = asked();
     const event = driver.apply({ type: 'duplicate', message: ask.id });
     expect(event.sent).toMatchObject([{ copyOf: ask.id, message: ask.message }]);
@@ -212,7 +212,7 @@ describe('a message in flight', () => {
     expect(at2.map(({ message: m }) => m?.copyOf)).toEqual([null, ask.id]);
   });
 
-  it('is held until somebody lets it go', () => {
+  it('can be held until a deliver command', () => {
     const { driver, ask } = asked();
     driver.apply({ type: 'hold', message: ask.id });
     driver.runFor(100);
@@ -222,8 +222,8 @@ describe('a message in flight', () => {
   });
 });
 
-describe('settings', () => {
-  it('are refused when they are none', () => {
+describe('network and disk settings', () => {
+  it('are refused when invalid', () => {
     const driver = new SimulationDriver(testRunSetup());
     const set = (settings: object) => driver.simulation.checkCommand({ type: 'network', link: null, settings });
     expect(set({ loss: 1.5 })).toEqual({ kind: 'noProbability', setting: 'loss', value: 1.5 });

@@ -23,7 +23,7 @@ describe('a paused process', () => {
     expect(driver.simulation.timersOf(follower).electionAt).toBeLessThan(driver.simulation.now);
   });
 
-  it('finds its messages in the order of arrival when it goes on, and handles them before its timers', () => {
+  it('handles queued messages in arrival order on resume, before its timers', () => {
     const { driver, follower } = paused();
     const waiting = driver.events.filter(({ kind, node }) => kind === 'inbox' && node === follower).map(({ message }) => message?.id);
     expect(waiting.length).toBeGreaterThan(10);
@@ -35,7 +35,7 @@ describe('a paused process', () => {
     expect(driver.node(follower)).toMatchObject({ role: 'follower', currentTerm: term });
   });
 
-  it('shows from outside what waits for it: in its inbox, after a resume, and at its disk', () => {
+  it('exposes its inbox and pending writes through pendingWorkOf, until a crash clears them', () => {
     const { driver, follower } = paused(20);
     const arrived = driver.events.filter(({ kind, node }) => kind === 'inbox' && node === follower).map(({ message }) => message?.id);
     expect(driver.simulation.pendingWorkOf(follower).inbox).toEqual(arrived);
@@ -53,7 +53,7 @@ describe('a paused process', () => {
     expect(driver.simulation.pendingWorkOf(follower)).toEqual({ writes: [], writesByItself: false, inbox: [] });
   });
 
-  it('campaigns at once when it goes on and nothing waits', () => {
+  it('fires its overdue timer immediately on resume if its inbox is empty', () => {
     const driver = new SimulationDriver(testRunSetup({ size: 3 }));
     driver.apply({ type: 'pause', node: 'S1' });
     driver.apply({
@@ -69,7 +69,7 @@ describe('a paused process', () => {
     expect(events[0]).toMatchObject({ kind: 'timer', node: 'S1' });
   });
 
-  it('has received what is in its inbox: a link cut meanwhile takes nothing of it away', () => {
+  it('keeps the messages in its inbox when the link is cut afterwards', () => {
     const { driver, leader, follower } = paused();
     const waiting = driver.events.filter(({ kind, node }) => kind === 'inbox' && node === follower).map(({ message }) => message?.id ?? 0);
     driver.apply({ type: 'partition', groups: [[follower]] });
@@ -82,7 +82,7 @@ describe('a paused process', () => {
     expect(now.filter(({ kind }) => kind === 'lost')).toEqual([]);
   });
 
-  it('loses its inbox when it is killed, also in the moment after it went on', () => {
+  it('loses its inbox in a crash, even right after resuming', () => {
     for (const resumeFirst of [false, true]) {
       const { driver, follower } = paused();
       if (resumeFirst) driver.apply({ type: 'resume', node: follower });
@@ -93,7 +93,7 @@ describe('a paused process', () => {
     }
   });
 
-  it('hears when it goes on of a write that became durable meanwhile, and only then sends what waited', () => {
+  it('learns of a completed write on resume, and only then sends the messages that waited for it', () => {
     const driver = new SimulationDriver(testRunSetup({ disk: { fsyncMs: [20, 20] } }));
     driver.apply({ type: 'campaign', node: 'S1' });
     driver.apply({ type: 'pause', node: 'S1' });
@@ -106,7 +106,7 @@ describe('a paused process', () => {
     expect(event?.sent.map(({ message }) => message.type)).toEqual(['RequestVote', 'RequestVote']);
   });
 
-  it('takes a client’s command out of its inbox, too', () => {
+  it('queues a client request and handles it on resume', () => {
     const { driver, follower, leader } = paused();
     const request = driver.propose(follower, { set: ['x', '1'] });
     expect(driver.simulation.requests.at(-1)).toMatchObject({ id: request, status: 'pending' });

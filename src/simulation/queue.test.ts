@@ -7,7 +7,7 @@ import { LimitReached } from './limits.ts';
 import { Simulation } from './simulation.ts';
 import { SimulationDriver, testRunSetup } from './driver.testkit.ts';
 
-/** What is under way by the events alone: sent, and neither taken off nor arrived since. */
+/** Derives the in-flight message IDs from the events alone: sent, and neither removed nor delivered since. */
 function sentAndNotArrived({ events }: SimulationDriver): number[] {
   const under = new Set<number>();
   for (const { kind, message, sent, removed } of events) {
@@ -23,8 +23,8 @@ const touched = (driver: SimulationDriver, nth: number): number | undefined => {
   return flying[nth % Math.max(1, flying.length)]?.id;
 };
 
-describe('messages under way', () => {
-  it('are those that were sent and have neither arrived nor been taken off, whatever is done to them', () => {
+describe('in-flight messages', () => {
+  it('are exactly those sent and not yet delivered or removed, under random commands', () => {
     const act = fc.tuple(
       fc.constantFrom('deliver', 'drop', 'delay', 'hold', 'duplicate', 'pass', 'pass', 'crash', 'restart', 'pause', 'resume'),
       fc.nat(40),
@@ -46,7 +46,7 @@ describe('messages under way', () => {
           for (const { id } of driver.simulation.inFlight())
             expect(driver.simulation.checkCommand({ type: 'drop', message: id })).toBe(null);
         }
-        // A copy has the same ahead of it.
+        // A restored checkpoint has the same next event time and in-flight messages.
         const next = driver.simulation.nextEventAt();
         expect(Simulation.restore(driver.simulation.checkpoint()).nextEventAt()).toBe(next);
         expect(Simulation.restore(driver.simulation.checkpoint()).inFlight()).toEqual(driver.simulation.inFlight());
@@ -55,7 +55,7 @@ describe('messages under way', () => {
     );
   });
 
-  it('that were taken off by the thousand leave nothing behind in the queue', () => {
+  it('do not bloat the event queue when rescheduled thousands of times', () => {
     const driver = new SimulationDriver(testRunSetup({ network: { latencyMs: [50, 50] } }));
     driver.apply({ type: 'campaign', node: 'S1' });
     driver.runFor(0);
@@ -68,7 +68,7 @@ describe('messages under way', () => {
 });
 
 describe('limits', () => {
-  /** A manual run with one message more than there may be. */
+  /** A manual run with one more message in flight than the limit. */
   function full(): SimulationDriver {
     const driver = new SimulationDriver(testRunSetup({ network: { mode: 'manual' } }));
     driver.apply({ type: 'campaign', node: 'S1' });
@@ -78,7 +78,7 @@ describe('limits', () => {
     return driver;
   }
 
-  it('messages in flight: no copy more, nothing by itself, and a command helps', () => {
+  it('above the in-flight limit, duplicate is refused but drop still works', () => {
     const driver = full();
     expect(driver.simulation.inFlight()).toHaveLength(IN_FLIGHT_MAX + 1);
     const copy = { type: 'duplicate', message: touched(driver, 0) ?? 0 } as const;
@@ -88,7 +88,7 @@ describe('limits', () => {
     expect(driver.simulation.inFlight()).toHaveLength(IN_FLIGHT_MAX);
   });
 
-  it('events of one moment: virtual time that stands still is said, and a command goes on', () => {
+  it('too many events at one instant throw LimitReached, and a command resets the count', () => {
     const driver = new SimulationDriver(testRunSetup({ network: { latencyMs: [0, 0] } }));
     driver.apply({ type: 'campaign', node: 'S1' });
     const state = driver.simulation.checkpoint();
@@ -102,7 +102,7 @@ describe('limits', () => {
     expect(stuck.checkpoint().instantEvents).toBe(1);
   });
 
-  it('clients', () => {
+  it('a new client is refused once there are 1,000', () => {
     const driver = new SimulationDriver(testRunSetup());
     const start = (client: string) => ({ type: 'startClient', client, settings: defaultAutoClientSettings }) as const;
     for (let i = 0; i < 1000; i += 1) driver.apply(start(`c${i}`));
@@ -110,7 +110,7 @@ describe('limits', () => {
     expect(driver.simulation.checkCommand(start('c7'))).toBe(null);
   });
 
-  it('requests of clients', () => {
+  it('more than 200,000 client requests throw LimitReached', () => {
     const driver = new SimulationDriver(testRunSetup());
     driver.runFor(1000);
     const state = driver.simulation.checkpoint();

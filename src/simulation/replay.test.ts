@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import type { RecordedCommand } from '../trace/command.ts';
 import { SimulationDriver, testRunSetup } from './driver.testkit.ts';
 
-it('a recorded command that can’t be carried out is an event with its reason, and the run goes on', () => {
+it('an invalid recorded command becomes an event with the refusal reason, and the replay continues', () => {
   const commands: RecordedCommand[] = [
     { time: 0, afterEvents: 0, command: { type: 'crash', node: 'S1' } },
     { time: 0, afterEvents: 1, command: { type: 'crash', node: 'S1' } },
@@ -22,7 +22,7 @@ it('a recorded command that can’t be carried out is an event with its reason, 
   expect(driver.node('S2').role).toBe('leader');
 });
 
-it('a command given in the middle drops the recorded future', () => {
+it('a new command during a replay discards the remaining recorded commands', () => {
   const commands: RecordedCommand[] = [{ time: 50, afterEvents: 0, command: { type: 'crash', node: 'S1' } }];
   const driver = new SimulationDriver(testRunSetup(), commands);
   driver.runFor(20);

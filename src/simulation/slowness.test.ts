@@ -16,14 +16,14 @@ function slowLeader(settings: NodeSlownessSettings): { readonly driver: Simulati
 const elections = (events: readonly TraceEvent[]): number =>
   events.filter(({ notes }) => notes.some(({ what }) => what === 'electionStarted')).length;
 
-/** From when to when the process stood still. */
+/** Returns the start and end time of each stall. */
 function stalls(events: readonly TraceEvent[]): (readonly [number, number])[] {
   const times = events.filter(({ stall }) => stall !== undefined).map(({ time }) => time);
   return times.flatMap((time, i) => (i % 2 === 1 ? [[times[i - 1] ?? 0, time] as const] : []));
 }
 
 describe('a slow disk', () => {
-  it('is one node’s own, and holds up nothing else', () => {
+  it('delays only that node’s writes, and causes no election', () => {
     const { driver, leader } = slowLeader({ fsyncMs: [900, 900] });
     const begun = driver.simulation.now;
     driver.propose(leader, null);
@@ -34,7 +34,7 @@ describe('a slow disk', () => {
     expect(elections(events)).toBe(0);
   });
 
-  it('holds up the heartbeats of a process that waits for it', () => {
+  it('blocks the leader’s heartbeats with waitsForDisk', () => {
     const { driver, leader } = slowLeader({ fsyncMs: [900, 900], waitsForDisk: true });
     expect(stalls(driver.runFor(500))).toEqual([]);
     const begun = driver.simulation.now;
@@ -52,7 +52,7 @@ describe('a slow disk', () => {
 describe('a process that pauses', () => {
   const PAUSES: NodeSlownessSettings = { pauses: { everyMs: [200, 400], forMs: [20, 60] } };
 
-  it('stands still for as long and as often as it says', () => {
+  it('stalls with the configured duration and interval', () => {
     const found = stalls(slowLeader(PAUSES).driver.runFor(5000));
     expect(found.length).toBeGreaterThan(10);
     for (const [i, [from, to]] of found.entries()) {
@@ -69,7 +69,7 @@ describe('a process that pauses', () => {
     expect(driver.observed(leader)).toMatchObject({ status: 'paused', slow: { stall: null } });
   });
 
-  it('pauses after a restart too, and stops at once on command', () => {
+  it('keeps stalling after a restart, and resumes immediately when the setting is cleared', () => {
     const { driver, leader } = slowLeader(PAUSES);
     while (driver.observed(leader).status === 'up') driver.step(Infinity);
     driver.apply({ type: 'crash', node: leader });
@@ -83,7 +83,7 @@ describe('a process that pauses', () => {
     expect(stalls(driver.runFor(2000))).toEqual([]);
   });
 
-  it('goes on from a checkpoint as it would have', () => {
+  it('does not mutate an earlier checkpoint as the run continues', () => {
     const { driver } = slowLeader(PAUSES);
     const checkpoint = driver.simulation.checkpoint();
     const before = JSON.stringify(checkpoint.slots);
@@ -93,7 +93,7 @@ describe('a process that pauses', () => {
 });
 
 describe('a busy machine', () => {
-  it('takes its share of the time, in short turns', () => {
+  it('stalls its node for the configured share of time, in short bursts', () => {
     const found = stalls(slowLeader({ busy: 0.8 }).driver.runFor(20_000)).map(([from, to]) => to - from);
     expect(found.reduce((sum, ms) => sum + ms) / 20_000).toBeCloseTo(0.8, 1);
     expect(Math.max(...found)).toBeLessThanOrEqual(80);
