@@ -11,7 +11,7 @@ import { searchStateSpace, type SearchResult } from './stateSearch.ts';
 
 interface Explored {
   readonly result: SearchResult;
-  /** Which nodes were met beside each other. */
+  /** The combinations of node states that the search reached. */
   readonly nodes: ReadonlySet<string>;
 }
 
@@ -47,7 +47,7 @@ function explored<Node, Message>(machine: ExplorableNodeMachine<Node, Message>, 
 
 const small = { ...exhaustivelyTestedBounds, terms: 1, entries: 1, crashes: 1 };
 
-describe('states that differ only in names', () => {
+describe('symmetry reduction', () => {
   it.each(
     sampleForTestTier(
       [
@@ -57,7 +57,7 @@ describe('states that differ only in names', () => {
       ],
       1,
     ),
-  )('are as many as are left out: %s', { timeout: 120_000 }, (_what, exploring) => {
+  )('represents as many states as the full search visits: %s', { timeout: 120_000 }, (_what, exploring) => {
     const [one, all] = [exploring(true, true).result, exploring(false, true).result];
     expect(one.represented).toBe(all.states);
     expect(all.represented).toBe(all.states);
@@ -65,7 +65,7 @@ describe('states that differ only in names', () => {
   });
 });
 
-describe('answering at once and forgetting what is spent', () => {
+describe('the reduction that replies immediately and drops obsolete messages', () => {
   it.each(
     sampleForTestTier(
       [
@@ -75,7 +75,7 @@ describe('answering at once and forgetting what is spent', () => {
       ],
       ([what]) => what === 'the core, a crash',
     ),
-  )('reaches the same nodes beside each other: %s', { timeout: 120_000 }, (_what, exploring) => {
+  )('reaches the same node state combinations: %s', { timeout: 120_000 }, (_what, exploring) => {
     const [few, many] = [exploring(false, true), exploring(false, false)];
     expect([...few.nodes].filter((nodes) => !many.nodes.has(nodes))).toEqual([]);
     expect([...many.nodes].filter((nodes) => !few.nodes.has(nodes))).toEqual([]);

@@ -4,9 +4,9 @@ import { onlyInFullTier, sampleForTestTier } from '../testing/sweep.ts';
 import { modelCheckRealRaft, exhaustivelyTestedBounds, checkRefinement } from './exploration.ts';
 import { createRealRaftMachine } from './coreMachine.ts';
 
-// The counts are exact: a search is deterministic. They change when the core does something else than before in some
-// state, or when the bounds or the reductions change; then look at why before writing the new ones.
-describe('the real core, every interleaving within the bounds, every invariant, every step a step of the model', () => {
+// The counts are exact because the search is deterministic. They change with the core's behaviour, the bounds or the reductions.
+// Find out why they changed before updating them.
+describe('the core satisfies the invariants and refines the abstract model in every interleaving within the bounds', () => {
   onlyInFullTier(it)('three nodes, two terms, two entries, one crash', { timeout: 300_000 }, () => {
     const { counterexample, complete, states, represented, transitions, depth } = modelCheckRealRaft(exhaustivelyTestedBounds);
     expect(counterexample).toBeNull();
@@ -30,17 +30,17 @@ describe('the real core, every interleaving within the bounds, every invariant, 
       ],
       1,
     ),
-  )('smaller, with %s', { timeout: 120_000 }, (_what, change, count) => {
+  )('smaller bounds, with %s', { timeout: 120_000 }, (_what, change, count) => {
     const { counterexample, complete, states } = modelCheckRealRaft({ ...exhaustivelyTestedBounds, ...change });
     expect(counterexample).toBeNull();
     expect([complete, states]).toEqual([true, count]);
   });
 });
 
-describe('a broken rule is found, with a shortest schedule', () => {
+describe('model checking finds a shortest counterexample for a broken rule', () => {
   const broken: readonly [what: string, rule: Partial<Rules>, violates: string, actions: number][] = [
     ['half of the nodes are a majority', { quorumSize: (voters) => Math.floor(voters / 2) }, 'Election Safety', 2],
-    ['it votes for everybody', { mayVoteFor: () => true }, 'One Vote', 3],
+    ['a node votes for every candidate', { mayVoteFor: () => true }, 'One Vote', 3],
     ['a crash loses the vote', { recover: (disk) => ({ ...disk, votedFor: null }) }, 'One Vote', 4],
     ['the vote is not written', { hardStateWrites: ({ currentTerm }) => [{ currentTerm, votedFor: null }] }, 'Persist Before Send', 1],
     ['stepping down clears the vote', { voteAfterTermChange: () => null }, 'One Vote', 6],
@@ -51,17 +51,17 @@ describe('a broken rule is found, with a shortest schedule', () => {
       'Election Safety',
       7,
     ],
-    ['entries are taken after anything', { matchesPrevious: () => true }, 'Persist Before Send', 5],
-    ['every message cuts the log', { truncationPoint: ({ prevLogIndex }) => prevLogIndex + 1 }, 'Match Index', 8],
+    ['the previous entry is not checked', { matchesPrevious: () => true }, 'Persist Before Send', 5],
+    ['every AppendEntries truncates the log', { truncationPoint: ({ prevLogIndex }) => prevLogIndex + 1 }, 'Match Index', 8],
     ['a follower acknowledges its own last index', { ackedIndex: (_proven, last) => last }, 'Match Index', 9],
-    ['every acknowledgement is believed', { matchAfterAck: (_match, acked) => acked }, 'Monotone State', 8],
+    ['a stale acknowledgement lowers matchIndex', { matchAfterAck: (_match, acked) => acked }, 'Monotone State', 8],
     ['entries of earlier terms are committed by counting', { mayCommit: () => true }, 'Commit Rule', 10],
-    ['earlier terms are listened to', { isStale: () => false }, 'Assertion', 5],
+    ['messages from stale terms are accepted', { isStale: () => false }, 'Assertion', 5],
   ];
-  // What may be forgotten is argued from the paper's rules, so without them nothing is.
+  // The reductions are only sound under the paper's rules, so they are off here.
   it.each(sampleForTestTier(broken, ([, , , actions]) => actions <= 5))('%s', { timeout: 60_000 }, (_what, rule, violates, actions) => {
     const { counterexample } = modelCheckRealRaft(exhaustivelyTestedBounds, { ...paperRules, ...rule }, { reduced: false, refine: false });
-    // Read it: npx vitest run src/model/core.test.ts
+    // To see the counterexamples, run: npx vitest run src/model/core.test.ts
     console.log([counterexample?.violation, ...(counterexample?.schedule ?? [])].join('\n  '));
     expect(counterexample?.violation).toContain(violates);
     expect(counterexample?.schedule.length).toBe(actions);
@@ -75,10 +75,10 @@ describe('a broken rule is found, with a shortest schedule', () => {
   });
 });
 
-describe('the model as a measure', () => {
+describe('the refinement check', () => {
   const machine = createRealRaftMachine(exhaustivelyTestedBounds);
 
-  it('has a step for what the core does, and none for what it must not do', () => {
+  it('accepts a real step of the core and rejects illegal ones', () => {
     const before = machine.initial(0);
     const campaign = machine.spontaneousActions(before, { entries: 0, crashes: 1 })[0];
     expect(campaign?.label).toBe('S1 campaigns');
@@ -91,7 +91,7 @@ describe('the model as a measure', () => {
     expect(checkRefinement(exhaustivelyTestedBounds, before, null, leads)).toContain('Refinement');
   });
 
-  it('finds a rule that is broken without any invariant noticing', () => {
+  it('detects a broken logIsUpToDate rule before any invariant does', () => {
     const rules = {
       ...paperRules,
       logIsUpToDate: (term: number, index: number, ownTerm: number, ownIndex: number) => term > ownTerm || index > ownIndex,

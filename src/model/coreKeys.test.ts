@@ -14,15 +14,15 @@ type OptionalField = { [K in keyof RaftNode]-?: undefined extends RaftNode[K] ? 
 const machine = createRealRaftMachine(exhaustivelyTestedBounds);
 const fresh = machine.initial(0);
 
-it('knows of every field of a node whether it decides what the node does', () => {
+it('every node field is listed as either part of the state key or ignored', () => {
   // A fresh node lacks the optional fields, so the compiler keeps this list complete.
   const optional: Record<OptionalField, true> = { bugs: true, code: true, own: true, predecessorIndex: true };
   const fields = Object.keys({ ...fresh.memory, ...optional }).sort();
-  // A new field of RaftNode goes into realNodeStateKey and `decisive`, or with its reason into `ignored`.
+  // Add a new RaftNode field to realNodeStateKey and stateKeyNodeFields, or with a reason to stateKeyIgnoredFields.
   expect([...stateKeyNodeFields, ...Object.keys(stateKeyIgnoredFields)].sort()).toEqual(fields);
 });
 
-it('knows the same of every field of a message', () => {
+it('every message field either affects the state key or is listed as ignored', () => {
   const memory = cloneNode(fresh.memory);
   const seen: Message[] = [...stepRaftNode(memory, { kind: 'campaign', now: 0 }, paperRules).sendAfterPersist];
   const leads = {
@@ -54,7 +54,7 @@ it('knows the same of every field of a message', () => {
   }
 });
 
-it('tells nodes apart by what decides, and by nothing else', () => {
+it('a node’s state key depends on its term and disk, but not on write IDs or the election deadline', () => {
   const entry = { index: 1, term: 1, command: null };
   const other = { ...fresh.memory, currentTerm: 1 };
   expect(realNodeStateKey({ ...fresh, memory: other })).not.toBe(realNodeStateKey(fresh));

@@ -25,7 +25,7 @@ describe('the abstract model, three nodes, two terms, two entries, one crash', (
     ['entries of earlier terms are committed by counting', { mayCommit: () => true }, 'Commit Rule', 12],
   ];
   it.each(sampleForTestTier(broken, ([, , , actions]) => actions <= 4))(
-    'finds the shortest way to where it goes wrong when %s',
+    'finds a shortest counterexample when %s',
     (_what, rule, violates, actions) => {
       const { counterexample } = modelCheckAbstractRaft(bounds, { ...correctModelRules, ...rule });
       expect(counterexample?.violation).toContain(violates);

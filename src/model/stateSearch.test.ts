@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { VisitedStateTable, searchStateSpace, type StateSpace } from './stateSearch.ts';
 
-/** Two jugs of 5 and 3 litres; `wrong` is said of the state that a puzzle asks for. */
+/** The water jug puzzle with 5 and 3 litres. States that satisfy `wrong` are reported as violations. */
 function jugs(wrong: (big: number, small: number) => boolean): StateSpace {
   return {
     width: 2,
@@ -40,7 +40,7 @@ describe('breadth-first search', () => {
     });
   });
 
-  it('says when it stopped before the end', () => {
+  it('reports an incomplete search when it reaches maxStates', () => {
     expect(
       searchStateSpace(
         jugs(() => false),
@@ -49,7 +49,7 @@ describe('breadth-first search', () => {
     ).toBe(false);
   });
 
-  it('reports a step that is wrong, with the step', () => {
+  it('reports a violating transition and includes it in the schedule', () => {
     const space = jugs(() => false);
     const next: StateSpace['next'] = (state, visit) => {
       space.next(state, (to, label) => visit(to, label, to[0] === 2 && to[1] === 0 ? 'spilt' : null));
@@ -61,8 +61,8 @@ describe('breadth-first search', () => {
   });
 });
 
-describe('a table of rows', () => {
-  it('keeps 200,000 rows apart, numbered as they came, with where they came from', () => {
+describe('VisitedStateTable', () => {
+  it('stores 200,000 distinct rows in insertion order with their parents, and rejects duplicates', () => {
     const table = new VisitedStateTable(3);
     const row = (i: number): Int32Array => Int32Array.of(i % 7, i % 1000, Math.floor(i / 7));
     expect(Array.from({ length: 200_000 }, (_, i) => table.add(row(i), i - 1)).indexOf(false)).toBe(-1);
