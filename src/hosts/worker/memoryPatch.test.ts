@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { appendReply, deliver, electLeader, feedInput, createTestNode, setXCommand } from '../../raft/node.testkit.ts';
 import { createNodeMemoryBaseline, computeNodeMemoryPatch } from './memoryPatch.ts';
 
-it('a patch stays as it is when the node goes on before it is posted', () => {
+it('a memory patch is not mutated by the node’s later steps', () => {
   const node = createTestNode({ options: { checkQuorum: true } });
   electLeader(node);
   const shadow = createNodeMemoryBaseline(node);

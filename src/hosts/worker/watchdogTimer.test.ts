@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { WATCHDOG_TICK_INTERVAL_MS, WatchdogTimer } from './watchdogTimer.ts';
 
-it('counts beats that come in time, and none after a time in which this thread stood still itself', () => {
+it('the watchdog counts punctual ticks, but not a tick after its own thread has stalled', () => {
   const pulse = new WatchdogTimer();
   let now = 0;
   const after = (ms: number): boolean => pulse.beat((now += ms));

@@ -11,7 +11,7 @@ import type { MessagePortHandover, NodeWorkerRequest } from './protocol.ts';
 import { WATCHDOG_TICK_INTERVAL_MS } from './watchdogTimer.ts';
 import { WorkerHost } from './workerHost.ts';
 
-/** The real node process over the real port, which may be struck dumb. */
+/** A fake worker that runs the real node handler over a real port. Set `dumb` to stop it from replying. */
 class StandIn {
   static all: StandIn[] = [];
   onerror: ((event: { message: string; preventDefault: () => void }) => void) | null = null;
@@ -73,7 +73,7 @@ afterEach(() => {
   vi.useRealTimers();
 });
 
-it('a worker that gives no answer for 4 seconds is ended, and its process lost', async () => {
+it('a worker that does not reply for 4 seconds is terminated, and the step fails with ProcessLost', async () => {
   worker(0).dumb = true;
   const step = lossOf(host.step('S1', beat));
   vi.advanceTimersByTime(8 * WATCHDOG_TICK_INTERVAL_MS);
@@ -81,14 +81,14 @@ it('a worker that gives no answer for 4 seconds is ended, and its process lost',
   vi.advanceTimersByTime(WATCHDOG_TICK_INTERVAL_MS);
   expect(worker(0).ended).toBe(true);
   expect(await step).toEqual(new ProcessLost('S1', 'its worker gave no reply for 4 seconds'));
-  // From then on it is gone, until it is started again.
+  // Further steps fail until the node is started again.
   expect(await lossOf(host.step('S1', beat))).toBeInstanceOf(ProcessLost);
   await host.start(start('S1'));
   expect(worker(1).ended).toBe(false);
   expect(host.lostWhileIdle()).toBeNull();
 });
 
-it('an overdue worker is waited for while it may only be slow', async () => {
+it('an overdue worker is not terminated while mayBeSlow returns true', async () => {
   host.dispose();
   const mayBeSlow = vi.fn((_call: object) => true);
   host = new WorkerHost([], undefined, { start: (name) => new Worker('', { name }), stepTimeoutBeats: 3, mayBeSlow });
@@ -105,7 +105,7 @@ it('an overdue worker is waited for while it may only be slow', async () => {
   expect(await step).toBeInstanceOf(ProcessLost);
 });
 
-it('while the waiting thread has no time itself, nobody is taken for dead', async () => {
+it('a worker does not time out because the host thread was suspended', async () => {
   worker(0).dumb = true;
   const step = lossOf(host.step('S1', beat));
   const clock = performance.now.bind(performance);
@@ -113,7 +113,7 @@ it('while the waiting thread has no time itself, nobody is taken for dead', asyn
   const now = vi.spyOn(performance, 'now').mockImplementation(() => clock() + slept);
   for (let i = 0; i < 20; i += 1) {
     vi.advanceTimersByTime(5 * WATCHDOG_TICK_INTERVAL_MS);
-    // The machine sleeps: the clock goes on without the timer.
+    // The machine sleeps: the clock advances, but no timer fires.
     slept += 3_600_000;
   }
   now.mockRestore();
@@ -122,12 +122,12 @@ it('while the waiting thread has no time itself, nobody is taken for dead', asyn
   expect(await step).toBeInstanceOf(ProcessLost);
 });
 
-it('a worker that owes nothing may be quiet', () => {
+it('an idle worker does not time out', () => {
   vi.advanceTimersByTime(1000 * WATCHDOG_TICK_INTERVAL_MS);
   expect(worker(0).ended).toBe(false);
 });
 
-it('a worker whose code is on its way is given 30 seconds', async () => {
+it('a worker that is still loading times out after 30 seconds', async () => {
   const slow = lossOf(host.start(start('S2')));
   worker(1).dumb = true;
   vi.advanceTimersByTime(59 * WATCHDOG_TICK_INTERVAL_MS);
@@ -136,7 +136,7 @@ it('a worker whose code is on its way is given 30 seconds', async () => {
   expect(await slow).toEqual(new ProcessLost('S2', 'its worker gave no reply for 30 seconds'));
 });
 
-it('an error that nobody caught is that process’s end and nobody else’s, with a step under way and without', async () => {
+it('an uncaught worker error is reported as ProcessLost, both during a step and while idle', async () => {
   const preventDefault = vi.fn();
   worker(0).dumb = true;
   const step = lossOf(host.step('S1', beat));
@@ -155,7 +155,7 @@ it('an error that nobody caught is that process’s end and nobody else’s, wit
   expect(host.lostWhileIdle()?.message).toBe('its worker could not be loaded');
 });
 
-it('a memory isn’t handed to a process that is dead or still busy: a new one takes it', async () => {
+it('adopt starts a new worker if the current one is dead or busy', async () => {
   const memory = cloneNode(host.memory('S1'));
   worker(0).dumb = true;
   const step = lossOf(host.step('S1', beat));
