@@ -7,10 +7,10 @@ import { DeduplicatingEntryCodec, type EncodedEntries } from './deduplicatingEnt
 const entry = (index: number, term = 1): Entry => ({ index, term, command: { set: ['x', `${index} of ${term}`] } });
 const log = (length: number): Entry[] => Array.from({ length }, (_, i) => entry(i + 1));
 
-/** As it comes from another thread. */
+/** Simulates sending the encoded entries to another thread. */
 const sent = (told: EncodedEntries): EncodedEntries => JSON.parse(JSON.stringify(told)) as EncodedEntries;
 
-it('an entry travels once, and is the same object ever after', () => {
+it('an entry is encoded in full only once, and later references decode to the same object', () => {
   const [here, there] = [new DeduplicatingEntryCodec(), new DeduplicatingEntryCodec()];
   const entries = log(1000);
   const first = there.decode(sent(here.encode(entries)));
@@ -21,7 +21,7 @@ it('an entry travels once, and is the same object ever after', () => {
   expect(here.encode([...entries.slice(998), entry(1001)])).toEqual([[999, 1000], entry(1001)]);
 });
 
-it('decodes what was encoded: logs that part, gaps, entries that were forgotten, in both directions (5,000 lists)', () => {
+it('round-trips random entry lists in both directions, with diverging logs, gaps and dropped entries', () => {
   const prng = createPrng(9);
   const ends = [new DeduplicatingEntryCodec(), new DeduplicatingEntryCodec()] as const;
   const logs = [log(40), log(3), [entry(900), entry(901)]];

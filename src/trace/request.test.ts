@@ -18,7 +18,7 @@ const requests: RequestRecord[] = [
   { ...fate, op: 'transfer', target: 'S2' },
 ];
 
-it('asks another node for the very same, the client’s number with it', () => {
+it('a recorded request converts to the same command for another node, keeping its client and sequence number', () => {
   expect(requests.map((request) => toRequestCommand(requestFromRecord(request), 'S3'))).toEqual([
     { type: 'propose', to: 'S3', command: { set: ['x', '1'], client: 'alice', seq: 2 } },
     { type: 'read', to: 'S3', key: 'x', mode: 'lease' },
@@ -27,7 +27,7 @@ it('asks another node for the very same, the client’s number with it', () => {
   ]);
 });
 
-it('reads from a command who is asked for what', () => {
+it('the receiver and the client request can be recovered from a command', () => {
   for (const request of requests) {
     const command = toRequestCommand(requestFromRecord(request), 'S3');
     expect([isClientRequestCommand(command), requestReceiver(command), toClientRequest(command)]).toEqual([
@@ -43,7 +43,7 @@ const longestKey = 'k'.repeat(KEY_MAX);
 const longestValue = 'v'.repeat(VALUE_MAX);
 
 describe('validateDictCommand', () => {
-  it('takes everything up to the limits, and the empty value', () => {
+  it('accepts keys and values up to the length limits, and an empty value', () => {
     expect(validateDictCommand({ set: [longestKey, longestValue] })).toBeNull();
     expect(validateDictCommand({ set: ['x', ''] })).toBeNull();
     expect(validateDictCommand({ delete: 'x' })).toBeNull();
@@ -52,11 +52,11 @@ describe('validateDictCommand', () => {
     expect(validateDictCommand(null)).toBeNull();
   });
 
-  it('takes markup and anything else that is text', () => {
+  it('accepts markup, emoji and control characters', () => {
     expect(validateDictCommand({ set: ['<img src=x onerror=alert(1)>', '💥\u0000'] })).toBeNull();
   });
 
-  it('wants a key, whatever the operation', () => {
+  it('rejects an empty key in every operation', () => {
     const problem = { kind: 'emptyKey' };
     expect(validateDictCommand({ set: ['', '1'] })).toEqual(problem);
     expect(validateDictCommand({ delete: '' })).toEqual(problem);
@@ -64,7 +64,7 @@ describe('validateDictCommand', () => {
     expect(validateDictCommand({ append: ['', '1'] })).toEqual(problem);
   });
 
-  it('says how long it is and how long it may be', () => {
+  it('reports the actual and maximum length of an oversized key or value', () => {
     expect(validateDictCommand({ delete: `${longestKey}k` })).toEqual({ kind: 'tooLong', part: 'key', length: 257, most: 256 });
     expect(validateDictCommand({ set: ['x', 'v'.repeat(10_240)] })).toEqual({
       kind: 'tooLong',

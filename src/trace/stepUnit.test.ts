@@ -15,7 +15,7 @@ const event = (...notes: Pick<Note, 'what' | 'values'>[]): TraceEvent =>
     notes: notes.map((note) => ({ rule: null, ...note })),
   }) as unknown as TraceEvent;
 
-/** The grains whose steps stop there. */
+/** Returns the step units that stop at this event. */
 const stopping = (of: TraceEvent, highestTerm = 1, breaks = false): StepUnit[] =>
   stepUnits.filter((grain) => grain !== 'auto' && stepStopsAt(grain, of, { highestTerm, breaksInvariant: breaks }));
 
@@ -30,11 +30,11 @@ it('a step stops at the events of its unit', () => {
   expect(stopping(event(), 1, true)).toEqual(['event', 'violation']);
 });
 
-it('a follower that hears of a commit commits nothing', () => {
+it('stepping by commit does not stop when a follower learns of a commit', () => {
   expect(stopping(commits(null))).toEqual(['event']);
 });
 
-it('a term begins with its first candidate, not with the second', () => {
+it('stepping by term stops at a term’s first candidate, not its second', () => {
   expect(stopping(campaigns, 1)).toEqual(['event', 'decision', 'term']);
   expect(stopping(campaigns, 2)).toEqual(['event', 'decision']);
 });
@@ -43,8 +43,8 @@ const beat = note('heartbeatSent', 'sendsHeartbeats', { term: 4, peers: 1 });
 const accepted = note('heartbeatAccepted', 'resetsElectionTimer', { leader: 'S3', term: 4 });
 const full = testEnvelope(appendEntries({ entries: noOpEntries(1, 1, 2) }));
 
-describe('what a reader can pass over', () => {
-  it('is the rhythm of an idle leader, on both sides, lost or not', () => {
+describe('classifyEventSignificance', () => {
+  it('classifies an idle heartbeat’s sending, delivery, loss and reply as heartbeat', () => {
     const heartbeat = testEnvelope(appendEntries());
     const acknowledged = testEnvelope(appendEntriesReply({ success: true }));
     expect(classifyEventSignificance(traceEvent({ kind: 'timer', notes: [beat], sent: [heartbeat] }))).toBe('heartbeat');
@@ -53,14 +53,14 @@ describe('what a reader can pass over', () => {
     expect(classifyEventSignificance(traceEvent({ kind: 'lost', message: heartbeat }))).toBe('heartbeat');
   });
 
-  it('is no longer a heartbeat once entries or news travel with it', () => {
+  it('classifies AppendEntries with entries or from a new leader as step', () => {
     expect(classifyEventSignificance(traceEvent({ kind: 'timer', notes: [beat], sent: [full] }))).toBe('step');
     expect(classifyEventSignificance(traceEvent({ kind: 'lost', message: full }))).toBe('step');
     const news = note('leaderKnown', 'recognisesLeader', { leader: 'S3', term: 4 });
     expect(classifyEventSignificance(traceEvent({ message: testEnvelope(appendEntries()), notes: [news, accepted] }))).toBe('step');
   });
 
-  it('is never a decision, a command or a failure', () => {
+  it('classifies step-downs, leader commits, commands and errors as decision, and follower commits as step', () => {
     const down = note('steppedDown', 'stepsDown', { from: 'leader', currentTerm: 2, messageTerm: 4 });
     const counted = note('commitAdvanced', 'mayCommit', { from: 0, to: 1, copies: 2, needed: 2, leaderCommit: null, proven: null });
     const toldSo = note('commitAdvanced', 'followerCommit', { from: 0, to: 1, copies: null, needed: null, leaderCommit: 1, proven: 1 });
@@ -72,8 +72,8 @@ describe('what a reader can pass over', () => {
   });
 });
 
-describe('a snapshot on its way', () => {
-  it('is news when it begins, and then a step at a time', () => {
+describe('the significance of sending a snapshot', () => {
+  it('is decision for the first chunk and step for later chunks', () => {
     const sent = (offset: number) =>
       note('snapshotSent', 'sendsSnapshot', { peer: 'S4', lastIncludedIndex: 12, nextIndex: 1, offset, bytes: 40, total: 84 });
     expect(classifyEventSignificance(traceEvent({ kind: 'timer', notes: [sent(0), beat] }))).toBe('decision');
