@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { createPrng, nextIntBelow } from './prng.ts';
 import { fromBase64Url, toBase64Url } from './base64url.ts';
 
-it('is what Node makes of the same bytes, and comes back', () => {
+it('base64url encoding matches Node’s Buffer and round-trips', () => {
   const prng = createPrng(64);
   for (let length = 0; length < 200; length += 1) {
     const bytes = Uint8Array.from({ length }, () => nextIntBelow(prng, 256));
@@ -12,6 +12,6 @@ it('is what Node makes of the same bytes, and comes back', () => {
   }
 });
 
-it.each(['A', 'AAAAA', 'AA==', 'A+', 'A/', 'ÄÄ', 'A A'])('%j is no such text', (text) => {
+it.each(['A', 'AAAAA', 'AA==', 'A+', 'A/', 'ÄÄ', 'A A'])('fromBase64Url returns null for the invalid input %j', (text) => {
   expect(fromBase64Url(text)).toBeNull();
 });

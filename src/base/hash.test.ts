@@ -7,13 +7,13 @@ function digestOf(...texts: string[]): string {
   return hashDigest(hash);
 }
 
-describe('the running hash', () => {
+describe('the incremental hash', () => {
   it('is sixteen hexadecimal digits, the same for the same text', () => {
     expect(digestOf()).toMatch(/^[0-9a-f]{16}$/);
     expect(digestOf('abc', 'd')).toBe(digestOf('abc', 'd'));
   });
 
-  it('tells apart where one text ends and the next begins, and their order', () => {
+  it('depends on the boundaries between texts and on their order', () => {
     const all = [
       digestOf(),
       digestOf(''),
@@ -26,7 +26,7 @@ describe('the running hash', () => {
     expect(new Set(all).size).toBe(all.length);
   });
 
-  it('can be read on the way without changing', () => {
+  it('is not affected by reading an intermediate digest', () => {
     const hash = createHash();
     addTextToHash(hash, 'a');
     hashDigest(hash);

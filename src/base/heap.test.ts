@@ -10,18 +10,18 @@ function drain(heap: TimedHeapItem[]): TimedHeapItem[] {
 
 const inOrder = (a: TimedHeapItem, b: TimedHeapItem): number => a.time - b.time || a.seq - b.seq;
 
-/** Few different times, so that ties are the rule. */
+/** Uses few distinct times, so that ties are common. */
 function randomItems(seed: number, count: number): TimedHeapItem[] {
   const prng = createPrng(seed);
   return Array.from({ length: count }, (_, seq) => ({ time: nextIntBelow(prng, 7), seq }));
 }
 
 describe('the heap', () => {
-  it('gives nothing when empty', () => {
+  it('pops undefined when empty', () => {
     expect(heapPop([])).toBeUndefined();
   });
 
-  it('gives what is earliest, and of equal times what was queued first', () => {
+  it('pops items by time, and breaks ties by insertion order', () => {
     for (let seed = 1; seed <= 50; seed += 1) {
       const items = randomItems(seed, seed);
       const heap: TimedHeapItem[] = [];
@@ -30,7 +30,7 @@ describe('the heap', () => {
     }
   });
 
-  it('keeps its order while items come and go', () => {
+  it('keeps its order under interleaved pushes and pops', () => {
     const prng = createPrng(3);
     const heap: TimedHeapItem[] = [];
     let model: TimedHeapItem[] = [];
@@ -47,7 +47,7 @@ describe('the heap', () => {
     }
   });
 
-  it('gives the item at any place, and keeps the rest in order', () => {
+  it('removes and returns the item at any index, and keeps the rest in order', () => {
     for (let seed = 1; seed <= 200; seed += 1) {
       const items = randomItems(seed, 1 + (seed % 40));
       const heap: TimedHeapItem[] = [];
@@ -59,7 +59,7 @@ describe('the heap', () => {
     }
   });
 
-  it('removes what is named, gives it in order, and keeps the rest in order', () => {
+  it('removes the items that match a predicate, returns them in order, and keeps the rest in order', () => {
     const items = randomItems(5, 200);
     const heap: TimedHeapItem[] = [];
     for (const item of items) heapPush(heap, item);

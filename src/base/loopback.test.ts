@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { isLoopbackHost } from './loopback.ts';
 
 it.each(['localhost', 'LOCALHOST', 'localhost.', 'raft.localhost', 'a.b.localhost', '127.0.0.1', '127.8.9.10', '[::1]', '::1'])(
-  '%s is this machine alone',
+  '%s is a loopback host',
   (name) => {
     expect(isLoopbackHost(name)).toBe(true);
   },
@@ -18,6 +18,6 @@ it.each([
   '0.0.0.0',
   '[::2]',
   '',
-])('%s may be another one', (name) => {
+])('%s is not a loopback host', (name) => {
   expect(isLoopbackHost(name)).toBe(false);
 });

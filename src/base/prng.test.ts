@@ -9,7 +9,7 @@ function chiSquare(counts: readonly number[]): number {
   return counts.reduce((sum, n) => sum + (n - share) ** 2 / share, 0);
 }
 
-describe('the generator', () => {
+describe('the PRNG', () => {
   it('is sfc32: the same numbers as the reference for the same state', () => {
     // From an independent BigInt implementation of sfc32 with state (1, 0, 0, counter 1), 15 rounds skipped.
     const mask = 0xffff_ffffn;
@@ -33,7 +33,7 @@ describe('the generator', () => {
     for (const seed of seeds) expect(draw(createPrng(seed), 20)).toEqual(draw(createPrng(seed), 20));
   });
 
-  it('goes on by itself after a copy', () => {
+  it('has clones that continue the same sequence independently', () => {
     const prng = createPrng(9);
     draw(prng, 5);
     const copy = clonePrng(prng);
@@ -77,8 +77,8 @@ describe('the generator', () => {
   });
 });
 
-describe('what is made of it', () => {
-  it('stays within its bounds', () => {
+describe('random floats, integers and durations', () => {
+  it('stay within their bounds', () => {
     const prng = createPrng(4);
     for (let i = 0; i < 5000; i += 1) {
       expect(nextFloat(prng)).toBeLessThan(1);
@@ -90,7 +90,7 @@ describe('what is made of it', () => {
     }
   });
 
-  it('draws nothing for a range that is a point', () => {
+  it('don’t advance the PRNG for a duration whose minimum equals its maximum', () => {
     const prng = createPrng(4);
     expect(nextDurationMs(prng, 10, 10)).toBe(10);
     expect(prng).toEqual(createPrng(4));

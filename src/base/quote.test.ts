@@ -4,7 +4,7 @@ import { quoteForMessage, formatQuotedList } from './quote.ts';
 import { escapeAndTruncate } from './escapeText.ts';
 
 describe('quote', () => {
-  it('spells out what cannot be seen or would be obeyed', () => {
+  it('escapes control characters, invisible characters, quotes and lone surrogates', () => {
     expect(quoteForMessage('a\u202Eb\uFEFFc\u0000d\u001Be\u2028f\n')).toBe('"a\\u202eb\\ufeffc\\u0000d\\u001be\\u2028f\\n"');
     expect(quoteForMessage('say "\\"')).toBe('"say \\"\\\\\\""');
     expect(quoteForMessage('\uD800x')).toBe('"\\ud800x"');
@@ -12,19 +12,19 @@ describe('quote', () => {
     expect(quoteForMessage('señor 日本 😀')).toBe('"señor 日本 😀"');
   });
 
-  it('cuts what is long, escapes counted, never within an escape or a pair', () => {
+  it('truncates by escaped length, never inside an escape or a surrogate pair', () => {
     expect(quoteForMessage('x'.repeat(60))).toBe(`"${'x'.repeat(60)}"`);
     expect(quoteForMessage('x'.repeat(61))).toBe(`"${'x'.repeat(60)}"… (61 characters)`);
     expect(quoteForMessage('\u0000'.repeat(5_000_000))).toBe(`"${'\\u0000'.repeat(10)}"… (5000000 characters)`);
     expect(quoteForMessage('xxx😀😀', 4)).toBe('"xxx"… (7 characters)');
   });
 
-  it('prints without quotes', () => {
+  it('escapeAndTruncate adds no quotation marks', () => {
     expect(escapeAndTruncate('a\u202Eb', 20)).toBe('a\\u202eb');
     expect(escapeAndTruncate('abcdef', 3)).toBe('abc…');
   });
 
-  it('lists the beginning of a long list', () => {
+  it('formatQuotedList joins the items and truncates a long list', () => {
     expect(formatQuotedList([])).toBe('none');
     expect(formatQuotedList(['a'])).toBe('"a"');
     expect(formatQuotedList(['a', 'b', 'c'], 'or')).toBe('"a", "b" or "c"');
@@ -38,18 +38,18 @@ describe('quote', () => {
   });
 });
 
-describe('nearest', () => {
+describe('spelling suggestions', () => {
   it.each([
     ['delivr', 'deliver'],
     ['DELIVER', 'deliver'],
     ['dleiver', 'deliver'],
     ['dropp', 'drop'],
     ['s1', 'S1'],
-  ])('%s is %s', (word, meant) => {
+  ])('correct %s to %s', (word, meant) => {
     expect(findClosestSpelling(word, ['campaign', 'deliver', 'drop', 'S1'])).toBe(meant);
   });
 
-  it('guesses nothing where nothing is near', () => {
+  it('are omitted if no candidate is close enough', () => {
     expect(findClosestSpelling('explode', ['campaign', 'deliver'])).toBe(null);
     expect(findClosestSpelling('S9', ['S1', 'S2'])).toBe(null);
     expect(findClosestSpelling('', ['a'])).toBe(null);
@@ -57,7 +57,7 @@ describe('nearest', () => {
     expect(didYouMean('zzz', ['campaign'])).toBe('');
   });
 
-  it('asks', () => {
+  it('are formatted as “did you mean …?”', () => {
     expect(didYouMean('delivr', ['deliver'])).toBe(' (did you mean "deliver"?)');
   });
 });

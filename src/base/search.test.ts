@@ -20,14 +20,14 @@ test('every word but fillers must be found, in any order and case', () => {
   expect(found('the old leader')).toEqual(['An old leader returns']);
 });
 
-test('a whole word beats a beginning, which beats a middle; else the order stays', () => {
+test('ranks whole words above prefixes and prefixes above substrings, and keeps the order of ties', () => {
   expect(found('start')).toEqual(['Start a new run', 'Restart S2']);
   expect(found('rejoin with')[0]).toBe('Rejoin with pre-vote');
   expect(found('crash')).toEqual(['Crash S2', 'Crash S3']);
   expect(search('').items).toEqual(items);
 });
 
-test('in a long text, words count only side by side', () => {
+test('in a long text, query words match only as a phrase', () => {
   expect(['network is healed', 'healed network'].map((query) => search(query).guessed)).toEqual([false, true]);
 });
 
