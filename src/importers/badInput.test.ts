@@ -23,8 +23,8 @@ function warningsOf(...texts: readonly string[]): unknown[] {
   return importTexts(...texts).warnings.map(({ kind, file, line, count }) => [kind, file, line, count]);
 }
 
-describe('a text', () => {
-  it('with CR LF, a mark of the byte order, or in UTF-16 tells the same', () => {
+describe('a log file', () => {
+  it('gives the same check results with CRLF, with a byte order mark or in UTF-16', () => {
     const same = checkResults(importTexts(etcd));
     const utf16 = Uint8Array.from(etcd, (character) => character.charCodeAt(0)).reduce(
       (bytes, byte, i) => ((bytes[2 * i] = byte), bytes),
@@ -39,14 +39,14 @@ describe('a text', () => {
     expect(wide?.files[0]?.lineStarts.length).toBe(221);
   });
 
-  it('that is nothing known is left out, and the others are read', () => {
+  it('gets a warning if it is empty or has an unknown format', () => {
     expect(warningsOf(etcd, '# Notes\nnothing here\n', '')).toEqual([
       ['unknownFormat', 1, 1, 1],
       ['empty', 2, 1, 1],
     ]);
   });
 
-  it('has its bad lines named: half, no text, another format, a clock that steps back', () => {
+  it('gets a warning with the line number for a truncated line, binary data, mixed formats or a clock that goes back', () => {
     expect(warningsOf('@raft {"n":"S1","term":1}\n@raft {"n":"S1","te\n')).toEqual([['halfLine', 0, 2, 1]]);
     expect(warningsOf(`${etcd}{"log":"a1 became leader at term 9\n`)).toEqual([['halfLine', 0, 221, 1]]);
     expect(warningsOf(`${etcd}\0\0\0\n`)).toEqual([['notText', 0, 221, 1]]);
@@ -54,7 +54,7 @@ describe('a text', () => {
     expect(warningsOf('@raft {"n":"S1","t":5}\n@raft {"n":"S1","t":2}\n')).toEqual([['clockBack', 0, 2, 1]]);
   });
 
-  it('with a receive before its send says that the clocks differ, and keeps the order of cause', () => {
+  it('with a receive timestamped before its send gets a clock skew warning, and keeps causal order', () => {
     const trace = importTexts(
       '@raft {"n":"S1","t":900,"send":{"type":"RequestVote","to":"S2"}}\n',
       '@raft {"n":"S2","t":100,"recv":{"type":"RequestVote","from":"S1"}}\n',
@@ -99,7 +99,7 @@ const insane = [
   ' ',
 ];
 
-/** Some lines of a sample with bytes changed, doubled, cut out, and numbers made insane. */
+/** Returns some lines of a sample with bytes changed, duplicated or removed, and numbers replaced by extreme values. */
 function mutated(lines: readonly string[], prng: Prng): Uint8Array {
   const from = nextIntBelow(prng, lines.length);
   let text = lines.slice(from, from + 1 + nextIntBelow(prng, 20)).join('\n');
@@ -116,7 +116,7 @@ function mutated(lines: readonly string[], prng: Prng): Uint8Array {
   return bytes;
 }
 
-it(`reads and checks ${RUNS} broken texts, and keeps no more than they hold`, () => {
+it(`imports and checks ${RUNS} mutated logs without throwing, and creates at most one record per input byte`, () => {
   const prng = createPrng(1, 0x666f72);
   const samples = names.map((name) => new TextDecoder().decode(sampleBytes(name)).split('\n'));
   for (const files of loadExcerpts().values()) samples.push(files.flatMap(([, text]) => text.split('\n')));
@@ -150,7 +150,7 @@ const sayNothing = [
   '\tmain.go:12 +0x1d',
 ];
 
-it('gives the same answer with lines added that say nothing', () => {
+it('gives the same result when irrelevant lines are inserted', () => {
   const prng = createPrng(2, 0x666f72);
   const whole = Object.entries(logWrappers).filter(([name]) => !name.startsWith('broken'));
   const cases = [...loadExcerpts().values(), ...whole.map(([name, save]) => [[name, save(sampleLogLines)] as const])];
@@ -175,7 +175,7 @@ it('gives the same answer with lines added that say nothing', () => {
   }
 });
 
-// A pattern that goes back over what it has read would take hours here.
+// A regular expression that backtracks would take hours here.
 it.each(
   sampleForTestTier(
     [
@@ -197,13 +197,13 @@ it.each(
     ],
     4,
   ),
-)('ends with a line of a million times %j', (many, before, after) => {
+)('finishes importing a line of a million characters that repeats %j', (many, before, after) => {
   const line = `${before}${many.repeat(1_000_000 / many.length)}${after}\n`;
   const trace = importTexts(`${before}\n${line}`, line + etcd);
   expect(trace.files).toHaveLength(2);
 });
 
-it('doesn’t work out entries that nobody has', () => {
+it('creates at most a million log entries for a trace that reports huge log lengths', () => {
   const state = (log: number): string =>
     `{"event":{"name":"Ready","nid":"1","state":{"term":1,"vote":"0","commit":0},"role":"StateLeader","log":${log}}}\n`;
   const trace = importTexts(Array.from({ length: 500 }, (_, i) => state(i % 2 === 0 ? 2 ** 50 : 1_000_000)).join(''));

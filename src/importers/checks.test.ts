@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { checkResults, importTexts } from './read.testkit.ts';
 
-/** `@raft` lines with a break after each. */
+/** Formats `@raft` lines, each ending in a newline. */
 function told(...lines: readonly object[]): string {
   return lines.map((line) => `@raft ${JSON.stringify(line)}\n`).join('');
 }
@@ -12,7 +12,7 @@ function found(check: string, ...texts: readonly string[]): unknown {
 }
 
 describe('the checks', () => {
-  it('see two leaders of a term, across files', () => {
+  it('detect two leaders in one term, across files', () => {
     const one = told({ n: 'S1', role: 'leader', term: 2 }, { n: 'S1', role: 'leader', term: 2 });
     expect(found('electionSafety', one, told({ n: 'S2', role: 'leader', term: 3 }))).toBe(2);
     expect(found('electionSafety', one, told({ n: 'S2', role: 'leader', term: 2 }, { n: 'S2', role: 'leader', term: 2 }))).toMatchObject([
@@ -20,7 +20,7 @@ describe('the checks', () => {
     ]);
   });
 
-  it('see a second vote, also by what candidates heard', () => {
+  it('detect two votes in one term, also from the replies that candidates received', () => {
     const vote = { type: 'RequestVoteReply', from: 'S3', term: 4, ok: true };
     expect(found('oneVote', told({ n: 'S3', term: 4, vote: 'S1' }, { n: 'S3', term: 5, vote: 'S2' }))).toBe(2);
     expect(found('oneVote', told({ n: 'S3', term: 4, vote: 'S1' }, { n: 'S3', term: 4, vote: 'S2' }))).toMatchObject([
@@ -32,7 +32,7 @@ describe('the checks', () => {
     ]);
   });
 
-  it('see what falls within the life of a process', () => {
+  it('detect a decreasing term or commit index, except across a restart', () => {
     expect(found('monotoneTerm', told({ n: 'S1', term: 4 }, { n: 'S1', term: 3 }))).toMatchObject([{ kind: 'termFell', from: 4, to: 3 }]);
     // It may have crashed before the term was on its disk.
     expect(found('monotoneTerm', told({ n: 'S1', term: 4 }, { n: 'S1', start: true, term: 3 }, { n: 'S1', term: 3 }))).toBe(3);
@@ -54,12 +54,12 @@ describe('the checks', () => {
     expect(found(check, told(...lines, second))).toBeGreaterThan(0);
   });
 
-  it('see a commit index beyond the log, if one line has both', () => {
+  it('detect a commit index beyond the end of the log only if one line reports both', () => {
     expect(found('commitWithinLog', told({ n: 'S1', log: [1, 1], commit: 3 }))).toMatchObject([{ commit: 3, last: 2 }]);
     expect(found('commitWithinLog', told({ n: 'S1', log: [1, 1], commit: 2 }, { n: 'S1', commit: 3 }))).toBe(1);
   });
 
-  it('see what came without being sent, where the sender’s lines reach that far', () => {
+  it('detect a message that was received but never sent, if the sender’s log covers that time', () => {
     const ask = { type: 'RequestVote', term: 1 };
     const sent = { n: 'S1', send: { ...ask, to: 'S2' } };
     const came = { n: 'S2', recv: { ...ask, from: 'S1' } };
@@ -70,7 +70,7 @@ describe('the checks', () => {
     expect(found('receiveHasSend', told(later, sent, came))).toBe(1);
   });
 
-  it('make nothing of a number that may be cut off', () => {
+  it('ignore a number that may be truncated at the end of the file', () => {
     const text = told({ n: 'S1', term: 11 }, { n: 'S1', term: 12 });
     const etcd =
       'raft2026/11/27 17:44:18 INFO: a1 became follower at term 11\nraft2026/11/27 17:44:19 INFO: a1 became follower at term 12\nraft2026/11/27 17:44:20 INFO: a1 became candidate at term 1';
@@ -80,7 +80,7 @@ describe('the checks', () => {
     expect(found('monotoneTerm', `${etcd}1\n`)).toMatchObject([{ kind: 'termFell', from: 12, to: 11 }]);
   });
 
-  it('tell groups of one log apart', () => {
+  it('treat the Raft groups in one log file separately', () => {
     const line = (region: number, node: number): string =>
       `[2021/06/01 10:40:13.123 +08:00] [INFO] [raft.go:923] ["[region ${region}] ${node} became leader at term 6"]\n`;
     expect(found('electionSafety', line(2, 3) + line(7, 9) + line(7, 9).replace('term 6', 'term 7'))).toBe(3);
@@ -88,11 +88,11 @@ describe('the checks', () => {
   });
 });
 
-describe('histories', () => {
+describe('client histories', () => {
   const line = (process: number, type: string, f: string, value: string): string =>
     `{:process ${process}, :type :${type}, :f :${f}, :value ${value}, :time ${process}000000}\n`;
 
-  it('are read as EDN too, key by key', () => {
+  it('are parsed from EDN and checked per key', () => {
     const write = line(0, 'invoke', 'write', '[7 1]') + line(0, 'ok', 'write', '[7 1]');
     const read = (key: number, value: string): string =>
       line(1, 'invoke', 'read', `[${key} nil]`) + line(1, 'ok', 'read', `[${key} ${value}]`);
@@ -104,7 +104,7 @@ describe('histories', () => {
     expect(found('linearizability', line(0, 'invoke', 'write', '1') + line(0, 'ok', 'write', '1'))).toBeUndefined();
   });
 
-  it('take what wasn’t answered for what may have happened', () => {
+  it('treat a timed-out write as possibly applied, and a failed write as not applied', () => {
     const lost = line(0, 'invoke', 'write', '5') + line(0, 'info', 'write', ':timed-out');
     const read = line(1, 'invoke', 'read', 'nil') + line(1, 'ok', 'read', '5');
     expect(found('linearizability', lost + read)).toBe(2);

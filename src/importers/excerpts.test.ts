@@ -20,7 +20,7 @@ const cases = loadExcerpts();
 const read = (name: string): ImportedTrace => importNamedTexts(cases.get(name) ?? []);
 const answer = (...texts: readonly string[]): string[] => leadersAndViolations(importTexts(...texts));
 
-/** A line a second. */
+/** Builds a log with one line per second. */
 function linesOf(line: (second: string, message: string) => string): (...messages: readonly string[]) => string {
   return (...messages) => messages.map((message, i) => `${line(String(10 + i), message)}\n`).join('');
 }
@@ -46,7 +46,7 @@ describe('an excerpt', () => {
     ['trailing-spaces', 1, ['a1 leads 4'], []],
     ['cut-history', 0, [], ['noBeginning']],
     ['cut-last-line', 2, [], ['halfLine']],
-  ])('%s is read right, in either order of its files', (name, nodes, wanted, notes) => {
+  ])('%s gives the expected nodes, leaders, violations and warnings, in either file order', (name, nodes, wanted, notes) => {
     const files = cases.get(name) ?? [];
     expect(files).not.toEqual([]);
     for (const trace of [importNamedTexts(files), importNamedTexts(files.toReversed())])
@@ -57,7 +57,7 @@ describe('an excerpt', () => {
       ]);
   });
 
-  it('has each line with its node, once, and in order', () => {
+  it('has each line assigned to its node, deduplicated and in order', () => {
     expect(describeSpans(read('consul112-compose'), 'consul-node0-1').slice(2)).toEqual(['candidate 3 @4', 'candidate 4 @6']);
     expect(describeSpans(read('nomad-test-locations'), 'nomad-002').at(-1)).toBe('follower null @2');
     expect(describeSpans(read('nomad-test-locations'), 'nomad-001').at(-1)).toBe('candidate 5 @7');
@@ -75,7 +75,7 @@ describe('an excerpt', () => {
     expect(checkResults(trace)).toEqual({});
   });
 
-  it.each(['etcd-text/n', 'etcd-zap/n', 'hashicorp/server'])('of %s breaks no rule, however it is cut, doubled or joined', (name) => {
+  it.each(['etcd-text/n', 'etcd-zap/n', 'hashicorp/server'])('of %s has no violations when cut, duplicated or concatenated', (name) => {
     const files = [1, 2, 3].map((n) => decode(sampleBytes(`${name}${n}.log`), 'utf-8').split(/(?<=\n)/));
     const wrong = (texts: readonly string[]): string[] => answer(...texts).filter((said) => !said.includes(' leads '));
     for (let step = 2; step < chooseByTestTier(3, 12); step += 1) {
@@ -96,14 +96,14 @@ describe('etcd', () => {
   ];
   const votes = 'a1 [logterm: 1, index: 3, vote: 0] cast MsgVote for b1 [logterm: 1, index: 3] at term 5';
 
-  it('has two leaders where two followers name two, unless their clusters have two ids', () => {
+  it('reports two leaders if two followers name different ones in a term, unless their cluster IDs differ', () => {
     const follows = (n: number, cluster: string): string =>
       `{"level":"info","ts":1714640400.5,"msg":"published","local-member-id":"a${n}","cluster-id":"${cluster}"}\n${log(`raft.node: a${n} elected leader b${n} at term 4`)}`;
     expect(answer(follows(1, 'c1'), follows(2, 'c1'))).toContain('twoLeaders');
     expect(answer(follows(1, 'c1'), follows(2, 'c2'))).toEqual(['b1 leads 4', 'b2 leads 4']);
   });
 
-  it('may lose a term in a crash only until another node has heard of it', () => {
+  it('reports a term lost in a restart only if another node saw it or it had been loaded from disk', () => {
     const heard = log('b1 received MsgVoteResp from a1 at term 5');
     expect(answer(log(votes, ...starts('a1', 4)))).toEqual([]);
     expect(answer(log(votes, ...starts('a1', 4)), heard)).toEqual(['termForgotten']);
@@ -111,27 +111,27 @@ describe('etcd', () => {
     expect(answer(log(...starts('a1', 5), ...starts('a1', 4)))).toEqual(['termForgotten']);
   });
 
-  it('counts terms again in a cluster that begins from nothing', () => {
+  it('allows a term to be reused after a node starts again from term 0', () => {
     expect(answer(log('a1 became leader at term 2', ...starts('a1', 0), 'b1 became leader at term 2'))).toEqual([
       'a1 leads 2',
       'b1 leads 2',
     ]);
   });
 
-  it('falls in term only where the times differ', () => {
+  it('reports a decreasing term only if the timestamps differ', () => {
     const text = log('a1 became follower at term 5', 'a1 became follower at term 3');
     expect(answer(text)).toEqual(['termFell']);
     expect(answer(text.replace(':11.', ':10.'))).toEqual([]);
   });
 
-  it('misses a request only where its sender can’t have sent it', () => {
+  it('reports a vote request as never sent only if the sender’s log rules it out', () => {
     const sender = (line: string): string => log(...starts('b1', 4), line, 'b1 became follower at term 5');
     const voter = log(...starts('a1', 4), votes);
     expect(answer(voter, sender('b1 became candidate at term 5'))).toEqual([]);
     expect(answer(voter, sender('b1 [term: 4] received a MsgVote message with higher term from c1 [term: 5]'))).toEqual(['noSend']);
   });
 
-  it('hands over under load, ignores a request, and changes members', () => {
+  it('parses a leadership transfer, an ignored vote request, a membership change and a snapshot', () => {
     const trace = importTexts(
       log(
         'a1 [term 2] starts to transfer leadership to b1',
@@ -161,12 +161,12 @@ describe('raft-rs', () => {
   const casts = (to: number, type: string): string =>
     `["[logterm: 5, index: 7, vote: 0] cast vote for ${to} [logterm: 5, index: 7] at term 6"] ["msg type"=${type}]`;
 
-  it('says “vote” of a pre-vote too', () => {
+  it('doesn’t count a pre-vote that is logged as “cast vote” as a vote', () => {
     expect(answer(log(10)(casts(11, 'MsgRequestVote'), casts(12, 'MsgRequestPreVote')))).toEqual([]);
     expect(answer(log(10)(casts(11, 'MsgRequestVote'), casts(12, 'MsgRequestVote')))).toEqual(['twoVotes']);
   });
 
-  it('asks all voters in one line', () => {
+  it('expands a broadcast vote request into one message per voter', () => {
     const trace = importTexts(
       log(11)(
         '["broadcasting vote request"] [to="[10, 12]"] [log_index=7] [log_term=5] [type=MsgRequestVote]',
@@ -202,7 +202,7 @@ describe('hashicorp/raft', () => {
     ]);
   });
 
-  it('has two leaders only within one product, and not in a copy', () => {
+  it('reports two leaders only within one cluster and product, and not for a duplicated log', () => {
     const [one, two] = [log(...wins('a:1')), log(...wins('b:1'))];
     expect(answer(one, two)).toContain('twoLeaders');
     expect(answer(one, log(...wins('a:2')))).toContain('twoLeaders');
@@ -211,7 +211,7 @@ describe('hashicorp/raft', () => {
     expect(answer(log(...wins('[::]:1')), log(...wins('[::]:1')))).toEqual(['n1 leads 2']);
   });
 
-  it('names the node behind a server ID', () => {
+  it('resolves server IDs to node addresses', () => {
     const trace = importTexts(
       log(
         stands('a:1'),
@@ -224,12 +224,12 @@ describe('hashicorp/raft', () => {
     expect(trace.messages.map(({ from, to }) => `${from} ${to}`)).toEqual(['a:1 b:1', 'b:1 a:1']);
   });
 
-  it('is in a term only once the pre-vote is won', () => {
+  it('assigns a candidate its term only after it wins the pre-vote', () => {
     const trace = importTexts(log(stands('a:1', 7), stands('a:1', 7), 'pre-vote successful, starting election: term=7 tally=2'));
     expect(describeSpans(trace, 'a:1')).toEqual(['preCandidate null @1', 'candidate 7 @3']);
   });
 
-  it('has no address in its JSON', () => {
+  it('names a node after its file if its JSON log has no address', () => {
     const json = linesOf(
       (second, rest) => `{"@level":"info","@module":"storage.raft","@timestamp":"2025-03-06T05:26:${second}.718000Z","@message":${rest}}`,
     );
@@ -247,20 +247,20 @@ describe.each(
   const writes = ['0\t:invoke\t:write\t1', '0\t:ok\t:write\t1'];
   const reads = (value: number): string[] => ['1\t:invoke\t:read\tnil', `1\t:ok\t:read\t${value}`];
 
-  it('learns nothing from a compare-and-set that failed with an error', () => {
+  it('ignores a compare-and-set that failed with an error', () => {
     const fails = (error: string): string => log(...writes, '0\t:invoke\t:cas\t[1 2]', `0\t:fail\t:cas\t[1 2]${error}`);
     expect(answer(fails('\t[:no-leader "no leader"]'))).toEqual([]);
     expect(answer(fails(''))).toEqual(['notLinearizable']);
   });
 
-  it('may begin with any one value, and with writes under way', () => {
+  it('may start with one unknown initial value, and with writes in progress', () => {
     expect(answer(log(...reads(3), ...reads(4), '2\t:ok\t:write\t4'))).toEqual([]);
     expect(answer(log(...reads(3), ...reads(4)))).toEqual(['notLinearizable']);
     expect(answer(log(...writes, ...reads(3)))).toEqual(['notLinearizable']);
   });
 });
 
-it('reads a line of TiKV whose source file an editor has made a link', () => {
+it('parses a TiKV line whose source location was turned into a Markdown link', () => {
   const source = '[[raft.rs:12](http://raft.rs:12/)]';
   const line = `[2024/05/02 09:00:00.000 +00:00] [INFO] ${source} ["became leader at term 7"] [term=7] [raft_id=5] [region_id=2]\n`;
   expect(leadersAndViolations(importTexts(line))).toEqual(['5 leads 7']);

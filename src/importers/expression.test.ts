@@ -24,8 +24,8 @@ const LINES = `17:44:19.100 [node-1] starting
 `;
 const SOURCE = String.raw`^(?<time>\S+)|\[(?<node>[\w-]+)\]|term (?<term>\d+)|(?:became|now) (?<role>\w+)|(?<message>\w+) (?:=> (?<to>\S+)|<= (?<from>\S+))`;
 
-describe('an expression of the user’s own', () => {
-  it('finds its groups in any order, and their matches are shown and checked like any format', () => {
+describe('a custom regular expression', () => {
+  it('matches named groups in any order, and yields roles, messages and check results', () => {
     const trace = readWith(SOURCE, LINES);
     expect(trace.files).toMatchObject([{ format: 'expression', told: 5, clock: 'day', resolution: 1 }]);
     expect(describeSpans(trace, 'node-1')).toEqual(['candidate 2 @2', 'leader 2 @5']);
@@ -33,20 +33,20 @@ describe('an expression of the user’s own', () => {
     expect(checkResults(trace)['electionSafety']).toMatchObject([{ kind: 'twoLeaders', term: 2 }]);
   });
 
-  it('may leave the node out where each file is of one, and be written for Python', () => {
+  it('may omit the node group if each file is one node, and may use Python’s group syntax', () => {
     const trace = readWith(String.raw`(?P<role>leader|follower) (?P<term>\d+)`, 'leader 1\n', 'follower 1\nleader 2\n');
     expect(trace.lanes.map(({ label }) => label)).toEqual(['a', 'b']);
     expect(checkResults(trace)['electionSafety']).toBe(2);
   });
 
-  it('doesn’t make anybody lead a term when only its number is logged', () => {
+  it('doesn’t carry the leader role into a new term if a line has only the term', () => {
     const trace = readWith(String.raw`(?<node>S\d)|(?<role>leader)|term (?<term>\d+)`, 'S1 leader, term 1\nS1 term 2\n');
     expect(describeSpans(trace, 'S1')).toEqual(['leader 1 @1', 'null 2 @2']);
   });
 
-  it('that finds nothing leaves the file out, and says so', () => {
+  it('gives a warning if it matches nothing, and no events for empty matches', () => {
     expect(readWith(SOURCE, 'dear diary\n').warnings).toMatchObject([{ kind: 'nothingTold' }]);
-    // It matches everywhere, but never anything.
+    // This matches only the empty string, at every position.
     expect(readWith('(?<term>\\d*)', 'dear diary\n').events).toHaveLength(0);
   });
 

@@ -21,12 +21,12 @@ function periodsOf(nodes: string, ...lines: readonly object[]): Record<string, s
 
 const cut = (t: number, links: Record<string, string>) => Object.entries(links).map(([n, others]) => ({ t, n, cut: Array.from(others) }));
 
-it('finds a node down from its stop to its next start, whatever is said about its links', () => {
+it('marks a node as down from its stop to its next start, regardless of its links', () => {
   const lines = [{ t: 1, n: 'a', stop: true }, ...cut(2, { a: '' }), { t: 3, n: 'a', start: true }, { t: 4, n: 'a', stop: true }];
   expect(periodsOf('abc', ...lines)).toEqual({ a: ['down 1–3', 'down 4–'] });
 });
 
-it('calls only the minority partitioned, and takes the lines of one change together', () => {
+it('marks only the minority as partitioned, and merges the lines of one network change', () => {
   const lines = [...cut(1, { c: 'ab', d: 'ab', e: 'ab', a: 'cde', b: 'cde' }), ...cut(2, { a: '', b: '', c: '', d: '', e: '' })];
   expect(periodsOf('abcde', ...lines)).toEqual({ a: ['partitioned 1–2'], b: ['partitioned 1–2'] });
 });
@@ -39,7 +39,7 @@ it('names a cut link between two nodes that still have a majority', () => {
   expect(periodsOf('abc', ...cut(1, { a: 'b' }))).toEqual({ a: ['linksCut b 1–'], b: ['linksCut a 1–'] });
 });
 
-it('doesn’t take nodes that are down for a partition, and forgets the cuts of a stopped node', () => {
+it('doesn’t mistake stopped nodes for a partition, and clears the cut links of a stopped node', () => {
   const stops = ['b', 'c'].map((n) => ({ t: 1, n, stop: true }));
   const restart = [{ t: 2, n: 'b', start: true }, ...cut(2, { a: 'c' })];
   expect(periodsOf('abc', ...cut(1, { a: 'bc', b: 'a' }), ...stops, ...restart)).toEqual({ b: ['down 1–2'], c: ['down 1–'] });

@@ -4,7 +4,7 @@ import { nodeStatesAfter, checkResults, describeMessages, importSamples, describ
 const etcdText = importSamples('etcd-text/n1.log', 'etcd-text/n2.log', 'etcd-text/n3.log');
 
 describe('three members of an etcd cluster, as text', () => {
-  it('has lanes with roles and terms, and a life that ends where its process last wrote', () => {
+  it('have lanes with roles and terms, and process lifetimes that end at the last line logged', () => {
     expect(etcdText.files.map(({ format, lineStarts, told }) => [format, lineStarts.length - 1, told])).toEqual([
       ['etcd', 220, 58],
       ['etcd', 129, 24],
@@ -34,7 +34,7 @@ describe('three members of an etcd cluster, as text', () => {
     expect(etcdText.warnings).toEqual([]);
   });
 
-  it('knows which line answers which, and leaves open what nobody wrote', () => {
+  it('have sent votes paired with their receipt, or left unpaired if none was logged', () => {
     expect(describeMessages(etcdText, 'RequestVoteReply')).toEqual([
       'n3.log:64 → n1.log:67',
       'n2.log:64 → –',
@@ -42,11 +42,11 @@ describe('three members of an etcd cluster, as text', () => {
       'n3.log:120 → n1.log:163',
       'n2.log:97 → –',
     ]);
-    // A receive stands after its send, though whole seconds don't tell.
+    // A receive is ordered after its send, even though whole-second timestamps can't show that.
     for (const { sent, received } of etcdText.messages) if (sent !== null && received !== null) expect(received).toBeGreaterThan(sent);
   });
 
-  it('is asked what it can tell', () => {
+  it('pass the five checks that their logs have data for', () => {
     expect(checkResults(etcdText)).toEqual({
       electionSafety: 3,
       oneVote: 11,
@@ -56,7 +56,7 @@ describe('three members of an etcd cluster, as text', () => {
     });
   });
 
-  it('knows of a log only what lines name', () => {
+  it('have a reconstructed state with only the entry terms that were logged', () => {
     const at = etcdText.events.findIndex(({ file, line }) => file === 0 && line === 163);
     const n1 = nodeStatesAfter(etcdText, at + 1)[etcdText.events.get(at)?.lane ?? -1];
     expect([n1?.role, n1?.term, n1?.vote, n1?.commit, n1?.log.last]).toEqual(['candidate', 4, 'bdae9bbc11dd390d', 8, 12]);
@@ -68,7 +68,7 @@ describe('three members of an etcd cluster, as text', () => {
   });
 });
 
-it('reads zap’s JSON alike', () => {
+it('reads etcd logs in zap’s JSON format', () => {
   const trace = importSamples('etcd-zap/n1.log', 'etcd-zap/n2.log', 'etcd-zap/n3.log');
   expect(trace.lanes.map(({ label }) => label).toSorted()).toEqual(['n1', 'n2', 'n3']);
   expect(checkResults(trace)).toEqual({
@@ -81,7 +81,7 @@ it('reads zap’s JSON alike', () => {
   expect(trace.files.map(({ resolution }) => resolution)).toEqual([1, 1, 1]);
 });
 
-it('reads etcd’s trace for TLA+, logs and all', () => {
+it('reads etcd’s TLA+ trace, including the terms of log entries', () => {
   const trace = importSamples('etcdTla.ndjson');
   expect(describeSpans(trace, '2')).toEqual(['follower 0 @10', 'follower 1 @13', 'candidate 2 @76', 'leader 2 @102']);
   const known = nodeStatesAfter(trace, trace.events.length);
@@ -92,14 +92,14 @@ it('reads etcd’s trace for TLA+, logs and all', () => {
   expect(trace.messages.filter(({ sent }) => sent === null)).toEqual([]);
 });
 
-it('reads hashicorp/raft, one node a file', () => {
+it('reads hashicorp/raft logs with one file per node', () => {
   const trace = importSamples('hashicorp/server1.log', 'hashicorp/server2.log', 'hashicorp/server3.log');
   expect(describeSpans(trace, 'server3')).toEqual(['null null @1', 'follower null @2', 'candidate 3 @6', 'follower null @11']);
   expect(describeSpans(trace, 'server1').slice(2, 5)).toEqual(['candidate 2 @4', 'leader 2 @9', 'follower null @38']);
   expect(checkResults(trace)).toEqual({ electionSafety: 3, oneVote: 13, monotoneTerm: 27 });
 });
 
-it('reads the lab’s pretty print, each test a cluster of its own', () => {
+it('reads the lab’s pretty-printed log, with each test as a separate cluster', () => {
   const trace = importSamples('lab.log');
   expect(trace.clusters.map(({ title, passed }) => [title, passed])).toEqual([
     ['1. election after network failure', true],
@@ -109,7 +109,7 @@ it('reads the lab’s pretty print, each test a cluster of its own', () => {
   expect(checkResults(trace)).toEqual({ electionSafety: 3, oneVote: 4, monotoneTerm: 12 });
 });
 
-it('finds the smallest part of a Jepsen history that can’t be explained', () => {
+it('finds the smallest non-linearizable part of a Jepsen history', () => {
   const trace = importSamples('jepsen.log');
   expect(trace.operations).toHaveLength(79);
   const verdict = verdictOf(trace, 'linearizability');

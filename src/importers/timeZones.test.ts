@@ -21,7 +21,7 @@ it.each<[string, string, string, ...string[]]>([
   ['the other files', '10:00:00', '10:00:05', WON, plain('2026-06-01 12:00:05')],
   ['no line, where it is plainly UTC', '10:00:00', '10:30:00', WON + plain('2026-06-01 10:00:01') + plain('2026-06-01 10:30:00')],
   ['no other file, where it is plainly UTC', '10:00:00', '10:00:05', WON, plain('2026-06-01 10:00:05')],
-])('a stamp without a zone takes that of %s', (_, from, until, ...texts) => {
+])('a timestamp without a time zone takes it from %s', (_, from, until, ...texts) => {
   expect(span(...texts)).toEqual([`2026-06-01T${from}`, `2026-06-01T${until}`]);
 });
 

@@ -73,7 +73,7 @@ describe('Leader Completeness', () => {
     expect(found('leaderCompleteness', later, lines(first))).toMatchObject([{ term: 2, index: 2 }]);
   });
 
-  it('asks nothing of an earlier leader whose lines come later, nor of unknown terms', () => {
+  it('is not violated by an earlier leader that is logged later, and has no verdict for unknown terms', () => {
     expect(
       violated(lines({ n: 'S2', role: 'leader', term: 2, log: [2, 2], commit: 2 }, { n: 'S1', role: 'leader', term: 1, log: [1] })),
     ).toEqual([]);
@@ -81,7 +81,7 @@ describe('Leader Completeness', () => {
     expect(found('leaderCompleteness', lines(first, { n: 'S2', role: 'leader', term: 2, log: [1, 1, 2] }))).toBe(1);
   });
 
-  it('is checked in etcd’s log, from what a member loaded and what the winner stood with', () => {
+  it('is checked in etcd logs, from a member’s state at startup and the winner’s vote request', () => {
     const line = (second: number, text: string): string => `raft2026/11/27 17:44:${second} INFO: ${text}\n`;
     const loaded = line(10, 'newRaft a1 [peers: [], term: 3, commit: 9, applied: 0, lastindex: 9, lastterm: 3]');
     const wins = (end: string): string =>
@@ -115,11 +115,11 @@ describe('a node whose term lags behind its commit index', () => {
     ['a later leader’s heartbeat', request('AppendEntries') + commits('S3')],
     ['a commit index that was passed on', request('AppendEntries') + request('AppendEntries', 'S3', 'S5', 1) + commits('S5')],
     ['a restart that lost the term', lines({ n: 'S3', term: 3 }, { n: 'S3', start: true, term: 0, log: [null], commit: 1 })],
-  ] as const)('proves nothing against others after %s', ([, text]) => {
+  ] as const)('causes no false violation after %s', ([, text]) => {
     expect(violated(before + text)).toEqual([]);
   });
 
-  it('is believed if nothing shows that it lags', () => {
+  it('has its reported term trusted if nothing shows that it lags', () => {
     expect(violated(before + request('RequestVote') + commits('S3'))).toEqual(['leaderCompleteness', 'truncationSafety']);
   });
 
@@ -149,7 +149,7 @@ describe('Truncation Safety', () => {
   });
 });
 
-it('Leader Append-Only is broken only within one term of leading', () => {
+it('Leader Append-Only is violated only if a leader removes entries within its own term', () => {
   const leader = { n: 'S1', role: 'leader', term: 2, log: [1, 2] };
   expect(found('leaderAppendOnly', lines(leader, { n: 'S1', log: [1] }))).toMatchObject([{ term: 2, index: 2 }]);
   expect(found('leaderAppendOnly', lines(leader, { n: 'S1', log: [null, 2, 2] }))).toBe(1);
@@ -187,7 +187,7 @@ describe('etcd’s trace for TLA+', () => {
     expect(found('stateMachineSafety', leads('1', 2, 1) + leads('2', 3, 2) + answer(true))).toMatchObject([{ index: 2, terms: [3, 2] }]);
   });
 
-  it('takes no time for the length of a log, and knows no terms from before its first line', () => {
+  it('handles huge log lengths, and reports no violation for entries from before its first line', () => {
     const text = event('Ready', '1', 'Leader', [5, 2 ** 40, 2 ** 40]) + event('Ready', '2', 'Leader', [6, 2 ** 40, 2 ** 40]);
     expect(violated(text + event('Commit', '2', 'Leader', [6, 2 ** 50, 2 ** 50]))).toEqual([]);
   });

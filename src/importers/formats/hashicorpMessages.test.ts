@@ -14,7 +14,7 @@ it.each(forms)('reads the election in %s', (name, text) => {
   expect(new Date(why[0]?.until ?? 0).toJSON()).toContain('-06-01T12:00:00');
 });
 
-it('takes no other program for hashicorp/raft because of a similar phrase', () => {
+it('doesn’t detect another program’s log as hashicorp/raft because of a similar phrase', () => {
   const lines = ['2026/06/01 12:00:00 game: election won by a landslide', '2026/06/01 12:00:01 lock: entering leader state now'];
   expect(importTexts(lines.join('\n')).files[0]?.format).toBeNull();
 });

@@ -69,7 +69,7 @@ describe.each(Object.entries(layouts))('a history as %s', (_, write) => {
   });
 });
 
-it('puts only a history that is on one line on lines of their own', () => {
+it('detects a single-line history and splits it into one operation per line', () => {
   const all = maps(done('write', '"} {"'));
   expect([all.join(' '), all.join('\n')].map(isHistoryOnOneLine)).toEqual([true, false]);
   expect(splitHistoryIntoLines(all.join(' '))).toEqual(all);
@@ -100,13 +100,13 @@ describe('values', () => {
     expect(result(done('write', '9007199254740993'), done('read', 'nil', '9007199254740992'))).toBe('violated');
   });
 
-  it('get no verdict where an answer isn’t its request’s, or nothing succeeds', () => {
+  it('get no verdict if a response doesn’t match its request, or no operation succeeds', () => {
     expect(result(done('write', '1', '2'), done('read', 'nil', '2'))).toBe('unasked');
     expect(result(done('read', '[0 nil]', '[1 nil]'))).toBe('unasked');
     expect(result([[0, 'invoke', 'write', '1']])).toBe('unasked');
   });
 
-  it('are read of clients that have keywords as names', () => {
+  it('are checked when process IDs are keywords', () => {
     expect(verdict(':a :invoke :write 1\n:a :ok :write 1\n:b :invoke :read nil\n:b :ok :read nil\n')?.result).toBe('violated');
   });
 });
@@ -114,13 +114,13 @@ describe('values', () => {
 describe('an initial value', () => {
   const reads = (value: string): Entry[] => done('read', 'nil', value);
 
-  it('is accepted, and named', () => {
+  it('is accepted and reported in the verdict', () => {
     const history = [...reads('0'), ...done('cas', '[0 1]'), ...done('write', '0'), ...reads('0')];
     expect(verdict(maps(history).join('\n'))).toMatchObject({ result: 'holds', initial: [{ key: '', value: '0' }] });
     expect(result(done('cas', '[7 1]'), reads('1'))).toBe('holds');
   });
 
-  it('excuses no stale, invented or future read', () => {
+  it('doesn’t hide a read of a stale, never written or not yet written value', () => {
     expect(result(reads('0'), done('write', '1'), reads('0'))).toBe('violated');
     expect(result(done('write', '1'), reads('7'))).toBe('violated');
     expect(result(reads('0'), reads('7'))).toBe('violated');
@@ -147,11 +147,11 @@ describe('an operation that can’t be read', () => {
     expect(verdict([write, written, ...rest, broken].join('\n'))?.result).toBe('violated');
   });
 
-  it.each(['1 :invoke :write [2', '1 :inv', '1 :invoke :read nil 1 :ok :read 7', write])('does so among lines of text: %s', (broken) => {
+  it.each(['1 :invoke :write [2', '1 :inv', '1 :invoke :read nil 1 :ok :read 7', write])('leaves a text log undecided: %s', (broken) => {
     expect(verdict(`0 :invoke :write 1\n0 :ok :write 1\n${broken}\n`)?.result).toBe('undecided');
   });
 
-  it('isn’t seen in the analysis that ends a test’s log', () => {
+  it('isn’t reported for the analysis at the end of a Jepsen log', () => {
     expect(
       verdict(`0 :invoke :write 1\n0 :ok :write 1\n0 :invoke :read nil\n0 :ok :read 1\n{:valid? true,\n :op\n ${written}}\n`)?.result,
     ).toBe('holds');

@@ -57,12 +57,12 @@ it('names every cause that fits a failed connection', () => {
 it.each([
   [`${stamp(11)} Terminating process due to signal SIGTERM (org.apache.kafka.common.utils.LoggingSignalHandler)\n`, true],
   ['', false],
-])('is certain of a wanted stop only with the signal: %#', (signal, certain) => {
+])('reports an intentional shutdown as certain only if SIGTERM was logged: %#', (signal, certain) => {
   const old = wins(1, 0, 4) + signal + line(1, 11.9, 'Beginning graceful shutdown') + move(1, 11.95, RESIGNED, leader(1, 4));
   expect(changesOf(old, successor())).toMatchObject([{ from: 'n1', to: 'n2', cause: 'stopped', certain, wanted: certain }]);
 });
 
-it('rules out no crash if the log may not show a restart', () => {
+it('doesn’t rule out a crash if the log may not show a restart', () => {
   const old = `${wins(1, 0, 4)}${stamp(29)} Loading logs\n${line(1, 30, `Completed transition to ${RESIGNED}`)}`;
   expect(changesOf(old, successor())).toMatchObject([{ wasnt: [], rivals: ['stalled', 'ended'] }]);
 });
@@ -73,12 +73,12 @@ it('reports a lost majority', () => {
   expect(change?.went.map(({ kind }) => kind)).toContain('quorumLost');
 });
 
-it('takes the return from a failed pre-vote for no sign of the leader', () => {
+it('doesn’t treat the return to follower after a failed pre-vote as evidence of a leader', () => {
   const text = move(2, 0, OF_1, unattached(4)) + move(2, 12, PROSPECTIVE, OF_1) + move(2, 13, OF_1, PROSPECTIVE);
   expect(changesOf(text)).toMatchObject([{ from: '1', to: null }]);
 });
 
-it('counts no broker as a member', () => {
+it('doesn’t count a non-voting broker as a member', () => {
   const { why } = importTexts(wins(1, 0, 4), successor(), move(7, 1, OF_1, unattached(4)) + line(7, 5, 'Beginning graceful shutdown'));
   expect(why[0]?.members.map(({ ids }) => ids[0])).toEqual(['1', '2', '3']);
 });
@@ -90,7 +90,7 @@ it('reads the leaders from the controller’s lines alone', () => {
   expect(changesOf(text.join(''))).toMatchObject([{ from: '1', to: '2', term: 5 }]);
 });
 
-it('warns of a transition that breaks off in its epoch', () => {
+it('warns about a transition line that is truncated in its epoch', () => {
   const text = `${stamp(0)} [RaftManager id=1] Completed transition to Leader(localId=1, epoch=4\n`;
   expect(importTexts(text + successor()).warnings).toMatchObject([{ kind: 'halfLine', line: 1 }]);
 });

@@ -35,7 +35,7 @@ it('withholds the verdicts that a system’s logs can’t support', () => {
   expect(found(fallen, excerptOf('kafka'))).not.toContain('termFell');
 });
 
-it('takes no earlier term for that of a win in a filtered log', () => {
+it('leaves the term of an election win unknown if its line was filtered out, instead of using an earlier term', () => {
   expect(found(excerptOf('keeper').replace(/.*VOTE INIT.*\n/, ''))).toEqual(['n1 leads null']);
 });
 
@@ -71,16 +71,16 @@ describe('RabbitMQ', () => {
     expect(importTexts(text).why[0]?.changes).toEqual([]);
   });
 
-  it('takes no dead leader for that of the next term', () => {
+  it('doesn’t report a dead leader as the leader of the next term', () => {
     const lost = queue(20, 'Leader monitor down with noconnection, setting election timeout');
     expect(found(follows(10, 'a', 4) + lost + follows(20, 'a', 5))).toEqual(['rabbit@a leads 4']);
   });
 
-  it('believes the winner rather than a follower', () => {
+  it('trusts the winner’s log over a follower that names another leader', () => {
     expect(found(line(10, ' node           : rabbit@a') + wins(11, 5), follows(11, 'b', 5))).toEqual(['rabbit@a leads 5']);
   });
 
-  it('identifies a log by the election that it won, and says so', () => {
+  it('infers a log’s node from the election that it won, with a warning', () => {
     const trace = importTexts(wins(10, 4), follows(10, 'mq-a.local', 4));
     expect([leadersAndViolations(trace), trace.warnings]).toMatchObject([
       ['rabbit@mq-a.local leads 4'],
@@ -95,7 +95,7 @@ describe('RabbitMQ', () => {
   });
 });
 
-it('ends the lead of a NATS stream’s leader that has no quorum', () => {
+it('reports a lost leader when a NATS stream has no quorum', () => {
   const { why } = importTexts(
     "[7] 2026/06/01 12:00:00.000000 [INF] JetStream cluster new stream leader for 'A > orders'\n" +
       "[7] 2026/06/01 12:09:00.000000 [WRN] JetStream cluster stream 'A > orders' has NO quorum, stalled\n",

@@ -13,7 +13,7 @@ it.each([0, 1, 8, 15, 20])('keeps the evidence of a log that lacks its first %i 
   expect(change?.at).toBe(Date.UTC(2026, 5, 1, 12, 0, 1));
 });
 
-it('takes one unreachable peer for a cluster of two only if the log begins before the step-down', () => {
+it('infers a two-node cluster from one unreachable peer only if the log begins before the step-down', () => {
   const mayHaveMoreNodes = (text: string) => importTexts(text).why[0]?.coverage.hasUnnamed;
   expect(mayHaveMoreNodes(STEP_DOWN)).toBe(true);
   expect(mayHaveMoreNodes(`2026/06/01 11:59:00 [INFO] agent: Synced node info\n${STEP_DOWN}`)).toBe(false);

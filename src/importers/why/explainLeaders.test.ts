@@ -68,7 +68,7 @@ const stands = (...terms: readonly number[]): string[] =>
     `${term} raft: A [logterm: 1, index: 3] sent MsgVote request to B at term ${term}`,
   ]);
 
-describe('what it wasn’t', () => {
+describe('ruling out a cause', () => {
   const isRuledOut = (kind: string, ...logs: readonly (readonly string[])[]): boolean => {
     const [change] = changesOf(importTexts(...logs.map((lines) => etcd(...lines))));
     return change?.wasnt.some((each) => each.kind === kind) ?? expect.unreachable();
@@ -95,13 +95,13 @@ describe('what it wasn’t', () => {
       [...STANDS, fails(100.5, 'B', 'i/o timeout')],
       [...WINS, fails(100.5, 'A', 'i/o timeout')],
     ],
-    ['steps down and stands, as it also does after a standstill', false, STANDS, WINS],
-  ])('a standstill, if the leader %s: %s', (_, expected, ...logs) => {
+    ['steps down and campaigns, as it also does after a stall', false, STANDS, WINS],
+  ])('a stall, if the leader %s: %s', (_, expected, ...logs) => {
     expect(isRuledOut('notStalled', ...logs)).toBe(expected);
   });
 });
 
-describe('what the lines don’t cover', () => {
+describe('incomplete logs', () => {
   const changeOf = (...logs: readonly (readonly string[])[]) => changesOf(importTexts(...logs.map((lines) => etcd(...lines)))).at(-1);
   const kindsOf = (...logs: readonly (readonly string[])[]): string[] => {
     const { went = [], wasnt = [] } = changeOf(...logs) ?? {};
@@ -140,14 +140,14 @@ describe('what the lines don’t cover', () => {
     expect(changeOf(...logs)?.withoutLeaderMs).toEqual(expected);
   });
 
-  it('has no step-down and excludes no crash if the old leader’s log begins after the loss', () => {
+  it('reports no step-down and doesn’t rule out a crash if the old leader’s log begins after the loss', () => {
     const late = ['100.5 embed: ready to serve client requests', '101 raft: A became follower at term 6'];
     expect(kindsOf(late, [FOLLOWS, ...WINS])).toEqual(['led', 'missed', 'elected']);
     expect(kindsOf([ORDINARY, ...late], [FOLLOWS, ...WINS])).toEqual(expect.arrayContaining(['gaveUp', 'notEnded']));
   });
 });
 
-describe('kinds of loss', () => {
+describe('the cause of a leader loss', () => {
   it.each<[string, string, ...string[][]]>([
     ['a long sync during which the process wrote', 'disk', [...WAKES, SYNC, LATE, MEANWHILE], WINS],
     ['a long sync in silence', 'disk?', [...WAKES, SYNC, LATE], WINS],
@@ -264,12 +264,12 @@ describe('kinds of loss', () => {
     expect(causesOf(importTexts(...logs.map((lines) => etcd(...lines))))).toBe(expected);
   });
 
-  it('counts a stuck leader’s gap from its last heartbeat', () => {
+  it('measures the time without a leader from a stalled leader’s last heartbeat', () => {
     expect(changesOf(importTexts(etcd(...WAKES, LATE), etcd(...WINS)))[0]?.withoutLeaderMs).toEqual([1110, 1210]);
     expect(changesOf(importTexts(etcd(...WAKES, LATE)))[0]?.withoutLeaderMs).toEqual([0, 4200]);
   });
 
-  it('leaves room for a leader that a cut-off member never heard of', () => {
+  it('allows for a leader that a partitioned member never saw when bounding the time without one', () => {
     const back = ['160 raft: A became candidate at term 40', '160.01 raft: A became leader at term 40'];
     const alone = etcd(...STEPS_DOWN, fails(104, 'B', 'i/o timeout'), fails(104, 'C', 'i/o timeout'), ...back);
     expect(changesOf(importTexts(alone))).toMatchObject([{ to: 'n1', withoutLeaderMs: [0, 61_010] }]);
@@ -280,18 +280,18 @@ describe('kinds of loss', () => {
     expect(importTexts(text, text).why).toMatchObject([{ members: [{ hasLog: true }], changes: [{ cause: 'disk' }] }]);
   });
 
-  it('says how close it was, also from a log without roles', () => {
+  it('reports a late heartbeat as a close call, even in a log without roles', () => {
     const [report] = importTexts(etcd(LATE.replace('4s', '450ms'), '104 etcdserver: leaderelection lost')).why;
     expect(report).toMatchObject({ changes: [], closeCalls: [{ ms: 650 }], firstLeader: null });
     expect(report?.remarks.map(({ kind }) => kind)).toEqual(['led', 'notRaft']);
   });
 
-  it('puts a loss before wanted changes', () => {
+  it('lists an unplanned leader loss before intentional changes', () => {
     const changes = changesOf(importSamples('etcd-text/n1.log', 'etcd-text/n2.log', 'etcd-text/n3.log'));
     expect(groupChangesByCause(changes.toReversed()).map(([first]) => first?.cause)).toEqual(['ended', 'moved', 'stopped']);
   });
 
-  it('answers for each region of TiKV', () => {
+  it('reports leader changes for each TiKV region', () => {
     const region = (id: number, ...lines: readonly string[]): string =>
       stamped(
         lines,

@@ -59,7 +59,7 @@ it.each<[string, string[], ...string[][]]>([
     [...follows('B'), '30 rafthttp: peer A became active'],
   ],
   ['removed', ['n2 removed 10-60'], [...LEADS, '10 etcdserver/membership: removed member B from cluster 1', later(60)], follows('B')],
-])('a member that is %s', (_, expected, ...logs) => {
+])('infers the absences of a member that is %s', (_, expected, ...logs) => {
   expect(absencesOf(reportOf(...logs))).toEqual(expected);
 });
 
@@ -84,7 +84,7 @@ it('names all three missing members of five, and blames the last', () => {
   ]);
 });
 
-it('takes a prober’s report of a clock difference after a freeze for no such difference', () => {
+it('ignores a clock drift warning that follows a member’s freeze', () => {
   const drift = '31 rafthttp: the clock difference against peer B is too high [20s > 1s]';
   const woke = [...follows('B'), '30 rafthttp: peer A became active'];
   expect(reportOf([...LEADS, fails(10, 'B', 'i/o timeout'), drift], woke).clocksApartMs).toBeNull();

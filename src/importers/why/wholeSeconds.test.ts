@@ -24,7 +24,7 @@ function failover(refusedAt: number, setting = 'election = 1000ms'): LeaderChang
   return assertDefined(why[0]?.changes[0], 'a change');
 }
 
-it('counts the time that the successor’s timer must have run', () => {
+it('uses the successor’s election timeout to bound the time without a leader', () => {
   expect(failover(41.9).withoutLeaderMs).toEqual([600, 1100]);
 });
 

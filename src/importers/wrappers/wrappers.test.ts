@@ -22,23 +22,23 @@ const programs = {
 
 const told = (text: string): unknown[] => importTexts(text).events.map(({ time, kind, reported }) => [time, kind, reported]);
 
-describe.each(sampleForTestTier(Object.entries(programs), 1))('a story in %s', (_, lines) => {
+describe.each(sampleForTestTier(Object.entries(programs), 1))('a sample log in the %s format', (_, lines) => {
   const plain = told(`${lines.join('\n')}\n`);
 
-  it('has its leader at its time, also with the newest line first', () => {
+  it('has the election at the right time, also with the newest line first', () => {
     expect(plain).toHaveLength(5);
     expect(plain[3]).toEqual([Date.parse('2026-11-27T17:44:46.335Z'), 'role', { role: 'leader', term: 2 }]);
     expect(told(`${lines.toReversed().join('\n')}\n`)).toEqual(plain);
   });
 
-  it.each(Object.entries(logWrappers))('is the same: %s', (_name, save) => {
+  it.each(Object.entries(logWrappers))('gives the same events when wrapped: %s', (_name, save) => {
     const text = save(lines);
     expect(told(text)).toEqual(plain);
     expect(importTexts(text).lanes.map(({ label }) => label === 'cp-0')).toEqual([text.includes('cp-0')]);
   });
 });
 
-it('joins broken lines below a longer remark', () => {
+it('rejoins hard-wrapped lines that follow a longer, unrelated line', () => {
   expect(told(`${'look here '.repeat(30)}\n${logWrappers['broken at 80 columns']?.(sampleLogLines)}`)).toEqual(
     told(sampleLogLines.join('\n')),
   );
@@ -47,7 +47,7 @@ it('joins broken lines below a longer remark', () => {
 const bare = formatSampleLog((_, message) => message);
 
 it.each(['journal json', 'rsyslog', 'RFC 5424', 'Kibana’s CSV', 'CloudWatch’s CSV', 'CRI'])(
-  'a line without a time has that of %s',
+  'a line without a timestamp gets it from the %s wrapper',
   (name) => {
     expect(told(logWrappers[name]?.(bare) ?? '')).toEqual(told(sampleLogLines.join('\n')));
   },
@@ -77,7 +77,7 @@ it.each(
       (clock, line) => `Fri 2026-11-27 ${clock}000 UTC [s=1;i=2]\n    _HOSTNAME=cp-0\n    MESSAGE=${line}`,
     ).join('\n'),
   }),
-)('the records of %s become lines', (_, document) => {
+)('splits an export from %s into log lines', (_, document) => {
   const text = splitExportIntoRecords(document).join('\n');
   expect(looksLikeLogExport(document)).toBe(true);
   expect(told(text)).toEqual(told(sampleLogLines.join('\n')));

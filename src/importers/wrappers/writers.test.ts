@@ -37,17 +37,17 @@ it.each([
   ['the same in the journal’s JSON', 'h[101]', saved(({ n, line }) => ({ _HOSTNAME: 'h', _PID: `10${n}`, MESSAGE: line }))],
   ['aws logs --output text', 'v1', saved(({ n, iso, line }) => `EVENTS\t3${n}\t${Date.parse(iso)}\tv${n}\t${line}\t${Date.parse(iso)}`)],
   ['a Markdown table', 'v1', saved(({ n, iso, line }) => `| ${iso} | v${n} | ${line} |`, '| time | host | message |\n|---|---|---|\n')],
-])('tells the writers apart in %s', (_, label, text) => {
+])('attributes lines to their nodes in %s', (_, label, text) => {
   const trace = importTexts(looksLikeLogExport(text) ? `${splitExportIntoRecords(text).join('\n')}\n` : text);
   expect(apart).toHaveProperty('oneVote');
   expect([checkResults(trace), trace.lanes[0]?.label, trace.warnings]).toEqual([apart, label, []]);
 });
 
-it('takes one process after another for a restart', () => {
+it('treats consecutive process IDs on one host as a single node', () => {
   const lines = story.filter(({ n }) => n === 1).map(({ line }, i) => `Nov 27 17:44:40 h vault[10${i}]: ${line}\n`);
   expect(importTexts(lines.join('')).lanes.map(({ label }) => label)).toEqual(['h']);
 });
 
-it('says so where nothing tells them apart', () => {
+it('warns if lines can’t be attributed to a node', () => {
   expect(importTexts(saved(({ line }) => line)).warnings).toMatchObject([{ kind: 'writerUnknown', line: 7, count: 6 }]);
 });
