@@ -22,13 +22,13 @@ const operation = (number: number, attempts = 1): ClientOperation => ({
 const all = Array.from({ length: MAX_RECENT_CLIENT_OPERATIONS + 3 }, (_, i) => operation(i + 1));
 
 describe('operations that are sent to the page', () => {
-  it('are the newest, with their place among all', () => {
+  it('are limited to the newest, with the index of the first one', () => {
     const held = newestClientOperations(all);
     expect([held.first, held.list.length]).toEqual([3, MAX_RECENT_CLIENT_OPERATIONS]);
     expect(held.list.at(-1)?.number).toBe(MAX_RECENT_CLIENT_OPERATIONS + 3);
   });
 
-  it('are sent once: afterwards only what changed, and what is new', () => {
+  it('are included in a delta only if changed or new', () => {
     const before = newestClientOperations(all.slice(0, 5));
     const again = all.slice(0, 6);
     again[4] = operation(5, 2);
@@ -37,7 +37,7 @@ describe('operations that are sent to the page', () => {
     expect(applyClientOperationsDelta(before, delta).list).toEqual(again);
   });
 
-  it('move on with the run: the oldest are dropped without being sent again', () => {
+  it('drop the oldest at the limit, without resending the rest', () => {
     const before = newestClientOperations(all.slice(0, MAX_RECENT_CLIENT_OPERATIONS));
     const after = newestClientOperations(all);
     const delta = diffClientOperations(before, after);
@@ -45,7 +45,7 @@ describe('operations that are sent to the page', () => {
     expect(applyClientOperationsDelta(before, delta)).toEqual(after);
   });
 
-  it('go back with the cursor', () => {
+  it('are restored by a delta to an earlier or empty list', () => {
     const before = newestClientOperations(all);
     const after = newestClientOperations(all.slice(0, 2));
     expect(applyClientOperationsDelta(before, diffClientOperations(before, after))).toEqual(after);

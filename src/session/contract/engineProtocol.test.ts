@@ -8,7 +8,7 @@ import { EngineUpdateCodec } from './updateCodec.ts';
 
 const LENGTH_MS = chooseByTestTier(8000, 20_000);
 
-/** Updates of a run with trouble in it, and of going back and on. */
+/** Returns the updates of a run with random faults, followed by seeks backward and forward. */
 async function updates(snapshotThreshold: number | null): Promise<EngineUpdate[]> {
   const setup = { ...threeNodeSetup, cluster: emptyClusterSetup(5, { snapshotThreshold }) };
   const page = new TestPage();
@@ -28,7 +28,7 @@ const entriesIn = ({ events }: EngineUpdate | EncodedUpdate): number =>
   JSON.stringify(events).match(/\{"index":\d+,"term":\d+,"command":/g)?.length ?? 0;
 
 it.each(chooseByTestTier([20], [null, 20]))(
-  'updates arrive intact, and each entry travels once (snapshots after %s entries)',
+  'updates round-trip, and encoding omits over 90 percent of their log entries (snapshots after %s entries)',
   async (threshold) => {
     const [engine, page] = [new EngineUpdateCodec(), new EngineUpdateCodec()];
     let whole = 0;

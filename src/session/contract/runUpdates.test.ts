@@ -11,15 +11,15 @@ function passed(before: NodeFrame | null, after: NodeFrame): NodeFrame {
   return delta === null ? (before as NodeFrame) : applyNodeDelta(before, delta);
 }
 
-describe('what is posted of a node', () => {
+describe('a node delta', () => {
   const entries = makeEntries([1, 1, 2, 2]);
   const before = makeNodeFrame('S1', { entries, dict: new Map([['x', '1']]), sessions: new Map([['alice', session(1)]]) });
 
-  it('is nothing when nothing changed', () => {
+  it('is null when nothing changed', () => {
     expect(diffNodeFrames(before, { ...before })).toBeNull();
   });
 
-  it('is only the entries that a compacted log had not', () => {
+  it('contains only the new entries after log compaction', () => {
     const [, , third, fourth] = entries;
     const more = makeEntries([2], 4);
     const after = { ...before, snapshotIndex: 2, snapshotTerm: 1, entries: [third, fourth, ...more] as typeof entries };
@@ -27,18 +27,18 @@ describe('what is posted of a node', () => {
     expect(passed(before, after)).toEqual(after);
   });
 
-  it('clears a log that a snapshot stands for', () => {
+  it('clears a log that a snapshot covers entirely', () => {
     const after = { ...before, snapshotIndex: 4, snapshotTerm: 2, entries: [] };
     expect(passed(before, after)).toEqual(after);
   });
 
-  it('replaces a conflicting end', () => {
+  it('replaces a conflicting log suffix', () => {
     const after = { ...before, entries: [...entries.slice(0, 2), ...makeEntries([3], 2)] };
     expect(diffNodeFrames(before, after)?.log).toMatchObject({ drop: 0, keep: 2 });
     expect(passed(before, after)).toEqual(after);
   });
 
-  it('is the keys and the sessions that changed, and those that went', () => {
+  it('contains only the changed or deleted keys and the changed sessions', () => {
     const after = {
       ...before,
       dict: new Map([['y', '2']]),
@@ -53,7 +53,7 @@ describe('what is posted of a node', () => {
     expect(passed(before, after)).toEqual(after);
   });
 
-  it('is everything of a node that was not there', () => {
+  it('contains the full state of a new node', () => {
     expect(passed(null, before)).toEqual(before);
   });
 });

@@ -12,13 +12,13 @@ const vote = (id: number, to: string, term: number): Envelope => ({
   copyOf: null,
 });
 
-describe('a command about a message', () => {
-  it('means the message of the same kind on the same link, whatever its number', () => {
+describe('translating a command to another run', () => {
+  it('picks the message of the same type on the same link, regardless of its ID', () => {
     const carried = translateCommandBetweenRuns({ type: 'drop', message: 7 }, [vote(7, 'S2', 1)], [vote(3, 'S3', 1), vote(4, 'S2', 1)]);
     expect(carried).toEqual({ command: { type: 'drop', message: 4 } });
   });
 
-  it('means the one in the same place among several', () => {
+  it('picks the message at the same position if several match', () => {
     const here = [vote(1, 'S2', 1), vote(2, 'S2', 1)];
     const there = [vote(11, 'S2', 1), vote(12, 'S2', 1)];
     expect(translateCommandBetweenRuns({ type: 'deliver', message: 2 }, here, there)).toEqual({
@@ -26,19 +26,19 @@ describe('a command about a message', () => {
     });
   });
 
-  it('means the oldest where there are fewer', () => {
+  it('falls back to a matching message if the other run has fewer', () => {
     const here = [vote(1, 'S2', 1), vote(2, 'S2', 1)];
     expect(translateCommandBetweenRuns({ type: 'deliver', message: 2 }, here, [vote(11, 'S2', 1)])).toEqual({
       command: { type: 'deliver', message: 11 },
     });
   });
 
-  it('has no use where no such message is under way: another term is another message', () => {
+  it('is refused if the only similar message in flight has another term', () => {
     const carried = translateCommandBetweenRuns({ type: 'hold', message: 7 }, [vote(7, 'S2', 1)], [vote(7, 'S2', 2)]);
     expect(carried).toEqual({ refused: { kind: 'noSuchMessage', type: 'RequestVoteReply', term: 1, from: 'S1', to: 'S2' } });
   });
 
-  it('is the same command when it is about anything else', () => {
+  it('leaves a command that refers to no message unchanged', () => {
     expect(translateCommandBetweenRuns({ type: 'crash', node: 'S1' }, [], [])).toEqual({ command: { type: 'crash', node: 'S1' } });
   });
 });

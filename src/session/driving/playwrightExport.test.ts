@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import type { ScenarioDocument } from '../../trace/scenario.ts';
 import { scenarioToPlaywrightTest, stepToPlaywrightLines } from './playwrightExport.ts';
 
-it('says what was done as somebody would write it', () => {
+it('exports scenario steps as Playwright fixture calls, with comments and escaped strings', () => {
   const made = scenarioToPlaywrightTest({
     version: 1,
     name: 'S1’s "last" write',
@@ -33,12 +33,12 @@ test('S1’s "last" write', async ({ cluster }) => {
 `);
 });
 
-it('keeps nodes as they begin', () => {
+it('exports the nodes’ initial state', () => {
   const made = scenarioToPlaywrightTest({ version: 1, cluster: { nodes: [{ id: 'S1', term: 2, log: [1, 2] }, 'S2'] } });
   expect(made).toContain("open({ nodes: [{ id: 'S1', term: 2, log: [1, 2] }, 'S2'] })");
 });
 
-it('keeps steps that act between two events of one moment as a scenario, and plays it', () => {
+it('exports an exact scenario as an embedded document followed by playToEnd()', () => {
   const steps = [{ campaign: 'S1' }, { crash: 'S1' }, { runEvents: 1 }];
   const made = scenarioToPlaywrightTest({ version: 1, cluster: { nodes: ['S1'] }, exact: true, steps });
   const [, source = ''] = /open\(([^]*)\);\n {2}await cluster\.playToEnd\(\);\n {2}await expect/.exec(made) ?? [];
@@ -47,7 +47,7 @@ it('keeps steps that act between two events of one moment as a scenario, and pla
   );
 });
 
-it('has variables for names, loops for repetition and ordinary assertions', () => {
+it('exports let as a variable, repeat as a loop and expect as assertions', () => {
   const old = { who: 'old' };
   const document: ScenarioDocument = {
     version: 1,

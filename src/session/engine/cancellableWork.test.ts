@@ -10,10 +10,10 @@ import { compareTraces, MirrorHost, threeNodeSetup } from './page.testkit.ts';
 
 const endless = JSON.stringify({ version: 1, cluster: { nodes: ['S1', 'S2', 'S3'] }, steps: [{ run: 1000 }, { run: 1e9 }] });
 
-/** An engine whose clock goes on by 60 ms at each look, so that there is a pause after each piece. */
+/** An engine whose clock advances 60 ms on every read, so that it yields after each chunk of work. */
 class Desk {
   heard: WorkProgress[] = [];
-  /** Calls off the call under way at this pause, counted from 1; null: goes on to the end. */
+  /** Cancels the current call at this pause, counted from 1. With null, the call runs to completion. */
   cancelAt: number | null = null;
   pauses = 0;
   #now = 0;
@@ -43,7 +43,7 @@ class Desk {
     return this.#answer({ call: this.#call, request });
   }
 
-  /** All that is shown, made anew. */
+  /** Fetches the displayed state from the engine again. */
   async shown(): Promise<unknown> {
     const { time, eventCount } = this.engine.playedRun().setup === threeNodeSetup ? await this.#frame() : { time: -1, eventCount: -1 };
     return { time, eventCount, played: this.engine.playedRun() };
@@ -74,8 +74,8 @@ beforeEach(async () => {
   desk = await played();
 });
 
-describe('what takes long', () => {
-  it('is said, and ends with its answer', async () => {
+describe('a long-running request', () => {
+  it('reports increasing progress and returns its result', async () => {
     const run = desk.engine.playedRun();
     const answer = await desk.ask({ op: 'twin', run, setup: { ...threeNodeSetup, seed: 4 } });
     expect(answer).toMatchObject({ update: { setup: { seed: 4 } } });
@@ -85,7 +85,7 @@ describe('what takes long', () => {
     expect(shares.at(-1)).toBeGreaterThan(0.8);
   });
 
-  it('isn’t said before anybody could miss it', async () => {
+  it('reports no progress if it finishes quickly', async () => {
     await desk.ask({ op: 'seekEvent', event: 70 });
     expect(desk.pauses).toBeLessThan(3);
     expect(desk.heard).toEqual([]);
@@ -105,9 +105,9 @@ describe('what takes long', () => {
   it.each(
     sampleForTestTier(
       [
-        ['from the end of the run back', null, { op: 'seekTime', time: 40_000 }],
-        ['from the past on', { op: 'seekTime', time: 1000 }, { op: 'seekEvent', event: 7000 }],
-        ['to another branch', null, { op: 'branch', branch: 0 }],
+        ['seeking back from the end', null, { op: 'seekTime', time: 40_000 }],
+        ['seeking forward', { op: 'seekTime', time: 1000 }, { op: 'seekEvent', event: 7000 }],
+        ['switching branches', null, { op: 'branch', branch: 0 }],
         ['a second run', null, 'twin'],
       ] as const,
       2,
@@ -150,7 +150,7 @@ describe('what takes long', () => {
 });
 
 describe('a run that reaches a limit', () => {
-  it('is opened as far as it got, and says at which limit', async () => {
+  it('opens up to the step that failed, and reports the limit', async () => {
     const steps = [{ campaign: 'S1' }, ...Array.from({ length: 18 }, () => ({ duplicate: {} }))];
     const document = { version: 1, cluster: { nodes: ['S1', 'S2', 'S3'] }, network: { mode: 'manual' }, steps };
     const answer = await desk.ask({ op: 'scenario', text: JSON.stringify(document) });
@@ -164,7 +164,7 @@ describe('a run that reaches a limit', () => {
     expect('update' in end ? end.update.frame.inFlightCount : null).toBe(20_001);
   });
 
-  onlyInFullTier(it)('stands still when it is to go on, and goes on after a command that helps', async () => {
+  onlyInFullTier(it)('refuses to advance until a command brings it back under the limit', async () => {
     const steps = [{ campaign: 'S1' }, ...Array.from({ length: 18 }, () => ({ duplicate: {} }))];
     const document = { version: 1, cluster: { nodes: ['S1', 'S2', 'S3'] }, network: { latencyMs: [10, 10] }, steps };
     await desk.ask({ op: 'scenario', text: JSON.stringify(document) });

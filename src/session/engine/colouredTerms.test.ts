@@ -31,7 +31,7 @@ it('through 30 elections, the newest seven terms with a leader have a colour eac
   }
 });
 
-it('terms of prepared logs come first, by number', async () => {
+it('terms in the initial logs get the first colours, in numeric order', async () => {
   const page = new TestPage();
   await page.open();
   const { cluster } = page.state.setup;
@@ -39,7 +39,7 @@ it('terms of prepared logs come first, by number', async () => {
   expect(initialTermColorSlots({ ...cluster, nodes })).toEqual({ terms: [2, 10, 0, 0, 0, 0, 0], next: 2 });
 });
 
-it('the first of two clusters decides, and the second gets what is left for its newest leaders', () => {
+it('when merging colours, the first cluster keeps its own and the second’s newest terms get the free ones', () => {
   const both = (first: number[], second: number[]) => mergeTermColorSlots(colorTermsInOrder(first).terms, colorTermsInOrder(second).terms);
   expect(both([1, 4], [2, 4, 5])).toEqual([1, 4, 0, 0, 0, 5, 2]);
   expect(both([1, 2, 3, 4, 5, 6], [8, 9])).toEqual([1, 2, 3, 4, 5, 6, 9]);

@@ -21,7 +21,7 @@ beforeEach(async () => {
   await page.open();
 });
 
-it('the run is the same whether or not somebody asks, live and in the past', async () => {
+it('dry runs don’t change the run, whether at its end or in the past', async () => {
   const quiet = new TestPage();
   await quiet.open();
   for (let time = 100; time <= 1500; time += 100) {
@@ -37,7 +37,7 @@ it('the run is the same whether or not somebody asks, live and in the past', asy
   expect(page.state.frame.nodes).toEqual(quiet.state.frame.nodes);
 });
 
-it('tells what will happen to the message that arrives next', async () => {
+it('a dry run predicts the event for the next message to arrive', async () => {
   await page.play(1000);
   for (let next = 0; next < 20; next += 1) {
     const before = page.state.frame;
@@ -50,7 +50,7 @@ it('tells what will happen to the message that arrives next', async () => {
   }
 });
 
-it('says nothing of what can’t happen', async () => {
+it('a dry run returns null for an impossible command', async () => {
   await page.play(500);
   const foreseen = page.dryRun(
     [
@@ -62,7 +62,7 @@ it('says nothing of what can’t happen', async () => {
   expect(foreseen).toEqual([null, null]);
 });
 
-it('in the past tells of the past', async () => {
+it('a dry run after seeking back uses the state at the cursor', async () => {
   await page.play(2000);
   const leader = page.leader.id;
   page.applyUpdate(await page.engine.seekEvent(0));
@@ -70,7 +70,7 @@ it('in the past tells of the past', async () => {
   expect(told?.after).toMatchObject({ role: 'candidate', term: 1 });
 });
 
-it('sends nothing of a long log', async () => {
+it('the result of a dry run stays small with a log of 10,000 entries', async () => {
   const log = Array.from({ length: 10_000 }, (_, i) => ({ index: i + 1, term: 1, command: null }));
   const cluster = emptyClusterSetup(5);
   await page.open({

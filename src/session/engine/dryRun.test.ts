@@ -6,8 +6,8 @@ import { openScenario } from './scenarioDocuments.ts';
 import { TestPage } from './page.testkit.ts';
 import { minimalFailureReasonFormatter } from '../../scenarios/decodedScenario.ts';
 
-describe('the same moment with a rule off', () => {
-  it('commits what the rule holds back, and changes nothing of the run', async () => {
+describe('replaying an event with a bug switched on', () => {
+  it('commits the entry that the commit rule held back, and leaves the run unchanged', async () => {
     const page = new TestPage();
     const figure8 = libraryScenarios.find(({ id }) => id === 'figure-8-overwritten')?.text ?? '';
     page.applyUpdate(await openScenario(page.engine, figure8, minimalFailureReasonFormatter));
@@ -18,7 +18,7 @@ describe('the same moment with a rule off', () => {
     const other = replayEventWithBug(page.engine.history, held.id, 'commits-old-term');
     expect(other?.notes.map(({ what }) => what)).toContain('commitAdvanced');
     expect(other?.id).toBe(held.id);
-    // What has nothing to do with that rule is the same.
+    // An event that doesn't involve that rule is unaffected.
     const voted = page.state.events.find((event) => didRuleAffectEvent(event, 'logIsUpToDate'));
     expect(replayEventWithBug(page.engine.history, voted?.id ?? 0, 'commits-old-term')).toBeNull();
     page.applyUpdate(await page.engine.seekEvent(Infinity));

@@ -44,14 +44,14 @@ describe('playing', () => {
     });
   });
 
-  it('goes one event on, or to the next event of a node', async () => {
+  it('steps by one event, or to the next event of a given node', async () => {
     page.applyUpdate(await page.engine.step(null));
     expect(page.state.frame.eventCount).toBe(1);
     page.applyUpdate(await page.engine.step('S3'));
     expect(page.state.events.at(-1)?.node).toBe('S3');
   });
 
-  it('says so when nothing will happen any more', async () => {
+  it('refuses to step when no events are left', async () => {
     for (const node of ['S1', 'S2', 'S3']) {
       await page.command({ type: 'crash', node }, 0);
     }
@@ -59,7 +59,7 @@ describe('playing', () => {
   });
 });
 
-describe('going back', () => {
+describe('seeking back', () => {
   it('shows at every event exactly what was shown there live', async () => {
     const live: string[] = [];
     for (let i = 0; i < 60; i += 1) {
@@ -74,7 +74,7 @@ describe('going back', () => {
     }
   });
 
-  it('shows a time between two events, and the known future after it', async () => {
+  it('shows a time between two events, and keeps the later events', async () => {
     await page.play(2000);
     const { eventCount } = page.state.frame;
     page.applyUpdate(await page.engine.seekTime(700));
@@ -84,7 +84,7 @@ describe('going back', () => {
     expect(page.ids.at(-1)).toBe(eventCount);
   });
 
-  it('plays on from the past as it did before', async () => {
+  it('reproduces the same frame and events when played forward again', async () => {
     await page.play(3000);
     await propose('x', '1');
     await page.play(5000);
@@ -95,7 +95,7 @@ describe('going back', () => {
     expect(page.state.events).toEqual(then.events);
   });
 
-  it('finds any moment of a long run, and the same one each time', async () => {
+  it('gives the same state for the same time in a long run, with contiguous events around it', async () => {
     await page.play(60_000);
     page.applyUpdate(await page.engine.seekTime(31_000));
     const first = structuredClone(page.state.frame.nodes);
@@ -110,10 +110,10 @@ describe('going back', () => {
   });
 });
 
-describe('the end and the beginning', () => {
+describe('seeking', () => {
   const tied: RunSetup = { ...threeNodeSetup, seed: 103, network: { ...threeNodeSetup.network, latencyMs: [10, 10] } };
 
-  it('are events: what was due in their instant and never played stays unplayed', async () => {
+  it('to the end doesn’t run pending events that are due at the same time', async () => {
     await page.open(tied);
     for (let i = 0; i < 12; i += 1) page.applyUpdate(await page.engine.step(null));
     const { time, nextEventAt } = page.state.frame;
@@ -135,14 +135,14 @@ describe('the end and the beginning', () => {
     }
   });
 
-  it('of a run that begins with a command at time 0 is before that command', async () => {
+  it('to event 0 stops before a command issued at time 0', async () => {
     await page.command({ type: 'campaign', node: 'S1' }, 0);
     await page.play(50);
     page.applyUpdate(await page.engine.seekEvent(0));
     expect(page.state.frame).toMatchObject({ time: 0, eventCount: 0 });
   });
 
-  it('is the newest moment also where time had run on and somebody acted before that', async () => {
+  it('to the end stops at a command that was inserted in the idle time after the last event', async () => {
     await page.play(1000);
     const { nextEventAt, eventCount } = page.state.frame;
     const quiet = assertDefined(nextEventAt, 'an event') - 0.002;
@@ -154,7 +154,7 @@ describe('the end and the beginning', () => {
     expect([time, page.state.frame.eventCount, branches.length]).toEqual([quiet - 0.001, eventCount + 1, 1]);
   });
 
-  it('a moment after an event is shown again, as long after it as it was', async () => {
+  it('to an event with a time restores that time, without running later events', async () => {
     await page.play(1000);
     page.applyUpdate(await page.engine.seekTime(640.25));
     const { eventCount, nodes } = structuredClone(page.state.frame);
@@ -170,7 +170,7 @@ describe('the end and the beginning', () => {
   });
 });
 
-describe('commands that are given together', () => {
+describe('batched commands', () => {
   const all = (): readonly IssuedCommand[] => [
     { command: set('x', '1'), time: 900 },
     { command: { type: 'restart', node: 'S1' }, time: 900 },
@@ -184,7 +184,7 @@ describe('commands that are given together', () => {
     ['at the end of a run', 900],
     ['in its past', 400],
   ] as const) {
-    it(`make the run that they make one by one, ${when}, and each has its own refusal`, async () => {
+    it(`give the same run and refusals as commands issued one by one, ${when}`, async () => {
       const one = new TestPage();
       const reasons: (EngineRefusalReason | undefined)[] = [];
       for (const each of [one, page]) {
@@ -212,8 +212,8 @@ describe('commands that are given together', () => {
   }
 });
 
-describe('acting in the past', () => {
-  it('starts a branch, keeps the old future, and goes back to it', async () => {
+describe('a command in the past', () => {
+  it('starts a branch, and the original branch can be restored', async () => {
     await page.play(2000);
     const old = structuredClone(page.state);
     page.applyUpdate(await page.engine.seekTime(1000));
@@ -231,7 +231,7 @@ describe('acting in the past', () => {
     expect(page.state.events).toEqual(old.events);
   });
 
-  it('comes right after the event that is shown, before what else happens in the same instant', async () => {
+  it('runs right after the displayed event, before other events with the same time', async () => {
     await page.play(1000);
     const writes = page.state.events.findIndex(
       ({ persist, time }, i) => persist.length > 0 && page.state.events[i + 1]?.kind === 'disk' && page.state.events[i + 1]?.time === time,
@@ -244,7 +244,7 @@ describe('acting in the past', () => {
     expect(workers).toBe(inline);
   });
 
-  it('is no branch at the end of the run, even after looking around', async () => {
+  it('starts no branch after seeking back and then to the end again', async () => {
     await page.play(1000);
     page.applyUpdate(await page.engine.seekTime(200));
     page.applyUpdate(await page.engine.seekTime(1000));
@@ -252,13 +252,13 @@ describe('acting in the past', () => {
     expect(page.state.frame.branches).toHaveLength(1);
   });
 
-  it('later than what is shown is looked at on a copy first: when it is refused, nothing was played', async () => {
+  it('doesn’t advance the run if it is scheduled after the cursor and refused', async () => {
     await page.play(2000);
     const sends = page.state.events.findLast(({ sent }) => sent.length > 0);
     const { id, sent } = assertDefined(sends, 'an event that sends');
     const message = sent[0]?.id ?? 0;
     for (const look of [() => page.engine.seekEvent(id), () => page.engine.advance(0, Infinity)]) {
-      // First a moment of the past, then the same with its nodes on the host.
+      // First at a past moment, then at the same moment with its nodes running on the host.
       page.applyUpdate(await look());
       const { eventCount, time } = page.state.frame;
       expect((await page.command({ type: 'drop', message }, time + 100)).refusals).toEqual([
@@ -268,7 +268,7 @@ describe('acting in the past', () => {
     }
   });
 
-  it('is refused with a sentence when it can’t be, and changes nothing', async () => {
+  it('is refused with a reason if impossible, and starts no branch', async () => {
     await page.play(2000);
     page.applyUpdate(await page.engine.seekTime(1000));
     const { refusals } = await page.command({ type: 'restart', node: 'S1' }, 1000);
@@ -278,7 +278,7 @@ describe('acting in the past', () => {
   });
 });
 
-describe('what a run is', () => {
+describe('a run', () => {
   it('is replayed on one thread to the same trace', async () => {
     await page.play(1000);
     await propose('x', '1');
@@ -304,7 +304,7 @@ describe('what a run is', () => {
     expect(again.state.frame.nodes).toEqual(nodes);
   });
 
-  it('is the same when a command comes less than a clock can tell before the next event', async () => {
+  it('survives export and import when commands precede the next event by less than the clock resolution', async () => {
     for (let i = 0; i < 40; i += 1) {
       const { time, nextEventAt } = page.state.frame;
       const due = assertDefined(nextEventAt, 'an event');
@@ -315,7 +315,7 @@ describe('what a run is', () => {
     expect(await findReimportDifference(page)).toBeNull();
   });
 
-  it('is what its document can say: a command that none can say is refused', async () => {
+  it('refuses commands that the scenario format can’t represent', async () => {
     await page.play(100);
     const refused = async (command: RunCommand): Promise<RejectionFacts | null> => {
       const { eventCount } = page.state.frame;
@@ -342,7 +342,7 @@ describe('what a run is', () => {
     });
   });
 
-  it('stays as it is when a broken scenario is opened', async () => {
+  it('continues after an invalid scenario is rejected', async () => {
     await page.play(1000);
     await expect(
       openScenario(page.engine, '{"version": 1, "cluster": {"nodes": []}}', minimalFailureReasonFormatter),

@@ -27,7 +27,7 @@ async function back(grain: StepUnit): Promise<number> {
   return at();
 }
 
-it('plays a fresh run on to the event that is wanted, and finds the same ones in what is recorded', async () => {
+it('steps to the next term, election and commit, and finds the same events again in the recorded run', async () => {
   const term = await on('term');
   expect(notes()).toContain('electionStarted');
   const election = await on('election');
@@ -44,7 +44,7 @@ it('plays a fresh run on to the event that is wanted, and finds the same ones in
   expect(page.state.frame.endEvents).toBe(endEvents);
 });
 
-it('what doesn’t come within reach is refused, and nothing was played for it', async () => {
+it('refuses to step to an event that doesn’t occur within the search limit, and leaves the frame unchanged', async () => {
   await on('commit');
   const before = page.state.frame;
   // Nobody sends a command, so there is nothing more to commit.
@@ -53,7 +53,7 @@ it('what doesn’t come within reach is refused, and nothing was played for it',
   expect(page.state.frame).toEqual(before);
 });
 
-it('a violation is found ahead and behind', async () => {
+it('steps forward and back to a violation', async () => {
   const zoo = knownBugScenarios.find(({ id }) => id === 'half-is-enough');
   page.applyUpdate(await openScenario(page.engine, zoo?.text ?? '', minimalFailureReasonFormatter));
   const first = await on('violation');
@@ -66,7 +66,7 @@ it('a violation is found ahead and behind', async () => {
   expect(await back('violation')).toBe(0);
 });
 
-it('auto goes from decision to decision through an election', async () => {
+it('auto steps stop at each decision of an election, forward and back', async () => {
   const stops: number[] = [];
   while (!notes().includes('commitAdvanced')) stops.push(await on('auto'));
   expect(stops).toEqual(page.state.events.filter((event) => classifyEventSignificance(event) === 'decision').map(({ id }) => id));
@@ -82,7 +82,7 @@ it('in a healthy cluster, each of 20 auto steps lets the next message arrive, an
   for (const stop of stops.toReversed().slice(1)) expect(await back('auto')).toBe(stop);
 });
 
-it('auto still moves when no message arrives any more', async () => {
+it('auto steps move by one event when no more messages are delivered', async () => {
   await on('commit');
   for (const { id, role } of page.state.frame.nodes)
     if (role !== 'leader') await page.command({ type: 'crash', node: id }, page.state.frame.time);

@@ -8,7 +8,7 @@ import { BranchHistory } from './history.ts';
 import { compactCheckpointState, ListChunkDeduplicator } from './compactState.ts';
 import { threeNodeSetup } from './page.testkit.ts';
 
-it('however long a run is, from no moment is it far back to a checkpoint', () => {
+it('in a run of 3 million events, the previous checkpoint is never more than 1/128 of the run away', () => {
   const simulation = Simulation.create(threeNodeSetup);
   const checker = createChecker(threeNodeSetup.cluster, simulation.observed);
   const history = new BranchHistory(0, 0, 0, null);
@@ -58,7 +58,7 @@ test('a saved state is restored in full, any number of times', () => {
   expect(Simulation.restore(kept()).checkpoint()).toEqual(wanted);
 });
 
-test('what two lists have in common is stored once', () => {
+test('chunks that two lists share are stored once', () => {
   const pieces = new ListChunkDeduplicator();
   const items = Array.from({ length: 300 }, (_, i) => ({ i }));
   const before = pieces.intern(items);

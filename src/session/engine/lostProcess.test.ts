@@ -22,7 +22,7 @@ const reason = 'its worker gave no reply for 4 seconds';
 
 const set = (key: string, value: string, to = page.leader.id) => ({ type: 'propose', to, command: { set: [key, value] } }) as const;
 
-/** Says that what was done can be made again: on one thread, and by opening what is exported. */
+/** Asserts that the run is reproducible, both on one thread and from its exported scenario. */
 async function expectSameAgain(): Promise<void> {
   const { workers, inline, events } = page.verify();
   expect(workers).toBe(inline);
@@ -36,8 +36,8 @@ async function expectSameAgain(): Promise<void> {
   expect(again.verify().inline).toBe(inline);
 }
 
-describe('a process that is lost in the middle of a step', () => {
-  it('is that node’s crash, with the reason on show, and the run goes on and can be made again', async () => {
+describe('a worker that dies during a step', () => {
+  it('is recorded as a crash with its reason, and the run continues and stays reproducible', async () => {
     await page.play(1000);
     const lost = page.leader.id;
     page.host.lose(lost, reason);
@@ -57,7 +57,7 @@ describe('a process that is lost in the middle of a step', () => {
     await expectSameAgain();
   });
 
-  it('takes the command that it was asked for with it, and nothing else', async () => {
+  it('loses only the command that it was handling', async () => {
     await page.play(1000);
     await page.command(set('x', '1'), 1000);
     await page.play(1200);
@@ -72,7 +72,7 @@ describe('a process that is lost in the middle of a step', () => {
     await expectSameAgain();
   });
 
-  it('while known future is played begins a branch, and the old future stays', async () => {
+  it('starts a branch if recorded events were being replayed, and keeps the original branch', async () => {
     await page.play(2000);
     const old = structuredClone(page.state.frame);
     page.applyUpdate(await page.engine.seekTime(1000));
@@ -90,7 +90,7 @@ describe('a process that is lost in the middle of a step', () => {
     await expectSameAgain();
   });
 
-  it('is a crash of both when two are lost at once', async () => {
+  it('crashes both nodes if a second worker dies at the same time', async () => {
     await page.play(1000);
     page.host.lose('S1', reason);
     page.host.lose('S2', reason);
@@ -99,13 +99,13 @@ describe('a process that is lost in the middle of a step', () => {
     await expectSameAgain();
   });
 
-  it('at any time, in any run, with commands in between', async () => {
+  it('leaves the trace reproducible through 40 rounds of random failures, commands and seeks', async () => {
     const prng = createPrng(8);
     for (let round = 0; round < 40; round += 1) {
       const { time, nodes } = page.state.frame;
       const node = `S${1 + nextIntBelow(prng, 3)}`;
       const isDown = nodes.find(({ id }) => id === node)?.status === 'down';
-      // Times that are not on any microsecond.
+      // Times that aren't whole microseconds.
       const until = time + nextIntBelow(prng, 200_000) / 1777;
       if (isDown) await page.command({ type: 'restart', node }, time);
       else if (nextIntBelow(prng, 2) === 0) page.host.lose(node, `${reason}, ${round}`);
@@ -120,8 +120,8 @@ describe('a process that is lost in the middle of a step', () => {
   });
 });
 
-describe('a process that doesn’t come up', () => {
-  it('is no restart: the node is as down as before, and that is said', async () => {
+describe('a worker that fails to start', () => {
+  it('on a restart is reported, and its node stays down', async () => {
     await page.play(1000);
     await page.command({ type: 'crash', node: 'S2' }, 1000);
     page.host.broken.set('S2', 'its worker could not be loaded');
@@ -133,7 +133,7 @@ describe('a process that doesn’t come up', () => {
     await expectSameAgain();
   });
 
-  it('where the run goes on from the past is a crash there', async () => {
+  it('when playing from the past is recorded as a crash on a new branch', async () => {
     await page.play(1000);
     page.applyUpdate(await page.engine.seekTime(500));
     page.host.broken.set('S2', 'its worker could not be loaded');
@@ -145,8 +145,8 @@ describe('a process that doesn’t come up', () => {
   });
 });
 
-describe('a process that is lost while nothing is asked of it', () => {
-  it('crashes when it is looked after', async () => {
+describe('a worker that dies while idle', () => {
+  it('is recorded as one crash when crashLostNodes is called', async () => {
     await page.play(1000);
     const { eventCount } = page.state.frame;
     page.host.lose('S1', 'an error in its worker: boom');
@@ -158,7 +158,7 @@ describe('a process that is lost while nothing is asked of it', () => {
     await expectSameAgain();
   });
 
-  it('is no crash while a moment of the past is shown: no process runs that', async () => {
+  it('causes no crash while a past moment is shown', async () => {
     await page.play(1000);
     page.applyUpdate(await page.engine.seekTime(500));
     page.host.lose('S1', 'an error in its worker: boom');
@@ -198,7 +198,7 @@ it('a run that the page has saved opens in another engine as it was, with its br
     each.applyUpdate(await each.engine.advance(3000, Infinity));
   }
   expect(again.state.frame).toEqual(page.state.frame);
-  // Without any engine the same run is a document.
+  // The saved run can also be converted to a scenario without an engine.
   const opened = new TestPage();
   opened.applyUpdate(await openScenario(opened.engine, savedRunToScenarioText(kept), minimalFailureReasonFormatter));
   expect(opened.state.frame.endEvents).toBe(kept.events);

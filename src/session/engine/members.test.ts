@@ -25,7 +25,7 @@ describe('a cluster that grows', () => {
     expect(page.state.frame.requests).toMatchObject([{ op: 'change', status: 'ok' }]);
   });
 
-  it('has fewer nodes again before it grew, and the same ones after', async () => {
+  it('hides the new node when seeking to before it was added, and shows it again afterwards', async () => {
     const page = await led();
     await page.command({ type: 'addNode', node: 'S4' }, 1000);
     await page.play(1100);
@@ -46,8 +46,8 @@ it('ends the process of a node that another branch had added', async () => {
   expect(page.host.running).toEqual(['S1', 'S2', 'S3']);
 });
 
-describe('what the page receives about', () => {
-  it('a snapshot: how far, how large, and what is in it', async () => {
+describe('a node’s frame', () => {
+  it('has its snapshot’s index, size, key and session counts, and durability', async () => {
     const page = await led();
     const { id } = page.leader;
     const command = { set: ['x', '1'], client: 'alice', seq: 1 } as const;
@@ -64,7 +64,7 @@ describe('what the page receives about', () => {
     expect([...node.sessions.keys()]).toEqual(['alice']);
   });
 
-  it('a lease: it lasts while a majority answers, and no longer', async () => {
+  it('has the leader’s lease period only with checkQuorum', async () => {
     const page = await led({ checkQuorum: true });
     const { leaseSince, leaseUntil, quorumDeadline } = page.leader;
     expect(leaseSince).toBeLessThan(1000);
@@ -74,7 +74,7 @@ describe('what the page receives about', () => {
     expect((await led()).leader.leaseUntil).toBeNull();
   });
 
-  it('when followers heard their leader', async () => {
+  it('has the time of the last contact between leader and follower', async () => {
     const page = await led();
     const follower = page.state.frame.nodes.find(({ role }) => role === 'follower');
     expect(1000 - (follower?.leaderHeardAt ?? 0)).toBeLessThan(80);

@@ -4,7 +4,7 @@ import { defaultDiskSettings, defaultNetworkSettings, emptyClusterSetup } from '
 import { createSameThreadSimulation } from './inlineWorld.ts';
 import { NodeRoleChangeTracker } from './nodeChanges.ts';
 
-it('a cut alone makes a leader an old one, and healing it makes it none again', () => {
+it('a partition command alone marks a leader as stale, and reconnecting it clears the mark', () => {
   const { simulation, runOne } = createSameThreadSimulation({
     seed: 7,
     cluster: emptyClusterSetup(5),

@@ -16,7 +16,7 @@ function walker(commands: readonly RecordedCommand[] = []): SteppableRun & { rea
   return { simulation, tally, host, runOne: (until) => runOneEvent(simulation, host, until) };
 }
 
-it('each event of a run is a moment of its own, also where a client asks, is answered and asks again in one instant', async () => {
+it('advanceToMoment reaches the exact event, even when a client’s requests and replies share a timestamp', async () => {
   const a = walker();
   // Its requests arrive, and their answers, at the moment they are sent.
   const settings = { ...defaultAutoClientSettings, latencyMs: [0, 0] as const };

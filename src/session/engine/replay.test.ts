@@ -17,7 +17,7 @@ import {
 } from '../contract/runUpdates.ts';
 import { TestPage, threeNodeSetup } from './page.testkit.ts';
 
-/** How each node stands after event `event`, by the page's changes. */
+/** Returns each node's role, term and status after `event`, according to the page's role changes. */
 function stands({ changes }: RunEventSegment, event: number): Record<string, unknown> {
   return Object.fromEntries(
     changes.filter((change) => change.event <= event).map(({ node, role, term, status }) => [node, { role, term, status }]),
@@ -43,7 +43,7 @@ afterEach(() => {
 });
 
 describe('a window of events', () => {
-  it('carries how each node stands, at its beginning and wherever the cursor goes', async () => {
+  it('has each node’s role, term and status at its start and at the cursor after every seek', async () => {
     const page = await played(60_000);
     for (const time of [60_000, 31_000, 200, 45_000, 46_000, 44_000, 59_000]) {
       page.applyUpdate(await page.engine.seekTime(time));
@@ -51,14 +51,14 @@ describe('a window of events', () => {
       expect(stands(page.state, frame.eventCount)).toEqual(
         Object.fromEntries(frame.nodes.map(({ id, role, currentTerm, status }) => [id, { role, term: currentTerm, status }])),
       );
-      // One for each node stands before the first event, the rest are changes within.
+      // One change per node precedes the first event. The rest are inside the window.
       const first = events[0]?.id ?? 0;
       expect(page.state.changes.filter(({ event }) => event < first)).toHaveLength(3);
       expect(page.state.changes.map(({ event }) => event)).toEqual(page.state.changes.map(({ event }) => event).sort((a, b) => a - b));
     }
   });
 
-  onlyInFullTier(it)('is made once: no event twice for one seek', async () => {
+  onlyInFullTier(it)('is built without simulating any event twice in one seek', async () => {
     const page = await played(150_000);
     const made: number[] = [];
     let all = 0;
@@ -92,7 +92,7 @@ describe('the page’s segment', () => {
     changes: [change(0, 'S1', 0), change(0, 'S2', 0), change(2, 'S1', 1), change(4, 'S2', 2)],
   };
 
-  it('drops what a branch makes undone, and goes on', () => {
+  it('drops events and role changes after a branch point, and appends the new ones', () => {
     const { events, changes } = applyEventWindowDelta(held, {
       keepFrom: 1,
       keepTo: 3,
@@ -113,13 +113,13 @@ describe('the page’s segment', () => {
     ]);
   });
 
-  it('keeps its changes the same where none is new', () => {
+  it('reuses its array of role changes if none was added', () => {
     expect(applyEventWindowDelta(held, { keepFrom: 1, keepTo: 4, events: [traceEvent({ id: 5 })], changes: [] }).changes).toBe(
       held.changes,
     );
   });
 
-  it('that begins later begins as the nodes stood then', () => {
+  it('keeps each node’s latest earlier role change when its start is trimmed', () => {
     expect(trimNodeRoleChanges(held.changes, 3).map(({ node, term }) => [node, term])).toEqual([
       ['S1', 1],
       ['S2', 0],
@@ -129,7 +129,7 @@ describe('the page’s segment', () => {
   });
 });
 
-it('a node that is down stands with the term of its disk', async () => {
+it('a crashed node is reported with the term on its disk', async () => {
   const page = await played(3000);
   const { id, currentTerm } = page.leader;
   await page.command({ type: 'crash', node: id }, 3000);
@@ -147,7 +147,7 @@ it('a node that is down stands with the term of its disk', async () => {
 });
 
 onlyInFullTier(it)(
-  'with whole logs in its events the window is shorter, and every moment still has those before and after it',
+  'the event window stays near its memory limit when events carry whole logs, and still surrounds the cursor',
   async () => {
     const page = new TestPage();
     const log = Array.from({ length: 6000 }, (_, i) => ({ index: i + 1, term: 1, command: null }));
@@ -156,7 +156,7 @@ onlyInFullTier(it)(
       ...threeNodeSetup,
       cluster: { ...cluster, nodes: cluster.nodes.map((node, i) => (i === 2 ? node : { ...node, term: 1, log })) },
     });
-    // S3 has nothing, is down, and is sent all of it again and again.
+    // S3 is down with an empty log, so the leader keeps resending the whole log.
     await page.command({ type: 'crash', node: 'S3' }, 0);
     for (let time = 1000; time <= 40_000; time += 10_000) await page.play(time);
     const weight = (): number => page.state.events.reduce((sum, event) => sum + eventMemoryWeight(event), 0);

@@ -9,7 +9,7 @@ afterEach(() => {
   Error.prepareStackTrace = usual;
 });
 
-it('says why it failed where stacks are places alone, as in Firefox and Safari', async () => {
+it('a failure reply includes the error message even if the stack omits it, as in Firefox and Safari', async () => {
   Error.prepareStackTrace = () => 'seek@engine.js:1:20\n@engine.js:3:4';
   const engine = new Engine(
     () => new SameThreadHost(),

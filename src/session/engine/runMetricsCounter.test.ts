@@ -23,7 +23,7 @@ describe('the rules that have fired', () => {
     return firings;
   };
 
-  it('are those of the events up to the moment that is shown, also after going back', async () => {
+  it('are counted up to the cursor, also after seeking back', async () => {
     await page.play(1500);
     const all = page.state.frame.firings;
     expect(all).toEqual(counted());
@@ -36,8 +36,8 @@ describe('the rules that have fired', () => {
   });
 });
 
-describe('the figures of a run', () => {
-  it('count what is in the trace', async () => {
+describe('run metrics', () => {
+  it('match the elections, leaders and messages in the trace', async () => {
     await page.play(1000);
     const { events } = page.state;
     const notes = events.flatMap((event) => event.notes.map(({ what }) => what));
@@ -54,7 +54,7 @@ describe('the figures of a run', () => {
     expect(figures().leaderlessMs).toBe(known?.time);
   });
 
-  it('go on while nobody leads, also between events', async () => {
+  it('accumulate leaderless time between events too', async () => {
     await page.play(1000);
     const before = figures().leaderlessMs;
     const crashedAt = page.state.frame.time;
@@ -63,7 +63,7 @@ describe('the figures of a run', () => {
     expect(figures().leaderlessMs).toBeCloseTo(before + 50, 3);
   });
 
-  it('don’t count a leader that is cut off from the majority', async () => {
+  it('count a new leader and more leaderless time after the leader is partitioned off', async () => {
     await page.play(1000);
     const others = page.state.frame.nodes.map(({ id }) => id).filter((id) => id !== page.leader.id);
     await page.command({ type: 'partition', groups: [[page.leader.id], others] }, 1000);
@@ -73,7 +73,7 @@ describe('the figures of a run', () => {
     expect(figures().leaderlessMs).toBeGreaterThan(before.leaderlessMs);
   });
 
-  it('are those of the moment that is shown', async () => {
+  it('return to their earlier values after seeking back', async () => {
     await page.play(600);
     const then = figures();
     await page.play(1500);

@@ -23,7 +23,7 @@ async function opened(text: string): Promise<TestPage> {
 
 const ends = ({ state }: TestPage) => state.story?.chapters.map(({ until }) => until);
 
-it('has a failed assertion as its failure from that step to its end, unless the run is changed', async () => {
+it('shows a failed assertion from its step to the end of the scenario, unless the run was changed', async () => {
   const steps = [{ campaign: 'S1' }, { run: 100 }, { expect: { nodes: { S1: { term: 9 } } } }, { run: 200 }];
   const { story, frame } = (await opened(timed(steps, [{}]))).state;
   const { failure, end } = story ?? expect.unreachable();
@@ -35,7 +35,7 @@ it('has a failed assertion as its failure from that step to its end, unless the 
   expect([shownAt(at.event - 1, 0), shownAt(end.event + 1, end.time), shownAt(at.event, at.time, true)]).toEqual([null, null, null]);
 });
 
-it('shows a failed assertion with a bug switched on, but tells the story of a known bug without one', async () => {
+it('reports a failed assertion in a known-bug scenario only if the scenario has no ending', async () => {
   const failures: unknown[] = [];
   for (const { id, text } of knownBugScenarios.filter((each) => each.text.includes('"expect"'))) {
     const [file, story] = [await opened(JSON.stringify({ ...(JSON.parse(text) as object), ending: undefined })), await opened(text)];
@@ -53,8 +53,8 @@ it('counts a repeat as one step for chapters, and shows its failed assertion at 
   expect(page.state.story?.failure).toMatchObject({ step: 1, got: '20', at: { time: 20 } });
 });
 
-describe('where the chapters of a run end', () => {
-  it('is after a step with all that was due, at a time, and at the end', async () => {
+describe('a chapter ends', () => {
+  it('after its step and the events due then, at its time, or by default at the end of the run', async () => {
     const steps = [{ campaign: 'S1' }, { run: 100 }, { crash: 'S1' }, { run: 50 }];
     const page = await opened(timed(steps, [{ until: { step: 1 } }, { until: { time: 60 } }, { until: { step: 2 } }, {}]));
     const { events, frame } = page.state;
@@ -72,7 +72,7 @@ describe('where the chapters of a run end', () => {
     expect(page.state.story?.end).toEqual({ event: frame.endEvents, time: 150 });
   });
 
-  it('is the end of the run for a time that it doesn’t come to', async () => {
+  it('at the end of the run if its time is never reached', async () => {
     const page = await opened(timed([{ run: 10 }], [{ until: { time: 5 } }, { until: { time: 500 } }]));
     expect(ends(page)).toEqual([
       { event: 0, time: 5 },
@@ -81,8 +81,8 @@ describe('where the chapters of a run end', () => {
   });
 });
 
-describe('a run tells', () => {
-  it('its document, its text and the first of each property that it violates', async () => {
+describe('a run’s story', () => {
+  it('has the scenario text and the first violation of each property', async () => {
     const text = knownBugScenarios[0]?.text ?? '';
     const { story } = (await opened(text)).state;
     expect(story).toMatchObject({ document: text, changed: false });
@@ -94,7 +94,7 @@ describe('a run tells', () => {
     ]);
   });
 
-  it('nothing when another run is opened', async () => {
+  it('is cleared when another run is opened', async () => {
     const page = await opened(libraryScenarios[0]?.text ?? '');
     expect(page.state.story).not.toBeNull();
     await page.open();

@@ -6,11 +6,11 @@ import { detectStuckElection } from '../facts/stuckElection.ts';
 import { openScenario } from './scenarioDocuments.ts';
 import { TestPage } from './page.testkit.ts';
 
-/** Opens the zoo's schedule with these bugs on, and goes to its end. */
+/** Opens a known bug's scenario with these bugs on, and seeks to its end. */
 async function atEnd(name: string, bugs: readonly string[]): Promise<{ page: TestPage; told: readonly string[] }> {
   const page = new TestPage();
   const document = JSON.parse(knownBugScenarios.find(({ id }) => id === name)?.text ?? '{}') as { cluster: object };
-  // What to try at its end speaks of the bug, which may be off here.
+  // The scenario's ending refers to the bug, which may be off here.
   const text = JSON.stringify({ ...document, ...(bugs.length === 0 && { ending: undefined }), cluster: { ...document.cluster, bugs } });
   const update = page.applyUpdate(await openScenario(page.engine, text, minimalFailureReasonFormatter));
   page.applyUpdate(await page.engine.seekEvent(Infinity, Infinity));
@@ -20,7 +20,7 @@ async function atEnd(name: string, bugs: readonly string[]): Promise<{ page: Tes
 /** In the first, leaders come and go. In the second, no node could win any more. */
 const otherwiseStalled = ['keeps-timer-on-refusal', 'new-voters-count-at-once'];
 
-it.each(otherwiseStalled)('%s isn’t said to lack a leader that it could have', async (name) => {
+it.each(otherwiseStalled)('%s isn’t reported as a stuck election', async (name) => {
   const { page } = await atEnd(name, [name]);
   expect(detectStuckElection(page.state.frame, page.state.setup.cluster.options)).toBeNull();
 });
@@ -28,7 +28,7 @@ it.each(otherwiseStalled)('%s isn’t said to lack a leader that it could have',
 describe.each(bugZoo.filter(({ name, breaks }) => breaks === 'Liveness' && !otherwiseStalled.includes(name)).map(({ name }) => [name]))(
   '%s',
   (name) => {
-    it('ends with nobody leading although somebody could, and is not reported earlier', async () => {
+    it('ends in a stuck election that a node could win, and opens without notices', async () => {
       const { page, told } = await atEnd(name, [name]);
       const found = detectStuckElection(page.state.frame, page.state.setup.cluster.options);
       expect(found?.could).not.toEqual([]);
@@ -36,7 +36,7 @@ describe.each(bugZoo.filter(({ name, breaks }) => breaks === 'Liveness' && !othe
       expect(told).toEqual([]);
     });
 
-    it('is not stuck by the paper’s rules', async () => {
+    it('is not stuck with the bug switched off', async () => {
       const { page } = await atEnd(name, []);
       expect(detectStuckElection(page.state.frame, page.state.setup.cluster.options)).toBeNull();
     });

@@ -23,14 +23,14 @@ import { ExperimentRunner, type StartTrialWorker } from './trialWorkers.ts';
 const own = { version: 1, name: 'More nodes?', measure: 'failover', vary: { nodes: [3, 5] }, times: 45 };
 const linkError = (kind: string): unknown => expect.objectContaining({ reason: expect.objectContaining({ kind }) as unknown });
 
-describe('a question’s address', () => {
-  it('is its name while nothing is changed', () => {
+describe('an experiment’s link', () => {
+  it('is just its name if nothing was changed, and an unknown name is rejected', () => {
     expect(experimentHash(createExperimentInput('slow-nodes'))).toBe('#ask=slow-nodes');
     expect(parseExperimentHash('#ask').source).toBe('election-timeout');
     expect(() => parseExperimentHash('#ask=nothing')).toThrow(/nothing/);
   });
 
-  it('holds the numbers, the chosen trial, where each number is from, and a teacher’s own question', () => {
+  it('round-trips the values, their origins, the selected trial and a custom experiment', () => {
     const changed: ExperimentInput = {
       ...createExperimentInput('election-timeout'),
       values: { writeMs: [1, 10] },
@@ -52,21 +52,21 @@ describe('a question’s address', () => {
     }
   });
 
-  it('opens as it was written in version 1', () => {
+  it('from version 1 still opens', () => {
     const { source, values, trial } = parseExperimentHash(
       '#v1.q.UareAwY8tO7UhRbSIAdDHWcMLOBAlX9IUWYByHNAb0NKD2ghbwkqdYFJKScHWiSAKupMYNwBay1DoGMtdYwtLWNjAQ',
     );
     expect([source, values.writeMs, trial]).toEqual(['election-timeout', [5, 95], { column: 9, number: 399 }]);
   });
 
-  it('is refused when it’s cut off, or names what the question doesn’t have', () => {
+  it('is rejected if truncated, or if its trial, fields or values are invalid', () => {
     expect(() => parseExperimentHash(experimentHash(createExperimentInput(own)).slice(0, -20))).toThrow(linkError('cutOff'));
     for (const contents of [[own, {}, [2, 1]], [own, { nodes: 3 }], ['election-timeout', { nodes: 99 }], [null]])
       expect(() => parseExperimentHash(packLink('q', contents))).toThrow(linkError('impossible'));
   });
 });
 
-describe('the next question', () => {
+describe('switching experiments', () => {
   const first: ExperimentInput = {
     ...createExperimentInput('election-timeout'),
     values: { nodes: 7, roundTripMs: 900, stallMs: 40 },
@@ -74,7 +74,7 @@ describe('the next question', () => {
     system: 'Nomad',
   };
 
-  it('has the reader’s numbers and system, also through questions that have no field for them', () => {
+  it('keeps the user’s values, even through an experiment without those fields, and the system where it applies', () => {
     const second = switchExperiment(first, 'elections-a-day');
     expect([second.values, planExperimentWithinLimit(second).system]).toEqual([{ roundTripMs: 900, stallMs: 40 }, 'Nomad']);
     const third = switchExperiment({ ...second, values: { ...second.values, roundTripMs: 3 } }, 'slow-nodes');
@@ -85,7 +85,7 @@ describe('the next question', () => {
     ]);
   });
 
-  it('neither gives numbers to a published experiment nor takes them from it', () => {
+  it('carries no values into or out of a published experiment', () => {
     const paper = switchExperiment(first, 'paper-timeouts');
     expect(paper.values).toEqual({});
     expect(switchExperiment({ ...paper, values: { roundTripMs: 1 } }, 'election-timeout')).toMatchObject({
@@ -100,7 +100,7 @@ describe('running trials', () => {
   const inOrder = (dots: readonly ExperimentTrial[]): ExperimentTrial[] =>
     dots.toSorted((a, b) => a.number - b.number || a.column - b.column);
 
-  /** Threads that answer dot by dot when `step` lets them, the later ones more often. */
+  /** Fake workers that reply one trial at a time when `step` is called. Later workers reply more often. */
   function bench() {
     const threads: { answers: Iterator<TrialResponse> | null; hear: (answer: TrialResponse) => void }[] = [];
     const start: StartTrialWorker = (hear) => {
@@ -120,7 +120,7 @@ describe('running trials', () => {
     return { start, step };
   }
 
-  it.each([1, 2, 7])('gives the same trials on %i threads, also when it’s stopped on the way', (threads) => {
+  it.each([1, 2, 7])('gives the same trials on %i threads, even when stopped and resumed', (threads) => {
     const { start, step } = bench();
     const count = new ExperimentRunner(plan, start);
     const told: boolean[] = [];
@@ -141,14 +141,14 @@ describe('running trials', () => {
   });
 });
 
-describe('a question from elsewhere', () => {
+describe('a prefilled experiment', () => {
   const ofLogs = (...files: string[]): ExperimentInput =>
     experimentFromLogs(assertDefined(mostSevereLeaderReport(importSamples(...files).why), 'a report'), {
       timeout: 'yours',
       caveat: 'Short logs.',
     });
 
-  it('has what logs show, and assumes the rest', () => {
+  it('takes values from imported logs, and marks the rest as assumed', () => {
     const asking = ofLogs('etcd-zap/n1.log', 'etcd-zap/n2.log', 'etcd-zap/n3.log');
     expect(asking.origins).toEqual({ nodes: 'logs', roundTripMs: 'logs', writeMs: 'assumed', stallMs: 'logs', failing: 'assumed' });
     // n3 wrote that a heartbeat left over 67 ms after the 200 ms that it allows for.
@@ -164,7 +164,7 @@ describe('a question from elsewhere', () => {
     expect(columns[usual ?? -1]?.settings.timeoutMs).toBe(7777);
   });
 
-  it('is one that the page has, with values for its fields, on every lesson’s card', () => {
+  it('on a lesson’s card refers to a built-in experiment', () => {
     const asked = courseLessons.flatMap(({ number, card: { ask } }) =>
       ask === null ? [] : [[number, createExperimentFromLesson(ask).source] as [number, Json]],
     );

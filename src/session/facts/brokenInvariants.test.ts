@@ -3,7 +3,7 @@ import type { Frame } from '../contract/frame.ts';
 import { makeFrame } from './frame.testkit.ts';
 import { latestViolation, shouldPauseForViolation } from './brokenInvariants.ts';
 
-/** The events at which these were broken; null: they hold. */
+/** Builds a frame whose invariants were violated at these events. Null means that the invariant holds. */
 function found(events: { vote: number | null; commit: number | null }, is: Partial<Frame> = {}): Frame {
   const status = (number: number, property: string, event: number | null) => ({
     number,
@@ -26,18 +26,18 @@ function found(events: { vote: number | null; commit: number | null }, is: Parti
 const clean = found({ vote: null, commit: null });
 const awaited = ['Commit Rule'];
 
-it('the latest is the one of the highest event', () => {
+it('latestViolation returns the violation with the highest event number', () => {
   expect(latestViolation(clean)).toBeNull();
   expect(latestViolation(found({ vote: 4, commit: 2 }))?.property).toBe('One Vote');
 });
 
-it('stops at whatever breaks, and once', () => {
+it('playback pauses once for a new violation', () => {
   expect(shouldPauseForViolation(clean, found({ vote: 5, commit: null }))).toBe(true);
   expect(shouldPauseForViolation(found({ vote: 5, commit: null }), found({ vote: 5, commit: null }))).toBe(false);
   expect(shouldPauseForViolation(clean, clean)).toBe(false);
 });
 
-it('goes on to what its bug is there to break, as far as the run is known', () => {
+it('playback skips other violations until the bug’s expected one, or the end of the recorded run', () => {
   const before = found({ vote: null, commit: null }, { expectedViolations: awaited });
   expect(shouldPauseForViolation(before, found({ vote: 5, commit: null }, { expectedViolations: awaited }))).toBe(false);
   expect(shouldPauseForViolation(before, found({ vote: 5, commit: null }, { expectedViolations: awaited, endEvents: 5 }))).toBe(true);
@@ -47,7 +47,7 @@ it('goes on to what its bug is there to break, as far as the run is known', () =
       found({ vote: 5, commit: 5 }, { expectedViolations: awaited }),
     ),
   ).toBe(true);
-  // After that one there is nothing to wait for.
+  // After the expected violation, any new one pauses playback.
   expect(
     shouldPauseForViolation(
       found({ vote: null, commit: 4 }, { expectedViolations: awaited }),

@@ -76,7 +76,7 @@ function view(
 }
 
 describe('a client on the stage', () => {
-  it('asks: the request travels from when it was sent to when it arrives', () => {
+  it('shows its request in flight from send time to arrival time', () => {
     expect(view({})).toMatchObject({
       operation: { asks },
       asking: 'S2',
@@ -86,7 +86,7 @@ describe('a client on the stage', () => {
     expect(view({}, { attempts: 3 })?.doing).toMatchObject({ kind: 'asks', attempt: 3, redirected: false });
   });
 
-  it('follows a redirect, and says so', () => {
+  it('shows that it was redirected, ignoring events after the cursor', () => {
     const reply = {
       request: 4,
       status: 'refused',
@@ -101,7 +101,7 @@ describe('a client on the stage', () => {
     expect(buildAutoClientDisplays(frame, later)[0]?.doing).toEqual({ kind: 'asks', node: 'S2', attempt: 2, redirected: true });
   });
 
-  it('waits, and hears: the answer travels from when it was given', () => {
+  it('shows that it is waiting, then the reply in flight from the time it was sent', () => {
     expect(view({ phase: 'waits', request: 4, wakeAt: 1400 }, {}, [request()])).toMatchObject({
       doing: { kind: 'waits', node: 'S2', attempt: 1 },
       journey: null,
@@ -118,7 +118,7 @@ describe('a client on the stage', () => {
     });
   });
 
-  it('loses a request, or the answer', () => {
+  it('shows a lost request or a lost reply', () => {
     expect(view({ phase: 'waits', wakeAt: 1400 })).toMatchObject({
       doing: { kind: 'requestLost', attempt: 1 },
       tone: 'lost',
@@ -131,7 +131,7 @@ describe('a client on the stage', () => {
     });
   });
 
-  it('rests when it is done, and says when it has given up on a node', () => {
+  it('shows when it is done, timed out, starting or stopped, or its session has expired', () => {
     const done = operation({ outcome: 'ok', endedAt: 950, result: 4 });
     expect(view({ phase: 'thinks' }, done)).toMatchObject({ doing: { kind: 'done' }, tone: 'done', asking: null });
     expect(view({ phase: 'thinks', target: 'S3' }, {}, [], [step(1, { did: 'timesOut' })])).toMatchObject({
@@ -151,7 +151,7 @@ describe('a client on the stage', () => {
   });
 });
 
-it('knows which requests are of acting clients', () => {
+it('autoClientRequestIds lists the requests of all operations', () => {
   const operations = { first: 0, list: [operation({ requests: [2, 4] }), operation({ requests: [5] })] };
   expect([...autoClientRequestIds(operations)]).toEqual([2, 4, 5]);
 });

@@ -18,7 +18,7 @@ import {
 } from './clusterFacts.ts';
 import { makeEntries, makeFrame, makeNodeFrame, makeVoterConfig } from './frame.testkit.ts';
 
-describe('who leads', () => {
+describe('the current leader', () => {
   it('is the leader of the highest term, not the first one in the cluster', () => {
     const old = makeNodeFrame('S1', { role: 'leader', currentTerm: 2 });
     const now = makeNodeFrame('S2', { role: 'leader', currentTerm: 4 });
@@ -36,7 +36,7 @@ describe('who leads', () => {
     expect(currentLeader(paused)?.id).toBe('S1');
   });
 
-  it('is spoken of with its own term, although others are in a later one', () => {
+  it('determines the displayed term, even if another node has a higher one', () => {
     const leader = makeNodeFrame('S1', { role: 'leader', currentTerm: 2 });
     const frame = makeFrame([leader, makeNodeFrame('S2', { currentTerm: 2 }), makeNodeFrame('S3', { role: 'candidate', currentTerm: 3 })]);
     expect(isStaleLeader(leader, frame)).toBe(false);
@@ -44,7 +44,7 @@ describe('who leads', () => {
     expect(displayedClusterTerm(makeFrame([makeNodeFrame('S3', { currentTerm: 3 })]))).toBe(3);
   });
 
-  it('asks for more than half of the voters, and of both halves when joint', () => {
+  it('needs more than half of the voters, or of the larger set in a joint configuration', () => {
     expect([1, 2, 3, 4, 5, 9].map((size) => votesForMajority(makeVoterConfig(size)))).toEqual([1, 2, 2, 3, 3, 5]);
     const joint = { voters: ['S1', 'S2', 'S3'], votersOutgoing: ['S1', 'S2', 'S3', 'S4', 'S5'], learners: [] };
     expect(votesForMajority(joint)).toBe(3);
@@ -54,7 +54,7 @@ describe('who leads', () => {
 describe('reading a log', () => {
   const node = makeNodeFrame('S1', { snapshotIndex: 12, snapshotTerm: 1, entries: makeEntries([1, 2], 12) });
 
-  it('counts from the snapshot', () => {
+  it('offsets indexes by the snapshot', () => {
     expect(lastLogIndex(node)).toBe(14);
     expect(logEntryAt(node, 13)?.index).toBe(13);
     expect(logEntryAt(node, 12)).toBeNull();
@@ -66,7 +66,7 @@ describe('reading a log', () => {
   });
 });
 
-/** The cluster of the design pictures: S5 leads term 4, S3 still believes in term 2. */
+/** The example cluster: S5 leads term 4, and S3 is a stale leader of term 2. */
 function pictures(): { nodes: NodeFrame[]; fates: (id: string, from: number, to: number) => string[] } {
   const settled = { snapshotIndex: 12, snapshotTerm: 1 };
   const majority = [1, 2, 2, 3, 3, 4];
@@ -104,8 +104,8 @@ function pictures(): { nodes: NodeFrame[]; fates: (id: string, from: number, to:
   return { nodes, fates };
 }
 
-describe('what becomes of an entry', () => {
-  it('is what the design pictures show', () => {
+describe('an entry’s commit status', () => {
+  it('is committed, durable, memory or doomed as expected in a cluster with a stale leader', () => {
     const { nodes, fates } = pictures();
     expect(highestCommittedIndex(makeFrame(nodes))).toBe(18);
     expect(fates('S5', 18, 19)).toEqual(['committed', 'durable']);
@@ -120,7 +120,7 @@ describe('what becomes of an entry', () => {
     expect(entryCommitStatus(makeFrame([knows, lags]), lags, 2)).toBe('committed');
   });
 
-  it('is doomed once another entry is committed there, and so is all that follows; a leader that has another is no promise', () => {
+  it('is doomed from a conflict with a committed entry onward, but not from a conflict with an uncommitted one', () => {
     const hopes = makeNodeFrame('S1', { role: 'leader', currentTerm: 3, entries: makeEntries([1, 3]) });
     const leader = makeNodeFrame('S1', { role: 'leader', currentTerm: 3, entries: makeEntries([1, 3]), commitIndex: 2 });
     const other = makeNodeFrame('S2', { currentTerm: 3, entries: makeEntries([1, 2, 2, 2]) });
@@ -130,13 +130,13 @@ describe('what becomes of an entry', () => {
     expect(firstDoomedIndex(frame, leader)).toBe(Infinity);
   });
 
-  it('is undecided where the log is merely longer than the leader’s', () => {
+  it('is durable, not doomed, if the log is merely longer than the leader’s', () => {
     const leader = makeNodeFrame('S1', { role: 'leader', currentTerm: 3, entries: makeEntries([1]) });
     const longer = makeNodeFrame('S2', { currentTerm: 3, entries: makeEntries([1, 2]) });
     expect(entryCommitStatus(makeFrame([leader, longer]), longer, 2)).toBe('durable');
   });
 
-  it('is doomed by a committed entry although the only leader left is the one that will lose it', () => {
+  it('is doomed by a conflicting committed entry, even on the only leader', () => {
     const old = makeNodeFrame('S1', { role: 'leader', currentTerm: 2, entries: makeEntries([1, 2]) });
     const knows = makeNodeFrame('S2', { currentTerm: 3, entries: makeEntries([1, 3]), commitIndex: 2 });
     expect(entryCommitStatus(makeFrame([old, knows]), old, 2)).toBe('doomed');
@@ -151,7 +151,7 @@ describe('what becomes of an entry', () => {
     expect(entryCommitStatus(makeFrame([doomed]), doomed, 1)).toBe('memory');
   });
 
-  it('forgets nothing when a log changes: another frame is another answer', () => {
+  it('is recomputed for a new frame after the log changes', () => {
     const leader = makeNodeFrame('S1', { role: 'leader', currentTerm: 2, entries: makeEntries([2]), commitIndex: 1 });
     const before = makeNodeFrame('S2', { entries: makeEntries([1]) });
     const after = makeNodeFrame('S2', { entries: makeEntries([2]) });
@@ -160,7 +160,7 @@ describe('what becomes of an entry', () => {
   });
 });
 
-describe('what was committed when those who knew have crashed', () => {
+describe('a committed entry after the nodes that knew of the commit have crashed', () => {
   const holds = makeNodeFrame('S2', { entries: makeEntries([1, 3, 3]), commitIndex: 1 });
   const stray = makeNodeFrame('S3', { entries: makeEntries([1, 2]), commitIndex: 1 });
   const frame = makeFrame([makeNodeFrame('S1', { status: 'down' }), holds, stray], { committedEver: { index: 2, term: 3 } });
@@ -172,14 +172,14 @@ describe('what was committed when those who knew have crashed', () => {
     expect([1, 2].map((index) => entryCommitStatus(frame, stray, index))).toEqual(['committed', 'doomed']);
   });
 
-  it('is forgotten only where nobody tells', () => {
+  it('counts as uncommitted if the frame has no committedEver', () => {
     expect(highestCommittedIndex(makeFrame([holds, stray]))).toBe(1);
     expect(entryCommitStatus(makeFrame([holds, stray]), holds, 2)).toBe('durable');
   });
 });
 
-describe('with snapshots of different ages', () => {
-  it('asks the node that reaches furthest back', () => {
+describe('commit status with different snapshot indexes', () => {
+  it('takes committed terms from the node whose log reaches furthest back', () => {
     const compacted = makeNodeFrame('S1', { snapshotIndex: 3, snapshotTerm: 2, commitIndex: 3 });
     const whole = makeNodeFrame('S2', { entries: makeEntries([1, 2, 2]), commitIndex: 2 });
     const stray = makeNodeFrame('S3', { entries: makeEntries([1, 1]) });
@@ -189,7 +189,7 @@ describe('with snapshots of different ages', () => {
     expect(entryCommitStatus(frame, stray, 2)).toBe('doomed');
   });
 
-  it('trusts Log Matching where all who knew have compacted', () => {
+  it('relies on Log Matching if every node that knows of the commit has compacted the entry', () => {
     const compacted = makeNodeFrame('S1', { snapshotIndex: 3, snapshotTerm: 2, commitIndex: 3 });
     const agrees = makeNodeFrame('S2', { entries: makeEntries([1, 2, 2]) });
     const differs = makeNodeFrame('S3', { entries: makeEntries([1, 1, 1]) });
@@ -212,7 +212,7 @@ const violation = {
   index: null,
 };
 
-test('the title follows the cluster', () => {
+test('the document title has the leader, the term and whether the leader is blocked', () => {
   const title = (frame: Parameters<typeof makeFrame>[0]) => documentTitleFacts({ phase: 'ready', trouble: null, frame: makeFrame(frame) });
   const [S1, later] = [makeNodeFrame('S1', { currentTerm: 4 }), makeNodeFrame('S3', { currentTerm: 5 })];
   expect(title([S1, leads])).toEqual({ is: 'leads', leaders: ['S2'], term: 4, hindered: false });
@@ -222,12 +222,12 @@ test('the title follows the cluster', () => {
   expect(title([leads, later])).toEqual({ is: 'leads', leaders: ['S2'], term: 4, hindered: true });
 });
 
-test('a violation comes before everything else', () => {
+test('the document title shows a violation instead of the leader', () => {
   const frame = makeFrame([leads], { invariants: [{ ...invariant, violation }] });
   expect(documentTitleFacts({ phase: 'ready', trouble: null, frame })).toEqual({ is: 'violated', property: 'Log Matching' });
 });
 
-test('before the workers are up, and without an engine, the frame is not looked at', () => {
+test('the document title ignores the frame while starting and after the engine has died', () => {
   expect(documentTitleFacts({ phase: 'boot', trouble: null, frame: makeFrame([leads]) })).toEqual({ is: 'starting' });
   expect(documentTitleFacts({ phase: 'ready', trouble: { is: 'died', reason: '' }, frame: makeFrame([leads]) })).toEqual({ is: 'stopped' });
 });

@@ -15,12 +15,12 @@ describe('copies of an entry', () => {
   const onDisk = makeNodeFrame('S2', { entries: makeEntries([1, 2]) });
   const frame = makeFrame([leader, onDisk, makeNodeFrame('S3', { entries: makeEntries([1, 2]), durableIndex: 1 })]);
 
-  it('are what matchIndex says for the leader, its own disk included', () => {
+  it('follow matchIndex and the leader’s own disk in the leader view', () => {
     expect(votersHoldingEntry(frame, 1, 'leader')).toEqual([true, true, false]);
     expect(votersHoldingEntry(frame, 2, 'leader')).toEqual([false, true, false]);
   });
 
-  it('are what the disks hold, which the leader may not know', () => {
+  it('follow the nodes’ disks in the disks view, even if the leader doesn’t know yet', () => {
     expect(votersHoldingEntry(frame, 1, 'disks')).toEqual([true, true, true]);
     expect(votersHoldingEntry(frame, 2, 'disks')).toEqual([false, true, false]);
   });
@@ -39,7 +39,7 @@ describe('copies of an entry', () => {
     expect(votersHoldingEntry(broken, 1, 'disks')).toEqual([false, true, true]);
   });
 
-  it('are in snapshots too', () => {
+  it('include snapshots that cover the entry', () => {
     const snapshot = makeNodeFrame('S2', { snapshotIndex: 5, snapshotTerm: 2, commitIndex: 5 });
     expect(votersHoldingEntry(makeFrame([leaderS1({}), snapshot]), 3, 'disks')).toEqual([false, true]);
   });
@@ -51,15 +51,15 @@ describe('copies of an entry', () => {
   });
 });
 
-describe('what the next entry needs', () => {
-  it('is so many more copies', () => {
+describe('findCommitBlocker', () => {
+  it('reports the number of missing copies', () => {
     const config = voters(5);
     const leader = leaderS1({ config, entries: makeEntries([1, 2]), commitIndex: 1, progress: { S2: match(1) } });
     const rest = ['S2', 'S3', 'S4', 'S5'].map((id) => makeNodeFrame(id, { config }));
     expect(findCommitBlocker(makeFrame([leader, ...rest]), 'leader')).toEqual({ kind: 'copies', missing: 2 });
   });
 
-  it('is nothing but that the leader hears of it, once enough disks have it', () => {
+  it('counts an unacknowledged copy as missing in the leader view, but not in the disks view', () => {
     const leader = leaderS1({ entries: makeEntries([2]), progress: { S2: match(0), S3: match(0) } });
     const frame = makeFrame([leader, makeNodeFrame('S2', { entries: makeEntries([2]), durableIndex: 1 }), makeNodeFrame('S3')]);
     expect(['leader', 'disks'].map((view) => findCommitBlocker(frame, view as ReplicaCountingMode))).toEqual([
@@ -68,19 +68,19 @@ describe('what the next entry needs', () => {
     ]);
   });
 
-  it('is an entry of the leader’s own term, however many copies the old ones have (Figure 8)', () => {
+  it('requires an entry of the leader’s own term, however many copies older entries have (Figure 8)', () => {
     const leader = leaderS1({ currentTerm: 4, entries: makeEntries([1, 2]), progress: { S2: match(2), S3: match(2) } });
     const frame = makeFrame([leader, makeNodeFrame('S2'), makeNodeFrame('S3')]);
     expect(findCommitBlocker(frame, 'leader')).toEqual({ kind: 'ownTerm', term: 4 });
   });
 
-  it('counts copies of the first entry of the own term behind old ones', () => {
+  it('counts copies of the first current-term entry if older entries precede it', () => {
     const leader = leaderS1({ entries: makeEntries([1, 1, 2]), progress: { S2: match(2), S3: match(2) } });
     const frame = makeFrame([leader, makeNodeFrame('S2'), makeNodeFrame('S3')]);
     expect(findCommitBlocker(frame, 'leader')).toEqual({ kind: 'copies', missing: 1, of: 3 });
   });
 
-  it('is a leader when there is none, and nothing when all is committed', () => {
+  it('reports a missing leader, and no blocker when everything is committed', () => {
     const waits = makeNodeFrame('S1', { entries: makeEntries([1]) });
     expect(findCommitBlocker(makeFrame([waits]), 'leader')).toEqual({ kind: 'leader' });
     expect(findCommitBlocker(makeFrame([leaderS1({ entries: makeEntries([2]), commitIndex: 1 })]), 'leader')).toEqual({ kind: 'none' });

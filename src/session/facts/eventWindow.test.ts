@@ -11,12 +11,12 @@ describe('finding an event', () => {
   const events = [11, 12, 13, 14, 15].map((id) => traceEvent({ id, node: id % 2 === 0 ? 'S1' : 'S2' }));
   const ofS1 = (event: TraceEvent): boolean => event.node === 'S1';
 
-  it('goes by id', () => {
+  it('looks it up by ID, and returns null outside the window', () => {
     expect(eventAt(events, 12)?.id).toBe(12);
     expect([eventAt(events, 10), eventAt(events, 16), eventAt(events, null), eventAt([], 1)]).toEqual([null, null, null, null]);
   });
 
-  it('looks back from the cursor, and ahead of it, never at the wrong side', () => {
+  it('searches backward or forward from the cursor, in that direction only', () => {
     expect(findEventBackward(events, 15, ofS1)?.id).toBe(14);
     expect(findEventBackward(events, 13, ofS1)?.id).toBe(12);
     expect(findEventBackward(events, 99, (event) => event.id === 11)?.id).toBe(11);
@@ -61,14 +61,14 @@ function event(time: number, of: number | null): TraceEvent {
   };
 }
 
-describe('how a request stands', () => {
-  it('waits, or is done in its time', () => {
+describe('a client request’s summary', () => {
+  it('is waiting, unknown, or done with its duration', () => {
     expect(summarizeClientRequest(request({}))).toEqual({ state: 'waiting', tookMs: null, redirect: null });
     expect(summarizeClientRequest(request({ status: 'ok', resolvedAt: 134.5 }))).toEqual({ state: 'done', tookMs: 34.5, redirect: null });
     expect(summarizeClientRequest(request({ status: 'unknown', resolvedAt: 134.5 })).state).toBe('unknown');
   });
 
-  it('names whom to ask, unless that is whom was asked', () => {
+  it('has a redirect only if a refusal names another node as leader', () => {
     const refused = { status: 'refused', resolvedAt: 100 } as const;
     expect(summarizeClientRequest(request({ ...refused, leader: 'S5' }))).toEqual({ state: 'refused', redirect: 'S5', tookMs: 0 });
     expect(summarizeClientRequest(request({ ...refused, leader: null })).redirect).toBeNull();
@@ -77,14 +77,14 @@ describe('how a request stands', () => {
   });
 });
 
-describe('the index a request got', () => {
+describe('a request’s log index', () => {
   const events = [event(50, 7), event(100, null), event(100, 6), event(100, 7), event(101, 8)];
 
-  it('is in the note of the event that took it, at the moment of asking', () => {
+  it('comes from its “proposed” note at the time of submission', () => {
     expect(logIndexOfRequest(request({}), events)).toBe(19);
   });
 
-  it('is unknown for a request nobody took, and outside of the window', () => {
+  it('is null without such a note at the time of submission', () => {
     expect(logIndexOfRequest(request({ id: 9 }), events)).toBeNull();
     expect(logIndexOfRequest(request({ id: 8 }), events)).toBeNull();
     expect(logIndexOfRequest(request({}), [])).toBeNull();

@@ -6,8 +6,8 @@ import { makeEntries, makeFrame, makeNodeFrame, makeVoterConfig } from './frame.
 const config = makeVoterConfig(5);
 const node = (id: string, terms: number[], is = {}) => makeNodeFrame(id, { config, entries: makeEntries(terms), ...is });
 
-describe('runs of doomed entries', () => {
-  it('join neighbours that lose the same entry, as in the design picture', () => {
+describe('blocks of doomed entries', () => {
+  it('merge adjacent rows that will lose the same entry', () => {
     const frame = makeFrame([
       node('S1', [1, 3], { commitIndex: 2 }),
       node('S2', [1, 3]),
@@ -29,7 +29,7 @@ describe('runs of doomed entries', () => {
     ]);
   });
 
-  it('promise nothing with a bug on or a property broken, and say who believes what', () => {
+  it('only list the nodes that believe in the commit if a bug is on or a property is violated', () => {
     const nodes = [node('S1', [1, 3], { commitIndex: 2 }), node('S2', [1, 2], { role: 'leader', currentTerm: 4 }), node('S3', [1, 2])];
     const violation = {
       property: 'Commit Rule',
@@ -43,7 +43,7 @@ describe('runs of doomed entries', () => {
     for (const unsound of [{ bugs: ['commits-old-term'] }, { invariants }]) {
       const frame = makeFrame(nodes, unsound);
       expect(findDoomedEntryBlocks(frame).at(-1)).toMatchObject({ from: 2, why: 'believed', believers: ['S1'] });
-      // S1 alone goes by its entry; of the others' nothing is said.
+      // Only S1 considers its entry committed. The other nodes' entries aren't marked as doomed.
       expect(frame.nodes.map((each) => entryCommitStatus(frame, each, 2))).toEqual(['believed', 'durable', 'durable']);
       expect(nodesAtHighestCommit(frame)).toEqual(['S1']);
     }
@@ -54,7 +54,7 @@ describe('runs of doomed entries', () => {
     expect(findDoomedEntryBlocks(frame)[0]).toMatchObject({ why: 'leader', leader: 'S1' });
   });
 
-  it('know the majority that lost (Figure 8)', () => {
+  it('report an entry that is doomed despite being on a majority (Figure 8)', () => {
     const frame = makeFrame([
       node('S1', [1, 2]),
       node('S2', [1, 2]),
@@ -65,7 +65,7 @@ describe('runs of doomed entries', () => {
     expect(findDoomedEntryBlocks(frame)[0]).toMatchObject({ why: 'many', copies: 3, voters: 5 });
   });
 
-  it('are none in a cluster that agrees', () => {
+  it('are absent if no logs conflict', () => {
     expect(findDoomedEntryBlocks(makeFrame([node('S1', [1, 2], { commitIndex: 2 }), node('S2', [1])]))).toEqual([]);
   });
 });

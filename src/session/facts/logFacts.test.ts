@@ -14,7 +14,7 @@ function marks(nodes: ReturnType<typeof node>[], key: string) {
   return table.columns.map((column) => keyValueFreshness(table, column, key));
 }
 
-describe('dicts side by side', () => {
+describe('the key-value table', () => {
   it('lists every key once, sorted, and compares with the newest', () => {
     const nodes = [node('S1', 2, { b: '1' }), node('S2', 3, { b: '1', a: '2' })];
     expect(buildKeyValueTable(nodes).keys).toEqual(['a', 'b']);
@@ -37,14 +37,14 @@ describe('dicts side by side', () => {
     expect(summarizeKeyValueAgreement(table)).toEqual({ kind: 'behind', nodes: ['S3'] });
   });
 
-  it('says so when all agree, leaving out those that are down', () => {
+  it('reports agreement, ignoring nodes that are down', () => {
     const agree = [node('S1', 5, { x: '1' }), node('S2', 5, { x: '1' })];
     expect(summarizeKeyValueAgreement(buildKeyValueTable(agree))).toEqual({ kind: 'agree', all: true });
     const oneDown = [...agree, node('S3', 0, {}, { status: 'down' })];
     expect(summarizeKeyValueAgreement(buildKeyValueTable(oneDown))).toEqual({ kind: 'agree', all: false });
   });
 
-  it('shows it when two that applied as much differ, even if both are behind', () => {
+  it('flags nodes with equal lastApplied and different values, even if both are behind', () => {
     const nodes = [node('S1', 9, { y: '8' }), node('S2', 5, { y: '1' }), node('S3', 5, { y: '2' })];
     expect(marks(nodes, 'y')).toEqual(['same', 'wrong', 'wrong']);
     expect(summarizeKeyValueAgreement(buildKeyValueTable(nodes))).toEqual({ kind: 'wrong', nodes: ['S2', 'S3'] });
@@ -80,13 +80,13 @@ describe('dicts side by side', () => {
     expect(buildKeyValueTable([node('S1', 0, {}, { status: 'down' })]).newest).toBeNull();
   });
 
-  it('keeps the sorted keys while they stay the same, and only then', () => {
+  it('reuses the sorted key array only while the keys are unchanged', () => {
     const before = buildKeyValueTable([node('S1', 1, { a: '1', b: '1' })]);
     expect(buildKeyValueTable([node('S1', 2, { a: '2', b: '1' })], before).keys).toBe(before.keys);
     expect(buildKeyValueTable([node('S1', 2, { a: '2', c: '1' })], before).keys).toEqual(['a', 'c']);
   });
 
-  it('writes values for the eye', () => {
+  it('formats missing values, strings and lists for display', () => {
     expect([undefined, '', '7', ['a', 'b'], []].map((value) => formatDictValue(value))).toEqual(['–', '', '7', '[a, b]', '[]']);
   });
 });
@@ -105,7 +105,7 @@ const cluster = (config: Configuration, other: Record<string, Partial<NodeFrame>
   );
 const down = { status: 'down' } as const;
 
-it('is what a majority leaves, of those that are up and vote', () => {
+it('tolerableNodeFailures is the number of running voters beyond a majority', () => {
   expect(tolerableNodeFailures(cluster(plain(...names)))).toBe(2);
   expect(tolerableNodeFailures(cluster(plain(...names), { S1: down, S2: { status: 'paused' } }))).toBe(0);
   expect(tolerableNodeFailures(cluster(plain(...names), { S1: down, S2: down, S3: down }))).toBe(-1);
@@ -113,13 +113,13 @@ it('is what a majority leaves, of those that are up and vote', () => {
   expect(tolerableNodeFailures(cluster({ ...plain('S1', 'S2', 'S3'), learners: ['S4', 'S5'] }, { S4: down }))).toBe(1);
 });
 
-it('counts in each half of a joint configuration', () => {
+it('tolerableNodeFailures takes the worse half of a joint configuration', () => {
   const joint = { voters: ['S3', 'S4', 'S5'], votersOutgoing: ['S1', 'S2', 'S3'], learners: [] };
   expect(tolerableNodeFailures(cluster(joint))).toBe(1);
   expect(tolerableNodeFailures(cluster(joint, { S1: down }))).toBe(0);
 });
 
-it('goes by the side that has a majority, and says nothing where sides overlap', () => {
+it('tolerableNodeFailures uses the majority side of a partition, and is null for a partial partition', () => {
   const apart = (...few: string[]) => few.flatMap((a) => names.filter((b) => !few.includes(b)).map((b) => `${a}-${b}`));
   expect(tolerableNodeFailures(cluster(plain(...names), {}, apart('S1')))).toBe(1);
   expect(tolerableNodeFailures(cluster(plain(...names), {}, apart('S1', 'S2')))).toBe(0);

@@ -17,7 +17,7 @@ test('without cuts everybody is in one group', () => {
   expect(listPartitionGroups(nodes, partitionFromCuts(nodes, []))).toEqual([nodes]);
 });
 
-test('groups are read off the cuts', () => {
+test('partition groups are derived from the cut links', () => {
   const cuts = ['S1', 'S2', 'S5'].flatMap((a) => ['S3', 'S4'].flatMap((b) => bothWays(a, b)));
   expect(listPartitionGroups(nodes, partitionFromCuts(nodes, cuts))).toEqual([
     ['S1', 'S2', 'S5'],
@@ -25,7 +25,7 @@ test('groups are read off the cuts', () => {
   ]);
 });
 
-test('one link that still works, one way even, joins two groups', () => {
+test('a single working link joins two groups, even if it is one-way', () => {
   const cuts = nodes.slice(1).flatMap((other) => bothWays('S1', other));
   expect(listPartitionGroups(nodes, partitionFromCuts(nodes, cuts))).toEqual([['S1'], ['S2', 'S3', 'S4', 'S5']]);
   expect(listPartitionGroups(nodes, partitionFromCuts(nodes, cuts.slice(1)))).toEqual([nodes]);
@@ -68,7 +68,7 @@ test('isolation leaves one node alone', () => {
   expect(listPartitionGroups(nodes, buildIsolatingPartition(nodes, 'S3'))).toEqual([['S1', 'S2', 'S4', 'S5'], ['S3']]);
 });
 
-test('a group’s weight is counted in voters', () => {
+test('counts a group’s voters and whether they are a majority', () => {
   expect(countPartitionGroupVoters(['S1', 'S2', 'S3'], nodes)).toEqual({ have: 3, of: 5, majority: true });
   expect(countPartitionGroupVoters(['S1', 'S2'], nodes.slice(0, 4))).toEqual({ have: 2, of: 4, majority: false });
 });

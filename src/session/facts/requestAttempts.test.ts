@@ -47,7 +47,7 @@ const told = (until: number) =>
     .get(operation)
     ?.map(({ attempt, node, outcome, endedAt }) => [attempt, node, outcome, endedAt]);
 
-it('tells every try of an operation, whom it went to and what became of it', () => {
+it('lists each attempt of an operation with its node, outcome and end time', () => {
   expect(told(9)).toEqual([
     [1, 'S1', 'redirect', 30],
     [2, 'S2', 'lost', 50],
@@ -56,7 +56,7 @@ it('tells every try of an operation, whom it went to and what became of it', () 
   ]);
 });
 
-it('knows nothing of what comes after the cursor', () => {
+it('ignores attempts and outcomes after the cursor', () => {
   expect(told(6)).toEqual([
     [1, 'S1', 'redirect', 30],
     [2, 'S2', 'lost', 50],
@@ -65,14 +65,14 @@ it('knows nothing of what comes after the cursor', () => {
   expect(told(1)).toBeUndefined();
 });
 
-it('keeps what the node said', () => {
+it('keeps the reason for a refused attempt', () => {
   const reasons = requestAttemptsByOperation([operation], events, 9)
     .get(operation)
     ?.map((each) => each.reason);
   expect(reasons).toEqual([{ kind: 'notLeader', node: 'S1', leader: 'S2' }, null, null, null]);
 });
 
-it('a client that waits hears what the run has for it; where that is open, what it hangs on', async () => {
+it('predictClientReply gives the recorded reply if there is one, and otherwise the entry being waited for', async () => {
   const page = new TestPage();
   await page.open();
   await page.play(1000);
@@ -94,7 +94,7 @@ it('a client that waits hears what the run has for it; where that is open, what 
   expect(before && predictClientReply(before, page.state)).toEqual({ kind: 'comes', status: 'unknown', event: crash });
 });
 
-it('the client of an entry that will be replaced has no OK to hope for', async () => {
+it('predictClientReply reports a request as doomed if its entry will be overwritten', async () => {
   const page = new TestPage();
   await page.open();
   await page.play(1000);
@@ -143,7 +143,7 @@ const refused = traceEvent({
 });
 const frame = exampleFrame({}, { eventCount: 2 });
 
-describe('where a message is', () => {
+describe('a message’s delivery status', () => {
   const fate = (events: readonly TraceEvent[], envelope: Envelope, is: Partial<Frame> = {}) =>
     messageDeliveryStatus({ ...frame, inFlight: [], eventCount: 9, ...is }, events, envelope).kind;
 
@@ -155,7 +155,7 @@ describe('where a message is', () => {
     expect(fate([timer], { ...request, lost: 'loss' })).toBe('lost');
   });
 
-  it('is gone after a drop, and only moved after a delay', () => {
+  it('is removed after a drop, and still in flight after a delay', () => {
     const drop = traceEvent({ id: 2, kind: 'command', command: { type: 'drop', message: 40 }, message: request, removed: [40] });
     expect(fate([timer, drop], request)).toBe('removed');
     const delay = traceEvent({ ...drop, command: { type: 'delay', message: 40, byMs: 50 }, sent: [{ ...request, deliverAt: 99_999 }] });
@@ -163,7 +163,7 @@ describe('where a message is', () => {
     expect(findEnvelope({ ...frame, inFlight: [], eventCount: 9 }, [timer, delay], 40)?.deliverAt).toBe(99_999);
   });
 
-  it('is found in the future too, and nowhere when its events are out of the window', () => {
+  it('findEnvelope finds a message sent after the cursor, but not one outside the event window', () => {
     expect(findEnvelope({ ...frame, inFlight: [], eventCount: 0 }, [timer], 40)?.id).toBe(40);
     expect(findEnvelope({ ...frame, inFlight: [] }, [], 40)).toBeNull();
   });

@@ -27,7 +27,7 @@ const refusal: Message = {
   round: 1,
 };
 
-it('labels answers that decide, and whatever is selected', () => {
+it('labels rejections, TimeoutNow and the selected message, but not other heartbeats', () => {
   expect(messageLabelFacts(frame, refusal, false, true)).toEqual({ message: refusal, detail: { kind: 'carriesTerm', term: 4 } });
   expect(messageLabelFacts(frame, { ...refusal, term: 2 }, false, true)?.detail).toEqual({ kind: 'noMatch', at: 15 });
   expect(messageLabelFacts(frame, timeoutNow({ to: 'S3' }), false, true)?.detail).toBeNull();
@@ -58,7 +58,7 @@ it('labels the last to arrive of the messages that carry the same entries, unles
 const config = makeVoterConfig(5);
 
 describe('a node on the stage', () => {
-  it('is drawn by what it is', () => {
+  it('has a shape and an activity that match its role and status', () => {
     const leader = makeNodeFrame('S5', { role: 'leader', currentTerm: 4, heartbeatAt: 42, config });
     const old = makeNodeFrame('S3', { role: 'leader', currentTerm: 2, config });
     const candidate = makeNodeFrame('S1', { role: 'candidate', currentTerm: 4, config, votes: { S1: true, S2: false } });
@@ -78,7 +78,7 @@ describe('a node on the stage', () => {
     expect(view(makeNodeFrame('S4', { role: 'learner', clockRate: 0.5 }))).toMatchObject({ form: 'learner', clockRate: 0.5 });
   });
 
-  it('shows its last six entries by fate, and the last index', () => {
+  it('shows the commit status of its last six entries, and the last index', () => {
     const leader = makeNodeFrame('S1', {
       role: 'leader',
       currentTerm: 3,
@@ -104,7 +104,7 @@ describe('a node on the stage', () => {
     expect(buildNodeDisplayData(frame, behind, null).lastIndex).toBe(5);
   });
 
-  it('has an arc that drains, and stands still while the node is paused', () => {
+  it('has an election timer arc that shrinks, and freezes while the node is paused', () => {
     const timer = { at: 300, frozenAt: null };
     expect([50, 200, 300, 400].map((now) => electionTimerArcFraction(timer, now, 200))).toEqual([1, 0.5, 0, 0]);
     expect(electionTimerArcFraction({ ...timer, frozenAt: 200 }, 290, 200)).toBe(0.5);
@@ -117,7 +117,7 @@ describe('a node on the stage', () => {
   });
 });
 
-it('is marked as first only while nobody leads, and only if it is up', () => {
+it('a node is marked as first to time out only if it is running and there is no leader', () => {
   const nodes = [
     makeNodeFrame('S1', { electionAt: 255 }),
     makeNodeFrame('S2', { electionAt: 187 }),
@@ -129,7 +129,7 @@ it('is marked as first only while nobody leads, and only if it is up', () => {
   expect(first(makeFrame([...nodes, makeNodeFrame('S4', { role: 'leader' })]))).toEqual([false, false, false, false]);
 });
 
-it('knows since when a node is paused, of the events that have happened', () => {
+it('nodePausedSince returns the time of the latest pause up to the cursor', () => {
   const pause = (id: number, node: string, time: number) =>
     traceEvent({ id, time, kind: 'command', node, command: { type: 'pause', node } });
   const events = [pause(4, 'S1', 40), pause(5, 'S2', 50), pause(6, 'S1', 60)];
@@ -149,7 +149,7 @@ describe('a node that isn’t a plain voter', () => {
     return buildNodeDisplayData(makeFrame(nodes.with(at, node)), node, null);
   };
 
-  it('votes in one half, only listens, or is outside', () => {
+  it('is shown as leaving, joining, a learner or outside the configuration', () => {
     expect(frame.nodes.map((_, at) => view(at).membership)).toEqual(['voter', 'leaving', 'learner', 'joining', 'outside']);
     expect(view(4).doing).toEqual({ kind: 'outside' });
     expect(view(3, { config: { ...joint, voters: ['S1', 'S2'], votersOutgoing: [] } }).doing).toEqual({ kind: 'untold' });
@@ -158,7 +158,7 @@ describe('a node that isn’t a plain voter', () => {
     expect(view(3, { role: 'learner' }).doing).toEqual({ kind: 'votesUntold' });
   });
 
-  it('needs a majority of both halves, and votes of nobody else count', () => {
+  it('needs a majority of both halves as a candidate, and non-voters’ votes don’t count', () => {
     const { doing } = view(1, { role: 'candidate', votes: { S1: true, S2: true, S3: true, S5: true } });
     expect(doing).toMatchObject({
       kind: 'votes',
@@ -172,14 +172,14 @@ describe('a node that isn’t a plain voter', () => {
     });
   });
 
-  it('is busy with a snapshot, or handing over', () => {
+  it('shows an incoming snapshot or a leadership transfer', () => {
     const incoming = { leader: 'S1', lastIncludedIndex: 12, lastIncludedTerm: 3, bytes: 512, total: 2048 };
     expect(view(1, { incoming }).doing).toEqual({ kind: 'snapshot', through: 12, share: 0.25 });
     expect(view(1, { incoming: { ...incoming, total: null } }).doing).toEqual({ kind: 'snapshot', through: 12, share: null });
     expect(view(0, { transfer: { request: 1, target: 'S4', told: false, until: 90 } }).doing).toEqual({ kind: 'transfer', target: 'S4' });
   });
 
-  it('begins its row of squares with the snapshot, where the log does', () => {
+  it('shows a snapshot before its entries only if its log is compacted', () => {
     expect(view(1, { snapshotIndex: 12, snapshotTerm: 3, entries: makeEntries([3], 12) })).toMatchObject({ compacted: 3, lastIndex: 13 });
     expect(view(1, { entries: makeEntries([1]) }).compacted).toBeNull();
   });

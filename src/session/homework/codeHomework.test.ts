@@ -19,15 +19,15 @@ const task: CodeTask = { title: 'Votes', text: 'Until Friday.', stage: 'vote' };
 const own = coursePartStarterSource('vote');
 const link = (name: string, code = own, to = task): string => `https://example.org/${writeCodeAnswerLink({ task: to, name, code })}`;
 
-it('holds a task and an answer whole, and says when a link was cut', () => {
+it('task and answer links round-trip, and a truncated link or unknown stage is rejected', () => {
   const answer = { task, name: 'Zoë', code: `${own}\n// § “ü” \t😀\n` };
   expect([readCodeTaskLink(writeCodeTaskLink(task)), readCodeAnswerLink(writeCodeAnswerLink(answer))]).toEqual([task, answer]);
   expect(() => readCodeAnswerLink(writeCodeAnswerLink(answer).slice(0, -9))).toThrow(LinkError);
   expect(() => readCodeTaskLink(writeCodeTaskLink({ ...task, stage: 'later' as never }))).toThrow(LinkError);
 });
 
-describe('many answers', () => {
-  it('are read without a verdict, and compared with the task and each other', () => {
+describe('a class’s code answers', () => {
+  it('are parsed without being run, and compared with the task and each other', () => {
     const table = [
       'name,link',
       `Ann,${link('Ann')}`,
@@ -51,7 +51,7 @@ describe('many answers', () => {
     ]);
   });
 
-  it('are held against the task that is linked among them', () => {
+  it('are checked against the task whose link is in the same input', () => {
     const other = { ...task, title: 'Another' };
     expect(parseClassCodeAnswers([writeCodeTaskLink(other), link('Ann')].join('\n'), null)?.rows[0]?.verdict).toEqual({
       kind: 'otherTask',
@@ -59,14 +59,14 @@ describe('many answers', () => {
     });
   });
 
-  it('are no batch of code when most are runs, and one among those is never run', () => {
+  it('aren’t detected if most links are run answers, and a code link among those is unreadable', () => {
     const text = ['#v1.a.AAAAAAAA', '#v1.a.BBBBBBBB', link('Ann')].join('\n');
     expect(parseClassCodeAnswers(text, null)).toBeNull();
     expect(runToCompletion(gradeClassSubmissions(text, null)).rows[2]?.verdict).toEqual({ kind: 'unreadable', trouble: null });
   });
 });
 
-it('passes no stage whose work was taken out', () => {
+it('doesn’t pass a stage if its required export is removed, or its tests are missing, skipped or waiting', () => {
   const passed: TestVerdict = { test: 'keepsVote', status: 'passed', finding: null };
   const saving = coursePartSolutionSource('disk');
   expect(summarizeTestVerdicts('disk', saving, [passed]).kind).toBe('passed');
@@ -81,7 +81,7 @@ it('passes no stage whose work was taken out', () => {
   });
 });
 
-it('saves each grade for its own link and seed, and the answer under way as interrupted', () => {
+it('saves grades per link, seed and version, and restores the answer being graded as interrupted', () => {
   let saved: string | null = null;
   const storage = { read: () => saved, write: (text: string) => ((saved = text), true) };
   const read = (...links: string[]): ClassCodeAnswers =>

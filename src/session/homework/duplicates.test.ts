@@ -27,6 +27,6 @@ it('counts a copied link for the student whom it names', () => {
   expect(duplicatesIn(['Ben', '#a', 'passed', 'Ann'], ['Ann', '#a', 'passed'])).toEqual([2, null]);
 });
 
-it('doesn’t take rows without a name or a link for each other', () => {
+it('doesn’t treat rows without a name or a link as duplicates', () => {
   expect(duplicatesIn([null, null, 'unreadable'], [null, null, 'unreadable'], ['Ann', null, 'missing'])).toEqual([null, null, null]);
 });

@@ -17,14 +17,14 @@ beforeAll(async () => {
   ada = await makeAnswer(task, 'Ada Lovelace');
 });
 
-/** Made by the first core that had homework: three nodes at 0.6 s; S2 leads, and Ada has crashed it. */
+/** Created by the first core version with homework: three nodes at 0.6 s. S2 is the leader, and Ada's answer crashes it. */
 const goldenTask =
   '#v1.t.S9dCjZa9CoQwEIRfJaSWg9yRw_a4x7CKKGgT8Q9f3283EdHKMptAdmeHmansLw5L104GoRCFLOxfuGCo5VJhQmzMFvrlBcI3SD-Phsp4fIka-IV_s0568mCVKtYFV9alZQJQ0oXT2dSOK0yVPSs9RcYTcbFt1Qlu0AcJDZlHR3y4cAO-NKoJswhBhe1t8dSFNCTvHJ96jUN4FKcd';
 const goldenAnswer =
   '#v1.a.mFI9jZbLDoIwEEV_pWHdmJRaHkvi1j9gVVMS3UBElN_3TGljZEVY0ZLQuff2zHBJunFa7sOsIIUgUhcXCYNiLS1p5cegVv9YTki809QeqioJUjFr0DBciZ8cyiHWtlIYb5pbU1ACMkXHMXMenm-iKkbHfArHt-TStyMo2AEQMjWkIOX54S8cBCZEKLyEBD19bx1_YNiK5DvDT12ch2hSvOmiC15dpw8EBOrRzr1YWYbKnhvXni1t-KgcfVYj2pkvIFzjGDKZyV6dlDKl1SZr1RpTB5Ja8qSkfwE';
 
 describe('links of version 1', () => {
-  it('are read for ever', () => {
+  it('still decode to the same task and answer', () => {
     const old = readTaskLink(goldenTask);
     expect(old).toMatchObject({
       title: 'Another leader',
@@ -45,13 +45,13 @@ describe('links of version 1', () => {
 });
 
 describe('a task', () => {
-  it('goes through its link as it is, and so does an answer', () => {
+  it('round-trips through its link, and so does an answer', () => {
     expect(readTaskLink(writeTaskLink(task))).toEqual(task);
     expect(readAnswerLink(writeAnswerLink(ada))).toEqual(ada);
     expect(writeAnswerLink(ada).length).toBeLessThan(700);
   });
 
-  it('begins alike for all names, with a seed for each, and goes on differently', async () => {
+  it('starts in the same state for every student, with a seed derived from the normalised name', async () => {
     const desks = await Promise.all(['Ada Lovelace', 'Ben Osei', 'Carla Ruiz'].map((name) => HomeworkTestPage.begin(task, name)));
     const teacher = desks.map(({ state }) =>
       state.frame.nodes.map(({ role, currentTerm, entries, commitIndex }) => [role, currentTerm, entries.length, commitIndex]),
@@ -62,7 +62,7 @@ describe('a task', () => {
     expect(again.run.run.setup.seed).toBe(desks[0]?.run.run.setup.seed);
   });
 
-  it('passes as soon as all goals hold at once; what is done after that counts for nothing', async () => {
+  it('passes as soon as all goals hold at once, and ignores later actions', async () => {
     const desk = await HomeworkTestPage.begin(task, 'Ada Lovelace');
     await desk.act({ type: 'crash', node: desk.leader.id });
     expect(gradeRunAnswer({ task, name: 'Ada Lovelace', run: desk.run })).toMatchObject({
@@ -78,15 +78,15 @@ describe('a task', () => {
     expect('ms' in verdict && verdict.ms).toBeLessThan(time - task.start.run.time);
   });
 
-  it('holds to its limits', () => {
+  it('enforces its time limit', () => {
     const short: HomeworkTask = { ...task, most: { actions: null, ms: 1 } };
     const used = { ...ada, task: short };
     expect(gradeRunAnswer(used)).toMatchObject({ kind: 'overLimit', of: 'time' });
   });
 });
 
-describe('an answer that isn’t one', () => {
-  it('to another task, by another seed, from another start, or with what isn’t allowed says so', async () => {
+describe('an invalid answer', () => {
+  it('is reported as having another task, seed or start, or a forbidden action', async () => {
     const other = await makeTask({ title: 'Easy', goals: [{ kind: 'leaders', count: 1 }] });
     expect(gradeRunAnswer(await makeAnswer(other, 'Ada Lovelace'), task)).toEqual({ kind: 'otherTask', title: 'Easy' });
 
@@ -116,7 +116,7 @@ describe('an answer that isn’t one', () => {
     expect(gradeRunAnswer({ ...ada, run: desk.run })).toEqual({ kind: 'notAllowed', number: 2, action: 'nodeSettings' });
   });
 
-  it('made by another core counts where it plays as it did, and says so where it doesn’t', () => {
+  it('is reported for an older core version only if the run replays differently', () => {
     const { run, made } = ada.run;
     const older = { ...made, core: 3 };
     expect(gradeRunAnswer({ ...ada, run: { run, made: older } }).kind).toBe('passed');
@@ -124,7 +124,7 @@ describe('an answer that isn’t one', () => {
     expect(gradeRunAnswer({ ...ada, run: { run, made: { ...older, seen } } })).toEqual({ kind: 'otherCore', core: 3 });
   });
 
-  it('is refused with a reason, whatever it holds (100 links that somebody has tampered with)', () => {
+  it('never passes, and throws only LinkError (100 tampered links)', () => {
     const prng = createPrng(7);
     const [head, body] = [writeAnswerLink(ada).slice(0, 6), writeAnswerLink(ada).slice(10)];
     const found = new Set<string>();
@@ -145,7 +145,7 @@ describe('an answer that isn’t one', () => {
   });
 });
 
-describe('many answers', () => {
+describe('a class’s answers', () => {
   it('are found in lines and in tables, with their names', () => {
     const [a, b] = ['#v1.a.AAAA', '#v1.a.BBBB'];
     expect(
@@ -175,7 +175,7 @@ describe('many answers', () => {
     ]);
   });
 
-  it('are held against one task and each other', async () => {
+  it('are graded against one task and compared with each other', async () => {
     const fixed = await makeTask({ ownSeeds: false });
     const [amina, ben, grace] = [
       await makeAnswer(fixed, 'Amina', 5),
@@ -203,7 +203,7 @@ describe('many answers', () => {
     ]);
   });
 
-  it('may be copied only if they share more than an obvious action', async () => {
+  it('are flagged as possibly copied only if they share more than one obvious action', async () => {
     const suspects = async (waits: readonly number[], actions = 1): Promise<boolean[]> => {
       const links: string[] = [];
       for (const [i, wait] of waits.entries()) {
@@ -219,7 +219,7 @@ describe('many answers', () => {
     expect(await suspects([0, 0, 40], 3)).toEqual([false, true, true]);
   });
 
-  it('name whose seed somebody has used', async () => {
+  it('name the student whose seed another answer used', async () => {
     const ben = await makeAnswer(task, 'Ben');
     const { rows } = runToCompletion(gradeClassSubmissions([ada, ben, { ...ada, name: 'Hugo' }].map(answerUrl).join('\n'), task));
     expect(rows.map(({ verdict }) => verdict)).toMatchObject([
@@ -229,7 +229,7 @@ describe('many answers', () => {
     ]);
   });
 
-  it('become a table in which no name is a formula', () => {
+  it('are exported as CSV with spreadsheet formulas escaped', () => {
     expect(
       formatCsv([
         ['name', 'actions'],

@@ -10,7 +10,7 @@ import {
   findFullLogRange,
 } from './fileRanges.ts';
 
-/** Counts what is read at once, as a file of gigabytes must never be held. */
+/** Records the largest slice, because a file of gigabytes must never be loaded whole. */
 class Watched extends Blob {
   static most = 0;
   override slice(from?: number, to?: number): Blob {
@@ -25,7 +25,7 @@ class Watched extends Blob {
 
 const LINES = 30_000;
 const second = (line: number): string => new Date(line * 1000 + Date.UTC(2026, 10, 27)).toISOString().slice(0, 19).replace('T', ' ');
-/** A line a second, and under every third one without a time. */
+/** One line per second. Every third line has no timestamp. */
 const lines = Array.from({ length: LINES }, (_, i) => (i % 3 === 2 ? `   at ${'é'.repeat(i % 50)}` : `${second(i + 1)} line ${i + 1}`));
 
 function file(text: string, encoding: TextEncoding = 'utf-8'): SeekableLogFile & { readonly blob: Blob } {
@@ -44,7 +44,7 @@ async function chosen(from: ReturnType<typeof file>, range: LogSelectionRange): 
   return [parts[0].firstLine, parts[0].lines, text[0], text.at(-2)];
 }
 
-it('what is small is read whole, and of what isn’t a range is offered that may be read', async () => {
+it('a small file is read whole, and a large one gets a suggested range within the limits', async () => {
   expect(await selectFileByteRanges([file('a\nb')], null, limits)).toBeNull();
   const large = file(`${lines.join('\n')}\n`);
   const asked = await selectFileByteRanges([large], null, limits);
@@ -57,31 +57,31 @@ it('what is small is read whole, and of what isn’t a range is offered that may
   expect(Watched.most).toBeLessThanOrEqual(1 << 22);
 });
 
-it.each(['utf-8', 'utf-16le'] as const)('by time and by line the same lines are cut out (%s)', async (encoding) => {
+it.each(['utf-8', 'utf-16le'] as const)('a time range and a line range select the same lines (%s)', async (encoding) => {
   const large = file(lines.join('\n'), encoding);
   const [from, to] = [1000, 1999].map((line) => Date.parse(`${second(line)}Z`)) as [number, number];
   const same = [1000, 1000, lines[999], lines[1998]];
   expect(await chosen(large, { of: 'time', from, to })).toEqual(same);
   expect(await chosen(large, { of: 'line', from: 1000, to: 1999 })).toEqual(same);
-  // Beyond its ends there is nothing, and too much is asked about again.
+  // A range beyond the end of the file is empty, and a range that is too large prompts again.
   expect(await selectFileByteRanges([large], { of: 'time', from: to * 2, to: to * 3 }, limits)).toMatchObject([{ lines: 0 }]);
   expect(await selectFileByteRanges([large], { of: 'line', from: 1, to: LINES }, limits)).toMatchObject({ lines: LINES });
 });
 
-it('without times lines are offered', async () => {
+it('suggests a line range for a file without timestamps', async () => {
   expect(await selectFileByteRanges([file('line\n'.repeat(LINES))], null, limits)).toMatchObject({
     offered: { of: 'line', from: LINES - 9000 + 1, to: LINES },
   });
 });
 
-it.each(['2026-11-27 17:44:19.074', '17:44:19.074', '1234'])('a time is offered as it may be written: %s', (text) => {
+it.each(['2026-11-27 17:44:19.074', '17:44:19.074', '1234'])('a timestamp round-trips through parsing and formatting: %s', (text) => {
   expect(formatLogTime(parseTimestamp(text)?.ms ?? NaN)).toBe(text);
 });
 
-it('an end is written as the logs have it: a time, of their day if it names none, or the number of a line', async () => {
+it('parseLogRange accepts timestamps, times of day or line numbers to match the log, and rejects other input', async () => {
   const day = await findFullLogRange([file(lines.slice(0, 9).join('\n'))]);
   expect(day).toEqual({ of: 'time', from: Date.parse(`${second(1)}Z`), to: Date.parse(`${second(8)}Z`) });
-  // Who gives a second means all of it.
+  // An end given in whole seconds includes that entire second.
   const range = { of: 'time', from: Date.parse(`${second(2)}Z`), to: Date.parse(`${second(4)}Z`) + 999 };
   expect([parseLogRange(day, second(2), second(4)), parseLogRange(day, '00:00:02', '00:00:04')]).toEqual([range, range]);
   expect([parseLogRange(day, '00:00:04', '00:00:02'), parseLogRange(day, '3', '4'), parseLogRange(day, 'noon', second(4))]).toEqual([
@@ -89,7 +89,7 @@ it('an end is written as the logs have it: a time, of their day if it names none
     null,
     null,
   ]);
-  // Of several days it has to be said which.
+  // The date is required if the logs span several days.
   expect(parseLogRange({ ...day, to: day.to + 86_400_000 }, '00:00:02', '00:00:04')).toBeNull();
   const numbered = await findFullLogRange([file('line\n'.repeat(5))]);
   expect([parseLogRange(numbered, '2', ' 4 '), parseLogRange(numbered, '0', '4'), parseLogRange(numbered, '00:00:02', '4')]).toEqual([

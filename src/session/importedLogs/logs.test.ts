@@ -19,28 +19,28 @@ const logs = new ImportedLogs({
 const n1 = (line: number): LineRef => ({ file: 0, line });
 const rolesAt = (place: LineRef): unknown[] => logs.knownAt(logs.momentAt(place)).map(({ role, term }) => [role, term]);
 
-it('knows at a line what all files had logged by then, forwards and back', () => {
+it('reconstructs the nodes’ state at a line, moving forward and backward', () => {
   const lane = trace.lanes.findIndex(({ label }) => label === 'n1');
   const elected = rolesAt(n1(165));
   expect(elected[lane]).toEqual(['leader', 4]);
   expect(rolesAt(n1(158))[lane]).toEqual(['candidate', 4]);
-  // A line that tells nothing is at the moment of the last that did.
+  // A line without an event has the state of the previous event.
   expect(rolesAt(n1(168))).toEqual(rolesAt(n1(167)));
   expect(rolesAt(n1(165))).toEqual(elected);
 });
 
-it('goes by event through all files, and to another file at the same moment', () => {
+it('navigates between events, from a receive to its send, and to the same moment in another file', () => {
   const heard = logs.event(logs.eventAt(n1(163)));
   const vote = logs.event(heard === null ? null : (logs.messageOf(heard)?.sent ?? null));
   expect(vote).toMatchObject({ file: 2, line: 120 });
-  // Going on from any line and back again ends where it began, or at the event before a line that tells nothing.
+  // Stepping forward and back returns to the same line, or to the previous event if the line has none.
   const next = logs.event(logs.adjacentEvent(n1(163), 1));
   expect(logs.event(logs.adjacentEvent(next ?? n1(1), -1))).toMatchObject({ line: 163, file: 0 });
   expect(logs.correspondingLine(2, n1(163)).line).toBeGreaterThanOrEqual(120);
   expect(logs.adjacentEvent(n1(1), -1)).toBeNull();
 });
 
-it('finds text in any case, on through the files and round', () => {
+it('searches case-insensitively across files, and wraps around', () => {
   const found = (text: string, from: LineRef, step: -1 | 1): LineRef | null => runToCompletion(searchLogLines(logs, [text], from, step));
   expect(found('BECAME leader', n1(1), 1)).toEqual(n1(69));
   expect(found('became leader', n1(165), 1)).toMatchObject({ file: 2 });
@@ -48,7 +48,7 @@ it('finds text in any case, on through the files and round', () => {
   expect(found('no such words', n1(69), 1)).toBeNull();
 });
 
-it('puts events whose clock can’t tell them apart side by side in their order', () => {
+it('the time axis spreads events with equal timestamps within their second, with sends before receives', () => {
   const { of, at, resolution } = buildTimeAxis(trace);
   expect([of, resolution]).toEqual(['time', 1000]);
   const { messages, events } = trace;
@@ -56,7 +56,7 @@ it('puts events whose clock can’t tell them apart side by side in their order'
   expect(events.every(({ time }, i) => Math.floor((at[i] ?? 0) / 1000) * 1000 === time)).toBe(true);
 });
 
-it('counts events where times can’t be compared', () => {
+it('the time axis uses event order if timestamps aren’t comparable', () => {
   const unlike = importTexts('@raft {"n": "S1", "t": 5, "term": 1}\n', '@raft {"n": "S2", "t": 1797568568054, "term": 1}\n');
   expect(buildTimeAxis(unlike)).toMatchObject({ of: 'order', at: new Float64Array([0, 1]) });
 });

@@ -5,7 +5,7 @@ import { readLessonCondition, readConstantOrMeasurement } from '../../scenarios/
 import { matchesExpectedPattern, conditionHolds, evaluateNumericExpression } from './conditions.ts';
 import { simulateLessonSegment } from './lessonRun.ts';
 
-describe('what a value has to be', () => {
+describe('matching a value pattern', () => {
   it.each<[ConditionValuePattern, unknown, boolean]>([
     [2, 2, true],
     [2, '2', false],
@@ -22,12 +22,12 @@ describe('what a value has to be', () => {
     [{ in: ['S1', 'S2'] }, 'S3', false],
     [{ 2: 1 }, { 1: 1, 2: 1 }, true],
     [{ 3: 1 }, { 1: 1, 2: 1 }, false],
-  ])('%j of %j: %s', (wanted, actual, expected) => {
+  ])('%j against %j: %s', (wanted, actual, expected) => {
     expect(matchesExpectedPattern(wanted, actual)).toBe(expected);
   });
 });
 
-describe('what is so of a moment', () => {
+describe('evaluating a lesson segment', () => {
   // Two candidates: S2 votes for S3, refuses S1, and S3 leads.
   const step = courseLessons.find(({ id }) => id === 'first-election')?.steps[1];
   if (step?.kind !== 'predict') throw new Error('the lesson has changed');
@@ -66,11 +66,11 @@ describe('what is so of a moment', () => {
     [{ nodes: { role: 'follower' } }, 2],
     [{ requests: { status: 'ok' } }, 0],
     [{ times: { note: 'voteRefused' } }, 3],
-  ])('%j reads %d', (reading, expected) => {
+  ])('%j evaluates to %d', (reading, expected) => {
     expect(evaluateNumericExpression(readConstantOrMeasurement(at(reading), ids), seen)).toBe(expected);
   });
 
-  it('leaves out what was before it, and what is done by hand at its end', () => {
+  it('excludes events before its start, and commands at exactly its end time', () => {
     expect(seen.events.every(({ time }) => time > step.at)).toBe(true);
     const commands = (from: number, until: number) =>
       simulateLessonSegment(step.run, from, until).events.flatMap(({ command }) => command?.type ?? []);

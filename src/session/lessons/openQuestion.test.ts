@@ -31,7 +31,7 @@ const questions = courseLessons.flatMap((lesson) =>
 );
 
 describe.each(sampleForTestTier(questions, 4))('%s', (_question, lesson, step, at) => {
-  it('stands where it asks, with nothing of the future, and no conclusion', async () => {
+  it('opens at the time of the question, with no later events and with conclusions hidden', async () => {
     const shown = simulateLessonSegment(step.run, step.at, step.at);
     expect(await page.openSavedRun(lessonStepToSavedRun({ lesson, at, segment: shown, shown: 'asks' }))).toBeNull();
     const { frame } = state();
@@ -48,11 +48,11 @@ describe.each(sampleForTestTier(questions, 4))('%s', (_question, lesson, step, a
     expect(new Set(buildLessonConditionContext(state()).broken)).toEqual(new Set(shown.broken));
   });
 
-  it('is answered by a picture that plays to what the answers speak of, in 2 to 5 seconds', async () => {
+  it('plays smoothly to the outcome in 2 to 5 seconds, and then shows conclusions', async () => {
     const next = lesson.steps[at + 1];
     const [tells, { run, at: from, until }] = next?.kind === 'reveal' ? [at + 1, next] : [at, step];
     const whole = simulateLessonSegment(run, from, until);
-    // A reveal may go on to tell what followed, but it never stops before the answer is in the picture.
+    // A reveal may continue past the answer, but never stops before the answer is visible.
     expect(correctAnswerOf({ ...step, until: Math.min(until, step.until) })).toEqual(correctAnswerOf(step));
     await page.openSavedRun(lessonStepToSavedRun({ lesson, at: tells, segment: whole, shown: 'outcome' }));
     expect(state().frame).toMatchObject({ hidesConclusions: true, eventCount: whole.from, endTime: whole.time });
@@ -64,24 +64,24 @@ describe.each(sampleForTestTier(questions, 4))('%s', (_question, lesson, step, a
       for (let ms = 0; ms <= 6000 && page.store.getState().playing; ms += FRAME_MS) {
         await bench.frame(FRAME_MS);
         times.push(page.clock.now());
-        // No alarm before the answer, which comes with the end.
+        // No violation is shown before the answer, which comes at the end.
         if (round === 'at once' && state().frame.eventCount < whole.to) expect(state().frame.invariants).toEqual([]);
       }
       await waitForEngines();
-      // It ends there: nothing that breaks on the way stops it.
+      // Playback reaches the end without pausing at a violation.
       expect(state().frame, round).toMatchObject({ hidesConclusions: false, eventCount: whole.to, time: whole.time });
       expect(buildLessonConditionContext(state()).nodes, round).toEqual(whole.nodes);
       const watched = times.length * FRAME_MS;
       expect(watched, round).toBeGreaterThanOrEqual(2000);
       expect(watched, round).toBeLessThanOrEqual(5000);
-      // No leap: each frame shows a little more.
+      // Time advances in small steps, without jumps.
       expect(times, round).toEqual([...times].sort((a, b) => a - b));
       expect(Math.max(...times.map((time, i) => time - (times[i - 1] ?? from))), round).toBeLessThan((until - from) / 10);
     }
   });
 });
 
-it('going on by hand ends the question', async () => {
+it('stepping forward from a question shows conclusions, and stepping back hides them again', async () => {
   const [question] = questions;
   if (question === undefined) throw new Error('no lesson asks');
   const [, lesson, step, at] = question;

@@ -15,13 +15,13 @@ const reveal = figure8.find((step): step is RevealAnswerLessonStep => step.kind 
 if (save === undefined || reveal === undefined) throw new Error('the lesson has changed');
 const goals = save.goals.map(({ when }) => when);
 
-/** After so many steps of the lesson's own solution: a write, 40 ms, a crash, healed links, 2 s. */
+/** The state after `count` steps of the lesson's own solution: a write, 40 ms, a crash, healed links, 2 s. */
 const after = (count: number) => simulateLessonActions(save.run, save.at, save.solve.slice(0, count));
 
-describe('what the goals of Figure 8 want', () => {
+describe('placeholders for the unmet goals of Figure 8', () => {
   it.each<[string, number, UnmetGoalPlaceholder[]]>([
     [
-      'an entry of its own term, and the commit line after entry 2',
+      'a current-term entry and the commit of entry 2, at the start',
       0,
       [
         { is: 'entry', node: 'S1', index: 3, term: 4 },
@@ -29,7 +29,7 @@ describe('what the goals of Figure 8 want', () => {
       ],
     ],
     [
-      'the line, and S1 down, once the entry is there',
+      'the commit and S1 down, once the entry exists',
       1,
       [
         { is: 'committed', index: 2 },
@@ -37,14 +37,14 @@ describe('what the goals of Figure 8 want', () => {
       ],
     ],
     ['S1 down, once it is committed', 2, [{ is: 'down', node: 'S1' }]],
-    ['nothing that has a picture, once S1 is down', 3, []],
-    ['nothing, once all is done', 5, []],
+    ['none, once S1 is down', 3, []],
+    ['none, once all goals are met', 5, []],
   ])('%s', (_what, steps, expected) => {
     expect(buildUnmetGoalPlaceholders(goals, after(steps))).toEqual(expected);
   });
 });
 
-describe('a condition’s picture', () => {
+describe('a condition’s placeholders', () => {
   const seen = after(0);
   const ids = seen.nodes.map(({ id }) => id);
   it.each<[ConditionValuePattern, UnmetGoalPlaceholder[]]>([
@@ -60,7 +60,7 @@ describe('a condition’s picture', () => {
         { is: 'entry', node: 'S5', index: 2, term: 2 },
       ],
     ],
-    // Who it will be is not said, and so not shown.
+    // These conditions don't determine a node, so they have no placeholder.
     [{ some: { role: 'leader', term: { least: 5 } } }, []],
     [{ count: { nodes: { least: 4 }, of: { entries: { 2: 2 } } } }, []],
     [{ any: [{ S4: { role: 'leader' } }, { S2: { role: 'leader' } }] }, []],
@@ -72,12 +72,12 @@ describe('a condition’s picture', () => {
     expect(buildUnmetGoalPlaceholders([readLessonCondition({ path: 'when', value: condition }, ids)], seen)).toEqual(expected);
   });
 
-  it('is none of a node that isn’t there', () => {
+  it('are empty for an unknown node', () => {
     expect(buildUnmetGoalPlaceholders([[{ is: 'node', node: 'S9', facts: { role: 'leader' } }]], seen)).toEqual([]);
   });
 });
 
-it('has nothing left of any goal that is reached', () => {
+it('a goal that is met has no placeholders, in every lesson and challenge', () => {
   for (const { steps } of [...courseLessons, ...challengeLessons]) {
     for (const step of steps) {
       if (step.kind !== 'do') continue;
@@ -93,14 +93,14 @@ it('has nothing left of any goal that is reached', () => {
   }
 });
 
-it('knows what a reveal’s stretch took out of the logs', () => {
+it('finds the log entries that are truncated during a reveal step', () => {
   expect(findTruncatedLogEntries(reveal).map(({ node, entry: { index, term } }) => [node, index, term])).toEqual([
     ['S3', 2, 2],
     ['S2', 2, 2],
   ]);
 });
 
-it('finds the rules’ moments in the lesson’s own run, and not where somebody has acted before them', () => {
+it('finds the rule events behind an answer in the lesson’s run, and drops them if the user acted earlier', () => {
   const rules = findRulesBehindAnswer(reveal);
   expect(rules.map(({ number, node }) => [number, node])).toEqual([
     [1, 'S1'],
@@ -110,7 +110,7 @@ it('finds the rules’ moments in the lesson’s own run, and not where somebody
   expect(keepMatchingLessonEvents(rules, simulateLessonActions(reveal.run, reveal.at, save.solve).events)).toEqual([]);
 });
 
-/** Where a lesson’s frame has each command. A task that takes another one needs a place for it first. */
+/** The part of the lesson UI that offers each command. A task can only use a command that has a control. */
 const places: Partial<Record<CommandType, keyof LessonStepUiNeeds>> = {
   crash: 'acts',
   restart: 'acts',
@@ -129,14 +129,14 @@ const places: Partial<Record<CommandType, keyof LessonStepUiNeeds>> = {
 describe.each(courseLessons)('$name', (lesson) => {
   const needs = lesson.steps.map((_, at) => lessonStepUiNeeds(lesson, at));
 
-  it('has on the page what solves its task, and no tools where it asks or tells', () => {
+  it('shows the controls needed to solve each task, and no controls outside tasks and free play', () => {
     for (const [at, step] of lesson.steps.entries()) {
       if (step.kind === 'do') {
         const { commands, commandsBeforeStart } = simulateLessonActions(step.run, step.at, step.solve);
         for (const { command } of commands.slice(commandsBeforeStart))
           expect(needs[at]).toHaveProperty(places[command.type] ?? command.type, true);
       } else if (step.kind !== 'play') expect(needs[at]).toMatchObject({ acts: false, client: false, tools: false });
-      // The form stands under the side, and nothing moves between a question and its answer.
+      // The client form is below the side panel, and the layout doesn't change between a question and its answer.
       if (needs[at]?.client === true) expect(needs[at].side).not.toBeNull();
       if (step.kind === 'reveal') expect(needs[at]).toEqual(needs[at - 1]);
     }
@@ -149,7 +149,7 @@ it.each([
   ['a-write', 'logs'],
   ['figure-8', 'logs'],
   ['the-lab', 'console'],
-])('beside every step of %s: %s', (id, side) => {
+])('the side panel of every step of %s is %s', (id, side) => {
   const sides = courseLessons
     .filter((lesson) => lesson.id === id)
     .flatMap((lesson) => lesson.steps.map((_, at) => lessonStepUiNeeds(lesson, at).side));

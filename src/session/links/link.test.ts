@@ -17,7 +17,7 @@ import { allScenarioDocuments, linkOfScenario, linkOfLongLecture } from './runs.
 import { decodeRunLinkV1 } from './version1.ts';
 import { rejectionFacts } from '../../scenarios/decode/rejection.testkit.ts';
 
-/** Why `hash` can't be opened; null: it can. Anything but a LinkError is thrown on. */
+/** Returns why `hash` can't be opened, or null if it can. Rethrows anything but a LinkError. */
 function troubleOf(hash: string): ShareLinkErrorReason | null {
   try {
     readRunLink(hash);
@@ -31,12 +31,12 @@ function troubleOf(hash: string): ShareLinkErrorReason | null {
 const HEAD = '#v1.r.';
 const holding = (json: unknown): string => HEAD + compressPayload(JSON.stringify(json));
 
-/** Made by the first core that had links: three nodes, a proposal, a crash; gone back, and a message dropped instead. */
+/** Created by the first core version with links: three nodes, a proposal and a crash, plus a branch that drops a message instead. */
 const golden =
   '#v1.r.ljKQjZZLCsAgDETv0nUKRkVzF3HZ-1-hL7aISBcFN-JEx2Ty2V2UfpF8iFQmB8p_SV_ac-yivWHFcz5tBKmr5MhkwpttnKQEqDV1nOStaGTjji5qjpUYcYSyp0EaKyi9RY5crhKgq_z5zf2TeE2FTKHBEOt-Aw';
 const goldenJson = decompressPayload(golden.slice(HEAD.length));
 
-it('keeps the operators’ faults', async () => {
+it('disk faults and operator commands (wipe, restore, recover, replace) round-trip through a link', async () => {
   const steps = [
     { campaign: 'S1' },
     { run: 100 },
@@ -62,7 +62,7 @@ it('keeps the operators’ faults', async () => {
 });
 
 describe('the length of a link', () => {
-  it('is 614 characters at most for a few scenarios, which come out as they were', async () => {
+  it('is at most 614 characters for three scenarios, which round-trip', async () => {
     for (const { text } of allScenarioDocuments.slice(0, 3)) {
       const link = await linkOfScenario(text);
       expect(readRunLink(writeRunLink(link))).toEqual(link);
@@ -70,7 +70,7 @@ describe('the length of a link', () => {
     }
   });
 
-  onlyInFullTier(it)('is 355 characters at most for half of the scenarios, and 614 for any; each comes out as it was', async () => {
+  onlyInFullTier(it)('is at most 355 characters for half of the scenarios and 614 for all, and each round-trips', async () => {
     const lengths: number[] = [];
     for (const { text } of allScenarioDocuments) {
       const link = await linkOfScenario(text);
@@ -84,7 +84,7 @@ describe('the length of a link', () => {
     expect(lengths.at(-1)).toBeLessThanOrEqual(614);
   });
 
-  onlyInFullTier(it)('is under 2,000 for a lesson of a quarter of an hour with 60 actions and two futures', async () => {
+  onlyInFullTier(it)('is under 2,000 characters for a 15-minute lecture with 60 actions and two branches', async () => {
     const link = await linkOfLongLecture();
     expect(link.run.branches.map(({ commands }) => commands.length)).toEqual([29, 60]);
     const written = writeRunLink(link);
@@ -94,7 +94,7 @@ describe('the length of a link', () => {
 });
 
 describe('a link of version 1', () => {
-  it('is read for ever', () => {
+  it('still decodes to the same run and view', () => {
     const { run, made, view, told } = readRunLink(golden);
     const proposal = { time: 700, afterEvents: 63, command: { type: 'propose', to: 'S2', command: { set: ['x', '3'] } } };
     const crash = { time: 720, afterEvents: 71, command: { type: 'crash', node: 'S2' } };
@@ -115,7 +115,7 @@ describe('a link of version 1', () => {
     expect(told).toBeNull();
   });
 
-  it('says whose story it had, and what is compared', async () => {
+  it('round-trips its story ID and comparison settings', async () => {
     const plain = await linkOfScenario(allScenarioDocuments[0]?.text ?? '');
     const view = { speed: null, panel: null, selection: null, compared: null };
     const compared = { options: { preVote: true }, bugs: [] };
@@ -128,7 +128,7 @@ describe('a link of version 1', () => {
     }
   });
 
-  it('is whole, or said to be cut off or altered', () => {
+  it('is rejected if truncated or altered, but tolerates trailing punctuation', () => {
     for (let length = HEAD.length; length < golden.length; length += 1) {
       expect(troubleOf(golden.slice(0, length)), `${length} characters`).toEqual({ kind: 'cutOff' });
     }
@@ -140,12 +140,12 @@ describe('a link of version 1', () => {
     expect(troubleOf(`${golden}).`)).toBeNull();
   });
 
-  it('that a later page has written says so', () => {
+  it('is reported as newer if its version or kind is changed', () => {
     expect(troubleOf(golden.replace('v1', 'v2'))).toEqual({ kind: 'newer', version: 'v2.r' });
     expect(troubleOf(golden.replace('.r.', '.q.'))).toEqual({ kind: 'newer', version: 'v1.q' });
   });
 
-  it('holds no more than a cap, however well it was deflated', () => {
+  it('is rejected above the size limit, before or after decompression', () => {
     expect(troubleOf(holding(' '.repeat(2_000_000)))).toEqual({ kind: 'tooLarge', most: 1_000_000 });
     expect(troubleOf(HEAD + 'A'.repeat(200_001))).toEqual({ kind: 'tooLarge', most: 200_000 });
   });
@@ -167,19 +167,19 @@ describe('a link of version 1', () => {
     [{ 2: { cluster: { nodes: [] } } }, { path: 'setup.cluster.nodes', found: '[]' }],
     [{ 5: [-20, 'logs', ['node', 'S7']] }, { path: 'selection', expected: '"S1" "S2" "S3"', found: '"S7"' }],
     [{ 5: [1000] }, { path: 'speed', expected: '≤100', found: '1000' }],
-  ])('with %j says which part can’t be', (change, facts) => {
+  ])('with %j is rejected with the path of the invalid field', (change, facts) => {
     const json = Object.assign(JSON.parse(goldenJson) as unknown[], change);
     const trouble = troubleOf(holding(json));
     expect(trouble?.kind === 'impossible' ? rejectionFacts(trouble.defect) : trouble).toEqual(facts);
   });
 });
 
-describe('whatever stands in an address', () => {
+describe('a randomly mutated link', () => {
   const TRIES = chooseByTestTier(1000, 20_000);
   const prng = createPrng(10);
   const strange: readonly Json[] = [null, true, -1, 0.5, 1e300, 2 ** 53, '', 'S1', '__proto__', '\u0000', [], [[]], {}, { id: 3 }];
 
-  /** `value` with something in it exchanged, left out or said twice. */
+  /** Returns `value` with one part replaced, removed or duplicated. */
   function mutated(value: Json): Json {
     if (nextIntBelow(prng, 6) === 0 || typeof value !== 'object' || value === null) {
       return typeof value === 'number' && nextIntBelow(prng, 2) === 0
@@ -201,7 +201,7 @@ describe('whatever stands in an address', () => {
     return list;
   }
 
-  it(`is a run or refused with its part, whatever it says (${TRIES} contents)`, () => {
+  it(`decodes or throws a ScenarioError when its JSON is changed (${TRIES} payloads)`, () => {
     let runs = 0;
     for (let i = 0; i < TRIES; i += 1) {
       let json = parseJson(goldenJson);
@@ -217,7 +217,7 @@ describe('whatever stands in an address', () => {
     expect(runs).toBeLessThan(0.75 * TRIES);
   });
 
-  it(`is a run or refused, whatever characters it has (${TRIES} links)`, () => {
+  it(`decodes or throws a LinkError when its characters are changed (${TRIES} links)`, () => {
     const characters = 'ABCXYZabcxyz0189-_-_%=. é';
     const found = new Set<string>();
     for (let i = 0; i < TRIES; i += 1) {
@@ -225,7 +225,7 @@ describe('whatever stands in an address', () => {
       for (let changes = nextIntBelow(prng, 4); changes >= 0; changes -= 1) {
         body.splice(nextIntBelow(prng, body.length), nextIntBelow(prng, 3), characters[nextIntBelow(prng, characters.length)] ?? '');
       }
-      // Half of them claim to be whole.
+      // Half of them get a valid checksum.
       const rest = body.join('');
       found.add(troubleOf(HEAD + (i % 2 === 0 ? prependChecksum(rest) : rest))?.kind ?? 'a run');
     }
@@ -241,13 +241,13 @@ describe('a run with code', () => {
   };
   const odd: ClusterUserCode = { text: '// "text":["é", $& \\ \r\n\n\t😀\n', nodes: ['S2'], rule: 'mayCommit' };
 
-  it('costs a link only what differs from the Raft that the editor begins with', () => {
+  it('adds under 200 characters to a link for a small edit of the editor’s default Raft', () => {
     const link = withCode({ text: WHOLE_RAFT.replace('term <= node', 'term < node') });
     expect(readRunLink(writeRunLink(link))).toEqual(link);
     expect(writeRunLink(link).length - golden.length).toBeLessThan(200);
   });
 
-  it('needs that Raft never to change, or links would give other code than was shared', () => {
+  it('relies on WHOLE_RAFT never changing, because existing links store their code as a diff against it', () => {
     expect(createHash('sha256').update(WHOLE_RAFT).digest('hex').slice(0, 16)).toBe('65a96e5b969e2bd9');
   });
 

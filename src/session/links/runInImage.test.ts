@@ -7,7 +7,7 @@ import { readRunLink, writeRunLink } from './link.ts';
 import { linkOfScenario } from './runs.testkit.ts';
 import { extractRunFromImage, embedRunInPng } from './runInImage.ts';
 
-/** A part of a PNG file, made by another hand than ours. */
+/** Builds a PNG chunk independently of the code under test. */
 function part(name: string, data: Uint8Array): Buffer {
   const named = Buffer.concat([Buffer.from(name, 'latin1'), data]);
   const [length, sum] = [Buffer.alloc(4), Buffer.alloc(4)];
@@ -25,7 +25,7 @@ const png = embedRunInPng(plain, link, 'S1 leads term 1 – “five” nodes.');
 const svg = (metadata: string) =>
   Buffer.from(`<svg xmlns="http://www.w3.org/2000/svg"><metadata>${metadata}</metadata><text>“é”</text></svg>`);
 
-it('a run comes out of a picture as it went in', () => {
+it('extracts an embedded run unchanged from a PNG and an SVG', () => {
   for (const picture of [png, svg(link)]) {
     const found = extractRunFromImage(picture);
     expect(found).toBe(link);
@@ -37,7 +37,7 @@ it('a description’s control characters stay out of the metadata', () => {
   expect(Buffer.from(embedRunInPng(plain, link, 'a\u0000b\u001bc')).includes('a\uFFFDb\uFFFDc')).toBe(true);
 });
 
-it('a PNG file stays one: every part has its length and its checksum', () => {
+it('a PNG with an embedded run has valid chunk lengths and checksums', () => {
   const names: string[] = [];
   const view = Buffer.from(png);
   for (let at = 8; at < view.length;) {
@@ -54,11 +54,11 @@ it.each([
   ['tEXt', Buffer.from(`Raft Playground run\0${link}`)],
   ['zTXt', Buffer.concat([Buffer.from('Raft Playground run\0\0'), zlibSync(Buffer.from(link))])],
   ['iTXt', Buffer.concat([Buffer.from('Raft Playground run\0\x01\0en\0\0'), zlibSync(Buffer.from(link))])],
-])('another program may have written our text anew as %s', (name, data) => {
+])('extracts a run that another program has rewritten as a %s chunk', (name, data) => {
   expect(extractRunFromImage(Buffer.concat([signature, header, part(name, data), rest]))).toBe(link);
 });
 
-it('a picture without a run holds none', () => {
+it('returns null for an image without a run', () => {
   const other = part('tEXt', Buffer.from(`Comment\0${link}`));
   for (const picture of [
     plain,
@@ -71,7 +71,7 @@ it('a picture without a run holds none', () => {
   }
 });
 
-it('any bytes are read to an end: cut off, changed or random', () => {
+it('doesn’t throw on truncated, corrupted or random bytes', () => {
   const isRead = (bytes: Uint8Array): boolean => {
     const found = extractRunFromImage(bytes);
     return found === null || found.startsWith('#v');

@@ -3,14 +3,14 @@ import { type SiteManifest, SiteCache } from './siteCache.ts';
 
 const scope = 'https://example.org/some/path/';
 
-/** What the browser keeps, and what the server has, as texts by address. */
+/** The browser's caches and the server's files, as text by URL. */
 let kept: Map<string, Map<string, string>>;
 let server: Record<string, string>;
 let fetched: string[];
-/** Paths that the server has only elsewhere. */
+/** Paths that the server redirects. */
 let moved: string[];
 
-/** As far as a copy of the site asks. */
+/** Implements only the part of CacheStorage that SiteCache uses. */
 function fakeCaches(): CacheStorage {
   const cacheOf = (files: Map<string, string>) => ({
     match: async (address: string) => {
@@ -66,7 +66,7 @@ beforeEach(() => {
   moved = [];
 });
 
-it('a new version fetches what has changed, and an open page of the old one still has its parts', async () => {
+it('a new version reuses unchanged assets, and the old version’s files stay available', async () => {
   const old = deploy('1', first);
   await old.precache();
   fetched = [];
@@ -78,14 +78,14 @@ it('a new version fetches what has changed, and an open page of the old one stil
   expect(await textOf(newer, 'assets/b-1.js')).toBe('b');
 });
 
-it('a version of which a file is missing is none', async () => {
+it('precaching fails and serves no page if a file is missing', async () => {
   const copy = deploy('1', first);
   server = second;
   await expect(copy.precache()).rejects.toThrow('b-1.js is gone');
   expect(await copy.find('')).toBeUndefined();
 });
 
-it('other versions go when nobody needs them, and what others keep stays', async () => {
+it('deletes other versions only when they are unused, and keeps other sites’ caches', async () => {
   await deploy('1', first).precache();
   const newer = deploy('2', second);
   await newer.precache();
@@ -99,7 +99,7 @@ it('other versions go when nobody needs them, and what others keep stays', async
   expect(ask).not.toHaveBeenCalled();
 });
 
-it('answers for the page, for its own files and for parts of any version, and for nothing else beside them', () => {
+it('handles only the URLs of the page, its own files and the assets of any version', () => {
   const copy = deploy('1', first);
   const pathOf = (path: string) => copy.pathOf(new URL(path, scope).href);
   expect(['', 'index.html', '?embed=1', '#v1.r.x', 'favicon.svg', 'assets/old-0.js'].map(pathOf)).toEqual([
@@ -119,7 +119,7 @@ it('answers for the page, for its own files and for parts of any version, and fo
   ]);
 });
 
-it('gives pages that the server had at another address without the redirect, which no browser would show', async () => {
+it('serves a redirected page without the redirected flag, which browsers would reject', async () => {
   const copy = deploy('1', { '': 'page 1', 'embed.html': 'example' });
   moved = ['embed.html'];
   await copy.precache();

@@ -10,7 +10,7 @@ let loop: AnimationFrameLoop;
 let done: string[] = [];
 const does = (what: string) => () => void done.push(what);
 
-/** The screen refreshes, `ms` after the last time; gives whether a frame was asked for. */
+/** Simulates a screen refresh `ms` after the previous one. Returns whether a frame had been requested. */
 function frame(ms = 1000 / 60): boolean {
   refreshedAt += ms;
   const callbacks = asked.splice(0);
@@ -28,13 +28,13 @@ beforeEach(() => {
   });
 });
 
-it('carries out a frame in its phases, whatever was asked first', () => {
+it('runs callbacks in phase order, regardless of the order they were scheduled in', () => {
   for (const phase of ['paint', 'dom', 'move', 'paint', 'dom'] as const) loop.onFrame(phase, does(phase));
   expect(frame()).toBe(true);
   expect(done).toEqual(['move', 'dom', 'dom', 'paint', 'paint']);
 });
 
-it('asks for no frame when nothing waits, also after one that was taken back', () => {
+it('stops requesting frames when no callback is pending, also after a cancellation', () => {
   expect(frame()).toBe(false);
   loop.onFrame('move', does('once'));
   frame();
@@ -45,7 +45,7 @@ it('asks for no frame when nothing waits, also after one that was taken back', (
   expect(done).toEqual(['once']);
 });
 
-it('does in the same frame what is asked for a later phase, and in the next what is asked for this one or one before', () => {
+it('runs a callback scheduled for a later phase in the same frame, and any other in the next frame', () => {
   loop.onFrame('dom', () => {
     for (const phase of ['move', 'dom', 'paint'] as const) loop.onFrame(phase, does(phase));
   });
@@ -54,14 +54,14 @@ it('does in the same frame what is asked for a later phase, and in the next what
   expect(frame()).toBe(true);
   expect(done).toEqual(['paint', 'move', 'dom']);
   expect(frame()).toBe(false);
-  // Nothing but a later phase of this frame: no frame more for it.
+  // A callback for a later phase of the current frame requests no extra frame.
   loop.onFrame('move', () => loop.onFrame('paint', does('last')));
   frame();
   expect(done.at(-1)).toBe('last');
   expect(frame()).toBe(false);
 });
 
-it('takes back what the same frame has yet to do', () => {
+it('can cancel a callback that is still pending in the current frame', () => {
   let takeBack = (): void => undefined;
   loop.onFrame('move', () => takeBack());
   takeBack = loop.onFrame('paint', does('paint'));
@@ -69,7 +69,7 @@ it('takes back what the same frame has yet to do', () => {
   expect(done).toEqual([]);
 });
 
-it('reports what a callback throws, and goes on', () => {
+it('reports an error from a callback, and runs the remaining callbacks', () => {
   loop.onFrame('move', () => {
     throw new Error('lost its way');
   });
@@ -80,7 +80,7 @@ it('reports what a callback throws, and goes on', () => {
   expect(thrown).toEqual([new Error('lost its way')]);
 });
 
-it('keeps what each phase of the newest frames took', () => {
+it('records each phase’s duration for the last 1,800 frames', () => {
   const takes = (phase: 'move' | 'dom' | 'paint', ms: number) => loop.onFrame(phase, () => void (now += ms));
   takes('move', 1);
   takes('dom', 2);
@@ -103,7 +103,7 @@ it('keeps what each phase of the newest frames took', () => {
   expect([loop.timings[0]?.at, loop.timings.at(-1)?.at]).toEqual([4200, 5999]);
 });
 
-it('once a frame is once, with the newest argument, until it is cancelled', () => {
+it('oncePerFrame runs once per frame with the latest argument, and can be cancelled', () => {
   const say = oncePerFrame<string>(loop, 'paint', (word) => void done.push(word));
   say('a');
   say('b');
@@ -117,7 +117,7 @@ it('once a frame is once, with the newest argument, until it is cancelled', () =
   expect(frame()).toBe(false);
 });
 
-it('asks for no frame while it is held, and then for what waited', () => {
+it('requests no frame until every hold is released, and then runs the pending callbacks', () => {
   loop.hold(1);
   loop.hold(1);
   loop.onFrame('dom', does('meanwhile'));
@@ -128,7 +128,7 @@ it('asks for no frame while it is held, and then for what waited', () => {
   expect(done).toEqual(['meanwhile']);
 });
 
-it('does nothing at a refresh that comes too soon, and follows the callback that is in the greatest hurry', () => {
+it('skips screen refreshes until the shortest requested frame interval has passed', () => {
   const refreshesUntilDone = (): number => {
     done = [];
     let refreshes = 0;

@@ -25,7 +25,7 @@ it('injects faults while time plays, until it is stopped or another run is shown
   expect(page.store.getState().autopilot).toBeNull();
 });
 
-it('has no moment to act where time stands still', async () => {
+it('the autopilot refuses to start in manual mode, with a notice', async () => {
   const page = createPlaygroundPage(new FakeBrowser());
   await page.newRun({ ...threeNodeSetup, network: { ...threeNodeSetup.network, mode: 'manual' } });
   page.setAutopilot('wild');

@@ -18,7 +18,7 @@ async function opened() {
   return page;
 }
 
-it('the frame has the clients and what they asked for, and goes back with the cursor', async () => {
+it('the frame has the clients and their operations as of the cursor', async () => {
   const page = await opened();
   const { frame } = page.first.store.getState();
   expect(frame.clients.map(({ id }) => id)).toEqual(['c1']);
@@ -42,7 +42,7 @@ it('the frame has the clients and what they asked for, and goes back with the cu
   expect(page.first.store.getState().frame.operations).toEqual(frame.operations);
 });
 
-it('another run has no clients until it starts some', async () => {
+it('a new run has none of the previous run’s clients or operations', async () => {
   const page = await opened();
   await page.newRun({ seed: 4, cluster: emptyClusterSetup(3), network: defaultNetworkSettings, disk: defaultDiskSettings });
   const { clients, operations } = page.first.store.getState().frame;

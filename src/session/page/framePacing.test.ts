@@ -36,7 +36,7 @@ describe('frames', () => {
     }
   });
 
-  it('are all drawn on a machine that manages few', () => {
+  it('are never skipped at 30 Hz or less', () => {
     for (const hertz of [10, 25, 30]) expect(frameGaps(refreshes(hertz), FRAME_INTERVAL_MS.slow)).toEqual([1]);
   });
 
@@ -45,13 +45,13 @@ describe('frames', () => {
     expect(isAnimationFrameDue(-5000, FRAME_INTERVAL_MS.slow)).toBe(true);
   });
 
-  it('may be slow up to 3 px a frame', () => {
+  it('may use the low frame rate for movement of up to 3 px per frame', () => {
     expect(allowsLowFrameRate(2.9 / FRAME_INTERVAL_MS.slow)).toBe(true);
     expect(allowsLowFrameRate(3.1 / FRAME_INTERVAL_MS.slow)).toBe(false);
   });
 });
 
-describe('ticks', () => {
+describe('throttled view updates', () => {
   const tickGaps = (framesPerSecond: number, pxPerSecond: number): number[] => {
     const ticks = new ViewUpdateThrottle();
     return gaps(refreshes(framesPerSecond).slice(1), (at) => ticks.beginFrame(at)(pxPerSecond / 1000)).slice(-1);
@@ -67,7 +67,7 @@ describe('ticks', () => {
     expect(tickGaps(frames, 40)).toEqual([arc]);
   });
 
-  it('never let a mark that is left out of frames jump more than 3 px', () => {
+  it('skip frames only if the resulting jump is at most 3 px', () => {
     for (let pxPerSecond = 5; pxPerSecond < 400; pxPerSecond += 5) {
       const [gap = NaN] = tickGaps(60, pxPerSecond);
       if (gap !== 1) expect((gap * pxPerSecond) / 60).toBeLessThanOrEqual(3);

@@ -17,7 +17,7 @@ beforeEach(() => {
   page = createPlaygroundPage(new FakeBrowser());
 });
 
-it('a page opens with what the first source has, and asks no other', async () => {
+it('opens the run of the first source that has one, and calls no later source', async () => {
   const never = () => {
     throw new Error('asked for nothing');
   };
@@ -25,12 +25,12 @@ it('a page opens with what the first source has, and asks no other', async () =>
   expect(opened()).toEqual(threeNodeSetup);
 });
 
-it('with nothing anywhere it is the run for a newcomer', async () => {
+it('opens the first-visit run if there is no source', async () => {
   await openInitialRun(page, []);
   expect(opened()).toEqual(firstVisitSetup);
 });
 
-it('a source that fails is none, and what it said of that stays', async () => {
+it('falls back to the first-visit run if a source fails, and keeps its notice', async () => {
   const broken: InitialRunSource = (to) => {
     to.notify('bad', 'The link ends in the middle.');
     return Promise.reject(new Error('boom'));

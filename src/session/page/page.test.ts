@@ -13,7 +13,7 @@ let bench: FakeBrowser;
 let page: PageController;
 const frame = () => page.first.store.getState().frame;
 
-/** A run without a clock that ends with its eighth event or later. */
+/** Opens a manual-mode run with at least eight events. */
 async function openManual(): Promise<void> {
   const steps = [{ campaign: 'S1' }, { settle: true }];
   const document = { version: 1, cluster: { nodes: ['S1', 'S2', 'S3'] }, network: { mode: 'manual' }, steps };
@@ -41,7 +41,7 @@ describe('playing', () => {
     expect(frame().eventCount).toBeGreaterThan(0);
   });
 
-  it('skips a wait, and plays on where something happens', async () => {
+  it('skipWait jumps to the next event and keeps playing', async () => {
     page.setSpeed(1 / 1000);
     page.play();
     await bench.frame();
@@ -54,7 +54,7 @@ describe('playing', () => {
     expect(page.store.getState().playing).toBe(true);
   });
 
-  it('elects a leader, and as fast as it can, soon', async () => {
+  it('elects a leader within 20 frames at maximum speed', async () => {
     page.setSpeed(Infinity);
     page.play();
     for (let i = 0; i < 20 && currentLeader(frame()) === null; i += 1) await bench.frame();
@@ -91,7 +91,7 @@ describe('playing', () => {
     expect(seen).toEqual([0, 0, 1, 1, 2, 2, 3, 3, 4, 4, 5, 5, 6]);
   });
 
-  it('plays what lies ahead in a manual run, as often as it was paused, and stops at its end', async () => {
+  it('resumes a paused manual run, and stops at its end', async () => {
     await openManual();
     expect(canPlaybackAdvance(page.first.store.getState())).toBe(true);
     page.setSpeed(Infinity);
@@ -109,7 +109,7 @@ describe('playing', () => {
     expect(page.store.getState().playing).toBe(false);
   });
 
-  // Processes of the bench go by the paper's rules, so only runs that are known to their end have their bug.
+  // The fake workers follow the paper's rules, so a bug only shows in runs that are recorded to their end.
   const byHand = ({ id, text }: KnownBugScenario) => {
     const { network } = JSON.parse(text) as { network: { mode: string } };
     const breaks = findKnownBug(id)?.breaks ?? '';
@@ -138,7 +138,7 @@ describe('playing', () => {
 });
 
 describe('notices', () => {
-  it('end with the run they are about', async () => {
+  it('survive a failed import, and are cleared by a new run', async () => {
     page.notify('bad', 'Something of this run.');
     await page.openScenario('{', 'broken.json');
     expect(page.store.getState().notices.map(({ message }) => message)).toContain('Something of this run.');
@@ -156,7 +156,7 @@ describe('commands', () => {
     await waitForEngines();
   };
 
-  it('crash the leader when there is one, and say so when there is none', async () => {
+  it('crash the leader, or show a notice if there is none', async () => {
     crashLeader(page, page.first);
     expect(page.store.getState().notices.at(-1)?.message).toEqual({ kind: 'noLeaderToCrash', inB: false });
     await elect();
@@ -166,11 +166,11 @@ describe('commands', () => {
     expect(frame().nodes.find(({ id }) => id === leader)?.status).toBe('down');
   });
 
-  it('give back the event and the request that each became', async () => {
+  it('resolve with their event ID and request ID', async () => {
     await elect();
     const to = currentLeader(frame())?.id ?? 'nobody';
     const set = { type: 'propose', to, command: { set: ['x', '1'] } } as const;
-    // Two that look the same, one that asks nobody, one that can't be.
+    // Two identical commands, one that makes no client request, and one that is refused.
     const given = [set, set, { type: 'heal', links: null }, { type: 'restart', node: to }] as const;
     const results = await Promise.all(given.map((command) => page.first.command(command)));
     expect(results.map((result) => result?.request)).toEqual([1, 2, null, undefined]);
@@ -178,7 +178,7 @@ describe('commands', () => {
     expect(results.map((result) => events.find(({ id }) => id === result?.event)?.command)).toEqual([...given.slice(0, 3), undefined]);
   });
 
-  it('that can’t be carried out are refused in a sentence, and the run goes on', async () => {
+  it('that are impossible are refused with a notice, and the page stays ready', async () => {
     await elect();
     void page.first.command({ type: 'restart', node: 'S1' });
     await waitForEngines();
@@ -189,7 +189,7 @@ describe('commands', () => {
     expect(page.store.getState().phase).toBe('ready');
   });
 
-  it('in the past begin a branch, and Undo goes back to where it was left', async () => {
+  it('in the past start a branch, and Undo returns to the same event on the original branch', async () => {
     await elect();
     const before = frame();
     page.first.seekEvent(2);
@@ -208,7 +208,7 @@ describe('commands', () => {
     expect(frame().nodes).toEqual(before.nodes);
   });
 
-  it('in the past, between two events, are undone to just that time', async () => {
+  it('in the past, between two events, are undone to that exact time', async () => {
     await elect();
     page.seekTime(20.5);
     await waitForEngines();
@@ -221,7 +221,7 @@ describe('commands', () => {
     expect(time).toBe(20.5);
   });
 
-  it('End never goes back: time that has run on since the newest event is part of the run', async () => {
+  it('seekEnd never moves back: time played since the last event is part of the run', async () => {
     page.setSpeed(1 / 20);
     page.play();
     await bench.frame();
@@ -243,7 +243,7 @@ describe('commands', () => {
     expect(await page.first.exportScenario()).toContain(`{"run":${until}}`);
   });
 
-  it('given faster than they are answered go together, and nothing that is asked overtakes them', async () => {
+  it('are batched when issued faster than the engine replies, and later requests don’t overtake them', async () => {
     await elect();
     const to = currentLeader(frame())?.id ?? 'nobody';
     const asked = bench.calls.length;
@@ -286,7 +286,7 @@ describe('commands', () => {
     expect(page.clock.now()).toBe(now);
   });
 
-  it('of many quick seeks only the newest wish is followed up', async () => {
+  it('rapid seeks are coalesced, and the last one wins', async () => {
     await elect();
     const asked = bench.calls.length;
     for (let i = 0; i < 30; i += 1) page.first.seekEvent(i % 5);
@@ -297,8 +297,8 @@ describe('commands', () => {
   });
 });
 
-describe('bad input and bad luck', () => {
-  it('a broken document changes nothing and is named', async () => {
+describe('import, export and failures', () => {
+  it('an invalid scenario leaves the run unchanged, and the notice names the file', async () => {
     const before = frame();
     expect(await page.openScenario('{"version": 2}', 'mine.json')).toBe(false);
     expect(frame()).toBe(before);
@@ -309,7 +309,7 @@ describe('bad input and bad luck', () => {
     });
   });
 
-  it('what was exported opens to the same run', async () => {
+  it('an exported scenario reproduces the nodes’ state', async () => {
     page.setSpeed(Infinity);
     page.play();
     for (let i = 0; i < 10; i += 1) await bench.frame();
@@ -323,7 +323,7 @@ describe('bad input and bad luck', () => {
     expect(frame().nodes).toEqual(before.nodes);
   });
 
-  it('what was written as a schedule opens to the same nodes, and a cone to those it needs', async () => {
+  it('an exported schedule reproduces the nodes’ state, and a schedule for one event has only the steps it needs', async () => {
     page.setSpeed(Infinity);
     page.play();
     for (let i = 0; i < 10; i += 1) await bench.frame();
@@ -341,7 +341,7 @@ describe('bad input and bad luck', () => {
     expect(logs(frame().nodes)).toEqual(logs(nodes));
   });
 
-  it('an engine that never comes up is said, with its reason', async () => {
+  it('an engine that fails to start is reported with the reason', async () => {
     const other = new FakeBrowser();
     const unborn = createPlaygroundPage(other);
     const asked = unborn.newRun(threeNodeSetup);

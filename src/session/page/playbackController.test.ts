@@ -9,18 +9,18 @@ function play(speed: number, virtualMs: number): number | null {
   return reached;
 }
 
-it('says nothing of a speed that is held, or nearly', () => {
+it('reports nothing if playback keeps up with the requested speed, or nearly', () => {
   expect(play(1, 20)).toBeNull();
   expect(play(1, 17)).toBeNull();
   expect(play(Infinity, 1)).toBeNull();
 });
 
-it('says which speed is reached where another was asked for', () => {
+it('reports the actual speed if playback falls behind', () => {
   expect(play(1, 10)).toBeCloseTo(0.5);
   expect(play(100, 400)).toBeCloseTo(20);
 });
 
-it('begins anew with another speed, and after the page was away', () => {
+it('resets the measurement after a speed change or a long gap between frames', () => {
   const held = new PlaybackSpeedMonitor();
   for (let frame = 0; frame <= 60; frame += 1) held.add(20, 1, frame * 10);
   expect(held.add(20, 1, 610)).toBeCloseTo(0.5);

@@ -25,7 +25,7 @@ async function playing(hertz: number, speed: number): Promise<Screen> {
   return { page, bench, watch };
 }
 
-/** The times that a view of this pace is given. */
+/** Subscribes a view with this pace, and collects the times that it receives. */
 function view(page: PageController, pace: number): number[] {
   const told: number[] = [];
   page.clock.subscribe(

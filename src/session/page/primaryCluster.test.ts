@@ -24,7 +24,7 @@ async function beats(count: number, inTime = true): Promise<void> {
   }
 }
 
-/** Elects somebody, has a command, and goes a little back in a branch. */
+/** Elects a leader, seeks back, starts a branch with a crash, and steps forward once. */
 async function live(): Promise<void> {
   page.setSpeed(Infinity);
   page.play();
@@ -47,20 +47,20 @@ beforeEach(async () => {
   await live();
 });
 
-describe('an engine that gives no sign of life while it owes an answer', () => {
+describe('an engine that is unresponsive during a request', () => {
   beforeEach(() => {
     newest().stuck = true;
     page.stepForward();
   });
 
-  it('is said to be silent after so many beats in time, and no sooner', async () => {
+  it('is reported as silent after MAX_SILENT_WATCHDOG_TICKS ticks, and no sooner', async () => {
     await beats(MAX_SILENT_WATCHDOG_TICKS - 1);
     expect(state().trouble).toBeNull();
     await beats(1);
     expect(state().trouble).toEqual({ is: 'silent', seconds: 5 });
   });
 
-  it('is not when the page itself had no time, slept, or is not looked at', async () => {
+  it('is not reported if the page’s own watchdog ticks are late', async () => {
     for (let i = 0; i < 10; i += 1) {
       await beats(MAX_SILENT_WATCHDOG_TICKS - 1);
       await beats(1, false);
@@ -69,7 +69,7 @@ describe('an engine that gives no sign of life while it owes an answer', () => {
     expect(state().trouble).toBeNull();
   });
 
-  it('is well again as soon as it is heard', async () => {
+  it('is no longer reported once it replies', async () => {
     await beats(MAX_SILENT_WATCHDOG_TICKS);
     newest().stuck = false;
     page.stepForward();
@@ -77,7 +77,7 @@ describe('an engine that gives no sign of life while it owes an answer', () => {
     expect(state().trouble).toBeNull();
   });
 
-  it('is waited for twice as long each time the user says so', async () => {
+  it('gets twice the timeout after the user chooses to keep waiting', async () => {
     await beats(MAX_SILENT_WATCHDOG_TICKS);
     page.keepWaiting();
     expect(state().trouble).toBeNull();
@@ -87,7 +87,7 @@ describe('an engine that gives no sign of life while it owes an answer', () => {
     expect(state().trouble).toEqual({ is: 'silent', seconds: 10 });
   });
 
-  it('is given up for another with the same run and branches, at the moment that was shown', async () => {
+  it('can be restarted with the same run, branches and cursor', async () => {
     await beats(MAX_SILENT_WATCHDOG_TICKS);
     const before = state();
     expect(before.frame.branches).toHaveLength(2);
@@ -105,7 +105,7 @@ describe('an engine that gives no sign of life while it owes an answer', () => {
     expect(state().frame.branch).toBe(0);
   });
 
-  it('is given up for a new run', async () => {
+  it('is replaced when a new run is opened', async () => {
     await beats(MAX_SILENT_WATCHDOG_TICKS);
     await page.newRun({ ...threeNodeSetup, seed: 4 });
     expect(bench.line.closed).toBe(true);
@@ -113,7 +113,7 @@ describe('an engine that gives no sign of life while it owes an answer', () => {
     expect(state().frame.branches).toHaveLength(1);
   });
 
-  it('isn’t needed to save the run, or to open a document', async () => {
+  it('doesn’t block exporting the run or opening a scenario', async () => {
     await beats(MAX_SILENT_WATCHDOG_TICKS);
     const before = state().frame;
     const text = await page.first.exportScenario();
@@ -124,7 +124,7 @@ describe('an engine that gives no sign of life while it owes an answer', () => {
   });
 });
 
-it('an engine is given up at the time that the clock shows, between two events', async () => {
+it('restarting the engine keeps the clock’s time, even between two events', async () => {
   await page.newRun(threeNodeSetup);
   page.setSpeed(1 / 20);
   page.play();
@@ -140,7 +140,7 @@ it('an engine is given up at the time that the clock shows, between two events',
   expect(state()).toMatchObject({ playing: false, frame: { eventCount: 0 } });
 });
 
-it('an engine that has much to do but answers pings isn’t silent, nor is one that owes nothing', async () => {
+it('an engine isn’t reported as silent if it has no pending request, or is busy but answers pings', async () => {
   newest().stuck = true;
   await beats(3 * MAX_SILENT_WATCHDOG_TICKS);
   expect(state().trouble).toBeNull();
@@ -151,7 +151,7 @@ it('an engine that has much to do but answers pings isn’t silent, nor is one t
   expect(state().trouble).toBeNull();
 });
 
-it('an engine that dies is said at once, though nothing was asked, and its run opens in another', async () => {
+it('an idle engine’s death is reported immediately, and a restart restores its run', async () => {
   const before = state();
   bench.die('boom');
   expect(state().trouble).toEqual({ is: 'died', reason: 'boom' });
@@ -169,7 +169,7 @@ it('an engine that dies while it plays stops the clock', async () => {
   expect(state()).toMatchObject({ playing: false, trouble: { is: 'died' } });
 });
 
-describe('a process that is lost', () => {
+describe('a node worker that dies', () => {
   it('is reported with its reason, the run plays on, and it can be restarted from the message', async () => {
     page.setSpeed(1);
     page.play();

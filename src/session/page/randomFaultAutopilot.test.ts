@@ -4,7 +4,7 @@ import type { RunCommand } from '../../trace/command.ts';
 import { TestPage, threeNodeSetup } from '../engine/page.testkit.ts';
 import { RandomFaultAutopilot, autopilotFaultIntervals } from './randomFaultAutopilot.ts';
 
-/** Some virtual seconds with trouble, and what was done. */
+/** Plays `ms` of virtual time with random faults. Returns the page and the commands issued. */
 async function troubled(seed: number, ms = chooseByTestTier(3000, 20_000)): Promise<{ page: TestPage; done: RunCommand[] }> {
   const page = new TestPage();
   await page.open();
@@ -28,13 +28,13 @@ it('injects and repairs faults, and the cluster survives it', async () => {
   expect(page.state.frame.nodes.reduce((most, { commitIndex }) => Math.max(most, commitIndex), 0)).toBeGreaterThan(5);
 });
 
-it('does the same for the same seed, and something else for another', async () => {
+it('issues the same commands for the same seed, and different ones for another seed', async () => {
   const [one, again, other] = [await troubled(1), await troubled(1), await troubled(2)];
   expect(again.done).toEqual(one.done);
   expect(other.done).not.toEqual(one.done);
 });
 
-it('keeps its hands off a future that is known', async () => {
+it('issues no commands while the cursor is in the past', async () => {
   const { page } = await troubled(1);
   page.applyUpdate(await page.engine.seekEvent(10));
   const pilot = new RandomFaultAutopilot(1, 'wild', 300);
@@ -43,7 +43,7 @@ it('keeps its hands off a future that is known', async () => {
   expect(pilot.commandsFor(far)).toEqual([]);
 });
 
-it('comes more often the wilder it is', () => {
+it('the fault interval shrinks from calm to lively to wild', () => {
   expect(autopilotFaultIntervals.wild).toBeLessThan(autopilotFaultIntervals.lively);
   expect(autopilotFaultIntervals.lively).toBeLessThan(autopilotFaultIntervals.calm);
 });

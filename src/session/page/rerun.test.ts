@@ -20,7 +20,7 @@ it.each(
     bugZoo.filter(({ breaks }) => breaks !== 'Liveness'),
     2,
   ),
-)('$name: the page sees it, and nothing in the same run without it', async ({ name, breaks }) => {
+)('$name: violates its property, and a rerun without the bug violates none', async ({ name, breaks }) => {
   const page = createPlaygroundPage(new FakeBrowser());
   const scenario = knownBugScenarios.find(({ id }) => id === name);
   expect(await page.openScenario(scenario?.text ?? '', name)).toBe(true);
@@ -36,7 +36,7 @@ it.each(
   expect(await violatedAtEnd(page)).toContain(breaks);
 });
 
-it('ends where the run ended, though more was due in that instant', async () => {
+it('a rerun ends at the same event as the original, even if more events were due at that time', async () => {
   const page = createPlaygroundPage(new FakeBrowser());
   await page.newRun({ ...threeNodeSetup, seed: 103, network: { ...threeNodeSetup.network, latencyMs: [10, 10] } });
   for (let i = 0; i < 12; i += 1) {

@@ -16,7 +16,7 @@ async function replayCrash() {
   return { page, run, line, replay: new RunReplay(run, { engine }) };
 }
 
-it('gives the views each moment before a seek resolves, also beyond what was played', async () => {
+it('updates the views before each seek resolves, even past the end, and leaves the original run unchanged', async () => {
   const { page, run, line, replay } = await replayCrash();
   let shown = NaN;
   replay.page.clock.subscribe((now) => (shown = now));

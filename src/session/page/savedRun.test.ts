@@ -18,12 +18,12 @@ function shown({ first, clock }: PageController) {
   return { frame, events, title, story, setup, hash: traceDigest(hash), now: clock.now() };
 }
 
-/** As it comes out of a store. */
+/** Returns a copy of the saved run, as storage would. */
 function stored(of: PageController): SavedRun {
   return structuredClone(of.toSavedRun()) as SavedRun;
 }
 
-/** Elects somebody, goes back, crashes a node there, plays on a little, and stands between two events. */
+/** Elects a leader, seeks back, crashes a node, steps forward, and stops between two events. */
 beforeEach(async () => {
   const bench = new FakeBrowser();
   page = createPlaygroundPage(bench);
@@ -40,7 +40,7 @@ beforeEach(async () => {
   await waitForEngines();
 });
 
-it('is the same run with the same branches, at the same moment', async () => {
+it('a saved run opens on another page with the same events, branches and cursor', async () => {
   const other = createPlaygroundPage(new FakeBrowser());
   expect(await other.openSavedRun(stored(page))).toBeNull();
   expect(shown(other)).toEqual(shown(page));
@@ -52,7 +52,7 @@ it('is the same run with the same branches, at the same moment', async () => {
   expect(shown(other).frame.branches).toHaveLength(2);
 });
 
-it('includes its story and the position in it', async () => {
+it('a saved run includes its story and the position in it', async () => {
   await page.openScenario(await page.first.exportScenario(), 'told.json');
   const other = createPlaygroundPage(new FakeBrowser());
   await other.openSavedRun(stored(page));
@@ -60,7 +60,7 @@ it('includes its story and the position in it', async () => {
   expect(shown(other).story).not.toBeNull();
 });
 
-it('that can’t be made changes nothing, and says why', async () => {
+it('an invalid saved run is rejected with a reason, and leaves the page unchanged', async () => {
   const run = stored(page);
   const before = shown(page);
   expect(await page.openSavedRun({ ...run, branch: 7 })).toEqual({ kind: 'notMade', error: 'missing: branch 7' });

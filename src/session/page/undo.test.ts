@@ -36,7 +36,7 @@ beforeEach(async () => {
   await steps(4);
 });
 
-it('goes back to before each act, and to where it was undone', async () => {
+it('undo goes back to before each action, and redo returns to where undo was pressed', async () => {
   await give({ type: 'crash', node: 'S1' });
   await steps(3);
   await give({ type: 'crash', node: 'S2' });
@@ -55,7 +55,7 @@ it('goes back to before each act, and to where it was undone', async () => {
   expect(said()).toEqual({ kind: 'nothingToRedo' });
 });
 
-it('goes on without what was undone, and keeps the run that has it', async () => {
+it('playing after an undo starts a branch without the action, and keeps the original branch', async () => {
   await give({ type: 'crash', node: 'S1' });
   await steps(3);
   await press('undo');
@@ -66,7 +66,7 @@ it('goes on without what was undone, and keeps the run that has it', async () =>
   expect(down()).toEqual(['S1']);
 });
 
-it('takes nothing back of what a scenario does', async () => {
+it('undo skips a scenario’s own commands, and returns to the previous run', async () => {
   await page.openScenario(
     JSON.stringify({ version: 1, cluster: { nodes: ['S1', 'S2', 'S3'] }, steps: [{ crash: 'S3' }, { run: 400 }] }),
     'told.json',
@@ -94,7 +94,7 @@ it('undoes actions of one moment one by one, and a cut with the healing before i
   expect([down(), frame().cuts]).toEqual([[], [link]]);
 });
 
-it('of an act in the past brings the old future back, and the branch again', async () => {
+it('undoing an action in the past restores the original branch, and redo restores the new one', async () => {
   await steps(6);
   page.first.seekEvent(4);
   await waitForEngines();
@@ -115,7 +115,7 @@ it('has nothing to redo once something else was done', async () => {
   expect([down(), said()]).toEqual([['S3'], { kind: 'nothingToRedo' }]);
 });
 
-it('opens the run again that another took the place of, and that one again', async () => {
+it('undo reopens a run that a new run replaced, and redo reopens the new run', async () => {
   await give({ type: 'crash', node: 'S1' });
   page.first.select({ kind: 'node', node: 'S2' });
   const left = page.first.store.getState();

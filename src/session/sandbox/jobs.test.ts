@@ -28,7 +28,7 @@ const table: Record<string, SandboxJob> = {
   },
 };
 
-/** The workers that were started. One that is told `hang` says nothing more. */
+/** The workers that were started. A worker stops responding after a `hang` job. */
 let workers: { ended: boolean; hangs: boolean; port: MessagePort }[] = [];
 
 /** The probes that were started. One answers when the test says so. */
@@ -54,7 +54,7 @@ async function portsDelivered(): Promise<void> {
   for (let turn = 0; turn < 2; turn += 1) await new Promise((turned) => setImmediate(turned));
 }
 
-/** Starts a job whose worker says nothing more. */
+/** Starts a job whose worker stops responding. */
 function hang(lane: SandboxJobQueue): Promise<{ end: Promise<unknown> }> {
   return new Promise((began) => {
     const end = lane.run({ job: 'hang', input: null }, { onProgress: () => began({ end }) });
@@ -95,7 +95,7 @@ afterEach(() => {
   vi.useRealTimers();
 });
 
-it('tells progress in order, then the result, and keeps its worker for the next job, after one that threw as well', async () => {
+it('reports progress in order and the result, and reuses the worker, even after a job throws', async () => {
   const lane = laneOf();
   const heard: unknown[] = [];
   const ends = await Promise.all([
@@ -111,7 +111,7 @@ it('tells progress in order, then the result, and keeps its worker for the next 
   expect([heard, workers.length]).toEqual([[2, 4, 6], 1]);
 });
 
-it('cancels a job that runs and one that waits, and says no more of either', async () => {
+it('cancels a running and a queued job, and reports no further progress for either', async () => {
   const lane = laneOf();
   const stop = new AbortController();
   const onProgress = vi.fn(() => stop.abort());
@@ -125,7 +125,7 @@ it('cancels a job that runs and one that waits, and says no more of either', asy
   expect([onProgress.mock.calls.length, letGo - before, workers.length]).toEqual([1, 1, 1]);
 });
 
-it('ends a silent worker after three beats and a probe but never an idle one, and gives the next job a fresh worker, which goes after long rest', async () => {
+it('replaces a hung worker after three watchdog ticks and a probe, and ends an idle one only after a long timeout', async () => {
   const lane = laneOf();
   await lane.run({ job: 'count', input: 1 }, {});
   vi.advanceTimersByTime(100 * WATCHDOG_TICK_INTERVAL_MS);

@@ -23,13 +23,13 @@ const members = ids.map((id) => makeNodeFrame(id, id === 'S1' ? { role: 'leader'
 const frame = makeFrame(members);
 
 describe('membership', () => {
-  it('tells both halves of a joint configuration apart', () => {
+  it('classifies nodes as voter, leaving, joining, learner or outside', () => {
     const of = (id: string) => membershipStatus(joint, id);
     expect(['S1', 'S2', 'S4', 'S5', 'S6'].map(of)).toEqual(['voter', 'leaving', 'joining', 'learner', 'outside']);
     expect(membershipStatus(makeVoterConfig(3), 'S4')).toBe('outside');
   });
 
-  it('asks the newest leader, and without one the node with the latest configuration', () => {
+  it('comes from the leader, or else from the running node with the latest configuration', () => {
     const late = makeNodeFrame('S2', { config: joint, configIndex: 7, commitIndex: 6 });
     expect(displayedClusterMembership(makeFrame([makeNodeFrame('S1'), late]))).toEqual({ config: joint, index: 7, committed: false });
     const leader = makeNodeFrame('S1', { role: 'leader', configIndex: 4, commitIndex: 4 });
@@ -42,17 +42,17 @@ describe('membership', () => {
     expect(voterSetsOf(makeVoterConfig(4)).map(({ majority }) => majority)).toEqual([3]);
   });
 
-  it('names the next node, past names that are taken', () => {
+  it('picks an unused name for the next node', () => {
     expect(nextNodeName(frame.nodes)).toBe('S5');
     expect(nextNodeName([{ id: 'a' }, { id: 'S3' }])).toBe('S4');
   });
 });
 
-describe('what a change will do', () => {
+describe('a membership change plan', () => {
   const plan = (voters: string[], learners: string[] = [], option: 'joint' | 'single' = 'joint') =>
     planConfigChange(makeVoterConfig(3), { voters, learners }, option, 'S1');
 
-  it('is joint when votes are won or lost, with both majorities and who catches up', () => {
+  it('uses joint consensus when voters change, and lists both majorities and the nodes that must catch up', () => {
     const joins = plan(['S1', 'S4', 'S5']);
     expect(joins).toMatchObject({ kind: 'joint', consequences: { catchUp: ['S4', 'S5'], stepsDown: null } });
     expect(joins.steps.map((step) => step.map(({ voters, majority }) => `${majority} of ${voters.join(' ')}`))).toEqual([
@@ -61,12 +61,12 @@ describe('what a change will do', () => {
     ]);
   });
 
-  it('tells that a leader without a place steps down', () => {
+  it('reports that a removed leader will step down', () => {
     expect(plan(['S2', 'S3'])).toMatchObject({ consequences: { catchUp: [], stepsDown: 'S1' } });
     expect(plan(['S1', 'S3'])).toMatchObject({ consequences: { stepsDown: null } });
   });
 
-  it('is one entry for one voter where joint consensus is off, and refused for two', () => {
+  it('in single-server mode allows one voter change and refuses several, and a plan without voters is refused', () => {
     expect(plan(['S1', 'S2', 'S3', 'S4'], [], 'single').kind).toBe('single');
     expect(plan(['S1', 'S4'], [], 'single')).toMatchObject({
       kind: 'refused',
@@ -75,22 +75,22 @@ describe('what a change will do', () => {
     expect(plan([])).toMatchObject({ kind: 'refused', because: { is: 'noVoter' } });
   });
 
-  it('leaves the majorities alone when only learners change', () => {
+  it('distinguishes a learner-only change from no change', () => {
     expect(plan(['S1', 'S2', 'S3'], ['S4']).kind).toBe('learners');
     expect(plan(['S1', 'S2', 'S3']).kind).toBe('none');
   });
 
-  it('names whole lists, in cluster order', () => {
+  it('lists all target voters and learners in cluster order', () => {
     const seats = { ...memberRolesOf(ids, makeVoterConfig(3)), S1: 'out', S4: 'learner' } as const;
     expect(targetMembersOf(ids, seats)).toEqual({ voters: ['S2', 'S3'], learners: ['S4'] });
   });
 });
 
-describe('what can be done to a node', () => {
+describe('a node action', () => {
   const action = (id: string, what: string, of = frame) =>
     memberActionsOf(of, of.nodes.find((node) => node.id === id) ?? makeNodeFrame(id)).find((each) => each.id === what);
 
-  it('goes through the leader, with everybody else where they were', () => {
+  it('sends a membership change through the leader, and keeps the other members’ roles', () => {
     expect(action('S4', 'voter')?.command).toEqual({ type: 'change', via: 'S1', voters: ids, learners: [] });
     expect(action('S2', 'remove')?.command).toMatchObject({ voters: ['S1', 'S3'] });
     expect(action('S2', 'learner')?.command).toMatchObject({ voters: ['S1', 'S3'], learners: ['S2'] });
@@ -103,14 +103,14 @@ describe('what can be done to a node', () => {
     expect(action('S2', 'transfer', none)?.reason).toBe('nobodyLeads');
   });
 
-  it('hands over to voters only, the one that is furthest first', () => {
+  it('transfers leadership only to other voters', () => {
     expect(action('S2', 'transfer')?.command).toEqual({ type: 'transfer', from: 'S1', to: 'S2' });
     expect(action('S4', 'transfer')?.reason).toBe('noVote');
     expect(action('S1', 'transfer')).toBeUndefined();
     expect(leaderTransferTargets(frame, members[0] ?? makeNodeFrame('S1')).map(({ to }) => to)).toEqual(['S2', 'S3']);
   });
 
-  it('compacts only what is applied and not compacted', () => {
+  it('takes a snapshot only on a running node with newly applied entries', () => {
     const of = (is: object) => action('S1', 'snapshot', makeFrame([makeNodeFrame('S1', is)]));
     expect(of({ lastApplied: 4, snapshotIndex: 2 })?.command).toEqual({ type: 'compact', node: 'S1', upTo: null });
     expect(of({ lastApplied: 4, snapshotIndex: 4 })?.reason).toBe('nothingNew');

@@ -13,7 +13,7 @@ let page: PageController;
 const state = () => ({ ...page.first.store.getState(), ...page.store.getState() });
 const at = () => ({ event: state().frame.eventCount, time: state().frame.time });
 
-/** `b`, `over`, `off (c)`: where the story says that the run stands. */
+/** Returns the position in the story, such as `b`, `over` or `off (c)`. */
 function place(): string {
   const { story, frame } = state();
   if (story === null) return 'none';
@@ -51,7 +51,7 @@ beforeEach(async () => {
 });
 
 describe('a run that tells a story', () => {
-  it('opens paused at its beginning, at a speed that suits', async () => {
+  it('opens paused at the start, at the default speed or the scenario’s own', async () => {
     await open(libraryScenarios.find(({ id }) => id === 'figure-8-overwritten')?.text ?? '');
     expect(state()).toMatchObject({ playing: false, speed: 1 / 10, frame: { eventCount: 0 } });
     expect(place()).toBe('begin');
@@ -79,7 +79,7 @@ describe('a run that tells a story', () => {
     expect(state().frame.time).toBeGreaterThan(400);
   });
 
-  it('stops in a run by hand as well', async () => {
+  it('stops at each chapter’s end in manual mode too', async () => {
     await open(libraryScenarios.find(({ id }) => id === 'figure-8-overwritten')?.text ?? '');
     page.setSpeed(100);
     for (const [i, letter] of ['a', 'b', 'c', 'd'].entries()) {
@@ -107,7 +107,7 @@ describe('a run that tells a story', () => {
     }
   });
 
-  it('is left by acting, and found again where it was left', async () => {
+  it('leaves the story after a user command, and rejoins it on the original branch', async () => {
     await open(libraryScenarios.find(({ id }) => id === 'figure-8-overwritten')?.text ?? '');
     const end = state().story?.chapters[2]?.until ?? { event: 0, time: 0 };
     page.first.seekEvent(end.event, end.time);
@@ -122,7 +122,7 @@ describe('a run that tells a story', () => {
     expect([at(), place()]).toEqual([end, 'c']);
   });
 
-  it('no longer applies when the run is repeated with a change', async () => {
+  it('marks the story as changed after a rerun without its bug, and plays to the end without stopping', async () => {
     await open(knownBugScenarios[0]?.text ?? '');
     await page.rerun({ bugs: [] }, null);
     expect(place()).toBe('changed');
@@ -132,7 +132,7 @@ describe('a run that tells a story', () => {
   });
 });
 
-describe('a speed that suits', () => {
+describe('the default playback speed', () => {
   it.each([
     [[150, 300], 1 / 20],
     [[4000, 6000], 1],
@@ -143,7 +143,7 @@ describe('a speed that suits', () => {
   });
 });
 
-it('reports a chapter’s progress until the stage has caught up with its text', async () => {
+it('reports a chapter’s progress during the chapter, and null at its end', async () => {
   await open(timed);
   const progress = () => chapterProgress(state().story, state().frame);
   expect(progress()).toBeNull();

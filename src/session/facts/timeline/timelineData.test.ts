@@ -36,7 +36,7 @@ describe('lanes', () => {
     ]);
   });
 
-  it('show who asks before it campaigns, and a leader that heard no majority', () => {
+  it('show a pre-candidate, and a leader that steps down after losing its quorum', () => {
     const asks = {
       stands: { role: 'preCandidate' },
       kind: 'timer',
@@ -78,7 +78,7 @@ describe('lanes', () => {
     ]);
   });
 
-  it('are parted where what one node does makes an old leader of another, and where it isn’t one any more', () => {
+  it('are split where another node’s event makes a leader stale, and where that ends', () => {
     const events = makeEvents([
       campaignEvent('S1', 1, 100),
       electionWonEvent('S1', 1, 120),
@@ -99,7 +99,7 @@ describe('lanes', () => {
     expect(formatLane(timeline, 2).at(-1)).toBe('leader 2 300–');
   });
 
-  it('go with the term of who leads, whatever others ask for, until somebody else is elected', () => {
+  it('show the leader’s term as the cluster’s, despite higher candidate terms, until another node is elected', () => {
     const timeline = buildTestTimeline(
       makeEvents([
         campaignEvent('S1', 1, 100),
@@ -150,7 +150,7 @@ describe('lanes', () => {
     expect(timeline.flags.map(({ command, refused }) => [command.type, refused])).toEqual([['crash', true]]);
   });
 
-  it('are faint while a node is paused', () => {
+  it('are marked as paused while a node is paused', () => {
     const timeline = buildTestTimeline(
       makeEvents([
         campaignEvent('S1', 1, 100),
@@ -161,7 +161,7 @@ describe('lanes', () => {
     expect(formatLane(timeline, 0)).toEqual(['follower 0 0–100', 'candidate 1 100–101', 'candidate 1 101–200 paused', 'candidate 1 200–']);
   });
 
-  it('begin as the setup prepares the nodes', () => {
+  it('start with the nodes’ initial state from the setup', () => {
     const cluster = {
       ...emptyClusterSetup(3),
       nodes: [emptyInitialNode('S1'), { ...emptyInitialNode('S2'), up: false }, { ...emptyInitialNode('S3'), term: 4 }],
@@ -179,7 +179,7 @@ describe('a window that begins in mid-run', () => {
     S3: { status: 'paused', role: 'candidate', term: 5 },
   } as const;
 
-  it('begins as the nodes stood before its first event', () => {
+  it('starts with the nodes’ state before its first event', () => {
     const events = makeEvents(
       [
         { node: 'S4', time: 5000 },
@@ -198,7 +198,7 @@ describe('a window that begins in mid-run', () => {
     expect(timeline.start).toBe(5000);
   });
 
-  it('has no lane before a node is there', () => {
+  it('starts an added node’s lane when it is added', () => {
     const events = makeEvents([{ node: 'S1', time: 10 }, commandEvent({ type: 'addNode', node: 'S6' }, 20)]);
     const grown = makeTimelineSource(events);
     const changes = [...grown.changes, { node: 'S6', status: 'up', role: 'follower', term: 0, old: false, event: 2 } as const];
@@ -210,7 +210,7 @@ describe('a window that begins in mid-run', () => {
 describe('messages', () => {
   const sends = { kind: 'timer' as const, node: 'S3', time: 0 };
 
-  it('run from sending to arrival, and say what they are', () => {
+  it('span from send to arrival, with their category and lanes', () => {
     const heartbeat = testEnvelope(appendEntries());
     const entries = testEnvelope(appendEntries({ entries: noOpEntries(1, 2, 2) }), { id: 2 });
     const answer = testEnvelope(appendEntriesReply({ success: true }), { id: 3, sentBy: 2, sentAt: 10, deliverAt: 20 });
@@ -227,7 +227,7 @@ describe('messages', () => {
     ]);
   });
 
-  it('are lost on the way, on arrival, or by hand', () => {
+  it('can be lost in transit, lost on arrival or dropped by a command', () => {
     const cut = testEnvelope(requestVote(), { lost: 'cut' });
     const arrives = testEnvelope(requestVote(), { id: 2 });
     const dropped = testEnvelope(requestVote(), { id: 3, deliverAt: 40 });
@@ -245,7 +245,7 @@ describe('messages', () => {
     ]);
   });
 
-  it('may be delayed, held, and handed over by hand', () => {
+  it('can be delayed, held, queued in an inbox and delivered', () => {
     const first = testEnvelope(requestVote());
     const held = { ...first, deliverAt: null };
     const events = makeEvents([
@@ -274,7 +274,7 @@ describe('marks', () => {
     notes: [note('commitAdvanced', 'mayCommit', { from, to, copies, needed: 2, leaderCommit: null, proven: null })],
   });
 
-  it('show what a leader commits, not what followers hear of it', () => {
+  it('show the leader’s commits, but not the followers’', () => {
     const timeline = buildTestTimeline(
       makeEvents([campaignEvent('S1', 3, 0), electionWonEvent('S1', 3, 1), commits('S1', 15, 18, 2, 2), commits('S2', 15, 18, null, 3)]),
     );
@@ -289,7 +289,7 @@ describe('marks', () => {
     expect(timeline.flags.map(({ event }) => event)).toEqual([3]);
   });
 
-  it('are flags with what somebody did', () => {
+  it('include a flag for each user command', () => {
     const set = { set: ['x', '9'] as const };
     const timeline = buildTestTimeline(
       makeEvents([
@@ -309,7 +309,7 @@ describe('marks', () => {
     ]);
   });
 
-  it('are short strokes where single messages are moved by hand, and flags where time runs', () => {
+  it('show a message command as a manual step in manual mode, and as a flag in timed mode', () => {
     const dropped = makeEvents([commandEvent({ type: 'drop', message: 3 }, 5), commandEvent({ type: 'crash', node: 'S1' }, 6)]);
     const manual = new TimelineBuilder().update(
       makeTimelineSource(dropped, {
@@ -341,10 +341,10 @@ describe('marks', () => {
   });
 });
 
-describe('timers that are set', () => {
+describe('initial election timers', () => {
   const waiting = ['S1', 'S2'].map((id, i) => makeNodeFrame(id, { electionAt: 200 - 20 * i, config: makeVoterConfig(2) }));
 
-  it('are shown before anything has happened, the first of them marked', () => {
+  it('are shown before the first event, with the earliest marked', () => {
     const is = makeTimelineSource([], { frame: makeFrame(waiting, { eventCount: 0, time: 0, endEvents: 0 }) });
     expect(initialElectionTimers(is)).toEqual([
       { lane: 0, at: 200, first: false },
@@ -352,7 +352,7 @@ describe('timers that are set', () => {
     ]);
   });
 
-  it('are no part of a picture in which something has happened, or in which time stands still', () => {
+  it('are hidden once the run has events, and in manual mode', () => {
     const later = makeTimelineSource([], { frame: makeFrame(waiting, { eventCount: 0, time: 0, endEvents: 3 }) });
     expect(initialElectionTimers(later)).toEqual([]);
     const { setup } = later;
@@ -363,7 +363,7 @@ describe('timers that are set', () => {
   });
 });
 
-describe('growing', () => {
+describe('an incremental update', () => {
   const all = makeEvents([
     campaignEvent('S1', 1, 100),
     becomesFollowerEvent('S2', 1, 110),
@@ -371,7 +371,7 @@ describe('growing', () => {
     commandEvent({ type: 'crash', node: 'S1' }, 130),
   ]);
 
-  it('takes in only what is new, and gives the same as all at once', () => {
+  it('extends the existing timeline, with the same segments as a full build', () => {
     const setup = makeTimelineSource([]).setup;
     const builder = new TimelineBuilder();
     const early = builder.update(makeTimelineSource(all.slice(0, 2), { setup }));
@@ -383,7 +383,7 @@ describe('growing', () => {
     expect(builder.update(makeTimelineSource(all, { setup })).revision).toBe(revision + 1);
   });
 
-  it('starts anew when the last event it knew is no more', () => {
+  it('rebuilds the timeline if its last event was replaced by a branch', () => {
     const setup = makeTimelineSource([]).setup;
     const builder = new TimelineBuilder();
     const main = builder.update(makeTimelineSource(all, { setup }));
@@ -392,7 +392,7 @@ describe('growing', () => {
     expect(formatLane(branch, 0).at(-1)).toBe('candidate 1 100–');
   });
 
-  it('forgets what the window has dropped', () => {
+  it('discards data from before the event window', () => {
     const setup = makeTimelineSource([]).setup;
     const builder = new TimelineBuilder();
     const many = makeEvents(Array.from({ length: 3000 }, (_, i) => campaignEvent('S1', i + 1, i)));
@@ -421,7 +421,7 @@ it('a manual run is laid out by events, as its time stands still', () => {
   expect(timeline.messages).toMatchObject([{ from: 1, to: 3, end: 'delivered' }]);
 });
 
-describe('causes', () => {
+describe('cause paths', () => {
   const probe = testEnvelope(appendEntries({ from: 'S3', to: 'S2' }), { sentBy: 1 });
   const refusal = testEnvelope(appendEntriesReply(), { id: 2, sentBy: 3, sentAt: 12, deliverAt: 30 });
   const events = makeEvents([
@@ -446,7 +446,7 @@ describe('causes', () => {
     ]);
   });
 
-  it('of an event go one step on, to what it sent', () => {
+  it('of an event include the messages that it sent', () => {
     const { points, edges } = buildCausePath(timeline, events, { kind: 'event', event: 1 });
     expect(edges.map(({ message }) => message)).toEqual([1]);
     expect(points.map(({ event, selected }) => [event, selected])).toEqual([
@@ -455,7 +455,7 @@ describe('causes', () => {
     ]);
   });
 
-  it('are none for a node, and for what the window no longer has', () => {
+  it('are empty for a node, and for an event outside the window', () => {
     expect(buildCausePath(timeline, events, { kind: 'node', node: 'S1' }).edges).toEqual([]);
     expect(buildCausePath(timeline, events, { kind: 'event', event: 99 }).points).toEqual([]);
   });

@@ -28,7 +28,7 @@ it('keeps the lane when the cursor goes back to before it', async () => {
   expect(builder.update(page.state).lanes).toHaveLength(4);
 });
 
-it('says who is a learner, and since when not any more', async () => {
+it('shows a node as a learner, and as a follower after its promotion', async () => {
   const { page, builder } = await grown();
   const via = page.leader.id;
   const voters = ['S1', 'S2', 'S3'];

@@ -28,7 +28,7 @@ const setup = (seed: number): RunSetup => ({
   disk: { fsyncMs: [0, 12] },
 });
 
-/** Twelve seconds with a fault every 120 ms; what every node was after every event. */
+/** Runs twelve seconds with a fault every 120 ms, and records every node's state after each event. */
 function wildRun(seed: number): { events: TraceEvent[]; changes: NodeRoleChange[]; seen: Seen[] } {
   const { simulation, host } = startSameThreadRun(setup(seed));
   const events: TraceEvent[] = [];
@@ -117,7 +117,7 @@ describe.each([1, 2, 3])('run %i', (seed) => {
     }
   });
 
-  it('is the same built from the middle or the start', () => {
+  it('starts with the nodes’ real state when built from a window in mid-run', () => {
     let told = 0;
     for (const share of [0.2, 0.5, 0.8, 0.95]) {
       const first = Math.floor(share * events.length);
@@ -134,7 +134,7 @@ describe.each([1, 2, 3])('run %i', (seed) => {
       timeline.segments.forEach((segments, lane) => {
         const start = segments.find(({ from }) => from === timeline.start);
         const was = before[lane];
-        // What the first event itself changes hides what was at the same moment.
+        // Skip the first event's node: its change hides the earlier state at the same timestamp.
         if (window[0]?.node === `S${lane + 1}`) return;
         if (was?.status === 'down') expect(start).toBeUndefined();
         else expect(start).toMatchObject({ role: was?.role, term: was?.term, paused: was?.status === 'paused' });

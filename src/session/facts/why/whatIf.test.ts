@@ -3,7 +3,7 @@ import { appendEntries, testEnvelope } from '../../../trace/event.testkit.ts';
 import { makeFrame, makeNodeFrame } from '../frame.testkit.ts';
 import { messagesInFlightTo, availableWhatIfSteps } from './whatIf.ts';
 
-it('what can happen to a node depends on how it stands', () => {
+it('the available what-if steps depend on the node’s role and status', () => {
   expect(availableWhatIfSteps(makeNodeFrame('S1'))).toEqual(['crash', 'campaign', 'hear']);
   expect(availableWhatIfSteps(makeNodeFrame('S1', { role: 'leader' }))).toEqual(['crash', 'heartbeat', 'hear']);
   expect(availableWhatIfSteps(makeNodeFrame('S1', { role: 'learner' }))).toEqual(['crash', 'hear']);
@@ -11,7 +11,7 @@ it('what can happen to a node depends on how it stands', () => {
   expect(availableWhatIfSteps(makeNodeFrame('S1', { status: 'down' }))).toEqual(['restart']);
 });
 
-it('the next message to arrive comes first, those that wait for a hand last', () => {
+it('messages in flight to a node are sorted by arrival, with held messages last', () => {
   const inFlight = [null, 30, 20].map((deliverAt, i) => testEnvelope(appendEntries(), { id: i + 1, deliverAt }));
   expect(messagesInFlightTo(makeFrame([], { inFlight }), 'S2').map(({ id }) => id)).toEqual([3, 2, 1]);
   expect(messagesInFlightTo(makeFrame([], { inFlight }), 'S1')).toEqual([]);

@@ -21,14 +21,14 @@ describe('the copies a leader counts', () => {
     expect(states(exampleFrame({ S2: { durableIndex: 19 } }))[1]).toBe('unheard');
     expect(states(exampleFrame({ S2: { durableIndex: 19 } }, { cuts: [{ from: 'S2', to: 'S5' }] }))[1]).toBe('cut');
   });
-  it('say why not even a message is under way', () => {
+  it('have a reason when absent: paused, writing, down, cut or missing', () => {
     const frame = exampleFrame({ S1: { status: 'paused' }, S3: { status: 'down' } }, { cuts: cutBetween(['S5'], ['S4']) });
     expect(states(frame)).toEqual(['paused', 'writing', 'down', 'cut', 'counted']);
     expect(states(exampleFrame())[0]).toBe('missing');
   });
 });
 
-describe('where an entry stands', () => {
+describe('an entry’s location', () => {
   it('is reported per node: disk, memory, another entry, none, snapshot', () => {
     const holds = (id: string, index: number, frame = exampleFrame()) =>
       locateEntryOnNodes(frame, at(frame, id), index).map((place) => place.holds);
@@ -37,7 +37,7 @@ describe('where an entry stands', () => {
     expect(holds('S5', 12)).toEqual(['snapshot', 'snapshot', 'snapshot', 'snapshot', 'snapshot']);
   });
 
-  it('is nowhere beyond a log’s end', () => {
+  it('has no explanation for an index beyond the end of the log', () => {
     const frame = exampleFrame();
     expect(explainEntry(frame, [], at(frame, 'S1'), 19)).toBeNull();
   });

@@ -15,7 +15,7 @@ const asked = (frame: Frame, id: string, events: readonly TraceEvent[] = []): re
 const kinds = (frame: Frame, id: string) => asked(frame, id).map(({ about }) => about.kind);
 
 describe('the questions about a node', () => {
-  it('begin with the likeliest, and each stands once', () => {
+  it('are ordered with the likeliest first, without duplicates', () => {
     const transfer = { request: 1, target: 'S1', told: false, until: null };
     expect(kinds(exampleFrame({ S5: { transfer } }), 'S5')).toEqual(['handsOver', 'waits', 'leads']);
     expect(kinds(exampleFrame(), 'S3')).toEqual(['thinksItLeads', 'doomed']);
@@ -24,7 +24,7 @@ describe('the questions about a node', () => {
     expect(kinds(exampleFrame({ S1: { status: 'down' } }), 'S1')).toEqual(['down']);
   });
 
-  it('ask for the vote of the present term, as long as it is at hand', () => {
+  it('include its vote only if it was cast in the current term', () => {
     const voted = (messageTerm: number) =>
       note('voteGranted', 'logIsUpToDate', {
         candidate: 'S5',
@@ -41,7 +41,7 @@ describe('the questions about a node', () => {
     expect(asked(exampleFrame(), 'S2', [event(3)]).map(whyQuestionKeyOf)).toEqual(['follows', 'waits']);
   });
 
-  it('a leader whose voters have gone on to a later term gets no copies from them', () => {
+  it('report a leader’s entry as stuck if a majority has moved to a higher term', () => {
     const [, entry] = asked(
       exampleFrame({ S1: { currentTerm: 5 }, S2: { currentTerm: 5, durableIndex: 19 }, S3: { currentTerm: 5, role: 'follower' } }),
       'S5',
@@ -50,7 +50,7 @@ describe('the questions about a node', () => {
   });
 });
 
-it('says why nothing can be relied on: a bug is on, or a property is broken', () => {
+it('marks an explanation as uncertain if a bug is on or a property is violated', () => {
   const broken = {
     number: 1,
     property: 'Election Safety',

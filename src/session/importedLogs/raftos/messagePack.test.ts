@@ -23,7 +23,7 @@ it('reads entries that contain line feeds, and values that JSON lacks', async ()
   );
 });
 
-it('says that a log was read only in part, wherever its last entry is cut', async () => {
+it('marks the verdict as partial wherever a log’s last entry is truncated', async () => {
   const [first, second] = [entry(1, 'x'), entry(2, 'y')];
   const whole = await converted('h_1.log', [...first, ...second]);
   for (let length = 1; length < second.length - 1; length += 1) {

@@ -54,7 +54,7 @@ it.each([
   expect([leadersHere(result), result.stopped]).toEqual([leaders, null]);
 });
 
-it('who was killed is down, who was asked to lead is handed the leadership, and nobody answers who stood alone', () => {
+it('turns the kills, restarts, leadership transfer and failed elections of an etcd log into scenario steps', () => {
   const { document, resigned } = replayElections(told(importSamples(...three('etcd-text', 'n'))));
   const acts = (document.steps ?? []).filter((step) => !('run' in step || 'propose' in step));
   expect(acts).toEqual<StepDocument[]>([
@@ -74,12 +74,12 @@ it('who was killed is down, who was asked to lead is handed the leadership, and 
   expect(resigned.map((nodes) => nodes.length)).toEqual([0, 0, 0, 1, 0, 0]);
 });
 
-it('of one member’s log alone the leaders are known by what it believes', () => {
+it('replays all leaders from a single member’s log', () => {
   const result = replayElections(told(importSamples('etcd-zap/n1.log')));
   expect(leadersHere(result)).toEqual(['5cae315174de75b1 in 2', '71a84c8821a8935d in 3', '5cae315174de75b1 in 4']);
 });
 
-it('silence means nothing of a program that writes only who leads', () => {
+it('replays all leaders from logs that record nothing but election wins', () => {
   const files = ['A', 'B', 'C'].map((node, i) => `@raft {"t": ${1000 + 5000 * i}, "n": "${node}", "role": "leader", "term": ${i + 1}}\n`);
   expect(leadersHere(replayElections(told(importTexts(...files))))).toEqual(['n1 in 1', 'n2 in 2', 'n3 in 3']);
 });
@@ -93,7 +93,7 @@ const follower = (t: number, node: string, term: number): string => `${t} ${node
 const leader = (t: number, node: string, term: number, log: readonly number[]): string =>
   `${t} ${node} "role": "leader", "term": ${term}, "log": [${log.join(', ')}]`;
 
-it('who hears of a term late is cut off until then', () => {
+it('partitions a node that learns of a term late, and then heals the partition', () => {
   const trace = raftLines(
     leader(100, 'A', 1, [1]),
     follower(110, 'B', 1),
@@ -108,7 +108,7 @@ it('who hears of a term late is cut off until then', () => {
   expect(cuts).toEqual([{ partition: [['B', 'C'], ['A']] }, { heal: true }]);
 });
 
-it('an election that Raft doesn’t allow isn’t followed, nor what comes after it', () => {
+it('stops the replay at an election that Raft doesn’t allow', () => {
   // C hears nothing of term 1, in which entries are written, and yet A and B elect it.
   const behind = raftLines(
     follower(50, 'C', 0),
@@ -125,7 +125,7 @@ it('an election that Raft doesn’t allow isn’t followed, nor what comes after
   expect([both.elections.map(({ term }) => term), both.twoLeaders]).toEqual([[1], { term: 2, at: 2 }]);
 });
 
-it('of many elections those around the selected line are replayed', () => {
+it('selects the 20 elections nearest before the selected line, or the first 20', () => {
   const trace = raftLines(...Array.from({ length: 50 }, (_, i) => leader(1000 * i, i % 2 === 0 ? 'A' : 'B', i + 1, [])));
   const terms = (moment: number): unknown[] => {
     const { elections, before, after } = told(trace, moment);
@@ -138,7 +138,7 @@ it('of many elections those around the selected line are replayed', () => {
   ]);
 });
 
-it('tolerates invalid node names and terms that appear out of nowhere', () => {
+it('replaces invalid node names, and stops at a huge gap in terms', () => {
   const long = 'member-of-the-cluster-in-the-second-room-';
   const named = (names: readonly string[]): readonly string[] =>
     told(raftLines(...names.map((name, i) => leader(1000 * i, name, i + 1, [])))).nodes;

@@ -24,7 +24,7 @@ function asking() {
   return { latest, asked, answers, reply };
 }
 
-it('asks one at a time, and of those that wait only the newest', async () => {
+it('LatestOnlyQueue sends one request at a time, and keeps only the newest waiting one', async () => {
   const { latest, asked, answers, reply } = asking();
   for (const question of [1, 2, 3]) latest.submit(question);
   expect(asked).toEqual([1]);
@@ -39,7 +39,7 @@ it('asks one at a time, and of those that wait only the newest', async () => {
   expect(asked).toEqual([1, 3, 4]);
 });
 
-it('goes on after a question that failed', async () => {
+it('LatestOnlyQueue continues after a failed request', async () => {
   const { latest, asked, answers, reply } = asking();
   latest.submit(1);
   latest.submit(2);
@@ -53,7 +53,7 @@ const endless = JSON.stringify({ version: 1, cluster: { nodes: ['S1', 'S2', 'S3'
 
 it('a slow request is shown until it is cancelled, which changes nothing but a notice', async () => {
   const bench = new FakeBrowser();
-  // Each look at the engine's clock takes longer than a piece of its work.
+  // Each read of the engine's clock advances it by more than one time slice.
   bench.line.tickMs = 60;
   const page = createPlaygroundPage(bench);
   await page.newRun(threeNodeSetup);

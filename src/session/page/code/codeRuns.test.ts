@@ -39,7 +39,7 @@ class CodeBench extends FakeBrowser {
   readonly sandboxed: FakeEngineWorker[] = [];
   /** Requests in which the code gets stuck. */
   sticks: (request: EngineRequest) => boolean = () => false;
-  /** What hostile code makes of an answer. */
+  /** Simulates hostile code that tampers with a reply. */
   forges: (answer: EngineReply) => unknown = (answer) => answer;
   readonly thread: SandboxThreadFactory = (_role, { onMessage, onDeath }) => {
     const line = new FakeEngineWorker();
@@ -106,8 +106,8 @@ class CodeBench extends FakeBrowser {
   }
 }
 
-describe('which engine plays', () => {
-  it('is the sandbox’s for a run with code and for its comparison, and the usual one before and after', async () => {
+describe('the engine', () => {
+  it('is sandboxed for a run with user code and for its comparison, but not for other runs', async () => {
     const bench = await CodeBench.playing();
     expect([bench.leader !== '', bench.line.calls, bench.engines]).toEqual([true, [], [0, 1]]);
     expect(await bench.page.compare({ options: { heartbeatMs: 20 } })).toBe(true);
@@ -119,7 +119,7 @@ describe('which engine plays', () => {
     expect([bench.shown.frame.time, bench.engines]).toEqual([1000, [0, 2]]);
   });
 
-  it('changes when a plain run gets code, at first for no node and from now on for one, and it stays the same run', async () => {
+  it('moves to the sandbox when code is added to a run, without opening a new run', async () => {
     const bench = new CodeBench();
     const { page } = bench;
     await page.newRun(threeNodeSetup);
@@ -139,7 +139,7 @@ describe('which engine plays', () => {
 });
 
 describe('consent', () => {
-  it('holds a stranger’s code until the click, wherever in the run it stands, and remembers the click', async () => {
+  it('is required for untrusted code in the setup or in a step, and is remembered', async () => {
     const bench = new CodeBench();
     const [first, later] = [unknownText(), unknownText()];
     const document = { version: 1, cluster: { nodes: ['S1'], code: { text: first } }, steps: [{ code: { text: later } }] };
@@ -151,7 +151,7 @@ describe('consent', () => {
     expect([await opening, await bench.page.openScenario(text, 'again'), await bench.held()]).toEqual([true, true, null]);
   });
 
-  it('leaves the page as it was when the reader says no, or opens something else', async () => {
+  it('that is declined, or superseded by opening another run, leaves the code unexecuted', async () => {
     const bench = await CodeBench.playing();
     const text = unknownText();
     const run = { ...assertDefined(bench.page.toSavedRun(), 'a run'), setup: setupWith(text) };
@@ -165,7 +165,7 @@ describe('consent', () => {
     expect([await left, await bench.held(), isCodeTrusted(text), bench.commands]).toEqual([null, null, false, []]);
   });
 
-  it('asks in every tab for a text that was on trial when its tab died, but not while that is open or after a good-bye', () => {
+  it('is required again in all tabs if a tab dies with code on probation, but not if it is open or closed cleanly', () => {
     const storage = (text: string | null = null) => ({ read: () => text, write: (now: string) => ((text = now), true) });
     const [device, trials, open] = [storage(), storage(), new Set<string>()];
     const tab = (own: string): CodeConsent => (open.add(own), new CodeConsent(device, trials, { own, isOpen: (name) => open.has(name) }));
@@ -186,8 +186,8 @@ describe('consent', () => {
   });
 });
 
-describe('a run made again', () => {
-  it('is the same run with code that does the same: events, branches, moment, selection', async () => {
+describe('rebuilding a run with new code', () => {
+  it('keeps the events, branches, cursor and selection if the code behaves the same', async () => {
     const bench = await CodeBench.playing();
     const { page } = bench;
     await page.first.command({ type: 'propose', to: bench.leader, command: { set: ['x', '1'] } });
@@ -208,7 +208,7 @@ describe('a run made again', () => {
     expect([run?.branches.length, bench.opened, bench.sandboxed.length]).toEqual([2, 0, 1]);
   });
 
-  it('gives the new leader what the old one was given, and restarts the node that it crashed', async () => {
+  it('retargets the old leader’s proposal, crash and restart to the new leader', async () => {
     const bench = await CodeBench.playing();
     const { page, leader: old } = bench;
     const write = { set: ['x', '1'] } as const;
@@ -226,7 +226,7 @@ describe('a run made again', () => {
     ]);
   });
 
-  it('leaves out what doesn’t fit and says so, and has it and the selection back with the next text', async () => {
+  it('omits inapplicable commands with a notice, and restores them and the selection when the code is reverted', async () => {
     const bench = await CodeBench.playing();
     const { page } = bench;
     while (bench.shown.frame.inFlight.length === 0) await page.stepTo('event');
@@ -241,7 +241,7 @@ describe('a run made again', () => {
     expect([page.toSavedRun(), bench.shown.selection, bench.notices]).toEqual([run, { kind: 'message', message }, []]);
   });
 
-  it('takes only the newest of several texts, plays on, and takes its comparison along', async () => {
+  it('applies only the newest of several edits, keeps playing, and updates the comparison', async () => {
     const bench = await CodeBench.playing();
     await bench.page.compare({ options: { heartbeatMs: 20 } });
     bench.page.play();
@@ -256,7 +256,7 @@ describe('a run made again', () => {
 });
 
 describe('code that gets stuck', () => {
-  it('is ended, and the run is back as it was and takes the next text', async () => {
+  it('is terminated, and the run is restored and accepts the next edit', async () => {
     const bench = await CodeBench.playing();
     const run = bench.page.toSavedRun();
     bench.sticks = ({ op }) => op === 'remake';
@@ -270,7 +270,7 @@ describe('code that gets stuck', () => {
     expect([await bench.remake(unknownText()), bench.notices, bench.engines]).toEqual(['done', [], [0, 1]]);
   });
 
-  it('costs one engine, however often the page asks, and one more try at most', async () => {
+  it('restarts the engine only once for repeated dry runs, and gives up if the replacement gets stuck too', async () => {
     const bench = await CodeBench.playing();
     bench.sticks = ({ op }) => op === 'foresee';
     for (let i = 0; i < 3; i += 1) {
@@ -287,8 +287,8 @@ describe('code that gets stuck', () => {
   });
 });
 
-describe('what the sandbox says', () => {
-  it('can’t open another run, claim homework or speak for the page', async () => {
+describe('a reply from the sandbox', () => {
+  it('can’t open another run, set a homework task or show notices', async () => {
     const bench = await CodeBench.playing();
     const forged = { setup: threeNodeSetup, story: { task: {} }, remarks: [{ tone: 'good', fact: { kind: 'newerVersion' } }] };
     bench.forges = (answer) => ('update' in answer ? { ...answer, update: { ...answer.update, ...forged } } : answer);
@@ -296,7 +296,7 @@ describe('what the sandbox says', () => {
     expect([bench.opened, bench.shown.story, bench.notices, bench.shown.frame.time]).toEqual([0, null, [], 1100]);
   });
 
-  it('is refused when it can’t be read, and the page keeps its run', async () => {
+  it('is rejected if malformed, and the page keeps its run', async () => {
     const bench = await CodeBench.playing();
     const run = bench.page.toSavedRun();
     bench.forges = (answer) => (bench.sandboxed.length === 1 ? { ...answer, update: { nodes: 7 } } : answer);
@@ -306,8 +306,8 @@ describe('what the sandbox says', () => {
   });
 });
 
-describe('the lines that ran', () => {
-  it('are those of the event that made a message, even if it left later, with the handler’s runs before and after', async () => {
+describe('a message’s handler trace', () => {
+  it('comes from the event that created it, even if it was sent later, and links to the previous and next call', async () => {
     const bench = await CodeBench.playing();
     const { events } = bench.shown;
     const { first } = bench.page;

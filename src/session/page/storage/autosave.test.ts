@@ -11,14 +11,14 @@ import { MAX_SAVED_RUNS_SIZE, type SavedRunMetadata } from './savedRunRow.ts';
 import type { SavedRunNotification } from './tabCoordination.ts';
 import type { RunStorage } from './runStorage.ts';
 
-/** What a browser keeps, whichever of its tabs asks. */
+/** Fake browser storage, shared by all tabs. */
 class Browser {
   readonly rows = new Map<string, SavedRunMetadata>();
   readonly texts = new Map<string, string>();
   readonly claimed = new Set<string>();
   last: string | null = null;
   writes = 0;
-  /** Why it writes nothing. */
+  /** If set, writes fail with this error. */
   refuses: Error | null = null;
   /** Writes are never done and never answered, as in a page that is unloading. */
   dropsWrites = false;
@@ -51,7 +51,7 @@ class Browser {
     },
   };
 
-  /** A page in a tab of its own; `hide`: somebody closes or reloads it. */
+  /** Opens a page in a new tab. `close` simulates closing or reloading it. */
   tab() {
     const bench = new FakeBrowser();
     const page = createPlaygroundPage(bench);
@@ -111,7 +111,7 @@ beforeEach(() => {
 });
 afterEach(() => vi.useRealTimers());
 
-it('a page that was closed comes back where it was: branches, moment, selection, speed, second cluster', async () => {
+it('reopening a closed page restores its branches, cursor, selection, speed and comparison', async () => {
   const { page, close } = browser.tab();
   await page.newRun(threeNodeSetup);
   await act(page);
@@ -194,7 +194,7 @@ it('the backup of an aborted save doesn’t replace a newer save of another tab'
   expect(shown(again.page)).toEqual(shown(other.page));
 });
 
-it('writes once things have come to rest, and now and then while time plays', async () => {
+it('debounces saves, and still saves during playback', async () => {
   const { page, bench } = browser.tab();
   await page.newRun(threeNodeSetup);
   await pass(1000);
@@ -214,7 +214,7 @@ it('writes once things have come to rest, and now and then while time plays', as
   expect(browser.writes).toBe(before + 2);
 });
 
-it('another run has another row, the same run the same, and a run is saved as it was left', async () => {
+it('each run has one row, and is saved in its latest state when another run is opened', async () => {
   const { page, keeping } = browser.tab();
   await page.newRun(threeNodeSetup);
   await pass(1000);
@@ -230,7 +230,7 @@ it('another run has another row, the same run the same, and a run is saved as it
   expect([browser.rows.size, keeping.runs.store.getState().currentRunId]).toEqual([2, id]);
 });
 
-it('of two tabs with one run the later one goes on with a copy', async () => {
+it('a second tab that opens the same run saves to a copy', async () => {
   const first = browser.tab();
   await first.page.newRun(threeNodeSetup);
   await pass(1000);
@@ -254,7 +254,7 @@ it('the run of a first visit isn’t saved until something happens', async () =>
   expect(browser.rows.size).toBe(1);
 });
 
-it('a run that can’t be made again is said, and stays', async () => {
+it('a saved run that fails to open is reported and not deleted', async () => {
   const { page } = browser.tab();
   await page.newRun(threeNodeSetup);
   await pass(1000);
@@ -267,7 +267,7 @@ it('a run that can’t be made again is said, and stays', async () => {
   expect(await again.keeping.openLast('unheard of')).toBe(false);
 });
 
-it('a name, a pin and what was taken out stay so', async () => {
+it('a run’s name and pin survive later saves, and a deleted run can be restored', async () => {
   const { page, keeping } = browser.tab();
   await page.newRun(threeNodeSetup);
   await pass(1000);
@@ -283,7 +283,7 @@ it('a name, a pin and what was taken out stay so', async () => {
   expect(browser.texts.has(id)).toBe(true);
 });
 
-it('a browser that keeps nothing is said to, and the page goes on', async () => {
+it('blocked storage is recorded in the saved runs’ state, without a notice', async () => {
   browser.refuses = new DOMException('no', 'SecurityError');
   const { page, keeping } = browser.tab();
   await page.newRun(threeNodeSetup);
@@ -294,7 +294,7 @@ it('a browser that keeps nothing is said to, and the page goes on', async () => 
   expect(page.store.getState().notices).toEqual([]);
 });
 
-/** A run beside others that fill the room. */
+/** Opens a tab with `others` saved runs that together reach the size limit. */
 async function filled(others: number) {
   const tab = browser.tab();
   for (let seed = 1; seed <= others; seed += 1) {
@@ -321,7 +321,7 @@ it('on a full disk everything saved earlier remains', async () => {
   expect(keeping.runs.store.getState().refused).toBeNull();
 });
 
-it('what had to go for another run is named, and had back by Undo for good', async () => {
+it('evicting a run shows a notice, and Undo restores and pins it', async () => {
   const { page } = await filled(3);
   const [oldest = ''] = browser.rows.keys();
   const text = browser.texts.get(oldest);
@@ -338,7 +338,7 @@ it('what had to go for another run is named, and had back by Undo for good', asy
   expect(browser.rows.has(oldest)).toBe(true);
 });
 
-it('a name and a pin that another tab gives stay when the run goes on, and a list that is open shows them', async () => {
+it('a name and pin set in another tab appear in this tab’s list, and survive later saves', async () => {
   const first = browser.tab();
   await first.page.newRun(threeNodeSetup);
   await pass(1000);
@@ -351,12 +351,12 @@ it('a name and a pin that another tab gives stay when the run goes on, and a lis
   await act(first.page);
   await pass(1000);
   expect(browser.rows.get(id)).toMatchObject({ name: 'for Tuesday', pinned: true, facts: { events: first.page.toSavedRun()?.events } });
-  // Its list is of before the run went on.
+  // The second tab's list predates the latest save.
   await second.keeping.edit(id, { pinned: false });
   expect(browser.rows.get(id)).toMatchObject({ name: 'for Tuesday', pinned: false, facts: { events: first.page.toSavedRun()?.events } });
 });
 
-it('what another version has written is listed apart, and can be saved, deleted and had back; the others stay as they are', async () => {
+it('runs saved by another version are listed separately, and can be exported, deleted and restored', async () => {
   const { page, keeping } = browser.tab();
   await page.newRun(threeNodeSetup);
   await pass(1000);
@@ -382,7 +382,7 @@ it('what another version has written is listed apart, and can be saved, deleted 
   expect(browser.rows.get('z')).toEqual(later);
 });
 
-it('says from where on a run plays differently than when it was saved', async () => {
+it('reports the range of events in which a replay diverges from the saved run', async () => {
   const { page, close } = browser.tab();
   await page.newRun(threeNodeSetup);
   for (let steps = 0; steps < 100; steps += 1) {
@@ -413,7 +413,7 @@ it('says from where on a run plays differently than when it was saved', async ()
   ]);
 });
 
-it('a page that comes back from the browser’s memory leaves its run to the tab that has taken it meanwhile', async () => {
+it('a page restored from the back/forward cache doesn’t overwrite a run that another tab has taken over', async () => {
   const first = browser.tab();
   await first.page.newRun(threeNodeSetup);
   await act(first.page);

@@ -7,7 +7,7 @@ function emptyStorage(): Pick<Storage, 'getItem' | 'setItem'> {
 }
 
 const storage = createInheritedTabStorage('run');
-/** What comes next is asked by a tab of its own. */
+/** Simulates a new tab for the calls that follow. */
 const newTab = (): void => void vi.stubGlobal('sessionStorage', emptyStorage());
 
 beforeEach(() => {
@@ -16,7 +16,7 @@ beforeEach(() => {
 });
 afterEach(() => vi.unstubAllGlobals());
 
-it('a new tab begins with what the last one wrote, until that one has left it', () => {
+it('a new tab doesn’t inherit a value that its writer has cleared', () => {
   storage.write('mine');
   storage.clear();
   expect(storage.read()).toBe('');
@@ -24,7 +24,7 @@ it('a new tab begins with what the last one wrote, until that one has left it', 
   expect(storage.read() ?? '').toBe('');
 });
 
-it('a tab leaves no more than its own', () => {
+it('clearing in one tab keeps the value that another tab wrote', () => {
   storage.write('mine');
   newTab();
   storage.clear();
@@ -32,7 +32,7 @@ it('a tab leaves no more than its own', () => {
   expect(storage.read()).toBe('mine');
 });
 
-it('where storage is forbidden there is nothing, and nothing fails', () => {
+it('without storage, write returns false, read returns null and nothing throws', () => {
   vi.stubGlobal('localStorage', undefined);
   vi.stubGlobal('sessionStorage', undefined);
   expect(storage.write('mine')).toBe(false);

@@ -15,14 +15,14 @@ const rows = runs.flatMap(([[part, id], value]) => (part === 'row' ? [value as S
 const textOf = (id: string): string => String(runs.find(([[part, of]]) => part === 'text' && of === id)?.[1]);
 
 describe('a store of the first version', () => {
-  it('is listed whole', () => {
+  it('has readable metadata for all its runs', () => {
     expect(rows).toHaveLength(11);
     for (const { id, row } of rows) expect(parseSavedRunMetadata(id, row)).toEqual(row);
   });
 
   it.each(rows.map(({ id, row }) => [row.name ?? row.title, id, row] as const))('opens %s as it was left', async (_, id, row) => {
     const kept = parseSavedRun(textOf(id));
-    // An option that came later is off.
+    // Options that were added later default to off.
     expect(kept).toEqual(JSON.parse(textOf(id).replace(/"maxSessions":\w+/, '$&,"hashicorpTimers":false,"keepEntries":0')));
     if (!('run' in kept)) return;
     expect(hashRunContents(kept.run)).toBe(row.contents);
@@ -32,7 +32,7 @@ describe('a store of the first version', () => {
     expect(frame).toMatchObject({ eventCount: kept.run.events, endEvents: row.facts.events, branch: kept.run.branch });
     expect(frame.branches).toHaveLength(row.facts.branches);
     expect(story).toEqual(kept.run.story);
-    // Nothing says that it plays differently.
+    // There is no notice that the replay diverges.
     expect(page.store.getState().notices).toEqual([]);
   });
 });

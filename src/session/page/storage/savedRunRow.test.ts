@@ -19,7 +19,7 @@ const row = (id: string, usedAt: number, more: Partial<SavedRunMetadata> = {}): 
   ...more,
 });
 
-it('with no more room the runs go that were used longest ago, but none that is pinned or open', () => {
+it('evicts the least recently used runs, but never a pinned or open one', () => {
   const rows = [row('new', 9), row('old', 1), row('pinned', 0, { pinned: true }), row('open', 0), row('older', 0)];
   const ids = (most: number) => selectRunsToEvict(rows, 'open', most).map(({ id }) => id);
   expect(ids(50)).toEqual([]);
@@ -28,20 +28,20 @@ it('with no more room the runs go that were used longest ago, but none that is p
   expect(ids(0)).toEqual(['older', 'old', 'new']);
 });
 
-it('a run that is more than there is room for pushes nobody out, and goes itself once it isn’t open', () => {
+it('a run larger than the size limit evicts no others, and is evicted once it isn’t open', () => {
   const rows = [row('huge', 9, { size: 1000 }), row('old', 1), row('older', 0)];
   const ids = (own: string) => selectRunsToEvict(rows, own, 20).map(({ id }) => id);
   expect(ids('huge')).toEqual([]);
   expect(ids('old')).toEqual(['huge']);
 });
 
-it('a copy has the next number of its name', () => {
+it('a copy gets the next number among runs with the same name', () => {
   const rows = [row('a', 0), row('b', 0, { title: 'a', copy: 3 }), row('c', 0, { copy: 7 })];
   expect(nextRunCopyName(rows, { name: null, title: 'a', copy: 1 })).toEqual({ name: null, title: 'a', copy: 4 });
   expect(nextRunCopyName(rows, { name: 'x', title: 'a', copy: 1 }).copy).toBe(2);
 });
 
-it('the steps of a lesson are one row until somebody does something in one', () => {
+it('the steps of a lesson share a content hash until the user changes the run', () => {
   const [first, second] = courseLessons
     .slice(0, 1)
     .flatMap((lesson) =>
