@@ -67,7 +67,7 @@ describe.each(Object.entries(planted))('the rule "%s" catches', (rule, cases) =>
   });
 });
 
-test('the rule "cycle" catches files that need each other, once', () => {
+test('the rule "cycle" reports an import cycle once', () => {
   const files = new Map([
     ['src/raft/a.ts', `import './b.ts';`],
     ['src/raft/b.ts', `import './c.ts';`],
@@ -114,12 +114,12 @@ describe('the rule "name"', () => {
     expect(broken(place, second)).toEqual([]);
   });
 
-  test('leaves tests alone', () => {
+  test('ignores test files', () => {
     expect(broken(place, place, 'src/trace/b.test.ts')).toEqual([]);
   });
 });
 
-describe('the wall between the page and its workers', () => {
+describe('the import boundary between the page and its workers (rule "wall")', () => {
   const page = (text: string, rest: Readonly<Record<string, string>> = {}) =>
     violationsIn(new Map(Object.entries({ 'src/main.tsx': `import './session/page/a.ts';`, 'src/session/page/a.ts': text, ...rest })));
 
@@ -146,7 +146,7 @@ describe('the wall between the page and its workers', () => {
     ]);
   });
 
-  test('lets types through, what is fetched later, a worker that is started, and the few files that are named', () => {
+  test('allows type imports, dynamic imports, worker URLs and allowlisted files', () => {
     const lawful = [
       `import type { Engine } from '../engine/engine.ts';`,
       `void import('../engine/keptText.ts');`,
@@ -156,12 +156,12 @@ describe('the wall between the page and its workers', () => {
     expect(page(lawful.join('\n'))).toEqual([]);
   });
 
-  test('stands between the page and the workers only', () => {
+  test('doesn’t apply to imports within worker code', () => {
     expect(violationsIn(new Map([['src/session/engine/a.ts', `import '../../simulation/simulation.ts';`]]))).toEqual([]);
   });
 });
 
-test('types may refer to each other in a circle', () => {
+test('type-only import cycles are allowed', () => {
   const files = new Map([
     ['src/raft/a.ts', `import type { B } from './b.ts';`],
     ['src/raft/b.ts', `import { type A } from './a.ts';`],
@@ -169,7 +169,7 @@ test('types may refer to each other in a circle', () => {
   expect(violationsIn(files)).toEqual([]);
 });
 
-test('files that need each other’s types are one circle, whoever else needs them', () => {
+test('findTypeCycles reports only the files that are part of the cycle', () => {
   const files = new Map([
     ['src/raft/a.ts', `import type { B } from './b.ts';`],
     ['src/raft/b.ts', `import type { C } from './c.ts';`],
@@ -185,7 +185,7 @@ test('a violation names its file and line', () => {
   expect(violationsIn(files)).toMatchObject([{ path: 'src/raft/log.ts', line: 2 }]);
 });
 
-describe('what is lawful passes', () => {
+describe('the architecture rules allow', () => {
   test.each<Planted>([
     ['a lower rank', 'src/simulation/run.ts', `import { step } from '../raft/node.ts';`],
     ['the own folder', 'src/raft/log.ts', `import { Term } from './types.ts';`],

@@ -64,7 +64,7 @@ it.each(
     ],
     1,
   ),
-)('judge opens a %s with 5,000 entries, and names the limit at one more', async (_, pack) => {
+)('check-logs opens a %s with 5,000 entries, and reports the limit at 5,001', async (_, pack) => {
   expect(await judge(pack(entries(5000)))).toEqual({ code: 0, notes: '' });
   expect((await judge(pack(entries(5001)))).notes).toContain('5,000 entries');
 });
@@ -73,31 +73,31 @@ it.each([
   ['gzip', (bytes: Uint8Array) => gzipSync(bytes)],
   ['zip', (bytes: Uint8Array) => zip([['inner', bytes]])],
   ['tar', (bytes: Uint8Array) => tar([['inner', bytes]])],
-])('judge opens 4 levels of %s, and names the limit at one more', async (_, pack) => {
+])('check-logs opens 4 nested levels of %s, and reports the limit at 5', async (_, pack) => {
   expect(await judge(wrapped(4, pack))).toEqual({ code: 0, notes: '' });
   expect(await judge(wrapped(5, pack))).toEqual({ code: 2, notes: expect.stringContaining('4 levels') as string });
 });
 
-it('judge names the limit of the size for an entry of 3 GB, and calls an archive that lacks those bytes damaged', async () => {
+it('check-logs reports the size limit for a 3 GB entry, or damage if the archive is shorter than that', async () => {
   const head = tar([['n1.log', log]]);
   head.write((3e9).toString(8), 124);
   expect((await judge(head)).notes).toContain('damaged');
-  // A sparse file, which takes no room.
+  // A sparse file, which uses no disk space.
   truncateSync(join(folder, 'logs'), 3e9 + 512);
   expect(await judgeSaved()).toEqual({ code: 2, notes: expect.stringContaining('2 GB') as string });
 });
 
-it('judge names the limit when only a part of the other logs is read', async () => {
+it('check-logs also reports the entry limit with --from', async () => {
   expect((await judge(zip(entries(5001)), '--from', '2026-11-27 17:44:20', logPath)).notes).toContain('5,000 entries');
 });
 
-it('a size that is no number is damage, not a limit', async () => {
+it('a non-numeric size in a tar header is reported as damage', async () => {
   const damaged = tar([['n1.log', log]]);
   damaged.write('garbage', 124);
   expect((await judge(damaged)).notes).toContain('damaged');
 });
 
-/** As the page reads them: it unpacks all files again when more are added. */
+/** Returns the import warnings. Unpacks twice, as the page does when more files are added. */
 async function troublesOf(files: readonly NamedFile[], mostBytes: number): Promise<string[]> {
   const unpacked = await unpackArchives(await unpackArchives(files, mostBytes), mostBytes);
   const taken = await loadLogSources(await Promise.all(unpacked.map(({ name, blob }) => inspectLogFile(name, blob, {}))), null);
@@ -114,7 +114,7 @@ it.each([
   ['gzip', gzipSync(Buffer.concat([log, log]))],
   ['zip', zip(twoLogs)],
   ['tar', tar(twoLogs)],
-])('a %s that unpacks to too much is left out whole, with the limit', async (name, bytes) => {
+])('a %s that exceeds the unpacked size limit is skipped with a warning', async (name, bytes) => {
   const files = [{ name, blob: new Blob([new Uint8Array(bytes)]) }];
   expect(await unpackArchives(files, 1.5 * log.length)).toHaveLength(1);
   expect(await troublesOf(files, 1.5 * log.length)).toEqual([expect.stringContaining('2 GB')]);

@@ -41,7 +41,7 @@ function append(is: TestNodeSpec, message: Parameters<typeof appendEntries>[0], 
   return [logTermsOf(node), node.commitIndex, node.leaderId, replies(outcome)];
 }
 
-/** nextIndex after each refusal of a follower that has terms of its own. */
+/** The leader's nextIndex after each round with a follower whose log conflicts. */
 function searching(fastBacktracking: boolean, rules: Rules): unknown {
   const options = { fastBacktracking, noOpOnElection: false };
   const cluster = new TestCluster(
@@ -200,14 +200,14 @@ const scenarios: Record<keyof Rules, BrokenRuleTestScenario> = {
   },
 };
 
-describe('every rule, broken, is seen', () => {
+describe('a broken variant of a rule changes its scenario’s outcome', () => {
   it.each(brokenRuleVariants.map((variant) => [variant.rule, variant.does, variant.rules] as const))('%s: %s', (rule, _does, rules) => {
     const right = scenarios[rule](paperRules);
     expect(scenarios[rule](paperRules)).toEqual(right);
     expect(scenarios[rule](rules)).not.toEqual(right);
   });
 
-  it('each in at least two ways', () => {
+  it('every rule has at least two broken variants', () => {
     const counts = Object.fromEntries(Object.keys(paperRules).map((rule) => [rule, 0]));
     for (const { rule } of brokenRuleVariants) counts[rule] = (counts[rule] ?? 0) + 1;
     expect(Object.entries(counts).filter(([, count]) => count < 2)).toEqual([]);

@@ -15,7 +15,7 @@ import type { ReadonlyNodeView } from '../trace/event.ts';
 import { englishScenarioReasonFormatter } from '../i18n/en/scenarioReasons.ts';
 import { sampleForTestTier } from './sweep.ts';
 
-/** A run in which nobody leads for so many of the longest election timeouts, though a majority could, isn't live. */
+/** Liveness is violated after this many maximum election timeouts without a leader, while a majority is up. */
 const LIVENESS_TIMEOUTS = 10;
 
 interface Played {
@@ -56,8 +56,8 @@ function couldBeLed(observed: readonly ReadonlyNodeView[], voters: number): bool
   return observed.filter(({ status }) => status === 'up').length > voters / 2;
 }
 
-describe('the zoo', () => {
-  it('has the 32 bugs of the list, each with a name and a schedule', () => {
+describe('the list of known bugs', () => {
+  it('has 32 bugs, each with a unique name and a scenario', () => {
     expect(bugZoo.map(({ number }) => number)).toEqual(Array.from({ length: 32 }, (_, i) => i + 1));
     expect(new Set(bugZoo.map(({ name }) => name)).size).toBe(32);
     expect(knownBugScenarios.map(({ id }) => id)).toEqual(bugZoo.map(({ name }) => name));
@@ -70,7 +70,7 @@ describe('the zoo', () => {
     expect(changed).toEqual([rule]);
   });
 
-  it('is found by name and by number, and knows no others', () => {
+  it('looks up a bug by name or number, and rejects unknown names', () => {
     expect(findKnownBug('half-is-enough')?.number).toBe(21);
     expect(findKnownBug('21')?.name).toBe('half-is-enough');
     expect(() => rulesWithBugs(['nobody'])).toThrow('no known bug named "nobody"');
@@ -85,12 +85,12 @@ describe.each(bugZoo.map((bug, i) => [bug.name, bug, knownBugScenarios[i]?.text 
     else expect(violated).toContain(bug.breaks);
   });
 
-  it('breaks nothing on the same schedule with the paper’s rule back', () => {
+  it('violates nothing on the same schedule with the bug off', () => {
     const { violated, stalled } = play(text, []);
     expect([violated, stalled > LIVENESS_TIMEOUTS]).toEqual([[], false]);
   });
 
-  it('is switched on in its document', () => {
+  it('is enabled in its scenario file', () => {
     expect(decodeScenario(text).setup.cluster.bugs).toEqual([name]);
   });
 });

@@ -24,7 +24,7 @@ const CLEAN = { quick: [], thorough: [], failure: null };
 const namesOf = (violations: readonly Violation[]): string[] => [...new Set(violations.map(({ property }) => property))].sort();
 
 describe('the paper’s rules', () => {
-  it.each(Array.from({ length: chooseByTestTier(4, 60) }, (_, i) => i + 1))('break nothing in random run %i', (seed) => {
+  it.each(Array.from({ length: chooseByTestTier(4, 60) }, (_, i) => i + 1))('violate no invariant in random run %i', (seed) => {
     expect(runWithBothCheckers(seed, 1200)).toEqual(CLEAN);
   });
 });
@@ -47,12 +47,12 @@ const figure8c = nodesWithLogs(
   1,
 );
 
-describe('the paper’s rules, from the paper’s figures', () => {
+describe('the paper’s rules, with initial logs from the paper’s figures', () => {
   const starts = [
     ['Figure 7', figure7],
     ['Figure 8 (c)', figure8c],
   ] as const;
-  it.each(starts)('break nothing from %s on', (_, nodes) => {
+  it.each(starts)('violate no invariant starting from %s', (_, nodes) => {
     for (let seed = 1; seed <= chooseByTestTier(1, 10); seed += 1) {
       expect(runWithBothCheckers(seed, 800, { nodes }), `seed ${seed}`).toEqual(CLEAN);
     }
@@ -75,11 +75,11 @@ const cutsAlways: Partial<Rules> = {
 };
 const acksItsOwnLast: Partial<Rules> = { ackedIndex: (_proven, last) => last };
 const halfIsEnough: Partial<Rules> = { quorumSize: (voters) => Math.max(1, Math.floor(voters / 2)) };
-// As one that takes an answer to an earlier request for the answer to this one: the vote that follows counts no more.
+// Mimics a candidate that mistakes a stale reply for the current one, and so ignores the real vote that follows.
 const passesVotesOver: Partial<Rules> = { countsVote: (facts) => paperRules.countsVote(facts) && facts.currentTerm % 2 === 0 };
 const ignoresLogs: Partial<Rules> = { logIsUpToDate: () => true };
 
-// By their numbers in the bug zoo, where they are in it.
+// A name starts with the number of the matching known bug, if there is one.
 const mistakes: readonly Mistake[] = [
   { name: '1: commits an old term by counting', rules: commitsOldTerms, breaks: 'Commit Rule' },
   { name: '2: does not persist its vote', rules: forgetsItsVote, breaks: 'Persist Before Send' },
@@ -134,7 +134,7 @@ describe('a mistake in one rule', () => {
       expect(seed, `no seed up to ${MAX_SEEDS}`).not.toBeNull();
       const { quick, thorough } = runWithBothCheckers(seed ?? 0, MISTAKE_EVENTS, optionsFor(mistake));
       expect(namesOf(quick)).toContain(mistake.breaks);
-      // Up to the first violation, both ways of checking say the same at the same event.
+      // Both checkers report the same first violation at the same event.
       expect(firstOf(quick)).toEqual(firstOf(thorough));
       expect(runWithBothCheckers(seed ?? 0, MISTAKE_EVENTS, { size: mistake.size })).toEqual(CLEAN);
     },

@@ -12,9 +12,9 @@ import { chooseByTestTier } from './sweep.ts';
 const SEEDS_PER_TEST = chooseByTestTier(6, 20);
 const TESTS = chooseByTestTier(1, 6);
 
-describe('the paper’s rules with everything on', () => {
+describe('the paper’s rules with all features enabled', () => {
   const batches = Array.from({ length: TESTS }, (_, i) => 5001 + i * SEEDS_PER_TEST);
-  it.each(batches)(`break nothing, however thoroughly one looks: seeds from %i, ${SEEDS_PER_TEST} of them`, (first) => {
+  it.each(batches)(`pass the incremental and the full checker: seeds from %i, ${SEEDS_PER_TEST} of them`, (first) => {
     for (let seed = first; seed < first + SEEDS_PER_TEST; seed += 1) {
       let thorough: Checker | null = null;
       const run = runMixedFaults(seed, {

@@ -43,7 +43,7 @@ function votesAfterCrash(rules: Partial<Rules>): string[] {
   return namesOf(world.deliverAmong('S2', 'S3').checker.violations);
 }
 
-/** S1, S2 and S4 campaign in term 1; S1 wins and S2 steps down within the term. What that one event breaks. */
+/** S1, S2 and S4 campaign in term 1; S1 wins and S2 steps down within the term. Returns what that step-down violates. */
 function stepsDownWithinTerm(rules: Partial<Rules>): string[] {
   const world = new ManualDeliveryCluster(emptyClusterSetup(5, { noOpOnElection: false }), rules);
   world.do('campaign', 'S1', 'S2', 'S4').deliver('RequestVote', 'S1', 'S3').deliver('RequestVote', 'S1', 'S5');
@@ -62,8 +62,8 @@ function staleVote(rules: Partial<Rules>): string[] {
   return namesOf(world.checker.violations);
 }
 
-describe('a schedule made by hand', () => {
-  it('Figure 8: an old term committed by counting is lost', () => {
+describe('the invariant checker on a manual schedule', () => {
+  it('Figure 8: an old-term entry committed by counting replicas is lost', () => {
     expect(figure8({})).toEqual([]);
     expect(figure8(commitsOldTerms)).toEqual(['Commit Rule', 'Leader Completeness', 'State Machine Safety', 'Truncation Safety']);
   });
@@ -73,7 +73,7 @@ describe('a schedule made by hand', () => {
     expect(staleVote(countsStaleVotes)).toEqual(['Election Safety']);
   });
 
-  it('a vote that is cleared is seen when it is cleared, not when it is given again', () => {
+  it('clearing a vote violates One Vote immediately, before any second vote', () => {
     expect(stepsDownWithinTerm({})).toEqual([]);
     expect(stepsDownWithinTerm({ voteAfterTermChange: () => null })).toEqual(['One Vote']);
   });

@@ -41,7 +41,7 @@ class Bench extends SimulationHarness {
 const leaderOf = ({ simulation }: Bench): string => simulation.observed.find(({ node }) => node?.role === 'leader')?.id ?? 'nobody';
 
 describe('a client', () => {
-  it('asks on and on, one operation at a time, and its intervals don’t overlap', () => {
+  it('keeps sending operations, one at a time and without overlap', () => {
     const bench = new Bench();
     bench.start('c1');
     bench.run(5000);
@@ -97,7 +97,7 @@ describe('a client', () => {
     expect(bench.violations).toContain('Linearizability');
   });
 
-  it('reads in between if configured, and gets correct values', () => {
+  it('also sends reads if configured, and gets correct values', () => {
     const bench = new Bench();
     for (const reads of ['log', 'readIndex'] as const) bench.start(`c-${reads}`, { reads });
     bench.run(5000);
@@ -106,7 +106,7 @@ describe('a client', () => {
     expect(bench.violations).toEqual([]);
   });
 
-  it('stops, with its open operation given up, and can begin again where it was', () => {
+  it('abandons its pending operation when stopped, and continues its numbering when restarted', () => {
     const bench = new Bench();
     bench.run(1000);
     bench.start('c1', { thinkMs: [0, 1] });
@@ -122,7 +122,7 @@ describe('a client', () => {
     expect(bench.violations).toEqual([]);
   });
 
-  it('is part of the run: the same from a checkpoint, and from its commands', () => {
+  it('performs the same operations after a checkpoint restore and in a replay', () => {
     const bench = new Bench();
     for (const client of ['c1', 'c2']) bench.start(client, { loss: 0.2, timeoutMs: 80 });
     bench.run(2000);
@@ -152,10 +152,10 @@ describe('a client', () => {
     expect(bench.simulation.operations.findLast(({ client }) => client === 'c1')?.outcome).toBe('gaveUp');
   });
 
-  it('goes on after any other refusal, whatever the names in it are', () => {
+  it('retries after a not-leader refusal, even if node names contain "session"', () => {
     const voters = ['session-1', 'session-2', 'session-3'];
     const bench = new Bench([], 3, { ...emptyClusterSetup(3), voters, nodes: voters.map(emptyInitialNode) });
-    // Nobody leads yet: it is refused by nodes that name nobody.
+    // There is no leader yet, so the refusals carry no leader hint.
     bench.start('c1', { thinkMs: [0, 5] });
     bench.run(3000);
     const refused = bench.events.filter(({ client }) => client?.reply?.status === 'refused' && client.reply.leader === null);
@@ -167,7 +167,7 @@ describe('a client', () => {
     ['time that stands still', { thinkMs: [0, 0], latencyMs: [0, 0] }, 'clientWithoutTime'],
     ['a loss that is no probability', { loss: 2 }, 'noProbability'],
     ['no key', { key: '' }, 'emptyKey'],
-  ] as const)('is refused: %s', (_what, settings, kind) => {
+  ] as const)('is rejected for invalid settings: %s', (_what, settings, kind) => {
     const { simulation } = new Bench();
     expect(
       simulation.checkCommand({ type: 'startClient', client: 'c1', settings: { ...defaultAutoClientSettings, ...settings } }),
@@ -178,7 +178,7 @@ describe('a client', () => {
   });
 });
 
-/** A run in which fewer than half of the voters, and any learners, are lost to the others, each in its way. */
+/** A run in which a minority of the voters and some learners are crashed, frozen or partitioned at random. */
 function withLosses(seed: number): { readonly bench: Bench; readonly lost: readonly NodeId[] } {
   const prng = createPrng(seed);
   const size = 3 + nextIntBelow(prng, 4);
@@ -211,7 +211,7 @@ function withLosses(seed: number): { readonly bench: Bench; readonly lost: reado
   return { bench, lost };
 }
 
-/** What a client says of whom it asks next is what it does. */
+/** Asserts that a client follows a redirect unless its step is marked `known`. */
 function expectTruth(steps: readonly AutoClientStep[]): void {
   for (const [i, { did, node, reply, known, number }] of steps.entries()) {
     const next = steps[i + 1];
@@ -222,11 +222,11 @@ function expectTruth(steps: readonly AutoClientStep[]): void {
 }
 
 describe('a leader that can commit', () => {
-  /** Time in which a client asks every node twice and waits in vain for each. */
+  /** Long enough for a client to time out twice on every node. */
   const boundMs = (nodes: number) => 2 * nodes * (defaultAutoClientSettings.timeoutMs + defaultAutoClientSettings.thinkMs[1]);
 
   it.each(Array.from({ length: chooseByTestTier(10, 200) }, (_, seed) => seed))(
-    'serves every client within a bounded time, whoever names whom (seed %i)',
+    'serves every client within a bounded time while a minority is unreachable (seed %i)',
     (seed) => {
       const { bench, lost } = withLosses(seed);
       const { simulation } = bench;

@@ -31,7 +31,7 @@ interface Recorded {
   readonly end: ReturnType<Simulation['checkpoint']>;
 }
 
-/** A run full of trouble, as it was when it happened. */
+/** Records a run with random faults. */
 function record(seed: number, events = 500): Recorded {
   const hash = createTraceHash();
   const watch = (simulation: Simulation): void => simulation.onEvent((event) => hashEvent(hash, event));
@@ -54,15 +54,15 @@ function firstDifference(a: readonly string[], b: readonly string[]): readonly u
 }
 
 describe('a run', () => {
-  it('made twice gives the same trace', () => {
+  it('gives the same trace for the same seed', () => {
     for (const seed of SEEDS) expect(record(seed).trace).toBe(record(seed).trace);
   });
 
-  it('of another seed gives another trace', () => {
+  it('gives a different trace for a different seed', () => {
     expect(new Set(SEEDS.map((seed) => record(seed, 200).trace)).size).toBe(SEEDS.length);
   });
 
-  it('replayed from what was recorded gives the same trace and the same end, also after a way through JSON', () => {
+  it('replays to the same trace and final state, also after a JSON round trip', () => {
     for (const seed of SEEDS) {
       const { run, events, trace, end } = record(seed);
       expect(traceHashOfRun(run, events)).toBe(trace);
@@ -74,8 +74,8 @@ describe('a run', () => {
     }
   });
 
-  it('records commands given between events of one moment at their place', () => {
-    // Without latency everything that follows from a timer happens at its moment.
+  it('replays commands in the right order among events with the same timestamp', () => {
+    // With zero latency, all effects of a timer have the timer's timestamp.
     const setup: RunSetup = {
       seed: 3,
       cluster: emptyClusterSetup(3),
@@ -94,7 +94,7 @@ describe('a run', () => {
     }
   });
 
-  it('goes on from a checkpoint as if there had been none, as often as one likes', () => {
+  it('resumes from a checkpoint with identical events, repeatedly', () => {
     for (const seed of SEEDS) {
       const { run, events } = record(seed);
       const whole: string[] = [];
@@ -121,7 +121,7 @@ describe('a run', () => {
     }
   });
 
-  it('goes on from a checkpoint that went through structured cloning', () => {
+  it('resumes from a structured clone of a checkpoint with the same trace', () => {
     const { run, events, trace } = record(7);
     const { simulation, host } = started(run, run.commands);
     const hash = createTraceHash();
@@ -136,7 +136,7 @@ describe('a run', () => {
     expect(traceDigest(hash)).toBe(trace);
   });
 
-  it('does not change by being looked at', () => {
+  it('isn’t changed by read-only queries or by taking checkpoints', () => {
     for (const seed of SEEDS) {
       const { run, events, trace } = record(seed);
       const { simulation, host, digest } = started(run, run.commands);
@@ -174,7 +174,7 @@ describe('a run', () => {
     }
   });
 
-  it('names for every event what happens next, and when', () => {
+  it('predicts the time of every event with nextEventAt', () => {
     for (const seed of SEEDS.slice(0, 8)) {
       const { run, events } = record(seed, 400);
       const { simulation, host } = started(run, run.commands);
@@ -187,7 +187,7 @@ describe('a run', () => {
     }
   });
 
-  it('has causes that come before their effects, ids without gaps and times that never fall', () => {
+  it('has causes before effects, consecutive event ids and non-decreasing times', () => {
     for (const seed of SEEDS) {
       const { run, events } = record(seed);
       let [id, time] = [0, 0];

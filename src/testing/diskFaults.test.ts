@@ -18,7 +18,7 @@ const crash = { crash: 'S3' };
 const restart = { restart: 'S3' };
 const recover = [{ crash: 'S1' }, { crash: 'S2' }, crash, { recover: { node: 'S3', voters: ['S3'] } }, restart];
 
-/** Runs the steps by hand after S1 has been elected and x is 1 everywhere. */
+/** Runs the steps in manual mode after S1 has been elected and x is 1 everywhere. */
 function play(steps: object[], cluster = {}, thorough = true, failingSteps = 0) {
   const sentences: string[] = [];
   const listener = (event: TraceEvent) => void sentences.push(plainText(describeEvent(event)));
@@ -40,7 +40,7 @@ function play(steps: object[], cluster = {}, thorough = true, failingSteps = 0) 
 
 const harmless = (S3: object) => ({ violations: [], refusals: [], nodes: { S3 } });
 
-describe('a disk that goes back', () => {
+describe('wiping or rolling back a disk', () => {
   it('needs a node that is down, a backup that exists, and enough writes', () => {
     const steps = [
       { wipe: 'S3' },
@@ -52,7 +52,7 @@ describe('a disk that goes back', () => {
     expect(play(steps).refusals).toHaveLength(4);
   });
 
-  it('is no violation by itself, and a new leader fills it again', () => {
+  it('violates nothing by itself, and a new leader refills the log', () => {
     expect(play([crash, { wipe: 'S3' }, restart])).toMatchObject(harmless({ term: 0, logTerms: [] }));
     expect(play([crash, { wipe: 'S3' }, restart, ...heartbeat, propose('2'), settle, { campaign: 'S2' }, settle])).toMatchObject(
       harmless({ logTerms: [1, 1, 1, 2] }),
@@ -69,7 +69,7 @@ describe('a disk that goes back', () => {
     expect(play(steps)).toMatchObject(harmless({ snapshotIndex: 0, logTerms: [1] }));
   });
 
-  it('reports a second leader, and names the steps before it', () => {
+  it('is named as the cause when it leads to a second leader', () => {
     const wipe = (node: string) => [{ crash: node }, { wipe: node }, { restart: node }];
     const [first] = play([{ crash: 'S1' }, ...wipe('S2'), ...wipe('S3'), { campaign: 'S3' }, settle]).violations;
     expect(first?.property).toBe('Election Safety');
@@ -105,7 +105,7 @@ it.each([{}, { snapshotThreshold: 1 }])('removes, replaces and adds a node with 
   expect(state.requests.filter(({ status }) => status !== 'ok')).toEqual([]);
 });
 
-it('names the replacement of a removed node that is still a member on the disk of a node that is down', () => {
+it('blames a violation on replacing a removed node that a crashed node still lists as a member', () => {
   const { violations } = play([
     { crash: 'S2' },
     { addNode: 'S4' },
@@ -122,7 +122,7 @@ it('names the replacement of a removed node that is still a member on the disk o
   expect(violations[0]?.detail).toContain('broke an assumption of Raft by replacing S3');
 });
 
-it('doesn’t let a replacement campaign in a configuration of its predecessor, which it passes while catching up', () => {
+it('a replacement node that is catching up doesn’t campaign in its predecessor’s configuration', () => {
   const exchange = [{ deliver: { to: 'S1' } }, { deliver: { from: 'S1' } }];
   const steps = [
     { change: { via: 'S1', voters: ['S1'] } },
@@ -149,7 +149,7 @@ it('doesn’t let a replacement campaign in a configuration of its predecessor, 
   expect(state.sentences.filter((text) => text.includes('names the node that it replaced'))).toHaveLength(2);
 });
 
-describe('a replacement', () => {
+describe('a replacement node', () => {
   const change = (...voters: string[]) => [{ change: { via: 'S1', voters } }, settle, ...heartbeat];
   const replace = (node: string) => [{ crash: node }, { replace: node }];
   /** Ends the run with a violation, whose text lists the broken assumptions. */
@@ -196,7 +196,7 @@ describe('a replacement', () => {
   });
 });
 
-describe('one disk', () => {
+describe('a faulty disk on one node', () => {
   const mode = (value: string) => ({ disk: { node: 'S3', mode: value } });
 
   it('loses a failing write and ends the process', () => {
@@ -212,12 +212,12 @@ describe('one disk', () => {
 });
 
 describe('recovery', () => {
-  it('may take the place of an entry that was never committed', () => {
+  it('may overwrite an uncommitted entry without a violation', () => {
     const steps = [propose('2'), { drop: {} }, ...recover, { campaign: 'S3' }, settle];
     expect(play(steps)).toMatchObject(harmless({ role: 'leader', commitIndex: 4, state: { x: '1' } }));
   });
 
-  it('is named if an acknowledged entry is missing, or the old majority returns', () => {
+  it('is named as the cause if an acknowledged entry is lost or the old majority returns', () => {
     const missing = [crash, propose('2'), settle, restart, ...recover];
     const returning = [...recover, { restart: 'S1' }, { restart: 'S2' }, { campaign: 'S1' }, settle];
     for (const steps of [missing, returning])

@@ -10,15 +10,15 @@ const READ = chooseByTestTier(300, 9000);
 const RUN_EVERY = 6;
 const EVENTS = 5000;
 
-describe('hostile documents', () => {
-  it('come to a short sentence or to a run, and never to anything else', () => {
+describe('fuzzed scenario files', () => {
+  it('are either rejected with a short message, or load and run normally', () => {
     const came: Record<ScenarioFuzzOutcome['ending'], number> = { refused: 0, read: 0, ran: 0, calledOff: 0 };
     for (let number = 1; number <= READ; number += 1) {
       const trial = tryFuzzedScenario(generateMutatedScenario(number), { events: number % RUN_EVERY === 0 ? EVENTS : 0, clock: () => 0 });
       expect([number, trial.findings]).toEqual([number, []]);
       came[trial.ending] += 1;
     }
-    // All kinds are tried.
+    // The sample includes rejected, loaded and executed files.
     expect(Math.min(came.refused, came.read)).toBeGreaterThan(READ / 4);
     expect(came.ran).toBeGreaterThan(READ / RUN_EVERY / 4);
   }, 120_000);
@@ -29,7 +29,7 @@ describe('hostile documents', () => {
     expect(tryFuzzedScenario(text, { events: EVENTS, clock: () => 0 })).toMatchObject({ ending: 'calledOff', findings: [] });
   });
 
-  it('are the same each time', () => {
+  it('are deterministic, and differ between seeds', () => {
     expect(generateMutatedScenario(77)).toBe(generateMutatedScenario(77));
     expect(new Set(Array.from({ length: 100 }, (_, i) => generateMutatedScenario(i))).size).toBe(100);
   });

@@ -9,7 +9,7 @@ beforeEach(async () => {
   ({ driver } = await createPageWithAutomation());
 });
 
-it.each(Object.entries(stepExamples))('%s', async (action, scenario) => {
+it.each(Object.entries(stepExamples))('driver.step gives the same state as the scenario command for %s', async (action, scenario) => {
   const { steps = [], version: _version, cluster, ...rest } = scenario;
   expect(steps.some((step) => action in step)).toBe(true);
   const { status, stdout, stderr } = await runScenarioCliCommand(scenario);
@@ -20,13 +20,13 @@ it.each(Object.entries(stepExamples))('%s', async (action, scenario) => {
   await driver.step({ expect: JSON.parse(stdout) as Record<string, never> });
 });
 
-it('a false expect throws with both values', async () => {
+it('a failing expect step throws with the expected and actual values', async () => {
   await driver.open({ nodes: 3 });
   await expect(driver.step({ expect: { nodes: { S1: { term: 42 } } } })).rejects.toThrow('nodes.S1.term: expected 42, got 0');
   await expect(driver.step({ expect: { traceHash: 'other' } })).rejects.toThrow('traceHash');
 });
 
-it('a step with nothing to do throws, and is among the refusals', async () => {
+it('a step with no effect throws, and is listed in refusals', async () => {
   await driver.open({ nodes: 3 });
   await expect(driver.step({ deliver: {} })).rejects.toThrow('No message in flight matches');
   await expect(driver.step({ restart: 'S1' })).rejects.toThrow('S1');
@@ -38,13 +38,13 @@ it('runEvents throws when there are fewer events', async () => {
   await expect(driver.step({ runEvents: 2 })).rejects.toThrow('only 0 of 2 events');
 });
 
-it('settle in the middle of a scenario leaves its later steps behind', async () => {
+it('settle in the middle of a scenario doesn’t run its remaining steps', async () => {
   await driver.open({ scenario: manualNetworkScenario([{ campaign: 'S1' }, { crash: 'S1' }]) });
   await driver.step({ runEvents: 1 });
   expect((await driver.step({ settle: true })).leader).toBe('S1');
 });
 
-it('an until that gives up throws, and stands at its deadline', async () => {
+it('an until step that times out throws, and leaves the clock at its deadline', async () => {
   await driver.open({ nodes: 3 });
   await driver.step({ run: 7 });
   await expect(driver.step({ until: { leader: { not: null } }, within: 20 })).rejects.toThrow(
@@ -53,7 +53,7 @@ it('an until that gives up throws, and stands at its deadline', async () => {
   expect((await driver.now()).time).toBe(27);
 });
 
-it('a scenario’s names last beyond its end, and a repeat is one step', async () => {
+it('let bindings outlive their scenario, and a repeat counts as one step', async () => {
   await driver.open({ scenario: manualNetworkScenario([...ELECT_S1_SCENARIO_STEPS, { let: { old: { who: 'leader' } } }]) });
   await driver.playToEnd();
   await expect(driver.step({ repeat: 3, steps: [{ crash: { who: 'leader' } }] })).rejects.toThrow(

@@ -31,12 +31,12 @@ const unknownBecause = (text: string) => ({ verdict: 'unknown', reasons: [expect
 const zooText = (bug: string): string => knownBugScenarios.find(({ id }) => id === bug)?.text ?? '';
 const FALSE_EXPECT = manualNetworkScenario([...ELECT_S1_SCENARIO_STEPS, { expect: { nodes: { S1: { term: 42 } } } }, { crash: 'S3' }]);
 
-describe.each(sampleForTestTier(knownBugScenarios, ({ id }) => id === 'forgets-its-vote'))('the zoo’s $id', ({ text }) => {
+describe.each(sampleForTestTier(knownBugScenarios, ({ id }) => id === 'forgets-its-vote'))('known bug $id', ({ text }) => {
   const document = JSON.parse(text) as ScenarioDocument;
   it.each([
     ['with its bug', document],
     ['without it', { ...document, ending: {}, cluster: { ...document.cluster, bugs: [] } }],
-  ])('%s ends as the scenario command says', async (_, scenario) => {
+  ])('%s: the driver and the scenario command give the same result', async (_, scenario) => {
     const { status, stdout, stderr } = await runScenarioCliCommand(scenario);
     await driver.open({ scenario });
     expect(await verdict()).not.toBe('holds');
@@ -68,7 +68,7 @@ describe('an expected violation', () => {
     );
   const expected = { expect: { violated: ['Election Safety'] } };
 
-  it('passes the scenario, but the properties aren’t said to hold', async () => {
+  it('passes the scenario, but checkProperties still reports "violated"', async () => {
     const scenario = twoLeaders(expected);
     const { status, stdout } = await runScenarioCliCommand(scenario, { isInteractive: true });
     expect(status).toBe(0);
@@ -79,12 +79,12 @@ describe('an expected violation', () => {
     expect(await verdict()).toBe('violated');
   });
 
-  it('excuses no failed assertion, and isn’t implied by `violations`', async () => {
+  it('doesn’t hide a failed assertion, and isn’t implied by `violations`', async () => {
     expect((await runScenarioCliCommand(twoLeaders(expected, { expect: { time: 1 } }))).status).toBe(1);
     expect((await runScenarioCliCommand(twoLeaders({ expect: { violations: { not: [] } } }))).status).toBe(1);
   });
 
-  it('fails if one property is missing, also on the page with a bug on', async () => {
+  it('fails in the CLI and on the page if one listed property isn’t violated', async () => {
     const scenario = twoLeaders({ expect: { violated: ['Election Safety', 'One Vote'] } });
     const { status, stderr } = await runScenarioCliCommand(scenario);
     expect([status, stderr.includes('as expected')]).toEqual([1, false]);
@@ -100,7 +100,7 @@ it('code inside a repeat needs permission to run', async () => {
 });
 
 describe('playToEnd', () => {
-  it('throws at a false expect with its step and both values, and stands at the end', async () => {
+  it('throws for a failing expect with its step and both values, after playing all steps', async () => {
     await driver.open({ scenario: FALSE_EXPECT });
     await expect(driver.playToEnd()).rejects.toThrow(
       /^step 3 of 4 \(steps\[2\]\): nodes\.S1\.term: expected 42, got 1 \(after event \d+\)$/,
@@ -130,7 +130,7 @@ describe('playToEnd', () => {
   });
 });
 
-describe('a run is not said to hold', () => {
+describe('checkProperties reports "unknown"', () => {
   it('while steps of its scenario are unplayed', async () => {
     await driver.open({ scenario: manualNetworkScenario(ELECT_S1_SCENARIO_STEPS) });
     expect(await driver.checkProperties()).toEqual(unknownBecause('cluster.playToEnd()'));
@@ -140,7 +140,7 @@ describe('a run is not said to hold', () => {
     expect(await verdict()).toBe('holds');
   });
 
-  it('after a false expect, however it was played', async () => {
+  it('after a failing expect, even without playToEnd', async () => {
     await driver.open({ scenario: FALSE_EXPECT });
     await driver.until(({ nodes }) => nodes['S3']?.up === false);
     await driver.step({ restart: 'S3' });
@@ -149,7 +149,7 @@ describe('a run is not said to hold', () => {
     expect(await driver.checkProperties()).toEqual(unknownBecause('expected 1'));
   });
 
-  it('while recorded commands of its link are ahead', async () => {
+  it('while a link’s recorded commands are unplayed', async () => {
     await driver.open({ nodes: 3 });
     await driver.step({ crash: await driver.leader() });
     const end = await driver.step({ run: 500 });
@@ -194,7 +194,7 @@ describe('a run is not said to hold', () => {
   });
 });
 
-describe('a scenario does not pass in silence', () => {
+describe('a scenario gets an error or a warning', () => {
   const clients = (count: number): ScenarioDocument => ({
     version: 1,
     cluster: { nodes: ['S1'] },
@@ -218,7 +218,7 @@ describe('a scenario does not pass in silence', () => {
     [{ transfer: { from: 'S1', to: 'S2' } }, true],
     [{ change: { via: 'S1', voters: ['S1', 'S2'] } }, true],
     [{ addNode: 'S4' }, true],
-  ])('with a step that the nodes’ code has no feature for: %#', async (step, hasCode) => {
+  ])('with a step that the nodes’ implementation doesn’t support: %#', async (step, hasCode) => {
     const cluster = hasCode ? { code: { text: WHOLE_RAFT } } : {};
     const scenario = manualNetworkScenario([...ELECT_S1_SCENARIO_STEPS, step, { crash: 'S3' }], cluster);
     expect(await runScenarioCliCommand(scenario)).toMatchObject({ status: 1, stderr: expect.stringMatching(/^step 3 of 4/) as string });

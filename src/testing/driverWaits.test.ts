@@ -45,7 +45,7 @@ describe('a request to a leader that is cut off', () => {
   });
 });
 
-onlyInFullTier(it)('a request keeps its own answer while hundreds of others come after it', async () => {
+onlyInFullTier(it)('a read returns its own status even after hundreds of later requests', async () => {
   await play(...ELECT_S1_SCENARIO_STEPS, { pause: 'S2' });
   for (const client of ['a', 'b', 'c'])
     await play({ startClient: { client, reads: 'local', does: 'mixed', thinkMs: [0, 0], latencyMs: [0.1, 0.1], timeoutMs: 1 } });
@@ -53,7 +53,7 @@ onlyInFullTier(it)('a request keeps its own answer while hundreds of others come
   expect((await driver.now()).requests).toHaveLength(200);
 });
 
-describe('agreement', () => {
+describe('driver.agreement', () => {
   beforeEach(() => play(...ELECT_S1_SCENARIO_STEPS));
 
   it.each<[StepDocument, string]>([
@@ -61,7 +61,7 @@ describe('agreement', () => {
     [{ cut: { from: 'S1', to: 'S3' } }, 'from S1 to S3 is cut'],
     [{ crash: 'S3' }, 'S3 is down'],
     [{ pause: 'S3' }, 'S3 is frozen'],
-  ])('names the node that differs, and %j', async (fault, cause) => {
+  ])('names the lagging node and the fault after %j', async (fault, cause) => {
     await play(fault);
     await driver.write('x', '1');
     await expectError(driver.agreement(['S1', 'S3'], { within: 60 }), 'agreement of S1, S3', '60 ms', 'S3’s log ends at index 1', cause);
@@ -78,14 +78,14 @@ describe('agreement', () => {
     await expectError(driver.agreement([], { within: 60 }), 'on disk 1', 'disks are manual');
   });
 
-  it('is not reached by logs that only end alike', async () => {
+  it('fails for logs with the same last index and term but different entries', async () => {
     const node = (id: string, value: string) => ({ id, log: [{ term: 1, set: ['x', value] as const }], commitIndex: 1 });
     await driver.open({ nodes: [node('S1', 'a'), node('S2', 'b')], network: { mode: 'manual' } });
     await expectError(driver.agreement(['S1', 'S2']), 'S2 has another entry at index 1');
   });
 });
 
-describe('leader', () => {
+describe('driver.leader', () => {
   it('names the line and the error when the code throws', async () => {
     await driver.open({ nodes: 3, code: { text: injectIntoTimeoutHandler("throw new Error('boom');") } });
     await expectError(driver.leader(), 'a leader', 'S3 stopped', `line ${TIMEOUT_HANDLER_SOURCE_LINE}`, 'boom');
@@ -96,7 +96,7 @@ describe('leader', () => {
     [[...ELECT_S1_SCENARIO_STEPS, { partition: [] }], 'S1 thinks it leads term 1', 'S2 is cut off from S3'],
     [[{ network: { loss: 1 } }], 'loses 100 %'],
     [[{ network: { latencyMs: [400, 400] } }], 'round trip takes up to 800 ms'],
-  ])('says what stands in the way: %j', async (steps, ...parts) => {
+  ])('explains why there is no leader after %j', async (steps, ...parts) => {
     await play(...steps);
     await expectError(driver.leader(within), 'within 500 ms', ...parts);
     await expectError(driver.write('x', '1', within), 'a leader', 'within 500 ms');
@@ -109,14 +109,14 @@ describe('leader', () => {
   });
 });
 
-it('until quotes its condition', async () => {
+it('until includes its condition in the timeout error', async () => {
   await expectError(
     driver.until((now) => now.term === 42, 100),
     'now.term === 42',
   );
 });
 
-it('an unknown node, or a `within` that is no time, is an error before anything is played', async () => {
+it('an unknown node, invalid `within` or invalid link throws before any event runs', async () => {
   await expectError(driver.agreement(['S1', 'S9']), '"S9"', '"S3"');
   await expectError(driver.write('x', '1', { to: 'S9' }), '"S9"');
   await expectError(driver.read('x', { from: 'S9' }), '"S9"');

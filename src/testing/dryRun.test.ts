@@ -22,7 +22,7 @@ import { chooseByTestTier } from './sweep.ts';
 
 const EVENTS = 900;
 
-/** How often each kind of thing was foretold. */
+/** Counts the dry runs of each kind of input. */
 class Told {
   readonly counts = new Map<string, number>();
 
@@ -31,7 +31,7 @@ class Told {
   }
 }
 
-/** What has to be supposed so that `event` happens; null: it is none of what can be supposed. */
+/** Returns the hypothetical input that causes `event`, or null if it can't be dry-run. */
 function supposed(event: TraceEvent, waited: ReadonlySet<MessageId>): HypotheticalInput | null {
   const { command, message } = event;
   if (command !== null && event.error === null) {
@@ -39,11 +39,11 @@ function supposed(event: TraceEvent, waited: ReadonlySet<MessageId>): Hypothetic
     return type === 'crash' || type === 'restart' || type === 'campaign' || type === 'heartbeat' ? { kind: 'command', command } : null;
   }
   if (message === null || command !== null) return null;
-  // A cut is written into the envelope when it is lost: what was under way had none.
+  // `lost` is set only when the message is dropped, so it was null in flight.
   return { kind: 'message', envelope: { ...message, lost: null }, from: waited.has(message.id) ? 'inbox' : 'network' };
 }
 
-/** Runs `seed`, then again with every event foretold; gives the first difference. */
+/** Runs `seed`, replays it with a dry run before every event, and returns the first difference. */
 function compare(seed: number, bugs: readonly string[], told: Told): string | null {
   const events: TraceEvent[] = [];
   const first = createTraceHash();
@@ -61,7 +61,7 @@ function compare(seed: number, bugs: readonly string[], told: Told): string | nu
     const difference = again.next(event);
     if (difference !== null) return `seed ${seed}, event ${event.id} (${event.kind}): ${difference}`;
   }
-  // Foretelling has changed nothing.
+  // The dry runs must not have changed the trace.
   return again.digest === traceDigest(first) ? null : `seed ${seed}: the run is another one`;
 }
 
@@ -88,7 +88,7 @@ class Again {
     return traceDigest(this.#hash);
   }
 
-  /** Lets the event happen that was `known` in the first run. */
+  /** Dry-runs and then executes `known`, an event of the first run. Returns any difference. */
   next(known: TraceEvent): string | null {
     const what = supposed(known, this.#waited);
     const foretold = what === null ? null : dryRunEvent(this.#simulation, what, known.time);
@@ -104,7 +104,7 @@ class Again {
     );
   }
 
-  /** The next event; each step of a node is foreseen first. */
+  /** Executes the next event. A node's step is dry-run first. */
   #happen(): string | null {
     const work = this.#simulation.next(Infinity);
     if (work === null) return 'nothing happens';
@@ -133,7 +133,7 @@ class Again {
   }
 }
 
-/** All that is seen of the node of `event`. */
+/** The observable state of the event's node. */
 function placeOf(simulation: Simulation, { node }: TraceEvent): unknown {
   const place = simulation.observed.find(({ id }) => id === node);
   return {
@@ -169,7 +169,7 @@ const inputs: readonly NodeInput['kind'][] = [
   'compact',
 ];
 
-describe('what is foretold happens', () => {
+describe('a dry run predicts the real event', () => {
   it.each([
     ['without bugs', [[]], 26],
     [
@@ -184,7 +184,7 @@ describe('what is foretold happens', () => {
       ],
       80,
     ],
-  ] as const)('%s, whatever it is', (_, zoo, seeds) => {
+  ] as const)('in random runs %s', (_, zoo, seeds) => {
     const told = new Told();
     for (let seed = 1; seed <= chooseByTestTier(3, seeds); seed += 1) {
       expect(compare(seed, zoo[seed % zoo.length] ?? [], told)).toBeNull();

@@ -12,7 +12,7 @@ import { RecordedRunHistory } from './explanations/why/recordedRunHistory.ts';
 import { fuzzedRun } from './explanations/why/runs.ts';
 import { onlyInFullTier } from './sweep.ts';
 
-it('the logs on paper are those on the disks, all along a run', () => {
+it('the handout’s logs match the nodes’ disks throughout a run', () => {
   for (const id of [
     'figure-8-overwritten',
     'crash-before-fsync',
@@ -42,7 +42,7 @@ it('the logs on paper are those on the disks, all along a run', () => {
   }
 });
 
-it('an entry that another one replaced is not committed, though its index is (Figure 8 (e))', () => {
+it('a conflicting entry at a committed index isn’t marked as committed (Figure 8 (e))', () => {
   const scenario = decodeScenario(libraryScenarios.find(({ id }) => id === 'crash-before-fsync')?.text ?? '');
   const prepared = (id: string, ...terms: number[]) => ({
     id,
@@ -62,7 +62,7 @@ it('an entry that another one replaced is not committed, though its index is (Fi
 });
 
 onlyInFullTier(it.each([1, 2, 3, 4, 5, 6, 7, 8]))(
-  'the logs and commits on paper are right in random run %i, with changed disks',
+  'the handout’s logs and commit marks are correct in random run %i, with disk faults',
   (seed) => {
     const run = fuzzedRun(seed, [], 'operations', true).make();
     const { events, commits } = new RecordedRunHistory(run);

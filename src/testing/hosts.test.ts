@@ -32,10 +32,10 @@ vi.stubGlobal('Worker', NodeWorkerStandIn);
 afterAll(() => vi.unstubAllGlobals());
 
 onlyInFullTier(defineNodeHostTests)('InlineHost', () => new SameThreadHost());
-// In threads of their own the same checks run in a browser.
+// The browser tests run the same checks with real worker threads.
 defineNodeHostTests('WorkerHost without its threads', () => new WorkerHost());
 
-it('the contract sees a host that loses a part of the memory', async () => {
+it('the host contract checks catch a host that loses part of a node’s state', async () => {
   class Forgetful extends SameThreadHost {
     override step(id: NodeId, input: NodeInput): NodeStepEffects {
       const outcome = super.step(id, input);

@@ -39,7 +39,7 @@ interface Node {
   readonly logTerms: readonly number[];
 }
 
-describe('a full trace of ours', () => {
+describe('importing the simulator’s own full trace', () => {
   const write = { propose: { to: 'S1', set: ['x', '1'] } };
   it.each([
     ['a crash', [write, { crash: 'S1' }], true],
@@ -52,7 +52,7 @@ describe('a full trace of ours', () => {
     expect([change?.cause === 'ended', change?.certain]).toEqual([hasEnded, hasEnded]);
   });
 
-  it.each(chooseByTestTier([1], [1, 2, 3, 4, 5, 6, 7, 8]))('of random run %i ends with each node as it was, and breaks no rule', (seed) => {
+  it.each(chooseByTestTier([1], [1, 2, 3, 4, 5, 6, 7, 8]))('of random run %i restores the final node states, with no violation', (seed) => {
     const text = randomTrace({ seed, events: 600 });
     const trace = read(text);
     const last = JSON.parse(text.trimEnd().split('\n').at(-1) ?? '') as { nodes: Record<string, Node> };
@@ -67,7 +67,7 @@ describe('a full trace of ours', () => {
     expect(trace.warnings).toEqual([]);
   });
 
-  it('of a node that forgets its vote shows both votes and both leaders', () => {
+  it('of a node that forgets its vote reports Election Safety and One Vote violations', () => {
     const trace = read(scenarioTrace(readFileSync(join(library, 'zoo', '02-forgets-its-vote.json'), 'utf8')));
     // The run also found an invariant violated that has no check of its own here.
     expect(wrong(trace)).toEqual(['electionSafety', 'oneVote', 'runInvariants']);
@@ -92,7 +92,7 @@ function jepsenText(events: ReturnType<typeof loadEtcdHistories>[number]['events
     .join('');
 }
 
-it('gives every recorded etcd history its verdict', () => {
+it('recorded etcd histories in Jepsen’s format get their known linearizability verdicts', () => {
   const histories = loadEtcdHistories();
   const verdicts = sampleForTestTier(histories, 4).map(({ name, linearizable, events }) => [
     name,
@@ -104,7 +104,7 @@ it('gives every recorded etcd history its verdict', () => {
 });
 
 /** Only the Python example is run, because the one in Go takes seconds to compile. */
-onlyInFullTier(it)('reads what the documented Python prints', () => {
+onlyInFullTier(it)('imports the output of the Python example in the docs', () => {
   requireInstalledProgram('python3');
   const doc = readFileSync(join(library, '..', '..', 'docs', 'operate', 'log-formats.md'), 'utf8');
   const trace = read(spawnSync('python3', ['-c', /```python\n(.*?)```/s.exec(doc)?.[1] ?? ''], { encoding: 'utf8' }).stderr);
@@ -124,7 +124,7 @@ describe('check-logs', () => {
     return { code, out, err };
   };
 
-  it('ends with 0 where nothing is violated, 1 where something is, 2 where there is nothing to check', async () => {
+  it('exits with 0 for no violation, 1 for a violation, and 2 for unusable input', async () => {
     const good = await run(...[1, 2, 3].map((i) => join(samples, 'etcd-text', `n${i}.log`)));
     expect(good.code).toBe(0);
     expect(good.err).not.toContain('note:');
@@ -138,7 +138,7 @@ describe('check-logs', () => {
     expect(none.map(({ code }) => code)).toEqual([2, 2, 2, 2]);
   });
 
-  it('reads with an expression, and ends one that never would by itself, at its line', async () => {
+  it('parses with --expression, and reports an invalid regex or the line on which one times out', async () => {
     const folder = mkdtempSync(join(tmpdir(), 'judge-'));
     const file = join(folder, 'own.log');
     try {
@@ -154,7 +154,7 @@ describe('check-logs', () => {
     }
   });
 
-  it('reads a part, by time or by line as the logs have it, and says what it expects', async () => {
+  it('reads only the range --from to --to, and explains an invalid range', async () => {
     const logs = [1, 2, 3].map((i) => join(samples, 'etcd-text', `n${i}.log`));
     const part = await run('--from', '17:44:24', '--to', '17:44:29', ...logs);
     const { files, verdicts } = JSON.parse(part.out) as {
@@ -180,7 +180,7 @@ describe('check-logs', () => {
   });
 });
 
-it('doesn’t take a trace without roles for a cluster without a leader', () => {
+it('doesn’t mistake a trace without roles for a leaderless cluster', () => {
   const { text = '' } = libraryScenarios.find(({ id }) => id === 'full-disk-deleted') ?? {};
   expect(importTexts(scenarioTrace(text, false)).why).toEqual([]);
   expect(importTexts(scenarioTrace(text)).why).toHaveLength(1);

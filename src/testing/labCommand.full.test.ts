@@ -65,7 +65,7 @@ const MISTAKES = [
   ['readsPastEnd', 'LaggingFollower', 'panic', 'AppendEntries'],
 ] as const;
 
-/** These take seconds on the clock. */
+/** These take seconds without virtual time. */
 const STALLS = [
   ['keepsLock', 'StaleLeader', 'lockHeld', 'AppendEntries'],
   ['neverBacksUp', 'LaggingFollower', 'followerRefuses', undefined],
@@ -112,7 +112,7 @@ describe.for([
   });
 });
 
-describe('the command', { timeout }, () => {
+describe('the lab command', { timeout }, () => {
   let temporary = '';
   beforeEach(() => {
     useGo(false);
@@ -213,7 +213,7 @@ describe('the command', { timeout }, () => {
     expect(JSON.parse(stdout)).toMatchObject({ outcome: 'passed', fields: { lock: 'Mutex' } });
   });
 
-  it('refuses a package-level variable that each daemon would have to itself, unless it is for debugging', async () => {
+  it('rejects a package-level variable if servers run as separate daemons, unless it is for debugging', async () => {
     const dir = checkOut('2026');
     const source = join(dir, 'src/raft1/raft.go');
     edit(source, 'type ApplyMsg', 'var debugLines, votes int; type ApplyMsg');

@@ -59,7 +59,7 @@ describe.each(recordings)('%s', (folder, expected, causes) => {
       ).toBe(expected);
   });
 
-  it('says nothing wrong when logs are missing, filtered or cut', { timeout: 120_000 }, () => {
+  it('makes no false claim when logs are missing, filtered or truncated', { timeout: 120_000 }, () => {
     const changes = changesOf(files);
     const truth: ActuallyInjectedFault = {
       causes,
@@ -81,7 +81,7 @@ const others = [
   ...loadExcerpts(),
 ].filter(([, files]) => files.length > 1);
 
-it.each(sampleForTestTier(others, 4))('bounds the time without a leader from some members of %s as from all', (_, files) => {
+it.each(sampleForTestTier(others, 4))('leaderless time from a subset of the logs of %s is consistent with all logs', (_, files) => {
   const whole = importNamedTexts(files).why.flatMap(({ changes }) => changes);
   const found = nonEmptySubsets(files).flatMap((chosen) =>
     importNamedTexts(chosen)

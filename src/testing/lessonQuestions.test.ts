@@ -25,7 +25,7 @@ import { plainText } from '../i18n/text.ts';
 import { ANSWER_SPOILER_PATTERN } from './conclusions.ts';
 import { sampleForTestTier } from './sweep.ts';
 
-/** All that the page says of the moment on show, apart from the lesson. */
+/** All text that the page derives from the current frame, excluding the lesson's own. */
 function saidOn({ first, store }: PageController): string[] {
   const state = first.store.getState();
   const { frame, setup } = state;
@@ -55,7 +55,7 @@ beforeEach(() => {
 });
 
 describe.each(sampleForTestTier(questions, 8))('%s', (_question, lesson, step, at) => {
-  it('is asked by a page that concludes nothing', async () => {
+  it('the page doesn’t give away the answer', async () => {
     await page.openSavedRun(
       lessonStepToSavedRun({ lesson, at, segment: simulateLessonSegment(step.run, step.at, step.at), shown: 'asks' }),
     );
@@ -64,7 +64,7 @@ describe.each(sampleForTestTier(questions, 8))('%s', (_question, lesson, step, a
   });
 });
 
-it('a user’s own run shows the answer at that moment', async () => {
+it('the same moment outside a lesson does give away the answer', async () => {
   const [lesson] = courseLessons;
   const step = lesson?.steps[4];
   if (lesson === undefined || step?.kind !== 'predict') throw new Error('lesson 1 ends with a question');

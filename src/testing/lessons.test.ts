@@ -19,7 +19,7 @@ import { simulateLessonActions, type LessonRunSegment, simulateLessonSegment } f
 import { isPracticeStepDone } from '../session/lessons/practice.ts';
 import { sampleForTestTier } from './sweep.ts';
 
-/** The texts of those that hold. */
+/** The texts of the correct options. */
 const right = (options: readonly MultipleChoiceOption[], seen: LessonConditionContext): string[] =>
   correctOptionIndexes(options, seen).map((i) => options[i]?.text ?? '');
 
@@ -29,7 +29,7 @@ function checkPrediction(step: PredictionLessonStep): void {
   const answer = correctAnswerOf(step);
   expect(feedbackForAnswer(step, answer, answer), step.question).not.toBe('');
   if (asks.by !== 'numbers' && asks.by !== 'drawing') return;
-  // What is foreseen as a mistake is none of the right answers.
+  // The correct answer must not get the feedback for an anticipated mistake.
   expect(
     asks.slips.map(({ because }) => because),
     step.question,
@@ -61,11 +61,11 @@ function checkGoals(step: TaskLessonStep): void {
 it.each([
   ['lesson', courseLessons],
   ['challenge', challengeLessons],
-] as const)('has every %s once', (_kind, all) => {
+] as const)('every %s has a unique number', (_kind, all) => {
   expect(new Set(all.map(({ number }) => number)).size).toBe(all.length);
 });
 
-it('the right drawing is the log of the node that is asked about', () => {
+it('the answer to a drawing question is the log of the node that it asks about', () => {
   const steps = courseLessons.find(({ id }) => id === 'old-leader-returns')?.steps ?? [];
   const drawings = steps.flatMap((step) => (step.kind === 'predict' && step.asks.by === 'drawing' ? [correctAnswerOf(step)] : []));
   // Heartbeats alone delete nothing, so the old leader keeps both entries that nobody else has.
@@ -83,28 +83,28 @@ describe.each(
     if (step.kind === 'do') checkGoals(step);
   });
 
-  it('asks, and lets something be done', () => {
+  it('has a task step, and a prediction step unless it is a challenge', () => {
     const wanted = courseLessons.some((lesson) => lesson.id === id) ? ['predict', 'do'] : ['do'];
     expect(steps.map(({ kind }) => kind)).toEqual(expect.arrayContaining(wanted));
   });
 });
 
-it('lets every bug of the zoo be found', () => {
+it('every known bug has a find-the-bug lesson', () => {
   expect(findTheBugLessons.map(({ bug }) => bug.name)).toEqual(bugNames);
 });
 
 describe.each(sampleForTestTier(findTheBugLessons, 6).map((hunt) => [hunt.bug.name, hunt] as const))(
-  'find %s',
+  'the find-the-bug lesson for %s',
   (_name, { bug, steps: [show, question] }) => {
     const broken = (run: Scenario): readonly string[] => simulateLessonSegment(run, show.at, show.until).broken;
 
-    it('is one of the rules', () => {
+    it('has exactly one correct answer', () => {
       checkPrediction(question);
     });
 
-    // That nobody leads for too long, bugZoo.test.ts holds of the very same runs.
+    // bugZoo.test.ts checks the liveness bugs on these same runs.
     if (bug.breaks === 'Liveness') return;
-    it('breaks, and only by the bug', () => {
+    it('violates its property with the bug, and nothing without it', () => {
       const { setup } = show.run;
       expect(broken(show.run)).toContain(bug.breaks);
       expect(broken({ ...show.run, setup: { ...setup, cluster: { ...setup.cluster, bugs: [] } } })).toEqual([]);

@@ -1,4 +1,4 @@
-// A live run and the `judge` command use separate checkers. These tests check that `judge`, given the run's exported trace,
+// A live run and `check-logs` use separate checkers. These tests check that `check-logs`, given the run's exported trace,
 // reaches the same safety verdict.
 import { describe, expect, it } from 'vitest';
 import { runToCompletion } from '../base/resumable.ts';
@@ -21,7 +21,7 @@ function judged(...texts: readonly string[]): { outcome: LogCheckOutcome; violat
   };
 }
 
-/** The trace without what its run found, as earlier versions wrote it. */
+/** The trace without its recorded violations, as earlier versions wrote it. */
 function unrecorded(trace: string): string {
   return trace.replaceAll(/,"violations":\[.*\]\}$/gm, '}');
 }
@@ -48,13 +48,13 @@ describe.each(
 )('%s', (_name, breaks, text) => {
   const outcome = breaks === 'Liveness' ? 'holds' : 'violated';
 
-  it('gets the verdict of its run from the states in the full trace alone', () => {
+  it('the log checks reach the run’s verdict from the node states in the full trace alone', () => {
     const trace = unrecorded(scenarioTrace(text));
     expect(trace).not.toContain('"violations"');
     expect(judged(trace)).toEqual({ outcome, violated: breaks === 'Liveness' ? [] : expect.arrayContaining([checkOf[breaks]]) });
   });
 
-  it('gets it from the default trace, and none from a default trace of an earlier version', () => {
+  it('the default trace gives the same verdict, and never "holds" without its violations field', () => {
     const trace = scenarioTrace(text, false);
     expect(judged(trace).outcome).toBe(outcome);
     expect(['undecided', ...(outcome === 'violated' ? [outcome] : [])]).toContain(judged(unrecorded(trace)).outcome);
@@ -89,8 +89,8 @@ function raftLines(trace: string, from: number, step: number): string[] {
 
 const RUNS = chooseByTestTier(1, 4);
 
-describe('a correct run raises no alarm', () => {
-  it.each(Array.from({ length: RUNS }, (_, i) => 100 + i))('random run %i, also sampled, begun late and without clocks', (seed) => {
+describe('the log checks report no false violation for', () => {
+  it.each(Array.from({ length: RUNS }, (_, i) => 100 + i))('random run %i, also sampled, started late and without times', (seed) => {
     const trace = randomTrace({ seed, events: 800 });
     expect(judged(trace).violated).toEqual([]);
     for (const [from, step] of [
@@ -102,7 +102,7 @@ describe('a correct run raises no alarm', () => {
   });
 
   // The whole library takes long, so a share of it grows with the random runs.
-  it.each(libraryScenarios.filter((_, i) => i % Math.ceil(60 / RUNS) === 0))('$id of the library', ({ text }) => {
+  it.each(libraryScenarios.filter((_, i) => i % Math.ceil(60 / RUNS) === 0))('library scenario $id', ({ text }) => {
     const trace = scenarioTrace(text);
     expect(judged(unrecorded(trace)).outcome === 'violated').toBe(trace.includes('"violations":[{'));
   });

@@ -31,7 +31,7 @@ it.each(cases)('$format: $sentence', ({ format, line, sentence }) => {
   expect(detailsOf(format, line)).toContain(sentence);
 });
 
-it('has a line for every pattern', () => {
+it('every detail pattern has a sample log line', () => {
   const patterns = Object.values({ ...PROBLEM_PATTERNS, ...CONTEXT_PATTERNS }).flat();
   expect(patterns.filter((pattern) => !cases.some(({ line }) => pattern.test(line)))).toEqual([]);
 });

@@ -41,7 +41,7 @@ test('fuzz seed 8586: a new leader leaves a joint configuration only when it has
   expect([node.config.votersOutgoing, node.configIndex]).toEqual([[], 4]);
 });
 
-test('a snapshot’s configuration takes the place of another that came with the same index (P7)', () => {
+test('a snapshot’s configuration replaces a different one with the same index (P7)', () => {
   const lost: Configuration = { voters: ['S1', 'S9'], votersOutgoing: [], learners: [] };
   const node = nodeWith([...entriesWithTerms([1]), { index: 2, term: 1, command: { config: lost } }], 0);
   expect(node.config).toEqual(lost);
@@ -55,8 +55,8 @@ const four = ['S1', 'S2', 'S3', 'S4'];
 describe.each([
   ['a voter leaves, through a joint configuration', 'joint', four, three, 0],
   ['a voter comes, which catches up first', 'single', three, four, 30],
-] as const)('a transfer is asked for while %s', (_what, membership, voters, after, delay) => {
-  /** Leadership goes to S2 within 20 ms (or when the voter has nearly caught up), all up and nothing lost; how the transfer ended. */
+] as const)('a leadership transfer requested while %s', (_what, membership, voters, after, delay) => {
+  /** Requests a transfer to S2 within 20 ms after `delay`, on a fault-free cluster, and returns the transfer's status. */
   function handedOver(seed: number, rules: Rules): string {
     const cluster = { ...emptyClusterSetup(4, { membership }), voters };
     const driver = new SimulationDriver(testRunSetup({ seed, cluster }), [], rules);
@@ -70,11 +70,11 @@ describe.each([
   }
 
   const seeds = Array.from({ length: 36 }, (_, i) => i + 1);
-  it('T3.10: and succeeds, whatever the timing', () => {
+  it('T3.10: succeeds regardless of timing', () => {
     expect(seeds.map((seed) => handedOver(seed, paperRules))).toEqual(seeds.map(() => 'ok'));
   });
 
-  it('T3.10: and would often fail if the change went on', () => {
+  it('T3.10: often fails if the membership change continues during it', () => {
     const rules = rulesWithBrokenVariant('changeRests', 'appends a configuration while handing over');
     expect(seeds.filter((seed) => handedOver(seed, rules) !== 'ok').length).toBeGreaterThan(4);
   });

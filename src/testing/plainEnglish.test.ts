@@ -22,9 +22,9 @@ const habits: readonly (readonly [habit: string, pattern: RegExp, left: number])
   ['“nobody”, where it is a node or the leader', /\bnobody\b/gi, 22],
 ];
 
-/** All that a reader may see: the page's sentences, the texts of runs and lessons, the documents. */
+/** All user-visible text: the page's strings, scenarios, lessons and documentation. */
 const texts = ['src/i18n/en', 'src/scenarios', 'docs', 'README.md'].flatMap(filesUnder).map(
-  // Comments are for whoever reads the code.
+  // Comments aren't user-visible.
   (path) => read(path).replace(/\/\*[^]*?\*\/|^\s*\/\/.*$/gm, ''),
 );
 
@@ -108,7 +108,7 @@ const pageTexts = [
     .map((text) => ({ path, text })),
 );
 
-test.each(vocabulary.map(([word, replaced, except]) => ({ word, replaced, except })))('the page says $word', ({ replaced, except }) => {
+test.each(vocabulary.map(([word, replaced, except]) => ({ word, replaced, except })))('the UI term is $word', ({ replaced, except }) => {
   const found = pageTexts.filter(({ path, text }) => replaced.test(text) && except?.test(path) !== true);
   expect(found.map(({ path, text }) => `${path}: ${text}`)).toEqual([]);
 });

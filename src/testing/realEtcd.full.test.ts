@@ -22,7 +22,7 @@ interface EtcdScene {
   readonly written: (member: EtcdMember, line: RegExp) => Promise<unknown>;
 }
 
-/** By the answer that is expected. */
+/** Fault injectors, keyed by the expected diagnosis. */
 const faults: Readonly<Record<string, (scene: EtcdScene) => Promise<unknown>>> = {
   async ended({ cluster, leader, others, written }) {
     await cluster.kill(leader, 'SIGKILL');
@@ -58,12 +58,12 @@ const faults: Readonly<Record<string, (scene: EtcdScene) => Promise<unknown>>> =
 };
 
 const FLAGS = ['--logger=zap', '--pre-vote', '--unsafe-no-fsync', '--quota-backend-bytes=262144'];
-/** A busy machine holds members and proxies up, and so causes these itself. Such an attempt is made again, with more patient members. */
+/** Diagnoses that an overloaded machine can cause by itself. Such an attempt is retried with a longer election timeout. */
 const OF_BUSY_MACHINE = ['stalled', 'network', 'disk'];
 const ELECTION_TIMEOUTS = [1000, 2000, 3000, 4000, 5000];
 const ATTEMPT_MS = 90_000;
 
-/** null: the cluster didn't come up, or didn't get on. */
+/** Returns null if the cluster didn't start or the attempt timed out. */
 async function attempt(
   fault: (scene: EtcdScene) => Promise<unknown>,
   timeout: number,
@@ -88,7 +88,7 @@ async function attempt(
 }
 
 describe.concurrent('a real etcd', { timeout: (ELECTION_TIMEOUTS.length + 1) * ATTEMPT_MS }, () => {
-  it.for(Object.entries(faults))('breaks no rule, and its logs say: %s', async ([expected, fault], { expect }) => {
+  it.for(Object.entries(faults))('violates no rule, and its fault is diagnosed as %s', async ([expected, fault], { expect }) => {
     requireInstalledProgram('etcd');
     const answers: (string | undefined)[] = [];
     for (const timeout of ELECTION_TIMEOUTS) {

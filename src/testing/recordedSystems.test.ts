@@ -35,7 +35,7 @@ describe.each([
     expect([trace.warnings, Object.keys(checkResults(trace))]).toEqual([[], checks]);
   });
 
-  it('says so if the lines are interleaved without names', () => {
+  it('warns if lines are interleaved without node names', () => {
     const lines = joined[1].split(/(?<=\n)/).sort((a, b) => timeOf(a).localeCompare(timeOf(b)));
     for (const kept of [lines, lines.slice(lines.length / 4)]) {
       const mixed: NamedText[] = [['all.log', kept.join('')]];
@@ -44,7 +44,7 @@ describe.each([
     }
   });
 
-  it('says nothing wrong when logs are missing, filtered or cut', { timeout: 120_000 }, () => {
+  it('makes no false claim when logs are missing, filtered or truncated', { timeout: 120_000 }, () => {
     const whole = importNamedTexts(files).why[0]?.changes ?? [];
     const claims = sampleForTestTier(generateFilteredLogSubsets(files), 6).flatMap((reduced) => {
       const trace = importNamedTexts(reduced.files);

@@ -28,13 +28,13 @@ test.each([
   expect(events).toBeLessThan(150_000);
 });
 
-test('seed 102639: the core was chosen before a process that goes on had handled the change of members in its inbox', () => {
+test('seed 102639: the liveness check chose its majority before a resumed node had handled a queued membership change', () => {
   const { finding, run } = fuzzOneSeed(102639, { arm: 'stories' });
   expect(run.commands.some(({ command }) => command.type === 'change')).toBe(true);
   expect(finding).toBeNull();
 });
 
-/** Steps that once broke a property without a bug, or ended the program: each held what it says. */
+/** Scenarios that once crashed or violated a property with no bug enabled. Each title describes the original failure. */
 test.each<[string, ScenarioDocument]>([
   [
     'a write was durable before the slow one under way, when disks went from manual back to timed',
@@ -108,7 +108,7 @@ test.each<[string, ScenarioDocument]>([
   expect([reports, state.violations, ok]).toEqual([[], [], true]);
 });
 
-test('a read through the log whose leader stops leading was reported with an unknown outcome', () => {
+test('a read through the log is refused, not left unknown, when its leader steps down', () => {
   const steps = [
     { campaign: 'S1' },
     { settle: true },
@@ -125,11 +125,11 @@ test('a read through the log whose leader stops leading was reported with an unk
   expect(state.requests).toMatchObject([{ op: 'read', status: 'refused' }]);
 });
 
-test('seed 917 with HashiCorp’s timers: a learner whose timer still runs looks at the last contact too', () => {
+test('seed 917 passes with HashiCorp’s timers (a learner with a running timer must check the last contact too)', () => {
   expect(fuzzOneSeed(917, { arm: 'hashicorp' }).finding).toBeNull();
 });
 
-/** Runs a document. Gives its false expectations, and how many snapshots C installed. */
+/** Runs a scenario. Returns its failed expectations, and how many snapshots C installed. */
 function play(document: ScenarioDocument): { failed: unknown[]; installs: number } {
   const scenario = decodeScenario(JSON.stringify(document));
   let installs = 0;
@@ -185,7 +185,7 @@ test('a late acknowledgement stalled a node that was removed, emptied and added 
   expect(failed).toEqual([]);
 });
 
-test('in the operations strategy, no node gets options under which it steps down between two of its heartbeats', () => {
+test('the operations strategy gives every node a heartbeat interval below its quorum timeout', () => {
   for (let seed = 1; seed <= 1000; seed += 1) {
     const prng = createPrng(seed);
     const { cluster } = withUnequalNodes(prng, randomRunSetup(prng, seed));

@@ -14,8 +14,8 @@ function textOf(run: RuleExampleScenarioRef): string {
   return found?.text ?? '';
 }
 
-describe('the run that is named for a rule', () => {
-  it.each(Object.entries(exampleScenariosByRule) as [RuleId, RuleExampleScenarioRef][])('shows %s at work', (rule, run) => {
+describe('a rule’s example scenario', () => {
+  it.each(Object.entries(exampleScenariosByRule) as [RuleId, RuleExampleScenarioRef][])('exercises %s', (rule, run) => {
     const scenario = decodeScenario(textOf(run));
     let seen = false;
     const world = createSameThreadSimulation(scenario.setup, { listener: (event) => void (seen ||= didRuleAffectEvent(event, rule)) });

@@ -43,7 +43,7 @@ async function judge(...args: readonly string[]): Promise<{ code: number; terms:
   return { code, terms: out === '' ? [] : (JSON.parse(out) as { terms: unknown[] }).terms, err };
 }
 
-describe('judge', () => {
+describe('check-logs', () => {
   const terms = [
     { term: 2, leader: 'bdae9bbc11dd390d', name: 'n1', from: '2026-11-27T17:44:19.000Z', until: '2026-11-27T17:44:23.032Z' },
     { term: 3, name: 'n3' },
@@ -64,14 +64,14 @@ describe('judge', () => {
     }
   });
 
-  it('names an archive that it can’t open, and reads a cut one up to the cut', async () => {
+  it('reports an unsupported archive, and reads a truncated one as far as possible', async () => {
     expect((await judge(saved('n1.xz', Buffer.from('\u00FD7zXZ\0', 'latin1')))).err).toContain('n1.xz is an archive (xz)');
     const cut = await judge(saved('cut.gz', gzipSync(log(1)).subarray(0, -100)));
     expect(cut.err).toContain('cut.gz is a gzip archive that couldn’t be opened in full');
     expect(cut.terms).toHaveLength(3);
   });
 
-  it('reads standard input, takes a format, and names a long path by its end', async () => {
+  it('reads standard input, accepts --format, and abbreviates a long path', async () => {
     const input = vi.spyOn(process, 'stdin', 'get').mockReturnValue(Readable.from([log(1)]) as typeof process.stdin);
     const piped = await judge('--format', 'etcd', '-').finally(() => input.mockRestore());
     expect(piped.terms).toHaveLength(3);
@@ -79,7 +79,7 @@ describe('judge', () => {
     expect((await judge('--format', 'paxos', logs)).err).toContain('not "paxos"');
   });
 
-  it('reads a part of a file that has its newest line first, and Raft’s lines after a megabyte of others', async () => {
+  it('reads a time range of a newest-first file, and finds Raft lines after a megabyte of other lines', async () => {
     const lines = [5, 4, 3, 2].map((term) => `May 12 10:17:0${term} cp-0 etcd[1]: a1 became leader at term ${term}\n`).join('');
     expect((await judge('--from', '10:17:03', '--to', '10:17:04', saved('newest.log', lines))).terms).toMatchObject([
       { term: 3, from: 'May 12 10:17:03.000' },
@@ -100,19 +100,19 @@ describe('a table of answers', () => {
       'with Excel’s first line': Buffer.from(`sep=;\n${table.replaceAll(',', ';')}`),
       'below a title': Buffer.from(`Homework 3, spring, group B\n;;\n${table.replaceAll(',', ';')}`),
     }),
-  )('is the same %s', (_, bytes) => {
+  )('is parsed correctly when saved %s', (_, bytes) => {
     expect(findSubmissions(decodeFileBytes(bytes)).submissions.map(({ name, link }) => `${name} ${link}`)).toEqual([
       'Jürgen Müller #v1.a.one',
       'Zoë O’Neil #v1.a.two',
     ]);
   });
 
-  it('loses no row, however many it has', () => {
+  it('keeps all of 6,002 rows', () => {
     expect(findSubmissions(table + 'Ada,,#v1.a.three\n'.repeat(6000)).submissions).toHaveLength(6002);
   });
 });
 
-it('opens the manual’s scenario as it is copied, also from Windows-1252', () => {
+it('parses the manual’s example scenario saved as Windows-1252, with // inside a string', () => {
   const manual = readFileSync(join(import.meta.dirname, '..', '..', 'docs', 'reference', 'scenario-format.md'), 'utf8');
   const example = /```jsonc\n(.*?)```/s.exec(manual)?.[1] ?? '';
   expect(JSON.stringify(decodeScenario(decodeFileBytes(ansi(example.replace('old leader returns', 'Zürich // West')))))).toContain(
@@ -128,19 +128,19 @@ it.each(['utf8', 'utf16le'] as const)('reads lines that end with CR alone, in %s
 
 const RUNS = chooseByTestTier(30, 200);
 
-describe('damaged', () => {
+describe('randomly corrupted', () => {
   function* damaged(originals: readonly Uint8Array[]): Generator<Uint8Array<ArrayBuffer>> {
     const prng = createPrng(3, 0x666f72);
     for (let run = 0; run < RUNS; run += 1) {
       const bytes = new Uint8Array(originals[run % originals.length] ?? []);
-      // Heads and tables of contents stand at the ends.
+      // Headers and archive directories are at the start and end of a file.
       for (let i = nextIntBelow(prng, 6); i >= 0; i -= 1)
         bytes[(bytes.length * 300 - 300 + nextIntBelow(prng, 900)) % bytes.length] = nextIntBelow(prng, 256);
       yield nextIntBelow(prng, 4) === 0 ? bytes.slice(0, nextIntBelow(prng, bytes.length)) : bytes;
     }
   }
 
-  it('archives give some file, and never more than there is room for', async () => {
+  it('archives unpack to at least one file, within the size limit', async () => {
     const room = 200_000;
     const records = Buffer.from(JSON.stringify({ events: [{ message: 'a1 became leader at term 2', timestamp: 1 }] }));
     for (const bytes of damaged([tar, zip, gzipSync(log(1)), gzipSync(Buffer.alloc(2 * room)), records])) {

@@ -24,14 +24,14 @@ const isolateS1: StepDocument = { partition: [['S1'], ['S2', 'S3']] };
 const repeat = (times: number, ...steps: StepDocument[]): StepDocument => ({ repeat: times, steps });
 
 describe('until', () => {
-  it('stops at the first moment at which it holds, and changes no event', () => {
+  it('stops as soon as its condition holds, and doesn’t alter the run', () => {
     const { state, ok } = play([repeat(2, { until: { leader: { not: null } } })]);
     expect([ok, state.leaders]).toEqual([true, [state.leader]]);
     expect(play([{ run: state.time }]).state).toEqual(state);
     expect(play([{ run: state.time - 0.001 }]).state.leader).toBeNull();
   });
 
-  it('fails after ten seconds, even if nothing happens, and the run goes on', () => {
+  it('times out after ten seconds even without events, and later steps still run', () => {
     const { lines, state, ok } = play([repeat(3, { crash: 'S{i}' }), { until: { leader: 'S1' } }, { run: 1 }]);
     expect([ok, state.time, lines]).toEqual([false, 10_001, ['step 2 of 3 (steps[1]): leader: expected "S1" within 10000 ms, got null']]);
   });
@@ -97,7 +97,7 @@ it.each<[StepDocument[], string[], string[]]>([
   expect(play([...elect, ...steps, { expect: { agree } }]).lines.map((line) => line.replace(/^.*?\): /, ''))).toEqual(wanted);
 });
 
-describe('a reference', () => {
+describe('a node reference', () => {
   it('does the same as an id in every kind of step', () => {
     const steps = (a: string | NodeReference, b: string | NodeReference): StepDocument[] => [
       ...elect,
@@ -162,18 +162,18 @@ describe('a reference', () => {
 });
 
 describe('repeat', () => {
-  it('counts the innermost rounds in keys and values, and nowhere outside', () => {
+  it('replaces {i} in keys and values with the innermost round, and not outside a repeat', () => {
     const append: StepDocument = { propose: { to: leader, append: ['k{i}', '{i}{i}'] } };
     const check = repeat(2, { expect: { nodes: { 'S{i}': { state: { 'k{i}': { last: '{i}{i}' } } } } } });
     const { state, lines } = play([...elect, append, repeat(3, repeat(2, append)), { settle: true }, check]);
     expect([lines, state.nodes['S1']?.state]).toEqual([[], { 'k{i}': ['{i}{i}'], k1: ['11', '11', '11'], k2: ['22', '22', '22'] }]);
   });
 
-  it('leaves source code alone', () => {
+  it('doesn’t replace {i} in source code', () => {
     expect(decode([repeat(1, { code: { text: 'f({i})' } })]).steps).toMatchObject([{ steps: [{ command: { text: 'f({i})' } }] }]);
   });
 
-  it('reports an assertion once, with its round', () => {
+  it('reports a failing assertion once, with its round', () => {
     expect(play([repeat(3, repeat(2, { run: 1 }, { expect: { time: { atMost: 2 } } }))]).lines).toEqual([
       'step 1 of 1 (steps[0].steps[0].steps[1], round 2.1): time: expected {"atMost":2}, got 3',
     ]);
@@ -229,14 +229,14 @@ describe('an invalid step', () => {
     expect(message).toContain(expected);
   });
 
-  onlyInFullTier(it)('includes a repeat that unrolls to too much', () => {
+  onlyInFullTier(it)('is reported for a repeat that expands beyond the size limits', () => {
     const most = repeat(100, repeat(1000, { run: 0 }));
     expect(() => decode([most, write])).toThrow('steps[1]: expected at most 100000 steps');
     expect(() => decode([repeat(100_000, most)])).toThrow('steps[0]: expected at most 100000 steps');
     expect(() => decode([repeat(3000, { propose: { to: 'S1', set: ['x', 'v'.repeat(8000)] } })])).toThrow('20000000 characters');
   });
 
-  it('includes until in manual mode', () => {
+  it('is reported for until in manual mode', () => {
     expect(() => decode([{ until: {} }], { network: { mode: 'manual' } })).toThrow('steps[0].until: expected network.mode "timed"');
   });
 });

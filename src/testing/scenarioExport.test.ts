@@ -36,7 +36,7 @@ function troubledRun(seed: number): ExportedRun & { readonly hash: string } {
   return { ...captureRunForExport(simulation, null), hash: traceDigest(hash) };
 }
 
-/** A run of the fuzzer, in which everything happens that Raft and this playground know. */
+/** A fuzzer run with all features and faults. */
 function fuzzedRun(seed: number): ExportedRun & { readonly hash: string } {
   const hash = createTraceHash();
   const watch = (simulation: Simulation): void => simulation.onEvent((event) => hashEvent(hash, event));
@@ -53,7 +53,7 @@ const seeds = Array.from({ length: chooseByTestTier(2, 16) }, (_, i) => i + 1);
 
 describe('an exported run', () => {
   it.each([...seeds.map((seed) => ['trouble', seed, troubledRun] as const), ...seeds.map((seed) => ['fuzz', seed, fuzzedRun] as const)])(
-    'makes the same trace again (%s, seed %i)',
+    'replays with the same trace (%s, seed %i)',
     (_kind, seed, makeRun) => {
       const exported = makeRun(seed);
       const { state, reports, run } = replayed(runToScenarioDocument(exported));
@@ -63,7 +63,7 @@ describe('an exported run', () => {
     },
   );
 
-  it.each(chooseByTestTier([9], [3, 4, 9]))('makes the same trace again in manual mode with times of its own (seed %i)', (seed) => {
+  it.each(chooseByTestTier([9], [3, 4, 9]))('replays with the same trace in manual mode with explicit times (seed %i)', (seed) => {
     const { simulation } = runMixedFaults(seed, { events: 300 });
     const { schedule, simulation: byHand } = compareReplayWithOriginal(simulation.toRun(), simulation.eventCount);
     expect(schedule.timed).toBe(true);
@@ -74,7 +74,7 @@ describe('an exported run', () => {
     expect([reports, state.traceHash, state.time]).toEqual([[], traceDigest(hash), byHand.now]);
   });
 
-  it('carries every kind of command', () => {
+  it('round-trips every command type', () => {
     const commands: RunCommand[] = [
       { type: 'network', link: null, settings: { reorder: false } },
       { type: 'network', link: { from: 'S1', to: 'S2' }, settings: { latencyMs: [1, 2], reorder: false } },
@@ -181,7 +181,7 @@ describe('an exported run', () => {
     expect(again.state.traceHash).toBe(world.traceHash());
   });
 
-  it('reads like one that somebody wrote, where that says enough', () => {
+  it('is formatted compactly, with plain run steps and without defaults', () => {
     const text =
       '{"version":1,"seed":2,"cluster":{"nodes":["S1",{"id":"S2","log":[1,{"term":2,"set":["x","1"]}],"up":false}],"learners":["S2"]},"steps":[{"run":100},{"campaign":"S1"},{"run":50},{"propose":{"to":"S1","set":["x","1"]}},{"run":20.5}]}';
     const scenario = decodeScenario(text);

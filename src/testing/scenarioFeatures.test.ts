@@ -43,7 +43,7 @@ describe('read', () => {
     expect(last(play([...elect, ...list, { read: { to: 'S1', key: 'list' } }, settle]))).toMatchObject({ result: ['a', 'b'] });
   });
 
-  it('is ReadIndex unless it says otherwise, and waits for a majority', () => {
+  it('defaults to ReadIndex, and waits for a majority', () => {
     const asked = play([...elect, { read: { to: 'S1', key: 'x' } }]);
     expect(last(asked)?.status).toBe('pending');
     expect(asked.notes.some(({ what, values }) => what === 'readStarted' && values.mode === 'readIndex')).toBe(true);
@@ -59,7 +59,7 @@ describe('read', () => {
   });
 });
 
-describe('what is refused', () => {
+describe('a refusal', () => {
   const learner: Head = { nodes: ['S1', 'S2', 'S3', 'S4'], voters: ['S1', 'S2', 'S3'], learners: ['S4'] };
   it.each<[what: string, steps: StepDocument[], rule: string, reason: RegExp]>([
     ['a configuration with no voter', [{ change: { via: 'S1', voters: [], learners: ['S2'] } }], 'needsVoter', /at least one voter/],
@@ -92,17 +92,17 @@ describe('what is refused', () => {
       /handing over/,
     ],
     ['a read from a follower', [{ read: { to: 'S3', key: 'x' } }], 'onlyLeaderAccepts', /^S3 is not the leader; ask S1$/],
-  ])('%s', (_what, steps, rule, reason) => {
+  ])('of %s gives its reason and changes nothing', (_what, steps, rule, reason) => {
     const outcome = play([...elect, ...steps], learner);
     expect(last(outcome)).toMatchObject({ status: 'refused', result: null });
     expect(last(outcome)?.reason).toMatch(reason);
     expect(outcome.notes.filter(({ what }) => what === 'requestRefused').map((note) => note.rule)).toEqual([rule]);
-    // Never half done: the log is what it is without the last step.
+    // A refused step has no partial effect on the nodes or the messages in flight.
     const before = play([...elect, ...steps.slice(0, -1)], learner);
     expect([outcome.state.nodes, outcome.state.inFlight]).toEqual([before.state.nodes, before.state.inFlight]);
   });
 
-  it('a session that has expired', () => {
+  it('of a write from an expired session gives its reason and leaves the data unchanged', () => {
     const by = (client: string): StepDocument => ({ propose: { to: 'S1', append: ['l', client], client, seq: 1 } });
     const outcome = play([...elect, by('Ann'), by('Ben'), settle, by('Ann'), settle], { options: { maxSessions: 1 } });
     expect(last(outcome)).toMatchObject({ status: 'refused', result: null });
@@ -117,7 +117,7 @@ describe('what is refused', () => {
   it.each([
     ['beyond what is committed', 3, /has applied entries up to 2 only/],
     ['where there is a snapshot already', 1, /reaches 1 already/],
-  ])('a snapshot %s', (_what, upTo, reason) => {
+  ])('of a snapshot %s gives its reason and changes nothing', (_what, upTo, reason) => {
     const steps: StepDocument[] = [
       ...elect,
       set('x', '1'),
@@ -132,7 +132,7 @@ describe('what is refused', () => {
     expect([outcome.ok, outcome.run.commands.length]).toEqual([true, play(steps).run.commands.length]);
   });
 
-  it('is in the state that an expect sees', () => {
+  it('can be asserted by an expect step', () => {
     const refused: StepDocument[] = [{ crash: 'S1' }, { crash: 'S1' }];
     const reason = 'S1 is down already.';
     expect(play([...refused, { expect: { refusals: [{ step: 2, reason }] } }]).ok).toBe(true);
@@ -141,7 +141,7 @@ describe('what is refused', () => {
 });
 
 describe('advance, in manual mode', () => {
-  it('reaches check-quorum', () => {
+  it('triggers the CheckQuorum step-down', () => {
     const options = { checkQuorum: true };
     expect(node(play([...elect, { advance: 149 }], { options }), 'S1')?.role).toBe('leader');
     expect(node(play([...elect, { advance: 150 }], { options }), 'S1')?.role).toBe('follower');
@@ -150,14 +150,14 @@ describe('advance, in manual mode', () => {
     expect(node(play([...elect, { advance: 5000 }]), 'S1')?.role).toBe('leader');
   });
 
-  it('reaches a leader that was paused when it goes on', () => {
+  it('takes effect on a paused leader when it resumes', () => {
     const paused: StepDocument[] = [...elect, { pause: 'S1' }, { advance: 150 }];
     const options = { checkQuorum: true };
     expect(node(play(paused, { options }), 'S1')?.role).toBe('leader');
     expect(node(play([...paused, { resume: 'S1' }], { options }), 'S1')?.role).toBe('follower');
   });
 
-  it('reaches the end of a transfer', () => {
+  it('times out a leadership transfer', () => {
     const steps: StepDocument[] = [...elect, { crash: 'S3' }, { transfer: { from: 'S1', to: 'S3' } }];
     expect(last(play([...steps, { advance: 149 }]))?.status).toBe('pending');
     expect(last(play([...steps, { advance: 150 }]))).toMatchObject({
@@ -166,7 +166,7 @@ describe('advance, in manual mode', () => {
     });
   });
 
-  it('reaches the end of a transfer whose leader stepped down and hears nobody; a crash ends it at once', () => {
+  it('ends a transfer as unknown if the deposed leader hears of no successor; a crash does so at once', () => {
     const steps: StepDocument[] = [...elect, { transfer: { from: 'S1', to: 'S3' } }];
     expect(last(play([...steps, { crash: 'S1' }]))).toMatchObject({ op: 'transfer', status: 'unknown' });
     const deposed: StepDocument[] = [
@@ -183,7 +183,7 @@ describe('advance, in manual mode', () => {
     });
   });
 
-  it('reaches the end of a catch-up', () => {
+  it('times out a new member’s catch-up', () => {
     const head: Head = { nodes: ['S1', 'S2', 'S3', { id: 'S4', up: false }], voters: ['S1', 'S2', 'S3'] };
     const steps: StepDocument[] = [...elect, { change: { via: 'S1', voters: ['S1', 'S2', 'S3', 'S4'] } }, settle];
     expect(last(play([...steps, { advance: 299 }], head))?.status).toBe('pending');
@@ -192,14 +192,14 @@ describe('advance, in manual mode', () => {
     expect(node(outcome, 'S1')).toMatchObject({ logTerms: [1], config: { voters: ['S1', 'S2', 'S3'] } });
   });
 
-  it('ends a lease', () => {
+  it('expires a lease', () => {
     const by = (ms: number): StepDocument[] => [...elect, { advance: ms }, { read: { to: 'S1', key: 'x', mode: 'lease' } }];
     const options = { checkQuorum: true, clockDriftBound: 0.5 };
     expect(last(play(by(99), { options }))?.status).toBe('ok');
     expect(last(play(by(100), { options }))?.status).toBe('pending');
   });
 
-  it('ends the silence in which votes are ignored', () => {
+  it('ends the period in which followers ignore vote requests', () => {
     const by = (ms: number): StepDocument[] => [...elect, { crash: 'S1' }, { advance: ms }, { campaign: 'S2' }, settle];
     expect(node(play(by(149), { options: { checkQuorum: true } }), 'S2')?.role).toBe('candidate');
     expect(node(play(by(150), { options: { checkQuorum: true } }), 'S2')?.role).toBe('leader');
@@ -218,7 +218,7 @@ describe('campaign with PreVote', () => {
     expect(node(alone, 'S1')).toMatchObject({ role: 'preCandidate', term: 0, votedFor: null });
   });
 
-  it('can be told apart by filters', () => {
+  it('message filters select PreVote, PreVoteReply and TimeoutNow by type', () => {
     const options = { preVote: true };
     const outcome = play(
       [
@@ -238,10 +238,10 @@ describe('campaign with PreVote', () => {
   });
 });
 
-describe('change', () => {
+describe('a membership change', () => {
   const five: Head = { nodes: ['S1', 'S2', 'S3', 'S4', 'S5'], voters: ['S1', 'S2', 'S3'] };
 
-  it('is ok once the final configuration is committed, which follows the joint one by itself', () => {
+  it('succeeds once the joint and then the final configuration are committed', () => {
     const steps: StepDocument[] = [...elect, { change: { via: 'S1', voters: ['S1', 'S4', 'S5'], learners: ['S2'] } }];
     const outcome = play([...steps, settle], five);
     expect(last(outcome)).toEqual({ op: 'change', to: 'S1', status: 'ok', result: null, reason: null });
@@ -254,7 +254,7 @@ describe('change', () => {
     expect(outcome.ok).toBe(true);
   });
 
-  it('takes one entry where it is one voter at a time, or where learners only are changed', () => {
+  it('needs only one entry in single-server mode, or if only learners change', () => {
     const single = play([...elect, { change: { via: 'S1', voters: ['S1', 'S2'] } }, settle], { options: { membership: 'single' } });
     expect([last(single)?.status, node(single, 'S1')?.commitIndex]).toEqual(['ok', 2]);
     const learners = play([...elect, { change: { via: 'S1', voters: ['S1', 'S2', 'S3'], learners: ['S4'] } }, settle], five);
@@ -265,7 +265,7 @@ describe('change', () => {
     expect(last(play([...elect, { change: { via: 'S1', voters: ['S1', 'S2'] } }, { crash: 'S1' }]))?.status).toBe('unknown');
   });
 
-  it('is in force on a crashed node as its disk has it', () => {
+  it('survives a crash, in the log or in a snapshot', () => {
     const changed: StepDocument[] = [...elect, { change: { via: 'S1', voters: ['S1', 'S2'] } }, settle];
     const config = { voters: ['S1', 'S2'], votersOutgoing: [], learners: [] };
     expect(node(play([...changed, { crash: 'S2' }]), 'S2')).toMatchObject({ up: false, role: 'follower', config });
@@ -290,7 +290,7 @@ describe('change', () => {
 });
 
 describe('addNode', () => {
-  it('starts a node in nobody’s configuration, which a change can bring in', () => {
+  it('starts a non-member node, which a membership change can then add', () => {
     const added = play([...elect, { addNode: 'S4' }, { campaign: 'S4' }, settle]);
     expect(node(added, 'S4')).toMatchObject({ up: true, role: 'follower', term: 0, logTerms: [], config: { voters: ['S1', 'S2', 'S3'] } });
     const joined = play([
@@ -307,7 +307,7 @@ describe('addNode', () => {
 });
 
 describe('snapshots', () => {
-  it('arrive in pieces within one settle', () => {
+  it('are transferred in chunks within one settle step', () => {
     const outcome = play(
       [
         ...elect,
@@ -331,7 +331,7 @@ describe('snapshots', () => {
     expect(outcome.state.inFlight).toEqual([]);
   });
 
-  it('are taken by themselves, and an expect compares what is left of the log', () => {
+  it('are taken automatically at the threshold, and expect compares the remaining log', () => {
     const outcome = play(
       [
         ...elect,
@@ -348,7 +348,7 @@ describe('snapshots', () => {
     expect(outcome.reports).toEqual([]);
   });
 
-  it('compact through what is applied where no index is given', () => {
+  it('cover all applied entries if compact is given no index', () => {
     const outcome = play([...elect, set('x', '1'), settle, { compact: { node: 'S3' } }]);
     expect(node(outcome, 'S3')).toMatchObject({ snapshotIndex: 2, log: [], state: { x: '1' } });
   });
@@ -363,7 +363,7 @@ describe('transfer', () => {
 });
 
 describe('sessions', () => {
-  it('stand beside the command in the log, and make it take effect once', () => {
+  it('store client and seq in the log entry, and apply a repeated command once', () => {
     const once: StepDocument = { propose: { to: 'S1', append: ['l', 'v'], client: 'Ann', seq: 1 } };
     const outcome = play([...elect, once, once, settle, once, settle]);
     expect(outcome.state.requests.map(({ status, result }) => [status, result])).toEqual([
@@ -378,7 +378,7 @@ describe('sessions', () => {
 });
 
 describe('bugs', () => {
-  it('change the rules of every node, and the checkers see it', () => {
+  it('in the cluster’s setup take effect, and the violation is reported', () => {
     const split: StepDocument[] = [
       {
         partition: [

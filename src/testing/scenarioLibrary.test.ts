@@ -13,7 +13,7 @@ function play(text: string): ScenarioOutcome {
   return runScenario(scenario, createSameThreadSimulation(scenario.setup, { thorough: true }), englishScenarioReasonFormatter);
 }
 
-it('has every scenario once', () => {
+it('library scenarios have unique ids and names', () => {
   expect(new Set(libraryScenarios.map(({ id }) => id)).size).toBe(libraryScenarios.length);
   expect(new Set(libraryScenarios.map(({ name }) => name)).size).toBe(libraryScenarios.length);
 });
@@ -29,7 +29,7 @@ const violationCounts: Readonly<Record<string, readonly number[]>> = {
 describe.each(sampleForTestTier(libraryScenarios, 12).map((each) => [each.id, each] as const))(
   '%s',
   (id, { text, name, description, breaks }) => {
-    it('keeps what it promises, and violates nothing but what it means to', () => {
+    it('meets its expectations, and violates exactly the properties that it declares', () => {
       const outcome = play(text);
       expect(outcome).toMatchObject({ reports: [], ok: breaks.length === 0 || outcome.expectedViolations.length > 0 });
       const violations = breaks.flatMap((property, i) => Array<string>(violationCounts[id]?.[i] ?? 1).fill(property));
@@ -42,7 +42,7 @@ describe.each(sampleForTestTier(libraryScenarios, 12).map((each) => [each.id, ea
       expect(description).toMatch(/[.)]$|\d$/);
     });
 
-    it('comes back from an export with the same trace', () => {
+    it('replays with the same trace after an export', () => {
       const scenario = decodeScenario(text);
       const world = createSameThreadSimulation(scenario.setup, { thorough: true });
       const { state } = runScenario(scenario, world, englishScenarioReasonFormatter);

@@ -36,7 +36,7 @@ const roles = ({ state }: ScenarioOutcome) => Object.fromEntries(Object.entries(
 const inFlight = ({ state }: ScenarioOutcome) => state.inFlight.map(({ type, from, to }) => `${type} ${from}→${to}`);
 
 describe('messages in manual mode', () => {
-  it('wait until delivered; what they cause waits for a later step', () => {
+  it('stay in flight until delivered, and their replies wait for a later step', () => {
     expect(inFlight(play([{ campaign: 'S1' }]))).toEqual(['RequestVote S1→S2', 'RequestVote S1→S3']);
     expect(inFlight(play([{ campaign: 'S1' }, { deliver: {} }]))).toEqual(['RequestVoteReply S2→S1', 'RequestVoteReply S3→S1']);
   });
@@ -48,7 +48,7 @@ describe('messages in manual mode', () => {
     expect(new Set(twice.state.inFlight.map(({ id }) => id)).size).toBe(3);
   });
 
-  it('vanish in a cut link when they are sent, or when they are delivered, but not in between', () => {
+  it('are lost if the link is cut at sending or at delivery, but not if it is cut only in between', () => {
     const cut = { cut: { from: 'S1', to: 'S2' } } as const;
     expect(inFlight(play([cut, { campaign: 'S1' }]))).toEqual(['RequestVote S1→S3']);
     expect(play([{ campaign: 'S1' }, cut, { deliver: {} }]).state.nodes['S2']?.votedFor).toBeNull();
@@ -67,7 +67,7 @@ describe('messages in manual mode', () => {
 });
 
 describe('campaign', () => {
-  it('does nothing on a node that may not', () => {
+  it('does nothing on a crashed or paused node, a leader, a learner or a non-member', () => {
     const quiet = (steps: StepDocument[], head: Head = {}) => {
       const before = play(steps.slice(0, -1), head).state;
       const { state, ok } = play(steps, head);
@@ -81,7 +81,7 @@ describe('campaign', () => {
     expect(quiet([{ campaign: 'S1' }])).toBe(false);
   });
 
-  it('leaves a candidate that is refused by a majority a candidate', () => {
+  it('leaves the node a candidate if a majority refuses its vote request', () => {
     const newer = { id: 'S2', log: [1, 2] };
     const outcome = play([{ campaign: 'S1' }, { settle: true }], { nodes: [{ id: 'S1', log: [1] }, newer, { ...newer, id: 'S3' }] });
     expect(roles(outcome)).toEqual({ S1: 'candidate', S2: 'follower', S3: 'follower' });
@@ -91,12 +91,12 @@ describe('campaign', () => {
 describe('settle and quiesce', () => {
   const commits = ({ state }: ScenarioOutcome) => Object.values(state.nodes).map(({ commitIndex }) => commitIndex);
 
-  it('quiesce leaves the followers without the commit index that nothing has carried yet', () => {
+  it('quiesce delivers all messages, but doesn’t propagate the commit index to followers', () => {
     expect(commits(play([{ campaign: 'S1' }, { quiesce: true }]))).toEqual([1, 0, 0]);
     expect(play([{ campaign: 'S1' }, { quiesce: true }]).state.inFlight).toEqual([]);
   });
 
-  it('settle carries it with two heartbeat rounds of each leader', () => {
+  it('settle propagates the commit index with two heartbeat rounds per leader', () => {
     const outcome = play(elect);
     expect(commits(outcome)).toEqual([1, 1, 1]);
     expect(outcome.run.commands.filter(({ command }) => command.type === 'heartbeat')).toHaveLength(2);
@@ -111,7 +111,7 @@ describe('settle and quiesce', () => {
     ]);
   });
 
-  it('works in timed mode, waiting for disks and for nothing else', () => {
+  it('settle in timed mode waits for disk writes but not for network latency', () => {
     const outcome = play(elect, { timed: { mode: 'timed', latencyMs: [1000, 1000] }, disk: { fsyncMs: [5, 5] } });
     expect(commits(outcome)).toEqual([1, 1, 1]);
     expect(outcome.state.inFlight).toEqual([]);
@@ -119,12 +119,12 @@ describe('settle and quiesce', () => {
     expect(play(elect, { timed: { latencyMs: [1000, 1000] } }).state.time).toBe(0);
   });
 
-  it('does not wait for the disk of a paused node', () => {
+  it('settle doesn’t wait for the disk of a paused node', () => {
     const steps: StepDocument[] = [...elect, { propose: { to: 'S1', set: ['x', '1'] } }, { pause: 'S1' }, { settle: true }];
     expect(play(steps, { timed: {}, disk: { fsyncMs: [5, 5] } }).reports).toEqual([]);
   });
 
-  it('does not wait for a write that a step has to complete, nor for the notice of one that waits in an inbox', () => {
+  it('settle doesn’t wait for a manual disk write, or for a write completion queued in an inbox', () => {
     const write = { propose: { to: 'S1', set: ['x', '1'] } } as const;
     const byHand = play([...elect, { disk: { mode: 'manual' } }, write, { settle: true }], { timed: {} });
     expect([byHand.reports, byHand.state.time, byHand.state.nodes['S1']?.durableIndex]).toEqual([[], 0, 1]);
@@ -157,7 +157,7 @@ describe('requests', () => {
 });
 
 describe('the state', () => {
-  it('shows a crashed node as on its disk', () => {
+  it('shows only the persisted state of a crashed node', () => {
     const { state } = play([...elect, { propose: { to: 'S1', set: ['x', '1'] } }, { settle: true }, { crash: 'S1' }]);
     expect(state.nodes['S1']).toEqual({
       up: false,
@@ -185,14 +185,14 @@ describe('the state', () => {
     });
   });
 
-  it('says who voted for a candidate and for a leader, and for nobody else', () => {
+  it('lists votesGranted for a candidate and a leader, but not for a follower', () => {
     const asked = play([{ campaign: 'S1' }]).state.nodes;
     expect([asked['S1']?.votesGranted, asked['S2']?.votesGranted]).toEqual([['S1'], []]);
     const elected = play([...elect]).state.nodes;
     expect([elected['S1']?.votesGranted, elected['S2']?.votesGranted]).toEqual([['S1', 'S2'], []]);
   });
 
-  it('has nextIndex and matchIndex on a leader, for the others', () => {
+  it('has nextIndex and matchIndex for each peer, on the leader only', () => {
     const { nodes } = play([...elect]).state;
     expect([nodes['S1']?.nextIndex, nodes['S1']?.matchIndex]).toEqual([
       { S2: 2, S3: 2 },
@@ -210,7 +210,7 @@ describe('the state', () => {
     expect(outcome.ok).toBe(true);
   });
 
-  it('keeps keys that objects have anyway', () => {
+  it('keeps the keys __proto__ and constructor', () => {
     const { state } = play([
       ...elect,
       { propose: { to: 'S1', set: ['__proto__', '7'] } },
@@ -220,7 +220,7 @@ describe('the state', () => {
     expect(JSON.stringify(state.nodes['S3']?.state)).toBe('{"__proto__":"7","constructor":"8"}');
   });
 
-  it('takes prepared nodes as they are', () => {
+  it('reflects the initial node states given in the scenario', () => {
     const nodes = [
       { id: 'S1', term: 5, votedFor: 'S2', log: [1, { term: 3, set: ['x', '7'] }], commitIndex: 2 },
       'S2',
@@ -241,7 +241,7 @@ describe('the state', () => {
 });
 
 describe('expect', () => {
-  it('tells each difference with its step, and the run goes on', () => {
+  it('reports each mismatch with its step, and the run continues', () => {
     const { reports, ok, state } = play([
       { expect: { nodes: { S1: { role: 'leader', term: 0 } } } },
       { campaign: 'S1' },
@@ -258,25 +258,25 @@ describe('expect', () => {
 });
 
 describe('time', () => {
-  it('stands still in manual mode, whatever the clocks do, and no timer fires', () => {
+  it('doesn’t pass in manual mode, even with advance steps, and no election starts', () => {
     const { state, ok } = play([{ advance: 5000 }, { advance: 5000, node: 'S1' }, { settle: true }]);
     expect([state.time, state.inFlight, ok]).toEqual([0, [], true]);
     expect(Object.values(state.nodes).map(({ term }) => term)).toEqual([0, 0, 0]);
   });
 
-  it('runs on by exactly so much in timed mode', () => {
+  it('advances by exactly the duration of each run step in timed mode', () => {
     expect(play([{ run: 100.25 }, { run: 0.5 }], { timed: {} }).state.time).toBe(100.75);
   });
 });
 
-describe('what is due', () => {
+describe('an event due at the current time', () => {
   const steps: StepDocument[] = [{ runEvents: 0 }, { campaign: 'S1' }, { crash: 'S1' }];
 
   it('happens before the next step', () => {
     expect(play(steps, { timed: {} }).state.nodes['S1']?.term).toBe(1);
   });
 
-  it('waits in an exact document, so that a crash can come first', () => {
+  it('is deferred with exact: true, so that a crash can come first', () => {
     expect(play(steps, { timed: {}, exact: true }).state.nodes['S1']?.term).toBe(0);
     expect(play([steps[1], { runEvents: 1 }, steps[2]] as StepDocument[], { timed: {}, exact: true }).state.nodes['S1']?.term).toBe(1);
   });
@@ -289,12 +289,12 @@ describe('a step that cannot be done', () => {
     expect(reports).toEqual([{ kind: 'failed', step: 1, reason: { kind: 'fewerEvents', done: 0, count: 3 } }]);
   });
 
-  it('cannot jump over an event', () => {
+  it('fails if runEvents would move the clock past a pending event', () => {
     const { reports } = play([{ runEvents: 0, until: 5000 }], { timed: {} });
     expect(reports).toMatchObject([{ kind: 'failed', step: 1 }]);
   });
 
-  it('that has nothing to do is reported, not failed', () => {
+  it('is reported as idle, not failed, if it merely has no effect', () => {
     const { reports, ok } = play([{ crash: 'S1' }, { crash: 'S1' }, { deliver: {} }]);
     expect(ok).toBe(true);
     expect(reports).toEqual([

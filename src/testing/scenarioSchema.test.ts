@@ -15,7 +15,7 @@ import { onlyInFullTier, chooseByTestTier } from './sweep.ts';
 
 const file = 'docs/scenario.schema.json';
 
-onlyInFullTier(it)('is what the types say', () => {
+onlyInFullTier(it)('the JSON schema is up to date with the TypeScript types', () => {
   const schema = createGenerator({
     path: 'src/trace/scenario.ts',
     type: 'ScenarioDocument',
@@ -27,7 +27,7 @@ onlyInFullTier(it)('is what the types say', () => {
   expect(readFileSync(file, 'utf8')).toBe(now);
 });
 
-it('takes whatever the reader takes, and refuses a word that no step has', () => {
+it('the JSON schema accepts what the parser accepts, and rejects unknown step keys', () => {
   const isValid = new Ajv({ strict: false }).compile(JSON.parse(readFileSync(file, 'utf8')) as object);
   const documents = chooseByTestTier(60, 1500);
   let read = 0;

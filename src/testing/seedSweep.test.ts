@@ -16,7 +16,7 @@ function sweep(steps: StepDocument[], cluster: ScenarioDocument['cluster'] = { n
 
 const elect = { until: { leader: { not: null } } };
 
-it('tells an assertion that always passes from one that depends on the seed', () => {
+it('distinguishes an assertion that always passes from one that depends on the seed', () => {
   expect(sweep([elect])).toBe('Every assertion passes with seeds 1 to 6.');
   expect(sweep([elect, { expect: { leader: 'S2' } }])).toMatch(/^It passes with [1-5] of 6 seeds. Step 2 fails with/);
 });

@@ -101,7 +101,7 @@ class BusyCluster {
     return this.notes('snapshotInstalled', 'S4').length;
   }
 
-  /** How many entries S4 has applied fewer than S2. */
+  /** How many applied entries S4 is behind S2. */
   get lag(): number {
     return this.node('S2').lastApplied - this.node('S4').lastApplied;
   }
@@ -164,7 +164,7 @@ describe('while writes outrun the replication window', () => {
     }
   });
 
-  it('a follower whose disk keeps it silent for longer than an election timeout catches up', () => {
+  it('a follower whose disk writes take longer than an election timeout catches up', () => {
     const cluster = new BusyCluster({ options: { snapshotChunkBytes: null, maxEntriesPerAppend: 10 } });
     const { installs } = cluster.do({ type: 'slow', node: 'S4', settings: { fsyncMs: [200, 200] } }).pass(2000);
     expect(cluster.pass(2000).installs).toBe(installs);
@@ -203,7 +203,7 @@ describe('the retained log is bounded', () => {
     expect(cluster.longestLog).toBeLessThanOrEqual(64 + 4 + 1);
   });
 
-  it('by a snapshot that somebody asks for', () => {
+  it('by an explicit compact command', () => {
     const cluster = new BusyCluster().until('logKept').do({ type: 'compact', node: 'S1', upTo: null });
     expect(cluster.node('S1').log.snapshotIndex).toBe(cluster.node('S1').lastApplied);
     expect(cluster.pass(2000).installs).toBe(2);
@@ -211,7 +211,7 @@ describe('the retained log is bounded', () => {
   });
 });
 
-it('a run in which one snapshot for each outage was always enough has the events that core 5 gave it', () => {
+it('a run that needs only one snapshot per outage has the same trace hash as in core 5', () => {
   const cluster = new BusyCluster({ options: { snapshotChunkBytes: 64 }, seed: 2 }).pass(1000);
   cluster.do({ type: 'crash', node: 'S4' }).pass(400).do({ type: 'restart', node: 'S4' }).pass(1000);
   const hash = createTraceHash();

@@ -11,7 +11,7 @@ import { stepExamples } from './stepExamples.ts';
 const sentenceOf = (step: StepDocument): string => editableToPlainText(describeScenarioStep(step));
 const old = { who: 'old' };
 
-it('begins every step with a word, and shows no JSON', () => {
+it('every step’s description starts with a word and contains no JSON', () => {
   const stories = [...libraryScenarios, ...knownBugScenarios].map(({ text }) => parseJson(text) as unknown as ScenarioDocument);
   const written = [...Object.values(stepExamples), ...stories].flatMap(({ steps = [] }) => steps);
   // The recorder refers to nodes by name.

@@ -20,7 +20,7 @@ import { sampleForTestTier } from './sweep.ts';
 
 type Nodes = ReturnType<typeof toScenarioNodeStates>;
 
-/** The chapters as the page has them, each with the nodes where it ends. */
+/** Returns the chapters as the page computes them, each with the node states at its end. */
 function play(scenario: Scenario): { readonly chapter: Chapter; readonly nodes: Nodes }[] {
   const { setup, story } = scenario;
   const told = createSameThreadSimulation(setup);
@@ -62,7 +62,7 @@ const offered = Object.entries({ library: libraryScenarios, zoo: knownBugScenari
 );
 
 describe.each(sampleForTestTier(offered, 20))('%s', (_id, scenario) => {
-  it('ends every chapter later than the one before, and shows there what is to be looked at', () => {
+  it('chapters end in order, and the nodes, links and entries that they point at exist', () => {
     const chapters = play(scenario);
     expect(chapters).not.toEqual([]);
     const events = chapters.map(({ chapter }) => chapter.until.event);
@@ -72,13 +72,13 @@ describe.each(sampleForTestTier(offered, 20))('%s', (_id, scenario) => {
       expect(new Set(chapter.look.map(({ text }) => text)).size, `${chapter.name}: each says what it shows`).toBe(chapter.look.length);
   });
 
-  it('says that a node times out first only where the timers on the stage show that', () => {
+  it('says that a node times out first only if its election timer is the earliest', () => {
     for (const { node, first, text } of forcedElections(scenario)) {
       if (new RegExp(`${node}[^.]*(shortest timeout|timer[^.]* first|times out first)`).test(text)) expect(first, text).toBe(node);
     }
   });
 
-  it('ends with runs to try that exist', () => {
+  it('has an ending whose suggested scenarios and comparisons exist', () => {
     const { ending } = scenario.story;
     expect(ending?.saw).toMatch(/\.$/);
     for (const next of ending?.try ?? []) {

@@ -20,7 +20,7 @@ function trySeeds(document: ScenarioDocument) {
   return { failed, waits: next.value };
 }
 
-test('a heal in the middle of an election gets a wait, and the promised seeds then pass', () => {
+test('waits are suggested for a heal in the middle of an election, and make all seeds pass', () => {
   const old = { who: 'old' };
   const document = scenarioOf(
     elect,

@@ -20,9 +20,9 @@ it('only unit tests import sweep.ts: a support module takes sizes as parameters'
   expect(importers.filter((path) => !isUnitTest(path))).toEqual([]);
 });
 
-it('tests and their support modules read from the environment only whether to rewrite an expected file', () => {
+it('tests and their support modules read no environment variables but UPDATE_*, and FULL in sweep.ts', () => {
   const isForTests = (path: string): boolean => isUnitTest(path) || /^src\/testing\/|\.testkit\.ts$/.test(path);
-  // Handing the whole environment to a child process is no reading.
+  // Passing the whole environment to a child process doesn't count as a read.
   const reads = sources
     .filter(({ path }) => isForTests(path))
     .flatMap(({ path, text }) =>
@@ -31,7 +31,7 @@ it('tests and their support modules read from the environment only whether to re
   expect(reads.filter((read) => !/: UPDATE_\w+$/.test(read))).toEqual(['src/testing/sweep.ts: FULL']);
 });
 
-it('a sample is spread over its list or chosen by a function, and is never empty', () => {
+it('sampleForTestTier samples evenly or by predicate, and throws for an empty sample', () => {
   const digits = [0, 1, 2, 3, 4, 5, 6, 7, 8, 9];
   expect(sampleForTestTier(digits, 3)).toEqual(chooseByTestTier([0, 4, 7], digits));
   expect(sampleForTestTier(digits, 12)).toEqual(digits);
@@ -39,7 +39,7 @@ it('a sample is spread over its list or chosen by a function, and is never empty
   expect(() => sampleForTestTier(digits, (digit) => digit > 9)).toThrow('empty');
 });
 
-it('a test of the full tier is registered there only', () => {
+it('onlyInFullTier registers a test only in the full tier', () => {
   const registered: string[] = [];
   onlyInFullTier((name: string) => registered.push(name))('a large search');
   expect(registered).toEqual(chooseByTestTier([], ['a large search']));

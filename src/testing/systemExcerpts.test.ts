@@ -71,7 +71,7 @@ it.each([
     /^b2 became leader/,
     'b2: 12:00:00.100 [INF] Self is new JetStream cluster metadata leader\nb3: 12:00:00.101 [INF] JetStream cluster new metadata leader: b2/c\n',
   ],
-])('answers %s (%#)', (answer, text) => {
+])('the diagnosis of a log excerpt matches %s (%#)', (answer, text) => {
   expect(answerTo(text)).toMatch(answer);
 });
 
@@ -80,7 +80,7 @@ it('finds only the real change of leader in a recording of RabbitMQ nodes that f
   expect(why.flatMap(({ changes }) => changes)).toMatchObject([{ from: 'n1', to: 'n3', cause: 'stopped', certain: true }]);
 });
 
-it('takes no unclustered metadata stores for one cluster', () => {
+it('reports no leader change between two unclustered RabbitMQ metadata stores', () => {
   const wins = (term: number): string => rabbitmq(`RabbitMQ metadata store: candidate -> leader in term: ${term}`);
   expect(importTexts(wins(5), wins(6)).why.flatMap(({ changes }) => changes)).toEqual([]);
 });

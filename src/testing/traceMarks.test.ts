@@ -3,7 +3,7 @@ import { startSameThreadRun, applyCommandNow, runOneEvent } from '../hosts/inlin
 import { defaultDiskSettings, defaultNetworkSettings, emptyClusterSetup } from '../trace/run.ts';
 import { findTraceDivergence, TraceChecksummer, type TraceChecksums } from '../trace/traceChecksums.ts';
 
-/** Of a run of so many events, in which a node crashes after event `crash`. */
+/** The checksums of a run of `events` events, in which a node crashes after event `crash`. */
 function marksOf(events: number, crash = Infinity): TraceChecksums {
   const { simulation, host } = startSameThreadRun({
     seed: 1,
@@ -20,13 +20,13 @@ function marksOf(events: number, crash = Infinity): TraceChecksums {
   return marker.checksums;
 }
 
-it('a run that is made again has the same marks, few however long it is', () => {
+it('a repeated run has the same checksums, at most 32 for 5,000 events', () => {
   expect(marksOf(5000)).toEqual(marksOf(5000));
   expect(marksOf(5000).marks.length).toBeLessThanOrEqual(32);
   expect(findTraceDivergence(marksOf(5000), marksOf(5000))).toBeNull();
 });
 
-it('where two runs part is known to a sixteenth of them, whatever their lengths', () => {
+it('findTraceDivergence locates a divergence to within 1/16 of the longer run', () => {
   for (const crash of [0, 100, 1777, 4000]) {
     for (const other of [5000, 9000]) {
       const { after, by } = findTraceDivergence(marksOf(5000), marksOf(other, crash)) ?? { after: NaN, by: NaN };

@@ -7,7 +7,7 @@ import { createSameThreadSimulation } from '../session/engine/inlineWorld.ts';
 import type { TraceEvent } from '../trace/event.ts';
 import { englishScenarioReasonFormatter } from '../i18n/en/scenarioReasons.ts';
 
-/** Runs the steps by hand after S1 has been elected and x is 1 everywhere. */
+/** Runs the steps in manual mode after S1 has been elected and x is 1 everywhere. */
 function play(cluster: object, ...steps: object[]) {
   const start = [{ campaign: 'S1' }, settle, ...write('1'), ...heartbeat];
   const document = {
@@ -32,7 +32,7 @@ const read = (to: string, mode: string) => ({ read: { to, key: 'x', mode } });
 const restart = (node: string, overrides = {}) => [{ crash: node }, { restart: { node, ...overrides } }];
 const isolateLeader = { partition: [['S1'], ['S2', 'S3']] };
 
-describe('a node of its own kind', () => {
+describe('a node with its own options or bugs', () => {
   it('keeps the options of each restart through later ones', () => {
     const steps = [...restart('S3', { options: { preVote: true } }), ...restart('S3', { options: { heartbeatMs: 9 } }), ...restart('S3')];
     expect(play({}, ...steps, { campaign: 'S3' }, { campaign: 'S2' }).nodes).toMatchObject({
@@ -61,17 +61,17 @@ describe('a node of its own kind', () => {
     });
   });
 
-  it.each([{ membership: 'single' }, { maxSessions: 1 }])('can’t have %o', (options) => {
+  it.each([{ membership: 'single' }, { maxSessions: 1 }])('can’t override %o', (options) => {
     expect(() => play({}, ...restart('S3', { options }))).toThrow(/all nodes must share it/);
   });
 });
 
-describe('a lease among unequal nodes', () => {
+describe('a lease among nodes with different options', () => {
   const options = { checkQuorum: true, electionTimeoutMs: [150, 300] };
   const withFollowers = (own: object) => ({ options, nodes: ['S1', { id: 'S2', options: own }, { id: 'S3', options: own }] });
   const replaceLeader = [isolateLeader, { advance: 60 }, { campaign: 'S2' }, settle, ...write('2', 'S2')];
 
-  it.each([{ electionTimeoutMs: [50, 100] }, { checkQuorum: false }])('isn’t used with %o, nor just after that has ended', (own) => {
+  it.each([{ electionTimeoutMs: [50, 100] }, { checkQuorum: false }])('isn’t used if followers have %o, or just had it', (own) => {
     for (const later of [[], [...restart('S2', { options }), ...restart('S3', { options })]]) {
       const { requests, notes } = play(withFollowers(own), ...replaceLeader, ...later, read('S1', 'lease'));
       expect(requests.map(({ status }) => status)).toEqual(['ok', 'ok', 'pending']);
@@ -79,7 +79,7 @@ describe('a lease among unequal nodes', () => {
     }
   });
 
-  it('isn’t used if a voter expects more drift, but is if the voters wait longer', () => {
+  it('isn’t used if a voter has a larger drift bound, but is if voters have longer election timeouts', () => {
     expect(play(withFollowers({ clockDriftBound: 1 }), read('S1', 'lease')).last?.status).toBe('pending');
     expect(play(withFollowers({ electionTimeoutMs: [200, 400] }), read('S1', 'lease')).last?.result).toBe('1');
   });
@@ -133,13 +133,13 @@ describe('a follower read', () => {
     expect(play({}, ...missed, read('S3', 'follower'), settle)).toMatchObject({ last: { result: '2' }, linearizable: true });
   });
 
-  it('is refused if the leader is silent or has stepped down, and readIndex always is', () => {
+  it('is refused if the leader is unreachable or has stepped down; a follower refuses readIndex', () => {
     expect(play({}, isolateLeader, read('S3', 'follower'), settle, { advance: 300 }).last?.reason).toMatch(/no reply in time/);
     expect(play({}, ...restart('S1'), read('S3', 'follower'), settle).last?.reason).toMatch(/no longer leads/);
     expect(play({}, read('S3', 'readIndex')).last?.status).toBe('refused');
   });
 
-  it('counts for linearizability', () => {
+  it('is checked for linearizability', () => {
     const stale = [
       {
         partition: [

@@ -11,7 +11,7 @@ const SEQUENCES = chooseByTestTier(3, 25);
 
 describe('random user actions', () => {
   it.each(Array.from({ length: SLICES }, (_, i) => 1 + i * SEQUENCES))(
-    `make a run that is the same when it is opened again, event by event (${SEQUENCES} sequences from %i)`,
+    `produce a run that replays identically after reopening (${SEQUENCES} sequences from %i)`,
     async (first) => {
       for (let seed = first; seed < first + SEQUENCES; seed += 1) {
         const { difference } = await runRandomUserActions(seed);

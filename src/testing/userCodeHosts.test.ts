@@ -27,7 +27,7 @@ import { sampleForTestTier, chooseByTestTier } from './sweep.ts';
 
 allowUserCode(createUserCodeProgram);
 
-/** The real process behind the real port, on this thread. */
+/** A fake Worker that runs the real node handler over a real port, on this thread. */
 function standIn(): Worker {
   let open: MessagePort | null = null;
   const postMessage = ({ port }: MessagePortHandover): void => {
@@ -41,7 +41,7 @@ function standIn(): Worker {
 const EVENTS = chooseByTestTier(150, 300);
 const SEEDS = chooseByTestTier([1], [1, 2]);
 
-/** Random trouble, which goes on past whatever breaks. In its middle the code is changed. */
+/** A run with random faults that continues past violations. The code is replaced halfway through. */
 function troubled(code: ClusterUserCode, seed: number): { run: Run; events: number } {
   const { run, events } = fuzzOneSeed(seed, {
     arm: 'broad',
@@ -96,7 +96,7 @@ describe.each(
     4,
   ),
 )('%s', (_, code) => {
-  it.each(SEEDS)('seed %i', async (seed) => {
+  it.each(SEEDS)('runs identically from checkpoints and in workers (seed %i)', async (seed) => {
     const { run, events } = troubled(code, seed);
     const first = startSameThreadRun(run, run.commands);
     const wanted = listen(first.simulation);
@@ -123,7 +123,7 @@ describe.each(
       const now = inWorkers;
       listen(now, apart);
       await runUntilTimeAsync(now, host, Infinity, () => now.eventCount >= to);
-      // From the mirrors, as the page goes back.
+      // Restores from the mirrored node states, as the page does when it rewinds.
       inWorkers = await restoreCheckpointOnHost(now.checkpoint(), host);
     }
     host.dispose();
@@ -131,7 +131,7 @@ describe.each(
   });
 });
 
-it('keeps new code from now on in a link, for little more than what has changed', () => {
+it('a mid-run code change round-trips through a link of under 500 characters', () => {
   const cluster = { ...emptyClusterSetup(3), code: { text: WHOLE_RAFT } };
   const setup = { seed: 1, cluster, network: defaultNetworkSettings, disk: defaultDiskSettings };
   const command = { type: 'code', text: editReferenceRaft('term <= node', 'term < node'), nodes: ['S2'], lines: [36, 36] } as const;

@@ -19,7 +19,7 @@ const [snapshots = '', rejoin = ''] = readFileSync(join(import.meta.dirname, 'co
 it.each([
   ['snapshot after snapshot', snapshots],
   ['a late reply from an earlier membership', rejoin],
-])('a link to a run with %s opens whole, and can be told from what its author saw', async (_fault, address) => {
+])('a core 5 link to a run with %s replays all its commands, and its fingerprint differs', async (_fault, address) => {
   const { run, made } = readRunLink(address);
   const commands = run.branches[0]?.commands ?? [];
   const page = new TestPage();
@@ -39,16 +39,16 @@ const answers = readFileSync(join(import.meta.dirname, 'core5Answers.txt'), 'utf
   .split('\n')
   .map((link) => readAnswerLink(link.slice(link.indexOf('#'))));
 
-it('an answer is graded as it was where its run is the same, and is put down to the version where it isn’t', () => {
+it('a core 5 answer keeps its grade if its run is unchanged, and is graded otherCore if not', () => {
   expect(answers.slice(3).map((answer) => gradeRunAnswer(answer).kind)).toEqual(['passed', 'passed', 'notYet', 'otherCore']);
 });
 
-it('no student is said to have changed the start or the seed of a task that now begins differently', () => {
+it('an answer to a task whose start has changed since core 5 is graded otherCore, not as tampered with', () => {
   const otherCore = { kind: 'otherCore', core: 5 };
   expect(answers.slice(0, 3).map((answer) => gradeRunAnswer(answer))).toEqual([otherCore, otherCore, otherCore]);
 });
 
-it('a saved run opens where it was left, with a remark only if it now plays differently', async () => {
+it('a core 5 saved run reopens at its saved event, with a notice only if it now plays differently', async () => {
   const remarked: string[][] = [];
   for (const text of readFileSync(join(import.meta.dirname, 'core5Kept.ndjson'), 'utf8')
     .trimEnd()

@@ -1,7 +1,7 @@
 /**
- * What users have saved and shared opens in every later version, and is the run that it was. Beside this file lies what the
- * first version with links wrote (run 4, and four older documents that it had changed): it stays as it is for good. All of it is
- * read here by a page whose new runs begin otherwise.
+ * Checks backward compatibility: saved and shared runs must replay identically in every later version. The fixtures in this folder
+ * come from the first version with links (run version 4, plus four older documents that it had changed) and must never change.
+ * The tests override the current defaults, to show that the fixtures don't depend on them.
  */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -70,7 +70,7 @@ afterAll(() => {
   before.forEach((was, i) => Object.assign(todays[i] ?? {}, was));
 });
 
-/** Opens a run where it was left, and gives the mark of what it did last. */
+/** Reopens a run at its saved position, and returns its fingerprint. */
 async function markOf({ run }: HomeworkRun): Promise<string> {
   const page = new TestPage();
   page.applyUpdate(await page.engine.reopen(run));
@@ -79,41 +79,41 @@ async function markOf({ run }: HomeworkRun): Promise<string> {
   return fingerprintRun(frame, events).mark;
 }
 
-/** What an address holds, as text. */
+/** The decoded JSON payload of a link. */
 const heldBy = (address: string): unknown => JSON.parse(decompressPayload(address.replace(/^#v1\.[a-z]\./, '')));
 
-/** With how it ended. */
+/** An old scenario file with its recorded outcome. */
 interface EarlierDocument {
   /** Every `expect` held, and no property was violated. */
   readonly ok: boolean;
-  /** The properties that were. */
+  /** The violated properties. */
   readonly broken: readonly string[];
   /** Every reason in the state that was printed. */
   readonly says: readonly string[];
   readonly document: { readonly name: string };
 }
 
-/** What the first version told of runs in which it didn't happen, or of one log as if it were two. Later ones don't. */
+/** Incorrect violation messages of the first version, which later versions no longer print. */
 const untrue: ReadonlySet<string> = new Set([
   'S3 leads term 1 and removed or overwrote entry 2 of its own log, which reached to 2.',
   'S3’s log was cut at 2, having reached to 2: it held entry 2 of term 1, which S1 had committed in term 1.',
   'Entry 3 of term 1 follows an entry of term 2 in S2’s log, but one of term 1 in S2’s.',
   'Entry 4 of term 2 follows a snapshot that ends in term 3 in S2’s log, but an entry of term 2 in S2’s.',
 ]);
-/** The only sentence of that property, in the only document that has it. */
+/** No longer reported: its only message, in a single document, is in `untrue`. */
 const untold = 'Leader Append-Only';
 
 const documents = linesOf('documents.ndjson').map((line) => JSON.parse(line) as EarlierDocument);
 
 describe.each(sampleForTestTier(documents, 20).map((each) => [each.document.name, each] as const))(
-  'the document “%s”',
+  'the old scenario file “%s”',
   (_name, { ok, broken, says, document }) => {
-    it('ends as it did', () => {
+    it('still has its recorded outcome', () => {
       const scenario = decodeScenario(JSON.stringify(document));
       const { reports, state, ...is } = runScenario(scenario, createSameThreadSimulation(scenario.setup), englishScenarioReasonFormatter);
       expect(ok ? reports.filter(({ kind }) => kind !== 'idle') : []).toEqual([]);
       expect(is.ok).toBe(ok);
-      // Later checks may see more.
+      // Newer checkers may find more violations.
       expect(state.violations.map(({ property }) => property)).toEqual(
         expect.arrayContaining(broken.filter((property) => property !== untold)),
       );
@@ -124,7 +124,7 @@ describe.each(sampleForTestTier(documents, 20).map((each) => [each.document.name
   },
 );
 
-it('a link opens the run that was shared', async () => {
+it('an old link opens the same run, and re-encodes to the same payload', async () => {
   for (const address of sampleForTestTier(linesOf('links.txt'), 3)) {
     const link = readRunLink(address);
     expect(await markOf(link), address).toBe(link.made.seen?.mark);
@@ -135,7 +135,7 @@ it('a link opens the run that was shared', async () => {
 it.each([
   ['fewer', 1],
   ['more', -1],
-])('a core that makes an event %s than the one that recorded a run comes to all its commands, at their times', async (_, by) => {
+])('recorded commands all replay at their times if the core now produces one event %s', async (_, by) => {
   for (const address of sampleForTestTier(linesOf('links.txt'), 3)) {
     const { run } = readRunLink(address);
     const [branch] = run.branches;
@@ -155,7 +155,7 @@ it.each([
   }
 });
 
-it('a task begins where it began', async () => {
+it('an old homework task opens in the same start state', async () => {
   for (const address of linesOf('tasks.txt')) {
     const task = readTaskLink(address);
     expect(await markOf(task.start)).toBe(task.start.made.seen?.mark);
@@ -163,7 +163,7 @@ it('a task begins where it began', async () => {
   }
 });
 
-it('an answer passes, with the seed that its name had', () => {
+it('an old homework answer still passes, and re-encodes to the same payload', () => {
   for (const address of linesOf('answers.txt')) {
     const answer = readAnswerLink(address);
     expect(gradeRunAnswer(answer, readTaskLink(linesOf('tasks.txt')[0] ?? ''))).toMatchObject({ kind: 'passed', actions: 1 });
@@ -171,12 +171,12 @@ it('an answer passes, with the seed that its name had', () => {
   }
 });
 
-it('a picture has its run', () => {
+it('the run link is extracted from an old PNG and SVG export', () => {
   const [first, second] = linesOf('links.txt');
   expect([extractRunFromImage(bytesOf('run.png')), extractRunFromImage(bytesOf('run.svg'))]).toEqual([first, second]);
 });
 
-it('a run that the browser kept goes on where it was left', async () => {
+it('an old run from browser storage reopens at its saved position', async () => {
   for (const text of linesOf('kept.ndjson')) {
     const kept = parseSavedRun(text);
     if (!('run' in kept)) throw new Error(JSON.stringify(kept));
@@ -188,7 +188,7 @@ it('a run that the browser kept goes on where it was left', async () => {
   }
 });
 
-it('what a document doesn’t say means what it always did', () => {
+it('the defaults of omitted scenario fields are unchanged', () => {
   const steps = [
     { startClient: { client: 'c1' } },
     { read: { to: 'S1', key: 'x' } },

@@ -25,7 +25,7 @@ const lessons = readFileSync(join(import.meta.dirname, 'lessons.ndjson'), 'utf8'
 
 const isResult = (line: string): boolean => /^ {2}(x |answer: )|: (not )?done$/.test(line);
 
-it.each(sampleForTestTier(lessons, 6))('$file of $commit has the answers and speeds that it had', ({ document, results }) => {
+it.each(sampleForTestTier(lessons, 6))('$file from commit $commit still has the same answers and speeds', ({ document, results }) => {
   const lesson = { id: 'earlier', ...readLesson(document) };
   expect(formatLessonLines(lesson).filter(isResult)).toEqual(results);
   for (const [at, step] of lesson.steps.entries()) {

@@ -1,4 +1,4 @@
-/** A limit of the formats may grow and never fall: what could be saved and shared at the limits of the first version is read. */
+/** Format limits may only grow: anything saved or shared at the first version's limits must still load. */
 import { expect, it } from 'vitest';
 import { decodeScenario } from '../../scenarios/decode/decode.ts';
 import type { HomeworkTask } from '../../session/homework/task.ts';
@@ -46,12 +46,12 @@ const document = {
   ],
 };
 
-it('documents', () => {
+it('a scenario file at the first version’s limits still loads', () => {
   expect(decodeScenario(JSON.stringify(document))).toMatchObject({ steps: { length: 100_000 }, story: { chapters: { length: 26 } } });
   expect(decodeScenario(JSON.stringify({ version: 1, cluster: { nodes: ['S1'] } }).padEnd(5_000_000)).steps).toEqual([]);
 });
 
-it('links and tasks', () => {
+it('links and tasks at the first version’s limits still round-trip', () => {
   const { setup } = decodeScenario(JSON.stringify({ ...document, steps: [] }));
   const branch = { id: 0, partedAt: 0, partedAfter: 0, begunBy: null, endTime: most, endEvents: 5_000_000, commands: [] };
   const others = times(999, (i) => ({ ...branch, id: i + 1, partedAt: most, partedAfter: 5_000_000 }));
@@ -71,7 +71,7 @@ it('links and tasks', () => {
   expect(readTaskLink(writeTaskLink(task))).toEqual(task);
 });
 
-it('runs', () => {
+it('no run limit is lower than in the first version', () => {
   const were = {
     NODES_MAX: 64,
     EVENTS_MAX: 5_000_000,

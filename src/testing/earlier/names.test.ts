@@ -1,4 +1,4 @@
-/** Addresses, documents, tasks and what a browser remembers have names in them. Each name means in every later version what it did in the first. */
+/** Names used in URLs, scenario files, tasks and browser storage must keep their meaning in every later version. */
 import { expect, it } from 'vitest';
 import { findKnownBug } from '../../bugs/zoo.ts';
 import { invariants } from '../../checking/invariants.ts';
@@ -20,18 +20,18 @@ it.each<[where: string, earlier: readonly string[], now: readonly string[]]>([
   ['#talk=', names.talk.map(String), lecturePlans.map(({ minutes }) => String(minutes))],
   ['properties that a task asks for', names.properties, invariants.map(({ property }) => property)],
   ['actions that a task allows', names.actions, studentActionKinds],
-])('%s', (_where, earlier, now) => {
+])('all earlier names still exist for %s', (_where, earlier, now) => {
   expect(earlier.filter((name) => !now.includes(name))).toEqual([]);
 });
 
-it('steps of lessons by number, in addresses and saved progress', () => {
+it('lesson steps keep their numbers, which URLs and saved progress use', () => {
   for (const [lesson, earlier] of Object.entries(lessonSteps)) {
     const now = courseLessons.find(({ id }) => id === lesson)?.steps.map(({ kind, run }) => `${kind}: ${run.name}`);
     expect(now?.slice(0, earlier.length), lesson).toEqual(earlier);
   }
 });
 
-it('bugs by number', () => {
+it('known bugs keep their numbers and names', () => {
   for (const [number, name] of Object.entries(names.bugs))
     expect([findKnownBug(number)?.name, findKnownBug(name)?.name]).toEqual([name, name]);
 });

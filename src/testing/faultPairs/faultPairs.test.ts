@@ -23,7 +23,7 @@ describe.each(sampleForTestTier(recordings, 4))('$name', ({ faults, forms }) => 
     ).toEqual(['n1', 'n2', 'n3']);
   });
 
-  it('says nothing wrong with less evidence', () => {
+  it('makes no false claim from partial logs', () => {
     expect([...forms].flatMap(([form, files]) => judgeFaultPair(files, faults).wrong.map((claim) => `${form}: ${claim}`))).toEqual([]);
   });
 
@@ -36,7 +36,7 @@ describe.each(sampleForTestTier(recordings, 4))('$name', ({ faults, forms }) => 
   });
 });
 
-it('finds the claims wrong if the faults were others', () => {
+it('judgeFaultPair reports false claims when given the wrong faults', () => {
   const { faults, forms } = assertDefined(recordings[0], 'a recording');
   const others = faults.map((fault): InjectedFault => ({ ...fault, kind: fault.kind === 'freeze' ? 'kill' : 'freeze' }));
   expect(judgeFaultPair(forms.get('whole') ?? [], others).wrong.length).toBeGreaterThanOrEqual(2);

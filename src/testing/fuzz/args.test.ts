@@ -5,7 +5,7 @@ import { parseArguments } from '../../cli/parser/options.ts';
 const parseArgs = (args: readonly string[]) => parseFuzzSettings(parseArguments(FUZZ_OPTIONS, args));
 
 describe('the options of fuzz', () => {
-  it('name seeds, a shard, a budget and bugs', () => {
+  it('set the seeds, shard, event budget, bugs and strategy', () => {
     expect(parseArgs([])).toMatchObject({ first: 1, last: 200, shard: 0, shards: 1, arm: null, zoo: null });
     expect(parseArgs(['--seed', '123'])).toMatchObject({ first: 123, last: 123 });
     expect(parseArgs(['--seeds', '5..9', '--shard', '2/4', '--events', '100'])).toMatchObject({
@@ -27,11 +27,11 @@ describe('the options of fuzz', () => {
     [['--arm', 'left'], '--arm takes broad, swarm, liveness, stories, hands, slow, '],
     [['--zoo', '0'], '--zoo takes a whole number from 1 on, not "0".'],
     [['--tempo', '5'], 'There is no option "--tempo"'],
-  ])('%j is refused with a sentence', (words, sentence) => {
+  ])('%j is rejected with an error message', (words, sentence) => {
     expect(() => parseArgs(words)).toThrow(sentence);
   });
 
-  it('shards take every seed once', () => {
+  it('assign each seed to exactly one shard', () => {
     const shares = [1, 2, 3].map((i) => parseArgs(['--shard', `${i}/3`]));
     for (let seed = 0; seed < 30; seed += 1) {
       expect(shares.filter(({ shard, shards }) => seed % shards === shard)).toHaveLength(1);

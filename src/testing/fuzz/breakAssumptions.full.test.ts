@@ -11,11 +11,11 @@ async function fuzz(args: string): Promise<{ status: number; output: string }> {
   return { status, output };
 }
 
-it('is off by default', async () => {
+it('fuzz doesn’t wipe, roll back or recover disks without --break-assumptions', async () => {
   expect((await fuzz('--arm operations --seeds 1..20 --counts')).output.match(REWRITES)).toBeNull();
 });
 
-it('reports harm as a broken assumption, also when it is reproduced and reduced', async () => {
+it('--break-assumptions attributes violations to the broken assumption, also after shrinking', async () => {
   const { status, output } = await fuzz('--break-assumptions --seeds 1..20 --counts');
   expect(status).toBe(0);
   expect(output.match(REWRITES)).toHaveLength(4);

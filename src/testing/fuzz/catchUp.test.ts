@@ -24,7 +24,7 @@ describe('a leader that compacts away what follows the snapshot it has just sent
     expect(fuzzOneSeed(seed).finding).toBeNull();
   });
 
-  onlyInFullTier(it)('is found within ten seeds of the load arm, in a run that can be shrunk', () => {
+  onlyInFullTier(it)('is found within ten seeds of the load strategy, in a run that can be shrunk', () => {
     const found = findFirstFailingSeed(1, 10, { rules, arm: 'load' }).found ?? expect.fail('not found');
     expect(found.finding.property).toBe(PROPERTY);
     const trial = runToCompletion(shrinkFailedRun({ ...createFuzzTarget({}), rules }, found));
@@ -33,7 +33,7 @@ describe('a leader that compacts away what follows the snapshot it has just sent
   });
 });
 
-it('with the right rules the runs end with a verdict, and many of them need the log to be kept', () => {
+it('with the paper’s rules, followers catch up under load, and some runs need log retention', () => {
   let needed = 0;
   for (let seed = 101; seed <= chooseByTestTier(105, 140); seed += 1) {
     let isKept = false;

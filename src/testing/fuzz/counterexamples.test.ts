@@ -53,7 +53,7 @@ const withText = (was: string, is: string): { code: { text: string } } => ({
   code: { text: applySourceReplacements(WHOLE_RAFT, [was, is]) },
 });
 
-describe('a bug of the zoo', () => {
+describe('fuzzing a known bug', () => {
   it.each(
     sampleForTestTier(
       [
@@ -63,7 +63,7 @@ describe('a bug of the zoo', () => {
       ],
       1,
     ),
-  )('%s is shown by hand, as %s in at most %i steps, which are clean without it', (bug, property, most) => {
+  )('%s gives a manual scenario that violates %s in at most %i steps, and passes without the bug', (bug, property, most) => {
     const find = found({ bugs: [bug] }, { polish: chooseByTestTier(3000, 15_000) });
     expect([find.property, find.run.network.mode, find.run.cluster.nodes.length]).toEqual([property, 'manual', 3]);
     expect(stepsOf(find)).toBeLessThanOrEqual(most);
@@ -72,7 +72,7 @@ describe('a bug of the zoo', () => {
     expect(violatedBy(JSON.stringify({ ...find.scenario, cluster: { ...find.scenario.cluster, bugs: [] } }))).toEqual([]);
   });
 
-  onlyInFullTier(it)('goes on from a broken promise to the two leaders that come of it, and finds the same again', () => {
+  onlyInFullTier(it)('polishing extends a counterexample until it shows two leaders, deterministically', () => {
     const target = { bugs: ['half-is-enough'] };
     expect(found(target).harm).not.toMatchObject({ violation: { detail: { kind: 'secondLeader' } } });
     const worse = found(target, { polish: 15_000 });
@@ -80,7 +80,7 @@ describe('a bug of the zoo', () => {
     expect(found(target, { polish: 15_000 })).toEqual(worse);
   });
 
-  onlyInFullTier(it)('that breaks no property is kept with the leader that never comes', () => {
+  onlyInFullTier(it)('a liveness counterexample replays as noLeader, and passes without the bug', () => {
     const { kept, harm } = found({ bugs: ['learners-refuse-votes'] });
     expect(replayCounterexample(kept).harm).toEqual(harm);
     expect(harm.kind).toBe('noLeader');
@@ -89,7 +89,7 @@ describe('a bug of the zoo', () => {
     ).toBeNull();
   });
 
-  it('isn’t found without the faults it needs, and a given cluster stays as it is', () => {
+  it('finds nothing without the faults that the bug needs, and keeps a user-supplied cluster', () => {
     const bugs = ['returns-with-empty-disk'];
     const runs = chooseByTestTier(8, 40);
     expect(runToCompletion(runFuzzer({ bugs, faults: ['partitions', 'messages'] }, 1, { runs }))).toMatchObject({
@@ -102,7 +102,7 @@ describe('a bug of the zoo', () => {
   });
 });
 
-describe('somebody’s code', () => {
+describe('fuzzing user code', () => {
   it('blames the changed line, and tracks it through edits until the bug is fixed', () => {
     const { code } = withText('isFree && isUpToDate', 'isFree');
     const find = found({ code });
@@ -130,11 +130,11 @@ describe('somebody’s code', () => {
       ],
       1,
     ),
-  )('is found %s, too', (kind, was, is) => {
+  )('finds a failure of kind %s and blames its line', (kind, was, is) => {
     expect(found(withText(was, is))).toMatchObject({ harm: { kind }, blame: { line: lineWith(WHOLE_RAFT, was) } });
   });
 
-  onlyInFullTier(it)('is blamed at its own node among ours, and as one rule', () => {
+  onlyInFullTier(it)('locates the mistake if the code runs on only one node or replaces only one rule', () => {
     const { code } = withText('isFree && isUpToDate', 'isFree');
     expect(found({ code: { ...code, nodes: ['S2'] } }).moments.find(({ part }) => part === 'mistake')?.event.node).toBe('S2');
     const rule = { rule: 'mayCommit', text: 'function mayCommit(entryTerm, currentTerm) {\n  return true;\n}' };
@@ -146,12 +146,12 @@ describe('somebody’s code', () => {
       Object.entries(correctRafts).filter((_, i) => i % 5 === 0),
       1,
     ),
-  )('is never condemned when it’s right: %s', (_name, text) => {
+  )('finds no counterexample for a correct Raft: %s', (_name, text) => {
     expect(runToCompletion(runFuzzer({ code: { text } }, 3, { events: chooseByTestTier(1000, 12_000) })).counterexample).toBeNull();
   });
 });
 
-describe('the command', () => {
+describe('the hunt command', () => {
   async function call(...args: string[]): Promise<{ code: number; out: string; said: string }> {
     let [out, said] = ['', ''];
     const code = await runWith(findCounterexampleCommand, args, {
@@ -166,8 +166,8 @@ describe('the command', () => {
     return path;
   }
 
-  it('fails for a wrong Raft, however its file was saved, with the line and a link', async () => {
-    // The command has no option for how long a find is polished, which takes most of its time.
+  it('exits with 1 for an incorrect Raft saved as UTF-16, and prints the line and a link', async () => {
+    // Polishing the counterexample takes most of the time, and the command has no option to limit it.
     const polish = chooseByTestTier({ polish: 0 }, {});
     const spy = vi
       .spyOn(hunts, 'runFuzzer')
@@ -184,7 +184,7 @@ describe('the command', () => {
     expect(readRunLink(out.trim()).run.setup.cluster.code?.text).toBe(text);
   });
 
-  it('passes when nothing is wrong, and shares seeds among shards', async () => {
+  it('exits with 0 for the built-in Raft, and runs only its shard’s seeds', async () => {
     const { code, out, said } = await call('--core', '--seeds', '1..4', '--shard', '2/2', '--runs', '5');
     expect([code, out, said.match(/^seed \d/gm)]).toEqual([0, '', ['seed 1', 'seed 3']]);
     expect(said).toMatch(/\nNo failure in 10 runs\.\n$/);
@@ -196,11 +196,11 @@ describe('the command', () => {
     [['--core', '--shard', '3/4'], 'no seed'],
     [['--runs', '5'], 'What should be tested?'],
     [['missing.js'], 'There is no file'],
-  ])('refuses %j with a sentence', async (args, part) => {
+  ])('rejects %j with an error message', async (args, part) => {
     expect(await call(...args)).toMatchObject({ code: 2, out: '', said: expect.stringContaining(part) as string });
   });
 
-  it('runs no code that came in a scenario unasked, and names the line of a text that can’t run', async () => {
+  it('needs --run-code for code in a scenario, and reports the line of a syntax error', async () => {
     const scenario = file('run.json', JSON.stringify({ version: 1, cluster: { nodes: ['S1', 'S2'], code: { text: WHOLE_RAFT } } }));
     expect(await call(scenario)).toMatchObject({ code: 2, said: expect.stringContaining('--run-code') as string });
     expect((await call(scenario, '--run-code', '--runs', '10')).code).toBe(0);

@@ -39,10 +39,10 @@ async function huntedIn(document: object, ...args: string[]): ReturnType<typeof 
 }
 
 const NO_VERDICT = { status: 3, said: expect.stringMatching(/^No verdict/) as string };
-/** Random runs hardly ever come to a history that is too hard. */
+/** Mocked, because random runs rarely produce a history that is too hard to check. */
 const giveUpLinearizability = () => vi.spyOn(ClientHistoryChecker.prototype, 'verdict', 'get').mockReturnValue('unknown');
 
-it('hunt has no verdict when its runs are given up as too long', async () => {
+it('hunt has no verdict when its runs are abandoned as too long', async () => {
   const cluster = { nodes: ['S1', 'S2', 'S3'], options: { heartbeatMs: 1, electionTimeoutMs: [100_000, 200_000] } };
   expect(await huntedIn({ cluster }, '--runs', '4', '--faults', 'none')).toEqual(NO_VERDICT);
 });
@@ -52,7 +52,7 @@ it('hunt has no verdict when linearizability is undecided', async () => {
   expect(await hunted('--core', '--runs', '2')).toEqual(NO_VERDICT);
 });
 
-it('hunt has no verdict when a run failed and its scenario does not', async () => {
+it('hunt has no verdict when a failure can’t be reproduced as a scenario', async () => {
   vi.spyOn(replayFind, 'toCounterexampleSteps').mockImplementation(function* () {
     yield null;
     return null;
@@ -60,7 +60,7 @@ it('hunt has no verdict when a run failed and its scenario does not', async () =
   expect(await huntedIn({ cluster: { nodes: ['S1', 'S2'], bugs: ['half-is-enough'] } }, '--runs', '3')).toEqual(NO_VERDICT);
 });
 
-it('a counterexample isn’t fixed if its steps don’t end or can’t be checked', () => {
+it('rechecking a counterexample gives "unknown" if its steps don’t end or can’t be checked', () => {
   allowUserCode(createUserCodeProgram);
   const steps = [{ campaign: 'S1' }, { settle: true } as const];
   const scenario = { version: 1, network: { mode: 'manual' }, cluster: { nodes: ['S1', 'S2'] }, steps } as const;
@@ -84,7 +84,7 @@ it('a regression test doesn’t pass when linearizability is undecided', () => {
   expect(statuses()).toEqual(['skipped']);
 });
 
-it.each([[['--runs', '0']], [['--events', '0']], [['--seed', '1', '--shard', '1/2']]])('hunt refuses to make no run: %j', async (args) => {
+it.each([[['--runs', '0']], [['--events', '0']], [['--seed', '1', '--shard', '1/2']]])('hunt rejects zero runs: %j', async (args) => {
   expect((await hunted('--core', ...args)).status).toBe(2);
 });
 
@@ -93,7 +93,7 @@ it.each([
   [['--acts', '1..2', '--shard', '4/4'], 'no seed'],
   [['--acts', '1..2', '--bug', 'half-is-enough'], '--bug'],
   [['--zoo', '1', '--schedules', '2'], '--schedules'],
-])('fuzz refuses to make no run, or not the check that is asked for: %j', (words, part) => {
+])('fuzz rejects options that conflict or select no run: %j', (words, part) => {
   expect(() => parseFuzzSettings(parseArguments(FUZZ_OPTIONS, words))).toThrow(part);
 });
 
@@ -109,7 +109,7 @@ it('fuzz has no verdict when linearizability is undecided', () => {
   expect([tally.exitCode, tally.summary(1)]).toEqual([3, expect.stringContaining('1 with linearizability undecided')]);
 });
 
-it('fuzz --schedules fails when the run breaks a property with no bug asked for', () => {
+it('fuzz --schedules reports a violation only if no bug was requested', () => {
   const bugs = ['half-is-enough'];
   const seed = [1, 2, 3, 4, 5, 6, 7, 8].find((each) => fuzzOneSeed(each, { bugs, arm: 'broad' }).finding?.harm.kind === 'violated') ?? 0;
   const brokenCore: FuzzRunOptions = {

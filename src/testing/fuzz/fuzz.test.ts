@@ -24,7 +24,7 @@ const TESTS: Record<FuzzStrategy, number> = {
   hashicorp: 1,
 };
 
-describe('random runs hold every invariant, elect a leader where that is possible, and become equal', () => {
+describe('random runs satisfy every invariant, elect a leader when possible, and converge', () => {
   const batches = FUZZ_STRATEGIES.flatMap((arm) =>
     Array.from({ length: chooseByTestTier(1, TESTS[arm]) }, (_, i) => [arm, 1 + i * SEEDS_PER_TEST] as const),
   );
@@ -43,12 +43,12 @@ describe('the random runs', () => {
         expect(fuzzOneSeed(seed, { arm, events: 300 })).toEqual(fuzzOneSeed(seed, { arm, events: 300 }));
   });
 
-  it('are the same with the same bug, those that go on from where it mattered too', () => {
+  it('are the same for the same seed with a known bug enabled', () => {
     const bugs = ['drops-stale-pre-votes'];
     for (let seed = 1; seed <= chooseByTestTier(4, 20); seed += 1) expect(fuzzOneSeed(seed, { bugs })).toEqual(fuzzOneSeed(seed, { bugs }));
   });
 
-  it('share the arms out by seed, each in every shard', () => {
+  it('use every default strategy in every shard', () => {
     for (const shard of [0, 1, 2, 3]) {
       const seeds = Array.from({ length: 120 }, (_, i) => 4 * i + shard);
       expect(new Set(seeds.map(fuzzStrategyForSeed))).toEqual(
@@ -57,17 +57,17 @@ describe('the random runs', () => {
     }
   });
 
-  it('end, and say so, when they go on for longer than any run should', () => {
+  it('stop with a finding when they exceed maxEvents', () => {
     for (const arm of FUZZ_STRATEGIES) {
       const { finding, events } = fuzzOneSeed(3, { arm, maxEvents: 100 });
       expect([arm, finding?.property]).toEqual([arm, 'A run ends']);
-      // Commands are events too, and may come after the last that was allowed.
+      // Commands count as events, and may still be applied after the limit.
       expect(events).toBeLessThan(150);
     }
     expect(DEFAULT_MAX_RUN_EVENTS).toBeGreaterThan(100_000);
   });
 
-  onlyInFullTier(it)('come to what is rare: every command, every role, conflicts, joint troubles of all kinds', () => {
+  onlyInFullTier(it)('cover the listed commands, roles, cluster sizes and rare protocol events', () => {
     const commands = new Set<CommandType>();
     const seen = new Set<string>();
     for (let seed = 1; seed <= 200; seed += 1) {
@@ -124,7 +124,7 @@ describe('the random runs', () => {
   });
 });
 
-/** Every kind of note of the run, made again. */
+/** Replays the run, and returns the kinds of note in its events. */
 function notesOf(done: Simulation): Set<string> {
   const kinds = new Set<string>();
   replayRun(done.toRun(), done.eventCount, (event) => {

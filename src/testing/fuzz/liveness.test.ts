@@ -6,7 +6,7 @@ import type { RaftNode } from '../../raft/state.ts';
 import type { Configuration } from '../../raft/types.ts';
 import type { ReadonlyNodeView } from '../../trace/event.ts';
 
-/** S1 has the newest log; everybody goes by `config` unless told otherwise. */
+/** S1 has the newest log. Each node uses `config` unless `others` overrides it. */
 function nodesOf(config: Configuration, others: Record<string, Configuration> = {}): RaftNode[] {
   return ['S1', 'S2', 'S3', 'S4', 'S5'].map((id) => {
     const node = createTestNode({ id, log: id === 'S1' ? [1, 2] : [1] });
@@ -15,7 +15,7 @@ function nodesOf(config: Configuration, others: Record<string, Configuration> = 
   });
 }
 
-/** The cores of 60 seeds, each as one word. */
+/** The majorities chosen for 60 seeds, each joined into one string. */
 function cores(nodes: readonly RaftNode[]): Set<string | null> {
   const observed = nodes.map((node) => ({ id: node.id, node }) as unknown as ReadonlyNodeView);
   return new Set(Array.from({ length: 60 }, (_, seed) => chooseElectableMajority(createPrng(seed), observed)?.sort().join(' ') ?? null));
@@ -23,7 +23,7 @@ function cores(nodes: readonly RaftNode[]): Set<string | null> {
 
 const voters = (...ids: string[]): Configuration => ({ voters: ids, votersOutgoing: [], learners: [] });
 
-describe('the core that has to elect a leader', () => {
+describe('the result of chooseElectableMajority', () => {
   it('is any majority that holds the newest log', () => {
     expect(cores(nodesOf(voters('S1', 'S2', 'S3')))).toEqual(new Set(['S1 S2', 'S1 S3']));
   });
@@ -36,12 +36,12 @@ describe('the core that has to elect a leader', () => {
     }
   });
 
-  it('has a quorum by every configuration among its members: whom one of them waits for has to be there', () => {
+  it('includes a quorum of each chosen node’s own configuration', () => {
     const nodes = nodesOf(voters('S1', 'S2', 'S3'), { S2: voters('S2', 'S4', 'S5') });
     expect(cores(nodes)).toEqual(new Set(['S1 S3', 'S1 S2 S4', 'S1 S2 S5']));
   });
 
-  it('is none when whoever holds the newest log has no vote', () => {
+  it('is null if the node with the newest log isn’t a voter', () => {
     expect(cores(nodesOf(voters('S2', 'S3')))).toEqual(new Set([null]));
   });
 });

@@ -10,14 +10,14 @@ import type { Rules } from '../../raft/rules.ts';
 import { rulesWithBrokenVariant } from '../brokenVariants.ts';
 import { onlyInFullTier, sampleForTestTier, chooseByTestTier } from '../sweep.ts';
 
-/** The first run from seed 1 on in which something is wrong. @throws if there is none */
+/** Returns the first failing run, starting at seed 1. @throws if there is none */
 function firstFinding(options: FuzzRunOptions, most = 300): FuzzFailure {
   const { found } = findFirstFailingSeed(1, most, options);
   if (found === null) throw new Error(`${most} runs and nothing found`);
   return found;
 }
 
-describe('every bug of the zoo is found from seed 1 on, and the seed that finds it is clean without it', () => {
+describe('the fuzzer finds each known bug, and the failing seed passes without the bug', () => {
   it.each(
     sampleForTestTier(bugZoo, ({ name }) => ['forgets-its-vote', 'half-is-enough'].includes(name)).map(
       ({ name, breaks }) => [name, breaks] as const,
@@ -30,7 +30,7 @@ describe('every bug of the zoo is found from seed 1 on, and the seed that finds 
   });
 });
 
-onlyInFullTier(describe)('so is what was once seen by tests of the core alone', () => {
+onlyInFullTier(describe)('the fuzzer finds broken rules that only the core’s unit tests used to catch', () => {
   const cases: readonly [rule: keyof Rules, does: string, property: string][] = [
     ['countsAck', 'counts acknowledgements of earlier terms', 'Match Index'],
     ['confirmsLeadership', 'reads without a round', 'Linearizability'],
@@ -44,8 +44,8 @@ onlyInFullTier(describe)('so is what was once seen by tests of the core alone', 
   });
 });
 
-describe('a majority without a leader', () => {
-  it('is nobody’s fault where the paper’s rules have none either, or the mistake has no part in it', () => {
+describe('the liveness strategy', () => {
+  it('reports no liveness failure for a bug that affects only lease reads', () => {
     for (let seed = 1; seed <= chooseByTestTier(10, 200); seed += 1) {
       const { finding } = fuzzOneSeed(seed, { bugs: ['lease-without-drift'], arm: 'liveness' });
       expect([null, 'Linearizability'], `seed ${seed}`).toContain(finding?.property ?? null);
@@ -53,7 +53,7 @@ describe('a majority without a leader', () => {
   });
 });
 
-describe('long runs of everything at once find', () => {
+describe('the broad strategy finds', () => {
   const cases: readonly [rule: keyof Rules, does: string, property: string][] = [
     ['mayVoteFor', 'votes for everybody who asks', 'One Vote'],
     ['logIsUpToDate', 'votes without comparing logs', 'Leader Completeness'],

@@ -3,7 +3,7 @@ import { paperRules } from '../../raft/rules.ts';
 import { emptyClusterSetup } from '../../trace/run.ts';
 import { ManualDeliveryCluster } from '../manualDeliveryCluster.ts';
 
-/** S1 and S2 each believe themselves to lead, and each is asked to make x from nothing. */
+/** S1 and S2 both campaign, and each is asked to compare-and-set x from null. */
 function twoLeaders(quorumSize: (voters: number) => number): ManualDeliveryCluster {
   const world = new ManualDeliveryCluster(emptyClusterSetup(2, { noOpOnElection: false }), { quorumSize });
   const ask = (to: string): void => {
@@ -16,8 +16,8 @@ function twoLeaders(quorumSize: (voters: number) => number): ManualDeliveryClust
   return world;
 }
 
-describe('invariant 15 on the real nodes', () => {
-  it('is violated when each node is a quorum by itself, and names who said what', () => {
+describe('Linearizability (invariant 15) on simulated nodes', () => {
+  it('is violated when each node is a quorum by itself, and names the operation and its result', () => {
     const { checker } = twoLeaders(() => 1);
     expect(checker.linearizable).toBe('not');
     const violation = checker.violations.find(({ property }) => property === 'Linearizability');
@@ -32,7 +32,7 @@ describe('invariant 15 on the real nodes', () => {
     });
   });
 
-  it('holds by the paper', () => {
+  it('holds with the paper’s quorum size', () => {
     const { checker } = twoLeaders((voters) => paperRules.quorumSize(voters));
     expect(checker.linearizable).toBe('linearizable');
     expect(checker.violations).toEqual([]);

@@ -11,7 +11,7 @@ function feed(check: LinearizabilityChecker<RegisterCall>, event: HistoryEvent):
 }
 
 describe('60 recorded histories of an etcd register', () => {
-  it('are all there', () => {
+  it('all load, and more than five are linearizable', () => {
     expect(histories).toHaveLength(60);
     expect(histories.filter(({ linearizable }) => linearizable).length).toBeGreaterThan(5);
   });

@@ -13,7 +13,7 @@ function fed(events: readonly DictHistoryEvent[]): LinearizabilityChecker<KeyVal
 
 const inWords = (right: boolean): string => (right ? 'linearizable' : 'not');
 
-describe('against a checker that tries every order', () => {
+describe('the linearizability checker, compared with brute force', () => {
   it.each([true, false])('gives the same verdict after every event of a short history (wrong answers: %s)', (lies) => {
     fc.assert(
       fc.property(generateRandomHistory(7, lies), (events) => {
@@ -29,7 +29,7 @@ describe('against a checker that tries every order', () => {
     );
   });
 
-  it.each([true, false])('gives the same verdict on a history long enough to be forgotten (wrong answers: %s)', (lies) => {
+  it.each([true, false])('gives the same verdict on a history long enough to be pruned (wrong answers: %s)', (lies) => {
     fc.assert(
       fc.property(generateRandomHistory(40, lies), (events) => {
         expect(fed(events).verdict()).toBe(inWords(isLinearizableByBruteForce(events)));
@@ -39,8 +39,8 @@ describe('against a checker that tries every order', () => {
   });
 });
 
-describe('a clone', () => {
-  it('goes on by itself, and so does what it was made of', () => {
+describe('a cloned linearizability checker', () => {
+  it('is unaffected by later events fed to the original', () => {
     fc.assert(
       fc.property(
         generateRandomHistory(60, false),
@@ -50,7 +50,7 @@ describe('a clone', () => {
           const at = Math.floor(share * events.length);
           const first = fed(events.slice(0, at));
           const second = first.clone();
-          // Other operations with the same numbers: nothing of them may be seen on the other side.
+          // The original gets different operations with the same ids, which must not leak into the clone.
           for (const event of others) feedHistoryEvent(first, event);
           for (const event of events.slice(at)) feedHistoryEvent(second, event);
           const third = second.clone();

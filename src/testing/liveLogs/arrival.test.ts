@@ -1,4 +1,4 @@
-/** Feeds the logs of correct clusters to `LiveLogs` in random pieces and orders. No step may show a violation, and the end is that of files. */
+/** Feeds correct clusters' logs to `LiveLogs` in random chunks. No step may show a violation, and the result must match a file import. */
 import { createHash } from 'node:crypto';
 import fc from 'fast-check';
 import { afterAll, describe, expect, it } from 'vitest';

@@ -65,7 +65,7 @@ describe('a pipe', () => {
     ['an archive', gzipSync(TWO_LEADERS), 100_000, false],
     ['a table', encode('name,answer\n'), 100_000, false],
     ['a log that grew for minutes', encode(TWO_LEADERS), 100_000, undefined],
-  ])('with %s is kept whole unless it seems endless', async (_, bytes, stepMs, isFullyFollowed) => {
+  ])('with %s is buffered as one document unless it looks like a live log', async (_, bytes, stepMs, isFullyFollowed) => {
     let time = 0;
     const documents: PipedDocument[] = [];
     await readPipedInput(
@@ -125,7 +125,7 @@ it.each([
   expect(errors.join()).toContain(message);
 });
 
-it('the server gives followed logs only to requests that name this machine', async () => {
+it('the server serves followed logs only if the Host header is local', async () => {
   const site = await serveSite(folder, { port: 0, host: '127.0.0.1' }, new LiveEndpoint(newLiveLogs()));
   onTestFinished(() => site.close());
   const statusFor = (host: string): Promise<unknown> =>

@@ -19,8 +19,8 @@ import {
 
 const routineLine = (ms: number): string => etcdLine(ms, `served request ${ms}`, 'v3rpc/interceptor.go:1');
 
-describe('lines', () => {
-  it('are joined across the headings of tail, byte by byte', () => {
+describe('live log lines', () => {
+  it('are reassembled across tail’s file headers when fed byte by byte', () => {
     const logs = newLiveLogs();
     const input = logs.open('stdin');
     for (const byte of encode('==> a <==\none\ntw\n==> b <==\n= é\n\n==> a <==\no\nthr')) input.write(Uint8Array.of(byte));
@@ -29,7 +29,7 @@ describe('lines', () => {
     expect(retainedTexts(logs)[0]).toEqual(['a', 'one\ntwo\nthr']);
   });
 
-  it('are skipped and counted if they are endless or cut off', () => {
+  it('are skipped and counted if they are too long or truncated', () => {
     const logs = newLiveLogs();
     const input = logs.open('a');
     input.write(encode(`${'x'.repeat(MAX_LIVE_LINE_BYTES)}\none\ntw`));
@@ -39,7 +39,7 @@ describe('lines', () => {
     expect(logs.status).toMatchObject({ receivedLines: 4, unreadLines: 2 });
   });
 
-  it('that are cut off may have sent a message', () => {
+  it('cause no noSend violation if a truncated line could be the missing send', () => {
     const logs = newLiveLogs();
     const input = logs.open('a');
     const send = (t: number): string => `@raft {"t":${t},"n":"a","send":{"id":${t},"to":"b","type":"AppendEntries","term":1}}\n`;
@@ -118,8 +118,8 @@ describe('@raft lines of one node', () => {
   });
 });
 
-describe('memory', () => {
-  it('stays flat for a quiet day, and the outage before it keeps its explanation', () => {
+describe('the live log buffer', () => {
+  it('stays bounded over a quiet day, and keeps the explanation of an earlier outage', () => {
     const files = sampleTexts('etcd-faults/frozen');
     const logs = newLiveLogs({ lines: 4000, bytes: 1e6 });
     const inputs = files.map(([name]) => logs.open(name));
@@ -148,7 +148,7 @@ describe('memory', () => {
     expect(followed).toEqual(atOnce);
   });
 
-  it('keeps the numbers that lines have in their files', () => {
+  it('preserves the original line numbers', () => {
     const logs = newLiveLogs({ lines: 200, bytes: 1e6 });
     const input = logs.open('n1.log');
     input.write(encode(etcdLine(START_MS, 'a1 became follower at term 1')));
@@ -180,7 +180,7 @@ describe('memory', () => {
   });
 });
 
-it('a change is reported once it has stood for a moment, and again only if its explanation changes', () => {
+it('a leader change is reported once stable for 500 ms, and again only if its explanation changes', () => {
   const logs = newLiveLogs();
   const tracker = new LiveFindingTracker();
   const kindsAt = (now: number): string[] => tracker.confirmed(logs.check(), now).map(({ kind }) => kind);

@@ -7,7 +7,7 @@ import { encode, linesOf, listSamples, sampleTexts } from './live.testkit.ts';
 
 const recordings = listSamples('systems').filter((name) => !name.includes('.'));
 
-it.each(recordings)('no routine line stands for a line of evidence in %s', (folder) => {
+it.each(recordings)('summarising routine lines keeps every evidence line of %s', (folder) => {
   const texts = sampleTexts(`systems/${folder}`).filter(([name]) => name.endsWith('.log'));
   const trace = importNamedTexts(texts);
   const system = systemDefinitions.find(({ id }) => id === trace.files[0]?.format);
@@ -21,7 +21,7 @@ it.each(recordings)('no routine line stands for a line of evidence in %s', (fold
   for (const line of evidence) {
     const file = new GrowingFile('n1.log');
     file.detected = { format: system?.id };
-    // The first line of a wording is always kept, so only the second depends on its meaning.
+    // The first line of each pattern is always kept, so only the repeat shows that it counts as evidence.
     file.write(encode(line + routine + line + routine));
     const [classified = []] = classifyLines([file], importNamedTexts([]), decode);
     const kept = summariseQuietStretches(classified, [], 0, Infinity).map(({ number }) => number);

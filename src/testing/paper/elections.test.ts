@@ -71,7 +71,7 @@ test.each(sizes.flatMap((size) => Array.from({ length: size }, (_, others) => [s
       .slice(1)
       .forEach((from, i) => deliver(node, requestVoteReply({ from, voteGranted: i < others })));
     expect(node.role).toBe(2 * (others + 1) > size ? 'leader' : 'candidate');
-    // In one round: nobody had to be asked a second time.
+    // No second election was needed.
     expect(node.currentTerm).toBe(1);
   },
 );
@@ -85,7 +85,7 @@ test.each([
   '§5.4.1 a vote request says what the candidate’s log ends with: terms %j, last index %i, last term %i',
   (terms, lastLogIndex, lastLogTerm) => {
     const node = createTestNode();
-    // The entries come from a leader, and nobody has heard that they are committed.
+    // The entries come from a leader, and aren't known to be committed.
     deliver(node, appendEntries({ term: 2, terms }));
     persistAll(node);
     const { sendAfterPersist } = feedInput(node, { kind: 'timer' }, 1000);
@@ -93,7 +93,7 @@ test.each([
   },
 );
 
-test('§5.2 the winner stops others: after its heartbeat nobody of its term campaigns or votes', () => {
+test('§5.2 a candidate becomes a follower on a heartbeat from the winner of its term', () => {
   const leader = createTestNode({ voters: servers(5) });
   const beats = electLeader(leader);
   for (const beat of beats) {
@@ -115,7 +115,7 @@ test('§5.2 a candidate starts each election with a timeout of its own, from the
   expect(drawn.size).toBeGreaterThan(190);
 });
 
-/** The timeouts that five servers have drawn, the least first. */
+/** The election timeouts of five servers, in ascending order. */
 function timeouts(seed: number, asCandidates: boolean): number[] {
   const { simulation, host } = startSameThreadRun({
     seed,

@@ -18,7 +18,7 @@ import { scenarioTrace } from '../traceCheck/traces.testkit.ts';
 
 const SEEDS = Array.from({ length: 24 }, (_, i) => i + 1);
 
-/** A run in which hardly anybody looks at clocks, so that most schedules have no times. */
+/** A run that rarely depends on clocks, so that most of its schedules are untimed. */
 function untimedRun(seed: number, events = 250) {
   const { run, advance } = startBasicRaftFuzzing(seed);
   advance(events);
@@ -32,11 +32,11 @@ const stepsOf = (seed: number): readonly StepDocument[] => {
 };
 
 describe('a schedule', () => {
-  it.each(sampleForTestTier(SEEDS, 2))('ends as its run does, and a cone comes to its event (seed %i, clocks looked at)', (seed) => {
+  it.each(sampleForTestTier(SEEDS, 2))('reproduces its run, in full and cut to one event’s causes (seed %i, all features)', (seed) => {
     expect(fuzzExportAndReplay(seed, { events: 400 }, 2).finding).toBeNull();
   });
 
-  it.each(sampleForTestTier(SEEDS, 2))('ends as its run does, and a cone comes to its event (seed %i, clocks hardly looked at)', (seed) => {
+  it.each(sampleForTestTier(SEEDS, 2))('reproduces its run, in full and cut to one event’s causes (seed %i, basic Raft)', (seed) => {
     const { run, events } = untimedRun(seed);
     expect(compareReplayWithOriginal(run, events).differences).toEqual([]);
     expect(compareCausalConeReplay(run, events - (seed % 7)).differences).toEqual([]);
@@ -61,7 +61,7 @@ describe('a schedule', () => {
       ],
       'timer',
     ],
-    // Heartbeat and quorum come due together, and are one event.
+    // The heartbeat and CheckQuorum timers expire together, in one event.
     [
       'a clock that jumps',
       { nodes: ['S1', 'S2', 'S3'], options: { checkQuorum: true } },
@@ -78,20 +78,20 @@ describe('a schedule', () => {
     expect(schedule.document.steps?.some((step) => action in step)).toBe(true);
   });
 
-  it('takes a request out of the middle of an inbox, past notices of writes (seed 2156)', () => {
+  it('takes a request from the middle of an inbox, skipping write completions (seed 2156)', () => {
     const { simulation } = runMixedFaults(2156, { events: 500 });
     const { differences, schedule } = compareReplayWithOriginal(simulation.toRun(), simulation.eventCount);
     expect(differences).toEqual([]);
     expect(schedule.document.steps).toContainEqual({ take: 'S1', nth: 5 });
   });
 
-  it('has times where a snapshot waits for a follower that was silent for too long (seed 624, by hand)', () => {
+  it('is timed if a snapshot waits for an unresponsive follower (seed 624, forced timing)', () => {
     const { simulation } = runForcedTimingFaults(624, { events: 700 });
     const { differences, schedule } = compareCausalConeReplay(simulation.toRun(), 166);
     expect([differences, schedule.timed]).toEqual([[], true]);
   });
 
-  it('has the event that a cone is asked for, though nothing comes of it', () => {
+  it('cut to one event’s causes includes that event, even if it has no effect', () => {
     const text = '{"version":1,"cluster":{"nodes":["S1","S2","S3"]},"steps":[{"campaign":"S1"},{"run":100},{"campaign":"S1"}]}';
     const scenario = decodeScenario(text);
     const world = createSameThreadSimulation(scenario.setup);
@@ -100,7 +100,7 @@ describe('a schedule', () => {
     expect([differences, schedule.document.steps?.at(-1)]).toEqual([[], { campaign: 'S1' }]);
   });
 
-  it('has no step for timers that somebody looked at and that weren’t due, unless one is asked for', () => {
+  it('omits a timer step that fired nothing, unless it is the target event', () => {
     const scenario = decodeScenario('{"version":1,"cluster":{"nodes":["S1","S2","S3"]},"steps":[{"timer":"S2"}]}');
     const world = createSameThreadSimulation(scenario.setup);
     const { run } = runScenario(scenario, world, englishScenarioReasonFormatter);
@@ -110,7 +110,7 @@ describe('a schedule', () => {
     expect([asked.differences, asked.schedule.document.steps]).toEqual([[], [{ timer: 'S2', which: 'clock' }]]);
   });
 
-  it('can be written anew, and of a part of a run', () => {
+  it('can be built from another schedule’s run, and from a prefix of a run', () => {
     const { run, events } = untimedRun(3);
     const { simulation } = compareReplayWithOriginal(run, events);
     expect(compareReplayWithOriginal(simulation.toRun(), simulation.eventCount).differences).toEqual([]);
@@ -130,13 +130,13 @@ describe('a schedule', () => {
     }
   });
 
-  it.each(chooseByTestTier([1], [1, 2, 6, 14]))('has a trace that holds when it is checked from outside (seed %i)', (seed) => {
+  it.each(chooseByTestTier([1], [1, 2, 6, 14]))('produces a trace that passes the independent trace checker (seed %i)', (seed) => {
     const { simulation } = runMixedFaults(seed, { events: 400 });
     const { document } = compareReplayWithOriginal(simulation.toRun(), simulation.eventCount).schedule;
     expect(checkTrace(scenarioTrace(formatScenarioJson(document)))).toEqual([]);
   });
 
-  onlyInFullTier(it)('is explicit: no chance is left, and no step waits for time', () => {
+  onlyInFullTier(it)('has only explicit steps if untimed: none is random or waits for time', () => {
     const untimed = SEEDS.map(stepsOf).filter((steps) => steps.length > 0);
     expect(untimed.length).toBeGreaterThan(SEEDS.length / 2);
     const actions = new Set(untimed.flat().flatMap((step) => Object.keys(step)));

@@ -35,22 +35,22 @@ const zoo = sampleForTestTier(
   4,
 );
 
-it.each(zoo)('the schedule of %s is the same run', (_name, _bug, text) => {
+it.each(zoo)('the schedule of %s reproduces its run', (_name, _bug, text) => {
   const { run, events } = played(text);
   expect(compareReplayWithOriginal(run, events).differences).toEqual([]);
 });
 
-// How long nobody leads is a matter of time, and a schedule says by itself who campaigns when.
+// Liveness bugs are excluded: they depend on timing, and a schedule dictates which node campaigns when.
 describe.each(zoo.filter(([, { breaks }]) => breaks !== 'Liveness'))('the schedule of %s', (name, bug, text) => {
   const { run, state, events } = played(text);
 
-  it(`breaks ${bug.breaks}, and nothing by the paper’s rules`, () => {
+  it(`violates ${bug.breaks} with the bug, and nothing without it`, () => {
     const { document } = compareReplayWithOriginal(run, events).schedule;
     expect(violated(document, [name])).toEqual(state.violations.map(({ property }) => property));
     expect(violated(document, [])).toEqual([]);
   });
 
-  it('shows it with only what led to it', () => {
+  it('still reproduces the violation when cut to its causes', () => {
     const found = state.violations.find(({ property }) => property === bug.breaks);
     const { document } = buildCausalSchedule({ run, title: null, endEvents: events }, found?.event ?? 0, makeWorld);
     expect(violated(document, [name])).toContain(bug.breaks);

@@ -16,7 +16,7 @@ interface Question {
   readonly cluster: object;
   readonly before: readonly object[];
   readonly then: readonly object[];
-  /** By letter: what is so if that answer is right. */
+  /** For each option's letter, the state to expect if that option is correct. */
   readonly claims: Readonly<Record<string, Json>>;
 }
 
@@ -44,19 +44,19 @@ function row([id, { up, role, term, logTerms, commitIndex }]: [string, ScenarioN
   return `| ${id} | ${up ? role : 'down'} | ${term} | ${logTerms.join(' ') || '–'} | ${up ? commitIndex : '–'} |`;
 }
 
-it('has a run for each question, and an answer', () => {
+it('every quiz question has a run and an answer', () => {
   expect([quiz.length, answers.length]).toEqual([questions.length, questions.length]);
 });
 
 describe.each(questions.map((question, i) => [i + 1, question] as const))('question %d', (number, question) => {
   const text = quiz[number - 1] ?? '';
 
-  it('shows how things stand', () => {
+  it('has a table that matches the simulated state', () => {
     const { nodes } = stateAfter(question, question.before);
     expect(text.split('\n').filter((line) => /^\| S\d /.test(line))).toEqual(Object.entries(nodes).map(row));
   });
 
-  it('has one right answer, which is the one that is given', () => {
+  it('has exactly one correct option, which matches the answer key', () => {
     const state = stateAfter(question, [...question.before, ...question.then]);
     const right = Object.entries(question.claims).flatMap(([letter, claim]) =>
       [...findDifferences(claim, state)].length === 0 ? [letter] : [],
@@ -67,7 +67,7 @@ describe.each(questions.map((question, i) => [i + 1, question] as const))('quest
 });
 
 it.each(lecturePlans.map((talk) => [talk.minutes, talk] as const))(
-  'tells the lecture of %d minutes as the page gives it',
+  'lectures.md matches the page’s plan for the %d-minute lecture',
   (minutes, { introMinutes, parts }) => {
     const [, plan = ''] = teaching.split(`## ${minutes} minutes`);
     let from = introMinutes;
@@ -87,6 +87,6 @@ it.each(lecturePlans.map((talk) => [talk.minutes, talk] as const))(
   },
 );
 
-it('lists every lesson by its address', () => {
+it('lectures.md lists every lesson with its link', () => {
   expect(courseLessons.filter(({ id, name }) => !teaching.includes(`| ${name} | \`#lesson=${id}\` |`)).map(({ name }) => name)).toEqual([]);
 });

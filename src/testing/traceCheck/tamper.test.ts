@@ -285,12 +285,12 @@ const changes: readonly [check: string, what: string, change: (lines: Draft[]) =
   ],
 ];
 
-// The quick tier has the first change of each check.
-describe('a trace that somebody changed', () => {
-  it('held before', () => expect(checkTrace(trace)).toEqual([]));
+// The quick tier runs only the first corruption for each check.
+describe('trace corruption', () => {
+  it('the uncorrupted trace passes', () => expect(checkTrace(trace)).toEqual([]));
 
   it.each(sampleForTestTier(changes, (change) => change === changes.find(([check]) => check === change[0])))(
-    '%s: %s',
+    'is detected by %s: %s',
     (check, _what, change) => {
       const lines = trace
         .trimEnd()
@@ -302,7 +302,7 @@ describe('a trace that somebody changed', () => {
     },
   );
 
-  it('is seen by every check that there is', () => {
+  it('every trace check has a corruption case', () => {
     expect([...new Set(changes.map(([check]) => check))].sort()).toEqual([...traceCheckNames].sort());
   });
 });

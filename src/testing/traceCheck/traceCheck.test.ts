@@ -21,7 +21,7 @@ describe('the traces of the library', () => {
     'lost-quorum-split': ['logsMatch', 'committedIsForEver', 'latestConfigInForce'],
   };
   const safe = libraryScenarios.filter(({ id }) => !(id in failingChecks));
-  it.each(sampleForTestTier(safe, 4))('$id holds', ({ text: document }) => {
+  it.each(sampleForTestTier(safe, 4))('$id passes the trace checks', ({ text: document }) => {
     const text = scenarioTrace(document);
     expect(text.split('\n').length).toBeGreaterThan(10);
     expect(checkTrace(text)).toEqual([]);
@@ -32,7 +32,7 @@ describe('the traces of the library', () => {
       libraryScenarios.filter(({ id }) => id in failingChecks),
       1,
     ),
-  )('$id fails, from the same event on as in the run', ({ id, text: document }) => {
+  )('$id fails the expected checks, first at the same event as in the simulator', ({ id, text: document }) => {
     const text = scenarioTrace(document);
     const problems = checkTrace(text);
     expect(new Set(problems.map(({ check }) => check))).toEqual(new Set(failingChecks[id]));
@@ -40,7 +40,7 @@ describe('the traces of the library', () => {
   });
 
   it.each([{ wipe: 'S3' }, { loseWrites: { node: 'S3', last: 1 } }, { restoreDisk: { node: 'S3', from: 'a' } }])(
-    '%o holds, but only with its command',
+    '%o passes, but fails if the trace names a different command',
     (step) => {
       const steps = [{ keepDisk: { node: 'S2', as: 'a' } }, { campaign: 'S1' }, { settle: true }, { crash: 'S3' }, step, { restart: 'S3' }];
       const text = scenarioTrace(
@@ -53,12 +53,12 @@ describe('the traces of the library', () => {
 });
 
 describe('the traces of random runs', () => {
-  it.each(Array.from({ length: chooseByTestTier(1, 10) }, (_, i) => i + 1))('seed %i holds', (seed) => {
+  it.each(Array.from({ length: chooseByTestTier(1, 10) }, (_, i) => i + 1))('seed %i passes the trace checks', (seed) => {
     const text = randomTrace({ seed, events: 400 });
     expect(checkTrace(text)).toEqual([]);
   });
 
-  onlyInFullTier(it)('have everything that is there to check', () => {
+  onlyInFullTier(it)('cover the event kinds, message types, roles and fault commands', () => {
     const lines = Array.from({ length: 24 }, (_, i) => randomTrace({ seed: i + 1, events: 500 }).split('\n')).flat();
     const events = lines.map((line) => JSON.parse(line) as TraceFileLine);
     const kinds = new Set(events.map(({ kind }) => kind));
@@ -84,7 +84,7 @@ describe('the traces of random runs', () => {
   });
 });
 
-describe('what isn’t a trace of this format is refused, and no violation claimed', () => {
+describe('checkTrace throws a format error for', () => {
   const whole = randomTrace({ seed: 1, events: 20 });
   const [, second = ''] = whole.split('\n');
   it.each([
@@ -99,7 +99,7 @@ describe('what isn’t a trace of this format is refused, and no violation claim
   });
 });
 
-it('the checks read the text and know nothing else of the project', () => {
+it('the trace checker imports nothing from the rest of the project', () => {
   const files = readdirSync(import.meta.dirname).filter((file) => !/test/i.test(file));
   expect(files).toContain('messages.ts');
   for (const file of files) {
@@ -111,7 +111,7 @@ it('the checks read the text and know nothing else of the project', () => {
   }
 });
 
-describe('with a bug of the zoo switched on, the text of its schedule shows it', () => {
+describe('the trace of a known bug’s scenario', () => {
   const bugs: [bug: BugName, check: string][] = [
     ['commits-old-term', 'commitsByQuorum'],
     ['forgets-its-vote', 'persistsBeforeSending'],
@@ -132,13 +132,13 @@ describe('with a bug of the zoo switched on, the text of its schedule shows it',
   ];
   const textOf = (bug: BugName): string => knownBugScenarios.find(({ id }) => id === bug)?.text ?? '';
 
-  it.each(sampleForTestTier(bugs, 4))('%s: %s', (bug, check) => {
+  it.each(sampleForTestTier(bugs, 4))('with %s fails the check %s', (bug, check) => {
     expect(checkTrace(scenarioTrace(textOf(bug))).map((complaint) => complaint.check)).toContain(check);
   });
 
-  it.each(sampleForTestTier(bugs, 4))('and without %s the same schedule holds', (bug) => {
+  it.each(sampleForTestTier(bugs, 4))('without %s passes all checks', (bug) => {
     const document = JSON.parse(textOf(bug)) as { cluster: object };
-    // What to try at its end speaks of the bug.
+    // The ending is removed because its suggestions refer to the bug.
     const without = { ...document, ending: undefined, cluster: { ...document.cluster, bugs: [] } };
     expect(checkTrace(scenarioTrace(JSON.stringify(without)))).toEqual([]);
   });

@@ -7,10 +7,10 @@ import { chooseByTestTier } from '../sweep.ts';
 import { randomTrace, scenarioTrace } from './traces.testkit.ts';
 
 const doc = readFileSync(join(import.meta.dirname, '..', '..', '..', 'docs', 'reference', 'trace-format.md'), 'utf8');
-/** Objects with keys of their own, such as ids, and what is said elsewhere. */
+/** Fields whose contents are skipped: they have arbitrary keys, or are documented elsewhere. */
 const open = new Set(['nextIndex', 'matchIndex', 'state', 'notes', 'reason', 'refused', 'command', 'run', 'options']);
 
-/** The keys of all objects within, ids left out. */
+/** Collects the keys of all nested objects, except ids. */
 function keysOf(value: unknown, into: Set<string>): void {
   if (typeof value !== 'object' || value === null) return;
   for (const [key, inner] of Object.entries(value)) {
@@ -20,7 +20,7 @@ function keysOf(value: unknown, into: Set<string>): void {
   }
 }
 
-it('names every field', () => {
+it('trace-format.md documents every trace field', () => {
   const keys = new Set<string>();
   for (let seed = 1; seed <= chooseByTestTier(2, 12); seed += 1) {
     for (const line of randomTrace({ seed, events: 300 }).split('\n')) keysOf(JSON.parse(line), keys);
@@ -31,7 +31,7 @@ it('names every field', () => {
   expect([...keys].filter((key) => !words.has(key))).toEqual([]);
 });
 
-it('shows a line of the run that it gives', () => {
+it('the example line in trace-format.md matches the trace of its example scenario', () => {
   const [scenario, example] = [...doc.matchAll(/```json\n(.*?)```/gs)].map(([, text]) => text ?? '');
   const lines = scenarioTrace(scenario ?? '').split('\n');
   expect(JSON.parse(lines[7] ?? '')).toMatchObject(JSON.parse(example ?? '') as object);

@@ -29,7 +29,7 @@ function expectBlame(does: string, by: string, name: string, source: string): vo
 test.each([
   ['stand: claims one entry more', 'change', 'onElectionTimeout', 'lastLogIndex: node.log.length'],
   ['disk: doesn’t save its vote', 'unsaved', 'onRequestVote', 'node.votedFor = message.from'],
-])('%s: %s', expectBlame);
+])('the mistake "%s" is located by the method "%s"', expectBlame);
 
 onlyInFullTier(
   test.each([
@@ -38,9 +38,9 @@ onlyInFullTier(
     ['repair: takes its last entry for the last new one', 'change', 'onAppendEntries', 'const lastNew'],
     ['forgotten: counts copies of old entries', 'function', 'advanceCommitIndex', 'function advanceCommitIndex'],
   ]),
-)('%s: %s', expectBlame);
+)('the mistake "%s" is located by the method "%s"', expectBlame);
 
-onlyInFullTier(test)('an error in given code is blamed on the line that caused it', () => {
+onlyInFullTier(test)('an error thrown in provided code is blamed on the user’s line that caused it', () => {
   const request = mistake('back-up: backs up below the beginning');
   const given = /^function sendEntries[^]*?^\}/m;
   const text = request.code.text.replace(given, () => given.exec(mistake('stand: stays in its term').code.text)?.[0] ?? '');
@@ -49,7 +49,7 @@ onlyInFullTier(test)('an error in given code is blamed on the line that caused i
   expect(text.split('\n')[(line ?? 0) - 1]).toContain('node.nextIndex[peer] = node.nextIndex[peer] - 1');
 });
 
-onlyInFullTier(test)('the given line that turns automatic saving off isn’t blamed, although removing it would help', () => {
+onlyInFullTier(test)('missing saves are blamed on the handler, not on the provided line that disables automatic saving', () => {
   const text = starterSourceOfStep(findCourseStep('disk') ?? expect.unreachable(), {});
   expect(firstFailureOf({ code: { text }, stages: ['disk'] })?.finding?.blame).toMatchObject({
     by: 'unsaved',
@@ -68,7 +68,7 @@ onlyInFullTier(test)('a field in the wrong declaration is blamed, in a Raft of a
 });
 
 onlyInFullTier(test.each(Object.entries({ ...raftsByCodingStyle, ...heldOutRaftsByStyle })))(
-  'probes don’t change the Raft %s',
+  'the Raft %s still passes appliesInOrder with probes inserted',
   (_, text) => {
     const program = new RepairableRaft(text).programWith({ text }, null);
     expect(passesSpecCase('appliesInOrder', 0, { code: { text }, program })).toBe(true);

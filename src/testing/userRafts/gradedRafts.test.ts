@@ -42,12 +42,12 @@ function said(verdict: TestVerdict | undefined): string {
   return told ? `${plainText(told.should)} ${plainText(told.did)}`.trim() : '';
 }
 
-/** The stages after the one that tells a mistake can't come first, and are left out for speed. */
+/** Skips the stages after the one that catches the mistake, for speed. They can't contain the first failure. */
 function upToItsStage({ text, firstFailingTest }: BuggyRaft): GradeRequest {
   return { code: { text }, quick: true, stages: courseParts.slice(0, courseParts.indexOf(coursePartOfTest(firstFailingTest)) + 1) };
 }
 
-describe('a right Raft is never condemned', () => {
+describe('the grader passes a correct Raft', () => {
   test.each(sampleForTestTier(Object.entries({ ...correctRafts, ...heldOutCorrectRafts, ...legalRaftVariants }), 1))(
     '%s',
     { timeout: 300_000 },
@@ -56,24 +56,24 @@ describe('a right Raft is never condemned', () => {
     },
   );
 
-  onlyInFullTier(test)('ours passes every test that there is, with no remark', { timeout: 120_000 }, () => {
+  onlyInFullTier(test)('the reference Raft passes every test without a remark', { timeout: 120_000 }, () => {
     const { verdicts, randomRuns } = judged(SNAPSHOT_RAFT_SOURCE, { quick: false });
     expect(verdicts.filter(({ status, finding }) => status !== 'passed' || finding !== null)).toEqual([]);
     expect(randomRuns).toBeGreaterThan(50);
   });
 
-  test('ours passes as S2 among our nodes', () => {
+  test('the reference Raft passes as S2 among built-in nodes', () => {
     const { verdicts } = judged('', { code: { text: SNAPSHOT_RAFT_SOURCE, nodes: ['S2'] } });
     expect(verdicts.filter(({ status }) => status !== 'passed')).toEqual([]);
   });
 
-  test('what etcd does too is a remark', () => {
+  test('resetting the timer on a refused vote, as etcd does, passes with a remark', () => {
     const remarks = judged(raftsByCodingStyle.assistant, { stages: ['vote'] }).verdicts.filter(({ finding }) => finding !== null);
     expect(remarks).toMatchObject([{ test: 'refusalKeepsTimer', status: 'passed' }]);
   });
 });
 
-describe('the first test that fails names the rule', () => {
+describe('the expected test fails first for a Raft that', () => {
   test.each(sampleForTestTier(raftsWithCommonMistakes, 2))('$does', (wrong) => {
     const first = firstFailureOf(upToItsStage(wrong));
     expect(first?.test).toBe(wrong.firstFailingTest);
@@ -91,7 +91,7 @@ describe('the first test that fails names the rule', () => {
   });
 });
 
-onlyInFullTier(test.each(Object.entries(heldOutBuggyRafts)))('a Raft is caught that %s', { timeout: 300_000 }, (_, text) => {
+onlyInFullTier(test.each(Object.entries(heldOutBuggyRafts)))('the grader fails a Raft that %s', { timeout: 300_000 }, (_, text) => {
   expect(firstFailureOf({ code: { text } })).toBeDefined();
 });
 
@@ -134,7 +134,7 @@ describe('a verdict', () => {
     expect(comparesLengths.split('\n')[(verdict?.finding?.line ?? 0) - 1]).toContain('lastLogIndex >= myLastIndex');
   });
 
-  test('has all three parts, without JSON, and keeps the severity apart', () => {
+  test('has expected, actual and reason texts without JSON, and the reason doesn’t repeat the severity', () => {
     const verdicts = failed(judged(mistake('commits old terms by counting'), within('forgotten')));
     expect(verdicts.map(({ finding }) => finding?.harm)).toContain('losesData');
     for (const verdict of verdicts) {
@@ -144,7 +144,7 @@ describe('a verdict', () => {
     }
   });
 
-  test('has a run that comes to that very event', () => {
+  test('includes a run that replays to the failing event', () => {
     const { run, event, node } = failed(judged(comparesLengths, within('vote')))[0]?.finding ?? expect.unreachable();
     const { simulation, host } = startSameThreadRun(run, run.commands);
     const events: unknown[] = [];
@@ -154,7 +154,7 @@ describe('a verdict', () => {
     expect(events.at(-1)).toMatchObject({ id: event, node, message: { message: { type: 'RequestVote', from: 'S1', to: 'S2' } } });
   });
 
-  test('names the deciding line of a text that was never ours', () => {
+  test('names the faulty line in a Raft that isn’t based on the reference', () => {
     const text = applySourceReplacements(raftsByCodingStyle.literal, [
       'length * 2 > n.peers.length + 1',
       'length * 2 >= n.peers.length + 1',
@@ -166,7 +166,7 @@ describe('a verdict', () => {
   test.each([
     ['lastLogIndex', 'lastLogIndex: node.log.length, lastLogTerm: node.log.at(-1).term'],
     ['lastLogTerm', 'lastLogIndex: node.log.length - 1, lastLogTerm: node.currentTerm'],
-  ])('names the line that sends a wrong %s, not our code that counts the votes', (_field, logEnd) => {
+  ])('names the line that sends a wrong %s, not the provided vote-counting code', (_field, logEnd) => {
     const rewritten = `
   const term = ++node.currentTerm;
   Object.assign(node, { role: 'candidate', votedFor: node.id });
@@ -187,7 +187,7 @@ describe('a verdict', () => {
     expect(text.split('\n')[(finding?.line ?? 0) - 1]).toContain('onRequestVote =');
   });
 
-  test('is the same the second time', () => {
+  test('is deterministic', () => {
     const judgement = (): CodeGradeResult => judged(mistake('truncates always'), within('repair'));
     expect(judgement()).toEqual(judgement());
   });
@@ -197,7 +197,7 @@ describe('a verdict', () => {
     expect(failed(judgement)).toMatchObject([{ finding: { mismatch: { kind: 'stopped' }, line: 82 } }]);
   });
 
-  test('keeps “differs” apart from “loses data”', () => {
+  test('distinguishes the severities “differs” and “loses data”', () => {
     expect(judged(mistake('restarts the timer on any request'), within('vote')).worst?.finding?.harm).toBe('differs');
     expect(judged(mistake('commits old terms by counting'), within('forgotten')).worst).toMatchObject({
       test: 'figure8',
@@ -220,7 +220,7 @@ test('a regression test fails until its bug is fixed', () => {
   expect(judged(WHOLE_RAFT, { stages: [], kept }).verdicts).toMatchObject([{ status: 'passed' }]);
 });
 
-test('state outside the node shows from a checkpoint, or in the second run', () => {
+test('checkDeterminism detects state outside the node, by restoring a checkpoint or by rerunning', () => {
   const core = createNodeProgram({ bugs: [] });
   const madeWith = (lives: { get(key: object): number | undefined; set(key: object, steps: number): unknown }): unknown => {
     const step: typeof core.step = (node, input) => {
@@ -236,7 +236,7 @@ test('state outside the node shows from a checkpoint, or in the second run', () 
   expect(madeWith({ get: () => shared, set: (_, steps) => (shared = steps) })).toEqual({ kind: 'unsteady', made: 'again' });
 });
 
-test('a stage has at most twelve sentences, and no sentence tells of a run that isn’t there', () => {
+test('a stage has at most twelve spec tests, and no test has more case descriptions than cases', () => {
   for (const stage of courseParts) expect(coursePartSpecTests[stage].length).toBeLessThanOrEqual(12);
   for (const [id, words] of Object.entries(specTestWords))
     expect(words.length - 2, id).toBeLessThanOrEqual(specCasesByTest[id as SpecTestId].length);

@@ -67,7 +67,7 @@ describe('the grader, without the code', () => {
     expect(statuses(graded(request))).toEqual(statuses(direct(request)));
   });
 
-  onlyInFullTier(it)('follows the lab, checkpoints and random faults', { timeout: 600_000 }, () => {
+  onlyInFullTier(it)('passes the reference Raft on the lab, determinism and random-fault tests', { timeout: 600_000 }, () => {
     const all = statuses(graded({ code: { text: WHOLE_RAFT }, stages: ['holdOut'], seed: 3_000_000_019 }));
     expect(all).toEqual(expect.arrayContaining(['Figure8 passed', 'sameAgain passed', 'randomFaults passed']));
     expect(all.filter((each) => !/passed|skipped/.test(each))).toEqual([]);
@@ -85,7 +85,7 @@ describe('the grader, without the code', () => {
     expect(() => graded({ code: { text: WHOLE_RAFT }, stages: ['vote'] }, (batch) => batch.replace(was, is))).toThrow(/thread sent/);
   });
 
-  it('keeps the disks itself: a node that claims to remember what it never wrote doesn’t fit its run', () => {
+  it('tracks disks itself, and rejects a node that restarts with state that it never wrote', () => {
     const neverWrites = (batch: string): string => batch.replaceAll(/"hardState":\{[^}]*\}/g, '"hardState":null');
     const request = { code: { text: WHOLE_RAFT }, stages: ['disk'] } as const;
     expect(statuses(graded(request))).toContain('keepsVote passed');
@@ -93,11 +93,11 @@ describe('the grader, without the code', () => {
   });
 });
 
-describe('one answer', () => {
+describe('a submission', () => {
   afterEach(() => void vi.useRealTimers());
   const task = { title: 'Task', text: '', stage: 'stand' } as const;
 
-  /** The answer's thread of the first `silent` tries never replies. */
+  /** In the first `silent` attempts, the submission's thread never replies. */
   function threads(silent = 0): GradingOptions['start'] & { alive: number; tries: number } {
     const start: GradingOptions['start'] = (role, listener) => {
       const serve = role === 'answer' ? createSubmissionThreadHandler() : createGraderThreadHandler();
@@ -115,7 +115,7 @@ describe('one answer', () => {
   it.each([
     [1, 'passed'],
     [2, 'stuck'],
-  ])('that is silent in %i tries comes to %s, and leaves no thread', async (silent, kind) => {
+  ])('that hangs in %i attempts is graded %s, and leaks no thread', async (silent, kind) => {
     vi.useFakeTimers();
     const start = threads(silent);
     const grade = gradeCodeAnswer(task, WHOLE_RAFT, { start, seed: 5 });

@@ -22,7 +22,7 @@ function* giving<T>(result: T): Generator<never, T> {
   return result;
 }
 
-/** What `test` prints, and the status of the test with random faults, if its hunt ends like this. The lab's tests pass without a run. */
+/** Returns the output of `test` and the random-fault test's status, given the fuzzer's result. The lab tests are mocked to pass. */
 function tested(end: Partial<FuzzProgress>, quick = false): { status: string | undefined; printed: string } {
   const clean: FuzzProgress = { phase: 'done', runs: 10, incomplete: 0, unreproduced: 0, events: 1000, arms: [], counterexample: null };
   vi.spyOn(hunts, 'runFuzzer').mockReturnValue(giving({ ...clean, ...end }));
@@ -40,17 +40,17 @@ function tested(end: Partial<FuzzProgress>, quick = false): { status: string | u
 
 const withoutClaim = expect.not.stringMatching(/No failure|All \d+ tests pass/) as string;
 
-it('counts only the runs that were checked to their end', () => {
+it('the random-fault test counts only fully checked runs', () => {
   expect(tested({ incomplete: 2 })).toEqual({ status: 'passed', printed: expect.stringContaining('No failure in 8 runs') as string });
 });
 
-it.each([{ incomplete: 5 }, { unreproduced: 1 }])('is skipped, and says why, with %j', (end) => {
+it.each([{ incomplete: 5 }, { unreproduced: 1 }])('the random-fault test is skipped with "No verdict" for %j', (end) => {
   const { status, printed } = tested(end);
   expect([status, printed]).toEqual(['skipped', withoutClaim]);
   expect(printed).toContain('No verdict');
 });
 
-it('claims nothing when a run broke, or when none was made', () => {
+it('"No failure" isn’t printed if a run failed or none ran', () => {
   const { counterexample } = runToCompletion(hunts.runFuzzer({ bugs: ['half-is-enough'] }, 1, { polish: 0 }));
   expect(tested({ counterexample })).toEqual({ status: 'failed', printed: withoutClaim });
   expect(tested({}, true)).toEqual({ status: undefined, printed: expect.not.stringContaining('No failure') as string });

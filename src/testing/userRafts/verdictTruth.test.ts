@@ -42,7 +42,7 @@ function printed(judgement: CodeGradeResult): string {
   return text;
 }
 
-describe('a harmless deviation is a remark', () => {
+describe('a harmless deviation passes, at most with a remark', () => {
   test.each(
     sampleForTestTier(
       [
@@ -98,8 +98,8 @@ describe('a harmless deviation is a remark', () => {
   });
 });
 
-describe('a test that didn’t ask its question is no pass', () => {
-  test('with pre-vote, one that needs a hopeless candidate is skipped, also when only its stage is asked for', () => {
+describe('a test that couldn’t check its condition doesn’t count as passed', () => {
+  test('with PreVote, a test that needs a losing candidate is skipped, and counted as skipped', () => {
     const judgement = judged(raftsByCodingStyle.etcdLike, 'vote');
     expect(verdictOn(judgement, 'oldTermGetsNone')).toMatchObject({
       status: 'skipped',
@@ -113,13 +113,13 @@ describe('a test that didn’t ask its question is no pass', () => {
     expect(buildGradeResultJson(judgement, { verbose: false, links: null })).toMatchObject({ passed: true, counts: { passed, skipped } });
   });
 
-  test('one that begins with entries which lack the code’s own fields is skipped, and claims no lost data', () => {
+  test('a test whose initial entries lack the code’s custom fields is skipped, and reports no data loss', () => {
     const judgement = judged(heldOutRaftsByStyle['hashicorpLike'] ?? '', 'repair');
     expect(verdictOn(judgement, 'figure7')).toMatchObject({ status: 'skipped', finding: { mismatch: { reason: 'needsOwnEntries' } } });
     expect(printed(judgement)).not.toContain('State Machine Safety');
   });
 
-  test('a snapshot that is never sent isn’t refused or taken for a heartbeat', () => {
+  test('tests that need InstallSnapshot are skipped if the code doesn’t send one', () => {
     const judgement = judged(legal('keeps eight entries behind its snapshot for slow peers'), 'snapshots');
     for (const id of ['snapshotIsHeartbeat', 'oldLeadersSnapshotIsRefused'] as const)
       expect(verdictOn(judgement, id).status).toBe('skipped');
@@ -140,7 +140,7 @@ describe('a test that didn’t ask its question is no pass', () => {
     expect(summarizeTestVerdicts('snapshots', text, judgement.verdicts).kind).not.toBe('passed');
   });
 
-  test('one that waits for a stage that wasn’t asked for keeps the whole from passing', () => {
+  test('tests blocked by an unselected stage prevent an overall pass', () => {
     const text = applySourceReplacements(raftsByCodingStyle.etcdLike, ['const voteGranted = mayVote &&', 'const voteGranted = false &&']);
     const judgement = judged(text, 'vote');
     expect(countTestStatuses(judgement.verdicts)).toMatchObject({ passed: 0, skipped: 0 });
@@ -149,7 +149,7 @@ describe('a test that didn’t ask its question is no pass', () => {
   });
 });
 
-describe('among our nodes, code with other messages', () => {
+describe('among built-in nodes, code with a different message format', () => {
   const amongOurs = (text: string, ...stages: CoursePart[]): CodeGradeResult =>
     runToCompletion(gradeUserCode({ code: { text, nodes: ['S2'] }, quick: true, stages }));
 
@@ -175,7 +175,7 @@ describe('among our nodes, code with other messages', () => {
     expect(failed.map((each) => each.test)).toEqual(['secondGetsNone']);
   });
 
-  test('isn’t excused by a field that Figure 2 has too', () => {
+  test('still fails if its only extra field is one from Figure 2', () => {
     // Both sides count one entry too many, which works only among themselves.
     const text = applySourceReplacements(
       WHOLE_RAFT,
@@ -186,7 +186,7 @@ describe('among our nodes, code with other messages', () => {
   });
 });
 
-describe('what is legal excuses no mistake', () => {
+describe('a legal variant with an added mistake still fails', () => {
   const etcdLike = (edit: SourceReplacement): string => applySourceReplacements(raftsByCodingStyle.etcdLike, edit);
   test.each(
     sampleForTestTier(
@@ -263,7 +263,7 @@ describe('what is legal excuses no mistake', () => {
   });
 });
 
-describe('a failure has the kind that its run shows', () => {
+describe('a failure’s severity matches what happened in its run', () => {
   test.each(
     sampleForTestTier(
       [

@@ -24,7 +24,7 @@ import { chooseByTestTier } from '../../sweep.ts';
 import { displayedRolePerView, displayedLeaderPerView } from './whoLeads.ts';
 import { leaderCanCommitProposal } from './canCommit.ts';
 
-/** Most moments of one run; where the answer changes is looked at whatever their number. */
+/** How many evenly spaced moments of a run are checked, in addition to every change of leadership. */
 const MOMENTS = 60;
 
 interface Told {
@@ -33,7 +33,7 @@ interface Told {
   readonly frame: Frame;
 }
 
-/** What isn't so, in words. */
+/** Describes each incorrect claim about leadership in the run. */
 function untrue(run: ReplayableRun): string[] {
   const { setup, events: count } = run;
   const found: string[] = [];
@@ -84,7 +84,7 @@ function untrue(run: ReplayableRun): string[] {
   return [...found, ...pastUntrue(run, replayAllEvents(run), changes, moments)];
 }
 
-/** Told from its end, each moment of a run is what it was when it was live. */
+/** Compares the finished run's timeline with what was shown live at each moment. */
 function pastUntrue(
   { setup }: ReplayableRun,
   events: readonly TraceEvent[],
@@ -98,7 +98,7 @@ function pastUntrue(
   // Past the end, so that a leader who steps down with the last event differs from one who still leads.
   const led = findLeaderPeriods(timeline, end.at + 1);
   for (const [i, { event, at, frame }] of moments.entries()) {
-    // Of several events at one place the last is what is seen there.
+    // If several events share a position, the timeline shows the last one.
     if (moments[i + 1]?.at === at || events[event]?.time === frame.time) continue;
     const { old } = leadershipInFrame(frame);
     const { nodes } = summarizeTimeline(timeline, at);
@@ -123,7 +123,7 @@ function pastUntrue(
   return found;
 }
 
-it('a leader with three of five leads for as long as you like while the other two ask for votes', () => {
+it('the headline keeps showing a leader with three of five nodes while the other two campaign', () => {
   const setup: RunSetup = { seed: 7, cluster: emptyClusterSetup(5), network: defaultNetworkSettings, disk: defaultDiskSettings };
   const { simulation, runOne } = createSameThreadSimulation(setup);
   const steps: readonly (readonly [number, RunCommand])[] = [
@@ -163,7 +163,7 @@ const offered = chooseByTestTier(() => libraryScenarioRuns(['old-leader-returns'
 const runs = [...offered, ...Array.from({ length: chooseByTestTier(1, 12) }, (_, i) => fuzzedRun(i + 1))];
 
 describe.each(runs)('$name', ({ make }) => {
-  it('no two views disagree about who leads, and they are right', () => {
+  it('all views show the same, correct leader', () => {
     expect(untrue(make())).toEqual([]);
   });
 });

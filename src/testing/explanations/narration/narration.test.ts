@@ -37,7 +37,7 @@ async function stepUntil(player: Player, title: RegExp): Promise<void> {
   expect(player.text.title).toMatch(title);
 }
 
-it('follows a value from its write to the next leader, and undoes each fault in its place', async () => {
+it('narrates a write through commit and failover, and each fault button turns into its undo', async () => {
   const player = await Player.start();
   expect(player.buttons).toEqual(['Write x = apple', 'Crash S2', 'Partition the network']);
   expect(player.text).toMatchObject({ title: 'S2 leads term 1.', question: 'Why did S2 win?' });
@@ -76,7 +76,7 @@ it('follows a value from its write to the next leader, and undoes each fault in 
   expect(player.buttons).toEqual(['Write x = pear', `Crash ${player.page.leader.id}`, 'Partition the network']);
 });
 
-it('tells that a write in the minority is gone, until the next action', async () => {
+it('says that a write in the minority is gone, until the next action', async () => {
   const player = await writeInMinority();
   expect(player.text.body).toContain('Only two of five nodes have it.');
   await player.wait(1000);
@@ -115,7 +115,7 @@ it('names the partition among the causes of a deleted write', async () => {
   `);
 });
 
-it('keeps a deleted write for the logs from its deletion until it leaves the list of writes', async () => {
+it('findDeletedWrites returns a write from its deletion until it leaves the list of recent writes', async () => {
   const player = await writeInMinority();
   const deleted = () => findDeletedWrites(player.page.state.frame);
   await player.wait(1000);
@@ -132,7 +132,7 @@ it('keeps a deleted write for the logs from its deletion until it leaves the lis
   expect(deleted().size).toBe(0);
 });
 
-it('tells that a restarted node has missed entries, and then that it has caught up', async () => {
+it('says that a restarted node has missed entries, and then that it has caught up', async () => {
   const player = await Player.start();
   await player.press(WRITE, 300);
   await player.press(CRASH, 1000);
@@ -143,7 +143,7 @@ it('tells that a restarted node has missed entries, and then that it has caught 
   expect(player.text.title).toBe('S2 has caught up.');
 });
 
-it('tells the same after a rewind past a checkpoint, on a new branch, and after a reload', async () => {
+it('the narration is consistent after a rewind past a checkpoint, on a new branch, and after a reload', async () => {
   const player = await writeInMinority();
   const { engine } = player.page;
   await player.wait(1000);
@@ -199,7 +199,7 @@ it.each(['a disk', 'an unfinished disk write'])('doesn’t call a write gone whi
   expect(player.text.title).toBe('x = apple is gone.');
 });
 
-it('tells that a write without OK was committed', async () => {
+it('says that a write was committed although the client got no OK', async () => {
   const player = await Player.start();
   await player.press(WRITE, 10);
   await player.press(CRASH);
@@ -207,7 +207,7 @@ it('tells that a write without OK was committed', async () => {
   await stepUntil(player, /^x = apple is committed, although your client got no OK\.$/);
 });
 
-it('tells of writes that never reach a log', async () => {
+it('explains writes that never reach a log', async () => {
   const player = await Player.start();
   await player.give({ type: 'propose', to: 'S1', command: { delete: 'x' } });
   expect(player.text).toMatchObject({ title: 'The removal of x was refused.', writes: ['The removal of x: refused by S1'] });
@@ -227,7 +227,7 @@ it('follows a write that is compacted as soon as it is committed, and ignores au
   expect(player.text).toMatchObject({ title: 'x = apple is committed.', writes: ['x = apple: committed, on all five'] });
 });
 
-it('draws no conclusion while a lesson hides them or a bug is on, and puts a broken property first', async () => {
+it('omits write outcomes if a lesson hides conclusions or a bug is on, and puts a violation in the title', async () => {
   const player = await writeInMinority();
   const { frame } = player.page.state;
   for (const unsure of [
@@ -254,7 +254,7 @@ it('doesn’t blame a minority if a majority had the write but none of them save
   expect(player.text.body).toMatch(/^S1, S2, S3, S4 and S5 had it, but no leader committed it, .* crashed before saving it to disk\./);
 });
 
-it('goes on with the user’s own key, and has no network to cut around one node', async () => {
+it('suggests the key that the user last wrote, and offers no partition for a single node', async () => {
   const player = await quickRun(1);
   expect(player.text.body).not.toContain('the others');
   await player.give({ type: 'propose', to: 'S1', command: { set: ['k', '41'] } });

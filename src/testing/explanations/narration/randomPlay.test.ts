@@ -78,7 +78,7 @@ async function playRandomly(seed: number, seen: Set<string>): Promise<void> {
   }
 }
 
-it('says only what is true, in the order of priority, and the same after rewinding', async () => {
+it('the narration of random play is true, has the highest-priority title, and is the same after a rewind', async () => {
   const seen = new Set<string>();
   const seeds = Array.from({ length: 50 }, (_, i) => i + 1);
   for (const seed of sampleForTestTier(seeds, (seed) => seed >= 6 && seed <= 10)) await playRandomly(seed, seen);

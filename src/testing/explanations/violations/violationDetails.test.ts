@@ -16,7 +16,7 @@ import { chooseByTestTier } from '../../sweep.ts';
 import { isViolationDetailTrue } from './claims.ts';
 import { NodeStateHistory } from './history.ts';
 
-/** Sentences that the run beside them doesn't bear out. */
+/** Returns the violation details that the run's history contradicts. */
 function untrueIn(
   { setup, commands, events }: ReplayableRun,
   bugs: readonly string[],
@@ -39,14 +39,14 @@ function untrueIn(
   return untrue;
 }
 
-/** In these a checker has told what didn't happen. */
+/** Seeds for which a checker once reported an incorrect detail. */
 const seeds = [4, 10, 16, 17, 21, 28, 29, 35, 36, 40, 58, 71, 195, 210, 247, 250];
 const random = seeds.map((seed) => ({ name: `seed ${seed}`, run: fuzzedRun(seed).make() }));
 const infected = knownBugScenarios.map(({ id, text }) => ({ name: id, run: runOfScenario(decodeScenario(text)) }));
 
-describe('what is said of a broken property', () => {
+describe('the details of a violation', () => {
   it.each(bugZoo.map(({ name }) => name))(
-    'is so, with %s',
+    'match the run’s history with the bug %s',
     (bug) => {
       // The quick tier has each seed with one bug, the full tier with every bug.
       const place = bugZoo.findIndex(({ name }) => name === bug);
@@ -60,7 +60,7 @@ describe('what is said of a broken property', () => {
     600_000,
   );
 
-  it('is held against the run: a claim of another node is found out', () => {
+  it('are detected as false when changed to name the wrong node', () => {
     const { run } = infected.find(({ name }) => name === 'commits-old-term') ?? { run: null };
     expect(run === null ? [] : untrueIn(run, ['commits-old-term'], (detail) => ({ ...detail, node: 'S4' })).length).toBeGreaterThan(3);
   });

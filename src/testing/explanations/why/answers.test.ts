@@ -43,13 +43,13 @@ const fullTierRuns = [
 const runs = [...libraryScenarioRuns(sampleForTestTier(stories, 3)), ...chooseByTestTier([], fullTierRuns)];
 
 it.each(runs.map(({ name, make }) => [name, make] as const))(
-  '%s',
+  'the "Why?" explanations are true in %s',
   (_name, make) => {
     expect(findFalseClaimsInRun(make(), often, asked)).toEqual([]);
   },
   600_000,
 );
 
-onlyInFullTier(it)('has asked everything that can be asked', () => {
+onlyInFullTier(it)('the runs cover every kind of explanation', () => {
   expect([...asked.kinds.keys()].sort()).toEqual([...explanationKinds].sort());
 });

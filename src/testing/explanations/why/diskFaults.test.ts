@@ -65,7 +65,7 @@ it('says that the wipe broke an assumption, not the full disk', async () => {
   expect(ask(await blockWrite(), 'S3', 'Why did S3 stop')).toContain('Earlier, S1’s disk was wiped. That broke an assumption of Raft');
 });
 
-it('doesn’t say that a wiped successor has the leader’s log', async () => {
+it('qualifies the claim that a wiped transfer target is up to date as the leader’s belief', async () => {
   const player = await wipeFollower();
   await player.give({ type: 'transfer', from: 'S2', to: 'S1' });
   expect(ask(player, 'S2', 'Why does S2 take no')).toContain('As far as S2 knows, S1 has all of its log.');
