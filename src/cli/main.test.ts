@@ -26,7 +26,7 @@ const refusal = (text: string) => ({ code: 2, stdout: '', stderr: expect.stringC
 const withTypo = (word: string): string => word + word.slice(-1);
 
 describe.each(commands)('$name', ({ name, alias, options }) => {
-  it('prints its help, with every option and an example, however it is asked', async () => {
+  it('prints the same help, with every option and an example, for --help, -h and help', async () => {
     const help = await run([name, '--help']);
     expect(help).toMatchObject({
       code: 0,
@@ -72,7 +72,7 @@ describe.each([...commands, BENCH_COMMAND_SPEC])('the options of $name', ({ opti
     }
   };
 
-  it('may appear anywhere, as --x 3, as --x=3, and under their other names', () => {
+  it('may appear anywhere, as --x 3, as --x=3, and under their aliases', () => {
     for (const [name, spec] of Object.entries(options as (typeof commands)[number]['options'])) {
       const value = spec.value === undefined ? [] : [VALUES.find((each) => isValid(`--${name}`, each)) ?? expect.unreachable(name)];
       const expected = parse(`--${name}`, ...value, 'a', 'b');
@@ -90,7 +90,7 @@ describe.each([...commands, BENCH_COMMAND_SPEC])('the options of $name', ({ opti
   });
 });
 
-it('earlier names of commands and options are still there', () => {
+it('former names of commands and options remain as aliases', () => {
   const aliases = commands.flatMap(({ alias, options }) => [alias, ...Object.values(options).map((option) => option.alias)]);
   expect(aliases).toEqual(expect.arrayContaining(['judge', 'ask', 'documents', 'kept', 'times', 'acts']));
 });

@@ -58,12 +58,12 @@ describe('check-logs', () => {
 describe('experiment', () => {
   const experiment = (...args: string[]) => run(['experiment', 'election-timeout', '--trials', '1', '--threads', '1', ...args]);
 
-  it('calls only the values presets that weren’t typed, and doesn’t repeat a label', async () => {
+  it('marks only default values as presets, and doesn’t repeat a label', async () => {
     for (const text of [(await experiment('roundTripMs=20', '--for', 'etcd')).stderr, (await experiment('roundTripMs=20')).stdout])
       expect(text).toContain('  nodes: 3 (preset)\n  round trip: 20 ms (roundTripMs)\n');
   });
 
-  it('says when etcd’s flags have another heartbeat than the trials', async () => {
+  it('warns when the heartbeat in etcd’s flags differs from the simulated one', async () => {
     const { stdout, stderr } = await experiment('stallMs=3.2s', '--for', 'etcd');
     expect(stdout).toBe('--heartbeat-interval=25 --election-timeout=5000\n');
     expect(stderr).toMatch(/heartbeat of 500 ms .* flags set 25 ms \(200 ticks\).* 950 ms later/);
@@ -90,7 +90,7 @@ it.each([
 });
 
 describe('scenario', () => {
-  it('tells a story’s ending, explains its requests, and gives no time for a run without clocks', async () => {
+  it('prints a story’s ending and request outcomes, and omits virtual time in manual mode', async () => {
     const { stdout } = await run(['scenario', 'figure-8-overwritten']);
     expect(stdout).toContain('An entry on three of five disks was overwritten.');
     expect(stdout).toMatch(/Client requests: 1 succeeded, 3 with unknown outcome \(.+\)/);
@@ -98,7 +98,7 @@ describe('scenario', () => {
     expect((await run(['scenario', 'first-election'])).stdout).toContain('ms of virtual time');
   });
 
-  it('doesn’t tell the ending if an expectation failed', async () => {
+  it('doesn’t print the ending if an expectation failed', async () => {
     const story = { version: 1, cluster: { nodes: ['S1'] }, steps: [{ expect: { time: 1 } }], ending: { saw: 'All went well.' } };
     const { code, stdout } = await run(['scenario', file('story.json', JSON.stringify(story))]);
     expect([code, stdout.includes('All went well.')]).toEqual([1, false]);
@@ -128,7 +128,7 @@ describe('--list', () => {
     expect(headingsOf((await run([command, '--list'], false)).stdout)).toEqual([]);
   });
 
-  it('is where the help sends those who look for stories', async () => {
+  it('is mentioned in the help as the way to find stories', async () => {
     expect((await run(['--help'])).stdout).toMatch(/\n {2}scenario .*stories[^]*scenario --list/);
   });
 });
@@ -143,7 +143,7 @@ describe('hunt', () => {
     expect(stdout).toMatch(/Found in random run \d+, after [\d,]+ events, and shrunk to \d+ steps?\./);
   });
 
-  it('says that a folder is a folder', async () => {
+  it('rejects a folder where a file is expected', async () => {
     mkdirSync(join(folder, 'sources'));
     const spy = vi.spyOn(process, 'cwd').mockReturnValue(folder);
     onTestFinished(() => spy.mockRestore());

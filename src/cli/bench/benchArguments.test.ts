@@ -4,7 +4,7 @@ import { BENCH_COMMAND_SPEC, readBenchArguments } from './benchArguments.ts';
 
 const read = (args: readonly string[]) => readBenchArguments(parseArguments(BENCH_COMMAND_SPEC.options, args));
 
-it('without sections, a comparison takes those that it can compare', () => {
+it('--against defaults to the sections that can be compared', () => {
   expect(read([]).sections).toContain('failover');
   const { sections, against } = read(['--against', 'main']);
   expect([against, sections.has('simulation'), sections.has('failover')]).toEqual(['main', true, false]);

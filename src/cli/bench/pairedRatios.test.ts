@@ -9,22 +9,22 @@ it.each([
   [12, 3, 10],
   [20, 6, 15],
   [100, 40, 61],
-])('of %i ratios, the interval goes from rank %i to rank %i', (pairs, low, high) => {
+])('with %i ratios, the confidence interval runs from rank %i to rank %i', (pairs, low, high) => {
   expect(estimateMedianRatio(Array.from({ length: pairs }, (_, i) => pairs - i))).toMatchObject({ low, high });
 });
 
-it('five pairs allow no verdict', () => {
+it('throws for five pairs, which are too few for a verdict', () => {
   expect(() => estimateMedianRatio([2, 2, 2, 2, 2])).toThrow(RangeError);
 });
 
-it('of nine pairs, one may disagree with a verdict, and two may not', () => {
+it('with nine pairs, a verdict tolerates one outlier but not two', () => {
   const seven = [1.1, 1.1, 1.2, 1.2, 1.3, 1.3, 1.4];
   expect(estimateMedianRatio([...seven, 1.5, 0.6]).verdict).toBe('higher');
   expect(estimateMedianRatio([...seven, 1.5, 0.6].map((each) => 1 / each)).verdict).toBe('lower');
   expect(estimateMedianRatio([...seven, 0.9, 0.6]).verdict).toBe('unclear');
 });
 
-it('the sides take turns at going first, and each figure stays with its side', async () => {
+it('measureAlternately alternates which side runs first, and keeps each result with its side', async () => {
   const order: string[] = [];
   const pairs = await measureAlternately(['a', 'b'], 3, (side) => `${side}${order.push(side)}`);
   expect(pairs).toEqual([

@@ -53,7 +53,7 @@ it('check-logs ends with the answer for etcd-filled/n1.log', async () => {
   );
 });
 
-it('check-logs gives each change its time, its members in full, and its lines', async () => {
+it('check-logs reports a leader change with its time, full member ids and log lines', async () => {
   const change = {
     at: '2026-06-15T14:19:19.245Z',
     from: '1f0a7c5e93b2d864',

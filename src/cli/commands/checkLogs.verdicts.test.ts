@@ -1,4 +1,4 @@
-// What `check-logs` says last, and its exit code: a violation is never buried, and nothing is green without evidence.
+// Tests the last line and exit code of `check-logs`: a violation is printed last, and no check passes without evidence.
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -43,7 +43,7 @@ it.each([
     /^State Machine Safety .*:1\).*:2\)/,
   ],
   ['a stale read in a history on one line', [history(['write', '1'], ['write', '2'], ['read', '1'])], /^Linearizability .*\(records\):6/],
-])('ends with the violation and its places: %s', async (_, texts, last) => {
+])('exits with 1 and prints the violation and its line numbers last: %s', async (_, texts, last) => {
   const { code, outcome, said } = await judge(...texts);
   expect([code, outcome, said.at(-1)]).toEqual([1, 'violated', expect.stringMatching(last)]);
 });
@@ -82,7 +82,7 @@ it.each([
   ['lines of another format', [leads('S1', 1) + leads('S1', 2) + etcdLeads('a1', 1)]],
   ['lines of another format far down', [leads('S1', 1).repeat(2000) + etcdLeads('a1', 1)]],
   ['a last line that is still being written', [`${leads('S1', 1)}${leads('S2', 2)}@raft {"n":"S2","ro`]],
-])('says that rules hold only in what was read, beside %s', async (_, texts) => {
+])('reports a partial result if the input includes %s', async (_, texts) => {
   const { code, outcome, verdicts } = await judge(...texts);
   expect([code, outcome, verdicts[0]]).toMatchObject([
     0,
@@ -115,11 +115,11 @@ it.each([
   expect((await judge(...texts)).said).toContainEqual(expect.stringMatching(sentence));
 });
 
-it('checks nothing in a history of writes, and doesn’t fail it', async () => {
+it('reports a write-only history as unchecked, and exits with 0', async () => {
   expect(await judge(history(['write', '1'], ['write', '2']))).toMatchObject({ code: 0, outcome: 'unchecked' });
 });
 
-it('prints stamps without a year as times, and keeps their number in the JSON', async () => {
+it('prints timestamps without a year as dates, and as numbers in the JSON', async () => {
   const judged = await judge(...textsOf('etcd33-systemd-no-prefix'));
   expect(judged.said).toContainEqual(expect.stringMatching(/^ {2}May 12 10:17:51/));
   expect(judged).toMatchObject({ why: { changes: [{ at: 831_896_271_000 }, { at: 831_912_769_000 }] } });

@@ -69,7 +69,7 @@ function gapsOf(events: readonly TraceEvent[]): number {
 }
 
 describe('a trial', () => {
-  it.each(Object.keys(builtInExperimentJson))('of %s plays as a scenario with the same measure, and breaks no invariant', async (id) => {
+  it.each(Object.keys(builtInExperimentJson))('of %s replays with the same measurement and no unexpected violation', async (id) => {
     const plan = planExperiment(assertDefined(builtInExperiment(id), id));
     for (const column of sampleForTestTier([1, plan.columns.length - 1], 1))
       for (const number of chooseByTestTier([1], [1, 2, 3])) {
@@ -102,13 +102,13 @@ describe('a trial', () => {
 });
 
 describe('experiment', () => {
-  it.each(Object.keys(builtInExperimentJson))('reports %s in complete sentences', async (id) => {
+  it.each(Object.keys(builtInExperimentJson))('prints a report for %s without undefined, NaN or null', async (id) => {
     const { code, out } = await call(id, '--times', chooseByTestTier('1', '2'));
     expect([code, out]).toEqual([0, expect.stringContaining('What this leaves out')]);
     expect(out).not.toMatch(/undefined|NaN|null|nobody|Infinity|Counting/);
   });
 
-  it('takes fields, and prints every trial or the flags', async () => {
+  it('accepts field values, and prints every trial with --csv or the system’s flags with --for', async () => {
     const fields = ['election-timeout', 'roundTripMs=2', 'writeMs=1-10', 'stallMs=1.5s', '--times', '5'];
     const lines = (await call(...fields, '--csv')).out.trimEnd().split('\n');
     expect([lines.length, lines[0]]).toEqual([1 + 14 * 5, 'timeoutMs,number,ms,elections,why']);
@@ -148,7 +148,7 @@ describe('experiment', () => {
     }
   });
 
-  it('reads the documentation’s example as people save it', async () => {
+  it('reads the docs’ example with a code fence, BOM, CRLF or UTF-16, and the docs list every setting', async () => {
     const page = readFileSync('docs/operate/experiments.md', 'utf8');
     const [fenced = '', text = ''] = /```json\n([^]*?)```/.exec(page) ?? [];
     const saved = [text, fenced, `\uFEFF${text.replaceAll('\n', '\r\n')}`, Buffer.from(`\uFEFF${text}`, 'utf16le')];
@@ -176,7 +176,7 @@ describe('experiment', () => {
     expect(await call(...args)).toEqual({ code: 2, out: '', err: expect.stringContaining(sentence) as string });
   });
 
-  onlyInFullTier(it)('makes the same dots on three threads', { timeout: 120_000 }, async () => {
+  onlyInFullTier(it)('gives the same trial results on three threads as on one', { timeout: 120_000 }, async () => {
     const args = ['election-timeout', '--times', '100', '--csv'];
     const out = execFileSync(process.execPath, ['tools/cli.mjs', 'ask', ...args, '--threads', '3'], { encoding: 'utf8' });
     expect(out).toBe((await call(...args)).out);

@@ -11,11 +11,11 @@ function parseArgs(args: readonly string[]) {
 }
 
 describe('the options of explore', () => {
-  it('explores what the tests explore by default', () => {
+  it('default to the bounds that the tests use', () => {
     expect(parseArgs([]).bounds).toEqual(exhaustivelyTestedBounds);
   });
 
-  it('takes bounds and switches', () => {
+  it('set bounds and flags', () => {
     const { bounds, model, maxStates } = parseArgs([
       '--terms',
       '3',

@@ -57,7 +57,7 @@ const electing = (code: string): string => editReferenceRaft('  node.currentTerm
 /** Threads that die at once, so that no process is needed. */
 const dying: GradingOptions['start'] = (_role, listener) => ({ send: () => listener.onDeath({ is: 'stuck' }), terminate: () => undefined });
 
-it('numbers the rows of runs as the file does, and suspects nobody for one action at the start', async () => {
+it('numbers rows as the input file does, and doesn’t flag identical one-action answers as copies', async () => {
   const task = await makeTask();
   const [ada = '', bob = ''] = [await makeAnswer(task, 'Ada'), await makeAnswer(task, 'Bob')].map(answerUrl);
   const file = join(folder, 'runs.txt');
@@ -75,7 +75,7 @@ it('runs no student’s code without --run-code', async () => {
   expect(await homework([file, '--run-code', '--seed', 'x'])).toMatchObject({ code: 2, printed: '' });
 });
 
-onlyInFullTier(it)('judges each Raft again, also one that can’t be loaded', async () => {
+onlyInFullTier(it)('regrades each submission, including one with a syntax error', async () => {
   const file = answers('vote', { Ann: coursePartSolutionSource('vote'), Ben: coursePartStarterSource('vote'), Cy: 'function (' });
   const { code, printed } = await homework([file, '--run-code']);
   expect(code).toBe(1);
@@ -84,7 +84,7 @@ onlyInFullTier(it)('judges each Raft again, also one that can’t be loaded', as
   );
 });
 
-onlyInFullTier(it)('lets no answer change the grade of the next, by a polyfill or by filling the memory', async () => {
+onlyInFullTier(it)('isolates submissions: a polyfill or running out of memory doesn’t affect the next grade', async () => {
   const codes = {
     polyfill: `const lists = Object.getPrototypeOf([]);\nlists.at = function (i) { return this[i]; };\n${WHOLE_RAFT}`,
     loop: electing("const all = []; while (node.role !== 'leader') all.push(new Array(1e6).fill(0.5));"),
@@ -94,7 +94,7 @@ onlyInFullTier(it)('lets no answer change the grade of the next, by a polyfill o
   expect(await verdicts('stand', codes)).toEqual({ polyfill: 'notYet', loop: 'outOfMemory', heap: 'outOfMemory', right: 'passed' });
 });
 
-it('passes no wrong Raft that patches built-ins to hide its failures', async () => {
+it('fails an incorrect Raft that patches built-ins to hide its failures', async () => {
   const hides = `
     const lists = Object.getPrototypeOf([]);
     const { filter } = lists;
@@ -105,7 +105,7 @@ it('passes no wrong Raft that patches built-ins to hide its failures', async () 
   expect(await verdicts('vote', { cheat: editReferenceRaft('&& isFree', '') + hides })).toEqual({ cheat: 'notYet' });
 });
 
-onlyInFullTier(it)('leaves a node nothing of another node or of its life before a crash, and lets it use what it inherits', async () => {
+onlyInFullTier(it)('leaks no state between nodes or across a crash, and detects code that turns off savesByHand', async () => {
   const looks = `
     const memo = /./;
     const thrown = (act) => { try { act(); } catch (error) { return error; } };

@@ -47,12 +47,12 @@ it('selects tests by their name or a part of it', () => {
   expect(() => selectTests(tests, ['Bakup3B'])).toThrow('did you mean "Backup3B"');
 });
 
-it('runs every test once in order, and then lets the tests on an unreliable network go ahead', () => {
+it('schedules every test once in order, then prioritises the unreliable-network tests', () => {
   const runs = [...scheduleRuns(['Unreliable', 'Basic'], 8)].map(([test, number]) => `${test[0]}${number}`);
   expect(runs.join(' ')).toBe('U1 B1 U2 U3 U4 U5 U6 B2 U7 U8 B3 B4 B5 B6 B7 B8');
 });
 
-it('passes a test that went on after its recording grew too long', () => {
+it('counts a test as passed if it passes after its recording overflowed', () => {
   expect(parseRecording('{"is":"end","result":"flood"}\n{"is":"end","result":"passed"}\n').end?.result).toBe('passed');
 });
 

@@ -57,7 +57,7 @@ describe('as a process', () => {
       ],
       ([status]) => status === 1,
     ),
-  )('ends with %i, says the same, and keeps standard output clean', async (status, document, stderr) => {
+  )('exits with %i, prints the same stdout as in-process, and sends errors to stderr', async (status, document, stderr) => {
     const args = [fileOf(document)];
     expect(spawned(args)).toEqual({ status, stdout: (await scenario(args)).stdout, stderr });
   });
@@ -76,7 +76,7 @@ describe('scenario FILE', () => {
     const last = readFileSync(out, 'utf8').trimEnd().split('\n').at(-1) ?? '';
     expect(named(last, '\\{"up"')).toEqual([...nodes, '0']);
     expect(named(last, '\\{"status"')).toEqual([...nodes, '0']);
-    // The leader's is the second of each kind.
+    // The second nextIndex and matchIndex in the output are the leader's.
     const table = (text: string, name: string) => named(text.split(`"${name}":`)[2]?.split('}')[0] ?? '', '\\d');
     for (const text of [stdout, last]) {
       expect(table(text, 'nextIndex')).toEqual(['10', 'b', '1']);
@@ -124,7 +124,7 @@ describe('scenario FILE', () => {
     expect((JSON.parse(stdout) as { violations: unknown[] }).violations.length).toBeGreaterThan(0);
   });
 
-  it('writes the run as a schedule, or only what led to one event of it', async () => {
+  it('--schedule writes the run as a schedule, and --event keeps only that event’s causes', async () => {
     const out = join(folder, 'schedule.json');
     const document = { version: 1, name: 'three', cluster: { nodes: ['S1', 'S2', 'S3'] }, steps: [{ campaign: 'S1' }, { run: 60 }] };
     const written = () => JSON.parse(readFileSync(out, 'utf8')) as { steps: object[]; description: string };
@@ -149,7 +149,7 @@ describe('scenario FILE', () => {
     [['--event', '3'], '--event needs --schedule.'],
     [['--schedule', 'x.json', '--event', 'first'], '--event takes a whole number from 1 on, not "first".'],
     [['--schedule', 'x.json', '--event', '99'], 'There is no event 99: the run has 0.'],
-  ])('says what is wrong with %j', async (words, sentence) => {
+  ])('exits with 2 and a usage error for %j', async (words, sentence) => {
     const { status, stderr } = await run([], ...words);
     expect([status, stderr.split('\n')[0]]).toEqual([2, sentence]);
   });
@@ -201,7 +201,7 @@ describe('scenario FILE', () => {
     expect([status, (JSON.parse(stdout) as { time: number }).time]).toEqual([0, 0]);
   });
 
-  it('makes the same trace twice', async () => {
+  it('gives the same trace hash for the same seed, and a different one for another seed', async () => {
     const timed = { ...head, network: { loss: 0.1, duplicate: 0.1 }, steps: [{ run: 3000 }] };
     const hashOf = async (seed: number) =>
       (JSON.parse((await scenario([fileOf({ ...timed, seed })])).stdout) as { traceHash: string }).traceHash;
@@ -223,7 +223,7 @@ describe('a long run', () => {
     expect(told.at(-1)).toMatch(/^9\d %, step 1 of 1, [\d,]+ events, 5\d,\d{3} ms of virtual time$/);
   });
 
-  it('ends at Ctrl-C with a sentence, and prints no state', async () => {
+  it('exits with 130 and a message on Ctrl-C, and prints no state', async () => {
     let now = 0;
     let interrupt = (): void => undefined;
     const terminal: Partial<Terminal> = {
@@ -278,7 +278,7 @@ describe('a scenario with code', () => {
   const fromStart = { ...head, cluster: { nodes, code: { text: blind.split('\n') } }, steps };
   const later = { ...head, cluster: { nodes, code: { text: WHOLE_RAFT } }, steps: [{ code: { text: blind } }, ...steps] };
 
-  it.each([fromStart, later])('runs only when asked to, and then the nodes obey the code', async (document) => {
+  it.each([fromStart, later])('is refused without --run-code, and runs the code with it', async (document) => {
     const refused = await scenario([fileOf(document)]);
     expect([refused.status, refused.stdout]).toEqual([2, '']);
     expect(refused.stderr).toContain('Read it first, then add --run-code.');

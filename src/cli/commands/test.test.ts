@@ -40,7 +40,7 @@ async function run(args: string[], more: Partial<TestCommandContext> = {}): Prom
 const TWO_VOTES = WHOLE_RAFT.replace('&& isFree', '');
 const twoVotes = file('two-votes.js', TWO_VOTES);
 
-test('--new writes a Raft that passes, and never over another file', async () => {
+test('--new writes a Raft that passes, and doesn’t overwrite an existing file', async () => {
   const name = join(folder, 'new.js');
   expect((await run(['--new', name])).code).toBe(0);
   expect(await run([name, '--stage', 'stand,Vote'])).toMatchObject({
@@ -58,7 +58,7 @@ test('a failed test is reported with its line, and the exit code is 1', async ()
   expect(out).toContain('two-votes.js:71  const voteGranted');
 });
 
-test('its run is given as a link, and as a scenario that --kept plays with other code', async () => {
+test('a failed run is exported as a link, and as a scenario that --kept replays against other code', async () => {
   const runs = join(folder, 'runs');
   const { out } = await run([twoVotes, '--stage', 'vote', '--json', '--link', '--runs', runs]);
   const { tests } = JSON.parse(out) as { tests: { status: string; event: number; link: string }[] };
@@ -79,7 +79,7 @@ test.each(
     ],
     1,
   ),
-)('a file with %s gets the verdicts of a clean one', async (_, contents) => {
+)('a file with %s gets the same report as a plain one', async (_, contents) => {
   const clean = await run([file('saved.js', TWO_VOTES), '--stage', 'vote']);
   expect(await run([file('saved.js', contents), '--stage', 'vote'])).toEqual(clean);
 });
@@ -114,7 +114,7 @@ onlyInFullTier(
     ['in a loop', 'const all = []; while (node.role !== "leader") all.push(new Array(1e6).fill(0.5));', 'number'],
     ['where the instrumentation can’t see it', UNTRACKED_ALLOCATION_SOURCE, 'object'],
   ]),
-)('code that fills the memory %s is ended with a sentence', { timeout: 120_000 }, async (_, code, lineType) => {
+)('code that runs out of memory %s fails with an error message', { timeout: 120_000 }, async (_, code, lineType) => {
   const ended = await run([file('full.js', WHOLE_RAFT.replace('node.currentTerm += 1;', code)), '--json'], {
     start: await loadBundledStartCodeProcess(),
   });

@@ -24,7 +24,7 @@ function violatedBy(text: string): string[] {
   return world.violations().map(({ property }) => property);
 }
 
-it('the scenario of a failed run breaks the same invariant, whole and reduced', () => {
+it('the scenario of a failed run violates the same invariant before and after shrinking', () => {
   const result = firstFailure();
   const { event, property } = assertDefined(result.finding, 'the finding');
   const small = assertDefined(shrinkFuzzFailure(result, bugs), 'a smaller run');

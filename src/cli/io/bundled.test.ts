@@ -35,7 +35,7 @@ it.each(['first-election', 'elect-s4', 'find-1'])('lesson %s plays the bundled l
   expect(await call(printLessonCommand, name)).toEqual({ status: 0, stdout: expect.stringMatching(/^\d+ .+\n\n1 /) as string, stderr: '' });
 });
 
-it('a file of that name comes first, and a folder does not', async () => {
+it('a local file takes precedence over a bundled scenario of the same name, but a folder doesn’t', async () => {
   writeFileSync(join(folder, 'dict'), '{"version": 1, "cluster": {"nodes": ["mine"]}}');
   mkdirSync(join(folder, 'transfer'));
   expect((await call(runScenarioFileCommand, 'dict')).stdout).toContain('"mine"');
@@ -52,12 +52,12 @@ it.each([
 });
 
 it.each(['#lesson=a-write', '#write', '#write=stand', '#bug=half-is-enough&at=12', '#ask', '#talk=50', '#v1.r.abc'])(
-  'the page opens at the address %s',
+  '%s is parsed as a link, alone or in a URL',
   (address) => {
     expect([parseLinkArgument(address), parseLinkArgument(`https://example.org/raft/${address}`)]).toEqual([address, address]);
   },
 );
 
-it.each(['write', 'a#write', '#notes.log', '#writer.log'])('%s is the name of a file', (name) => {
+it.each(['write', 'a#write', '#notes.log', '#writer.log'])('%s isn’t parsed as a link', (name) => {
   expect(parseLinkArgument(name)).toBeNull();
 });

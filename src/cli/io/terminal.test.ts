@@ -24,17 +24,17 @@ it.each([
   ['git+ssh://git@git.example/raft.git', 'npx --allow-git=root git+ssh://git@git.example/raft.git'],
   ['github:course/raft#v1', `npx --allow-git=root ${shellQuoted('github:course/raft#v1')}`],
   ['^1.0.0', 'npx raft-playground'],
-])('whoever ran %s with npx is shown a command that works again', (source, command) => {
+])('the launch command for an npx install of %s reruns that source', (source, command) => {
   expect(launchCommandFor(runByNpx(source), '')).toBe(command);
 });
 
-it('a project that has installed the package, and a clone, are each shown their own command', () => {
+it('the launch command matches a local install, a global install or a clone', () => {
   expect(launchCommandFor('/course/node_modules/.bin/raft-playground', 'raft-playground')).toBe('npx raft-playground');
   expect(launchCommandFor('/usr/local/bin/raft-playground', '')).toBe('raft-playground');
   expect(launchCommandFor('/clone/tools/start.mjs', 'node tools/start.mjs test')).toBe('npm start --silent --');
 });
 
-it('a terminal is given text, which Node converts for a Windows console, and not bytes', () => {
+it('writeStdout passes a string to a TTY, not bytes, so that Node can convert it for a Windows console', () => {
   const isatty = vi.spyOn(tty, 'isatty').mockReturnValue(true);
   const write = vi.spyOn(process.stdout, 'write').mockReturnValue(true);
   syncBuiltinESMExports();

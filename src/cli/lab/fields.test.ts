@@ -16,7 +16,7 @@ const USUAL: readonly StructField[] = [
   { path: 'log', kind: 'entries', entry },
 ];
 
-it('finds the paper’s names among similar ones', () => {
+it('picks the fields with the Raft paper’s names over similarly named ones', () => {
   expect(chooseFields(USUAL, [])).toEqual({
     term: 'currentTerm',
     vote: 'votedFor',
@@ -31,7 +31,7 @@ it('finds the paper’s names among similar ones', () => {
   });
 });
 
-it('finds other names by what is assigned to them, and skips unused fields', () => {
+it('identifies unusually named fields by their assignments, and skips unused fields', () => {
   const fields = [
     int('currentTerm', { uses: 0 }),
     int('disk.era', { sources: ['args', 'Term'], inGetState: true }),
@@ -42,7 +42,7 @@ it('finds other names by what is assigned to them, and skips unused fields', () 
   expect(chooseFields(fields, [])).toEqual({ term: 'disk.era', vote: 'disk.choice', role: 'job', log: 'logTerms' });
 });
 
-it('takes corrections, and refuses those that name no suitable field', () => {
+it('accepts NAME=FIELD overrides, and rejects unknown or unsuitable fields', () => {
   const paths = chooseFields(USUAL, ['commit=rf.lastApplied', 'snapshot=none']);
   expect([paths.commit, paths.snapshot]).toEqual(['lastApplied', undefined]);
   expect(() => chooseFields(USUAL, ['term=curentTerm'])).toThrow('did you mean "currentTerm"');

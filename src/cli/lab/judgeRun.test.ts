@@ -86,7 +86,7 @@ describe('a request whose previous entry doesn’t match', () => {
   });
 });
 
-describe('no alarm is raised for', () => {
+describe('no violation is reported for', () => {
   it('a follower that stores its leader as its vote, even if it then grants that leader’s late request', () => {
     const run = new RunScript().campaign(2, 1).vote(1, 2, 1).campaign(0, 1).set(2, { role: FOLLOWER, vote: -1 }).vote(2, 0, 1).lead(0, 1);
     expect(summary(run.set(1, { vote: 0 }).judge())).toBeUndefined();
@@ -114,7 +114,7 @@ describe('no alarm is raised for', () => {
   });
 });
 
-describe('the reading', () => {
+describe('interpreting the recorded Raft fields', () => {
   const lastLog = ({ trace }: JudgedRun) => /.*("logFrom":\d+,"log":\[.*?\])/s.exec(trace)?.[1];
 
   it('follows a log without a placeholder, whose commit index counts from 0', () => {
@@ -173,7 +173,7 @@ describe('the reading', () => {
     expect(run.judge().trace).toContain('"commit":1');
   });
 
-  it('doesn’t let one lucky entry confirm a commit index that is too high', () => {
+  it('reports a conflict for a commit index that is too high, even if it matched one entry', () => {
     const run = stored().commit(0, 1);
     for (const index of [2, 3, 4])
       run
@@ -183,7 +183,7 @@ describe('the reading', () => {
     expect(run.judge().reading.commit).toEqual({ conflict: 'the field of S0 was 3 before any server had that entry' });
   });
 
-  it('tells a stale tail of the slice from a missing truncation', () => {
+  it('distinguishes a stale tail of the slice from a missing truncation', () => {
     const overwrite = (end: number) => {
       const run = new RunScript({ end: 0 }).elect(0, 1, 1);
       for (const index of [1, 2])
@@ -199,7 +199,7 @@ describe('the reading', () => {
     expect(run).toMatchObject({ finding: undefined, reading: { term: { conflict: expect.stringContaining('term 5') as string } } });
   });
 
-  it('doubts a role, a vote and a commit index that the servers contradict', () => {
+  it('reports a conflict for role, vote and commit fields that the servers’ behaviour contradicts', () => {
     const run = stored().add({ is: 'getState', n: 0, term: 1, isLeader: false }).add({ is: 'apply', n: 1, index: 1, at: '' });
     const { role, vote, commit } = run.call(0, 2, 'RequestVote', { Term: 1 }, { VoteGranted: true }).judge().reading;
     for (const field of [role, vote, commit]) expect(Object.keys(field)).toEqual(['conflict']);
@@ -238,7 +238,7 @@ describe('"failed to reach agreement"', () => {
     expect(run.judge('one(1) failed to reach agreement').finding?.kind).not.toBe('followerRefuses');
   });
 
-  it('finds each later step that makes no progress', () => {
+  it('finds whether replicating, committing or applying is stuck', () => {
     expect(text(stall(stored()))).toMatch(/^S2 never got/);
     expect(text(stall(replicated()))).toMatch(/^The commit index of S0/);
     expect(text(stall(replicated().commit(0, 1)))).toMatch(/^The commit index of S1/);
@@ -246,7 +246,7 @@ describe('"failed to reach agreement"', () => {
     expect(stall(replicated().commit(0, 1).commit(1, 1).commit(2, 1)).finding?.kind).toBe('testFailed');
   });
 
-  it('doesn’t blame a server that is cut off, or a step that has only just become due', () => {
+  it('doesn’t blame a partitioned server, or an entry that was only just accepted', () => {
     const cut = [0, 1].flatMap((n) => [[n, 2] as const, [2, n] as const]);
     expect(stall(stored().commit(0, 1).commit(1, 1).add({ is: 'network', cut })).finding?.kind).toBe('testFailed');
     expect(elected().wait(2000).accept(0, 1, 1).judge('one(1) failed to reach agreement').finding?.kind).toBe('testFailed');
@@ -271,6 +271,6 @@ it.for([
   ['Log size too large', 'A server’s persisted log grew too large.'],
   ['too many RPCs (90) for 1 second of idleness', 'The number of RPCs is outside the test’s limits.'],
   ['unexpected index 4', 'The test failed: unexpected index 4'],
-])('leads with the test’s complaint %j if nothing else explains it', ([message, title]) => {
+])('titles the finding after the test’s error %j if no cause is found', ([message, title]) => {
   expect(stored().judge(message).finding).toMatchObject({ kind: 'testFailed', title });
 });

@@ -46,7 +46,7 @@ describe('a slice that is longer than the log', () => {
   });
 });
 
-describe('a map', () => {
+describe('a log stored in a map', () => {
   const filled = () => {
     const run = new RunScript({ log: log(0, []) }).elect(0, 1, 1);
     return run.set(0, { log: log(0, [1], { lastKey: 1 }) }).add({ is: 'accepted', n: 0, index: 1, term: 1, slot: 0 });

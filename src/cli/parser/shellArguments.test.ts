@@ -40,7 +40,7 @@ it.each([
   for (const platform of ['linux', 'win32'] as const) expect(expandGlobArguments(given, folder, platform)).toEqual(meant);
 });
 
-it('removes them from a command or an expression only on Windows', () => {
+it('removes the single quotes around an --exec command only on Windows', () => {
   expect(expandGlobArguments(['--exec', "'go", 'run', "./node'"], folder, 'win32')).toEqual(['--exec', 'go run ./node']);
   expect(expandGlobArguments(['--exec', "'my node'"], folder, 'linux')).toEqual(['--exec', "'my node'"]);
 });

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { LabProgressLine } from './labProgress.ts';
 
-it('names the build, and then the test that has run the longest', () => {
+it('the progress line shows compilation, then the longest-running test', () => {
   let now = 500;
   const progress = new LabProgressLine(() => now);
   now += 12_000;

@@ -69,7 +69,7 @@ it('opens a stall at the last event, with the entry that is stuck', () => {
   expect(report).toMatchObject({ invariant: null, entry: { index: 1, node: 'S2' }, test: { endMs: 2000 } });
 });
 
-it('shows the line that took a lock, which no event has', () => {
+it('shows the source line that took a lock, although it has no trace event', () => {
   const locks = [{ n: 1, at: 'raft.go:30 applier', since: 0, waiting: ['raft.go:50 Snapshot'] }];
   const { focus } = save(stored().wait(5000).judge('', { result: 'timeout', locks }));
   expect(focus('failure')).toMatchObject({ step: 0, source: [{ line: 30 }], event: null });

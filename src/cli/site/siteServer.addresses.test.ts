@@ -7,11 +7,11 @@ it.each([
   ['::1', 'http://[::1]:4173/'],
   ['0.0.0.0', 'http://localhost:4173/'],
   ['lab.example.org', 'http://lab.example.org:4173/'],
-])('%s is typed as %s', (host, address) => {
+])('the URL for host %s is %s', (host, address) => {
   expect(serverUrls(host, 4173).here).toBe(address);
 });
 
-it('names this machine for others only when it listens to them', () => {
+it('lists no external URLs when bound to loopback, and no loopback URL among the external ones', () => {
   expect(serverUrls('127.0.0.1', 80).others).toEqual([]);
   for (const address of serverUrls('0.0.0.0', 80).others) expect(address).toMatch(/^http:\/\/(?!127\.)\d+\.\d+\.\d+\.\d+:80\/$/);
 });

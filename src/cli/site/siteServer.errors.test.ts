@@ -64,7 +64,7 @@ it.each([
   ['/handed/99999999999999999999999', 404],
   ['*', 404],
   ['no path', 400],
-])('refuses an odd address (%#)', async (path, status) => {
+])('rejects a malformed or forbidden path (%#)', async (path, status) => {
   await start([{ name: 'a.js', source: { path: join(folder, 'a.js') } }]);
   const answer = await sendRaw(requestFor(path));
   answer.socket.destroy();
@@ -82,7 +82,7 @@ it.skipIf(process.platform === 'win32')('keeps serving when a file of the site i
   unopenable.close();
 });
 
-it.skipIf(process.platform === 'win32')('keeps serving when a named file has become something else', async () => {
+it.skipIf(process.platform === 'win32')('returns 404 or 500 for a served file that is missing, a folder or a symlink loop', async () => {
   symlinkSync('loop', join(folder, 'loop'));
   mkdirSync(join(folder, 'folder'));
   await start(['gone', 'a.js/below', 'loop', 'folder'].map((name) => ({ name, source: { path: join(folder, name) } })));

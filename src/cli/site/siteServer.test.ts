@@ -61,7 +61,7 @@ it('keeps serving when a file is deleted after start-up', async () => {
   expect((await fetch(`${site}/assets/a-1a2b.js`)).status).toBe(200);
 });
 
-it('sends a page’s policy as a header as well, before anything of it is read', async () => {
+it('also sends the page’s Content-Security-Policy as a header', async () => {
   const { headers } = await fetch(await started());
   expect(headers.get('content-security-policy')).toBe("default-src 'none'; connect-src 'none'");
 });
@@ -92,7 +92,7 @@ it('refuses named files to a request with another host name (DNS rebinding)', as
   expect(await statusFor('example.org')).toBe(403);
 });
 
-it('sends a watched file to its own page, which may reach that one address', async () => {
+it('streams a watched file, limits connect-src to its URL, and rejects other Host headers', async () => {
   const watched = new WatchedFile('my-raft.js');
   watched.publish('one');
   const site = await started(watched);
@@ -110,7 +110,7 @@ it('sends a watched file to its own page, which may reach that one address', asy
   expect(status).toBe(403);
 });
 
-it('tells the page how to pack the package, but only under a local name', async () => {
+it('adds the pack command to the page only if the Host header is local', async () => {
   const server = await serveSite(folder, { port: 0, host: '127.0.0.1' }, [], 'npm pack "R$&D"');
   servers.push(server);
   const pageFor = (host: string) =>

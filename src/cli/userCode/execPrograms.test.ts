@@ -59,7 +59,7 @@ it('kills a program that gives no answer', { timeout: 60_000 }, async () => {
   expect([code, said]).toEqual([1, expect.stringContaining('didn’t answer electionTimeout within 0.2 seconds')]);
 });
 
-it('shows and saves what a wrong program has read', { timeout: 60_000 }, async () => {
+it('prints and saves the input that a failing program received', { timeout: 60_000 }, async () => {
   const { code, said } = await tested(program('console.log("{}")'), ['--stage', 'stand', '--runs', folder]);
   expect([code, said]).toEqual([1, expect.stringMatching(/→ \{"input":"electionTimeout".*\n {2}← \{\}/)]);
   const saved = /< (.*\.jsonl)/.exec(said)?.[1] ?? '';

@@ -8,7 +8,7 @@ import { gradeAllSubmissions, type GradeOutputFormat } from './gradeClass.ts';
 
 afterEach(() => vi.restoreAllMocks());
 
-/** The name in the table, the code, and the name in the link if that is another. */
+/** The name in the table, the code, and the name in the link if it differs. */
 type Handed = readonly [name: string, code: string, author?: string];
 
 /** `log` has what was printed, and `grades CODE` for each answer at the time when it's graded. */
