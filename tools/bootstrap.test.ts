@@ -24,7 +24,7 @@ test.each([
   expect(isSupportedNodeVersion(version)).toBe(answer);
 });
 
-test('of two that want the lock, the second has it only after the first gave it back', async () => {
+test('a second takeLock waits until the first lock is released', async () => {
   const path = join(folder, 'deep', 'lock');
   const order: string[] = [];
   const release = await takeLock(path);
@@ -36,7 +36,7 @@ test('of two that want the lock, the second has it only after the first gave it 
     order.push('second');
     releaseSecond();
   });
-  // The second says that it waits, once it has found the lock taken.
+  // The second caller prints a message once it finds the lock taken.
   await Promise.race([waits, second]);
   order.push('first gives back');
   release();
@@ -46,7 +46,7 @@ test('of two that want the lock, the second has it only after the first gave it 
 
 test('a lock whose process is gone is taken over', async () => {
   const path = join(folder, 'lock');
-  // No system hands out a process number that large.
+  // No system assigns a PID that large.
   writeFileSync(path, '999999999');
   const aWhileAgo = new Date(Date.now() - 5_000);
   utimesSync(path, aWhileAgo, aWhileAgo);
@@ -55,7 +55,7 @@ test('a lock whose process is gone is taken over', async () => {
   release();
 });
 
-test('a lock that nobody touches any more is taken over, though its number names a living process', async () => {
+test('a lock with a stale mtime is taken over even if its PID is alive', async () => {
   const path = join(folder, 'lock');
   writeFileSync(path, String(process.ppid));
   const longAgo = new Date(Date.now() - 60_000);
@@ -65,9 +65,9 @@ test('a lock that nobody touches any more is taken over, though its number names
   release();
 });
 
-test('what can be made again lies in the checkout, or where nothing can be written there, in a folder of the system’s', () => {
+test('the cache folder is in the checkout, or in the temp folder if the checkout is read-only', () => {
   expect(cacheFolderOf(folder)).toBe(join(folder, 'node_modules', '.cache', 'raft-playground'));
-  // A file in a folder's place can't be written into either, and holds for root as well.
+  // Not even root can create a folder here.
   const readOnly = '/proc/self';
   if (process.platform !== 'linux') return;
   expect(dirname(cacheFolderOf(readOnly))).toBe(tmpdir());

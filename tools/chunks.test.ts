@@ -17,7 +17,7 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(folder, { recursive: true, force: true }));
 
-/** The scripts of a small worker, by name; `test` says which modules go into one script with what the worker needs at first. */
+/** Builds a small worker, and returns its chunks by name. `test` selects the modules of the initial chunk. */
 async function scriptsOf(test: (id: string) => boolean): Promise<Map<string, string>> {
   const shared = { name: 'both', test: /shared\.js$/, minShareCount: 2, priority: 1 };
   const codeSplitting = { groups: [shared, { name: 'first', test, tags: ['$initial' as const] }] };
@@ -33,20 +33,20 @@ async function scriptsOf(test: (id: string) => boolean): Promise<Map<string, str
   return new Map(built.output.flatMap((file) => (file.type === 'chunk' ? [[file.name, file.code.trim()] as const] : [])));
 }
 
-test('a worker that fetches nothing later is one script', async () => {
+test('a worker without dynamic imports is bundled as one chunk', async () => {
   writeFileSync(join(folder, 'worker.js'), `import { shared } from './shared.js'; self.onmessage = () => postMessage(shared);`);
   const scripts = await scriptsOf(isNotWorkerEntry);
   expect([...scripts.keys()]).toEqual(['worker']);
   expect(scripts.get('worker')).toContain('postMessage');
 });
 
-test('a worker that does begins with a script that is one import', async () => {
+test('a worker with dynamic imports gets an entry chunk that is a single import', async () => {
   const scripts = await scriptsOf(isNotWorkerEntry);
   expect(scripts.get('worker')).toBe('import"./first.js";');
   expect(scripts.get('late')).toContain('./first.js');
 });
 
-test('a worker that starts another shares a file with it, and asks for it at once', async () => {
+test('a worker that starts another shares a chunk with it, which its entry imports directly', async () => {
   writeFileSync(join(folder, 'other.js'), `import { shared } from './shared.js'; self.onmessage = () => postMessage(shared);`);
   writeFileSync(
     join(folder, 'worker.js'),
@@ -59,6 +59,6 @@ test('a worker that starts another shares a file with it, and asks for it at onc
   expect(scripts.get('other')).toMatch(/from"\.\/both\.js"/);
 });
 
-test('a build in which a later script imports from a worker’s first one is refused', async () => {
+test('the build fails if a lazy chunk imports from a worker’s entry chunk', async () => {
   await expect(scriptsOf(() => true)).rejects.toThrow(/late\.js imports from \S+\.js, with which a worker begins/);
 });

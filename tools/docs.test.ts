@@ -22,7 +22,7 @@ const documents = [...readdirSync(root), ...files].filter((path) => path.endsWit
 
 const linksIn = (text: string): string[] => [...text.matchAll(/\]\(([^)#:\s]+)(?:#[^)\s]*)?\)/g)].map(([, path = '']) => path);
 
-/** What a document links to, and what looks like a path in its text: `trace/run.ts`, `decode/`. Examples aside. */
+/** Returns a document's link targets and inline paths, such as `trace/run.ts` or `decode/`. Code blocks are skipped. */
 function pathsIn(text: string): string[] {
   const prose = text.replace(/^```[^]*?^```/gm, '').replace(/^ {4}.*$/gm, '');
   const named = [...prose.matchAll(/`((?:\.\.\/)*\w[\w.-]*(?:\/[\w.-]+)*\/?)`/g)].map(([, path = '']) => path);
@@ -32,14 +32,14 @@ function pathsIn(text: string): string[] {
   ];
 }
 
-/** What a build makes. */
+/** Build outputs. */
 const made = ['dist/', 'lib/', 'embed.html', 'sandbox.html'];
 const isThere = (path: string): boolean => existsSync(join(root, path));
 
-it.each(documents)('%s names files that are there', (document) => {
+it.each(documents)('%s mentions only files that exist', (document) => {
   const paths = pathsIn(read(document)).filter((path) => !made.includes(path));
   const here = [dirname(document), '.', 'src'];
-  // A table may be about one folder, which the document names before.
+  // A path may be relative to another folder that the document mentions.
   const named = paths.flatMap((path) => here.map((folder) => join(folder, path))).filter(isThere);
   const folders = named.map((path) => (/\.\w+$/.test(path) ? dirname(path) : path));
   expect(paths.filter((path) => ![...here, ...folders].some((folder) => isThere(join(folder, path))))).toEqual([]);
@@ -55,7 +55,7 @@ it('documents in the npm package link only to files that the package contains', 
   expect(linked.filter((path) => !isPacked(path))).toEqual([]);
 });
 
-it('comments name files that are there', () => {
+it('comments mention only files that exist', () => {
   const names = new Set([...readdirSync(root), ...files].map((path) => basename(path)));
   const lost = files
     .filter((path) => /\.(tsx?|mjs)$/.test(path))
@@ -74,7 +74,7 @@ it('comments name files that are there', () => {
   expect(lost).toEqual([]);
 });
 
-it('links to a heading find it', () => {
+it('anchor links point to existing headings', () => {
   const anchorsOf = (path: string): string[] =>
     [...read(path).matchAll(/^#+ (.*)$/gm)].map(([, heading = '']) =>
       heading
@@ -98,7 +98,7 @@ it('every command that installs from git has the option that npm 12 needs', () =
   );
 });
 
-it('README.md and docs/learn/using-the-page.md count what there is', () => {
+it('the counts in README.md and docs/learn/using-the-page.md are up to date', () => {
   const textOf = (path: string): string => read(path).replace(/\s+/g, ' ');
   const runs = libraryScenarios.length + bugZoo.length + comparisonPresets.length;
   const readme = textOf('README.md');
@@ -122,7 +122,7 @@ it('README.md and docs/learn/using-the-page.md count what there is', () => {
   }
 });
 
-it('docs/learn/raft-algorithm.md lists the zoo as it is', () => {
+it('the table of known bugs in docs/learn/raft-algorithm.md is up to date', () => {
   const rows = raft.split('\n').filter((line) => /^\| \d+ \|/.test(line));
   expect(rows).toEqual(
     bugZoo.map(
@@ -136,7 +136,7 @@ it('docs/learn/raft-algorithm.md lists the invariants by their names', () => {
   expect(listed).toEqual(invariants.map(({ number, property }) => [number, property]));
 });
 
-it('the page to copy in docs/teach/embedding.md talks as the one in docs/embed.html does, which the browser tests try', () => {
+it('the example script in docs/teach/embedding.md matches the one in docs/embed.html', () => {
   const scriptOf = (file: string) => {
     const [, script = file] = /<script>([^]*?)<\/script>/.exec(read(`docs/${file}`)) ?? [];
     return script.split('\n').map((line) => line.trim());

@@ -12,7 +12,7 @@ import { root } from './bootstrap.mjs';
 /** At about 4 s of processor time each, this many fit into `npm test`. */
 const MOST_QUICK = 60;
 
-/** Spec files without a quick journey, by the reason. */
+/** Spec files without a quick-tier test, grouped by reason. */
 const onlyFull: Record<string, readonly string[]> = {
   'packing and installing take minutes': ['package'],
   'they first build a page of their own, and every journey runs its nodes in workers': ['hosts'],
@@ -75,17 +75,17 @@ it.each([
   ["test.describe('a', { tag: '@full' }, () => { test('b', () => {}); }); test.describe('c', () => { test('d', () => {}); });", 1],
   ["for (const id of ids) test(id, { tag: id === 'a' ? [] : '@full' }, () => {});", 1],
   ['for (const id of ids) test(id, () => {});', Infinity],
-])('counts the quick journeys in %s', (source, count) => {
+])('counts the quick-tier tests in %s', (source, count) => {
   expect(countQuick(source)).toBe(count);
 });
 
-it(`at most ${MOST_QUICK} journeys have no @full tag`, () => {
+it(`at most ${MOST_QUICK} browser tests have no @full tag`, () => {
   const total = quickByFile.reduce((sum, { quick }) => sum + quick, 0);
   const several = quickByFile.filter(({ quick }) => quick > 1).map(({ name, quick }) => `${name}: ${quick}`);
   expect(total, `Files with more than one: ${several.join(', ')}`).toBeLessThanOrEqual(MOST_QUICK);
 });
 
-it('every spec file has a quick journey, or a reason here', () => {
+it('every spec file has a quick-tier test, or is listed in onlyFull', () => {
   const without = quickByFile.filter(({ quick }) => quick === 0).map(({ name }) => name);
   expect(without.toSorted()).toEqual(Object.values(onlyFull).flat().toSorted());
 });

@@ -9,7 +9,7 @@ import { chunksPlugin } from './chunks.mjs';
 import { contentPolicy } from './contentPolicy.mjs';
 
 it.runIf(existsSync(join(root, '.git')))('Git for Windows checks out sources with LF, and leaves the bytes of samples alone', () => {
-  /** The id of a text with CR LF, as git would store it under that path. */
+  /** The object id that git would give a CRLF text with these options. */
   const stored = (...how: string[]): string =>
     execFileSync('git', ['-c', 'core.autocrlf=true', 'hash-object', '--stdin', ...how], { cwd: root, input: 'a\r\n', encoding: 'utf8' });
   for (const path of ['src/importers/samples/etcd-text/README.md', 'src/testing/earlier/links.txt', 'e2e/any.log'])
@@ -20,7 +20,7 @@ it.runIf(existsSync(join(root, '.git')))('Git for Windows checks out sources wit
     );
 });
 
-it('an inline script is allowed by the hash that a browser computes, whatever its line endings', () => {
+it('an inline script’s CSP hash doesn’t depend on its line endings', () => {
   const policyWith = (ending: string): string => contentPolicy('index.html', `<script>one();${ending}two();</script>`);
   expect(policyWith('\n')).toContain('sha256-');
   expect([policyWith('\r\n'), policyWith('\r')]).toEqual([policyWith('\n'), policyWith('\n')]);
@@ -43,7 +43,7 @@ it('a module goes into the same chunk whichever separator its path has', () => {
     expect(Object.values(chunks).map((path) => chunkOf(`C:/raft/src/${path}`.replaceAll('/', separator)))).toEqual(Object.keys(chunks));
 });
 
-it('on Windows nobody is told to install a browser that the tests wouldn’t use', () => {
+it('on Windows, no installation of Firefox or WebKit is suggested', () => {
   const { platform } = process;
   Object.defineProperty(process, 'platform', { value: 'win32' });
   onTestFinished(() => void Object.defineProperty(process, 'platform', { value: platform }));
@@ -53,7 +53,7 @@ it('on Windows nobody is told to install a browser that the tests wouldn’t use
   expect(missing).toEqual(['Firefox', 'WebKit'].map((title) => ({ title, packages: [] })));
 });
 
-it('the workflows may only read the repository, and use no action made for Node 20', () => {
+it('the Pages job has contents: read, and no workflow uses an action made for Node 20', () => {
   const workflow = readFileSync(join(root, '.github/workflows/ci.yml'), 'utf8');
   expect(workflow).toMatch(/pages:\n[^]*permissions:\n\s+contents: read/);
   const oldest: Readonly<Record<string, number>> = {

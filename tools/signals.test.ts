@@ -10,14 +10,14 @@ import { onlyInFullTier } from '../src/testing/sweep.ts';
 const folder = mkdtempSync(join(tmpdir(), 'signals-'));
 afterAll(() => rmSync(folder, { recursive: true }));
 
-/** A command that begins as ours do. */
+/** Writes a script that calls `endOnSignals` first, as the real commands do. */
 function command(name: string, work: string): string {
   const signals = JSON.stringify(new URL('./signals.mjs', import.meta.url).href);
   writeFileSync(join(folder, name), `import { endOnSignals } from ${signals}; await endOnSignals(); ${work}`);
   return join(folder, name);
 }
 
-// Like `fuzz`, it doesn't return to the event loop. Its own end is a failure of the test.
+// Like `fuzz`, it blocks the event loop. The test fails if it runs to completion.
 const busy = command(
   'busy.mjs',
   `console.log('working'); Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 120_000); console.log('not ended');`,
@@ -36,7 +36,7 @@ async function endOf(child: ChildProcessWithoutNullStreams, stop: () => void): P
 
 const namespace = [...(process.getuid?.() === 0 ? [] : ['--map-root-user']), '--pid', '--kill-child'];
 
-onlyInFullTier(describe.runIf(process.platform === 'linux'))('as process 1', () => {
+onlyInFullTier(describe.runIf(process.platform === 'linux'))('as PID 1', () => {
   beforeAll(() => {
     requireInstalledProgram('unshare');
     const { status, stderr } = spawnSync('unshare', [...namespace, 'true'], { encoding: 'utf8' });
@@ -46,13 +46,13 @@ onlyInFullTier(describe.runIf(process.platform === 'linux'))('as process 1', () 
   it.each([
     ['SIGINT', 130],
     ['SIGTERM', 143],
-  ])('a command ends at %s', async (signal, code) => {
+  ])('a command exits on %s', async (signal, code) => {
     const child = spawn('unshare', [...namespace, process.execPath, busy]);
     const first = (): number => Number(readFileSync(`/proc/${child.pid}/task/${child.pid}/children`, 'utf8'));
     expect(await endOf(child, () => process.kill(first(), signal))).toEqual([code, '']);
   });
 
-  it('a command has its arguments, its input and its exit code', () => {
+  it('a command’s arguments, stdin and exit code are passed through', () => {
     const echo = command(
       'echo.mjs',
       `const { readFileSync } = await import('node:fs');
@@ -64,7 +64,7 @@ onlyInFullTier(describe.runIf(process.platform === 'linux'))('as process 1', () 
 });
 
 it.skipIf(process.platform === 'win32').each(['node tools/start.mjs', "'raft-playground'"])(
-  'the script %s ends with the shell that npm runs it in',
+  'the script %s exits when the shell that npm runs it in is killed',
   async (script) => {
     // A second command keeps every shell from replacing itself with the first.
     const shell = spawn('sh', ['-c', '"$0" "$1"; true', process.execPath, busy], { env: { ...process.env, npm_lifecycle_script: script } });

@@ -28,21 +28,21 @@ const reason = {
   why: 'b is never true',
 };
 
-describe('the score', () => {
-  test('is the share of mutants that a test noticed or that never ended', () => {
+describe('the mutation score', () => {
+  test('is the percentage of mutants that were killed or timed out', () => {
     expect(scoreOf(['Killed', 'Killed', 'Timeout', 'Survived'].map((status) => mutant(status)))).toBe(75);
   });
 
-  test('a mutant that no test reaches has survived', () => {
+  test('counts an uncovered mutant as survived', () => {
     expect(scoreOf([mutant('Killed'), mutant('NoCoverage')])).toBe(50);
   });
 
-  test('what was excluded or could not be run counts neither way', () => {
+  test('excludes ignored mutants and runtime errors', () => {
     expect(scoreOf([mutant('Killed'), mutant('Ignored'), mutant('RuntimeError')])).toBe(100);
     expect(scoreOf([])).toBe(0);
   });
 
-  test('stands by file, with a sum', () => {
+  test('is tabulated per file, with a total row', () => {
     const mutants = [mutant('Survived'), mutant('Killed', { file: 'src/raft/log.ts' }), mutant('Timeout')];
     expect(formatScoreTable(scoresByFile(mutants)).split('\n').slice(2)).toEqual([
       '| `log.ts` | 1 | 1 | 0 | 0 | 100.0 % |',
@@ -53,7 +53,7 @@ describe('the score', () => {
 });
 
 describe('a mutant', () => {
-  test('is named by its line and by what was changed', () => {
+  test('is described by its line and its mutation', () => {
     const lines = ['if (', '  a > 0 &&', '  b', ') c();'];
     const location = { start: { line: 2, column: 3 }, end: { line: 3, column: 4 } };
     expect(describeMutant('src/raft/a/b.ts', lines, { status: 'Killed', location, replacement: 'true' })).toEqual({
@@ -65,38 +65,38 @@ describe('a mutant', () => {
     });
   });
 
-  test('within one line is cut at both ends', () => {
+  test('within one line shows only the mutated columns', () => {
     const location = { start: { line: 1, column: 5 }, end: { line: 1, column: 6 } };
     expect(describeMutant('src/raft/a.ts', ['if (x) y();'], { status: 'Killed', location, replacement: '!x' }).mutation).toBe('x → !x');
   });
 });
 
-describe('reasons', () => {
+describe('reasons for surviving mutants', () => {
   test('in reasons.json each name a line that still exists', () => {
     const linesOf = (file: string): string[] => readFileSync(new URL(`../../${file}`, import.meta.url), 'utf8').split('\n');
     expect(recordedReasons.filter(({ file, line }) => !linesOf(file).some((text) => text.trim() === line))).toEqual([]);
   });
 
-  test('belong to the mutant of that line and that change', () => {
+  test('apply only to a mutant with the same source line', () => {
     const { explained, unexplained } = matchSurvivorReasons([mutant('Survived'), mutant('Survived', { line: 'return a || c;' })], [reason]);
     expect(explained.map(({ place }) => place)).toEqual(['quorum.ts:2']);
     expect(unexplained).toHaveLength(1);
   });
 
-  test('a reason without words is none, and one that nothing needs is named', () => {
+  test('don’t count if empty, and are reported as outdated if their mutant is killed', () => {
     expect(matchSurvivorReasons([mutant('Survived')], [{ ...reason, why: '' }]).unexplained).toHaveLength(1);
     expect(matchSurvivorReasons([mutant('Killed')], [reason]).outdated).toEqual([reason]);
     expect(matchSurvivorReasons([mutant('NoCoverage')], [reason])).toMatchObject({ unexplained: [], outdated: [] });
   });
 
-  test('stand in a table, whose cells no bar of the code ends', () => {
+  test('are formatted as a Markdown table with pipes escaped', () => {
     const { explained } = matchSurvivorReasons([mutant('Survived')], [reason]);
     expect(formatSurvivorTable(explained).split('\n')[2]).toBe('| quorum.ts:2 | `a \\|\\| b` → `a && b` | equivalent | b is never true |');
   });
 });
 
 describe('the table of survivors', () => {
-  test('goes by file and line', () => {
+  test('is sorted by file and line', () => {
     const places = ['quorum.ts:12', 'log.ts:3', 'quorum.ts:4'];
     const { explained } = matchSurvivorReasons(
       places.map((place) => mutant('Survived', { place })),
@@ -107,8 +107,8 @@ describe('the table of survivors', () => {
   });
 });
 
-describe('the document', () => {
-  test('takes each table between its marks and keeps the rest', () => {
+describe('replaceTables', () => {
+  test('replaces the text between a table’s markers, and throws if they are missing', () => {
     const text = 'one\n<!-- figures -->\nold\n<!-- /figures -->\ntwo\n';
     expect(replaceTables(text, { figures: 'new' })).toBe('one\n<!-- figures -->\nnew\n<!-- /figures -->\ntwo\n');
     expect(() => replaceTables('one', { figures: 'new' })).toThrow('no place for figures');

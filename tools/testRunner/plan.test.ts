@@ -10,7 +10,7 @@ const argumentsBySuite = (group: Parameters<typeof planOf>[0]) =>
       .map(({ suite, args }) => [suite.name, args]),
   );
 
-test('the full tier runs every suite once, and so do the quick tier and its addition between them', () => {
+test('the "full" plan runs every suite once, and "quick" plus "added" cover every suite', () => {
   const all = suites.map(({ name }) => name).toSorted();
   expect(
     planOf('full', 2)
@@ -21,7 +21,7 @@ test('the full tier runs every suite once, and so do the quick tier and its addi
   expect([...new Set([...argumentsBySuite('quick').keys(), ...argumentsBySuite('added').keys()])].toSorted()).toEqual(all);
 });
 
-test('the addition has the sweeps, the full-only files, the tagged journeys, and every test in the other browsers', () => {
+test('the "added" plan has the tier-dependent and full-only unit tests, @full browser tests, and the other browsers', () => {
   const added = argumentsBySuite('added');
   const files = added.get('unit')?.map((path) => basename(path));
   expect(files).toEqual(expect.arrayContaining(['fuzz.test.ts', 'realEtcd.full.test.ts']));

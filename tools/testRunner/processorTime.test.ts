@@ -11,7 +11,7 @@ function ticksOf(...samples: [number, number, number][][]): number {
   return time.ticks;
 }
 
-test('descendants count, in whatever order they are listed, and other processes do not', () => {
+test('CPU time includes descendants in any listing order, and excludes other processes', () => {
   expect(
     ticksOf([
       [5, 11, 4],
@@ -52,7 +52,7 @@ test('an orphan counts, also after it has ended', () => {
   ).toBe(33);
 });
 
-test('a process number that another program gets later does not count', () => {
+test('a PID reused by an unrelated process doesn’t count', () => {
   expect(
     ticksOf(
       [
@@ -79,7 +79,7 @@ test('a process outside the tree is read only once', () => {
   expect(read).toEqual([10, 20, 10, 10]);
 });
 
-test('a line of /proc is read whatever the program is called', () => {
+test('parseStat handles a program name with spaces and parentheses', () => {
   const line = '4321 (Web (a) b) S 4300 4321 1 0 -1 4194560 100 200 0 0 7 3 20 10 20 0 11 0 555';
   expect(parseStat(line)).toEqual({ pid: 4321, parent: 4300, ticks: 40 });
 });

@@ -24,7 +24,7 @@ test('one sentence names every browser and test that was left out, and what woul
   expect(sentence).not.toMatch(/\. |\n/);
 });
 
-test('nothing is said when everything ran, and apt-get is not named where it would not help', () => {
+test('there is no skip message if everything ran, and it points to the README if there is no package to install', () => {
   expect(describeSkippedTests([], [{ id: 'a', outcome: 'passed', file: 'log.test.ts' }])).toBeNull();
   expect(describeSkippedTests([{ title: 'WebKit', packages: [] }], [])).toMatch(/WebKit.*tools\/README\.md/);
 });
@@ -37,7 +37,7 @@ test('progress counts finished files and tests, and names those that failed', ()
   expect(progressOf('e2e', e2e)).toEqual(['2 of 9 tests', ['[mobile] › b (2s)']]);
 });
 
-test('the total of unit test files has the full-only ones only in the full tier', () => {
+test('the progress total includes full-only test files only in the full tier', () => {
   const totalOf = (isFull: boolean) => Number(/of (\d+)/.exec(String(progressOf('unit', '', { args: [], isFull })[0]))?.[1]);
   expect(totalOf(false)).toBeGreaterThan(100);
   expect(totalOf(true)).toBeGreaterThan(totalOf(false));

@@ -18,7 +18,7 @@ test('the total line names skipped tests only where there are some', () => {
   expect(totalLine([passed('a'), skipped('b')])).toBe('1 passed, 0 failed, 1 skipped');
 });
 
-describe('nothing that went wrong looks right', () => {
+describe('counting failures', () => {
   test('a program that fails after all its tests passed counts as one failure', () => {
     expect(totalLine(withExitCode([passed('a')], 1, 'unit'))).toBe('1 passed, 1 failed');
     expect(totalLine(withExitCode([passed('a')], 0, 'unit'))).toBe('1 passed, 0 failed');
