@@ -6,7 +6,7 @@ import { randomFault, randomForcedTimingCommand, randomClientRequest, randomSlow
 import { swarmCommandPolicy } from './swarm.ts';
 import { CheckedRun } from './checkedRun.ts';
 
-it('chance draws every kind of command that it is said to', () => {
+it('random commands cover exactly the command types that swarmCommandPolicy enables', () => {
   const run = new CheckedRun(
     { seed: 1, cluster: emptyClusterSetup(3), network: defaultNetworkSettings, disk: defaultDiskSettings },
     paperRules,
