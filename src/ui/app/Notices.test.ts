@@ -3,7 +3,7 @@ import { noticeDurationMs } from './Notices.tsx';
 
 const notice = { tone: 'info', action: null } as const;
 
-test('what went wrong stays until it is closed, and so does a new version', () => {
+test('error notices and new-version notices stay until they are closed', () => {
   expect(noticeDurationMs({ ...notice, tone: 'bad' }, 'Branched.')).toBeNull();
   expect(noticeDurationMs({ ...notice, action: { kind: 'takeNewer' } }, 'Ready.')).toBeNull();
 });

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { noticeWords } from '../../i18n/en/noticeWords.ts';
 import { noticeText } from './noticeText.ts';
 
-test('a notice spells out what cannot be seen in the names and errors that it quotes, and is short', () => {
+test('a notice escapes invisible characters and truncates long text', () => {
   for (const told of [
     { kind: 'documentRefused', document: '\u202Enosj.json', reason: { kind: 'document', defect: 'x'.repeat(5000) } } as const,
     `\u202Enosj.json: ${'x'.repeat(5000)}`,

@@ -24,11 +24,11 @@ test.each([
   ['append X = 1', { is: 'propose', command: { append: ['X', '1'] } }],
   ['delete x', { is: 'propose', command: { delete: 'x' } }],
   ['get x', { is: 'read', key: 'x' }],
-])('%s is meant as it is written', (typed, wish) => {
+])('the palette parses “%s” as a command', (typed, wish) => {
   expect(parseTypedPaletteCommand(typed)).toEqual(wish);
 });
 
-test.each(['', '8', 's2', 'figure 8', '1/0', '0x', 'set x', 'crash s2'])('“%s” is only searched for', (typed) => {
+test.each(['', '8', 's2', 'figure 8', '1/0', '0x', 'set x', 'crash s2'])('the palette doesn’t parse “%s” as a command', (typed) => {
   expect(parseTypedPaletteCommand(typed)).toBeNull();
 });
 
@@ -46,7 +46,7 @@ test('offers no disk fault that a homework task forbids', async () => {
   expect(offeredWithout(['wipe'])).toContain('disk S1 Fill the disk');
 });
 
-describe('on the first page', async () => {
+describe('palette search on a first visit', async () => {
   const page = createPlaygroundPage(new FakeBrowser());
   await page.newRun(firstVisitSetup);
   const tools = { page, cluster: page.first, words: englishWords, asked: englishWords } as unknown as PaletteContext;

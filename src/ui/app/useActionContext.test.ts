@@ -10,16 +10,16 @@ const events = [event(11), event(12, { sent: [envelope] }), event(13), event(14,
 const state = (eventCount: number, selection: Parameters<typeof eventToExplain>[0]['selection'] = null) =>
   eventToExplain({ events, frame: makeFrame([], { eventCount }), selection })?.id ?? null;
 
-test('with nothing selected it is the last event before the cursor', () => {
+test('eventToExplain returns the last event before the cursor if nothing is selected', () => {
   expect(state(13)).toBe(13);
   expect(state(10)).toBeNull();
 });
 
-test('a selected event is itself, wherever the cursor is', () => {
+test('eventToExplain returns the selected event', () => {
   expect(state(13, { kind: 'event', event: 11 })).toBe(11);
 });
 
-test('a selected message is explained by what sent it, once handled by what handled it', () => {
+test('eventToExplain returns a selected message’s send event, or its delivery once that has happened', () => {
   expect(state(13, { kind: 'message', message: 70 })).toBe(12);
   expect(state(14, { kind: 'message', message: 70 })).toBe(14);
   expect(state(11, { kind: 'message', message: 70 })).toBeNull();

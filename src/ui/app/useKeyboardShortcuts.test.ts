@@ -14,7 +14,7 @@ const press = (key: string, held: Partial<KeyPress> = {}) => ({
 const toggle = allPageActions[0] as PageAction;
 const id = (...args: Parameters<typeof press>) => matchShortcutAction(press(...args))?.id ?? null;
 
-test('keys find their actions', () => {
+test('key presses map to their actions', () => {
   expect(id(' ')).toBe('toggle');
   expect(id('ArrowLeft')).toBe('stepBack');
   expect(id('ArrowLeft', { shiftKey: true })).toBe('nodeBack');
@@ -33,21 +33,21 @@ test('caps lock changes nothing; the browser’s own keys are left alone', () =>
   expect(id('n', { metaKey: true })).toBeNull();
 });
 
-test('no key has two meanings, and no name is left without its action', () => {
+test('shortcuts and action ids are unique, and actions match their names one to one', () => {
   const keys = allPageActions.flatMap((action) => action.keys);
   expect(new Set(keys).size).toBe(keys.length);
   expect(new Set(allPageActions.map((action) => action.id)).size).toBe(allPageActions.length);
   expect(allPageActions.map((action) => action.id).sort()).toEqual(Object.keys(englishWords.actions.names).sort());
 });
 
-test('keys are printed as a reader knows them', () => {
+test('shortcut labels show a capital letter, a range or nothing', () => {
   const printed = (name: string) => shortcutLabel(allPageActions.find((action) => action.id === name) ?? toggle);
   expect(printed('crash')).toBe('C');
   expect(printed('selectNode')).toBe('1–9');
   expect(printed('export')).toBe('');
 });
 
-test('a field keeps every key, a focused button only Space', () => {
+test('a focused input blocks shortcuts, and a focused button blocks only Space', () => {
   const focus = { inWindow: false, takesKeys: false, pressable: false };
   expect(isShortcutAllowed('c', focus)).toBe(true);
   expect(isShortcutAllowed('c', { ...focus, takesKeys: true })).toBe(false);
@@ -55,7 +55,7 @@ test('a field keeps every key, a focused button only Space', () => {
   expect(isShortcutAllowed('c', { ...focus, pressable: true })).toBe(true);
 });
 
-test('the palette opens from a field, but nothing opens over a window', () => {
+test('the palette shortcut works in an input, but not in a dialog', () => {
   expect(isShortcutAllowed('Mod+k', { inWindow: false, takesKeys: true, pressable: false })).toBe(true);
   expect(isShortcutAllowed('Mod+z', { inWindow: false, takesKeys: true, pressable: false })).toBe(false);
   expect(isShortcutAllowed('Mod+k', { inWindow: true, takesKeys: true, pressable: false })).toBe(false);

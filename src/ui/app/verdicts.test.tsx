@@ -133,7 +133,7 @@ describe('fuzzing with no counterexample', () => {
       expect(await panel(progress, 'cancelled')).not.toMatch(NOTHING_WRONG);
   });
 
-  /** Hunts one round in the background, in which each job has the given result. */
+  /** Runs one round of background fuzzing, in which each job has the given result. */
   async function inBackground(name: string, text: string, results: Record<string, unknown>): Promise<void> {
     vi.spyOn(jobs, 'startJob').mockImplementation((job) => Promise.resolve({ is: 'done', result: results[job] as never }));
     trustCode(text);

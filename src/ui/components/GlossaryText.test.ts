@@ -25,7 +25,7 @@ describe('the glossary’s words in a text', () => {
     }
   });
 
-  it('have no form twice, or it would mean two things', () => {
+  it('have no duplicate word forms', () => {
     const forms = Object.values(terms).flatMap(({ forms: all = [] }) => all);
     expect(new Set(forms).size).toBe(forms.length);
   });

@@ -4,7 +4,7 @@ import { threeNodeSetup } from '../../session/engine/page.testkit.ts';
 import { FakeBrowser, waitForEngines } from '../../session/page/fakeBrowser.testkit.ts';
 import { addNode } from './clusterActions.ts';
 
-it('nodes without a place are listed in one hint, and other notices stay', async () => {
+it('added nodes outside the configuration share one notice, and other notices stay', async () => {
   const page = createPlaygroundPage(new FakeBrowser());
   await page.newRun(threeNodeSetup);
   page.notify('info', 'Of something else.');

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { copyToClipboard } from './files.ts';
 
-/** What the clipboard has; a browser like WebKit, which takes nothing after the turn of the click. */
+/** The fake clipboard's content. Like WebKit's, it accepts writes only synchronously during a click. */
 let has: string | null;
 let clicked: boolean;
 
@@ -39,7 +39,7 @@ afterEach(() => {
   vi.unstubAllGlobals();
 });
 
-it('copies what is there, and what an engine has yet to tell', async () => {
+it('copyToClipboard copies a string, or a promise that resolves after the click', async () => {
   await click(() => copyToClipboard('a link'));
   expect(has).toBe('a link');
   let tell = (_text: string): void => undefined;
@@ -49,7 +49,7 @@ it('copies what is there, and what an engine has yet to tell', async () => {
   expect(has).toBe('text/plain: a scenario');
 });
 
-it('rejects where nothing can be copied: refused, without a clipboard, or with nothing made', async () => {
+it('copyToClipboard rejects if permission is denied, there is no clipboard or the promise rejects', async () => {
   await expect(copyToClipboard('a link')).rejects.toThrow('not allowed');
   await expect(click(() => copyToClipboard(Promise.reject(new Error('cancelled'))))).rejects.toThrow('cancelled');
   vi.stubGlobal('navigator', {});

@@ -21,8 +21,8 @@ const readers: Readonly<Record<string, (all: unknown) => unknown>> = {
   room: parseLayoutPreferences,
 };
 
-it.each(Object.entries(readers))('%s', (name, read) => {
+it.each(Object.entries(readers))('reads “%s” as the first release stored it', (name, read) => {
   expect(kept(name)).not.toBeNull();
-  // With what later versions remember besides.
+  // Later versions may add fields.
   expect(read(kept(name))).toMatchObject(kept(name) as object);
 });

@@ -9,8 +9,8 @@ const read = (is: Partial<Record<EditableRaftOptionKey, boolean | string>>) => {
   return { options, errors: remarks.errors.map(({ text }) => text) };
 };
 
-describe('options as typed', () => {
-  it('come back as they were', () => {
+describe('Raft options in a form', () => {
+  it('convert to a draft and back unchanged', () => {
     const {
       electionTimeoutMs: _election,
       heartbeatMs: _heartbeat,
@@ -33,7 +33,7 @@ describe('options as typed', () => {
     expect(remarks.errors).toEqual([]);
   });
 
-  it('say what is wrong and what nothing would mean', () => {
+  it('give errors for invalid values, and may be empty only if they are optional', () => {
     expect(read({ snapshotThreshold: '0' }).errors).toEqual([
       'Snapshot every: expected a whole number from 1 to 10000 (or nothing for never), found “0”.',
     ]);

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { computeScaleAndLayout, textSizes } from './layoutStore.ts';
 
-describe('the size of type', () => {
-  it('is the design’s up to 1600 px, and in proportion from there on', () => {
+describe('the text scale', () => {
+  it('is 1 up to a width of 1600 px, and grows in proportion above that', () => {
     for (const [width, height] of [
       [320, 640],
       [1280, 720],
@@ -15,15 +15,15 @@ describe('the size of type', () => {
     expect(computeScaleAndLayout(2560, 1440, 100).scale).toBeCloseTo(1.6);
   });
 
-  it('follows the lower side, so that a very wide window keeps its rows', () => {
+  it('is limited by the height in a very wide window', () => {
     expect(computeScaleAndLayout(2560, 1080, 100).scale).toBeCloseTo(1.2);
   });
 
-  it('is what was wished for on a projector', () => {
+  it('follows the user’s text size on a projector', () => {
     expect(computeScaleAndLayout(1280, 720, 125)).toEqual({ scale: 1.25, layout: 'laptop', short: true });
   });
 
-  it('never takes a window’s layout away, nor leaves less than a small phone', () => {
+  it('never forces the mobile layout or an effective width below 320 px', () => {
     for (const wish of textSizes) {
       for (let width = 320; width <= 2560; width += 20) {
         const { scale, layout } = computeScaleAndLayout(width, 900, wish);
@@ -36,12 +36,12 @@ describe('the size of type', () => {
 });
 
 describe('the layout', () => {
-  it('goes by the width that type leaves', () => {
+  it('is chosen by width breakpoints', () => {
     const layouts = [320, 767, 768, 1024, 1280].map((width) => computeScaleAndLayout(width, 900, 100).layout);
     expect(layouts).toEqual(['mobile', 'mobile', 'tablet', 'laptop', 'desktop']);
   });
 
-  it('has stage and logs side by side at 200 % zoom', () => {
+  it('is the short laptop layout at 200 % zoom', () => {
     expect(computeScaleAndLayout(960, 540, 100)).toMatchObject({ layout: 'laptop', short: true });
     expect(computeScaleAndLayout(720, 450, 100)).toMatchObject({ layout: 'laptop', short: true });
   });

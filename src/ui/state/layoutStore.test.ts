@@ -2,7 +2,7 @@ import { afterEach, expect, it, vi } from 'vitest';
 
 afterEach(() => vi.unstubAllGlobals());
 
-/** Loads the page in a browser that has `kept`, and writes there. */
+/** Loads the layout store with `kept` as the contents of localStorage. */
 async function visit(kept: Record<string, string>) {
   const storage = {
     length: Object.keys(kept).length,

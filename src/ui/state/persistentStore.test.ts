@@ -2,7 +2,7 @@ import { beforeEach, describe, expect, it } from 'vitest';
 import type { CrossTabStoredString } from '../../session/page/storage/deviceStorage.ts';
 import { PersistentMap } from './persistentStore.ts';
 
-/** A place on a device, and those of its tabs that hear when another writes there. */
+/** A fake storage key that notifies the other tabs of each write. */
 class Place {
   text: string | null = null;
   full = false;
@@ -29,8 +29,8 @@ beforeEach(() => {
   place = new Place();
 });
 
-describe('what all tabs of a device remember', () => {
-  it('loses nothing when two tabs change it, and each hears of the other', () => {
+describe('PersistentMap', () => {
+  it('keeps two tabs in sync without losing changes', () => {
     const [one, other] = [place.tab(), place.tab()];
     one.put('a', () => 1);
     other.put('b', () => 2);
@@ -41,7 +41,7 @@ describe('what all tabs of a device remember', () => {
     expect(one.store.getState()).toEqual({});
   });
 
-  it('keeps what a newer version has written, and shows what it can read', () => {
+  it('hides entries that it can’t read, but preserves them in storage', () => {
     place.text = '{"a":1,"later":{"much":true}}';
     const tab = place.tab();
     expect(tab.store.getState()).toEqual({ a: 1 });
@@ -49,7 +49,7 @@ describe('what all tabs of a device remember', () => {
     expect(place.text).toBe('{"a":1,"later":{"much":true},"b":2}');
   });
 
-  it('lasts as long as the page where nothing can be written', () => {
+  it('keeps values in memory if storage is full', () => {
     place.full = true;
     const tab = place.tab();
     tab.put('a', () => 1);
@@ -57,7 +57,7 @@ describe('what all tabs of a device remember', () => {
     expect(tab.store.getState()).toEqual({ a: 1, b: 2 });
   });
 
-  it.each(['', '{', '7', 'null', '[1]', '{"a"'])('is nothing where %j stands', (text) => {
+  it.each(['', '{', '7', 'null', '[1]', '{"a"'])('starts empty if storage contains %j', (text) => {
     place.text = text;
     const tab = place.tab();
     expect(tab.store.getState()).toEqual({});

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { nextPlaybackSpeed } from './stepping.ts';
 
-test('steps go to the neighbour and stay at the ends', () => {
+test('nextPlaybackSpeed moves to the adjacent speed and stops at the limits', () => {
   expect(nextPlaybackSpeed(1, 1)).toBe(2);
   expect(nextPlaybackSpeed(1 / 20, -1)).toBe(1 / 50);
   expect(nextPlaybackSpeed(0.07, 1)).toBe(1 / 10);

@@ -41,25 +41,25 @@ const story: RunStory = {
 const at = (eventCount: number, before?: StoryBookmark) =>
   createStoryBookmark({ story, frame: { ...makeFrame([]), eventCount, branch: 0 } }, 5, before);
 
-describe('where a story was left', () => {
-  it('is the chapter that was read last, from its beginning', () => {
+describe('a story’s bookmark', () => {
+  it('points to the start of the current chapter', () => {
     expect(at(0)).toBeNull();
     expect(at(2)).toEqual({ chapter: 1, of: 3, from: { event: 0, time: 0 }, seen: false, at: 5 });
     expect(at(3)).toMatchObject({ chapter: 2, from: { event: 3 }, seen: false });
     expect(at(9)).toMatchObject({ chapter: 3, from: { event: 6 }, seen: true });
   });
 
-  it('stays seen when it is begun again', () => {
+  it('stays marked as seen when the story is restarted', () => {
     expect(at(1, at(9) ?? undefined)).toMatchObject({ chapter: 1, seen: true });
   });
 
-  it('is nowhere in a run that somebody has changed', () => {
+  it('is null for a modified run', () => {
     expect(createStoryBookmark({ story: { ...story, changed: true }, frame: { ...makeFrame([]), eventCount: 4 } }, 5)).toBeNull();
   });
 });
 
 describe('saved progress', () => {
-  it('is read as far as it makes sense', () => {
+  it('is read without its invalid entries', () => {
     const good = at(4);
     expect(filterValidMapEntries({ 'scenario/a': good, b: { ...good, from: 3 }, c: { ...good, of: null }, d: 7 }, isBookmark)).toEqual({
       'scenario/a': good,

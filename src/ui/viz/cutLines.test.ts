@@ -42,7 +42,7 @@ describe('cuts', () => {
     }
   });
 
-  it('keeps the line, with a gate, when one of its links is healed', () => {
+  it('keeps the line, with a gap, when one of its links is healed', () => {
     const cuts = parted(['S3', 'S4'], ['S5', 'S1', 'S2']).filter(({ from, to }) => ![from, to].every((id) => id === 'S2' || id === 'S3'));
     const { lines, strokes } = picture(cuts);
     expect(strokes).toEqual([]);
@@ -58,7 +58,7 @@ describe('cuts', () => {
     expect(lines.length).toBeGreaterThan(1);
   });
 
-  it('strokes single links, one-way ones and what no line parts', () => {
+  it('marks links individually if they are single, one-way or not separable by a line', () => {
     expect(picture(both('S1', 'S3'))).toEqual({ lines: [], strokes: ['S1-S3'] });
     expect(picture([{ from: 'S1', to: 'S3' }])).toEqual({ lines: [], strokes: ['S1-S3'] });
     expect(picture(parted(['S1', 'S3'], ['S2', 'S4', 'S5'])).strokes.length).toBeGreaterThan(0);
@@ -67,7 +67,7 @@ describe('cuts', () => {
     expect(picture([...almost, ...both('S3', 'S4')]).lines).toEqual([]);
   });
 
-  it('keeps the user’s own line while its links are cut, but for one', () => {
+  it('keeps a user-drawn line while all its links, or all but one, are cut', () => {
     const drawn = { a: { x: 20, y: 400 }, b: { x: 500, y: 260 } };
     const crossed = new Set(linksCrossedBy(drawn, links));
     const cuts = links.filter((link) => crossed.has(link.key)).flatMap((link) => both(link.a, link.b));
@@ -77,7 +77,7 @@ describe('cuts', () => {
     expect(picture(both('S3', 'S4'), drawn)).toEqual({ lines: [], strokes: ['S3-S4'] });
   });
 
-  it('keeps ends and notes of lines clear of labels and discs', () => {
+  it('keeps line ends and captions clear of labels and discs', () => {
     const taken = nodeAndLabelBoxes(geometry);
     for (const group of [
       ['S1', 'S2'],
@@ -106,7 +106,7 @@ describe('cuts', () => {
     }
   });
 
-  it('has a note beside a steep line between two nodes’ words', () => {
+  it('finds room for the caption of a steep line between two node labels', () => {
     const wide = layoutStage(791, 518, ids);
     const stage = { left: 0, top: 0, right: wide.width, bottom: wide.height };
     expect(
@@ -114,7 +114,7 @@ describe('cuts', () => {
     ).not.toContain(null);
   });
 
-  it('has nothing to draw for whole networks and lone nodes', () => {
+  it('draws nothing for an intact network or a single node', () => {
     expect(picture([])).toEqual({ lines: [], strokes: [] });
     expect(allLinks(layoutStage(520, 520, ['S1']))).toEqual([]);
   });

@@ -3,19 +3,19 @@ import { segmentIntersection, findNearestWithinRadius, projectOntoLine, shortenS
 
 const line = { a: { x: 0, y: 0 }, b: { x: 10, y: 0 } };
 
-it('finds where segments cross, and that they don’t', () => {
+it('segmentIntersection returns the crossing point, or null', () => {
   expect(segmentIntersection(line, { a: { x: 4, y: -5 }, b: { x: 4, y: 5 } })).toEqual({ at: { x: 4, y: 0 }, t: 0.4 });
   expect(segmentIntersection(line, { a: { x: 4, y: 1 }, b: { x: 4, y: 5 } })).toBeNull();
   expect(segmentIntersection(line, { a: { x: 11, y: -5 }, b: { x: 11, y: 5 } })).toBeNull();
   expect(segmentIntersection(line, { a: { x: 0, y: 1 }, b: { x: 10, y: 1 } })).toBeNull();
 });
 
-it('tells how far along and how far off a point is, right of travel being positive', () => {
+it('projectOntoLine gives the position along the line and the offset, positive to the right', () => {
   expect(projectOntoLine({ x: 5, y: 3 }, line)).toEqual({ t: 0.5, off: 3 });
   expect(projectOntoLine({ x: -5, y: -3 }, line)).toEqual({ t: -0.5, off: -3 });
 });
 
-it('shortens at both ends', () => {
+it('shortenSegment trims both ends', () => {
   expect(shortenSegment(line, 2, 3)).toEqual({ a: { x: 2, y: 0 }, b: { x: 7, y: 0 } });
 });
 

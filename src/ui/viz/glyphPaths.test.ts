@@ -16,7 +16,7 @@ const append: Message = {
 const full: Message = { ...append, entries: [{ index: 1, term: 1, command: null }] };
 const vote: Message = { type: 'RequestVoteReply', from: 'S1', to: 'S2', term: 1, forTerm: 1, voteGranted: true };
 
-it('names only what is on screen, each once, in a fixed order', () => {
+it('the message legend lists only the kinds on screen, each once, in a fixed order', () => {
   expect(messageLegendEntries([append, vote, full, append], true)).toEqual(['granted', 'entries', 'heartbeat', 'lost']);
   expect(messageLegendEntries([{ ...vote, voteGranted: false }], false)).toEqual(['denied']);
   expect(messageLegendEntries([], false)).toEqual([]);
@@ -35,7 +35,7 @@ const chunk: Message = {
   round: 1,
 };
 
-it('tells what is not real yet from what is, and a chunk from a whole snapshot', () => {
+it('the message legend has separate entries for pre-votes, TimeoutNow, snapshots and chunks', () => {
   const preVote: Message = { type: 'PreVote', from: 'S1', to: 'S2', term: 2, round: 1, lastLogIndex: 0, lastLogTerm: 0 };
   const yes: Message = { type: 'PreVoteReply', from: 'S2', to: 'S1', term: 1, forTerm: 2, round: 1, voteGranted: true };
   const now: Message = { type: 'TimeoutNow', from: 'S1', to: 'S2', term: 1 };
@@ -49,6 +49,6 @@ it('tells what is not real yet from what is, and a chunk from a whole snapshot',
   expect(messageLegendEntries([{ ...chunk, offset: 40, done: true }], false)).toEqual(['chunk']);
 });
 
-it('writes on a glyph how much it carries', () => {
+it('a message’s badge shows its entry count or snapshot index', () => {
   expect([append, full, chunk, vote].map(messageBadgeNumber)).toEqual([null, 1, 12, null]);
 });

@@ -6,7 +6,7 @@ import { messageDragOutcome, pointOnTrack, messageProgressAt, messageTrackBetwee
 const ids = (n: number) => Array.from({ length: n }, (_, i) => `S${i + 1}`);
 
 describe('the ring', () => {
-  it('is the picture’s at the picture’s size', () => {
+  it('has the reference dimensions at 520 × 520', () => {
     const { rx, ry, disc, scale, nodes, centre } = layoutStage(520, 520, ids(5));
     expect({ rx, ry, disc, scale }).toEqual({ rx: 166, ry: 166, disc: 30, scale: 1 });
     expect(nodes[0]).toMatchObject({ id: 'S1', x: centre.x });
@@ -22,7 +22,7 @@ describe('the ring', () => {
     ]);
   });
 
-  it('has smaller discs on a phone and for many nodes, whose squares go first', () => {
+  it('has smaller discs on a phone, and smaller discs and fewer label rows for many nodes', () => {
     expect(layoutStage(390, 480, ids(5))).toMatchObject({ disc: 27, narrow: true, ry: 132 });
     expect(layoutStage(520, 520, ids(7))).toMatchObject({ disc: 26, rows: 3 });
     expect(layoutStage(520, 520, ids(9))).toMatchObject({ disc: 22, rows: 2 });
@@ -56,7 +56,7 @@ describe('the ring', () => {
     }
   });
 
-  it('gives names of many letters room, or shortens them where they would meet others', () => {
+  it('keeps the labels of long node names from overlapping', () => {
     const long = ids(7).map((id) => `warehouse-eu-west-${id}`);
     for (const [w, h] of [
       [390, 440],
@@ -69,14 +69,14 @@ describe('the ring', () => {
     }
   });
 
-  it('is the same for the same nodes, and another node’s words don’t wait for a frame', () => {
+  it('has the same layout for the same size and nodes', () => {
     expect(layoutStage(790, 518, ids(9))).toEqual(layoutStage(790, 518, ids(9)));
   });
 });
 
 const track = messageTrackBetween({ x: 0, y: 0 }, { x: 200, y: 0 }, 40);
 
-describe('a message’s way', () => {
+describe('a message’s track', () => {
   it('keeps clear of the discs and to the right of the link', () => {
     expect(track.a).toEqual({ x: 40, y: 6.5 });
     expect(track.b).toEqual({ x: 160, y: 6.5 });
@@ -85,7 +85,7 @@ describe('a message’s way', () => {
     expect(pointOnTrack(track, 0.5)).toEqual({ x: 100, y: 6.5 });
   });
 
-  it('is gone along evenly in virtual time', () => {
+  it('is travelled at constant speed in virtual time', () => {
     const message = { sentAt: 100, deliverAt: 140 };
     expect([90, 100, 110, 140, 150].map((now) => messageProgressAt(message, now))).toEqual([0, 0, 0.25, 1, 1]);
     expect(messageProgressAt({ sentAt: 100, deliverAt: null }, 500)).toBe(0.5);
@@ -105,7 +105,7 @@ describe('a message’s way', () => {
 describe('a dragged message', () => {
   const message = { sentAt: 0, deliverAt: 40 };
 
-  it('is dropped off its link', () => {
+  it('is dropped when dragged away from its link', () => {
     expect(messageDragOutcome(message, track, { x: 100, y: 60 }, 20)).toEqual({ kind: 'drop' });
     expect(messageDragOutcome(message, track, { x: 60, y: 40 }, 20).kind).toBe('delay');
   });
@@ -116,7 +116,7 @@ describe('a dragged message', () => {
     expect(messageProgressAt({ sentAt: 0, deliverAt: 40 + 40 }, 20)).toBeCloseTo(0.25);
   });
 
-  it('does not hurry, and a waiting one has nothing to put off', () => {
+  it('is unaffected if it is dragged forward or has no delivery time', () => {
     expect(messageDragOutcome(message, track, { x: 130, y: 0 }, 20)).toEqual({ kind: 'none' });
     expect(messageDragOutcome({ sentAt: 0, deliverAt: null }, track, { x: 50, y: 0 }, 20)).toEqual({ kind: 'none' });
   });

@@ -3,7 +3,7 @@ import { SvgContext } from './svgContext.ts';
 
 const pen = (): SvgContext => new SvgContext((text) => text.length * 6);
 
-it('lines are moved and scaled as a canvas does, their dashes and strength kept', () => {
+it('stroke() applies translation and scale, and keeps dashes and opacity', () => {
   const at = pen();
   at.translate(10, 20);
   at.scale(2);
@@ -28,7 +28,7 @@ it('lines are moved and scaled as a canvas does, their dashes and strength kept'
   ]);
 });
 
-it('a clip is what all clips let through, until it is taken back', () => {
+it('nested clips intersect, and restore() removes them', () => {
   const at = pen();
   for (const x of [0, 5]) {
     at.save();
@@ -44,7 +44,7 @@ it('a clip is what all clips let through, until it is taken back', () => {
   expect(at.drawn.map(({ clip }) => clip && [clip.left, clip.right])).toEqual([[5, 10], [0, 10], null]);
 });
 
-it('letters whose middle is named stand on a line below it, in their type', () => {
+it('fillText() converts a middle baseline to a y offset, and keeps font and alignment', () => {
   const at = pen();
   at.font = '600 10px "Segoe UI", sans-serif';
   at.textAlign = 'center';

@@ -17,7 +17,7 @@ beforeEach(async () => {
   await opened;
 });
 
-it('asks after every event whether it has come to that, and the page hears of the end alone', async () => {
+it('until() checks its condition after every event, but notifies subscribers only at the end', async () => {
   const heard: number[] = [];
   page.first.store.subscribe(({ frame }) => heard.push(frame.eventCount));
   const asked: number[] = [];
@@ -30,7 +30,7 @@ it('asks after every event whether it has come to that, and the page hears of th
   expect(heard).toEqual([event]);
 });
 
-it('says how everything stands while it plays, and stops it to wait for a condition', async () => {
+it('now() leaves playback running, and until() pauses it', async () => {
   page.play();
   expect((await driver.now()).event).toBe(0);
   expect(page.store.getState().playing).toBe(true);
@@ -38,7 +38,7 @@ it('says how everything stands while it plays, and stops it to wait for a condit
   expect(page.store.getState().playing).toBe(false);
 });
 
-it('goes on from where a condition failed by itself', async () => {
+it('until() rejects if its condition throws, and the run can continue from that event', async () => {
   await expect(
     driver.until(({ event }) => {
       if (event === 3) throw new Error('my mistake');

@@ -2,7 +2,7 @@ import { createStore } from 'zustand/vanilla';
 import { expect, it } from 'vitest';
 import { batchStoreUpdates } from './pageCalls.ts';
 
-it('tells of many changes as one, and of each again afterwards', async () => {
+it('batchStoreUpdates notifies subscribers once per batch, and normally afterwards', async () => {
   const store = createStore(() => ({ count: 0, name: 'a' }));
   const heard: [now: number, before: number][] = [];
   store.subscribe((now, before) => heard.push([now.count, before.count]));
@@ -23,7 +23,7 @@ it('tells of many changes as one, and of each again afterwards', async () => {
   expect(store.getState()).toEqual({ count: 3, name: 'a' });
 });
 
-it('tells of what was done by work that failed', async () => {
+it('batchStoreUpdates still notifies subscribers if the callback throws', async () => {
   const store = createStore(() => ({ count: 0 }));
   const heard: number[] = [];
   store.subscribe(({ count }) => heard.push(count));

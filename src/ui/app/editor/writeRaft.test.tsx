@@ -121,7 +121,7 @@ describe('with functions that aren’t adapted to snapshots', () => {
     expect(await html(<CourseStepColumn />)).toMatch(/tests will fail: commit\..*Go to part 7, step 1/);
   });
 
-  it('leaves alone what was saved for such a step earlier', async () => {
+  it('doesn’t change code that was already saved for a snapshot step', async () => {
     const start = coursePartStarterSource('snapshots');
     saveExerciseProgress('snapshots', { start });
     getSavedCodeDocument('step/snapshots', start).replace(SNAPSHOT_RAFT_SOURCE, 'version');

@@ -5,7 +5,7 @@ import { oneMessagePerKind, type RejectionFacts, rejectionFacts, rejectionMessag
 const letters = ['a', 'b', 'c'];
 const order = (said: object, of = letters) => parseEmbedCommand(structuredClone({ raftPlayground: 1, ...said }), of);
 
-describe('what the page around asks for', () => {
+describe('parseEmbedCommand', () => {
   it.each([
     [{ type: 'play' }],
     [{ type: 'pause' }],
@@ -13,11 +13,11 @@ describe('what the page around asks for', () => {
     [{ type: 'seek', event: 40 }],
     [{ type: 'chapter', chapter: 'c' }],
     [{ type: 'speed', speed: 0.05 }],
-  ])('%j', (said) => {
+  ])('accepts %j', (said) => {
     expect(order(said)).toEqual(said);
   });
 
-  it('a chapter can be counted from 1', () => {
+  it('accepts a 1-based chapter number', () => {
     expect(order({ type: 'chapter', chapter: 3 })).toEqual({ type: 'chapter', chapter: 'c' });
   });
 });
@@ -87,21 +87,21 @@ it('words each kind of error as a sentence', () => {
   `);
 });
 
-it('a run without chapters says so', () => {
+it('a chapter command is refused if the run has no chapters', () => {
   expect(rejectionMessage(() => order({ type: 'chapter', chapter: 'a' }, []))).toMatchInlineSnapshot(
     `"message.chapter: expected a run that has chapters, found one without"`,
   );
 });
 
-it('what no JSON could hold is refused as well', () => {
+it('non-JSON values, such as a circular array or a Map, are refused', () => {
   expect(() => order({ type: circle })).toThrow();
   expect(() => order({ type: 'chapter', chapter: new Map() })).toThrow('found {}');
 });
 
-it.each([null, undefined, 'play', 7, {}, { type: 'play' }, [{ raftPlayground: 1 }]])('%j is not for us', (message) => {
+it.each([null, undefined, 'play', 7, {}, { type: 'play' }, [{ raftPlayground: 1 }]])('%j is not an embed protocol message', (message) => {
   expect(isEmbedProtocolMessage(message)).toBe(false);
 });
 
-it('what it tells bears the mark that it looks for', () => {
+it('an outgoing message is recognised as an embed protocol message', () => {
   expect(isEmbedProtocolMessage(encodeEmbedMessage({ type: 'end' }))).toBe(true);
 });

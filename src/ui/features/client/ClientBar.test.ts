@@ -22,7 +22,7 @@ const repeated = (index: number, time = 30) =>
     notes: [note('commandRepeated', 'isRepeated', { client: 'alice', seq: 1, lastSeq: 1, index })],
   }) as unknown as TraceEvent;
 
-it('is detected by the note of the very entry, so that the first try isn’t taken for a repetition', () => {
+it('wasDeduplicated is true only if the request’s own entry has a commandRepeated note', () => {
   expect(wasDeduplicated(request, 5, [repeated(5)])).toBe(true);
   expect(wasDeduplicated(request, 4, [repeated(5)])).toBe(false);
   expect(wasDeduplicated(request, 5, [repeated(5, 9)])).toBe(false);

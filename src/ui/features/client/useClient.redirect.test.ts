@@ -29,7 +29,7 @@ beforeEach(async () => {
   await playTo(400);
 });
 
-it('a refused request goes on to the leader that was named', async () => {
+it('a refused request is redirected to the leader named in the refusal', async () => {
   void sendWithRedirects(page.first, follower(), asked, () => true);
   await waitForEngines();
   expect(sentTo()).toEqual([
@@ -38,7 +38,7 @@ it('a refused request goes on to the leader that was named', async () => {
   ]);
 });
 
-it('it doesn’t while nobody wants that, and no further than to who takes it', async () => {
+it('a request isn’t redirected if redirects are off or the node accepts it', async () => {
   void sendWithRedirects(page.first, follower(), asked, () => false);
   void sendWithRedirects(page.first, leader(), asked, () => true);
   await waitForEngines();
@@ -49,7 +49,7 @@ it('it doesn’t while nobody wants that, and no further than to who takes it', 
   ]);
 });
 
-it('the same request twice is two requests, each sent on by itself', async () => {
+it('two identical requests are redirected independently', async () => {
   void sendWithRedirects(page.first, follower(), asked, () => true);
   void sendWithRedirects(page.first, follower(), asked, () => true);
   await waitForEngines();
@@ -61,7 +61,7 @@ it('the same request twice is two requests, each sent on by itself', async () =>
   ]);
 });
 
-it('looking at the past changes nothing: who goes back to before a request waits for it no more', async () => {
+it('a pending request isn’t redirected after the user rewinds to before it', async () => {
   page.first.seekEvent(frame().endEvents);
   await waitForEngines();
   // A leader that reaches nobody answers late.

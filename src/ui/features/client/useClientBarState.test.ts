@@ -12,14 +12,14 @@ const sent = (seq: number): RequestRecord => ({ ...fate, op: 'propose', command:
 describe('a client session', () => {
   const applied = makeNodeFrame('S1', { sessions: new Map([['alice', { seq: 4, result: null, usedAt: 9, expired: false }]]) });
 
-  it('counts on from what was sent and from what the cluster has applied', () => {
+  it('continues after the highest sequence number that was sent or applied', () => {
     expect(nextClientSequenceNumber('alice', makeFrame([makeNodeFrame('S1')]))).toBe(1);
     expect(nextClientSequenceNumber('alice', makeFrame([applied], { requests: [sent(2)] }))).toBe(5);
     expect(nextClientSequenceNumber('alice', makeFrame([applied], { requests: [sent(7)] }))).toBe(8);
     expect(nextClientSequenceNumber('bob', makeFrame([applied], { requests: [sent(7)] }))).toBe(1);
   });
 
-  it('stamps a command, or leaves it alone without a name', () => {
+  it('adds client and seq to a command, unless the client name is empty', () => {
     const frame = makeFrame([applied]);
     expect(stampWithSession({ delete: 'x' }, 'alice', frame)).toEqual({ delete: 'x', client: 'alice', seq: 5 });
     expect(stampWithSession({ delete: 'x' }, '', frame)).toEqual({ delete: 'x' });
@@ -30,7 +30,7 @@ const draft = { ...emptyRequestDraft, key: 'x', value: '7' };
 const nodes = ['S1', 'S2'];
 
 describe('the client bar', () => {
-  it('asks whoever leads in another run, for nobody’s session, and keeps what was typed', () => {
+  it('resets the target and session for a new run, but keeps the key and value', () => {
     expect(resetDraftForNewRun({ ...draft, target: { node: 'S2' }, client: 'C1' })).toEqual({ ...draft, target: 'leader', client: '' });
   });
 
@@ -41,7 +41,7 @@ describe('the client bar', () => {
     expect(requestDraftToCommand({ ...draft, operation: 'cas', expected: '5' })).toEqual({ cas: ['x', '5', '7'] });
   });
 
-  it('tells an absent key from the empty text in a compare-and-set', () => {
+  it('distinguishes an absent key from an empty string in a compare-and-set', () => {
     expect(requestDraftToCommand({ ...draft, operation: 'cas', expected: '' })).toEqual({ cas: ['x', '', '7'] });
     expect(requestDraftToCommand({ ...draft, operation: 'cas', expected: '5', expectAbsent: true })).toEqual({
       cas: ['x', null, '7'],
@@ -54,7 +54,7 @@ describe('the client bar', () => {
     expect(validateRequestDraft({ ...draft, target: { node: 'S1' } }, null, nodes, clientRequestFormWords)).toMatchObject({ to: 'S1' });
   });
 
-  it('reads by the chosen way, and checks the key as well', () => {
+  it('builds a read with the chosen mode, and rejects an empty key', () => {
     const read = { ...draft, operation: 'read', mode: 'lease' } as const;
     expect(validateRequestDraft(read, 'S2', nodes, clientRequestFormWords)).toEqual({
       to: 'S2',
@@ -64,7 +64,7 @@ describe('the client bar', () => {
     expect(validateRequestDraft({ ...read, key: '' }, 'S2', nodes, clientRequestFormWords)).toMatchObject({ about: 'fields' });
   });
 
-  it('takes the key of whatever an entry does', () => {
+  it('extracts the key from each kind of command', () => {
     expect(
       [{ set: ['a', '1'] }, { delete: 'a' }, { cas: ['a', null, '1'] }, { append: ['a', '1'] }, { read: 'a' }].map((each) =>
         keyOfCommand(each as never),

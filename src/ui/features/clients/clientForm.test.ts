@@ -19,7 +19,7 @@ const none = { clients: [] };
 const form = defaultClientForm(none);
 
 describe('the form of a client', () => {
-  it('starts with the defaults, and a name that nobody has', () => {
+  it('starts with the default settings and an unused name', () => {
     expect(validateClientForm(form, none, englishWords)).toEqual({ settings: defaultAutoClientSettings, errors: [], warnings: [] });
     expect(nextClientName({ clients: [client('c1'), client('c3')] })).toBe('c2');
   });
@@ -48,7 +48,7 @@ describe('the form of a client', () => {
     expect(errors.map((error) => error.text).join()).toContain(text);
   });
 
-  it('warns of a time-out that always comes, and of a name already in use', () => {
+  it('warns of a timeout that is too short and of a name already in use', () => {
     expect(validateClientForm({ ...form, timeout: '20' }, none, englishWords).warnings).toMatchObject([{ field: 'timeout' }]);
     expect(validateClientForm({ ...form, name: 'c1' }, { clients: [client('c1')] }, englishWords).warnings).toMatchObject([
       { field: 'name' },

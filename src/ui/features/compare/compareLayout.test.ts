@@ -24,7 +24,7 @@ describe('the comparison’s timeline', () => {
     expect(from < 5000 && 5000 < to).toBe(true);
   });
 
-  it('maps places to px and back', () => {
+  it('maps axis positions to pixels and back', () => {
     const [box] = timelineRowBounds(900, 186, 120);
     expect(axisToPx(box, [0, 100], 0)).toBe(120);
     expect(pxToAxis(box, [0, 100], axisToPx(box, [0, 100], 37))).toBeCloseTo(37, 9);
@@ -52,7 +52,7 @@ describe('the comparison’s timeline', () => {
     ]);
   });
 
-  it('goes on through a pause and a cut, which part the lane', () => {
+  it('keeps one leader period across a pause and a partition', () => {
     const parts = [leads(0, 1, 100, 200), { ...leads(0, 1, 200, 300), paused: true }, { ...leads(0, 1, 300, null), old: true }];
     expect(findLeaderPeriods(timeline(...parts), 900)).toEqual([{ name: 'S1', term: 1, from: 100, to: 900 }]);
   });

@@ -15,14 +15,14 @@ const taken = note('snapshotTaken', 'mayCompact', { from: 0, to: 12, term: 3, by
 const node = makeNodeFrame('S1', { snapshotIndex: 12, lastApplied: 12 });
 const at = (id: number, of: string, notes: readonly (typeof taken)[]) => traceEvent({ id, time: id, node: of, notes });
 
-it('is so after an install or a restart, until something is applied', () => {
+it('a node’s data counts as restored after a snapshot install or a restart, until it applies an entry', () => {
   expect(restoredSnapshotIndex(node, [at(1, 'S1', [installed])], 1)).toBe(12);
   const restart = traceEvent({ id: 1, time: 1, kind: 'command', node: 'S1', command: { type: 'restart', node: 'S1' } });
   expect(restoredSnapshotIndex(node, [restart], 1)).toBe(12);
   expect(restoredSnapshotIndex({ ...node, lastApplied: 13 }, [at(1, 'S1', [installed])], 1)).toBeNull();
 });
 
-it('is not so for a snapshot of its own, another node’s, or one that is in the future', () => {
+it('a node’s data doesn’t count as restored after its own snapshot, another node’s install or a future install', () => {
   expect(restoredSnapshotIndex(node, [at(1, 'S1', [installed]), at(2, 'S1', [taken])], 2)).toBeNull();
   expect(restoredSnapshotIndex(node, [at(1, 'S2', [installed])], 1)).toBeNull();
   expect(restoredSnapshotIndex(node, [at(1, 'S2', []), at(2, 'S1', [installed])], 1)).toBeNull();

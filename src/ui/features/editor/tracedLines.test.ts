@@ -27,28 +27,28 @@ function traceOf(marks: readonly ExecutedLineAction[], decided: number | null): 
   return { node: 'S2', text: '', handlers: [], lines, marks, decided, cut: false, slip: null };
 }
 
-it('shows the round that decided, and turns the lines of one loop together', () => {
+it('shows the deciding loop iteration by default, and switches all lines of a loop together', () => {
   const trace = traceOf([set(1), ...[1, 2, 3].flatMap((round) => [tested(3, round), set(4, round)])], 3);
   const shown = (chosen: Record<number, number>) => buildTracedLines(trace, chosen).map(({ marks, decided }) => [marks[0]?.round, decided]);
   expect(shown({}).flat()).toEqual([1, false, 2, true, 2, false]);
   expect(shown({ 3: 1 }).flat()).toEqual([1, false, 1, false, 1, false]);
 });
 
-it('says what came of a decision only where that is certain', () => {
+it('reports a handler’s outcome only if it is unambiguous', () => {
   expect(handlerOutcomeOf(traceOf([tested(5), { kind: 'sent', line: 6, round: 1, message: refusal }], 0))).toBe('refuses');
   expect(handlerOutcomeOf(traceOf([tested(5)], 0))).toBe('ignores');
   expect(handlerOutcomeOf(traceOf([tested(5), tested(9)], 0))).toBeNull();
   expect(handlerOutcomeOf(traceOf([set(2), tested(5)], 1))).toBeNull();
 });
 
-it('brings into sight what the step did, rather than a last question that changed nothing', () => {
+it('scrolls to the last state change rather than to a final condition that had no effect', () => {
   expect(lineToScrollTo(traceOf([tested(5), set(6)], 0))).toBe(5);
   const trace = traceOf([set(2), set(6), tested(50)], 2);
   expect(lineToScrollTo(trace)).toBe(6);
   expect(executedLineRangeAround(buildTracedLines(trace, {}), 6)).toEqual([2, 6]);
 });
 
-it('suspects a changed line only if it is the only one that ran', () => {
+it('blames an edited line only if no other edited line ran', () => {
   const lines = buildTracedLines(traceOf([set(2), set(6), tested(50)], 2), {});
   const deciding = (changed: number[]) => blameEditedLine(lines, changed).find(({ decided }) => decided)?.line;
   expect([deciding([6, 99]), deciding([2, 6]), deciding([])]).toEqual([6, 50, 50]);

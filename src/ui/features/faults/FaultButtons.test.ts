@@ -1,17 +1,17 @@
 import { expect, test } from 'vitest';
 import { formatMsRange, formatPercent, sliderMax } from './FaultButtons.tsx';
 
-test('a range that is a point is one number', () => {
+test('a range with equal ends is formatted as one number', () => {
   expect(formatMsRange([26, 44])).toBe('26–44 ms');
   expect(formatMsRange([5, 5])).toBe('5 ms');
 });
 
-test('percents carry no noise of binary fractions', () => {
+test('percentages are formatted without floating-point noise', () => {
   expect(formatPercent(0.07)).toBe('7 %');
   expect(formatPercent(0.025)).toBe('2.5 %');
 });
 
-test('every value has its place on the slider', () => {
+test('the slider’s maximum grows to fit the value', () => {
   expect(sliderMax(40, 200)).toBe(200);
   expect(sliderMax(1500, 200)).toBe(1600);
 });

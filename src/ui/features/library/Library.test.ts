@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { findNeighbourCard } from './Library.tsx';
 
-it('goes through two steps with two columns, the first of which ends with one card', () => {
+it('arrow keys move between the cards of a two-column grid with an incomplete row', () => {
   const boxes = [
     [0, 0],
     [300, 0],

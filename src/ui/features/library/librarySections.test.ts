@@ -8,7 +8,7 @@ const search = createSearch(items, englishWords.find.vocabulary);
 const keys = (query: string) => search(query).items.map(({ key }) => key);
 
 describe('searching the library', () => {
-  it('finds what a section is about, however it is written', () => {
+  it('finds items by section number in any notation', () => {
     for (const query of ['§5.4.2', 'P5.4.2', '5.4.2', '§ 5.4.2']) {
       expect(keys(query)).toEqual(expect.arrayContaining(['scenario/figure-8-overwritten', 'bug/commits-old-term']));
       expect(keys(query)).not.toContain('scenario/first-election');
@@ -16,21 +16,21 @@ describe('searching the library', () => {
     expect(keys('T6.4')).toContain('scenario/read-index');
   });
 
-  it('puts what is called so first', () => {
+  it('ranks title matches first', () => {
     expect(keys('figure 8')[0]).toBe('scenario/figure-8-overwritten');
     expect(keys('split vote')[0]).toBe('scenario/split-vote');
   });
 
-  it('finds bugs by what they break and by who had them', () => {
+  it('finds bugs by violated property and by affected system', () => {
     expect(keys('Commit Rule')[0]).toBe('bug/commits-old-term');
     expect(keys('rethinkdb')).toEqual(['bug/returns-with-empty-disk']);
   });
 
-  it('finds words that stand apart when nothing has them together', () => {
+  it('matches separate words if no item has the whole phrase', () => {
     expect(keys('returns leader old')).toContain('scenario/old-leader-returns');
   });
 
-  it('knows what was meant when there is nothing', () => {
+  it('corrects a typo if nothing matches', () => {
     expect(search('electoin').guessed).toBe(true);
     expect(keys('electoin')[0]).toBe('scenario/first-election');
   });
@@ -45,7 +45,7 @@ describe('searching the library', () => {
     ['vanish', 'figure-8-overwritten'],
     ['disappear', 'figure-8-overwritten'],
     ['rollback', 'append-replaces'],
-  ])('knows a student’s words: %s', (query, run) => {
+  ])('finds a scenario for the informal query “%s”', (query, run) => {
     expect(search(query).guessed).toBe(false);
     expect(keys(query).slice(0, 3)).toContain(`scenario/${run}`);
   });

@@ -9,7 +9,7 @@ const frame = makeFrame([
 ]);
 const press = (key: string, node: string, index: number) => moveLogCellSelection(frame, { node, index }, key, 10);
 
-describe('walking through the entries', () => {
+describe('keyboard navigation in the log matrix', () => {
   it('goes along a row and stops at its ends', () => {
     expect(press('ArrowRight', 'S1', 2)).toEqual({ node: 'S1', index: 3 });
     expect(press('ArrowRight', 'S1', 3)).toEqual({ node: 'S1', index: 3 });

@@ -10,12 +10,12 @@ const pictured = (length: number, commitIndex: number) => {
   return layOutLogsPicture(makeFrame(nodes), WIDTH, logMatrixWords.need);
 };
 
-it('logs that have room are there whole', () => {
+it('the logs picture shows short logs in full', () => {
   const { model, before, after } = pictured(5, 5);
   expect([model.axis.base, before, after]).toEqual([0, 0, 0]);
 });
 
-it('of longer ones the newest entries are there, the others are counted, and nothing sticks out', () => {
+it('the logs picture shows the newest entries of long logs, counts the rest and fits its width', () => {
   const { model, sizes, before, after } = pictured(3000, 2999);
   expect(after).toBe(0);
   expect(before).toBe(model.axis.base);
@@ -24,7 +24,7 @@ it('of longer ones the newest entries are there, the others are counted, and not
   expect(3000 - before).toBeGreaterThan(8);
 });
 
-it('the end of what is committed is there, however much follows', () => {
+it('the logs picture includes the commit index even if many entries follow it', () => {
   const { model, before, after, sizes } = pictured(300, 20);
   expect(model.axis.base).toBeLessThan(20);
   expect(model.axis.last).toBeGreaterThan(20);

@@ -19,7 +19,7 @@ const axis = { base: 12, last: 20, hasSnapshot: true };
 const long = { base: 0, last: 10_001, hasSnapshot: false };
 
 describe('cells', () => {
-  it('have whole values while there is room, and give way in steps', () => {
+  it('get narrower in steps as the number of columns grows', () => {
     const widths = Array.from({ length: 12 }, (_, i) => chooseCellWidth(600, i + 1, false));
     expect(widths).toEqual([96, 96, 96, 96, 96, 66, 66, 50, 50, 41, 41, 41]);
     expect(chooseCellWidth(290, 9, true)).toBe(38);
@@ -40,7 +40,7 @@ describe('the axis', () => {
     expect(columnX(long, sizes, 1)).toBeLessThan(5);
   });
 
-  it('finds the column under a point again', () => {
+  it('maps an x position back to its log index', () => {
     for (const index of [13, 17, 20]) {
       expect(logIndexAtX(axis, sizes, columnX(axis, sizes, index))).toBe(index);
       expect(logIndexAtX(axis, sizes, columnX(axis, sizes, index) + 43)).toBe(index);
@@ -58,7 +58,7 @@ describe('the axis', () => {
   });
 });
 
-describe('the columns in the document', () => {
+describe('the rendered columns', () => {
   it('cover the view and little more, wherever a long log is scrolled', () => {
     for (const scrollLeft of [0, 1, 43, 44, 4_321, 219_999, 439_000]) {
       const { first, last, firstVisible } = visibleLogColumns(long, sizes, scrollLeft, 430);
@@ -81,7 +81,7 @@ describe('the columns in the document', () => {
 });
 
 describe('following the commit line', () => {
-  it('shows the end of a log that is hardly longer than the line', () => {
+  it('scrolls to the end if the log ends shortly after the commit line', () => {
     expect(scrollLeftFollowingCommit(1_000, 1_100, 400)).toBe(700);
   });
 

@@ -14,7 +14,7 @@ const stray = makeNodeFrame('S3', { entries: makeEntries([1, 2]) });
 const frame = makeFrame([leader, slowDisk, stray]);
 
 describe('the cells of a row', () => {
-  it('are one letter a column, blank where there is nothing', () => {
+  it('are encoded as one status letter per column, with a space for no entry', () => {
     expect(encodeLogCellStatuses(frame, leader, 1, 5)).toBe('ccdm ');
     expect(encodeLogCellStatuses(frame, slowDisk, 1, 3)).toBe('ch ');
     expect(encodeLogCellStatuses(frame, stray, 1, 3)).toBe('cx ');
@@ -25,13 +25,13 @@ describe('the cells of a row', () => {
     expect(encodeLogCellStatuses(makeFrame([compacted]), compacted, 1, 4)).toBe('  c ');
   });
 
-  it('can be read back', () => {
+  it('can be decoded to their statuses', () => {
     expect([0, 1, 2].map((at) => decodeLogCellStatus('hx ', at))).toEqual(['committedHere', 'doomed', null]);
     expect(decodeLogCellStatus('c', 5)).toBeNull();
   });
 });
 
-describe('the key', () => {
+describe('the legend', () => {
   it('lists only what is on screen', () => {
     expect(visibleLegendItems(frame, ['cc', 'c '], false)).toEqual(['committed', 'applied']);
     expect(visibleLegendItems(frame, ['cd', 'mx'], true)).toEqual([
@@ -46,7 +46,7 @@ describe('the key', () => {
     expect(visibleLegendItems(makeFrame([makeNodeFrame('S1')]), ['  '], false)).toEqual([]);
   });
 
-  it('explains faded cells and the applied rule when there are any', () => {
+  it('includes “down” and “applied” for a down node with applied entries', () => {
     const down = makeFrame([makeNodeFrame('S1', { status: 'down', entries: makeEntries([1]), lastApplied: 1 })]);
     expect(visibleLegendItems(down, ['d'], false)).toEqual(['durable', 'down', 'applied']);
   });

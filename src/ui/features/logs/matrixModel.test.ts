@@ -18,7 +18,7 @@ const other = makeNodeFrame('S2', { currentTerm: 3, entries: makeEntries([1, 2, 
 const frame = makeFrame([leader, other, makeNodeFrame('S3')]);
 
 describe('the matrix', () => {
-  it('has its line after the committed index and says what the next one needs', () => {
+  it('has the commit index, the leader and what the next entry needs to commit', () => {
     const model = buildLogMatrixModel(frame, sizes, logMatrixWords.need, 'leader');
     expect(model.commit).toBe(1);
     expect(model.commitCaption).toBe('needs 1 more');
@@ -41,7 +41,7 @@ describe('the matrix', () => {
     expect(model.width).toBeGreaterThan(columnX(model.axis, sizes, 4) + 90);
   });
 
-  it('has pips where somebody has an entry, and none beyond', () => {
+  it('marks which voters hold each entry, and none beyond the last entry', () => {
     expect(encodeVotersHoldingEntry(frame, 1, 'disks')).toBe('110');
     expect(encodeVotersHoldingEntry(frame, 2, 'disks')).toBe('100');
     expect(encodeVotersHoldingEntry(frame, 1, 'leader')).toBe('100');

@@ -24,13 +24,13 @@ const { fields } = runWords;
 const errors = (is: Partial<RunForm>) => validateRunForm({ ...good, ...is }, englishWords).errors.map(({ text }) => text);
 const warnings = (is: Partial<RunForm>) => validateRunForm({ ...good, ...is }, englishWords).warnings.map(({ text }) => text);
 
-test('bugs of the zoo are of the setup, and stay in the form', () => {
+test('known bugs survive the round trip from form to setup and back', () => {
   const { setup } = validateRunForm({ ...good, bugs: ['half-is-enough'] }, englishWords);
   expect(setup?.cluster.bugs).toEqual(['half-is-enough']);
   expect(setup === null ? null : setupToRunForm(setup).bugs).toEqual(['half-is-enough']);
 });
 
-test('a new run begins from the defaults whatever run is at hand, or like that one, and never with its bugs', () => {
+test('the new-run form starts from the defaults or from the current setup, without its bugs', () => {
   const { setup } = validateRunForm(
     { ...good, size: '3', bugs: ['half-is-enough'], options: { ...good.options, preVote: true } },
     englishWords,
@@ -40,7 +40,7 @@ test('a new run begins from the defaults whatever run is at hand, or like that o
   expect(initialRunForm('present', setup)).toEqual({ ...setupToRunForm(setup), bugs: [] });
 });
 
-test('a good form becomes a setup, and the setup the same form again', () => {
+test('a valid form converts to a setup and back unchanged', () => {
   const { setup, errors: none, warnings: silent } = validateRunForm(good, englishWords);
   expect(none).toEqual([]);
   expect(silent).toEqual([]);
@@ -79,7 +79,7 @@ test('an error says where, what was expected and what was found', () => {
   expect(errors({ seed: '1e3' })).toHaveLength(1);
 });
 
-test('a range whose lowest is above its highest is refused in words', () => {
+test('a range whose minimum exceeds its maximum gives an error and no setup', () => {
   expect(errors({ latency: { low: '50', high: '20' } })).toEqual([forms.lowAboveHigh(fields.latency.label, 50, 20)]);
   expect(validateRunForm({ ...good, latency: { low: '50', high: '20' } }, englishWords).setup).toBeNull();
 });
@@ -88,7 +88,7 @@ test('all errors are reported at once', () => {
   expect(errors({ size: 'x', seed: 'y', heartbeat: 'z' })).toHaveLength(3);
 });
 
-test('what is allowed and likely not meant is warned about, and still gives a setup', () => {
+test('valid but suspicious values give a warning and still produce a setup', () => {
   const late = validateRunForm({ ...good, heartbeat: '150' }, englishWords);
   expect(late.setup).not.toBeNull();
   expect(late.warnings.map(({ text }) => text)).toEqual([runWords.warnings.rareHeartbeat(150, 150)]);

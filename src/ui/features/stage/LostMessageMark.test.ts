@@ -10,7 +10,7 @@ const at = (time: number, eventCount: number) => makeFrame([], { time, eventCoun
 const lost = (id: number, sentAt: number) => testEnvelope(appendEntries(), { id, sentAt, deliverAt: sentAt + 20, lost: 'loss' });
 
 describe('lost messages', () => {
-  it('are seen travelling to their loss, then for a while', () => {
+  it('are shown until they are lost, and for a short time afterwards', () => {
     const events = [traceEvent({ id: 1, time: 0, sent: [lost(7, 0)] })];
     expect(findRecentLostMessages(events, at(5, 1), 6)).toMatchObject([{ id: 7, progress: 0.55, lostAt: 11 }]);
     expect(findRecentLostMessages(events, at(16, 1), 6)).toHaveLength(1);
@@ -41,7 +41,7 @@ describe('lost messages', () => {
     expect(findRecentLostMessages(events, at(4, 6), 6).map(({ id }) => id)).toEqual([7, 8]);
   });
 
-  it('show where they were dropped, and those that nobody was there to hear', () => {
+  it('are marked where they were dropped, or at the receiver if it was down', () => {
     const envelope = testEnvelope(appendEntries(), { id: 3, sentAt: 0, deliverAt: 20 });
     const drop = traceEvent({ id: 1, time: 5, kind: 'command', command: { type: 'drop', message: 3 }, message: envelope });
     const unheard = traceEvent({ id: 2, time: 6, kind: 'lost', message: { ...envelope, id: 4 } });
@@ -51,7 +51,7 @@ describe('lost messages', () => {
     ]);
   });
 
-  it('of a manual run, where time stands still, stay for four events', () => {
+  it('stay visible for four events in manual mode', () => {
     const manual = { ...network, mode: 'manual' as const };
     const events = [1, 2, 3, 4, 5].map((id) => traceEvent({ id, time: 0, sent: id === 1 ? [{ ...lost(7, 0), deliverAt: 0 }] : [] }));
     const shown = (eventCount: number) => findRecentLostMessages(events, makeFrame([], { time: 0, eventCount, network: manual }), 6);
@@ -59,7 +59,7 @@ describe('lost messages', () => {
     expect(shown(5)).toHaveLength(0);
   });
 
-  it('leave one cross where many died on the same way', () => {
+  it('leave only one cross if several are lost on the same link', () => {
     const events = [1, 2, 3].map((id) => traceEvent({ id, time: id, sent: [lost(10 + id, id)] }));
     expect(findRecentLostMessages(events, at(16, 3), 50).map(({ id }) => id)).toEqual([13]);
   });

@@ -9,9 +9,9 @@ const geometry = layoutStage(520, 520, ['S1', 'S2', 'S3', 'S4', 'S5']);
 const ways = buildLinkMessageTracks(geometry);
 const message = (id: number, deliverAt: number | null, to = 'S2') => testEnvelope(appendEntries({ from: 'S3', to }), { id, deliverAt });
 
-it('has a way for each direction, and knows which side looks out', () => {
+it('builds a track for each direction of a link, with its outward side', () => {
   expect(ways.size).toBe(20);
-  // Clockwise along the ring, out of it is on the left.
+  // When travelling clockwise, the outside of the ring is on the left.
   expect(linkMessageTrackOf(ways, { from: 'S1', to: 'S2' })?.outward).toBe(-1);
   expect(linkMessageTrackOf(ways, { from: 'S2', to: 'S1' })?.outward).toBe(1);
   expect(linkMessageTrackOf(ways, { from: 'S1', to: 'S9' })).toBeNull();
@@ -27,7 +27,7 @@ it('marks a cut direction at the cut line, or in the middle if there is none', (
   expect(cut.get('S3-S1')).toEqual(ways.get('S3-S1'));
 });
 
-it('stands held messages side by side, the oldest in front', () => {
+it('places held messages side by side, the oldest in front', () => {
   const places = placeStationaryMessages([message(1, null), message(2, 10), message(3, null), message(4, null, 'S4')], ways, false);
   expect(places.has(2)).toBe(false);
   expect(places.get(4)).toBe(0.5);

@@ -37,7 +37,7 @@ const menus = {
 };
 
 describe('the menus of the stage', () => {
-  it.each(Object.entries(menus))('%s gives every kind of command that is said to stand in it', (name, menu) => {
+  it.each(Object.entries(menus))('%s sends every command that uiLocationsByCommand assigns to it', (name, menu) => {
     const given: string[] = [];
     const cluster = {
       store: { getState: () => ({ frame: makeFrame(nodes), setup: { cluster: emptyClusterSetup(nodes.length) } }) },

@@ -3,7 +3,7 @@ import { makeFrame } from '../../../session/facts/frame.testkit.ts';
 import type { RequestRecord } from '../../../trace/event.ts';
 import { truncateText, findRecentUserRequests } from './requestLabels.ts';
 
-it('clips by letters, not in the middle of one', () => {
+it('truncateText doesn’t split a surrogate pair', () => {
   expect(truncateText('set a key=of some length', 13)).toBe('set a key=of…');
   expect(truncateText('💚💚💚', 3)).toBe('💚💚💚');
   expect(truncateText('💚💚💚💚', 3)).toBe('💚💚…');
@@ -24,14 +24,14 @@ const request = (id: number, is: Partial<Extract<RequestRecord, { op: 'propose' 
 });
 const shown = (requests: RequestRecord[], time = 1000) => findRecentUserRequests(makeFrame([], { requests, time }));
 
-it('shows what waits and what was answered a moment ago, three a node at most', () => {
+it('shows pending and recently answered requests, at most three per node', () => {
   const lines = shown([1, 2, 3, 4].map((id) => request(id))).get('S5');
   expect(lines?.map(({ id }) => id)).toEqual([2, 3, 4]);
   expect(shown([request(1, { status: 'ok', resolvedAt: 700 })]).get('S5')).toMatchObject([{ status: 'ok' }]);
   expect(shown([request(1, { status: 'ok', resolvedAt: 699 })]).size).toBe(0);
 });
 
-it('leaves to acting clients what they have asked', () => {
+it('omits the requests of automatic clients', () => {
   const operation = {
     client: 'c1',
     number: 1,

@@ -9,7 +9,7 @@ const both = (a: string, b: string) => [
   { from: b, to: a },
 ];
 
-it('cuts both ways what it crosses and what is not yet cut both ways', () => {
+it('a cut line cuts each crossed link in both directions, unless it is already fully cut', () => {
   const cut = new Map([
     ['S1-S2', 'both'],
     ['S1-S3', 'ab'],
@@ -18,7 +18,7 @@ it('cuts both ways what it crosses and what is not yet cut both ways', () => {
   expect(buildLinkCutCommands(links, cut, [], [])).toEqual([]);
 });
 
-it('moved, heals what it leaves, and keeps open what was healed on it before', () => {
+it('moving a cut line heals the links it leaves, and doesn’t cut a healed link again', () => {
   const cut = new Map([['S1-S2', 'both']] as const);
   const commands = buildLinkCutCommands(links, cut, ['S1-S3', 'S2-S3'], ['S1-S2', 'S1-S3']);
   expect(commands).toEqual([

@@ -18,19 +18,19 @@ const place = (spans: readonly ChapterSpan[], k: number, cursor = 0) =>
   placeChapters(spans, initialTimelineViewport(k, layout, 0, cursor), layout, widthOf);
 
 describe('a story’s chapters on the timeline', () => {
-  it('stand where they begin, with their names cut to their room', () => {
+  it('are placed at their start, with names truncated to fit', () => {
     const [a, b] = place([chapter('a', 0, 300), chapter('b', 300, 400)], 1);
     expect([a?.x, a?.to, a?.label]).toEqual([layout.left, layout.left + 300, 'The chapter that is called a']);
     expect(b?.label).toMatch(/^The chap.*…$/);
     expect(widthOf(b?.label ?? '')).toBeLessThan(100 - CHAPTER_MARKER_SIZE);
   });
 
-  it('stand beside each other when they end in the same moment', () => {
+  it('don’t overlap when they end at the same time', () => {
     const places = place([chapter('a', 0, 1), chapter('b', 1, 1), chapter('c', 1, 500)], 1);
     for (const [i, each] of places.slice(1).entries()) expect(each.x).toBeGreaterThanOrEqual((places[i]?.x ?? 0) + CHAPTER_MARKER_SIZE);
   });
 
-  it('keep their names in view when their beginning has left it', () => {
+  it('stick to the left edge when their start is scrolled out of view', () => {
     const [a, ...others] = place([chapter('a', 0, 1), chapter('b', 1, 5000), chapter('c', 9000, 9500)], 1, 4000);
     expect([a?.chapter.letter, a?.x, others.length]).toEqual(['b', layout.left, 0]);
   });

@@ -37,7 +37,7 @@ test('labels go to the first free row', () => {
 
 test('no label covers the next flag of its row', () => {
   const many = Array.from({ length: 40 }, (_, i) => flag(i * 17));
-  // With some at nearly the same place, whose number is part of the label.
+  // Also with flags at nearly the same position, whose count is part of the label.
   for (const [flags, row] of [many, many.flatMap(({ at }) => [flag(at * 4), flag(at * 4 + 1), flag(at * 4 + 2)])].flatMap(
     (each) =>
       [
@@ -57,7 +57,7 @@ test('no label covers the next flag of its row', () => {
   }
 });
 
-test('flags at one place are counted, and a cut label says so', () => {
+test('overlapping flags are merged with a count, and a truncated label ends in an ellipsis', () => {
   const placed = place([flag(0), flag(1), flag(2), flag(3)]);
   expect(placed.map(({ more }) => more).reduce((a, b) => a + b)).toBe(2);
   expect(placed.map(truncateCommandFlagLabel).filter((label) => label.includes('+')).length).toBeGreaterThan(0);
@@ -65,7 +65,7 @@ test('flags at one place are counted, and a cut label says so', () => {
   expect(cut && truncateCommandFlagLabel(cut)).toBe('ten…');
 });
 
-test('a label without room gives way to its short form', () => {
+test('a label that doesn’t fit falls back to its short form', () => {
   const labelOf = (_: CommandMark, isShort: boolean) => (isShort ? 'heal' : 'heal the network');
   const placed = placeCommandFlags([flag(0), flag(50)], 1, 1, labelOf, (label) => label.length * 6);
   expect(placed.map(truncateCommandFlagLabel)).toEqual(['heal', 'heal the network']);
@@ -81,13 +81,13 @@ const layout = layoutLanes(1440, 185, 5);
 const playhead = layout.left + 0.92 * (layout.right - layout.left);
 
 describe('following the playhead', () => {
-  it('lets it run to its place, then slides the picture', () => {
+  it('scrolls only once the playhead nears the right edge', () => {
     const view = initialTimelineViewport(1, layout, 0, 0);
     expect(followPlayhead(view, layout, 500)).toBe(view);
     expect(followPlayhead(view, layout, 5000).applyX(5000)).toBeCloseTo(playhead);
   });
 
-  it('fetches it from wherever a jump has put it', () => {
+  it('pans the playhead back into view after a jump', () => {
     const view = initialTimelineViewport(1, layout, 0, 0);
     expect(panCursorIntoView(view, layout, 9000).applyX(9000)).toBeLessThan(layout.right);
     expect(panCursorIntoView(initialTimelineViewport(1, layout, 0, 9000), layout, 10).applyX(10)).toBeGreaterThan(layout.left);
@@ -96,7 +96,7 @@ describe('following the playhead', () => {
 });
 
 describe('zoom', () => {
-  it('keeps what is under the pointer, within the limits', () => {
+  it('keeps the point under the pointer fixed, and respects the zoom limits', () => {
     const view = createTimelineZoomTransform(0.5, 30);
     const limits = timelineZoomLimits('time', layout);
     const near = zoomTimelineViewport(view, 3, 700, limits);
@@ -105,7 +105,7 @@ describe('zoom', () => {
     expect(zoomTimelineViewport(view, 1e-9, 700, limits).k).toBe(limits[0]);
   });
 
-  it('can show a whole run, and never loses it', () => {
+  it('can fit a whole run, and can’t pan it out of view', () => {
     const limits = timelineZoomLimits('time', layout);
     const all = viewportForAxisRange(layout, 0, 40_000, limits);
     expect(all.applyX(0)).toBeGreaterThanOrEqual(layout.left);
@@ -114,7 +114,7 @@ describe('zoom', () => {
     expect(clampTimelineViewport(createTimelineZoomTransform(1, 1e9), layout, 1000).applyX(0)).toBeLessThan(layout.right);
   });
 
-  it('suits the speed', () => {
+  it('defaults to a wider time range at higher playback speeds', () => {
     const slow = defaultTimelineScale('time', layout, 1 / 20, 300);
     expect((layout.right - layout.left) / slow).toBeCloseTo(1200);
     expect(defaultTimelineScale('time', layout, 10, 300)).toBeLessThan(slow);

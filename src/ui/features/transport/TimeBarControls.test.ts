@@ -46,16 +46,16 @@ test('going to a branch can be undone, back to where the cursor stood', () => {
   expect(calls).toEqual(['branch 0', 'branch 1', 'event 77 at 80.5']);
 });
 
-test('the slider goes from the slowest to the fastest and has a last notch of its own', () => {
+test('the speed slider ranges from 1/1000× to unlimited, and has a position for every preset', () => {
   expect(sliderPositionToSpeed(SPEED_SLIDER_MIN)).toBe(1 / 1000);
   expect(sliderPositionToSpeed(SPEED_SLIDER_MAX)).toBe(Infinity);
   expect(sliderPositionToSpeed(speedToSliderPosition(100))).toBe(100);
   expect(speedToSliderPosition(Infinity)).toBe(SPEED_SLIDER_MAX);
-  // Every preset is a place of the slider, so choosing one doesn't move when touched.
+  // Every preset maps exactly to a slider position, so touching the slider doesn't change the speed.
   for (const speed of speedPresets) expect(sliderPositionToSpeed(speedToSliderPosition(speed))).toBeCloseTo(speed, 9);
 });
 
-test('each step of the slider is faster than the one before', () => {
+test('the speed never decreases along the slider', () => {
   for (let at = SPEED_SLIDER_MIN + 1; at <= SPEED_SLIDER_MAX; at += 1)
     expect(sliderPositionToSpeed(at)).toBeGreaterThanOrEqual(sliderPositionToSpeed(at - 1));
 });

@@ -29,7 +29,7 @@ const timelineOf = (terms: Timeline['terms'], start = 0): Timeline => ({
   revision: 0,
 });
 
-test('place and px go back and forth; a finger beyond the ends stays within', () => {
+test('converts between axis positions and pixels, clamping at both ends', () => {
   const span = [1000, 3000] as const;
   expect(axisToMiniTimelineX(box, span, 2000)).toBe(195);
   expect(miniTimelineXToAxis(box, span, 195)).toBe(2000);
@@ -37,7 +37,7 @@ test('place and px go back and forth; a finger beyond the ends stays within', ()
   expect(miniTimelineXToAxis(box, span, 5000)).toBe(3000);
 });
 
-test('the strip is never without length', () => {
+test('the mini timeline’s range is never empty', () => {
   expect(miniTimelineRange(timelineOf([]), 0, 0)).toEqual([0, 1]);
   expect(miniTimelineRange(timelineOf([], 500), 900, 700)).toEqual([500, 900]);
 });
@@ -102,7 +102,7 @@ test('a write is marked as deleted only when its last copy is gone', () => {
   expect(deletedWriteMarks(writes, 'events')).toEqual([{ at: 9, command }]);
 });
 
-test('a label gives way to the next mark and to the end of the bar', () => {
+test('a label moves or shrinks to avoid the next mark and the end of the bar', () => {
   const place = (...xs: number[]) =>
     placeMarkLabels(
       xs.map((x) => ({ x, labelWidth: 50, room: 50 })),

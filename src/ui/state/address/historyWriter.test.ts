@@ -2,7 +2,7 @@ import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { RateLimitedHistoryWriter, MAX_HISTORY_WRITES, HISTORY_RATE_WINDOW_MS } from './historyWriter.ts';
 import type { BrowserHistoryEntry } from './historyEntry.ts';
 
-/** As WebKit counts them. */
+/** WebKit's limit on history changes per time window. */
 const WEBKIT_MOST = 100;
 
 /** Addresses of the browser's history, and when each change was made. */
@@ -42,7 +42,7 @@ afterEach(() => {
   vi.unstubAllGlobals();
 });
 
-it('writes at once, and says the last of what is far too much as soon as that is allowed', () => {
+it('writes immediately below the rate limit, and writes the latest address once the limit allows', () => {
   bar.push(entry, '#a');
   bar.replace(entry, '#b');
   expect(entries).toEqual(['/', '/#b']);
@@ -55,7 +55,7 @@ it('writes at once, and says the last of what is far too much as soon as that is
   expect(entries).toEqual(['/', '/#999']);
 });
 
-it('an entry that had to wait comes after the one before it, with its last address', () => {
+it('delayed pushes become one entry with the latest address, and are discarded on navigation', () => {
   for (let i = 0; i < MAX_HISTORY_WRITES; i += 1) bar.replaceHash('#before');
   bar.push(entry, '#passed');
   bar.push(entry, '#new');

@@ -7,11 +7,11 @@ it.each([
   ['#bug=forgets-its-vote&at=148', { offered: { bug: 'forgets-its-vote' }, at: '148' }],
   ['#comparison=pre-vote', { offered: { comparison: 'pre-vote' }, at: null }],
   ['#lesson=figure-8&at=3', { offered: { lesson: 'figure-8' }, at: '3' }],
-])('%s names what comes with the page', (address, named) => {
+])('parses and formats the short link %s', (address, named) => {
   expect(parseShortUrlHash(address)).toEqual(named);
   expect(formatShortUrlHash(named)).toBe(address);
 });
 
-it.each(['', '#', '#scenario=', '#top', '#at=c', '#v1.r.AAAA'])('%j names none', (address) => {
+it.each(['', '#', '#scenario=', '#top', '#at=c', '#v1.r.AAAA'])('%j is not a short link', (address) => {
   expect(parseShortUrlHash(address)).toBeNull();
 });

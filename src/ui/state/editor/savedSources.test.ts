@@ -7,14 +7,14 @@ import { changedLineNumbers } from '../../../base/lineDiff.ts';
 const START = Array.from({ length: 20 }, (_, i) => `line ${i + 1}`).join('\n');
 const edit = (text: string, line: number, more = '!'): string => text.replace(new RegExp(`^line ${line}\\b.*`, 'm'), `$&${more}`);
 
-/** A browser's storage with so much room, its clock, and its tabs. */
+/** A fake browser with a storage quota, a clock and tabs. */
 class Device {
   room = Infinity;
   now = 0;
   readonly kept = new Map<string, string>();
   readonly #listeners: { readonly tab: object; readonly hear: (text: string | null) => void }[] = [];
 
-  /** `session` outlives a reload of the same tab; null: the browser forbids it. A tab that is `asleep` hears nothing. */
+  /** `session` is the tab's session storage, or null if that is blocked. A tab that is `asleep` gets no storage events. */
   open(session: Map<string, string> | null = new Map(), asleep = false): SavedCodeDocument {
     const tab = {};
     const place = (key: string): CrossTabStoredString => ({
@@ -42,8 +42,8 @@ class Device {
 const textOf = (kept: SavedCodeDocument): string => kept.store.getState().text;
 const versionsOf = (kept: SavedCodeDocument): string[] => kept.store.getState().versions.map(({ text }) => text);
 
-describe('a text', () => {
-  it('is there after every key, with nothing else called, even when it is empty', () => {
+describe('a saved source', () => {
+  it('is stored on every edit, even when it is empty', () => {
     const device = new Device();
     const kept = device.open();
     for (const text of [edit(START, 3), edit(START, 3, '!?'), '']) {
@@ -52,7 +52,7 @@ describe('a text', () => {
     }
   });
 
-  it('takes a new start only as long as nobody has written', () => {
+  it('adopts a new initial source only until the first edit', () => {
     const kept = new Device().open();
     kept.setInitialSource('other');
     expect(textOf(kept)).toBe('other');
@@ -61,7 +61,7 @@ describe('a text', () => {
     expect(textOf(kept)).toBe('mine');
   });
 
-  it.each(['{', '7', '{"text":7}', '[null,{"text":1}]'])('begins at its start if storage has %s', (junk) => {
+  it.each(['{', '7', '{"text":7}', '[null,{"text":1}]'])('falls back to the initial source if storage contains %s', (junk) => {
     const device = new Device();
     for (const key of ['text', 'versions', 'ran']) device.kept.set(key, junk);
     expect(device.open().store.getState()).toEqual({ text: START, versions: [], saved: 'device' });
@@ -69,7 +69,7 @@ describe('a text', () => {
 });
 
 describe('versions', () => {
-  it('are one for each place where somebody typed, and one more after a rest', () => {
+  it('are created for each edit location, and after a pause in typing', () => {
     const device = new Device();
     const kept = device.open();
     kept.recordEdit(edit(START, 3));
@@ -81,7 +81,7 @@ describe('versions', () => {
     expect(versionsOf(device.open()).at(-1)).toBe(START);
   });
 
-  it('undo a reset after a reload, of a megabyte too', () => {
+  it('can undo a reset after a reload, even for a 1 MB source', () => {
     const device = new Device();
     const long = 'x'.repeat(1_000_000);
     const kept = device.open();
@@ -93,7 +93,7 @@ describe('versions', () => {
     expect(versionsOf(kept)).toContain(long);
   });
 
-  it('lead back to the last text that ran, past one that was half written', () => {
+  it('revert to the last source that ran, skipping incomplete edits', () => {
     const kept = new Device().open();
     kept.markAsRun(START);
     kept.recordEdit(edit(START, 3, '('));
@@ -108,7 +108,7 @@ describe('versions', () => {
 });
 
 describe('two tabs', () => {
-  it('follow each other', () => {
+  it('see each other’s edits', () => {
     const device = new Device();
     const [one, other] = [device.open(), device.open()];
     one.recordEdit(edit(START, 3));
@@ -116,7 +116,7 @@ describe('two tabs', () => {
     expect(textOf(one)).toBe(edit(edit(START, 3), 15));
   });
 
-  it('lose nothing when one has slept through the other’s work', () => {
+  it('keep an overwritten edit as a version if one tab missed the storage event', () => {
     const device = new Device();
     const sleeper = device.open(new Map(), true);
     device.open().recordEdit(edit(START, 3));
@@ -125,8 +125,8 @@ describe('two tabs', () => {
   });
 });
 
-describe('storage that refuses', () => {
-  it('gives up versions for the text', () => {
+describe('when storage is full', () => {
+  it('the current text is saved in preference to its versions', () => {
     const device = new Device();
     device.room = 5500;
     const kept = device.open();
@@ -136,7 +136,7 @@ describe('storage that refuses', () => {
     expect(versionsOf(kept)).toContain('a'.repeat(2000));
   });
 
-  it('leaves the text with the tab, until there is room again', () => {
+  it('the text is saved in session storage until there is room again', () => {
     const device = new Device();
     const session = new Map<string, string>();
     device.room = 0;
@@ -148,7 +148,7 @@ describe('storage that refuses', () => {
     expect(device.open(session).store.getState()).toMatchObject({ text: 'newer', saved: 'device' });
   });
 
-  it('says so when there is no place at all, and still has text and versions', () => {
+  it('and session storage is blocked, the text and versions stay in memory and are marked unsaved', () => {
     const device = new Device();
     device.room = 0;
     const kept = device.open(null);
@@ -157,11 +157,11 @@ describe('storage that refuses', () => {
   });
 });
 
-it.each(['\uFEFFa\r\nb\r\n', '```js\na\nb\n```', '\n~~~ typescript\r\na\r\nb\r\n~~~\r\n'])('%j is plain code', (given) => {
+it.each(['\uFEFFa\r\nb\r\n', '```js\na\nb\n```', '\n~~~ typescript\r\na\r\nb\r\n~~~\r\n'])('normalises the pasted code %j', (given) => {
   expect(normalizePastedCode(given)).toBe('a\nb\n');
 });
 
-it('names the lines that are new, or the place where some are gone', () => {
+it('changedLineNumbers lists added and edited lines, and the position of deleted ones', () => {
   expect(changedLineNumbers(START, START)).toEqual([]);
   expect(changedLineNumbers(START, `new\n${edit(START, 15)}`)).toEqual([1, 16]);
   expect(changedLineNumbers(START, START.replace('line 7\n', ''))).toEqual([7]);

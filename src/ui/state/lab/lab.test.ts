@@ -89,7 +89,7 @@ class Student {
 const write = (to: string): RunCommand => ({ type: 'propose', to, command: { set: ['x', 'pear'] } });
 
 describe('the raftos lab', () => {
-  it('tells each step and what came of it', async () => {
+  it('narrates each step and its result', async () => {
     const student = await Student.at('start');
     expect(await student.collect(() => student.text)).toMatchInlineSnapshot(`
       [
@@ -125,7 +125,7 @@ describe('the raftos lab', () => {
     expect(findNode(student.frame, 'S1')?.dict).toEqual(new Map([['BEST_HACKATHON', 'HashCode 11.0; Go register!']]));
   });
 
-  it('shows the same search whenever the old leader is restarted', async () => {
+  it('shows the same nextIndex probes whenever the old leader is restarted', async () => {
     // The leader's resending of its whole log repeats every five heartbeats.
     for (let ms = 20; ms < 1900; ms += 145) {
       const student = await Student.at('restart');

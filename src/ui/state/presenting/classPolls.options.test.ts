@@ -8,7 +8,7 @@ const questions = courseLessons.flatMap(({ name, steps }) =>
   steps.filter((step): step is PredictionLessonStep => step.kind === 'predict').map((step) => [`${name}: ${step.question}`, step] as const),
 );
 
-it.each(sampleForTestTier(questions, 12))('%s can be answered by hands, and by one digit', (_name, step) => {
+it.each(sampleForTestTier(questions, 12))('%s has 3 to 9 distinct poll options, including the correct one', (_name, step) => {
   const choices = pollOptionsOf(step);
   expect(choices.length).toBeGreaterThanOrEqual(3);
   expect(choices.length).toBeLessThanOrEqual(9);
@@ -16,7 +16,7 @@ it.each(sampleForTestTier(questions, 12))('%s can be answered by hands, and by o
   expect(correctOptionIndex(step)).toBeGreaterThanOrEqual(0);
 });
 
-it('doesn’t put the right numbers in one place', () => {
+it('the correct option’s position varies between numeric questions', () => {
   const places = questions.flatMap(([, step]) => (step.asks.by === 'numbers' ? [correctOptionIndex(step)] : []));
   expect(new Set(places).size).toBeGreaterThan(2);
 });

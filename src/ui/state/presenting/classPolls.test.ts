@@ -5,7 +5,7 @@ import { isPollList, setPollHandCount, clearPolls, startNewPoll, currentPoll, po
 beforeEach(clearPolls);
 const began = Date.now() - 1000;
 
-it('counts hands by answer, and keeps the vote before beside the next', () => {
+it('stores a hand count for each answer, and keeps the previous poll when a new one starts', () => {
   setPollHandCount('figure-8 1', { answer: 0, of: 3, began }, 17);
   setPollHandCount('figure-8 1', { answer: 2, of: 3, began }, 5000);
   expect(currentPoll(pollsFor('figure-8 1'), began)?.hands).toEqual([17, 0, 999]);
@@ -18,7 +18,7 @@ it('counts hands by answer, and keeps the vote before beside the next', () => {
   ]);
 });
 
-it('begins anew for another class', () => {
+it('a poll from an earlier presentation is not the current poll', () => {
   setPollHandCount('figure-8 1', { answer: 0, of: 2, began }, 3);
   const later = Date.now() + 1;
   expect(currentPoll(pollsFor('figure-8 1'), later)).toBeNull();

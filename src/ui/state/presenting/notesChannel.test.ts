@@ -18,7 +18,7 @@ const notes: SpeakerNotesContent = {
   theme: 'light',
 };
 
-it('tells notes that open late what is on show, hears their keys, and says when it ends', async () => {
+it('a notes window that opens late gets the current notes, forwards keys and is told when the presentation ends', async () => {
   const keys: string[] = [];
   const told: MessageToNotesWindow[] = [];
   const room = openPresenterWindowChannel('one', (key) => keys.push(key));

@@ -20,9 +20,9 @@ it.each([
   ['Escape', 'leave'],
   ['n', 'notes'],
   ['l', 'panel'],
-])('%j of a clicker or a keyboard: %s', (key, is) => expect(presenterActionForKey(key, 0, null)).toEqual({ is }));
+])('the key %j maps to the presenter action %s', (key, is) => expect(presenterActionForKey(key, 0, null)).toEqual({ is }));
 
-it('takes the first digit for an answer, and those after it for its hands', () => {
+it('the first digit selects an answer, and later digits enter its hand count', () => {
   expect(presenterActionForKey('4', 4, null)).toEqual({ is: 'answer', answer: 3 });
   expect(presenterActionForKey('4', 4, counting)).toEqual({ is: 'digit', digit: 4 });
   expect(presenterActionForKey('0', 4, counting)).toEqual({ is: 'digit', digit: 0 });
@@ -31,7 +31,7 @@ it('takes the first digit for an answer, and those after it for its hands', () =
   expect(presenterActionForKey('PageDown', 4, counting)).toEqual({ is: 'next' });
 });
 
-it('gives other keys no meaning: nobody crashes a node by an elbow, or votes for an answer that isn’t there', () => {
+it('ignores unassigned keys and keys for answers that don’t exist', () => {
   for (const key of ['0', '5', '9', 'e', 'x', 'Delete', 'Shift', 'constructor']) expect(presenterActionForKey(key, 4, null)).toBeNull();
   expect(presenterActionForKey('1', 0, null)).toBeNull();
 });

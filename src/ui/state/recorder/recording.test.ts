@@ -76,7 +76,7 @@ describe('recording', () => {
     }
   });
 
-  it('keeps what was done before the recording began, and the moment', async () => {
+  it('keeps earlier commands and the playback position when it starts', async () => {
     const { page, loseWrite, sentences } = await open();
     await loseWrite();
     await page.playTo(1600);
@@ -143,7 +143,7 @@ describe('recording', () => {
     expect(scenario().cluster.options).toBeUndefined();
   });
 
-  it('marks exactly those offers as not true that fail', async () => {
+  it('marks exactly those suggested assertions as unmet that fail', async () => {
     const { page, state, results, loseWrite } = await open();
     await startRecording(page);
     await loseWrite();
@@ -187,7 +187,7 @@ describe('recording', () => {
     expect(verdict()).toBe('The assertion passes in this run.');
   });
 
-  it('offers that the latest write is gone even though it was committed', async () => {
+  it('suggests an unmet assertion that the latest write is gone, even if it was committed', async () => {
     const { page, state } = await open({ steps: [{ run: 600 }, { propose: { to: { who: 'leader' }, set: ['x', '1'] } }] });
     await page.playTo(800);
     const unmet = offerAssertions(state().frame, [], { kind: 'cluster' }).filter(({ kind }) => kind === 'unmet');
@@ -253,7 +253,7 @@ describe('recording', () => {
     expect(ids.map((id) => findNodeObstacle(state().frame, id)?.kind)).toEqual([undefined, 'unheard', 'paused', 'cutOff', undefined]);
   });
 
-  it('never says that a check passes that was not reached', async () => {
+  it('reports the failed step, not a pass, if an assertion was never reached', async () => {
     const { verdict } = await open({ network: { mode: 'manual' }, steps: [{ runEvents: 1 }, { expect: { leader: null } }] });
     expect(verdict()).toBe('Step 1 fails.');
   });

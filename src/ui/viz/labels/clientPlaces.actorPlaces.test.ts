@@ -14,19 +14,19 @@ const stages = [
 describe.each(stages)('clients on %s', (_name, geometry) => {
   const places = placeAutoClients(4, geometry);
 
-  it('stand on the stage, and not on one another', () => {
+  it('stay within the stage and don’t overlap', () => {
     for (const [i, { box }] of places.entries()) {
       expect([box.left >= 0, box.right <= geometry.width, box.top >= 0, box.bottom <= geometry.height]).toEqual([true, true, true, true]);
       for (const other of places.slice(0, i)) expect(boxesOverlap(box, other.box)).toBe(false);
     }
   });
 
-  it('keep their places when another comes', () => {
+  it('keep their positions when more clients are added', () => {
     expect(placeAutoClients(2, geometry)).toEqual(places.slice(0, 2));
   });
 });
 
-it('the first two cover no node and no label', () => {
+it('the first two clients cover no node and no label', () => {
   for (const size of [3, 5, 7]) {
     const geometry = layoutStage(760, 520, ids(size));
     for (const { box } of placeAutoClients(2, geometry))
@@ -34,7 +34,7 @@ it('the first two cover no node and no label', () => {
   }
 });
 
-it('a way leads from the terminal to the disc, and an answer comes back on it', () => {
+it('a client’s track ends just outside the node’s disc, and replies use it in reverse', () => {
   const geometry = layoutStage(760, 520, ids(3));
   const [place] = placeAutoClients(1, geometry);
   const [node] = geometry.nodes;

@@ -11,7 +11,7 @@ it.each([
   [537, 300],
   [390, 440],
 ] as const)(
-  'clients at every node of a stage of %i × %i cover no words, no disc and not each other; a later one moves none',
+  'request labels at every node of a %i × %i stage overlap no label or disc, and don’t move when more are added',
   (width, height) => {
     const geometry = layoutStage(width, height, ids);
     const ground = {

@@ -11,8 +11,8 @@ const spot = (left: number, top: number, dislike = 0): LabelCandidate => ({
 });
 const ground: LabelObstacles = { stage: { left: 0, top: 0, right: 200, bottom: 100 }, taken: [], lines: [] };
 
-describe('the solver', () => {
-  it('gives each label the place it likes, if nothing is there', () => {
+describe('solveLabelPlacement', () => {
+  it('gives each label its preferred position if that is free', () => {
     expect(
       solveLabelPlacement(
         [
@@ -24,7 +24,7 @@ describe('the solver', () => {
     ).toEqual([spot(10, 10), spot(100, 10)]);
   });
 
-  it('moves one of two that like the same, off what is taken, and never off the stage', () => {
+  it('moves one of two colliding labels, avoiding obstacles and staying on the stage', () => {
     const labels = [
       [spot(10, 10), spot(10, 40, 5)],
       [spot(20, 10), spot(20, 70, 5), spot(190, 10, 1)],
@@ -33,13 +33,13 @@ describe('the solver', () => {
     expect(settled).toEqual([spot(10, 10), spot(20, 70, 5)]);
   });
 
-  it('keeps words off lines, when there is a place as good', () => {
+  it('accepts a small penalty to keep a label off a line', () => {
     const line = { a: { x: 0, y: 15 }, b: { x: 200, y: 15 } };
     expect(solveLabelPlacement([[spot(10, 10), spot(10, 30, 10)]], { ...ground, lines: [line] })).toEqual([spot(10, 30, 10)]);
   });
 });
 
-describe('words beside messages', () => {
+describe('message labels', () => {
   const track = messageTrackBetween({ x: 0, y: 100 }, { x: 300, y: 100 }, 20);
   const refusal = (id: number): LabelledMessage => ({ id, track, sentAt: 0, deliverAt: 10, outward: 1, wide: 60, lines: 2 });
   const boxOf = (side: 1 | -1) => {
@@ -48,23 +48,23 @@ describe('words beside messages', () => {
     return { left: at.x + x - 30, top: at.y + y - 11, right: at.x + x + 30, bottom: at.y + y + 18 };
   };
 
-  it('stand on two sides when two refusals travel together', () => {
+  it('go on opposite sides when two messages travel together', () => {
     const sides = chooseMessageLabelSides([refusal(2), refusal(1)], [], new Map());
     expect([sides.get(1), sides.get(2)]).toEqual([1, -1]);
     expect(boxesOverlap(boxOf(1), boxOf(-1))).toBe(false);
   });
 
-  it('stay on the side that was decided, whoever comes and goes', () => {
+  it('keep their side when another message disappears', () => {
     const sides = chooseMessageLabelSides([refusal(1), refusal(2)], [], new Map());
     expect(chooseMessageLabelSides([refusal(2)], [], sides).get(2)).toBe(-1);
   });
 
-  it('leave the outer side to a label that stands there', () => {
+  it('use the inner side if the outer side is occupied', () => {
     expect(chooseMessageLabelSides([refusal(1)], [{ left: 0, top: 110, right: 300, bottom: 160 }], new Map()).get(1)).toBe(-1);
   });
 });
 
-it('a long name is shortened in its middle, and no more than it must be', () => {
+it('a long name is truncated in the middle to fit, and a short one is unchanged', () => {
   const type = { size: 15, strong: true };
   expect(truncateMiddleToWidth('S1', 30, type)).toBe('S1');
   const short = truncateMiddleToWidth('warehouse-eu-west-12', 100, type);

@@ -1,4 +1,4 @@
-/** Tests the stretch that is suggested for a clip, and the moments of its frames. */
+/** Tests the suggested time range of a clip, and the positions of its frames. */
 import { expect, it } from 'vitest';
 import type { SavedRun } from '../../../../session/contract/engineProtocol.ts';
 import { threeNodeSetup } from '../../../../session/engine/page.testkit.ts';

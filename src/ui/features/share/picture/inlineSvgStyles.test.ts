@@ -9,16 +9,16 @@ it.each([
   ['url("#stage-hatch-2")', { colour: 'url(#stage-hatch-2)', opacity: 1 }],
   ['rgba(0, 0, 0, 0)', null],
   ['none', null],
-])('%s is a colour that every program knows', (computed, paint) => {
+])('parses the computed paint %s to a portable SVG value', (computed, paint) => {
   expect(parseSvgPaint(computed)).toEqual(paint);
 });
 
-it('keeps the narrow spaces that let a command fit into its cell', () => {
+it('keeps negative word spacing in the font attributes', () => {
   const style = { letterSpacing: 'normal', wordSpacing: '-3.85px' } as CSSStyleDeclaration;
   expect(fontAttributesOf(style, 'serif')).toMatchObject({ 'letter-spacing': null, 'word-spacing': -3.85 });
 });
 
-it('a hatched ground becomes stripes of the same slant, width and pitch', () => {
+it('parses a repeating gradient into stripes with the same angle, width and pitch', () => {
   const hatched =
     'repeating-linear-gradient(-45deg, color(srgb 0.2 0.4 0.6 / 0.62) 0px, color(srgb 0.2 0.4 0.6 / 0.62) 1.75px, rgba(0, 0, 0, 0) 1.75px, rgba(0, 0, 0, 0) 5.5px)';
   expect(parseStripeGradient(hatched)).toEqual({ paint: { colour: '#336699', opacity: 0.62 }, width: 1.75, pitch: 5.5, rotation: -135 });
