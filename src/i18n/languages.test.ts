@@ -8,11 +8,11 @@ describe('the page’s language', () => {
     [['en-XA', 'en'], 'en-XA'],
     [['xx', 'constructor'], 'en'],
     [[], 'en'],
-  ])('of the wishes %j is %s', (wishes, tag) => {
+  ])('for the preferences %j is %s', (wishes, tag) => {
     expect(pickLanguage(wishes).tag).toBe(tag);
   });
 
-  it('can be one that is made from English, part by part', async () => {
+  it('can be the pseudo-locale, which has the same catalogues as English', async () => {
     const pseudo = await pickLanguage(['en-XA']).load();
     expect(Object.keys(pseudo)).toEqual(Object.keys(englishCatalogueLoaders));
     const { app } = await pseudo.first();

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { appWords } from './appWords.ts';
 
-test('the tab says the state of the cluster first', () => {
+test('the document title starts with the state of the cluster', () => {
   expect(appWords.documentTitle({ is: 'starting' })).toBe('Raft Playground');
   expect(appWords.documentTitle({ is: 'stopped' })).toBe('Stopped · Raft Playground');
   expect(appWords.documentTitle({ is: 'violated', property: 'Log Matching' })).toMatchInlineSnapshot(

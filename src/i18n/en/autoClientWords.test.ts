@@ -18,14 +18,14 @@ const of = (is: Partial<ClientOperation> = {}): ClientOperation => ({
 });
 const read = { op: 'read', key: 'x', mode: 'lease' } as const;
 
-it('an interval’s label says what was asked and what came of it, not whose it is', () => {
+it('an operation’s label shows the request and its result', () => {
   expect(autoClientWords.operation(of())).toBe('append c1.3 to list');
   expect(autoClientWords.operation(of({ outcome: 'ok', result: 4 }))).toBe('append c1.3 to list → 4');
   expect(autoClientWords.operation(of({ asks: read, outcome: 'ok', result: '7' }))).toBe('read x → 7');
   expect(autoClientWords.operation(of({ asks: read, outcome: 'ok' }))).toBe('read x → nothing');
 });
 
-it('shortens an interval’s label to what it is about, and to its number', () => {
+it('offers progressively shorter labels for an operation, down to its number', () => {
   const ok = { outcome: 'ok', result: 3 } as const;
   expect(autoClientWords.labels(of(ok))).toEqual(['append c1.3 to list → 3', 'c1.3 → 3', 'c1.3', '#3', '3']);
   expect(autoClientWords.labels(of({ ...ok, asks: read, result: '7' })).slice(0, 3)).toEqual(['read x → 7', 'x → 7', 'x']);
@@ -41,12 +41,12 @@ it('shortens an interval’s label to what it is about, and to its number', () =
       "read me → was there",
     ]
   `);
-  // A key with the sign in it that stands before the value.
+  // The key contains "=", which also separates key and value in the label.
   const odd = { op: 'propose', command: { set: ['a=b', 'c1.1'] } } as const;
   expect(autoClientWords.labels(of({ asks: odd }))[1]).toBe('c1.1');
 });
 
-it('says what became of every try', () => {
+it('describes the outcome of each attempt', () => {
   const said = (
     outcome: Parameters<typeof autoClientWords.try>[0]['outcome'],
     endedAt: number | null,

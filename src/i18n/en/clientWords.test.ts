@@ -21,8 +21,8 @@ function request(
   };
 }
 
-describe('what became of a request', () => {
-  it('waits, and says where', () => {
+describe('a client request’s status text', () => {
+  it('says what a pending request is waiting for', () => {
     expect(clientRequestFormWords.asked(request())).toBe('x = 7');
     expect(clientRequestFormWords.outcome(request(), 19)).toMatchInlineSnapshot(`"waiting for a majority at index 19"`);
     expect(clientRequestFormWords.outcome(request(), null)).toMatchInlineSnapshot(`"waiting for S2"`);
@@ -34,7 +34,7 @@ describe('what became of a request', () => {
     );
   });
 
-  it('is done, with the index and the time it took', () => {
+  it('gives the index and duration of a successful request', () => {
     expect(clientRequestFormWords.outcome(request({ status: 'ok' }), 19)).toMatchInlineSnapshot(`"got OK at index 19"`);
     expect([clientRequestFormWords.took(null), clientRequestFormWords.took(0), clientRequestFormWords.took(34)]).toEqual([
       '',
@@ -49,7 +49,7 @@ describe('what became of a request', () => {
     [{ cas: ['x', '1', '2'] }, true, 'swapped'],
     [{ cas: ['x', '1', '2'] }, false, 'not swapped, another value was there'],
     [{ append: ['l', 'v'] }, 3, 'appended, 3 in the list'],
-  ] as const)('tells the result of %o → %s', (command, result, words) => {
+  ] as const)('describes the result of %o → %s', (command, result, words) => {
     expect(clientRequestFormWords.outcome(request({ status: 'ok', result }, { op: 'propose', command }), null)).toBe(words);
   });
 
@@ -60,12 +60,12 @@ describe('what became of a request', () => {
     [{ op: 'read', key: 'x', mode: 'local' }, '7', 'read x (local)', 'is 7, perhaps stale'],
     [{ op: 'change', voters: ['S1', 'S2'], learners: ['S3'] }, null, 'members S1 S2 +S3', 'got OK, committed'],
     [{ op: 'transfer', target: 'S3' }, null, 'hand over to S3', 'got OK, S3 leads'],
-  ] as const)('tells what came of %o → %s', (asks, result, command, outcome) => {
+  ] as const)('describes the request and outcome of %o → %s', (asks, result, command, outcome) => {
     const done = request({ status: 'ok', result }, asks);
     expect([clientRequestFormWords.asked(done), clientRequestFormWords.outcome(done, null)]).toEqual([command, outcome]);
   });
 
-  it('was refused, or is unknown when the leader was gone first', () => {
+  it('describes a refusal, and an unknown outcome after the leader stepped down', () => {
     const reason = { kind: 'notLeader', node: 'S2', leader: 'S5' } as const;
     expect(clientRequestFormWords.outcome(request({ status: 'refused', reason, leader: 'S5' }), null)).toMatchInlineSnapshot(
       `"S2 is not the leader; ask S5"`,

@@ -7,7 +7,7 @@ import { clusterComparisonWords } from './compareWords.ts';
 
 const { metrics } = clusterComparisonWords;
 
-it('tells the metrics that differ in one sentence', () => {
+it('lists the metrics that differ in one sentence for screen readers', () => {
   const busy = { ...emptyFrame, metrics: { ...emptyRunMetrics, elections: 2, messages: 1234, leaderlessMs: 187.4 } };
   expect(metrics.spoken(compareMetrics(emptyFrame, emptyFrame))).toMatchInlineSnapshot(`"No metric differs so far."`);
   expect(metrics.spoken(compareMetrics(emptyFrame, busy))).toMatchInlineSnapshot(
@@ -15,13 +15,13 @@ it('tells the metrics that differ in one sentence', () => {
   );
 });
 
-it('names the leader, and nobody where nobody leads', () => {
+it('the leader metric shows the leader’s name, or “none”', () => {
   expect(metrics.value({ kind: 'nobody' })).toBe('none');
   expect(metrics.value({ kind: 'leader', leaders: ['S4'], term: 5, hindered: false })).toBe('S4');
   expect(metrics.value({ kind: 'leader', leaders: ['S4'], term: 5, hindered: true })).toBe('S4, can’t commit');
 });
 
-it('calls the sides by what they differ in', () => {
+it('labels the two clusters by the setting in which they differ', () => {
   const cluster = emptyClusterSetup(3);
   const a: RunSetup = { seed: 1, cluster, network: defaultNetworkSettings, disk: defaultDiskSettings };
   const named = (b: RunSetup) => {

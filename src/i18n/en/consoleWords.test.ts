@@ -28,8 +28,8 @@ const textsOf = (events: readonly TraceEvent[], eventCount = events.length) =>
       .get('S2') ?? []
   ).map(read);
 
-describe('a console', () => {
-  it('tells who leads, as the lab’s tail did', () => {
+describe('a node’s console', () => {
+  it('prints a line when the known leader changes', () => {
     expect(textsOf([heard(1, 'S3'), heard(2, 'S3'), campaign(3), heard(4, 'S1')])).toMatchInlineSnapshot(`
       [
         "Leader is now: S3",
@@ -40,7 +40,7 @@ describe('a console', () => {
     `);
   });
 
-  it('tells only the leader that is left when one event changes it twice', () => {
+  it('prints only the final leader when one event changes it twice', () => {
     const both = traceEvent({
       id: 2,
       notes: [
@@ -57,7 +57,7 @@ describe('a console', () => {
     `);
   });
 
-  it('makes no news of nobody leading at the start or after a restart', () => {
+  it('doesn’t print “Leader is now: None” at the start or after a restart', () => {
     expect(textsOf([campaign(1)])).toMatchInlineSnapshot(`
       [
         "Election timeout: candidate for term 1",
@@ -98,11 +98,11 @@ describe('a console', () => {
   });
 });
 
-describe('a console of the whole of Raft', () => {
+describe('a node’s console with Raft extensions', () => {
   const line = (notes: TraceEvent['notes'], is: Partial<TraceEvent> = {}) => textsOf([traceEvent({ notes, ...is })]);
   const started = note('electionStarted', 'startElection', { term: 5, timeoutMs: 200 });
 
-  it('tells a pre-vote from the election that it leads to', () => {
+  it('distinguishes a pre-vote, the election after it and an election by TimeoutNow', () => {
     expect(line([note('preVoteStarted', 'preVote', { term: 4, proposedTerm: 5, timeoutMs: 200 })])).toMatchInlineSnapshot(`
       [
         "Election timeout: pre-vote for term 5, still in term 4",
@@ -120,7 +120,7 @@ describe('a console of the whole of Raft', () => {
     `);
   });
 
-  it('says that nobody leads any more when a leader heard no majority, or was removed', () => {
+  it('says why a leader stepped down: lost quorum or removal', () => {
     const lost = note('quorumLost', 'checkQuorum', { term: 2, heard: 1, needed: 2, timeoutMs: 150 });
     const alone = traceEvent({ id: 2, kind: 'timer', notes: [lost] });
     expect(textsOf([heard(1, 'S2'), alone]).slice(-2)).toMatchInlineSnapshot(`
@@ -137,7 +137,7 @@ describe('a console of the whole of Raft', () => {
     `);
   });
 
-  it('tells snapshots, members and reads', () => {
+  it('prints snapshot installs, membership changes and reads', () => {
     const config = { voters: ['S1', 'S2'], votersOutgoing: [], learners: ['S3'] };
     expect(
       line([
@@ -164,8 +164,8 @@ describe('a console of the whole of Raft', () => {
   });
 });
 
-describe('reading on', () => {
-  it('gives what reading everything at once gives', () => {
+describe('building console lines incrementally', () => {
+  it('gives the same lines as reading all events at once', () => {
     const events = [heard(1, 'S3'), campaign(2), heard(3, 'S1'), command(4, 'crash'), command(5, 'restart'), heard(6, 'S1')];
     const reader = createConsoleLineBuilder();
     for (const count of [0, 1, 2, 4, 6]) {
@@ -174,7 +174,7 @@ describe('reading on', () => {
     }
   });
 
-  it('goes back with the cursor, and forgets another branch', () => {
+  it('drops lines when the cursor moves back or the branch changes', () => {
     const reader = createConsoleLineBuilder();
     const readTo = (events: readonly TraceEvent[], eventCount: number) =>
       (reader.read(events, makeFrame([node], { eventCount })).get('S2') ?? []).map(read);
@@ -188,7 +188,7 @@ describe('reading on', () => {
     expect(readTo([heard(1, 'S1'), campaign(2)], 2)[0]).toMatchInlineSnapshot(`"Leader is now: S1"`);
   });
 
-  it('says where its window begins in the middle of a run, and who led then', () => {
+  it('marks omitted earlier lines and names the leader when the events start mid-run', () => {
     const quiet = createConsoleLineBuilder();
     const nodes = [{ ...node, leaderId: 'S3' }, makeNodeFrame('S1', { leaderId: null })];
     const texts = (events: readonly TraceEvent[], id: string, eventCount = 99) =>
@@ -219,7 +219,7 @@ describe('reading on', () => {
     `);
   });
 
-  it('keeps a quiet console’s array, and only the newest lines', () => {
+  it('reuses the array of an unchanged console, and keeps only the newest lines', () => {
     const reader = createConsoleLineBuilder();
     const other = traceEvent({ id: 2, node: 'S1', notes: [note('leaderKnown', 'recognisesLeader', { leader: 'S1', term: 1 })] });
     const first = reader.read([heard(1, 'S3')], makeFrame([node], { eventCount: 1 })).get('S2');
@@ -237,14 +237,14 @@ describe('reading on', () => {
 });
 
 describe('a node’s files', () => {
-  it('part what is on disk from what a crash would take', () => {
+  it('separate durable entries from those that are only in memory', () => {
     const file = buildNodeStateFile({ ...node, durableIndex: 2 }, '.log');
     expect(file.durable).toEqual(['{"index":1,"term":1,"command":{"set":["x","3"]}}', '{"index":2,"term":1,"command":null}']);
     expect(file.volatile).toEqual(['{"index":3,"term":2,"command":{"delete":"x"}}']);
     expect(fileText(file)).toBe([...file.durable, nodeConsoleWords.notOnDisk, ...file.volatile, ''].join('\n'));
   });
 
-  it('count from the snapshot', () => {
+  it('allow for the snapshot index when counting durable entries', () => {
     const file = buildNodeStateFile(makeNodeFrame('S2', { snapshotIndex: 12, entries: makeEntries([1, 2], 12), durableIndex: 13 }), '.log');
     expect([file.durable.length, file.volatile.length]).toEqual([1, 1]);
   });
@@ -273,7 +273,7 @@ describe('a node’s files', () => {
     expect(buildNodeStateFile({ ...campaigning, status: 'down' }, '.storage').volatile).toEqual([]);
   });
 
-  it('are JSON for the dict, whatever its keys', () => {
+  it('show the state machine as valid JSON, even with special characters', () => {
     const dict = new Map<string, string | readonly string[]>([
       ['a"b', '</script>'],
       ['list', ['1', '2']],

@@ -9,7 +9,7 @@ function conditionsOf(cluster: ClusterSetup, ...commands: RunCommand[]): string 
   return describeRunConditions({ version: RUN_VERSION, ...setup, commands: recorded });
 }
 
-it('names the options and each fault once, and no repair', () => {
+it('describeRunConditions lists the options and each fault once, and omits restarts', () => {
   expect(
     conditionsOf(
       emptyClusterSetup(3, { checkQuorum: true }),

@@ -8,4 +8,4 @@ it.each([
   ['{"not":{"contains":{"command":{"set":["x","apple"]}}}}', 'a list without x = apple'],
   ['{"last":{"op":"read","status":"ok"}}', 'a list that ends with (op "read", status "ok")'],
   ['…,1,1]', '…,1,1]'],
-])('%s is %s', (json, words) => expect(describeExpectedJson(json)).toBe(words));
+])('describes the expectation %s as %s', (json, words) => expect(describeExpectedJson(json)).toBe(words));

@@ -28,13 +28,13 @@ test('any violated invariant is named, the paper’s own first', () => {
   expect(summarizeInvariants(list, false)).toMatchObject({ state: 'violated', holding: 0, of: 1 });
 });
 
-test('where nobody leads though somebody could, it is no green mark', () => {
+test('the invariant summary shows “no leader” for a stuck cluster, unless a property is violated', () => {
   const holds = [invariant(1, 'A', { figure3: true })];
   expect(summarizeInvariants(holds, true).state).toBe('stuck');
   expect(invariantWords.pill(summarizeInvariants(holds, true), false)).toBe('no leader');
   expect(summarizeInvariants([invariant(1, 'A', { violation })], true).state).toBe('violated');
 });
 
-test('before the first verdict nothing is promised', () => {
+test('the invariant summary shows “checking” before the first result', () => {
   expect(text([])).toBe('checking');
 });

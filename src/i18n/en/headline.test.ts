@@ -15,7 +15,7 @@ const headline = (frame: Frame) => sentences(clusterHeadlineFacts(frame, default
 
 const config = makeVoterConfig(5);
 
-/** Five followers of term 4, each with its timer, changed as told. */
+/** Five followers in term 4 with running election timers, and the given overrides. */
 function five(changes: Record<string, Partial<NodeFrame>>, is: Partial<Frame> = {}): Frame {
   const entries = makeEntries([1, 4]);
   const nodes = config.voters.map((id, i) =>
@@ -43,7 +43,7 @@ function envelope(message: Message): Envelope {
   return { id: 1, message, sentBy: 1, sentAt: 0, deliverAt: 20, lost: null, copyOf: null };
 }
 
-describe('what it says of the data', () => {
+describe('the headline about data safety', () => {
   const violation = {
     property: 'One Vote',
     time: 1,
@@ -55,21 +55,21 @@ describe('what it says of the data', () => {
   const violated = { invariants: [{ number: 6, property: 'One Vote', section: '', sentence: '', figure3: false, violation }] };
   const allDown = Object.fromEntries(config.voters.map((id) => [id, { status: 'down' as const }]));
 
-  it('is that it is safe on disk only where Raft guarantees that', () => {
+  it('calls the data safe only without violations, known bugs or user code', () => {
     expect(text(five(allDown))).toContain('is safe');
     for (const unsound of [violated, { bugs: ['forgets-its-vote'] }, { hasCode: true as const }])
       expect(text(five(allDown, unsound))).not.toContain('safe');
   });
 
-  it('is nothing good in a stuck cluster that has violated a property', () => {
+  it('claims no safety for a stuck cluster that has violated a property', () => {
     const stuck = text(five({}, { time: 2500, leaderlessSince: 100, ...violated }));
     expect(stuck).toContain('makes no progress');
     expect(stuck).not.toMatch(/safe|No property/);
   });
 });
 
-describe('when nobody leads for long', () => {
-  it('says so once it is no accident, and who could', () => {
+describe('the headline after a long time without a leader', () => {
+  it('appears after 8 election timeouts and names the nodes that could lead', () => {
     const one = { S1: { status: 'down' as const }, S2: { entries: [] } };
     expect(text(five(one, { time: 2500, leaderlessSince: 100 }))).toMatchInlineSnapshot(
       `"No working leader for 8 election timeouts, though S3, S4 and S5 could lead. | S3, S4 and S5 are up and reach a majority whose logs are no newer. No property is violated, but the cluster makes no progress."`,
@@ -78,7 +78,7 @@ describe('when nobody leads for long', () => {
     expect(text(five(one, { time: 2500, leaderlessSince: null }))).not.toContain('election timeouts');
   });
 
-  it('does not where nobody could: too few reached, messages lost, or longer on their way than a timeout', () => {
+  it('doesn’t appear without a majority, with message loss or with high latency', () => {
     const long = { time: 9000, leaderlessSince: 0 };
     const down = { status: 'down' as const };
     expect(text(five({ S1: down, S2: down, S3: down }, long))).not.toContain('election timeouts');
@@ -88,8 +88,8 @@ describe('when nobody leads for long', () => {
   });
 });
 
-describe('with a leader', () => {
-  it('names it in its term’s colour and says how the log stands', () => {
+describe('the headline with a leader', () => {
+  it('names the leader in its term’s colour and says how far the log is committed', () => {
     const frame = five({ S5: leader });
     const [title] = headline(frame).title;
     expect(title).toMatchObject({ term: 4, tone: 'strong' });
@@ -97,7 +97,7 @@ describe('with a leader', () => {
     expect(text(frame)).toMatchInlineSnapshot(`"S5 leads term 4. | All nodes that are up have the committed log, up to entry 2."`);
   });
 
-  it('says what an entry still lacks', () => {
+  it('says how many more copies an entry needs to commit', () => {
     const progress = { S1: makeProgress(4, 3) };
     const frame = five({ S5: { ...leader, entries: makeEntries([1, 4, 4]), progress } });
     expect(text(frame)).toMatchInlineSnapshot(`"S5 leads term 4. | Entry 3 needs 2 more copies to commit."`);
@@ -137,7 +137,7 @@ describe('with a leader', () => {
     );
   });
 
-  it('tells a leader without a majority from one that has it', () => {
+  it('says when the leader can’t reach a majority', () => {
     expect(text(five({ S5: leader }, { cuts: cutOff(['S5', 'S1']) }))).toMatchInlineSnapshot(
       `"S5 leads term 4, but can’t reach a majority. | S5 reaches only S1, so it can’t commit anything new. S2 will try to lead next."`,
     );
@@ -151,13 +151,13 @@ describe('with a leader', () => {
     expect(text(five({ S5: leader }, { cuts: deaf }))).toContain('can’t reach a majority. | S5 reaches only S4');
   });
 
-  it('says that it is paused', () => {
+  it('says when the leader is frozen', () => {
     expect(text(five({ S5: { ...leader, status: 'paused' } }))).toMatchInlineSnapshot(
       `"S5 leads term 4, but is frozen. | The others hear no heartbeat from S5. S1 will time out first."`,
     );
   });
 
-  it('goes on naming it while others ask for votes that they can’t get', () => {
+  it('still names the leader while a minority is in a higher term', () => {
     const apart = { cuts: cutOff(['S2', 'S3']) };
     const S3 = { role: 'candidate', currentTerm: 7, votes: { S3: true, S2: true } } as const;
     expect(text(five({ S5: leader, S2: { currentTerm: 7 }, S3 }, apart))).toMatchInlineSnapshot(
@@ -179,7 +179,7 @@ describe('with a leader', () => {
     );
   });
 
-  it('says who tries to replace one that has no majority', () => {
+  it('names the candidate that challenges a leader without a majority', () => {
     const S1 = { role: 'candidate', currentTerm: 5, votes: { S1: true } } as const;
     expect(text(five({ S5: leader, S1 }, { cuts: cutOff(['S4', 'S5']) }))).toMatchInlineSnapshot(
       `"S5 leads term 4, but can’t reach a majority. S1 has one vote and needs three. | S5 reaches only S4, so it can’t commit anything new."`,
@@ -190,7 +190,7 @@ describe('with a leader', () => {
     );
   });
 
-  it('promises nothing of a later term that the leader need not hear of', () => {
+  it('predicts no step-down for a removed node’s higher term if CheckQuorum is on', () => {
     const config = members(['S1', 'S2', 'S3', 'S5']);
     const S4 = { role: 'candidate', currentTerm: 7, votes: { S4: true } } as const;
     const frame = makeFrame(five({ S5: leader, S4 }).nodes.map((node) => (node.id === 'S4' ? node : { ...node, config })));
@@ -199,12 +199,12 @@ describe('with a leader', () => {
     expect(text(frame)).toContain('S4’s higher term will make S5 step down.');
   });
 
-  it('names both where two lead one term', () => {
+  it('names both leaders if two lead the same term', () => {
     expect(text(five({ S1: leader, S5: leader }))).toMatch(/^S1 and S5 both lead term 4\. \|/);
   });
 });
 
-describe('without a leader', () => {
+describe('the headline without a leader', () => {
   it('counts the candidate’s votes', () => {
     // S3 led term 2, another one term 3.
     const frame = five(
@@ -235,13 +235,13 @@ describe('without a leader', () => {
     );
   });
 
-  it('names a leader that was replaced by one that is gone', () => {
+  it('names a stale leader whose successor is gone', () => {
     expect(text(five({ S3: { ...leader, currentTerm: 2 }, S4: { currentTerm: 2 } }, { ledTerm: 4 }))).toMatch(
       /^No node leads term 4\. S3 still thinks it leads term 2\. \|/,
     );
   });
 
-  it('says who tries first, and before the first election that nobody leads yet', () => {
+  it('says which node times out first, and “No node leads yet” before the first election', () => {
     expect(text(five({}))).toMatchInlineSnapshot(
       `"No node leads term 4. | The followers hear no leader. S1 will time out first and ask for votes in term 5."`,
     );
@@ -267,7 +267,7 @@ describe('without a leader', () => {
     expect(text(five({ S1: down, S2: down, S3: down, S4: down, S5: down }))).toContain('Every node is down.');
   });
 
-  it('says whom a run by hand waits for', () => {
+  it('says what a run in manual mode is waiting for', () => {
     const manual = { network: { ...five({}).network, mode: 'manual' as const } };
     expect(text(five({}, manual))).toContain('Nothing happens on its own here. Trigger a timeout to start.');
     expect(text(five({}, { ...manual, inFlightCount: 2 }))).toContain('2 messages wait until you deliver them.');
@@ -275,7 +275,7 @@ describe('without a leader', () => {
   });
 });
 
-it('tells what happens where a property is found broken, and from then on since when it is', () => {
+it('the headline mentions a violation only after the event at which it occurred', () => {
   const invariant = { number: 1, property: 'Election Safety', section: 'P5.2', sentence: '', figure3: true };
   const violation = {
     property: 'Election Safety',
@@ -293,7 +293,7 @@ it('tells what happens where a property is found broken, and from then on since 
   );
 });
 
-describe('with the whole of Raft', () => {
+describe('the headline with Raft extensions', () => {
   it('says to whom the leader hands over', () => {
     const transfer = { request: 1, target: 'S2', told: false, until: null };
     expect(text(five({ S5: { ...leader, transfer } }))).toMatchInlineSnapshot(
@@ -332,7 +332,7 @@ describe('with the whole of Raft', () => {
     );
   });
 
-  it('says who asks whether it could win, and what comes of it', () => {
+  it('describes a pre-vote, with and without a leader', () => {
     const S2 = { role: 'preCandidate', votes: { S2: true, S3: false } } as const;
     expect(text(five({ S2 }))).toMatchInlineSnapshot(
       `"No node leads term 4. S2 asks whether it could win. So far it would get 1 of the 3 votes it needs. | Asking doesn’t raise the term. A node that a majority would vote for starts an election for term 5."`,
@@ -347,7 +347,7 @@ describe('with the whole of Raft', () => {
     expect(text(alone)).toContain('With CheckQuorum it steps down within an election timeout.');
   });
 
-  it('counts who is outside of the configuration neither behind nor missing', () => {
+  it('doesn’t report a node outside the configuration as behind or missing', () => {
     const without = { config: members(['S1', 'S2', 'S3', 'S5']) };
     const frame = five({ S5: { ...leader, ...without }, S4: { ...without, entries: [], commitIndex: 0 } });
     expect(plainText(headline(frame).detail)).toMatchInlineSnapshot(`"All members that are up have the committed log, up to entry 2."`);

@@ -10,8 +10,8 @@ import {
   formatTimeUntil,
 } from './inspectorWords.ts';
 
-describe('the inspector’s words', () => {
-  it('part a log at what is durable', () => {
+describe('the inspector’s texts', () => {
+  it('split the log into the part on disk and the part only in memory', () => {
     const node = makeNodeFrame('S1', { snapshotIndex: 12, entries: makeEntries([1, 2, 2], 12), durableIndex: 14 });
     expect([formatLogOnDisk(node), formatLogInMemory(node)]).toEqual(['≤12, 13–14', '15']);
     const fresh = makeNodeFrame('S1', { entries: makeEntries([1, 1]), durableIndex: 0 });
@@ -20,7 +20,7 @@ describe('the inspector’s words', () => {
     expect([formatLogOnDisk(settled), formatLogInMemory(settled)]).toEqual(['≤12', 'none']);
   });
 
-  it('name a node by its role in the cluster, not by its own belief alone', () => {
+  it('give a node’s role and status, and mark a superseded leader as old', () => {
     const old = makeNodeFrame('S3', { role: 'leader', currentTerm: 2 });
     const frame = makeFrame([old, makeNodeFrame('S5', { role: 'leader', currentTerm: 4 })]);
     expect(formatNodeInspectorTitle(old, frame)).toMatchInlineSnapshot(`"S3, old leader of term 2"`);
@@ -31,7 +31,7 @@ describe('the inspector’s words', () => {
     );
   });
 
-  it('count down to a moment', () => {
+  it('format the time until a deadline', () => {
     expect([formatTimeUntil(142.2, 100), formatTimeUntil(100, 100), formatTimeUntil(20_100, 100)]).toEqual([
       'in 42 ms',
       'now',
@@ -40,7 +40,7 @@ describe('the inspector’s words', () => {
   });
 });
 
-it('counts who has confirmed a read, in each half', () => {
+it('counts heartbeat acknowledgements for each half of a joint configuration', () => {
   const known = { ...makeProgress(1, 0), ackedRound: 7 };
   const config = { voters: ['S1', 'S4'], votersOutgoing: ['S1', 'S2', 'S3'], learners: [] };
   const leader = makeNodeFrame('S1', {

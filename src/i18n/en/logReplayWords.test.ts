@@ -14,7 +14,7 @@ function chapters(trace: ImportedTrace): string[] {
   return story.elections.map((election, i) => `${words.chapter(story, election)}. ${words.text(story, i, result)}`);
 }
 
-it('says what the logs tell, and what was guessed or made up', () => {
+it('a log replay’s chapters distinguish logged facts from assumptions and made-up entries', () => {
   expect(chapters(importSamples('etcd-text/n1.log', 'etcd-text/n2.log', 'etcd-text/n3.log')).slice(0, 5)).toMatchInlineSnapshot(`
     [
       "Term 2: n1 wins. n1 campaigns in term 2 and wins. 5 entries follow, 3 of them here; what they hold is made up.",

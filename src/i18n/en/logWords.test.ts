@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { makeNodeFrame } from '../../session/facts/frame.testkit.ts';
 import { logCellBadge, logCellText, logCellTooltip, logMatrixWords } from './logWords.ts';
 
-describe('a cell', () => {
+describe('a log cell', () => {
   it.each([
     [null, 'no-op'],
     [{ set: ['x', '7'] }, 'x = 7'],
@@ -15,16 +15,16 @@ describe('a cell', () => {
     [{ config: { voters: ['S1', 'S2'], votersOutgoing: [], learners: ['S4'] } }, '2v+1'],
     [{ config: { voters: ['S1', 'S2', 'S4'], votersOutgoing: ['S1', 'S2'], learners: [] } }, '2▸3v'],
     [{ set: ['<b>', '&amp;'] }, '<b> = &amp;'],
-  ] as const)('says %o as %s', (command, text) => {
+  ] as const)('shows %o as %s', (command, text) => {
     expect(logCellText(command)).toBe(text);
   });
 
-  it('leaves room for the value beside a long key, and does not lay out a long value', () => {
+  it('truncates long keys and long values', () => {
     expect(logCellText({ set: ['temperature', '7'] })).toBe('tempera… = 7');
     expect(logCellText({ set: ['x', 'v'.repeat(8192)] }).length).toBeLessThan(30);
   });
 
-  it('tells the whole entry in its title', () => {
+  it('shows the whole entry in its tooltip', () => {
     const value = 'v'.repeat(100);
     const entry = { index: 19, term: 4, command: { set: ['x', value] as const } };
     expect(logCellTooltip('S5', entry, 'durable', false)).toBe(`S5, entry 19, term 4: x = ${value}\non disk, not committed`);
@@ -35,7 +35,7 @@ describe('a cell', () => {
     expect(logCellTooltip('S5', { index: 19, term: 4, command: null }, fate, false)).toContain('not committed');
   });
 
-  it('shows which command of its client it is, where there is a session', () => {
+  it('shows the sequence number of a command in a client session', () => {
     const command = { set: ['x', '7'], client: 'c1', seq: 2 } as const;
     expect(logCellText(command)).toBe('x = 7');
     expect(logCellBadge(command)).toBe('#2');
@@ -44,14 +44,14 @@ describe('a cell', () => {
     expect(logCellTooltip('S5', { index: 19, term: 4, command }, 'durable', false)).toContain('x = 7 (c1 #2)');
   });
 
-  it('names the members in its title', () => {
+  it('lists a configuration’s members in its tooltip', () => {
     const config = { voters: ['S1', 'S4'], votersOutgoing: ['S1', 'S2'], learners: [] };
     expect(logCellTooltip('S5', { index: 19, term: 4, command: { config } }, 'durable', false)).toContain('members S1 S2 | S1 S4');
   });
 });
 
-describe('around the log matrix', () => {
-  it('says each time at which a node deleted a write, once', () => {
+describe('the log matrix’s text', () => {
+  it('lists each deletion time once', () => {
     expect(logMatrixWords.deletedAt([1261, 1261, 2500])).toBe('deleted at 1.261, 2.500 s');
   });
 
@@ -64,7 +64,7 @@ describe('around the log matrix', () => {
     expect(logMatrixWords.need({ kind: 'copies', missing: 0 })).toMatchInlineSnapshot(`"has enough copies"`);
   });
 
-  it('names a node by what is most to be known of it', () => {
+  it('labels a node with its most relevant status or role', () => {
     const node = makeNodeFrame('S1', { role: 'leader' });
     expect(logMatrixWords.role(node, false, 'voter')).toBe('leader');
     expect(logMatrixWords.role(node, true, 'voter')).toBe('old leader');

@@ -22,7 +22,7 @@ const kindsOf = ({ changes }: LeaderChangeReport): string[] =>
   changes.flatMap(({ went, wasnt }) => [...went, ...wasnt].map(({ kind }) => kind));
 const containing = (fields: object): unknown => expect.arrayContaining([expect.objectContaining(fields)]);
 
-describe('the facts', () => {
+describe('leader change reports from partial logs', () => {
   it.each<[string, object]>([
     ['two-clocks-in-one-file', { until: Date.UTC(2026, 5, 1, 10, 0, 9, 1), changes: [{ cause: 'ended', who: ['n1'], to: null }] }],
     ['only-the-winner', { changes: [{ from: null, to: 'n2', term: 8, cause: 'unknown', withoutLeaderMs: null }] }],
@@ -82,16 +82,16 @@ describe('the facts', () => {
         ],
       },
     ],
-  ])('of %s', (name, expected) => {
+  ])('have the expected fields for %s', (name, expected) => {
     expect(reportOf(name)).toMatchObject(expected);
   });
 
-  it('have no hand-over where it failed, and exclude no failure where an outage followed', () => {
+  it('don’t count a failed transfer as a hand-over, or rule out a failure if an outage followed', () => {
     expect(kindsOf(reportOf('hand-over-fails'))).not.toContain('handedOver');
     expect(kindsOf(reportOf('stopped-and-nobody-follows'))).not.toContain('notFailure');
   });
 
-  it('exclude the network only after more than one refused connection', () => {
+  it('don’t rule out the network after a single refused connection', () => {
     expect(kindsOf(reportOf('asks-for-votes-only'))).not.toContain('notNetwork');
   });
 
@@ -102,11 +102,11 @@ describe('the facts', () => {
     expect(importTexts(stood.join('')).why[0]?.changes[0]?.went).toEqual(containing({ kind: 'stood', count: 1 }));
   });
 
-  it('have no note that a file tells nothing if it has a finding', () => {
+  it('don’t warn that a file is uninformative if it has a finding', () => {
     expect(['slow-disk-no-election', 'member-removed'].flatMap((name) => traceOf(name).warnings)).toEqual([]);
   });
 
-  it('tell a cluster that was set up again from two leaders in one term', () => {
+  it('don’t mistake a re-created cluster for two leaders in one term', () => {
     const line = (second: number, text: string): string => `2026-06-01 10:00:${second}.000000 I | raft: ${text}\n`;
     const wiped =
       line(10, 'b2 became follower at term 2') + line(30, 'b2 became follower at term 0') + line(31, 'b2 became leader at term 2');
@@ -114,7 +114,7 @@ describe('the facts', () => {
   });
 });
 
-describe('a log that grep -v has thinned out', () => {
+describe('a log filtered with grep -v', () => {
   const etcd = (time: string, text: string): string =>
     `2026-06-01 10:${time}000 I | ${text.replace(/\b(?:a1|b2|d4)\b/g, (id) => id.repeat(8))}\n`;
   const changeOf = (...files: readonly NamedText[]) => importNamedTexts(files).why[0]?.changes.at(-1);
@@ -139,22 +139,22 @@ describe('a log that grep -v has thinned out', () => {
   it.each([
     ['stops', ''],
     ['goes on with a start', restarted],
-  ])('proves no ended process where it %s, unless it has lines of the kind that a running leader would have written', (_, end) => {
+  ])('that %s proves a process exit only if it has the kind of lines that a running leader writes', (_, end) => {
     const follower = end === '' ? rejected : rejected.replace(/.*refused\n/, '');
     expect(changeOf(['a1.log', led + end], ['b2.log', follower])).toMatchObject({ cause: 'ended', certain: false });
     expect(changeOf(['a1.log', followed + led + end], ['b2.log', follower])).toMatchObject({ cause: 'ended', certain: true });
   });
 
-  it('proves no standstill of a leader that was cut off', () => {
+  it('doesn’t make a partitioned leader count as certainly stalled', () => {
     const change = changeOf(...without(/quorum|follower|[Vv]ote|candidate|new election|lost leader|"warn"| W \| .*/, recording('cut-off')));
     expect(change?.cause === 'stalled' && change.certain).toBe(false);
   });
 
-  it('doesn’t make a stop certain to be a mere hand-over', () => {
+  it('gives only an uncertain hand-over if the shutdown signal is missing', () => {
     expect(changeOf(...without(/signal/, recording('stopped')))).toMatchObject({ cause: 'moved', certain: false, rivals: ['stopped'] });
   });
 
-  it('proves no silent new voter, unless it reports connections', () => {
+  it('proves that a new voter was unreachable only if it has lines about connections', () => {
     const added = [
       etcd('00:00.000', 'etcdserver: published the member'),
       etcd('00:00.000', 'raft: a1 became leader at term 2'),
@@ -175,7 +175,7 @@ it('reads the output of tail for several files as it reads the files', () => {
   expect(together && answer(together)).toBe(apart && answer(apart));
 });
 
-describe('the two questions', () => {
+describe('the answers to why the leader was lost and why recovery took so long', () => {
   const questionsOf = (name: string): string[] => {
     const report = reportOf(name);
     return words
@@ -202,12 +202,12 @@ describe('the two questions', () => {
     ['stopped-and-nobody-follows', /no leader follow\? No line says why. None shows what c3c3… did/],
     ['cut-off-leader-alone', /n1 was probably alone for 60 s.*may have elected a leader/],
     ['grep-leader', /^Why did the leader go\? $/],
-  ])('of %s', (name, expected) => {
+  ])('have the expected text for %s', (name, expected) => {
     expect(questionsOf(name).join(' ')).toMatch(expected);
   });
 });
 
-describe('the answer', () => {
+describe('the text of a leader change report', () => {
   it.each<[string, says: RegExp, never: RegExp]>([
     ['killed-leader-alone', /as of its last line, at 10:00:00.*other nodes’ logs/, /leads|never/],
     ['only-the-winner', /n2 became leader in term 8/, /was lost|never/],
@@ -250,7 +250,7 @@ describe('the answer', () => {
     expect(`${words.headline(report, change)} ${words.summary(report)}`).toMatch(/don’t show for how long.*at least once.*12255 to 12275/);
   });
 
-  it('doesn’t rest a cause on a silence that it calls no evidence', () => {
+  it('doesn’t call missing lines “no evidence” for a cause that is inferred from them', () => {
     const report = reportOf('dead-and-frozen-then-back');
     expect(kindsOf(report)).toContain('lossUnreported');
     expect(words.absent(report)).not.toMatch(/no evidence/);
@@ -274,7 +274,7 @@ describe('the answer', () => {
     for (const report of ['two-leaders', 'single-server-starts'].map(reportOf)) expect(words.open(report, report.changes[0])).toBeNull();
   });
 
-  it('shows no time without a leader in the table or on the timeline that one member can’t vouch for', () => {
+  it('shows the time without a leader as unknown if only the partitioned leader’s log is given', () => {
     const change = assertDefined(reportOf('cut-off-leader-alone').changes[0], 'a change');
     expect([words.gap(change), words.band(change), words.fromTo(change)]).toMatchInlineSnapshot(`
       [
@@ -285,7 +285,7 @@ describe('the answer', () => {
     `);
   });
 
-  it('says that no line reports a slow write only of logs that would have one', () => {
+  it('remarks on the absence of slow writes only for logs that would report them', () => {
     expect(reportOf('killed-leader-alone').remarks).toEqual([]);
     expect(importSamples('incidents/etcd-hiccups/n1.log').why[0]?.remarks).toEqual(containing({ kind: 'noSlowSync' }));
   });

@@ -35,7 +35,7 @@ it('doesn’t shorten a member’s name that is an IP address', () => {
   expect(answer(removed, timeout)).toMatch(/^10\.0\.0\.2 /);
 });
 
-describe('details', () => {
+describe('reports on log excerpts', () => {
   const kafka = (message: string): string => `[2026-06-01 10:00:00,000] INFO [RaftManager id=0] ${message}\n`;
   const nats = (message: string): string => `[1] 2026/06/01 10:00:00.000000 [DBG] RAFT [aa - S-R3F-x] ${message}\n`;
   const stands = nomad(2, candidate(5));
@@ -86,7 +86,7 @@ describe('details', () => {
     expect(answer(lines)).not.toContain(wrong);
   });
 
-  it('tell transfers from other elections, in a log that has only their starts', () => {
+  it('distinguish transfers from other elections in a log that has only their starts', () => {
     const transfer = (seconds: number, to: string, from: string): string =>
       etcd(seconds, `${to} [term ${seconds}] received MsgTimeoutNow from ${from} and starts an election to get leadership.`);
     const text = answer(transfer(5, 'b2', 'a1'), etcd(60, 'c3 is starting a new election at term 6'), transfer(90, 'a1', 'c3'));
@@ -103,11 +103,11 @@ describe('failed elections', () => {
     );
   });
 
-  it('are told from pre-votes', () => {
+  it('are distinguished from pre-votes', () => {
     expect(answer(campaign(0, 4, 'MsgPreVote'), campaign(2, 4, 'MsgPreVote'))).toContain('pre-votes twice in 2 s, in term 4.');
   });
 
-  it('have no silent voter if the excerpt ends with the request', () => {
+  it('don’t report a missing reply if the excerpt ends with the request', () => {
     expect(answer(campaign(0, 5))).not.toContain('no reply');
   });
 
@@ -148,7 +148,7 @@ describe('lines without timestamps', () => {
     ['The cause isn’t certain', [refusal, ...Array<string>(40).fill('store.index: compact 5'), loss]],
     ['No line says why', [leads, `${A} became follower at term 5`, 'received terminated signal, shutting down...']],
     ['stepped down, as it no longer heard a majority', ['[WARN] raft: Failed to contact quorum of nodes, stepping down']],
-  ])('count in their order: %s', (expected, lines) => {
+  ])('are interpreted by their order: %s', (expected, lines) => {
     const text = answer(...lines.map((line) => `${line}\n`));
     expect(text).toContain(expected);
     expect(text).not.toMatch(/\d ms/);
@@ -192,7 +192,7 @@ describe('excerpts without a line about roles', () => {
       agent(35, 'cluster leadership acquired'),
     ],
     [/^n1 was told to stop/, rqlite('store', 10, 'this node (ID=1) is now Leader'), rqlite('rqlited', 20, 'received signal "terminated"')],
-  ])('are answered: %s', (expected, ...lines) => {
+  ])('get a diagnosis: %s', (expected, ...lines) => {
     expect(answer(...lines)).toMatch(expected);
   });
 });

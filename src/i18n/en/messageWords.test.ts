@@ -96,7 +96,7 @@ describe('a message', () => {
     expect(values(appendEntries()).find(([name]) => name === 'entries[]')).toEqual(['entries[]', 'none']);
   });
 
-  it('shows of a reply what its outcome says, and explains what Figure 2 doesn’t have', () => {
+  it('shows only the reply fields that apply to the outcome, with hints for those not in Figure 2', () => {
     expect(values(appendEntriesReply({ success: true, matchIndex: 18 }))).toEqual([
       ['term', '4'],
       ['forTerm', '4'],
@@ -133,7 +133,7 @@ describe('a message', () => {
     expect(values(installSnapshotReply({ installed: false, nextOffset: 40 }))).toContainEqual(['nextOffset', '40']);
   });
 
-  it('tells the term that is asked about from the one that a node is in', () => {
+  it('distinguishes a pre-vote’s proposed term from the current term', () => {
     expect(values(preVoteReply())).toEqual([
       ['term', '4'],
       ['forTerm', '5'],

@@ -4,7 +4,7 @@ import { noticeWords } from './noticeWords.ts';
 const { text, actionLabel } = noticeWords;
 
 describe('a notice', () => {
-  it('of a scenario says what it is, and at which step what differs', () => {
+  it('about a scenario gives its name, a failed expectation or a decoding error', () => {
     expect(text({ kind: 'opened', name: null, events: 12 })).toMatchInlineSnapshot(
       `"Opened the scenario: 12 events. Play it, or go through it with the arrow keys."`,
     );
@@ -18,7 +18,7 @@ describe('a notice', () => {
     ).toMatchInlineSnapshot(`"mine.json: version: expected the version 1."`);
   });
 
-  it('of two clusters says in which', () => {
+  it('in a comparison says which cluster it is about', () => {
     expect(text({ kind: 'noLeaderToCrash', inB: false })).toMatchInlineSnapshot(
       `"No node leads right now, so there is no leader to crash."`,
     );
@@ -33,7 +33,7 @@ describe('a notice', () => {
     ).toMatchInlineSnapshot(`"Only A did it: crash S1. In B: S1 is down already."`);
   });
 
-  it('of what was lost says why, and what goes on', () => {
+  it('about a stopped node, a stopped cluster or an unknown outcome gives the reason', () => {
     expect(text({ kind: 'processLost', node: 'S2', reason: 'no answer' })).toMatchInlineSnapshot(
       `"S2 stopped: no answer. The run goes on without it."`,
     );
@@ -45,7 +45,7 @@ describe('a notice', () => {
     );
   });
 
-  it('of nodes without a place names all of them', () => {
+  it('about nodes outside the configuration names all of them', () => {
     expect(text({ kind: 'outside', nodes: ['S4'] })).toMatchInlineSnapshot(
       `"S4 is outside the configuration: make it a learner or a voter."`,
     );

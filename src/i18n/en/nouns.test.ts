@@ -8,7 +8,7 @@ const among =
   (id: string) =>
     ids.includes(id);
 
-it('says how many agree of those that are needed, in each half', () => {
+it('describes a quorum tally, for each half if the configuration is joint', () => {
   const plain = countVotes(makeVoterConfig(5), among('S1', 'S2'));
   expect([describeQuorumTally(plain, 'votes'), formatQuorumTally(plain)]).toMatchInlineSnapshot(`
     [

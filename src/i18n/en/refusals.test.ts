@@ -34,7 +34,7 @@ test.each<[EngineRefusalReason, string]>([
     { kind: 'noSuchMessage', type: 'RequestVoteReply', term: 1, from: 'S1', to: 'S2' },
     'No RequestVoteReply of term 1 is on its way from S1 to S2.',
   ],
-])('%j', (why, sentence) => {
+])('describes the command refusal %j', (why, sentence) => {
   expect(plainText(describeCommandRefusal(why))).toBe(sentence);
 });
 
@@ -63,11 +63,11 @@ test.each<[RequestFailureReason, string]>([
   [{ kind: 'sequencePassed', client: 'A', seq: 1, lastSeq: 2 }, 'command 1 of A came after its command 2; what it returned is not kept'],
   [{ kind: 'leadLostBeforeApplied', node: 'S1', index: 2 }, 'S1 stopped leading before entry 2 was applied; it may still commit'],
   [{ kind: 'stopped', node: 'S1', error: 'boom' }, 'S1 stopped: boom'],
-])('%j', (reason, clause) => {
+])('describes the request failure %j', (reason, clause) => {
   expect(plainText(describeRequestFailure(reason))).toBe(clause);
 });
 
-test('nodes, terms and entries can be clicked', () => {
+test('a term in a request failure is a clickable reference', () => {
   expect(describeRequestFailure({ kind: 'ownTermUncommitted', node: 'S1', currentTerm: 2, commitTerm: 1 })).toContainEqual({
     text: 'term 2',
     names: { term: 2 },

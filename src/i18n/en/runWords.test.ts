@@ -6,7 +6,7 @@ import { formValidationWords } from './appWords.ts';
 import { autoClientWords } from './autoClientWords.ts';
 import { membershipEditorWords, newRunWords, raftOptionWords } from './runWords.ts';
 
-describe('a change of members, in words', () => {
+describe('the description of a membership change', () => {
   const said = (fact: Parameters<typeof membershipEditorWords.plan>[0]) => plainText(membershipEditorWords.plan(fact));
 
   it('names who catches up, and the leader that steps down', () => {
@@ -22,7 +22,7 @@ describe('a change of members, in words', () => {
     );
   });
 
-  it('says why no leader would take it', () => {
+  it('says why a leader would refuse the change', () => {
     expect(said({ kind: 'refused', because: { is: 'severalVoters', moved: ['S2', 'S4'] }, steps: [] })).toMatchInlineSnapshot(
       `"A leader refuses this. Without joint consensus only one voter can change at a time, and this changes 2: S2 and S4 (T4.1)."`,
     );
@@ -44,7 +44,7 @@ test('each option is described in a sentence or two', () => {
   for (const { key } of clusterOptionDescriptors) expect(raftOptionWords.table[key].sentence).toMatch(/^[A-Z][^.]*\.( [A-Z][^.]*\.)?$/);
 });
 
-test('values are formatted as a reader says them', () => {
+test('option values are formatted with words and units', () => {
   const changed = { ...defaultRaftOptions, membership: 'single', maxInflightAppends: 4 } as const;
   const told = Object.fromEntries(clusterOptionDescriptors.map((entry) => [entry.key, raftOptionWords.value(entry, changed)]));
   expect(told).toMatchObject({
@@ -61,7 +61,7 @@ test('values are formatted as a reader says them', () => {
   expect([every(8), every(1)]).toEqual(['8 entries', '1 entry']);
 });
 
-test('each number of nodes says what it gives you', () => {
+test('the hint for a cluster size says how many failures it tolerates', () => {
   expect([3, 4, 5, 8].map(newRunWords.gives)).toMatchInlineSnapshot(`
     [
       "Three nodes keep working while one is down.",

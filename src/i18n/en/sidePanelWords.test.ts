@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { plainText } from '../text.ts';
 import { keyValuePanelWords } from './sidePanelWords.ts';
 
-it('says over the dicts who is behind, or that something is wrong', () => {
+it('the key-value panel’s summary says whether nodes agree, lag or have diverged', () => {
   const said = (fact: Parameters<typeof keyValuePanelWords.summary>[0]) => plainText(keyValuePanelWords.summary(fact));
   expect(said({ kind: 'behind', nodes: ['S3', 'S4'] })).toMatchInlineSnapshot(`"S3 and S4 are behind"`);
   expect(said({ kind: 'wrong', nodes: ['S2', 'S3'] })).toMatchInlineSnapshot(
@@ -13,7 +13,7 @@ it('says over the dicts who is behind, or that something is wrong', () => {
   expect(said({ kind: 'nothing' })).toBe('');
 });
 
-it('says under a dict how it stands', () => {
+it('the key-value panel’s footer says whether a node is behind, restored, down or diverged', () => {
   const column = { down: false, wrong: false, behind: 0 };
   expect(keyValuePanelWords.foot(column, null)).toBe('');
   expect(keyValuePanelWords.foot({ ...column, behind: 3 }, null)).toBe('3 behind');

@@ -16,7 +16,7 @@ import {
 } from '../../trace/event.testkit.ts';
 import { stageWords } from './stageWords.ts';
 
-describe('a node', () => {
+describe('a node’s label', () => {
   const config = makeVoterConfig(5);
   const told = (is: Partial<NodeFrame>, others: readonly NodeFrame[] = [], now = 0) => {
     const node = makeNodeFrame('S1', { config, ...is });
@@ -24,7 +24,7 @@ describe('a node', () => {
     return [stageWords.node.role(view), stageWords.node.doing(view.doing, now)];
   };
 
-  it('is called by its role, and says what it is about', () => {
+  it('shows its role and current activity', () => {
     const leader = makeNodeFrame('S5', { role: 'leader', currentTerm: 4, config });
     expect(told({ role: 'leader', currentTerm: 4, heartbeatAt: 42 })).toMatchInlineSnapshot(`
       [
@@ -81,7 +81,7 @@ describe('a node', () => {
     expect(told({ electionAt: 20_000 })[1]).toMatchInlineSnapshot(`"times out in 20.0 s"`);
   });
 
-  it('says which half it votes in, that it only listens, or that it is outside', () => {
+  it('shows whether it is joining, leaving, a learner or outside the configuration', () => {
     const joint = { voters: ['S1', 'S4'], votersOutgoing: ['S1', 'S2'], learners: ['S3'] };
     const nodes = ['S1', 'S2', 'S3', 'S4', 'S5'].map((id) =>
       makeNodeFrame(id, { config: joint, electionAt: null, role: id === 'S1' ? 'leader' : 'follower' }),
@@ -105,7 +105,7 @@ describe('a node', () => {
     );
   });
 
-  it('says what it is busy with', () => {
+  it('shows an incoming snapshot or a leadership transfer', () => {
     const incoming = { leader: 'S1', lastIncludedIndex: 12, lastIncludedTerm: 3, bytes: 512, total: 2048 };
     expect(told({ incoming })[1]).toBe('gets snapshot, 25 %');
     expect(told({ incoming: { ...incoming, total: null } })[1]).toBe('gets snapshot ≤12');
@@ -114,7 +114,7 @@ describe('a node', () => {
     );
   });
 
-  it('is said aloud', () => {
+  it('has a text for screen readers', () => {
     const node = makeNodeFrame('S2', { currentTerm: 2, config, entries: makeEntries([1, 1, 2]) });
     expect(stageWords.node.spoken(buildNodeDisplayData(makeFrame([node]), node, null))).toMatchInlineSnapshot(
       `"S2, follower, term 2, log up to 3"`,
@@ -155,7 +155,7 @@ describe('a message', () => {
       : [stageWords.message.name(told.message), told.detail === null ? null : stageWords.message.detail(told.detail)];
   };
 
-  it('has words beside it', () => {
+  it('has a label with a name and details', () => {
     expect(label(refusal)).toEqual(['refused', 'carries term 4']);
     expect(label({ ...refusal, term: 2 })).toMatchInlineSnapshot(`
       [
@@ -177,7 +177,7 @@ describe('a message', () => {
     expect(label(preVoteReply())?.[0]).toMatchInlineSnapshot(`"would vote for it"`);
   });
 
-  it('is said aloud', () => {
+  it('has a text for screen readers', () => {
     const one = appendEntries({ entries: entries.slice(1), from: 'S5', to: 'S1' });
     expect(stageWords.message.spoken(testEnvelope(one, { deliverAt: 24 }), 10)).toMatchInlineSnapshot(
       `"AppendEntries S5 to S1, 1 entry, arrives in 14 ms"`,
@@ -191,13 +191,13 @@ describe('a message', () => {
     expect(spoken(installSnapshot())).toMatchInlineSnapshot(`"InstallSnapshot S3 to S2, through 12, characters 1–8, the last"`);
   });
 
-  it('in hand says what letting go does', () => {
+  it('shows what releasing it will do while it is dragged', () => {
     expect(stageWords.message.drag({ kind: 'delay', byMs: 12 })).toMatchInlineSnapshot(`"delay by 12 ms"`);
     expect(stageWords.message.drag({ kind: 'none' })).toMatchInlineSnapshot(`"drag back to delay, or off the link to drop"`);
   });
 });
 
-describe('a request by hand', () => {
+describe('a manual request’s label', () => {
   const short = (value: string) => value.slice(0, 4);
   const request = (is: object): RequestRecord => ({
     id: 1,
@@ -214,7 +214,7 @@ describe('a request by hand', () => {
   });
   const outcome = (is: object) => stageWords.request.outcome(request(is), short);
 
-  it('says what came of it', () => {
+  it('shows the outcome', () => {
     expect(outcome({ status: 'pending' })).toBe('waiting');
     expect(outcome({})).toBe('got OK');
     expect(outcome({ status: 'refused', leader: 'S2' })).toMatchInlineSnapshot(`"refused: ask S2"`);
@@ -223,7 +223,7 @@ describe('a request by hand', () => {
     expect(outcome({ op: 'transfer', target: 'S3' })).toBe('S3 leads');
   });
 
-  it('of a read tells the value, and that it may be stale', () => {
+  it('shows the value of a read, and that a local read may be stale', () => {
     expect(outcome({ op: 'read', key: 'x', mode: 'lease', result: 'a long one' })).toBe('= a lo');
     expect(outcome({ op: 'read', key: 'x', mode: 'local' })).toMatchInlineSnapshot(`"not there, may be stale"`);
   });
@@ -276,7 +276,7 @@ describe('an automatic client', () => {
   });
 });
 
-it('says of a cut when it was made and how many links are cut', () => {
+it('a network cut’s label shows its time and the number of cut links', () => {
   expect(stageWords.cut.since(11_040)).toBe('at 11.040 s');
   expect([stageWords.cut.links(1, 1), stageWords.cut.links(4, 4), stageWords.cut.links(3, 4)]).toEqual([
     '1 link cut',
@@ -285,7 +285,7 @@ it('says of a cut when it was made and how many links are cut', () => {
   ]);
 });
 
-it('names clocks in menus', () => {
+it('labels clock rates in menus', () => {
   expect([0.5, 1, 2].map(stageWords.menu.clock)).toMatchInlineSnapshot(`
     [
       "Clock at ½×",

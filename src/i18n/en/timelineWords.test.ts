@@ -71,13 +71,13 @@ const timeline: Timeline = new TimelineBuilder().update({
   setup: { seed: 1, cluster: emptyClusterSetup(5), network: defaultNetworkSettings, disk: defaultDiskSettings },
 });
 
-describe('the tooltip', () => {
+describe('the timeline tooltip', () => {
   const lane = (at: number) => {
     const segment = timeline.segments[0]?.findLast(({ from, to }) => from <= at && at < (to ?? Infinity)) ?? null;
     return tipOf(timeline, events, { kind: 'lane', lane: 0, segment }, at)?.what;
   };
 
-  it('says what a node was, and of a leader only what was so by then', () => {
+  it('describes a node’s state at the hovered time', () => {
     expect(lane(50)).toMatchInlineSnapshot(`"S1 is waiting for the first election (0.000 s – 0.100 s)."`);
     expect(lane(110)).toMatchInlineSnapshot(`"S1 is a candidate in term 1 (0.100 s – 0.120 s)."`);
     expect(lane(200)).toBe('S1 leads term 1 (0.120 s – 0.300 s).');
@@ -117,8 +117,8 @@ describe('the tooltip', () => {
   });
 });
 
-describe('the summary', () => {
-  it('tells the picture up to the cursor and nothing after it', () => {
+describe('the timeline summary', () => {
+  it('describes the run only up to the cursor', () => {
     const early = summary(timeline, 150);
     expect(early).toContain('At 0.150 s: S1 leads term 1. S2 hasn’t heard of any term yet.');
     expect(early).toContain('Last elections: S1 for term 1 at 0.100 s.');
@@ -150,23 +150,23 @@ describe('a node that is added', () => {
     return tipOf(grown, [], { kind: 'lane', lane, segment }, at)?.what;
   };
 
-  it('isn’t down before, and waits for no first election where one was held', () => {
+  it('has a tooltip that says “isn’t in the cluster yet”, then “hasn’t heard of any term yet”', () => {
     expect(told(150)).toMatchInlineSnapshot(`"S6 isn’t in the cluster yet."`);
     expect(told(220)).toMatchInlineSnapshot(`"S6 hasn’t heard of any term yet (0.200 s – 0.250 s)."`);
   });
 
-  it('is not mentioned before, and then without the stretch', () => {
+  it('appears in the summary only after it is added, without a time range', () => {
     expect(summary(grown, 150)).not.toContain('S6');
     expect(summary(grown, 300)).toContain('S6 hasn’t heard of any term yet, frozen. ');
   });
 });
 
-describe('a flag', () => {
+describe('a command’s label on the timeline', () => {
   const flag = (command: CommandMark['command'], is: Partial<CommandMark> = {}) =>
     words.flag({ at: 0, command, toLeader: false, link: null, refused: false, event: 1, ...is });
   const propose = { type: 'propose', to: 'S3', command: { set: ['x', '9'] } } as const;
 
-  it('names the receiver of a request that isn’t the leader, and a message by its way', () => {
+  it('names a request’s receiver unless it is the leader, and a message’s sender and receiver', () => {
     expect(flag(propose)).toBe('x = 9 at S3');
     expect(flag(propose, { toLeader: true })).toBe('x = 9');
     expect(flag({ type: 'drop', message: 7 }, { link: { from: 'S5', to: 'S2' } })).toBe('drop S5→S2');
@@ -175,7 +175,7 @@ describe('a flag', () => {
   });
 });
 
-it('names a node and what it is at the end of its lane', () => {
+it('a lane’s label gives the node, its role and its term', () => {
   expect(words.lane(makeNodeFrame('S1', { role: 'preCandidate', currentTerm: 2 }), false)).toMatchInlineSnapshot(
     `"S1, pre-candidate in term 2"`,
   );

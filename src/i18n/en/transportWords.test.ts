@@ -3,11 +3,11 @@ import { formatWallClockDuration, playbackWords } from './transportWords.ts';
 
 const { speedText, speedSentence, branchLine } = playbackWords;
 
-test('figures', () => {
+test('formats playback speeds', () => {
   expect([1 / 20, 1 / 1000, 0.5, 1, 2.5, 100, Infinity].map(speedText)).toEqual(['1/20×', '1/1000×', '1/2×', '1×', '2.5×', '100×', 'max']);
 });
 
-test('words', () => {
+test('explains playback speeds in a sentence and formats wall-clock durations', () => {
   expect(speedSentence(1 / 20, 30)).toMatchInlineSnapshot(`"1/20×: one virtual second takes 20 seconds; a 30 ms message flies for 0.6 s."`);
   expect(speedSentence(10, 30)).toMatchInlineSnapshot(`"10×: each second shows 10 virtual seconds; a 30 ms message flies for 3 ms."`);
   expect(speedSentence(1, 30)).toMatchInlineSnapshot(`"1×: virtual time runs like real time; a 30 ms message flies for 30 ms."`);
@@ -15,7 +15,7 @@ test('words', () => {
   expect([3, 600, 20_000, 1_000_000].map(formatWallClockDuration)).toEqual(['3 ms', '0.6 s', '20 seconds', '17 minutes']);
 });
 
-test('branches say what began them, where they parted and how far they go', () => {
+test('a branch’s label gives its first command, its fork time and its end time', () => {
   expect(branchLine({ begunBy: null, id: 0, partedAt: 0, endTime: 12_480 }, 1)).toMatchInlineSnapshot(`"main, until 12.480 s"`);
   const crash = { begunBy: { type: 'crash', node: 'S1' }, id: 1, partedAt: 11_200, endTime: 13_000 } as const;
   expect(branchLine(crash, 1)).toMatchInlineSnapshot(`"crash S1 at 11.200 s, until 13.000 s"`);

@@ -92,7 +92,7 @@ test('secondLeader', () => {
   );
 });
 
-it('tells no bug of the zoo as code', () => {
+it('explains the violations of all known bugs without raw JSON', () => {
   const said = knownBugScenarios.flatMap(({ text }) => {
     const scenario = decodeScenario(text);
     const world = createSameThreadSimulation(scenario.setup);

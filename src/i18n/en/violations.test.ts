@@ -273,7 +273,7 @@ test.each<[ViolationDetail, string]>([
     { kind: 'answeredTwoWays', client: 'c', seq: 1, first: 1, then: 2 },
     'Command 1 of c was answered 1 first and 2 when it came again: it took effect twice.',
   ],
-])('%j', (breach, sentence) => {
+])('describes the violation %j', (breach, sentence) => {
   expect(plainText(describeViolationExactly(breach))).toBe(sentence);
 });
 

@@ -22,7 +22,7 @@ describe('an entry’s command', () => {
   });
 });
 
-/** Every command: what the flag says, and what the feed says. */
+/** Every command, with its timeline label and its sentence in the event feed. */
 const commands: Record<CommandType, readonly (readonly [RunCommand, flag: string, sentence: string])[]> = {
   campaign: [[{ type: 'campaign', node: 'S1' }, 'trigger S1’s election timer', 'S1’s election timer is made to fire.']],
   code: [[{ type: 'code', text: '', lines: [44, 44] }, 'change line 44', 'The nodes will run the new code: memory and disk stay.']],
@@ -167,7 +167,7 @@ const commands: Record<CommandType, readonly (readonly [RunCommand, flag: string
   ],
 };
 
-describe('a person’s command', () => {
+describe('the description of a run command', () => {
   const message = testEnvelope(appendEntries());
   it.each(Object.values(commands).flat())('%j', (command, flag, sentence) => {
     expect(describeRunCommand(command)).toBe(flag);
@@ -176,7 +176,7 @@ describe('a person’s command', () => {
     expect(findUnlinkedMentions(full)).toEqual([]);
   });
 
-  it('shows a long value by its beginning', () => {
+  it('truncates a long value', () => {
     const command: RunCommand = { type: 'propose', to: 'S3', command: { set: ['x', 'v'.repeat(5000)] } };
     expect(describeRunCommand(command)).toMatch(/^x = v+… at S3$/);
     expect(plainText(describeCommandEvent(traceEvent({ kind: 'command', command })).full).length).toBeLessThan(80);
@@ -188,8 +188,8 @@ describe('a person’s command', () => {
   });
 });
 
-describe('links', () => {
-  it('join both directions and name each once', () => {
+describe('formatNetworkLinks', () => {
+  it('merges the two directions of a link and removes duplicates', () => {
     const there = { from: 'S1', to: 'S2' };
     expect(formatNetworkLinks([there, there])).toBe('S1→S2');
     expect(formatNetworkLinks([there, { from: 'S2', to: 'S1' }, there])).toBe('S1–S2');

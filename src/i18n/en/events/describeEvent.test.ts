@@ -20,15 +20,15 @@ import { describeEventBriefly, listEventSideEffects, describeEvent } from './des
 
 const told = (event: TraceEvent): string => plainText(describeEvent(event));
 const inBrief = (event: TraceEvent): string => plainText(describeEventBriefly(event));
-/** The sentence with what follows it. */
+/** Returns the event's sentence, deciding rule and side effects. */
 const all = (event: TraceEvent) => ({
   text: told(event),
   rule: decidingRuleOf(event),
   more: listEventSideEffects(event).map((each) => ({ ...each, text: plainText(each.text) })),
 });
 
-describe('the sentence about an event', () => {
-  it('tells the decision that matters most and keeps the others in order', () => {
+describe('describeEvent', () => {
+  it('describes the most important decision and lists the others in order', () => {
     const sentence = all(
       traceEvent({
         node: 'S5',
@@ -47,7 +47,7 @@ describe('the sentence about an event', () => {
     expect(sentence.more.at(-1)?.text).toMatchInlineSnapshot(`"S5 sends AppendEntries to 4 other nodes."`);
   });
 
-  it('finds a lost leadership more telling than the refusal that follows', () => {
+  it('prefers a leader’s step-down to the vote refusal that follows', () => {
     const refusal = {
       candidate: 'S5',
       messageTerm: 4,
@@ -69,7 +69,7 @@ describe('the sentence about an event', () => {
     expect(asFollower.text).toMatch(/^S2 refuses to vote for S5/);
   });
 
-  it('finds deleting entries more telling than appending and committing them', () => {
+  it('prefers log truncation to appending and committing', () => {
     const notes = [
       note('leaderKnown', 'recognisesLeader', { leader: 'S5', term: 4 }),
       note('truncated', 'truncationPoint', { from: 16, to: 17, haveTerm: 2, newTerm: 3 }),
@@ -90,7 +90,7 @@ describe('the sentence about an event', () => {
     expect(lost({ lost: 'loss' })).toMatchInlineSnapshot(`"S3’s heartbeat to S1 is lost: the network dropped it by chance."`);
   });
 
-  it('tells with the sending what was lost at once', () => {
+  it('lists a message that is lost on sending as a side effect', () => {
     const sent = [
       testEnvelope(appendEntries({ from: 'S2', to: 'S1' })),
       testEnvelope(appendEntries({ from: 'S2', to: 'S3' }), { lost: 'cut' }),
@@ -117,7 +117,7 @@ describe('the sentence about an event', () => {
     expect(sentence.more).toEqual([]);
   });
 
-  it('says what a write on disk sets free', () => {
+  it('says which messages a completed disk write releases', () => {
     const durable = note('durable', 'persistsFirst', { lastIndex: 19 });
     const acknowledged = traceEvent({
       kind: 'disk',
@@ -180,7 +180,7 @@ describe('the sentence about an event', () => {
     );
   });
 
-  it('joins what else is asked of a node with its answer', () => {
+  it('combines a membership change or a read with the node’s response', () => {
     const change: RunCommand = { type: 'change', via: 'S2', voters: ['S2', 'S3'], learners: [] };
     const reason = { kind: 'changeUnderWay', node: 'S2' } as const;
     const refused = note('requestRefused', 'oneChangeAtATime', { request: 3, op: 'change', leader: 'S2', role: 'leader', reason });
@@ -207,7 +207,7 @@ describe('the sentence about an event', () => {
     });
   });
 
-  it('finds a campaign that was asked for more telling than the asking', () => {
+  it('prefers the election start to the TimeoutNow that caused it', () => {
     const notes = [
       note('timeoutNowTaken', 'transfersLeadership', { leader: 'S3', term: 4 }),
       note('electionStarted', 'startElection', { term: 5, timeoutMs: 200 }),
@@ -233,7 +233,7 @@ describe('the sentence about an event', () => {
     expect(told(refused)).toMatchInlineSnapshot(`"“crash S2” does nothing: S2 is down already."`);
   });
 
-  it('has words for every kind with nothing else to tell', () => {
+  it('has a fallback sentence for every kind of event', () => {
     const message = testEnvelope(appendEntries({ entries: noOpEntries(1, 1, 2) }));
     const kinds: Record<EventKind, string> = {
       deliver: 'S3’s AppendEntries 1 reaches S2 and changes nothing.',
@@ -250,8 +250,8 @@ describe('the sentence about an event', () => {
   });
 });
 
-describe('a section', () => {
-  it('is shown with the text it stands in', () => {
+describe('a citation', () => {
+  it('shows the section or figure, and whether it is from the paper or the dissertation', () => {
     expect(formatPaperCitation('P5.3')).toMatchObject({ label: '§5.3', title: expect.stringContaining('the paper') });
     expect(formatPaperCitation('T6.4')).toMatchObject({ label: '§6.4', title: expect.stringContaining('the dissertation') });
     expect(formatPaperCitation('P Fig. 2').label).toBe('Figure 2');
@@ -260,7 +260,7 @@ describe('a section', () => {
     expect(figure).toMatchObject({ label: 'Figure 13', title: expect.stringContaining('the paper') });
   });
 
-  it('is readable for every rule of the book', () => {
+  it('has a well-formed label for every rule', () => {
     for (const { section } of Object.values(ruleDescriptions)) {
       for (const { label } of formatPaperCitations(section))
         expect(label).toMatch(/^(§[\d.]+|Figure \d+|raft-dev 2015|hashicorp\/raft|etcd #8243)$/);
@@ -268,11 +268,11 @@ describe('a section', () => {
   });
 });
 
-describe('an event in a few words', () => {
+describe('describeEventBriefly', () => {
   const full = testEnvelope(appendEntries({ entries: noOpEntries(1, 1, 2) }));
   const beat = note('heartbeatSent', 'sendsHeartbeats', { term: 4, peers: 1 });
 
-  it('is what was done, without the reason', () => {
+  it('gives the action without the reason', () => {
     const refused = note('appendRefused', 'isStale', {
       leader: 'S3',
       messageTerm: 2,

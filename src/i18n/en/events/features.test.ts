@@ -428,7 +428,7 @@ const told: Record<Exclude<NoteKind, BasicNoteKind>, readonly NoteTestCase[]> = 
 
 const said = (event: TraceEvent, each: Note): string => plainText(describeNote(event, each).full);
 
-describe('a note in words', () => {
+describe('describeNote for Raft extensions', () => {
   const cases = Object.values(told).flat();
   const event = traceEvent({ kind: 'timer' });
   it.each(cases.map(([each, text, comparison]) => [text, comparison, each] as const))('%s (%s)', (text, comparison, each) => {

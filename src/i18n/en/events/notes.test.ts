@@ -361,7 +361,7 @@ const byTimer = traceEvent({ kind: 'timer' });
 
 const said = (event: TraceEvent, each: Note): string => plainText(describeNote(event, each).full);
 
-describe('a note in words', () => {
+describe('describeNote', () => {
   const cases = Object.values(told).flat();
   it.each(cases.map(([each, text]) => [text, each] as const))('%s', (text, each) => {
     const event = ['electionStarted', 'heartbeatSent'].includes(each.what) ? byTimer : byMessage;
@@ -373,7 +373,7 @@ describe('a note in words', () => {
     expect(describeNote(byMessage, each).numbers).toBe(comparison);
   });
 
-  it('says what else than a timer an election begins with', () => {
+  it('says when a won pre-vote or a TimeoutNow started the election', () => {
     const started = note('electionStarted', 'startElection', { term: 5, timeoutMs: 214 });
     const won = traceEvent({ node: 'S5', message: testEnvelope(preVoteReply()) });
     expect(said(won, started)).toMatchInlineSnapshot(`"S5 has won its pre-vote: it becomes a candidate for term 5 and votes for itself."`);
@@ -383,13 +383,13 @@ describe('a note in words', () => {
     );
   });
 
-  it('counts the vote that completes a majority as just that', () => {
+  it('describes the vote that completes a majority like any other counted vote', () => {
     const counted = note('voteCounted', 'countsVote', { voter: 'S1', granted: true, votes: 3, needed: 3 });
     const won = traceEvent({ notes: [counted, note('becameLeader', 'quorumSize', { term: 4, votes: 3, needed: 3 })] });
     expect(said(won, counted)).toMatchInlineSnapshot(`"S2 counts S1’s vote: it has 3 of the 3 it needs."`);
   });
 
-  it('says what was appended, as the disk gets it', () => {
+  it('takes the appended configuration from the event’s disk write, if there is one', () => {
     const config = { voters: ['S1', 'S2'], votersOutgoing: [], learners: ['S3'] };
     const entry = { index: 19, term: 4, command: { config } };
     const write = { id: 1, hardState: null, truncateFrom: null, snapshot: null, append: [entry] };
@@ -399,7 +399,7 @@ describe('a note in words', () => {
     expect(said(traceEvent(), proposed)).toMatchInlineSnapshot(`"S2 appends a configuration at index 19 in term 4."`);
   });
 
-  it('names the message by what it is', () => {
+  it('calls a failed AppendEntries reply a refusal', () => {
     const event = traceEvent({ node: 'S3', message: testEnvelope(appendEntriesReply()) });
     const down = note('steppedDown', 'stepsDown', { from: 'leader', currentTerm: 2, messageTerm: 4 });
     expect(said(event, down)).toMatchInlineSnapshot(`"S3 steps down: S2’s refusal carries term 4, and S3 led term 2."`);

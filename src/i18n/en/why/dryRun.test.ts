@@ -23,7 +23,7 @@ beforeAll(async () => {
 const heard = (on: ManualTestCluster, message: Message) => renderPlainExplanation(on.explainDelivery(message));
 const told = (message: Message) => heard(stage, message);
 
-describe('an AppendEntries that arrives now', () => {
+describe('the dry run of an AppendEntries', () => {
   const fromOld = appendEntries({
     from: 'S3',
     to: 'S2',
@@ -34,7 +34,7 @@ describe('an AppendEntries that arrives now', () => {
     leaderCommit: 15,
   });
 
-  it('is refused for its term, and what that saves is said', () => {
+  it('refuses a stale term and says how many committed entries that protects', () => {
     const { answer, ladder, remark, facts } = told(fromOld);
     expect(answer).toMatchInlineSnapshot(`"S2 refuses S3’s AppendEntries: the message is from term 2, and S2 is already in term 4."`);
     expect(ladder).toEqual(['decides P5.1 2 < 4', 'moot P5.3 15: t2 = t2', 'moot P5.3 would delete 16–19']);
@@ -42,7 +42,7 @@ describe('an AppendEntries that arrives now', () => {
     expect(facts).toEqual([]);
   });
 
-  it('is refused where the logs do not meet; the term is taken over first', () => {
+  it('adopts the higher term, then refuses if the previous entry doesn’t match', () => {
     const other = told(appendEntries({ from: 'S5', to: 'S3', term: 4, prevLogIndex: 18, prevLogTerm: 4 }));
     expect(other.answer).toMatchInlineSnapshot(
       `"S3 refuses S5’s AppendEntries: it builds on entry 18 from term 4, and S3 has term 2 there."`,
@@ -54,7 +54,7 @@ describe('an AppendEntries that arrives now', () => {
     );
   });
 
-  it('deletes what conflicts, appends, and commits what it proves', () => {
+  it('deletes conflicting entries, appends and advances commitIndex', () => {
     const repair = told(
       appendEntries({
         from: 'S5',
@@ -94,7 +94,7 @@ describe('an AppendEntries that arrives now', () => {
     `);
   });
 
-  it('never shortens a log that only is longer', () => {
+  it('doesn’t truncate a longer log that has no conflict', () => {
     const late = told(
       appendEntries({ from: 'S5', to: 'S2', term: 4, prevLogIndex: 17, prevLogTerm: 3, entries: noOpEntries(18, 18, 4), leaderCommit: 18 }),
     );
@@ -103,7 +103,7 @@ describe('an AppendEntries that arrives now', () => {
     expect(late.facts).toEqual([]);
   });
 
-  it('is a heartbeat when it carries nothing', () => {
+  it('treats a message without entries as a heartbeat', () => {
     const beat = told(appendEntries({ from: 'S5', to: 'S2', term: 4, prevLogIndex: 18, prevLogTerm: 4, leaderCommit: 18 }));
     expect(beat.answer).toMatchInlineSnapshot(`"S2 accepts S5’s heartbeat from term 4."`);
     expect(beat.checks.find(({ state }) => state === 'decides')).toMatchObject({
@@ -112,7 +112,7 @@ describe('an AppendEntries that arrives now', () => {
     });
   });
 
-  it('is not heard when the node is down or the link is cut, and waits when it is paused', async () => {
+  it('reports a loss if the node is down or the link is cut, and a wait if the node is paused', async () => {
     const quiet = await playExampleCluster();
     const beat = appendEntries({ from: 'S5', to: 'S1', term: 4, prevLogIndex: 18, prevLogTerm: 4 });
     await quiet.command({ type: 'pause', node: 'S1' });
@@ -128,10 +128,10 @@ describe('an AppendEntries that arrives now', () => {
   });
 });
 
-describe('an answer to an AppendEntries', () => {
+describe('the dry run of an AppendEntries reply', () => {
   const ack = appendEntriesReply({ from: 'S1', to: 'S5', success: true, matchIndex: 19, prevLogIndex: 18, term: 4 });
 
-  it('of a higher term ends a leadership', () => {
+  it('makes the leader step down for a higher term', () => {
     const higher = told(appendEntriesReply({ from: 'S2', to: 'S5', term: 5 }));
     expect(higher.answer).toMatchInlineSnapshot(`"S5 steps down: S2’s refusal carries term 5, and S5 led term 4."`);
     expect(higher.ladder).toEqual(['decides P5.1 5 > 4']);
@@ -150,7 +150,7 @@ describe('an answer to an AppendEntries', () => {
     expect(heard(almost, ack).facts).toEqual([['commitIndex', '18 → 19']]);
   });
 
-  it('that comes late teaches nothing', () => {
+  it('ignores an outdated acknowledgement', () => {
     expect(told({ ...ack, matchIndex: 17 }).ladder).toMatchInlineSnapshot(`
       [
         "decides P Fig. 2 17 ≤ 18",
@@ -166,11 +166,11 @@ describe('an answer to an AppendEntries', () => {
     );
   });
 
-  it('that refuses moves nextIndex back, by a term or by one; one that is settled is ignored', async () => {
+  it('moves nextIndex back by a term or by one after a refusal, and ignores an outdated refusal', async () => {
     const refusal = appendEntriesReply({ from: 'S3', to: 'S5', term: 4, prevLogIndex: 17, conflictTerm: 2, conflictIndex: 14 });
     expect(told(refusal).ladder).toEqual(['decides P5.3 18 → 16']);
     expect(heard(await playExampleCluster({ fastBacktracking: false }), refusal).ladder).toEqual(['decides P5.3 18 → 17']);
-    // At or above nextIndex: the page used to foretell that it moves nextIndex back.
+    // A refusal at or above nextIndex must not be predicted to move nextIndex back.
     expect(told({ ...refusal, prevLogIndex: 20 })).toMatchObject({
       answer: 'S5 ignores S3’s refusal: it’s no longer waiting for a reply about entry 20.',
       ladder: ['decides P5.3 –'],
@@ -178,10 +178,10 @@ describe('an answer to an AppendEntries', () => {
   });
 });
 
-describe('a vote request', () => {
+describe('the dry run of a vote request', () => {
   const ask = requestVote({ from: 'S4', to: 'S1', term: 5, lastLogIndex: 17, lastLogTerm: 2 });
 
-  it('is refused to the log that is less up to date, although its term is taken over', () => {
+  it('adopts the term but refuses a candidate whose log is less up to date', () => {
     expect(told(ask).answer).toMatchInlineSnapshot(
       `"S1 refuses to vote for S4: S4’s log ends with entry 17 from term 2, and its own ends with entry 18 from term 4."`,
     );
@@ -200,7 +200,7 @@ describe('a vote request', () => {
     ]);
   });
 
-  it('is granted in a new term although the node voted in the one before', () => {
+  it('grants the vote in a new term although the node voted in the one before', () => {
     expect(told({ ...ask, lastLogTerm: 4, lastLogIndex: 18 }).facts).toEqual([
       ['currentTerm', '4 → 5'],
       ['votedFor', 'S5 → S4'],
@@ -216,7 +216,7 @@ describe('a vote request', () => {
     expect(told({ ...ask, term: 3 }).ladder).toEqual(['decides P5.1 3 < 4', 'moot P5.2 votedFor S5', 'moot P5.4.1 t2@17 < t4@18']);
   });
 
-  it('under a bug is answered as the bug does, and what the paper says stands beside it', async () => {
+  it('follows an enabled bug, and also shows what the paper’s rule would do', async () => {
     const blind = heard(await playExampleCluster({}, ['votes-blindly']), ask);
     expect(blind.answer).toMatchInlineSnapshot(
       `"S1 votes for S4 in term 5: S4’s log ends with entry 17 from term 2, and its own ends with entry 18 from term 4."`,
@@ -227,7 +227,7 @@ describe('a vote request', () => {
     );
   });
 
-  it('and its answer count towards a majority', async () => {
+  it('counts the reply towards a majority', async () => {
     const fresh = await ManualTestCluster.of([{}, {}, {}]);
     await fresh.command({ type: 'campaign', node: 'S1' });
     const yes = requestVoteReply({ from: 'S2', to: 'S1', term: 1 });
@@ -242,8 +242,8 @@ describe('a vote request', () => {
   });
 });
 
-describe('a node that hears a leader', () => {
-  it('passes over a vote request with CheckQuorum, its term with it, unless the leader asked for it', async () => {
+describe('a node that has recently heard from a leader', () => {
+  it('ignores a vote request and its term with CheckQuorum, except during a leadership transfer', async () => {
     const sticky = await playExampleCluster({ checkQuorum: true });
     const ask = requestVote({ from: 'S4', to: 'S2', term: 5, lastLogIndex: 30, lastLogTerm: 4 });
     expect(heard(sticky, ask).ladder).toEqual([
@@ -262,7 +262,7 @@ describe('a node that hears a leader', () => {
     });
   });
 
-  it('says no to a pre-vote; nothing changes either way', () => {
+  it('refuses a pre-vote without changing its state', () => {
     const ask = preVote({ from: 'S4', to: 'S2', term: 5, lastLogIndex: 30, lastLogTerm: 4 });
     expect(told(ask).answer).toMatchInlineSnapshot(`"S2 would not vote for S4 in term 5: it heard a leader 0 ms ago, less than 150 ms."`);
     expect(told(ask).remark).toMatchInlineSnapshot(`"A pre-vote is only a question, so terms and votes stay as they are."`);
@@ -271,7 +271,7 @@ describe('a node that hears a leader', () => {
   });
 });
 
-it('a pre-vote’s answers begin the campaign when they are enough', async () => {
+it('a majority of pre-votes starts the election', async () => {
   const asking = await ManualTestCluster.of([{}, {}, {}, {}, {}], { preVote: true });
   await asking.command({ type: 'campaign', node: 'S1' });
   const yes = preVoteReply({ from: 'S2', to: 'S1', term: 0, forTerm: 1 });
@@ -296,7 +296,7 @@ describe('TimeoutNow', () => {
     expect(told(now).remark).toMatchInlineSnapshot(`"It skips the pre-vote, and its requests say that the leader wants this election."`);
   });
 
-  it('does nothing to who is ahead, leads or has no vote', async () => {
+  it('is ignored by a node in a higher term, a leader and a learner', async () => {
     expect(told({ ...now, term: 3 }).ladder).toEqual(['decides P5.1 3 < 4']);
     expect(told({ ...now, to: 'S5' }).answer).toMatchInlineSnapshot(`"S5 ignores S5’s TimeoutNow: it already leads."`);
     const listening = await ManualTestCluster.of([{}, {}, {}], {}, [], ['S2']);
@@ -317,13 +317,13 @@ describe('a chunk of a snapshot', () => {
     done: false,
   });
 
-  it('is kept when it is the one that is waited for', () => {
+  it('is kept only if it has the expected offset and a current term', () => {
     expect(told(chunk).answer).toMatchInlineSnapshot(`"S4 keeps characters 1–40 of S5’s snapshot up to 18, and asks for the next."`);
     expect(told({ ...chunk, offset: 40 }).ladder.at(-1)).toBe('decides P7 40 ≠ 0');
     expect(told({ ...chunk, term: 1 }).ladder).toEqual(['decides P5.1 1 < 2', 'moot P7 18 > 0']);
   });
 
-  it('is needless when nothing in it is new', () => {
+  it('is not needed if the node has already committed that far', () => {
     const known = told({ ...chunk, to: 'S2', lastIncludedIndex: 15 });
     expect(known.answer).toMatchInlineSnapshot(`"S2 doesn’t need the snapshot up to 15: it has committed up to 18 already."`);
     expect(known.ladder.at(-1)).toBe('decides P7 15 ≤ 18');

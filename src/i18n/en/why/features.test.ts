@@ -29,8 +29,8 @@ const members = (voters: string[], votersOutgoing: string[] = [], learners: stri
   learners,
 });
 
-describe('a node that asks whether it could win', () => {
-  it('says what it is promised, who is silent and that its term stays', () => {
+describe('the explanation of a pre-candidate', () => {
+  it('gives its pre-vote count, each peer’s status and that its term is unchanged', () => {
     const answer = testEnvelope(preVoteReply({ from: 'S1', to: 'S2' }), { id: 9, deliverAt: 12_490 });
     const frame = exampleFrame(
       { S2: { role: 'preCandidate', votes: { S2: true, S3: false } }, S4: { status: 'down' } },
@@ -47,8 +47,8 @@ describe('a node that asks whether it could win', () => {
   });
 });
 
-describe('a leader with another duty', () => {
-  it('hands over before anything else', () => {
+describe('the explanation of a leader during a transfer or membership change', () => {
+  it('says that it takes no commands during a leadership transfer', () => {
     const transfer = { request: 1, target: 'S1', told: false, until: 12_530 };
     const why = ask(exampleFrame({ S5: { transfer } }), 'S5');
     expect(why.question).toMatchInlineSnapshot(`"Why does S5 take no commands?"`);
@@ -61,7 +61,7 @@ describe('a leader with another duty', () => {
     expect(told.chain).toMatchObject([{ text: 'S5’s TimeoutNow reaches S1', message: 9 }]);
   });
 
-  it('lets new voters catch up, and so says the one that waits', () => {
+  it('says that a new voter must catch up first, and asks the same question on that node', () => {
     const config = members(['S2', 'S3', 'S4', 'S5']);
     const catchUp = { round: 1, target: 19, beganAt: 0, until: null };
     const change = { request: 1, voters: ['S1', 'S2', 'S3', 'S4', 'S5'], learners: [], catchUp };
@@ -75,7 +75,7 @@ describe('a leader with another duty', () => {
     expect(ask(frame, 'S1').question).toBe(why.question);
   });
 
-  it('needs two majorities while the configuration is joint', () => {
+  it('says that a joint configuration needs two majorities', () => {
     const config = members(['S1', 'S2', 'S5'], ['S3', 'S4', 'S5']);
     const progress = { S1: makeProgress(20, 19), S2: makeProgress(20, 19), S3: makeProgress(18, 0), S4: makeProgress(18, 0) };
     const why = ask(exampleFrame({ S5: { config, configIndex: 19, progress } }), 'S5');
@@ -87,16 +87,16 @@ describe('a leader with another duty', () => {
   });
 });
 
-describe('a node without a vote', () => {
+describe('the explanation of a non-member', () => {
   const config = members(['S2', 'S3', 'S5']);
-  it('is new', () => {
+  it('lists the current members for a new node', () => {
     const fresh = { entries: [], snapshotIndex: 0, commitIndex: 0, config, configIndex: 0, currentTerm: 0, leaderId: null };
     const why = ask(exampleFrame({ S1: fresh, S5: { config } }), 'S1');
     expect(why.question).toMatchInlineSnapshot(`"Why does S1 do nothing?"`);
     expect(why.checks.at(-1)).toMatchObject({ text: 'members', value: 'S2 S3 S5' });
   });
 
-  it('was removed and knows, or hasn’t heard', () => {
+  it('says whether a removed node knows of its removal', () => {
     const entries = makeEntries([1, 2, 2, 3, 3, 4], 12, [null, null, null, null, null, { config }]);
     const removed = { config, configIndex: 18, entries };
     expect(ask(exampleFrame({ S1: removed, S5: removed }), 'S1').answer).toMatchInlineSnapshot(
@@ -113,8 +113,8 @@ describe('a node without a vote', () => {
   });
 });
 
-describe('a node that gets a snapshot', () => {
-  it('says which entry it lacks, and how much is there', () => {
+describe('the explanation of a node that receives a snapshot', () => {
+  it('says which entry it lacks and how much of the snapshot has arrived', () => {
     const sending = { ...makeProgress(11, 0), state: 'snapshot', snapshotIndex: 12 } as const;
     const incoming = { leader: 'S5', lastIncludedIndex: 12, lastIncludedTerm: 1, bytes: 40, total: 84 };
     const empty = { entries: [], snapshotIndex: 0, snapshotTerm: 0, commitIndex: 0 };
@@ -132,7 +132,7 @@ describe('a node that gets a snapshot', () => {
   });
 });
 
-describe('a node that has just decided', () => {
+describe('the explanation of a node’s recent decision', () => {
   const ignored = note('voteIgnored', 'ignoresVoteRequest', {
     candidate: 'S4',
     messageTerm: 7,
@@ -141,7 +141,7 @@ describe('a node that has just decided', () => {
     heardMsAgo: 20,
     leastTimeoutMs: 150,
   });
-  it('is asked about a request that it passed over, and about a majority that it lost', () => {
+  it('covers an ignored vote request and a step-down after a lost quorum', () => {
     const passed = traceEvent({
       id: 999,
       time: 12_470,
@@ -158,11 +158,11 @@ describe('a node that has just decided', () => {
   });
 });
 
-describe('an entry', () => {
+describe('the explanation of an entry', () => {
   const withLast = (...commands: Command[]) =>
     exampleFrame({ S5: { entries: makeEntries([1, 2, 2, 3, 3, 4, 4], 12, [null, null, null, null, null, ...commands]) } });
 
-  it('with members says on whom it is in force', () => {
+  it('says which nodes use a configuration entry', () => {
     const frame = withLast(null, { config: members(['S1', 'S2', 'S5']) });
     const nodes = frame.nodes.map((each) => (each.id === 'S5' ? { ...each, configIndex: 19, config: members(['S1', 'S2', 'S5']) } : each));
     const found = { ...frame, nodes };
@@ -172,7 +172,7 @@ describe('an entry', () => {
     expect(why?.checks.at(-1)).toMatchObject({ text: 'used by', value: 'S5' });
   });
 
-  it('with a retry says that it isn’t applied again', () => {
+  it('says that a retried command isn’t applied twice', () => {
     const command = { set: ['x', '7'], client: 'c1', seq: 2 } as const;
     const frame = withLast(command, command);
     const why = entry19(frame);

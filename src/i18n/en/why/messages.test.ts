@@ -7,7 +7,7 @@ import type { Envelope, TraceEvent } from '../../../trace/event.ts';
 import { appendEntries, testEnvelope, noOpEntries, requestVote, traceEvent } from '../../../trace/event.testkit.ts';
 import { renderPlainExplanation } from './plainExplanation.testkit.ts';
 
-/** The answer, with what the page's engine foresees. */
+/** Explains a message, using the dry runs of the page's engine. */
 function why({ page }: ManualTestCluster, envelope: Envelope) {
   const { frame, events } = page.state;
   const fate = messageDeliveryStatus(frame, events, envelope);
@@ -64,8 +64,8 @@ async function refusing(): Promise<{ stage: ManualTestCluster; refusal: Envelope
   return { stage, refusal };
 }
 
-describe('why a message', () => {
-  it('says no: the rules as the refusing node went through them, and what is to come', async () => {
+describe('explainMessage', () => {
+  it('lists the checks behind a refusal and the expected next event', async () => {
     const { stage, refusal } = await refusing();
     const answer = why(stage, refusal);
     expect(answer?.question).toBe('Why?');
@@ -102,7 +102,7 @@ describe('why a message', () => {
     expect(answer?.remark).toBeNull();
   });
 
-  it('is explained with the values at that time, not the current ones', async () => {
+  it('uses the values at the time of the event, not the current ones', async () => {
     const stage = await playExampleCluster();
     await stage.command({ type: 'heartbeat', node: 'S5' });
     await stage.command({ type: 'campaign', node: 'S1' });
@@ -114,7 +114,7 @@ describe('why a message', () => {
     expect(values()).toEqual(['decides P5.1 4 < 5']);
   });
 
-  it('is under way: what it would do, and what it would change', async () => {
+  it('predicts the effect of a message in flight', async () => {
     const stage = await playExampleCluster();
     await stage.command({ type: 'campaign', node: 'S4' });
     const [ask] = stage.inFlight('RequestVote', { from: 'S4', to: 'S3' });
@@ -129,13 +129,13 @@ describe('why a message', () => {
     expect(answer?.chain.at(-1)).toMatchObject({ text: 'S3 refuses to vote for S4', state: 'expected' });
   });
 
-  it('has no answer before it is foreseen', () => {
+  it('returns null for a message in flight until its dry run is available', () => {
     const ask = testEnvelope(requestVote({ from: 'S4', to: 'S1', term: 5 }), { id: 50, sentBy: 1 });
     expect(explainMessage({ ...frame, inFlight: [ask] }, [timer], ask, { kind: 'inFlight' }, nothing)).toBeNull();
     expect(dryRunInputsForMessage([timer], ask, { kind: 'delivered', event: refused })).toEqual([]);
   });
 
-  it('did not arrive', () => {
+  it('says why a message was lost', () => {
     const told = (events: TraceEvent[], envelope: Envelope) =>
       decided(events, envelope, messageDeliveryStatus({ ...frame, inFlight: [] }, events, envelope))?.answer;
     const lost = { ...request, lost: 'cut' as const };
@@ -154,7 +154,7 @@ describe('why a message', () => {
     expect(told([timer, dead], request)).toMatchInlineSnapshot(`"It was lost: S2 was down. S3 isn’t told. S2 lacks entries 16–18."`);
   });
 
-  it('did something when it arrived', () => {
+  it('says what a delivered message did', () => {
     const answer = decided([timer, refused], request, { kind: 'delivered', event: refused });
     expect(answer?.question).toMatchInlineSnapshot(`"What did it do?"`);
     expect(answer?.answer).toMatch(/^S2 refuses/);

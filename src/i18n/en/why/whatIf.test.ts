@@ -2,13 +2,13 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import { playExampleCluster, ManualTestCluster } from '../../../session/facts/why/manualCluster.testkit.ts';
 import { renderPlainExplanation } from './plainExplanation.testkit.ts';
 
-describe('what if it crashed now', () => {
+describe('the what-if prediction for a crash', () => {
   let stage: ManualTestCluster;
   beforeAll(async () => {
     stage = await playExampleCluster();
   });
 
-  it('the leader: who could win then, by the core’s own elections', () => {
+  it('of the leader says what it loses and who could win the next election', () => {
     const why = renderPlainExplanation(stage.whatIf('S5', 'crash'));
     expect(why.question).toMatchInlineSnapshot(`"What if S5 crashed now?"`);
     expect(why.answer).toMatchInlineSnapshot(
@@ -37,7 +37,7 @@ describe('what if it crashed now', () => {
     expect(why.remark).toMatchInlineSnapshot(`"S1 and S2 could win the election that follows, S3 and S4 couldn’t."`);
   });
 
-  it('a follower: the leader goes on as long as it reaches a majority', async () => {
+  it('of a follower says whether the leader still reaches a majority', async () => {
     expect(renderPlainExplanation(stage.whatIf('S3', 'crash')).remark).toMatchInlineSnapshot(
       `"S5 still leads and reaches a majority. So the cluster keeps working."`,
     );
@@ -51,7 +51,7 @@ describe('what if it crashed now', () => {
     );
   });
 
-  it('a companion of a leader that is cut off: the others elect one of their own', async () => {
+  it('in the leader’s minority partition says who could win on the majority side', async () => {
     const apart = await playExampleCluster();
     await apart.command({
       type: 'partition',
@@ -65,7 +65,7 @@ describe('what if it crashed now', () => {
     );
   });
 
-  it('a split vote and a stale term keep nobody from winning the next election', async () => {
+  it('doesn’t rule out a winner because of an ongoing election or a stale term', async () => {
     const split = await ManualTestCluster.of([{}, {}, {}]);
     await split.command({ type: 'campaign', node: 'S2' });
     expect(renderPlainExplanation(split.whatIf('S1', 'crash')).remark).toMatchInlineSnapshot(
@@ -77,7 +77,7 @@ describe('what if it crashed now', () => {
     );
   });
 
-  it('a leader that is about to hear of a later term doesn’t stay one', async () => {
+  it('expects an election if the leader is about to learn of a higher term', async () => {
     const late = await playExampleCluster();
     await late.command({ type: 'campaign', node: 'S1' });
     expect(renderPlainExplanation(late.whatIf('S4', 'crash')).remark).toMatchInlineSnapshot(
@@ -85,14 +85,14 @@ describe('what if it crashed now', () => {
     );
   });
 
-  it('under the bug that loses the disk nothing of it comes back', async () => {
+  it('says that the disk is lost with the bug returns-with-empty-disk', async () => {
     const forgetful = await playExampleCluster({}, ['returns-with-empty-disk']);
     expect(renderPlainExplanation(forgetful.whatIf('S1', 'crash')).answer).toMatchInlineSnapshot(
       `"Its disk has term 4, its vote for S5 and its log up to 18. But with this bug it finds nothing there when it restarts."`,
     );
   });
 
-  it('a snapshot that isn’t on disk yet takes every entry with it that only it has', async () => {
+  it('counts the entries of a snapshot that isn’t on disk yet as lost', async () => {
     const stage = await ManualTestCluster.of([{ log: [1, 1] }, { log: [1, 1, 1, 1, 1] }, { log: [1, 1, 1, 1, 1] }]);
     await stage.elect('S2', ['S3']);
     await stage.deliver('AppendEntries');
@@ -106,7 +106,7 @@ describe('what if it crashed now', () => {
     );
   });
 
-  it('goes by the bug: with half for a majority two of four could win', async () => {
+  it('of two nodes in four lets a survivor win only with the bug half-is-enough', async () => {
     const four = [{}, {}, {}, {}];
     const crashed = async (bugs: string[]) => {
       const stage = await ManualTestCluster.of(four, {}, bugs);
@@ -119,7 +119,7 @@ describe('what if it crashed now', () => {
   });
 });
 
-it('what is not on its disk yet is lost: entries, term and vote, and messages that wait for it', async () => {
+it('the what-if prediction for a crash lists unsaved entries, an unsaved term and messages that wait for the disk', async () => {
   const stage = new ManualTestCluster();
   const { page } = stage;
   await page.open({ ...page.state.setup, disk: { fsyncMs: [40, 40] } });
@@ -136,7 +136,7 @@ it('what is not on its disk yet is lost: entries, term and vote, and messages th
   expect(candidate.facts).toContainEqual(['messages that wait for its disk, never sent', '2']);
 });
 
-describe('what if its timer fired, or it started again', () => {
+describe('the what-if prediction for a timeout or restart', () => {
   it('a follower campaigns: who would vote for it, and whether that is enough', async () => {
     const stage = await playExampleCluster();
     const able = renderPlainExplanation(stage.whatIf('S2', 'campaign'));

@@ -24,12 +24,12 @@ const ask = (frame: Frame, id: string, events: readonly TraceEvent[] = []) => {
 const apart = cutBetween(['S5', 'S1', 'S2'], ['S3', 'S4']);
 const allMatch = { S1: makeProgress(20, 19), S2: makeProgress(20, 19), S3: makeProgress(18, 0), S4: makeProgress(18, 0) };
 
-describe('the question about a leader', () => {
-  it('is its first entry that waits, a command before a no-op', () => {
+describe('the explanation of a leader', () => {
+  it('asks why its pending command isn’t committed yet', () => {
     expect(ask(exampleFrame(), 'S5').question).toMatchInlineSnapshot(`"Why isn’t x = 7 committed yet?"`);
   });
 
-  it('is why it leads when nothing waits', () => {
+  it('asks why it leads if all entries are committed', () => {
     const won = traceEvent({
       id: 3,
       node: 'S5',
@@ -43,7 +43,7 @@ describe('the question about a leader', () => {
     expect(answer.chain.at(-1)).toMatchObject({ event: 3, text: 'S5 becomes leader of term 4' });
   });
 
-  it('is why it still believes, when its term is over', () => {
+  it('asks why a stale leader still thinks it leads', () => {
     const reply = appendEntriesReply({ prevLogIndex: 15 });
     const news = testEnvelope(reply, { id: 9, deliverAt: 12_494 });
     const answer = ask(exampleFrame({}, { inFlight: [news], cuts: cutBetween(['S5', 'S1'], ['S3', 'S4']) }), 'S3');
@@ -55,8 +55,8 @@ describe('the question about a leader', () => {
   });
 });
 
-describe('the question about a candidate', () => {
-  it('is what its votes wait for', () => {
+describe('the explanation of a candidate', () => {
+  it('says which votes are missing and why', () => {
     const frame = exampleFrame(
       { S1: { role: 'candidate', currentTerm: 5, votes: { S1: true, S2: false } }, S5: { status: 'down' } },
       { cuts: apart },
@@ -75,7 +75,7 @@ describe('the question about a candidate', () => {
   });
 });
 
-describe('the question about a follower', () => {
+describe('the explanation of a follower', () => {
   const refused = (time: number): TraceEvent =>
     traceEvent({
       id: 10,
@@ -95,7 +95,7 @@ describe('the question about a follower', () => {
       ],
     });
 
-  it('is its refusal while that is fresh', () => {
+  it('asks about a refusal only while it is recent and the latest decision', () => {
     const fresh = ask(exampleFrame(), 'S2', [refused(12_462)]);
     expect(fresh.question).toMatchInlineSnapshot(`"Why did S2 refuse S3?"`);
     expect(fresh.checks).toMatchObject([{ section: 'P5.1', value: '2 < 4', state: 'decides' }]);
@@ -108,7 +108,7 @@ describe('the question about a follower', () => {
     expect(ask(exampleFrame(), 'S2', [refused(11_000)]).question).toMatchInlineSnapshot(`"Why isn’t S2 a candidate?"`);
   });
 
-  it('is its lost leadership before everything else', () => {
+  it('prefers a step-down to an earlier refusal', () => {
     const down = traceEvent({
       id: 11,
       time: 12_470,
@@ -119,12 +119,12 @@ describe('the question about a follower', () => {
     expect(ask(exampleFrame(), 'S2', [refused(12_462), down]).question).toMatchInlineSnapshot(`"Why did S2 step down?"`);
   });
 
-  it('speaks of no timer where none runs', () => {
+  it('says that the election timer doesn’t fire by itself in manual mode', () => {
     const { answer } = ask(exampleFrame({}, { network: { ...exampleFrame().network, mode: 'manual' } }), 'S2');
     expect(answer).toMatchInlineSnapshot(`"It hears S5, the leader of term 4. In this run its election timer fires only when you say so."`);
   });
 
-  it('is what will be overwritten, then why it is cut off or behind', () => {
+  it('covers entries that will be overwritten, a cut link and a lagging commitIndex', () => {
     expect(ask(exampleFrame(), 'S4').question).toMatchInlineSnapshot(`"Why will x = 9 be overwritten?"`);
     const cut = exampleFrame({ S1: { currentTerm: 3 } }, { cuts: cutBetween(['S5'], ['S1']) });
     expect(ask(cut, 'S1').answer).toMatchInlineSnapshot(`"The link from S5 to S1 is cut, so S1 hears nothing from it."`);
@@ -133,7 +133,7 @@ describe('the question about a follower', () => {
     expect(behind.answer).toMatch(/^S1 has it, but doesn’t know yet that it’s committed/);
   });
 
-  it('is that its leader relies on entries that it has lost', () => {
+  it('says when the leader relies on entries that the follower has lost', () => {
     const empty = exampleFrame({
       S1: { commitIndex: 0, lastApplied: 0, entries: [], durableIndex: 0, snapshotIndex: 0 },
       S5: { progress: allMatch, snapshotIndex: 0, entries: noOpEntries(1, 20, 4) },
@@ -143,7 +143,7 @@ describe('the question about a follower', () => {
     );
   });
 
-  it('is why nobody leads, and whether it could', () => {
+  it('asks why there is no leader, and says whether the node could win', () => {
     const none = exampleFrame({ S3: { role: 'follower' }, S5: { status: 'down', role: 'follower' }, S1: { electionAt: 12_520 } });
     const answer = ask(none, 'S1');
     expect(answer.question).toMatchInlineSnapshot(`"Why is there no leader?"`);
@@ -151,7 +151,7 @@ describe('the question about a follower', () => {
     expect(answer.checks.at(-1)?.value).toBe('3 ≥ 3');
     const split = exampleFrame({ S3: { role: 'follower' }, S5: { status: 'down', role: 'follower' } }, { cuts: apart });
     expect(ask(split, 'S1').remark).toMatchInlineSnapshot(`"S1 can’t win an election now: it can’t reach a majority."`);
-    // S4's log ends in term 2, so only S3, whose log is no better in term but longer, is left to refuse it too.
+    // S4 has no entries after its snapshot, so the other voters have newer logs.
     const poor = exampleFrame({
       S3: { role: 'follower' },
       S5: { status: 'down', role: 'follower' },
@@ -160,7 +160,7 @@ describe('the question about a follower', () => {
     expect(ask(poor, 'S4').remark).toMatchInlineSnapshot(`"S4 can’t win an election now: too many voters have a newer log."`);
   });
 
-  it('is what stops a node that is down or paused', () => {
+  it('covers a node that is down, stopped by an error or paused', () => {
     expect(ask(exampleFrame({ S1: { status: 'down' } }), 'S1').remark).toMatchInlineSnapshot(
       `"4 of 5 voters are up. That’s enough to go on."`,
     );
@@ -171,14 +171,14 @@ describe('the question about a follower', () => {
   });
 });
 
-it('promises nothing while a bug is on', () => {
+it('a node’s explanation warns that Raft’s guarantees may not hold while a bug is on', () => {
   const cut = { cuts: apart, bugs: ['half-is-enough'] };
   expect(ask(exampleFrame({}, { cuts: apart }), 'S3').remark).toMatchInlineSnapshot(`"S3 can’t commit anything more."`);
   expect(ask(exampleFrame({}, cut), 'S3').remark).toMatchInlineSnapshot(`"A bug is on, so Raft’s promises may not hold."`);
 });
 
-describe('an event as an answer', () => {
-  it('goes back through messages to the timer that started it', () => {
+describe('explainEvent', () => {
+  it('follows the chain of causes back to the timer that started it', () => {
     const timer = traceEvent({
       id: 1,
       time: 10,

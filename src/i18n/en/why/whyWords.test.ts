@@ -26,8 +26,8 @@ const carrier = testEnvelope(appendEntries({ from: 'S5', to: 'S1', term: 4, prev
 });
 const waiting = exampleFrame({}, { inFlight: [carrier], cuts: cutBetween(['S5', 'S1', 'S2'], ['S3', 'S4']) });
 
-describe('with a bug on', () => {
-  it('promises nothing of an entry that another log contradicts, and says who goes by what', () => {
+describe('the explanation of an entry with a bug on', () => {
+  it('only says which node treats which entry as committed if the logs conflict', () => {
     const nodes = [
       makeNodeFrame('S1', { entries: makeEntries([1, 3]), commitIndex: 2 }),
       makeNodeFrame('S2', { entries: makeEntries([1, 2]), role: 'leader', currentTerm: 4 }),
@@ -45,7 +45,7 @@ describe('with a bug on', () => {
   });
 });
 
-describe('an entry that is not committed', () => {
+describe('the explanation of an uncommitted entry', () => {
   it('says how many copies count and what the others wait for', () => {
     const answer = why(waiting, 'S5', 19);
     expect(answer.question).toMatchInlineSnapshot(`"Why isn’t x = 7 committed yet?"`);
@@ -57,11 +57,11 @@ describe('an entry that is not committed', () => {
     expect(answer.remark).toBeNull();
   });
 
-  it('tells the same on whichever node it is looked at', () => {
+  it('is the same on the leader and on a follower', () => {
     expect(why(waiting, 'S2', 19).answer).toBe(why(waiting, 'S5', 19).answer);
   });
 
-  it('says what is to be expected, in time', () => {
+  it('lists the expected deliveries in time order', () => {
     const ack = testEnvelope(appendEntriesReply({ from: 'S2', to: 'S5', success: true, matchIndex: 19 }), { id: 8, deliverAt: 12_500 });
     const born = traceEvent({
       id: 990,
@@ -84,7 +84,7 @@ describe('an entry that is not committed', () => {
     expect(why(alone, 'S5', 19).remark).toMatchInlineSnapshot(`"Only 2 of 5 voters can reply, so S5 can’t commit it now."`);
   });
 
-  it('has enough copies and still may not commit, for its term', () => {
+  it('says that an entry from an earlier term can’t be committed by counting copies', () => {
     const counted = { S1: makeProgress(20, 19), S2: makeProgress(20, 19), S3: makeProgress(18, 0), S4: makeProgress(18, 0) };
     const later = exampleFrame({ S5: { currentTerm: 5, progress: counted }, S1: { currentTerm: 5 }, S2: { currentTerm: 5 } });
     const answer = why(later, 'S5', 19);
@@ -95,14 +95,14 @@ describe('an entry that is not committed', () => {
     expect(answer.checks[0]?.section).toBe('P5.4.2');
   });
 
-  it('is in nobody’s hand while nobody leads', () => {
+  it('says that the next election decides if there is no leader', () => {
     const leaderless = exampleFrame({ S5: { role: 'follower', progress: {} }, S3: { role: 'follower' } });
     expect(why(leaderless, 'S5', 19).answer).toMatch(/^S2 and S5 have it. It can stay if one of them wins/);
   });
 });
 
-describe('an entry that will be overwritten', () => {
-  it('names what is there instead, and that nothing promised is lost', () => {
+describe('the explanation of an entry that will be overwritten', () => {
+  it('names the conflicting committed entry, and says that no client got OK', () => {
     const answer = why(exampleFrame(), 'S3', 17);
     expect(answer.question).toMatchInlineSnapshot(`"Why will z = 1 be overwritten?"`);
     expect(answer.answer).toMatchInlineSnapshot(
@@ -113,15 +113,15 @@ describe('an entry that will be overwritten', () => {
   });
 });
 
-describe('an entry that is committed', () => {
-  it('is on a majority of disks, and says so where the node doesn’t know yet', () => {
+describe('the explanation of a committed entry', () => {
+  it('names the majority that has it on disk, and says if the node doesn’t know of the commit yet', () => {
     expect(why(exampleFrame(), 'S1', 18).answer).toMatchInlineSnapshot(
       `"S1, S2 and S5 have it on disk, and 3 are enough for a majority. So no node can be elected leader without it, unless someone rewrites a disk."`,
     );
     expect(why(exampleFrame({ S1: { commitIndex: 17 } }), 'S1', 18).answer).toMatch(/S1 itself doesn’t know yet: its commitIndex is 17\.$/);
   });
 
-  it('remembers the moment, and with what it was committed', () => {
+  it('refers to the commit event and the entries committed with it', () => {
     const commit = traceEvent({
       id: 900,
       time: 11_910,
@@ -134,7 +134,7 @@ describe('an entry that is committed', () => {
     expect(answer.chain.at(-1)?.event).toBe(900);
   });
 
-  it('may be in the snapshot', () => {
+  it('says when the entry has been compacted', () => {
     expect(why(exampleFrame(), 'S5', 12).answer).toMatch(/^S5 has compacted its log up to entry 12/);
   });
 });
