@@ -10,12 +10,12 @@ const LEAST = { version: 1, name: 'More nodes?', measure: 'failover', vary: { no
 const read = (changes: object) => decodeExperiment(JSON.stringify({ ...LEAST, ...changes }));
 const timeouts = assertDefined(builtInExperiment('election-timeout'), 'the question');
 
-describe('a question’s file', () => {
-  it.each(Object.keys(builtInExperimentJson))('%s says what it leaves out', (id) => {
+describe('an experiment file', () => {
+  it.each(Object.keys(builtInExperimentJson))('%s lists what it doesn’t model', (id) => {
     expect(builtInExperiment(id)?.leavesOut.length).toBeGreaterThan(1);
   });
 
-  it('has the same preset and range for a number as every other question about the reader’s cluster', () => {
+  it('gives a field the same default and range in every built-in experiment, except the published ones', () => {
     const questions = Object.keys(builtInExperimentJson).map((id) => assertDefined(builtInExperiment(id), id));
     const fields = questions.flatMap((question) => (isPublishedExperiment(question) ? [] : question.fields));
     for (const { label: _label, ...each } of fields) expect(fields.find(({ name }) => name === each.name)).toMatchObject(each);
@@ -71,13 +71,13 @@ describe('a question’s file', () => {
     `);
   });
 
-  it('may stand in a Markdown fence, and an error still names its line', () => {
+  it('may be wrapped in a Markdown code fence, and a syntax error still has the right line number', () => {
     expect(decodeExperiment(`\uFEFF\`\`\`json\r\n${JSON.stringify(LEAST)}\r\n\`\`\`\r\n`)).toEqual(read({}));
     expect(() => decodeExperiment('```json\n{\n  "version" 1\n}\n```')).toThrow('line 3');
   });
 });
 
-describe('a field', () => {
+describe('an experiment’s input field', () => {
   const write = assertDefined(
     timeouts.fields.find(({ name }) => name === 'writeMs'),
     'the field',
@@ -102,11 +102,11 @@ describe('a field', () => {
     ['1.2.3', null],
     ['', null],
     ['slow', null],
-  ])('reads “%s”', (text, value) => {
+  ])('parses “%s”', (text, value) => {
     expect(parseExperimentFieldInput(write, text)).toEqual(value);
   });
 
-  it('holds a link’s values to its own range', () => {
+  it('rejects values from a link that are out of range or belong to no field', () => {
     expect(readExperimentFieldValues(timeouts, { path: 'values', value: { nodes: 5 } })).toEqual({ nodes: 5 });
     const rejected = (value: Json) =>
       rejectionFacts(rejectionMessage(() => readExperimentFieldValues(timeouts, { path: 'values', value })));
@@ -115,7 +115,7 @@ describe('a field', () => {
   });
 });
 
-describe('the columns', () => {
+describe('an experiment’s columns', () => {
   it('move to longer timeouts where stalls need them', () => {
     const ends = (stallMs: number) => {
       const { columns, usual } = planExperiment(timeouts, { stallMs });

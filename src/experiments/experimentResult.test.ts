@@ -26,7 +26,7 @@ function ask(id: string, values: PartialExperimentSettings, times: number, only?
 
 const off = (found: number | null, printed: number): number => Math.abs((found ?? Infinity) / printed - 1);
 
-describe('the figures of a column', () => {
+describe('summarizeTrials', () => {
   const plan = planExperiment({ ...question('election-timeout'), times: 200 }, { roundTripMs: 2, stallMs: 0, writeMs: 0 });
   const dots = (of: (column: number, number: number) => number | null, times = 200): ExperimentTrial[] =>
     plan.columns.flatMap((_, column) =>
@@ -40,7 +40,7 @@ describe('the figures of a column', () => {
       })),
     );
 
-  it('count what never ended as longer than everything', () => {
+  it('ranks trials that never finished above all others in the percentiles', () => {
     const { columns, axisMs } = summarizeTrials(
       plan,
       dots((column, number) => (column === 0 && number > 180 ? null : number === 1 ? 9000 : number)),
@@ -50,7 +50,7 @@ describe('the figures of a column', () => {
     expect(columns[1]).toMatchObject({ half: 101, p95: 191, longest: 9000, never: 0, beyond: 1 });
   });
 
-  it('advise the longest timeout that is at most 15 % above the best, once there are 200 trials', () => {
+  it('advises the longest timeout whose result is at most 15 % above the best, once there are 200 trials', () => {
     const ms = (column: number): number => [300, 100, 110, 114, 116][column] ?? 200;
     expect(summarizeTrials(plan, dots(ms)).advice).toMatchObject({ kind: 'timeout', column: 3, shorter: 'gainsLittle' });
     expect(summarizeTrials(plan, dots(ms, 199)).advice).toEqual({ kind: 'counting' });
@@ -62,7 +62,7 @@ describe('the figures of a column', () => {
     ).toMatchObject({ best: 2 });
   });
 
-  it('are the same however the work was shared', () => {
+  it('gives the same summary when the trials run in batches and out of order', () => {
     const small = planExperiment({ ...question('election-timeout'), times: chooseByTestTier(4, 7) });
     const shared = trialBatches(small, 3)
       .reverse()
@@ -72,7 +72,7 @@ describe('the figures of a column', () => {
   });
 });
 
-describe('the six questions', () => {
+describe('the built-in experiments', () => {
   it('never advise a timeout that the cluster’s stalls would trip', () => {
     const values = { roundTripMs: 2, writeMs: [1, 10], stallMs: 580 } as const;
     const { advised, advice } = ask('election-timeout', values, chooseByTestTier(5, 40));
@@ -96,13 +96,13 @@ describe('the six questions', () => {
     expect(ask('elections-a-day', { stallsPerDay: 0, lossPercent: 60 }, 30, [300]).at(300).figure).toBeGreaterThan(100);
   });
 
-  it('let a minority be slow, but not the leader', () => {
+  it('show that a slow minority is tolerated, but a slow leader is not', () => {
     for (const slowBy of sampleForTestTier(['disk', 'pauses', 'busy'] as const, 1))
       expect(ask('slow-nodes', { nodes: 5, roundTripMs: 2, slowBy }, chooseByTestTier(10, 60)).advised?.settings.slowNodes).toBe(2);
     expect(ask('slow-nodes', { slowFirst: 'leader' }, chooseByTestTier(5, 20)).advised?.settings.slowNodes).toBe(0);
   });
 
-  it('need PreVote for a node that comes back, and a hand-over for the leader', () => {
+  it('advise PreVote and leadership transfer for a rolling restart', () => {
     const times = chooseByTestTier(3, 12);
     const { at, advised } = ask('rolling-restart', {}, times);
     expect(advised?.label).toBe('PreVote and hand-over');
@@ -110,7 +110,7 @@ describe('the six questions', () => {
     expect(ask('rolling-restart', { unreachableMs: 0 }, times).advised?.label).toBe('hand-over');
   });
 
-  it('commit as many commands as clients and messages allow', () => {
+  it('show that throughput is limited by the number of clients or of entries in flight', () => {
     const slowest = (values: PartialExperimentSettings) =>
       ask('commands-a-second', { clients: 8, writeMs: 0, ...values }, chooseByTestTier(1, 3)).columns[3]?.figure ?? null;
     // A round trip takes 100 ms: every client gets ten answers a second, or every message carries one entry.
@@ -118,7 +118,7 @@ describe('the six questions', () => {
     expect(off(slowest({ appendsInFlight: 2, entriesPerAppend: 1 }), 20)).toBeLessThan(0.05);
   });
 
-  it('find local reads stale, and a lease only with a slow clock', () => {
+  it('find stale local reads, and stale lease reads only with a slow clock', () => {
     const stale = (clockPercent: number) => ask('stale-reads', { clockPercent }, 40).columns.map(({ aboveZero }) => aboveZero > 0);
     expect(stale(100)).toEqual([false, false, false, true, true]);
     expect(stale(20)).toEqual([false, false, true, true, true]);
@@ -145,24 +145,24 @@ describe('the six questions', () => {
 });
 
 describe('the paper’s Figure 16', () => {
-  onlyInFullTier(it)('has its median at 150–155 ms and its worst case at 150–200 ms', () => {
+  onlyInFullTier(it)('is reproduced for the median at 150–155 ms and the worst case at 150–200 ms', () => {
     const { at } = ask('paper-randomness', {}, 1000, ['150–155 ms', '150–200 ms']);
     expect(off(at('150–155 ms').half, 287)).toBeLessThan(0.05);
     expect(off(at('150–200 ms').longest, 513)).toBeLessThan(0.15);
   });
 
-  it('takes longer than 10 s without randomness', () => {
+  it('is reproduced without randomness: elections take longer than 10 s', () => {
     expect(ask('paper-randomness', {}, 5, ['150–150 ms']).columns[0]?.never).toBe(5);
   });
 
-  onlyInFullTier(it)('has its mean and its worst case at 12–24 ms', () => {
+  onlyInFullTier(it)('is reproduced for the mean and the worst case at 12–24 ms', () => {
     const { mean, longest } = ask('paper-timeouts', {}, 1000, ['12–24 ms']).at('12–24 ms');
     expect(off(mean, 35)).toBeLessThan(0.1);
     expect(off(longest, 152)).toBeLessThan(0.15);
   });
 });
 
-onlyInFullTier(it)('the dissertation’s elections across a continent take as long as it says', () => {
+onlyInFullTier(it)('wide-area election times match those in the dissertation', () => {
   const { at } = ask('wide-area', {}, 10_000, ['one down', 'two down']);
   expect(off(at('one down').mean, 475)).toBeLessThan(0.02);
   expect(off(at('two down').mean, 650)).toBeLessThan(0.05);

@@ -68,9 +68,9 @@ const RULES: Record<ModelledRaftSystem, SystemRules> = {
   }),
 };
 
-describe('whatever the runs show', () => {
+describe('timeout advice for random inputs and trial results', () => {
   const CASES = chooseByTestTier(60, 400);
-  /** Random inputs, with made-up dots that favour a random column, and often the shortest timeout. */
+  /** Random inputs, with synthetic trials that favour a random column, and often the shortest timeout. */
   function* cases(system: ModelledRaftSystem | null) {
     for (let seed = 1; seed <= CASES; seed += 1) {
       const prng = createPrng(seed, 1);
@@ -108,7 +108,7 @@ describe('whatever the runs show', () => {
     expect(exported).toBeGreaterThan(0.625 * CASES);
   });
 
-  it('the headline without a system keeps ten round trips and 150 ms', () => {
+  it('is at least ten round trips and 150 ms if no system is selected', () => {
     for (const { plan, answer, roundTripMs, values } of cases(null)) {
       const advised = plan.columns[findRecommendedVariantIndex(answer) ?? -1]?.settings.timeoutMs;
       expect(answer.advice.kind, JSON.stringify(values)).not.toBe('belowMinimum');
@@ -117,7 +117,7 @@ describe('whatever the runs show', () => {
   });
 });
 
-describe('with real runs', () => {
+describe('timeout advice from simulated trials', () => {
   it('a round trip of 130 ms gets etcd’s minimum, beside the shorter timeout that the runs favour', () => {
     const plan = planFor('election-timeout', 'etcd', { roundTripMs: 130, writeMs: [1, 10] }, 30, [400, 1000, 1300, 1500]);
     const answer = answerTo(plan);
@@ -128,7 +128,7 @@ describe('with real runs', () => {
     });
   });
 
-  it('a question whose timeouts are all too short advises none', () => {
+  it('an experiment whose timeouts are all too short advises none', () => {
     const plan = planFor('election-timeout', null, { roundTripMs: 130 }, 10, [800, 1000]);
     expect(answerTo(plan).advice).toMatchObject({ kind: 'belowMinimum', minimum: { ms: 1300 } });
   });
@@ -146,7 +146,7 @@ describe('with real runs', () => {
     ]);
   });
 
-  it('a pause that no lease outlasts gets no settings', () => {
+  it('a stall longer than every possible lease gives no configuration snippet', () => {
     const plan = planFor('election-timeout', 'Vault', { stallMs: 5000 }, 1);
     expect([answerTo(plan).advice.kind, buildAdvisedConfigSnippet(plan, answerTo(plan))]).toEqual(['stallsTooLong', null]);
   });
@@ -174,7 +174,7 @@ describe('with real runs', () => {
   });
 });
 
-it.each(['paper', 'ticks', 'hashicorp'] as const)('with %s timers, the timeout that a stall needs outlasts just that stall', (timers) => {
+it.each(['paper', 'ticks', 'hashicorp'] as const)('with %s timers, maxToleratedStallMs inverts minStallSafeTimeoutMs', (timers) => {
   for (const stallMs of [10, 150, 300, 4000]) {
     const settings = { ...defaultExperimentSettings, timers, checkQuorum: true, stallMs };
     expect(maxToleratedStallMs({ ...settings, timeoutMs: minStallSafeTimeoutMs(settings) })).toBeCloseTo(stallMs, 1);
