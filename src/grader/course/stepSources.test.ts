@@ -52,13 +52,13 @@ describe.each(sampleForTestTier(courseSteps, 2))('$id', (step) => {
   });
 });
 
-it.each(sampleForTestTier(courseParts, 1))('as homework, %s runs and fails', (stage) => {
+it.each(sampleForTestTier(courseParts, 1))('the homework starter code for %s runs but doesn’t pass', (stage) => {
   const start = coursePartStarterSource(stage);
   expect(checkUserCode(start).runs).toBe(true);
   expect(unpassed(stage, start)).not.toEqual([]);
 });
 
-onlyInFullTier(it)('carries a learner through all steps, each of which builds on the ones before', () => {
+onlyInFullTier(it)('solving the steps in order, each from the code so far, passes every test', () => {
   let written: LearnerCodeByStep = {};
   for (const step of courseSteps) {
     const start = starterSourceOfStep(step, written);
@@ -108,7 +108,7 @@ describe('a learner who does the disk after the snapshots', () => {
     expectSaves(starterSourceOfStep(stepOf('install'), late), [...stepOf('disk').functions, 'onSnapshot']);
   });
 
-  it('has them on returning to the step with those functions', () => {
+  it('gets the save() calls merged in on returning to the offsets step', () => {
     const offsets = stepOf('offsets');
     const before = starterSourceOfStep(offsets, {});
     const merged = mergeUpdatedStarterCode(solutionSourceOfStep(offsets, before), before, starterSourceOfStep(offsets, late));
@@ -122,12 +122,12 @@ it('carries over a call of save() within a line, unless that line has changed', 
   expect(mergeSaveCalls(before, after, before.replace('b()', 'd()'))).toBe(before.replace('b()', 'd()'));
 });
 
-it('sets as homework on snapshots only the two handlers', () => {
+it('the snapshot homework differs from its solution only in the two snapshot handlers', () => {
   const [start, solution] = [coursePartStarterSource('snapshots'), coursePartSolutionSource('snapshots')].map(splitDeclarations);
   expect(Object.keys(start ?? {}).filter((name) => start?.[name] !== solution?.[name])).toEqual(['onSnapshot', 'onInstallSnapshot']);
 });
 
-describe('what the learner wrote', () => {
+describe('the learner’s code', () => {
   const vote = stepOf('vote');
   const start = starterSourceOfStep(vote, {});
   const helper = '// Mine.\nconst endOf = (node) => node.log.length - 1;';
@@ -147,14 +147,14 @@ describe('what the learner wrote', () => {
     expect(unadaptedFunctionsIn(stepOf('install'), starterSourceOfStep(stepOf('install'), written), written)).toEqual(['onRequestVote']);
   });
 
-  it('is in the step that asks for it, if it was written ahead and differs from ours in more than comments', () => {
+  it('is kept for a later step if it was written early and differs from the given code in more than comments', () => {
     const ours = splitDeclarations(start)['commit'] ?? '';
     const applyAfter = (commit: string): string => starterSourceOfStep(stepOf('apply'), { vote: { commit } });
     expect(applyAfter(ours.replace('+= 1', '++'))).toContain('node.lastApplied ++');
     expect(applyAfter(ours.replace('+= 1', '+= 1 /* Why? */'))).not.toContain('node.lastApplied +=');
   });
 
-  it('gets the field for the snapshot if it has state of its own', () => {
+  it('keeps its custom persistent fields in the offsets step, and still runs', () => {
     const persistentState = splitDeclarations(start)['persistentState']?.replace('votedFor:', 'mine: 1,\n  votedFor:') ?? '';
     const text = starterSourceOfStep(stepOf('offsets'), { vote: { persistentState } });
     expect([text.includes('mine: 1'), checkUserCode(text).runs]).toEqual([true, true]);
@@ -168,13 +168,13 @@ describe('what the learner wrote', () => {
     expect(splitDeclarations(stressed({ snapshots }))['advanceCommitIndex']).toMatch(/lastIndex\(node\).*sort\(\)[^]*entryAt/);
   });
 
-  it('is used only by the step that finishes it, as long as it knows no conflicts', () => {
+  it('for onAppendEntries without conflict handling is carried over only up to the repair step', () => {
     const draft = { append: { onAppendEntries: 'export function onAppendEntries() { /* draft */ }' } };
     const has = (id: string): boolean => starterSourceOfStep(stepOf(id), draft).includes('/* draft */');
     expect(['apply', 'repair', 'back-up', 'hold-out'].map(has)).toEqual([true, true, false, false]);
   });
 
-  it('reaches a later text that is half written, and takes nothing away there', () => {
+  it('is merged into a half-finished later step without losing the edits there', () => {
     const terms = stepOf('terms');
     const [before, now] = [starterSourceOfStep(terms, {}), starterSourceOfStep(terms, written)];
     const half = before.replace("// The message's own handler", 'if (term > // half');
@@ -186,7 +186,7 @@ describe('what the learner wrote', () => {
   });
 });
 
-it('takes texts for the same that differ only in comments and white space', () => {
+it('stripCommentsAndSpace ignores comments and white space, but not a // inside a string', () => {
   expect(stripCommentsAndSpace('let a = 1; // one\n/* two */ a  += 1;')).toBe(stripCommentsAndSpace('let a=1;a+=1;'));
   expect(stripCommentsAndSpace("send('http://a')")).not.toBe(stripCommentsAndSpace("send('http://b')"));
 });

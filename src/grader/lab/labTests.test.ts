@@ -16,7 +16,7 @@ function passed(lab: LabTest, seed: number): LabCluster {
   return cluster;
 }
 
-/** For the tests that live on chance: seeds, and how much of what they are about has to happen in each. */
+/** For the randomised tests: the number of seeds, and the minimum snapshot restores or terms that each run must reach. */
 const chancy: Partial<Record<LabTestId, { readonly seeds: number; readonly restored?: number; readonly terms?: number }>> = {
   Figure8: { seeds: 3, terms: 10 },
   Figure8Unreliable: { seeds: 3, terms: 5 },

@@ -24,7 +24,7 @@ function wrong(rule: string, body: string, budget = SHORT): Extract<RuleVerdict,
   return verdict;
 }
 
-it('has twenty rules', () => {
+it('there are exercises for twenty different rules', () => {
   expect(new Set(exercises.map(({ rule }) => rule)).size).toBe(20);
 });
 
@@ -37,23 +37,23 @@ describe.each(sampleForTestTier(exercises, 3))('$rule', (exercise) => {
     expect([verdict.is, run.cluster.code?.nodes, call?.event]).toEqual(['unwritten', [], event + 1]);
   });
 
-  it('takes the solution, and all its runs are clean', () => {
+  it('accepts the solution, with no failing run', () => {
     expect(verdictOn(rule, solution)).toMatchObject({ is: 'right', scene: { failure: null, call: { isRight: true } } });
   });
 
-  it('knows the tempting answer by name, and shows its failure in a known run', () => {
+  it('recognises the tempting mistake and shows a failing known run without fuzzing', () => {
     const { table, scene, fuzzProgress } = wrong(rule, temptingMistake);
     expect([table.mistake === null, scene.failure === null, scene.call?.isRight, fuzzProgress]).toEqual([false, false, false, null]);
   });
 
-  it('tells its mistakes apart, each by a case', () => {
+  it('identifies each known mistake by a failing test case', () => {
     const tables = mistakes.map(({ implementation }) => runRuleTestCases(exercise, implementation as RuleImplementation));
     expect(tables.map(({ mistake }) => mistake)).toEqual(mistakes.map((_, i) => i));
     expect(tables.map((table) => table.wrong?.isRight)).toEqual(mistakes.map(() => false));
   });
 
   it('shows a failing known run for its mistakes', () => {
-    // The core keeps its voters in a set, and a candidate that hears no to a copy of its request has the yes already.
+    // These two are harmless: the core keeps voters in a set, and a duplicate request is refused only after the vote was granted.
     const real = mistakes.filter(({ name }) => name !== 'twice' && name !== 'once');
     expect(
       real.filter(({ implementation }) => findScenarioExposingMistake(exercise, implementation as RuleImplementation).failure === null),
@@ -83,7 +83,7 @@ it.each(
     ],
     2,
   ),
-)('%s is right in other words, and where it differs no such case occurs: %s', (rule, body) => {
+)('accepts a version of %s that is equivalent for all reachable inputs: %s', (rule, body) => {
   expect(verdictOn(rule, body)).toMatchObject({ is: 'right', scene: { failure: null } });
 });
 
@@ -98,11 +98,11 @@ it.each(
     ],
     ([rule]) => rule === 'matchAfterAck',
   ),
-)('%s is wrong only for larger numbers: %s', (rule, body) => {
+)('rejects a version of %s that is wrong only for larger numbers: %s', (rule, body) => {
   expect(wrong(rule, body).table.mistake).toBeNull();
 });
 
-it('doesn’t call a rule right that agrees with the whole table and fails in a known run', () => {
+it('rejects a rule that passes every test case but fails in a known run', () => {
   const exercise = findRuleExercise('quorumSize') as RuleExercise;
   const cases = vi.spyOn(exercise, 'cases', 'get').mockReturnValue([[3], [5]]);
   onTestFinished(() => cases.mockRestore());
@@ -116,7 +116,7 @@ it('doesn’t call a wrong rule harmless if its random runs couldn’t be checke
   expect(wrong('mayVoteFor', 'return votedFor === null;').fuzzProgress?.isInconclusive).toBe(true);
 });
 
-it('names the case, by the names that the learner sees', () => {
+it('reports the failing call with the argument names that the learner sees', () => {
   const { table, scene } = wrong('followerCommit', 'return lastIndex < leaderCommit ? lastIndex : leaderCommit;');
   const exercise = findRuleExercise('followerCommit') as RuleExercise;
   expect(exercise.mistakes[table.mistake ?? -1]?.seenIn).toHaveLength(4);
@@ -127,7 +127,7 @@ it('names the case, by the names that the learner sees', () => {
   expect(ruleArgumentsByName(exercise, scene.call?.args ?? [])).toEqual({ leaderCommit: 4, lastNew: 2, lastIndex: 4 });
 });
 
-it('takes half a node for a wrong answer, and a throw or a loop for an error', () => {
+it('grades a fractional quorum as a wrong answer, and a throw, an endless loop or bad syntax as an error', () => {
   expect(wrong('quorumSize', 'return voters / 2 + 1;').table.wrong).toMatchObject({ args: [3], gives: '2.5', wanted: '2' });
   expect(verdictOn('quorumSize', 'return voter + 1;')).toMatchObject({ is: expect.stringMatching(/slip|broken/) });
   expect(verdictOn('quorumSize', 'while (voters > 0);\nreturn 1;')).toMatchObject({ is: 'slip', slip: { kind: 'endlessLoop', line: 2 } });
