@@ -17,13 +17,13 @@ const state = {
 const said = (expected: Json) =>
   findExpectationMismatches(expected, state).map(({ path, expected: wanted, got }) => `${path}: ${wanted} / ${got}`);
 
-describe('differences', () => {
-  it('compares only what is named', () => {
+describe('findDifferences', () => {
+  it('compares only the expected keys', () => {
     expect(said({})).toEqual([]);
     expect(said({ nodes: { S1: { role: 'leader' } }, requests: [{ status: 'ok' }] })).toEqual([]);
   });
 
-  it('takes a list of terms for a log, and entries by the keys they name', () => {
+  it('matches log entries by term or by a subset of their keys', () => {
     expect(said({ nodes: { S1: { log: [1, 3] } } })).toEqual([]);
     expect(said({ nodes: { S1: { log: [1, { command: { set: ['x', '7'] } }] } } })).toEqual([]);
     expect(said({ nodes: { S1: { log: [1, 2] } } })).toEqual(['nodes.S1.log: [1,2] / [1,3]']);
@@ -37,7 +37,7 @@ describe('differences', () => {
     expect(said({ nodes: { S1: { logTerms: [] } } })).toEqual(['nodes.S1.logTerms: [] / [1,3]']);
   });
 
-  it('tells everything that differs, and what is missing', () => {
+  it('reports every difference, including missing keys', () => {
     expect(said({ time: 5, nodes: { S1: { role: 'follower', state: { y: '1' } } } })).toEqual([
       'time: 5 / 0',
       'nodes.S1.role: "follower" / "leader"',
@@ -45,7 +45,7 @@ describe('differences', () => {
     ]);
   });
 
-  it('takes either apostrophe in a reason, and nowhere else', () => {
+  it('treats straight and typographic apostrophes as equal only in reasons and details', () => {
     const late = {
       requests: [{ result: 'it’s', reason: 'S4 can’t lead' }],
       violations: [{ detail: 'S1’s log' }],
@@ -58,14 +58,14 @@ describe('differences', () => {
     );
   });
 
-  it('knows null from nothing, and text from numbers', () => {
+  it('distinguishes null from a missing key, and strings from numbers', () => {
     expect(said({ linearizable: null })).toEqual([]);
     expect(said({ linearizable: true })).toEqual(['linearizable: true / null']);
     expect(said({ nodes: { S1: { state: { z: null } } } })).toEqual(['nodes.S1.state.z: null / nothing']);
     expect(said({ time: '0' })).toEqual(['time: "0" / 0']);
   });
 
-  it('finds keys that objects have anyway only where they were put', () => {
+  it('matches __proto__ and constructor only as own properties', () => {
     expect(said({ nodes: { S1: { state: JSON.parse('{"__proto__": "7"}') as object as never } } })).toEqual([]);
     expect(said({ nodes: { S1: { state: { constructor: 'x' } } } })).toEqual(['nodes.S1.state.constructor: "x" / nothing']);
   });
@@ -88,7 +88,7 @@ describe('matchers', () => {
     expect([...holds, ...fails].filter((value) => findExpectationMismatches(matcher, value).length === 0)).toEqual(holds);
   });
 
-  it('never replace an object', () => {
+  it('are treated as plain keys if the actual value is an object', () => {
     expect(said({ nodes: { S1: { state: { not: 'a' } } } })).toEqual(['nodes.S1.state.not: "a" / nothing']);
     expect(findExpectationMismatches({ length: 'a' }, { length: 'a', term: '1', index: '1', command: 'x' })).toEqual([]);
   });
@@ -103,7 +103,7 @@ describe('matchers', () => {
   });
 });
 
-describe('long sides', () => {
+describe('large mismatches', () => {
   it('are shown where they begin to differ', () => {
     const terms = (last: number) => [...Array.from({ length: 1000 }, () => 1), last];
     const [found] = findExpectationMismatches({ logTerms: terms(2) }, { logTerms: terms(3) });
@@ -111,14 +111,14 @@ describe('long sides', () => {
     expect(found?.got).toMatch(/^…[1,]+3\]$/);
   });
 
-  it('are spelled out and cut', () => {
+  it('are truncated and contain no control characters', () => {
     const [found] = findExpectationMismatches({ ['\u202E'.repeat(1000)]: '\u0000'.repeat(1000) }, {});
     expect(found?.path.length).toBeLessThan(130);
     expect(found?.expected.length).toBeLessThan(410);
     expect(`${found?.path ?? ''}${found?.expected ?? ''}`).not.toMatch(/\p{C}/u);
   });
 
-  it('of a hundred thousand keys some are enough', () => {
+  it('are limited to 100 reports', () => {
     const expected = Object.fromEntries(Array.from({ length: 100_000 }, (_, i) => [`k${i}`, 1]));
     expect(findExpectationMismatches(expected, {})).toHaveLength(100);
   });

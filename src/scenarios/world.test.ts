@@ -41,8 +41,8 @@ const vote: Envelope = {
 const inFlight = [append(1, 'S1', 'S2', 1, 0), append(2, 'S1', 'S3', 1, 2), append(3, 'S1', 'S2', 1, 1), vote];
 const ids = (filter: Partial<MessageFilter>) => filterMessages(inFlight, { ...all, ...filter }).map(({ id }) => id);
 
-describe('matching', () => {
-  it('takes all, oldest first, without a condition', () => {
+describe('filterMessages', () => {
+  it('selects all messages, oldest first, with an empty filter', () => {
     expect(ids({})).toEqual([1, 2, 3, 4]);
   });
 
@@ -63,7 +63,7 @@ describe('matching', () => {
     [{ nth: 2 }, [2]],
     [{ nth: 2, newest: true }, [3]],
     [{ to: ['S2'], nth: 3 }, []],
-  ])('%j takes %j', (filter, taken) => {
+  ])('%j selects %j', (filter, taken) => {
     expect(ids(filter)).toEqual(taken);
   });
 

@@ -11,7 +11,7 @@ import {
 } from './documents.testkit.ts';
 import { oneMessagePerKind, type RejectionFacts, rejectionFacts, rejectionMessage } from './rejection.testkit.ts';
 
-describe('what a whole document means', () => {
+describe('decoding a scenario document', () => {
   it('fills in every default', () => {
     const { setup, steps: list, name, exact } = decodeScenario(JSON.stringify(documentWithCluster({})));
     expect(setup).toEqual({
@@ -47,7 +47,7 @@ describe('what a whole document means', () => {
     });
   });
 
-  it('takes entries as the final state prints them', () => {
+  it('accepts entries in the format of the final state', () => {
     const log = [
       { index: 1, term: 2, command: { delete: 'x' } },
       { index: 2, term: 2, command: null },
@@ -55,7 +55,7 @@ describe('what a whole document means', () => {
     expect(decodeScenario(JSON.stringify(documentWithPreparedNode({ log }))).setup.cluster.nodes[1]?.log).toEqual(log);
   });
 
-  it('lets nodes that only learn be named alone', () => {
+  it('makes the other nodes voters if only learners are listed', () => {
     const { voters, learners } = decodeScenario(JSON.stringify(documentWithCluster({ learners: ['S3'] }))).setup.cluster;
     expect([voters, learners]).toEqual([['S1', 'S2'], ['S3']]);
   });
@@ -113,10 +113,10 @@ describe('what a whole document means', () => {
   });
 });
 
-describe('what each step means', () => {
+describe('decoding steps', () => {
   const decode = (document: object) => decodeScenario(JSON.stringify(document)).steps;
 
-  it('makes a command of every action that is one', () => {
+  it('converts action steps to run commands', () => {
     expect(
       decode(
         documentWithSteps(
@@ -221,7 +221,7 @@ describe('what each step means', () => {
     ]);
   });
 
-  it('takes timers, writes, inboxes and times by hand', () => {
+  it('decodes the manual-mode steps for timers, writes, inboxes and clocks', () => {
     const document = manualDocumentWithSteps(
       { timer: 'S1' },
       { timer: 'S1', which: 'election' },
@@ -265,7 +265,7 @@ describe('the story of a document', () => {
     expect(decodeScenario(document({})).story).toEqual({ cites: [], level: null, speed: null, chapters: [], ending: null });
   });
 
-  it('has chapters with what there is to look at, and an ending', () => {
+  it('is decoded with its chapters, their look targets and the ending', () => {
     const look = [
       { text: 'the new one', node: 'S3' },
       { text: 'its entry', entry: { node: 'S1', index: 1 } },
@@ -296,14 +296,14 @@ describe('the story of a document', () => {
     });
   });
 
-  it('can end with the same run without its bug, if it has one', () => {
+  it('may offer withoutBug in its ending only if the run has a bug', () => {
     const story = { ending: { try: [{ text: 'Without', withoutBug: true }] } };
     expect(decodeScenario(document(story, { bugs: [1] })).story.ending).toEqual({ saw: null, ...story.ending });
     expect(complaint(story)).toMatchInlineSnapshot(`"ending.try[0]: expected a run with a bug, as this says to take it out, found true"`);
   });
 });
 
-describe('what is wrong with a story is said with its place', () => {
+describe('validating a story', () => {
   const look = (one: object) => chapters(chapter({ look: [one] }));
   const invalidStories: readonly (readonly [story: object, facts: RejectionFacts])[] = [
     [{ cites: ['5.4.2'] }, { path: 'cites[0]', expected: '"P5.4.2" "T6.4" "Figure 8"', found: '"5.4.2"' }],
@@ -332,7 +332,7 @@ describe('what is wrong with a story is said with its place', () => {
     [{ ending: { saw: ' ' } }, { path: 'ending.saw' }],
   ];
 
-  it.each(invalidStories)('%j', (story, facts) => {
+  it.each(invalidStories)('rejects %j with the path of the error', (story, facts) => {
     expect(rejectionFacts(complaint(story))).toMatchObject(facts);
   });
 

@@ -49,7 +49,7 @@ describe('parseJson', () => {
     fc.assert(
       fc.property(fc.array(piece, { maxLength: 8 }), (pieces) => {
         const text = pieces.join('');
-        // Two things JSON.parse lets pass and we don't: a key twice, and a number too large to be one.
+        // Unlike JSON.parse, parseJson rejects duplicate keys and numbers that overflow.
         fc.pre(!/("a"|"b")\s*:.*\1\s*:/s.test(text));
         fc.pre((text.match(/\d[\d.]*e\d+/g) ?? []).every((number) => Number(number) < Infinity));
         expect([text, accepts(parseJson, text)]).toEqual([text, accepts(JSON.parse, text)]);

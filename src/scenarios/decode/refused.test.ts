@@ -7,13 +7,13 @@ import { oneMessagePerKind, rejectionFacts, rejectionMessage } from './rejection
 const complaint = (document: unknown): string =>
   rejectionMessage(() => decodeScenario(typeof document === 'string' ? document : JSON.stringify(document)));
 
-describe('what is refused', () => {
+describe('rejecting invalid scenarios', () => {
   it.each([
     ['a misspelt node', documentWithSteps({ crash: 's1' }), '"s1" "S1"'],
     ['a misspelt type', manualDocumentWithSteps({ drop: { type: 'RequestVotes' } }), '"RequestVotes" "RequestVote"'],
     ['a misspelt mode', documentWithNetwork({ mode: 'manuel' }), '"manuel" "manual"'],
     ['a misspelt bug', documentWithCluster({ bugs: ['commits-old-terms'] }), '"commits-old-terms" "commits-old-term"'],
-  ])('%s is guessed', (_what, document, foundAndGuess) => {
+  ])('suggests a correction for %s', (_what, document, foundAndGuess) => {
     expect(rejectionFacts(complaint(document)).found).toBe(foundAndGuess);
   });
 
@@ -24,7 +24,7 @@ describe('what is refused', () => {
     ['a key that turns the text round', documentWithCluster({ ['\u202Eabc\u0000\uFEFF']: 1 })],
     ['a long list', documentWithCluster({ voters: Array.from({ length: 5000 }, () => 'S1') })],
     ['a name of controls', documentWithCluster({ nodes: ['\u0007'.repeat(30)] })],
-  ])('%s is quoted in a short sentence that shows all it has', (_what, document) => {
+  ])('gives a short error without control characters for %s', (_what, document) => {
     const sentence = complaint(document);
     expect(sentence.length).toBeLessThan(315);
     expect(sentence).not.toMatch(/[\p{C}\p{Zl}\p{Zp}]/u);
@@ -34,7 +34,7 @@ describe('what is refused', () => {
     expect(rejectionFacts(complaint(document))).toEqual(facts);
   });
 
-  it('keeps the name of the error', () => {
+  it('throws an error named ScenarioError', () => {
     expect(() => decodeScenario('[]')).toThrow(expect.objectContaining({ name: 'ScenarioError' }));
   });
 
@@ -114,7 +114,7 @@ describe('what is refused', () => {
     `);
   });
 
-  it('names the actions there are when there is none', () => {
+  it('lists the valid actions if a step has none', () => {
     expect(complaint(documentWithSteps({ note: 'hello' }))).toMatch(/^steps\[0\]: expected one of the actions "campaign", .* found none$/);
     expect(complaint(documentWithSteps({ compaign: 'S1' }))).toMatch(/ or \d+ more, found "compaign" \(did you mean "campaign"\?\)$/);
   });

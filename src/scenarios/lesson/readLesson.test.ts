@@ -4,7 +4,7 @@ import firstElection from '../lessons/02-first-election.json' with { type: 'json
 import { readLesson } from './readLesson.ts';
 import { oneMessagePerKind, type RejectionFacts, rejectionFacts, rejectionMessage } from '../decode/rejection.testkit.ts';
 
-/** The lesson with one value changed; `path` as a defect names it. */
+/** The lesson with the value at `path` replaced, or deleted if `value` is undefined. */
 function with_(path: readonly (string | number)[], value: Json | undefined): Json {
   const document: unknown = structuredClone(firstElection);
   let at = document as Record<string | number, unknown>;
@@ -28,7 +28,7 @@ const invalidChanges: readonly (readonly [path: readonly (string | number)[], va
   [['runs', 'first'], { cluster: { nodes: ['S1'] }, network: { mode: 'manual' } }, { path: 'runs.first' }],
 ];
 
-it.each(invalidChanges)('names step and field: %j', (path, value, facts) => {
+it.each(invalidChanges)('readLesson reports the path of an invalid value at %j', (path, value, facts) => {
   expect(rejectionFacts(rejectionMessage(() => readLesson(with_(path, value))))).toMatchObject(facts);
 });
 
