@@ -7,18 +7,18 @@ import { UserCodeRun, findLineContaining, editReferenceRaft } from './code.testk
 import { MANUAL_SAVE_RAFT_SOURCE, SNAPSHOT_RAFT_SOURCE } from './sources/variants.ts';
 import { WHOLE_RAFT } from './sources/wholeRaft.ts';
 
-/** `code` first in onElectionTimeout, and `top` at the end of the text. */
+/** Inserts `code` at the start of onElectionTimeout, and appends `top` at the top level. */
 const electing = (code: string, top = ''): string =>
   editReferenceRaft('  node.currentTerm += 1;\n', `  ${code}\n  node.currentTerm += 1;\n`) + top;
 const elected = (code: string): string => editReferenceRaft('  becomeLeaderIfElected(node); //', `  ${code}\n  //`);
 type Case = readonly [name: string, text: string, slip: Partial<Diagnostic>];
 
-it.each([WHOLE_RAFT, MANUAL_SAVE_RAFT_SOURCE, SNAPSHOT_RAFT_SOURCE])('finds nothing to say about our own texts', (text) => {
+it.each([WHOLE_RAFT, MANUAL_SAVE_RAFT_SOURCE, SNAPSHOT_RAFT_SOURCE])('a reference Raft has no diagnostics or long lines', (text) => {
   expect(checkUserCode(text)).toMatchObject({ runs: true, slips: [] });
   expect(Math.max(...text.split('\n').map(({ length }) => length))).toBeLessThanOrEqual(86);
 });
 
-describe('a text that can’t be loaded', () => {
+describe('user code that can’t be loaded', () => {
   it.each<Case>([
     [
       'a brace left open',
@@ -60,14 +60,14 @@ describe('a text that can’t be loaded', () => {
     ['a field in both', editReferenceRaft('  lastApplied: 0,', '  log: [], /*!*/'), { kind: 'fieldTaken', by: 'both' }],
     ['a megabyte', `${WHOLE_RAFT}//${'x'.repeat(1e6)}`, { kind: 'tooLarge' }],
     ['nothing', '', { kind: 'noHandlers' }],
-  ])('%s', (_, text, slip) => {
+  ])('gets the right diagnostic and line: %s', (_, text, slip) => {
     const wanted = { ...slip, line: findLineContaining(text) };
     expect(checkUserCode(text)).toMatchObject({ runs: false, slips: [wanted] });
     expect(new UserCodeRun(text).wait(1).events.map((event) => event.slip)).toMatchObject([wanted, wanted, wanted]);
   });
 });
 
-describe('a node stops', () => {
+describe('a node that runs faulty user code', () => {
   it.each<Case>([
     ['a throw', electing("throw new Error('no'); /*!*/"), { kind: 'threw', says: 'no' }],
     ['a throw after a call has returned', electing('isMajority(node, 1) || JSON.parse("{"); /*!*/'), { kind: 'threw' }],
@@ -139,17 +139,17 @@ describe('a node stops', () => {
       editReferenceRaft('peer, {', 'peer, { /*!*/', 'node.log.length - 1,', 'node.log.lenght - 1,'),
       { kind: 'badMessage', field: 'lastLogIndex' },
     ],
-  ])('%s', (_, text, slip) => {
+  ])('stops with the right diagnostic and line: %s', (_, text, slip) => {
     const { events } = new UserCodeRun(text).wait().write('1');
     expect(events.find(({ error }) => error !== null)?.slip).toMatchObject({ ...slip, line: findLineContaining(text) });
   });
 
-  it('when answers breed, before the network is full', () => {
+  it('reports a flood if each reply triggers more messages', () => {
     const text = editReferenceRaft('    advanceCommitIndex(node);\n  } else', '    onHeartbeatTimeout(node);\n  } else');
     expect(new UserCodeRun(text).wait(1000).events.find(({ slip }) => slip)?.slip?.kind).toBe('flood');
   });
 
-  it('alone, and can be started again', () => {
+  it('stops without affecting the others, and can be restarted with fixed code', () => {
     const run = new UserCodeRun({
       text: editReferenceRaft('  // 1. The', '  if (entries.length > 1) entries.sum();\n  // 1. The'),
       nodes: ['S3'],
@@ -162,7 +162,7 @@ describe('a node stops', () => {
   });
 });
 
-describe('a doubt stops nothing', () => {
+describe('a warning about user code', () => {
   it.each<Case>([
     [
       'a handler left out',
@@ -198,36 +198,36 @@ describe('a doubt stops nothing', () => {
       elected("const m = { type: 'RequestVoteReply', term: 0 };\n node.send(node.peers[0], m);\n m.term = 9; /*!*/"),
       { kind: 'changedMessage', sent: true },
     ],
-  ])('%s', (_, text, slip) => {
+  ])('is reported without stopping any node: %s', (_, text, slip) => {
     expect(checkUserCode(text)).toMatchObject({ runs: true, slips: [{ ...slip, line: findLineContaining(text) }] });
     const run = new UserCodeRun(text).wait().write('1');
     expect([run.events.filter(({ error }) => error !== null), run.violatedProperties]).toEqual([[], []]);
   });
 });
 
-describe('one rule', () => {
+describe('a user-written rule', () => {
   it.each([
     'function stepsDown(a, b) { return greater(a, b) }\nconst greater = (a, b) => a > b',
     'export const mine = (a: number, b: number): boolean => a > b;',
     'export default function (a, b) { return a > b; }',
     '(a, b) => a > b',
     'module.exports = (a, b) => a > b',
-  ])('is found in %s', (text) => {
+  ])('is loaded from %s', (text) => {
     expect([loadUserRule(text, 'stepsDown')(2, 1), loadUserRule(text, 'stepsDown')(1, 1)]).toEqual([true, false]);
   });
 
-  it('decides in the core', () => {
+  it('replaces the core’s rule in a run', () => {
     const run = new UserCodeRun({ text: 'const quorumSize = () => 1', rule: 'quorumSize' }).wait();
     expect(run.violatedProperties).toContain('Election Safety');
   });
 
-  it('stops its node with an answer that the core can’t use', () => {
+  it('gets a badAnswer diagnostic if it returns an invalid value', () => {
     const { events } = new UserCodeRun({ text: '\nconst quorumSize = (n) => n / 2', rule: 'quorumSize' }).wait();
     expect(events.find(({ slip }) => slip)?.slip).toMatchObject({ kind: 'badAnswer', value: '1.5', line: 2 });
   });
 });
 
-describe('the text means what it would mean anywhere', () => {
+describe('instrumented user code', () => {
   it.each([
     'let a = 1, b = 2\nconst c = a\n;[a, b] = [b, c]\nreturn a * 10 + b',
     'let n = 0; outer: for (const a of [1, 2, 3]) { for (let b = 0; ; b++) { if (b === a) continue outer; n += 1 } } return n',
@@ -239,13 +239,13 @@ describe('the text means what it would mean anywhere', () => {
     'const o = { n: null }; o.n ??= 2; o.n **= 2; delete o.m; for (const k in o) o[k]++; return `${o.n}${/[)}]/.test(")")}`.length',
     'const f = (a, b = a + 1) => ({ a, b }); const g = function h(n) { return n ? n + h(n - 1) : 0 }; return f(1).b + g(300) + Object.prototype.hasOwnProperty.call(f(1), "a")',
     'const a = 1, b = 2, c = 3; return Number(a < b > (c)) + [3, 1].sort((x, y) => x - y)\n  .map((x) => x * 2) // twice\n  .at(-1)',
-  ])('%s', (body) => {
+  ])('gives the same result as plain JavaScript: %s', (body) => {
     // oxlint-disable-next-line typescript/no-implied-eval -- the uninstrumented source gives the expected result
     const plain = new Function(body) as () => number;
     expect(loadUserRule(`function leaseMs() {\n${body}\n}`, 'leaseMs')()).toBe(plain());
   });
 
-  it('with its types taken out', () => {
+  it('runs with its TypeScript types stripped', () => {
     const text = `import type { A } from './a'; import { B } from './b';
       interface C<T> { a?: T } type D = B | A; declare const e: number; enum Role { A, B = 5, C }
       abstract class K<T> implements C<T> { private readonly n: number = 1; a?: T; abstract g(): void; public f<U>(this: K<T>, u?: U): number { return this.n } }
@@ -261,7 +261,7 @@ describe('the text means what it would mean anywhere', () => {
     expect(loadUserRule(text, 'leaseMs')()).toBe(4 + 1 + 6 + 2 + 1);
   });
 
-  it('as people save it: with a BOM, CRLF and a fence, and with the same lines', () => {
+  it('may have a BOM, CRLF and a Markdown fence, and keeps its line numbers', () => {
     const text = `\uFEFFHere is your Raft:\n\`\`\`js\n${electing('Date.now(); /*!*/')}\`\`\`\nHave fun!`.replaceAll('\n', '\r\n');
     expect(checkUserCode(text)).toMatchObject({ runs: true, slips: [{ kind: 'clock', line: findLineContaining(text) }] });
   });

@@ -28,7 +28,7 @@ const everywhere = (text: string, ...edits: string[]): string =>
 const ELECTED = '  onHeartbeatTimeout(node);\n}\n\nfunction isMajority';
 const PUSH = '  node.log.push({ term: node.currentTerm, command });\n';
 
-describe('a right Raft breaks nothing and gets its commands done', () => {
+describe('a correct user-written Raft applies commands without violations', () => {
   it.each([1, 2, 4])('with %i nodes', (size) => {
     for (const text of [WHOLE_RAFT, MANUAL_SAVE_RAFT_SOURCE, SNAPSHOT_RAFT_SOURCE]) {
       const run = lived(new UserCodeRun(text, size, { snapshotThreshold: 2 }));
@@ -103,7 +103,7 @@ describe('a right Raft breaks nothing and gets its commands done', () => {
     expect(run.events.some(({ node, notes }) => node === 'S1' && notes.some(({ what }) => what === 'snapshotInstalled'))).toBe(true);
   });
 
-  it('alone, and tells a client nothing before its disk has the entry', () => {
+  it('as a single node, and doesn’t acknowledge a write before it is on disk', () => {
     const run = new UserCodeRun(WHOLE_RAFT, 1).wait();
     run
       .apply({ type: 'propose', to: 'S1', command: { set: ['x', 'lost'] } })
@@ -115,7 +115,7 @@ describe('a right Raft breaks nothing and gets its commands done', () => {
 });
 
 describe('a crash', () => {
-  it('leaves what is declared persistent, whatever its name, and nothing else', () => {
+  it('keeps only the fields that are declared persistent, including custom ones', () => {
     const counts = 'node.seen.set(from, new Set([term])); node.heard += 1; node.undeclared = 1;';
     const text = editReferenceRaft(
       '  votedFor: null,',
@@ -131,18 +131,18 @@ describe('a crash', () => {
     expect(fields).not.toHaveProperty('undeclared');
   });
 
-  it.each(['currentTerm: 0', 'votedFor: null', 'log: [{ term: 0 }]'])('takes %s when it is volatile, and that is seen', (field) => {
+  it.each(['currentTerm: 0', 'votedFor: null', 'log: [{ term: 0 }]'])('violates Persist Before Send if %s is volatile', (field) => {
     const run = lived(new UserCodeRun(editReferenceRaft(`  ${field},`, '', '  lastApplied: 0,', `  lastApplied: 0, ${field},`)));
     expect(run.violatedProperties).toContain('Persist Before Send');
   });
 
-  it('takes what wasn’t saved by hand', () => {
+  it('loses entries for which save() wasn’t called', () => {
     const run = new UserCodeRun(applyEdits(MANUAL_SAVE_RAFT_SOURCE, '  });\n  node.save();\n', '  });\n')).wait().write('1');
     expect(run.reboot(run.follower).observe(run.follower).node?.log.entries).toEqual([]);
   });
 });
 
-it('packs sets, maps, odd numbers and one object in two places, as JSON can hold them', () => {
+it('packUserValue round-trips sets, maps, NaN and shared references through JSON', () => {
   const shared = { n: NaN, u: undefined };
   const value = { list: Object.assign([1], { S2: 3 }), set: new Set([shared]), map: new Map([[1, shared]]), typed: Int32Array.of(4) };
   const packed = packUserValue(value, NO_TOP_LEVEL_CONSTANTS);
@@ -152,7 +152,7 @@ it('packs sets, maps, odd numbers and one object in two places, as JSON can hold
   expect(packUserValue(copy, NO_TOP_LEVEL_CONSTANTS, packed)).toBe(packed);
 });
 
-it('carries a field of the code’s own in a message, as a copy', () => {
+it('a custom message field reaches the receiver', () => {
   const text = editReferenceRaft(
     '    prevLogIndex,\n',
     '    prevLogIndex, round: node.votes,\n',
@@ -175,7 +175,7 @@ it.each<[RunCommand, string]>([
   expect(simulation.checkCommand(command)).toEqual({ kind: 'notInCode', node: 'S2', feature });
 });
 
-describe('new code from now on', () => {
+describe('replacing the code during a run', () => {
   const counting = editReferenceRaft('  lastApplied: 0,', '  lastApplied: 0, beats: 0,', '  // 1. The', '  node.beats += 1;\n  // 1. The');
 
   it('keeps memory and disk, and reaches a node that is down when it starts', () => {
@@ -212,7 +212,7 @@ describe('new code from now on', () => {
     ['a\nb\nc', 'a\nc', [2, 2]],
     ['a\nc', 'a\nb\nb\nc', [2, 3]],
     ['a\nb', 'a', [1, 1]],
-  ])('names the lines between %j and %j', (before, text, lines) => {
+  ])('finds the changed line range between %j and %j', (before, text, lines) => {
     expect(changedLineRange(before, text)).toEqual(lines);
   });
 });
@@ -232,15 +232,15 @@ function behind(text: string): { run: UserCodeRun; asked: TraceEvent } {
   };
 }
 
-describe('what is said of a step', () => {
+describe('explaining an event in user code', () => {
   const blind = editReferenceRaft(' && isFree && isUpToDate', ' && isFree');
 
-  it('names the paper’s rule only where the code went by it', () => {
+  it('notes whether the code followed the paper’s rule or deviated from it', () => {
     expect(behind(WHOLE_RAFT).asked.notes.at(-1)).toMatchObject({ what: 'voteRefused', rule: 'logIsUpToDate' });
     expect(behind(blind).asked.notes.at(-1)).toMatchObject({ what: 'unlikePaper', rule: 'logIsUpToDate', values: { did: 'votes' } });
   });
 
-  it('foresees by the code, and by the paper when asked', () => {
+  it('dry-runs with the user’s code, or with the core on request', () => {
     const { run, asked } = behind(blind);
     const message = { ...asked.message?.message, term: 9, lastLogIndex: 0, lastLogTerm: 0 };
     const what = { kind: 'message', envelope: { ...asked.message, message }, from: 'network' } as Parameters<typeof dryRunEvent>[1];
@@ -248,7 +248,7 @@ describe('what is said of a step', () => {
     expect([said(false), said(true)]).toEqual(['unlikePaper', 'voteRefused']);
   });
 
-  it('has the lines that ran, what they compared, set and sent, and the part that decided', () => {
+  it('traces the executed lines, comparisons, assignments, messages and the deciding condition', () => {
     const { run, asked } = behind(WHOLE_RAFT);
     const trace = traceUserCodeAt(run.simulation.toRun(), asked.id);
     const at = (words: string): ExecutedLineAction[] | undefined =>
@@ -263,7 +263,7 @@ describe('what is said of a step', () => {
     expect(trace?.marks[trace.decided ?? -1]).toMatchObject({ text: 'lastLogTerm === myLastTerm', result: false });
   });
 
-  it('counts rounds, keeps what is printed, and ends with the error', () => {
+  it('traces loop iterations and console output, and ends with the error', () => {
     const text = editReferenceRaft(
       '  node.currentTerm += 1;',
       "  console.log('at', node.id);\n  for (let i = 0; ; i += 1) node.n = i; /*!*/",
@@ -279,8 +279,8 @@ describe('what is said of a step', () => {
   });
 });
 
-describe('a program that keeps its state to itself', () => {
-  /** It stands for election with a term that it counts up by `step`. */
+describe('an external program with private state', () => {
+  /** A program that raises its term by `step()` in each election. */
   function counting(step: () => number): (terms: number[]) => void {
     let term = 0;
     const runner = new ExternalProgramAdapter((_, line) => {
@@ -304,13 +304,13 @@ describe('a program that keeps its state to itself', () => {
     };
   }
 
-  it('is copied by hearing everything again', () => {
+  it('is cloned by replaying its inputs', () => {
     const terms: number[] = [];
     counting(() => 1)(terms);
     expect(terms).toEqual([2, 2, 3]);
   });
 
-  it('is found out when it answers differently then', () => {
+  it('is reported as nondeterministic if the replay gives a different reply', () => {
     let step = 0;
     expect(() => counting(() => (step += 1))([])).toThrow(
       expect.objectContaining({ slip: { kind: 'differs', input: 'electionTimeout', line: null } }),
