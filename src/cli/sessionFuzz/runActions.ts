@@ -16,7 +16,7 @@ import { findRoundTripDifference, LinkTestPage } from '../../session/links/runs.
 import type { RunCommand } from '../../trace/command.ts';
 import type { EventId, VirtualMs } from '../../trace/ids.ts';
 import type { RunSetup } from '../../trace/run.ts';
-import type { SeedRange } from '../fuzz/seeds.ts';
+import { type SeedRange, seedsIn } from '../fuzz/seeds.ts';
 import { subcommandLaunchPrefix } from '../io/invocation.ts';
 import type { Terminal } from '../io/terminal.ts';
 import { randomRunCommand, randomActionFuzzSetup } from './randomActions.ts';
@@ -24,21 +24,21 @@ import { randomRunCommand, randomActionFuzzSetup } from './randomActions.ts';
 const MAX_FAILURES = 5;
 
 /** Performs one random sequence of user actions on the page for each seed. Returns the exit code. */
-export async function fuzzUserActions({ first, last, shard, shards }: SeedRange, terminal: Terminal): Promise<number> {
+export async function fuzzUserActions(seeds: SeedRange, terminal: Terminal): Promise<number> {
   const started = Date.now();
   let [sequences, events, failures] = [0, 0, 0];
   const sum = (): string => {
     const seconds = ((Date.now() - started) / 1000).toFixed(1);
     return `${sequences} sequences, ${events} events exported and opened again, ${seconds} s, ${failures} failed`;
   };
-  for (let seed = first; seed <= last && failures < MAX_FAILURES; seed += 1) {
-    if (seed % shards !== shard) continue;
+  for (const seed of seedsIn(seeds)) {
+    if (failures >= MAX_FAILURES) break;
     const result = await runRandomUserActions(seed);
     sequences += 1;
     events += result.events;
     if (result.difference !== null) {
       failures += 1;
-      await reportFailure(result, first === last, terminal);
+      await reportFailure(result, seeds.first === seeds.last, terminal);
     }
     terminal.progress(`${seed}: ${sum()}`, 10_000);
   }

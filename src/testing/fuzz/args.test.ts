@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { seedsIn } from '../../cli/fuzz/seeds.ts';
 import { FUZZ_OPTIONS, parseFuzzSettings } from '../../cli/fuzz/settings.ts';
 import { parseArguments } from '../../cli/parser/options.ts';
 
@@ -32,9 +33,11 @@ describe('the options of fuzz', () => {
   });
 
   it('assign each seed to exactly one shard', () => {
-    const shares = [1, 2, 3].map((i) => parseArgs(['--shard', `${i}/3`]));
-    for (let seed = 0; seed < 30; seed += 1) {
-      expect(shares.filter(({ shard, shards }) => seed % shards === shard)).toHaveLength(1);
-    }
+    const shares = [1, 2, 3].map((i) => [...seedsIn(parseArgs(['--seeds', '5..12', '--shard', `${i}/3`]))]);
+    expect(shares).toEqual([
+      [6, 9, 12],
+      [7, 10],
+      [5, 8, 11],
+    ]);
   });
 });
