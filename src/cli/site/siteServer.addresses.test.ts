@@ -1,5 +1,7 @@
+import { syncBuiltinESMExports } from 'node:module';
 import { createServer } from 'node:net';
-import { expect, it } from 'vitest';
+import os from 'node:os';
+import { expect, it, onTestFinished, vi } from 'vitest';
 import { serverUrls, isPortFree } from './siteServer.ts';
 
 it.each([
@@ -11,9 +13,23 @@ it.each([
   expect(serverUrls(host, 4173).here).toBe(address);
 });
 
-it('lists no external URLs when bound to loopback, and no loopback URL among the external ones', () => {
+it('lists a URL for each external IPv4 address when bound to all interfaces, and none when bound to loopback', () => {
+  const external = { family: 'IPv4', internal: false, netmask: '', mac: '', cidr: null } as const;
+  const interfaces = vi.spyOn(os, 'networkInterfaces').mockReturnValue({
+    lo: [{ ...external, address: '127.0.0.1', internal: true }],
+    eth0: [
+      { ...external, address: '192.0.2.1' },
+      { ...external, address: '2001:db8::1', family: 'IPv6', scopeid: 0 },
+    ],
+    eth1: [{ ...external, address: '192.0.2.2' }],
+  });
+  syncBuiltinESMExports();
+  onTestFinished(() => {
+    interfaces.mockRestore();
+    syncBuiltinESMExports();
+  });
   expect(serverUrls('127.0.0.1', 80).others).toEqual([]);
-  for (const address of serverUrls('0.0.0.0', 80).others) expect(address).toMatch(/^http:\/\/(?!127\.)\d+\.\d+\.\d+\.\d+:80\/$/);
+  for (const host of ['0.0.0.0', '::']) expect(serverUrls(host, 80).others).toEqual(['http://192.0.2.1:80/', 'http://192.0.2.2:80/']);
 });
 
 it('detects a port that is in use', async () => {

@@ -7,12 +7,16 @@ import { join } from 'node:path';
 import { afterAll, afterEach, expect, it } from 'vitest';
 import { openBrowserCommandLine, type ServedFile, serveSite, type SiteServer, WatchedFile } from './siteServer.ts';
 
-const folder = mkdtempSync(join(tmpdir(), 'site-errors-'));
+const parent = mkdtempSync(join(tmpdir(), 'site-errors-'));
+const folder = join(parent, 'site');
+mkdirSync(folder);
 const script = 'export const words = "many, many, many words";\n'.repeat(100);
 writeFileSync(join(folder, 'index.html'), '<!doctype html>');
 writeFileSync(join(folder, 'a.js'), script);
 writeFileSync(join(folder, '.hidden'), 'hidden');
-afterAll(() => rmSync(folder, { recursive: true }));
+// Outside the site's folder, although its path starts with the folder's path.
+writeFileSync(join(parent, 'site-outside.js'), script);
+afterAll(() => rmSync(parent, { recursive: true }));
 
 let server: SiteServer;
 const get = (path: string, headers: Record<string, string> = {}): Promise<Response> =>
@@ -58,7 +62,8 @@ it.each([
   ['/%E0%A4%A', 400],
   ['/a.js%00', 404],
   ['/%2ehidden', 404],
-  ['/%2e%2e/%2e%2e/a.js', 404],
+  ['/../site-outside.js', 404],
+  ['/%2e%2e/site-outside.js', 404],
   ['/a.js/below', 404],
   [`/${'a'.repeat(5000)}`, 404],
   ['/handed/99999999999999999999999', 404],

@@ -46,7 +46,6 @@ it('sets each file’s content type, and allows caching only of files with hashe
   expect(await about('/assets/a-1a2b.js')).toEqual(['200', 'text/javascript', 'public, max-age=31536000, immutable']);
   expect(await about('/manifest.webmanifest')).toEqual(['200', 'application/manifest+json', 'no-cache']);
   expect((await about('/assets/gone.js'))[0]).toBe('404');
-  expect((await about('/../../etc/hostname'))[0]).toBe('404');
   expect((await about('/.vite/license.md'))[0]).toBe('404');
   expect((await fetch(site, { method: 'POST' })).status).toBe(405);
 });
