@@ -1,6 +1,6 @@
 /** Checks the aspects of a Windows checkout and build that can be tested on any system, and the settings of the CI workflows. */
 import { execFileSync } from 'node:child_process';
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { root } from './bootstrap.mjs';
@@ -51,6 +51,22 @@ it('on Windows, no installation of Firefox or WebKit is suggested', () => {
   const missing = ensureNonChromiumBrowsers((line) => said.push(line));
   expect(said).toEqual([]);
   expect(missing).toEqual(['Firefox', 'WebKit'].map((title) => ({ title, packages: [] })));
+});
+
+it('every workflow is read-only, except for the Pages job’s permissions to deploy', () => {
+  const folder = join(root, '.github/workflows');
+  const writes = readdirSync(folder).flatMap((name) => {
+    const workflow = readFileSync(join(folder, name), 'utf8');
+    // Without this block, a workflow gets the repository's default permissions.
+    expect(workflow, name).toMatch(/^permissions:\n {2}contents: read$/m);
+    return workflow
+      .split(/^ {2}(?=[\w-]+:$)/m)
+      .flatMap((job) => [...job.matchAll(/([\w-]+): +['"]?write\b/g)].map(([, permission]) => [name, job.split(':', 1)[0], permission]));
+  });
+  expect(writes).toEqual([
+    ['ci.yml', 'pages', 'pages'],
+    ['ci.yml', 'pages', 'id-token'],
+  ]);
 });
 
 it('the Pages job has contents: read, and no workflow uses an action made for Node 20', () => {

@@ -77,10 +77,13 @@ describe('reasons for surviving mutants', () => {
     expect(recordedReasons.filter(({ file, line }) => !linesOf(file).some((text) => text.trim() === line))).toEqual([]);
   });
 
-  test('apply only to a mutant with the same source line', () => {
-    const { explained, unexplained } = matchSurvivorReasons([mutant('Survived'), mutant('Survived', { line: 'return a || c;' })], [reason]);
+  test('apply only to a mutant with the same file, source line and mutation', () => {
+    const others = [{ file: 'src/raft/log.ts' }, { line: 'return a || c;' }, { mutation: 'a || b → true' }].map((is) =>
+      mutant('Survived', is),
+    );
+    const { explained, unexplained } = matchSurvivorReasons([mutant('Survived'), ...others], [reason]);
     expect(explained.map(({ place }) => place)).toEqual(['quorum.ts:2']);
-    expect(unexplained).toHaveLength(1);
+    expect(unexplained).toEqual(others);
   });
 
   test('don’t count if empty, and are reported as outdated if their mutant is killed', () => {

@@ -10,15 +10,14 @@ const argumentsBySuite = (group: Parameters<typeof planOf>[0]) =>
       .map(({ suite, args }) => [suite.name, args]),
   );
 
-test('the "full" plan runs every suite once, and "quick" plus "added" cover every suite', () => {
+test('the "full" plan runs every suite once, and "quick" plus "added" do too, except that both have unit and e2e', () => {
   const all = suites.map(({ name }) => name).toSorted();
-  expect(
-    planOf('full', 2)
+  const namesIn = (group: Parameters<typeof planOf>[0]) =>
+    planOf(group, 2)
       .flat(2)
-      .map(({ suite }) => suite.name)
-      .toSorted(),
-  ).toEqual(all);
-  expect([...new Set([...argumentsBySuite('quick').keys(), ...argumentsBySuite('added').keys()])].toSorted()).toEqual(all);
+      .map(({ suite }) => suite.name);
+  expect(namesIn('full').toSorted()).toEqual(all);
+  expect([...namesIn('quick'), ...namesIn('added')].toSorted()).toEqual([...all, 'unit', 'e2e'].toSorted());
 });
 
 test('the "added" plan has the tier-dependent and full-only unit tests, @full browser tests, and the other browsers', () => {
