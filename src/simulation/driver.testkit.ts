@@ -1,4 +1,5 @@
 /** Runs a simulation with its nodes in the same thread, for the tests of this folder. They can't use src/hosts, which is a higher layer. */
+import { cloneNode } from '../raft/clone.ts';
 import { createNode, stepRaftNode } from '../raft/node.ts';
 import { paperRules, type Rules } from '../raft/rules.ts';
 import type { MessageType } from '../raft/messages.ts';
@@ -35,10 +36,15 @@ export class SimulationDriver {
   readonly #nodes = new Map<NodeId, RaftNode>();
   readonly #rules: Rules;
 
-  constructor(setup: RunSetup, commands: readonly RecordedCommand[] = [], rules: Rules = paperRules) {
-    this.simulation = Simulation.create(setup, commands);
+  /** Starts a run from a setup and `commands`, or continues a restored simulation. */
+  constructor(from: RunSetup | Simulation, commands: readonly RecordedCommand[] = [], rules: Rules = paperRules) {
+    this.simulation = from instanceof Simulation ? from : Simulation.create(from, commands);
     this.#rules = rules;
     this.simulation.onEvent((event) => this.events.push(event));
+    if (from instanceof Simulation) {
+      for (const { id, node } of from.observed) if (node !== null) this.#nodes.set(id, cloneNode(node as RaftNode));
+      return;
+    }
     for (const start of this.simulation.initialStarts()) {
       const node = createNode(start, rules);
       this.#nodes.set(start.id, node);

@@ -90,6 +90,14 @@ describe('a process that pauses', () => {
     driver.runFor(2000);
     expect(JSON.stringify(Simulation.restore(checkpoint).observed)).toBe(before);
   });
+
+  it('produces the same events after a checkpoint is restored', () => {
+    const { driver } = slowLeader(PAUSES);
+    const checkpoint = driver.simulation.checkpoint();
+    const events = driver.runFor(1000);
+    expect(stalls(events).length).toBeGreaterThan(1);
+    expect(new SimulationDriver(Simulation.restore(checkpoint)).runFor(1000)).toEqual(events);
+  });
 });
 
 describe('a busy machine', () => {

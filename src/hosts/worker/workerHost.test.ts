@@ -155,6 +155,13 @@ it('an uncaught worker error is reported as ProcessLost, both during a step and 
   expect(host.lostWhileIdle()?.message).toBe('its worker could not be loaded');
 });
 
+it('an uncaught error in one worker leaves the other workers running', async () => {
+  await host.start(start('S2'));
+  worker(0).onerror?.({ message: 'boom', preventDefault: () => undefined });
+  expect(StandIn.all.map(({ ended }) => ended)).toEqual([true, false]);
+  expect(await lossOf(host.step('S2', beat))).toBe('an answer');
+});
+
 it('adopt starts a new worker if the current one is dead or busy', async () => {
   const memory = cloneNode(host.memory('S1'));
   worker(0).dumb = true;

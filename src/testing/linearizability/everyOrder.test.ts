@@ -40,6 +40,16 @@ describe('the linearizability checker, compared with brute force', () => {
 });
 
 describe('a cloned linearizability checker', () => {
+  it('leaves the original able to continue, unaffected by events fed to the clone', () => {
+    const original = fed([{ operation: 1, call: { read: 'x' } }]);
+    const wrongAnswer: DictHistoryEvent = { operation: 1, outcome: { status: 'ok', answer: 'never written' } };
+    const clone = original.clone();
+    feedHistoryEvent(clone, wrongAnswer);
+    expect([original.findings.length, clone.findings.length]).toEqual([0, 1]);
+    feedHistoryEvent(original, wrongAnswer);
+    expect(original.findings).toEqual(clone.findings);
+  });
+
   it('is unaffected by later events fed to the original', () => {
     fc.assert(
       fc.property(
