@@ -71,7 +71,9 @@ describe('model checking finds a shortest counterexample for a broken rule', () 
     const hardStateWrites: Rules['hardStateWrites'] = (state, before) => [{ ...state, currentTerm: before.currentTerm }, state];
     const rules = { ...paperRules, hardStateWrites };
     const bounds = { ...exhaustivelyTestedBounds, slowDisks: true, entries: 0 };
-    expect(modelCheckRealRaft(bounds, rules, { reduced: false }).counterexample?.violation).toContain('One Vote');
+    const { counterexample } = modelCheckRealRaft(bounds, rules, { reduced: false });
+    expect(counterexample?.violation).toContain('One Vote');
+    expect(counterexample?.schedule.length).toBe(8);
   });
 });
 

@@ -401,10 +401,11 @@ describe('snapshot chunks', () => {
     expect(() => deliver(leader, first)).toThrow(/S1 leads term 1 and hears S2 lead it too/);
   });
 
-  it('P Fig. 2: no reply is sent ahead of the disk', () => {
+  it('P Fig. 2: each chunk gets one reply, which waits for pending disk writes', () => {
     const node = createTestNode();
     deliver(node, requestVote());
-    for (const chunk of chunks) expect(deliver(node, chunk).sendNow).toEqual([]);
+    for (const chunk of chunks)
+      expect(deliver(node, chunk)).toMatchObject({ sendNow: [], sendAfterPersist: [{ type: 'InstallSnapshotReply' }] });
   });
 });
 

@@ -193,13 +193,16 @@ describe('a leadership transfer', () => {
     expect(node.transfer).toBeNull();
   });
 
-  it('P6: is refused if the target is only an outgoing voter', () => {
-    const node = createTestNode({ voters: ['S1', 'S2'], votersOutgoing: ['S1', 'S3'] });
+  it.each([
+    ['being removed', [], { kind: 'targetHasNoVote', node: 'S1', target: 'S3' }],
+    ['becoming a learner', ['S3'], { kind: 'targetLearns', target: 'S3' }],
+  ])('P6: is refused if the target is an outgoing voter that is %s', (_what, learners, reason) => {
+    const node = createTestNode({ voters: ['S1', 'S2'], votersOutgoing: ['S1', 'S3'], learners });
     node.role = 'candidate';
     node.votes = { S1: true, S2: true };
     deliver(node, { type: 'RequestVoteReply', from: 'S3', to: 'S1', term: 0, forTerm: 0, voteGranted: true });
     expect(node.role).toBe('leader');
-    expect(transfer(node, 'S3').replies[0]?.reason).toEqual({ kind: 'targetHasNoVote', node: 'S1', target: 'S3' });
+    expect(transfer(node, 'S3').replies[0]?.reason).toEqual(reason);
   });
 
   it('P8: is refused by a node that is not the leader', () => {

@@ -67,6 +67,18 @@ describe('the random runs', () => {
     expect(DEFAULT_MAX_RUN_EVENTS).toBeGreaterThan(100_000);
   });
 
+  it.each<[FuzzStrategy, CommandType[]]>([
+    ['hands', ['timer', 'write', 'take']],
+    ['slow', ['slow']],
+    ['operations', ['nodeDisk', 'replace', 'wipe', 'keepDisk', 'restoreDisk', 'loseWrites', 'recover']],
+  ])('of the %s strategy use the commands %j', (arm, types) => {
+    const missing = new Set(types);
+    for (let seed = 1; seed <= 50 && missing.size > 0; seed += 1) {
+      for (const { command } of fuzzOneSeed(seed, { arm, breakAssumptions: true }).run.commands) missing.delete(command.type);
+    }
+    expect([...missing]).toEqual([]);
+  });
+
   onlyInFullTier(it)('cover the listed commands, roles, cluster sizes and rare protocol events', () => {
     const commands = new Set<CommandType>();
     const seen = new Set<string>();
