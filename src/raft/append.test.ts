@@ -28,7 +28,7 @@ function replyOf(outcome: NodeStepEffects): AppendEntriesReply {
   return reply;
 }
 
-describe('the append table, follower 1 2', () => {
+describe('the AppendEntries consistency check, on a log with terms 1, 2', () => {
   const table: readonly [prevLogTerm: Term, prevLogIndex: number, terms: Term[], after: Term[] | null][] = [
     [2, 2, [3], [1, 2, 3]],
     [1, 1, [3, 4], [1, 3, 4]],
@@ -78,7 +78,7 @@ describe('handling AppendEntries', () => {
     expect(noteValuesOf(again, 'appended')).toEqual({ from: 3, to: 2, already: 2 });
   });
 
-  it('P5.3: cuts from the first conflict only, and says what was there', () => {
+  it('P5.3: truncates only from the first conflict, and reports the removed range', () => {
     const node = createTestNode({ log: [1, 2, 2, 2] });
     const outcome = deliver(node, appendEntries({ term: 3, prevLogIndex: 1, prevLogTerm: 1, terms: [2, 3] }));
     expect(logTermsOf(node)).toEqual([1, 2, 3]);
@@ -89,7 +89,7 @@ describe('handling AppendEntries', () => {
     ]);
   });
 
-  it('P5.1: an earlier leader is refused and changes nothing but hears the term', () => {
+  it('P5.1: rejects a stale leader, keeps its log, and replies with the current term', () => {
     const node = createTestNode({ log: [1, 2], term: 5 });
     const outcome = deliver(node, appendEntries({ term: 2, terms: [2] }));
     expect(replyOf(outcome)).toMatchObject({ success: false, term: 5 });
@@ -224,14 +224,14 @@ describe('the conflict hint of a rejected AppendEntries', () => {
     expect(reply).toMatchObject({ success: false, conflictTerm: null, conflictIndex: 3 });
   });
 
-  it('P5.3: another term there: that term and its first index', () => {
+  it('P5.3: is the conflicting term and its first index if the terms differ', () => {
     const node = createTestNode({ log: [1, 2, 2, 2, 3] });
     const reply = replyOf(deliver(node, appendEntries({ term: 4, prevLogIndex: 4, prevLogTerm: 3 })));
     expect(reply).toMatchObject({ success: false, conflictTerm: 2, conflictIndex: 2 });
   });
 });
 
-describe('the order of disk and answer', () => {
+describe('persisting before replying', () => {
   it('P Fig. 2: an acknowledgement waits for the disk, with the entries in one write', () => {
     const outcome = deliver(createTestNode(), appendEntries({ terms: [1, 1] }));
     expect(outcome.sendNow).toEqual([]);

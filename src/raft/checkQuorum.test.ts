@@ -182,7 +182,7 @@ describe('leader stickiness at a node with a recent leader', () => {
   });
 });
 
-describe('a node that is told to campaign before its promise to a leader is over', () => {
+describe('a node that is told to campaign before leader stickiness expires', () => {
   /** S1 heard S2 at 1000, and its own vote for term 2 is on its disk. */
   function campaigning(is: TestNodeSpec = {}): RaftNode {
     const node = watching(is);

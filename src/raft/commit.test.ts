@@ -57,7 +57,7 @@ describe('the leader', () => {
     expect(late && [noteKindsOf(late), noteValuesOf(late, 'durable')]).toEqual([['durable'], { lastIndex: 1 }]);
   });
 
-  it('P5.4.2: never commits an entry of an earlier term by counting; with one of its own it commits', () => {
+  it('P5.4.2: never commits an entry of an earlier term by counting replicas, only along with one of the current term', () => {
     const node = leaderOf([1, 2]);
     expect(node.currentTerm).toBe(3);
     deliver(node, appendReply({ from: 'S2', term: 3, matchIndex: 2 }));
@@ -186,7 +186,7 @@ describe('a follower', () => {
     expect(noteKindsOf(deliver(node, appendEntries({ prevLogIndex: 3, prevLogTerm: 1, leaderCommit: 3 })))).toEqual(['heartbeatAccepted']);
   });
 
-  it('P Fig. 2: commitIndex and dict are volatile: a restart begins at 0 and applies again', () => {
+  it('P Fig. 2: commitIndex and dict are volatile: a restarted node starts at 0 and reapplies its log', () => {
     const node = createTestNode({ log: [1, 1] });
     expect([node.commitIndex, node.lastApplied, node.dict.size]).toEqual([0, 0, 0]);
     deliver(node, appendEntries({ prevLogIndex: 2, prevLogTerm: 1, leaderCommit: 2 }));

@@ -77,7 +77,7 @@ describe('starting an election', () => {
   });
 });
 
-describe('the vote table', () => {
+describe('granting a vote', () => {
   const table: readonly [log: Term[], lastTerm: Term, lastIndex: number, vote: boolean][] = [
     [[1], 1, 1, true],
     [[1], 1, 2, true],
@@ -105,7 +105,7 @@ describe('the vote table', () => {
     });
   });
 
-  it('P5.2: one vote a term: the same candidate again, no other, the same again after a crash', () => {
+  it('P5.2: votes for only one candidate per term, and repeats that vote, even after a restart', () => {
     const node = createTestNode({ term: 1 });
     expect(granted(deliver(node, requestVote({ from: 'S2' })))).toBe(true);
     expect(granted(deliver(node, requestVote({ from: 'S2' })))).toBe(true);
@@ -135,7 +135,7 @@ describe('the vote table', () => {
     }
   });
 
-  it('P5.2: a vote given is kept when the same term brings a leader', () => {
+  it('P5.2: a candidate keeps its vote when it steps down for a leader of the same term', () => {
     const node = createTestNode();
     feedInput(node, { kind: 'campaign' });
     deliver(node, appendEntries({ term: 1 }));
@@ -342,7 +342,7 @@ describe('counting votes', () => {
     expect(node.role).toBe('leader');
   });
 
-  it('P5.2: a new leader speaks to everybody at once', () => {
+  it('P5.2: a new leader initialises nextIndex and matchIndex, and immediately sends AppendEntries to every peer', () => {
     const node = createTestNode({ log: [1, 1], learners: ['S4'] });
     const sent = electLeader(node);
     expect(sent.map(({ type, to }) => [type, to])).toEqual(['S2', 'S3', 'S4'].map((to) => ['AppendEntries', to]));
@@ -382,7 +382,7 @@ describe('terms', () => {
   };
 
   for (const [role, make] of Object.entries(makers)) {
-    it.each(higher)(`P5.1: a ${role} that sees term 9 in $type takes it over and follows`, (message) => {
+    it.each(higher)(`P5.1: a ${role} that sees term 9 in $type adopts that term and steps down`, (message) => {
       const node = make();
       expect([node.role, node.currentTerm]).toEqual([role, 3]);
       const outcome = deliver(node, message);

@@ -199,7 +199,7 @@ describe('an AppendEntries rejection', () => {
   });
 });
 
-describe('a follower that isn’t heard', () => {
+describe('an unresponsive follower', () => {
   const beat = (node: RaftNode, now: number): NodeStepEffects => feedInput(node, { kind: 'heartbeat' }, now);
   const toS2 = ({ sendNow }: NodeStepEffects): unknown[] =>
     sendNow.flatMap((message) =>

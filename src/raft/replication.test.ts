@@ -131,7 +131,7 @@ describe('streaming', () => {
     for (const id of ['S1', 'S2', 'S3']) expect([logTermsOf(cluster.node(id)), cluster.node(id).commitIndex]).toEqual([[1, 1, 1], 3]);
   });
 
-  it('P Fig. 2: a late acknowledgement moves nothing back', () => {
+  it('P Fig. 2: a stale acknowledgement does not lower matchIndex or nextIndex', () => {
     const node = streamingLeader();
     proposeTo(node, 3);
     deliver(node, appendReply({ matchIndex: 3 }));
@@ -334,7 +334,7 @@ describe('Figure 7 of the paper', () => {
     f: [1, 1, 1, 2, 2, 2, 3, 3, 3, 3, 3],
   };
 
-  it.each([true, false])('P5.3: the leader of term 8 makes all six logs its own (fast backtracking: %s)', (fastBacktracking) => {
+  it.each([true, false])('P5.3: all six followers converge on the leader’s log (fast backtracking: %s)', (fastBacktracking) => {
     const nodes = Object.fromEntries(
       [['S1', leader] as const, ...Object.entries(followers)].map(([id, log]) => [id, { log, term: 7, options: { fastBacktracking } }]),
     );

@@ -26,7 +26,7 @@ function restarts(node: RaftNode, message: Message): boolean {
 }
 
 describe('the election timer', () => {
-  it('P5.2: is drawn from the range of the options, anew each time, from the node’s own generator', () => {
+  it('P5.2: is drawn at random from the configured range on every reset', () => {
     const node = createTestNode({ options: { electionTimeoutMs: [200, 400] }, now: 1000 });
     const drawn = new Set<number>();
     for (let i = 0; i < 200; i += 1) {

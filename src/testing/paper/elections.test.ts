@@ -104,7 +104,7 @@ test('§5.2 a candidate becomes a follower on a heartbeat from the winner of its
   }
 });
 
-test('§5.2 a candidate starts each election with a timeout of its own, from the fixed interval', () => {
+test('§5.2 a candidate draws a new random timeout for each election, within the configured range', () => {
   const node = createTestNode({ options: { electionTimeoutMs: [150, 300] } });
   const drawn = new Set<number>();
   for (let election = 0; election < 200; election += 1) {
@@ -130,7 +130,7 @@ function timeouts(seed: number, asCandidates: boolean): number[] {
 test.each([
   ['followers', false],
   ['candidates', true],
-])('§5.2 of five %s in most cases a single one times out before its requests reach the others', (_who, asCandidates) => {
+])('§5.2 among five %s, usually only one times out before its vote requests reach the others', (_who, asCandidates) => {
   const rounds = 1000;
   const messageMs = 5;
   let split = 0;
