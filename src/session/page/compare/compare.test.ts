@@ -30,7 +30,7 @@ beforeEach(async () => {
   await page.newRun(threeNodeSetup);
 });
 
-/** Everything that a viewer sees of a moment, without what an option alone changes. */
+/** Returns a cluster's visible state at the cursor, without its setup. */
 const picture = ({ frame, events }: ReturnType<typeof b>) => ({
   nodes: frame.nodes,
   inFlight: frame.inFlight,
@@ -39,10 +39,10 @@ const picture = ({ frame, events }: ReturnType<typeof b>) => ({
   events: events.slice(0, frame.eventCount),
 });
 
-describe('a second cluster without a difference', () => {
-  it('shows the event that was asked of it, and not what else happens in its instant', async () => {
+describe('a second cluster with the same options', () => {
+  it('seeks to exactly the requested event if several have the same time', async () => {
     await playTo(400);
-    // A command in the midst of an instant has events of that instant before it and after it.
+    // Insert a command between two events that have the same time.
     const amid = a().events.findIndex(({ time }, i) => time > 0 && time === a().events[i + 1]?.time);
     page.first.seekEvent(a().events[amid]?.id ?? 0);
     await waitForEngines();
@@ -66,7 +66,7 @@ describe('a second cluster without a difference', () => {
     expect(picture(b())).toEqual(picture(a()));
   });
 
-  it('is the same, event by event, however the page moves through time', async () => {
+  it('matches the first after playing, stepping and seeking', async () => {
     await playTo(400);
     expect(await page.compare({})).toBe(true);
     expect(picture(b())).toEqual(picture(a()));
@@ -78,7 +78,7 @@ describe('a second cluster without a difference', () => {
       await waitForEngines();
       expect(picture(b())).toEqual(picture(a()));
     }
-    // Around the election several events share an instant: known future first, then from the start.
+    // Step through the recorded election, where several events have the same time.
     page.seekTime(160);
     await waitForEngines();
     for (let i = 0; i < 20; i += 1) {
@@ -99,7 +99,7 @@ describe('a second cluster without a difference', () => {
     }
   });
 
-  it('is the same when both go on event by event from the start', async () => {
+  it('matches the first at every step from the start', async () => {
     await page.compare({});
     for (let i = 0; i < 25; i += 1) {
       page.stepForward();
@@ -108,7 +108,7 @@ describe('a second cluster without a difference', () => {
     }
   });
 
-  it('gets the commands that were given before, and those that are given', async () => {
+  it('gets the commands from before and after the comparison started', async () => {
     await playTo(400);
     void page.first.command({ type: 'propose', to: leader(), command: { set: ['x', '1'] } });
     await playTo(500);
@@ -124,7 +124,7 @@ describe('a second cluster without a difference', () => {
     expect(picture(b())).toEqual(picture(a()));
   });
 
-  it('takes a branch with the first, and goes back with it', async () => {
+  it('creates and switches branches together with the first', async () => {
     await playTo(900);
     await page.compare({});
     page.seekTime(500);
@@ -143,7 +143,7 @@ describe('a second cluster without a difference', () => {
 describe('a second cluster with another option', () => {
   const noOp = { options: { noOpOnElection: false } } as const;
 
-  it('keeps seed, nodes and network, and differs by its option and what follows from it', async () => {
+  it('has the same setup except for that option, which changes its behaviour', async () => {
     await page.compare(noOp);
     await playTo(800);
     expect(b().setup).toEqual({
@@ -156,7 +156,7 @@ describe('a second cluster with another option', () => {
     expect(b().frame.nodes.every(({ entries }) => entries.length === 0)).toBe(true);
   });
 
-  it('is a run of its own that makes the same trace by itself', async () => {
+  it('exports a scenario that reproduces its trace', async () => {
     await page.compare(noOp);
     await playTo(500);
     void page.first.command({ type: 'propose', to: leader(), command: { set: ['x', '1'] } });
@@ -171,7 +171,7 @@ describe('a second cluster with another option', () => {
     expect(alone.first.store.getState().events).toEqual(events.slice(0, frame.eventCount));
   });
 
-  /** Steps until a message of this type is under way in the first cluster. */
+  /** Steps until a message of this type is in flight in the first cluster, and returns its id. */
   async function untilSent(type: string): Promise<number> {
     const found = () => a().frame.inFlight.find(({ message }) => message.type === type);
     for (let i = 0; i < 100 && found() === undefined; i += 1) {
@@ -181,10 +181,10 @@ describe('a second cluster with another option', () => {
     return found()?.id ?? 0;
   }
 
-  describe('that waits longer for a leader', () => {
+  describe('with a longer election timeout', () => {
     const patient = { options: { electionTimeoutMs: [2000, 2100] } } as const;
 
-    it('has no use for a message that it never sent, and says so', async () => {
+    it('refuses to drop a message that it never sent, and shows a notice', async () => {
       await page.compare(patient);
       void page.first.command({ type: 'drop', message: await untilSent('RequestVote') });
       await waitForEngines();
@@ -194,7 +194,7 @@ describe('a second cluster with another option', () => {
       expect(a().notices.at(-1)?.message).toMatchObject({ kind: 'onlyInA', command: { type: 'drop' } });
     });
 
-    it('takes of commands that are given together those it has a use for, each in its own words', async () => {
+    it('applies the valid commands of a batch, and reports each refusal separately', async () => {
       await page.compare(patient);
       const vote = await untilSent('RequestVote');
       const set = (key: string) => ({ type: 'propose', to: 'S1', command: { set: [key, '1'] } }) as const;
@@ -218,7 +218,7 @@ describe('a second cluster with another option', () => {
       expect(b().frame.nodes[1]?.status).toBe('down');
     });
 
-    it('stops in the middle of an instant where the first does, though it has had fewer commands', async () => {
+    it('stops between simultaneous events where the first does, even after refusing a command', async () => {
       await page.compare(patient);
       void page.first.command({ type: 'drop', message: await untilSent('RequestVote') });
       await waitForEngines();
@@ -230,7 +230,7 @@ describe('a second cluster with another option', () => {
       expect(a().frame.moment.events).toBe(0);
       expect(b().frame.moment.events).toBe(0);
       expect(b().frame.metrics.elections).toBe(before + 1);
-      // Its vote for itself is not on its disk yet, and now never will be.
+      // S3 crashes before its new term and vote reach its disk.
       void page.first.command({ type: 'crash', node: 'S3' });
       await waitForEngines();
       expect(a().frame.branches).toHaveLength(2);
@@ -238,7 +238,7 @@ describe('a second cluster with another option', () => {
       expect(b().derived?.refused.map(({ index }) => index)).toEqual([0]);
     });
 
-    it('lets go of its future with the first, even when the command that began the branch is of no use to it', async () => {
+    it('discards later events when the first branches, even if it refuses the branching command', async () => {
       await page.compare(patient);
       const vote = await untilSent('RequestVote');
       const { eventCount } = a().frame;
@@ -255,7 +255,7 @@ describe('a second cluster with another option', () => {
       expect(b().frame.nodes[2]?.status).toBe('up');
     });
 
-    it('is made again from the first run’s commands to the same', async () => {
+    it('has the same state and refusals when it is rebuilt from the first run’s commands', async () => {
       await page.compare(patient);
       void page.first.command({ type: 'drop', message: await untilSent('RequestVote') });
       await waitForEngines();
@@ -273,8 +273,8 @@ describe('a second cluster with another option', () => {
   });
 });
 
-describe('the page’s hands', () => {
-  it('lets go of the selection in the other cluster', async () => {
+describe('the page during a comparison', () => {
+  it('clears the selection in one cluster when it changes in the other', async () => {
     await page.compare({});
     page.first.select({ kind: 'node', node: 'S1' });
     second().select({ kind: 'node', node: 'S2' });
@@ -283,16 +283,16 @@ describe('the page’s hands', () => {
     expect(b().selection).toBeNull();
   });
 
-  it('gives a command to both, whichever gets it', async () => {
+  it('applies a command for the second cluster to both', async () => {
     await page.compare({});
     await second().command({ type: 'crash', node: 'S2' });
     expect(a().frame.nodes[1]?.status).toBe('down');
     expect(b().frame.nodes[1]?.status).toBe('down');
   });
 
-  it('gives back what a command became in the cluster that got it, also where it begins a branch', async () => {
+  it('returns a command’s event and request IDs from the cluster that got it, even if it starts a branch', async () => {
     await playTo(400);
-    // Without its no-op the second has fewer events.
+    // Without the no-op, the second cluster has fewer events, so the event IDs differ.
     await page.compare({ options: { noOpOnElection: false } });
     const ask = async (key: string) => {
       const to = leader();
@@ -311,7 +311,7 @@ describe('the page’s hands', () => {
     expect(await second().command({ type: 'restart', node: leader() })).toBeNull();
   });
 
-  it('does in neither what the first can’t do', async () => {
+  it('applies a command to neither cluster if the first refuses it', async () => {
     await page.compare({});
     void second().command({ type: 'restart', node: 'S2' });
     await waitForEngines();
@@ -320,7 +320,7 @@ describe('the page’s hands', () => {
     expect(a().notices.map(({ tone }) => tone)).toEqual(['bad']);
   });
 
-  it('goes on playing when the page played', async () => {
+  it('keeps playing when a comparison starts or changes', async () => {
     page.play();
     await page.compare({});
     expect(a().playing).toBe(true);
@@ -328,7 +328,7 @@ describe('the page’s hands', () => {
     expect(a().playing).toBe(true);
   });
 
-  it('ends with another run, and its workers with it', async () => {
+  it('ends the comparison and closes the second engine when a new run starts', async () => {
     await page.compare({});
     expect(a().second).not.toBeNull();
     await page.newRun(threeNodeSetup);
@@ -336,7 +336,7 @@ describe('the page’s hands', () => {
     expect(bench.others.map(({ closed }) => closed)).toEqual([true]);
   });
 
-  it('ends when the second engine dies, and the first goes on', async () => {
+  it('ends the comparison if the second engine dies, and keeps the first running', async () => {
     await page.compare({});
     bench.others[0]?.die('out of memory');
     page.stepForward();

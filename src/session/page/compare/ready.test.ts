@@ -5,7 +5,7 @@ import { compareMetrics, pickKeyMetrics } from '../../facts/comparedMetrics.ts';
 import { createPlaygroundPage } from '../playgroundPage.ts';
 import { FakeBrowser, waitForEngines } from '../fakeBrowser.testkit.ts';
 
-/** Returns both clusters at the end of a ready-made comparison, or of its chapter with this index, and that chapter's text. */
+/** Returns both clusters' frames at the end of a comparison preset or of the given chapter, and that chapter's text. */
 async function ends(id: string, chapterIndex?: number) {
   const found = comparisonPresets.find((each) => each.id === id);
   if (found === undefined) throw new Error(`no comparison ${id}`);
@@ -27,20 +27,20 @@ async function ends(id: string, chapterIndex?: number) {
   return { a, b, text: chapter?.text.join(' ') };
 }
 
-describe('a ready-made comparison shows what it says', () => {
-  it('fast backtracking: a rollback a term instead of a rollback an index', async () => {
+describe('the comparison presets', () => {
+  it('fast backtracking: needs one rollback per term instead of one per entry', async () => {
     const { a, b } = await ends('backtracking');
     expect(a.metrics.rollbacks).toBe(24);
     expect(b.metrics.rollbacks).toBeLessThanOrEqual(3);
   });
 
-  it('no-op: entries of an earlier term commit without a client', async () => {
+  it('no-op: entries of an earlier term commit without a client request', async () => {
     const { a, b } = await ends('no-op');
     expect(highestCommittedIndex(a)).toBe(4);
     expect(highestCommittedIndex(b)).toBe(5);
   });
 
-  it('PreVote: a node that returns deposes nobody', async () => {
+  it('PreVote: a rejoining node doesn’t depose the leader', async () => {
     const { a, b } = await ends('pre-vote');
     expect(a.metrics.leaders).toBeGreaterThan(1);
     expect(b.metrics.leaders).toBe(1);
@@ -48,20 +48,20 @@ describe('a ready-made comparison shows what it says', () => {
     expect(highestTerm(b)).toBe(1);
   });
 
-  it('PreVote: the first chapter accounts for the metrics that differ already', async () => {
+  it('PreVote: the first chapter’s text gives the differences in messages and leaderless time', async () => {
     const { a, b, text } = await ends('pre-vote', 0);
     expect(pickKeyMetrics(compareMetrics(a, b), 9).map(({ id }) => id)).toEqual(['leaderless', 'messages']);
     expect(b.metrics.messages - a.metrics.messages).toBe(8);
     expect(text).toContain(`eight more messages and ${Math.round(b.metrics.leaderlessMs) - Math.round(a.metrics.leaderlessMs)} ms`);
   });
 
-  it('CheckQuorum: a node that hears nobody is ignored', async () => {
+  it('CheckQuorum: a node that receives no messages doesn’t depose the leader', async () => {
     const { a, b } = await ends('check-quorum');
     expect(a.metrics.leaders).toBeGreaterThan(2);
     expect(b.metrics.leaders).toBe(1);
   });
 
-  it('membership: two at once only through a joint configuration', async () => {
+  it('membership: adding two voters at once requires joint consensus', async () => {
     const { a, b } = await ends('membership');
     expect(currentLeader(a)?.config.voters).toEqual(['S1', 'S2', 'S3']);
     expect(currentLeader(b)?.config.voters).toEqual(['S1', 'S2', 'S3', 'S4', 'S5']);
@@ -70,7 +70,7 @@ describe('a ready-made comparison shows what it says', () => {
     expect(b.requests.map(({ status }) => status)).toEqual(['ok', 'ok']);
   });
 
-  it('pipelining: commits don’t wait for one another', async () => {
+  it('pipelining: commits about twice as many entries or more, and the text gives both counts', async () => {
     const { a, b, text } = await ends('pipelining', 1);
     expect(text).toContain(`${highestCommittedIndex(a)} and ${highestCommittedIndex(b)} entries`);
     expect(highestCommittedIndex(b)).toBe(13);
@@ -78,7 +78,7 @@ describe('a ready-made comparison shows what it says', () => {
     expect(highestCommittedIndex(a)).toBeLessThan(highestCommittedIndex(b) / 2 + 1);
   });
 
-  it('covers every comparison of options', () => {
+  it('every preset that compares options has a test here', () => {
     expect(comparisonPresets.filter(({ steps }) => steps === undefined).map(({ id }) => id)).toEqual([
       'pre-vote',
       'check-quorum',
