@@ -26,9 +26,10 @@ describe('translating a command to another run', () => {
     });
   });
 
-  it('falls back to a matching message if the other run has fewer', () => {
-    const here = [vote(1, 'S2', 1), vote(2, 'S2', 1)];
-    expect(translateCommandBetweenRuns({ type: 'deliver', message: 2 }, here, [vote(11, 'S2', 1)])).toEqual({
+  it('falls back to the oldest matching message if the other run has fewer', () => {
+    const here = [vote(1, 'S2', 1), vote(2, 'S2', 1), vote(3, 'S2', 1)];
+    const there = [vote(10, 'S3', 1), vote(11, 'S2', 1), vote(12, 'S2', 1)];
+    expect(translateCommandBetweenRuns({ type: 'deliver', message: 3 }, here, there)).toEqual({
       command: { type: 'deliver', message: 11 },
     });
   });

@@ -39,6 +39,7 @@ it('dry runs don’t change the run, whether at its end or in the past', async (
 
 it('a dry run predicts the event for the next message to arrive', async () => {
   await page.play(1000);
+  let deliveries = 0;
   for (let next = 0; next < 20; next += 1) {
     const before = page.state.frame;
     const [soonest] = [...before.inFlight].sort((a, b) => (a.deliverAt ?? Infinity) - (b.deliverAt ?? Infinity));
@@ -46,8 +47,11 @@ it('a dry run predicts the event for the next message to arrive', async () => {
     const told = soonest === undefined ? null : page.dryRun([{ kind: 'message', envelope: soonest, from: 'network' }], at)[0];
     page.applyUpdate(await page.engine.step(null));
     const happened = page.state.events[page.state.frame.eventCount - (page.state.events[0]?.id ?? 1)];
-    if (happened?.message?.id === soonest?.id && soonest !== undefined) expect(told?.event).toEqual(happened);
+    if (happened?.kind !== 'deliver') continue;
+    expect(told?.event).toEqual(happened);
+    deliveries += 1;
   }
+  expect(deliveries).toBeGreaterThan(10);
 });
 
 it('a dry run returns null for an impossible command', async () => {

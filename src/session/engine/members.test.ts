@@ -74,6 +74,20 @@ describe('a node’s frame', () => {
     expect((await led()).leader.leaseUntil).toBeNull();
   });
 
+  it('has a lease that is renewed while a majority answers, and expires once it doesn’t', async () => {
+    const page = await led({ checkQuorum: true });
+    const { id } = page.leader;
+    const [first = '', second = ''] = Object.keys(page.leader.progress).filter((peer) => peer !== id);
+    await page.command({ type: 'crash', node: first }, 1000);
+    await page.play(1200);
+    expect(page.node(id).leaseUntil).toBeGreaterThan(1200);
+    await page.command({ type: 'crash', node: second }, 1200);
+    // The lease lasts 136 ms, so it expires before the leader steps down.
+    await page.play(1340);
+    expect(page.node(id).role).toBe('leader');
+    expect(page.node(id).leaseUntil).toBeLessThan(1340);
+  });
+
   it('has the time of the last contact between leader and follower', async () => {
     const page = await led();
     const follower = page.state.frame.nodes.find(({ role }) => role === 'follower');

@@ -28,11 +28,16 @@ it.each(otherwiseStalled)('%s isn’t reported as a stuck election', async (name
 describe.each(bugZoo.filter(({ name, breaks }) => breaks === 'Liveness' && !otherwiseStalled.includes(name)).map(({ name }) => [name]))(
   '%s',
   (name) => {
-    it('ends in a stuck election that a node could win, and opens without notices', async () => {
+    it('ends in a stuck election that a node could win, reported only after 8 timeouts, and opens without notices', async () => {
       const { page, told } = await atEnd(name, [name]);
-      const found = detectStuckElection(page.state.frame, page.state.setup.cluster.options);
+      const { frame, setup } = page.state;
+      const { options } = setup.cluster;
+      const found = detectStuckElection(frame, options);
       expect(found?.could).not.toEqual([]);
       expect(found?.timeouts).toBeGreaterThanOrEqual(8);
+      const due = (frame.leaderlessSince ?? NaN) + 8 * options.electionTimeoutMs[1];
+      expect(detectStuckElection({ ...frame, time: due - 1 }, options)).toBeNull();
+      expect(detectStuckElection({ ...frame, time: due + 1 }, options)).toMatchObject({ timeouts: 8 });
       expect(told).toEqual([]);
     });
 

@@ -78,6 +78,12 @@ describe('a task', () => {
     expect('ms' in verdict && verdict.ms).toBeLessThan(time - task.start.run.time);
   });
 
+  it('allows as many actions as its limit, and no more', () => {
+    const gradeWithLimit = (actions: number) => gradeRunAnswer({ ...ada, task: { ...task, most: { actions, ms: null } } });
+    expect(gradeWithLimit(1)).toMatchObject({ kind: 'passed', actions: 1 });
+    expect(gradeWithLimit(0)).toMatchObject({ kind: 'overLimit', of: 'actions', most: 0 });
+  });
+
   it('enforces its time limit', () => {
     const short: HomeworkTask = { ...task, most: { actions: null, ms: 1 } };
     const used = { ...ada, task: short };

@@ -54,6 +54,14 @@ it('a small file is read whole, and a large one gets a suggested range within th
   });
   const offered = asked !== null && 'offered' in asked ? await selectFileByteRanges([large], asked.offered, limits) : null;
   expect(offered).toMatchObject([{ to: large.blob.size }]);
+});
+
+it('a file of 5 MiB is read at most 4 MiB at a time, and its lines are counted across chunks', async () => {
+  const large = file(`${'x'.repeat(1023)}\n`.repeat(5 * 1024));
+  Watched.most = 0;
+  expect(await selectFileByteRanges([large], { of: 'line', from: 4001, to: 4200 }, limits)).toEqual([
+    { from: 4000 * 1024, to: 4200 * 1024, firstLine: 4001, lines: 200 },
+  ]);
   expect(Watched.most).toBeLessThanOrEqual(1 << 22);
 });
 

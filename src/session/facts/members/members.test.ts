@@ -3,6 +3,7 @@ import { note } from '../../../raft/notes.ts';
 import type { Configuration } from '../../../raft/types.ts';
 import type { RequestRecord, TraceEvent } from '../../../trace/event.ts';
 import { makeFrame, makeNodeFrame, makeVoterConfig } from '../frame.testkit.ts';
+import { makeProgress } from '../why/manualCluster.testkit.ts';
 import {
   memberChangeCommand,
   displayedClusterMembership,
@@ -108,6 +109,14 @@ describe('a node action', () => {
     expect(action('S4', 'transfer')?.reason).toBe('noVote');
     expect(action('S1', 'transfer')).toBeUndefined();
     expect(leaderTransferTargets(frame, members[0] ?? makeNodeFrame('S1')).map(({ to }) => to)).toEqual(['S2', 'S3']);
+  });
+
+  it('lists the most up-to-date transfer target first', () => {
+    const leader = makeNodeFrame('S1', { role: 'leader', snapshotIndex: 5, progress: { S2: makeProgress(3, 2), S3: makeProgress(6, 5) } });
+    expect(leaderTransferTargets(frame, leader)).toMatchObject([
+      { to: 'S3', behind: 0 },
+      { to: 'S2', behind: 3 },
+    ]);
   });
 
   it('takes a snapshot only on a running node with newly applied entries', () => {
