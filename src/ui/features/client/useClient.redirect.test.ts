@@ -61,27 +61,26 @@ it('two identical requests are redirected independently', async () => {
   ]);
 });
 
-it('a pending request isn’t redirected after the user rewinds to before it', async () => {
-  page.first.seekEvent(frame().endEvents);
-  await waitForEngines();
-  // A leader that reaches nobody answers late.
-  const cut = leader();
-  await page.first.command({
-    type: 'partition',
-    groups: [
-      [cut],
-      frame()
-        .nodes.map(({ id }) => id)
-        .filter((id) => id !== cut),
-    ],
-  });
-  const before = frame().eventCount;
-  void sendWithRedirects(page.first, cut, asked, () => true);
-  await waitForEngines();
-  page.first.seekEvent(before - 1);
-  await waitForEngines();
+it.each([
+  ['is redirected when it is refused later', false],
+  ['isn’t redirected after the user rewinds to before it', true],
+])('a pending request %s', async (_, rewinds) => {
   page.seekEnd();
   await waitForEngines();
-  await playTo(frame().time + 2000);
-  expect(sentTo().filter(([to]) => to !== cut)).toEqual([]);
+  // A paused follower refuses the request only when it resumes.
+  const paused = follower();
+  await page.first.command({ type: 'pause', node: paused });
+  const before = frame().eventCount;
+  void sendWithRedirects(page.first, paused, asked, () => true);
+  await waitForEngines();
+  if (rewinds) {
+    page.first.seekEvent(before);
+    await waitForEngines();
+    page.seekEnd();
+    await waitForEngines();
+  }
+  expect(sentTo()).toEqual([[paused, 'pending']]);
+  await page.first.command({ type: 'resume', node: paused });
+  await playTo(frame().time + 200);
+  expect(sentTo()).toEqual([[paused, 'refused'], ...(rewinds ? [] : [[leader(), 'ok']])]);
 });

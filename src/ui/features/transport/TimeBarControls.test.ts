@@ -55,7 +55,9 @@ test('the speed slider ranges from 1/1000× to unlimited, and has a position for
   for (const speed of speedPresets) expect(sliderPositionToSpeed(speedToSliderPosition(speed))).toBeCloseTo(speed, 9);
 });
 
-test('the speed never decreases along the slider', () => {
-  for (let at = SPEED_SLIDER_MIN + 1; at <= SPEED_SLIDER_MAX; at += 1)
-    expect(sliderPositionToSpeed(at)).toBeGreaterThanOrEqual(sliderPositionToSpeed(at - 1));
+test('each slider step increases the speed up to 100×, and the gap after that snaps to the nearer end', () => {
+  const fastest = speedToSliderPosition(100);
+  for (let at = SPEED_SLIDER_MIN + 1; at <= fastest; at += 1)
+    expect(sliderPositionToSpeed(at)).toBeGreaterThan(sliderPositionToSpeed(at - 1));
+  expect([fastest + 1, fastest + 2, SPEED_SLIDER_MAX].map(sliderPositionToSpeed)).toEqual([100, Infinity, Infinity]);
 });
