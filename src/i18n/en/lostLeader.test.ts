@@ -146,8 +146,13 @@ describe('a log filtered with grep -v', () => {
   });
 
   it('doesn’t make a partitioned leader count as certainly stalled', () => {
+    const change = changeOf(...without(/quorum|follower|[Vv]ote|candidate|new election|lost leader/, recording('cut-off')));
+    expect(change).toMatchObject({ cause: 'stalled', certain: false, rivals: ['network'] });
+  });
+
+  it('gives a tie between exit, stall and network for a partitioned leader if elections and warnings are missing', () => {
     const change = changeOf(...without(/quorum|follower|[Vv]ote|candidate|new election|lost leader|"warn"| W \| .*/, recording('cut-off')));
-    expect(change?.cause === 'stalled' && change.certain).toBe(false);
+    expect(change).toMatchObject({ cause: 'ended', certain: false, isTie: true, rivals: ['stalled', 'network'] });
   });
 
   it('gives only an uncertain hand-over if the shutdown signal is missing', () => {

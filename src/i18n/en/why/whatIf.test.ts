@@ -136,6 +136,17 @@ it('the what-if prediction for a crash lists unsaved entries, an unsaved term an
   expect(candidate.facts).toContainEqual(['messages that wait for its disk, never sent', '2']);
 });
 
+it('the what-if prediction for a crash names an unsaved vote in a term that is already saved', async () => {
+  const stage = await ManualTestCluster.of([{}, { term: 1 }, {}]);
+  const { page } = stage;
+  const { setup } = page.state;
+  await page.open({ ...setup, network: { ...setup.network, mode: 'timed', latencyMs: [10, 10] }, disk: { fsyncMs: [40, 40] } });
+  await stage.command({ type: 'campaign', node: 'S1' });
+  // S2 votes at 50 ms, and its disk has the vote at 90 ms.
+  await page.play(70);
+  expect(renderPlainExplanation(stage.whatIf('S2', 'crash')).answer).toBe('It forgets its vote for S1: its disk says none.');
+});
+
 describe('the what-if prediction for a timeout or restart', () => {
   it('a follower campaigns: who would vote for it, and whether that is enough', async () => {
     const stage = await playExampleCluster();

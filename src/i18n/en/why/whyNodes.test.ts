@@ -29,6 +29,12 @@ describe('the explanation of a leader', () => {
     expect(ask(exampleFrame(), 'S5').question).toMatchInlineSnapshot(`"Why isn’t x = 7 committed yet?"`);
   });
 
+  it('prefers a pending command to an earlier pending no-op', () => {
+    // Index 18 is the no-op, and index 19 is x = 7.
+    const behind = { commitIndex: 17 };
+    expect(ask(exampleFrame({ S1: behind, S2: behind, S5: behind }), 'S5').question).toBe('Why isn’t x = 7 committed yet?');
+  });
+
   it('asks why it leads if all entries are committed', () => {
     const won = traceEvent({
       id: 3,
