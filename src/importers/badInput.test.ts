@@ -24,19 +24,19 @@ function warningsOf(...texts: readonly string[]): unknown[] {
 }
 
 describe('a log file', () => {
-  it('gives the same check results with CRLF, with a byte order mark or in UTF-16', () => {
+  it('gives the same check results with CRLF, and in UTF-8 or UTF-16 with or without a byte order mark', () => {
     const same = checkResults(importTexts(etcd));
     const utf16 = Uint8Array.from(etcd, (character) => character.charCodeAt(0)).reduce(
       (bytes, byte, i) => ((bytes[2 * i] = byte), bytes),
       new Uint8Array(2 * etcd.length),
     );
-    const [wide] = [utf16, Uint8Array.from([0xff, 0xfe, ...utf16])].map((bytes) =>
+    const wide = [utf16, Uint8Array.from([0xff, 0xfe, ...utf16])].map((bytes) =>
       runToCompletion(importLogs([{ name: 'n1.log', bytes }], decode)),
     );
     expect(checkResults(importTexts(etcd.replaceAll('\n', '\r\n')))).toEqual(same);
     expect(checkResults(importTexts(`\uFEFF${etcd}`))).toEqual(same);
-    expect(wide === undefined ? null : checkResults(wide)).toEqual(same);
-    expect(wide?.files[0]?.lineStarts.length).toBe(221);
+    expect(wide.map(checkResults)).toEqual([same, same]);
+    expect(wide.map(({ files }) => files[0]?.lineStarts.length)).toEqual([221, 221]);
   });
 
   it('gets a warning if it is empty or has an unknown format', () => {
@@ -44,6 +44,12 @@ describe('a log file', () => {
       ['unknownFormat', 1, 1, 1],
       ['empty', 2, 1, 1],
     ]);
+  });
+
+  it('is still read if the files before it are empty or have an unknown format', () => {
+    const { events } = importTexts('# Notes\nnothing here\n', '', etcd);
+    expect(events).not.toEqual([]);
+    expect(events.map(({ file, line }) => [file, line])).toEqual(importTexts(etcd).events.map(({ line }) => [2, line]));
   });
 
   it('gets a warning with the line number for a truncated line, binary data, mixed formats or a clock that goes back', () => {
