@@ -152,10 +152,12 @@ it('packUserValue round-trips sets, maps, NaN and shared references through JSON
   expect(packUserValue(copy, NO_TOP_LEVEL_CONSTANTS, packed)).toBe(packed);
 });
 
-it('a custom message field reaches the receiver', () => {
+it('a custom message field reaches the receiver as a copy that the sender can’t change', () => {
   const text = editReferenceRaft(
     '    prevLogIndex,\n',
-    '    prevLogIndex, round: node.votes,\n',
+    '    prevLogIndex, round: (node.round = new Set(node.votes)),\n',
+    'leaderCommit: node.commitIndex,\n  });',
+    'leaderCommit: node.commitIndex,\n  });\n  node.round.clear();',
     '  // 1. The',
     '  node.told = message.round;\n  // 1. The',
   );
