@@ -2,7 +2,8 @@
 
 import { AnimatePresence } from 'framer-motion';
 import { Check, CircleAlert, Info, X } from 'lucide-react';
-import { type RefObject, useEffect, useLayoutEffect, useRef } from 'react';
+import { type RefObject, useEffect, useLayoutEffect, useRef, useState } from 'react';
+import { useStore } from 'zustand';
 import type { Notice, SlowRequestProgress } from '../../session/contract/pageState.ts';
 import { type StyleAnimation, useEnterExitAnimation } from '../components/OneShotAnimation.tsx';
 import { findAnchorButton } from '../components/AnchoredPopover.tsx';
@@ -13,6 +14,7 @@ import { NoNextEventNotice } from '../features/transport/NoNextEventNotice.tsx';
 import { useNoticeWords, useWords } from '../state/language.tsx';
 import { usePage, usePageState } from '../state/PageProvider.tsx';
 import { noticeText } from './noticeText.ts';
+import { cancelNavigation, navigationStore } from '../state/navigation.ts';
 import styles from './Notices.module.css';
 
 /**
@@ -120,7 +122,38 @@ const ANNOUNCE_INTERVAL_MS = 5000;
 /** Shows the progress of a long operation. The user can cancel it with the button or with Escape. */
 export function WorkProgressBar() {
   const work = usePageState((state) => state.work ?? null);
-  return work === null ? null : <ProgressStrip {...work} />;
+  const navigation = useStore(navigationStore, ({ current }) => current);
+  const waitsForUser = usePageState((state) => state.codeAwaitingConsent !== null);
+  if (work !== null) return <ProgressStrip {...work} />;
+  return navigation === null || waitsForUser ? null : <LoadingStrip canCancel={navigation.phase === 'download'} />;
+}
+
+/** A navigation that ends sooner shows no sign of loading. */
+const LOADING_DELAY_MS = 500;
+
+/** Shows that the user's choice is still loading. */
+function LoadingStrip({ canCancel }: { canCancel: boolean }) {
+  const { app, work } = useWords();
+  const [isSlow, setSlow] = useState(false);
+  useEffect(() => {
+    const timer = setTimeout(() => setSlow(true), LOADING_DELAY_MS);
+    return () => clearTimeout(timer);
+  }, []);
+  useEffect(() => {
+    const onKey = ({ key }: KeyboardEvent) => canCancel && key === 'Escape' && cancelNavigation();
+    window.addEventListener('keydown', onKey, { capture: true });
+    return () => window.removeEventListener('keydown', onKey, { capture: true });
+  }, [canCancel]);
+  if (!isSlow) return null;
+  return (
+    <section className={styles.loading} aria-label={app.loading}>
+      <p className={styles.title} aria-hidden>
+        {app.loading}
+      </p>
+      {canCancel && <Button onClick={cancelNavigation}>{work.cancel}</Button>}
+      <LiveAnnouncement text={app.loading} minIntervalMs={0} />
+    </section>
+  );
 }
 
 function ProgressStrip({ op, progress, cancelling }: SlowRequestProgress) {

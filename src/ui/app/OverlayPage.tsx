@@ -7,12 +7,13 @@ import type { OverlayPageName } from '../state/address/historyEntry.ts';
 import { focusWithoutRing } from '../state/focus.ts';
 import { useWords } from '../state/language.tsx';
 import { usePage } from '../state/PageProvider.tsx';
-import { screenStore, showOverlayPage } from '../state/mode.ts';
+import { screenStore } from '../state/mode.ts';
 import { isPreviewOpening } from '../state/runPreview.ts';
 import { uiStore } from '../state/uiStore.ts';
 import { ErrorBoundary } from './ErrorBoundary.tsx';
 import { ExplorePage } from './ExplorePage.tsx';
 import { HomeworkPage } from './HomeworkPage.tsx';
+import { revealOpenedRun } from '../state/navigation.ts';
 
 // These pages are loaded on demand, together with their texts.
 const ExperimentsPage = lazyComponent(async () => (await import('./ExperimentsPage.tsx')).ExperimentsPage);
@@ -21,7 +22,7 @@ const ImportedLogsPage = lazyComponent(async () => (await import('./ImportedLogs
 /** Closes the overlay page, unless the new run is an experiment's trial or appears beside imported logs. */
 function closeForNewRun(): void {
   const isBesideLogs = screenStore.getState() === 'foreign' && uiStore.getState().showsRunBeside;
-  if (!isBesideLogs && !isPreviewOpening('experiment')) showOverlayPage(null);
+  if (!isBesideLogs && !isPreviewOpening('experiment')) revealOpenedRun();
 }
 
 /**
@@ -41,7 +42,7 @@ export function OverlayPage({ shows }: { shows: OverlayPageName }) {
     const stops = [
       page.first.store.subscribe((now, before) => now.setup !== before.setup && closeForNewRun()),
       page.store.subscribe(
-        (now, before) => now.compared !== before.compared && (now.compared === null ? closeForNewRun() : showOverlayPage(null)),
+        (now, before) => now.compared !== before.compared && (now.compared === null ? closeForNewRun() : revealOpenedRun()),
       ),
     ];
     return () => stops.forEach((stop) => stop());

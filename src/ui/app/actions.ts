@@ -137,6 +137,7 @@ function stepSpeed(page: PageController, direction: -1 | 1): void {
   page.setSpeed(nextPlaybackSpeed(page.store.getState().speed, direction));
 }
 
+const loadLazyModes = (page: PageController) => runAsPendingOperation(page.store, () => import('../state/lazyModes.ts'));
 const loadRecorder = (page: PageController) => runAsPendingOperation(page.store, () => import('../state/recorder/recording.ts'));
 
 function undoOrRedo(page: PageController, by: -1 | 1): void {
@@ -298,7 +299,7 @@ const pageActions: readonly PageAction[] = [
     group: 'page',
     keys: ['r'],
     menu: 'run',
-    run: ({ page }) => void loadRecorder(page).then(({ startRecording }) => startRecording(page)),
+    run: ({ page }) => void loadLazyModes(page).then(({ navigateToRecorder }) => navigateToRecorder(page)),
   },
   {
     id: 'course',
@@ -317,7 +318,7 @@ const pageActions: readonly PageAction[] = [
     group: 'page',
     keys: ['Shift+w'],
     keysLabel: 'Shift W',
-    run: ({ page }) => void import('../state/editor/openEditor.ts').then(({ openEditor }) => openEditor(page)),
+    run: ({ page }) => void loadLazyModes(page).then(({ navigateToEditor }) => navigateToEditor(page)),
   },
   { id: 'explore', group: 'page', keys: [], run: () => showOverlayPage('explore') },
   { id: 'numbers', group: 'page', keys: ['Shift+n'], keysLabel: 'Shift N', run: () => showOverlayPage('numbers') },

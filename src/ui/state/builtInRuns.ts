@@ -8,6 +8,7 @@ import type { FirstRenderWords, CoreUiWords } from '../../i18n/catalogue.ts';
 import { translateToPageLanguage } from './language.tsx';
 import { beginTrackingStoryProgress } from './storyNavigation.ts';
 import { bugsOfNodes } from '../../trace/nodeOverrides.ts';
+import { navigateAfter } from './navigation.ts';
 
 /**
  * Identifies, by its file name, a run that ships with the page: an example scenario, a scenario that demonstrates a known bug, or
@@ -33,11 +34,17 @@ export function parseBuiltInRunKey(key: string): BuiltInRunId | null {
  * Opens a built-in example run, paused at its start or, with `resume`, where the user left it. Returns false and shows a notice
  * if it can't be opened.
  */
-export async function openBuiltInRun(page: PageController, words: FirstRenderWords, runId: BuiltInRunId, resume = false): Promise<boolean> {
-  const [{ name, text: english, options, steps }, { translateStory }] = await Promise.all([
-    loadBuiltInRun(runId),
-    import('../../scenarios/translation.ts'),
-  ]);
+export function openBuiltInRun(page: PageController, words: FirstRenderWords, runId: BuiltInRunId, resume = false): Promise<boolean> {
+  return navigateAfter(page, downloadBuiltInRun(runId), () => showBuiltInRun(page, words, runId, resume));
+}
+
+function downloadBuiltInRun(runId: BuiltInRunId) {
+  return Promise.all([loadBuiltInRun(runId), import('../../scenarios/translation.ts')]);
+}
+
+/** Like `openBuiltInRun`, but can't be cancelled. Use it as one step of opening an address. */
+export async function showBuiltInRun(page: PageController, words: FirstRenderWords, runId: BuiltInRunId, resume = false): Promise<boolean> {
+  const [{ name, text: english, options, steps }, { translateStory }] = await downloadBuiltInRun(runId);
   if (english === undefined) {
     page.notify('bad', words.story.notFound(name));
     return false;
@@ -46,6 +53,8 @@ export async function openBuiltInRun(page: PageController, words: FirstRenderWor
   const bookmark = beginTrackingStoryProgress(builtInRunKey(runId), text);
   if (!(await page.openScenario(text, name))) return false;
   if (options !== undefined) await page.compare({ options, ...(steps && { steps }) });
+  // The user may have opened another run while the comparison was starting.
+  if (page.first.store.getState().story?.document !== text) return false;
   if (resume && bookmark?.seen === false) page.first.seekEvent(bookmark.from.event, bookmark.from.time);
   return true;
 }

@@ -23,7 +23,7 @@ import { browserHistoryWriter } from '../../state/address/historyWriter.ts';
 import { editorStore } from '../../state/editor/editorStore.ts';
 import { editorSyncStore } from '../../state/editor/editorSync.ts';
 import { findCourseExercise, saveExerciseProgress } from '../../state/editor/exercises.ts';
-import { copyToMyRaft, linkToSource, openEditor, startExercises } from '../../state/editor/openEditor.ts';
+import { copyToMyRaft, linkToSource, openEditor } from '../../state/editor/openEditor.ts';
 import { openExercise, showExerciseSolution } from '../../state/editor/openExercise.ts';
 import { getSavedCodeDocument } from '../../state/editor/savedSources.ts';
 import { createRenderedPage, stubBrowserGlobals } from '../renderedPage.testkit.tsx';
@@ -87,7 +87,7 @@ it('invites to the exercises until the first edit, and opens the first rule with
   expect(await notices()).not.toContain('Try to break it');
   await idle();
 
-  await startExercises(page, 'rule');
+  await openExercise(page, 'rule');
   await idle();
   expect([openDocument().place, editorSyncStore.getState().checked?.runs]).toEqual(['rule/quorumSize', true]);
   expect(editorSyncStore.getState().checked?.slips).not.toContainEqual(expect.objectContaining({ kind: 'noHandlers' }));
@@ -97,7 +97,7 @@ it('invites to the exercises until the first edit, and opens the first rule with
   expect(page.first.store.getState().frame.hidesConclusions).toBe(false);
 
   saveExerciseProgress('stand', { done: true });
-  await startExercises(page, 'course');
+  await openExercise(page, 'course');
   expect(openDocument().place).toBe('count');
   expect(await html(<CourseStepColumn />)).toMatch(/<button[^>]*><code>onRequestVoteReply<.*<button[^>]*><code>isMajority</);
 });

@@ -7,7 +7,6 @@ import { rulesBeyondFigure2, figure2Boxes, isFigure2Rule, rulesWithExampleRun } 
 import { fewestActionsToSolve } from '../../../session/lessons/practice.ts';
 import { translateToPageLanguage, useLazyDialogWords, useLessonWords } from '../../state/language.tsx';
 import { lessonsByKind, openLesson, useCourseProgress } from '../../state/lessons/lessonNavigation.ts';
-import { showOverlayPage } from '../../state/mode.ts';
 import { usePage } from '../../state/PageProvider.tsx';
 import { useSeenRaftRules } from '../../state/rulesSeen.ts';
 import { whereToContinue } from '../../state/whereToContinue.ts';
@@ -20,7 +19,7 @@ const { lesson: lessons, challenge: challenges, bug: findTheBug } = lessonsByKin
 export function LearnSection() {
   const page = usePage();
   // Close Explore explicitly. It closes by itself when another run opens, but reopening the current lesson opens none.
-  const open = (id: string): void => void openLesson(page, id).then(() => showOverlayPage(null));
+  const open = (id: string): void => void openLesson(page, id);
   return (
     <CourseList>
       <Lessons onOpen={open} />

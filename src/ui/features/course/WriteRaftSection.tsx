@@ -9,6 +9,7 @@ import { usePage } from '../../state/PageProvider.tsx';
 import { whereToContinue } from '../../state/whereToContinue.ts';
 import { CourseList, DoneMark, Part, Row } from './CourseList.tsx';
 import { ProgressFooter } from './ProgressFooter.tsx';
+import { navigateToEditor, navigateToExercise } from '../../state/lazyModes.ts';
 
 export function WriteRaftSection() {
   const page = usePage();
@@ -17,8 +18,8 @@ export function WriteRaftSection() {
   const { course } = useLessonWords();
   const progress = useExerciseProgress();
   // The editor and the grader are loaded only when an exercise opens.
-  const open = (id: string): void => void import('../../state/editor/openExercise.ts').then(({ openExercise }) => openExercise(page, id));
-  const openFinished = (): void => void import('../../state/editor/openEditor.ts').then(({ openEditor }) => openEditor(page));
+  const open = (id: string): void => void navigateToExercise(page, id);
+  const openFinished = (): void => void navigateToEditor(page);
   const isDone = (id: string): boolean => progress[id]?.done === true;
   const started = whereToContinue(exerciseIds, progress, ({ done }) => done);
   const next = started ?? exerciseIds.find((id) => !isDone(id));

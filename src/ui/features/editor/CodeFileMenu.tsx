@@ -9,11 +9,12 @@ import type { MenuEntry } from '../../components/menuEntry.ts';
 import { chooseFiles } from '../../state/files.ts';
 import { type OpenEditorDocument, useEditorState } from '../../state/editor/editorStore.ts';
 import { MY_RAFT_DOCUMENT_NAME } from '../../state/editor/savedSources.ts';
-import { openCodeFile, downloadSource, openEditor, copyToMyRaft, resetSource, startExercises } from '../../state/editor/openEditor.ts';
+import { openCodeFile, downloadSource, openEditor, copyToMyRaft, resetSource } from '../../state/editor/openEditor.ts';
 import { SHARED_CODE_DOCUMENT_NAME } from '../../state/editor/editorSync.ts';
 import { useEditorWords } from '../../state/language.tsx';
 import { useClusterState, usePage } from '../../state/PageProvider.tsx';
 import { CodeDiffView } from './CodeConsentDialog.tsx';
+import { navigateToExercise } from '../../state/lazyModes.ts';
 import styles from './CodeFileMenu.module.css';
 
 export function CodeFileMenu() {
@@ -29,8 +30,8 @@ export function CodeFileMenu() {
     { label: words.toMine, run: () => void openEditor(page) },
   ];
   const exercises: MenuEntry[] = [
-    { label: invitation.oneRule, run: () => void startExercises(page, 'rule') },
-    { label: invitation.course, run: () => void startExercises(page, 'course') },
+    { label: invitation.oneRule, run: () => void navigateToExercise(page, 'rule') },
+    { label: invitation.course, run: () => void navigateToExercise(page, 'course') },
   ];
   const entries: MenuEntry[] = [
     { label: words.versions, run: () => setListed(true) },

@@ -15,7 +15,7 @@ import { IconButton } from '../../components/Controls.tsx';
 import { Menu } from '../../components/Menu.tsx';
 import { goToLine, type OpenEditorDocument, useEditorState } from '../../state/editor/editorStore.ts';
 import { MY_RAFT_DOCUMENT_NAME } from '../../state/editor/savedSources.ts';
-import { downloadSource, openEditor, startExercises } from '../../state/editor/openEditor.ts';
+import { downloadSource, openEditor } from '../../state/editor/openEditor.ts';
 import {
   SHARED_CODE_DOCUMENT_NAME,
   codeChangesInRun,
@@ -29,6 +29,7 @@ import styles from './UserCodeEditor.module.css';
 import { MessageIcon } from './InlineLineValues.tsx';
 import { firstViolation, findCodeErrorEvent } from './tracedLines.ts';
 import type { EditorAnnotations } from './useEditorAnnotations.tsx';
+import { navigateToExercise } from '../../state/lazyModes.ts';
 
 /** Pauses playback, seeks to an event and selects it, so that the editor shows the lines that it ran. Does nothing if there is no event. */
 export function seekToHandlerEvent(page: PageController, cluster: ClusterHandle, event: EventId | null | undefined): void {
@@ -212,10 +213,10 @@ function Invitation({ text }: { text: string }) {
     <div className={`${styles.remark} ${styles.invitation}`}>
       <p>{words.text(line)}</p>
       <Button onClick={() => goToLine(line)}>{words.toLine(line)}</Button>
-      <Button look="quiet" onClick={() => void startExercises(page, 'rule')}>
+      <Button look="quiet" onClick={() => void navigateToExercise(page, 'rule')}>
         {words.oneRule}
       </Button>
-      <Button look="quiet" onClick={() => void startExercises(page, 'course')}>
+      <Button look="quiet" onClick={() => void navigateToExercise(page, 'course')}>
         {words.course}
       </Button>
     </div>

@@ -16,12 +16,12 @@ import {
 } from '../../state/editor/exercises.ts';
 import { translateToPageLanguage, useLazyDialogWords, useLessonWords, useLibraryWords, useWriteRaftWords } from '../../state/language.tsx';
 import { findLesson, lessonKindOf, lessonsByKind, openLesson, useCourseProgress } from '../../state/lessons/lessonNavigation.ts';
-import { showOverlayPage } from '../../state/mode.ts';
 import { usePage } from '../../state/PageProvider.tsx';
 import { type StoryBookmark, useBookmarks } from '../../state/storyNavigation.ts';
 import { whereToContinue } from '../../state/whereToContinue.ts';
 import type { CourseLesson } from '../../../scenarios/course.ts';
 import { Card, CardGroup } from './Cards.tsx';
+import { navigateToExercise } from '../../state/lazyModes.ts';
 
 const lessonIds = Object.values(lessonsByKind).flatMap((lessons) => lessons.map(({ id }) => id));
 
@@ -63,7 +63,7 @@ function LessonCard({ lesson: { id, number, name, steps } }: { lesson: CourseLes
       Icon={GraduationCap}
       label={words.named(kind, name)}
       detail={left === undefined ? words.notStarted : words.step(Math.min(left.step + 1, steps.length), steps.length)}
-      onClick={() => void openLesson(page, id).then(() => showOverlayPage(null))}
+      onClick={() => void openLesson(page, id)}
     />
   );
 }
@@ -79,7 +79,7 @@ function ExerciseCard({ exercise }: { exercise: CourseExercise }) {
       Icon={Code}
       label={words.named(title, isRule ? rules[exercise.exercise.rule].name : tests.stages[exercise.step.part])}
       detail={(isRule ? words.exercise : words.step)(ids.indexOf(exercise.id) + 1, ids.length)}
-      onClick={() => void import('../../state/editor/openExercise.ts').then(({ openExercise }) => openExercise(page, exercise.id))}
+      onClick={() => void navigateToExercise(page, exercise.id)}
     />
   );
 }

@@ -11,6 +11,7 @@ import { usePage } from '../../state/PageProvider.tsx';
 import { openDialog } from '../../state/uiStore.ts';
 import { type EntryContext, type EntryId, entryActions, type SectionId, sections } from './entries.ts';
 import { Illustration } from './Illustration.tsx';
+import { cancelNavigation } from '../../state/navigation.ts';
 import styles from './ExploreSections.module.css';
 
 const EntryNote = lazyComponent(async () => (await import('./EntryNote.tsx')).EntryNote);
@@ -82,7 +83,10 @@ function Entry({ id, context }: { id: EntryId; context: EntryContext }) {
       </LazyBoundary>
     );
   }
-  const run = (): void => void runAsPendingOperation(context.page.store, () => Promise.resolve(entryActions[id](context)));
+  const run = (): void => {
+    cancelNavigation();
+    void runAsPendingOperation(context.page.store, () => Promise.resolve(entryActions[id](context)));
+  };
   const row = <EntryRow entry={id} onClick={run} />;
   if (id !== 'openedLogs') return row;
   return (

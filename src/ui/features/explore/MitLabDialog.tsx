@@ -1,11 +1,11 @@
 // Shows how to check a solution of the MIT lab with the command `lab`, and offers a failed run as an example.
 
-import { runAsPendingOperation } from '../../../session/page/busy.ts';
 import { Button } from '../../components/Button.tsx';
 import { Dialog } from '../../components/Dialog.tsx';
 import { useLazyDialogWords } from '../../state/language.tsx';
 import { usePage } from '../../state/PageProvider.tsx';
 import { CommandList } from './CommandList.tsx';
+import { navigateAfter } from '../../state/navigation.ts';
 
 export function MitLabDialog({ onChooseFiles, onClose }: { onChooseFiles: () => void; onClose: () => void }) {
   const { mitLab: words, entries } = useLazyDialogWords().explore;
@@ -14,7 +14,7 @@ export function MitLabDialog({ onChooseFiles, onClose }: { onChooseFiles: () => 
     onClose();
     action();
   };
-  const openExample = () => runAsPendingOperation(page.store, async () => (await import('./exampleLabRun.ts')).openExampleLabRun());
+  const openExample = () => navigateAfter(page, import('./exampleLabRun.ts'), ({ openExampleLabRun }) => openExampleLabRun());
   return (
     <Dialog
       title={entries.mitLab}

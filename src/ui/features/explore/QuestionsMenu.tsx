@@ -6,12 +6,14 @@ import { builtInExperiment, builtInExperimentJson } from '../../../experiments/b
 import { Menu } from '../../components/Menu.tsx';
 import { translateToPageLanguage } from '../../state/language.tsx';
 import { openExperiment } from './entries.ts';
+import { usePage } from '../../state/PageProvider.tsx';
 
 export function QuestionsMenu({ label, trigger }: { label: string; trigger: ReactNode }) {
+  const page = usePage();
   const entries = () =>
     Object.keys(builtInExperimentJson).map((id) => ({
       label: translateToPageLanguage(assertDefined(builtInExperiment(id), id).name),
-      run: () => void openExperiment(id),
+      run: () => void openExperiment(page, id),
     }));
   return <Menu label={label} trigger={trigger} entries={entries} align="start" />;
 }

@@ -7,6 +7,8 @@ import { type RunMode, showOverlayPage } from '../../state/mode.ts';
 import { showPagePart } from '../../state/pageParts.ts';
 import { returnToFreePlay } from '../../state/runPreview.ts';
 import { showPanel } from '../../state/uiStore.ts';
+import { navigateToEditor, navigateToRecorder } from '../../state/lazyModes.ts';
+import { navigateAfter } from '../../state/navigation.ts';
 
 export type SectionId = keyof LazyDialogWords['explore']['sections'];
 export type EntryId = keyof LazyDialogWords['explore']['entries'];
@@ -35,7 +37,7 @@ export const entryActions: Readonly<Record<Exclude<EntryId, 'questions'>, (conte
   rules: (context) => showPanelInFreePlay(context, 'figure2'),
   oneRule: () => showPagePart('write', 'rules'),
   parts: () => showOverlayPage('write'),
-  editor: async ({ page }) => (await import('../../state/editor/openEditor.ts')).openEditor(page),
+  editor: ({ page }) => navigateToEditor(page),
   mitLab: ({ showDialog }) => showDialog('mitLab'),
   lectures: () => showOverlayPage('teach'),
   setHomework: () => showOverlayPage('homework'),
@@ -44,22 +46,22 @@ export const entryActions: Readonly<Record<Exclude<EntryId, 'questions'>, (conte
   stories: () => showOverlayPage('library'),
   comparisons: () => showPagePart('library', 'comparisons'),
   knownBugs: () => showPagePart('library', 'knownBugs'),
-  record: async ({ page }) => (await import('../../state/recorder/recording.ts')).startRecording(page),
+  record: ({ page }) => navigateToRecorder(page),
   scenarioFile: ({ chooseFiles }) => chooseFiles(),
-  electionTimeout: () => openExperiment('election-timeout'),
+  electionTimeout: ({ page }) => openExperiment(page, 'election-timeout'),
   fuzz: (context) => showPanelInFreePlay(context, 'hunt'),
   logFiles: ({ chooseFiles }) => chooseFiles(),
   pasteLogs: ({ showDialog }) => showDialog('pasteLogs'),
   followLogs: ({ showDialog }) => showDialog('followLogs'),
-  exampleLogs: async () => (await import('./exampleLogs.ts')).openExampleLogs(),
-  openedLogs: async ({ page }) => {
-    const { restoreImportedLogs } = await import('../../state/importedLogs/importLogFiles.ts');
-    if (await restoreImportedLogs(page)) showOverlayPage('foreign');
-  },
+  exampleLogs: ({ page }) => navigateAfter(page, import('./exampleLogs.ts'), ({ openExampleLogs }) => openExampleLogs()),
+  openedLogs: ({ page }) =>
+    navigateAfter(page, import('../../state/importedLogs/importLogFiles.ts'), async ({ restoreImportedLogs }) => {
+      if (await restoreImportedLogs(page)) showOverlayPage('foreign');
+    }),
 };
 
-export async function openExperiment(id: string): Promise<void> {
-  (await import('../../state/experiments/experimentStore.ts')).openBuiltInExperiment(id);
+export async function openExperiment(page: PageController, id: string): Promise<void> {
+  await navigateAfter(page, import('../../state/experiments/experimentStore.ts'), ({ openBuiltInExperiment }) => openBuiltInExperiment(id));
 }
 
 /** Shows a tab of the side panel. Other modes may lack the tab, so from them it returns to free play. */

@@ -22,11 +22,12 @@ import { clearSavedAnswers, gradeCodeAnswers, gradeSaveStatusStore, stopGrading 
 import { usePastedAnswers, pageUrlWithHash } from '../../state/homework/openHomework.ts';
 import { useHomeworkWords, useWriteRaftWords } from '../../state/language.tsx';
 import { usePage } from '../../state/PageProvider.tsx';
+import { navigateToExercise } from '../../state/lazyModes.ts';
 import styles from './HomeworkPage.module.css';
 
 /** Opens the link of a coding task or answer, given from its `#` on. */
 async function openInEditor(page: PageController, link: string): Promise<void> {
-  await (await import('../../state/editor/openExercise.ts')).openExercise(page, link.slice(1));
+  await navigateToExercise(page, link.slice(1));
 }
 
 /** Holds the form's contents outside React, so that they survive while the teacher tries the task. */

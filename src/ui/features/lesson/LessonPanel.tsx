@@ -38,6 +38,7 @@ import { showOverlayPage } from '../../state/mode.ts';
 import { PredictionStepView } from './Prediction.tsx';
 import { RevealAnswerStepView } from './Reveal.tsx';
 import { type OpenLessonState, useHasStepPlayed, usePredictedLogOverlay } from './useLesson.ts';
+import { navigateAfter } from '../../state/navigation.ts';
 import styles from './LessonPanel.module.css';
 import body from './StepBody.module.css';
 
@@ -130,7 +131,7 @@ function LessonSummary({ lesson: { id, card } }: { lesson: CourseLesson }) {
           <p>{ask.text}</p>
           <Button
             onClick={() =>
-              void import('../../state/experiments/experimentStore.ts').then(({ openExperimentFromLesson }) =>
+              void navigateAfter(page, import('../../state/experiments/experimentStore.ts'), ({ openExperimentFromLesson }) =>
                 openExperimentFromLesson(ask),
               )
             }

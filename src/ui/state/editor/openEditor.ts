@@ -18,6 +18,7 @@ import { previewRun, returnFromPreview, waitForPreviews } from '../runPreview.ts
 import { editorStore, type OpenEditorDocument, openEditorDocument, showEditorColumn, type EditorDocumentSpec } from './editorStore.ts';
 import { getSavedCodeDocument, MY_RAFT_DOCUMENT_NAME } from './savedSources.ts';
 import { checkCodeInSandbox, myRaftDocument, getEditorRunSync } from './editorSync.ts';
+import { navigate } from '../navigation.ts';
 
 const setupWithCode = (text: string): RunSetup => ({ ...firstVisitSetup, cluster: { ...firstVisitSetup.cluster, code: { text } } });
 
@@ -60,14 +61,9 @@ async function openRun(page: PageController, toOpen: EditorDocumentSpec): Promis
   return false;
 }
 
-/** Opens the first single-rule exercise or course step that the user hasn't passed. The exercises are loaded only now. */
-export function startExercises(page: PageController, which: 'rule' | 'course'): Promise<boolean> {
-  return runAsPendingOperation(page.store, async () => (await import('./openExercise.ts')).openExercise(page, which));
-}
-
 /** Returns to the run that was open before the editor, or starts a new one. The user's source stays saved. */
 export async function leaveEditor(page: PageController): Promise<void> {
-  if (!(await returnFromPreview(page, 'editor'))) await page.newRun(firstVisitSetup);
+  await navigate(page, async () => (await returnFromPreview(page, 'editor')) || page.newRun(firstVisitSetup));
 }
 
 /**

@@ -25,7 +25,6 @@ import { getSavedCodeDocument } from './savedSources.ts';
 import { checkCodeInSandbox, getEditorRunSync } from './editorSync.ts';
 import { loadWords } from '../language.tsx';
 import { waitForPreviews } from '../runPreview.ts';
-import { showOverlayPage } from '../mode.ts';
 import { showPanelBesideStage } from '../uiStore.ts';
 import { showStage } from '../frameParts.ts';
 import { getTestRunner, testsColumnOfExercise, buildDemoRun } from './testResults.ts';
@@ -42,6 +41,7 @@ import {
   courseStepIds,
   getSavedLearnerCode,
 } from './exercises.ts';
+import { revealOpenedRun } from '../navigation.ts';
 
 /**
  * Opens the exercise `id`, which is the text after `#write=` or a homework link without its `#`. Returns whether that succeeded;
@@ -56,7 +56,7 @@ export function openExercise(page: PageController, id: string): Promise<boolean>
     const isOpen = await (place === null ? openHomework(page, id) : place.is === 'rule' ? openRule(page, place) : openStep(page, place));
     if (!isOpen) return false;
     if (place !== null) saveExerciseProgress(place.id, { at: Date.now() });
-    showOverlayPage(null);
+    revealOpenedRun();
     showPanelBesideStage('code');
     showStage();
     return true;

@@ -26,6 +26,7 @@ import { layoutStore } from '../layoutStore.ts';
 import { type ReadonlyStringMap, PersistentMap } from '../persistentStore.ts';
 import { goToStoryMoment } from '../storyNavigation.ts';
 import { uiStore, showPanelBesideStage } from '../uiStore.ts';
+import { navigate, revealOpenedRun } from '../navigation.ts';
 
 /** A student's progress in one lesson, saved on this device. */
 export interface LessonProgress {
@@ -195,7 +196,10 @@ export async function openLesson(page: PageController, id: string, at?: number):
   const left = lessonProgressOf(id);
   if (left?.finished === true && at === undefined) clearLessonAttempts(id, null);
   const step = at ?? (left === null || left.finished ? 0 : left.step);
-  await goToLessonStep(page, lesson, Math.min(step, lesson.steps.length - 1));
+  await navigate(page, async () => {
+    await goToLessonStep(page, lesson, Math.min(step, lesson.steps.length - 1));
+    revealOpenedRun();
+  });
   return true;
 }
 

@@ -15,9 +15,10 @@ import { createSessionStorageItem, tryOr } from '../../../session/page/storage/d
 import type { RunSetup } from '../../../trace/run.ts';
 import type { ScenarioDocument, StepDocument } from '../../../trace/scenario.ts';
 import { loadWords } from '../language.tsx';
-import { modeOfRun, showOverlayPage } from '../mode.ts';
+import { modeOfRun } from '../mode.ts';
 import { asRecord } from '../persistentStore.ts';
 import { returnToFreePlay } from '../runPreview.ts';
+import { revealOpenedRun } from '../navigation.ts';
 
 /** The texts that the document has had, oldest first, and the index of the current one. */
 interface UndoHistory {
@@ -100,7 +101,7 @@ export function startRecording(page: PageController): Promise<void> {
     const mode = modeOfRun(page.first.store.getState());
     if (mode === 'lesson' || mode === 'task' || mode === 'editor') await returnToFreePlay(page);
     if (mode !== 'recorder') await recordOpenRun(page);
-    showOverlayPage(null);
+    revealOpenedRun();
   });
 }
 

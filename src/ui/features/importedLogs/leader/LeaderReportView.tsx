@@ -29,6 +29,8 @@ import { EventIcon } from '../EventMark.tsx';
 import { useNodeNames } from '../useNodeNames.ts';
 import { formatLogTime } from '../logTimelineGeometry.ts';
 import { OpenQuestions } from './OpenQuestions.tsx';
+import { navigateAfter } from '../../../state/navigation.ts';
+import { usePage } from '../../../state/PageProvider.tsx';
 import styles from './LeaderReportView.module.css';
 
 const ROWS = 8;
@@ -356,8 +358,11 @@ function CloseCalls({ choice }: { choice: LeaderChangeSelection }) {
 /** Offers to run an experiment on the election timeout, using figures from this cluster's logs. */
 function TimeoutExperimentOffer({ choice: { report, change } }: { choice: LeaderChangeSelection }) {
   const words = useImportedLogWords().lostLeader.otherTimeout(report, change);
+  const page = usePage();
   const ask = (): void =>
-    void import('../../../state/experiments/experimentStore.ts').then(({ openExperimentFromLogs }) => openExperimentFromLogs(report));
+    void navigateAfter(page, import('../../../state/experiments/experimentStore.ts'), ({ openExperimentFromLogs }) =>
+      openExperimentFromLogs(report),
+    );
   return (
     <p className={styles.otherTimeout}>
       {words.text} <Button onClick={ask}>{words.ask}</Button>

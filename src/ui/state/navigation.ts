@@ -1,0 +1,67 @@
+// Opens what the user has chosen, so that on a slow network their latest choice wins.
+//
+// A navigation first downloads code, and can be cancelled until that has arrived. Then it opens a run or a page, which can't be
+// interrupted. If the user moves to an overlay page in that second phase, the run opens behind that page, paused. A later
+// choice doesn't wait for that phase, because it must also work when the engine has stopped responding.
+
+import { createStore } from 'zustand/vanilla';
+import type { PageController } from '../../session/contract/page.ts';
+import { runAsPendingOperation } from '../../session/page/busy.ts';
+import { isOverlayPageShown, screenStore, showOverlayPage } from './mode.ts';
+
+interface Navigation {
+  readonly phase: 'download' | 'open';
+}
+
+/** The navigation that the user is waiting for, if any. */
+export const navigationStore = createStore<{ readonly current: Navigation | null }>(() => ({ current: null }));
+
+/** The number of navigations in the phase `open`, including cancelled ones. */
+let opening = 0;
+
+/** Stops waiting for the current navigation, because the user has chosen something else. */
+export function cancelNavigation(): void {
+  navigationStore.setState({ current: null });
+}
+
+/** Calls `open` with the result of `download`, unless the user has chosen something else by then. In that case it resolves to false. */
+export function navigateAfter<T, R>(page: PageController, download: Promise<T>, open: (loaded: T) => R | Promise<R>): Promise<R | false> {
+  return track(page, { phase: 'download' }, async (isCurrent) => {
+    await Promise.allSettled([download]);
+    return isCurrent() && navigate(page, async () => open(await download));
+  });
+}
+
+/** Calls `open` at once, in place of any navigation that is in progress. */
+export function navigate<R>(page: PageController, open: () => Promise<R>): Promise<R> {
+  return track(page, { phase: 'open' }, async (isCurrent) => {
+    opening += 1;
+    try {
+      return await open();
+    } finally {
+      opening -= 1;
+      if (!isCurrent() && isOverlayPageShown()) page.pause();
+    }
+  });
+}
+
+/** Closes the overlay page to show a run that has just opened, unless the user has chosen something else since asking for that run. */
+export function revealOpenedRun(): void {
+  if (opening === 0 || navigationStore.getState().current?.phase === 'open') showOverlayPage(null);
+}
+
+/** Makes `navigation` the current one until `work` has finished or the user goes to another screen. */
+async function track<R>(page: PageController, navigation: Navigation, work: (isCurrent: () => boolean) => Promise<R>): Promise<R> {
+  const isCurrent = (): boolean => navigationStore.getState().current === navigation;
+  navigationStore.setState({ current: navigation });
+  const unsubscribe = screenStore.subscribe(() => {
+    // Opening a run closes the overlay page, which is no choice of the user's.
+    if (isCurrent() && (navigation.phase === 'download' || isOverlayPageShown())) cancelNavigation();
+  });
+  try {
+    return await runAsPendingOperation(page.store, () => work(isCurrent));
+  } finally {
+    unsubscribe();
+    if (isCurrent()) cancelNavigation();
+  }
+}
