@@ -150,6 +150,21 @@ describe('a log filtered with grep -v', () => {
     expect(change).toMatchObject({ cause: 'stalled', certain: false, rivals: ['network'] });
   });
 
+  it('proves that a leader was frozen only if it has lines about stepping down', () => {
+    expect(changeOf(...recording('frozen'))).toMatchObject({ cause: 'stalled', certain: true });
+    expect(changeOf(...without(/became follower/, recording('frozen')))).toMatchObject({ cause: 'stalled', certain: false });
+  });
+
+  it('gives no certain cause for a loss that is only inferred from a late heartbeat', () => {
+    const log = [
+      etcd('00:00.000', 'raft: a1 became leader at term 2'),
+      etcd('00:28.000', 'mvcc: store.index: compact 100'),
+      etcd('00:30.000', 'wal: sync duration of 5s, expected less than 1s'),
+      etcd('00:30.001', 'etcdserver: failed to send out heartbeat on time (exceeded the 100ms timeout for 4.9s, to b2)'),
+    ].join('');
+    expect(changeOf(['a1.log', log])).toMatchObject({ cause: 'disk', loss: 'inferred', certain: false });
+  });
+
   it('gives a tie between exit, stall and network for a partitioned leader if elections and warnings are missing', () => {
     const change = changeOf(...without(/quorum|follower|[Vv]ote|candidate|new election|lost leader|"warn"| W \| .*/, recording('cut-off')));
     expect(change).toMatchObject({ cause: 'ended', certain: false, isTie: true, rivals: ['stalled', 'network'] });
