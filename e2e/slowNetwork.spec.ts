@@ -42,16 +42,39 @@ test.describe('while a choice is loading', { tag: '@full' }, () => {
     await expect(visitor.button(/^Start/)).toBeVisible();
   });
 
+  test('a dialog shows that it is loading, until it opens', async ({ page }) => {
+    const visitor = await Visitor.arrive(page);
+    const { release } = await holdScript(page, 'CommandPalette');
+    await visitor.press(/^Find/);
+    const loading = page.getByRole('region', { name: 'Loading…' });
+    await expect(loading).toBeVisible();
+    release();
+    await expect(page.getByRole('dialog')).toBeVisible();
+    await expect(loading).toBeHidden();
+  });
+
   test('the example logs don’t replace a dialog in which the user is typing', async ({ page }) => {
     const { visitor, finish } = await chooseSlowly(page, /^Try an example/, 'exampleLogs');
     await visitor.press(/^Paste log lines/);
     const field = page.getByRole('dialog').getByRole('textbox').first();
     await field.fill('my logs');
+    // Logs are parsed in a worker after the page is idle again, so check that none was started.
+    const workers = await page.evaluateHandle(() => {
+      const urls: string[] = [];
+      window.Worker = class extends Worker {
+        constructor(url: string | URL, options?: WorkerOptions) {
+          super(url, options);
+          urls.push(String(url));
+        }
+      };
+      return urls;
+    });
     await finish();
+    expect(await workers.jsonValue()).toEqual([]);
     await expect(field).toHaveValue('my logs');
   });
 
-  test('a comparison isn’t shown as a story, and doesn’t close the page that the user went to', async ({ page }) => {
+  test('a comparison doesn’t close the page that the user went to', async ({ page }) => {
     const { visitor, finish } = await chooseSlowly(page, /^Comparisons/, 'comparisonCluster', 'comparison/pre-vote');
     await expect(page.getByRole('main').getByText('Loading…')).toBeVisible();
     await visitor.open('Learn');

@@ -132,7 +132,7 @@ export function WorkProgressBar() {
 const LOADING_DELAY_MS = 500;
 
 /** Shows that the user's choice is still loading. */
-function LoadingStrip({ canCancel }: { canCancel: boolean }) {
+export function LoadingStrip({ canCancel = false }: { canCancel?: boolean }) {
   const { app, work } = useWords();
   const [isSlow, setSlow] = useState(false);
   useEffect(() => {

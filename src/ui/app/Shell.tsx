@@ -23,6 +23,7 @@ import {
   startCurrentRunWatchers,
   startUpdateChecks,
   Handout,
+  LoadingStrip,
   Notices,
   OverlayPage,
   preloadLazyComponents,
@@ -111,7 +112,13 @@ function Dialogs() {
   if (name === null) return null;
   const Open = dialogs[name];
   return (
-    <RetryingSuspense fallback={null}>
+    <RetryingSuspense
+      fallback={
+        <LazyBoundary>
+          <LoadingStrip />
+        </LazyBoundary>
+      }
+    >
       <Open onClose={() => openDialog(null)} />
     </RetryingSuspense>
   );

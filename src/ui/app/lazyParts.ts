@@ -16,6 +16,7 @@ export const OverlayPage = lazyComponent(async () => (await import('./OverlayPag
 export const Handout = lazyComponent(async () => (await import('../features/handout/Handout.tsx')).Handout);
 export const Notices = lazyComponent(async () => (await import('./Notices.tsx')).Notices);
 export const WorkProgressBar = lazyComponent(async () => (await import('./Notices.tsx')).WorkProgressBar);
+export const LoadingStrip = lazyComponent(async () => (await import('./Notices.tsx')).LoadingStrip);
 export const GuidedMode = lazyComponent(async () => (await import('./guided/GuidedMode.tsx')).GuidedMode);
 export const EditorMode = lazyComponent(async () => (await import('./editor/EditorMode.tsx')).EditorMode);
 export const RecorderMode = lazyComponent(async () => (await import('./recorder/RecorderMode.tsx')).RecorderMode);

@@ -5,13 +5,17 @@ import { FakeBrowser } from '../../session/page/fakeBrowser.testkit.ts';
 import { createPlaygroundPage } from '../../session/page/playgroundPage.ts';
 import { screenStore, showOverlayPage } from './mode.ts';
 import { cancelNavigation, navigate, navigateAfter, navigationStore, revealOpenedRun } from './navigation.ts';
+import { openDialog } from './uiStore.ts';
 
 let page: PageController;
 beforeEach(() => {
   page = createPlaygroundPage(new FakeBrowser());
   showOverlayPage('library');
 });
-afterEach(() => screenStore.setState('run'));
+afterEach(() => {
+  screenStore.setState('run');
+  openDialog(null);
+});
 
 async function openAndPlay(): Promise<void> {
   await page.newRun(threeNodeSetup);
@@ -32,6 +36,7 @@ it.each([
   ['cancels it', cancelNavigation],
   ['closes the overlay page', () => showOverlayPage(null)],
   ['goes to another page', () => showOverlayPage('course')],
+  ['opens a dialog', () => openDialog('palette')],
   ['chooses something else', () => void navigateAfter(page, Promise.resolve(), () => true)],
 ])('a navigation opens nothing if the user %s during the download', async (_, act) => {
   const open = vi.fn<() => void>();

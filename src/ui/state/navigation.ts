@@ -8,6 +8,7 @@ import { createStore } from 'zustand/vanilla';
 import type { PageController } from '../../session/contract/page.ts';
 import { runAsPendingOperation } from '../../session/page/busy.ts';
 import { isOverlayPageShown, screenStore, showOverlayPage } from './mode.ts';
+import { uiStore } from './uiStore.ts';
 
 interface Navigation {
   readonly phase: 'download' | 'open';
@@ -50,7 +51,7 @@ export function revealOpenedRun(): void {
   if (opening === 0 || navigationStore.getState().current?.phase === 'open') showOverlayPage(null);
 }
 
-/** Makes `navigation` the current one until `work` has finished or the user goes to another screen. */
+/** Makes `navigation` the current one until `work` has finished or the user goes elsewhere. */
 async function track<R>(page: PageController, navigation: Navigation, work: (isCurrent: () => boolean) => Promise<R>): Promise<R> {
   const isCurrent = (): boolean => navigationStore.getState().current === navigation;
   navigationStore.setState({ current: navigation });
@@ -58,10 +59,14 @@ async function track<R>(page: PageController, navigation: Navigation, work: (isC
     // Opening a run closes the overlay page, which is no choice of the user's.
     if (isCurrent() && (navigation.phase === 'download' || isOverlayPageShown())) cancelNavigation();
   });
+  const unsubscribeFromDialogs = uiStore.subscribe(({ dialog }, before) => {
+    if (isCurrent() && navigation.phase === 'download' && dialog !== null && dialog !== before.dialog) cancelNavigation();
+  });
   try {
     return await runAsPendingOperation(page.store, () => work(isCurrent));
   } finally {
     unsubscribe();
+    unsubscribeFromDialogs();
     if (isCurrent()) cancelNavigation();
   }
 }

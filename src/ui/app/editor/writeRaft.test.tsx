@@ -23,7 +23,7 @@ import { browserHistoryWriter } from '../../state/address/historyWriter.ts';
 import { editorStore } from '../../state/editor/editorStore.ts';
 import { editorSyncStore } from '../../state/editor/editorSync.ts';
 import { findCourseExercise, saveExerciseProgress } from '../../state/editor/exercises.ts';
-import { copyToMyRaft, linkToSource, openEditor } from '../../state/editor/openEditor.ts';
+import { copyToMyRaft, linkToSource, leaveEditor, openEditor } from '../../state/editor/openEditor.ts';
 import { openExercise, showExerciseSolution } from '../../state/editor/openExercise.ts';
 import { getSavedCodeDocument } from '../../state/editor/savedSources.ts';
 import { createRenderedPage, stubBrowserGlobals } from '../renderedPage.testkit.tsx';
@@ -226,4 +226,14 @@ it('colours keywords, function names and literals', () => {
 
 it('says where a mistake comes from even if nobody reported it', () => {
   expect(writeRaftCourseWords.rule.source({ system: 'raftos' })).not.toBe('');
+});
+
+it('ends in the editor if that is opened again before Leave has finished', async () => {
+  await openEditor(page);
+  page.pause();
+  await idle();
+  await Promise.all([leaveEditor(page), openEditor(page)]);
+  page.pause();
+  await idle();
+  expect(page.first.store.getState().setup.cluster.code).toBeDefined();
 });

@@ -22,6 +22,9 @@ import { navigate } from '../navigation.ts';
 
 const setupWithCode = (text: string): RunSetup => ({ ...firstVisitSetup, cluster: { ...firstVisitSetup.cluster, code: { text } } });
 
+/** Set while the user has left the editor, but its run hasn't been replaced yet. */
+let leaving: Promise<unknown> | null = null;
+
 function hasCode(page: PageController): boolean {
   return page.first.store.getState().setup.cluster.code !== undefined;
 }
@@ -32,6 +35,7 @@ function hasCode(page: PageController): boolean {
  */
 export function openEditor(page: PageController, text: EditorDocumentSpec = myRaftDocument): Promise<boolean> {
   return runAsPendingOperation(page.store, async () => {
+    if (leaving !== null) await leaving;
     const { open } = editorStore.getState();
     const isOpen = hasCode(page) && open?.name === text.name && open.place === undefined;
     showPanel('code');
@@ -63,7 +67,8 @@ async function openRun(page: PageController, toOpen: EditorDocumentSpec): Promis
 
 /** Returns to the run that was open before the editor, or starts a new one. The user's source stays saved. */
 export async function leaveEditor(page: PageController): Promise<void> {
-  await navigate(page, async () => (await returnFromPreview(page, 'editor')) || page.newRun(firstVisitSetup));
+  const left = navigate(page, async () => (await returnFromPreview(page, 'editor')) || page.newRun(firstVisitSetup));
+  await (leaving = left.finally(() => (leaving = null)));
 }
 
 /**
