@@ -56,6 +56,7 @@ const groups = [
       'src/ui/app/ClientsView.tsx',
       'src/ui/app/OverlayPage.tsx',
       'src/ui/app/Notices.tsx',
+      'src/ui/app/Progress.tsx',
       'src/ui/components/OverlayParts.tsx',
       'src/ui/features/console/ConsolePanel.tsx',
       'src/ui/features/feed/EventFeed.tsx',

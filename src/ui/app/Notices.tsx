@@ -1,20 +1,17 @@
-// Components that float above the page: notices (toasts), and the progress bar for long operations.
+// Shows notices (toasts), which float above the page.
 
 import { AnimatePresence } from 'framer-motion';
 import { Check, CircleAlert, Info, X } from 'lucide-react';
-import { type RefObject, useEffect, useLayoutEffect, useRef, useState } from 'react';
-import { useStore } from 'zustand';
-import type { Notice, SlowRequestProgress } from '../../session/contract/pageState.ts';
+import { type RefObject, useEffect, useLayoutEffect, useRef } from 'react';
+import type { Notice } from '../../session/contract/pageState.ts';
 import { type StyleAnimation, useEnterExitAnimation } from '../components/OneShotAnimation.tsx';
 import { findAnchorButton } from '../components/AnchoredPopover.tsx';
-import { Button, Kbd } from '../components/Button.tsx';
+import { Button } from '../components/Button.tsx';
 import { IconButton } from '../components/Controls.tsx';
-import { LiveAnnouncement } from '../components/RichTextView.tsx';
 import { NoNextEventNotice } from '../features/transport/NoNextEventNotice.tsx';
-import { useNoticeWords, useWords } from '../state/language.tsx';
+import { useNoticeWords } from '../state/language.tsx';
 import { usePage, usePageState } from '../state/PageProvider.tsx';
 import { noticeText } from './noticeText.ts';
-import { cancelNavigation, navigationStore } from '../state/navigation.ts';
 import styles from './Notices.module.css';
 
 /**
@@ -113,83 +110,5 @@ export function Notices() {
         </AnimatePresence>
       </ul>
     </div>
-  );
-}
-
-/** Minimum interval between progress announcements for screen readers. */
-const ANNOUNCE_INTERVAL_MS = 5000;
-
-/** Shows the progress of a long operation. The user can cancel it with the button or with Escape. */
-export function WorkProgressBar() {
-  const work = usePageState((state) => state.work ?? null);
-  const navigation = useStore(navigationStore, ({ current }) => current);
-  const waitsForUser = usePageState((state) => state.codeAwaitingConsent !== null);
-  if (work !== null) return <ProgressStrip {...work} />;
-  return navigation === null || waitsForUser ? null : <LoadingStrip canCancel={navigation.phase === 'download'} />;
-}
-
-/** A navigation that ends sooner shows no sign of loading. */
-const LOADING_DELAY_MS = 500;
-
-/** Shows that the user's choice is still loading. */
-export function LoadingStrip({ canCancel = false }: { canCancel?: boolean }) {
-  const { app, work } = useWords();
-  const [isSlow, setSlow] = useState(false);
-  useEffect(() => {
-    const timer = setTimeout(() => setSlow(true), LOADING_DELAY_MS);
-    return () => clearTimeout(timer);
-  }, []);
-  useEffect(() => {
-    const onKey = ({ key }: KeyboardEvent) => canCancel && key === 'Escape' && cancelNavigation();
-    window.addEventListener('keydown', onKey, { capture: true });
-    return () => window.removeEventListener('keydown', onKey, { capture: true });
-  }, [canCancel]);
-  if (!isSlow) return null;
-  return (
-    <section className={styles.loading} aria-label={app.loading}>
-      <p className={styles.title} aria-hidden>
-        {app.loading}
-      </p>
-      {canCancel && <Button onClick={cancelNavigation}>{work.cancel}</Button>}
-      <LiveAnnouncement text={app.loading} minIntervalMs={0} />
-    </section>
-  );
-}
-
-function ProgressStrip({ op, progress, cancelling }: SlowRequestProgress) {
-  const page = usePage();
-  useEffect(() => {
-    // Listen in the capture phase, so that Escape cancels the work and doesn't close a dialog beneath it.
-    const onKey = (event: KeyboardEvent) => {
-      if (event.key !== 'Escape') return;
-      event.preventDefault();
-      event.stopImmediatePropagation();
-      page.cancelWork();
-    };
-    window.addEventListener('keydown', onKey, { capture: true });
-    return () => window.removeEventListener('keydown', onKey, { capture: true });
-  }, [page]);
-  const { work: words } = useWords();
-  const title = words.title(op);
-  const { share } = progress;
-  return (
-    <section className={styles.strip} aria-label={words.label}>
-      <div className={styles.words}>
-        <p className={styles.title}>
-          {title}
-          {share !== null && <span className={styles.percent}>{words.percent(share)}</span>}
-        </p>
-        <p className={styles.detail}>{words.progress(progress)}</p>
-      </div>
-      <Button onClick={() => page.cancelWork()} disabledReason={cancelling ? words.cancelling : null}>
-        {words.cancel} <Kbd>Esc</Kbd>
-      </Button>
-      {share !== null && (
-        <div className={styles.track} role="progressbar" aria-label={title} aria-valuenow={Math.floor(share * 100)}>
-          <div className={styles.done} style={{ width: `${share * 100}%` }} />
-        </div>
-      )}
-      <LiveAnnouncement text={words.spoken(title, share)} minIntervalMs={ANNOUNCE_INTERVAL_MS} />
-    </section>
   );
 }

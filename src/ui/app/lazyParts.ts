@@ -15,8 +15,8 @@ export const ComparisonMode = lazyComponent(async () => (await import('./compari
 export const OverlayPage = lazyComponent(async () => (await import('./OverlayPage.tsx')).OverlayPage);
 export const Handout = lazyComponent(async () => (await import('../features/handout/Handout.tsx')).Handout);
 export const Notices = lazyComponent(async () => (await import('./Notices.tsx')).Notices);
-export const WorkProgressBar = lazyComponent(async () => (await import('./Notices.tsx')).WorkProgressBar);
-export const LoadingStrip = lazyComponent(async () => (await import('./Notices.tsx')).LoadingStrip);
+export const WorkProgressBar = lazyComponent(async () => (await import('./Progress.tsx')).WorkProgressBar);
+export const LoadingStrip = lazyComponent(async () => (await import('./Progress.tsx')).LoadingStrip);
 export const GuidedMode = lazyComponent(async () => (await import('./guided/GuidedMode.tsx')).GuidedMode);
 export const EditorMode = lazyComponent(async () => (await import('./editor/EditorMode.tsx')).EditorMode);
 export const RecorderMode = lazyComponent(async () => (await import('./recorder/RecorderMode.tsx')).RecorderMode);
