@@ -5,7 +5,7 @@
 import type { ScenarioLibraryWords } from '../../i18n/catalogue.ts';
 import { librarySections } from '../features/library/librarySections.ts';
 import { lessonsByKind, openLesson } from '../state/lessons/lessonNavigation.ts';
-import { openBuiltInRun } from '../state/builtInRuns.ts';
+import { navigateToBuiltInRun } from '../state/builtInRuns.ts';
 import type { PaletteContext, PaletteItem } from './paletteItems.ts';
 
 export function libraryPaletteItems(
@@ -19,7 +19,7 @@ export function libraryPaletteItems(
         id: key,
         label: find.open(name),
         also: texts.slice(1),
-        run: () => void openBuiltInRun(page, words, offered),
+        run: () => void navigateToBuiltInRun(page, words, offered),
       })),
     ...Object.values(lessonsByKind)
       .flat()

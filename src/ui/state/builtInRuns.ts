@@ -34,16 +34,16 @@ export function parseBuiltInRunKey(key: string): BuiltInRunId | null {
  * Opens a built-in example run, paused at its start or, with `resume`, where the user left it. Returns false and shows a notice
  * if it can't be opened.
  */
-export function openBuiltInRun(page: PageController, words: FirstRenderWords, runId: BuiltInRunId, resume = false): Promise<boolean> {
-  return navigateAfter(page, downloadBuiltInRun(runId), () => showBuiltInRun(page, words, runId, resume));
+export function navigateToBuiltInRun(page: PageController, words: FirstRenderWords, runId: BuiltInRunId, resume = false): Promise<boolean> {
+  return navigateAfter(page, downloadBuiltInRun(runId), () => openBuiltInRun(page, words, runId, resume));
 }
 
 function downloadBuiltInRun(runId: BuiltInRunId) {
   return Promise.all([loadBuiltInRun(runId), import('../../scenarios/translation.ts')]);
 }
 
-/** Like `openBuiltInRun`, but can't be cancelled. Use it as one step of opening an address. */
-export async function showBuiltInRun(page: PageController, words: FirstRenderWords, runId: BuiltInRunId, resume = false): Promise<boolean> {
+/** Like `navigateToBuiltInRun`, but can't be cancelled. Use it as one step of opening an address. */
+export async function openBuiltInRun(page: PageController, words: FirstRenderWords, runId: BuiltInRunId, resume = false): Promise<boolean> {
   const [{ name, text: english, options, steps }, { translateStory }] = await downloadBuiltInRun(runId);
   if (english === undefined) {
     page.notify('bad', words.story.notFound(name));

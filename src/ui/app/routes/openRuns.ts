@@ -10,7 +10,7 @@ import type { RunStory } from '../../../session/contract/runStory.ts';
 import { RUN_VERSION } from '../../../trace/run.ts';
 import type { LazyDialogWords } from '../../../i18n/catalogue.ts';
 import { loadWords } from '../../state/language.tsx';
-import { builtInRunKey, parseBuiltInRunKey, type BuiltInRunId, showBuiltInRun } from '../../state/builtInRuns.ts';
+import { builtInRunKey, parseBuiltInRunKey, type BuiltInRunId, openBuiltInRun } from '../../state/builtInRuns.ts';
 import { showPanelBesideStage } from '../../state/uiStore.ts';
 import { currentShortUrlHash } from '../../state/address/shareLinks.ts';
 
@@ -25,7 +25,7 @@ export async function openLessonAt(page: PageController, lesson: string, at: str
 /** Opens a built-in run at `at`: a chapter's letter, an event number or a time. */
 export async function openBuiltInRunAt(page: PageController, runId: BuiltInRunId, at: string | null): Promise<boolean> {
   if (at !== null && isAlreadyOpen(page, runId)) page.pause();
-  else if (!(await showBuiltInRun(page, await loadWords('first'), runId))) return false;
+  else if (!(await openBuiltInRun(page, await loadWords('first'), runId))) return false;
   const { story, frame } = page.first.store.getState();
   if (at === null || story === null) return true;
   const chapter = storyOutlineRows(story).find((row) => row.kind === 'chapter' && row.letter === at);
@@ -80,7 +80,7 @@ export async function openRunLink(page: PageController, hash: string): Promise<b
 async function storyOf(page: PageController, { run, told, document }: RunLinkContents): Promise<RunStory | null> {
   if (document !== undefined) return (await page.openScenario(document, run.title ?? '')) ? page.first.store.getState().story : null;
   const runId = told === null ? null : parseBuiltInRunKey(told);
-  if (runId === null || !(await showBuiltInRun(page, await loadWords('first'), runId))) return null;
+  if (runId === null || !(await openBuiltInRun(page, await loadWords('first'), runId))) return null;
   return page.first.store.getState().story;
 }
 

@@ -16,7 +16,7 @@ import {
   draftToRaftOptions,
 } from '../../state/formDrafts.ts';
 import { translateToPageLanguage, useLazyDialogWords, useWords } from '../../state/language.tsx';
-import { openBuiltInRun } from '../../state/builtInRuns.ts';
+import { navigateToBuiltInRun } from '../../state/builtInRuns.ts';
 import { usePage } from '../../state/PageProvider.tsx';
 import styles from './CompareDialog.module.css';
 
@@ -26,7 +26,7 @@ function BuiltInComparisons({ onChosen }: { onChosen: () => void }) {
   const words = useWords();
   const show = (comparison: string): void => {
     onChosen();
-    void openBuiltInRun(page, words, { comparison });
+    void navigateToBuiltInRun(page, words, { comparison });
   };
   return (
     <ul className={styles.comparisonsList}>

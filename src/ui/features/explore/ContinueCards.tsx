@@ -6,7 +6,7 @@ import { comparisonPresets } from '../../../scenarios/comparisons.ts';
 import { libraryScenarios } from '../../../scenarios/library.ts';
 import { knownBugScenarios } from '../../../scenarios/scenarioZoo.ts';
 import type { ScenarioDocument } from '../../../trace/scenario.ts';
-import { builtInRunKey, openBuiltInRun } from '../../state/builtInRuns.ts';
+import { builtInRunKey, navigateToBuiltInRun } from '../../state/builtInRuns.ts';
 import {
   type CourseExercise,
   exerciseIds,
@@ -93,7 +93,7 @@ function StoryCard({ runId, text, mark }: (typeof stories)[number] & { mark: Sto
       Icon={FolderOpen}
       label={translateToPageLanguage(name)}
       detail={words.library.chapter(mark.chapter, mark.of)}
-      onClick={() => void openBuiltInRun(page, words, runId, true)}
+      onClick={() => void navigateToBuiltInRun(page, words, runId, true)}
     />
   );
 }

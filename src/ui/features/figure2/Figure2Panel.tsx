@@ -25,7 +25,7 @@ import { IconButton } from '../../components/Controls.tsx';
 import { PaperSectionTag } from '../../components/InlineMarks.tsx';
 import { RichTextView } from '../../components/RichTextView.tsx';
 import { translateToPageLanguage, useAllWords, useLazyDialogWords } from '../../state/language.tsx';
-import { openBuiltInRun } from '../../state/builtInRuns.ts';
+import { navigateToBuiltInRun } from '../../state/builtInRuns.ts';
 import { useCluster, useClusterState, usePage, usePageState } from '../../state/PageProvider.tsx';
 import { highlightRuleEvents, useTimelineState } from '../../state/timelineStore.ts';
 import styles from './Figure2Panel.module.css';
@@ -59,7 +59,7 @@ function NeverFired({ rule }: { rule: RuleId }) {
   return (
     <>
       <p className={styles.label}>{figure2.neverYet}</p>
-      {run !== undefined && <Button onClick={() => void openBuiltInRun(page, words, run)}>{figure2.showRun}</Button>}
+      {run !== undefined && <Button onClick={() => void navigateToBuiltInRun(page, words, run)}>{figure2.showRun}</Button>}
     </>
   );
 }
@@ -145,7 +145,7 @@ function RuleBugItem({ bug, event }: { bug: KnownRaftBug; event: EventId | null 
         <p className={styles.here}>{other === null ? figure2.offSame : <RichTextView text={words.happened(other)} />}</p>
       )}
       <p className={styles.buttons}>
-        <Button onClick={() => void openBuiltInRun(page, words, { bug: bug.name })}>{figure2.openBug}</Button>
+        <Button onClick={() => void navigateToBuiltInRun(page, words, { bug: bug.name })}>{figure2.openBug}</Button>
         {!isOn && alone && <Button onClick={() => void page.compare({ bugs: [...on, bug.name] })}>{figure2.sideBySide}</Button>}
       </p>
     </li>

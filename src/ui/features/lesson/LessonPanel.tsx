@@ -31,7 +31,7 @@ import {
   useLessonQuestionPhase,
   useCourseProgress,
 } from '../../state/lessons/lessonNavigation.ts';
-import { openBuiltInRun } from '../../state/builtInRuns.ts';
+import { navigateToBuiltInRun } from '../../state/builtInRuns.ts';
 import { useClusterState, usePage, usePageState } from '../../state/PageProvider.tsx';
 import { skipLessonAnswerPlayback } from '../../state/storyNavigation.ts';
 import { showOverlayPage } from '../../state/mode.ts';
@@ -144,7 +144,7 @@ function LessonSummary({ lesson: { id, card } }: { lesson: CourseLesson }) {
         <section className={styles.without}>
           <h3>{words.without}</h3>
           {card.without.map(({ text, bug }) => (
-            <button key={bug} type="button" className={styles.link} onClick={() => void openBuiltInRun(page, all, { bug })}>
+            <button key={bug} type="button" className={styles.link} onClick={() => void navigateToBuiltInRun(page, all, { bug })}>
               <span>{text}</span>
             </button>
           ))}

@@ -7,7 +7,7 @@ import type { StoryLevel } from '../../../trace/scenario.ts';
 import { Button, Kbd } from '../../components/Button.tsx';
 import { IconButton, SegmentedControl } from '../../components/Controls.tsx';
 import { useLazyDialogWords, useLibraryWords } from '../../state/language.tsx';
-import { openBuiltInRun } from '../../state/builtInRuns.ts';
+import { navigateToBuiltInRun } from '../../state/builtInRuns.ts';
 import { usePage } from '../../state/PageProvider.tsx';
 import { goToPagePart, requestedPagePart } from '../../state/pageParts.ts';
 import { type StoryBookmarks, useBookmarks } from '../../state/storyNavigation.ts';
@@ -148,7 +148,7 @@ export function Library({ onFile }: { onFile: () => void }) {
   const current = cards.find(({ key }) => key === chosen) ?? cards[0] ?? null;
 
   const open = useMemo<OpenLibraryRunHandler>(
-    () => (item, resume) => void openBuiltInRun(page, words, item.offered, resume),
+    () => (item, resume) => void navigateToBuiltInRun(page, words, item.offered, resume),
     [page, words],
   );
   const focusCard = () => list.current?.querySelector<HTMLElement>('[data-card][tabindex="0"]')?.focus({ preventScroll: true });

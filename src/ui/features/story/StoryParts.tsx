@@ -21,7 +21,7 @@ import type { CoreUiWords } from '../../../i18n/catalogue.ts';
 import { Button } from '../../components/Button.tsx';
 import { PaperSectionTag } from '../../components/InlineMarks.tsx';
 import { translateToPageLanguage, useAllWords } from '../../state/language.tsx';
-import { openBuiltInRun, rerunWithoutBugs } from '../../state/builtInRuns.ts';
+import { navigateToBuiltInRun, rerunWithoutBugs } from '../../state/builtInRuns.ts';
 import { useClusterState, usePage } from '../../state/PageProvider.tsx';
 import { useHighlightOnHover } from '../../state/highlights.ts';
 import { openLab } from '../../state/lab/openLab.ts';
@@ -111,7 +111,7 @@ export function StoryEnding({ ending }: { ending: NonNullable<StoryDocument['end
 
 async function openSuggestedRun(page: PageController, words: CoreUiWords, chosen: NextRun): Promise<void> {
   if ('withoutBug' in chosen) await rerunWithoutBugs(page, page.first, words.zoo);
-  else await openBuiltInRun(page, words, chosen);
+  else await navigateToBuiltInRun(page, words, chosen);
 }
 
 /** The open story (a narrated run) and the user's current position in it. */
