@@ -23,8 +23,16 @@ import {
 import { useActionContext } from './useActionContext.ts';
 import styles from './CommandPalette.module.css';
 
+interface PaletteResults {
+  readonly groups: readonly PaletteItemGroup[];
+  /** True while more items may arrive. */
+  readonly isLoading: boolean;
+  /** The first item, unless the query is empty or only has approximate matches. */
+  readonly exactMatch: PaletteItem | undefined;
+}
+
 /** Returns the palette's items for `query`. They refer to the cluster's state at the time the palette was opened. */
-function usePaletteItems(query: string, explain: (word: GlossaryTermId) => void): readonly PaletteItemGroup[] {
+function usePaletteItems(query: string, explain: (word: GlossaryTermId) => void): PaletteResults {
   const asked = useLazyDialogWords();
   const allWords = useAllWords();
   const pageTools = useActionContext();
@@ -44,29 +52,57 @@ function usePaletteItems(query: string, explain: (word: GlossaryTermId) => void)
     return createSearch(all.map(toSearchablePaletteItem), tools.asked.find.vocabulary);
   }, [tools, frame, listed, library, explain]);
   const { items, guessed } = useMemo(() => search(query), [search, query]);
-  if (query.trim() === '') return listed;
+  const isLoading = library === null;
+  const exact = (offers: readonly PaletteItem[]) => ({ groups: [{ title: null, offers }], isLoading, exactMatch: offers[0] });
+  if (query.trim() === '') return { groups: listed, isLoading, exactMatch: undefined };
   const typed = typedCommandPaletteItem(tools, frame, query);
-  if (typed !== null) return [{ title: null, offers: [typed, ...(guessed ? [] : items.filter(({ label }) => label !== typed.label))] }];
-  if (!guessed) return [{ title: null, offers: items }];
+  if (typed !== null) return exact([typed, ...(guessed ? [] : items.filter(({ label }) => label !== typed.label))]);
+  if (!guessed) return exact(items);
   // While the library is loading, list no approximate matches: Enter would run one, although an exact match may still arrive.
-  return [library === null ? { title: asked.find.looking, offers: [] } : { title: asked.find.nearest, offers: items }];
+  const group = isLoading ? { title: asked.find.looking, offers: [] } : { title: asked.find.nearest, offers: items };
+  return { groups: [group], isLoading, exactMatch: undefined };
+}
+
+interface PaletteInput {
+  readonly query: string;
+  /** True if the user pressed Enter before there were results. */
+  readonly isEnterPending: boolean;
+}
+
+const EMPTY_INPUT: PaletteInput = { query: '', isEnterPending: false };
+
+/** Applies a key that was pressed before the search field existed. */
+function applyKey(input: PaletteInput, key: string): PaletteInput {
+  if (key === 'Enter') return { ...input, isEnterPending: true };
+  if (key === 'Backspace') return { query: input.query.slice(0, -1), isEnterPending: false };
+  return key.length === 1 ? { query: input.query + key, isEnterPending: false } : input;
+}
+
+/** Holds the query and its results. An early Enter runs the first exact match once all items have loaded. */
+function usePaletteSearch(explain: (word: GlossaryTermId) => void, run: (item: PaletteItem) => void) {
+  const [{ query, isEnterPending }, setInput] = useState(EMPTY_INPUT);
+  useLayoutEffect(() => setInput(uiStore.getState().typedAhead.reduce(applyKey, EMPTY_INPUT)), []);
+  const { groups, isLoading, exactMatch } = usePaletteItems(query, explain);
+  useLayoutEffect(() => {
+    if (!isEnterPending || isLoading) return;
+    setInput({ query, isEnterPending: false });
+    if (exactMatch !== undefined) run(exactMatch);
+  }, [query, isEnterPending, isLoading, exactMatch, run]);
+  return { query, groups, setInput };
 }
 
 /** Renders the search field and its results, and runs the item that the user picks. */
 export function CommandPalette({ onClose }: { onClose: () => void }) {
   const { find: words } = useLazyDialogWords();
   const listId = useId();
-  const [query, setQuery] = useState('');
   const [at, setAt] = useState(0);
   const [explained, setExplained] = useState<GlossaryTermId | null>(null);
-  useLayoutEffect(() => setQuery(uiStore.getState().typedAhead), []);
-  const groups = usePaletteItems(query, setExplained);
-  const found = groups.flatMap(({ offers }) => offers);
-  const run = (item: PaletteItem | undefined) => {
-    if (item === undefined) return;
+  const run = (item: PaletteItem) => {
     if (item.keepsPaletteOpen !== true) onClose();
     item.run();
   };
+  const { query, groups, setInput } = usePaletteSearch(setExplained, run);
+  const found = groups.flatMap(({ offers }) => offers);
   const moveTo = (i: number) => {
     setAt(i);
     if (i === 0) document.getElementById(listId)?.scrollTo(0, 0);
@@ -75,8 +111,9 @@ export function CommandPalette({ onClose }: { onClose: () => void }) {
   const onKeyDown = (event: KeyboardEvent) => {
     const step = { ArrowDown: 1, ArrowUp: -1 }[event.key];
     if (step !== undefined) moveTo((at + step + found.length) % Math.max(1, found.length));
-    else if (event.key === 'Enter' && !event.nativeEvent.isComposing) run(found[at]);
-    else return;
+    else if (event.key !== 'Enter' || event.nativeEvent.isComposing) return;
+    else if (found[at] !== undefined) run(found[at]);
+    setInput({ query, isEnterPending: event.key === 'Enter' && found.length === 0 });
     event.preventDefault();
   };
   const line = (item: PaletteItem) => {
@@ -113,7 +150,7 @@ export function CommandPalette({ onClose }: { onClose: () => void }) {
           autoFocus
           value={query}
           onChange={(event) => {
-            setQuery(event.target.value);
+            setInput({ query: event.target.value, isEnterPending: false });
             setExplained(null);
             moveTo(0);
           }}

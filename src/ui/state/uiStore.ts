@@ -32,8 +32,8 @@ interface UiState {
   /** True if the user has asked for the selection's explanation, where selecting alone doesn't show it. */
   readonly asksWhy: boolean;
   readonly dialog: DialogName | null;
-  /** Characters typed after a dialog was requested and before it finished loading. */
-  readonly typedAhead: string;
+  /** The keys pressed after a dialog was requested and before it finished loading. */
+  readonly typedAhead: readonly string[];
   /** True if the overlay page shows the run beside its own content. */
   readonly showsRunBeside: boolean;
   /** The operation of an automatic client whose attempts are displayed. */
@@ -55,7 +55,7 @@ export const uiStore = createStore<UiState>(() => ({
   panel: tabsStorage.read()?.split(' ')[1] || null,
   asksWhy: false,
   dialog: null,
-  typedAhead: '',
+  typedAhead: [],
   showsRunBeside: false,
   operation: null,
   startingNode: null,
@@ -106,12 +106,12 @@ export function selectClientOperation(operation: UiState['operation']): void {
 
 /** Opens a dialog and closes any other. Null closes the open one. */
 export function openDialog(dialog: DialogName | null): void {
-  uiStore.setState({ dialog, typedAhead: '' });
+  uiStore.setState({ dialog, typedAhead: [] });
 }
 
-/** Handles a key pressed while the requested dialog is still loading. Escape cancels the dialog, and characters are buffered for it. */
+/** Handles a key pressed while the requested dialog is still loading. Escape cancels the dialog, and other keys are buffered for it. */
 export function bufferKeysForDialog({ key, ctrlKey, metaKey }: Pick<KeyboardEvent, 'key' | 'ctrlKey' | 'metaKey'>): void {
   if (key === 'Escape') openDialog(null);
   else if (key === '?' && uiStore.getState().dialog === 'marks') openDialog('help');
-  else if (key.length === 1 && !ctrlKey && !metaKey) uiStore.setState(({ typedAhead }) => ({ typedAhead: typedAhead + key }));
+  else if (!ctrlKey && !metaKey) uiStore.setState(({ typedAhead }) => ({ typedAhead: [...typedAhead, key] }));
 }
