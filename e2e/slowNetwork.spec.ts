@@ -28,12 +28,13 @@ async function chooseSlowly(page: Page, entry: RegExp, script: string, card?: st
   return { visitor, finish };
 }
 
+const loadingStrip = (page: Page) => page.getByRole('region', { name: 'Loading…' });
 const heading = (page: Page, name: string) => page.getByRole('heading', { name, exact: true, level: 2 });
 
 test.describe('while a choice is loading', { tag: '@full' }, () => {
   test('the page says so, and Cancel keeps the user where they are', async ({ page }) => {
     const { visitor, finish } = await chooseSlowly(page, /^Edit a finished Raft/, '*sandboxScript');
-    const loading = page.getByRole('region', { name: 'Loading…' });
+    const loading = loadingStrip(page);
     await visitor.press('Cancel', loading);
     await expect(loading).toBeHidden();
     await finish();
@@ -42,11 +43,22 @@ test.describe('while a choice is loading', { tag: '@full' }, () => {
     await expect(visitor.button(/^Start/)).toBeVisible();
   });
 
+  test('Escape cancels a choice that was made by a shortcut', async ({ page }) => {
+    const visitor = await Visitor.arrive(page);
+    const { release } = await holdScript(page, '*sandboxScript');
+    await page.keyboard.press('Shift+W');
+    await expect(visitor.button('Cancel', loadingStrip(page))).toBeVisible();
+    await page.keyboard.press('Escape');
+    release();
+    await visitor.playground.idle();
+    await expect(visitor.button(/^Start/)).toBeVisible();
+  });
+
   test('a dialog shows that it is loading, until it opens', async ({ page }) => {
     const visitor = await Visitor.arrive(page);
     const { release } = await holdScript(page, 'CommandPalette');
     await visitor.press(/^Find/);
-    const loading = page.getByRole('region', { name: 'Loading…' });
+    const loading = loadingStrip(page);
     await expect(loading).toBeVisible();
     release();
     await expect(page.getByRole('dialog')).toBeVisible();
@@ -77,6 +89,7 @@ test.describe('while a choice is loading', { tag: '@full' }, () => {
   test('a comparison doesn’t close the page that the user went to', async ({ page }) => {
     const { visitor, finish } = await chooseSlowly(page, /^Comparisons/, 'comparisonCluster', 'comparison/pre-vote');
     await expect(page.getByRole('main').getByText('Loading…')).toBeVisible();
+    await expect(page.getByRole('region', { name: 'Story' })).toBeHidden();
     await visitor.open('Learn');
     await finish();
     await expect(heading(page, 'Learn')).toBeVisible();
@@ -95,4 +108,83 @@ test.describe('while a choice is loading', { tag: '@full' }, () => {
     await page.goForward();
     await expect(page.getByRole('region', { name: 'Cluster B, PreVote on' })).toBeVisible();
   });
+});
+
+/** Goes back to the editor after a reload, which has to download it again. */
+async function goBackSlowly(page: Page) {
+  const visitor = await Visitor.arrive(page, undefined, 'sparse');
+  await visitor.open('Explore');
+  await visitor.press(/^Edit a finished Raft/);
+  await expect(page).toHaveURL(/#write$/);
+  await visitor.press('Leave');
+  await expect(page).not.toHaveURL(/#write/);
+  await page.goto('./#lab');
+  await visitor.playground.idle();
+  await page.reload();
+  await visitor.playground.idle();
+  const { requested, release } = await holdScript(page, 'openEditor');
+  await page.evaluate(() => history.go(-2));
+  await requested;
+  return { visitor, release };
+}
+
+test.describe('while Back is loading', { tag: '@full' }, () => {
+  test('the page says so, and then stays where the user has gone since', async ({ page }) => {
+    const { visitor, release } = await goBackSlowly(page);
+    await expect(loadingStrip(page)).toBeVisible();
+    await visitor.open('Learn');
+    release();
+    await visitor.playground.idle();
+    await expect(heading(page, 'Learn')).toBeVisible();
+    await expect(loadingStrip(page)).toBeHidden();
+  });
+
+  const choices = [
+    { what: 'a story', place: 'Library', card: /^Figure 7/, address: /#scenario=figure-7/ },
+    { what: 'a lesson', place: 'Learn', card: /^2 First election/, address: /#lesson=/ },
+  ] as const;
+  for (const { what, place, card, address } of choices) {
+    test(`${what} that the user chooses opens last, with a history entry of its own`, async ({ page }) => {
+      const { visitor, release } = await goBackSlowly(page);
+      await visitor.open(place);
+      await visitor.button(card).first().click();
+      release();
+      await expect(page).toHaveURL(address);
+      await expect(page.getByRole('region', { name: /^(Story|Lesson)$/ })).toBeVisible();
+      await page.goBack();
+      await expect(heading(page, place)).toBeVisible();
+      visitor.expectNoErrors();
+    });
+  }
+});
+
+test.describe('while Find is loading', { tag: '@full' }, () => {
+  for (const script of ['CommandPalette', 'paletteLibraryItems']) {
+    const typeSlowly = async (page: Page, keys: readonly string[]): Promise<void> => {
+      const visitor = await Visitor.arrive(page);
+      const { requested, release } = await holdScript(page, script);
+      await visitor.press(/^Find/);
+      await requested;
+      for (const key of keys) await page.keyboard.press(key);
+      release();
+    };
+    const query = 'figure 8 overwritten'.split('');
+
+    test(`Backspace and Enter take effect once ${script} has arrived`, async ({ page }) => {
+      await typeSlowly(page, ['q', 'Backspace', ...query, 'Enter']);
+      await expect(page.getByRole('region', { name: 'Story' })).toContainText('Figure 8: an entry on a majority, overwritten');
+    });
+
+    test(`typing after Enter keeps Find open once ${script} has arrived`, async ({ page }) => {
+      await typeSlowly(page, [...query, 'Enter', 'Backspace']);
+      await expect(page.getByRole('option').first()).toContainText('Figure 8');
+      await expect(page.getByRole('combobox')).toHaveValue('figure 8 overwritte');
+    });
+
+    test(`Enter runs no approximate match once ${script} has arrived`, async ({ page }) => {
+      await typeSlowly(page, [...'crash qqqq'.split(''), 'Enter']);
+      await expect(page.getByRole('option').first()).toBeVisible();
+      await expect(page.getByRole('combobox')).toHaveValue('crash qqqq');
+    });
+  }
 });

@@ -13,7 +13,7 @@ import type { CoreUiWords, LazyDialogWords } from '../../i18n/catalogue.ts';
 import { buildDiskMenu } from '../components/diskMenu.ts';
 import { autoOpenPart, setPartPreference } from '../state/frameParts.ts';
 import { sendCommandAndNotify } from '../state/clusterActions.ts';
-import { openLab } from '../state/lab/openLab.ts';
+import { navigateToLab } from '../state/lab/openLab.ts';
 import { layoutStore, setLayoutPreferences, textSizes } from '../state/layoutStore.ts';
 import { playbackSpeeds } from '../state/stepping.ts';
 import { showOverlayPage } from '../state/mode.ts';
@@ -111,7 +111,7 @@ export function defaultPaletteItems(tools: PaletteContext): PaletteItemGroup[] {
       offers: [
         ...named('explore', 'course', 'open', 'write', 'numbers'),
         { id: 'teach', ...teach, run: () => showOverlayPage('teach') },
-        { id: 'lab', ...lab, run: () => void openLab(tools.page) },
+        { id: 'lab', ...lab, run: () => void navigateToLab(tools.page) },
         { id: 'ownLogs', ...ownLogs, run: () => tools.files.open() },
       ],
     },

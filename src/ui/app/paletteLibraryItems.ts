@@ -4,7 +4,7 @@
  */
 import type { ScenarioLibraryWords } from '../../i18n/catalogue.ts';
 import { librarySections } from '../features/library/librarySections.ts';
-import { lessonsByKind, openLesson } from '../state/lessons/lessonNavigation.ts';
+import { lessonsByKind, navigateToLesson } from '../state/lessons/lessonNavigation.ts';
 import { navigateToBuiltInRun } from '../state/builtInRuns.ts';
 import type { PaletteContext, PaletteItem } from './paletteItems.ts';
 
@@ -27,7 +27,7 @@ export function libraryPaletteItems(
         id: `lesson/${id}`,
         label: find.lesson(name),
         also: [id, question],
-        run: () => void openLesson(page, id),
+        run: () => void navigateToLesson(page, id),
       })),
   ];
 }

@@ -4,7 +4,7 @@ import { threeNodeSetup } from '../../session/engine/page.testkit.ts';
 import { FakeBrowser } from '../../session/page/fakeBrowser.testkit.ts';
 import { createPlaygroundPage } from '../../session/page/playgroundPage.ts';
 import { screenStore, showOverlayPage } from './mode.ts';
-import { cancelNavigation, navigate, navigateAfter, navigationStore, revealOpenedRun } from './navigation.ts';
+import { cancelNavigation, navigateNow, navigateAfter, navigationStore, revealOpenedRun } from './navigation.ts';
 import { openDialog } from './uiStore.ts';
 
 let page: PageController;
@@ -47,7 +47,7 @@ it.each([
 });
 
 it('a run that is already opening stays paused behind the page that the user went to', async () => {
-  const done = navigate(page, openAndPlay);
+  const done = navigateNow(page, openAndPlay);
   showOverlayPage('course');
   await done;
   expect(screenStore.getState()).toBe('course');
@@ -55,7 +55,7 @@ it('a run that is already opening stays paused behind the page that the user wen
 });
 
 it('a run that is already opening doesn’t cancel the download of a later choice', async () => {
-  const earlier = navigate(page, openAndPlay);
+  const earlier = navigateNow(page, openAndPlay);
   expect(await navigateAfter(page, earlier, () => 'later')).toBe('later');
 });
 

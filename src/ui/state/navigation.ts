@@ -2,7 +2,8 @@
 //
 // A navigation first downloads code, and can be cancelled until that has arrived. Then it opens a run or a page, which can't be
 // interrupted. If the user moves to an overlay page in that second phase, the run opens behind that page, paused. A later
-// choice doesn't wait for that phase, because it must also work when the engine has stopped responding.
+// choice doesn't wait for that phase, because it must also work when the engine has stopped responding. It does wait for
+// Back, Forward or a typed address, because until then its run would get no history entry.
 
 import { createStore } from 'zustand/vanilla';
 import type { PageController } from '../../session/contract/page.ts';
@@ -14,8 +15,14 @@ interface Navigation {
   readonly phase: 'download' | 'open';
 }
 
-/** The navigation that the user is waiting for, if any. */
-export const navigationStore = createStore<{ readonly current: Navigation | null }>(() => ({ current: null }));
+interface NavigationState {
+  /** The navigation that the user is waiting for, if any. */
+  readonly current: Navigation | null;
+  /** Resolves once the page has followed the moves in the browser's history so far. */
+  readonly historyHandled: Promise<void>;
+}
+
+export const navigationStore = createStore<NavigationState>(() => ({ current: null, historyHandled: Promise.resolve() }));
 
 /** The number of navigations in the phase `open`, including cancelled ones. */
 let opening = 0;
@@ -28,17 +35,22 @@ export function cancelNavigation(): void {
 /** Calls `open` with the result of `download`, unless the user has chosen something else by then. In that case it resolves to false. */
 export function navigateAfter<T, R>(page: PageController, download: Promise<T>, open: (loaded: T) => R | Promise<R>): Promise<R | false> {
   return track(page, { phase: 'download' }, async (isCurrent) => {
-    await Promise.allSettled([download]);
-    return isCurrent() && navigate(page, async () => open(await download));
+    await Promise.allSettled([download, navigationStore.getState().historyHandled]);
+    return isCurrent() && navigateNow(page, async () => open(await download));
   });
 }
 
-/** Calls `open` at once, in place of any navigation that is in progress. */
-export function navigate<R>(page: PageController, open: () => Promise<R>): Promise<R> {
+/** Like `navigateAfter`, for a choice that needs no download. */
+export function navigate<R>(page: PageController, open: () => Promise<R>): Promise<R | false> {
+  return navigateAfter(page, Promise.resolve(), open);
+}
+
+/** Calls `open` at once, in place of any navigation that is in progress. `isCurrent` is false after the user has chosen something else. */
+export function navigateNow<R>(page: PageController, open: (isCurrent: () => boolean) => Promise<R>): Promise<R> {
   return track(page, { phase: 'open' }, async (isCurrent) => {
     opening += 1;
     try {
-      return await open();
+      return await open(isCurrent);
     } finally {
       opening -= 1;
       if (!isCurrent() && isOverlayPageShown()) page.pause();
@@ -46,9 +58,14 @@ export function navigate<R>(page: PageController, open: () => Promise<R>): Promi
   });
 }
 
-/** Closes the overlay page to show a run that has just opened, unless the user has chosen something else since asking for that run. */
+/** Returns false if the user has chosen something else since asking for what is opening now. */
+export function isOpeningWanted(): boolean {
+  return opening === 0 || navigationStore.getState().current?.phase === 'open';
+}
+
+/** Closes the overlay page to show a run that has just opened, if the user still wants that run. */
 export function revealOpenedRun(): void {
-  if (opening === 0 || navigationStore.getState().current?.phase === 'open') showOverlayPage(null);
+  if (isOpeningWanted()) showOverlayPage(null);
 }
 
 /** Makes `navigation` the current one until `work` has finished or the user goes elsewhere. */

@@ -15,6 +15,7 @@ import { withConsentPromptAnswered, runThrowingIfRefused, waitUntilIdle } from '
 import { ScenarioStepPlayer } from './scenarioStepPlayer.ts';
 import { checkProperties, playToEnd } from './verdicts.ts';
 import { sendRequestAndWait, waitForNodeConvergence, waitForClientReplies, waitForCondition, waitForLeader } from './waits.ts';
+import { cancelNavigation } from '../../state/navigation.ts';
 
 export function createAutomationDriver(page: PageController): PlaygroundDriver {
   let steps = new ScenarioStepPlayer(page);
@@ -73,6 +74,7 @@ async function replaceCode(page: PageController, text: string | null): Promise<b
 const DEFAULT_NODE_COUNT = 5;
 
 function openSource(page: PageController, source: RunSource): Promise<boolean> {
+  cancelNavigation();
   if ('link' in source) return openUrlHash(page, source.link.slice(Math.max(0, source.link.indexOf('#'))));
   const document = 'scenario' in source ? source.scenario : newCluster(source);
   const text = typeof document === 'string' ? document : JSON.stringify(document);

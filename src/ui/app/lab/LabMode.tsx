@@ -7,7 +7,7 @@ import { LabChecklist } from '../../features/lab/LabChecklist.tsx';
 import { NextIndexTable } from '../../features/lab/NextIndexTable.tsx';
 import { showPart, usePartShown, useTimeBarHeight } from '../../state/frameParts.ts';
 import { actInLab, slowDownWhileRebuilding } from '../../state/lab/labPlayback.ts';
-import { openLab } from '../../state/lab/openLab.ts';
+import { navigateToLab } from '../../state/lab/openLab.ts';
 import { useLabFacts, useLabWords } from '../../state/lab/useLab.ts';
 import { useLayoutState } from '../../state/layoutStore.ts';
 import { useClusterState, usePage, usePageState } from '../../state/PageProvider.tsx';
@@ -43,7 +43,7 @@ export function LabMode() {
           <OpenRunTitle
             kind={words.kind}
             name={words.name}
-            more={[{ label: words.again, run: () => void openLab(page) }]}
+            more={[{ label: words.again, run: () => void navigateToLab(page) }]}
             onLeave={() => void returnToFreePlay(page)}
           />
         </TopBar>

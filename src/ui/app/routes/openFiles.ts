@@ -50,7 +50,7 @@ async function tryOpenImage(page: PageController, file: File): Promise<boolean> 
   await runAsPendingOperation(page.store, async () => {
     const run = extractRunFromImage(new Uint8Array(await file.slice(0, MAX_IMAGE_BYTES).arrayBuffer()));
     if (run === null) page.notify('info', (await loadWords('asked')).pictures.noRun);
-    else await openUrlHash(page, run);
+    else await navigate(page, () => openUrlHash(page, run));
   });
   return true;
 }
@@ -104,6 +104,7 @@ async function tryRefuseLabReports(page: PageController, all: readonly File[]): 
 
 export { listDroppedFiles } from '../../state/importedLogs/importLogFiles.ts';
 export { readFileText } from '../../../session/importedLogs/decodeBytes.ts';
+import { navigate } from '../../state/navigation.ts';
 
 /**
  * Opens a single code file; or the first file if it is an image, a saved run, an experiment or homework answers; or else all

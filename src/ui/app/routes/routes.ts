@@ -7,7 +7,7 @@ import { parseShortUrlHash } from '../../state/address/shareLinks.ts';
 import { openLab } from '../../state/lab/openLab.ts';
 import { type AppMode, screenStore, showOverlayPage } from '../../state/mode.ts';
 import { openBuiltInRunAt, openLessonAt, openRunLink } from './openRuns.ts';
-import { cancelNavigation } from '../../state/navigation.ts';
+import { isOpeningWanted } from '../../state/navigation.ts';
 
 interface Route {
   /** The mode that the address names. A run mode is only the usual one: a shared run with code, for example, opens in the editor. */
@@ -74,14 +74,17 @@ export async function openUrlHash(page: PageController, hash: string): Promise<b
   for (const { mode, match } of routes) {
     const open = match(hash);
     if (open === null) continue;
-    cancelNavigation();
     if (!(await open(page))) return false;
-    // A run that is opened during a presentation is presented.
-    if (mode === 'room' || isOverlayPageName(mode)) screenStore.setState(mode);
-    else showOverlayPage(null);
+    if (isOpeningWanted()) showMode(mode);
     return page.toSavedRun() !== null;
   }
   return false;
+}
+
+function showMode(mode: AppMode): void {
+  // A run that is opened during a presentation is presented.
+  if (mode === 'room' || isOverlayPageName(mode)) screenStore.setState(mode);
+  else showOverlayPage(null);
 }
 
 /** Opens the address that the page was loaded with. After a reload, whatever covered the run still does. */

@@ -28,6 +28,7 @@ import { parseHistoryEntry, type BrowserHistoryEntry, type AppScreenName } from 
 import { browserHistoryWriter } from '../../state/address/historyWriter.ts';
 import { addressBarHash } from '../../state/address/shareLinks.ts';
 import { openUrlHash } from './routes.ts';
+import { navigateNow, navigationStore } from '../../state/navigation.ts';
 
 /** Maximum number of runs cached for Back and Forward. Older ones are still listed under Recent. */
 const MAX_CACHED_RUNS = 20;
@@ -182,12 +183,13 @@ export class BrowserHistorySync {
   /** Queues a navigation. The page is busy until all have been handled. */
   #navigate(handle: () => Promise<void>): void {
     this.#navigations += 1;
-    const previous = browserHistoryWriter.navigation;
-    browserHistoryWriter.navigation = runAsPendingOperation(this.#page.store, async () => {
+    const previous = navigationStore.getState().historyHandled;
+    const historyHandled = runAsPendingOperation(this.#page.store, async () => {
       await previous.then(handle).catch(reportError);
       this.#navigations -= 1;
       this.#onScreenChanged();
     });
+    navigationStore.setState({ historyHandled });
   }
 
   async #moveTo(entry: BrowserHistoryEntry | null, hash: string): Promise<void> {
@@ -199,10 +201,10 @@ export class BrowserHistorySync {
     this.#returning = false;
     // The experiments page reads its address when it appears, so between two of its entries it must be closed, by reopening the run.
     const keepsRun = entry?.run === this.#entry.run && !(entry.shows === 'numbers' && screenStore.getState() === 'numbers');
-    const isOpen = keepsRun || (await this.#changeRun(entry, hash));
+    const { isOpen, isWanted } = keepsRun ? { isOpen: true, isWanted: true } : await this.#changeRun(entry, hash);
     if (isOpen) this.#entry = entry ?? this.#newRun();
     // A typed URL has no entry, and its route has already selected the screen.
-    if (isOpen && entry !== null) await this.#show(entry);
+    if (isOpen && isWanted && entry !== null) await this.#show(entry);
     // If the run couldn't be opened, keep the current one and restore its URL.
     this.#entry = isOpen ? { ...this.#entry, shows: screenStore.getState() } : { ...this.#entry, above: 0 };
     if (isOpen) this.#hash = hash;
@@ -220,9 +222,13 @@ export class BrowserHistorySync {
     screenStore.setState(isThere ? shows : 'run');
   }
 
-  async #changeRun(entry: BrowserHistoryEntry | null, hash: string): Promise<boolean> {
+  /** Opens the entry's run. `isWanted` is false if the user has gone to another page or chosen another run in the meantime. */
+  #changeRun(entry: BrowserHistoryEntry | null, hash: string): Promise<{ isOpen: boolean; isWanted: boolean }> {
     this.#cacheCurrentRun();
-    return this.#open(entry, hash).catch(() => false);
+    return navigateNow(this.#page, async (isCurrent) => {
+      const isOpen = await this.#open(entry, hash).catch(() => false);
+      return { isOpen, isWanted: isCurrent() };
+    });
   }
 
   async #open(entry: BrowserHistoryEntry | null, hash: string): Promise<boolean> {

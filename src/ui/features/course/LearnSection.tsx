@@ -6,7 +6,7 @@ import type { CourseLesson } from '../../../scenarios/course.ts';
 import { rulesBeyondFigure2, figure2Boxes, isFigure2Rule, rulesWithExampleRun } from '../../../session/facts/ruleFacts.ts';
 import { fewestActionsToSolve } from '../../../session/lessons/practice.ts';
 import { translateToPageLanguage, useLazyDialogWords, useLessonWords } from '../../state/language.tsx';
-import { lessonsByKind, openLesson, useCourseProgress } from '../../state/lessons/lessonNavigation.ts';
+import { lessonsByKind, navigateToLesson, useCourseProgress } from '../../state/lessons/lessonNavigation.ts';
 import { usePage } from '../../state/PageProvider.tsx';
 import { useSeenRaftRules } from '../../state/rulesSeen.ts';
 import { whereToContinue } from '../../state/whereToContinue.ts';
@@ -19,7 +19,7 @@ const { lesson: lessons, challenge: challenges, bug: findTheBug } = lessonsByKin
 export function LearnSection() {
   const page = usePage();
   // Close Explore explicitly. It closes by itself when another run opens, but reopening the current lesson opens none.
-  const open = (id: string): void => void openLesson(page, id);
+  const open = (id: string): void => void navigateToLesson(page, id);
   return (
     <CourseList>
       <Lessons onOpen={open} />

@@ -15,7 +15,7 @@ import {
   useExerciseProgress,
 } from '../../state/editor/exercises.ts';
 import { translateToPageLanguage, useLazyDialogWords, useLessonWords, useLibraryWords, useWriteRaftWords } from '../../state/language.tsx';
-import { findLesson, lessonKindOf, lessonsByKind, openLesson, useCourseProgress } from '../../state/lessons/lessonNavigation.ts';
+import { findLesson, lessonKindOf, lessonsByKind, navigateToLesson, useCourseProgress } from '../../state/lessons/lessonNavigation.ts';
 import { usePage } from '../../state/PageProvider.tsx';
 import { type StoryBookmark, useBookmarks } from '../../state/storyNavigation.ts';
 import { whereToContinue } from '../../state/whereToContinue.ts';
@@ -63,7 +63,7 @@ function LessonCard({ lesson: { id, number, name, steps } }: { lesson: CourseLes
       Icon={GraduationCap}
       label={words.named(kind, name)}
       detail={left === undefined ? words.notStarted : words.step(Math.min(left.step + 1, steps.length), steps.length)}
-      onClick={() => void openLesson(page, id)}
+      onClick={() => void navigateToLesson(page, id)}
     />
   );
 }

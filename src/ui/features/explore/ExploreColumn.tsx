@@ -6,7 +6,7 @@ import type { ThemeChoice } from '../../../session/contract/pageState.ts';
 import { Button } from '../../components/Button.tsx';
 import { LazyBoundary, lazyComponent } from '../../components/lazyComponent.tsx';
 import { Menu } from '../../components/Menu.tsx';
-import { openLab } from '../../state/lab/openLab.ts';
+import { navigateToLab } from '../../state/lab/openLab.ts';
 import { useLazyDialogWords, useWords } from '../../state/language.tsx';
 import { setLayoutPreferences, textSizes, useLayoutState } from '../../state/layoutStore.ts';
 import { useClusterState, usePage, usePageState } from '../../state/PageProvider.tsx';
@@ -50,7 +50,7 @@ function PlayCards() {
   return (
     <CardGroup title={words.title}>
       <Card Icon={Plus} {...words.newRun} onClick={() => openDialog('newRun')} />
-      <Card Icon={SquareTerminal} {...words.lab} onClick={() => void openLab(page)} />
+      <Card Icon={SquareTerminal} {...words.lab} onClick={() => void navigateToLab(page)} />
       <Card Icon={Columns2} {...words.compare} onClick={() => openDialog('compare')} />
     </CardGroup>
   );

@@ -5,7 +5,7 @@ import { labSteps } from '../../../session/facts/lab/labFacts.ts';
 import { labSpeedLimit } from '../../../session/facts/lab/labSpeed.ts';
 import { LiveAnnouncement } from '../../components/RichTextView.tsx';
 import { actInLab } from '../../state/lab/labPlayback.ts';
-import { openLab } from '../../state/lab/openLab.ts';
+import { navigateToLab } from '../../state/lab/openLab.ts';
 import { useLabFacts, useLabWords } from '../../state/lab/useLab.ts';
 import { useClusterState, usePage, usePageState } from '../../state/PageProvider.tsx';
 import styles from './Lab.module.css';
@@ -60,7 +60,7 @@ function WaysOn() {
       )}
       {situation.kind === 'finished' && <a href="#scenario=old-leader-returns">{words.next}</a>}
       {(situation.kind === 'finished' || situation.kind === 'membersChanged') && (
-        <button type="button" onClick={() => void openLab(page)}>
+        <button type="button" onClick={() => void navigateToLab(page)}>
           {words.again}
         </button>
       )}

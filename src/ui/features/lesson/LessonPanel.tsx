@@ -23,7 +23,7 @@ import {
   lessonAfter,
   lessonsByKind,
   goToNextLessonStep,
-  openLesson,
+  navigateToLesson,
   playStepSolution,
   useLessonAttempt,
   useLessonSummaryShown,
@@ -162,7 +162,7 @@ function AfterLastLesson() {
   return (
     <section className={styles.without}>
       <h3>{words.title}</h3>
-      <button type="button" className={styles.link} onClick={() => void openLesson(page, lessonsByKind.challenge[0]?.id ?? '')}>
+      <button type="button" className={styles.link} onClick={() => void navigateToLesson(page, lessonsByKind.challenge[0]?.id ?? '')}>
         <span>{words.challenges}</span>
       </button>
       <button type="button" className={styles.link} onClick={() => showOverlayPage('write')}>
@@ -185,7 +185,10 @@ function CardFoot({ lesson }: { lesson: CourseLesson }) {
           {words.card.course}
         </Button>
       )}
-      <ContinueButton onClick={() => (next === null ? showOverlayPage('course') : void openLesson(page, next.id))} title={next?.question}>
+      <ContinueButton
+        onClick={() => (next === null ? showOverlayPage('course') : void navigateToLesson(page, next.id))}
+        title={next?.question}
+      >
         {next === null ? words.card.course : words.next}
       </ContinueButton>
     </>

@@ -21,6 +21,7 @@ import { usePage } from '../../state/PageProvider.tsx';
 import { showOverlayPage } from '../../state/mode.ts';
 import { TimelineThumbnail } from './LibraryCard.tsx';
 import { daysAgo } from './librarySections.ts';
+import { navigate } from '../../state/navigation.ts';
 import styles from './RecentRuns.module.css';
 
 /** Downloads a saved run as a file, which the page can open like a scenario. */
@@ -33,6 +34,7 @@ async function downloadSavedRun(keeping: Autosaver, id: string, name: string): P
 function RecentRow({ keeping, row, onDelete }: { keeping: Autosaver; row: SavedRunMetadata; onDelete: () => void }) {
   const { recent: words } = useLibraryWords();
   const notices = useNoticeWords();
+  const page = usePage();
   const [renaming, setRenaming] = useState(false);
   const [failure, setFailure] = useState<RefusalOrErrorMessage | null>(null);
   const opener = useRef<HTMLButtonElement>(null);
@@ -41,7 +43,7 @@ function RecentRow({ keeping, row, onDelete }: { keeping: Autosaver; row: SavedR
   const name = notices.runName(row);
   const open = async () => {
     if (isOpen) showOverlayPage(null);
-    else setFailure(await keeping.open(id));
+    else await navigate(page, async () => setFailure(await keeping.open(id)));
   };
   const rename = (to: string | null) => {
     setRenaming(false);

@@ -24,7 +24,7 @@ import { translateToPageLanguage, useAllWords } from '../../state/language.tsx';
 import { navigateToBuiltInRun, rerunWithoutBugs } from '../../state/builtInRuns.ts';
 import { useClusterState, usePage } from '../../state/PageProvider.tsx';
 import { useHighlightOnHover } from '../../state/highlights.ts';
-import { openLab } from '../../state/lab/openLab.ts';
+import { navigateToLab } from '../../state/lab/openLab.ts';
 import { currentStoryKey, goToStoryMoment, isAtLastStoryStop, storyEndingStore } from '../../state/storyNavigation.ts';
 import styles from './StoryParts.module.css';
 import { bugsOfNodes } from '../../../trace/nodeOverrides.ts';
@@ -175,7 +175,7 @@ export function StoryHeader({ view }: { view: OpenStoryState }) {
       <h2 className={styles.title}>{story.name ?? words.untitled}</h2>
       {intro && story.description !== null && <p className={styles.intro}>{story.description}</p>}
       {intro && isLabStory && (
-        <Button className={styles.doLab} onClick={() => void openLab(page)}>
+        <Button className={styles.doLab} onClick={() => void navigateToLab(page)}>
           {words.doLab}
         </Button>
       )}

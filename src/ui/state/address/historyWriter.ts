@@ -29,8 +29,6 @@ export class RateLimitedHistoryWriter {
   #timer: ReturnType<typeof setTimeout> | null = null;
   /** The URL's hash after the last write or acknowledged navigation. */
   #knownHash: string | null = null;
-  /** Resolves once the page has handled the navigations that the browser has reported so far. */
-  navigation: Promise<void> = Promise.resolve();
   /** The hash of the entry whose run is being restored after Back or Forward. Null at all other times. */
   restoringHash: string | null = null;
 

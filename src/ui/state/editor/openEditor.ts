@@ -18,7 +18,7 @@ import { previewRun, returnFromPreview, waitForPreviews } from '../runPreview.ts
 import { editorStore, type OpenEditorDocument, openEditorDocument, showEditorColumn, type EditorDocumentSpec } from './editorStore.ts';
 import { getSavedCodeDocument, MY_RAFT_DOCUMENT_NAME } from './savedSources.ts';
 import { checkCodeInSandbox, myRaftDocument, getEditorRunSync } from './editorSync.ts';
-import { navigate } from '../navigation.ts';
+import { navigateNow, revealOpenedRun } from '../navigation.ts';
 
 const setupWithCode = (text: string): RunSetup => ({ ...firstVisitSetup, cluster: { ...firstVisitSetup.cluster, code: { text } } });
 
@@ -39,7 +39,7 @@ export function openEditor(page: PageController, text: EditorDocumentSpec = myRa
     const { open } = editorStore.getState();
     const isOpen = hasCode(page) && open?.name === text.name && open.place === undefined;
     showPanel('code');
-    if (isOpen) showOverlayPage(null);
+    if (isOpen) revealOpenedRun();
     return isOpen || openRun(page, text);
   });
 }
@@ -67,7 +67,7 @@ async function openRun(page: PageController, toOpen: EditorDocumentSpec): Promis
 
 /** Returns to the run that was open before the editor, or starts a new one. The user's source stays saved. */
 export async function leaveEditor(page: PageController): Promise<void> {
-  const left = navigate(page, async () => (await returnFromPreview(page, 'editor')) || page.newRun(firstVisitSetup));
+  const left = navigateNow(page, async () => (await returnFromPreview(page, 'editor')) || page.newRun(firstVisitSetup));
   await (leaving = left.finally(() => (leaving = null)));
 }
 

@@ -37,6 +37,7 @@ import { loadWords } from '../language.tsx';
 import { previewRun } from '../runPreview.ts';
 import { timelineStore } from '../timelineStore.ts';
 import { screenStore, showOverlayPage } from '../mode.ts';
+import { navigationStore } from '../navigation.ts';
 
 export interface ExperimentState {
   readonly input: ExperimentInput;
@@ -221,7 +222,7 @@ function showTrial(page: PageController, trialId: TrialId, autoplay: boolean): P
       return null;
     });
     // Don't replace a run that Back or a new address is opening.
-    await browserHistoryWriter.navigation;
+    await navigationStore.getState().historyHandled;
     if (played === null || !isWanted()) return;
     const title = words.runTitle(plan, trialId);
     const story = { ...emptyStory(title, { event: played.endEvents, time: played.endTime }, null), passing: true as const };

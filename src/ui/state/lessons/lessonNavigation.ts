@@ -196,11 +196,13 @@ export async function openLesson(page: PageController, id: string, at?: number):
   const left = lessonProgressOf(id);
   if (left?.finished === true && at === undefined) clearLessonAttempts(id, null);
   const step = at ?? (left === null || left.finished ? 0 : left.step);
-  await navigate(page, async () => {
-    await goToLessonStep(page, lesson, Math.min(step, lesson.steps.length - 1));
-    revealOpenedRun();
-  });
+  await goToLessonStep(page, lesson, Math.min(step, lesson.steps.length - 1));
+  revealOpenedRun();
   return true;
+}
+
+export function navigateToLesson(page: PageController, id: string): Promise<boolean> {
+  return navigate(page, () => openLesson(page, id));
 }
 
 /** Opens a step of a lesson, in the state in which the student left it. */
