@@ -241,6 +241,18 @@ describe('rebuilding a run with new code', () => {
     expect([page.toSavedRun(), bench.shown.selection, bench.notices]).toEqual([run, { kind: 'message', message }, []]);
   });
 
+  it.each([
+    ['no code', undefined],
+    ['other code', { text: WHOLE_RAFT }],
+  ])('doesn’t apply an edit to a run with %s that was already opening', async (_, code) => {
+    const bench = await CodeBench.playing();
+    const { setup } = bench.shown;
+    const { code: _edited, ...cluster } = setup.cluster;
+    const opened = bench.page.newRun({ ...setup, cluster: { ...cluster, ...(code && { code }) } });
+    expect(await Promise.all([opened, bench.remake(NEVER_STANDS)])).toEqual([true, 'overtaken']);
+    expect(bench.shown.setup.cluster.code).toEqual(code);
+  });
+
   it('applies only the newest of several edits, keeps playing, and updates the comparison', async () => {
     const bench = await CodeBench.playing();
     await bench.page.compare({ options: { heartbeatMs: 20 } });

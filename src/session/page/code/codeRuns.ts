@@ -172,6 +172,8 @@ export class UserCodeEngineRouter implements UserCodeControls {
       const update = await (keepsEngine
         ? this.#delegate.supervisor.engine.update(request)
         : this.#exclusively(() => this.#moveToNewEngine(request, hasCode)));
+      // An edit that arrived while this run was opening was meant for the previous run.
+      this.#generation += 1;
       this.#blockedQueries.clear();
       this.#remakeState.reset();
       return update;
