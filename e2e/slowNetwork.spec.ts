@@ -89,11 +89,27 @@ test.describe('while a choice is loading', { tag: '@full' }, () => {
   test('a comparison doesn’t close the page that the user went to', async ({ page }) => {
     const { visitor, finish } = await chooseSlowly(page, /^Comparisons/, 'comparisonCluster', 'comparison/pre-vote');
     await expect(page.getByRole('main').getByText('Loading…')).toBeVisible();
-    await expect(page.getByRole('region', { name: 'Story' })).toBeHidden();
     await visitor.open('Learn');
     await finish();
     await expect(heading(page, 'Learn')).toBeVisible();
     await page.keyboard.press('Escape');
+    await expect(page.getByRole('region', { name: 'Cluster B, PreVote on' })).toBeVisible();
+  });
+
+  test('a comparison isn’t shown as a story while its second cluster starts', async ({ page }) => {
+    const visitor = await Visitor.arrive(page);
+    const story = page.getByRole('region', { name: 'Story' });
+    // Open a story first, so that its view has loaded and could appear at once.
+    await visitor.open('Library');
+    await page.locator('[data-card="scenario/figure-7"]').click();
+    await expect(story).toBeVisible();
+    const { requested, release } = await holdScript(page, 'comparisonCluster');
+    await visitor.open('Library');
+    await page.locator('[data-card="comparison/pre-vote"]').click();
+    await requested;
+    await expect(heading(page, 'Library')).toBeHidden();
+    await expect(story).toBeHidden();
+    release();
     await expect(page.getByRole('region', { name: 'Cluster B, PreVote on' })).toBeVisible();
   });
 
@@ -159,6 +175,19 @@ test.describe('while Back is loading', { tag: '@full' }, () => {
 });
 
 test.describe('while Find is loading', { tag: '@full' }, () => {
+  test('a click elsewhere closes it, with the keys pressed so far', async ({ page }) => {
+    const visitor = await Visitor.arrive(page);
+    const { release } = await holdScript(page, 'CommandPalette');
+    await visitor.press(/^Find/);
+    await page.keyboard.type('lab\n');
+    await expect(loadingStrip(page)).toBeVisible();
+    await visitor.open('Learn');
+    await expect(loadingStrip(page)).toBeHidden();
+    release();
+    await visitor.press(/^Find/);
+    await expect(page.getByRole('combobox', { name: 'Find anything' })).toHaveValue('');
+  });
+
   for (const script of ['CommandPalette', 'paletteLibraryItems']) {
     const typeSlowly = async (page: Page, keys: readonly string[]): Promise<void> => {
       const visitor = await Visitor.arrive(page);

@@ -15,7 +15,7 @@ import { isChunkLoadError, useWords } from '../state/language.tsx';
 import { useClusterState, usePage, usePageState } from '../state/PageProvider.tsx';
 import { type RunMode, useMode, useRunMode } from '../state/mode.ts';
 import { trackBookmarks } from '../state/storyNavigation.ts';
-import { type DialogName, openDialog, useUiState } from '../state/uiStore.ts';
+import { type DialogName, openDialog, uiStore, useUiState } from '../state/uiStore.ts';
 import { ErrorBoundary } from './ErrorBoundary.tsx';
 import { LoadingMode } from './frame/LoadingMode.tsx';
 import { FreePlay } from './freePlay/FreePlay.tsx';
@@ -100,6 +100,20 @@ const dialogs: Record<DialogName, ComponentType<{ onClose: () => void }>> = {
 /** These dialogs refer to the cluster's current state, so playback pauses while one is open. */
 const pausingDialogs: readonly (DialogName | null)[] = ['partition', 'members', 'nodeSettings', 'share', 'clip', 'marks'];
 
+/** Stands in for a dialog that is loading. A click closes Find, as it would once loaded, so that an early Enter can't override the click. */
+function LoadingDialog() {
+  useEffect(() => {
+    const closeFind = () => uiStore.getState().dialog === 'palette' && openDialog(null);
+    window.addEventListener('pointerdown', closeFind);
+    return () => window.removeEventListener('pointerdown', closeFind);
+  }, []);
+  return (
+    <LazyBoundary>
+      <LoadingStrip />
+    </LazyBoundary>
+  );
+}
+
 /** Renders the open dialog, if any. */
 function Dialogs() {
   const name = useUiState((state) => state.dialog);
@@ -112,13 +126,7 @@ function Dialogs() {
   if (name === null) return null;
   const Open = dialogs[name];
   return (
-    <RetryingSuspense
-      fallback={
-        <LazyBoundary>
-          <LoadingStrip />
-        </LazyBoundary>
-      }
-    >
+    <RetryingSuspense fallback={<LoadingDialog />}>
       <Open onClose={() => openDialog(null)} />
     </RetryingSuspense>
   );
