@@ -155,6 +155,16 @@ test.describe('while Back is loading', { tag: '@full' }, () => {
     await expect(loadingStrip(page)).toBeHidden();
   });
 
+  test('Forward, which waits for it, doesn’t override a later choice either', async ({ page }) => {
+    const { visitor, release } = await goBackSlowly(page);
+    await page.evaluate(() => history.go(2));
+    await expect(page).toHaveURL(/#lab$/);
+    await visitor.open('Learn');
+    release();
+    await visitor.playground.idle();
+    await expect(heading(page, 'Learn')).toBeVisible();
+  });
+
   const choices = [
     { what: 'a story', place: 'Library', card: /^Figure 7/, address: /#scenario=figure-7/ },
     { what: 'a lesson', place: 'Learn', card: /^2 First election/, address: /#lesson=/ },

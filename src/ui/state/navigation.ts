@@ -58,14 +58,9 @@ export function navigateNow<R>(page: PageController, open: (isCurrent: () => boo
   });
 }
 
-/** Returns false if the user has chosen something else since asking for what is opening now. */
-export function isOpeningWanted(): boolean {
-  return opening === 0 || navigationStore.getState().current?.phase === 'open';
-}
-
-/** Closes the overlay page to show a run that has just opened, if the user still wants that run. */
+/** Closes the overlay page to show a run that has just opened, unless the user has chosen something else since asking for that run. */
 export function revealOpenedRun(): void {
-  if (isOpeningWanted()) showOverlayPage(null);
+  if (opening === 0 || navigationStore.getState().current?.phase === 'open') showOverlayPage(null);
 }
 
 /** Makes `navigation` the current one until `work` has finished or the user goes elsewhere. */

@@ -7,7 +7,6 @@ import { parseShortUrlHash } from '../../state/address/shareLinks.ts';
 import { openLab } from '../../state/lab/openLab.ts';
 import { type AppMode, screenStore, showOverlayPage } from '../../state/mode.ts';
 import { openBuiltInRunAt, openLessonAt, openRunLink } from './openRuns.ts';
-import { isOpeningWanted } from '../../state/navigation.ts';
 
 interface Route {
   /** The mode that the address names. A run mode is only the usual one: a shared run with code, for example, opens in the editor. */
@@ -69,13 +68,14 @@ const routes: readonly Route[] = [
 /**
  * Opens what `hash` names and shows its mode. Returns true if that succeeded and the page has a run, which an experiment alone
  * doesn't provide. On failure the current run stays open, and a notice explains why, unless the hash names nothing at all.
+ * The mode isn't shown if `isCurrent` says that the user has chosen something else in the meantime.
  */
-export async function openUrlHash(page: PageController, hash: string): Promise<boolean> {
+export async function openUrlHash(page: PageController, hash: string, isCurrent = (): boolean => true): Promise<boolean> {
   for (const { mode, match } of routes) {
     const open = match(hash);
     if (open === null) continue;
     if (!(await open(page))) return false;
-    if (isOpeningWanted()) showMode(mode);
+    if (isCurrent()) showMode(mode);
     return page.toSavedRun() !== null;
   }
   return false;

@@ -141,7 +141,7 @@ export class BrowserHistorySync {
       previewStore.setState({ owner: null });
       return this.#push(this.#newRun(), '');
     }
-    this.#navigate(async () => {
+    void this.#navigate(async () => {
       await waitForPreviews('experiment');
       if (isTrialShown() && !(await returnFromPreview(this.#page, 'experiment'))) previewStore.setState({ owner: null });
     });
@@ -177,11 +177,19 @@ export class BrowserHistorySync {
   #onPopState(entry: BrowserHistoryEntry | null): void {
     browserHistoryWriter.acknowledgeNavigation();
     const { hash } = location;
-    this.#navigate(() => this.#moveTo(entry, hash));
+    let isCurrent = (): boolean => true;
+    // Queue the move first. Until then, any change of the page's state would write the old run's address into the new entry.
+    const handled = this.#navigate(() => this.#moveTo(entry, hash, isCurrent));
+    // When the page itself goes back to close a screen, that must not cancel what the user has chosen since.
+    if (this.#returning) return;
+    void navigateNow(this.#page, (isStillCurrent) => {
+      isCurrent = isStillCurrent;
+      return handled;
+    });
   }
 
   /** Queues a navigation. The page is busy until all have been handled. */
-  #navigate(handle: () => Promise<void>): void {
+  #navigate(handle: () => Promise<void>): Promise<void> {
     this.#navigations += 1;
     const previous = navigationStore.getState().historyHandled;
     const historyHandled = runAsPendingOperation(this.#page.store, async () => {
@@ -190,9 +198,11 @@ export class BrowserHistorySync {
       this.#onScreenChanged();
     });
     navigationStore.setState({ historyHandled });
+    return historyHandled;
   }
 
-  async #moveTo(entry: BrowserHistoryEntry | null, hash: string): Promise<void> {
+  /** Opens an entry's run. Also shows its screen, unless `isCurrent` says that the user has chosen something else since. */
+  async #moveTo(entry: BrowserHistoryEntry | null, hash: string, isCurrent: () => boolean): Promise<void> {
     await waitForPreviews('experiment');
     // The user has navigated again in the meantime.
     if (this.#navigations > 1) return;
@@ -201,10 +211,10 @@ export class BrowserHistorySync {
     this.#returning = false;
     // The experiments page reads its address when it appears, so between two of its entries it must be closed, by reopening the run.
     const keepsRun = entry?.run === this.#entry.run && !(entry.shows === 'numbers' && screenStore.getState() === 'numbers');
-    const { isOpen, isWanted } = keepsRun ? { isOpen: true, isWanted: true } : await this.#changeRun(entry, hash);
+    const isOpen = keepsRun || (await this.#changeRun(entry, hash, isCurrent));
     if (isOpen) this.#entry = entry ?? this.#newRun();
     // A typed URL has no entry, and its route has already selected the screen.
-    if (isOpen && isWanted && entry !== null) await this.#show(entry);
+    if (isOpen && entry !== null) await this.#show(entry, isCurrent);
     // If the run couldn't be opened, keep the current one and restore its URL.
     this.#entry = isOpen ? { ...this.#entry, shows: screenStore.getState() } : { ...this.#entry, above: 0 };
     if (isOpen) this.#hash = hash;
@@ -212,31 +222,27 @@ export class BrowserHistorySync {
     if (this.#navigations === 1) this.#write(this.#hash);
   }
 
-  async #show({ shows }: BrowserHistoryEntry): Promise<void> {
+  async #show({ shows }: BrowserHistoryEntry, isCurrent: () => boolean): Promise<void> {
     // After a reload, imported logs must be read again first.
     const isThere =
       shows !== 'foreign' ||
       (await import('../../state/importedLogs/importLogFiles.ts')
         .then(({ restoreImportedLogs }) => restoreImportedLogs(this.#page))
         .catch(() => false));
-    screenStore.setState(isThere ? shows : 'run');
+    if (isCurrent()) screenStore.setState(isThere ? shows : 'run');
   }
 
-  /** Opens the entry's run. `isWanted` is false if the user has gone to another page or chosen another run in the meantime. */
-  #changeRun(entry: BrowserHistoryEntry | null, hash: string): Promise<{ isOpen: boolean; isWanted: boolean }> {
+  async #changeRun(entry: BrowserHistoryEntry | null, hash: string, isCurrent: () => boolean): Promise<boolean> {
     this.#cacheCurrentRun();
-    return navigateNow(this.#page, async (isCurrent) => {
-      const isOpen = await this.#open(entry, hash).catch(() => false);
-      return { isOpen, isWanted: isCurrent() };
-    });
+    return this.#open(entry, hash, isCurrent).catch(() => false);
   }
 
-  async #open(entry: BrowserHistoryEntry | null, hash: string): Promise<boolean> {
+  async #open(entry: BrowserHistoryEntry | null, hash: string, isCurrent: () => boolean): Promise<boolean> {
     const left = entry === null ? undefined : this.#cachedRuns.get(entry.run);
     if (left === undefined) {
       const isNamed = hash.length > 1;
       if (!isNamed) this.#page.notify('info', (await loadWords('asked')).share.gone);
-      return isNamed && openUrlHash(this.#page, hash);
+      return isNamed && openUrlHash(this.#page, hash, isCurrent);
     }
     browserHistoryWriter.restoringHash = hash;
     const failure = await openRunWithView(this.#page, left).finally(() => (browserHistoryWriter.restoringHash = null));
