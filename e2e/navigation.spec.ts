@@ -180,3 +180,26 @@ test('Back and Forward visit each exercise, also if several have the same code',
     await expect(page).toHaveURL(new RegExp(`#write=${id}$`));
   }
 });
+
+test('after a reload, Back leads through an experiment to the run before it', { tag: '@full' }, async ({ page }) => {
+  const visitor = await Visitor.arrive(page);
+  await visitor.open('Explore');
+  await visitor.press(/^The raftos lab, by hand/);
+  await expect(page).toHaveURL(/#lab$/);
+  await page.keyboard.press('Shift+N');
+  await expect(page).toHaveURL(/#ask/);
+  await page.goto('./#scenario=figure-7');
+  const story = page.getByRole('region', { name: 'Story' });
+  await expect(story).toBeVisible();
+  await visitor.playground.idle();
+  await page.reload();
+  await expect(story).toBeVisible();
+  await visitor.open('Explore');
+  // Explore gets its entry once the page follows the browser's history again.
+  await expect.poll(() => page.evaluate(() => history.state as unknown)).toMatchObject({ shows: 'explore' });
+  await page.evaluate(() => history.go(-2));
+  await expect(page.getByRole('banner')).toContainText('Experiments');
+  await page.goBack();
+  await expect(page.getByRole('banner')).toContainText('The raftos lab, by hand');
+  await expect(page).toHaveURL(/#lab$/);
+});

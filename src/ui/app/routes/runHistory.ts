@@ -212,7 +212,9 @@ export class BrowserHistorySync {
     // The experiments page reads its address when it appears, so between two of its entries it must be closed, by reopening the run.
     const keepsRun = entry?.run === this.#entry.run && !(entry.shows === 'numbers' && screenStore.getState() === 'numbers');
     const isOpen = keepsRun || (await this.#changeRun(entry, hash, isCurrent));
-    if (isOpen) this.#entry = entry ?? this.#newRun();
+    // An experiment's address doesn't name the run behind it. If that run isn't cached, the entry now belongs to the open one.
+    const lostRun = !keepsRun && entry?.shows === 'numbers' && !this.#cachedRuns.has(entry.run);
+    if (isOpen) this.#entry = lostRun ? { ...this.#entry, above: 0 } : (entry ?? this.#newRun());
     // A typed URL has no entry, and its route has already selected the screen.
     if (isOpen && entry !== null) await this.#show(entry, isCurrent);
     // If the run couldn't be opened, keep the current one and restore its URL.
