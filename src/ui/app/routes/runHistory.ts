@@ -141,7 +141,7 @@ export class BrowserHistorySync {
       previewStore.setState({ owner: null });
       return this.#push(this.#newRun(), '');
     }
-    void this.#navigate(async () => {
+    void this.#enqueue(async () => {
       await waitForPreviews('experiment');
       if (isTrialShown() && !(await returnFromPreview(this.#page, 'experiment'))) previewStore.setState({ owner: null });
     });
@@ -179,7 +179,7 @@ export class BrowserHistorySync {
     const { hash } = location;
     let isCurrent = (): boolean => true;
     // Queue the move first. Until then, any change of the page's state would write the old run's address into the new entry.
-    const handled = this.#navigate(() => this.#moveTo(entry, hash, isCurrent));
+    const handled = this.#enqueue(() => this.#moveTo(entry, hash, isCurrent));
     // When the page itself goes back to close a screen, that must not cancel what the user has chosen since.
     if (this.#returning) return;
     void navigateNow(this.#page, (isStillCurrent) => {
@@ -189,7 +189,7 @@ export class BrowserHistorySync {
   }
 
   /** Queues a navigation. The page is busy until all have been handled. */
-  #navigate(handle: () => Promise<void>): Promise<void> {
+  #enqueue(handle: () => Promise<void>): Promise<void> {
     this.#navigations += 1;
     const previous = navigationStore.getState().historyHandled;
     const historyHandled = runAsPendingOperation(this.#page.store, async () => {
