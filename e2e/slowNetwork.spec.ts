@@ -220,6 +220,11 @@ test.describe('while Find is loading', { tag: '@full' }, () => {
       await expect(page.getByRole('combobox')).toHaveValue('figure 8 overwritte');
     });
 
+    test(`Enter after an arrow key keeps Find open once ${script} has arrived`, async ({ page }) => {
+      await typeSlowly(page, [...query, 'ArrowDown', 'Enter']);
+      await expect(page.getByRole('option').first()).toContainText('Figure 8');
+    });
+
     test(`Enter runs no approximate match once ${script} has arrived`, async ({ page }) => {
       await typeSlowly(page, [...'crash qqqq'.split(''), 'Enter']);
       await expect(page.getByRole('option').first()).toBeVisible();

@@ -67,13 +67,16 @@ interface PaletteInput {
   readonly query: string;
   /** True if the user pressed Enter before there were results. */
   readonly isEnterPending: boolean;
+  /** True if the user pressed an arrow key before there were results, so that the item they want is unknown. */
+  readonly hasMovedSelection?: boolean;
 }
 
 const EMPTY_INPUT: PaletteInput = { query: '', isEnterPending: false };
 
-/** Applies a key that was pressed before the search field existed. */
+/** Applies a key that was pressed before there were results. */
 function applyKey(input: PaletteInput, key: string): PaletteInput {
-  if (key === 'Enter') return { ...input, isEnterPending: true };
+  if (key === 'Enter') return { ...input, isEnterPending: input.hasMovedSelection !== true };
+  if (key === 'ArrowDown' || key === 'ArrowUp') return { ...input, isEnterPending: false, hasMovedSelection: true };
   if (key === 'Backspace') return { query: input.query.slice(0, -1), isEnterPending: false };
   return key.length === 1 ? { query: input.query + key, isEnterPending: false } : input;
 }
@@ -113,7 +116,7 @@ export function CommandPalette({ onClose }: { onClose: () => void }) {
     if (step !== undefined) moveTo((at + step + found.length) % Math.max(1, found.length));
     else if (event.key !== 'Enter' || event.nativeEvent.isComposing) return;
     else if (found[at] !== undefined) run(found[at]);
-    setInput({ query, isEnterPending: event.key === 'Enter' && found.length === 0 });
+    setInput((input) => (found.length === 0 ? applyKey(input, event.key) : { ...input, isEnterPending: false }));
     event.preventDefault();
   };
   const line = (item: PaletteItem) => {
