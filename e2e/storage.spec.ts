@@ -228,3 +228,13 @@ test.describe('with everything shown', { tag: '@full' }, () => {
     }
   });
 });
+
+test('the notice about the restored run goes away when another page covers that run', { tag: '@full' }, async ({ page }) => {
+  await keepNotices(page);
+  const playground = await Playground.open(page, { nodes: 3 });
+  await playground.cluster.crash(await playground.cluster.leader());
+  await waitUntilSaved(playground);
+  await reload(playground);
+  await page.getByRole('button', { name: 'Explore', exact: true }).click();
+  await expect(playground.messages).toHaveText('');
+});

@@ -3,6 +3,7 @@
 import { AnimatePresence } from 'framer-motion';
 import { Check, CircleAlert, Info, X } from 'lucide-react';
 import { type RefObject, useEffect, useLayoutEffect, useRef } from 'react';
+import { useStore } from 'zustand';
 import type { Notice } from '../../session/contract/pageState.ts';
 import { type StyleAnimation, useEnterExitAnimation } from '../components/OneShotAnimation.tsx';
 import { findAnchorButton } from '../components/AnchoredPopover.tsx';
@@ -10,6 +11,8 @@ import { Button } from '../components/Button.tsx';
 import { IconButton } from '../components/Controls.tsx';
 import { NoNextEventNotice } from '../features/transport/NoNextEventNotice.tsx';
 import { useNoticeWords } from '../state/language.tsx';
+import { isOverlayPageName } from '../state/address/historyEntry.ts';
+import { screenStore } from '../state/mode.ts';
 import { usePage, usePageState } from '../state/PageProvider.tsx';
 import { noticeText } from './noticeText.ts';
 import styles from './Notices.module.css';
@@ -94,11 +97,22 @@ function usePlacement(count: number): RefObject<HTMLUListElement | null> {
   return list;
 }
 
+/** Dismisses the notice that presents the restored run once an overlay page hides that run. */
+function useDismissRestoredRunNotice(notices: readonly Notice[]): void {
+  const page = usePage();
+  const isCovered = useStore(screenStore, isOverlayPageName);
+  const id = notices.find(({ message }) => typeof message === 'object' && message.kind === 'whereYouWere')?.id;
+  useEffect(() => {
+    if (isCovered && id !== undefined) page.dismissNotice(id);
+  }, [page, isCovered, id]);
+}
+
 /** Lists the current notices (short messages to the user) above the timeline, in a polite live region for screen readers. */
 export function Notices() {
   const words = useNoticeWords();
   const notices = usePageState((state) => state.notices);
   const working = usePageState((state) => (state.work ?? null) !== null);
+  useDismissRestoredRunNotice(notices);
   const list = usePlacement(notices.length);
   return (
     <div role="status" aria-label={words.label}>
