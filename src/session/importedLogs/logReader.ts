@@ -22,13 +22,14 @@ import type {
 /** The result of reading logs in the worker: the parsed logs, or the reason why they weren't read. */
 export type LogImportResult =
   | { readonly kind: 'read'; readonly logs: LogImportData }
+  | { readonly kind: 'cancelled' }
   | { readonly kind: 'tooMuch'; readonly tooMuch: OversizedLogs }
   /** The user's regular expression took too long, and was stopped at this line. */
   | { readonly kind: 'slow'; readonly file: number; readonly line: number };
 
 /** A running import of logs, which can be cancelled. */
 export interface LogImportJob {
-  /** Rejects with an Error if the worker crashes. Never settles if the job is cancelled. */
+  /** Rejects with an Error if the worker crashes. */
   readonly done: Promise<LogImportResult>;
   readonly cancel: () => void;
 }
@@ -95,9 +96,11 @@ export function importLogsInWorker(
       }
     }
   });
+  let onCancel: (result: LogImportResult) => void;
   return {
-    done: thread.done,
+    done: Promise.race([thread.done, new Promise<LogImportResult>((resolve) => (onCancel = resolve))]),
     cancel: () => {
+      onCancel({ kind: 'cancelled' });
       thread.cancel();
       slowLineSearch?.cancel();
     },

@@ -132,15 +132,21 @@ const PREVIEW_LINES = 3;
  * Starts importing the files, and shows them once they are parsed. Returns false, having done nothing, if none of them is a log
  * or an archive.
  */
-export async function importLogFiles(brought: readonly File[]): Promise<boolean> {
+export async function importLogFiles(files: readonly File[]): Promise<boolean> {
+  const start = await prepareLogImport(files);
+  start?.();
+  return start !== null;
+}
+
+/** Unpacks the files, and returns a function that starts importing them. Returns null if none of them is a log or an archive. */
+export async function prepareLogImport(brought: readonly File[]): Promise<(() => void) | null> {
   const unpacked = await unpackArchives(brought.map((file) => ({ name: file.name, blob: file })));
   const from = commonFolder(unpacked.map(({ name }) => name)).length;
   const all = unpacked.map(({ name, blob }) => (blob instanceof File && from === 0 ? blob : new File([blob], name.slice(from))));
   const { files, lab } = await separateLabReport(all);
   const logs = await Promise.all(files.map(isLog));
-  if (!logs.includes(true) && files.every(({ name }, i) => name === brought[i]?.name)) return false;
-  void read({ files, choices: files.map(() => ({})), range: null, lab });
-  return true;
+  if (!logs.includes(true) && files.every(({ name }, i) => name === brought[i]?.name)) return null;
+  return () => void read({ files, choices: files.map(() => ({})), range: null, lab });
 }
 
 /** Lists the dropped files, including those inside dropped folders. Each is named by its path. */
@@ -183,11 +189,12 @@ export async function restoreImportedLogs(page: PageController): Promise<boolean
   if (saved === null) return false;
   if ('wanted' in saved) {
     await read(saved.wanted);
+    if (importedLogsStore.getState().logs === null) return false;
     selectLogLine(saved.place);
     const { labSelection = null } = saved.place;
     if (labSelection !== null) selectInLabReport(labSelection);
     if (saved.place.tab !== undefined) selectLogsTab(saved.place.tab === 'leader' ? 'leader' : 'verdicts');
-    return importedLogsStore.getState().logs !== null;
+    return true;
   }
   const { again } = await loadWords('foreign');
   page.notify('info', again.closed(saved), { label: again.choose, run: () => chooseFiles((files) => void importLogFiles(files)) });
@@ -222,6 +229,7 @@ async function read(wanted: PageLogRequest): Promise<void> {
   };
   try {
     const outcome = await reading.done;
+    if (outcome.kind === 'cancelled') return;
     if (outcome.kind === 'tooMuch') stop({ tooMuch: outcome.tooMuch });
     else if (outcome.kind === 'slow') stop({ slow: outcome });
     else if (outcome.logs.trace.files.some(({ told }) => told > 0) || outcome.logs.trace.why.length > 0) {
