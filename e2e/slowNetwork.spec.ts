@@ -1,5 +1,7 @@
 /** Tests that the user's latest choice wins while an earlier one is still loading. */
-import { expect, type Page, test } from './support/test.ts';
+import { WHOLE_RAFT } from '../src/userCode/sources/wholeRaft.ts';
+import { Playground } from './support/playground.ts';
+import { expect, type Locator, type Page, test } from './support/test.ts';
 import { Visitor } from './support/visitor.ts';
 
 /** Holds back a script. `requested` resolves when the page asks for it. */
@@ -30,6 +32,14 @@ async function chooseSlowly(page: Page, entry: RegExp, script: string, card?: st
 
 const loadingStrip = (page: Page) => page.getByRole('region', { name: 'Loading…' });
 const heading = (page: Page, name: string) => page.getByRole('heading', { name, exact: true, level: 2 });
+
+async function openFile(visitor: Visitor, name: string, text: string): Promise<void> {
+  const picker = visitor.page.waitForEvent('filechooser');
+  await visitor.press(/^Open a scenario/);
+  await (await picker).setFiles({ name, mimeType: 'text/plain', buffer: Buffer.from(text) });
+}
+
+const scenarioText = JSON.stringify({ version: 1, name: 'From a file', cluster: { nodes: [{ id: 'S1' }] }, steps: [] });
 
 test.describe('while a choice is loading', { tag: '@full' }, () => {
   test('the page says so, and Cancel keeps the user where they are', async ({ page }) => {
@@ -84,6 +94,35 @@ test.describe('while a choice is loading', { tag: '@full' }, () => {
     await finish();
     expect(await workers.jsonValue()).toEqual([]);
     await expect(field).toHaveValue('my logs');
+  });
+
+  const files = [
+    { name: 'run.raft.json', text: scenarioText, script: 'openFiles' },
+    { name: 'raft.js', text: WHOLE_RAFT, script: 'openEditor' },
+    { name: 'experiment.json', text: '{ "measure": 1 }', script: 'experimentStore' },
+  ];
+  for (const { name, text, script } of files) {
+    test(`opening ${name} can be cancelled`, async ({ page }) => {
+      const visitor = await Visitor.arrive(page);
+      const { requested, release } = await holdScript(page, script);
+      await visitor.open('Explore');
+      await openFile(visitor, name, text);
+      await requested;
+      await visitor.press('Cancel', loadingStrip(page));
+      release();
+      await visitor.playground.idle();
+      await expect(heading(page, 'What do you want to do?')).toBeVisible();
+      await expect(visitor.playground.messages).toHaveText('');
+    });
+  }
+
+  test('a code file isn’t blamed for a script that can’t be downloaded', async ({ page }) => {
+    const visitor = await Visitor.arrive(page);
+    await page.route('**/assets/openEditor-*.js', (route) => route.abort());
+    await visitor.open('Explore');
+    await openFile(visitor, 'raft.js', WHOLE_RAFT);
+    await expect(visitor.button(/^Reload/, visitor.playground.messages)).toBeVisible();
+    await expect(visitor.playground.messages).not.toContainText('raft.js');
   });
 
   test('a comparison doesn’t close the page that the user went to', async ({ page }) => {
@@ -160,10 +199,52 @@ test.describe('while Back is loading', { tag: '@full' }, () => {
     await page.evaluate(() => history.go(2));
     await expect(page).toHaveURL(/#lab$/);
     await visitor.open('Learn');
+    await visitor.press(/^Find/);
+    await expect(page.getByRole('dialog')).toBeVisible();
     release();
     await visitor.playground.idle();
+    await expect(page.getByRole('dialog')).toBeVisible();
+    await page.keyboard.press('Escape');
     await expect(heading(page, 'Learn')).toBeVisible();
   });
+
+  const inExplore =
+    (...buttons: RegExp[]) =>
+    async (visitor: Visitor) => {
+      await visitor.open('Explore');
+      for (const name of buttons) await visitor.button(name).first().click();
+    };
+  const otherChoices: readonly { what: string; choose: (visitor: Visitor) => Promise<void>; shows: (page: Page) => Locator }[] = [
+    {
+      what: 'New run',
+      async choose(visitor) {
+        await visitor.page.keyboard.press('n');
+        await visitor.page.getByRole('radio', { name: '7' }).click();
+        await visitor.press('Start', visitor.page.getByRole('dialog'));
+      },
+      shows: (page) => page.getByTestId(/^node-/).nth(6),
+    },
+    {
+      what: 'a file',
+      choose: (visitor) => visitor.open('Explore').then(() => openFile(visitor, 'run.raft.json', scenarioText)),
+      shows: (page) => page.getByRole('banner').getByText('From a file'),
+    },
+    { what: 'Leave', choose: (visitor) => visitor.press('Leave'), shows: (page) => page.getByRole('button', { name: 'Learn' }) },
+    { what: 'the fuzzer', choose: inExplore(/^Fuzz/), shows: (page) => page.getByRole('tab', { name: /Fuzz/, selected: true }) },
+    { what: 'a lecture', choose: inExplore(/^Present a lecture/, /minutes/), shows: (page) => page.getByTestId(/^node-/).first() },
+  ];
+  for (const { what, choose, shows } of otherChoices) {
+    test(`${what} isn’t replaced by it`, async ({ page }) => {
+      const { visitor, release } = await goBackSlowly(page);
+      await choose(visitor);
+      await expect(visitor.button('Cancel', loadingStrip(page))).toBeVisible();
+      release();
+      await visitor.playground.idle();
+      await expect(page).not.toHaveURL(/#write|#lab/);
+      await expect(shows(page)).toBeVisible();
+      visitor.expectNoErrors();
+    });
+  }
 
   const choices = [
     { what: 'a story', place: 'Library', card: /^Figure 7/, address: /#scenario=figure-7/ },
@@ -182,6 +263,43 @@ test.describe('while Back is loading', { tag: '@full' }, () => {
       visitor.expectNoErrors();
     });
   }
+});
+
+test.describe('an address that doesn’t finish opening', { tag: '@full' }, () => {
+  test('logs whose reading is cancelled after a reload don’t block later choices', async ({ page }) => {
+    const visitor = await Visitor.arrive(page);
+    await visitor.open('Explore');
+    await visitor.press(/^Try an example/);
+    await expect(page.getByTitle(/^3 log files/)).toBeVisible();
+    await page.waitForFunction(() => Object.values<string>(sessionStorage).some((saved) => saved.includes('"text":"')));
+    await holdScript(page, 'readLogs');
+    await page.reload();
+    await visitor.press('Cancel', page.getByRole('dialog'));
+    await visitor.open('Library');
+    await visitor.press(/^Figure 7/);
+    await expect(page).toHaveURL(/#scenario=figure-7/);
+    await page.goBack();
+    await expect(heading(page, 'Library')).toBeVisible();
+  });
+
+  test('Back declines to run the code in a link', async ({ page }) => {
+    const author = await Playground.open(page, { nodes: 3, code: { text: `${WHOLE_RAFT}// By a stranger.` } });
+    const link = await author.cluster.link();
+    await page.evaluate(() => localStorage.clear());
+    await page.goto('about:blank');
+    await page.goto('./#lab');
+    await author.idle();
+    await page.goto(`./${link}`);
+    const runIt = page.getByRole('button', { name: 'Run it', exact: true });
+    await expect(runIt).toBeVisible();
+    await page.goBack();
+    await expect(runIt).toBeHidden();
+    await author.idle();
+    await expect(page).toHaveURL(/#lab$/);
+    await expect(page.locator('iframe')).toHaveCount(0);
+    await page.goForward();
+    await expect(runIt).toBeVisible();
+  });
 });
 
 test.describe('while Find is loading', { tag: '@full' }, () => {

@@ -65,6 +65,7 @@ const groups = [
       'src/ui/features/stage/targetMenu.ts',
       'src/ui/state/siteUpdates.ts',
       'src/ui/state/unsavedWarning.ts',
+      'src/ui/app/routes/navigateToFiles.ts',
       'src/ui/app/routes/runHistory.ts',
       'src/session/page/storage/autosave.ts',
       'src/i18n/en/inspection.ts',

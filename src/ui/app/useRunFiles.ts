@@ -1,6 +1,5 @@
 /** Opens files and pasted text, and exports the current run as a file or to the clipboard. Nothing leaves the user's machine. */
 import { useMemo } from 'react';
-import { escapeAndTruncate } from '../../base/escapeText.ts';
 import { EngineCallCancelledError, errorToFailure } from '../../session/page/channel/engineClient.ts';
 import type { ClusterHandle } from '../../session/contract/cluster.ts';
 import type { PageController } from '../../session/contract/page.ts';
@@ -9,44 +8,10 @@ import type { FirstRenderWords } from '../../i18n/catalogue.ts';
 import { chooseFiles, downloadScenario, scenarioFileName, copyToClipboard } from '../state/files.ts';
 import { useWords } from '../state/language.tsx';
 
-/** A size limit above that of any accepted document. Larger files aren't read, and larger pastes aren't parsed. */
-const MAX_FILE_SIZE = 20_000_000;
-
-/** The most characters of a file name to quote in a message. */
-const MAX_NAME_LENGTH = 60;
-
 type FileWords = FirstRenderWords['files'];
 
-async function openText(page: PageController, words: FileWords, name: string, size: number, text: () => Promise<string>): Promise<void> {
-  if (size > MAX_FILE_SIZE) {
-    page.notify('bad', words.tooLarge(name, size));
-    return;
-  }
-  try {
-    await page.openScenario(await text(), name);
-  } catch (error) {
-    page.notify('bad', { kind: 'fileNotOpened', name, reason: errorToFailure(error) });
-  }
-}
-
-/**
- * Opens files. Those that aren't scenarios, such as another system's logs, go to their own handlers; otherwise the first file is
- * opened as a scenario.
- */
-async function openFiles(
-  page: PageController,
-  words: FileWords,
-  given: readonly File[],
-  entries: readonly FileSystemEntry[] = [],
-): Promise<void> {
-  // If the module that recognises other file types fails to load, treat the file as a scenario. The scenario parser then reports
-  // what is wrong with it.
-  const others = await import('./routes/openFiles.ts').catch(() => null);
-  const inFolders = entries.some(({ isDirectory }) => isDirectory) ? await others?.listDroppedFiles(entries).catch(() => []) : [];
-  const files = inFolders !== undefined && inFolders.length > 0 ? inFolders : given;
-  const [file] = files;
-  if (file === undefined || (await others?.openNonScenarioFiles(page, files).catch(() => false)) === true) return;
-  await openText(page, words, escapeAndTruncate(file.name, MAX_NAME_LENGTH), file.size, () => others?.readFileText(file) ?? file.text());
+async function openFiles(page: PageController, files: readonly File[], entries: readonly FileSystemEntry[] = []): Promise<void> {
+  await (await import('./routes/navigateToFiles.ts')).navigateToFiles(page, files, entries);
 }
 
 /** Opens the files of a drop or paste, or else its text. Returns whether there was anything to open. */
@@ -56,7 +21,7 @@ function openDataTransfer(page: PageController, words: FileWords, dataTransfer: 
   if (files.length === 0) return false;
   // Folder entries are only available during the drop event.
   const entries = Array.from(dataTransfer.items).flatMap((item) => item.webkitGetAsEntry() ?? []);
-  void openFiles(page, words, files, entries);
+  void openFiles(page, files, entries);
   return true;
 }
 
@@ -114,8 +79,8 @@ export function useRunFiles(): RunFileActions {
   const { files: words } = useWords();
   return useMemo(
     () => ({
-      open: () => chooseFiles((files) => void openFiles(page, words, files)),
-      openFiles: (files) => void openFiles(page, words, files),
+      open: () => chooseFiles((files) => void openFiles(page, files)),
+      openFiles: (files) => void openFiles(page, files),
       openDataTransfer: (dataTransfer) => openDataTransfer(page, words, dataTransfer),
       download: () => void download(page, cluster, words),
       copy: () => void copy(page, cluster, words, 'scenario'),

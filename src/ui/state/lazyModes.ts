@@ -16,8 +16,10 @@ async function withSandbox<T>(download: Promise<T>): Promise<T> {
   return loaded;
 }
 
+export const downloadEditor = () => withSandbox(import('./editor/openEditor.ts'));
+
 export function navigateToEditor(page: PageController): Promise<boolean> {
-  return navigateAfter(page, withSandbox(import('./editor/openEditor.ts')), ({ openEditor }) => openEditor(page));
+  return navigateAfter(page, downloadEditor(), ({ openEditor }) => openEditor(page));
 }
 
 /** `openExercise` describes the forms of `id`. */

@@ -4,7 +4,7 @@ import { threeNodeSetup } from '../../session/engine/page.testkit.ts';
 import { FakeBrowser } from '../../session/page/fakeBrowser.testkit.ts';
 import { createPlaygroundPage } from '../../session/page/playgroundPage.ts';
 import { screenStore, showOverlayPage } from './mode.ts';
-import { cancelNavigation, navigateNow, navigateAfter, navigationStore, revealOpenedRun } from './navigation.ts';
+import { cancelNavigation, navigate, navigateNow, navigateAfter, navigationStore, revealOpenedRun } from './navigation.ts';
 import { openDialog } from './uiStore.ts';
 
 let page: PageController;
@@ -15,6 +15,7 @@ beforeEach(() => {
 afterEach(() => {
   screenStore.setState('run');
   openDialog(null);
+  navigationStore.setState(navigationStore.getInitialState());
 });
 
 async function openAndPlay(): Promise<void> {
@@ -57,6 +58,16 @@ it('a run that is already opening stays paused behind the page that the user wen
 it('a run that is already opening doesn’t cancel the download of a later choice', async () => {
   const earlier = navigateNow(page, openAndPlay);
   expect(await navigateAfter(page, earlier, () => 'later')).toBe('later');
+});
+
+it.each(['before', 'during'])('a navigation doesn’t wait for Back if the engine stops responding %s it', async (when) => {
+  navigationStore.setState({ historyHandled: new Promise(() => undefined) });
+  const stopResponding = () => page.store.setState({ trouble: { is: 'silent', seconds: 5 } });
+  if (when === 'before') stopResponding();
+  const done = navigate(page, () => page.newRun(threeNodeSetup));
+  if (when === 'during') stopResponding();
+  expect(await done).toBe(true);
+  expect(page.store.getState().trouble).toBeNull();
 });
 
 it('a failed download is an error only if the user is still waiting for it', async () => {

@@ -33,16 +33,29 @@ export function cancelNavigation(): void {
 }
 
 /** Calls `open` with the result of `download`, unless the user has chosen something else by then. In that case it resolves to false. */
-export function navigateAfter<T, R>(page: PageController, download: Promise<T>, open: (loaded: T) => R | Promise<R>): Promise<R | false> {
+export function navigateAfter<T, R>(
+  page: PageController,
+  download: Promise<T>,
+  open: (loaded: T, isCurrent: () => boolean) => R | Promise<R>,
+): Promise<R | false> {
   return track(page, { phase: 'download' }, async (isCurrent) => {
-    await Promise.allSettled([download, navigationStore.getState().historyHandled]);
-    return isCurrent() && navigateNow(page, async () => open(await download));
+    await Promise.allSettled([download, waitForHistory(page)]);
+    return isCurrent() && navigateNow(page, async (isStillCurrent) => open(await download, isStillCurrent));
+  });
+}
+
+/** Waits for Back, Forward or a typed address, but only while the engine responds: opening another run is a way to replace it. */
+function waitForHistory({ store }: PageController): Promise<void> {
+  return new Promise((resolve) => {
+    if (store.getState().trouble !== null) return resolve();
+    const unsubscribe = store.subscribe(({ trouble }) => trouble !== null && resolve());
+    void navigationStore.getState().historyHandled.then(resolve).finally(unsubscribe);
   });
 }
 
 /** Like `navigateAfter`, for a choice that needs no download. */
-export function navigate<R>(page: PageController, open: () => Promise<R>): Promise<R | false> {
-  return navigateAfter(page, Promise.resolve(), open);
+export function navigate<R>(page: PageController, open: (isCurrent: () => boolean) => Promise<R>): Promise<R | false> {
+  return navigateAfter(page, Promise.resolve(), (_, isCurrent) => open(isCurrent));
 }
 
 /** Calls `open` at once, in place of any navigation that is in progress. `isCurrent` is false after the user has chosen something else. */
@@ -67,6 +80,8 @@ export function revealOpenedRun(): void {
 async function track<R>(page: PageController, navigation: Navigation, work: (isCurrent: () => boolean) => Promise<R>): Promise<R> {
   const isCurrent = (): boolean => navigationStore.getState().current === navigation;
   navigationStore.setState({ current: navigation });
+  // An earlier navigation may be waiting for consent to run code, and this one for the earlier one.
+  page.store.getState().codeAwaitingConsent?.drop();
   const unsubscribe = screenStore.subscribe(() => {
     // Opening a run closes the overlay page, which is no choice of the user's.
     if (isCurrent() && (navigation.phase === 'download' || isOverlayPageShown())) cancelNavigation();

@@ -7,6 +7,7 @@ import type { PageController } from '../../session/contract/page.ts';
 import { firstVisitSetup } from '../../session/page/initialRun.ts';
 import { captureRunWithView, openRunWithView, type RunWithViewSettings } from '../../session/page/savedView.ts';
 import { modeOfRun } from './mode.ts';
+import { navigate } from './navigation.ts';
 
 export type PreviewOwner = 'experiment' | 'fuzzer' | 'editor';
 
@@ -67,16 +68,24 @@ export async function waitForPreviews(owner: PreviewOwner): Promise<void> {
   while (isPreviewOpening(owner)) await Promise.allSettled([...opening].flatMap(([opened, of]) => (of === owner ? [opened] : [])));
 }
 
+export function isFreePlay(page: PageController): boolean {
+  return page.store.getState().compared === null && modeOfRun(page.first.store.getState()) === 'freePlay';
+}
+
 /** The latest run of free play that another run has replaced. */
 let lastFreePlay: RunWithViewSettings | null = null;
 
 /** Remembers the open run for `returnToFreePlay`, if it is the user's own free play. Call it before another run opens. */
 export function rememberFreePlay(page: PageController): void {
-  const isOwn = previewStore.getState().owner === null && page.store.getState().compared === null;
-  if (isOwn && modeOfRun(page.first.store.getState()) === 'freePlay') lastFreePlay = captureRunWithView(page);
+  if (previewStore.getState().owner === null && isFreePlay(page)) lastFreePlay = captureRunWithView(page);
 }
 
 /** Leaves a lesson, a story or the like for the user's latest free play, or for a new run if there was none. */
 export async function returnToFreePlay(page: PageController): Promise<void> {
   if (lastFreePlay === null || (await openRunWithView(page, lastFreePlay)) !== null) await page.newRun(firstVisitSetup);
+}
+
+/** Returns to free play as the user's choice. Resolves to false if they have chosen something else since. */
+export function navigateToFreePlay(page: PageController): Promise<boolean> {
+  return navigate(page, (isCurrent) => returnToFreePlay(page).then(isCurrent));
 }

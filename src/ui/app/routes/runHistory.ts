@@ -182,6 +182,8 @@ export class BrowserHistorySync {
     const handled = this.#enqueue(() => this.#moveTo(entry, hash, isCurrent));
     // When the page itself goes back to close a screen, that must not cancel what the user has chosen since.
     if (this.#returning) return;
+    // An open dialog belongs to the previous screen.
+    openDialog(null);
     void navigateNow(this.#page, (isStillCurrent) => {
       isCurrent = isStillCurrent;
       return handled;
@@ -206,8 +208,6 @@ export class BrowserHistorySync {
     await waitForPreviews('experiment');
     // The user has navigated again in the meantime.
     if (this.#navigations > 1) return;
-    // An open dialog belongs to the previous screen.
-    if (!this.#returning) openDialog(null);
     this.#returning = false;
     // The experiments page reads its address when it appears, so between two of its entries it must be closed, by reopening the run.
     const keepsRun = entry?.run === this.#entry.run && !(entry.shows === 'numbers' && screenStore.getState() === 'numbers');

@@ -8,7 +8,7 @@ import { findLesson } from '../../state/lessons/lessonNavigation.ts';
 import { setPresenting, showOverlayPage } from '../../state/mode.ts';
 import { showPagePart } from '../../state/pageParts.ts';
 import { usePage } from '../../state/PageProvider.tsx';
-import { startLecture } from '../../state/presenting/presentation.ts';
+import { navigateToLecture } from '../../state/presenting/presentation.ts';
 import { CourseList, Part, Row } from './CourseList.tsx';
 
 /** The documents link to each other by these file names. */
@@ -29,7 +29,7 @@ export function TeachSection() {
               name={words.lecture(plan.minutes)}
               about={plan.parts.map(({ lesson }) => findLesson(lesson)?.name).join(' · ')}
               end={words.lessons(plan.parts.length)}
-              onClick={() => void startLecture(page, plan)}
+              onClick={() => void navigateToLecture(page, plan)}
             />
           ))}
           <Row {...words.present} onClick={() => setPresenting(true)} />

@@ -6,7 +6,7 @@ import { runAsPendingOperation } from '../../../session/page/busy.ts';
 import { Button } from '../../components/Button.tsx';
 import { LazyBoundary, lazyComponent } from '../../components/lazyComponent.tsx';
 import { useLazyDialogWords } from '../../state/language.tsx';
-import { showOverlayPage, useRunMode } from '../../state/mode.ts';
+import { showOverlayPage } from '../../state/mode.ts';
 import { usePage } from '../../state/PageProvider.tsx';
 import { openDialog } from '../../state/uiStore.ts';
 import { type EntryContext, type EntryId, entryActions, type SectionId, sections } from './entries.ts';
@@ -32,7 +32,7 @@ interface OverviewProps {
 export function ExploreOverview({ files, above, below }: OverviewProps) {
   const words = useLazyDialogWords().explore;
   const [dialog, showDialog] = useState<Parameters<EntryContext['showDialog']>[0] | null>(null);
-  const context = { page: usePage(), runMode: useRunMode(), chooseFiles: files.open, showDialog };
+  const context = { page: usePage(), chooseFiles: files.open, showDialog };
   return (
     <div className={styles.overview} data-overview>
       {above}

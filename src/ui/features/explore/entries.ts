@@ -3,12 +3,12 @@
 import { Code, FileText, FlaskConical, FolderOpen, GraduationCap, type LucideIcon, Presentation } from 'lucide-react';
 import type { LazyDialogWords } from '../../../i18n/catalogue.ts';
 import type { PageController } from '../../../session/contract/page.ts';
-import { type RunMode, showOverlayPage } from '../../state/mode.ts';
+import { showOverlayPage } from '../../state/mode.ts';
 import { showPagePart } from '../../state/pageParts.ts';
-import { returnToFreePlay } from '../../state/runPreview.ts';
+import { isFreePlay, returnToFreePlay } from '../../state/runPreview.ts';
 import { showPanel } from '../../state/uiStore.ts';
 import { navigateToEditor, navigateToRecorder } from '../../state/lazyModes.ts';
-import { navigateAfter } from '../../state/navigation.ts';
+import { navigate, navigateAfter, revealOpenedRun } from '../../state/navigation.ts';
 
 export type SectionId = keyof LazyDialogWords['explore']['sections'];
 export type EntryId = keyof LazyDialogWords['explore']['entries'];
@@ -24,7 +24,6 @@ export const sections: Readonly<Record<SectionId, { readonly Icon: LucideIcon; r
 
 export interface EntryContext {
   readonly page: PageController;
-  readonly runMode: RunMode;
   readonly chooseFiles: () => void;
   readonly showDialog: (dialog: 'pasteLogs' | 'followLogs' | 'mitLab') => void;
 }
@@ -65,8 +64,10 @@ export async function openExperiment(page: PageController, id: string): Promise<
 }
 
 /** Shows a tab of the side panel. Other modes may lack the tab, so from them it returns to free play. */
-async function showPanelInFreePlay({ page, runMode }: EntryContext, panel: string): Promise<void> {
-  if (runMode !== 'freePlay') await returnToFreePlay(page);
-  showOverlayPage(null);
-  showPanel(panel);
+async function showPanelInFreePlay({ page }: EntryContext, panel: string): Promise<void> {
+  await navigate(page, async () => {
+    if (!isFreePlay(page)) await returnToFreePlay(page);
+    revealOpenedRun();
+    showPanel(panel);
+  });
 }

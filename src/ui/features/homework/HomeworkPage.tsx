@@ -42,7 +42,7 @@ import {
 } from '../../state/homework/openHomework.ts';
 import { useHomeworkWords } from '../../state/language.tsx';
 import { useClusterState, usePage } from '../../state/PageProvider.tsx';
-import { showOverlayPage } from '../../state/mode.ts';
+import { navigate, revealOpenedRun } from '../../state/navigation.ts';
 import { goToPagePart, requestedPagePart } from '../../state/pageParts.ts';
 import styles from './HomeworkPage.module.css';
 
@@ -112,7 +112,9 @@ function TaskForm({ draft, kinds }: { draft: TaskDraft; kinds: ReactNode }) {
           <>
             <Button
               disabledReason={reason}
-              onClick={() => link !== null && void openHomeworkTask(page, link, null).then((isOpen) => isOpen && showOverlayPage(null))}
+              onClick={() =>
+                link !== null && void navigate(page, async () => (await openHomeworkTask(page, link, null)) && revealOpenedRun())
+              }
             >
               {words.tryIt}
             </Button>
@@ -311,7 +313,7 @@ function Row({ judged }: { judged: GradedSubmissionRow }) {
   const name = judged.name ?? words.nameless(row);
   const note = words.note(judged);
   const open = (): void => {
-    if (link !== null) void openHomeworkAnswer(page, link).then((isOpen) => isOpen && showOverlayPage(null));
+    if (link !== null) void navigate(page, async () => (await openHomeworkAnswer(page, link)) && revealOpenedRun());
   };
   return (
     <tr>

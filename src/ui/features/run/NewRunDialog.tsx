@@ -28,6 +28,7 @@ import {
 } from './runForm.ts';
 import styles from './NewRunDialog.module.css';
 import { BugsPart } from './BugsPart.tsx';
+import { navigate } from '../../state/navigation.ts';
 
 /** The props that every section of the New run form receives. */
 export interface RunFormSectionProps {
@@ -165,16 +166,16 @@ export function NewRunDialog({ onClose, basis }: { onClose: () => void; basis?: 
     if (checked.setup === null) return;
     onClose();
     if (editsRecording) {
-      const setup = keepHiddenSettings(checked.setup, present);
-      void import('../../state/recorder/recording.ts').then(({ changeRecordingSetup }) => changeRecordingSetup(page, setup));
+      const edited = keepHiddenSettings(checked.setup, present);
+      void import('../../state/recorder/recording.ts').then(({ changeRecordingSetup }) => changeRecordingSetup(page, edited));
       return;
     }
     lastForm = { ...form, bugs: [] };
     // The raftos lab is about the nodes' terminals, so open that panel.
     const lab = findMatchingTimingPreset(form)?.name === 'raftos';
-    page
-      .newRun(checked.setup)
-      .then(() => lab && showPanelBesideStage('console'))
+    const { setup } = checked;
+    navigate(page, () => page.newRun(setup))
+      .then((isOpen) => isOpen && lab && showPanelBesideStage('console'))
       .catch((error: unknown) => {
         page.notify('bad', run.notStarted(errorToFailure(error)));
       });

@@ -12,7 +12,6 @@ import { hasCodeCrashedTab, isCodeTrusted, trustCode } from '../../../session/pa
 import { firstVisitSetup } from '../../../session/page/initialRun.ts';
 import { loadWords } from '../language.tsx';
 import { downloadTextFile } from '../files.ts';
-import { showOverlayPage } from '../mode.ts';
 import { showPanel } from '../uiStore.ts';
 import { previewRun, returnFromPreview, waitForPreviews } from '../runPreview.ts';
 import { editorStore, type OpenEditorDocument, openEditorDocument, showEditorColumn, type EditorDocumentSpec } from './editorStore.ts';
@@ -124,7 +123,7 @@ export async function openCodeFile(page: PageController, file: File): Promise<vo
   const before = saved.store.getState().text;
   saved.replace(normalizePastedCode(read), 'file');
   if (open === null) await openEditor(page);
-  showOverlayPage(null);
+  revealOpenedRun();
   showPanel('code');
   if (saved.store.getState().text === before) return page.notify('info', words.same(name));
   return page.notify('good', words.opened(name), { label: words.undo, run: () => saved.replace(before, 'version') });

@@ -31,6 +31,7 @@ import { setPresenting } from '../mode.ts';
 import { stepBack, stepForward } from '../stepping.ts';
 import { goToNextChapter, goToPreviousChapter } from '../storyNavigation.ts';
 import { pollOptionsOf, setPollHandCount, pollKeyOf, startNewPoll } from './classPolls.ts';
+import { navigate } from '../navigation.ts';
 
 /**
  * An action that a key triggers in presentation mode. The keys are those that clickers send, letters and digits for counting
@@ -181,10 +182,16 @@ export function beginPresentation(page: PageController): void {
 }
 
 /** Starts presenting a lecture plan from its first lesson. */
-export async function startLecture(page: PageController, plan: LecturePlan): Promise<void> {
+export async function navigateToLecture(page: PageController, plan: LecturePlan): Promise<void> {
+  await navigate(page, async (isCurrent) => {
+    await openLecture(page, plan);
+    if (isCurrent()) setPresenting(true);
+  });
+}
+
+async function openLecture(page: PageController, plan: LecturePlan): Promise<void> {
   await beginLesson(page, plan.parts[0]?.lesson ?? '');
   presentationStore.setState({ plan });
-  setPresenting(true);
 }
 
 export function endPresentation(): void {
@@ -362,10 +369,10 @@ async function askAgain(page: PageController, lesson: CourseLesson, at: number):
   await goToLessonStep(page, lesson, at);
 }
 
-/** Starts the lecture that a URL such as `#talk=50` names by its length in minutes. Returns false and shows a notice if there is none. */
+/** Opens the lecture that a URL such as `#talk=50` names by its length in minutes. Returns false and shows a notice if there is none. */
 export async function openLectureByLength(page: PageController, minutes: string): Promise<boolean> {
   const talk = lecturePlans.find((each) => String(each.minutes) === minutes);
   if (talk === undefined) page.notify('bad', (await loadWords('first')).story.notFound(minutes));
-  else await startLecture(page, talk);
+  else await openLecture(page, talk);
   return talk !== undefined;
 }
