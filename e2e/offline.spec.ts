@@ -172,8 +172,8 @@ test.describe('with service workers blocked', () => {
     const failure = page.getByRole('alert');
     await expect(failure).toContainText(fatalErrorWords.missing);
     await failure.getByRole('button', { name: 'Reload' }).click();
-    await expect(playground.messages).toContainText('Here’s your last run');
     // The reload has also reopened the library.
+    await expect(page.getByRole('heading', { name: 'Library', level: 2 })).toBeVisible();
     await playground.backToRun();
     await playground.expectRole(leader, 'down');
   });
