@@ -319,3 +319,23 @@ describe('the cause of a leader loss', () => {
     expect(mostSevereLeaderReport(trace.why)?.cluster).toBe(1);
   });
 });
+
+describe('after a restart without data', () => {
+  const starts = (id: string): string => `50 raft: newRaft ${id} [peers: [], term: 0, commit: 0, applied: 0, lastindex: 0, lastterm: 0]`;
+  const follows = (seconds: number, term: number): string => `${seconds} raft: raft.node: B elected leader A at term ${term}`;
+  const leadsAgain = (term: number): string => etcd(LEADS, ORDINARY, starts('A'), `52 raft: A became leader at term ${term}`);
+  const followsAgain = (seconds: number, term: number): string => etcd(follows(0.1, 5), ORDINARY, starts('B'), follows(seconds, term));
+
+  it.each([
+    ['in the same term', 5, [leadsAgain(5), followsAgain(52.1, 5)]],
+    ['in an earlier term, which a follower logs first', 2, [leadsAgain(2), followsAgain(51.9, 2)]],
+    ['in an earlier term, which only a follower logs', 2, [followsAgain(52, 2)]],
+  ])('the old leader of a recreated cluster can be elected again %s', (_, term, files) => {
+    const changes = changesOf(importTexts(...files));
+    expect(changes).toMatchObject([{ to: changes[0]?.from, term }]);
+  });
+
+  it('a follower that rejoins its leader adds nothing to the first election', () => {
+    expect(changesOf(importTexts(etcd(LEADS, ORDINARY), followsAgain(52, 5)))).toMatchObject([{ from: null, term: 5 }]);
+  });
+});

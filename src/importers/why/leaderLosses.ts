@@ -78,6 +78,10 @@ class TenureBuilder {
   readonly #hasRole = new Set<string>();
   /** By member: the term of its last candidacy. hashicorp/raft doesn't repeat the term when it wins. */
   readonly #candidacyTerms = new Map<string, number | undefined>();
+  /** By member: the term and time of its last line that showed a leader, since the cluster was last recreated. */
+  readonly #lastShownBy = new Map<string, { readonly term: number; readonly at: LogTimeMs }>();
+  /** The tenures since the cluster was last recreated. The terms of earlier ones can't be compared with a new line's. */
+  readonly #sinceRecreation = new Set<LeaderTenure>();
 
   constructor(evidence: EvidenceIndex, states: MemberStateIndex) {
     this.#states = states;
@@ -153,7 +157,23 @@ class TenureBuilder {
     return named.some((item) => item.by !== by && members.some(({ name, hasLog }) => name === item.peer && !hasLog));
   }
 
+  /**
+   * Detects that terms have started again, as they do after a restore from a backup: a restarted server shows a leader in an
+   * earlier term than before, or wins a term that already had one.
+   */
+  #detectRecreation(term: number, { kind, by, at, latest }: LossEvidenceLine): void {
+    const before = this.#lastShownBy.get(by);
+    const isRepeated = before !== undefined && (term < before.term || (term === before.term && kind === 'won'));
+    const isServerLog = this.#evidence.parts.linesByMember.size > 0;
+    if (isRepeated && isServerLog && this.#evidence.find('start', before.at + 1, at, by).length > 0) {
+      this.#lastShownBy.clear();
+      this.#sinceRecreation.clear();
+    }
+    this.#lastShownBy.set(by, { term, at: latest });
+  }
+
   #onLeaderShown(leader: string, term: number | undefined, item: LossEvidenceLine): void {
+    if (term !== undefined) this.#detectRecreation(term, item);
     const last = this.#lastOf.get(leader);
     if (last === undefined || !this.#isSameTenure(last, term, item)) return void this.#addTenure(leader, term, item);
     last.term ??= term;
@@ -168,6 +188,7 @@ class TenureBuilder {
   }
 
   #isSameTenure(last: LeaderTenure, term: number | undefined, item: LossEvidenceLine): boolean {
+    if (!this.#sinceRecreation.has(last)) return false;
     if (term !== undefined && last.term !== undefined) return term === last.term || (term < last.term && item.kind !== 'won');
     if (item.kind === 'won')
       return last.proof.by === item.by
@@ -261,7 +282,8 @@ class TenureBuilder {
       last?.missedBy.size === 0 &&
       (last.term !== undefined || (proof.kind === 'deposed' && this.#evidence.parts.profile.logsSparsely === true));
     const isEarlier = (term ?? Infinity) < (last?.term ?? 0) && (proof.kind !== 'won' || proof.at - (last?.proof.at ?? 0) < GOSSIP_MS);
-    this.all.splice(this.all.length - (isOfPast || isEarlier ? 1 : 0), 0, tenure);
+    this.all.splice(this.all.length - (isOfPast || (isEarlier && this.#sinceRecreation.size > 0) ? 1 : 0), 0, tenure);
+    this.#sinceRecreation.add(tenure);
     this.#lastOf.set(leader, tenure);
     return tenure;
   }
