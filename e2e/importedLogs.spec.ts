@@ -348,3 +348,28 @@ test('logs with too many events get a time range, and a part of them opens', { t
   await dialog.getByRole('button', { name: 'Read this part' }).click();
   await expect(page.getByRole('img', { name: /^S1, .*term 1/ })).toBeVisible();
 });
+
+test('of an outage with hundreds of restarts, the report shows the beginning and the end', { tag: '@full' }, async ({ page }) => {
+  const line = (seconds: number, text: string): string =>
+    `${new Date(1.7e12 + seconds * 1000).toISOString().replace('T', ' ').replace('Z', '000')} I | ${text}\n`;
+  const [a, b] = ['a1a1a1a1a1a1a1a1', 'b2b2b2b2b2b2b2b2'];
+  const leader = [
+    line(0, `raft: ${a} became leader at term 5`),
+    line(62, `raft: ${a} stepped down to follower since quorum is not active`),
+    line(20_000, `raft: ${a} became leader at term 6`),
+  ];
+  const restarts = Array.from({ length: 300 }, (_, i) => [
+    line(60 * i + 60, 'pkg/osutil: received terminated signal, shutting down...'),
+    line(60 * i + 110, `raft: newRaft ${b} [peers: [${a},${b}], term: 5, commit: 3, applied: 0, lastindex: 3, lastterm: 5]`),
+  ]);
+  await Playground.open(page);
+  await drop(page, [
+    { name: 'n1.log', text: leader.join('') },
+    { name: 'n2.log', text: restarts.flat().join('') },
+  ]);
+  await expect(page.getByText(/^Left out here: \d{3} statements\.$/)).toBeVisible();
+  await expect(page.getByRole('button', { name: /n1 became the leader in term 6/ })).toBeVisible();
+  const evidence = page.getByRole('region', { name: 'The lines behind it' }).getByRole('listitem');
+  await expect(evidence.nth(90)).toBeAttached();
+  await expect(evidence.nth(110)).not.toBeAttached();
+});

@@ -440,6 +440,7 @@ export const lostLeaderWords = {
       : (change.leaderlessUntil ?? -Infinity) >= change.until
         ? 'no leader'
         : 'no leader shown',
+  omitted: (count: number) => `Left out here: ${formatWithCommas(count)} ${pluralize(count, 'statement', 'statements')}.`,
   clocksApart: (ms: number) => `The nodes’ clocks differ by ${formatDuration(ms)}. Times from different files may be off by that much.`,
   sections: {
     twoLeaders: 'Two leaders in one term',

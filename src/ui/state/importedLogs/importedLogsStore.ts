@@ -282,16 +282,24 @@ function defaultSelection(reports: readonly LeaderChangeReport[]): LeaderChangeS
   return report === undefined ? null : { report, change: report.changes[report.main], sentence: null, showsAllLines: false };
 }
 
-/**
- * Returns those sentences of the report on a leader change that cite lines of the imported logs, in the order in which they are
- * numbered.
- */
-export function listSentencesCitingLogs({ report, change }: LeaderChangeSelection): LeaderLossStatement[] {
+/** A node that restarts for hours causes thousands of statements, which would freeze the page. It shows this many at each end. */
+const STATEMENTS_PER_END = 50;
+
+function omitMiddle(statements: readonly LeaderLossStatement[]): readonly LeaderLossStatement[] {
+  if (statements.length <= 2 * STATEMENTS_PER_END) return statements;
+  return [...statements.slice(0, STATEMENTS_PER_END), ...statements.slice(-STATEMENTS_PER_END)];
+}
+
+/** Returns the statements of the report on a leader change that the page shows. */
+export function listShownStatements({ report, change }: LeaderChangeSelection): LeaderLossStatement[] {
   const first = change !== undefined || report.twoLeaders.length > 0 || report.firstLeader === null ? [] : [report.firstLeader];
-  const own = change === undefined ? [] : [...change.went, ...change.wasnt];
-  return [...first, ...report.twoLeaders, ...own, ...report.closeCalls, ...report.remarks, ...report.details].filter(
-    ({ lines }) => lines.length > 0,
-  );
+  const own = change === undefined ? [] : [change.went, change.wasnt];
+  return [first, report.twoLeaders, ...own, report.closeCalls, report.remarks, report.details].flatMap(omitMiddle);
+}
+
+/** Returns the shown statements that cite lines of the imported logs, in the order in which they are numbered. */
+export function listSentencesCitingLogs(choice: LeaderChangeSelection): LeaderLossStatement[] {
+  return listShownStatements(choice).filter(({ lines }) => lines.length > 0);
 }
 
 /** Returns the line to select: the first line of the selected sentence, or else the line of the outcome. */

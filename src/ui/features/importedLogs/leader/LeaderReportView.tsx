@@ -19,6 +19,7 @@ import {
   updateLeaderChangeSelection,
   type LeaderChangeSelection,
   listSentencesCitingLogs,
+  listShownStatements,
   selectLogLine,
   showSurroundingLines,
   useCurrentImportedLogs,
@@ -255,9 +256,7 @@ export function LeaderReportView({ choice }: { choice: LeaderChangeSelection }) 
       <>
         <h3>{words.inProductTerms(report, title)}</h3>
         {answer !== '' && <p className={styles.prose}>{words.inProductTerms(report, answer)}</p>}
-        {statements.map((each, i) => (
-          <StatementItem key={i} choice={choice} statement={each} />
-        ))}
+        <StatementList choice={choice} statements={statements} />
       </>
     );
   return (
@@ -283,6 +282,24 @@ export function LeaderReportView({ choice }: { choice: LeaderChangeSelection }) 
       <TimeoutExperimentOffer choice={choice} />
     </section>
   );
+}
+
+/** Renders statements, with a note in place of those that the page omits. */
+function StatementList({ choice, statements }: { choice: LeaderChangeSelection; statements: readonly LeaderLossStatement[] }) {
+  const words = useImportedLogWords().lostLeader;
+  const shown = new Set(listShownStatements(choice));
+  const omitted = statements.filter((each) => !shown.has(each));
+  return statements
+    .filter((each) => shown.has(each) || each === omitted[0])
+    .map((each, i) =>
+      shown.has(each) ? (
+        <StatementItem key={i} choice={choice} statement={each} />
+      ) : (
+        <p key={i} className={styles.prose}>
+          {words.omitted(omitted.length)}
+        </p>
+      ),
+    );
 }
 
 /** Renders one numbered statement. It is plain text on a phone, where the side panel with its lines isn't beside it. */
