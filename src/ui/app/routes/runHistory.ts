@@ -66,7 +66,11 @@ export class BrowserHistorySync {
     page.first.store.subscribe(follow);
     page.store.subscribe(follow);
     screenStore.subscribe(() => this.#onScreenChanged());
-    window.addEventListener('popstate', ({ state }) => this.#onPopState(parseHistoryEntry(state)));
+    window.addEventListener('popstate', ({ state }) => {
+      this.#onPopState(parseHistoryEntry(state));
+      // An open dialog belongs to the previous screen.
+      if (!this.#returning) openDialog(null);
+    });
     if (missed || this.#entry.shows === 'foreign') this.#onPopState(there);
     else this.#onScreenChanged();
   }
@@ -182,8 +186,6 @@ export class BrowserHistorySync {
     const handled = this.#enqueue(() => this.#moveTo(entry, hash, isCurrent));
     // When the page itself goes back to close a screen, that must not cancel what the user has chosen since.
     if (this.#returning) return;
-    // An open dialog belongs to the previous screen.
-    openDialog(null);
     void navigateNow(this.#page, (isStillCurrent) => {
       isCurrent = isStillCurrent;
       return handled;

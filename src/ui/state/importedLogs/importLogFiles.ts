@@ -19,6 +19,7 @@ import { createLocalStorageItem, createSessionStorageItem } from '../../../sessi
 import { chooseFiles } from '../files.ts';
 import { loadWords } from '../language.tsx';
 import { showOverlayPage } from '../mode.ts';
+import { navigationStore } from '../navigation.ts';
 import { openDialog, uiStore } from '../uiStore.ts';
 import {
   importedLogsStore,
@@ -254,6 +255,10 @@ export function cancelLogImport(): void {
   if (uiStore.getState().dialog === 'reading') openDialog(null);
   importedLogsStore.setState({ importState: null });
 }
+
+// An import that the user has abandoned must not replace what they choose next.
+uiStore.subscribe(({ dialog }, before) => before.dialog === 'reading' && dialog !== 'reading' && cancelLogImport());
+navigationStore.subscribe(({ current }, before) => current !== before.current && current?.phase === 'download' && cancelLogImport());
 
 /** Parses the same files again with changed settings. */
 function reimport(changed: Partial<PageLogRequest> = {}): void {
