@@ -199,3 +199,25 @@ test.describe('a student', () => {
     await expect(handIn).toBeDisabled();
   });
 });
+
+test('both kinds of unfinished task survive a reload', { tag: '@full' }, async ({ page }) => {
+  const playground = await Playground.open(page);
+  await playground.elect();
+  await playground.find('homework', /set a task/);
+  const form = page.getByRole('form', { name: 'Task' });
+  const title = form.getByRole('textbox', { name: 'title' });
+  const link = async (): Promise<string> => {
+    await form.getByRole('button', { name: 'Copy the task’s link' }).click();
+    return form.getByRole('textbox', { name: 'Link' }).inputValue();
+  };
+  await title.fill('Crash it');
+  await form.getByRole('combobox', { name: 'Add a goal' }).selectOption({ label: 'S1 is down' });
+  const before = await link();
+  await form.getByRole('radio', { name: homeworkWords.form.kinds.code }).click();
+  await expect(title).toHaveValue('');
+  await title.fill('Write it');
+  await page.reload();
+  await expect(title).toHaveValue('Write it');
+  await form.getByRole('radio', { name: homeworkWords.form.kinds.run }).click();
+  expect(await link()).toBe(before);
+});

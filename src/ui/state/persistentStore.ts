@@ -74,7 +74,7 @@ export function asRecord(saved: unknown): Readonly<Record<string, unknown>> {
 }
 
 /** Parses JSON. Returns null if the text is missing or malformed. */
-function parseJsonOrNull(text: string | null): unknown {
+export function parseJsonOrNull(text: string | null): unknown {
   try {
     return JSON.parse(text ?? 'null');
   } catch {

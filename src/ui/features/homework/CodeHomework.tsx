@@ -5,7 +5,6 @@
 import { Check, Play } from 'lucide-react';
 import { type ReactNode, useState } from 'react';
 import { useStore } from 'zustand';
-import { createStore } from 'zustand/vanilla';
 import { courseParts } from '../../../grader/testList.ts';
 import type { PageController } from '../../../session/contract/page.ts';
 import { formatCsv } from '../../../session/homework/submissions.ts';
@@ -23,6 +22,7 @@ import { usePastedAnswers, pageUrlWithHash } from '../../state/homework/openHome
 import { useHomeworkWords, useWriteRaftWords } from '../../state/language.tsx';
 import { usePage } from '../../state/PageProvider.tsx';
 import { navigateToExercise } from '../../state/lazyModes.ts';
+import { createDraftStore } from '../../state/homework/draftStore.ts';
 import styles from './HomeworkPage.module.css';
 
 /** Opens the link of a coding task or answer, given from its `#` on. */
@@ -31,7 +31,7 @@ async function openInEditor(page: PageController, link: string): Promise<void> {
 }
 
 /** Holds the form's contents outside React, so that they survive while the teacher tries the task. */
-const draftStore = createStore<CodeTask>(() => ({ title: '', text: '', stage: 'vote' }));
+const draftStore = createDraftStore<CodeTask>('codeTaskDraft', { title: '', text: '', stage: 'vote' });
 
 /** Renders the form for creating a coding task. `kinds` is the control that switches between the two kinds of homework. */
 export function CodeTaskForm({ kinds }: { kinds: ReactNode }) {

@@ -44,6 +44,7 @@ import { useHomeworkWords } from '../../state/language.tsx';
 import { useClusterState, usePage } from '../../state/PageProvider.tsx';
 import { navigate, revealOpenedRun } from '../../state/navigation.ts';
 import { goToPagePart, requestedPagePart } from '../../state/pageParts.ts';
+import { createDraftStore } from '../../state/homework/draftStore.ts';
 import styles from './HomeworkPage.module.css';
 
 /**
@@ -409,7 +410,7 @@ const CodeTaskForm = lazyComponent(async () => (await import('./CodeHomework.tsx
 const CodeAnswers = lazyComponent(async () => (await import('./CodeHomework.tsx')).CodeSubmissionsTable);
 
 /** The kind of form shown last, so that the teacher returns to it after trying a task. */
-let lastKind: 'run' | 'code' = 'run';
+const lastKindStore = createDraftStore<{ kind: 'run' | 'code' }>('taskKind', { kind: 'run' });
 
 /** Renders the form for the chosen kind of task, with its buttons at the foot. */
 export function HomeworkForm() {
@@ -419,13 +420,17 @@ export function HomeworkForm() {
   const setup = useClusterState((state) => state.setup);
   // Answers to a task are replayed outside the sandbox, so it can't start from a run with user code.
   const hasCode = setup.cluster.code !== undefined;
-  const [kind, setKind] = useState(hasCode ? 'code' : lastKind);
+  const [kind, setKind] = useState(hasCode ? 'code' : lastKindStore.getState().kind);
+  const choose = (next: typeof kind): void => {
+    lastKindStore.setState({ kind: next });
+    setKind(next);
+  };
   // After a reload, the run opens later than this form.
   useEffect(() => (setup.cluster.code === undefined ? startTaskDraft(page) : undefined), [page, setup]);
   const options = (['run', 'code'] as const).map((value) => ({ value, label: words.kinds[value] }));
   const kinds = (
     <div className={styles.kinds}>
-      <SegmentedControl label={words.kind} value={kind} options={options} onChange={(next) => setKind((lastKind = next))} />
+      <SegmentedControl label={words.kind} value={kind} options={options} onChange={choose} />
     </div>
   );
   if (kind === 'run' && hasCode) {

@@ -29,6 +29,7 @@ import { createLocalStorageItem } from '../../../session/page/storage/deviceStor
 import type { HomeworkWords } from '../../../i18n/catalogue.ts';
 import { runLinkContentsOf } from '../address/shareLinks.ts';
 import { loadWords } from '../language.tsx';
+import { createDraftStore } from './draftStore.ts';
 
 /** Opens a task at its start for the student `name`, which is null if they haven't entered one yet. */
 export function openHomeworkTask(page: PageController, link: string, name: string | null): Promise<boolean> {
@@ -160,7 +161,7 @@ export interface TaskDraft {
   readonly ownSeeds: boolean;
 }
 
-const store = createStore<{ readonly draft: TaskDraft | null }>(() => ({ draft: null }));
+const store = createDraftStore<{ readonly draft: TaskDraft | null }>('taskDraft', { draft: null });
 
 export function useTaskDraft(): TaskDraft | null {
   return useStore(store, ({ draft }) => draft);
@@ -172,12 +173,12 @@ export function updateTaskDraft(change: Partial<TaskDraft>): void {
 
 /**
  * Starts the teacher's draft of a homework task from the current run: from the run's task if it has one, or else from its current
- * playback position. An existing draft with a title or goals is kept, unless `another` asks for a blank one.
+ * playback position. An existing draft with a title, text or goals is kept, unless `another` asks for a blank one.
  */
 export function startTaskDraft(page: PageController, another = false): void {
   const { draft } = store.getState();
   const start = currentHomeworkRun(page);
-  const isWritten = draft !== null && (draft.title !== '' || draft.goals.length > 0);
+  const isWritten = draft !== null && (draft.title !== '' || draft.text !== '' || draft.goals.length > 0);
   if (start === null || (isWritten && !another)) return;
   const mark = page.first.store.getState().story?.task;
   store.setState({ draft: mark === undefined || another ? { ...emptyDraft, start } : draftOf(readTaskLink(mark.link)) });
