@@ -125,6 +125,19 @@ test.describe('while a choice is loading', { tag: '@full' }, () => {
     await expect(visitor.playground.messages).not.toContainText('raft.js');
   });
 
+  test('a lecture says so, and Escape leaves it', async ({ page }) => {
+    const visitor = await Visitor.arrive(page);
+    const { requested, release } = await holdScript(page, 'Presenter');
+    await visitor.open('Explore');
+    await visitor.press(/^Present a lecture/);
+    await visitor.press(/^50 minutes/);
+    await requested;
+    await expect(page.getByText('Loading…').filter({ visible: true }).first()).toBeVisible();
+    await page.keyboard.press('Escape');
+    await expect(page.getByRole('region', { name: 'Lesson' })).toBeVisible();
+    release();
+  });
+
   test('a comparison doesn’t close the page that the user went to', async ({ page }) => {
     const { visitor, finish } = await chooseSlowly(page, /^Comparisons/, 'comparisonCluster', 'comparison/pre-vote');
     await expect(page.getByRole('main').getByText('Loading…')).toBeVisible();
@@ -271,6 +284,7 @@ test.describe('an address that doesn’t finish opening', { tag: '@full' }, () =
     await visitor.open('Explore');
     await visitor.press(/^Try an example/);
     await expect(page.getByTitle(/^3 log files/)).toBeVisible();
+    await expect(page).toHaveTitle('Log files · Raft Playground');
     await page.waitForFunction(() => Object.values<string>(sessionStorage).some((saved) => saved.includes('"text":"')));
     await holdScript(page, 'readLogs');
     await page.reload();

@@ -16,6 +16,7 @@ const name = 'Raft Playground';
 export const appWords = {
   name,
   documentTitle: formatDocumentTitle,
+  logsTitle: `Log files · ${name}`,
   starting: 'Starting the cluster: one worker per node.',
   drop: 'Drop a scenario, a picture of a run, or the logs of a real cluster.',
   why: 'Why',

@@ -65,7 +65,11 @@ function Title(): null {
   const { app: words } = useWords();
   const phase = usePageState((state) => state.phase);
   const trouble = usePageState((state) => state.trouble);
-  const title = useClusterState(({ frame }) => words.documentTitle(documentTitleFacts({ phase, trouble, frame })));
+  // Imported logs are about another cluster than the run behind them.
+  const showsLogs = useMode() === 'foreign';
+  const title = useClusterState(({ frame }) =>
+    showsLogs ? words.logsTitle : words.documentTitle(documentTitleFacts({ phase, trouble, frame })),
+  );
   useEffect(() => {
     document.title = title;
   }, [title]);

@@ -13,7 +13,7 @@ import { Stage } from '../features/stage/Stage.tsx';
 import { isOverlayPageName } from '../state/address/historyEntry.ts';
 import { isChunkLoadError, useWords } from '../state/language.tsx';
 import { useClusterState, usePage, usePageState } from '../state/PageProvider.tsx';
-import { type RunMode, useMode, useRunMode } from '../state/mode.ts';
+import { type RunMode, setPresenting, useMode, useRunMode } from '../state/mode.ts';
 import { trackBookmarks } from '../state/storyNavigation.ts';
 import { type DialogName, openDialog, uiStore, useUiState } from '../state/uiStore.ts';
 import { ErrorBoundary } from './ErrorBoundary.tsx';
@@ -224,6 +224,16 @@ function DeferredParts() {
   );
 }
 
+/** Stands in for the presenter while it loads. Escape leaves, as it does once loaded. */
+function LoadingPresenter() {
+  useEffect(() => {
+    const onKey = ({ key }: KeyboardEvent) => key === 'Escape' && setPresenting(false);
+    window.addEventListener('keydown', onKey);
+    return () => window.removeEventListener('keydown', onKey);
+  }, []);
+  return <LoadingMode />;
+}
+
 /** The component that fills the frame in each mode of the open run. */
 const runModes: Readonly<Record<RunMode, ComponentType>> = {
   freePlay: FreePlay,
@@ -251,9 +261,9 @@ export function Shell() {
       <RetryingSuspense fallback={<LoadingMode />}>{isOverlayPageName(mode) && <OverlayPage shows={mode} />}</RetryingSuspense>
       {mode === 'room' && (
         <ErrorBoundary part={words.app.parts.presentation}>
-          <LazyBoundary>
+          <RetryingSuspense fallback={<LoadingPresenter />}>
             <Presenter />
-          </LazyBoundary>
+          </RetryingSuspense>
         </ErrorBoundary>
       )}
       {/* Hide the run instead of unmounting it, to preserve typed text, open sections and scroll positions. */}
