@@ -34,18 +34,8 @@ import {
   mostSevereLeaderReport,
 } from './leaderReport.ts';
 import { memberLogCoverageOf } from './logCoverage.ts';
-import {
-  isElectionLogged,
-  isSameTerm,
-  isSingleServer,
-  type LeaderLoss,
-  findLeaderlessEvidence,
-  type LeaderTenure,
-  findTenures,
-  findLeaderLosses,
-  twoLeadersShareTerm,
-  electionAttempts,
-} from './leaderLosses.ts';
+import { isSameTerm, isSingleServer, type LeaderLoss, findLeaderlessEvidence, findLeaderLosses, electionAttempts } from './leaderLosses.ts';
+import { findTenures, isElectionLogged, type LeaderTenure, twoLeadersShareTerm } from './leaderTenures.ts';
 import { isNoticedAfterSkippedTerms, isStepDownLogged } from './lossEvidence.ts';
 import { trackMemberStates } from './memberStates.ts';
 import * as members from './missingMembers.ts';

@@ -5,7 +5,7 @@
 import type { LogTimeMs } from '../timestamps.ts';
 import type { LossEvidenceLine } from './evidenceIndex.ts';
 import { membersToBlockMajority } from './logCoverage.ts';
-import { isElectionLogged } from './leaderLosses.ts';
+import { isElectionLogged } from './leaderTenures.ts';
 import type { LeaderLossFacts } from './explicitCauses.ts';
 import { isNotRunning } from './stateIndex.ts';
 

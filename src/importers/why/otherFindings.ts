@@ -3,7 +3,7 @@ import { groupBy } from '../../base/groupBy.ts';
 import { loggedActivityStartTime, type EvidenceIndex, type LossEvidenceLine, buildLeaderLossStatement } from './evidenceIndex.ts';
 import { isAboutElections, type LeaderChange, type LeaderLossStatement } from './leaderReport.ts';
 import { extentOf, summarizeElections } from './failedElections.ts';
-import { isElectionLogged, type LeaderTenure } from './leaderLosses.ts';
+import { isElectionLogged, type LeaderTenure } from './leaderTenures.ts';
 import { findStatedReasons } from './statedReasons.ts';
 
 const MAX_HEARTBEAT_DELAYS = 5;

@@ -5,7 +5,7 @@
 import type { ConnectionError, LeaderLossEvidenceKind } from './evidence.ts';
 import { buildLeaderLossStatement, type LossEvidenceLine, membersThatLoggedLines } from './evidenceIndex.ts';
 import type { LeaderLossFacts } from './explicitCauses.ts';
-import { isElectionLogged } from './leaderLosses.ts';
+import { isElectionLogged } from './leaderTenures.ts';
 import type { LeaderLossCause, LeaderLossStatementKind, LossDiagnosis } from './leaderReport.ts';
 
 /** A line counts only if it is within this many lines of one that shows the loss, in the same member's log. */
