@@ -169,7 +169,8 @@ function warnOfClockSkew(
 
 /**
  * Chooses each lane's label: the writer in front of its lines, else the name of its file, else that of an enclosing folder, else
- * the name that the node logs for itself. A name is used only if no other node has it.
+ * the name that the node logs for itself. A name is used only if no other node has it. A member and its replacement share all of
+ * these, so the start of their ids is added.
  */
 function labelLanes(
   shared: CrossFileImportState,
@@ -202,7 +203,8 @@ function labelLanes(
   const hasManyGroups = logs.some(({ format }) => format?.profiles?.[0]?.hostsManyGroups === true);
   const scoped = (lane: number, name: string): string => (hasManyGroups ? `${lanes[lane]?.cluster} ${name}` : name);
   const ownNames = lanes.map(({ node }) => new Set([shared.nodeInfo(node).name ?? '']));
-  for (const namesOf of [writersOf, ...[-1, -2, -3, -4].map(partOfPath), ownNames]) {
+  const namesWithIds = lanes.map(({ node }) => new Set([shared.nodeInfo(node).name?.concat(` (${node.slice(0, 4)})`) ?? '']));
+  for (const namesOf of [writersOf, ...[-1, -2, -3, -4].map(partOfPath), ownNames, namesWithIds]) {
     const usesByName = groupBy(
       namesOf.flatMap((names, lane) => Array.from(names, (name) => scoped(lane, name))),
       (name) => name,

@@ -18,7 +18,7 @@ export const loggedDetailWords: Readonly<Record<LoggedDetailKind, (parts: Detail
   severalBootstrap: ({ who }) => `${who} found more than one node in bootstrap mode. Each can elect itself.`,
   bootstrapSkipped: ({ who, a }) => `${who} didn’t bootstrap a cluster: “${a}”.`,
   bootstrapConflict: ({ who }) => `${who} found that the nodes expect different cluster sizes for bootstrapping.`,
-  alreadyBootstrapped: ({ whom }) => `${whom} started as a new member, but the cluster knows that it has run before.`,
+  alreadyBootstrapped: ({ who }) => `${who} started as a new member, but the cluster knows that it has run before.`,
   duplicateId: ({ who, a }) => `${who} found two nodes with one identity: “${a}”.`,
   otherClusterId: ({ who, whom, a, b }) => `${whom} had the cluster id ${a} and ${who} had ${b}, so requests between them were ignored.`,
   unknownSender: ({ who, whom }) => `${who} was contacted by ${whom}, which its list of members lacked.`,

@@ -220,6 +220,7 @@ function whyElectionTookLong(report: LeaderChangeReport, change: LeaderChange, d
   if (cause === 'unknown')
     return joinSentences('No line says why.', unheard.length === 0 ? '' : `None shows what ${formatMemberNames(unheard)} did meanwhile.`);
   if (cause === 'votesRefused') return 'The nodes reached each other, but refused their votes.';
+  if (voters === 1) return `The only voter was ${certain ? '' : 'probably '}missing.`;
   const needed = `An election needs ${voters === 2 ? 'both' : `${spellNumber(Math.floor(voters / 2) + 1)} of ${spellNumber(voters)}`} nodes.`;
   const [probably, time] = [certain ? '' : 'probably ', ms < report.electionTimeout.ms ? '' : ` for ${formatDuration(ms)}`];
   const left =

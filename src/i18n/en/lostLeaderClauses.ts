@@ -139,6 +139,7 @@ const statements: Readonly<Record<Exclude<LeaderLossStatementKind, StatedReason 
   outOfMemory: ({ who }) => `${who} ran out of memory and ended.`,
   outOfSpace: ({ who }) => `${who} ended because its disk was full.`,
   logStops: ({ who }) => `${who}’s log stops, with no word of a shutdown.`,
+  termReset: ({ who }) => `${who} restarted in an earlier term, as after a restore from a backup or a loss of data.`,
   restarted: ({ who }) => `${who} started again.`,
   startedEmpty: ({ who }) => `${who} started without any Raft data.`,
   returned: ({ who }) => `${who} was back.`,
@@ -193,7 +194,7 @@ export function formatMemberState({ state, certain, alternatives }: MemberStateS
 }
 
 /** Says how the lines show a missing member's state. */
-function reasonForState({ state, certain, alternatives, evidence }: MemberStateSpan): string {
+function reasonForState({ state, certain, alternatives, evidence, end }: MemberStateSpan): string {
   const has = (kind: LeaderLossStatementKind): boolean => evidence.some((each) => each.kind === kind);
   if (alternatives.includes('up'))
     return `It ${state === 'stopped' ? 'was shut down on purpose' : 'ended with an error'}, but a filtered log may not show a restart.`;
@@ -203,6 +204,7 @@ function reasonForState({ state, certain, alternatives, evidence }: MemberStateS
       ? 'It never timed out, as it would have in a partition, and it came back without a restart.'
       : 'It reported the delay afterwards.';
   if (state === 'down') {
+    if (end?.kind === 'startedEmpty') return 'No line shows that it had started yet.';
     if (certain) return has('outOfMemory') ? 'It had run out of memory.' : 'Its process had ended.';
     return has('refused')
       ? 'Its address refused connections.'

@@ -61,9 +61,13 @@ export function silenceLimitMs({ electionTimeout, parts }: EvidenceIndex, isLead
   return parts.profile.reactions[isLeader ? 'leaderSilence' : 'followerSilence'] * electionTimeout.ms;
 }
 
-/** Returns whether a member's log would have a line about losing its leader: it is unfiltered, or the filter kept other such lines. */
-export const reportsLeaderLoss = (evidence: EvidenceIndex, member: string): boolean =>
+/**
+ * Returns whether a member's log would have a line about losing its leader at `time`: the member is a voter, and its log is unfiltered
+ * or has other such lines.
+ */
+export const reportsLeaderLoss = (evidence: EvidenceIndex, member: string, time: LogTimeMs): boolean =>
   evidence.parts.profile.logsSparsely !== true &&
+  !evidence.parts.voterLists.isNonVoter(member, time) &&
   evidence.parts.linesByMember.has(member) &&
   (evidence.parts.unfiltered.has(member) || evidence.all('missed', member).length > 0);
 
@@ -101,11 +105,15 @@ export function classifyAbsence(
     asDeclared(evidence, ended) ??
     (isDown(absence) || back?.kind === 'start' ? asDown(evidence, ended) : (asFrozen(evidence, ended) ?? asUnreachable(evidence, ended)));
   if (found === undefined) return undefined;
-  const kind = back?.kind === 'start' ? 'restarted' : 'returned';
+  const kind = back?.kind !== 'start' ? 'returned' : mayBeFirstStart(evidence, absence, back) ? 'startedEmpty' : 'restarted';
   const [end = null] =
     found.state === 'unknown' && kind === 'returned' ? [] : buildLeaderLossStatement(kind, [back], { who: [member], whom: [], at: until });
   return { member, from: absence.since.at, until, ...found, end };
 }
+
+/** Returns whether a member started without data, and no line shows an earlier process of it. */
+const mayBeFirstStart = (evidence: EvidenceIndex, { closed, since }: Absence, { by, at }: LossEvidenceLine): boolean =>
+  closed.length === 0 && evidence.lineBefore(by, since.latest + 1) === undefined && evidence.firstFrom('follower', at, by)?.term === 0;
 
 const UNKNOWN: Finding = { state: 'unknown', certain: false, alternatives: [], evidence: [] };
 
@@ -133,7 +141,8 @@ function asDeclared(evidence: EvidenceIndex, { declared, member, refused, until,
  */
 function asDown(evidence: EvidenceIndex, absence: EndedAbsence): Finding | undefined {
   const { member, since, closed, refused, errors, hadLeader, overdueSince, until, back, lastOwn } = absence;
-  const isRestarted = back?.kind === 'start';
+  const isReplaced = evidence.parts.replaced.has(member) && evidence.lineFrom(member, since.latest + MARGIN_MS) === undefined;
+  const isRestarted = back?.kind === 'start' || isReplaced;
   const last = evidence.parts.unfiltered.has(member)
     ? evidence.lineBefore(member, until - (back === undefined ? -1 : MARGIN_MS))
     : undefined;
@@ -190,7 +199,11 @@ function asFrozen(evidence: EvidenceIndex, absence: EndedAbsence): Finding | und
   const last = evidence.lineBefore(member, woke.at);
   const overdueUntil =
     isOverdueByRaft || evidence.parts.profile.followerNamesLeader !== 'whenLost' ? woke.at : Math.min(woke.at, errors.at(-1)?.at ?? 0);
-  if (last === undefined || overdueUntil - overdueSince < silenceLimitMs(evidence, wasLeader) || !reportsLeaderLoss(evidence, member))
+  if (
+    last === undefined ||
+    overdueUntil - overdueSince < silenceLimitMs(evidence, wasLeader) ||
+    !reportsLeaderLoss(evidence, member, overdueSince)
+  )
     return undefined;
   const isUnfiltered = evidence.parts.unfiltered.has(member);
   // A filter may have removed the start of a new process, but only the old one can report losing its leader or being late.

@@ -13,6 +13,8 @@ import type { EvidenceCollector, LogLinesOfWriter } from './evidenceCollector.ts
 import { createLineNumbering } from './lineNumbering.ts';
 import { MemberNameResolver } from './memberNameResolver.ts';
 import { isInterleaved, splitConcatenatedLog } from './mixedLogs.ts';
+import { addTermResets } from './termResets.ts';
+import { type VoterList, VoterLists } from './voterLists.ts';
 
 /** The events parsed from imported logs, before the analysis of why the leader changed has been added. */
 export type TraceBeforeLeaderAnalysis = Omit<ImportedTrace, 'why'>;
@@ -33,10 +35,13 @@ interface ClusterEvidence {
   readonly recent: RecentEvidence<SharedEvidenceFields>;
   readonly linesByMember: Map<string, TimestampedLines[]>;
   readonly logs: MemberLog[];
+  /** Each voter is still named by its id. */
+  readonly voterLists: VoterList[];
   /** The members that lines merely mention. */
   readonly mentioned: Set<string>;
   /** The members whose logs have routine lines, and so don't look filtered. */
   readonly unfiltered: Set<string>;
+  readonly replaced: Set<string>;
   profile: SystemProfile;
 }
 
@@ -59,20 +64,26 @@ const ANY_WRITER_KINDS: ReadonlySet<LeaderLossEvidenceKind> = new Set([
   'full',
 ]);
 
-/** Returns one `EvidenceIndex` for each cluster of the trace, in the order of the clusters. Takes the evidence out of `records`. */
-export function buildEvidenceIndexes(trace: TraceBeforeLeaderAnalysis, records: readonly FileLeaderLossEvidence[]): EvidenceIndex[] {
-  const { files, lanes, events } = trace;
-  const addresses = new Map(records.flatMap(({ collector }) => [...collector.addresses]));
-  const clusters = Array.from({ length: Math.max(1, trace.clusters.length) }, (): ClusterEvidence => ({
+function newClusterEvidence(addresses: ReadonlyMap<string, string>): ClusterEvidence {
+  return {
     roster: new MemberNameResolver(addresses),
     items: [],
     recent: new RecentEvidence((a, b) => a.by === b.by && a.file === b.file && a.slack === b.slack),
     linesByMember: new Map(),
     logs: [],
+    voterLists: [],
     mentioned: new Set(),
     unfiltered: new Set(),
+    replaced: new Set(),
     profile: UNKNOWN_SYSTEM,
-  }));
+  };
+}
+
+/** Returns one `EvidenceIndex` for each cluster of the trace, in the order of the clusters. Takes the evidence out of `records`. */
+export function buildEvidenceIndexes(trace: TraceBeforeLeaderAnalysis, records: readonly FileLeaderLossEvidence[]): EvidenceIndex[] {
+  const { files, lanes, events } = trace;
+  const addresses = new Map(records.flatMap(({ collector }) => [...collector.addresses]));
+  const clusters = Array.from({ length: Math.max(1, trace.clusters.length) }, () => newClusterEvidence(addresses));
   const logs = records.map((record) =>
     [...record.collector.logs.values()].flatMap((log) => splitConcatenatedLog(log, record.events, lanes)),
   );
@@ -115,7 +126,8 @@ export function buildEvidenceIndexes(trace: TraceBeforeLeaderAnalysis, records: 
     for (const id of mentioned) roster.resolveOrAdd(id);
     const { endedAt = Infinity } = trace.clusters[i] ?? {};
     const current = endedAt === Infinity ? items : items.filter(({ at }) => at <= endedAt);
-    const named = removeDuplicates(resolvePeers(current, roster, parts.profile).sort((a, b) => a.at - b.at));
+    const sorted = removeDuplicates(resolvePeers(current, roster, parts.profile).sort((a, b) => a.at - b.at));
+    const named = isTimed && parts.logs.length > 0 ? addTermResets(sorted) : sorted;
     const observers = parts.profile.hasObservers === true ? findObservers(trace, i, roster) : new Set<string>();
     return new EvidenceIndex({
       ...parts,
@@ -124,6 +136,9 @@ export function buildEvidenceIndexes(trace: TraceBeforeLeaderAnalysis, records: 
       isTimed,
       isUtc,
       listedVoters: listed[i] ?? 0,
+      voterLists: new VoterLists(
+        parts.voterLists.map(({ by, at, voters }) => ({ by, at, voters: voters.map((id) => roster.resolveOrAdd(id)) })),
+      ),
       members: roster.members.filter(({ name }) => !observers.has(name)),
       items: observers.size === 0 ? named : named.filter((item) => !observers.has(item.by) || isAboutVoters(item)),
     });
@@ -224,6 +239,7 @@ function addWriterLog(
     if (!isMixed && log.self !== undefined) cluster.roster.addOwnId(name, log.self);
     if (cluster.logs.at(-1)?.lines !== lines)
       cluster.logs.push({ file, lines, times, by: isMixed ? UNKNOWN_WRITER : name, isShared: groups > 1 });
+    if (log.isReplaced === true) cluster.replaced.add(name);
     if (log.filters.length === 0) cluster.unfiltered.add(name);
     if (log.profile !== undefined && (log.profile.product !== 'other' || cluster.profile === UNKNOWN_SYSTEM)) cluster.profile = log.profile;
     if (!isMixed) cluster.linesByMember.set(name, [...(cluster.linesByMember.get(name) ?? []), timestamped]);
@@ -251,8 +267,11 @@ function addWriterLog(
     }
     for (let place = from; place < next; place += 1) {
       const event = ordered.get(place) as ImportedEvent;
-      for (const each of evidenceOfEvent(event, trace))
-        addEvidence(authors[event.lane] as EvidenceAuthor, each, file, line, at, slacks[i] || 0);
+      const [own, { voters }] = [authors[event.lane] as EvidenceAuthor, event.reported];
+      for (const each of evidenceOfEvent(event, trace)) addEvidence(own, each, file, line, at, slacks[i] || 0);
+      // The list in `newRaft` may be out of date, because etcd 3.3 logs no later one.
+      if (voters !== undefined && event.kind !== 'log' && log.profile?.product === 'etcd')
+        own.cluster.voterLists.push({ by: own.name, at, voters });
     }
   });
 }

@@ -43,6 +43,8 @@ export type LeaderLossEvidenceKind =
   | 'takesOver'
   | 'handOverFailed'
   | 'start'
+  /** The member has restarted without the term that it had before. */
+  | 'termReset'
   | 'signal'
   /** `peer` answered that it is shutting down. */
   | 'peerStopping'
@@ -414,9 +416,12 @@ const parsers = new Map(Object.entries(phrases).flatMap(([all, read]) => all.spl
 const findPhrase = createPhraseFinder([...parsers.keys()]);
 /** Only this many characters of a line are parsed for evidence. No relevant line is longer. */
 export const MAX_EVIDENCE_LINE_LENGTH = 4000;
+/** Where etcd's text logger puts the level. It exits after a line at level C, for critical. */
+const TEXT_LEVEL_OFFSET = 'YYYY-MM-DD hh:mm:ss.ffffff'.length;
 
 /** Returns the evidence about a lost leader in one log line, or null if it has none. */
 export function parseLeaderLossEvidence(text: string): LeaderLossEvidence | null {
+  if (text.startsWith(' C | ', TEXT_LEVEL_OFFSET)) return parseCrash(text.slice(0, MAX_EVIDENCE_LINE_LENGTH));
   const phrase = findPhrase(text);
   return phrase === undefined ? null : (parsers.get(phrase)?.(text.slice(0, MAX_EVIDENCE_LINE_LENGTH)) ?? null);
 }

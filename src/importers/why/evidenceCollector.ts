@@ -32,6 +32,8 @@ export interface LogLinesOfWriter {
   filters: readonly LineFilter[];
   /** True if the timestamps name a time zone, so that the times are in UTC. */
   hasZone: boolean;
+  /** True if the file goes on with the start of a server that has another id. */
+  readonly isReplaced?: boolean;
 }
 
 type LineFilter = (text: string, evidence: LeaderLossEvidence | null) => boolean;

@@ -14,6 +14,7 @@ import type {
 } from './leaderReport.ts';
 import type { LeaderLossEvidence, LeaderLossEvidenceKind } from './evidence.ts';
 import type { LossEvidenceLine } from './evidenceLine.ts';
+import type { VoterLists } from './voterLists.ts';
 import { groupBy } from '../../base/groupBy.ts';
 import { partitionPoint } from '../../base/partitionPoint.ts';
 
@@ -52,8 +53,11 @@ export interface EvidenceIndexData {
   readonly isUtc: boolean;
   /** The number of voters in the last logged configuration, or 0 if none was logged. */
   readonly listedVoters: number;
+  readonly voterLists: VoterLists;
   /** The members whose logs don't look filtered. Only for these is the absence of a line evidence. */
   readonly unfiltered: ReadonlySet<string>;
+  /** The members whose log files go on with the start of a server that has another id. */
+  readonly replaced: ReadonlySet<string>;
   readonly members: readonly MemberInLeaderReport[];
   /** All evidence, sorted by time. */
   readonly items: readonly LossEvidenceLine[];

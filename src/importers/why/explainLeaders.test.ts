@@ -1,6 +1,6 @@
 import { readdirSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { importSamples, importTexts } from '../read.testkit.ts';
+import { importNamedTexts, importSamples, importTexts, loadExcerpts } from '../read.testkit.ts';
 import type { ImportedTrace } from '../importedTrace.ts';
 import { groupChangesByCause, mostSevereLeaderReport } from './leaderReport.ts';
 
@@ -335,7 +335,24 @@ describe('after a restart without data', () => {
     expect(changes).toMatchObject([{ to: changes[0]?.from, term }]);
   });
 
+  it('a win in the next whole second is a new election', () => {
+    expect(changesOf(importNamedTexts(loadExcerpts().get('etcd-raft-unit-tests') ?? []))).toMatchObject([{ from: '1', to: '1' }]);
+  });
+
   it('a follower that rejoins its leader adds nothing to the first election', () => {
     expect(changesOf(importTexts(etcd(LEADS, ORDINARY), followsAgain(52, 5)))).toMatchObject([{ from: null, term: 5 }]);
+  });
+});
+
+describe('the longest possible outage in a follower’s log', () => {
+  const longestMs = (...lines: readonly string[]) =>
+    changesOf(importTexts(etcd('0 raft: raft.node: B elected leader A at term 5', ORDINARY, ...lines)))[0]?.withoutLeaderMs?.[1];
+
+  it('includes the time for which it was down itself', () => {
+    expect(longestMs('98.5 etcdmain: etcd Version: 3.4.23', ...WINS.filter((line) => !line.includes('lost leader')))).toBe(100_010);
+  });
+
+  it('includes its election timeout after the leader was removed', () => {
+    expect(longestMs('98.5 etcdserver/membership: removed member A from cluster 1f', ...WINS)).toBe(2010);
   });
 });

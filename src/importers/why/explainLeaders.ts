@@ -34,7 +34,14 @@ import {
   mostSevereLeaderReport,
 } from './leaderReport.ts';
 import { memberLogCoverageOf } from './logCoverage.ts';
-import { isSameTerm, isSingleServer, type LeaderLoss, findLeaderlessEvidence, findLeaderLosses, electionAttempts } from './leaderLosses.ts';
+import {
+  isSingleServer,
+  type LeaderLoss,
+  findLeaderlessEvidence,
+  findLeaderLosses,
+  findVotersAtLoss,
+  electionAttempts,
+} from './leaderLosses.ts';
 import { findTenures, isElectionLogged, type LeaderTenure, twoLeadersShareTerm } from './leaderTenures.ts';
 import { isNoticedAfterSkippedTerms, isStepDownLogged } from './lossEvidence.ts';
 import { trackMemberStates } from './memberStates.ts';
@@ -83,6 +90,7 @@ const DELAY_KINDS: ReadonlySet<LeaderLossStatement['kind']> = new Set([
   'notElected',
   'termsSkipped',
   'restarted',
+  'termReset',
 ]);
 /** A smaller difference between clocks doesn't affect any result. */
 const MIN_CLOCK_SKEW_MS = 100;
@@ -117,7 +125,7 @@ export function* explainLeaderChanges(
 function buildReport(evidence: EvidenceIndex, cluster: number, skew: number): LeaderChangeReport {
   const { parts, from, until, electionTimeout } = evidence;
   const memberStates = trackMemberStates(evidence);
-  const states = new MemberStateIndex(parts.members, memberStates);
+  const states = MemberStateIndex.of(parts.members, memberStates);
   const tenures = findTenures(evidence, states);
   const losses = findLeaderLosses(evidence, states, tenures);
   const changes = losses.map((loss, i) => explainChange(buildLossContext(evidence, states, loss, losses[i + 1])));
@@ -191,11 +199,13 @@ function measureTiming(evidence: EvidenceIndex): LeaderChangeReport['timing'] {
 /** Gathers the facts about one loss that all cause rules need. */
 function buildLossContext(
   evidence: EvidenceIndex,
-  states: MemberStateIndex,
+  allStates: MemberStateIndex,
   loss: LeaderLoss,
   following: LeaderLoss | undefined,
 ): plain.LeaderLossFacts {
   const { old, next, noticed, from, until } = loss;
+  const voters = findVotersAtLoss(evidence, loss);
+  const states = voters === undefined ? allStates : allStates.limitedTo(voters);
   const timeout = evidence.electionTimeout.ms;
   const to =
     old === undefined && next === undefined
@@ -216,7 +226,18 @@ function buildLossContext(
       ({ member, state, from }) => old !== undefined && member !== old.leader && state !== 'removed' && from < noticed.at - 3 * timeout,
     );
   const skipped = findSkippedTerms(evidence, loss);
-  return { evidence, ...loss, leader: old?.leader, timeout, quorumLost: isPrompt ? old.end : undefined, links, states, absent, skipped };
+  return {
+    evidence,
+    ...loss,
+    leader: old?.leader,
+    timeout,
+    quorumLost: isPrompt ? old.end : undefined,
+    links,
+    voters,
+    states,
+    absent,
+    skipped,
+  };
 }
 
 function diagnose(context: plain.LeaderLossFacts): LossDiagnosis {
@@ -262,6 +283,10 @@ function explainChange(given: plain.LeaderLossFacts): LeaderChange {
     ...named,
     ...diagnosis.went.filter(({ kind, at }) => !named.some((each) => each.kind === kind && each.at === at)),
     ...statedReasonsFor(context, diagnosis),
+    ...buildLeaderLossStatement(
+      'termReset',
+      given.evidence.find('termReset', Math.max(given.from, old?.proof.latest ?? -Infinity) + 1, until),
+    ),
     ...skippedTermStatements(context, gap),
     ...electionStatements(context, diagnosis),
   ].map((each) =>
@@ -380,7 +405,7 @@ function electionStatements(context: plain.LeaderLossFacts, { went, cause }: Los
     next === undefined
       ? buildLeaderLossStatement('notElected', [findLeaderlessEvidence(evidence, noticed.at, until).at(-1)], { at: until })
       : buildLeaderLossStatement(
-          next.proof.kind === 'laterRequest' ? 'stoodUnprompted' : isSameTerm(context) ? 'ledOn' : 'elected',
+          next.proof.kind === 'laterRequest' ? 'stoodUnprompted' : next.isResumed === true ? 'ledOn' : 'elected',
           [...findVotesForLeader(evidence, next, noticed.at).slice(0, 2), next.proof],
           {
             who: [next.leader],

@@ -13,6 +13,8 @@ import type { MemberStateIndex } from './stateIndex.ts';
 /** One loss of a leader, together with the facts about it that every heuristic for diagnosing its cause needs. */
 export interface LeaderLossFacts extends LeaderLoss {
   readonly evidence: EvidenceIndex;
+  /** The voters at the loss, if the logs list them. `states` then leaves out learners, and past and future members. */
+  readonly voters: readonly string[] | undefined;
   readonly leader: string | undefined;
   /** The election timeout in ms. */
   readonly timeout: number;

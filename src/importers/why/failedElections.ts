@@ -104,6 +104,12 @@ function splitVoteStatement(evidence: EvidenceIndex, candidacies: readonly Candi
     .find(['askedBy', 'refuses'], first.at, (rivals.at(-1)?.line.latest ?? 0) + evidence.electionTimeout.ms)
     .some(({ by, peer = by }) => peer !== by && who.includes(peer));
   const showsWinner = (kind: 'won' | 'follows'): boolean => evidence.find(kind, first.at, Infinity).some(({ term }) => term === first.term);
+  // A restarted member may campaign in a term that its rival left long ago.
+  const hasMovedOn = (name: string): boolean =>
+    real.some(
+      ({ candidate, line }) => candidate === name && (line.term ?? 0) > (first.term ?? 0) && line.latest < (rivals[1]?.line.at ?? 0),
+    );
+  if (evidence.parts.isTimed && who.some(hasMovedOn)) return [];
   if (!haveMet || showsWinner('won') || showsWinner('follows')) return [];
   return buildLeaderLossStatement('splitVote', linesOf(rivals), { who, whom: [] });
 }

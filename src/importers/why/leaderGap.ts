@@ -12,7 +12,7 @@ import type { LogTimeMs } from '../timestamps.ts';
 import { type EvidenceIndex, type LossEvidenceLine, membersThatLoggedLines } from './evidenceIndex.ts';
 import type { LeaderChange, LeaderLossStatement, LossDiagnosis, MemberStateSpan } from './leaderReport.ts';
 import { membersToBlockMajority, memberLogCoverageOf } from './logCoverage.ts';
-import { isSameTerm, type LeaderLoss, findLeaderlessEvidence } from './leaderLosses.ts';
+import { type LeaderLoss, findLeaderlessEvidence } from './leaderLosses.ts';
 import { isElectionLogged, type LeaderTenure } from './leaderTenures.ts';
 import { isNoticedAfterSkippedTerms, isLossNoticedPromptly, lastKnownLeadingTime } from './lossEvidence.ts';
 import type { LeaderLossFacts } from './explicitCauses.ts';
@@ -116,7 +116,7 @@ function blockedUntil(context: LeaderLossFacts): LogTimeMs {
     ];
     return Math.max(...lines.map(({ at }) => at));
   });
-  return outUntil.toSorted((a, b) => (a < b ? 1 : a > b ? -1 : 0))[membersToBlockMajority(evidence) - 1] ?? -Infinity;
+  return outUntil.toSorted((a, b) => (a < b ? 1 : a > b ? -1 : 0))[membersToBlockMajority(evidence, context.voters) - 1] ?? -Infinity;
 }
 
 /**
@@ -170,7 +170,9 @@ function lossTimeRange(context: LeaderLossFacts, diagnosis: LossDiagnosis): [num
   const isSeenLate =
     gone?.kind === 'closed' && (profile.noticesClose === 'onNextRequest' || (context.next !== undefined && until - gone.at < timeout / 2));
   if (gone !== undefined && !isSeenLate) return [gone.at, gone.at + (gone.at % 1000 === 0 ? slack : 0)];
-  if (isOfLeader && (cause === 'stopped' || cause === 'members') && noticed.kind !== 'quorumLost') return [noticed.at, noticed.latest];
+  // A leader that is stopped hands over, but the followers of one that is removed wait for their timers.
+  const isNoticedAtOnce = cause === 'stopped' || (cause === 'members' && noticed.by === leader);
+  if (isOfLeader && isNoticedAtOnce && noticed.kind !== 'quorumLost') return [noticed.at, noticed.latest];
   const held = went.find(
     ({ kind, who: [by], at, ms }) =>
       (kind === 'lateHeartbeat' || kind === 'slowSync') && by === leader && at + (ms ?? 0) >= noticed.at - 200,
@@ -195,10 +197,10 @@ function maxNoticeDelay({ evidence, noticed, timeout }: LeaderLossFacts): number
 }
 
 /** Returns the time by which the leader was certainly lost, judging only by the members' reactions. */
-function latestLoss({ evidence, noticed, old, timeout, missed }: LeaderLossFacts, { cause, certain }: LossDiagnosis): LogTimeMs {
+function latestLoss({ evidence, noticed, old, timeout, missed, voters }: LeaderLossFacts, { cause, certain }: LossDiagnosis): LogTimeMs {
   // The first member to lose the leader may have been the only one that was disconnected.
   if (noticed.kind === 'missed' && (cause === 'unknown' || (evidence.parts.profile.followerNamesLeader === 'whenLost' && !certain))) {
-    const enough = missed[membersToBlockMajority(evidence) - 1] ?? missed.at(-1) ?? noticed;
+    const enough = missed[membersToBlockMajority(evidence, voters) - 1] ?? missed.at(-1) ?? noticed;
     return Math.min(enough.latest, Math.max(old?.end?.latest ?? Infinity, noticed.latest));
   }
   const isByTimer =
@@ -213,7 +215,7 @@ function latestLoss({ evidence, noticed, old, timeout, missed }: LeaderLossFacts
 function notYetElectedUntil(context: LeaderLossFacts): number {
   const { evidence, states, next, noticed, until } = context;
   if (next === undefined) return until;
-  if (isSameTerm(context)) return Math.min(until, states.freezeBetween(next.leader, noticed.at, until)?.until ?? -Infinity);
+  if (next.isResumed === true) return Math.min(until, states.freezeBetween(next.leader, noticed.at, until)?.until ?? -Infinity);
   if (next.proof.kind === 'won') return next.proof.at;
   return findVotesForLeader(evidence, next, noticed.at)[0]?.at ?? -Infinity;
 }

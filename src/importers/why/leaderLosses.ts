@@ -30,10 +30,6 @@ export interface LeaderLoss {
   readonly isInferred?: boolean;
 }
 
-/** Returns whether the old leader went on in its old term after the outage, without an election. */
-export const isSameTerm = ({ old, next }: LeaderLoss): boolean =>
-  old?.term !== undefined && old.leader === next?.leader && old.term === next.term;
-
 /** Returns every loss of a leader in order, including a period without a leader at the start of the logs. */
 export function findLeaderLosses(evidence: EvidenceIndex, states: MemberStateIndex, tenures: readonly LeaderTenure[]): LeaderLoss[] {
   const later = tenures.flatMap((old, i) =>
@@ -53,6 +49,17 @@ export function findLeaderlessEvidence(evidence: EvidenceIndex, from: LogTimeMs,
   return items.length > 0
     ? items
     : evidence.find(['asks', 'link'], from, to, by).filter(({ kind, detail }) => kind === 'asks' || detail === 'asCandidate');
+}
+
+/** Returns the voters at a loss, as the member that noticed it knew them. Returns undefined if its log doesn't list them. */
+export function findVotersAtLoss(evidence: EvidenceIndex, { noticed: { by, at, kind }, until }: LeaderLoss): readonly string[] | undefined {
+  const [request] = evidence.find('asks', at, until, by);
+  // A restarted member may have forgotten that the last change of members was committed.
+  const time = kind === 'start' ? (request?.at ?? at - 1) : at;
+  const voters = evidence.parts.voterLists.knownTo(by, time);
+  // A candidate asks only voters, so any other request shows that an excerpt lacks the latest list.
+  const asked = request === undefined ? [] : evidence.find('asks', request.at, request.latest, by);
+  return asked.every(({ peer = by }) => voters?.includes(peer)) ? voters : undefined;
 }
 
 /** Returns one candidacy per election attempt, counting a pre-vote and the real vote that follows it as one. */
@@ -168,8 +175,9 @@ function lossOf(
 function isLostByFollowers(evidence: EvidenceIndex, old: LeaderTenure, missed: readonly LossEvidenceLine[]): boolean {
   const last = missed.at(-1);
   if (last === undefined) return false;
-  const { members } = evidence.parts;
-  if (membersThatLoggedLines(missed).length > Math.max(3, members.length) / 2) return true;
+  const { members, voterLists } = evidence.parts;
+  const size = voterLists.knownTo(last.by, last.at)?.length ?? members.length;
+  if (membersThatLoggedLines(missed).length > Math.max(3, size) / 2) return true;
   const later = last.latest + 2 * evidence.electionTimeout.ms;
   if (evidence.find('content', later, Infinity).length > 0 || evidence.find('content', last.at, Infinity, old.leader).length > 0)
     return false;

@@ -123,6 +123,7 @@ export type LeaderLossStatementKind =
   | 'outOfSpace'
   | 'logStops'
   | 'restarted'
+  | 'termReset'
   | 'startedEmpty'
   | 'returned'
   | 'running'

@@ -19,6 +19,8 @@ export interface LeaderTenure {
   proof: LossEvidenceLine;
   /** The leader's first own line that shows it no longer leading. */
   end?: LossEvidenceLine;
+  /** True if the leader went on in its old term after an outage, without an election. */
+  isResumed?: boolean;
   /** By member: the line in which it reported losing this leader. A member that found the leader again is removed. */
   readonly missedBy: Map<string, LossEvidenceLine>;
 }
@@ -51,8 +53,8 @@ class TenureBuilder {
   readonly #hasRole = new Set<string>();
   /** By member: the term of its last candidacy. hashicorp/raft doesn't repeat the term when it wins. */
   readonly #candidacyTerms = new Map<string, number | undefined>();
-  /** By member: the term and time of its last line that showed a leader, since the cluster was last recreated. */
-  readonly #lastShownBy = new Map<string, { readonly term: number; readonly at: LogTimeMs }>();
+  /** By member: the leader, term and time of its last line that showed a leader, since the cluster was last recreated. */
+  readonly #lastShownBy = new Map<string, { readonly leader: string; readonly term: number; readonly at: LogTimeMs }>();
   /** The tenures since the cluster was last recreated. The terms of earlier ones can't be compared with a new line's. */
   readonly #sinceRecreation = new Set<LeaderTenure>();
 
@@ -131,29 +133,34 @@ class TenureBuilder {
   }
 
   /**
-   * Detects that terms have started again, as they do after a restore from a backup: a restarted server shows a leader in an
-   * earlier term than before, or wins a term that already had one.
+   * Detects that terms have started again, as they do after a restore from a backup. A restarted server then shows a leader in an
+   * earlier term than before, or wins a term that already had one, or follows a leader that has lost its own term since.
    */
-  #detectRecreation(term: number, { kind, by, at, latest }: LossEvidenceLine): void {
+  #detectRecreation(leader: string, term: number, { kind, by, at, latest }: LossEvidenceLine): void {
     const before = this.#lastShownBy.get(by);
-    const isRepeated = before !== undefined && (term < before.term || (term === before.term && kind === 'won'));
-    const isServerLog = this.#evidence.parts.linesByMember.size > 0;
-    if (isRepeated && isServerLog && this.#evidence.find('start', before.at + 1, at, by).length > 0) {
-      this.#lastShownBy.clear();
-      this.#sinceRecreation.clear();
+    if (before !== undefined && term <= before.term && this.#evidence.parts.logs.length > 0) {
+      const isLoggedSince = (logged: LeaderLossEvidenceKind, member: string): boolean =>
+        (this.#evidence.lastUpTo([logged], at, member)?.latest ?? -Infinity) > before.at;
+      const isNewElection = term < before.term || kind === 'won' || isLoggedSince('termReset', leader === before.leader ? leader : by);
+      if (isNewElection && isLoggedSince('start', by)) {
+        this.#lastShownBy.clear();
+        this.#sinceRecreation.clear();
+      }
     }
-    this.#lastShownBy.set(by, { term, at: latest });
+    this.#lastShownBy.set(by, { leader, term, at: latest });
   }
 
   #onLeaderShown(leader: string, term: number | undefined, item: LossEvidenceLine): void {
-    if (term !== undefined) this.#detectRecreation(term, item);
+    if (term !== undefined) this.#detectRecreation(leader, term, item);
     const last = this.#lastOf.get(leader);
     if (last === undefined || !this.#isSameTenure(last, term, item)) return void this.#addTenure(leader, term, item);
     last.term ??= term;
     // If no majority could replace a frozen leader, it goes on in its old term. The time in between was an outage all the same.
     const missed = last === this.all.at(-1) && last.end === undefined ? last.missedBy.get(item.by) : undefined;
-    if (missed !== undefined && this.#states.freezeBetween(leader, missed.at, item.at) !== undefined)
-      return void this.#addTenure(leader, last.term, item);
+    if (missed !== undefined && this.#states.freezeBetween(leader, missed.at, item.at) !== undefined) {
+      this.#addTenure(leader, last.term, item).isResumed = true;
+      return;
+    }
     last.missedBy.delete(item.by);
     if (item.kind !== 'won' || last.proof.kind === 'won') return;
     last.proof = item;
@@ -270,6 +277,7 @@ export function twoLeadersShareTerm(evidence: EvidenceIndex, one: LeaderTenure, 
   if (other === undefined || one.proof.term === undefined || one.proof.term !== other.proof.term || one.leader === other.leader)
     return false;
   if ([one, other].some(({ proof }) => proof.kind !== 'won' && proof.kind !== 'follows')) return false;
+  if (evidence.find('termReset', one.proof.latest + 1, other.proof.at).length > 0) return false;
   const isServerLog = evidence.parts.linesByMember.size > 0;
   return (
     !isServerLog ||

@@ -22,8 +22,12 @@ export function estimateClusterSize(evidence: EvidenceIndex): number {
   return isPair ? 2 : 3;
 }
 
-/** Returns the number of members that must be down or leaderless for no leader to have a majority. */
-export const membersToBlockMajority = (evidence: EvidenceIndex): number => Math.ceil(estimateClusterSize(evidence) / 2);
+/**
+ * Returns the number of members that must be down or leaderless for no leader to have a majority.
+ * @param voters the voters at the time, if the logs list them
+ */
+export const membersToBlockMajority = (evidence: EvidenceIndex, voters?: readonly string[]): number =>
+  Math.ceil((voters?.length ?? estimateClusterSize(evidence)) / 2);
 
 /**
  * Returns whether a member's log has any line about becoming a follower. Only then does the absence of such a line show that it

@@ -47,10 +47,16 @@ export function isStepDownLogged({ evidence, old, noticed, timeout, skipped }: L
  * while it was frozen.
  */
 export function isLossNoticedPromptly(context: LeaderLossFacts): boolean {
-  const { evidence, old, noticed, missed, absent } = context;
+  const { evidence, old, noticed, absent } = context;
   if (old === undefined || noticed.kind === 'quorumLost') return true;
   if (isNoticedAfterSkippedTerms(context)) return false;
-  const needed = membersToBlockMajority(evidence);
+  // A member that has found no leader since its start doesn't know when the old one went.
+  const isAfterStart = ({ kind, at, by }: LossEvidenceLine): boolean =>
+    kind === 'timerFired' &&
+    evidence.parts.profile.followerNamesLeader === 'always' &&
+    evidence.lastUpTo(['start', 'follows'], at, by)?.kind === 'start';
+  const missed = context.missed.filter((line) => !isAfterStart(line));
+  const needed = membersToBlockMajority(evidence, context.voters);
   if (missed.length >= needed) return true;
   const isByTimer = ({ kind, term, at, latest, by }: LossEvidenceLine): boolean =>
     kind === 'timerFired' ||
@@ -70,7 +76,8 @@ export function lastKnownLeadingTime(context: LeaderLossFacts, waitedMs: number)
   if (old === undefined) return -Infinity;
   // Any other proof, such as a line saying that the leader was lost, can be logged long after it stopped leading.
   const proved = isElectionLogged(old) ? old.proof.at : -Infinity;
-  const wouldReport = noticed.kind === 'missed' || (noticed === old.end && isStepDownLogged(context));
+  const hasTimer = !evidence.parts.voterLists.isNonVoter(noticed.by, noticed.at);
+  const wouldReport = (noticed.kind === 'missed' && hasTimer) || (noticed === old.end && isStepDownLogged(context));
   const line =
     wouldReport && evidence.parts.unfiltered.has(noticed.by) ? evidence.lineBefore(noticed.by, noticed.at - waitedMs - timeout) : undefined;
   return Math.min(noticed.at, Math.max(proved, (line?.at ?? -Infinity) - waitedMs));

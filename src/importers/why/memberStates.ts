@@ -11,7 +11,7 @@ import { type Absence, classifyAbsence, isDown, keepEnds, newAbsence, reportsLea
 import type { LeaderLossEvidenceKind } from './evidence.ts';
 import { buildLeaderLossStatement, type EvidenceIndex, type LossEvidenceLine, type MemberLogLine } from './evidenceIndex.ts';
 import type { MemberStateSpan } from './leaderReport.ts';
-import { estimateClusterSize, membersToBlockMajority } from './logCoverage.ts';
+import { estimateClusterSize } from './logCoverage.ts';
 import { MAX_MEMBERS } from './stateIndex.ts';
 
 interface TrackedMember {
@@ -72,14 +72,12 @@ class MemberStateTracker {
   readonly #evidence: EvidenceIndex;
   readonly #members = new Map<string, TrackedMember>();
   readonly #size: number;
-  readonly #blocking: number;
-  /** The highest term that is known to have had a leader. -1 until any line shows a leader. */
+  /** The highest term that is known to have had a leader, since terms last started again. -1 until any line shows a leader. */
   #ledTerm = -1;
 
   constructor(evidence: EvidenceIndex) {
     this.#evidence = evidence;
     this.#size = estimateClusterSize(evidence);
-    this.#blocking = membersToBlockMajority(evidence);
     for (const { name } of evidence.parts.members.slice(0, MAX_MEMBERS))
       this.#members.set(name, { name, spans: [], startedAt: -Infinity, resumedAt: -Infinity });
   }
@@ -95,9 +93,7 @@ class MemberStateTracker {
     else if (kind === 'link' && item.error === 'removed') this.#declare(writer, item);
     else if ((kind === 'link' || kind === 'noContact') && peer !== undefined) this.#onError(writer, peer, item);
     else if (CONTACT_KINDS.has(kind) && peer !== undefined) this.#onContact(writer, peer, item);
-    // A leader of up to three members that loses its quorum hears none of the others.
-    else if (kind === 'quorumLost' && this.#size <= 3 && this.#evidence.parts.profile.logsSparsely !== true)
-      for (const other of this.#members.values()) if (other !== writer) this.#onError(writer, other, item);
+    else if (kind === 'quorumLost') this.#onQuorumLost(writer, item);
     if (kind === 'stands')
       for (const { absence } of this.#members.values()) if (absence?.errors.at(-1)?.by === item.by) absence.shownAt = item.at;
     if (RAFT_KINDS.has(kind) || kind === 'link') this.#markOverdue(item);
@@ -118,6 +114,7 @@ class MemberStateTracker {
     const { kind } = item;
     if (kind === 'signal' || kind === 'crash') return this.#declare(member, item);
     if (kind === 'start') return this.#onStart(member, item);
+    if (kind === 'termReset') [this.#ledTerm, member.lastLedTerm] = [Math.min(this.#ledTerm, 0), undefined];
     if (!PROCESS_KINDS.has(kind)) return;
     if (member.absence !== undefined) this.#onLineWhileAbsent(member, member.absence, item);
     if (kind === 'lateHeartbeat' || kind === 'pause') this.#onStallReported(member, item);
@@ -130,6 +127,15 @@ class MemberStateTracker {
     if (kind === 'won') member.lastLedTerm = item.term;
     if (kind === 'won') this.#onReached(member, item);
     if (member.absence === undefined) this.#sign(member, item);
+  }
+
+  /** A leader of up to three voters that loses its quorum hears none of the others. */
+  #onQuorumLost(leader: TrackedMember | undefined, item: LossEvidenceLine): void {
+    const { voterLists, profile } = this.#evidence.parts;
+    const voters = voterLists.knownTo(item.by, item.at);
+    if ((voters?.length ?? this.#size) > 3 || profile.logsSparsely === true) return;
+    for (const other of this.#members.values())
+      if (other !== leader && voters?.includes(other.name) !== false) this.#onError(leader, other, item);
   }
 
   #onStart(member: TrackedMember, item: LossEvidenceLine): void {
@@ -190,8 +196,11 @@ class MemberStateTracker {
     const { absence } = member;
     const known = absence?.declared?.kind;
     if (known !== undefined && (item.kind === 'signal' || item.kind === 'crash' || (known !== 'signal' && known !== 'crash'))) return;
-    // A supervisor reports a crash after the others have seen the connections close.
-    if (absence !== undefined && known === undefined && isDown(absence)) return void (absence.declared = item);
+    if (absence !== undefined && known === undefined && isDown(absence)) {
+      // A supervisor reports a crash after the others have seen the connections close. A later removal isn't why they closed.
+      const isCause = item.kind === 'signal' || item.kind === 'crash' || item.at - absence.since.latest < this.#evidence.electionTimeout.ms;
+      if (isCause) return void (absence.declared = item);
+    }
     this.#end(member, item, false);
     member.absence = { ...newAbsence(item), declared: item };
   }
@@ -231,10 +240,10 @@ class MemberStateTracker {
     // A member that is known to be cut off reports errors about everyone.
     if (reporter.absence?.isConfirmed === true && reporter.leaderless !== undefined) return;
     // A follower that hasn't noticed that its leader stepped down may just have woken, to find that its connections timed out.
-    if (reporter.follows?.peer === target.name && target.leaderless !== undefined && this.#isOverdue(reporter)) return;
-    const isWorking = target.follows !== undefined && target.absence === undefined && !this.#isOverdue(target);
+    if (reporter.follows?.peer === target.name && target.leaderless !== undefined && this.#isOverdue(reporter, at)) return;
+    const isWorking = target.follows !== undefined && target.absence === undefined && !this.#isOverdue(target, at);
     const isSeenSince =
-      reportsLeaderLoss(this.#evidence, target.name) && (target.lastSign?.at ?? -Infinity) > (reporter.leaderless?.latest ?? Infinity);
+      reportsLeaderLoss(this.#evidence, target.name, at) && (target.lastSign?.at ?? -Infinity) > (reporter.leaderless?.latest ?? Infinity);
     const hasMovedOn = (target.follows?.term ?? 0) > (reporter.lastLedTerm ?? Infinity) && item.kind === 'quorumLost';
     if (isWorking && (isSeenSince || hasMovedOn)) this.#blame(reporter, item, true);
     else this.#blame(target, item, reporter.leaderless === undefined);
@@ -298,7 +307,7 @@ class MemberStateTracker {
   #markOverdue(item: LossEvidenceLine): void {
     for (const member of this.#members.values()) {
       const { absence } = member;
-      if (this.#isOverdue(member) && reportsLeaderLoss(this.#evidence, member.name)) {
+      if (this.#isOverdue(member, item.at) && reportsLeaderLoss(this.#evidence, member.name, item.at)) {
         member.absence ??= newAbsence(item);
         member.absence.overdueSince ??= item.at;
         member.absence.isOverdueByRaft = true;
@@ -309,7 +318,7 @@ class MemberStateTracker {
   }
 
   /** Returns whether the leader that a member last named can't be leading it any more. */
-  #isOverdue(member: TrackedMember): boolean {
+  #isOverdue(member: TrackedMember, time: LogTimeMs): boolean {
     const { follows } = member;
     if (follows === undefined) return false;
     const leader = follows.kind === 'won' ? member : this.#members.get(follows.peer ?? '');
@@ -323,12 +332,14 @@ class MemberStateTracker {
         absence.declared?.kind === 'crash' ||
         absence.closed.some(({ by, at }) => (this.#members.get(by)?.leaderless?.at ?? 0) > at));
     if (leader !== member) return leader !== undefined && (isGone(leader) || (leader.leaderless?.at ?? -Infinity) > follows.latest);
+    const voters = this.#evidence.parts.voterLists.knownTo(member.name, time);
     let lost = 0;
     for (const other of this.#members.values()) {
+      if (voters?.includes(other.name) === false) continue;
       const hasLeft = (other.leaderless?.at ?? -Infinity) > follows.latest || other.absence?.isConfirmed === true;
       if (other !== member && (hasLeft || isGone(other) || other.absence?.declared?.kind === 'signal')) lost += 1;
     }
-    return lost >= this.#blocking;
+    return lost >= (voters?.length ?? this.#size) / 2;
   }
 
   #sign(member: TrackedMember, item: LossEvidenceLine): void {

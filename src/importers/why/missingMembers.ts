@@ -64,8 +64,8 @@ function diagnosisOf(context: LeaderLossFacts, { member, state, from, certain, a
 }
 
 /** Returns the number of voters at the loss. */
-const votersAt = ({ evidence, states, noticed }: LeaderLossFacts): number =>
-  estimateClusterSize(evidence) - (evidence.parts.members.length - states.membersAt(noticed.at).length);
+const votersAt = ({ evidence, states, noticed, voters }: LeaderLossFacts): number =>
+  voters?.length ?? estimateClusterSize(evidence) - (evidence.parts.members.length - states.membersAt(noticed.at).length);
 
 /** Diagnoses a lost majority by the newest fault among the missing members. `isEnough` is whether they account for the whole loss. */
 function diagnoseMissing(context: LeaderLossFacts): (LossDiagnosis & { readonly isEnough: boolean }) | undefined {
@@ -209,7 +209,12 @@ export function explainElectionDelay(context: LeaderLossFacts, missing: readonly
     const proved = missing.filter((span) => span.certain && (isNotRunning(span) || span.state === 'frozen' || voters <= 3));
     const sure = overlapOf(proved, blocking, noticed.at, until);
     const certain = sure.last !== null && sure.ms >= ms - timeout;
-    return { cause: 'noMajority', ...base, ms, waiting: waiting.filter((name) => !isMissing(name)), certain };
+    const left = waiting.filter((name) => !isMissing(name));
+    // The first member to start after a shutdown of the whole cluster hasn't been waiting all the time.
+    const wasAway = missing.some(
+      (span) => left.includes(span.member) && isNotRunning(span) && span.from < last && span.until > last - ms + timeout,
+    );
+    return { cause: 'noMajority', ...base, ms, waiting: wasAway ? [] : left, certain };
   }
   // If the new leader is the first sign of the loss, the wait may have had any length.
   if (evidence.parts.profile.logsSparsely === true && noticed === next?.proof) return null;

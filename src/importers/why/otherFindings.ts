@@ -84,6 +84,7 @@ export function findGeneralHealthProblems(evidence: EvidenceIndex, tenure: Leade
       'crashed',
       later('crash').filter(({ detail }) => detail !== 'simulated'),
     ),
+    ...buildLeaderLossStatement('termReset', evidence.all('termReset')),
     ...buildLeaderLossStatement('removed', removed, { who: [...new Set(removed.map(({ by, peer = by }) => peer))] }),
     ...buildLeaderLossStatement('rejectedAsRemoved', failed('removed')),
     ...buildLeaderLossStatement('badCertificate', failed('certificate')),
@@ -114,13 +115,17 @@ export function findProblemsBesideChanges(
   [change, other]: readonly LeaderChange[],
   tenure: LeaderTenure | undefined,
 ): LeaderLossStatement[] {
-  if (change?.cause !== 'unknown' || other !== undefined) return buildLeaderLossStatement('full', evidence.all('full'));
+  if (change?.cause !== 'unknown' || other !== undefined)
+    return (['full', 'termReset'] as const).flatMap((kind) => buildLeaderLossStatement(kind, evidence.all(kind)));
   const isToldAlready = ({ kind, count }: LeaderLossStatement): boolean =>
     [...change.went, ...change.wasnt].some((each) => each.kind === kind) ||
     (kind === 'noMajority' && change.went.some((each) => each.kind === 'quorumLost')) ||
     (kind === 'unreachable' && change.went.some((each) => each.kind === 'noReply')) ||
     (kind === 'lostLeader' && (change.from !== null || count === 1));
   return findGeneralHealthProblems(evidence, tenure).filter(
-    (each) => each.kind === 'full' || (each.count > 0 && each.at <= change.until && !isAboutElections(each) && !isToldAlready(each)),
+    (each) =>
+      each.kind === 'full' ||
+      each.kind === 'termReset' ||
+      (each.count > 0 && each.at <= change.until && !isAboutElections(each) && !isToldAlready(each)),
   );
 }

@@ -16,9 +16,24 @@ export class MemberStateIndex {
   /** By member: its spans in time order. */
   readonly #spans: ReadonlyMap<string, readonly MemberStateSpan[]>;
 
-  constructor(members: readonly MemberInLeaderReport[], spans: readonly MemberStateSpan[]) {
-    this.#names = members.slice(0, MAX_MEMBERS).map(({ name }) => name);
-    this.#spans = groupBy(spans, ({ member }) => member);
+  private constructor(names: readonly string[], spans: ReadonlyMap<string, readonly MemberStateSpan[]>) {
+    this.#names = names;
+    this.#spans = spans;
+  }
+
+  static of(members: readonly MemberInLeaderReport[], spans: readonly MemberStateSpan[]): MemberStateIndex {
+    return new MemberStateIndex(
+      members.slice(0, MAX_MEMBERS).map(({ name }) => name),
+      groupBy(spans, ({ member }) => member),
+    );
+  }
+
+  /** Returns an index whose queries about all members cover only these. */
+  limitedTo(names: readonly string[]): MemberStateIndex {
+    return new MemberStateIndex(
+      this.#names.filter((name) => names.includes(name)),
+      this.#spans,
+    );
   }
 
   /** Returns the span in which a member was missing at `time`, if it was. */

@@ -16,5 +16,5 @@ export function absenceOfLane({ lanes, why }: ImportedTrace, lane: number, time:
     partitionPoint(memberStates, (span) => (rankOf(span) || span.until - time) < 0),
     partitionPoint(memberStates, (span) => (rankOf(span) || span.from - time) <= 0),
   );
-  return new MemberStateIndex(members, around).absenceAt(member.name, time);
+  return MemberStateIndex.of(members, around).absenceAt(member.name, time);
 }

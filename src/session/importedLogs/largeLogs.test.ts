@@ -46,7 +46,7 @@ it('computes the same states from a checkpoint as from the start', () => {
 it('finds the same absences by binary search as with an index of all states', () => {
   const trace = importSamples(...['n1', 'n2', 'n3'].map((name) => `etcd-faults/killed-then-frozen/${name}.log`));
   const { members = [], memberStates = [] } = trace.why[0] ?? {};
-  const index = new MemberStateIndex(members, memberStates);
+  const index = MemberStateIndex.of(members, memberStates);
   expect(index.absencesBetween(0, Infinity).length).toBeGreaterThan(1);
   for (const time of memberStates.flatMap(({ from, until }) => [from - 1, from, until, until + 1]))
     trace.lanes.forEach(({ label }, lane) => expect(absenceOfLane(trace, lane, time)).toBe(index.absenceAt(label, time)));

@@ -41,7 +41,7 @@ export const PROBLEM_PATTERNS = {
   severalBootstrap: patterns(/both in bootstrap mode|Only one node should be in bootstrap mode/),
   bootstrapSkipped: patterns(/(?<a>Raft data found|Existing Raft peers reported).*disabling bootstrap/i),
   bootstrapConflict: patterns(/conflicting expect value/),
-  alreadyBootstrapped: patterns(/member PEER has already been bootstrapped/),
+  alreadyBootstrapped: patterns(/member (?<self>\w+) has already been bootstrapped/),
   duplicateId: patterns(/(?<a>conflicting node ID|found duplicate (?:ID|address) in configuration|duplicate server name)/i),
   otherClusterId: patterns(
     /cluster ID mismatch.*(?:remote|peer)\[PEER\]=(?<a>\w+), local=(?<b>\w+)/,

@@ -27,19 +27,29 @@ const JUST_STARTED_MS = 30_000;
 /** A few elections in a row can fail by chance. */
 const MANY_TERMS = 5;
 
-/** Returns the details, the most telling first. There are none if complete logs explain what happened, or if all went as planned. */
+/** These problems show when a server starts, and may mean that data was lost. */
+const STARTUP_PROBLEMS: ReadonlySet<LineDetailKind> = new Set(['lostEntries', 'alreadyBootstrapped', 'forcedMembers']);
+const MAX_SEARCHED_STARTS = 7;
+
+/**
+ * Returns the details, the most telling first. If complete logs explain what happened, or if all went as planned, there are only the
+ * problems at startup.
+ */
 export function findDetails(index: EvidenceIndex, report: LeaderChangeReport, textAt: (line: LineRef) => string): LeaderLossStatement[] {
   const change = report.changes[report.main];
   const isExplained = change === undefined ? report.firstLeader !== null : change.cause !== 'unknown' && change.to !== null;
   const isPlanned = change?.wanted === true && change.certain && change.went.some(({ kind }) => kind === 'handedOver');
-  if ((isExplained && isEveryLogComplete(report)) || isPlanned) return [];
-  const lines = readNearbyLines(index, incidentPeriod(report), textAt);
+  const period = incidentPeriod(index, report);
+  const atStartup = startupProblems(index, { ...period, at: change?.until ?? period.at }, textAt);
+  if ((isExplained && isEveryLogComplete(report)) || isPlanned) return patternStatements(atStartup);
+  const lines = readNearbyLines(index, period, textAt);
   const searched = lines.map((line) => ({ line, matches: matchesIn(line) }));
   const [problems, context] = [matchPatterns(index, searched, 'problems'), matchPatterns(index, searched, 'context')];
   const connections = failedConnections(searched);
   const understood = new Set([...problems, ...context, ...connections].map(({ text }) => text));
   const errors = otherErrors(lines.filter(({ text, evidence }) => evidence.every(omitsError) && !understood.has(text)));
   return [
+    ...patternStatements(atStartup.filter(({ pattern, by }) => !problems.some((each) => each.pattern === pattern && each.by === by))),
     ...patternStatements(problems.filter((match) => !isEffectOfShutdown(index, match))),
     ...unreportedSymptoms(report, lines),
     ...groupsOf(connections, ({ peer }) => peer, MAX_PEERS).flatMap(connectionStatement),
@@ -55,13 +65,30 @@ export function findDetails(index: EvidenceIndex, report: LeaderChangeReport, te
   ];
 }
 
+/** Searches the lines around each member's last start or crash up to `period.at`, which may be many lines away from the loss. */
+function startupProblems(index: EvidenceIndex, period: IncidentPeriod, textAt: (line: LineRef) => string): PatternMatch[] {
+  const starts = index.parts.members.flatMap(({ name }) => index.lastUpTo(['start', 'crash'], period.at, name) ?? []);
+  const lines = starts
+    .filter(({ at }) => at >= period.from)
+    .slice(0, MAX_SEARCHED_STARTS)
+    .flatMap(({ at, by }) => readNearbyLines(index, { ...period, at }, textAt, by));
+  const searched = lines.map((line) => ({ line, matches: matchesIn(line) }));
+  return matchPatterns(index, searched, 'problems').filter(({ pattern }) => STARTUP_PROBLEMS.has(pattern));
+}
+
 /** Lines that are far from a change of leader, or nearer to another, are likely to be about something else. */
-function incidentPeriod({ changes, main, until, isTimed }: LeaderChangeReport): IncidentPeriod {
+function incidentPeriod(index: EvidenceIndex, report: LeaderChangeReport): IncidentPeriod {
+  const { changes, main, until, isTimed } = report;
   const change = changes[main];
   if (change === undefined || !isTimed) return { from: -Infinity, at: change?.at ?? until, until: Infinity };
   const previous = changes[main - 1];
+  const won = change.from !== null && isEveryLogComplete(report) ? index.lastUpTo(['won'], change.at - 1, change.from) : undefined;
   return {
-    from: Math.max(change.at - 600_000, previous === undefined || previous.from === null ? -Infinity : previous.until + 1),
+    from: Math.max(
+      change.at - 600_000,
+      Math.min(change.at, (won?.latest ?? -Infinity) + 1),
+      previous === undefined || previous.from === null ? -Infinity : previous.until + 1,
+    ),
     at: change.at,
     until: Math.min(change.until + 600_000, (changes[main + 1]?.at ?? Infinity) - 1),
   };

@@ -21,16 +21,25 @@ const LINES_EACH_WAY = 60;
 const MAX_LOGS = 7;
 export const MAX_LINE_LENGTH = 1200;
 
-export function readNearbyLines(index: EvidenceIndex, period: IncidentPeriod, textAt: (line: LineRef) => string): NearbyLine[] {
+/** @param member the only member whose logs are read, if not all are */
+export function readNearbyLines(
+  index: EvidenceIndex,
+  period: IncidentPeriod,
+  textAt: (line: LineRef) => string,
+  member?: string,
+): NearbyLine[] {
   const { logs, items } = index.parts;
-  const found = logs.slice(0, MAX_LOGS).flatMap(({ file, lines, times, by }) => {
-    const middle = partitionPoint(times, (time) => Number.isNaN(time) || time < period.at);
-    const first = Math.max(0, middle - LINES_EACH_WAY);
-    return Array.from(lines.subarray(first, middle + LINES_EACH_WAY), (line, i) => {
-      const time = times[first + i] ?? NaN;
-      return { file, line, by, at: Number.isNaN(time) ? index.from : time };
+  const found = logs
+    .filter(({ by }) => by === (member ?? by))
+    .slice(0, MAX_LOGS)
+    .flatMap(({ file, lines, times, by }) => {
+      const middle = partitionPoint(times, (time) => Number.isNaN(time) || time < period.at);
+      const first = Math.max(0, middle - LINES_EACH_WAY);
+      return Array.from(lines.subarray(first, middle + LINES_EACH_WAY), (line, i) => {
+        const time = times[first + i] ?? NaN;
+        return { file, line, by, at: Number.isNaN(time) ? index.from : time };
+      });
     });
-  });
   // Someone has chosen the lines of a short excerpt, so all of them count.
   const isExcerpt = logs.reduce((sum, { lines }) => sum + lines.length, 0) <= LINES_EACH_WAY;
   return found

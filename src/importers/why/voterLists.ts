@@ -1,0 +1,37 @@
+/**
+ * Looks up who could vote at some time, from the configurations that etcd logs. Each member has its own history, because one that starts
+ * replays every configuration that the cluster has had.
+ */
+import { groupBy } from '../../base/groupBy.ts';
+import { partitionPoint } from '../../base/partitionPoint.ts';
+import type { LogTimeMs } from '../timestamps.ts';
+
+/** The voters of a configuration to which the member `by` switched. Learners aren't voters. */
+export interface VoterList {
+  readonly by: string;
+  readonly at: LogTimeMs;
+  readonly voters: readonly string[];
+}
+
+export class VoterLists {
+  readonly #byMember: ReadonlyMap<string, readonly VoterList[]>;
+
+  constructor(lists: readonly VoterList[]) {
+    this.#byMember = groupBy(
+      lists.toSorted((a, b) => a.at - b.at),
+      ({ by }) => by,
+    );
+  }
+
+  /** Returns the voters that a member had last logged at `time`, or undefined if it had logged none. */
+  knownTo(member: string, time: LogTimeMs): readonly string[] | undefined {
+    const lists = this.#byMember.get(member);
+    const voters = lists?.[partitionPoint(lists, ({ at }) => at <= time) - 1]?.voters;
+    return voters?.length === 0 ? undefined : voters;
+  }
+
+  /** Returns whether a member's own configuration leaves it out. Its election timer then never fires. */
+  isNonVoter(member: string, time: LogTimeMs): boolean {
+    return this.knownTo(member, time)?.includes(member) === false;
+  }
+}
