@@ -31,7 +31,7 @@ describe('an excerpt', () => {
     ['etcd-goreman', 3, ['8f5e2b70c91d4a36 leads 2'], []],
     ['consul112-compose', 2, ['192.0.2.2:8300 leads null'], []],
     ['nomad-test-locations', 2, [], []],
-    ['etcd-raft-unit-tests', 1, ['1 leads 1', '2 leads 2'], []],
+    ['etcd-raft-unit-tests', 1, ['1 leads 1', '1 leads 1', '2 leads 2'], []],
     ['jepsen-numbered', 0, [], []],
     ['jepsen-edn', 0, [], ['noBeginning']],
     ['belief', 2, ['a1 leads 4', 'c1 leads 4', 'twoLeaders'], []],

@@ -3,6 +3,7 @@ import type { NodeId, Term } from '../raft/types.ts';
 import type { ImportedEvent, ImportedTrace } from './importedTrace.ts';
 import { NodeStateTracker } from './knownState.ts';
 import type { LogTimeMs } from './timestamps.ts';
+import { isTermReset } from './why/termResets.ts';
 
 /**
  * Returns the leader and term that an event proves, or null if it proves none. Besides a leader's own line, two kinds of line in
@@ -36,8 +37,15 @@ export interface LeaderTerm {
 
 /** Lists each leader and term that the imported logs prove, in the order of their first evidence. */
 export function findLeaderTerms(trace: ImportedTrace): readonly LeaderTerm[] {
-  const nodes = trace.lanes.map(() => ({ known: new NodeStateTracker(), lives: 0, leaderTerm: undefined as LeaderTerm | undefined }));
+  const nodes = trace.lanes.map(() => ({
+    known: new NodeStateTracker(),
+    lives: 0,
+    lastTerm: 0,
+    leaderTerm: undefined as LeaderTerm | undefined,
+  }));
   const terms = new Map<string, LeaderTerm>();
+  // A server that has lost its term can lead the same term again.
+  const resetAt = new Map<string, number>();
   const open = trace.clusters.map(() => new Map<NodeId, LeaderTerm>());
   trace.events.forEach((event, at) => {
     const [lane, node] = [trace.lanes[event.lane], nodes[event.lane]];
@@ -48,6 +56,9 @@ export function findLeaderTerms(trace: ImportedTrace): readonly LeaderTerm[] {
     };
     const wasLeader = node.known.role === 'leader';
     node.known.add(event);
+    const term = node.known.term ?? node.lastTerm;
+    if (isTermReset(node.lastTerm, term) && trace.files[event.file]?.isServerLog === true) resetAt.set(`${lane.cluster} ${lane.node}`, at);
+    node.lastTerm = term;
     if (lane.lives[node.lives]?.from === at) node.lives += 1;
     const own = leading.get(lane.node);
     if (event.kind === 'start') {
@@ -62,7 +73,8 @@ export function findLeaderTerms(trace: ImportedTrace): readonly LeaderTerm[] {
       end(own, event.time);
     const proved = leaderProvenByEvent(trace, event, node.known.term);
     if (proved === null || (proved.term === null && wasLeader)) return;
-    const key = `${lane.cluster} ${proved.term ?? `at ${at}`} ${proved.leader}`;
+    const leader = `${lane.cluster} ${proved.leader}`;
+    const key = `${leader} ${resetAt.get(leader)} ${proved.term ?? `at ${at}`}`;
     const leaderTerm = terms.get(key) ?? { cluster: lane.cluster, ...proved, from: event.time, until: null };
     if (proved.leader === lane.node) node.leaderTerm = leaderTerm;
     if (terms.has(key)) return;

@@ -203,24 +203,36 @@ export function mergeEventStreams(streams: readonly EventStream[], messageOf: In
 export function pairSendsWithReceives(streams: readonly EventStream[], endpoints: readonly KeyedSendOrReceive[]): Int32Array {
   const messageOf = new Int32Array(endpoints.length).map((_, i) => i);
   const streamAt = new Int32Array(endpoints.length);
+  const [timeOf, startedAt] = [new Float64Array(endpoints.length), new Float64Array(endpoints.length)];
   const byKey = new Map<string, { readonly sent: number[]; readonly arrived: number[] }>();
-  const add = (endpoint: number, stream: number, end: 'sent' | 'arrived'): void => {
+  const add = (endpoint: number, stream: number, end: 'sent' | 'arrived', time: number | null): void => {
     const key = endpoints[endpoint]?.key ?? '';
     let ends = byKey.get(key);
     if (ends === undefined) byKey.set(key, (ends = { sent: [], arrived: [] }));
     ends[end].push(endpoint);
     streamAt[endpoint] = stream;
+    timeOf[endpoint] = time ?? NaN;
   };
   streams.forEach((events, stream) => {
-    for (const { sends, receives } of events) {
-      for (const endpoint of sends) add(endpoint, stream, 'sent');
-      if (receives !== null) add(receives, stream, 'arrived');
+    let started = NaN;
+    for (const { sends, receives, kind, time } of events) {
+      if (kind === 'start') started = time ?? NaN;
+      for (const endpoint of sends) add(endpoint, stream, 'sent', time);
+      if (receives === null) continue;
+      add(receives, stream, 'arrived', time);
+      startedAt[receives] = started;
     }
   });
+  // A restored cluster repeats its terms. A send from before the receiver started gives way to a later one that fits.
+  const isSuperseded = (arrival: number, send = -1, later = -1): boolean =>
+    streamAt[send] !== streamAt[arrival] &&
+    (timeOf[send] ?? NaN) < (startedAt[arrival] ?? NaN) &&
+    (timeOf[later] ?? NaN) <= (timeOf[arrival] ?? NaN);
   for (const { sent, arrived } of byKey.values()) {
     if (endpoints[sent[0] ?? arrived[0] ?? 0]?.isAmbiguous === true && (sent.length !== 1 || arrived.length !== 1)) continue;
     let next = 0;
     for (const arrival of arrived) {
+      while (next + 1 < sent.length && isSuperseded(arrival, sent[next], sent[next + 1])) next += 1;
       const first = sent[next];
       // A send that is logged later in the same stream can't have caused this receive.
       if (first !== undefined && (streamAt[first] !== streamAt[arrival] || first < arrival)) next += 1;

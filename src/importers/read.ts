@@ -73,7 +73,7 @@ export function* importLogs(sources: readonly LogInputFile[], decode: TextDecode
   shared.endpoints.length = 0;
   warnOfClockSkew(messages, merged, files, warnings);
   const endOf = (last: ImportedEvent, start: number | null): ProcessLifetime['until'] =>
-    logs[last.file]?.endOfLifetime(last, start) ?? last;
+    logs[last.file]?.endOfLifetime(last, start ?? startOfReplacement(shared, merged, last)) ?? last;
   const trace = {
     files,
     clusters: shared.clusters,
@@ -93,6 +93,17 @@ export function* importLogs(sources: readonly LogInputFile[], decode: TextDecode
     if (next.done === true) return { ...trace, why: next.value };
     yield done;
   }
+}
+
+/** Returns the line after a node's last event at which a server starts in the same file, with the same name but a new id. */
+function startOfReplacement(shared: CrossFileImportState, events: EventList, last: ImportedEvent): number | null {
+  const nameOf = (lane: number): string | undefined => shared.nodeInfo(shared.lanes[lane]?.node ?? '').name;
+  const isReplacement = (lane: number): boolean => lane !== last.lane && nameOf(lane) === nameOf(last.lane);
+  if (nameOf(last.lane) === undefined || !shared.lanes.some((_, lane) => isReplacement(lane))) return null;
+  const start = events.find(
+    ({ kind, file, lane, time }) => kind === 'start' && file === last.file && (time ?? 0) > (last.time ?? 0) && isReplacement(lane),
+  );
+  return start?.line ?? null;
 }
 
 function mergeFiles(

@@ -1,6 +1,7 @@
 /** Compares the reports on real etcd logs with what was done to each cluster. */
 import { describe, expect, it } from 'vitest';
 import { assertDefined } from '../../base/assert.ts';
+import { findLeaderTerms } from '../leaderTerms.ts';
 import { importNamedTexts, loadExcerpts, type NamedText } from '../read.testkit.ts';
 import { isMissing, type LeaderChange, type LeaderChangeReport } from './leaderReport.ts';
 
@@ -20,6 +21,17 @@ describe('a cluster that is killed and restored from a snapshot', () => {
     const report = reportOf('restored');
     expect(report.twoLeaders).toEqual([]);
     expect(successionOf(report)).toEqual(['n1 → n3', 'n3 → n3', 'n3 → n1']);
+  });
+
+  it('lists each of its leaderships', () => {
+    expect(findLeaderTerms(importNamedTexts(filesOf('restoredLater'))).map(({ term }) => term)).toEqual([2, 3, 4, 2, 2, 2]);
+  });
+
+  it('gets no vote from before the restore', () => {
+    const { messages, events } = importNamedTexts(filesOf('restored'));
+    const timeOf = (event: number): number => events.get(event)?.time ?? NaN;
+    const delays = messages.flatMap(({ sent, received }) => (sent === null || received === null ? [] : timeOf(received) - timeOf(sent)));
+    expect(delays).toEqual(Array.from({ length: 12 }, () => 0));
   });
 
   it('has no two leaders in a follower’s log either', () => {
@@ -88,6 +100,11 @@ describe('n2 is added to a single server and starts 6 s later, before n3 is adde
 });
 
 describe('the leader n2 is killed, removed and replaced, with the same name and log file', () => {
+  it('ends the old member’s lifetime before it was killed', () => {
+    const { lanes, why } = importNamedTexts(filesOf('replaced'));
+    expect(lanes.find(({ label }) => label === 'n2 (fce1)')?.lives[0]?.until.time).toBeLessThan(why[0]?.changes[0]?.at ?? NaN);
+  });
+
   it.each([
     ['files', filesOf('replaced')],
     [

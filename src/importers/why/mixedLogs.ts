@@ -18,7 +18,7 @@ export function splitConcatenatedLog(log: LogLinesOfWriter, events: EventList, l
   const { times, lines } = log;
   const stepsBack = new Set<number>();
   for (let i = 1; i < times.length; i += 1) if ((times[i] ?? 0) < (times[i - 1] ?? 0) - STEP_BACK_MS) stepsBack.add(i);
-  const mayChangeId = log.profile?.product === 'etcd' && events.some(({ lane }) => lane !== events.laneOf(0));
+  const mayChangeId = log.profile?.product === 'etcd' && events.rows.some((_, i) => events.laneOf(i) !== events.laneOf(0));
   if ((stepsBack.size === 0 && !mayChangeId) || stepsBack.size >= MAX_PARTS) return [log];
   const nodeAt = new Map(events.map(({ line, lane }) => [line, lanes[lane]?.node]));
   const starts = [0, ...stepsBack, ...(mayChangeId ? findStartsWithNewId(log, nodeAt, stepsBack) : [])].sort((a, b) => a - b);

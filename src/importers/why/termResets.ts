@@ -4,6 +4,8 @@ import type { LossEvidenceLine } from './evidenceLine.ts';
 /** A server without data starts in term 0, and one that `etcdctl snapshot restore` prepared starts in term 1. */
 const MAX_INITIAL_TERM = 1;
 
+export const isTermReset = (before: number, after: number): boolean => before > MAX_INITIAL_TERM && after <= MAX_INITIAL_TERM;
+
 /** Returns the evidence with a `termReset` before each line in which a restarted server is back in its initial term. */
 export function addTermResets(items: readonly LossEvidenceLine[]): LossEvidenceLine[] {
   const lastTerms = new Map<string, number>();
@@ -13,8 +15,7 @@ export function addTermResets(items: readonly LossEvidenceLine[]): LossEvidenceL
     const { kind, by, term } = item;
     if (kind === 'start') restarted.add(by);
     else if (term !== undefined && (kind === 'follower' || kind === 'follows' || kind === 'won')) {
-      if (restarted.delete(by) && term <= MAX_INITIAL_TERM && (lastTerms.get(by) ?? 0) > MAX_INITIAL_TERM)
-        result.push(item.with({ kind: 'termReset', peer: undefined }));
+      if (restarted.delete(by) && isTermReset(lastTerms.get(by) ?? 0, term)) result.push(item.with({ kind: 'termReset', peer: undefined }));
       lastTerms.set(by, term);
     }
     result.push(item);
