@@ -1,0 +1,48 @@
+/** Tests the report on etcd clusters whose voters or terms aren't what they once were. */
+import { expect, it } from 'vitest';
+import { assertDefined } from '../../base/assert.ts';
+import { importNamedTexts, importTexts, loadExcerpts } from '../../importers/read.testkit.ts';
+import { lostLeaderWords as words } from './lostLeader.ts';
+
+const line = (second: number, text: string): string => `2026-06-01 10:00:${second}.000000 I | ${text}\n`;
+const reportOf = (...logs: readonly string[]) =>
+  assertDefined(importTexts(...logs.map((log) => line(10, 'etcdserver: starting server...') + log)).why[0], 'a report');
+const voters = (node: number, list: string): string => line(10, `raft: ${node} switched to configuration voters=(${list})`);
+const shrinks = (node: number): string => voters(node, '1 2 3 4 5') + voters(node, '1 2 3');
+const follows = (node: number): string => line(11, `raft: raft.node: ${node} elected leader 1 at term 5`);
+const loses = (node: number): string =>
+  line(20, `raft: raft.node: ${node} lost leader 1 at term 6`) + line(40, `raft: ${node} became candidate at term 7`);
+const LEADS = line(11, 'raft: 1 became leader at term 5');
+const ordinary = (second: number): string => line(second, 'embed: ready to serve client requests');
+
+it('counts two leaderless members as a majority once five voters have become three', () => {
+  const report = reportOf(LEADS + ordinary(30), ...[2, 3].map((node) => shrinks(node) + follows(node) + loses(node)));
+  expect(words.headline(report)).toContain('No node leads as of the last line');
+});
+
+it('doesn’t expect a leader to step down because removed members lose it', () => {
+  const { memberStates } = reportOf(shrinks(1) + LEADS + ordinary(12), ...[4, 5].map((node) => follows(node) + loses(node)));
+  expect(memberStates.findLast(({ member }) => member === 'n1')?.state).toBe('up');
+});
+
+it('doesn’t take the voters from newRaft, after which members may have been added', () => {
+  const start = line(10, 'raft: newRaft 2 [peers: [1,2], term: 5, commit: 3, applied: 3, lastindex: 3, lastterm: 5]');
+  expect(reportOf(LEADS, start + follows(2) + loses(2), follows(3)).changes[0]?.delay?.voters).toBe(3);
+});
+
+it('doesn’t call a falling term a restart', () => {
+  expect(words.summary(reportOf(follows(2) + line(20, 'raft: 2 became follower at term 1')))).not.toContain('restarted');
+});
+
+it('says that the only voter was missing', () => {
+  const crash = line(20, 'panic: runtime error');
+  const report = reportOf(
+    voters(1, '1') + LEADS + crash + line(40, 'etcdmain: etcd Version: 3.4.23') + line(41, 'raft: 1 became leader at term 6'),
+  );
+  expect(words.questions(report, assertDefined(report.changes[0], 'a change'))[1]?.answer).toBe('The only voter was missing.');
+});
+
+it('doesn’t say that the process of a new member had ended', () => {
+  const { why } = importNamedTexts(loadExcerpts('etcdMaintenance.txt').get('grown') ?? []);
+  expect(why[0]?.changes[0]?.went.map(words.statement)).toContain('n2 was down. No line shows that it had started yet.');
+});
