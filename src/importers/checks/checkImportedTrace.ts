@@ -100,6 +100,8 @@ interface CheckedLane {
   awaitsTerm: boolean;
   /** The number of process starts so far. */
   life: number;
+  /** The cluster's generation when the current process loaded its term. Null if its start isn't logged. */
+  startGeneration: number | null;
 }
 
 /** Runs the checks that look at one event at a time. Pass all events to `add` in order. */
@@ -107,7 +109,10 @@ class EventChecker {
   readonly #trace: ImportedTrace;
   readonly #lanes: readonly CheckedLane[];
   readonly #laneOf: ReadonlyMap<string, number>;
-  readonly #leaders = new Map<string, { readonly leader: NodeId; readonly lane: number; readonly at: number }>();
+  readonly #leaders = new Map<
+    string,
+    { readonly leader: NodeId; readonly lane: number; readonly at: number; readonly generation: number }
+  >();
   /** By cluster: how often it has restarted with empty disks, as test clusters do. Terms from different generations are unrelated. */
   readonly #generations: number[] = [];
   /** By lane: the last event with the node's highest term. */
@@ -156,6 +161,7 @@ class EventChecker {
       start: null,
       awaitsTerm: false,
       life: 0,
+      startGeneration: null,
     }));
     this.#laneOf = new Map(trace.lanes.map(({ cluster, node }, i) => [`${cluster} ${node}`, i]));
     this.#electionSafety = new LogCheckAccumulator('electionSafety', trace, { needsPair: true });
@@ -196,6 +202,7 @@ class EventChecker {
       lane.life += 1;
     }
     if (lane.awaitsTerm && !isFirst) this.#checkRestart(event, lane, cluster, at, termBefore);
+    if (lane.awaitsTerm) lane.startGeneration = this.#generations[cluster] ?? 0;
     if (typeof event.reported.term === 'number') lane.awaitsTerm = false;
     this.#checkElectionSafety(event, lane, cluster, at);
     this.#checkVotes(event, lane, cluster, at);
@@ -262,19 +269,20 @@ class EventChecker {
   }
 
   /** Checks Election Safety: a term has at most one leader (paper §5.2). */
-  #checkElectionSafety(event: ImportedEvent, { node }: CheckedLane, cluster: number, at: number): void {
+  #checkElectionSafety(event: ImportedEvent, { node, startGeneration }: CheckedLane, cluster: number, at: number): void {
     const { leader, term = null } = leaderProvenByEvent(this.#trace, event, node.term) ?? {};
     if (leader === undefined || term === null) return;
-    const key = `${cluster} ${this.#generations[cluster]} ${term}`;
+    const [key, generation] = [`${cluster} ${term}`, this.#generations[cluster] ?? 0];
     const known = this.#leaders.get(key);
     // The check is meaningful only with a second line that names a leader, or with a second node that logs its role.
     this.#electionSafety.hasPair ||= this.#clustersWithLeader.has(cluster) || (this.#nodesWithRole[cluster] ?? 0) > 1;
     this.#clustersWithLeader.add(cluster);
-    if (known === undefined) {
-      this.#leaders.set(key, { leader, lane: event.lane, at });
+    // A process that ran on while another node lost its data is still in the same cluster as before.
+    if (known === undefined || known.generation < (startGeneration ?? generation)) {
+      this.#leaders.set(key, { leader, lane: event.lane, at, generation });
       this.#electionSafety.asked += 1;
     } else if (known.leader !== leader)
-      this.#electionSafety.add(`${key} ${leader}`, {
+      this.#electionSafety.add(`${key} ${generation} ${leader}`, {
         kind: 'twoLeaders',
         term,
         leaders: [known.leader, leader],

@@ -1,6 +1,6 @@
 import { readdirSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { importNamedTexts, importSamples, importTexts, loadExcerpts } from '../read.testkit.ts';
+import { importNamedTexts, importSamples, importTexts, leadersAndViolations, loadExcerpts } from '../read.testkit.ts';
 import type { ImportedTrace } from '../importedTrace.ts';
 import { groupChangesByCause, mostSevereLeaderReport } from './leaderReport.ts';
 
@@ -337,6 +337,13 @@ describe('after a restart without data', () => {
 
   it('a win in the next whole second is a new election', () => {
     expect(changesOf(importNamedTexts(loadExcerpts().get('etcd-raft-unit-tests') ?? []))).toMatchObject([{ from: '1', to: '1' }]);
+  });
+
+  it('a member that ran all the time is a second leader of the same term', () => {
+    const rival = etcd(starts('C').replace('50', '-5'), '52 raft: C became leader at term 5');
+    const trace = importTexts(etcd(LEADS), etcd(follows(0.1, 5), starts('B')), rival);
+    expect(leadersAndViolations(trace)).toContain('twoLeaders');
+    expect(trace.why[0]?.twoLeaders).toHaveLength(1);
   });
 
   it('a follower that rejoins its leader adds nothing to the first election', () => {

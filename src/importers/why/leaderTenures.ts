@@ -277,6 +277,8 @@ export function twoLeadersShareTerm(evidence: EvidenceIndex, one: LeaderTenure, 
   if (other === undefined || one.proof.term === undefined || one.proof.term !== other.proof.term || one.leader === other.leader)
     return false;
   if ([one, other].some(({ proof }) => proof.kind !== 'won' && proof.kind !== 'follows')) return false;
+  // A process that has run since before the first election is still in the same cluster.
+  if ((evidence.lastUpTo(['start'], other.proof.latest, other.proof.by)?.latest ?? Infinity) < one.proof.at) return true;
   if (evidence.find('termReset', one.proof.latest + 1, other.proof.at).length > 0) return false;
   const isServerLog = evidence.parts.linesByMember.size > 0;
   return (
