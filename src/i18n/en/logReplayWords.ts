@@ -121,6 +121,7 @@ export const importedLogReplayWords = {
   stopped: (story: LoggedElectionHistory, logged: LoggedElection, why: ElectionReplayDeviation, where: string) =>
     `Not followed from ${where} on: ${deviationReasons[why](namesOf(story, logged.candidates.slice(0, 1)))}`,
   twoLeaders: (term: number, where: string) => `Not followed from ${where} on: two nodes lead term ${term}, which no correct Raft does.`,
+  termsRestart: (where: string) => `Not followed from ${where} on: terms start again, as after a restore from a backup.`,
   leftOut: (before: number, after: number) =>
     `${[before > 0 ? `${countWithNoun(before, 'election')} before` : '', after > 0 ? `${countWithNoun(after, 'election')} after` : ''].filter((part) => part !== '').join(' and ')} ${before + after === 1 ? 'is' : 'are'} left out.`,
   play: 'Simulate these elections',

@@ -12,6 +12,7 @@ import type {
   ImportedNodeTimeline,
   ProcessLifetime,
 } from '../../../importers/importedTrace.ts';
+import { isTermReset } from '../../../importers/why/termResets.ts';
 import { NODE_ID_MAX } from '../../../trace/inputLimits.ts';
 import type { TimeAxis } from '../axis.ts';
 
@@ -60,6 +61,8 @@ export interface LoggedElectionHistory {
   readonly after: number;
   /** A term with two leaders, which no correct Raft allows. The history ends before it. */
   readonly twoLeaders: { readonly term: Term; readonly at: number } | null;
+  /** The event at which terms start again, as after a restore from a backup. The history ends before it. */
+  readonly termsRestartAt: number | null;
 }
 
 /** The maximum number of elections to replay. Nobody would read a story with more chapters. */
@@ -85,10 +88,11 @@ export function* extractElectionHistory(
 ): Resumable<null, LoggedElectionHistory | null> {
   const logs = new ClusterLogs(trace, terms, axis.of === 'time', cluster);
   yield* logs.read();
-  const all = yield* logs.terms();
+  const restart = yield* logs.findTermRestart();
+  const all = yield* logs.terms(restart ?? Infinity);
   const firstWithTwoLeaders = all.findIndex(({ led }) => led.size > 1);
   const validTerms = firstWithTwoLeaders < 0 ? all : all.slice(0, firstWithTwoLeaders);
-  if (all.length === 0) return null;
+  if (all.length === 0 && restart === null) return null;
   const reached = validTerms.filter(({ at }) => at <= moment).length;
   const to = Math.min(validTerms.length, Math.max(MAX_ELECTIONS, reached));
   const from = Math.max(0, to - MAX_ELECTIONS);
@@ -99,7 +103,7 @@ export function* extractElectionHistory(
   const elections: LoggedElection[] = [];
   for (const [i, report] of validTerms.slice(from, to).entries()) {
     yield null;
-    elections.push(logs.election(report, all[from + i + 1]?.began ?? Infinity));
+    elections.push(logs.election(report, all[from + i + 1]?.began ?? restart ?? Infinity));
   }
   return {
     nodes: logs.names(),
@@ -107,6 +111,7 @@ export function* extractElectionHistory(
     before: from,
     after: validTerms.length - to,
     twoLeaders,
+    termsRestartAt: to === all.length ? restart : null,
   };
 }
 
@@ -209,10 +214,26 @@ class ClusterLogs {
     );
   }
 
-  /** Returns the candidates and leaders of each term, sorted by term. */
-  *terms(): Resumable<null, TermReport[]> {
+  /** Returns the event at which a server first lost its term, if a vote or a win then repeats a term. */
+  *findTermRestart(): Resumable<null, number | null> {
+    const lastTerms: Term[] = [];
+    let reset: { readonly at: number; readonly lostTerm: Term } | undefined;
+    let found: number | null = null;
+    yield* this.#forEachEvent(({ lane, file, reported: { term, role, vote } }, at) => {
+      if (typeof term !== 'number' || this.#trace.files[file]?.isServerLog !== true) return;
+      const before = lastTerms[lane] ?? 0;
+      if (isTermReset(before, term)) reset ??= { at, lostTerm: before };
+      if (reset !== undefined && term <= reset.lostTerm && (role === 'leader' || typeof vote === 'string')) found = reset.at;
+      lastTerms[lane] = term;
+    });
+    return found;
+  }
+
+  /** Returns the candidates and leaders of each term before the event `end`, sorted by term. */
+  *terms(end: number): Resumable<null, TermReport[]> {
     const found = new Map<Term, { stood: Map<LoggedNodeIndex, number>; led: Map<LoggedNodeIndex, number> }>();
     const add = (what: 'stood' | 'led', term: Term, node: LoggedNodeIndex, at: number): void => {
+      if (at >= end) return;
       const report = found.get(term) ?? { stood: new Map(), led: new Map() };
       found.set(term, report);
       if (!report[what].has(node)) report[what].set(node, at);

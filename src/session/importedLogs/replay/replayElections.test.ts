@@ -2,7 +2,7 @@
 // and from which line it deviates.
 import { runToCompletion } from '../../../base/resumable.ts';
 import { expect, it } from 'vitest';
-import { importSamples, importTexts } from '../../../importers/read.testkit.ts';
+import { importNamedTexts, importSamples, importTexts, loadExcerpts } from '../../../importers/read.testkit.ts';
 import type { ImportedTrace } from '../../../importers/importedTrace.ts';
 import { decodeScenario } from '../../../scenarios/decode/decode.ts';
 import { runScenario } from '../../../scenarios/runner.ts';
@@ -148,4 +148,12 @@ it('replaces invalid node names, and stops at a huge gap in terms', () => {
   expect(named(['constructor', 'B'])).toEqual(['S1', 'S2']);
   const far = replayElections(told(raftLines(leader(100, 'A', 1, [1]), leader(5000, 'B', 9e15, [1]))));
   expect([far.ends.length, far.stopped]).toEqual([1, 'gap']);
+});
+
+it('replays the elections up to a restore from a backup', () => {
+  const trace = importNamedTexts(loadExcerpts('etcdMaintenance.txt').get('restoredLater') ?? []);
+  const history = told(trace);
+  expect(history.twoLeaders).toBeNull();
+  expect(trace.events.get(history.termsRestartAt ?? -1)?.reported.term).toBe(1);
+  expect(leadersHere(replayElections(history))).toEqual(['n2 in 2', 'n2 in 3', 'n1 in 4']);
 });

@@ -363,6 +363,7 @@ export function explainReplayDivergence(
   };
   const next = story.elections[followed.ends.length];
   if (followed.stopped !== null && next !== undefined) return words.played.stopped(story, next, followed.stopped, where(next.at));
+  if (story.termsRestartAt !== null) return words.played.termsRestart(where(story.termsRestartAt));
   return story.twoLeaders === null ? null : words.played.twoLeaders(story.twoLeaders.term, where(story.twoLeaders.at));
 }
 
