@@ -122,6 +122,17 @@ export interface ImportedCluster extends LineRef {
   readonly endedAt?: LogTimeMs;
 }
 
+/** A restart after which a server is back in its initial term, because its data was deleted or restored from a backup. */
+export interface TermReset {
+  readonly lane: number;
+  /** The index of the event that shows it. */
+  readonly at: number;
+  /** The last term that the server had logged before, or 0 if it had logged none. */
+  readonly lostTerm: Term;
+  /** True if the server then heard from a peer that had kept its data. Otherwise the whole cluster may have started again. */
+  readonly hasRejoined: boolean;
+}
+
 /** Everything that was parsed from a set of log files. `importLogs` produces it. */
 export interface ImportedTrace {
   readonly files: readonly ImportedFile[];
@@ -134,6 +145,8 @@ export interface ImportedTrace {
    */
   readonly events: EventList;
   readonly messages: readonly ImportedMessage[];
+  /** In the order of their events. */
+  readonly termResets: readonly TermReset[];
   /** The client operations, in the order in which they were invoked. */
   readonly operations: readonly ImportedOperation[];
   /** The warnings about problems in the input, such as malformed lines or skipped files. */

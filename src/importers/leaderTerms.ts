@@ -3,7 +3,6 @@ import type { NodeId, Term } from '../raft/types.ts';
 import type { ImportedEvent, ImportedTrace } from './importedTrace.ts';
 import { NodeStateTracker } from './knownState.ts';
 import type { LogTimeMs } from './timestamps.ts';
-import { isTermReset } from './why/termResets.ts';
 
 /**
  * Returns the leader and term that an event proves, or null if it proves none. Besides a leader's own line, two kinds of line in
@@ -40,12 +39,12 @@ export function findLeaderTerms(trace: ImportedTrace): readonly LeaderTerm[] {
   const nodes = trace.lanes.map(() => ({
     known: new NodeStateTracker(),
     lives: 0,
-    lastTerm: 0,
     leaderTerm: undefined as LeaderTerm | undefined,
   }));
   const terms = new Map<string, LeaderTerm>();
   // A server that has lost its term can lead the same term again.
   const resetAt = new Map<string, number>();
+  const resetEvents = new Set(trace.termResets.map(({ at }) => at));
   const open = trace.clusters.map(() => new Map<NodeId, LeaderTerm>());
   trace.events.forEach((event, at) => {
     const [lane, node] = [trace.lanes[event.lane], nodes[event.lane]];
@@ -56,9 +55,7 @@ export function findLeaderTerms(trace: ImportedTrace): readonly LeaderTerm[] {
     };
     const wasLeader = node.known.role === 'leader';
     node.known.add(event);
-    const term = node.known.term ?? node.lastTerm;
-    if (isTermReset(node.lastTerm, term) && trace.files[event.file]?.isServerLog === true) resetAt.set(`${lane.cluster} ${lane.node}`, at);
-    node.lastTerm = term;
+    if (resetEvents.has(at)) resetAt.set(`${lane.cluster} ${lane.node}`, at);
     if (lane.lives[node.lives]?.from === at) node.lives += 1;
     const own = leading.get(lane.node);
     if (event.kind === 'start') {

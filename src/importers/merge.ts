@@ -21,6 +21,7 @@
 // Only the order changes: timestamps are never corrected. If streams wait for each other in a cycle, some line must be wrong, and
 // the receive that closes the cycle is emitted before its send.
 
+import { partitionPoint } from '../base/partitionPoint.ts';
 import { type EventList, firstSendOfRow } from './eventList.ts';
 import type { ImportedEvent } from './importedTrace.ts';
 import { sortedIndexes } from './numberColumn.ts';
@@ -199,8 +200,13 @@ export function mergeEventStreams(streams: readonly EventStream[], messageOf: In
  * Matches each logged receipt of a message with its logged send. Endpoints (sends and receipts) with equal keys are paired in
  * order, the oldest first. Returns an array that maps each endpoint's index to the endpoint that represents its message: the
  * matching send if there is one, else the endpoint itself.
+ * @param resetTimesOf returns the times at which a stream's server lost its term
  */
-export function pairSendsWithReceives(streams: readonly EventStream[], endpoints: readonly KeyedSendOrReceive[]): Int32Array {
+export function pairSendsWithReceives(
+  streams: readonly EventStream[],
+  endpoints: readonly KeyedSendOrReceive[],
+  resetTimesOf: (stream: EventStream) => readonly number[],
+): Int32Array {
   const messageOf = new Int32Array(endpoints.length).map((_, i) => i);
   const streamAt = new Int32Array(endpoints.length);
   const [timeOf, startedAt] = [new Float64Array(endpoints.length), new Float64Array(endpoints.length)];
@@ -228,12 +234,20 @@ export function pairSendsWithReceives(streams: readonly EventStream[], endpoints
     streamAt[send] !== streamAt[arrival] &&
     (timeOf[send] ?? NaN) < (startedAt[arrival] ?? NaN) &&
     (timeOf[later] ?? NaN) <= (timeOf[arrival] ?? NaN);
+  // If the send before a restore isn't logged, an equal one after the restore must not stand in for it.
+  const resetTimes: (readonly number[])[] = [];
+  const isAfterReset = (arrival: number, send = -1): boolean => {
+    const [stream, arrivedAt, sentAt] = [streamAt[arrival] ?? 0, timeOf[arrival] ?? NaN, timeOf[send] ?? NaN];
+    const times = sentAt > arrivedAt ? (resetTimes[stream] ??= resetTimesOf(streams[stream] as EventStream)) : [];
+    return (times[partitionPoint(times, (time) => time <= arrivedAt)] ?? Infinity) <= sentAt;
+  };
   for (const { sent, arrived } of byKey.values()) {
     if (endpoints[sent[0] ?? arrived[0] ?? 0]?.isAmbiguous === true && (sent.length !== 1 || arrived.length !== 1)) continue;
     let next = 0;
     for (const arrival of arrived) {
       while (next + 1 < sent.length && isSuperseded(arrival, sent[next], sent[next + 1])) next += 1;
       const first = sent[next];
+      if (isAfterReset(arrival, first)) continue;
       // A send that is logged later in the same stream can't have caused this receive.
       if (first !== undefined && (streamAt[first] !== streamAt[arrival] || first < arrival)) next += 1;
       // Surplus receives share the last send, since a network may deliver a message twice.

@@ -16,6 +16,7 @@ import { type LogInputFile, LogFileReader, parseRotatedName } from './logFile.ts
 import { mergeEventStreams, pairSendsWithReceives, type EventStream, orderNodeEvents } from './merge.ts';
 import { buildNodeTimelines } from './lanes.ts';
 import { CrossFileImportState, type KeyedSendOrReceive, ParsedEventCollector } from './recorder.ts';
+import { findTermResets, findTermResetTimes } from './termResets.ts';
 import { inferMissingTimeZones } from './timeZones.ts';
 import { WarningCollector } from './importWarnings.ts';
 import { explainLeaderChanges } from './why/explainLeaders.ts';
@@ -74,12 +75,14 @@ export function* importLogs(sources: readonly LogInputFile[], decode: TextDecode
   warnOfClockSkew(messages, merged, files, warnings);
   const endOf = (last: ImportedEvent, start: number | null): ProcessLifetime['until'] =>
     logs[last.file]?.endOfLifetime(last, start ?? startOfReplacement(shared, merged, last)) ?? last;
+  const lanes = buildNodeTimelines(labelLanes(shared, merged, logs), merged, endOf);
   const trace = {
     files,
     clusters: shared.clusters,
-    lanes: buildNodeTimelines(labelLanes(shared, merged, logs), merged, endOf),
+    lanes,
     events: merged,
     messages,
+    termResets: findTermResets({ files, lanes, events: merged, messages }),
     operations: shared.operations.toSorted(
       (a, b) => a.asked.file - b.asked.file || a.asked.line - b.asked.line || (a.asked.nth ?? 0) - (b.asked.nth ?? 0),
     ),
@@ -111,7 +114,9 @@ function mergeFiles(
   streams: readonly EventStream[],
   logs: readonly LogFileReader[],
 ): { readonly merged: EventList; readonly messageOf: Int32Array } {
-  const messageOf = pairSendsWithReceives(streams, endpoints);
+  const messageOf = pairSendsWithReceives(streams, endpoints, (stream) =>
+    logs[stream.get(0)?.file ?? -1]?.format?.isServerLog === true ? findTermResetTimes(stream) : [],
+  );
   const { file, line } = events.columns;
   const byLine = (a: number, b: number): number =>
     (file[a] ?? 0) - (file[b] ?? 0) || ((line[a] ?? 0) - (line[b] ?? 0)) * (logs[file[a] ?? 0]?.step ?? 1);

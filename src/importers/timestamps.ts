@@ -140,3 +140,6 @@ function daysSince1970(year: number, month: number, day: number): number {
  * clock. See timeZones.ts for dates without a time zone.
  */
 export type LogTimeMs = number;
+
+/** The clock difference between two servers that is tolerated. etcd warns about anything larger. */
+export const MAX_CLOCK_SKEW_MS = 1000;

@@ -124,3 +124,16 @@ it('prints timestamps without a year as dates, and as numbers in the JSON', asyn
   expect(judged.said).toContainEqual(expect.stringMatching(/^ {2}May 12 10:17:51/));
   expect(judged).toMatchObject({ why: { changes: [{ at: 831_896_271_000 }, { at: 831_912_769_000 }] } });
 });
+
+it.each([
+  ['lostWrites', 1, true, /^n3 restarted without data or from a backup, and rejoined\. .*n3\.log:\d+\)$/],
+  ['restored', 0, false, /^n1, n2 and n3 restarted .* before and after those restarts weren’t compared\./],
+])('names the restarts without data in %s', async (name, code, rejoined, sentence) => {
+  const report = await judge(...(loadExcerpts('etcdMaintenance.txt').get(name) ?? []).map(([, text]) => text));
+  expect(report).toMatchObject({ code, termResets: expect.arrayContaining([expect.objectContaining({ name: 'n3', rejoined })]) });
+  expect(report.said).toContainEqual(expect.stringMatching(sentence));
+  expect(report.verdicts.find(({ check }) => check === 'monotoneTerm')).toMatchObject({
+    excludesTermResets: true,
+    says: expect.stringContaining('Not checked across a restore'),
+  });
+});

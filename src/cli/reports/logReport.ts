@@ -1,4 +1,5 @@
 /** Formats the result of the `check-logs` command, both as a JSON document and as sentences. */
+import { assertDefined } from '../../base/assert.ts';
 import { countWithNoun } from '../../i18n/en/nouns.ts';
 import { escapeAndTruncate } from '../../base/escapeText.ts';
 import { logImporterWords } from '../../i18n/en/importerWords.ts';
@@ -82,12 +83,18 @@ export function buildLogCheckJson(trace: ImportedTrace, verdicts: readonly LogCh
       line: logImporterWords.place(trace, warning),
       count: warning.count,
     })),
+    termResets: trace.termResets.map(({ lane, at, hasRejoined }) => ({
+      name: trace.lanes[lane]?.label,
+      line: logImporterWords.place(trace, assertDefined(trace.events.get(at), 'the event of a term reset')),
+      rejoined: hasRejoined,
+    })),
     verdicts: verdicts.map((verdict) => ({
       check: verdict.check,
       result: verdict.result,
       says: logImporterWords.verdict(verdict),
       ...(verdict.result !== 'unasked' && { compared: verdict.asked }),
       ...(verdict.result === 'holds' && verdict.isPartial === true && { partial: true }),
+      ...(verdict.result === 'holds' && verdict.excludesTermResets === true && { excludesTermResets: true }),
       ...(verdict.result === 'holds' && verdict.initial !== undefined && { initialValues: verdict.initial }),
       ...(verdict.result === 'violated'
         ? {

@@ -21,6 +21,7 @@ import type { LineRef } from '../../importers/references.ts';
 import type { ImportWarning } from '../../importers/importWarnings.ts';
 import { countWithNoun } from './nouns.ts';
 import { logFormatNames } from './logFormatNames.ts';
+import { describeTermResets } from './termResetWords.ts';
 import { describeUnsupportedLog } from './unsupportedLogs.ts';
 
 // Names of checks, import warnings, and verdicts.
@@ -73,6 +74,8 @@ const undecided: Readonly<Record<CheckUndecidedReason, (compared: string) => str
   inputUnread: (compared) => `Not decided: a part of the input couldn’t be checked. No violation is certain in the rest (${compared}).`,
   linesOutOfOrder: () =>
     'Not decided: the lines would violate it in this order, but a node’s timestamps step back. If its clock is right, sort them by time.',
+  maySpanRestore: () =>
+    'Not decided: the lines would violate it, but may be from before and after a restore. Check that the nodes’ clocks agree.',
   linesMayBeLate: () =>
     'Not decided yet: the lines so far would violate it, but a late line could explain them. End the input, or check the files without following them.',
   lastLineOpen: () =>
@@ -200,7 +203,7 @@ function slowExpression(where: string): string {
 function verdict(verdict: LogCheckVerdict): string {
   switch (verdict.result) {
     case 'holds':
-      return `Holds${verdict.isPartial === true ? ' in the lines that were read' : ''}: ${basis(verdict)}.${describeAssumptions(verdict.initial)}`;
+      return `Holds${verdict.isPartial === true ? ' in the lines that were read' : ''}: ${basis(verdict)}.${verdict.excludesTermResets === true ? ' Not checked across a restore or a loss of data.' : ''}${describeAssumptions(verdict.initial)}`;
     case 'violated':
       return `Violated ${verdict.count === 1 ? 'once' : `${formatWithCommas(verdict.count)} times`}: ${countWithNoun(verdict.asked, ...evidenceUnits[verdict.check])}.`;
     case 'undecided':
@@ -339,13 +342,16 @@ function summary(trace: ImportedTrace, verdicts: readonly LogCheckVerdict[]): st
   const named = (result: LogCheckVerdict['result']): string[] =>
     verdicts.flatMap((each) => (each.result === result ? checks[each.check] : []));
   const main = firstLogViolation(verdicts);
+  const resets = describeTermResets(trace).map(
+    ({ says, lines }) => `${says} (${lines.map((line) => formatLineRef(trace, line)).join(', ')})`,
+  );
   if (main !== null) {
     const sentence = (check: LogCheckId, found: LogViolation): string =>
       `${violationHeading(check)}: ${violation(trace, found)}${found.kind === 'notLinearizable' ? ` (${answerPlace(trace, found.history)})` : ''}`;
     const others = verdicts.flatMap((each) =>
       each.result === 'violated' && each.check !== main.check ? each.found.slice(0, 1).map((found) => sentence(each.check, found)) : [],
     );
-    return [lostEntries(verdicts), ...others, sentence(main.check, main.found)];
+    return [...resets, lostEntries(verdicts), ...others, sentence(main.check, main.found)];
   }
   const held = verdicts.filter((each) => each.result === 'holds');
   const open = verdicts.filter(
@@ -369,6 +375,7 @@ function summary(trace: ImportedTrace, verdicts: readonly LogCheckVerdict[]): st
     ),
     ...list('Not decided', named('undecided')),
     ...list('Not checked', named('unasked')),
+    ...resets,
     lostEntries(verdicts),
     answers[overallLogOutcome(trace, verdicts)] + held.map(({ initial }) => describeAssumptions(initial)).join(''),
   ];
@@ -425,6 +432,7 @@ export const logImporterWords = {
   violation,
   broken: violationHeading,
   lostEntries,
+  termResets: describeTermResets,
   summary,
   call,
   expressionFault: describeExpressionError,

@@ -192,7 +192,7 @@ function describeOutcome(report: LeaderChangeReport): string {
 }
 
 const twoLeadersOf = ({ twoLeaders: [first] }: LeaderChangeReport): string =>
-  first === undefined ? '' : `${describeLeaderLossStatement(first)} That is no change of leader: Raft allows one leader in a term.`;
+  first === undefined ? '' : `${describeLeaderLossStatement(first)} Raft allows only one leader in a term.`;
 
 /** Names the missing members that the cause doesn't: `n1 was already down.` */
 function otherMissingMembers({ went, cause, who, from, to, delay, leaderlessUntil }: LeaderChange): string {

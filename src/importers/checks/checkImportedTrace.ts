@@ -7,11 +7,12 @@
 
 import type { Resumable } from '../../base/resumable.ts';
 import type { LogIndex, NodeId, Term } from '../../raft/types.ts';
-import type { ImportedEvent, ImportedMessage, ImportedTrace } from '../importedTrace.ts';
+import type { ImportedEvent, ImportedMessage, ImportedTrace, TermReset } from '../importedTrace.ts';
 import { NodeStateTracker } from '../knownState.ts';
 import { leaderProvenByEvent } from '../leaderTerms.ts';
+import { MAX_CLOCK_SKEW_MS } from '../timestamps.ts';
 import type { LogCheckVerdict } from './checkVerdict.ts';
-import { firstUnreadLines, weakenVerdictsIfIncomplete } from './coverage.ts';
+import { firstUnreadLines, limitVerdictsByTermResets, weakenVerdictsIfIncomplete } from './coverage.ts';
 import { LogCheckAccumulator } from './findings.ts';
 import { checkClientHistories } from './histories.ts';
 import { type RaftLogCheckResults, createLogCheckResults, RaftLogSafetyChecker } from './logRules.ts';
@@ -52,8 +53,6 @@ class VoteRegistry {
 
 /** The number of events between two yields. */
 const EVENTS_PER_YIELD = 20_000;
-/** The clock difference between two servers that is tolerated. etcd warns about anything larger. */
-const MAX_CLOCK_SKEW_MS = 1000;
 
 /** Runs all checks on the trace parsed from imported logs and returns their verdicts. Yields the fraction of the work that is done. */
 export function* checkImportedTrace(trace: ImportedTrace): Resumable<number, readonly LogCheckVerdict[]> {
@@ -65,7 +64,7 @@ export function* checkImportedTrace(trace: ImportedTrace): Resumable<number, rea
   }
   const histories = yield* checkClientHistories(trace);
   const verdicts = [...checker.verdicts, histories, ...checker.logVerdicts()];
-  return weakenVerdictsIfIncomplete(trace, trace.stateFindings.reduce(withStateFindings, verdicts));
+  return weakenVerdictsIfIncomplete(trace, limitVerdictsByTermResets(trace, trace.stateFindings.reduce(withStateFindings, verdicts)));
 }
 
 /**
@@ -100,8 +99,8 @@ interface CheckedLane {
   awaitsTerm: boolean;
   /** The number of process starts so far. */
   life: number;
-  /** The cluster's generation when the current process loaded its term. Null if its start isn't logged. */
-  startGeneration: number | null;
+  /** True once the node has lost its term and isn't known to have rejoined. */
+  wasReset: boolean;
 }
 
 /** Runs the checks that look at one event at a time. Pass all events to `add` in order. */
@@ -113,7 +112,12 @@ class EventChecker {
     string,
     { readonly leader: NodeId; readonly lane: number; readonly at: number; readonly generation: number }
   >();
-  /** By cluster: how often it has restarted with empty disks, as test clusters do. Terms from different generations are unrelated. */
+  /** By the index of their event. */
+  readonly #termResets: ReadonlyMap<number, TermReset>;
+  readonly #clustersWithReset: ReadonlySet<number | undefined>;
+  /**
+   * By cluster: how often it may have started again, as after a restore or in a test. Terms from different generations are unrelated.
+   */
   readonly #generations: number[] = [];
   /** By lane: the last event with the node's highest term. */
   readonly #lastTerms = new Map<number, ImportedEvent>();
@@ -137,11 +141,13 @@ class EventChecker {
   readonly #hasUnreadLines: boolean;
   readonly #nodeLogs: NodeLogTracker;
   readonly #logFindings: RaftLogCheckResults;
-  /** By cluster. A cluster that restarts with empty disks gets a new checker. */
+  /** By cluster. Each generation gets a new checker. */
   readonly #logRules: (RaftLogSafetyChecker | undefined)[] = [];
 
   constructor(trace: ImportedTrace) {
     this.#trace = trace;
+    this.#termResets = new Map(trace.termResets.map((reset) => [reset.at, reset]));
+    this.#clustersWithReset = new Set(trace.termResets.map(({ lane }) => trace.lanes[lane]?.cluster));
     for (const event of trace.events) {
       const { lane, reported, receives, file } = event;
       if (typeof reported.term !== 'number' || trace.files[file]?.isServerLog !== true) continue;
@@ -161,7 +167,7 @@ class EventChecker {
       start: null,
       awaitsTerm: false,
       life: 0,
-      startGeneration: null,
+      wasReset: false,
     }));
     this.#laneOf = new Map(trace.lanes.map(({ cluster, node }, i) => [`${cluster} ${node}`, i]));
     this.#electionSafety = new LogCheckAccumulator('electionSafety', trace, { needsPair: true });
@@ -191,7 +197,7 @@ class EventChecker {
     const lane = this.#lanes[event.lane];
     const cluster = this.#trace.lanes[event.lane]?.cluster ?? 0;
     if (lane === undefined) return;
-    const [termBefore, isFirst] = [lane.node.term, this.#trace.lanes[event.lane]?.lives[0]?.from === at];
+    const isFirst = this.#trace.lanes[event.lane]?.lives[0]?.from === at;
     lane.node.add(event);
     if (event.kind === 'start') {
       // A crash may lose a term or vote that wasn't on disk yet. That is safe, because no other node had received it.
@@ -201,8 +207,7 @@ class EventChecker {
       lane.awaitsTerm = true;
       lane.life += 1;
     }
-    if (lane.awaitsTerm && !isFirst) this.#checkRestart(event, lane, cluster, at, termBefore);
-    if (lane.awaitsTerm) lane.startGeneration = this.#generations[cluster] ?? 0;
+    if (lane.awaitsTerm && !isFirst) this.#checkRestart(event, lane, cluster, at);
     if (typeof event.reported.term === 'number') lane.awaitsTerm = false;
     this.#checkElectionSafety(event, lane, cluster, at);
     this.#checkVotes(event, lane, cluster, at);
@@ -216,22 +221,18 @@ class EventChecker {
    * Checks that the term survives a restart (Figure 2). Only a node that has lost its data or was restored from a backup may
    * start again.
    */
-  #checkRestart(
-    { reported, lane, file, kind }: ImportedEvent,
-    known: CheckedLane,
-    cluster: number,
-    at: number,
-    termBefore: Term | null,
-  ): void {
+  #checkRestart({ reported, lane }: ImportedEvent, known: CheckedLane, cluster: number, at: number): void {
     const { term } = reported;
     const { durableTerm } = known;
     this.#monotoneTerm.hasPair ||= typeof term === 'number' && durableTerm !== null && this.#isLater(at, durableTerm.at);
-    const isEmpty = typeof term === 'number' ? term <= 1 && term < (termBefore ?? 0) : kind === 'start' && reported.log?.last === 0;
-    if (isEmpty && this.#trace.files[file]?.isServerLog === true) {
+    const reset = this.#termResets.get(at);
+    if (reset !== undefined) {
+      known.durableTerm = null;
+      if (reset.hasRejoined) return;
+      known.wasReset = true;
       this.#generations[cluster] = (this.#generations[cluster] ?? 0) + 1;
       this.#logRules[cluster]?.end();
       this.#logRules[cluster] = undefined;
-      known.durableTerm = null;
     } else if (typeof term === 'number' && durableTerm !== null && term < durableTerm.is) {
       known.durableTerm = null;
       if (term > 0 && this.#isLater(at, durableTerm.at))
@@ -269,7 +270,7 @@ class EventChecker {
   }
 
   /** Checks Election Safety: a term has at most one leader (paper §5.2). */
-  #checkElectionSafety(event: ImportedEvent, { node, startGeneration }: CheckedLane, cluster: number, at: number): void {
+  #checkElectionSafety(event: ImportedEvent, { node, start, wasReset }: CheckedLane, cluster: number, at: number): void {
     const { leader, term = null } = leaderProvenByEvent(this.#trace, event, node.term) ?? {};
     if (leader === undefined || term === null) return;
     const [key, generation] = [`${cluster} ${term}`, this.#generations[cluster] ?? 0];
@@ -277,8 +278,8 @@ class EventChecker {
     // The check is meaningful only with a second line that names a leader, or with a second node that logs its role.
     this.#electionSafety.hasPair ||= this.#clustersWithLeader.has(cluster) || (this.#nodesWithRole[cluster] ?? 0) > 1;
     this.#clustersWithLeader.add(cluster);
-    // A process that ran on while another node lost its data is still in the same cluster as before.
-    if (known === undefined || known.generation < (startGeneration ?? generation)) {
+    // A process that has run since before the known election is still in the same cluster, unless it was restored first.
+    if (known === undefined || (known.generation < generation && (wasReset || (start ?? Infinity) > known.at))) {
       this.#leaders.set(key, { leader, lane: event.lane, at, generation });
       this.#electionSafety.asked += 1;
     } else if (known.leader !== leader)
@@ -302,7 +303,7 @@ class EventChecker {
   }
 
   #addVote(cluster: number, voter: NodeId, term: Term, vote: ReportedVote): void {
-    const key = `${cluster} ${this.#generations[cluster]} ${term} ${voter}`;
+    const key = `${cluster} ${this.#generations[cluster] ?? 0} ${term} ${voter}`;
     if (this.#votes.isNew(key)) this.#oneVote.asked += 1;
     const first = this.#firstVotes.get(`${cluster} ${voter}`);
     if (first === undefined) this.#firstVotes.set(`${cluster} ${voter}`, vote.at);
@@ -375,7 +376,7 @@ class EventChecker {
   #isSendImpossible(sender: number, { type, term, received }: ImportedMessage, cluster: number): boolean {
     const last = this.#lastTerms.get(sender);
     const arrival = this.#trace.events.get(received ?? -1)?.time ?? Infinity;
-    if (this.#generations[cluster] !== undefined) return false;
+    if (this.#clustersWithReset.has(cluster)) return false;
     if (type === 'RequestVote' && this.#learnedTerms.get(`${sender} ${term}`) === true) return true;
     return (last?.reported.term ?? Infinity) < (term ?? 0) && (last?.time ?? 0) > arrival + MAX_CLOCK_SKEW_MS;
   }

@@ -35,6 +35,8 @@ export type LogCheckVerdict =
       readonly asked: number;
       /** Set if some input was skipped, but that input may be unrelated to these logs. */
       readonly isPartial?: true;
+      /** Set if the lines before a `TermReset` weren't compared with those after it. */
+      readonly excludesTermResets?: true;
       /** The values that registers must have held before the history started, since no operation wrote them. */
       readonly initial?: readonly InitialRegisterValue[];
     }
@@ -63,6 +65,8 @@ export type CheckUndecidedReason =
   | 'inputUnread'
   /** The rule would be violated, but the timestamps of a node that is involved step back. */
   | 'linesOutOfOrder'
+  /** The rule would be violated, but one line may be from before a restore and another from after it. */
+  | 'maySpanRestore'
   /** Followed logs would violate the rule, but a line that is late could explain that. */
   | 'linesMayBeLate'
   /** The last line of a file would violate the rule, but that line may be truncated. */

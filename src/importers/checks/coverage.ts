@@ -1,10 +1,10 @@
-// Decides how skipped or unreadable input in imported logs weakens the verdicts of the checks on them, and combines all verdicts
+// Decides how unread input and term resets in imported logs weaken the verdicts of the checks on them, and combines all verdicts
 // into one overall outcome.
 
 import type { ImportedTrace } from '../importedTrace.ts';
 import { lastLineNumber } from '../lines.ts';
 import type { ImportWarning, ImportWarningKind } from '../importWarnings.ts';
-import type { LogCheckVerdict, LogViolation } from './checkVerdict.ts';
+import type { LogCheckId, LogCheckVerdict, LogViolation } from './checkVerdict.ts';
 
 /**
  * The effect of each kind of warning on the verdicts:
@@ -70,6 +70,24 @@ export function weakenVerdictsIfIncomplete(trace: ImportedTrace, verdicts: reado
       ? { check: verdict.check, result: 'undecided', asked: verdict.asked, why: 'inputUnread' }
       : { ...verdict, isPartial: true };
   });
+}
+
+/** The checks that compare what different processes logged, and so start afresh where the whole cluster may have. */
+const CLUSTER_WIDE_CHECKS: ReadonlySet<LogCheckId> = new Set([
+  'electionSafety',
+  'oneVote',
+  'logMatching',
+  'leaderCompleteness',
+  'stateMachineSafety',
+]);
+
+/** Marks each verdict that `holds`, but whose check didn't compare the lines before a term reset with those after it. */
+export function limitVerdictsByTermResets({ termResets }: ImportedTrace, verdicts: readonly LogCheckVerdict[]): readonly LogCheckVerdict[] {
+  const isLimited = (check: LogCheckId): boolean =>
+    termResets.some(({ hasRejoined }) => check === 'monotoneTerm' || (!hasRejoined && CLUSTER_WIDE_CHECKS.has(check)));
+  return verdicts.map((verdict) =>
+    verdict.result === 'holds' && isLimited(verdict.check) ? { ...verdict, excludesTermResets: true } : verdict,
+  );
 }
 
 /** The overall result of checking imported logs. It determines the exit code, the summary in the terminal and the badge on the page. */

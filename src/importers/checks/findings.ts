@@ -3,6 +3,7 @@
 import type { ImportedTrace } from '../importedTrace.ts';
 import { checkAppliesByFile } from './applicableChecks.ts';
 import { lastLineNumber } from '../lines.ts';
+import { restoreBetweenDetector } from '../termResets.ts';
 import { misplacedLineDetector } from './lineOrder.ts';
 import {
   type CheckUndecidedReason,
@@ -27,6 +28,7 @@ export class LogCheckAccumulator {
   #count = 0;
   #undecidedReason: CheckUndecidedReason | undefined;
   readonly #mayBeMisplaced: (violation: LogViolation) => boolean;
+  readonly #maySpanRestore: (events: readonly number[]) => boolean;
   readonly #reportedKeys = new Set<string>();
   readonly #found: LogViolation[] = [];
   readonly #check: LogCheckId;
@@ -38,6 +40,7 @@ export class LogCheckAccumulator {
     this.#check = check;
     this.#trace = trace;
     this.#mayBeMisplaced = misplacedLineDetector(trace);
+    this.#maySpanRestore = restoreBetweenDetector(trace);
     this.#appliesTo = checkAppliesByFile(check, trace);
   }
 
@@ -50,6 +53,10 @@ export class LogCheckAccumulator {
     if (violation.events.some((event) => this.#appliesTo[this.#trace.events.get(event)?.file ?? -1] === false)) return;
     if (violation.events.some((event) => this.#mayBeTruncated(event))) {
       this.#undecidedReason = 'lastLineOpen';
+      return;
+    }
+    if (this.#maySpanRestore(violation.events)) {
+      this.#undecidedReason = 'maySpanRestore';
       return;
     }
     if (this.#mayBeMisplaced(violation)) {

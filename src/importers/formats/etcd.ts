@@ -7,6 +7,7 @@ import type { LogIndex, NodeId, Role, Term } from '../../raft/types.ts';
 import type { LoggedSendOrReceive, LogLineParser, DetectableFormat, ParsedEventCollector } from '../recorder.ts';
 import { parseJsonObject } from '../jsonFields.ts';
 import type { ImportedEvent, ImportedMessageType, ReportedRaftLogTerms, LoggedNodeState } from '../importedTrace.ts';
+import { MAX_INITIAL_TERM } from '../termResets.ts';
 import { extractRaftLogText, etcdLineTimestamp } from './etcdMessages.ts';
 
 export const etcdFormat: DetectableFormat = {
@@ -195,8 +196,8 @@ class EtcdReader implements LogLineParser {
     if (term !== undefined) this.#termOf.set(node, term);
     let found: RegExpExecArray | null;
     if ((found = BECAME.exec(rest)) !== null) {
-      // Only a new process is in term 0. This detects a start even if `newRaft` was filtered out.
-      const isNew = found[2] === '0' && (this.#termOf.get(node) ?? 0) > 0;
+      // Only a new process goes back to an initial term. This detects a start even if `newRaft` was filtered out.
+      const isNew = found[1] === 'follower' && Number(found[2]) <= MAX_INITIAL_TERM && Number(found[2]) < (this.#termOf.get(node) ?? 0);
       this.#termOf.set(node, Number(found[2]));
       record.addEvent(node, isNew ? 'start' : 'role', { role: roles[found[1] ?? ''] ?? 'follower', term: Number(found[2]) });
     } else if ((found = STARTING.exec(rest)) !== null) record.addEvent(node, 'timeout', { term: Number(found[1]) });

@@ -9,6 +9,7 @@ import type { LoggedNodeState } from '../importedTrace.ts';
 import type { CrossFileImportState, DetectableFormat, LogLineParser, ParsedEventCollector } from '../recorder.ts';
 import { parseDateTimeAt, type Timestamp } from '../timestamps.ts';
 import { STEP_BACK_MS } from '../why/mixedLogs.ts';
+import { MAX_INITIAL_TERM } from '../termResets.ts';
 import { identifyNodes, type WriterLog } from './identifyNodes.ts';
 import { separateClusters } from './separateClusters.ts';
 import { discardFacts, type LineFacts, msBetween, type SystemDefinition, type SystemLogLine } from './systemDefinition.ts';
@@ -197,7 +198,7 @@ class SystemReader implements LogLineParser {
     if (kind === 'start') this.#terms.delete(key);
     if (typeof state.term === 'number') {
       // The node has lost its data, and a filter has removed the line about its start.
-      if (state.term <= 1 && state.term < (this.#terms.get(key) ?? 0)) record.addEvent(node, 'start');
+      if (state.term <= MAX_INITIAL_TERM && state.term < (this.#terms.get(key) ?? 0)) record.addEvent(node, 'start');
       this.#terms.set(key, state.term);
     }
     const reported = mayBeMixed ? omitUndefined<LoggedNodeState>({ ...state, vote: undefined }) : state;

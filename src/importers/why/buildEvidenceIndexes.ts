@@ -13,7 +13,7 @@ import type { EvidenceCollector, LogLinesOfWriter } from './evidenceCollector.ts
 import { createLineNumbering } from './lineNumbering.ts';
 import { MemberNameResolver } from './memberNameResolver.ts';
 import { isInterleaved, splitConcatenatedLog } from './mixedLogs.ts';
-import { addTermResets } from './termResets.ts';
+import { termResetInserter } from './termResetEvidence.ts';
 import { type VoterList, VoterLists } from './voterLists.ts';
 
 /** The events parsed from imported logs, before the analysis of why the leader changed has been added. */
@@ -120,6 +120,7 @@ export function buildEvidenceIndexes(trace: TraceBeforeLeaderAnalysis, records: 
     for (const item of evidenceOfEvent(event, trace))
       if (!isRepeatedVote(item, event)) addEvidence(author, item, event.file, event.line, at, resolution > 1 ? resolution : 0);
   });
+  const addTermResets = termResetInserter(trace);
   const listed = listedVoters(trace);
   const isUtc = [...eventsOf.keys()].some(({ hasZone }) => hasZone);
   return clusters.map(({ roster, items, mentioned, recent: _, ...parts }, i) => {

@@ -108,6 +108,7 @@ export interface LeaderLossEvidence {
     | 'asLeader'
     | 'asCandidate'
     | 'empty'
+    | 'rejoined'
     | 'memory'
     | 'space'
     | 'simulated'

@@ -12,7 +12,7 @@ import {
   membersThatLoggedLines,
 } from './evidenceIndex.ts';
 import type { LeaderLossEvidenceKind } from './evidence.ts';
-import { isElectionLogged, type LeaderTenure, twoLeadersShareTerm } from './leaderTenures.ts';
+import { isElectionLogged, type LeaderTenure, termResetsBetween, twoLeadersShareTerm } from './leaderTenures.ts';
 import { isNotRunning, type MemberStateIndex } from './stateIndex.ts';
 
 /** The period between one leader's tenure and the next. `old` or `next` is undefined if the logs show no such leader. */
@@ -32,9 +32,10 @@ export interface LeaderLoss {
 
 /** Returns every loss of a leader in order, including a period without a leader at the start of the logs. */
 export function findLeaderLosses(evidence: EvidenceIndex, states: MemberStateIndex, tenures: readonly LeaderTenure[]): LeaderLoss[] {
-  const later = tenures.flatMap((old, i) =>
-    twoLeadersShareTerm(evidence, old, tenures[i + 1]) ? [] : (lossOf(evidence, states, old, tenures[i + 1]) ?? []),
-  );
+  // A second leader in a term is no successor, unless it was elected after a server had forgotten that term.
+  const isRival = (old: LeaderTenure, next: LeaderTenure | undefined): boolean =>
+    twoLeadersShareTerm(evidence, old, next) && termResetsBetween(evidence, old.proof, next.proof).length === 0;
+  const later = tenures.flatMap((old, i) => (isRival(old, tenures[i + 1]) ? [] : (lossOf(evidence, states, old, tenures[i + 1]) ?? [])));
   const first = lossAtStart(evidence, tenures[0], later.length === 0 && tenures.length === 1);
   return first === undefined ? later : [first, ...later];
 }

@@ -5,6 +5,7 @@
  * follower's line ("elected leader n2"), by a gossip announcement, or by a line that only a leader writes. Evidence for the same
  * leader and term is merged into one tenure.
  */
+import { maySpanRestore } from '../termResets.ts';
 import type { LogTimeMs } from '../timestamps.ts';
 import type { LeaderLossEvidenceKind } from './evidence.ts';
 import { type EvidenceIndex, type LossEvidenceLine, MAX_EVIDENCE_PER_KIND } from './evidenceIndex.ts';
@@ -39,6 +40,9 @@ export function findTenures(evidence: EvidenceIndex, states: MemberStateIndex): 
   for (const item of evidence.parts.items) builder.add(item);
   return builder.all;
 }
+
+export const termResetsBetween = (evidence: EvidenceIndex, first: LossEvidenceLine, second: LossEvidenceLine): LossEvidenceLine[] =>
+  evidence.find('termReset', first.latest + 1, second.at);
 
 /** A pre-vote has the member's old term, and not one that it could win. */
 const candidacyTerm = ({ term, detail }: LossEvidenceLine): number | undefined => (detail === 'preVote' ? undefined : term);
@@ -132,22 +136,33 @@ class TenureBuilder {
     return named.some((item) => item.by !== by && members.some(({ name, hasLog }) => name === item.peer && !hasLog));
   }
 
-  /**
-   * Detects that terms have started again, as they do after a restore from a backup. A restarted server then shows a leader in an
-   * earlier term than before, or wins a term that already had one, or follows a leader that has lost its own term since.
-   */
-  #detectRecreation(leader: string, term: number, { kind, by, at, latest }: LossEvidenceLine): void {
-    const before = this.#lastShownBy.get(by);
-    if (before !== undefined && term <= before.term && this.#evidence.parts.logs.length > 0) {
-      const isLoggedSince = (logged: LeaderLossEvidenceKind, member: string): boolean =>
-        (this.#evidence.lastUpTo([logged], at, member)?.latest ?? -Infinity) > before.at;
-      const isNewElection = term < before.term || kind === 'won' || isLoggedSince('termReset', leader === before.leader ? leader : by);
-      if (isNewElection && isLoggedSince('start', by)) {
-        this.#lastShownBy.clear();
-        this.#sinceRecreation.clear();
-      }
+  /** Starts afresh with the order of tenures if this line shows that terms are being used again. */
+  #detectRecreation(leader: string, term: number, item: LossEvidenceLine): void {
+    if (this.#repeatsOwnTerm(leader, term, item) || this.#winsForgottenTerm(leader, term, item)) {
+      this.#lastShownBy.clear();
+      this.#sinceRecreation.clear();
     }
-    this.#lastShownBy.set(by, { leader, term, at: latest });
+    this.#lastShownBy.set(item.by, { leader, term, at: item.latest });
+  }
+
+  /**
+   * Returns whether a restarted server shows a leader in an earlier term than before, or wins a term that already had one, or follows
+   * a leader that has lost its own term since. This also finds a restore in a log that lacks the line with the initial term.
+   */
+  #repeatsOwnTerm(leader: string, term: number, { kind, by, at }: LossEvidenceLine): boolean {
+    const before = this.#lastShownBy.get(by);
+    if (before === undefined || term > before.term || this.#evidence.parts.logs.length === 0) return false;
+    const isLoggedSince = (logged: LeaderLossEvidenceKind, member: string): boolean =>
+      (this.#evidence.lastUpTo([logged], at, member)?.latest ?? -Infinity) > before.at;
+    const isNewElection = term < before.term || kind === 'won' || isLoggedSince('termReset', leader === before.leader ? leader : by);
+    return isNewElection && isLoggedSince('start', by);
+  }
+
+  /** A member that missed some terms can win one of them with the vote of a server that has lost its data since. */
+  #winsForgottenTerm(leader: string, term: number, item: LossEvidenceLine): boolean {
+    const last = this.all.at(-1);
+    if (item.kind !== 'won' || last === undefined || last.leader === leader || term > (last.term ?? 0)) return false;
+    return termResetsBetween(this.#evidence, last.proof, item).length > 0;
   }
 
   #onLeaderShown(leader: string, term: number | undefined, item: LossEvidenceLine): void {
@@ -277,9 +292,15 @@ export function twoLeadersShareTerm(evidence: EvidenceIndex, one: LeaderTenure, 
   if (other === undefined || one.proof.term === undefined || one.proof.term !== other.proof.term || one.leader === other.leader)
     return false;
   if ([one, other].some(({ proof }) => proof.kind !== 'won' && proof.kind !== 'follows')) return false;
+  const counts = [one, other].map(({ proof }) => {
+    const own = evidence.all('termReset', proof.by).filter(({ detail }) => detail !== 'rejoined');
+    return { past: own.filter(({ at }) => at <= proof.latest).length, all: own.length };
+  });
+  if (maySpanRestore(counts)) return false;
   // A process that has run since before the first election is still in the same cluster.
   if ((evidence.lastUpTo(['start'], other.proof.latest, other.proof.by)?.latest ?? Infinity) < one.proof.at) return true;
-  if (evidence.find('termReset', one.proof.latest + 1, other.proof.at).length > 0) return false;
+  const resets = termResetsBetween(evidence, one.proof, other.proof);
+  if (resets.length > 0) return resets.every(({ detail }) => detail === 'rejoined');
   const isServerLog = evidence.parts.linesByMember.size > 0;
   return (
     !isServerLog ||

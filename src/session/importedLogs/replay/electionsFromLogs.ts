@@ -12,7 +12,7 @@ import type {
   ImportedNodeTimeline,
   ProcessLifetime,
 } from '../../../importers/importedTrace.ts';
-import { isTermReset } from '../../../importers/why/termResets.ts';
+import { MAX_INITIAL_TERM } from '../../../importers/termResets.ts';
 import { NODE_ID_MAX } from '../../../trace/inputLimits.ts';
 import type { TimeAxis } from '../axis.ts';
 
@@ -216,15 +216,11 @@ class ClusterLogs {
 
   /** Returns the event at which a server first lost its term, if a vote or a win then repeats a term. */
   *findTermRestart(): Resumable<null, number | null> {
-    const lastTerms: Term[] = [];
-    let reset: { readonly at: number; readonly lostTerm: Term } | undefined;
+    const reset = this.#trace.termResets.find(({ lane, lostTerm }) => this.#isInCluster[lane] === true && lostTerm > MAX_INITIAL_TERM);
+    if (reset === undefined) return null;
     let found: number | null = null;
-    yield* this.#forEachEvent(({ lane, file, reported: { term, role, vote } }, at) => {
-      if (typeof term !== 'number' || this.#trace.files[file]?.isServerLog !== true) return;
-      const before = lastTerms[lane] ?? 0;
-      if (isTermReset(before, term)) reset ??= { at, lostTerm: before };
-      if (reset !== undefined && term <= reset.lostTerm && (role === 'leader' || typeof vote === 'string')) found = reset.at;
-      lastTerms[lane] = term;
+    yield* this.#forEachEvent(({ reported: { term, role, vote } }, at) => {
+      if (at >= reset.at && (term ?? Infinity) <= reset.lostTerm && (role === 'leader' || typeof vote === 'string')) found = reset.at;
     });
     return found;
   }

@@ -3,6 +3,7 @@
 import { Check, CircleAlert, Minus } from 'lucide-react';
 import { type LogCheckVerdict, logLinesProvingViolation, type LogViolation } from '../../../importers/checks/checkVerdict.ts';
 import { firstLogViolation, overallLogOutcome } from '../../../importers/checks/coverage.ts';
+import type { LineRef } from '../../../importers/references.ts';
 import { useCurrentImportedLogs, useImportedLogsState } from '../../state/importedLogs/importedLogsStore.ts';
 import { showImportSettings } from '../../state/importedLogs/importLogFiles.ts';
 import { useImportedLogWords } from '../../state/language.tsx';
@@ -27,6 +28,12 @@ export function CheckResults() {
         {words.asked.title} <span>{words.asked.detail}</span>
       </h2>
       <p className={styles.trouble}>{words.lostEntries(verdicts)}</p>
+      {words.termResets(trace).map(({ says, lines }) => (
+        <div key={says} className={styles.trouble}>
+          <p>{says}</p>
+          <LineLinks lines={lines} />
+        </div>
+      ))}
       <ul>
         {asked.map((verdict) => (
           <CheckResultRow key={verdict.check} verdict={verdict} />
@@ -74,7 +81,8 @@ function CheckResultRow({ verdict }: { verdict: LogCheckVerdict }) {
       <p className={styles.basis} title={words.verdict(verdict)}>
         {words.basis(verdict)}
       </p>
-      {(verdict.result === 'undecided' || (verdict.result === 'holds' && (verdict.isPartial ?? verdict.initial) !== undefined)) && (
+      {(verdict.result === 'undecided' ||
+        (verdict.result === 'holds' && (verdict.isPartial ?? verdict.excludesTermResets ?? verdict.initial) !== undefined)) && (
         <p className={styles.found}>{words.verdict(verdict)}</p>
       )}
       {isViolated && verdict.found.map((found, i) => <ViolationItem key={i} found={found} />)}
@@ -90,12 +98,18 @@ function ViolationItem({ found }: { found: LogViolation }) {
   return (
     <div className={styles.found}>
       <p>{words.violation(trace, found)}</p>
-      <p className={styles.places}>
-        {logLinesProvingViolation(trace, found).map((place, i) => (
-          <LogLineLink key={i} to={place} />
-        ))}
-      </p>
+      <LineLinks lines={logLinesProvingViolation(trace, found)} />
     </div>
+  );
+}
+
+function LineLinks({ lines }: { lines: readonly LineRef[] }) {
+  return (
+    <p className={styles.places}>
+      {lines.map((line, i) => (
+        <LogLineLink key={i} to={line} />
+      ))}
+    </p>
   );
 }
 

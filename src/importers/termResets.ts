@@ -1,0 +1,124 @@
+/**
+ * Finds the servers that lost their stored term, because their data was deleted or restored from a backup, and decides whether each
+ * came back into the cluster that it had left. The checks, the report on leader changes and the replay all use this result.
+ */
+import { groupBy } from '../base/groupBy.ts';
+import { partitionPoint } from '../base/partitionPoint.ts';
+import type { NodeId, Term } from '../raft/types.ts';
+import type { EventList } from './eventList.ts';
+import type { ImportedEvent, ImportedTrace, TermReset } from './importedTrace.ts';
+import { type LogTimeMs, MAX_CLOCK_SKEW_MS } from './timestamps.ts';
+
+type MergedLogs = Pick<ImportedTrace, 'files' | 'lanes' | 'events' | 'messages'>;
+type OpenReset = { -readonly [K in keyof TermReset]: TermReset[K] };
+
+/** A server without data starts in term 0, and one that `etcdctl snapshot restore` prepared starts in term 1. */
+export const MAX_INITIAL_TERM = 1;
+
+/** Follows the terms of one server. Pass its events to `add` in order. */
+class TermHistory {
+  /** The times of the first and last lines with a term beyond the initial ones. */
+  from: LogTimeMs = Infinity;
+  until: LogTimeMs = -Infinity;
+  /** False if the term ever decreased, or the server restarted with an empty log. */
+  keptData = true;
+  #term: Term = 0;
+  #hasEvent = false;
+  /** True from a restart until the new process logs its term. */
+  #awaitsTerm = false;
+
+  /** Returns the lost term if this event shows a reset, and null otherwise. */
+  add({ kind, time, reported: { term, log } }: ImportedEvent): Term | null {
+    const before = this.#term;
+    if (kind === 'start') this.#awaitsTerm = this.#hasEvent;
+    this.#hasEvent = true;
+    const hasTerm = typeof term === 'number';
+    const isReset = this.#awaitsTerm && (hasTerm ? term <= MAX_INITIAL_TERM && term < before : kind === 'start' && log?.last === 0);
+    if (hasTerm) this.#awaitsTerm = false;
+    this.#term = term ?? (isReset ? 0 : before);
+    if (isReset || this.#term < before) this.keptData = false;
+    if (hasTerm && term > MAX_INITIAL_TERM && time !== null) {
+      this.from = Math.min(this.from, time);
+      this.until = time;
+    }
+    return isReset ? before : null;
+  }
+}
+
+/** Returns the times of the resets in one server's events. Merging needs them before there is a trace. */
+export function findTermResetTimes(events: EventList): LogTimeMs[] {
+  const history = new TermHistory();
+  return events.filter((event) => history.add(event) !== null).flatMap(({ time }) => time ?? []);
+}
+
+export function findTermResets(logs: MergedLogs): TermReset[] {
+  const resets: OpenReset[] = [];
+  const histories = logs.lanes.map(() => new TermHistory());
+  logs.events.forEach((event, at) => {
+    const lostTerm = logs.files[event.file]?.isServerLog === true ? histories[event.lane]?.add(event) : null;
+    if (typeof lostTerm === 'number') resets.push({ lane: event.lane, at, lostTerm, hasRejoined: false });
+  });
+  if (resets.length > 0) markRejoined(logs, resets, histories);
+  return resets;
+}
+
+/**
+ * Returns whether some lines may be from different sides of a restore, with only the servers' clocks to say otherwise.
+ * That is so if one server has already been through more resets than another, which still has one ahead.
+ * @param counts for each line: its server's resets without a rejoin, up to that line and in all
+ */
+export function maySpanRestore(counts: readonly { readonly past: number; readonly all: number }[]): boolean {
+  return counts.some(({ past, all }) => past < all && counts.some((other) => other.past > past));
+}
+
+/** Returns a function that applies `maySpanRestore` to events. */
+export function restoreBetweenDetector({
+  termResets,
+  events,
+}: Pick<ImportedTrace, 'termResets' | 'events'>): (cited: readonly number[]) => boolean {
+  const byLane = groupBy(
+    termResets.filter(({ hasRejoined }) => !hasRejoined),
+    ({ lane }) => lane,
+  );
+  return (cited) => {
+    const counts = cited.map((event) => {
+      const resets = byLane.get(events.laneOf(event)) ?? [];
+      return { past: partitionPoint(resets, ({ at }) => at <= event), all: resets.length };
+    });
+    return maySpanRestore(counts);
+  };
+}
+
+/**
+ * Marks the resets after which the server heard from a peer that had kept its data. The peer's terms must reach from the server's
+ * previous process to that contact, or else the peer may have been restored too.
+ */
+function markRejoined(logs: MergedLogs, resets: readonly OpenReset[], histories: readonly TermHistory[]): void {
+  const { lanes, events } = logs;
+  const keptHistories = new Map<string, TermHistory>();
+  const previousEnds = new Map<number, LogTimeMs | null | undefined>();
+  lanes.forEach(({ cluster, node, lives }, lane) => {
+    const history = histories[lane];
+    if (history?.keptData === true) keptHistories.set(`${cluster} ${node}`, history);
+    lives.forEach((life, i) => previousEnds.set(life.from, lives[i - 1]?.until.time));
+  });
+  const stoppedAt = lanes.map(() => -Infinity);
+  const latest = new Map<number, { readonly reset: OpenReset; readonly leftAt: LogTimeMs; readonly backAt: LogTimeMs }>();
+  let next = 0;
+  events.forEach((event, at) => {
+    const [lane, time, reset] = [event.lane, event.time ?? Infinity, resets[next]];
+    if (event.kind === 'start') stoppedAt[lane] = previousEnds.get(at) ?? -Infinity;
+    if (reset?.at === at) {
+      latest.set(lane, { reset, leftAt: stoppedAt[lane] ?? -Infinity, backAt: time });
+      next += 1;
+    }
+    const own = latest.get(lane);
+    if (own === undefined || own.reset.hasRejoined) return;
+    const kept = keptHistories.get(`${lanes[lane]?.cluster} ${peerHeardFrom(logs, event)}`);
+    own.reset.hasRejoined = kept !== undefined && kept.from <= own.leftAt && kept.until >= Math.max(own.backAt, time - MAX_CLOCK_SKEW_MS);
+  });
+}
+
+function peerHeardFrom({ messages }: MergedLogs, { receives, reported }: ImportedEvent): NodeId | null {
+  return messages[receives ?? -1]?.from ?? reported.leader ?? reported.vote ?? null;
+}
