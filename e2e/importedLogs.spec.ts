@@ -2,6 +2,7 @@ import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import { gzipSync } from 'node:zlib';
 import { encode } from '@msgpack/msgpack';
 import { zipSync } from 'fflate';
+import { loadExcerpts } from '../src/importers/read.testkit.ts';
 import { expectWithinBudget } from './support/frame.ts';
 import { expect, type Page, test } from './support/test.ts';
 import { accessibilityViolations } from './support/axe.ts';
@@ -38,6 +39,18 @@ test('a dead member is down in its lane, and a commit index of 0 is left out', {
   const lanes = page.getByRole('group', { name: 'The nodes over time' }).getByRole('paragraph');
   await expect(lanes.filter({ has: page.locator('[data-status="down"]') })).toHaveText(['n2']);
   await expect(page.getByRole('term')).toHaveText(['term', 'leader']);
+});
+
+test('the verdicts on a restored cluster say what wasn’t compared', { tag: '@full' }, async ({ page }) => {
+  await Playground.open(page);
+  await drop(
+    page,
+    (loadExcerpts('etcdMaintenance.txt').get('restored') ?? []).map(([name, text]) => ({ name, text })),
+  );
+  await page.getByRole('button', { name: 'Verdicts' }).click();
+  const verdicts = page.getByRole('region', { name: 'Verdicts' });
+  await expect(verdicts).toContainText('n1, n2 and n3 restarted without data or from a backup.');
+  await expect(verdicts.getByRole('listitem').filter({ hasText: 'Election Safety' })).toContainText('Not checked across a restore');
 });
 
 test('the stage and the legend call MongoDB’s leader the primary', { tag: '@full' }, async ({ page }) => {
