@@ -1,6 +1,6 @@
 import { runToCompletion } from '../../base/resumable.ts';
 import { expect, it } from 'vitest';
-import { importSamples, importTexts } from '../../importers/read.testkit.ts';
+import { importNamedTexts, importSamples, importTexts, loadExcerpts } from '../../importers/read.testkit.ts';
 import type { ImportedTrace } from '../../importers/importedTrace.ts';
 import { indexLogEvents } from '../../session/importedLogs/eventIndexes.ts';
 import { replayElections } from '../../session/importedLogs/replay/replayElections.ts';
@@ -31,4 +31,20 @@ it('a log replay’s chapters distinguish logged facts from assumptions and made
   expect(chapters(importTexts(late))[1]).toMatchInlineSnapshot(
     `"Term 4: B wins. A hears of this term late, so this run assumes a cut. No line names a candidate in the 2 terms before. B campaigns in term 4 and wins. A is in reach again."`,
   );
+});
+
+const maintenanceText = (name: string): string =>
+  chapters(importNamedTexts(loadExcerpts('etcdMaintenance.txt').get(name) ?? [])).join('\n');
+
+it('doesn’t call a future member down, or its first start a restart', () => {
+  const text = maintenanceText('grown');
+  expect(text).toContain('n2 and n3 aren’t voters.');
+  expect(text).toContain('n2 becomes a voter. This run starts n2 briefly for that.');
+  expect(text).not.toMatch(/ down| again/);
+});
+
+it('needs no dropped replies to explain why a learner doesn’t vote', () => {
+  const text = maintenanceText('learner');
+  expect(text).toContain('n4 isn’t a voter.');
+  expect(text).not.toMatch(/drops the replies|assumes a cut/);
 });

@@ -21,6 +21,8 @@ function namesOf({ nodes }: Pick<LoggedElectionHistory, 'nodes'>, some: readonly
   return list.format(some.map((node) => escapeAndTruncate(nodes[node] ?? '', 40)));
 }
 
+const again = (nodes: readonly NodeDownAtElection[]): string => (nodes.some(({ end }) => end === 'unborn') ? '' : ' again');
+
 /** Returns the chapter title for an election: `Term 3: n3 wins`. */
 function chapter(story: LoggedElectionHistory, { term, candidates, hasWinner }: LoggedElection): string {
   return `Term ${term}: ${hasWinner ? `${escapeAndTruncate(story.nodes[candidates[0] ?? -1] ?? '', NAME_MAX)} wins` : 'no node wins'}`.slice(
@@ -36,19 +38,25 @@ function describeBefore(story: LoggedElectionHistory, at: number, resigned: read
   const wasDown = (last?.down ?? []).filter(({ back }) => back === null);
   const fresh = election.down.filter(({ node }) => !wasDown.some((each) => each.node === node));
   const back = wasDown.filter(({ node }) => !election.down.some((each) => each.node === node));
+  const outside = last === undefined ? [...story.nodes.keys()].filter((node) => !election.voters.includes(node)) : [];
   const listNames = (some: readonly NodeDownAtElection[]): string =>
     namesOf(
       story,
       some.map(({ node }) => node),
     );
   const ended = fresh.filter(({ end }) => end === 'file');
-  const sure = fresh.filter(({ end }) => end !== 'file');
+  const unborn = fresh.filter(({ node, end }) => end === 'unborn' && !outside.includes(node));
+  const sure = fresh.filter(({ end }) => end !== 'file' && end !== 'unborn');
   const { unheard } = election;
   const cut = unheard.map(({ node }) => node);
   const [isLate, isNever] = [unheard.some(({ heard }) => heard !== null), unheard.some(({ heard }) => heard === null)];
   const gap = last === undefined ? 0 : election.term - last.term - 1;
   return [
-    ...(back.length > 0 ? [`${listNames(back)} ${pluralize(back.length, 'is', 'are')} up again.`] : []),
+    ...(outside.length > 0 ? [`${namesOf(story, outside)} ${pluralize(outside.length, 'isn’t a voter', 'aren’t voters')}.`] : []),
+    ...(unborn.length > 0
+      ? [`The lines from ${listNames(unborn)} begin later, so ${pluralize(unborn.length, 'it is', 'they are')} down here.`]
+      : []),
+    ...(back.length > 0 ? [`${listNames(back)} ${pluralize(back.length, 'is', 'are')} up${again(back)}.`] : []),
     ...(sure.length > 0 ? [`${listNames(sure)} ${pluralize(sure.length, 'is', 'are')} down.`] : []),
     ...(ended.length > 0 ? [`The lines from ${listNames(ended)} stop, so this run assumes a crash.`] : []),
     ...(cut.length > 0
@@ -59,13 +67,14 @@ function describeBefore(story: LoggedElectionHistory, at: number, resigned: read
     ...(resigned.length > 0
       ? [`${namesOf(story, resigned)} no longer ${pluralize(resigned.length, 'leads', 'lead')} by then. This run uses a restart for that.`]
       : []),
+    ...(election.isForced ? [`${namesOf(story, election.voters)} is forced to be the only voter.`] : []),
     ...(gap > 0 ? [`No line names a candidate in the ${gap === 1 ? 'term' : `${gap} terms`} before.`] : []),
   ];
 }
 
 function describeElection(
   story: LoggedElectionHistory,
-  { term, candidates, hasWinner, isHandedOver, down, unheard }: LoggedElection,
+  { term, candidates, hasWinner, isHandedOver, down, unheard, voters }: LoggedElection,
 ): string {
   const all = namesOf(story, candidates);
   const winner = namesOf(story, candidates.slice(0, 1));
@@ -74,7 +83,7 @@ function describeElection(
     return candidates.length === 1
       ? `${winner} campaigns in term ${term} and wins.`
       : `${all} campaign in term ${term}, and ${winner} wins.`;
-  const isAlone = down.length + unheard.length + candidates.length === story.nodes.length;
+  const isAlone = down.filter(({ node }) => voters.includes(node)).length + unheard.length + candidates.length === voters.length;
   return `${all} ${pluralize(candidates.length, 'campaigns', 'campaign')} in term ${term}, and no node wins.${isAlone ? '' : ' This run drops the replies. The real reason may be another.'}`;
 }
 
@@ -87,16 +96,31 @@ function describeAfter(story: LoggedElectionHistory, { written, down, unheard, h
           `${countWithNoun(written, 'entry', 'entries')} ${pluralize(written, 'follows', 'follow')}${written > writes ? `, ${writes} of them here` : ''}; what ${pluralize(written, 'it holds', 'they hold')} is made up.`,
         ]
       : []),
-    ...(back.length > 0 ? [`${namesOf(story, back)} ${pluralize(back.length, 'starts', 'start')} again.`] : []),
+    ...(back.length > 0
+      ? [`${namesOf(story, back)} ${pluralize(back.length, 'starts', 'start')}${again(down.filter(({ node }) => back.includes(node)))}.`]
+      : []),
     ...(heard.length > 0 ? [`${namesOf(story, heard)} ${pluralize(heard.length, 'is', 'are')} in reach again.`] : []),
   ];
 }
 
+function describeVoterChange(story: LoggedElectionHistory, { voters, nextVoters, down }: LoggedElection): string[] {
+  if (nextVoters === null) return [];
+  const added = nextVoters.filter((node) => !voters.includes(node));
+  const removed = voters.filter((node) => !nextVoters.includes(node));
+  const started = added.filter((node) => down.some((each) => each.node === node && each.back === null));
+  return [
+    ...(removed.length > 0 ? [`${namesOf(story, removed)} ${pluralize(removed.length, 'is', 'are')} removed from the voters.`] : []),
+    ...(added.length > 0 ? [`${namesOf(story, added)} ${pluralize(added.length, 'becomes a voter', 'become voters')}.`] : []),
+    ...(started.length > 0 ? [`This run starts ${namesOf(story, started)} briefly for that.`] : []),
+  ];
+}
+
 const deviationReasons: Readonly<Record<ElectionReplayDeviation, (who: string) => string>> = {
-  noMajority: (who) => `according to the lines, too few nodes can be reached for ${who} to win. Changes of members aren’t followed.`,
+  noMajority: (who) => `according to the lines, too few nodes can be reached for ${who} to win. The real voters may have been others.`,
   refused: (who) => `according to the lines, the log of ${who} is behind, so it isn’t elected here.`,
   laterTerm: (who) => `${who} is in a later term here already.`,
   gap: () => 'no line mentions the many terms before it.',
+  votersUnchanged: (who) => `${who} changed the voters in its term, and can’t commit that change here.`,
   wins: () => 'a node wins here that didn’t win in the logs.',
 };
 
@@ -107,7 +131,12 @@ export const importedLogReplayWords = {
     const logged = story.elections[at];
     return logged === undefined
       ? ''
-      : [...describeBefore(story, at, resigned[at] ?? []), describeElection(story, logged), ...describeAfter(story, logged, writes)]
+      : [
+          ...describeBefore(story, at, resigned[at] ?? []),
+          describeElection(story, logged),
+          ...describeAfter(story, logged, writes),
+          ...describeVoterChange(story, logged),
+        ]
           .join(' ')
           .split(/\s+/)
           .slice(0, WORDS_MAX)

@@ -15,12 +15,13 @@ import type {
 import { MAX_INITIAL_TERM } from '../../../importers/termResets.ts';
 import { NODE_ID_MAX } from '../../../trace/inputLimits.ts';
 import type { TimeAxis } from '../axis.ts';
+import { type ElectionVoters, followVoters, type VoterEvidence } from './loggedVoters.ts';
 
 /** A node's index in `LoggedElectionHistory.nodes`. */
 export type LoggedNodeIndex = number;
 
 /** One term's election as imported logs show it. */
-export interface LoggedElection {
+export interface LoggedElection extends ElectionVoters {
   readonly term: Term;
   /** The winner, if there is one, comes first. */
   readonly candidates: readonly LoggedNodeIndex[];
@@ -100,10 +101,19 @@ export function* extractElectionHistory(
     firstWithTwoLeaders >= 0 && to === firstWithTwoLeaders
       ? { term: all[firstWithTwoLeaders]?.term ?? 0, at: [...(all[firstWithTwoLeaders]?.led.values() ?? [])][1] ?? 0 }
       : null;
-  const elections: LoggedElection[] = [];
-  for (const [i, report] of validTerms.slice(from, to).entries()) {
+  const reports = validTerms.slice(from, to);
+  const endOf = (i: number): number => all[from + i + 1]?.began ?? restart ?? Infinity;
+  const evidence: VoterEvidence[] = [];
+  for (const [i, report] of reports.entries()) {
     yield null;
-    elections.push(logs.election(report, all[from + i + 1]?.began ?? restart ?? Infinity));
+    evidence.push(logs.voterEvidence(report, endOf(i)));
+  }
+  const voters = followVoters(evidence);
+  const everyNodeVotes = { voters: [...logs.names().keys()], isForced: false, nextVoters: null };
+  const elections: LoggedElection[] = [];
+  for (const [i, report] of reports.entries()) {
+    yield null;
+    elections.push(logs.election(report, endOf(i), voters?.[i] ?? everyNodeVotes));
   }
   return {
     nodes: logs.names(),
@@ -123,6 +133,16 @@ interface TermReport {
   readonly began: number;
   /** The event that shows the win, or else the one that started the election. */
   readonly at: number;
+}
+
+const candidatesOf = ({ led, stood }: TermReport): LoggedNodeIndex[] => [...new Set([...led.keys(), ...stood.keys()])];
+
+/** A configuration that `node` logged at the event `at`, in the process whose first event is `startedAt`. */
+interface LoggedConfiguration {
+  readonly node: LoggedNodeIndex;
+  readonly at: number;
+  readonly startedAt: number;
+  readonly voters: readonly NodeId[];
 }
 
 /** Converts a name to a valid node id. A long name keeps its end, where names are more likely to differ. */
@@ -157,6 +177,8 @@ class ClusterLogs {
   readonly #lastIndexByTerm = new Map<Term, number>();
   /** For each node, the last event at which another node received a message from it. */
   readonly #lastHeard: number[] = [];
+  /** Only those of etcd's library, which logs every change on every member. */
+  readonly #configurations: LoggedConfiguration[] = [];
 
   constructor(trace: ImportedTrace, terms: Int32Array, isTimed: boolean, cluster: number) {
     this.#trace = trace;
@@ -178,11 +200,13 @@ class ClusterLogs {
       this.#numberOf(to);
       if (received !== null) this.#lastHeard[sender] = Math.max(this.#lastHeard[sender] ?? -1, received);
     });
-    yield* this.#forEachEvent(({ lane, reported: { log } }, i) => {
+    yield* this.#forEachEvent(({ lane, file, reported: { log, voters = [] } }, i) => {
       const { node, lives } = lanes[lane] as ImportedNodeTimeline;
       const last = (this.#lastEventOfLifetime[this.#numberOf(node)] ??= []);
       if (lives[last.length]?.from === i) last.push(i);
       else last[last.length - 1] = i;
+      if (voters.length > 0 && this.#trace.files[file]?.format === 'etcd')
+        this.#configurations.push({ node: this.#numberOf(node), at: i, startedAt: lives[last.length - 1]?.from ?? 0, voters });
       if (log?.from === 1 && typeof log.terms[0] === 'number') this.#lastIndexByTerm.set(0, 0);
       log?.terms.forEach((term, k) => {
         if (term !== null) this.#lastIndexByTerm.set(term, Math.max(this.#lastIndexByTerm.get(term) ?? 0, log.from + k));
@@ -254,12 +278,36 @@ class ClusterLogs {
   }
 
   /** @param until the event at which the next election starts */
-  election({ term, stood, led, began, at }: TermReport, until: number): LoggedElection {
-    const candidates = [...new Set([...led.keys(), ...stood.keys()])];
+  voterEvidence(report: TermReport, until: number): VoterEvidence {
+    const candidates = candidatesOf(report);
+    const [first = -1] = candidates;
+    const hasOwnLog = this.#lanes[first] !== undefined;
+    const nextCandidate = this.#numbers.get(this.#trace.lanes[this.#trace.events.laneOf(until)]?.node ?? '');
+    // A process that starts replays all earlier configurations. One that campaigns has finished that.
+    const votersBefore = (end: number): LoggedNodeIndex[] | undefined =>
+      this.#configurations
+        .findLast(
+          ({ node, at, startedAt }) => at < end && (node === first || !hasOwnLog) && (startedAt <= report.at || node === nextCandidate),
+        )
+        ?.voters.map((id) => this.#numberOf(id))
+        .toSorted((a, b) => a - b);
+    const requests = this.#trace.messages.filter(
+      ({ type, term, from, sent }) =>
+        type === 'RequestVote' && term === report.term && from === this.#ids[first] && (sent ?? Infinity) < until,
+    );
+    const asked = requests.flatMap(({ to }) => this.#numbers.get(to) ?? []);
+    return { candidates, hasWinner: report.led.size > 0, before: votersBefore(report.at), after: votersBefore(until), asked };
+  }
+
+  /** @param until the event at which the next election starts */
+  election(report: TermReport, until: number, members: ElectionVoters): LoggedElection {
+    const { term, led, began, at } = report;
+    const candidates = candidatesOf(report);
     const others = this.#ids.flatMap((_, node) => (candidates.includes(node) ? [] : [node]));
     const down = others.flatMap((node) => this.#downAt(node, { began, at, until }) ?? []);
-    const up = others.filter((node) => !down.some((each) => each.node === node));
+    const up = others.filter((node) => members.voters.includes(node) && !down.some((each) => each.node === node));
     return {
+      ...members,
       term,
       candidates,
       hasWinner: led.size > 0,

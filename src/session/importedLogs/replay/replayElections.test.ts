@@ -157,3 +157,37 @@ it('replays the elections up to a restore from a backup', () => {
   expect(trace.events.get(history.termsRestartAt ?? -1)?.reported.term).toBe(1);
   expect(leadersHere(replayElections(history))).toEqual(['n2 in 2', 'n2 in 3', 'n1 in 4']);
 });
+
+const maintenance = loadExcerpts('etcdMaintenance.txt');
+
+it.each([
+  ['grown', ['n1, n2', 'n1, n2, n3']],
+  ['replaced', ['n1, n2 (8f80), n3']],
+  ['shrunk', ['n1, n3']],
+  ['learner', []],
+])('follows the voters of the etcd cluster "%s" through all its elections', (name, changes) => {
+  const trace = importNamedTexts(maintenance.get(name) ?? []);
+  const result = replayElections(told(trace, 0));
+  expect([leadersHere(result), result.stopped]).toEqual([leadersOf(trace), null]);
+  expect(result.document.steps?.flatMap((step) => ('change' in step ? new Set(step.change.voters) : []))).toEqual(
+    changes.map((voters) => new Set(voters.split(', '))),
+  );
+});
+
+it('replays a win after --force-new-cluster', () => {
+  const trace = importNamedTexts(maintenance.get('forced') ?? []);
+  const result = replayElections(told(trace));
+  expect([leadersHere(result), result.stopped]).toEqual([leadersOf(trace), null]);
+});
+
+it('lets every node vote if the lists of voters are cut off', () => {
+  const files = (maintenance.get('learner') ?? []).map(([, text]) => text.replaceAll(/^.*voters=\(\d+ \d+ .*\n/gm, ''));
+  expect(told(importTexts(...files)).elections[0]?.voters).toEqual([0, 1, 2, 3]);
+});
+
+it('stops at a change of voters that has no majority here', () => {
+  const history = told(raftLines(follower(50, 'C', 0), leader(100, 'A', 1, [1]), follower(110, 'B', 1)));
+  const nextVoters = ['A', 'C'].map((id) => history.nodes.indexOf(id));
+  const result = replayElections({ ...history, elections: history.elections.map((election) => ({ ...election, nextVoters })) });
+  expect([result.ends, result.stopped]).toEqual([[], 'votersUnchanged']);
+});

@@ -7,6 +7,7 @@
  * election gets no majority here, the scenario is rebuilt with only the first two, and the reason is reported.
  */
 import { runToCompletion } from '../../../base/resumable.ts';
+import { isJoint } from '../../../raft/configAt.ts';
 import { lastIndex, lastTerm } from '../../../raft/log.ts';
 import type { NodeId, Term } from '../../../raft/types.ts';
 import { isLogUpToDate } from '../../../raft/upToDate.ts';
@@ -50,7 +51,9 @@ export type ElectionReplayDeviation =
   /** The logs skip too many terms before this election. */
   | 'gap'
   /** A candidate wins an election that had no winner in the logs. */
-  | 'wins';
+  | 'wins'
+  /** The winner couldn't commit the change of voters that the logs show in its term. */
+  | 'votersUnchanged';
 
 /** Returns a scenario that replays the logged elections, up to the first one that the simulation can't reproduce. */
 export function replayElections(history: LoggedElectionHistory): ElectionReplay {
@@ -58,7 +61,7 @@ export function replayElections(history: LoggedElectionHistory): ElectionReplay 
   let stopped: ElectionReplay['stopped'] = null;
   for (;;) {
     const { document, checks, unwritten, ...logged } = writeScenario(history, count);
-    const found = unwritten ?? firstDeviation(document, history, checks);
+    const found = unwritten ?? firstDeviation(document, history, checks, logged.ends);
     if (found === null) return { document, ...logged, writes: MAX_WRITES_PER_TERM, stopped };
     stopped = found.why;
     count = found.election;
@@ -67,9 +70,10 @@ export function replayElections(history: LoggedElectionHistory): ElectionReplay 
 
 /**
  * The waits in virtual ms: `change` to show a crash or partition, `asked` for vote requests to arrive, `counted` for the votes to
- * return, `written` for an entry to replicate, and `back` for a heartbeat to reach a returning node.
+ * return, `written` for an entry to replicate, `back` for a heartbeat to reach a returning node, and `voters` for
+ * new voters to catch up and their configuration to commit.
  */
-const WAITS = { change: 60, asked: 15, counted: 65, written: 40, back: 160 } as const;
+const WAITS = { change: 60, asked: 15, counted: 65, written: 40, back: 160, voters: 400 } as const;
 /** An election is over at least this long before the next step. */
 const ELECTION_MARGIN_MS = 20;
 /** The same as etcd's default. */
@@ -107,11 +111,13 @@ function writeScenario(history: LoggedElectionHistory, count: number): DraftScen
   // Make the election timeout longer than the scenario, so that only the logged elections happen.
   const timeout = 500 * Math.ceil(writer.time / 500 + 1);
   const before = (history.elections[0]?.term ?? 1) - 1;
+  const voters = history.nodes.filter((_, node) => history.elections[0]?.voters.includes(node) ?? true);
   const document: ScenarioDocument = {
     version: SCENARIO_VERSION,
     seed: 1,
     cluster: {
       nodes: history.nodes.map((id) => (before === 0 ? id : { id, term: before })),
+      ...(voters.length < history.nodes.length && { voters }),
       options: { electionTimeoutMs: [timeout, 2 * timeout], heartbeatMs: HEARTBEAT_MS },
     },
     network: { mode: 'timed', latencyMs: [LATENCY_MS, LATENCY_MS] },
@@ -129,6 +135,7 @@ class ScenarioWriter {
   time: VirtualMs = 0;
   readonly #ids: readonly NodeId[];
   readonly #terms: Term[];
+  #voters: readonly LoggedNodeIndex[] = [];
   #down = new Set<LoggedNodeIndex>();
   #partitioned = new Set<LoggedNodeIndex>();
   /** The nodes that consider themselves leader. */
@@ -140,16 +147,20 @@ class ScenarioWriter {
   }
 
   /** Appends the steps for one election. Returns null on success, or the reason why its candidates can't campaign in that term. */
-  addElection({ term, candidates, hasWinner, isHandedOver, down, unheard, written }: LoggedElection): ElectionReplayDeviation | null {
+  addElection(election: LoggedElection): ElectionReplayDeviation | null {
+    const { term, candidates, hasWinner, isHandedOver, isForced, down, unheard, written } = election;
+    this.#voters = election.voters;
     const from = this.steps.length;
     this.#setDown(new Set(down.map(({ node }) => node)));
     this.#setPartitioned(new Set(unheard.map(({ node }) => node)));
     const resigned = candidates.filter((node) => this.#leaders.delete(node));
     for (const node of resigned) this.steps.push({ crash: this.#id(node) }, { restart: this.#id(node) });
+    const [winner = -1] = candidates;
+    const id = this.#id(winner);
+    if (isForced) this.steps.push({ crash: id }, { recover: { node: id, voters: [id] } }, { restart: id });
     if (this.steps.length > from) this.#wait('change');
     if (candidates.some((node) => this.#termOf(node) >= term)) return 'laterTerm';
     if (candidates.some((node) => term - this.#termOf(node) > MAX_TERM_GAP)) return 'gap';
-    const [winner = -1] = candidates;
     const leader = [...this.#leaders].find((node) => this.#isReachable(node));
     if (isHandedOver && leader !== undefined && this.#termOf(winner) === term - 1)
       this.steps.push({ transfer: { from: this.#id(leader), to: this.#id(winner) } });
@@ -178,8 +189,24 @@ class ScenarioWriter {
       this.#wait('back');
       if (hasWinner) this.#spreadTerm(term, winner);
     }
+    this.#changeVoters(election);
     this.ends.push(this.steps.length);
     return null;
+  }
+
+  #changeVoters(election: LoggedElection): void {
+    const { nextVoters, term } = election;
+    const [leader = -1] = election.candidates;
+    if (nextVoters === null) return;
+    const down = this.#down;
+    // etcd adds a voter that isn't running yet, but here it has to catch up first.
+    this.#setDown(new Set([...down].filter((node) => this.#voters.includes(node) || !nextVoters.includes(node))));
+    this.steps.push({ change: { via: this.#id(leader), voters: nextVoters.map((node) => this.#id(node)) } });
+    this.#wait('voters');
+    this.#voters = nextVoters;
+    this.#spreadTerm(term, leader);
+    if (!nextVoters.includes(leader)) this.#leaders.delete(leader);
+    this.#setDown(down);
   }
 
   /** Crashes and restarts nodes so that exactly these are down. */
@@ -201,7 +228,7 @@ class ScenarioWriter {
   }
 
   #isReachable(node: LoggedNodeIndex): boolean {
-    return !this.#down.has(node) && !this.#partitioned.has(node);
+    return this.#voters.includes(node) && !this.#down.has(node) && !this.#partitioned.has(node);
   }
 
   /**
@@ -231,11 +258,19 @@ class ScenarioWriter {
 }
 
 /** Runs the scenario, and returns the first election whose result differs from the logs, or null if none does. */
-function firstDeviation(document: ScenarioDocument, history: LoggedElectionHistory, checks: readonly number[]): DeviatingElection | null {
+function firstDeviation(
+  document: ScenarioDocument,
+  history: LoggedElectionHistory,
+  checks: readonly number[],
+  ends: readonly number[],
+): DeviatingElection | null {
   const scenario = decodeScenario(JSON.stringify(document));
   const world = createSameThreadSimulation(scenario.setup);
   let found: DeviatingElection | null = null;
   const checkStep = (step: number): void => {
+    const ended = history.elections[ends.indexOf(step)];
+    if (ended !== undefined && !hasChangedVoters(ended, history.nodes, world.simulation.observed))
+      found ??= { election: ends.indexOf(step), why: 'votersUnchanged' };
     const election = checks.indexOf(step);
     const logged = history.elections[election];
     if (logged === undefined || found !== null) return;
@@ -244,6 +279,17 @@ function firstDeviation(document: ScenarioDocument, history: LoggedElectionHisto
   };
   runToCompletion(runScenarioResumable(scenario, world, minimalFailureReasonFormatter, checkStep));
   return found;
+}
+
+function hasChangedVoters(
+  { candidates, nextVoters }: LoggedElection,
+  nodes: readonly NodeId[],
+  observed: readonly ReadonlyNodeView[],
+): boolean {
+  if (nextVoters === null) return true;
+  const leader = observed.find(({ id }) => id === nodes[candidates[0] ?? -1])?.node ?? null;
+  if (leader === null || leader.configIndex > leader.commitIndex || isJoint(leader.config)) return false;
+  return nodes.every((id, node) => leader.config.voters.includes(id) === nextVoters.includes(node));
 }
 
 function compareElection(
