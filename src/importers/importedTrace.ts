@@ -127,7 +127,7 @@ export interface TermReset {
   readonly lane: number;
   /** The index of the event that shows it. */
   readonly at: number;
-  /** The last term that the server had logged before, or 0 if it had logged none. */
+  /** The last term that the server had logged before, or 0 if it had logged none under this id. */
   readonly lostTerm: Term;
   /** True if the server then heard from a peer that had kept its data. Otherwise the whole cluster may have started again. */
   readonly hasRejoined: boolean;

@@ -82,7 +82,7 @@ export function* importLogs(sources: readonly LogInputFile[], decode: TextDecode
     lanes,
     events: merged,
     messages,
-    termResets: findTermResets({ files, lanes, events: merged, messages }),
+    termResets: findTermResets({ files, lanes, events: merged, messages }, (node) => shared.nodeInfo(node)),
     operations: shared.operations.toSorted(
       (a, b) => a.asked.file - b.asked.file || a.asked.line - b.asked.line || (a.asked.nth ?? 0) - (b.asked.nth ?? 0),
     ),

@@ -45,10 +45,12 @@ export interface KeyedSendOrReceive extends LoggedSendOrReceive {
 }
 
 /** Facts about a node that don't change from line to line. */
-interface NodeInfo {
+export interface NodeInfo {
   /** The name of the program, such as etcd or Consul. */
   product?: string | undefined;
+  /** The last one that the node logged. A restore can change it. */
   clusterId?: string;
+  hasChangedClusterId?: boolean;
   /** The name that an operator gave the node, if one of its lines has it. */
   name?: string;
   /** True if only the name of its file identifies the node. */

@@ -105,7 +105,12 @@ function findNodeGroups(shared: CrossFileImportState, events: EventList): NodeGr
     }
   }
   for (const node of firsts.keys()) join(node, shared.nodeInfo(node).clusterId?.concat(' as a whole'));
-  return Array.from(groupBy([...firsts], ([node]) => rootOf(node)).values(), (members) => {
+  const groups = [...groupBy([...firsts], ([node]) => rootOf(node)).values()].flatMap((members) => {
+    // A restored member can keep its id in a new cluster. Without its log, only the cluster ids tell the two clusters apart.
+    const hasFixedIds = members.every(([node]) => shared.nodeInfo(node).hasChangedClusterId === false);
+    return hasFixedIds ? [...groupBy(members, ([node]) => shared.nodeInfo(node).clusterId).values()] : [members];
+  });
+  return groups.map((members) => {
     const facts = members.map(([node]) => shared.nodeInfo(node));
     return {
       firstEvents: members.map(([, first]) => first),

@@ -13,6 +13,11 @@ const traceOf = (name: string): ImportedTrace => importNamedTexts(filesOf(name))
 const violatedIn = (trace: ImportedTrace): string[] =>
   Object.entries(checkResults(trace)).flatMap(([check, result]) => (Array.isArray(result) ? check : []));
 
+function withFirstClockOff(recording: string, ms: number): ImportedTrace {
+  const shift = (time: string): string => new Date(Date.parse(`2026-01-01T${time}Z`) + ms).toJSON().slice(11, 19);
+  return importNamedTexts(filesOf(recording).map(([name, text], i) => [name, i === 0 ? text.replaceAll(/\d\d:\d\d:\d\d/g, shift) : text]));
+}
+
 describe('a wiped member that rejoins', () => {
   it.each([
     ['lostWrites', ['leaderCompleteness']],
@@ -52,12 +57,23 @@ describe('a restored cluster', () => {
   });
 
   it('is undecided if a clock is off by more than the time between two restores', () => {
-    const later = (time: string): string => new Date(Date.parse(`2026-01-01T${time}Z`) + 8000).toJSON().slice(11, 19);
-    const trace = importNamedTexts(
-      filesOf('restored').map(([name, text], i) => [name, i === 0 ? text.replaceAll(/\d\d:\d\d:\d\d/g, later) : text]),
-    );
+    const trace = withFirstClockOff('restored', 8000);
     expect(verdictOf(trace, 'electionSafety')).toMatchObject({ result: 'undecided', why: 'maySpanRestore' });
     expect(trace.why[0]?.twoLeaders).toEqual([]);
+  });
+
+  it('doesn’t compare a restored process with earlier leaders just because its clock is behind', () => {
+    expect(verdictOf(withFirstClockOff('restoredLater', -600_000), 'electionSafety')?.result).toBe('holds');
+  });
+
+  it('is recognised by its members’ names if it has a new token, unlike a replaced member', () => {
+    expect(traceOf('newToken').termResets).toHaveLength(3);
+    expect(traceOf('replaced').termResets).toEqual([]);
+  });
+
+  it('is a second cluster if it grew from one restored member, whose log is missing', () => {
+    const trace = traceOf('restoredAlone');
+    expect([trace.clusters.length, violatedIn(trace)]).toEqual([2, []]);
   });
 
   it.each([0, 1, 2])('has no member that rejoins, wherever log %i is cut', (cut) => {
@@ -74,7 +90,7 @@ describe('a restored cluster', () => {
   });
 });
 
-describe('a wiped server that follows its old leader', () => {
+describe('a wiped server and its old leader', () => {
   const [leader, wiped] = ['a'.repeat(16), 'b'.repeat(16)];
   const line = (second: number, text: string): string => `2026-01-01 00:00:${second}.000000 I | raft: ${text}\n`;
   const follows = (second: number): string => line(second, `raft.node: ${wiped} elected leader ${leader} at term 5`);
@@ -85,7 +101,12 @@ describe('a wiped server that follows its old leader', () => {
       follows(11) + starts + follows(40),
     );
 
-  it('doesn’t make the term count twice', () => {
+  it('violate Election Safety if both then win the same term', () => {
+    const rival = `${starts.replace(wiped, leader).replace(':30.', ':10.')}${line(50, `${leader} became leader at term 6`)}`;
+    expect(violatedIn(importTexts(rival, follows(11) + starts + line(40, `${wiped} became leader at term 6`)))).toEqual(['electionSafety']);
+  });
+
+  it('count their shared term once', () => {
     expect(checkResults(importWithLeaderLog(10, 50, 6))).toMatchObject({ electionSafety: 1 });
   });
 
@@ -93,7 +114,20 @@ describe('a wiped server that follows its old leader', () => {
     ['begins after the server’s previous process', 35, 50, 6],
     ['ends before the contact', 10, 35, 6],
     ['goes back to an earlier term', 10, 50, 2],
-  ])('isn’t known to have rejoined if the leader’s log %s', (_, from, until, lastTerm) => {
+  ])('aren’t known to be in one cluster if the leader’s log %s', (_, from, until, lastTerm) => {
     expect(importWithLeaderLog(from, until, lastTerm).termResets).toMatchObject([{ lostTerm: 5, hasRejoined: false }]);
   });
+});
+
+it('finds the entries that --force-new-cluster lost on a member that was behind', () => {
+  expect(violatedIn(traceOf('forcedBehind'))).toEqual(['leaderCompleteness']);
+  expect(violatedIn(traceOf('forced'))).toEqual([]);
+});
+
+it('recognises a wiped hashicorp/raft server by its empty configuration', () => {
+  const starts = (second: number, index: number): string =>
+    [`initial configuration: index=${index} servers=[]`, 'entering follower state: follower="Node at 10.0.0.1:8300 [Follower]" leader=']
+      .map((message) => `2026-01-01T00:00:${second}.000Z [INFO]  agent.server.raft: ${message}\n`)
+      .join('');
+  expect(importTexts(starts(10, 0) + starts(20, 1) + starts(30, 0)).termResets).toMatchObject([{ at: 4 }]);
 });

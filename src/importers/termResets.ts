@@ -7,6 +7,7 @@ import { partitionPoint } from '../base/partitionPoint.ts';
 import type { NodeId, Term } from '../raft/types.ts';
 import type { EventList } from './eventList.ts';
 import type { ImportedEvent, ImportedTrace, TermReset } from './importedTrace.ts';
+import type { NodeInfo } from './recorder.ts';
 import { type LogTimeMs, MAX_CLOCK_SKEW_MS } from './timestamps.ts';
 
 type MergedLogs = Pick<ImportedTrace, 'files' | 'lanes' | 'events' | 'messages'>;
@@ -51,7 +52,7 @@ export function findTermResetTimes(events: EventList): LogTimeMs[] {
   return events.filter((event) => history.add(event) !== null).flatMap(({ time }) => time ?? []);
 }
 
-export function findTermResets(logs: MergedLogs): TermReset[] {
+export function findTermResets(logs: MergedLogs, infoOf: (node: NodeId) => NodeInfo): TermReset[] {
   const resets: OpenReset[] = [];
   const histories = logs.lanes.map(() => new TermHistory());
   logs.events.forEach((event, at) => {
@@ -59,7 +60,23 @@ export function findTermResets(logs: MergedLogs): TermReset[] {
     if (typeof lostTerm === 'number') resets.push({ lane: event.lane, at, lostTerm, hasRejoined: false });
   });
   if (resets.length > 0) markRejoined(logs, resets, histories);
-  return resets;
+  return [...resets, ...findRestartsWithNewIds(logs, infoOf)].toSorted((a, b) => a.at - b.at);
+}
+
+/** Finds the etcd members that came back under their name, but with a new member id and cluster id, as after a restore with a new token. */
+function findRestartsWithNewIds({ lanes, events }: MergedLogs, infoOf: (node: NodeId) => NodeInfo): TermReset[] {
+  const servers = lanes
+    .map(({ node, lives }, lane) => ({ ...infoOf(node), lane, at: lives[0]?.from ?? -1, until: lives.at(-1)?.until.time ?? Infinity }))
+    .filter(({ name, clusterId }) => name !== undefined && clusterId !== undefined)
+    .toSorted((a, b) => a.at - b.at);
+  return [...groupBy(servers, ({ name }) => name).values()].flatMap((sameName) =>
+    sameName.flatMap(({ lane, at, clusterId }, i) => {
+      const [previous, start] = [sameName[i - 1], events.get(at)];
+      const firstTerm = lanes[lane]?.spans.find(({ term }) => term !== null)?.term ?? Infinity;
+      if (previous === undefined || previous.clusterId === clusterId || start?.kind !== 'start' || firstTerm > MAX_INITIAL_TERM) return [];
+      return previous.until <= (start.time ?? -Infinity) ? { lane, at, lostTerm: 0, hasRejoined: false } : [];
+    }),
+  );
 }
 
 /**

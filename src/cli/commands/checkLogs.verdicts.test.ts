@@ -128,6 +128,7 @@ it('prints timestamps without a year as dates, and as numbers in the JSON', asyn
 it.each([
   ['lostWrites', 1, true, /^n3 restarted without data or from a backup, and rejoined\. .*n3\.log:\d+\)$/],
   ['restored', 0, false, /^n1, n2 and n3 restarted .* before and after those restarts weren’t compared\./],
+  ['restoredLater', 0, false, /^Committed entries may have been lost/],
 ])('names the restarts without data in %s', async (name, code, rejoined, sentence) => {
   const report = await judge(...(loadExcerpts('etcdMaintenance.txt').get(name) ?? []).map(([, text]) => text));
   expect(report).toMatchObject({ code, termResets: expect.arrayContaining([expect.objectContaining({ name: 'n3', rejoined })]) });

@@ -325,10 +325,13 @@ function violationHeading(check: LogCheckId): string {
 const DATA_LOSS_CHECKS: ReadonlySet<LogCheckId> = new Set(['leaderCompleteness', 'stateMachineSafety', 'truncationSafety']);
 
 /** Answers the question "Was any data lost?" in one sentence. */
-function lostEntries(verdicts: readonly LogCheckVerdict[]): string {
+function lostEntries({ termResets }: ImportedTrace, verdicts: readonly LogCheckVerdict[]): string {
   const rules = verdicts.filter(({ check }) => DATA_LOSS_CHECKS.has(check));
   if (rules.some(({ result }) => result === 'violated')) return 'These lines show that a node lost, or led without, a committed entry.';
   const held = rules.filter(({ result }) => result === 'holds');
+  // What could be compared may all be from before the restart.
+  if (termResets.length > 0)
+    return 'Committed entries may have been lost in a restore or with a node’s disk. These checks can’t rule that out.';
   if (held.length > 0)
     return `No committed entry is missing in what could be compared (${held.map(basis).join(', ')}), but these lines can’t show more than that.`;
   const history = verdicts.find(({ check }) => check === 'linearizability')?.result;
@@ -351,7 +354,7 @@ function summary(trace: ImportedTrace, verdicts: readonly LogCheckVerdict[]): st
     const others = verdicts.flatMap((each) =>
       each.result === 'violated' && each.check !== main.check ? each.found.slice(0, 1).map((found) => sentence(each.check, found)) : [],
     );
-    return [...resets, lostEntries(verdicts), ...others, sentence(main.check, main.found)];
+    return [...resets, lostEntries(trace, verdicts), ...others, sentence(main.check, main.found)];
   }
   const held = verdicts.filter((each) => each.result === 'holds');
   const open = verdicts.filter(
@@ -376,7 +379,7 @@ function summary(trace: ImportedTrace, verdicts: readonly LogCheckVerdict[]): st
     ...list('Not decided', named('undecided')),
     ...list('Not checked', named('unasked')),
     ...resets,
-    lostEntries(verdicts),
+    lostEntries(trace, verdicts),
     answers[overallLogOutcome(trace, verdicts)] + held.map(({ initial }) => describeAssumptions(initial)).join(''),
   ];
 }

@@ -100,6 +100,7 @@ export class NodeLogTracker {
     if (reported.log === undefined) return;
     const log = { lane, at, nodeTerm: term, leads: false, ...toRunLengthLog(reported.log) };
     rules.onLog(log);
+    if (reported.role === 'leader' && term !== null && reported.voters?.length === 1) rules.onLeader(term, log, at, null);
     // A snapshot contains only committed entries.
     const commit = kind === 'snapshot' ? log.last : reported.commit;
     if (commit !== undefined) rules.onCommit({ lane, index: commit, term, log, at });

@@ -71,7 +71,7 @@ const HIGHER_TERM = /^received a (\w+) message with higher term from ([0-9a-f]+)
 const VOTERS = /^switched to configuration voters=(\([\d ]*\)(?:&&\([\d ]*\))?)/;
 const LEADERLESS = /^no leader at term (\d+);/;
 const SENT_SNAPSHOT = /^sent snapshot ?\[index: \d+, term: \d+\] to ([0-9a-f]+)/;
-const IN_CLUSTER = /starting member ([0-9a-f]+) in cluster ([0-9a-f]+)/;
+const IN_CLUSTER = /(?:starting|restart of) member ([0-9a-f]+) in cluster ([0-9a-f]+)/;
 const HAS_NAME = /\{Name:|: name = |starting member /;
 const PUBLISHED = /"local-member-id": ?"(\w+)", ?"local-member-attributes": ?"\{Name:([\w.-]{1,100}) /;
 const NAME_OR_START = /(?:etcdserver|embed): (?:name = ([\w.-]{1,100})$|(?:re)?starting member ([0-9a-f]+) )/;
@@ -92,6 +92,8 @@ class EtcdReader implements LogLineParser {
   /** The names of the members that have begun to start, but haven't logged their ids yet. */
   readonly #startingNames: (string | null)[] = [];
   readonly #termOf = new Map<NodeId, Term>();
+  /** By node that is starting with `--force-new-cluster`: its term and last index, or null until it has logged them. */
+  readonly #forcedStarts = new Map<NodeId, { readonly term: Term; readonly last: LogIndex } | null>();
   readonly #configurations = new Map<string, LoggedNodeState>();
 
   constructor(record: ParsedEventCollector) {
@@ -139,10 +141,14 @@ class EtcdReader implements LogLineParser {
 
   #readClusterId(text: string): void {
     if (HAS_NAME.test(text)) this.#readName(text.slice(0, 2000));
-    if (!(text.endsWith('}') ? /"cluster-id"/ : /starting member /).test(text)) return;
+    if (!(text.endsWith('}') ? /"cluster-id"/ : /start(?:ing| of) member /).test(text)) return;
     const [, node = /"local-member-id": ?"(\w+)"/.exec(text)?.[1], id = /"cluster-id": ?"(\w+)"/.exec(text)?.[1]] =
       IN_CLUSTER.exec(text) ?? [];
-    if (node !== undefined && id !== undefined && id !== '0') this.#record.shared.nodeInfo(node).clusterId = id;
+    if (node === undefined || id === undefined || id === '0') return;
+    const info = this.#record.shared.nodeInfo(node);
+    info.hasChangedClusterId ||= (info.clusterId ?? id) !== id;
+    info.clusterId = id;
+    if (text.includes('forcing restart')) this.#forcedStarts.set(node, null);
   }
 
   /** Parses the messages that don't start with a node id: `raft.node: …` and `newRaft …`. */
@@ -161,6 +167,9 @@ class EtcdReader implements LogLineParser {
     const { term, commit, lastindex, lastterm } = parseNumbers(state);
     const voters = /^peers: \[([0-9a-f,]+)\]/.exec(state)?.[1]?.split(',');
     this.#markStart(node, term);
+    if (this.#forcedStarts.get(node) === null && term !== undefined && lastindex !== undefined)
+      this.#forcedStarts.set(node, { term, last: lastindex });
+    else this.#forcedStarts.delete(node);
     this.#record.addEvent(node, 'log', {
       ...(voters === undefined ? {} : { voters }),
       ...(term === undefined ? {} : { term }),
@@ -199,7 +208,8 @@ class EtcdReader implements LogLineParser {
       // Only a new process goes back to an initial term. This detects a start even if `newRaft` was filtered out.
       const isNew = found[1] === 'follower' && Number(found[2]) <= MAX_INITIAL_TERM && Number(found[2]) < (this.#termOf.get(node) ?? 0);
       this.#termOf.set(node, Number(found[2]));
-      record.addEvent(node, isNew ? 'start' : 'role', { role: roles[found[1] ?? ''] ?? 'follower', term: Number(found[2]) });
+      const became = { role: roles[found[1] ?? ''] ?? 'follower', term: Number(found[2]) };
+      record.addEvent(node, isNew ? 'start' : 'role', this.#withForcedLog(node, became));
     } else if ((found = STARTING.exec(rest)) !== null) record.addEvent(node, 'timeout', { term: Number(found[1]) });
     else if ((found = SENT.exec(rest)) !== null) {
       const [, type = '', all = '', at] = found;
@@ -215,6 +225,19 @@ class EtcdReader implements LogLineParser {
       this.#pendingRequests.set(node, endpoint);
       record.addEvent(node, 'receive', reported, { receives: endpoint });
     } else this.#readOtherMessage(node, reported, rest);
+  }
+
+  /**
+   * A member that was forced to be the only voter asks for no votes, so it wins the next term with the log that it loaded. Only the
+   * length counts, since etcd has appended entries of its own under the old term.
+   */
+  #withForcedLog(node: NodeId, became: LoggedNodeState): LoggedNodeState {
+    const forced = this.#forcedStarts.get(node);
+    if (became.role !== 'leader' || forced === undefined) return became;
+    this.#forcedStarts.delete(node);
+    return forced !== null && became.term === forced.term + 1
+      ? { ...became, voters: [node], log: endOfLog(forced.last, undefined) }
+      : became;
   }
 
   #readReply(node: NodeId, [, type = '', refused, from = '', at]: RegExpExecArray): void {

@@ -10,6 +10,7 @@ import { minimalFailureReasonFormatter } from '../../../scenarios/decodedScenari
 import type { StepDocument } from '../../../trace/scenario.ts';
 import { createSameThreadSimulation } from '../../engine/inlineWorld.ts';
 import { indexLogEvents } from '../eventIndexes.ts';
+import { followVoters } from './loggedVoters.ts';
 import { replayElections, type ElectionReplay } from './replayElections.ts';
 import { extractElectionHistory, type LoggedElectionHistory } from './electionsFromLogs.ts';
 
@@ -190,4 +191,13 @@ it('stops at a change of voters that has no majority here', () => {
   const nextVoters = ['A', 'C'].map((id) => history.nodes.indexOf(id));
   const result = replayElections({ ...history, elections: history.elections.map((election) => ({ ...election, nextVoters })) });
   expect([result.ends, result.stopped]).toEqual([[], 'votersUnchanged']);
+});
+
+it('takes the voters from a follower if the leader’s log is missing', () => {
+  const { elections } = told(importNamedTexts((maintenance.get('replaced') ?? []).slice(2)));
+  expect(elections.map(({ voters }) => voters.length)).toEqual([3, 3, 3]);
+});
+
+it('distrusts a list of voters that lacks a node that the winner asked', () => {
+  expect(followVoters([{ candidates: [0], hasWinner: true, before: [0, 1], after: [0, 1], asked: [1, 2] }])).toBeNull();
 });

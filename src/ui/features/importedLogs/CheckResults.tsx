@@ -27,7 +27,7 @@ export function CheckResults() {
       <h2 className={styles.head}>
         {words.asked.title} <span>{words.asked.detail}</span>
       </h2>
-      <p className={styles.trouble}>{words.lostEntries(verdicts)}</p>
+      <p className={styles.trouble}>{words.lostEntries(trace, verdicts)}</p>
       {words.termResets(trace).map(({ says, lines }) => (
         <div key={says} className={styles.trouble}>
           <p>{says}</p>

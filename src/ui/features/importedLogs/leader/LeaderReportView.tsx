@@ -245,7 +245,7 @@ function StatementLines({ statement }: { statement: LeaderLossStatement }) {
  */
 export function LeaderReportView({ choice }: { choice: LeaderChangeSelection }) {
   const { lostLeader: words, lostEntries } = useImportedLogWords();
-  const { verdicts } = useCurrentImportedLogs().read;
+  const { trace, verdicts } = useCurrentImportedLogs().read;
   const isPhone = useLayoutState((state) => state.phone);
   const { report, change } = choice;
   const { firstLeader, twoLeaders, closeCalls, clocksApartMs } = report;
@@ -265,7 +265,7 @@ export function LeaderReportView({ choice }: { choice: LeaderChangeSelection }) 
         <h2>{headline}</h2>
         {rest.length > 0 && <p className={styles.lead}>{rest.join(' ')}</p>}
         <p>{summary}</p>
-        <p>{lostEntries(verdicts)}</p>
+        <p>{lostEntries(trace, verdicts)}</p>
         {clocksApartMs !== null && <p className={styles.warning}>{words.clocksApart(clocksApartMs)}</p>}
       </header>
       {isPhone && change !== undefined && <LeaderStrip report={report} />}
