@@ -105,11 +105,9 @@ function findNodeGroups(shared: CrossFileImportState, events: EventList): NodeGr
     }
   }
   for (const node of firsts.keys()) join(node, shared.nodeInfo(node).clusterId?.concat(' as a whole'));
-  const groups = [...groupBy([...firsts], ([node]) => rootOf(node)).values()].flatMap((members) => {
-    // A restored member can keep its id in a new cluster. Without its log, only the cluster ids tell the two clusters apart.
-    const hasFixedIds = members.every(([node]) => shared.nodeInfo(node).hasChangedClusterId === false);
-    return hasFixedIds ? [...groupBy(members, ([node]) => shared.nodeInfo(node).clusterId).values()] : [members];
-  });
+  const groups = [...groupBy([...firsts], ([node]) => rootOf(node)).values()].flatMap((members) =>
+    splitByClusterId(shared, members, events),
+  );
   return groups.map((members) => {
     const facts = members.map(([node]) => shared.nodeInfo(node));
     return {
@@ -119,4 +117,22 @@ function findNodeGroups(shared: CrossFileImportState, events: EventList): NodeGr
       isListed: members.some(([node]) => listed.has(node)),
     };
   });
+}
+
+type NodeAndFirstEvent = readonly [NodeId, ImportedEvent];
+
+/**
+ * Splits nodes that mention each other but log different cluster ids, because a restored member can keep its id in a new cluster. If
+ * that member's log shows the change, they stay together. A node without a cluster id joins the latest cluster before its last line.
+ */
+function splitByClusterId(shared: CrossFileImportState, members: NodeAndFirstEvent[], events: EventList): NodeAndFirstEvent[][] {
+  const idOf = ([node]: NodeAndFirstEvent): string | undefined => shared.nodeInfo(node).clusterId;
+  const known = members.filter((member) => idOf(member) !== undefined);
+  if (new Set(known.map(idOf)).size < 2 || known.some(([node]) => shared.nodeInfo(node).hasChangedClusterId === true)) return [members];
+  const inferId = ([, first]: NodeAndFirstEvent): string | undefined => {
+    const end = events.findLast(({ lane }) => lane === first.lane)?.time ?? Infinity;
+    const latest = known.findLast(([, { time }]) => (time ?? 0) <= end);
+    return latest && idOf(latest);
+  };
+  return [...groupBy(members, (member) => idOf(member) ?? inferId(member)).values()];
 }

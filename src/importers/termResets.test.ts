@@ -71,8 +71,11 @@ describe('a restored cluster', () => {
     expect(traceOf('replaced').termResets).toEqual([]);
   });
 
-  it('is a second cluster if it grew from one restored member, whose log is missing', () => {
-    const trace = traceOf('restoredAlone');
+  it.each([
+    ['is missing', 2],
+    ['lacks its start', 3],
+  ])('is a second cluster if it grew from one restored member, whose log %s', (_, count) => {
+    const trace = importNamedTexts(filesOf('restoredAlone').slice(0, count));
     expect([trace.clusters.length, violatedIn(trace)]).toEqual([2, []]);
   });
 

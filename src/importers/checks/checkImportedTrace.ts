@@ -197,7 +197,6 @@ class EventChecker {
     const lane = this.#lanes[event.lane];
     const cluster = this.#trace.lanes[event.lane]?.cluster ?? 0;
     if (lane === undefined) return;
-    const isFirst = this.#trace.lanes[event.lane]?.lives[0]?.from === at;
     lane.node.add(event);
     if (event.kind === 'start') {
       // A crash may lose a term or vote that wasn't on disk yet. That is safe, because no other node had received it.
@@ -207,7 +206,7 @@ class EventChecker {
       lane.awaitsTerm = true;
       lane.life += 1;
     }
-    if (lane.awaitsTerm && !isFirst) this.#checkRestart(event, lane, cluster, at);
+    if (lane.awaitsTerm) this.#checkRestart(event, lane, cluster, at);
     if (typeof event.reported.term === 'number') lane.awaitsTerm = false;
     this.#checkElectionSafety(event, lane, cluster, at);
     this.#checkVotes(event, lane, cluster, at);
