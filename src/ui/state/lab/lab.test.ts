@@ -139,6 +139,17 @@ describe('the raftos lab', () => {
     }
   });
 
+  it('shows the search also if the engine is still advancing when the restart is chosen', async () => {
+    for (let ms = 0; ms < 1500; ms += 100) {
+      const student = await Student.at('restart');
+      await student.wait(ms);
+      const advancing = student.wait(250);
+      await student.followHints();
+      await advancing;
+      expect(student.facts.progress.search?.stepsBack, `after ${ms} ms`).toBe(2);
+    }
+  });
+
   it('shows entries as on their way only if the node will accept them', async () => {
     const student = await Student.at('restart');
     const states = () => [3, 4].map((index) => logFileLine(student.frame, 'S1', index).state).join();

@@ -11,11 +11,12 @@ import type { RunCommand } from '../../../trace/command.ts';
 
 /** Gives a command of the lab's buttons, and plays on so that its effect shows. */
 export async function actInLab(page: PageController, command: RunCommand): Promise<void> {
-  const state = page.first.store.getState();
-  const { frame } = state;
+  const { frame } = page.first.store.getState();
   // In the past of a run, playing ahead could repeat a recorded restart.
   if (command.type === 'restart' && labFacts(frame).step === 'restart' && frame.eventCount === frame.endEvents) {
-    const time = restartTimeForSearch(state, command.node, page.clock.now());
+    // During playback the engine may be past the frame on show. A small advance waits for it, and brings the current frame.
+    await page.playTo(page.clock.now() + 1);
+    const time = restartTimeForSearch(page.first.store.getState(), command.node, page.clock.now());
     if (time > page.clock.now()) await page.playTo(time);
   }
   if ((await page.first.command(command)) !== null) page.play();
