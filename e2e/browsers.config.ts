@@ -1,5 +1,6 @@
 /** Configures Playwright to run the browser tests in the system's Firefox and WebKit. */
 import { defineConfig } from 'playwright/test';
+import { cacheFolder } from '../tools/bootstrap.mjs';
 import { createBrowserLauncher, nonChromiumBrowsers } from '../tools/browsers/findBrowsers.mjs';
 import chromium from './playwright.config.ts';
 
@@ -27,6 +28,7 @@ const reducedMotionOptions = {
 /** The Chromium configuration with projects for each browser found. Example: `npm run browsers -- --project=webkit time.spec.ts`. */
 export default defineConfig({
   ...chromium,
+  outputDir: `${cacheFolder}/e2e-results/browsers`,
   // These browsers belong to the full tier, so the tag @full makes no difference.
   grepInvert: [],
   // These browsers render in software, so they need longer timeouts.

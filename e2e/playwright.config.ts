@@ -13,7 +13,8 @@ const contextOptions = { reducedMotion: 'reduce' } as const;
 
 export default defineConfig({
   testDir: '.',
-  outputDir: `${cacheFolder}/e2e-results`,
+  // Playwright empties this folder at its start, and one tier must not delete the other's screenshots of failures.
+  outputDir: `${cacheFolder}/e2e-results/${process.env.FULL === '1' ? 'full' : 'quick'}`,
   workers: 2,
   fullyParallel: true,
   // Tests tagged @full take minutes, and run only with FULL=1.
