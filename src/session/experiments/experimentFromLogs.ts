@@ -49,7 +49,11 @@ export function experimentFromLogs(
     leavesOut: [words.caveat, ...builtIn.leavesOut.slice(1)],
   };
   const input = createExperimentInput(document);
-  const hasStalled = changes.some(({ cause, wanted }) => !wanted && STALL_CAUSES.has(cause));
+  // A silence that fits a network failure equally well is no evidence of a stall.
+  const hasStalled = changes.some(
+    ({ cause, wanted, isTie, rivals = [] }) =>
+      !wanted && [cause, ...(isTie === true ? rivals : [])].every((each) => STALL_CAUSES.has(each)),
+  );
   const stallMs = Math.max(timing.longestStallMs ?? 0, hasStalled ? timeoutMs : 0);
   const logged: Partial<Record<ExperimentSettingName, number | null>> = {
     // If the logs name fewer than three members, they most likely cover only part of the cluster.

@@ -156,6 +156,22 @@ describe('a prefilled experiment', () => {
     expect(asking.values.roundTripMs).toBeLessThan(5);
   });
 
+  it.each([
+    ['disk', 'logs'],
+    ['network', 'assumed'],
+  ] as const)('with a freeze that fits the cause %s equally well, marks the stall as: %s', (rival, origin) => {
+    const report = assertDefined(importSamples('etcd-zap/n1.log').why[0], 'a report');
+    const change = {
+      ...assertDefined(report.changes[0], 'a change'),
+      cause: 'stalled',
+      wanted: false,
+      isTie: true,
+      rivals: [rival],
+    } as const;
+    const tied = { ...report, changes: [change], timing: { longestStallMs: null, quickestVoteMs: null } };
+    expect(experimentFromLogs(tied, { timeout: 'yours', caveat: 'Short.' }).origins?.stallMs).toBe(origin);
+  });
+
   it('has the cluster’s own timeout as a column, however far that is from the advice', () => {
     const report = assertDefined(mostSevereLeaderReport(importSamples('etcd-zap/n1.log').why), 'a report');
     const { columns, usual } = planExperimentWithinLimit(
