@@ -148,7 +148,16 @@ export const diagnoseLeadershipTransfer: LeaderLossCauseDetector = (context) => 
  * Checks one possible cause of a lost leader: it was removed from the cluster, or it lost its majority because a new voter never
  * answered.
  */
-export const diagnoseMembershipChange: LeaderLossCauseDetector = ({ evidence, leader, noticed, quorumLost, old, until }) => {
+export const diagnoseMembershipChange: LeaderLossCauseDetector = ({
+  evidence,
+  leader,
+  noticed,
+  quorumLost,
+  old,
+  until,
+  voters,
+  timeout,
+}) => {
   const near = (kind: LeaderLossEvidenceKind, to: LogTimeMs): LossEvidenceLine[] =>
     evidence
       .find(kind, noticed.at - MAX_EFFECT_DELAY_MS, to)
@@ -162,15 +171,17 @@ export const diagnoseMembershipChange: LeaderLossCauseDetector = ({ evidence, le
   if (leader !== undefined && removed.length > 0)
     return { cause: 'members', certain: true, who: [leader], went: buildLeaderLossStatement('removed', removed, { who: [leader] }) };
   if (quorumLost === undefined && old !== undefined) return undefined;
+  // With two voters, the lost majority itself shows that the new one hadn't answered. It may have connected too late for a heartbeat.
+  const answerMs = quorumLost !== undefined && voters?.length === 2 ? timeout / 5 : 1;
   const silentVoters = near('added', noticed.latest).filter(
     (added) =>
       added.peer !== leader &&
       !evidence
-        .find(['linkUp', 'heard'], added.at - MAX_EFFECT_DELAY_MS, Math.min(until, noticed.at - 1))
+        .find(['linkUp', 'heard'], added.at - MAX_EFFECT_DELAY_MS, Math.min(until, noticed.at - answerMs))
         .some(({ peer }) => peer === added.peer),
   );
   const went = buildLeaderLossStatement('added', silentVoters);
-  const isPrompt = noticed.at - (silentVoters.at(-1)?.at ?? 0) < 5 * evidence.electionTimeout.ms;
+  const isPrompt = noticed.at - (silentVoters.at(-1)?.at ?? 0) < 5 * timeout;
   // The lack of a logged connection to the new voter counts only if other connections are logged, or this one is logged as failing.
   const isShown =
     evidence.all('linkUp').length > 0 ||

@@ -156,3 +156,11 @@ it('reports the fatal error of a member that restarted without its data', () => 
   expect(mainChangeOf(report).missing[0]).toMatchObject({ member: 'n1', evidence: [{ kind: 'crashed' }] });
   expect(detailsOf(report)).toEqual(['alreadyBootstrapped']);
 });
+
+it('blames a second voter that connects 2 ms before the leader steps down', () => {
+  expect(reportOf('lateVoter').changes.find(({ term }) => term === 4)).toMatchObject({ cause: 'members', certain: true });
+});
+
+it('blames an old member that returns to a restored cluster with a later term, which a third member then wins', () => {
+  expect(reportOf('oldMemberReturns').changes.at(-1)).toMatchObject({ from: 'n1', to: 'n2', cause: 'disturbed', certain: false });
+});

@@ -284,8 +284,12 @@ export const diagnoseDisruptiveMember: LeaderLossCauseDetector = (context) => {
   if (later === undefined || peer === undefined) return undefined;
   if (later.detail === 'nonVoter')
     return { cause: 'disturbed', certain: true, who: [peer], went: buildLeaderLossStatement('laterTermOfNonVoter', [later]) };
-  // If the higher term has a leader, a majority had already lost the old one.
-  const isWon = next !== undefined && (next.proof.latest < end.at || (later.term !== undefined && later.term === next.term));
+  // If the higher term has a leader, a majority had already lost the old one, unless a third member asked for its votes only afterwards.
+  const isWonLater =
+    next !== undefined &&
+    next.leader !== peer &&
+    evidence.find('stands', end.latest + MARGIN_MS, next.proof.latest, next.leader).some(({ term }) => term === next.term);
+  const isWon = next !== undefined && !isWonLater && (next.proof.latest < end.at || (later.term !== undefined && later.term === next.term));
   const isOwnFault =
     coveringActivities(context, 'lateHeartbeat', leader).length +
       coveringActivities(context, 'noContact', leader).filter((item) => item.peer !== peer).length >
