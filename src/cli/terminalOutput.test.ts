@@ -1,9 +1,10 @@
 /** Tests the text that commands print for people: summaries, lists and hints. */
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { afterAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 import * as fuzzer from '../fuzzer/fuzzer.ts';
+import { loadExcerpts } from '../importers/read.testkit.ts';
 import { dispatchCliCommand } from './main.ts';
 import { silentContext } from './parser/command.testkit.ts';
 import { TestReportPrinter } from './reports/testReportPrinter.ts';
@@ -33,6 +34,32 @@ describe('check-logs', () => {
     const { stdout } = await run(['check-logs', ...paused]);
     expect(stdout).toMatch(/^Read .*\n\nAnswer:\nn2 lost the lead\./);
     expect(stdout).toMatch(/\nRule checks:\n(.+\n)+✓ No violation of the 4 rules that could be checked\.\n/);
+  });
+
+  const recordings = loadExcerpts('etcdMaintenance.txt');
+  const checkRecording = (name: string) =>
+    run(['check-logs', ...(recordings.get(name) ?? []).map(([path, text]) => file(basename(path), text))]);
+
+  it('begins the answer with lost entries, and names their range', async () => {
+    const { stdout } = await checkRecording('lostWrites');
+    expect(stdout).toMatch(/\nAnswer:\nLeader Completeness is violated .* a committed entry\.\n/);
+    expect(stdout).toMatch(/n1 leads term 3 .* without the entries 10 to 18 that /);
+  });
+
+  it('cites a restart without data once in the explanation', async () => {
+    expect((await checkRecording('lostWrites')).stdout.match(/a loss of data\. \(/g)).toHaveLength(1);
+  });
+
+  it('warns of lost entries after a start from an old copy of the data directory', async () => {
+    expect((await checkRecording('oldDisk')).stdout).toContain('an old copy of its disk');
+  });
+
+  it.each([
+    ['restored', false],
+    ['harmlessWipe', true],
+  ])('has a check mark only if the checks continued across the restart: %s', async (name, hasMark) => {
+    const { code, stdout } = await checkRecording(name);
+    expect([code, stdout.includes('✓')]).toEqual([0, hasMark]);
   });
 
   it('names the stall, and ends with an experiment that runs', async () => {

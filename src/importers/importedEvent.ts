@@ -39,6 +39,8 @@ export interface LoggedNodeState {
   readonly term?: Term | null;
   /** The candidate that the node voted for in `term`. Null if it hasn't voted yet. */
   readonly vote?: NodeId | null;
+  /** The end of that candidate's Raft log, according to its request. */
+  readonly candidateLog?: ReportedRaftLogTerms;
   readonly commit?: LogIndex;
   readonly log?: ReportedRaftLogTerms;
   readonly leader?: NodeId | null;

@@ -129,7 +129,7 @@ export interface TermReset {
   readonly at: number;
   /** The last term that the server had logged before, or 0 if it had logged none under this id. */
   readonly lostTerm: Term;
-  /** True if the server then heard from a peer that had kept its data. Otherwise the whole cluster may have started again. */
+  /** True if the server then heard from, or shared a leader with, a peer that had kept its data. Otherwise all may have started again. */
   readonly hasRejoined: boolean;
 }
 

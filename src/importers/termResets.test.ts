@@ -13,9 +13,9 @@ const traceOf = (name: string): ImportedTrace => importNamedTexts(filesOf(name))
 const violatedIn = (trace: ImportedTrace): string[] =>
   Object.entries(checkResults(trace)).flatMap(([check, result]) => (Array.isArray(result) ? check : []));
 
-function withFirstClockOff(recording: string, ms: number): ImportedTrace {
+function withClockOff(files: readonly NamedText[], file: number, ms: number): ImportedTrace {
   const shift = (time: string): string => new Date(Date.parse(`2026-01-01T${time}Z`) + ms).toJSON().slice(11, 19);
-  return importNamedTexts(filesOf(recording).map(([name, text], i) => [name, i === 0 ? text.replaceAll(/\d\d:\d\d:\d\d/g, shift) : text]));
+  return importNamedTexts(files.map(([name, text], i) => [name, i === file ? text.replaceAll(/\d\d:\d\d:\d\d/g, shift) : text]));
 }
 
 describe('a wiped member that rejoins', () => {
@@ -57,13 +57,13 @@ describe('a restored cluster', () => {
   });
 
   it('is undecided if a clock is off by more than the time between two restores', () => {
-    const trace = withFirstClockOff('restored', 8000);
+    const trace = withClockOff(filesOf('restored'), 0, 8000);
     expect(verdictOf(trace, 'electionSafety')).toMatchObject({ result: 'undecided', why: 'maySpanRestore' });
     expect(trace.why[0]?.twoLeaders).toEqual([]);
   });
 
   it('doesn’t compare a restored process with earlier leaders just because its clock is behind', () => {
-    expect(verdictOf(withFirstClockOff('restoredLater', -600_000), 'electionSafety')?.result).toBe('holds');
+    expect(verdictOf(withClockOff(filesOf('restoredLater'), 0, -600_000), 'electionSafety')?.result).toBe('holds');
   });
 
   it('is recognised by its members’ names if it has a new token, unlike a replaced member', () => {
@@ -93,6 +93,23 @@ describe('a restored cluster', () => {
   });
 });
 
+describe('a cluster that is restored on n1, to which n2 and n3 are then added with new ids', () => {
+  const without = (lines: RegExp): NamedText[] => filesOf('restoredAndGrown').map(([name, text]) => [name, text.replace(lines, '')]);
+
+  it.each([
+    ['complete logs', filesOf('restoredAndGrown')],
+    ['logs that begin at the first election', without(/^[^]*?(?=^.*elected leader)/m)],
+    ['only Raft’s lines', without(/^(?!raft).*\n/gm)],
+    ['only Raft’s lines of n2 and n3', without(/^(?!raft).*\n/gm).slice(1)],
+  ])('has no two leaders in %s, whichever clock is off', (_, files) => {
+    for (const file of files.keys())
+      for (const ms of [-600_000, -20_000, 20_000, 600_000]) {
+        const trace = withClockOff(files, file, ms);
+        expect([violatedIn(trace), trace.why.flatMap(({ twoLeaders }) => twoLeaders)]).toEqual([[], []]);
+      }
+  });
+});
+
 describe('a wiped server and its old leader', () => {
   const [leader, wiped] = ['a'.repeat(16), 'b'.repeat(16)];
   const line = (second: number, text: string): string => `2026-01-01 00:00:${second}.000000 I | raft: ${text}\n`;
@@ -107,6 +124,23 @@ describe('a wiped server and its old leader', () => {
   it('violate Election Safety if both then win the same term', () => {
     const rival = `${starts.replace(wiped, leader).replace(':30.', ':10.')}${line(50, `${leader} became leader at term 6`)}`;
     expect(violatedIn(importTexts(rival, follows(11) + starts + line(40, `${wiped} became leader at term 6`)))).toEqual(['electionSafety']);
+  });
+
+  it('violate it too if both list each other as voters', () => {
+    const start = starts.replace('[]', `[${leader},${wiped}]`);
+    const rival = start.replace(wiped, leader).replace(':30.', ':10.') + line(50, `${leader} became leader at term 6`);
+    expect(violatedIn(importTexts(rival, follows(11) + start + line(40, `${wiped} became leader at term 6`)))).toEqual(['electionSafety']);
+  });
+
+  it.each([
+    [40, 5, true],
+    [25, 5, false],
+    [40, 6, false],
+  ])('have a third member that follows that leader at second %i in term %i; rejoined: %s', (second, term, hasRejoined) => {
+    const third = 'c'.repeat(16);
+    const log =
+      line(10, `${third} became follower at term 5`) + line(second, `raft.node: ${third} elected leader ${leader} at term ${term}`);
+    expect(importTexts(log, follows(11) + starts + follows(40)).termResets).toMatchObject([{ hasRejoined }]);
   });
 
   it('count their shared term once', () => {

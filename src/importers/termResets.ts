@@ -3,7 +3,6 @@
  * came back into the cluster that it had left. The checks, the report on leader changes and the replay all use this result.
  */
 import { groupBy } from '../base/groupBy.ts';
-import { partitionPoint } from '../base/partitionPoint.ts';
 import type { NodeId, Term } from '../raft/types.ts';
 import type { EventList } from './eventList.ts';
 import type { ImportedEvent, ImportedTrace, TermReset } from './importedTrace.ts';
@@ -80,35 +79,8 @@ function findRestartsWithNewIds({ lanes, events }: MergedLogs, infoOf: (node: No
 }
 
 /**
- * Returns whether some lines may be from different sides of a restore, with only the servers' clocks to say otherwise.
- * That is so if one server has already been through more resets than another, which still has one ahead.
- * @param counts for each line: its server's resets without a rejoin, up to that line and in all
- */
-export function maySpanRestore(counts: readonly { readonly past: number; readonly all: number }[]): boolean {
-  return counts.some(({ past, all }) => past < all && counts.some((other) => other.past > past));
-}
-
-/** Returns a function that applies `maySpanRestore` to events. */
-export function restoreBetweenDetector({
-  termResets,
-  events,
-}: Pick<ImportedTrace, 'termResets' | 'events'>): (cited: readonly number[]) => boolean {
-  const byLane = groupBy(
-    termResets.filter(({ hasRejoined }) => !hasRejoined),
-    ({ lane }) => lane,
-  );
-  return (cited) => {
-    const counts = cited.map((event) => {
-      const resets = byLane.get(events.laneOf(event)) ?? [];
-      return { past: partitionPoint(resets, ({ at }) => at <= event), all: resets.length };
-    });
-    return maySpanRestore(counts);
-  };
-}
-
-/**
- * Marks the resets after which the server heard from a peer that had kept its data. The peer's terms must reach from the server's
- * previous process to that contact, or else the peer may have been restored too.
+ * Marks the resets after which the server heard from a peer that had kept its data, or followed the same leader in the same term as such
+ * a peer. The peer's terms must reach from the server's previous process to that contact, or else the peer may have been restored too.
  */
 function markRejoined(logs: MergedLogs, resets: readonly OpenReset[], histories: readonly TermHistory[]): void {
   const { lanes, events } = logs;
@@ -119,6 +91,7 @@ function markRejoined(logs: MergedLogs, resets: readonly OpenReset[], histories:
     if (history?.keptData === true) keptHistories.set(`${cluster} ${node}`, history);
     lives.forEach((life, i) => previousEnds.set(life.from, lives[i - 1]?.until.time));
   });
+  const keptFollowers = findKeptFollowers(logs, histories);
   const stoppedAt = lanes.map(() => -Infinity);
   const latest = new Map<number, { readonly reset: OpenReset; readonly leftAt: LogTimeMs; readonly backAt: LogTimeMs }>();
   let next = 0;
@@ -132,10 +105,29 @@ function markRejoined(logs: MergedLogs, resets: readonly OpenReset[], histories:
     const own = latest.get(lane);
     if (own === undefined || own.reset.hasRejoined) return;
     const kept = keptHistories.get(`${lanes[lane]?.cluster} ${peerHeardFrom(logs, event)}`);
-    own.reset.hasRejoined = kept !== undefined && kept.from <= own.leftAt && kept.until >= Math.max(own.backAt, time - MAX_CLOCK_SKEW_MS);
+    const spansAbsence = (from = Infinity, until = -Infinity): boolean =>
+      from <= own.leftAt && until >= Math.max(own.backAt, time - MAX_CLOCK_SKEW_MS);
+    own.reset.hasRejoined =
+      spansAbsence(kept?.from, kept?.until) ||
+      [...(keptFollowers.get(tenureKey(logs, event)) ?? [])].some(([{ from }, until]) => spansAbsence(from, until));
   });
 }
 
 function peerHeardFrom({ messages }: MergedLogs, { receives, reported }: ImportedEvent): NodeId | null {
   return messages[receives ?? -1]?.from ?? reported.leader ?? reported.vote ?? null;
+}
+
+const tenureKey = ({ lanes }: MergedLogs, { lane, reported }: ImportedEvent): string =>
+  `${lanes[lane]?.cluster} ${reported.leader} ${reported.term}`;
+
+/** Returns, by `tenureKey`, the servers that kept their data and named that leader, each with the last time that it did. */
+function findKeptFollowers(logs: MergedLogs, histories: readonly TermHistory[]): Map<string, Map<TermHistory, LogTimeMs>> {
+  const followers = new Map<string, Map<TermHistory, LogTimeMs>>();
+  for (const event of logs.events) {
+    const [{ leader, term }, history] = [event.reported, histories[event.lane]];
+    if (typeof leader !== 'string' || typeof term !== 'number' || event.time === null || history?.keptData !== true) continue;
+    const key = tenureKey(logs, event);
+    followers.set(key, (followers.get(key) ?? new Map<TermHistory, LogTimeMs>()).set(history, event.time));
+  }
+  return followers;
 }

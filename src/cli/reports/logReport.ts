@@ -7,7 +7,7 @@ import { sourceLineWords } from '../../i18n/en/liveLogWords.ts';
 import { lostLeaderWords as leaderWords } from '../../i18n/en/lostLeader.ts';
 import { otherGroupWords } from '../../i18n/en/otherGroups.ts';
 import { type LogCheckVerdict, logLinesProvingViolation } from '../../importers/checks/checkVerdict.ts';
-import { overallLogOutcome, unreadInputWarnings } from '../../importers/checks/coverage.ts';
+import { firstLogViolation, isUncheckedAcrossRestore, overallLogOutcome, unreadInputWarnings } from '../../importers/checks/coverage.ts';
 import type { ImportedTrace } from '../../importers/importedTrace.ts';
 import { findLeaderTerms } from '../../importers/leaderTerms.ts';
 import { timestampCompletenessOf } from '../../importers/timestamps.ts';
@@ -19,6 +19,7 @@ import {
   type LeaderLossStatement,
   type MemberStateSpan,
   mostSevereLeaderReport,
+  remarksBeside,
 } from '../../importers/why/leaderReport.ts';
 import { formatLogTime } from '../../session/importedLogs/fileRanges.ts';
 import { formatPassFailLine, type AnsiTextStyles } from '../io/style.ts';
@@ -52,17 +53,25 @@ export function formatLogCheckSummary(trace: ImportedTrace, verdicts: readonly L
     lines.length === 0 ? [] : ['', style.bold(`${title}:`), ...lines];
   const outcome = overallLogOutcome(trace, verdicts);
   const summary = logImporterWords.summary(trace, verdicts);
-  const verdict = formatPassFailLine(STATUS[outcome], summary.pop() ?? '', style);
+  const status = STATUS[outcome === 'holds' && isUncheckedAcrossRestore(verdicts) ? 'partial' : outcome];
+  const verdict = formatPassFailLine(status, summary.pop() ?? '', style);
   const checks = section('Rule checks', [...summary, verdict]);
   const changes = leaderChangeLines(trace);
   const report = mostSevereLeaderReport(trace.why);
   const stall = section('Stall', report === undefined ? [] : formatStallAdvice(report));
   return joinLines([
     style.dim(`Read ${sizes.join(', ')}.`),
-    ...section('Answer', changes.slice(-1)),
+    ...section('Answer', changes.length === 0 ? [] : [...violationLines(trace, verdicts), ...changes.slice(-1)]),
     ...(changes.length > 1 ? ['', ...changes.slice(0, -1)] : []),
     ...(outcome === 'violated' || outcome === 'undecided' ? [...stall, ...checks] : [...checks, ...stall]),
   ]);
+}
+
+/** A violation matters more than the cause of any leader change, so the answer begins with it. */
+function violationLines(trace: ImportedTrace, verdicts: readonly LogCheckVerdict[]): string[] {
+  const main = firstLogViolation(verdicts);
+  if (main === null) return [];
+  return [`${logImporterWords.broken(main.check)} (see “Rule checks” below). ${logImporterWords.lostEntries(trace, verdicts)}`];
 }
 
 export function buildLogCheckJson(trace: ImportedTrace, verdicts: readonly LogCheckVerdict[]): object {
@@ -229,7 +238,7 @@ function leaderChangeLines(trace: ImportedTrace): string[] {
       leaderWords.sections.close,
       report.closeCalls.length === 0 ? [] : [leaderWords.closeness(report), ...withPlaces(report.closeCalls)],
     ),
-    ...section(leaderWords.sections.looked, withPlaces([...report.remarks, ...report.details])),
+    ...section(leaderWords.sections.looked, withPlaces([...remarksBeside(report, change), ...report.details])),
     ...section(
       leaderWords.sections.open,
       [open?.text ?? '', open?.command === undefined ? '' : `$ ${open.command}`, leaderWords.absent(report)].filter((line) => line !== ''),

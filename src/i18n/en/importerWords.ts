@@ -270,8 +270,12 @@ function violation(trace: ImportedTrace, found: LogViolation): string {
       const { lanes, events, terms } = found;
       return `${label(lanes[0])} commits entry ${found.index} from term ${terms[0]} (${at(events[0])}), and ${label(lanes[1])} commits entry ${found.index} from term ${terms[1]} (${at(events[1])}).`;
     }
-    case 'leaderLacks':
-      return `${label(found.lanes[1])} leads term ${found.term} (${all(found.events.slice(1))}) without the entry ${found.index} that ${label(found.lanes[0])} has committed in an earlier term (${all(found.events.slice(0, 1))}).`;
+    case 'leaderLacks': {
+      const { leader, lanes, events, index, lastIndex } = found;
+      const who = trace.lanes[lanes[1]]?.node === leader ? label(lanes[1]) : called(leader);
+      const entries = lastIndex > index ? `entries ${index} to ${lastIndex}` : `entry ${index}`;
+      return `${who} leads term ${found.term} (${all(events.slice(1))}) without the ${entries} that ${label(lanes[0])} has committed in an earlier term (${all(events.slice(0, 1))}).`;
+    }
     case 'removesCommitted': {
       const by =
         found.events.length > 2 ? `${label(found.committedBy)} has committed (${all(found.events.slice(0, 1))})` : 'it has committed';
@@ -329,6 +333,8 @@ function lostEntries({ termResets }: ImportedTrace, verdicts: readonly LogCheckV
   const rules = verdicts.filter(({ check }) => DATA_LOSS_CHECKS.has(check));
   if (rules.some(({ result }) => result === 'violated')) return 'These lines show that a node lost, or led without, a committed entry.';
   const held = rules.filter(({ result }) => result === 'holds');
+  if (verdicts.some((each) => each.result === 'violated' && each.found.some(({ kind }) => kind === 'termForgotten')))
+    return 'A node came back with outdated data, as from an old copy of its disk or a write that wasn’t synced. Committed entries may have been lost.';
   // What could be compared may all be from before the restart.
   if (termResets.length > 0)
     return 'Committed entries may have been lost in a restore or with a node’s disk. These checks can’t rule that out.';

@@ -154,13 +154,16 @@ export type LogViolation =
       readonly events: readonly [number, number];
     }
   /**
-   * `lanes` are the node that committed the entry and the leader of `term`. `events` report the commit, the leader's log and its
-   * election.
+   * `lanes` are the node that committed the entry and the one whose lines show the leader of `term`: that leader, or a node that voted
+   * for it. `events` report the commit, the leader's log and its election.
    */
   | {
       readonly kind: 'leaderLacks';
+      readonly leader: NodeId;
       readonly term: Term;
+      /** The entries from `index` to `lastIndex` are certainly missing. Others may be too. */
       readonly index: LogIndex;
+      readonly lastIndex: LogIndex;
       readonly lanes: readonly [number, number];
       readonly events: readonly number[];
     }

@@ -3,7 +3,7 @@
 import type { ImportedTrace } from '../importedTrace.ts';
 import { checkAppliesByFile } from './applicableChecks.ts';
 import { lastLineNumber } from '../lines.ts';
-import { restoreBetweenDetector } from '../termResets.ts';
+import { RestoreBoundaries } from '../restoreBoundaries.ts';
 import { misplacedLineDetector } from './lineOrder.ts';
 import {
   type CheckUndecidedReason,
@@ -28,7 +28,7 @@ export class LogCheckAccumulator {
   #count = 0;
   #undecidedReason: CheckUndecidedReason | undefined;
   readonly #mayBeMisplaced: (violation: LogViolation) => boolean;
-  readonly #maySpanRestore: (events: readonly number[]) => boolean;
+  readonly #restores: RestoreBoundaries;
   readonly #reportedKeys = new Set<string>();
   readonly #found: LogViolation[] = [];
   readonly #check: LogCheckId;
@@ -40,7 +40,7 @@ export class LogCheckAccumulator {
     this.#check = check;
     this.#trace = trace;
     this.#mayBeMisplaced = misplacedLineDetector(trace);
-    this.#maySpanRestore = restoreBetweenDetector(trace);
+    this.#restores = new RestoreBoundaries(trace);
     this.#appliesTo = checkAppliesByFile(check, trace);
   }
 
@@ -55,7 +55,7 @@ export class LogCheckAccumulator {
       this.#undecidedReason = 'lastLineOpen';
       return;
     }
-    if (this.#maySpanRestore(violation.events)) {
+    if (this.#restores.maySeparateEvents(violation.events)) {
       this.#undecidedReason = 'maySpanRestore';
       return;
     }

@@ -44,7 +44,9 @@ interface LogChange {
 }
 
 interface SeenLeader {
+  readonly leader: NodeId;
   readonly term: Term;
+  /** Its `lane` is that of the line that shows it, which may be a voter's. */
   readonly log: ObservedRaftLog;
   readonly at: number;
   /** For a server log: the nodes that are certainly in the leader's cluster. Null if all nodes are. */
@@ -93,6 +95,8 @@ export class RaftLogSafetyChecker {
   readonly #lanes = new Map<number, { log: ObservedRaftLog; commitsTo: LogIndex }>();
   readonly #commits: SeenCommit[] = [];
   readonly #leaders = new Map<string, SeenLeader[]>();
+  /** Used for the leaders whose own lines don't show their log. */
+  readonly #leadersSeenByVoters = new Map<string, SeenLeader[]>();
   readonly #truncations: LogChange[] = [];
   /**
    * For each change of a log, the first known entry that it kept or lost. The change counts as a test of Truncation Safety only
@@ -131,10 +135,19 @@ export class RaftLogSafetyChecker {
 
   /** Records that the owner of `log` leads `term` with that log, as event `at` reports. */
   onLeader(term: Term, log: ObservedRaftLog, at: number, members: SeenLeader['members']): void {
-    const key = `${term} ${log.lane}`;
+    const leader = this.#trace.lanes[log.lane]?.node ?? '';
+    const key = `${term} ${leader}`;
     const logs = this.#leaders.get(key) ?? [];
     this.#leaders.set(key, logs);
-    if (logs.at(-1)?.log.runs !== log.runs) logs.push({ term, log, at, members });
+    if (logs.at(-1)?.log.runs !== log.runs) logs.push({ leader, term, log, at, members });
+  }
+
+  /** Records that a node follows a leader whose log it saw in the request for its vote. */
+  onLeaderSeenByVoter(seen: SeenLeader): void {
+    const key = `${seen.term} ${seen.leader}`;
+    const logs = this.#leadersSeenByVoters.get(key) ?? [];
+    this.#leadersSeenByVoters.set(key, logs);
+    logs.push(seen);
   }
 
   /** Records a change of a node's log. Checks Leader Append-Only at once (paper §5.3), and leaves Truncation Safety to `end`. */
@@ -166,7 +179,8 @@ export class RaftLogSafetyChecker {
   end(): void {
     const committedBy = indexByTerm(this.#commits, (commit) => this.#latestTermOf(commit));
     const reportedBy = indexByTerm(this.#commits, reportedTermOf);
-    for (const logs of this.#leaders.values()) this.#checkLeader(logs, committedBy((logs[0]?.term ?? 0) - 1));
+    for (const logs of new Map([...this.#leadersSeenByVoters, ...this.#leaders]).values())
+      this.#checkLeader(logs, committedBy((logs[0]?.term ?? 0) - 1));
     for (const change of this.#truncations) this.#checkTruncation(change, committedBy);
     this.#findings.truncationSafety.asked += this.#changesAt.filter((index) => this.#committed.termOf(index) !== null).length;
     for (const { lane, index, term, log, at } of this.#oldTermCommits) {
@@ -193,14 +207,15 @@ export class RaftLogSafetyChecker {
     if (committed === undefined) return;
     const findings = this.#findings.leaderCompleteness;
     let isCompared = false;
-    for (const { term, log, at, members } of logs) {
+    for (const { leader, term, log, at, members } of logs) {
       for (const commit of new Set([committed.known, committed.highest])) {
         if (members?.has(this.#trace.lanes[commit.lane]?.node ?? '') === false) continue;
         const index = firstMissing(log, commit);
         isCompared ||= index !== null || provesPresence(log, commit);
         if (index === null) continue;
         const events = distinct(commit.at, log.at, at);
-        findings.add(`${term} ${log.lane}`, { kind: 'leaderLacks', term, index, lanes: [commit.lane, log.lane], events });
+        const lastIndex = index > log.last ? commit.index : index;
+        findings.add(`${term} ${leader}`, { kind: 'leaderLacks', leader, term, index, lastIndex, lanes: [commit.lane, log.lane], events });
       }
     }
     if (isCompared) findings.asked += 1;

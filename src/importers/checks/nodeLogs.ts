@@ -30,6 +30,13 @@ interface Candidacy {
   readonly asked: Set<NodeId>;
 }
 
+/** What a server's current process has logged about others. */
+interface VoterView {
+  voters: readonly NodeId[];
+  /** The candidate that it last voted for, and that candidate's log. */
+  vote: { readonly candidate: NodeId; readonly log: ObservedRaftLog } | null;
+}
+
 /**
  * Derives what imported logs prove about each node's state, and reports that to a `RaftLogSafetyChecker`. Pass all events to
  * `add` in order.
@@ -40,6 +47,7 @@ export class NodeLogTracker {
   readonly #skipsChanges: ReadonlySet<number>;
   readonly #nodes = new Map<number, CertainState>();
   readonly #candidacies = new Map<number, Candidacy>();
+  readonly #voterViews = new Map<number, VoterView>();
 
   constructor(trace: ImportedTrace) {
     this.#trace = trace;
@@ -48,7 +56,10 @@ export class NodeLogTracker {
   }
 
   add(event: ImportedEvent, at: number, rules: RaftLogSafetyChecker): void {
-    if (this.#trace.files[event.file]?.isServerLog === true) return this.#addServerLine(event, at, rules);
+    if (this.#trace.files[event.file]?.isServerLog === true) {
+      this.#followVote(event, at, rules);
+      return this.#addServerLine(event, at, rules);
+    }
     const { lane, file, reported } = event;
     const before = this.#stateBefore(event);
     const term = reported.term === undefined ? (before?.term ?? null) : reported.term;
@@ -89,6 +100,21 @@ export class NodeLogTracker {
     // last printed.
     const term = this.#trace.files[file]?.format === 'playground' ? log.nodeTerm : was.nodeTerm;
     rules.onLogChange({ was, log, cut, term, ownCommit: commit?.index ?? 0 });
+  }
+
+  /** Reports a leader's log from the lines of one process that votes for it and then follows it. That needs no other file's clock. */
+  #followVote({ lane, kind, reported }: ImportedEvent, at: number, rules: RaftLogSafetyChecker): void {
+    const { term, vote, candidateLog, leader, voters } = reported;
+    let view = this.#voterViews.get(lane);
+    if (view === undefined || kind === 'start') this.#voterViews.set(lane, (view = { voters: [], vote: null }));
+    if (voters !== undefined) view.voters = voters;
+    if (typeof term !== 'number') return;
+    if (typeof vote === 'string' && candidateLog !== undefined)
+      view.vote = { candidate: vote, log: { lane, at, nodeTerm: term, leads: false, ...toRunLengthLog(candidateLog) } };
+    if (view.vote === null || view.vote.candidate !== leader || view.vote.log.nodeTerm !== term) return;
+    const members = new Set([leader, this.#trace.lanes[lane]?.node ?? '', ...view.voters]);
+    rules.onLeaderSeenByVoter({ leader, term, log: view.vote.log, at, members });
+    view.vote = null;
   }
 
   #addServerLine({ lane, kind, reported, sends }: ImportedEvent, at: number, rules: RaftLogSafetyChecker): void {

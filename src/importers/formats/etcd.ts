@@ -273,7 +273,8 @@ class EtcdReader implements LogLineParser {
     const isKnown = isVote && pending?.type === request.type && pending.from === from && pending.term === request.term;
     const sends = how === 'ignored' ? [] : [makeEndpoint(isVote ? 'MsgVoteResp' : 'MsgPreVoteResp', node, from, term, {}, granted)];
     this.#pendingRequests.delete(node);
-    const decided = Object.assign(isVote && granted ? { term, vote: this.#record.shared.intern(from) } : { term }, reported);
+    const candidateLog = endOfLog(candidate.index, candidate.logterm);
+    const decided = Object.assign(isVote && granted ? { term, vote: this.#record.shared.intern(from), candidateLog } : { term }, reported);
     this.#record.addEvent(node, granted ? 'vote' : 'refusal', decided, isKnown ? { sends } : { sends, receives: request });
   }
 

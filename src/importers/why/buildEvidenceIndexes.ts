@@ -13,6 +13,7 @@ import type { EvidenceCollector, LogLinesOfWriter } from './evidenceCollector.ts
 import { createLineNumbering } from './lineNumbering.ts';
 import { MemberNameResolver } from './memberNameResolver.ts';
 import { isInterleaved, splitConcatenatedLog } from './mixedLogs.ts';
+import { RestoreBoundaries } from '../restoreBoundaries.ts';
 import { termResetInserter } from './termResetEvidence.ts';
 import { type VoterList, VoterLists } from './voterLists.ts';
 
@@ -121,6 +122,7 @@ export function buildEvidenceIndexes(trace: TraceBeforeLeaderAnalysis, records: 
       if (!isRepeatedVote(item, event)) addEvidence(author, item, event.file, event.line, at, resolution > 1 ? resolution : 0);
   });
   const addTermResets = termResetInserter(trace);
+  const restores = new RestoreBoundaries(trace);
   const listed = listedVoters(trace);
   const isUtc = [...eventsOf.keys()].some(({ hasZone }) => hasZone);
   return clusters.map(({ roster, items, mentioned, recent: _, ...parts }, i) => {
@@ -136,6 +138,7 @@ export function buildEvidenceIndexes(trace: TraceBeforeLeaderAnalysis, records: 
       ...(!isTimed && { linesByMember: new Map() }),
       isTimed,
       isUtc,
+      restores,
       listedVoters: listed[i] ?? 0,
       voterLists: new VoterLists(
         parts.voterLists.map(({ by, at, voters }) => ({ by, at, voters: voters.map((id) => roster.resolveOrAdd(id)) })),

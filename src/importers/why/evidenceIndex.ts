@@ -14,6 +14,7 @@ import type {
 } from './leaderReport.ts';
 import type { LeaderLossEvidence, LeaderLossEvidenceKind } from './evidence.ts';
 import type { LossEvidenceLine } from './evidenceLine.ts';
+import type { RestoreBoundaries } from '../restoreBoundaries.ts';
 import type { VoterLists } from './voterLists.ts';
 import { groupBy } from '../../base/groupBy.ts';
 import { partitionPoint } from '../../base/partitionPoint.ts';
@@ -54,6 +55,7 @@ export interface EvidenceIndexData {
   /** The number of voters in the last logged configuration, or 0 if none was logged. */
   readonly listedVoters: number;
   readonly voterLists: VoterLists;
+  readonly restores: RestoreBoundaries;
   /** The members whose logs don't look filtered. Only for these is the absence of a line evidence. */
   readonly unfiltered: ReadonlySet<string>;
   /** The members whose log files go on with the start of a server that has another id. */

@@ -414,3 +414,10 @@ export function groupChangesByCause(changes: readonly LeaderChange[]): LeaderCha
   const groups = Array.from(new Set(sorted.map(({ cause }) => cause)), (cause) => sorted.filter((change) => change.cause === cause));
   return groups.toSorted((a, b) => totalSeverity(b) - totalSeverity(a));
 }
+
+/** Returns the remarks to show beside a change: those that its own statements don't already make. */
+export function remarksBeside({ remarks }: LeaderChangeReport, change: LeaderChange | undefined): readonly LeaderLossStatement[] {
+  const isMade = ({ kind, at, count }: LeaderLossStatement): boolean =>
+    change?.went.some((each) => each.kind === kind && each.at === at && each.count === count) === true;
+  return remarks.filter((remark) => !isMade(remark));
+}

@@ -5,7 +5,6 @@
  * follower's line ("elected leader n2"), by a gossip announcement, or by a line that only a leader writes. Evidence for the same
  * leader and term is merged into one tenure.
  */
-import { maySpanRestore } from '../termResets.ts';
 import type { LogTimeMs } from '../timestamps.ts';
 import type { LeaderLossEvidenceKind } from './evidence.ts';
 import { type EvidenceIndex, type LossEvidenceLine, MAX_EVIDENCE_PER_KIND } from './evidenceIndex.ts';
@@ -292,11 +291,7 @@ export function twoLeadersShareTerm(evidence: EvidenceIndex, one: LeaderTenure, 
   if (other === undefined || one.proof.term === undefined || one.proof.term !== other.proof.term || one.leader === other.leader)
     return false;
   if ([one, other].some(({ proof }) => proof.kind !== 'won' && proof.kind !== 'follows')) return false;
-  const counts = [one, other].map(({ proof }) => {
-    const own = evidence.all('termReset', proof.by).filter(({ detail }) => detail !== 'rejoined');
-    return { past: own.filter(({ at }) => at <= proof.latest).length, all: own.length };
-  });
-  if (maySpanRestore(counts)) return false;
+  if (evidence.parts.restores.maySeparateLines([one.proof, other.proof])) return false;
   // A process that has run since before the first election is still in the same cluster.
   if ((evidence.lastUpTo(['start'], other.proof.latest, other.proof.by)?.latest ?? Infinity) < one.proof.at) return true;
   const resets = termResetsBetween(evidence, one.proof, other.proof);

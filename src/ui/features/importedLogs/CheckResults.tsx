@@ -2,7 +2,7 @@
 
 import { Check, CircleAlert, Minus } from 'lucide-react';
 import { type LogCheckVerdict, logLinesProvingViolation, type LogViolation } from '../../../importers/checks/checkVerdict.ts';
-import { firstLogViolation, overallLogOutcome } from '../../../importers/checks/coverage.ts';
+import { firstLogViolation, isUncheckedAcrossRestore, overallLogOutcome } from '../../../importers/checks/coverage.ts';
 import type { LineRef } from '../../../importers/references.ts';
 import { useCurrentImportedLogs, useImportedLogsState } from '../../state/importedLogs/importedLogsStore.ts';
 import { showImportSettings } from '../../state/importedLogs/importLogFiles.ts';
@@ -145,9 +145,10 @@ export function CheckOutcomeBadge({ short }: { short: boolean }) {
   const wasViolated = useImportedLogsState(({ live }) => live !== null && live.latest.status.discardedViolations.length > 0);
   // The status of the followed logs names that violation.
   if (wasViolated && outcome !== 'violated') return null;
-  const Icon = outcome === 'violated' ? CircleAlert : outcome === 'holds' ? Check : Minus;
+  const shown = outcome === 'holds' && isUncheckedAcrossRestore(verdicts) ? 'partial' : outcome;
+  const Icon = shown === 'violated' ? CircleAlert : shown === 'holds' ? Check : Minus;
   return (
-    <p className={styles.pill} data-outcome={outcome} title={words.summary(trace, verdicts).join('\n')}>
+    <p className={styles.pill} data-outcome={shown} title={words.summary(trace, verdicts).join('\n')}>
       <Icon size={14} aria-hidden /> {words.pill(verdicts, outcome, short)}
     </p>
   );

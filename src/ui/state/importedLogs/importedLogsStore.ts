@@ -13,6 +13,7 @@ import {
   type LeaderChangeReport,
   type LeaderLossStatement,
   mostSevereLeaderReport,
+  remarksBeside,
 } from '../../../importers/why/leaderReport.ts';
 import type { PageController } from '../../../session/contract/page.ts';
 import type { OversizedLogs } from '../../../session/importedLogs/fileRanges.ts';
@@ -294,7 +295,7 @@ function omitMiddle(statements: readonly LeaderLossStatement[]): readonly Leader
 export function listShownStatements({ report, change }: LeaderChangeSelection): LeaderLossStatement[] {
   const first = change !== undefined || report.twoLeaders.length > 0 || report.firstLeader === null ? [] : [report.firstLeader];
   const own = change === undefined ? [] : [change.went, change.wasnt];
-  return [first, report.twoLeaders, ...own, report.closeCalls, report.remarks, report.details].flatMap(omitMiddle);
+  return [first, report.twoLeaders, ...own, report.closeCalls, remarksBeside(report, change), report.details].flatMap(omitMiddle);
 }
 
 /** Returns the shown statements that cite lines of the imported logs, in the order in which they are numbered. */

@@ -9,6 +9,7 @@ import {
   type LeaderChange,
   type LeaderChangeReport,
   type LeaderLossStatement,
+  remarksBeside,
 } from '../../../../importers/why/leaderReport.ts';
 import { summarizeLogLine } from '../../../../session/importedLogs/lineSummaries.ts';
 import { Button } from '../../../components/Button.tsx';
@@ -277,7 +278,7 @@ export function LeaderReportView({ choice }: { choice: LeaderChangeSelection }) 
       ))}
       {section(words.sections.wasnt, change?.wasnt ?? [])}
       {closeCalls.length > 0 && <CloseCalls choice={choice} />}
-      {section(words.sections.looked, [...report.remarks, ...report.details])}
+      {section(words.sections.looked, [...remarksBeside(report, change), ...report.details])}
       <OpenQuestions choice={choice} />
       <TimeoutExperimentOffer choice={choice} />
     </section>

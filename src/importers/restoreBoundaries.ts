@@ -1,0 +1,94 @@
+/**
+ * Decides whether log lines may be from different sides of a restore, with only the servers' clocks to say otherwise. Such lines can't
+ * contradict each other, because a restored cluster uses its terms and indexes again.
+ */
+import { groupBy } from '../base/groupBy.ts';
+import { partitionPoint } from '../base/partitionPoint.ts';
+import type { NodeId } from '../raft/types.ts';
+import type { ImportedTrace, TermReset } from './importedTrace.ts';
+import type { LineRef } from './references.ts';
+
+type Trace = Pick<ImportedTrace, 'termResets' | 'events' | 'files' | 'lanes' | 'messages'>;
+
+/** The nodes that a server's lines name between two of its resets. */
+interface NamedPeers {
+  readonly nodes: Set<NodeId>;
+  hasVoterList: boolean;
+}
+
+/** Scans the events only when first asked, since most logs have no contradiction to ask about. */
+export class RestoreBoundaries {
+  readonly #trace: Trace;
+  /** Only the resets without a rejoin. */
+  readonly #resetsByLane: ReadonlyMap<number, readonly TermReset[]>;
+  readonly #clustersWithReset: ReadonlySet<number | undefined>;
+  /** By lane and number of past resets. */
+  #peers: NamedPeers[][] | undefined;
+  /** By file and line: the index of the line's last event. */
+  #eventsByLine: Map<number, number>[] | undefined;
+
+  constructor(trace: Trace) {
+    const resets = trace.termResets.filter(({ hasRejoined }) => !hasRejoined);
+    this.#trace = trace;
+    this.#resetsByLane = groupBy(resets, ({ lane }) => lane);
+    this.#clustersWithReset = new Set(resets.map(({ lane }) => trace.lanes[lane]?.cluster));
+  }
+
+  maySeparateEvents(cited: readonly number[]): boolean {
+    return cited.some((one) => cited.some((other) => this.#isResetAhead(one, other) || this.#mayHaveOtherMembers(one, other)));
+  }
+
+  maySeparateLines(cited: readonly LineRef[]): boolean {
+    const events = (this.#eventsByLine ??= indexEventsByLine(this.#trace));
+    return this.maySeparateEvents(cited.flatMap(({ file, line }) => events[file]?.get(line) ?? []));
+  }
+
+  #resetsOf(event: number): readonly TermReset[] {
+    return this.#resetsByLane.get(this.#trace.events.laneOf(event)) ?? [];
+  }
+
+  #countPastResets(event: number): number {
+    return partitionPoint(this.#resetsOf(event), ({ at }) => at <= event);
+  }
+
+  /** Returns whether the first event's server still has a reset ahead that the second one's has been through. */
+  #isResetAhead(one: number, other: number): boolean {
+    return this.#countPastResets(one) < Math.min(this.#resetsOf(one).length, this.#countPastResets(other));
+  }
+
+  /**
+   * Returns whether the first event's server may never have been in a cluster with the second one's. After one etcd member is restored,
+   * the others are added with new ids, and so show no reset. In other systems, a node may have two names.
+   */
+  #mayHaveOtherMembers(one: number, other: number): boolean {
+    const { events, files, lanes } = this.#trace;
+    const [lane, otherLane] = [lanes[events.laneOf(one)], lanes[events.laneOf(other)]];
+    if (lane === undefined || otherLane === undefined || lane === otherLane) return false;
+    if (files[events.get(one)?.file ?? -1]?.format !== 'etcd') return false;
+    const peers = this.#peersAt(one);
+    if (peers === undefined || peers.nodes.size === 0 || peers.nodes.has(otherLane.node)) return false;
+    return this.#clustersWithReset.has(lane.cluster) || (peers.hasVoterList && this.#peersAt(other)?.nodes.has(lane.node) === false);
+  }
+
+  #peersAt(event: number): NamedPeers | undefined {
+    return (this.#peers ??= this.#findNamedPeers())[this.#trace.events.laneOf(event)]?.[this.#countPastResets(event)];
+  }
+
+  #findNamedPeers(): NamedPeers[][] {
+    const { events, messages } = this.#trace;
+    const all: NamedPeers[][] = [];
+    events.forEach(({ lane, reported: { leader, voters = [] }, sends, receives }, at) => {
+      const peers = ((all[lane] ??= [])[this.#countPastResets(at)] ??= { nodes: new Set(), hasVoterList: false });
+      peers.hasVoterList ||= voters.length > 0;
+      for (const node of [leader, messages[receives ?? -1]?.from, ...voters, ...sends.map((id) => messages[id]?.to)])
+        if (typeof node === 'string') peers.nodes.add(node);
+    });
+    return all;
+  }
+}
+
+function indexEventsByLine({ events }: Trace): Map<number, number>[] {
+  const index: Map<number, number>[] = [];
+  events.forEach(({ file, line }, at) => (index[file] ??= new Map()).set(line, at));
+  return index;
+}
