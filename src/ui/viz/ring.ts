@@ -11,6 +11,7 @@ import {
   type NodePositionOnCircle,
   type LabelRowCount,
   COMPACT_NODE_NAME_FONT,
+  ROLE_WIDTH,
   TYPICAL_LABEL_WIDTH,
   NARROW_STAGE_WIDTH,
 } from './labels/nodeLabels.ts';
@@ -64,13 +65,16 @@ interface LabelDetail {
   readonly rows: LabelRowCount;
   /** The maximum width of a node's name, in px. */
   readonly widest: number;
+  readonly roleWidth?: number;
 }
 
 const MIN_LABEL_DETAIL: LabelDetail = { rows: 1, widest: 50 };
 /** The levels of label detail to try, from most to least. Long names are truncated before a row is dropped. */
 const LABEL_DETAIL_LEVELS: readonly LabelDetail[] = [
+  { rows: 3, widest: 190, roleWidth: ROLE_WIDTH },
   { rows: 3, widest: 190 },
   { rows: 3, widest: TYPICAL_LABEL_WIDTH },
+  { rows: 2, widest: 190, roleWidth: ROLE_WIDTH },
   { rows: 2, widest: 190 },
   { rows: 2, widest: TYPICAL_LABEL_WIDTH },
   { rows: 1, widest: 120 },
@@ -87,7 +91,7 @@ interface Area {
 function layoutRing(
   area: Area,
   ids: readonly NodeId[],
-  { rows, widest: maxNameWidth }: LabelDetail,
+  { rows, widest: maxNameWidth, roleWidth = 0 }: LabelDetail,
 ): { readonly geometry: StageGeometry; readonly clear: boolean } {
   const { width, height } = area;
   const narrow = width < NARROW_STAGE_WIDTH;
@@ -124,7 +128,7 @@ function layoutRing(
     const angle = angles[i] ?? 0;
     return { id, angle, x: centre.x + (alone ? 0 : rx * Math.sin(angle)), y: centre.y - (alone ? 0 : ry * Math.cos(angle)) };
   });
-  const { places, clear } = placeNodeLabels(ring, { disc, rows, widest: maxNameWidth, width, height, beside });
+  const { places, clear } = placeNodeLabels(ring, { disc, rows, widest: maxNameWidth, roleWidth, width, height, beside });
   const nodes = ring.flatMap((node, i) => {
     const label = places[i];
     return label === undefined ? [] : [{ ...node, label }];

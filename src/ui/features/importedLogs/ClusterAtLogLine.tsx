@@ -13,7 +13,7 @@ import { useImportedLogsState, useCurrentImportedLogs } from '../../state/import
 import { useImportedLogWords } from '../../state/language.tsx';
 import { useElementSize } from '../../state/useElementSize.ts';
 import { chevronPath } from '../../viz/glyphPaths.ts';
-import { NODE_NAME_FONT } from '../../viz/labels/nodeLabels.ts';
+import { isRoleCrowdedOut, NODE_NAME_FONT } from '../../viz/labels/nodeLabels.ts';
 import { truncateToWidth, truncateMiddleToWidth, estimateTextWidth } from '../../viz/labels/textWidth.ts';
 import type { Point } from '../../viz/geometry.ts';
 import { type PlacedNode, layoutStage, type StageGeometry } from '../../viz/ring.ts';
@@ -211,7 +211,8 @@ function Node({ place, known, isDown, fault, absence, isSuperseded, geometry, wr
   const left = label.room - estimateTextWidth(name, NODE_NAME_FONT) - 6;
   const votes =
     tally !== null && role !== 'follower' ? words.votes(tally.granted, tally.refused) : voteOf === null ? '' : words.votedFor(voteOf);
-  const detail = isDown ? '' : (trouble ?? votes);
+  const isRoleBelow = isRoleCrowdedOut(estimateTextWidth(status, { size: 12 }), left);
+  const detail = [isRoleBelow ? status : '', isDown ? '' : (trouble ?? votes)].filter((part) => part !== '').join(', ');
   return (
     <g data-form={form} style={termColorVars(term ?? 0)} role="img" aria-label={inProductTerms(words.node(place.id, known, trouble))}>
       <g transform={`translate(${place.x} ${place.y})`}>
@@ -220,7 +221,7 @@ function Node({ place, known, isDown, fault, absence, isSuperseded, geometry, wr
       </g>
       <text x={label.x} y={label.nameY} textAnchor={label.anchor}>
         <tspan className={styles.name}>{name}</tspan>
-        {rows > 1 && left > 40 && (
+        {rows > 1 && !isRoleBelow && (
           <tspan className={styles.role} dx={6}>
             {truncateToWidth(status, left, { size: 12 })}
           </tspan>

@@ -14,6 +14,7 @@ import { useClusterState } from '../../state/PageProvider.tsx';
 import { checkMarkPath, crossPath, pauseIconPath, powerIconPath } from '../../viz/glyphPaths.ts';
 import {
   type NodeLabelPlacement,
+  isRoleCrowdedOut,
   NODE_NAME_FONT,
   type LabelRowCount,
   COMPACT_NODE_NAME_FONT,
@@ -199,8 +200,8 @@ const ROLE_FONT = { size: 12, strong: true } as const;
 const DETAIL_FONT = { size: 11, strong: true } as const;
 
 /**
- * Draws a node's name, role, activity and miniature log, as far as there is space. The role can be omitted, because the disc
- * shows it too.
+ * Draws a node's name, role, activity and miniature log, as far as there is space. If a long name leaves no room for the role,
+ * the role takes the place of the activity.
  */
 function NodeLabel({
   view,
@@ -222,23 +223,25 @@ function NodeLabel({
   const full = words.role(view);
   // Nothing else shows a clock's rate, so it takes the place of the role if they don't both fit.
   const role = view.clockRate !== 1 && estimateTextWidth(full, ROLE_FONT) > left ? words.clock(view.clockRate) : full;
+  const isRoleBelow = !roleless && isRoleCrowdedOut(estimateTextWidth(role, ROLE_FONT), left);
+  const detail = failure ?? (isRoleBelow ? role : undefined);
   return (
     <g className={styles.label}>
       <title>{words.title(view)}</title>
       <text x={label.x} y={label.nameY} textAnchor={label.anchor}>
         <tspan className={rows === 1 ? styles.short : styles.name}>{name}</tspan>
-        {rows > 1 && left > 40 && !roleless && (
+        {rows > 1 && !isRoleBelow && !roleless && (
           <tspan className={styles.role} data-leads={view.form === 'leader' || undefined} dx={GAP}>
             {truncateToWidth(role, left, ROLE_FONT)}
           </tspan>
         )}
       </text>
       {rows > 1 &&
-        (failure === undefined ? (
+        (detail === undefined ? (
           <ActivityText doing={view.doing} label={label} />
         ) : (
           <text x={label.x} y={label.detailY} textAnchor={label.anchor} className={styles.detail}>
-            {truncateToWidth(failure, label.room, DETAIL_FONT)}
+            {truncateToWidth(detail, label.room, DETAIL_FONT)}
           </text>
         ))}
       {rows === 3 && <MiniLog view={view} label={label} />}

@@ -39,6 +39,8 @@ export interface NodeLabelConstraints {
   readonly rows: LabelRowCount;
   /** The maximum width of a name, in px. A longer name is truncated. */
   readonly widest: number;
+  /** The width to keep free for the role beside the name, in px. */
+  readonly roleWidth: number;
   readonly width: number;
   readonly height: number;
   /** Prefers the outer side of each node to the space above and below it. */
@@ -51,6 +53,8 @@ interface NodeLabelCandidate extends LabelCandidate {
 
 /** The width, in px, that a typical node label doesn't exceed in any of the page's fonts. */
 export const TYPICAL_LABEL_WIDTH = 114;
+/** The width, in px, of the longest plain role, "pre-candidate". */
+export const ROLE_WIDTH = 84;
 const LABEL_HEIGHTS: Record<LabelRowCount, number> = { 1: 17, 2: 33, 3: 47 };
 /** Gaps between a node's disc and its label. They leave room for a leader's notches above, and for the timer arc elsewhere. */
 const GAP_ABOVE = 18;
@@ -100,6 +104,11 @@ export function placeNodeLabels(nodes: readonly NodePositionOnCircle[], constrai
   return { places, clear };
 }
 
+/** Returns whether a role that is `width` px wide belongs in the second row, because a long name leaves only `left` px beside it. */
+export function isRoleCrowdedOut(width: number, left: number): boolean {
+  return left < Math.min(width, ROLE_WIDTH);
+}
+
 /** Returns a segment for each pair of nodes. */
 export function linkSegments(nodes: readonly NodePositionOnCircle[]): Segment[] {
   return nodes.flatMap((a, i) => nodes.slice(i + 1).map((b) => ({ a, b })));
@@ -111,12 +120,12 @@ export function linkSegments(nodes: readonly NodePositionOnCircle[]): Segment[] 
  */
 function labelCandidates(
   { id, x, y, angle }: NodePositionOnCircle,
-  { disc, rows, widest, width, height, beside }: NodeLabelConstraints,
+  { disc, rows, widest, roleWidth, width, height, beside }: NodeLabelConstraints,
 ): NodeLabelCandidate[] {
   const wide =
     rows === 1
       ? estimateTextWidth(id, COMPACT_NODE_NAME_FONT) + 4
-      : Math.max(TYPICAL_LABEL_WIDTH, estimateTextWidth(id, NODE_NAME_FONT) + 6);
+      : Math.max(TYPICAL_LABEL_WIDTH, estimateTextWidth(id, NODE_NAME_FONT) + 6 + roleWidth);
   const edge = EDGE_MARGINS[width < NARROW_STAGE_WIDTH ? 1 : 0];
   const size = { wide: Math.min(wide, widest, width - 2 * edge), high: LABEL_HEIGHTS[rows], edge, width };
   const side = Math.sin(angle);
