@@ -75,6 +75,18 @@ describe('a node’s label', () => {
     `);
   });
 
+  it('says that a node that is down isn’t a member, before it joins and after its removal', () => {
+    const without = { ...config, voters: ['S2', 'S3'] };
+    const others = [makeNodeFrame('S2', { role: 'leader', config: without, configIndex: 2 })];
+    expect(told({ status: 'down', config: without }, others)).toEqual(['down', 'not a member']);
+    expect(told({ status: 'down', entries: makeEntries([1]) }, others)).toEqual(['down', 'not a member']);
+    expect(told({ status: 'down', error: 'boom' }, others)[1]).toBe('it stopped on its own');
+  });
+
+  it('doesn’t take the word of a running node that knows no configuration', () => {
+    expect(told({ status: 'down' }, [makeNodeFrame('S6', { config: makeVoterConfig(0) })])).toEqual(['down', 'disk intact']);
+  });
+
   it('counts down in whole ms', () => {
     expect(told({ electionAt: 100 }, [], 58.2)[1]).toMatchInlineSnapshot(`"times out in 42 ms"`);
     expect(told({ electionAt: 100 }, [], 100)[1]).toBe('times out now');

@@ -57,7 +57,7 @@ export type DisplayedNodeActivity =
   | { readonly kind: 'votes' | 'preVotes'; readonly given: number; readonly tally: VoteCount | null }
   /** A learner (`listens`), or a learner that does not yet know that it was promoted to voter (`votesUntold`). */
   | { readonly kind: 'listens' | 'votesUntold' }
-  /** A follower that is in no configuration (`outside`), or does not yet know that its membership changed (`untold`). */
+  /** A node that is in no configuration (`outside`), or a follower that does not yet know that its membership changed (`untold`). */
   | { readonly kind: 'outside' | 'untold' }
   /** A follower that is a member by its own configuration, but not by the cluster's. */
   | { readonly kind: 'believesMember' };
@@ -116,7 +116,13 @@ function appearanceOf(frame: Frame, node: NodeFrame): NodeAppearance {
 function activityOf(frame: Frame, node: NodeFrame, form: NodeAppearance, membership: MembershipStatus): DisplayedNodeActivity {
   if (node.isDiskChanged) return { kind: 'diskChanged' };
   if (form === 'crashed' && node.diskMode === 'full') return { kind: 'diskFull' };
-  if (form === 'crashed') return { kind: node.error === null ? 'crashed' : 'stopped' };
+  if (form === 'crashed') {
+    // The displayed configuration is that of a running node, which may know less than this one.
+    const isOutside =
+      membership === 'outside' &&
+      (node.configIndex < displayedClusterMembership(frame).index || membershipStatus(node.config, node.id) === 'outside');
+    return { kind: node.error !== null ? 'stopped' : isOutside ? 'outside' : 'crashed' };
+  }
   if (node.status === 'paused') return node.slow?.stall ? { kind: 'stalled', ...node.slow.stall } : { kind: 'paused' };
   if (node.diskMode === 'full' || node.diskMode === 'manual') return { kind: node.diskMode === 'full' ? 'diskFull' : 'writesHeld' };
   const busy = backgroundActivityOf(node);
