@@ -221,3 +221,28 @@ test('both kinds of unfinished task survive a reload', { tag: '@full' }, async (
   await form.getByRole('radio', { name: homeworkWords.form.kinds.run }).click();
   expect(await link()).toBe(before);
 });
+
+test('Leave returns a teacher who tries a task to its form, and a student to free play', { tag: '@full' }, async ({ page }) => {
+  const playground = await Playground.open(page);
+  const form = page.getByRole('form', { name: 'Task' });
+  const title = form.getByRole('textbox', { name: 'title' });
+  const leave = page.getByRole('button', { name: 'Leave' });
+  await playground.find('homework', /set a task/);
+  await form.getByRole('combobox', { name: 'Add a goal' }).selectOption({ label: 'S1 is down' });
+  for (const kind of Object.values(homeworkWords.form.kinds)) {
+    await form.getByRole('radio', { name: kind }).click();
+    await expect(title).toHaveValue('');
+    await title.fill(kind);
+    await form.getByRole('button', { name: homeworkWords.form.tryIt }).click();
+    await expect(form).toBeHidden();
+    await expect(page.getByRole('heading', { name: kind }).last()).toBeVisible();
+    await leave.click();
+    await expect(title).toHaveValue(kind);
+  }
+  await page.goto(`/${writeTaskLink(await makeTask())}`);
+  await expect(page.getByRole('textbox', { name: 'Your name' })).toBeVisible();
+  await leave.click();
+  await expect(leave).toBeHidden();
+  await playground.idle();
+  await expect(form).toBeHidden();
+});

@@ -6,6 +6,7 @@ import { LazyBoundary, lazyComponent } from '../../components/lazyComponent.tsx'
 import { StoryPage } from '../../features/story/StoryPage.tsx';
 import { useStory } from '../../features/story/StoryParts.tsx';
 import { useClusterState, usePage } from '../../state/PageProvider.tsx';
+import { triedTaskLink } from '../../state/homework/draftStore.ts';
 import { useAllWords } from '../../state/language.tsx';
 import { GuidedFrame } from './GuidedFrame.tsx';
 import { sidePanelFor, storyProgress } from './storyFrame.ts';
@@ -52,8 +53,9 @@ const taskNeeds: LessonStepUiNeeds = { side: null, data: true, acts: true, clien
 function GuidedTask() {
   const { label } = useAllWords().app.panels.task;
   const name = useClusterState((state) => state.title) ?? '';
+  const isTried = useClusterState(({ story }) => story?.task?.link) === triedTaskLink.read();
   return (
-    <GuidedFrame label={label} scene={name} title={{ kind: label, name }} needs={taskNeeds}>
+    <GuidedFrame label={label} scene={name} title={{ kind: label, name }} needs={taskNeeds} {...(isTried && { leavesTo: 'homework' })}>
       <LazyBoundary>
         <TaskText />
       </LazyBoundary>

@@ -22,7 +22,7 @@ import { usePastedAnswers, pageUrlWithHash } from '../../state/homework/openHome
 import { useHomeworkWords, useWriteRaftWords } from '../../state/language.tsx';
 import { usePage } from '../../state/PageProvider.tsx';
 import { navigateToExercise } from '../../state/lazyModes.ts';
-import { createDraftStore } from '../../state/homework/draftStore.ts';
+import { createDraftStore, triedTaskLink } from '../../state/homework/draftStore.ts';
 import styles from './HomeworkPage.module.css';
 
 /** Opens the link of a coding task or answer, given from its `#` on. */
@@ -41,6 +41,10 @@ export function CodeTaskForm({ kinds }: { kinds: ReactNode }) {
   const draft = useStore(draftStore);
   const [copied, setCopied] = useState<string | null>(null);
   const link = writeCodeTaskLink({ ...draft, title: draft.title.trim() || words.asked(draft.stage), text: draft.text.trim() });
+  const tryTask = (): void => {
+    triedTaskLink.write(link);
+    void openInEditor(page, link);
+  };
   return (
     <form className={styles.form} aria-label={form.title} onSubmit={(event) => event.preventDefault()}>
       <div className={styles.head}>
@@ -86,7 +90,7 @@ export function CodeTaskForm({ kinds }: { kinds: ReactNode }) {
           <CopyableLinkField link={pageUrlWithHash(link)} />
         ) : (
           <>
-            <Button onClick={() => void openInEditor(page, link)}>{form.tryIt}</Button>
+            <Button onClick={tryTask}>{form.tryIt}</Button>
             <Button look="strong" onClick={() => setCopied(link)}>
               {form.copy}
             </Button>

@@ -44,7 +44,7 @@ import { useHomeworkWords } from '../../state/language.tsx';
 import { useClusterState, usePage } from '../../state/PageProvider.tsx';
 import { navigate, revealOpenedRun } from '../../state/navigation.ts';
 import { goToPagePart, requestedPagePart } from '../../state/pageParts.ts';
-import { createDraftStore } from '../../state/homework/draftStore.ts';
+import { createDraftStore, triedTaskLink } from '../../state/homework/draftStore.ts';
 import styles from './HomeworkPage.module.css';
 
 /**
@@ -59,6 +59,11 @@ function TaskForm({ draft, kinds }: { draft: TaskDraft; kinds: ReactNode }) {
   const [copied, setCopied] = useState<string | null>(null);
   const need = checked.problem === null ? null : words.needs[checked.problem];
   const reason = typeof need === 'function' ? need(MAX_TASK_START_EVENTS) : need;
+  const tryTask = (): void => {
+    if (link === null) return;
+    triedTaskLink.write(link);
+    void navigate(page, async () => (await openHomeworkTask(page, link, null)) && revealOpenedRun());
+  };
   return (
     <form className={styles.form} aria-label={words.title} onSubmit={(event) => event.preventDefault()}>
       <div className={styles.head}>
@@ -111,12 +116,7 @@ function TaskForm({ draft, kinds }: { draft: TaskDraft; kinds: ReactNode }) {
           <CopyableLinkField link={pageUrlWithHash(link)} />
         ) : (
           <>
-            <Button
-              disabledReason={reason}
-              onClick={() =>
-                link !== null && void navigate(page, async () => (await openHomeworkTask(page, link, null)) && revealOpenedRun())
-              }
-            >
+            <Button disabledReason={reason} onClick={tryTask}>
               {words.tryIt}
             </Button>
             <Button look="strong" disabledReason={reason} onClick={() => setCopied(link)}>

@@ -17,6 +17,8 @@ import { previewRun, returnFromPreview, waitForPreviews } from '../runPreview.ts
 import { editorStore, type OpenEditorDocument, openEditorDocument, showEditorColumn, type EditorDocumentSpec } from './editorStore.ts';
 import { getSavedCodeDocument, MY_RAFT_DOCUMENT_NAME } from './savedSources.ts';
 import { checkCodeInSandbox, myRaftDocument, getEditorRunSync } from './editorSync.ts';
+import { triedTaskLink } from '../homework/draftStore.ts';
+import { showOverlayPage } from '../mode.ts';
 import { navigateNow, revealOpenedRun } from '../navigation.ts';
 
 const setupWithCode = (text: string): RunSetup => ({ ...firstVisitSetup, cluster: { ...firstVisitSetup.cluster, code: { text } } });
@@ -66,7 +68,11 @@ async function openRun(page: PageController, toOpen: EditorDocumentSpec): Promis
 
 /** Returns to the run that was open before the editor, or starts a new one. The user's source stays saved. */
 export async function leaveEditor(page: PageController): Promise<void> {
-  const left = navigateNow(page, async () => (await returnFromPreview(page, 'editor')) || page.newRun(firstVisitSetup));
+  const isTriedTask = `#${editorStore.getState().open?.place}` === triedTaskLink.read();
+  const left = navigateNow(page, async (isCurrent) => {
+    if (!(await returnFromPreview(page, 'editor'))) await page.newRun(firstVisitSetup);
+    if (isTriedTask && isCurrent()) showOverlayPage('homework');
+  });
   await (leaving = left.finally(() => (leaving = null)));
 }
 

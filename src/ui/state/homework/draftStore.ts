@@ -11,3 +11,6 @@ export function createDraftStore<T extends object>(name: string, initial: T): St
   store.subscribe((state) => storage.write(JSON.stringify(state)));
   return store;
 }
+
+/** The link of the task that the teacher last opened with *Try it*. Leaving that task returns to the form. */
+export const triedTaskLink = createSessionStorageItem('triedTask');
