@@ -131,6 +131,8 @@ export interface TermReset {
   readonly lostTerm: Term;
   /** True if the server then heard from, or shared a leader with, a peer that had kept its data. Otherwise all may have started again. */
   readonly hasRejoined: boolean;
+  /** The lane of the server's old id, if it came back with a new one. */
+  readonly replacedLane?: number;
 }
 
 /** Everything that was parsed from a set of log files. `importLogs` produces it. */

@@ -73,7 +73,7 @@ function findRestartsWithNewIds({ lanes, events }: MergedLogs, infoOf: (node: No
       const [previous, start] = [sameName[i - 1], events.get(at)];
       const firstTerm = lanes[lane]?.spans.find(({ term }) => term !== null)?.term ?? Infinity;
       if (previous === undefined || previous.clusterId === clusterId || start?.kind !== 'start' || firstTerm > MAX_INITIAL_TERM) return [];
-      return previous.until <= (start.time ?? -Infinity) ? { lane, at, lostTerm: 0, hasRejoined: false } : [];
+      return previous.until <= (start.time ?? -Infinity) ? { lane, at, lostTerm: 0, hasRejoined: false, replacedLane: previous.lane } : [];
     }),
   );
 }

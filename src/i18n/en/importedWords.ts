@@ -281,6 +281,7 @@ export const importedLogViewWords = {
   lostLeader: lostLeaderWords,
   mitLab: mitLabWords,
   fault: describeFault,
+  replaced: 'replaced',
   oldLeader: 'old leader',
   played: importedLogReplayWords,
   told: describeImportedEvent,

@@ -128,3 +128,13 @@ it.each([
   expect(absencesOf(report).filter((each) => each.startsWith('n'))).toEqual([expect.stringContaining(`n2 ${state}? 20-`)]);
   expect(report.changes[0]?.who).toEqual(['n2']);
 });
+
+it.each([
+  [30.01, ['b1b1… removed 20-60']],
+  [40, ['b1b1… removed 20-30', 'b1b1… removed 40-60']],
+])('tells a replayed removal from a new one, with an addition at 30 s and a removal at %f s', (seconds, absences) => {
+  const removed = 'etcdserver/membership: removed member B from cluster 1';
+  const added = 'etcdserver/membership: added member B [http://b:2380] to cluster 1';
+  const report = reportOf([...LEADS, `20 ${removed}`, later(60)], [...follows('C'), `30 ${added}`, `${seconds} ${removed}`]);
+  expect(absencesOf(report)).toEqual(absences);
+});

@@ -89,7 +89,7 @@ class MemberStateTracker {
     if (writer !== undefined) this.#onOwnLine(writer, item);
     const subject = item.peer === undefined ? writer : this.#members.get(item.peer);
     if (kind === 'removed' && subject !== undefined) this.#declare(subject, item);
-    else if (kind === 'added' && subject?.absence?.declared?.kind === 'removed') this.#end(subject, item);
+    else if (kind === 'added' && subject?.absence?.declared?.kind === 'removed') this.#onAddedAgain(subject, item);
     else if (kind === 'link' && item.error === 'removed') this.#declare(writer, item);
     else if ((kind === 'link' || kind === 'noContact') && peer !== undefined) this.#onError(writer, peer, item);
     else if (CONTACT_KINDS.has(kind) && peer !== undefined) this.#onContact(writer, peer, item);
@@ -108,6 +108,12 @@ class MemberStateTracker {
       this.#fill(member, spans, until);
       return spans;
     });
+  }
+
+  /** A member that catches up logs all past membership changes again, so an addition counts only if no removal follows at once. */
+  #onAddedAgain(member: TrackedMember, item: LossEvidenceLine): void {
+    const isReplayed = this.#evidence.find('removed', item.at, item.at + 1000, item.by).some(({ peer }) => peer === item.peer);
+    if (!isReplayed) this.#end(member, item);
   }
 
   #onOwnLine(member: TrackedMember, item: LossEvidenceLine): void {

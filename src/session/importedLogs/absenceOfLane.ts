@@ -2,7 +2,7 @@
 import { partitionPoint } from '../../base/partitionPoint.ts';
 import type { ImportedTrace } from '../../importers/importedTrace.ts';
 import type { MemberStateSpan } from '../../importers/why/leaderReport.ts';
-import { MemberStateIndex } from '../../importers/why/stateIndex.ts';
+import { isNotRunning, MemberStateIndex } from '../../importers/why/stateIndex.ts';
 
 /** Returns the span in which a lane's node was down, frozen or otherwise missing at `time`, if it was. */
 export function absenceOfLane({ lanes, why }: ImportedTrace, lane: number, time: number | null): MemberStateSpan | undefined {
@@ -17,4 +17,14 @@ export function absenceOfLane({ lanes, why }: ImportedTrace, lane: number, time:
     partitionPoint(memberStates, (span) => (rankOf(span) || span.from - time) <= 0),
   );
   return MemberStateIndex.of(members, around).absenceAt(member.name, time);
+}
+
+/** Returns whether a lane's node no longer acts in its last logged role. A removed node may run on, so it does until its log ends. */
+export function isLaneInactive(trace: ImportedTrace, lane: number, time: number | null): boolean {
+  if (time === null) return false;
+  const replacement = trace.termResets.find(({ replacedLane }) => replacedLane === lane);
+  if (time >= (trace.events.get(replacement?.at ?? -1)?.time ?? Infinity)) return true;
+  const absence = absenceOfLane(trace, lane, time);
+  if (absence === undefined) return false;
+  return isNotRunning(absence) || (absence.state === 'removed' && time > (trace.lanes[lane]?.lives.at(-1)?.until.time ?? Infinity));
 }

@@ -200,7 +200,8 @@ function Node({ place, known, isDown, fault, absence, isSuperseded, geometry, wr
   const { role, term } = known;
   const names = useNodeNames();
   const inProductTerms = useProductTerms();
-  const trouble = fault !== undefined ? words.fault(fault, names.label) : absence === undefined ? null : words.lostLeader.state(absence);
+  const inferred = absence !== undefined ? words.lostLeader.state(absence) : isDown ? words.replaced : null;
+  const trouble = fault === undefined ? inferred : words.fault(fault, names.label);
   const isOldLeader = role === 'leader' && (fault?.state === 'partitioned' || isSuperseded);
   const form = isDown ? 'crashed' : isOldLeader ? 'oldLeader' : (role ?? 'unknown');
   const status = isDown ? (trouble ?? '') : inProductTerms(isOldLeader ? words.oldLeader : words.role(role));

@@ -2,8 +2,7 @@
 import { useMemo } from 'react';
 import { faultAt } from '../../../importers/faultPeriods.ts';
 import type { InferredNodeState } from '../../../importers/knownState.ts';
-import { isNotRunning } from '../../../importers/why/stateIndex.ts';
-import { absenceOfLane } from '../../../session/importedLogs/absenceOfLane.ts';
+import { absenceOfLane, isLaneInactive } from '../../../session/importedLogs/absenceOfLane.ts';
 import { useImportedLogsState, useCurrentImportedLogs } from '../../state/importedLogs/importedLogsStore.ts';
 import { useImportedLogWords } from '../../state/language.tsx';
 
@@ -37,7 +36,7 @@ export function useLaneStatus(): (lane: number) => 'up' | 'down' | 'paused' {
   return (lane) => {
     const fault = trace.lanes[lane] && faultAt(trace.lanes[lane], event);
     const absence = absenceOfLane(trace, lane, time);
-    if (fault === undefined ? absence !== undefined && isNotRunning(absence) : fault.state === 'down') return 'down';
+    if (fault === undefined ? isLaneInactive(trace, lane, time) : fault.state === 'down') return 'down';
     return absence?.state === 'frozen' ? 'paused' : 'up';
   };
 }
