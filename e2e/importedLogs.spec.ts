@@ -51,7 +51,7 @@ test('the verdicts on a restored cluster say what wasn’t compared', { tag: '@f
   const verdicts = page.getByRole('region', { name: 'Verdicts' });
   await expect(verdicts).toContainText('n1, n2 and n3 restarted without data or from a backup.');
   await expect(verdicts.getByRole('listitem').filter({ hasText: 'Election Safety' })).toContainText('Not checked across a restore');
-  await expect(page.getByText(/partly checked/i)).toHaveAttribute('data-outcome', 'partial');
+  await expect(page.getByText(/data loss possible/i)).toHaveAttribute('data-outcome', 'partial');
 });
 
 test('the stage and the legend call MongoDB’s leader the primary', { tag: '@full' }, async ({ page }) => {

@@ -46,6 +46,12 @@ describe('check-logs', () => {
     expect(stdout).toMatch(/n1 leads term 3 .* without the entries 10 to 18 that /);
   });
 
+  it('begins the answer with a second cluster', async () => {
+    expect((await checkRecording('forcedBeside')).stdout).toContain(
+      'Answer:\nThere were probably two clusters. n3 went on leading after n1',
+    );
+  });
+
   it('cites a restart without data once in the explanation', async () => {
     expect((await checkRecording('lostWrites')).stdout.match(/a loss of data\. \(/g)).toHaveLength(1);
   });
@@ -54,12 +60,10 @@ describe('check-logs', () => {
     expect((await checkRecording('oldDisk')).stdout).toContain('an old copy of its disk');
   });
 
-  it.each([
-    ['restored', false],
-    ['harmlessWipe', true],
-  ])('has a check mark only if the checks continued across the restart: %s', async (name, hasMark) => {
+  it.each(['restored', 'harmlessWipe', 'lateVoter'])('warns in place of a check mark if entries may have been lost: %s', async (name) => {
     const { code, stdout } = await checkRecording(name);
-    expect([code, stdout.includes('✓')]).toEqual([0, hasMark]);
+    expect(code).toBe(0);
+    expect(stdout).toMatch(/Committed entries may have been lost.*\n\? No violation/);
   });
 
   it('names the stall, and ends with an experiment that runs', async () => {

@@ -24,7 +24,10 @@ const ETCD_FOLLOWER = '2026-06-01 10:00:00.000000 I | raft: a1 became follower a
 function detailsOf(format: LogFormatId, ...lines: readonly string[]): string {
   const bytes = new TextEncoder().encode([...(format === 'etcd' ? [ETCD_FOLLOWER] : []), ...lines, ''].join('\n'));
   const { why } = runToCompletion(importLogs([{ name: 'n1.log', bytes, format }], decode));
-  return why.flatMap(({ details }) => details.map((detail) => lostLeaderWords.statement(detail))).join(' ');
+  return why
+    .flatMap(({ details, remarks }) => [...remarks.filter(({ kind }) => kind === 'forcedMembers'), ...details])
+    .map((each) => lostLeaderWords.statement(each))
+    .join(' ');
 }
 
 it.each(cases)('$format: $sentence', ({ format, line, sentence }) => {

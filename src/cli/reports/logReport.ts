@@ -7,7 +7,7 @@ import { sourceLineWords } from '../../i18n/en/liveLogWords.ts';
 import { lostLeaderWords as leaderWords } from '../../i18n/en/lostLeader.ts';
 import { otherGroupWords } from '../../i18n/en/otherGroups.ts';
 import { type LogCheckVerdict, logLinesProvingViolation } from '../../importers/checks/checkVerdict.ts';
-import { firstLogViolation, isUncheckedAcrossRestore, overallLogOutcome, unreadInputWarnings } from '../../importers/checks/coverage.ts';
+import { firstLogViolation, mayHaveLostEntries, overallLogOutcome, unreadInputWarnings } from '../../importers/checks/coverage.ts';
 import type { ImportedTrace } from '../../importers/importedTrace.ts';
 import { findLeaderTerms } from '../../importers/leaderTerms.ts';
 import { timestampCompletenessOf } from '../../importers/timestamps.ts';
@@ -53,7 +53,7 @@ export function formatLogCheckSummary(trace: ImportedTrace, verdicts: readonly L
     lines.length === 0 ? [] : ['', style.bold(`${title}:`), ...lines];
   const outcome = overallLogOutcome(trace, verdicts);
   const summary = logImporterWords.summary(trace, verdicts);
-  const status = STATUS[outcome === 'holds' && isUncheckedAcrossRestore(verdicts) ? 'partial' : outcome];
+  const status = STATUS[outcome === 'holds' && mayHaveLostEntries(trace) ? 'partial' : outcome];
   const verdict = formatPassFailLine(status, summary.pop() ?? '', style);
   const checks = section('Rule checks', [...summary, verdict]);
   const changes = leaderChangeLines(trace);

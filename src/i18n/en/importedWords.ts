@@ -5,7 +5,7 @@ import { formatWithCommas } from '../../base/numberFormat.ts';
 import { escapeAndTruncate } from '../../base/escapeText.ts';
 import type { KeyValueOperation } from '../../checking/linearizability/objectModel.ts';
 import type { LogCheckVerdict } from '../../importers/checks/checkVerdict.ts';
-import { isUncheckedAcrossRestore, type LogCheckOutcome } from '../../importers/checks/coverage.ts';
+import type { LogCheckOutcome } from '../../importers/checks/coverage.ts';
 import type {
   FaultPeriod,
   ImportedEvent,
@@ -267,7 +267,6 @@ function statusBadge(verdicts: readonly LogCheckVerdict[], outcome: LogCheckOutc
     case 'partial':
       return short ? 'Partly read' : 'No violation in what was read';
     case 'holds':
-      if (isUncheckedAcrossRestore(verdicts)) return short ? 'Partly checked' : 'No violation, but partly checked';
       return asked === verdicts.length ? held : `${held}, ${verdicts.length - asked} unchecked`;
   }
 }
@@ -310,6 +309,7 @@ export const importedLogViewWords = {
     unknown: 'unknown',
   },
   pill: statusBadge,
+  lossPossible: (short: boolean) => (short ? 'Data loss possible' : 'No violation, data loss possible'),
   finding: 'Result of the checks',
   text: {
     label: 'Text of the log files',

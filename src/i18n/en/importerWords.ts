@@ -14,7 +14,7 @@ import type {
   CheckSkippedReason,
   CheckUndecidedReason,
 } from '../../importers/checks/checkVerdict.ts';
-import { firstLogViolation, overallLogOutcome, unreadInputWarnings } from '../../importers/checks/coverage.ts';
+import { firstLogViolation, hasForcedRecovery, overallLogOutcome, unreadInputWarnings } from '../../importers/checks/coverage.ts';
 import type { ImportedOperation, ImportedTrace } from '../../importers/importedTrace.ts';
 import { type LogRegexError, LOG_REGEX_GROUP_NAMES } from '../../importers/formats/expression.ts';
 import type { LineRef } from '../../importers/references.ts';
@@ -329,15 +329,16 @@ function violationHeading(check: LogCheckId): string {
 const DATA_LOSS_CHECKS: ReadonlySet<LogCheckId> = new Set(['leaderCompleteness', 'stateMachineSafety', 'truncationSafety']);
 
 /** Answers the question "Was any data lost?" in one sentence. */
-function lostEntries({ termResets }: ImportedTrace, verdicts: readonly LogCheckVerdict[]): string {
+function lostEntries(trace: ImportedTrace, verdicts: readonly LogCheckVerdict[]): string {
   const rules = verdicts.filter(({ check }) => DATA_LOSS_CHECKS.has(check));
   if (rules.some(({ result }) => result === 'violated')) return 'These lines show that a node lost, or led without, a committed entry.';
   const held = rules.filter(({ result }) => result === 'holds');
   if (verdicts.some((each) => each.result === 'violated' && each.found.some(({ kind }) => kind === 'termForgotten')))
     return 'A node came back with outdated data, as from an old copy of its disk or a write that wasn’t synced. Committed entries may have been lost.';
   // What could be compared may all be from before the restart.
-  if (termResets.length > 0)
+  if (trace.termResets.length > 0)
     return 'Committed entries may have been lost in a restore or with a node’s disk. These checks can’t rule that out.';
+  if (hasForcedRecovery(trace)) return 'Committed entries may have been lost in a forced recovery. These checks can’t rule that out.';
   if (held.length > 0)
     return `No committed entry is missing in what could be compared (${held.map(basis).join(', ')}), but these lines can’t show more than that.`;
   const history = verdicts.find(({ check }) => check === 'linearizability')?.result;

@@ -22,7 +22,6 @@ export const loggedDetailWords: Readonly<Record<LoggedDetailKind, (parts: Detail
   duplicateId: ({ who, a }) => `${who} found two nodes with one identity: “${a}”.`,
   otherClusterId: ({ who, whom, a, b }) => `${whom} had the cluster id ${a} and ${who} had ${b}, so requests between them were ignored.`,
   unknownSender: ({ who, whom }) => `${who} was contacted by ${whom}, which its list of members lacked.`,
-  forcedMembers: ({ who }) => `The list of members on ${who} was replaced by force, as in a manual recovery.`,
   tlsError: ({ who, a }) => `${who} logged a TLS error: “${a}”.`,
   partitioned: ({ who, whom }) => `${who} reported a partition from ${whom}.`,
   transferReceived: ({ who, whom, times }) => `${whom} told ${who} to take over${times}, which is a deliberate transfer.`,

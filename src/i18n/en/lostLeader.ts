@@ -63,8 +63,9 @@ const joinSentences = (...parts: readonly string[]): string =>
     .replaceAll('….', '…');
 
 /** Says what the cause was. Details may well suggest one that no rule knows. */
-function causeSentence({ details }: LeaderChangeReport, change: LeaderChange): string {
-  const hasOnlyDetails = change.cause === 'unknown' && mainStatedReasons(change).length === 0 && details.length > 0;
+function causeSentence({ details, remarks }: LeaderChangeReport, change: LeaderChange): string {
+  const hasClue = details.length > 0 || remarks.some(({ kind }) => kind === 'forcedMembers');
+  const hasOnlyDetails = change.cause === 'unknown' && mainStatedReasons(change).length === 0 && hasClue;
   return hasOnlyDetails ? 'The cause isn’t certain.' : sentence(describeLeaderChangeCause(change));
 }
 
@@ -194,6 +195,10 @@ function describeOutcome(report: LeaderChangeReport): string {
 const twoLeadersOf = ({ twoLeaders: [first] }: LeaderChangeReport): string =>
   first === undefined ? '' : `${describeLeaderLossStatement(first)} Raft allows only one leader in a term.`;
 
+/** Returns the start of every headline if there were two clusters, which matters more than any change of leader. */
+const twoClustersOf = ({ remarks: [first] }: LeaderChangeReport): string =>
+  first?.kind === 'twoClusters' ? `${describeLeaderLossStatement(first)} ` : '';
+
 /** Names the missing members that the cause doesn't: `n1 was already down.` */
 function otherMissingMembers({ went, cause, who, from, to, delay, leaderlessUntil }: LeaderChange): string {
   const clauses = went.flatMap(({ span, ms }) => {
@@ -286,7 +291,7 @@ function describeWorstProblems({ remarks, closeCalls, electionTimeout, changes: 
   const inHeadline = change === undefined ? [] : mainStatedReasons(change);
   const [longest] = closeCalls.toSorted((a, b) => (b.ms ?? 0) - (a.ms ?? 0));
   const problems = remarks.filter(
-    (each) => each.lines.length > 0 && each.kind !== 'notRaft' && each.kind !== 'led' && !isAboutElections(each),
+    (each) => each.lines.length > 0 && !['notRaft', 'led', 'twoClusters'].includes(each.kind) && !isAboutElections(each),
   );
   const worst = problems.filter(({ kind }) => !inHeadline.some((each) => each.kind === kind)).slice(0, MAX_SUMMARIZED_PROBLEMS);
   if (longest !== undefined && (worst.length < MAX_SUMMARIZED_PROBLEMS || (longest.ms ?? 0) >= electionTimeout.ms)) worst.push(longest);
@@ -417,7 +422,7 @@ function formatLeaderlessTime({ from, to, withoutLeaderMs, leaderlessUntil, unti
 export const lostLeaderWords = {
   label: 'Why the leader changed',
   inProductTerms,
-  headline: (report: LeaderChangeReport, change?: LeaderChange) => inProductTerms(report, headline(report, change)),
+  headline: (report: LeaderChangeReport, change?: LeaderChange) => inProductTerms(report, twoClustersOf(report) + headline(report, change)),
   summary: (report: LeaderChangeReport) => inProductTerms(report, withDetails(report, summary(report))),
   statement: describeLeaderLossStatement,
   why: describeLeaderChangeCause,

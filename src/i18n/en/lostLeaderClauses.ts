@@ -139,6 +139,9 @@ const statements: Readonly<Record<Exclude<LeaderLossStatementKind, StatedReason 
   outOfMemory: ({ who }) => `${who} ran out of memory and ended.`,
   outOfSpace: ({ who }) => `${who} ended because its disk was full.`,
   logStops: ({ who }) => `${who}’s log stops, with no word of a shutdown.`,
+  forcedMembers: ({ who }) => `The list of members on ${who} was replaced by force, as in a manual recovery.`,
+  twoClusters: ({ who, whom }) =>
+    `There were probably two clusters. ${who} went on leading after ${whom} had started its own, so both could accept writes.`,
   termReset: ({ who }) => `${who} restarted in an earlier term, as after a restore from a backup or a loss of data.`,
   restarted: ({ who }) => `${who} started again.`,
   startedEmpty: ({ who }) => `${who} started without any Raft data.`,

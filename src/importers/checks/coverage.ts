@@ -90,10 +90,11 @@ export function limitVerdictsByTermResets({ termResets }: ImportedTrace, verdict
   );
 }
 
-/** Returns whether a check that compares nodes holds only before and after a restore, and not across it. */
-export function isUncheckedAcrossRestore(verdicts: readonly LogCheckVerdict[]): boolean {
-  return verdicts.some((each) => each.result === 'holds' && each.excludesTermResets === true && CLUSTER_WIDE_CHECKS.has(each.check));
-}
+export const hasForcedRecovery = ({ why }: ImportedTrace): boolean =>
+  why.some(({ remarks }) => remarks.some(({ kind }) => kind === 'forcedMembers'));
+
+/** Returns whether the logs show an operation that can lose committed entries without a violation in any line. */
+export const mayHaveLostEntries = (trace: ImportedTrace): boolean => trace.termResets.length > 0 || hasForcedRecovery(trace);
 
 /** The overall result of checking imported logs. It determines the exit code, the summary in the terminal and the badge on the page. */
 export type LogCheckOutcome =

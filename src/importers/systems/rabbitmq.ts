@@ -47,6 +47,7 @@ const queuePatterns: readonly LinePattern[] = [
     withMember('^(?:follower did not have entry|term mismatch) .{1,120}? (?:Requesting|Asking leader) MEMBER'),
     (peer) => stated('missingEntries', peer),
   ],
+  [/^Forcing cluster change/, { kind: 'note', evidence: { kind: 'forcedMembers' } }],
   [/^leader not in new cluster/, { kind: 'note', evidence: { kind: 'deposed', detail: 'notMember' } }],
   [withMember('^granting pre-vote for MEMBER'), (peer) => ({ kind: 'note', evidence: { kind: 'askedBy', peer, detail: 'preVote' } })],
   [

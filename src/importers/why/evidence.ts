@@ -45,6 +45,8 @@ export type LeaderLossEvidenceKind =
   | 'start'
   /** The member has restarted without the term that it had before. */
   | 'termReset'
+  /** An operator replaced the member's list of voters without the cluster's agreement. */
+  | 'forcedMembers'
   | 'signal'
   /** `peer` answered that it is shutting down. */
   | 'peerStopping'
@@ -357,6 +359,7 @@ const phrases: Readonly<Record<string, EvidenceParser>> = {
 
   'etcd Version: |"Running: "|been already initialized|configuring peer listeners|Welcome to TiKV|Welcome to Placement': kindOnly('start'),
   'Starting Consul agent|Starting Nomad agent|Vault server configuration': kindOnly('start'),
+  'forcing restart member|forcing restart of member|found peers.json file, recovering|raft recovery initiated': kindOnly('forcedMembers'),
   'received signal; shutting|signal, shutting down|Vault shutdown triggered|server starting leave|racefully shutting down':
     kindOnly('signal'),
   'Got signal to exit|, stopping server|core: marked as sealed|skipped leadership transfer; local|transfer for stopping non-leader':

@@ -21,9 +21,11 @@ import { type EvidenceIndex, type LossEvidenceLine, buildLeaderLossStatement } f
 import { buildEvidenceIndexes, type TraceBeforeLeaderAnalysis, type FileLeaderLossEvidence } from './buildEvidenceIndexes.ts';
 import { findDetails } from './details/findDetails.ts';
 import { summarizeElections } from './failedElections.ts';
+import { separateForcedClusters } from './forcedClusters.ts';
 import { estimateLeaderlessPeriod, isLeaderChangeUnlogged, type LeaderlessPeriod, findVotesForLeader } from './leaderGap.ts';
 import {
   groupChangesByCause,
+  isAboutElections,
   isAboutVotes,
   isInitialElection,
   isSlow,
@@ -126,13 +128,14 @@ function buildReport(evidence: EvidenceIndex, cluster: number, skew: number): Le
   const { parts, from, until, electionTimeout } = evidence;
   const memberStates = trackMemberStates(evidence);
   const states = MemberStateIndex.of(parts.members, memberStates);
-  const tenures = findTenures(evidence, states);
+  const { tenures, twoClusters } = separateForcedClusters(evidence, findTenures(evidence, states));
   const losses = findLeaderLosses(evidence, states, tenures);
   const changes = losses.map((loss, i) => explainChange(buildLossContext(evidence, states, loss, losses[i + 1])));
   const main = groupChangesByCause(changes)[0]?.[0];
   const apart = clockDifferences(states, evidence.all('clockApart')).reduce((max, { ms = 0 }) => Math.max(max, ms), skew);
   const isQuiet = changes.every(isInitialElection);
   const first = isQuiet ? tenures.find(isElectionLogged) : tenures[0];
+  const problems = isQuiet ? findGeneralHealthProblems(evidence, tenures[0]) : findProblemsBesideChanges(evidence, changes, tenures[0]);
   return {
     cluster,
     program: parts.profile.product,
@@ -155,7 +158,8 @@ function buildReport(evidence: EvidenceIndex, cluster: number, skew: number): Le
     memberStates,
     main: main === undefined ? 0 : changes.indexOf(main),
     closeCalls: isQuiet ? longestHeartbeatDelays(evidence) : [],
-    remarks: isQuiet ? findGeneralHealthProblems(evidence, tenures[0]) : findProblemsBesideChanges(evidence, changes, tenures[0]),
+    // The election in a second cluster would seem to have had no winner.
+    remarks: twoClusters.length === 0 ? problems : [...twoClusters, ...problems.filter((each) => !isAboutElections(each))],
     details: [],
     sharesLogs: parts.logs.some(({ isShared }) => isShared),
     clocksApartMs: apart < MIN_CLOCK_SKEW_MS ? null : apart,
@@ -267,7 +271,11 @@ function explainChange(given: plain.LeaderLossFacts): LeaderChange {
   // A disruptive member raised its term on its own while the old leader still led, so the skipped terms had no leader.
   const context = cause === 'disturbed' && isTie !== true ? { ...given, skipped: [] } : given;
   const gap = estimateLeaderlessPeriod(context, diagnosis);
+  // A member that is forced into a cluster of its own tells the others that they were removed.
+  const isForcedOut =
+    cause === 'members' && given.evidence.find('forcedMembers', old?.proof.at ?? given.from, given.noticed.latest).length > 0;
   const isIntended =
+    !isForcedOut &&
     isTie !== true &&
     !(cause === 'stopped' && rivals?.includes('ended') === true && given.evidence.parts.profile.logsSparsely === true) &&
     (cause === 'moved' || (leader !== undefined && who.includes(leader) && (cause === 'stopped' || cause === 'members')));
@@ -276,9 +284,12 @@ function explainChange(given: plain.LeaderLossFacts): LeaderChange {
   const isReported =
     next === undefined && old?.end === undefined && !certain && !isIntended && gap.leaderlessUntil === null && !hasOldLeaderStood(context);
   const wasnt = (diagnosis.wasnt ?? []).filter(({ kind }) => wanted || kind !== 'notFailure');
-  const missing = members.missingDuringOutage(context);
-  const delay = members.explainElectionDelay(context, missing);
-  const named = members.missingMemberStatements(context, diagnosis, missing, delay);
+  // If all members go down together, none notices the loss, and its first sign is a restart.
+  const { file, line, by } = given.noticed;
+  const outage = given.noticed.kind === 'start' ? { ...context, noticed: { file, line, by, at: gap.at, latest: gap.at } } : context;
+  const missing = members.missingDuringOutage(outage);
+  const delay = members.explainElectionDelay(outage, missing);
+  const named = members.missingMemberStatements(outage, diagnosis, missing, delay);
   const went = [
     ...named,
     ...diagnosis.went.filter(({ kind, at }) => !named.some((each) => each.kind === kind && each.at === at)),

@@ -124,6 +124,9 @@ export type LeaderLossStatementKind =
   | 'logStops'
   | 'restarted'
   | 'termReset'
+  | 'forcedMembers'
+  /** `who` went on leading after `whom` was forced into a cluster of its own. */
+  | 'twoClusters'
   | 'startedEmpty'
   | 'returned'
   | 'running'

@@ -54,7 +54,8 @@ export function isLossNoticedPromptly(context: LeaderLossFacts): boolean {
   const isAfterStart = ({ kind, at, by }: LossEvidenceLine): boolean =>
     kind === 'timerFired' &&
     evidence.parts.profile.followerNamesLeader === 'always' &&
-    evidence.lastUpTo(['start', 'follows'], at, by)?.kind === 'start';
+    // In whole seconds, the next leader can have the same time as the timer.
+    [at, at - 1].some((time) => evidence.lastUpTo(['start', 'follows'], time, by)?.kind === 'start');
   const missed = context.missed.filter((line) => !isAfterStart(line));
   const needed = membersToBlockMajority(evidence, context.voters);
   if (missed.length >= needed) return true;

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { assertDefined } from '../../base/assert.ts';
 import { findLeaderTerms } from '../leaderTerms.ts';
 import { importNamedTexts, loadExcerpts, type NamedText } from '../read.testkit.ts';
-import { isMissing, type LeaderChange, type LeaderChangeReport } from './leaderReport.ts';
+import { isAboutElections, isMissing, type LeaderChange, type LeaderChangeReport } from './leaderReport.ts';
 
 const recordings = loadExcerpts('etcdMaintenance.txt');
 const filesOf = (name: string): readonly NamedText[] => assertDefined(recordings.get(name), name);
@@ -128,7 +128,7 @@ describe('the leader n2 is killed, removed and replaced, with the same name and 
 it('explains an outage that --force-new-cluster ended, after two members were killed', () => {
   const report = reportOf('forced');
   expect(mainChangeOf(report)).toMatchObject({ from: 'n2 (b9ca)', certain: true, delay: { cause: 'noMajority', voters: 3, unheard: [] } });
-  expect(detailsOf(report)).toEqual(['forcedMembers']);
+  expect(report.remarks).toMatchObject([{ kind: 'forcedMembers' }]);
 });
 
 describe('n2 and n3 are removed, and n1 is killed and restarts with the second removal uncommitted', () => {
@@ -163,4 +163,48 @@ it('blames a second voter that connects 2 ms before the leader steps down', () =
 
 it('blames an old member that returns to a restored cluster with a later term, which a third member then wins', () => {
   expect(reportOf('oldMemberReturns').changes.at(-1)).toMatchObject({ from: 'n1', to: 'n2', cause: 'disturbed', certain: false });
+});
+
+describe('n1 is restarted with --force-new-cluster while the others run', () => {
+  it('forms a second cluster if they can’t reach it', () => {
+    const { changes, remarks } = reportOf('forcedBeside');
+    expect(changes).toEqual([]);
+    expect(remarks.slice(0, 2)).toMatchObject([{ kind: 'twoClusters', who: ['n3'], whom: ['n1'] }, { kind: 'forcedMembers' }]);
+    expect(remarks.filter(isAboutElections)).toEqual([]);
+  });
+
+  it('is no second cluster if their leader has stepped down', () => {
+    const stepDown = 'raft2026/12/29 07:02:50 INFO: $2 became follower at term 2';
+    const files = filesOf('forcedBeside').map(([name, text]): NamedText => [
+      name,
+      text.replace(/((\w+) became leader at term 2[^]*?\n)(?=.*cannot get)/, `$1${stepDown}\n`),
+    ]);
+    expect(explain(files).remarks.map(({ kind }) => kind)).not.toContain('twoClusters');
+  });
+
+  it('shuts them down if they can reach it, which is no planned change', () => {
+    const report = reportOf('forcedOut');
+    expect(mainChangeOf(report)).toMatchObject({ cause: 'members', wanted: false });
+    expect(report.remarks).toMatchObject([{ kind: 'forcedMembers' }]);
+  });
+});
+
+describe('all members are killed for 10 s', () => {
+  it('explains the wait, during which none was running', () => {
+    expect(mainChangeOf(reportOf('allKilled')).delay).toMatchObject({ cause: 'noMajority', waiting: [] });
+  });
+
+  it('doesn’t call a peer unknown that connects while a member replays its log', () => {
+    expect(detailsOf(explain(filesOf('allKilled').slice(0, 2)))).not.toContain('unknownSender');
+  });
+});
+
+describe('the leader is killed, and n2 starts 4 s later and wins in the second in which its timer fires', () => {
+  it('allows for the 6 s that the outage took', () => {
+    expect(mainChangeOf(reportOf('lateStart')).withoutLeaderMs?.[1]).toBeGreaterThan(6000);
+  });
+
+  it('doesn’t mention the timers that the first start shortened', () => {
+    expect(detailsOf(reportOf('lateStart'))).not.toContain('fastForwarded');
+  });
 });

@@ -214,7 +214,12 @@ export function explainElectionDelay(context: LeaderLossFacts, missing: readonly
     const wasAway = missing.some(
       (span) => left.includes(span.member) && isNotRunning(span) && span.from < last && span.until > last - ms + timeout,
     );
-    return { cause: 'noMajority', ...base, ms, waiting: wasAway ? [] : left, certain };
+    // The last member to go down has no witness, so only its start shows that it was away.
+    const startedLate = left.some((name) => {
+      const first = lines.find(({ by }) => by === name);
+      return evidence.find('start', last - ms + timeout, first?.latest ?? until, name).length > 0;
+    });
+    return { cause: 'noMajority', ...base, ms, waiting: wasAway || startedLate ? [] : left, certain };
   }
   // If the new leader is the first sign of the loss, the wait may have had any length.
   if (evidence.parts.profile.logsSparsely === true && noticed === next?.proof) return null;

@@ -85,6 +85,7 @@ export function findGeneralHealthProblems(evidence: EvidenceIndex, tenure: Leade
       later('crash').filter(({ detail }) => detail !== 'simulated'),
     ),
     ...buildLeaderLossStatement('termReset', evidence.all('termReset')),
+    ...buildLeaderLossStatement('forcedMembers', evidence.all('forcedMembers')),
     ...buildLeaderLossStatement('removed', removed, { who: [...new Set(removed.map(({ by, peer = by }) => peer))] }),
     ...buildLeaderLossStatement('rejectedAsRemoved', failed('removed')),
     ...buildLeaderLossStatement('badCertificate', failed('certificate')),
@@ -109,6 +110,9 @@ export function findGeneralHealthProblems(evidence: EvidenceIndex, tenure: Leade
   ];
 }
 
+/** These problems can cost writes, whatever caused the change of leader. */
+const ALWAYS_REPORTED = ['full', 'termReset', 'forcedMembers'] as const;
+
 /** Returns the problems to report beside leader changes. If the only change is unexplained, any problem may be a clue. */
 export function findProblemsBesideChanges(
   evidence: EvidenceIndex,
@@ -116,7 +120,7 @@ export function findProblemsBesideChanges(
   tenure: LeaderTenure | undefined,
 ): LeaderLossStatement[] {
   if (change?.cause !== 'unknown' || other !== undefined)
-    return (['full', 'termReset'] as const).flatMap((kind) => buildLeaderLossStatement(kind, evidence.all(kind)));
+    return ALWAYS_REPORTED.flatMap((kind) => buildLeaderLossStatement(kind, evidence.all(kind)));
   const isToldAlready = ({ kind, count }: LeaderLossStatement): boolean =>
     [...change.went, ...change.wasnt].some((each) => each.kind === kind) ||
     (kind === 'noMajority' && change.went.some((each) => each.kind === 'quorumLost')) ||
@@ -124,8 +128,7 @@ export function findProblemsBesideChanges(
     (kind === 'lostLeader' && (change.from !== null || count === 1));
   return findGeneralHealthProblems(evidence, tenure).filter(
     (each) =>
-      each.kind === 'full' ||
-      each.kind === 'termReset' ||
+      ALWAYS_REPORTED.some((kind) => kind === each.kind) ||
       (each.count > 0 && each.at <= change.until && !isAboutElections(each) && !isToldAlready(each)),
   );
 }

@@ -53,9 +53,6 @@ export const PROBLEM_PATTERNS = {
     /failed to find remote peer in cluster.*remote-peer-id-fromEQUALSPEER/,
     /saw \w+ (?:for|from) unknown peer PEER/,
   ),
-  forcedMembers: patterns(
-    /found peers\.json file, recovering|raft recovery initiated|forcing restart (?:of )?member|Forcing cluster change/,
-  ),
   tlsError: patterns(/(?<a>(?:x509|\btls): [^"\\)]{5,150})/),
   partitioned: patterns(/running_partitioned_network, ?'?PEER/, /Partial partition detected/),
   transferReceived: patterns(/\b(?<self>\w+) \[term:? \d+\] received MsgTimeoutNow from PEER/),

@@ -28,7 +28,7 @@ const JUST_STARTED_MS = 30_000;
 const MANY_TERMS = 5;
 
 /** These problems show when a server starts, and may mean that data was lost. */
-const STARTUP_PROBLEMS: ReadonlySet<LineDetailKind> = new Set(['lostEntries', 'alreadyBootstrapped', 'forcedMembers']);
+const STARTUP_PROBLEMS: ReadonlySet<LineDetailKind> = new Set(['lostEntries', 'alreadyBootstrapped']);
 const MAX_SEARCHED_STARTS = 7;
 
 /**
@@ -50,7 +50,7 @@ export function findDetails(index: EvidenceIndex, report: LeaderChangeReport, te
   const errors = otherErrors(lines.filter(({ text, evidence }) => evidence.every(omitsError) && !understood.has(text)));
   return [
     ...patternStatements(atStartup.filter(({ pattern, by }) => !problems.some((each) => each.pattern === pattern && each.by === by))),
-    ...patternStatements(problems.filter((match) => !isEffectOfShutdown(index, match))),
+    ...patternStatements(problems.filter((match) => !isEffectOfRestart(index, match) && !isUnrelatedTimer(report, match))),
     ...unreportedSymptoms(report, lines),
     ...groupsOf(connections, ({ peer }) => peer, MAX_PEERS).flatMap(connectionStatement),
     ...unlistedAddress(lines),
@@ -149,9 +149,18 @@ function matchPatterns({ parts }: EvidenceIndex, lines: readonly SearchedLine[],
     .filter(({ by, peer }) => by !== peer);
 }
 
-/** etcd forgets its peers while it shuts down, and then logs their requests as coming from unknown members. */
-const isEffectOfShutdown = (index: EvidenceIndex, { pattern, by, at }: PatternMatch): boolean =>
-  pattern === 'unknownSender' && index.lastUpTo(['signal', 'start'], at, by)?.kind === 'signal';
+/** etcd logs its peers' requests as coming from unknown members while it shuts down, and until it has replayed its log at a start. */
+function isEffectOfRestart(index: EvidenceIndex, { pattern, by, peer = '', at }: PatternMatch): boolean {
+  const last = pattern === 'unknownSender' ? index.lastUpTo(['signal', 'start'], at, by) : undefined;
+  return last !== undefined && (last.kind === 'signal' || index.parts.voterLists.knownTo(by, at + 1000)?.includes(peer) === true);
+}
+
+/** Every etcd member shortens its first election timeout. That can matter only if it does so just before the loss, or during the outage. */
+function isUnrelatedTimer({ changes, main, electionTimeout, isTimed }: LeaderChangeReport, { pattern, at }: PatternMatch): boolean {
+  const change = changes[main];
+  if (pattern !== 'fastForwarded' || change === undefined || !isTimed) return false;
+  return at < change.at - 2 * electionTimeout.ms || at > change.until;
+}
 
 /** Several peers share a sentence, unless it has values, which may differ between them. */
 function patternStatements(matches: readonly PatternMatch[]): LeaderLossStatement[] {

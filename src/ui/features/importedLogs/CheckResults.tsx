@@ -2,7 +2,7 @@
 
 import { Check, CircleAlert, Minus } from 'lucide-react';
 import { type LogCheckVerdict, logLinesProvingViolation, type LogViolation } from '../../../importers/checks/checkVerdict.ts';
-import { firstLogViolation, isUncheckedAcrossRestore, overallLogOutcome } from '../../../importers/checks/coverage.ts';
+import { firstLogViolation, mayHaveLostEntries, overallLogOutcome } from '../../../importers/checks/coverage.ts';
 import type { LineRef } from '../../../importers/references.ts';
 import { useCurrentImportedLogs, useImportedLogsState } from '../../state/importedLogs/importedLogsStore.ts';
 import { showImportSettings } from '../../state/importedLogs/importLogFiles.ts';
@@ -145,11 +145,11 @@ export function CheckOutcomeBadge({ short }: { short: boolean }) {
   const wasViolated = useImportedLogsState(({ live }) => live !== null && live.latest.status.discardedViolations.length > 0);
   // The status of the followed logs names that violation.
   if (wasViolated && outcome !== 'violated') return null;
-  const shown = outcome === 'holds' && isUncheckedAcrossRestore(verdicts) ? 'partial' : outcome;
+  const shown = outcome === 'holds' && mayHaveLostEntries(trace) ? 'partial' : outcome;
   const Icon = shown === 'violated' ? CircleAlert : shown === 'holds' ? Check : Minus;
   return (
     <p className={styles.pill} data-outcome={shown} title={words.summary(trace, verdicts).join('\n')}>
-      <Icon size={14} aria-hidden /> {words.pill(verdicts, outcome, short)}
+      <Icon size={14} aria-hidden /> {shown === outcome ? words.pill(verdicts, outcome, short) : words.lossPossible(short)}
     </p>
   );
 }
