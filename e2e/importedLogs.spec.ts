@@ -54,6 +54,18 @@ test('the verdicts on a restored cluster say what wasn’t compared', { tag: '@f
   await expect(page.getByText(/data loss possible/i)).toHaveAttribute('data-outcome', 'partial');
 });
 
+test('two clusters each have a leader on the stage, and the verdicts name them', { tag: '@full' }, async ({ page }) => {
+  await Playground.open(page);
+  await drop(
+    page,
+    (loadExcerpts('etcdMaintenance.txt').get('forcedRestarted') ?? []).map(([name, text]) => ({ name, text })),
+  );
+  await expect(page.getByRole('img', { name: 'n1, leader, term 5' })).toBeVisible();
+  await expect(page.getByRole('img', { name: 'n3, leader, term 3' })).not.toContainText('old leader');
+  await page.getByRole('button', { name: 'Verdicts' }).click();
+  await expect(page.getByRole('region', { name: 'Verdicts' })).toContainText('There were probably two clusters.');
+});
+
 test('the stage and the legend call MongoDB’s leader the primary', { tag: '@full' }, async ({ page }) => {
   await Playground.open(page);
   await drop(page, await samples('systems/mongodb/', ['n1.log', 'n2.log', 'n3.log']));

@@ -48,7 +48,7 @@ describe('check-logs', () => {
 
   it('begins the answer with a second cluster', async () => {
     expect((await checkRecording('forcedBeside')).stdout).toContain(
-      'Answer:\nThere were probably two clusters. n3 went on leading after n1',
+      'Answer:\nThere were probably two clusters. n3 led the old one after n1',
     );
   });
 

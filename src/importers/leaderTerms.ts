@@ -3,6 +3,7 @@ import type { NodeId, Term } from '../raft/types.ts';
 import type { ImportedEvent, ImportedTrace } from './importedTrace.ts';
 import { NodeStateTracker } from './knownState.ts';
 import type { LogTimeMs } from './timestamps.ts';
+import { forcedClusterOf } from './why/leaderReport.ts';
 
 /**
  * Returns the leader and term that an event proves, or null if it proves none. Besides a leader's own line, two kinds of line in
@@ -45,6 +46,8 @@ export function findLeaderTerms(trace: ImportedTrace): readonly LeaderTerm[] {
   // A server that has lost its term can lead the same term again.
   const resetAt = new Map<string, number>();
   const resetEvents = new Set(trace.termResets.map(({ at }) => at));
+  const divided = trace.why.filter(({ forcedClusters }) => forcedClusters.length > 0);
+  const sideOf = ({ cluster, leader, from }: LeaderTerm) => forcedClusterOf(divided, { cluster, node: leader }, from);
   const open = trace.clusters.map(() => new Map<NodeId, LeaderTerm>());
   trace.events.forEach((event, at) => {
     const [lane, node] = [trace.lanes[event.lane], nodes[event.lane]];
@@ -75,7 +78,8 @@ export function findLeaderTerms(trace: ImportedTrace): readonly LeaderTerm[] {
     const leaderTerm = terms.get(key) ?? { cluster: lane.cluster, ...proved, from: event.time, until: null };
     if (proved.leader === lane.node) node.leaderTerm = leaderTerm;
     if (terms.has(key)) return;
-    for (const other of leading.values()) if ((other.term ?? -1) < (proved.term ?? Infinity)) end(other, event.time);
+    for (const other of leading.values())
+      if ((other.term ?? -1) < (proved.term ?? Infinity) && sideOf(other) === sideOf(leaderTerm)) end(other, event.time);
     terms.set(key, leaderTerm);
     leading.set(leaderTerm.leader, leaderTerm);
   });

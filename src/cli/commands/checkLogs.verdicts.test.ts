@@ -130,11 +130,26 @@ it.each([
   ['restored', 0, false, /^n1, n2 and n3 restarted .* before and after those restarts weren’t compared\./],
   ['restoredLater', 0, false, /^Committed entries may have been lost/],
 ])('names the restarts without data in %s', async (name, code, rejoined, sentence) => {
-  const report = await judge(...(loadExcerpts('etcdMaintenance.txt').get(name) ?? []).map(([, text]) => text));
+  const report = await judgeRecording(name);
   expect(report).toMatchObject({ code, termResets: expect.arrayContaining([expect.objectContaining({ name: 'n3', rejoined })]) });
   expect(report.said).toContainEqual(expect.stringMatching(sentence));
   expect(report.verdicts.find(({ check }) => check === 'monotoneTerm')).toMatchObject({
     excludesTermResets: true,
     says: expect.stringContaining('Not checked across a restore'),
+  });
+});
+
+const judgeRecording = (name: string) => judge(...(loadExcerpts('etcdMaintenance.txt').get(name) ?? []).map(([, text]) => text));
+
+it('doesn’t expect the old cluster to have the entries that a forced restart made up', async () => {
+  const { verdicts } = await judgeRecording('forcedLeaderGrown');
+  expect(verdicts.filter(({ result }) => result === 'violated').map(({ check }) => check)).toEqual(['electionSafety']);
+});
+
+it('lists forced recoveries, and the changes in a second cluster', async () => {
+  expect(await judgeRecording('forcedOut')).toMatchObject({ forcedRecoveries: [{ name: 'n1', twoClusters: false }] });
+  expect(await judgeRecording('forcedRestarted')).toMatchObject({
+    forcedRecoveries: [{ name: 'n1', twoClusters: true }],
+    why: { changes: [{ cause: 'stopped' }, { forcedBy: 'n1' }] },
   });
 });

@@ -97,6 +97,15 @@ export function buildLogCheckJson(trace: ImportedTrace, verdicts: readonly LogCh
       line: logImporterWords.place(trace, assertDefined(trace.events.get(at), 'the event of a term reset')),
       rejoined: hasRejoined,
     })),
+    forcedRecoveries: trace.why.flatMap((report) =>
+      report.remarks
+        .flatMap(({ kind, who }) => (kind === 'forcedMembers' ? who : []))
+        .map((member) => ({
+          ...clusterJson(trace, report),
+          name: labelOf(report, member),
+          twoClusters: report.forcedClusters.some(({ founder }) => founder === member),
+        })),
+    ),
     verdicts: verdicts.map((verdict) => ({
       check: verdict.check,
       result: verdict.result,
@@ -161,6 +170,7 @@ export function changeJson(trace: ImportedTrace, report: LeaderChangeReport, cha
   const { from, to, withoutLeaderMs, cause, certain, wanted, went, wasnt, missing, delay } = change;
   return {
     ...clusterJson(trace, report),
+    ...(change.forcedBy !== undefined && { forcedBy: labelOf(report, change.forcedBy) }),
     at: timeOf(report, change.at),
     from: labelOf(report, from),
     to: labelOf(report, to),

@@ -296,7 +296,7 @@ describe('the text of a leader change report', () => {
 
   it('shows the time without a leader as unknown if only the partitioned leader’s log is given', () => {
     const change = assertDefined(reportOf('cut-off-leader-alone').changes[0], 'a change');
-    expect([words.gap(change), words.band(change), words.fromTo(change)]).toMatchInlineSnapshot(`
+    expect([words.gap(change), words.band(reportOf('cut-off-leader-alone'), change), words.fromTo(change)]).toMatchInlineSnapshot(`
       [
         "unknown",
         "no leader shown",

@@ -12,6 +12,7 @@ import {
   type ElectionDelay,
   isAboutCandidates,
   isAboutElections,
+  isAboutSecondCluster,
   isAboutVotes,
   isEveryLogComplete,
   isInitialElection,
@@ -29,7 +30,6 @@ import {
   formatDuration,
   formatMemberNames,
   formatMemberState,
-  RECENT_MS,
   formatDurationRange,
   describeLeaderLossStatement,
   formatOccurrences,
@@ -37,10 +37,10 @@ import {
   mainStatedReasons,
   statedReasonQuestion,
 } from './lostLeaderClauses.ts';
+import { otherMissingMembers, otherRestarts, possibleSecondCluster, twoClustersOf } from './lostLeaderMembers.ts';
 import { openQuestion } from './lostLeaderQuestions.ts';
-import { pluralize, capitalize, spellNumber, joinWithAnd } from './nouns.ts';
+import { pluralize, capitalize, spellNumber } from './nouns.ts';
 import { inProductTerms, systemAdvice } from './systemAdvice.ts';
-import { plainText } from '../text.ts';
 
 /** Summarises a group of leader changes that have the same cause: `twice: a slow disk`. */
 function summarizeGroup(changes: readonly LeaderChange[]): string {
@@ -183,6 +183,7 @@ function describeClues(report: LeaderChangeReport): string {
 function describeOutcome(report: LeaderChangeReport): string {
   const change = report.changes[report.main];
   if (change === undefined || change.from === null || (change.certain && isEveryLogComplete(report))) return '';
+  if (leaderChangeHasStatement(change, 'mayStillLead')) return '';
   const { from, to, term, went } = change;
   if (to === null)
     return joinSentences(...went.filter(isAboutCandidates).slice(-1).map(describeLeaderLossStatement), describeVotes(change));
@@ -194,23 +195,6 @@ function describeOutcome(report: LeaderChangeReport): string {
 
 const twoLeadersOf = ({ twoLeaders: [first] }: LeaderChangeReport): string =>
   first === undefined ? '' : `${describeLeaderLossStatement(first)} Raft allows only one leader in a term.`;
-
-/** Returns the start of every headline if there were two clusters, which matters more than any change of leader. */
-const twoClustersOf = ({ remarks: [first] }: LeaderChangeReport): string =>
-  first?.kind === 'twoClusters' ? `${describeLeaderLossStatement(first)} ` : '';
-
-/** Names the missing members that the cause doesn't: `n1 was already down.` */
-function otherMissingMembers({ went, cause, who, from, to, delay, leaderlessUntil }: LeaderChange): string {
-  const clauses = went.flatMap(({ span, ms }) => {
-    if (span === undefined || who.includes(span.member) || span.member === from) return [];
-    // The member at the other end of a partition isn't a second fault.
-    if (cause === 'network' && span.state === 'unreachable' && (ms ?? 0) < RECENT_MS) return [];
-    return `${formatMemberNames([span.member])} was ${formatMemberState(span).replace(/^(probably )?/, (ms ?? 0) < RECENT_MS ? '$1' : '$1already ')}`;
-  });
-  const isTooFew = delay?.cause === 'noMajority' && who.includes(from ?? '') && (to !== null || leaderlessUntil !== null);
-  const listed = plainText(joinWithAnd([...new Set(clauses)].slice(0, 4)));
-  return clauses.length === 0 ? '' : `${listed}${isTooFew ? ', so too few nodes were left for an election' : ''}.`;
-}
 
 /** Answers "Why did the leader go?" in one sentence. */
 function whyLeaderWent(change: LeaderChange): string {
@@ -262,6 +246,7 @@ function headline(report: LeaderChangeReport, change = report.changes[report.mai
   if (change === undefined) return twoLeadersOf(report) || joinSentences(noChangeHeadline(report));
   const { from, certain, loss, went } = change;
   if (from === null) return openingHeadline(report, change);
+  if (leaderChangeHasStatement(change, 'mayStillLead')) return possibleSecondCluster(change);
   const leader = escapeAndTruncate(from, 40);
   if (loss === 'inferred') {
     const delays = (['slowSync', 'lateHeartbeat'] as const).flatMap((kind) => went.find((each) => each.kind === kind) ?? []);
@@ -272,7 +257,7 @@ function headline(report: LeaderChangeReport, change = report.changes[report.mai
       leaderChangeHasStatement(change, 'slowSync') ? '' : sentence(describeLeaderChangeCause(change)),
     );
   }
-  const before = otherMissingMembers(change);
+  const before = joinSentences(otherMissingMembers(change), otherRestarts(change));
   const result = !change.who.includes(from) && leaderChangeHasStatement(change, 'quorumLost') ? `, so ${leader} lost its majority` : '';
   if (certain) return joinSentences(sentence(describeLeaderChangeCause(change) + result), before, withoutLeader(report, change));
   const how =
@@ -291,7 +276,7 @@ function describeWorstProblems({ remarks, closeCalls, electionTimeout, changes: 
   const inHeadline = change === undefined ? [] : mainStatedReasons(change);
   const [longest] = closeCalls.toSorted((a, b) => (b.ms ?? 0) - (a.ms ?? 0));
   const problems = remarks.filter(
-    (each) => each.lines.length > 0 && !['notRaft', 'led', 'twoClusters'].includes(each.kind) && !isAboutElections(each),
+    (each) => each.lines.length > 0 && !['notRaft', 'led'].includes(each.kind) && !isAboutSecondCluster(each) && !isAboutElections(each),
   );
   const worst = problems.filter(({ kind }) => !inHeadline.some((each) => each.kind === kind)).slice(0, MAX_SUMMARIZED_PROBLEMS);
   if (longest !== undefined && (worst.length < MAX_SUMMARIZED_PROBLEMS || (longest.ms ?? 0) >= electionTimeout.ms)) worst.push(longest);
@@ -333,6 +318,7 @@ const MAX_SUMMARIZED_CHANGES = 6;
 /** Lists the changes in an excerpt, whose headline is about only one of them. */
 function describeSuccession(report: LeaderChangeReport): string {
   const { changes } = report;
+  if (report.forcedClusters.length > 0) return '';
   if (changes.length < 2 || changes.length > MAX_SUMMARIZED_CHANGES || isEveryLogComplete(report)) return '';
   const leaders = changes.flatMap(({ from, to, term }, i) => [
     ...(i === 0 && from !== null ? [formatMemberNames([from])] : []),
@@ -359,10 +345,13 @@ function summary(report: LeaderChangeReport): string {
   if (twoLeaders.length > 0 && changes.length === 0) return '';
   if (changes.every(isInitialElection)) return joinSentences(noChangeSummary(report), twoLeadersOf(report));
   const overlong = changes.filter(({ isOverlong }) => isOverlong).length;
-  const lost = changes.filter(({ from, loss, wanted, isOverlong }) => from !== null && loss === 'shown' && !wanted && !isOverlong).length;
+  const lost = changes
+    .filter((change) => !leaderChangeHasStatement(change, 'mayStillLead'))
+    .filter(({ from, loss, wanted, isOverlong }) => from !== null && loss === 'shown' && !wanted && !isOverlong).length;
   const planned = overlong === 1 ? 'A planned change' : `${capitalize(spellNumber(overlong))} planned changes`;
   const skips = changes.flatMap(({ went }) => went.filter(({ kind }) => kind === 'termsSkipped'));
   return joinSentences(
+    ...changes.flatMap((change, i) => (i === report.main ? [] : possibleSecondCluster(change) || [])),
     describeClues(report),
     describeOutcome(report),
     describeSuccession(report),
@@ -422,7 +411,8 @@ function formatLeaderlessTime({ from, to, withoutLeaderMs, leaderlessUntil, unti
 export const lostLeaderWords = {
   label: 'Why the leader changed',
   inProductTerms,
-  headline: (report: LeaderChangeReport, change?: LeaderChange) => inProductTerms(report, twoClustersOf(report) + headline(report, change)),
+  headline: (report: LeaderChangeReport, change?: LeaderChange) =>
+    inProductTerms(report, twoClustersOf(report, change) + headline(report, change)),
   summary: (report: LeaderChangeReport) => inProductTerms(report, withDetails(report, summary(report))),
   statement: describeLeaderLossStatement,
   why: describeLeaderChangeCause,
@@ -437,15 +427,16 @@ export const lostLeaderWords = {
   absent: (report: LeaderChangeReport, change?: LeaderChange) => inProductTerms(report, describeMissingLogs(report, change)),
   length: formatDuration,
   gap: formatLeaderlessTime,
-  fromTo: ({ from, to, leaderlessUntil }: LeaderChange) =>
-    `${escapeAndTruncate(from ?? '?', 40)} → ${escapeAndTruncate(to ?? (leaderlessUntil === null ? '?' : 'none'), 40)}`,
+  fromTo: ({ from, to, leaderlessUntil, forcedBy }: LeaderChange) =>
+    `${escapeAndTruncate(from ?? '?', 40)} → ${escapeAndTruncate(to ?? (leaderlessUntil === null ? '?' : 'none'), 40)}${forcedBy === undefined ? '' : ' (new cluster)'}`,
   group: summarizeGroup,
-  band: (change: LeaderChange) =>
-    change.to !== null && change.withoutLeaderMs !== null
+  band: (report: LeaderChangeReport, change: LeaderChange) =>
+    (report.forcedClusters.length === 0 ? '' : `${change.forcedBy === undefined ? 'old' : 'new'} cluster: `) +
+    (change.to !== null && change.withoutLeaderMs !== null
       ? `no leader for ${formatLeaderlessTime(change)}`
       : (change.leaderlessUntil ?? -Infinity) >= change.until
         ? 'no leader'
-        : 'no leader shown',
+        : 'no leader shown'),
   omitted: (count: number) => `Left out here: ${formatWithCommas(count)} ${pluralize(count, 'statement', 'statements')}.`,
   clocksApart: (ms: number) => `The nodes’ clocks differ by ${formatDuration(ms)}. Times from different files may be off by that much.`,
   sections: {

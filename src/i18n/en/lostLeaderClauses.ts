@@ -140,10 +140,17 @@ const statements: Readonly<Record<Exclude<LeaderLossStatementKind, StatedReason 
   outOfSpace: ({ who }) => `${who} ended because its disk was full.`,
   logStops: ({ who }) => `${who}’s log stops, with no word of a shutdown.`,
   forcedMembers: ({ who }) => `The list of members on ${who} was replaced by force, as in a manual recovery.`,
+  discardedEntries: ({ who }) =>
+    `${who} discarded entries that it didn’t know to be committed. Clients may have seen those writes succeed.`,
+  mayStillLead: ({ who, whom }) =>
+    `There may have been two clusters. ${whom} began to lead one without ${who}, and no line shows that ${who} stopped leading.`,
+  bothForced: ({ who, whom }) =>
+    `There were probably several clusters. ${whom} and ${who} each started their own, so both could accept writes.`,
   twoClusters: ({ who, whom }) =>
-    `There were probably two clusters. ${who} went on leading after ${whom} had started its own, so both could accept writes.`,
+    `There were probably two clusters. ${who} led the old one after ${whom} had started its own, so both could accept writes.`,
   termReset: ({ who }) => `${who} restarted in an earlier term, as after a restore from a backup or a loss of data.`,
   restarted: ({ who }) => `${who} started again.`,
+  alsoRestarted: ({ who }) => `${who} restarted too. No line shows when it had gone down.`,
   startedEmpty: ({ who }) => `${who} started without any Raft data.`,
   returned: ({ who }) => `${who} was back.`,
   running: ({ who }) => `${who} was running.`,
@@ -187,6 +194,7 @@ const stateWords: Readonly<Record<MemberState, string>> = {
   frozen: 'frozen',
   unreachable: 'cut off',
   removed: 'removed',
+  separated: 'in another cluster',
   unknown: 'unknown',
 };
 
@@ -206,8 +214,10 @@ function reasonForState({ state, certain, alternatives, evidence, end }: MemberS
     return has('silent') || has('lossUnreported')
       ? 'It never timed out, as it would have in a partition, and it came back without a restart.'
       : 'It reported the delay afterwards.';
+  if (state === 'separated') return 'Its list of members had been replaced by force.';
   if (state === 'down') {
     if (end?.kind === 'startedEmpty') return 'No line shows that it had started yet.';
+    if (has('added')) return 'It had been added as a voter, and no line shows that it had started.';
     if (certain) return has('outOfMemory') ? 'It had run out of memory.' : 'Its process had ended.';
     return has('refused')
       ? 'Its address refused connections.'
@@ -285,6 +295,7 @@ export function statedReasonQuestion(change: LeaderChange): string | undefined {
 }
 
 function describeUnknownCause(change: LeaderChange): string {
+  if (leaderChangeHasStatement(change, 'mayStillLead')) return 'a forced recovery or a second cluster';
   const reasons = mainStatedReasons(change)
     .toSorted((a, b) => a.at - b.at)
     .map(describeLeaderLossStatement)

@@ -46,3 +46,49 @@ it('doesn’t say that the process of a new member had ended', () => {
   const { why } = importNamedTexts(loadExcerpts('etcdMaintenance.txt').get('grown') ?? []);
   expect(why[0]?.changes[0]?.went.map(words.statement)).toContain('n2 was down. No line shows that it had started yet.');
 });
+
+const recorded = (name: string, count = Infinity) =>
+  assertDefined(importNamedTexts(loadExcerpts('etcdMaintenance.txt').get(name)?.slice(0, count) ?? []).why[0], name);
+
+it.each([
+  ['voterNeverStarted', 'n1’s process ended, so n2 lost its majority. 371e… hadn’t answered since it was added as a voter.'],
+  ['allKilled', 'n3 restarted during the outage.'],
+  ['forcedThenKilled', 'In the old cluster: n1’s process ended. n2 was already in another cluster'],
+  ['forcedRestarted', 'In n1’s new cluster: n1’s process ended.'],
+])('tells what the other members did in %s', (name, sentence) => {
+  expect(words.headline(recorded(name))).toContain(sentence);
+});
+
+it('doesn’t say that a leader was lost or replaced if it may lead a second cluster', () => {
+  const report = recorded('forcedBeside', 1);
+  expect(words.headline(report)).toMatch(/^There may have been two clusters/);
+  expect(words.summary(report)).not.toMatch(/took over|was lost/);
+});
+
+it('doesn’t ask about other causes if there are none', () => {
+  const report = recorded('killedInTurn');
+  const change = assertDefined(report.changes[report.main], 'a change');
+  expect(words.open(report, { ...change, rivals: [] })?.text).toMatch(/^Whether the process was stopped or crashed/);
+});
+
+it.each(['forcedBeside', 'voterNeverStarted'])('has no details about the cluster’s first election in %s, which lacks a log', (name) => {
+  const { details, from } = recorded(name);
+  expect(details.flatMap(({ lines }) => lines).filter(({ at }) => at < from + 3000)).toEqual([]);
+});
+
+it('says on the timeline which cluster had no leader', () => {
+  const report = recorded('forcedRestarted');
+  expect(report.changes.map((change) => words.band(report, change).split(':')[0])).toEqual(['old cluster', 'new cluster']);
+});
+
+it('doesn’t take an addition that a member replays at its start for a new voter', () => {
+  const files = loadExcerpts('etcdMaintenance.txt').get('voterNeverStarted') ?? [];
+  const replayed = files.map(([, text]) => text.replaceAll(/^(.{31}).*added member 371e/gm, '$1etcdmain: etcd Version: 3.4.23\n$&'));
+  const spans = importTexts(...replayed).why[0]?.memberStates.filter(({ member, state }) => member === '371e…' && state === 'down');
+  expect(spans?.map(({ evidence }) => evidence[0]?.kind)).toEqual(['refused']);
+});
+
+it('leaves out an error from before the first election of a new cluster, even with a log missing', () => {
+  const created = line(10, 'raft: 2 became follower at term 0') + line(10, 'rafthttp: dial tcp 10.0.0.3:2380: connect: connection refused');
+  expect(words.summary(reportOf(LEADS + ordinary(12).repeat(60), created + follows(2) + loses(2)))).not.toContain('10.0.0.3');
+});

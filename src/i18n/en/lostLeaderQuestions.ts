@@ -152,7 +152,7 @@ export function openQuestion(
       text: 'Why no leader followed. Look at which nodes were up, and whether they reached each other.',
       ...memberList(program),
     };
-  if (change.rivals === undefined) return question;
+  if (change.rivals === undefined || change.rivals.length === 0) return question;
   if (change.isTie === true)
     return {
       ...question,

@@ -167,13 +167,14 @@ class EtcdReader implements LogLineParser {
     const { term, commit, lastindex, lastterm } = parseNumbers(state);
     const voters = /^peers: \[([0-9a-f,]+)\]/.exec(state)?.[1]?.split(',');
     this.#markStart(node, term);
-    if (this.#forcedStarts.get(node) === null && term !== undefined && lastindex !== undefined)
-      this.#forcedStarts.set(node, { term, last: lastindex });
+    const isForced = this.#forcedStarts.get(node) === null;
+    if (isForced && term !== undefined && lastindex !== undefined) this.#forcedStarts.set(node, { term, last: lastindex });
     else this.#forcedStarts.delete(node);
     this.#record.addEvent(node, 'log', {
       ...(voters === undefined ? {} : { voters }),
       ...(term === undefined ? {} : { term }),
-      ...(commit === undefined ? {} : { commit }),
+      // A forced member appends the removal of the others and counts it as committed, although no leader ever had those entries.
+      ...(commit === undefined || isForced ? {} : { commit }),
       ...(lastindex === undefined ? {} : { log: endOfLog(lastindex, lastterm) }),
     });
   }

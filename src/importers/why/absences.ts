@@ -120,6 +120,8 @@ const UNKNOWN: Finding = { state: 'unknown', certain: false, alternatives: [], e
 function asDeclared(evidence: EvidenceIndex, { declared, member, refused, until, back }: EndedAbsence): Finding | undefined {
   if (declared === undefined) return undefined;
   const { kind, detail } = declared;
+  if (kind === 'separated')
+    return { state: kind, certain: true, alternatives: [], evidence: buildLeaderLossStatement('forcedMembers', [declared]) };
   if (detail === 'reasonUnknown')
     return { state: 'stopped', certain: false, alternatives: ['down'], evidence: buildLeaderLossStatement('shutDown', [declared]) };
   const provedUntil = Math.max(declared.latest, refused.at(-1)?.at ?? 0) + REFUSAL_DELAY_MS / 2;
@@ -155,7 +157,8 @@ function asDown(evidence: EvidenceIndex, absence: EndedAbsence): Finding | undef
   if (refused.length === 0 && !isRestarted) {
     // Connections also close in normal operation, and are then reopened at once.
     if (back !== undefined && until - since.at < silenceLimitMs(evidence)) return undefined;
-    if (until - since.at > REFUSAL_DELAY_MS && !absence.isOverdueByRaft) return UNKNOWN;
+    const costMajority = evidence.find('quorumLost', since.at, since.latest + silenceLimitMs(evidence, true)).length > 0;
+    if (until - since.at > REFUSAL_DELAY_MS && !absence.isOverdueByRaft && !costMajority) return UNKNOWN;
   }
   const isRepeated = hadLeader && (refused.at(-1)?.at ?? 0) - (refused[0]?.at ?? 0) > SAME_FAILURE_MS;
   const isRefusalProof = evidence.parts.profile.runsWithoutListening !== true && refused.length > 0 && (closed.length > 0 || isRepeated);
@@ -169,12 +172,23 @@ function asDown(evidence: EvidenceIndex, absence: EndedAbsence): Finding | undef
     certain,
     alternatives: certain ? [] : isDown(absence) ? ['unreachable'] : ['frozen', 'unreachable'],
     evidence: [
+      ...buildLeaderLossStatement('added', [unansweredAddition(evidence, absence)]),
       ...logStops,
       ...buildLeaderLossStatement('closed', closed),
       ...errorStatements(absence),
       ...buildLeaderLossStatement('refused', refused),
     ],
   };
+}
+
+/** Returns the line that added a voter to a running cluster, if no line shows that voter running before this absence. */
+function unansweredAddition(evidence: EvidenceIndex, { member, since, closed }: EndedAbsence): LossEvidenceLine | undefined {
+  const [added] = evidence.mentioning(member, 'added', since.at);
+  if (added === undefined || closed.length > 0 || evidence.lineBefore(member, since.at) !== undefined) return undefined;
+  if (evidence.mentioning(member, 'linkUp', since.at).length > 0 || !evidence.parts.unfiltered.has(added.by)) return undefined;
+  // A member that starts logs all earlier additions again.
+  const isReplayed = evidence.find(['start', 'follows'], added.at - 1000, added.at, added.by).length > 0;
+  return !isReplayed && evidence.parts.voterLists.knownTo(added.by, since.at)?.includes(member) === true ? added : undefined;
 }
 
 /** Returns whether the errors about a member have a gap that its own log doesn't account for. */

@@ -47,6 +47,10 @@ export type LeaderLossEvidenceKind =
   | 'termReset'
   /** An operator replaced the member's list of voters without the cluster's agreement. */
   | 'forcedMembers'
+  /** Stands for `forcedMembers` in the evidence of an old cluster that went on without the member. */
+  | 'separated'
+  /** A forced member dropped the entries beyond its stored commit index, which can lag behind what clients were told. */
+  | 'discardedEntries'
   | 'signal'
   /** `peer` answered that it is shutting down. */
   | 'peerStopping'
@@ -360,6 +364,7 @@ const phrases: Readonly<Record<string, EvidenceParser>> = {
   'etcd Version: |"Running: "|been already initialized|configuring peer listeners|Welcome to TiKV|Welcome to Placement': kindOnly('start'),
   'Starting Consul agent|Starting Nomad agent|Vault server configuration': kindOnly('start'),
   'forcing restart member|forcing restart of member|found peers.json file, recovering|raft recovery initiated': kindOnly('forcedMembers'),
+  'uncommitted WAL entries': kindOnly('discardedEntries'),
   'received signal; shutting|signal, shutting down|Vault shutdown triggered|server starting leave|racefully shutting down':
     kindOnly('signal'),
   'Got signal to exit|, stopping server|core: marked as sealed|skipped leadership transfer; local|transfer for stopping non-leader':

@@ -21,11 +21,10 @@ import { type EvidenceIndex, type LossEvidenceLine, buildLeaderLossStatement } f
 import { buildEvidenceIndexes, type TraceBeforeLeaderAnalysis, type FileLeaderLossEvidence } from './buildEvidenceIndexes.ts';
 import { findDetails } from './details/findDetails.ts';
 import { summarizeElections } from './failedElections.ts';
-import { separateForcedClusters } from './forcedClusters.ts';
+import { type ClusterHistory, allowForSecondCluster, mergeMemberStates, separateForcedClusters } from './forcedClusters.ts';
 import { estimateLeaderlessPeriod, isLeaderChangeUnlogged, type LeaderlessPeriod, findVotesForLeader } from './leaderGap.ts';
 import {
   groupChangesByCause,
-  isAboutElections,
   isAboutVotes,
   isInitialElection,
   isSlow,
@@ -44,12 +43,17 @@ import {
   findVotersAtLoss,
   electionAttempts,
 } from './leaderLosses.ts';
-import { findTenures, isElectionLogged, type LeaderTenure, twoLeadersShareTerm } from './leaderTenures.ts';
+import { isElectionLogged, type LeaderTenure, twoLeadersShareTerm } from './leaderTenures.ts';
 import { isNoticedAfterSkippedTerms, isStepDownLogged } from './lossEvidence.ts';
-import { trackMemberStates } from './memberStates.ts';
 import * as members from './missingMembers.ts';
-import { MemberStateIndex, REPORT_DELAY_MS } from './stateIndex.ts';
-import { longestHeartbeatDelays, findGeneralHealthProblems, findProblemsBesideChanges } from './otherFindings.ts';
+import { type MemberStateIndex, REPORT_DELAY_MS } from './stateIndex.ts';
+import {
+  longestHeartbeatDelays,
+  findGeneralHealthProblems,
+  findProblemsBesideChanges,
+  findRisksToData,
+  isRiskToData,
+} from './otherFindings.ts';
 import * as plain from './explicitCauses.ts';
 import { type SkippedTerms, findSkippedTerms } from './skippedTerms.ts';
 import { diagnoseFromSparseLogs } from './sparseLogCauses.ts';
@@ -124,13 +128,20 @@ export function* explainLeaderChanges(
   return details.length + index.parts.items.length === 0 ? [] : reports.with(reports.indexOf(main), { ...main, details });
 }
 
-function buildReport(evidence: EvidenceIndex, cluster: number, skew: number): LeaderChangeReport {
-  const { parts, from, until, electionTimeout } = evidence;
-  const memberStates = trackMemberStates(evidence);
-  const states = MemberStateIndex.of(parts.members, memberStates);
-  const { tenures, twoClusters } = separateForcedClusters(evidence, findTenures(evidence, states));
+function explainChanges({ evidence, states, tenures }: ClusterHistory): LeaderChange[] {
   const losses = findLeaderLosses(evidence, states, tenures);
-  const changes = losses.map((loss, i) => explainChange(buildLossContext(evidence, states, loss, losses[i + 1])));
+  return losses.map((loss, i) => explainChange(buildLossContext(evidence, states, loss, losses[i + 1])));
+}
+
+function buildReport(whole: EvidenceIndex, cluster: number, skew: number): LeaderChangeReport {
+  const { parts, from, until, electionTimeout } = whole;
+  const { original, forced } = separateForcedClusters(whole);
+  const { evidence, states, tenures } = original;
+  const changes = explainChanges(original);
+  for (const side of forced) {
+    for (const change of explainChanges(side)) if (change.from !== null) changes.push({ ...change, forcedBy: side.cluster.founder });
+    changes.sort((a, b) => a.at - b.at);
+  }
   const main = groupChangesByCause(changes)[0]?.[0];
   const apart = clockDifferences(states, evidence.all('clockApart')).reduce((max, { ms = 0 }) => Math.max(max, ms), skew);
   const isQuiet = changes.every(isInitialElection);
@@ -142,7 +153,7 @@ function buildReport(evidence: EvidenceIndex, cluster: number, skew: number): Le
     members: parts.members,
     isTimed: parts.isTimed,
     isUtc: parts.isUtc,
-    coverage: memberLogCoverageOf(evidence),
+    coverage: memberLogCoverageOf(whole),
     from,
     until,
     electionTimeout,
@@ -155,11 +166,14 @@ function buildReport(evidence: EvidenceIndex, cluster: number, skew: number): Le
       return buildLeaderLossStatement('twoLeaders', [one.proof, other.proof], { who: [one.leader, other.leader], whom: [] });
     }),
     changes,
-    memberStates,
+    forcedClusters: forced.map((side) => side.cluster),
+    memberStates: mergeMemberStates(whole, original, forced),
     main: main === undefined ? 0 : changes.indexOf(main),
     closeCalls: isQuiet ? longestHeartbeatDelays(evidence) : [],
-    // The election in a second cluster would seem to have had no winner.
-    remarks: twoClusters.length === 0 ? problems : [...twoClusters, ...problems.filter((each) => !isAboutElections(each))],
+    remarks:
+      forced.length === 0
+        ? problems
+        : [...forced.map(({ twoClusters }) => twoClusters), ...findRisksToData(whole), ...problems.filter((each) => !isRiskToData(each))],
     details: [],
     sharesLogs: parts.logs.some(({ isShared }) => isShared),
     clocksApartMs: apart < MIN_CLOCK_SKEW_MS ? null : apart,
@@ -266,7 +280,7 @@ function diagnose(context: plain.LeaderLossFacts): LossDiagnosis {
 
 function explainChange(given: plain.LeaderLossFacts): LeaderChange {
   const { old, next, until, leader } = given;
-  const diagnosis = diagnose(given);
+  const diagnosis = allowForSecondCluster(given, diagnose(given));
   const { cause, certain, rivals, isTie, who } = diagnosis;
   // A disruptive member raised its term on its own while the old leader still led, so the skipped terms had no leader.
   const context = cause === 'disturbed' && isTie !== true ? { ...given, skipped: [] } : given;

@@ -123,10 +123,17 @@ export type LeaderLossStatementKind =
   | 'outOfSpace'
   | 'logStops'
   | 'restarted'
+  /** `who` restarted during an outage, but no line shows when it had gone down. */
+  | 'alsoRestarted'
   | 'termReset'
   | 'forcedMembers'
-  /** `who` went on leading after `whom` was forced into a cluster of its own. */
+  | 'discardedEntries'
+  /** `who` led the old cluster after `whom` was forced into a cluster of its own. */
   | 'twoClusters'
+  /** The same may be true, but a log that would show it is missing. */
+  | 'mayStillLead'
+  /** `who` and `whom` were each forced into a cluster of their own. */
+  | 'bothForced'
   | 'startedEmpty'
   | 'returned'
   | 'running'
@@ -209,9 +216,10 @@ export interface LeaderLossStatement {
 
 /**
  * The state of a member. `stopped` is a shutdown on purpose. `down` is any other process that isn't running, including one whose
- * shutdown no line shows. `unreachable` means that connections between the member and others failed, at whichever end.
+ * shutdown no line shows. `unreachable` means that connections between the member and others failed, at whichever end. `separated` is how an old
+ * cluster sees a member that was forced into a new one.
  */
-export type MemberState = 'up' | 'stopped' | 'down' | 'frozen' | 'unreachable' | 'removed' | 'unknown';
+export type MemberState = 'up' | 'stopped' | 'down' | 'frozen' | 'unreachable' | 'removed' | 'separated' | 'unknown';
 
 /** A period in which a member was in one state. A member's spans cover the whole time of the logs, without gaps or overlaps. */
 export interface MemberStateSpan {
@@ -308,6 +316,14 @@ export interface LeaderChange extends LossDiagnosis {
   /** Null if the logs show neither a wait nor an election. */
   readonly delay: ElectionDelay | null;
   readonly wasnt: readonly LeaderLossStatement[];
+  /** The founder of the `ForcedCluster` in which the change happened, if it happened in one. */
+  readonly forcedBy?: string;
+}
+
+/** A cluster that the forced restart of `founder` created beside the old one, and the time that each member spent in it. */
+export interface ForcedCluster {
+  readonly founder: string;
+  readonly members: readonly { readonly member: string; readonly from: LogTimeMs; readonly until: LogTimeMs }[];
 }
 
 /** Stands in for the name of the member that wrote a line, in a stream that doesn't say which one did. */
@@ -362,6 +378,7 @@ export interface LeaderChangeReport {
   /** The terms that had two leaders. Each is a safety violation, and isn't counted as a leader change. */
   readonly twoLeaders: readonly LeaderLossStatement[];
   readonly changes: readonly LeaderChange[];
+  readonly forcedClusters: readonly ForcedCluster[];
   /** The states of all members, member by member and in time order. Empty unless the logs are server logs with times. */
   readonly memberStates: readonly MemberStateSpan[];
   /** The index in `changes` of the most severe change. */
@@ -423,4 +440,21 @@ export function remarksBeside({ remarks }: LeaderChangeReport, change: LeaderCha
   const isMade = ({ kind, at, count }: LeaderLossStatement): boolean =>
     change?.went.some((each) => each.kind === kind && each.at === at && each.count === count) === true;
   return remarks.filter((remark) => !isMade(remark));
+}
+
+export const isAboutSecondCluster = ({ kind }: LeaderLossStatement): boolean => kind === 'twoClusters' || kind === 'bothForced';
+
+/** Returns the forced cluster that a node was in at `time`, if any. Its terms can't be compared with those of the old cluster. */
+export function forcedClusterOf(
+  reports: readonly LeaderChangeReport[],
+  lane: { readonly cluster: number; readonly node: string } | undefined,
+  time: LogTimeMs | null,
+): ForcedCluster | undefined {
+  const report = reports.find(({ cluster }) => cluster === lane?.cluster);
+  if (report === undefined || lane === undefined || time === null) return undefined;
+  const name = report.members.find(({ ids }) => ids.includes(lane.node))?.name;
+  // `time` may be in whole seconds.
+  return report.forcedClusters.find(({ members }) =>
+    members.some(({ member, from, until }) => member === name && from < time + 1000 && time < until),
+  );
 }

@@ -247,6 +247,8 @@ class TenureBuilder {
     const before = this.all.at(-2);
     if (before?.leader === item.by && before.end?.kind === 'quorumLost') return;
     if (last === undefined || last.leader === item.by || last.missedBy.has(item.by) || item.at <= last.proof.latest) return;
+    // A forced member isn't waiting for the old cluster's leader.
+    if (this.#evidence.find('forcedMembers', last.proof.latest, item.at, item.by).length > 0) return;
     last.missedBy.set(item.by, item);
   }
 

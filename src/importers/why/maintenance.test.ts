@@ -208,3 +208,15 @@ describe('the leader is killed, and n2 starts 4 s later and wins in the second i
     expect(detailsOf(reportOf('lateStart'))).not.toContain('fastForwarded');
   });
 });
+
+describe('n1, n2 and then the last leader n3 are killed 4 s apart, and the log of n2 is missing', () => {
+  it('blames n2, whose connections closed just before n3 stepped down', () => {
+    const report = reportOf('killedInTurn');
+    expect(mainChangeOf(report)).toMatchObject({ cause: 'ended', certain: false, who: report.coverage.missing });
+  });
+
+  it('doesn’t say that n3 was waiting after its campaigns had stopped', () => {
+    const { delay, missing } = mainChangeOf(reportOf('killedInTurn'));
+    expect([delay?.waiting, missing.at(-1)]).toMatchObject([[], { member: 'n3', state: 'down', certain: false }]);
+  });
+});

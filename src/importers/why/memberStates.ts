@@ -118,7 +118,7 @@ class MemberStateTracker {
 
   #onOwnLine(member: TrackedMember, item: LossEvidenceLine): void {
     const { kind } = item;
-    if (kind === 'signal' || kind === 'crash') return this.#declare(member, item);
+    if (kind === 'signal' || kind === 'crash' || kind === 'separated') return this.#declare(member, item);
     if (kind === 'start') return this.#onStart(member, item);
     if (kind === 'termReset') [this.#ledTerm, member.lastLedTerm] = [Math.min(this.#ledTerm, 0), undefined];
     if (!PROCESS_KINDS.has(kind)) return;
@@ -148,10 +148,20 @@ class MemberStateTracker {
     if (member.absence?.declared?.kind === 'removed') return;
     // One start logs several lines.
     const hadRun = member.follows !== undefined || member.leaderless !== undefined;
-    if (member.absence === undefined && hadRun) member.absence = newAbsence(member.lastSign ?? item);
+    if (member.absence === undefined && hadRun)
+      member.absence = { ...newAbsence(member.lastSign ?? item), overdueSince: this.#campaignEnd(member, item) };
     this.#end(member, item);
     [member.follows, member.leaderless, member.startedAt] = [undefined, undefined, item.at];
     this.#sign(member, item);
+  }
+
+  /** A candidate logs every attempt. Returns the time of its last sign if it then fell silent well before this restart. */
+  #campaignEnd({ name, leaderless, lastSign }: TrackedMember, start: LossEvidenceLine): LogTimeMs | undefined {
+    const { unfiltered, profile } = this.#evidence.parts;
+    if (leaderless === undefined || lastSign === undefined || !unfiltered.has(name) || profile.followerNamesLeader !== 'always')
+      return undefined;
+    const isOverdue = reportsLeaderLoss(this.#evidence, name, lastSign.at) && start.at - lastSign.latest > silenceLimitMs(this.#evidence);
+    return isOverdue ? lastSign.at : undefined;
   }
 
   #onLineWhileAbsent(member: TrackedMember, absence: Absence, item: LossEvidenceLine): void {

@@ -30,6 +30,9 @@ const CAUSES: Partial<Record<MemberState, LeaderLossCause>> = {
   unreachable: 'network',
 };
 
+/** A voter that never answered has been missing since it was added, however late the first error about it came. */
+const onsetOf = ({ from, evidence: [first] }: MemberStateSpan): LogTimeMs => (first?.kind === 'added' ? first.at : from);
+
 /** Returns the spans of the other members that the leader, or else the first member without one, couldn't count on at the loss. */
 function missingAtLoss({ states, noticed, leader, until, timeout }: LeaderLossFacts): MemberStateSpan[] {
   // Only connection errors are reported late. A signal or a closed connection after the loss can't have caused it.
@@ -43,7 +46,7 @@ function missingAtLoss({ states, noticed, leader, until, timeout }: LeaderLossFa
   // Of a member's spans, the first counts for the loss of a leader, and the last for a wait. The newest fault comes first, since it
   // cost the majority.
   const step = leader === undefined ? 1 : -1;
-  return spans.filter((span, i) => spans[i + step]?.member !== span.member).toSorted((a, b) => b.from - a.from);
+  return spans.filter((span, i) => spans[i + step]?.member !== span.member).toSorted((a, b) => onsetOf(b) - onsetOf(a));
 }
 
 function diagnosisOf(context: LeaderLossFacts, { member, state, from, certain, alternatives, evidence }: MemberStateSpan): LossDiagnosis {
@@ -54,7 +57,7 @@ function diagnosisOf(context: LeaderLossFacts, { member, state, from, certain, a
   const rivals = alternatives.flatMap((each) => CAUSES[each] ?? []);
   const isTie = state === 'unreachable' && rivals.length > 0;
   return {
-    cause: CAUSES[state] ?? 'unknown',
+    cause: evidence[0]?.kind === 'added' ? 'members' : (CAUSES[state] ?? 'unknown'),
     certain: certain || isJustDeclared,
     rivals,
     isTie,
@@ -121,6 +124,8 @@ export const diagnoseLeaderDown: LeaderLossCauseDetector = (context) => {
     if (each.state !== 'down')
       return (each.state === 'stopped' || (each.state === 'unknown' && each.end !== null)) && each.from <= noticed.latest;
     if (each.end?.kind === 'returned' && (each.until < noticed.latest + 2 * timeout || context.quorumLost !== undefined)) return false;
+    // A leader that stepped down was still running then.
+    if (each.from >= (context.quorumLost?.at ?? Infinity)) return false;
     // Connections that closed only after the loss were open during it, so the process was still running.
     const wasOpen = each.evidence.some(({ kind, at }) => (kind === 'closed' || kind === 'crashed') && at > noticed.latest);
     return !wasOpen && each.until >= noticed.at - 2 * timeout;
@@ -235,7 +240,7 @@ export function explainElectionDelay(context: LeaderLossFacts, missing: readonly
  * A member that was missing when the leader lost its majority is part of the loss. Any other only delayed the election.
  */
 export function missingMemberStatements(
-  { noticed, until, quorumLost, leader, absent }: LeaderLossFacts,
+  { states, noticed, until, quorumLost, leader, absent }: LeaderLossFacts,
   { who }: LossDiagnosis,
   missing: readonly MemberStateSpan[],
   delay: ElectionDelay | null,
@@ -264,5 +269,15 @@ export function missingMemberStatements(
   const returns = isSlow(delay)
     ? missing.flatMap(({ end }) => (end !== null && end.at <= until ? { isAboutDelay: true, ...end } : []))
     : [];
-  return [...named, ...returns];
+  // If members die together, none of them logs it, and only their restarts show it.
+  const restarts = states
+    .membersAt(noticed.at)
+    .filter((member) => leader !== undefined && member !== leader && !who.includes(member))
+    .flatMap((member) => states.spansOf(member, noticed.at - 1000, until))
+    .flatMap(({ state, end }): LeaderLossStatement[] =>
+      state === 'unknown' && end?.kind === 'restarted' && end.at <= until
+        ? [{ ...end, kind: 'alsoRestarted', isAboutDelay: isSlow(delay) }]
+        : [],
+    );
+  return [...named, ...returns, ...restarts];
 }

@@ -86,6 +86,7 @@ export function findGeneralHealthProblems(evidence: EvidenceIndex, tenure: Leade
     ),
     ...buildLeaderLossStatement('termReset', evidence.all('termReset')),
     ...buildLeaderLossStatement('forcedMembers', evidence.all('forcedMembers')),
+    ...buildLeaderLossStatement('discardedEntries', evidence.all('discardedEntries')),
     ...buildLeaderLossStatement('removed', removed, { who: [...new Set(removed.map(({ by, peer = by }) => peer))] }),
     ...buildLeaderLossStatement('rejectedAsRemoved', failed('removed')),
     ...buildLeaderLossStatement('badCertificate', failed('certificate')),
@@ -111,7 +112,12 @@ export function findGeneralHealthProblems(evidence: EvidenceIndex, tenure: Leade
 }
 
 /** These problems can cost writes, whatever caused the change of leader. */
-const ALWAYS_REPORTED = ['full', 'termReset', 'forcedMembers'] as const;
+const ALWAYS_REPORTED = ['full', 'termReset', 'forcedMembers', 'discardedEntries'] as const;
+
+export const isRiskToData = ({ kind }: LeaderLossStatement): boolean => ALWAYS_REPORTED.some((each) => each === kind);
+
+export const findRisksToData = (evidence: EvidenceIndex): LeaderLossStatement[] =>
+  ALWAYS_REPORTED.flatMap((kind) => buildLeaderLossStatement(kind, evidence.all(kind)));
 
 /** Returns the problems to report beside leader changes. If the only change is unexplained, any problem may be a clue. */
 export function findProblemsBesideChanges(
@@ -119,16 +125,13 @@ export function findProblemsBesideChanges(
   [change, other]: readonly LeaderChange[],
   tenure: LeaderTenure | undefined,
 ): LeaderLossStatement[] {
-  if (change?.cause !== 'unknown' || other !== undefined)
-    return ALWAYS_REPORTED.flatMap((kind) => buildLeaderLossStatement(kind, evidence.all(kind)));
+  if (change?.cause !== 'unknown' || other !== undefined) return findRisksToData(evidence);
   const isToldAlready = ({ kind, count }: LeaderLossStatement): boolean =>
     [...change.went, ...change.wasnt].some((each) => each.kind === kind) ||
     (kind === 'noMajority' && change.went.some((each) => each.kind === 'quorumLost')) ||
     (kind === 'unreachable' && change.went.some((each) => each.kind === 'noReply')) ||
     (kind === 'lostLeader' && (change.from !== null || count === 1));
   return findGeneralHealthProblems(evidence, tenure).filter(
-    (each) =>
-      ALWAYS_REPORTED.some((kind) => kind === each.kind) ||
-      (each.count > 0 && each.at <= change.until && !isAboutElections(each) && !isToldAlready(each)),
+    (each) => isRiskToData(each) || (each.count > 0 && each.at <= change.until && !isAboutElections(each) && !isToldAlready(each)),
   );
 }

@@ -41,7 +41,7 @@ export function findDetails(index: EvidenceIndex, report: LeaderChangeReport, te
   const isPlanned = change?.wanted === true && change.certain && change.went.some(({ kind }) => kind === 'handedOver');
   const period = incidentPeriod(index, report);
   const atStartup = startupProblems(index, { ...period, at: change?.until ?? period.at }, textAt);
-  if ((isExplained && isEveryLogComplete(report)) || isPlanned) return patternStatements(atStartup);
+  if ((isExplained && isEveryLogComplete(report)) || isPlanned || report.forcedClusters.length > 0) return patternStatements(atStartup);
   const lines = readNearbyLines(index, period, textAt);
   const searched = lines.map((line) => ({ line, matches: matchesIn(line) }));
   const [problems, context] = [matchPatterns(index, searched, 'problems'), matchPatterns(index, searched, 'context')];
@@ -82,7 +82,12 @@ function incidentPeriod(index: EvidenceIndex, report: LeaderChangeReport): Incid
   const change = changes[main];
   if (change === undefined || !isTimed) return { from: -Infinity, at: change?.at ?? until, until: Infinity };
   const previous = changes[main - 1];
-  const won = change.from !== null && isEveryLogComplete(report) ? index.lastUpTo(['won'], change.at - 1, change.from) : undefined;
+  // An excerpt may have been cut to show the previous election too. Logs that reach back to the creation of the cluster weren't.
+  const isUncut = isEveryLogComplete(report) || index.all('follower')[0]?.term === 0;
+  const won =
+    change.from !== null && isUncut
+      ? (index.lastUpTo(['won'], change.at - 1, change.from) ?? index.mentioning(change.from, 'follows', change.at - 1).at(-1))
+      : undefined;
   return {
     from: Math.max(
       change.at - 600_000,

@@ -4,6 +4,7 @@ import { Check, CircleAlert, Minus } from 'lucide-react';
 import { type LogCheckVerdict, logLinesProvingViolation, type LogViolation } from '../../../importers/checks/checkVerdict.ts';
 import { firstLogViolation, mayHaveLostEntries, overallLogOutcome } from '../../../importers/checks/coverage.ts';
 import type { LineRef } from '../../../importers/references.ts';
+import { isAboutSecondCluster } from '../../../importers/why/leaderReport.ts';
 import { useCurrentImportedLogs, useImportedLogsState } from '../../state/importedLogs/importedLogsStore.ts';
 import { showImportSettings } from '../../state/importedLogs/importLogFiles.ts';
 import { useImportedLogWords } from '../../state/language.tsx';
@@ -21,6 +22,9 @@ export function CheckResults() {
   const asked = verdicts
     .filter(({ result }) => result !== 'unasked')
     .toSorted((a, b) => Number(b.result === 'violated') - Number(a.result === 'violated'));
+  const secondClusters = trace.why
+    .flatMap(({ remarks }) => remarks.filter(isAboutSecondCluster))
+    .map((each) => ({ says: words.lostLeader.statement(each), lines: each.lines }));
   const unasked = verdicts.filter(({ result }) => result === 'unasked');
   return (
     <section className={styles.verdicts} aria-label={words.tabs.verdicts}>
@@ -28,7 +32,7 @@ export function CheckResults() {
         {words.asked.title} <span>{words.asked.detail}</span>
       </h2>
       <p className={styles.trouble}>{words.lostEntries(trace, verdicts)}</p>
-      {words.termResets(trace).map(({ says, lines }) => (
+      {[...secondClusters, ...words.termResets(trace)].map(({ says, lines }) => (
         <div key={says} className={styles.trouble}>
           <p>{says}</p>
           <LineLinks lines={lines} />

@@ -5,7 +5,7 @@ import { type ReactNode, useRef } from 'react';
 import { faultAt } from '../../../importers/faultPeriods.ts';
 import type { FaultPeriod, ImportedMessage } from '../../../importers/importedTrace.ts';
 import type { InferredNodeState } from '../../../importers/knownState.ts';
-import type { MemberStateSpan } from '../../../importers/why/leaderReport.ts';
+import { forcedClusterOf, type MemberStateSpan } from '../../../importers/why/leaderReport.ts';
 import { absenceOfLane } from '../../../session/importedLogs/absenceOfLane.ts';
 import { MessageShape, NodeShape } from '../../components/StageShapes.tsx';
 import { termColors, termColorVars } from '../../components/termColors.ts';
@@ -65,6 +65,7 @@ export function ClusterAtLogLine({ corner, bare = false }: PictureProps) {
   const time = useSelectedLineTimestamp();
   const statusOf = useLaneStatus();
   const all = logs.read.trace.lanes;
+  const sideOf = (lane: number) => forcedClusterOf(logs.read.trace.why, all[lane], time);
   const geometry =
     box === null
       ? null
@@ -101,7 +102,10 @@ export function ClusterAtLogLine({ corner, bare = false }: PictureProps) {
                   fault={all[lane] && faultAt(all[lane], moment)}
                   absence={absenceOfLane(logs.read.trace, lane, time)}
                   isSuperseded={lanes.some(
-                    (other) => known[other]?.role === 'leader' && (known[other].term ?? 0) > (state.term ?? Infinity),
+                    (other) =>
+                      known[other]?.role === 'leader' &&
+                      (known[other].term ?? 0) > (state.term ?? Infinity) &&
+                      sideOf(other) === sideOf(lane),
                   )}
                   geometry={geometry}
                   wroteSelectedLine={event?.lane === lane}

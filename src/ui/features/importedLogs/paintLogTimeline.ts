@@ -134,7 +134,7 @@ function paintGaps(brush: LogPaintContext, scene: LogTimelineDrawingInput): void
     ctx.fillRect(from, lanesTop, Math.max(2, to - from), lanesBottom - lanesTop);
     ctx.globalAlpha = 1;
     if (change !== scene.answer?.change) continue;
-    const text = words.lostLeader.inProductTerms(scene.answer.report, words.lostLeader.band(change));
+    const text = words.lostLeader.inProductTerms(scene.answer.report, words.lostLeader.band(scene.answer.report, change));
     paintOutlinedText(brush, text, Math.min(from, right - ctx.measureText(text).width), lanesTop - 10, colour);
   }
 }

@@ -1,0 +1,36 @@
+/** Writes the sentences of a lost leader's headline that are about the other members: who was missing, and who had formed another cluster. */
+import { isAboutSecondCluster, type LeaderChange, type LeaderChangeReport } from '../../importers/why/leaderReport.ts';
+import { plainText } from '../text.ts';
+import { describeLeaderLossStatement, formatMemberNames, formatMemberState, RECENT_MS } from './lostLeaderClauses.ts';
+import { joinWithAnd } from './nouns.ts';
+
+/** Returns the start of every headline if there were two clusters, which matters more than any change of leader. */
+export function twoClustersOf({ remarks: [first], changes, main }: LeaderChangeReport, change = changes[main]): string {
+  if (first === undefined || !isAboutSecondCluster(first)) return '';
+  const side = change?.forcedBy === undefined ? 'the old' : `${formatMemberNames([change.forcedBy])}’s new`;
+  return `${describeLeaderLossStatement(first)} In ${side} cluster: `;
+}
+
+/** Says that a change of leader may really be a second cluster. Empty if nothing suggests that. */
+export const possibleSecondCluster = ({ went }: LeaderChange): string =>
+  went.flatMap((each) => (each.kind === 'mayStillLead' ? describeLeaderLossStatement(each) : [])).join('');
+
+/** Names the missing members that the cause doesn't: `n1 was already down.` */
+export function otherMissingMembers({ went, cause, who, from, to, delay, leaderlessUntil }: LeaderChange): string {
+  const clauses = went.flatMap(({ span, ms }) => {
+    if (span === undefined || who.includes(span.member) || span.member === from) return [];
+    // The member at the other end of a partition isn't a second fault.
+    if (cause === 'network' && span.state === 'unreachable' && (ms ?? 0) < RECENT_MS) return [];
+    if (span.evidence[0]?.kind === 'added') return `${formatMemberNames([span.member])} hadn’t answered since it was added as a voter`;
+    return `${formatMemberNames([span.member])} was ${formatMemberState(span).replace(/^(probably )?/, (ms ?? 0) < RECENT_MS ? '$1' : '$1already ')}`;
+  });
+  const isTooFew = delay?.cause === 'noMajority' && who.includes(from ?? '') && (to !== null || leaderlessUntil !== null);
+  const listed = plainText(joinWithAnd([...new Set(clauses)].slice(0, 4)));
+  return clauses.length === 0 ? '' : `${listed}${isTooFew ? ', so too few nodes were left for an election' : ''}.`;
+}
+
+/** Names the members that restarted during the outage without having been seen to go down. */
+export function otherRestarts({ went }: LeaderChange): string {
+  const names = new Set(went.flatMap(({ kind, who }) => (kind === 'alsoRestarted' ? who : [])));
+  return names.size === 0 ? '' : `${formatMemberNames([...names])} restarted during the outage.`;
+}
