@@ -113,6 +113,12 @@ describe('made-up lines after n2 was forced', () => {
     expect(isInDoubt(n2.replace(forcing, line(15, `raft: raft.node: ${id(2)} lost leader ${id(1)} at term 5`) + forcing))).toBe(false);
   });
 
+  it('doesn’t take the old leader’s removal by n2 as the cause of a loss', () => {
+    const removal = line(22, `etcdserver/membership: removed member ${id(1)} from cluster c`);
+    const withoutStartLine = follows(11, 2, 1, 5) + forcing.replace(start(20), '') + removal;
+    expect(reportOf(withoutStartLine).changes).toMatchObject([{ cause: 'unknown', certain: false }]);
+  });
+
   it('leaves it open without the log of n2, if a new member drops a leader that goes on', () => {
     const n3 = start(24) + follows(25, 3, 2, 6) + line(25, `etcdserver/membership: removed member ${id(1)} from cluster c`);
     const goesOn = [30, 40].map((second) => line(second, 'embed: ready to serve client requests')).join('');
