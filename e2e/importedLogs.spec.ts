@@ -62,6 +62,7 @@ test('two clusters each have a leader on the stage, and the verdicts name them',
   );
   await expect(page.getByRole('img', { name: 'n1, leader, term 5' })).toBeVisible();
   await expect(page.getByRole('img', { name: 'n3, leader, term 3' })).not.toContainText('old leader');
+  await expect(page.getByRole('definition').filter({ hasText: /^n\d$/ })).toHaveText(['n1', 'n3']);
   await page.getByRole('button', { name: 'Verdicts' }).click();
   await expect(page.getByRole('region', { name: 'Verdicts' })).toContainText('There were probably two clusters.');
 });

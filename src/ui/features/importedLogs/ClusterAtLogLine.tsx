@@ -2,6 +2,7 @@
 // far as the lines reveal them.
 
 import { type ReactNode, useRef } from 'react';
+import { groupBy } from '../../../base/groupBy.ts';
 import { faultAt } from '../../../importers/faultPeriods.ts';
 import type { FaultPeriod, ImportedMessage } from '../../../importers/importedTrace.ts';
 import type { InferredNodeState } from '../../../importers/knownState.ts';
@@ -116,7 +117,7 @@ export function ClusterAtLogLine({ corner, bare = false }: PictureProps) {
           </svg>
         )}
       </div>
-      {!bare && <ClusterSummary />}
+      {!bare && [...groupBy(lanes, sideOf)].map(([side, own]) => <ClusterSummary key={side?.founder ?? ''} lanes={own} />)}
       {!bare && <p className={styles.note}>{words.dotted}</p>}
     </div>
   );
@@ -148,10 +149,10 @@ function Links({ nodes }: { nodes: readonly PlacedNode[] }) {
 }
 
 /** Lists the term and the leader at the selected line, and the commit index if a line shows a committed entry. */
-function ClusterSummary() {
+function ClusterSummary({ lanes }: { lanes: readonly number[] }) {
   const { facts: words } = useImportedLogWords();
   const { trace } = useCurrentImportedLogs().read;
-  const { known, lanes } = useStateAtSelectedLine();
+  const { known } = useStateAtSelectedLine();
   const terms = lanes.flatMap((lane) => known[lane]?.term ?? []);
   const term = terms.length === 0 ? null : Math.max(...terms);
   const names = useNodeNames();
