@@ -65,6 +65,8 @@ test('two clusters each have a leader on the stage, and the verdicts name them',
   await expect(page.getByRole('definition').filter({ hasText: /^n\d$/ })).toHaveText(['n1', 'n3']);
   await page.getByRole('button', { name: 'Verdicts' }).click();
   await expect(page.getByRole('region', { name: 'Verdicts' })).toContainText('There were probably two clusters.');
+  await page.getByRole('button', { name: 'Simulate these elections' }).click();
+  await expect(page.getByText('it doesn’t show the split')).toBeVisible();
 });
 
 test('the stage and the legend call MongoDB’s leader the primary', { tag: '@full' }, async ({ page }) => {

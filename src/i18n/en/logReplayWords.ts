@@ -150,6 +150,7 @@ export const importedLogReplayWords = {
   stopped: (story: LoggedElectionHistory, logged: LoggedElection, why: ElectionReplayDeviation, where: string) =>
     `Not followed from ${where} on: ${deviationReasons[why](namesOf(story, logged.candidates.slice(0, 1)))}`,
   twoLeaders: (term: number, where: string) => `Not followed from ${where} on: two nodes lead term ${term}, which no correct Raft does.`,
+  twoClusters: 'The logs probably show two clusters. This run puts the elections of both into one, so it doesn’t show the split.',
   termsRestart: (where: string) => `Not followed from ${where} on: terms start again, as after a restore from a backup.`,
   leftOut: (before: number, after: number) =>
     `${[before > 0 ? `${countWithNoun(before, 'election')} before` : '', after > 0 ? `${countWithNoun(after, 'election')} after` : ''].filter((part) => part !== '').join(' and ')} ${before + after === 1 ? 'is' : 'are'} left out.`,

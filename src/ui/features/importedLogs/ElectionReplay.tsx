@@ -78,6 +78,7 @@ function ElectionList({ played }: { played: LogsWithSimulatedRun }) {
     selectLogEvent(story.elections[i]?.at ?? null);
   };
   const stopped = explainReplayDivergence(played, words);
+  const isSplit = logs.read.trace.why.some(({ forcedClusters }) => forcedClusters.length > 0);
   const election = story.elections[now];
   const at = logs.event(election?.at ?? null);
   return (
@@ -99,6 +100,7 @@ function ElectionList({ played }: { played: LogsWithSimulatedRun }) {
       <p role="status">
         {election === undefined ? words.played.ending : words.played.text(story, now, followed)} {at !== null && <LogLineLink to={at} />}
       </p>
+      {isSplit && <p className={styles.stopped}>{words.played.twoClusters}</p>}
       {stopped !== null && <p className={styles.stopped}>{stopped}</p>}
       {story.before + story.after > 0 && <p className={styles.stopped}>{words.played.leftOut(story.before, story.after)}</p>}
     </>
