@@ -46,8 +46,8 @@ const faults: Readonly<Record<string, (scene: EtcdScene) => Promise<unknown>>> =
   async network({ cluster, leader, id, others, written }) {
     cluster.isolate(leader, id);
     await cluster.leader(others);
-    await Promise.all(cluster.members.map(async (member) => written(member, /i\/o timeout/)));
-    await written(leader, /is starting a new election/);
+    // etcd 3.5 logs no error about a silent connection, so only the old leader's candidacies show that it was cut off.
+    await written(leader, /(?:is starting a new election.*){3}/s);
   },
   async full({ cluster, leader }) {
     await cluster.pollUntil(async () => {

@@ -1,6 +1,6 @@
 /**
- * Runs a three-member cluster of the locally installed etcd on the loopback interface. Peer traffic goes through proxies, which can drop
- * it to simulate a partition.
+ * Runs a three-member cluster of the locally installed etcd on the loopback interface. Peer traffic goes through proxies, which can hold
+ * it back to simulate a partition.
  */
 import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
@@ -39,6 +39,8 @@ export class EtcdCluster {
   readonly #signal: AbortSignal;
   /** The isolated members, each with its id in hexadecimal. */
   readonly #isolated = new Map<EtcdMember, string>();
+  /** For each connection that a partition has interrupted: delivers what was held back, if the partition is over. */
+  readonly #interrupted = new Set<() => void>();
 
   /** @param signal aborts all waiting and all requests */
   constructor(flags: readonly string[], signal: AbortSignal) {
@@ -88,20 +90,31 @@ export class EtcdCluster {
   }
 
   /**
-   * Forwards one peer connection. Like a real partition, isolation drops bytes without closing the connection. A connection that has
-   * lost bytes stays silent until etcd replaces it. The sender is identified by the `X-Server-From` header of etcd's Raft requests.
+   * Forwards one peer connection. Like a real partition, isolation silences it without closing it. Unless either end has given up,
+   * its bytes arrive afterwards, as TCP would retransmit them. etcd 3.5 depends on that, because it doesn't replace a silent connection.
+   * The sender is identified by the `X-Server-From` header of etcd's Raft requests.
    */
   #forward(inbound: Socket, to: EtcdMember): void {
     const outbound = connect(to.peerPort, HOST);
     let sender: string | undefined;
-    let hasLostBytes = false;
-    const isCut = (): boolean => (hasLostBytes ||= [...this.#isolated].some(([member, hex]) => member === to || hex === sender));
+    let held: (() => unknown)[] = [];
+    const deliver = (): void => {
+      if ([...this.#isolated].some(([member, hex]) => member === to || hex === sender)) return void this.#interrupted.add(deliver);
+      this.#interrupted.delete(deliver);
+      for (const send of held.splice(0)) send();
+    };
     inbound.on('data', (bytes) => (sender ??= /X-Server-From: (\w+)/i.exec(bytes.toString('latin1'))?.[1]));
     const join = (from: Socket, onto: Socket): void => {
       this.#sockets.add(from.setNoDelay());
-      from.on('data', (bytes) => isCut() || onto.write(bytes));
+      from.on('data', (bytes) => {
+        held.push(() => onto.write(bytes));
+        deliver();
+      });
       from.on('error', () => from.destroy());
-      from.on('close', () => isCut() || onto.end());
+      from.on('close', () => {
+        held = [() => onto.end()];
+        deliver();
+      });
     };
     join(inbound, outbound);
     join(outbound, inbound);
@@ -113,6 +126,7 @@ export class EtcdCluster {
 
   reconnect(member: EtcdMember): void {
     this.#isolated.delete(member);
+    for (const deliver of this.#interrupted) deliver();
   }
 
   logPath({ name }: EtcdMember): string {
