@@ -41,7 +41,9 @@ export function importNamedTexts(files: readonly NamedText[]): ImportedTrace {
 
 /** Returns the files of each test case in samples/excerpts.txt (or in another such collection), by the name of the case. */
 export function loadExcerpts(collection = 'excerpts.txt'): ReadonlyMap<string, readonly NamedText[]> {
-  const parts = decode(sampleBytes(collection), 'utf-8').split('\n==> ').slice(1);
+  const parts = decode(sampleBytes(collection), 'utf-8')
+    .split(/\n==> (?=.* <==)/)
+    .slice(1);
   const files = parts.map((part): NamedText => [part.slice(0, part.indexOf(' <==')), part.slice(part.indexOf('\n') + 1)]);
   return groupBy(files, ([name]) => name.slice(0, name.indexOf('/')));
 }

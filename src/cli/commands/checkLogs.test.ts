@@ -33,7 +33,7 @@ it('check-logs ends with the answer for consul-two-servers/srv-42.log', async ()
   const { why, answer } = await judged('consul-two-servers/srv-42.log');
   expect(why).toMatchObject({ cause: 'ended' });
   expect(answer).toMatchInlineSnapshot(
-    `"srv-43’s process ended, so srv-42 lost its majority. No node leads as of the last line, 38 s later. srv-42 had no reply from srv-43 for 2.5 s. srv-42 asked for votes three times in 14 s, in terms 3 to 5. The leader was lost once in these logs. srv-42 knew no current address for the member srv-43, and fell back on 192.0.2.43:8300. Connections from srv-42 to srv-43 (192.0.2.43:8300) failed: connection refused. srv-43 didn’t answer srv-42’s gossip pings."`,
+    `"srv-43’s process ended, so srv-42 lost its majority. No node leads as of the last line, 38 s later. srv-42 had no reply from srv-43 for at least 2.5 s. srv-42 asked for votes three times in 14 s, in terms 3 to 5. The leader was lost once in these logs. srv-42 knew no current address for the member srv-43, and fell back on 192.0.2.43:8300. Connections from srv-42 to srv-43 (192.0.2.43:8300) failed: connection refused. srv-43 didn’t answer srv-42’s gossip pings."`,
   );
 });
 

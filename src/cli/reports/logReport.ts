@@ -153,6 +153,7 @@ function whyJson(trace: ImportedTrace): object {
       ? {}
       : {
           says: leaderWords.headline(main),
+          unidentifiedLogs: main.coverage.unidentified,
           missingLogs: main.coverage.missing.map((name) => labelOf(main, name)),
           filteredLogs: main.coverage.filtered.map((name) => labelOf(main, name)),
         }),

@@ -160,7 +160,7 @@ function describeWarning(trace: Files, { kind, count, format, ms, archive, field
     case 'onlyMessages':
       return `${file} was written without --full. It has only messages, so Raft’s safety rules can’t be checked. Write the trace again with --full.`;
     case 'writerUnknown':
-      return `${where} could be from any of several nodes${more}, so votes in such lines aren’t checked. Save a file for each node, or export with the host or pod.`;
+      return `${where} could be from any of several nodes${more}, so such lines aren’t checked. Save a file for each node, or export with the host or pod.`;
     case 'writerInferred':
       return `${where}: no line names the node that wrote this log, so it was inferred from the other logs. Include the lines of its start, or name the file after its host.`;
     case 'notText':
@@ -336,7 +336,7 @@ function lostEntries(trace: ImportedTrace, verdicts: readonly LogCheckVerdict[])
   if (verdicts.some((each) => each.result === 'violated' && each.found.some(({ kind }) => kind === 'termForgotten')))
     return 'A node came back with outdated data, as from an old copy of its disk or a write that wasn’t synced. Committed entries may have been lost.';
   // What could be compared may all be from before the restart.
-  if (trace.termResets.length > 0)
+  if (trace.termResets.length > 0 || trace.why.some(({ remarks }) => remarks.some(({ kind }) => kind === 'restoredSnapshot')))
     return 'Committed entries may have been lost in a restore or with a node’s disk. These checks can’t rule that out.';
   if (hasForcedRecovery(trace)) return 'Committed entries may have been lost in a forced recovery. These checks can’t rule that out.';
   if (held.length > 0)

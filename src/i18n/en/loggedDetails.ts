@@ -73,6 +73,8 @@ export const loggedDetailWords: Readonly<Record<LoggedDetailKind, (parts: Detail
   leaderProcessDown: ({ who, a }) => `${who} learned that the leader’s process was gone (${a}).`,
   groupStalled: ({ who, a }) => `${who} reported the ${a} as stalled without a quorum.`,
   tally: ({ who, a, b }) => `${who} last counted ${counted(a, 'vote')} and ${counted(b, 'refusal')}.`,
+  preVotesMissing: ({ who, a, b }) =>
+    `${who} last counted ${counted(a, 'pre-vote')}, and ${counted(b, 'node')} refused or couldn’t be reached.`,
   preVoteTally: ({ who, a, b }) => `${who} last counted ${counted(a, 'pre-vote')} and ${counted(b, 'refusal')}.`,
   wonWith: ({ who, a }) => `${who} won with ${a === '1' ? 'its own vote, as the only voter' : `${a} votes`}.`,
   votesNeeded: ({ who, a }) => `${who} needed ${counted(a, 'vote')}.`,

@@ -37,7 +37,14 @@ import {
   mainStatedReasons,
   statedReasonQuestion,
 } from './lostLeaderClauses.ts';
-import { otherMissingMembers, otherRestarts, possibleSecondCluster, twoClustersOf } from './lostLeaderMembers.ts';
+import {
+  cutOffFollowers,
+  otherMissingMembers,
+  otherRestarts,
+  possibleSecondCluster,
+  sealedMembers,
+  twoClustersOf,
+} from './lostLeaderMembers.ts';
 import { openQuestion } from './lostLeaderQuestions.ts';
 import { pluralize, capitalize, spellNumber } from './nouns.ts';
 import { inProductTerms, systemAdvice } from './systemAdvice.ts';
@@ -257,7 +264,7 @@ function headline(report: LeaderChangeReport, change = report.changes[report.mai
       leaderChangeHasStatement(change, 'slowSync') ? '' : sentence(describeLeaderChangeCause(change)),
     );
   }
-  const before = joinSentences(otherMissingMembers(change), otherRestarts(change));
+  const before = joinSentences(otherMissingMembers(change), otherRestarts(change), sealedMembers(change));
   const result = !change.who.includes(from) && leaderChangeHasStatement(change, 'quorumLost') ? `, so ${leader} lost its majority` : '';
   if (certain) return joinSentences(sentence(describeLeaderChangeCause(change) + result), before, withoutLeader(report, change));
   const how =
@@ -295,6 +302,7 @@ function noChangeSummary(report: LeaderChangeReport): string {
   return joinSentences(
     'No line shows a later change of leader.',
     hasLimit ? limit : '',
+    cutOffFollowers(report),
     describeElections(report),
     describeWorstProblems(report),
   );
@@ -368,7 +376,7 @@ function summary(report: LeaderChangeReport): string {
 
 /** Says which logs are missing or filtered, and what can't be concluded as a result. Empty if every member's log is complete. */
 function describeMissingLogs(report: LeaderChangeReport, change = report.changes[report.main]): string {
-  const { missing, hasUnnamed, lacksMajority, filtered } = report.coverage;
+  const { missing, hasUnnamed, lacksMajority, filtered, unidentified } = report.coverage;
   const logsOf = (all: readonly string[]): string => `The ${pluralize(all.length, 'log', 'logs')} of ${formatMemberNames(all)}`;
   const leader = change === undefined ? report.firstLeader?.who[0] : change.from;
   const isUnnamed = hasUnnamed && !report.isSingleServer;
@@ -386,7 +394,12 @@ function describeMissingLogs(report: LeaderChangeReport, change = report.changes
       ? 'Silence there is no evidence.'
       : `So ${formatMemberNames(unreported)} may have written other lines meanwhile: only the missing report of the lost leader counts.`;
   return joinSentences(
-    missing.length === 0 ? '' : `${logsOf(missing)} ${pluralize(missing.length, 'is', 'are')} missing.`,
+    missing.length === 0
+      ? ''
+      : `${logsOf(missing)} ${unidentified === undefined ? pluralize(missing.length, 'is', 'are') : 'may be'} missing.`,
+    unidentified === undefined
+      ? ''
+      : `No line says which node wrote ${formatMemberNames(unidentified)}, so one node may appear under two names. Include the lines of each node’s start.`,
     isUnnamed
       ? `If the cluster has ${missing.length === 0 ? 'other' : 'more'} nodes, their logs are missing${missing.length === 0 ? '' : ' too'}.`
       : '',

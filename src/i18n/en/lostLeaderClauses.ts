@@ -68,6 +68,8 @@ export const formatOccurrences = (count: number): string => (count === 1 ? 'once
 interface StatementParts {
   readonly who: string;
   readonly whom: string;
+  /** The number of members in `whom`. */
+  readonly peers: number;
   readonly was: string;
   readonly took: string;
   readonly term: string;
@@ -130,8 +132,12 @@ const statements: Readonly<Record<Exclude<LeaderLossStatementKind, StatedReason 
     `${whom} isn’t a voter, but it answered ${who} with a later term. A leader has to step down then.`,
   added: ({ whom }) => `The cluster added ${whom} as a voter, and got no reply from there.`,
   removed: ({ who }) => `${who} was removed from the cluster.`,
-  twoVoters: () => 'The lines name only two nodes, and one of two can’t lead alone. Three nodes can lose one.',
+  twoVoters: () => 'The lines show only two voters at that time, and one of two can’t lead alone. Three nodes can lose one.',
   signal: ({ who, was }) => `${who} ${was} told to stop.`,
+  sealed: ({ who, was }) => `${who} ${was} sealed. A sealed Vault takes no part in Raft.`,
+  startedSealed: ({ who }) => `${who} started sealed, and no line shows a prompt unseal. A sealed Vault takes no part in Raft.`,
+  unsealed: ({ who }) => `${who} was unsealed.`,
+  restoredSnapshot: ({ who }) => `${who} restored a snapshot on request. That discards any writes made since it was taken.`,
   shutDown: ({ who }) => `${who} began an orderly shutdown. No line says what asked for it.`,
   lostLeader: ({ who, count, within }) => `${who} reported having no leader${within === '' ? '' : ` ${formatRepeats(count)}${within}`}.`,
   crashed: ({ who }) => `${who} ended with an error.`,
@@ -164,7 +170,7 @@ const statements: Readonly<Record<Exclude<LeaderLossStatementKind, StatedReason 
   closed: ({ who, whom }) => `${who} lost the connection to ${whom}. It was closed from the other end.`,
   refused: ({ who, whom }) => `${whom}’s machine answered ${who}, but refused new connections.`,
   badCertificate: ({ who }) => `Connections of ${who} failed in the TLS handshake.`,
-  noContact: ({ who, whom, took }) => `${who} had no reply from ${whom} for ${took}.`,
+  noContact: ({ who, whom, took, peers }) => `${who} had no reply from ${whom}${peers > 1 ? ', in one case' : ''} for at least ${took}.`,
   bufferFull: ({ who, whom }) => `${who} dropped messages to ${whom}, which didn’t take them fast enough.`,
   slowSync: ({ who, took, count }) =>
     count > 1
@@ -190,6 +196,7 @@ const statements: Readonly<Record<Exclude<LeaderLossStatementKind, StatedReason 
 const stateWords: Readonly<Record<MemberState, string>> = {
   up: 'up',
   stopped: 'stopped',
+  sealed: 'sealed',
   down: 'down',
   frozen: 'frozen',
   unreachable: 'cut off',
@@ -210,6 +217,7 @@ function reasonForState({ state, certain, alternatives, evidence, end }: MemberS
   if (alternatives.includes('up'))
     return `It ${state === 'stopped' ? 'was shut down on purpose' : 'ended with an error'}, but a filtered log may not show a restart.`;
   if (state === 'stopped') return has('shutDown') ? 'It had begun an orderly shutdown.' : 'It was shut down on purpose.';
+  if (state === 'sealed') return certain ? 'Its process ran, but waited for its keys.' : 'No line shows that it was unsealed meanwhile.';
   if (state === 'frozen')
     return has('silent') || has('lossUnreported')
       ? 'It never timed out, as it would have in a partition, and it came back without a restart.'
@@ -267,6 +275,7 @@ export function describeLeaderLossStatement({
   const text = describe({
     who: formatMemberNames(who, 'The leader'),
     whom: formatMemberNames(whom, 'another node'),
+    peers: whom.length,
     was: pluralize(who.length, 'was', 'were'),
     took: formatDuration(ms ?? 0),
     term: term === null ? '' : ` in term ${term}`,
@@ -327,7 +336,7 @@ const clauses: Readonly<Record<LeaderLossCause, (who: string, change: LeaderChan
         : change.certain || change.went.some(({ kind }) => kind === 'closed' || kind === 'logStops' || kind === 'crashed')
           ? `${who}’s process ended`
           : `${who} was down${leaderChangeHasStatement(change, 'refused') ? ', as its address refused connections' : ''}`,
-  stopped: (who, change) => `${who} ${pluralize(change.who.length, 'was', 'were')} told to stop${handOver(change)}`,
+  stopped: (who, change) => `${who} ${pluralize(change.who.length, 'was', 'were')} ${stoppedOrSealed(change)}${handOver(change)}`,
   moved: (who, change) =>
     leaderChangeHasStatement(change, 'handOverBegun')
       ? `${who} began to hand over${leaderChangeHasStatement(change, 'handOverFailed') ? ', and that failed' : ', as asked'}`
@@ -342,6 +351,15 @@ const clauses: Readonly<Record<LeaderLossCause, (who: string, change: LeaderChan
   blocked: (who) => `${who} was blocked by its own maintenance`,
   unknown: (_, change) => describeUnknownCause(change),
 };
+
+/** Returns whether a member that caused a change of leader was a sealed Vault. */
+export const isCausedBySeal = (change: LeaderChange): boolean =>
+  leaderChangeHasStatement(change, 'sealed') || leaderChangeHasStatement(change, 'startedSealed');
+
+function stoppedOrSealed(change: LeaderChange): string {
+  if (!isCausedBySeal(change)) return 'told to stop';
+  return leaderChangeHasStatement(change, 'signal') ? 'stopped or sealed' : 'sealed';
+}
 
 const successorClause = ({ to }: LeaderChange): string => (to === null ? '' : ` to ${escapeAndTruncate(to, 40)}`);
 

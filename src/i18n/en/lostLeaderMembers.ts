@@ -1,8 +1,8 @@
 /** Writes the sentences of a lost leader's headline that are about the other members: who was missing, and who had formed another cluster. */
 import { isAboutSecondCluster, type LeaderChange, type LeaderChangeReport } from '../../importers/why/leaderReport.ts';
 import { plainText } from '../text.ts';
-import { describeLeaderLossStatement, formatMemberNames, formatMemberState, RECENT_MS } from './lostLeaderClauses.ts';
-import { joinWithAnd } from './nouns.ts';
+import { describeLeaderLossStatement, formatMemberNames, formatMemberState, isCausedBySeal, RECENT_MS } from './lostLeaderClauses.ts';
+import { joinWithAnd, pluralize } from './nouns.ts';
 
 /** Returns the start of every headline if there were two clusters, which matters more than any change of leader. */
 export function twoClustersOf({ remarks: [first], changes, main }: LeaderChangeReport, change = changes[main]): string {
@@ -33,4 +33,18 @@ export function otherMissingMembers({ went, cause, who, from, to, delay, leaderl
 export function otherRestarts({ went }: LeaderChange): string {
   const names = new Set(went.flatMap(({ kind, who }) => (kind === 'alsoRestarted' ? who : [])));
   return names.size === 0 ? '' : `${formatMemberNames([...names])} restarted during the outage.`;
+}
+
+/** Names the Vault servers that waited for their keys during an outage that something else had caused. */
+export function sealedMembers(change: LeaderChange): string {
+  const spans = change.missing.filter(({ member, evidence }) => evidence[0]?.kind === 'startedSealed' && change.who.includes(member));
+  if (spans.length === 0 || isCausedBySeal(change)) return '';
+  const names = formatMemberNames([...new Set(spans.map(({ member }) => member))]);
+  return `${names} started again, but ${spans.every(({ certain }) => certain) ? '' : 'probably '}had to wait to be unsealed.`;
+}
+
+/** Names the members that were cut off while the leader went on. */
+export function cutOffFollowers({ memberStates }: LeaderChangeReport): string {
+  const names = [...new Set(memberStates.filter(({ state, certain }) => state === 'unreachable' && certain).map(({ member }) => member))];
+  return names.length === 0 ? '' : `${formatMemberNames(names)} kept running, but ${pluralize(names.length, 'was', 'were')} cut off.`;
 }

@@ -11,6 +11,7 @@ import {
 import {
   formatLeaderLossCauses,
   formatMemberNames,
+  isCausedBySeal,
   statedReasonQuestion,
   leaderChangeHasStatement,
   leaderLossCauseNouns,
@@ -73,7 +74,10 @@ const questions: Readonly<Record<LeaderLossCause, (who: string, program: ServerP
           text: `${leaderChangeHasStatement(change, 'crashed') || leaderChangeHasStatement(change, 'outOfMemory') || leaderChangeHasStatement(change, 'outOfSpace') ? 'What led up to the error' : 'Whether the process was stopped or crashed'}. Ask on ${who}.`,
           command: journal(program),
         },
-  stopped: (who, program) => ({ text: `Who told ${who} to stop. Look for a rollout or a reboot at that time.`, command: journal(program) }),
+  stopped: (who, program, change) =>
+    isCausedBySeal(change)
+      ? { text: `What sealed ${who}: an operator, a shutdown or an error.`, command: journal(program) }
+      : { text: `Who told ${who} to stop. Look for a rollout or a reboot at that time.`, command: journal(program) },
   moved: () => ({ text: 'Who asked for the hand-over: an operator, a script or a scheduler.' }),
   members: (_, program) => ({ text: 'Who changed the members, and which of them run now.', ...memberList(program) }),
   disturbed: (who, _, change) => ({
@@ -129,9 +133,15 @@ function connectionQuestion(program: ServerProduct, remarks: readonly LeaderLoss
 }
 
 export function openQuestion(
-  { program, remarks, closeCalls: [call] }: LeaderChangeReport,
+  { program, remarks, closeCalls: [call], memberStates, until }: LeaderChangeReport,
   change: LeaderChange | undefined,
 ): OpenQuestion | null {
+  const sealed = memberStates.filter((span) => span.state === 'sealed' && span.end === null && span.until >= until);
+  if (sealed.length > 0 && typeof change?.to !== 'string')
+    return {
+      text: `Whether anyone has unsealed ${formatMemberNames(sealed.map(({ member }) => member))} since. Vault needs its keys after every start, from “vault operator unseal” or from auto-unseal.`,
+      command: 'vault status',
+    };
   if (change === undefined || isInitialElection(change)) {
     if (call === undefined) return electionQuestion(program, remarks) ?? connectionQuestion(program, remarks);
     return {
@@ -140,6 +150,11 @@ export function openQuestion(
     };
   }
   if (leaderChangeHasStatement(change, 'simulatedCrash')) return null;
+  if (program === 'vault' && change.cause === 'ended' && !change.certain && leaderChangeHasStatement(change, 'refused'))
+    return {
+      text: `Whether Vault had ended or was only sealed, since it refuses connections in both cases. Ask on ${formatMemberNames(change.who)}.`,
+      command: 'vault status',
+    };
   const aboutElections = change.cause === 'unknown' && change.to === null ? electionQuestion(program, change.went) : null;
   const stated =
     change.cause === 'unknown' || (change.cause === 'address' && leaderChangeHasStatement(change, 'otherCluster'))
@@ -147,7 +162,7 @@ export function openQuestion(
       : undefined;
   if (stated !== undefined) return { text: stated };
   const question = aboutElections ?? questions[change.cause](formatMemberNames(change.who), program, change);
-  if (change.isOverlong)
+  if (change.isOverlong && change.delay?.cause !== 'noMajority')
     return {
       text: 'Why no leader followed. Look at which nodes were up, and whether they reached each other.',
       ...memberList(program),

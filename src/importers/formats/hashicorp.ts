@@ -9,132 +9,8 @@ import type { NodeId, Term } from '../../raft/types.ts';
 import type { ImportedEventKind } from '../importedTrace.ts';
 import type { CrossFileImportState, LogLineParser, DetectableFormat, ParsedEventCollector } from '../recorder.ts';
 import { type HashicorpLogLine, HashicorpLineStore } from './hashicorpLines.ts';
-import { extractMessage, HASHICORP_SIGNATURE, hashicorpLineTimestamp, type HashicorpLogMessage, valueOfKey } from './hashicorpMessages.ts';
-
-/** The lines of one hashicorp/raft log file that come from the same logger and the same writer (a host, pod or container). */
-export interface HashicorpLoggerLines {
-  /** The file's path without its rotation number. */
-  readonly path: string;
-  readonly writer: string;
-  readonly logger: string;
-  readonly lines: HashicorpLineStore;
-}
-
-/** Matches wildcard addresses, which any node may listen on. */
-const ANY_ADDRESS = /^(?:\[::\]|0\.0\.0\.0|):\d+$/;
-const LOOPBACK = /^(?:127\.0\.0\.1|localhost|\[::1\]):/;
-
-function ownAddress(text: string): string | undefined {
-  const address = /Node at (\S{1,300}) \[/.exec(text)?.[1];
-  return address === undefined || ANY_ADDRESS.test(address) ? undefined : address;
-}
-
-const NAMES_SERVERS = /^(?:initial|updating|asking|entering f|pipelining|(?:pre-)?voting)/i;
-
-/**
- * Works out which node wrote which lines, using the lines of all files. Nodes are named by their addresses, so it also maps the
- * server ids in votes to addresses.
- */
-class NodeResolver {
-  /** The name of each source. Sources that belong to the same process share a name. */
-  readonly #names = new Map<HashicorpLoggerLines, string>();
-  readonly #addresses = new Map<string, Set<string>>();
-  readonly #nodeOfId = new Map<string, NodeId>();
-
-  constructor(origins: readonly HashicorpLoggerLines[]) {
-    this.#assignNames(origins);
-    const users = new Map<string, Set<string>>();
-    const idsAt = new Map<string, Set<string>>();
-    const ownIds = new Map<HashicorpLoggerLines, string>();
-    for (const [origin, name] of this.#names) {
-      for (const line of origin.lines.texts) {
-        if (line.address !== undefined) addTo(users, line.address, name);
-        if (!NAMES_SERVERS.test(line.message)) continue;
-        for (const { id, address } of serversIn(line)) addTo(idsAt, address, id);
-      }
-      for (const line of origin.lines.select(({ message }) => NAMES_SERVERS.test(message) && message.endsWith('voting for self'))) {
-        const id = valueOfKey(line, 'id');
-        if (id !== undefined) ownIds.set(origin, id);
-      }
-    }
-    const isAmbiguousAddress = (address: string): boolean =>
-      ANY_ADDRESS.test(address) || (LOOPBACK.test(address) && (users.get(address)?.size ?? 0) > 1);
-    for (const [address, names] of users) if (!isAmbiguousAddress(address)) for (const name of names) addTo(this.#addresses, name, address);
-    for (const [address, [id = '', other]] of idsAt)
-      if (other === undefined && !isAmbiguousAddress(address)) this.#nodeOfId.set(id, address);
-    for (const [origin, id] of ownIds) {
-      const name = this.#names.get(origin) ?? '';
-      const [address, other] = this.#addresses.get(name) ?? [];
-      const node = address ?? this.#nodeOfId.get(id);
-      if (other !== undefined) continue;
-      if (node !== undefined) addTo(this.#addresses, name, node);
-      this.#nodeOfId.set(id, node ?? name);
-    }
-  }
-
-  /** Returns the node that wrote a source's lines, or null if several nodes did. */
-  nodeOf(origin: HashicorpLoggerLines): NodeId | null {
-    const name = this.#names.get(origin) ?? '';
-    const [address = name, other] = this.#addresses.get(name) ?? [];
-    return other === undefined ? address : null;
-  }
-
-  /** Returns whether only the name of its file identifies a source. */
-  isOnlyFile(origin: HashicorpLoggerLines): boolean {
-    return origin.writer === '' && !this.#addresses.has(this.#names.get(origin) ?? '');
-  }
-
-  /** Returns the node that has this server id, or the id itself if that is unknown. */
-  nodeOfServerId(id: string): NodeId {
-    return this.#nodeOfId.get(id) ?? id;
-  }
-
-  /**
-   * Gives each source the shortest name that is unique. Two sources that become leader at exactly the same time are copies of one
-   * log, and share a name.
-   */
-  #assignNames(origins: readonly HashicorpLoggerLines[]): void {
-    const candidateNames = ({ path, writer, logger }: HashicorpLoggerLines): string[] => {
-      const short = writer || path.replace(/^.*[\\/]/, '');
-      return [short, `${path} ${writer}`.trim(), `${short} ${logger}`, `${path} ${writer} ${logger}`];
-    };
-    const sourcesByName = new Map<string, Set<string>>();
-    for (const all of origins.map(candidateNames)) for (const name of all) addTo(sourcesByName, name, all.join());
-    const first = new Map<string, HashicorpLoggerLines>();
-    for (const origin of origins) {
-      const marks = origin.lines
-        .select(({ message }) => /entering leader/i.test(message))
-        .filter(({ time }) => time !== null)
-        .map(({ time, address }) => `${time} ${address} ${origin.logger}`);
-      const original = marks.map((mark) => first.get(mark)).find((other) => other !== undefined && other.path !== origin.path);
-      const own = candidateNames(origin).find((name) => sourcesByName.get(name)?.size === 1) ?? origin.path;
-      this.#names.set(origin, this.#names.get(original ?? origin) ?? own);
-      for (const mark of marks) first.set(mark, origin);
-    }
-  }
-}
-
-/** Returns the servers that a line names with both id and address. */
-function serversIn(line: HashicorpLogMessage): { readonly id: string; readonly address: string; readonly votes: boolean }[] {
-  const { message } = line;
-  if (/^(?:initial|updating) configuration/i.test(message)) {
-    const servers = (valueOfKey(line, 'servers') ?? message).matchAll(/\{Suffrage:(\w+) ID:(\S+) Address:([^\s}]+)\}/g);
-    return Array.from(servers, ([, suffrage, id = '', address = '']) => ({ id, address, votes: suffrage === 'Voter' }));
-  }
-  const keys = message.startsWith('asking for')
-    ? ['from', 'address']
-    : message.startsWith('entering f')
-      ? ['leader-id', 'leader-address']
-      : [];
-  const [id, address] = message.startsWith('pipelining')
-    ? (/^\{\w+ (\S+) (\S+)\}$/.exec(valueOfKey(line, 'peer') ?? '')?.slice(1) ?? [])
-    : keys.map((key) => valueOfKey(line, key));
-  return id === undefined || address === undefined ? [] : [{ id, address, votes: true }];
-}
-
-function addTo(sets: Map<string, Set<string>>, key: string, value: string): void {
-  sets.set(key, (sets.get(key) ?? new Set<string>()).add(value));
-}
+import { extractMessage, HASHICORP_SIGNATURE, hashicorpLineTimestamp, valueOfKey } from './hashicorpMessages.ts';
+import { type HashicorpLoggerLines, NodeResolver, ownAddress, serversIn } from './hashicorpNodes.ts';
 
 export const hashicorpFormat: DetectableFormat = {
   id: 'hashicorp',
@@ -148,6 +24,7 @@ export const hashicorpFormat: DetectableFormat = {
 /** The state that the readers of all files in one import share. */
 interface SharedSources {
   readonly origins: HashicorpLoggerLines[];
+  readonly records: ParsedEventCollector[];
   names?: NodeResolver;
 }
 const sourcesByImport = new WeakMap<CrossFileImportState, SharedSources>();
@@ -166,7 +43,8 @@ class HashicorpReader implements LogLineParser {
 
   constructor(record: ParsedEventCollector) {
     this.#record = record;
-    this.#all = sourcesByImport.get(record.shared) ?? { origins: [] };
+    this.#all = sourcesByImport.get(record.shared) ?? { origins: [], records: [] };
+    this.#all.records.push(record);
     sourcesByImport.set(record.shared, this.#all);
   }
 
@@ -178,7 +56,7 @@ class HashicorpReader implements LogLineParser {
     record.setTime(record.stamp);
     const { logger, message, keys } = found;
     const origin = this.#originOf(record.writer, logger);
-    origin.lines.add({ message, keys, address: ENTERING.test(message) ? ownAddress(text) : undefined }, record.line, record.time);
+    origin.lines.add({ message, keys, address: ENTERING.test(message) ? ownAddress(text, logger) : undefined }, record.line, record.time);
   }
 
   #originOf(writer: string, logger: string): HashicorpLoggerLines {
@@ -191,7 +69,7 @@ class HashicorpReader implements LogLineParser {
   }
 
   get #names(): NodeResolver {
-    return (this.#all.names ??= new NodeResolver(this.#all.origins));
+    return (this.#all.names ??= new NodeResolver(this.#all.origins, this.#all.records));
   }
 
   end(): void {
@@ -200,6 +78,15 @@ class HashicorpReader implements LogLineParser {
       record.writer = origin.writer;
       const only = this.#names.nodeOf(origin);
       const all = origin.lines.take();
+      if (this.#isUnattributable(origin, all)) {
+        record.collector.logs.delete(null);
+        for (const { line } of all) {
+          record.line = line;
+          record.markLineParsed();
+          record.warnMissing('writerUnknown');
+        }
+        continue;
+      }
       for (const [node, lines] of only === null ? byNearestAddress(all, origin.path) : [[only, all] as const]) {
         const preVoteLines = preVoteRounds(lines);
         const wins = unconfirmedWins(lines);
@@ -208,6 +95,7 @@ class HashicorpReader implements LogLineParser {
         for (const line of lines) {
           record.line = line.line;
           record.time = line.time;
+          if (line === lines[0] && this.#names.identityOf(origin)?.isInferred === true) record.warnMissing('writerInferred');
           const role = wins.has(line) ? 'leader' : ENTERING.exec(line.message)?.[1]?.toLowerCase();
           if (only === null && line.address === undefined) {
             record.addEvent(node, kindOf(line.message));
@@ -217,6 +105,12 @@ class HashicorpReader implements LogLineParser {
         }
       }
     }
+  }
+
+  /** Returns whether several servers wrote JSON lines to one stream. No such line says which of them did. */
+  #isUnattributable({ writer }: HashicorpLoggerLines, lines: readonly HashicorpLogLine[]): boolean {
+    const servers = writer === '' ? (this.#record.collector.logs.get(null)?.namesAtStart.size ?? 0) : 0;
+    return servers > 1 && lines.every(({ address }) => address === undefined);
   }
 
   /**

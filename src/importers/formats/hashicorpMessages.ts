@@ -40,7 +40,7 @@ const OTHER_MESSAGES = [
 const MESSAGE_START = new RegExp(String.raw`(?<=^|[\s"])(?:${DISTINCTIVE_MESSAGES}|(?:${OTHER_MESSAGES})(?=[^:"]{0,50}(?:: [\w-]+=|")))`);
 
 /** What the programs log about their leader. An excerpt may have only such lines, and none of the library. */
-const PROGRAM_MESSAGES = String.raw`No cluster leader|STREAM: server (?:became leader|lost leadership)|core: (?:leadership lost, stopping|acquired lock, enabling)|cluster leadership (?:acquired|lost)|(?:consul|server): New leader elected|^\[store\] .{20,200} is now Leader`;
+const PROGRAM_MESSAGES = String.raw`No cluster leader|STREAM: server (?:became leader|lost leadership)|core: (?:leadership lost, stopping|acquired lock, enabling)|Vault shutdown triggered|(?:core: |"@message":")marked as sealed|cluster leadership (?:acquired|lost)|(?:consul|server): New leader elected|^\[store\] .{20,200} is now Leader`;
 
 export const HASHICORP_SIGNATURE = new RegExp(`${HCLOG_TEXT.source}|${HCLOG_JSON.source}|${DISTINCTIVE_MESSAGES}|${PROGRAM_MESSAGES}`);
 

@@ -20,7 +20,13 @@ const library: SystemProfile = {
 export const hashicorpProfiles: readonly SystemProfile[] = [
   { ...library, product: 'nomad', signature: /\bnomad[.:"]/ },
   // A sealed Vault doesn't listen.
-  { ...library, product: 'vault', signature: /\bstorage\.raft|\bcore: /, electionTimeoutMs: 5000, runsWithoutListening: true },
+  {
+    ...library,
+    product: 'vault',
+    signature: /\bstorage\.raft|\bcore: |"@module":"core[".]/,
+    electionTimeoutMs: 5000,
+    runsWithoutListening: true,
+  },
   { ...library, product: 'consul', signature: /\bagent\.server|\bconsul: /, electionTimeoutMs: 5000 },
   library,
 ];

@@ -105,7 +105,14 @@ export function classifyAbsence(
     asDeclared(evidence, ended) ??
     (isDown(absence) || back?.kind === 'start' ? asDown(evidence, ended) : (asFrozen(evidence, ended) ?? asUnreachable(evidence, ended)));
   if (found === undefined) return undefined;
-  const kind = back?.kind !== 'start' ? 'returned' : mayBeFirstStart(evidence, absence, back) ? 'startedEmpty' : 'restarted';
+  const kind =
+    back?.kind !== 'start'
+      ? 'returned'
+      : found.state === 'sealed' && isUnseal(back)
+        ? 'unsealed'
+        : mayBeFirstStart(evidence, absence, back)
+          ? 'startedEmpty'
+          : 'restarted';
   const [end = null] =
     found.state === 'unknown' && kind === 'returned' ? [] : buildLeaderLossStatement(kind, [back], { who: [member], whom: [], at: until });
   return { member, from: absence.since.at, until, ...found, end };
@@ -115,6 +122,8 @@ export function classifyAbsence(
 const mayBeFirstStart = (evidence: EvidenceIndex, { closed, since }: Absence, { by, at }: LossEvidenceLine): boolean =>
   closed.length === 0 && evidence.lineBefore(by, since.latest + 1) === undefined && evidence.firstFrom('follower', at, by)?.term === 0;
 
+const isUnseal = (line: LossEvidenceLine | undefined): boolean => line?.kind === 'start' && line.detail !== 'sealed';
+
 const UNKNOWN: Finding = { state: 'unknown', certain: false, alternatives: [], evidence: [] };
 
 function asDeclared(evidence: EvidenceIndex, { declared, member, refused, until, back }: EndedAbsence): Finding | undefined {
@@ -122,6 +131,12 @@ function asDeclared(evidence: EvidenceIndex, { declared, member, refused, until,
   const { kind, detail } = declared;
   if (kind === 'separated')
     return { state: kind, certain: true, alternatives: [], evidence: buildLeaderLossStatement('forcedMembers', [declared]) };
+  if (detail === 'sealed') {
+    // A sealed process logs nothing, so only its unseal shows that it kept running.
+    const certain = isUnseal(back) && evidence.parts.unfiltered.has(member);
+    const statements = buildLeaderLossStatement(kind === 'signal' ? 'sealed' : 'startedSealed', [declared]);
+    return { state: 'sealed', certain, alternatives: certain ? [] : ['down'], evidence: statements };
+  }
   if (detail === 'reasonUnknown')
     return { state: 'stopped', certain: false, alternatives: ['down'], evidence: buildLeaderLossStatement('shutDown', [declared]) };
   const provedUntil = Math.max(declared.latest, refused.at(-1)?.at ?? 0) + REFUSAL_DELAY_MS / 2;
@@ -239,7 +254,16 @@ function asUnreachable(evidence: EvidenceIndex, absence: EndedAbsence): Finding 
   const limit = silenceLimitMs(evidence);
   if (stall !== undefined) return undefined;
   if (errors.length === 0) return until - since.at > limit ? UNKNOWN : undefined;
-  if (back !== undefined && until - since.at < (isOnlyByQuorum ? limit : 2 * evidence.electionTimeout.ms)) return undefined;
+  // A fault that both ends logged counts even if it was short.
+  const shortest = (absence.isConfirmed && lastOwn !== undefined ? 1 : 2) * evidence.electionTimeout.ms;
+  if (back !== undefined && until - since.at < (isOnlyByQuorum ? limit : shortest)) return undefined;
+  // A leader that wakes from a freeze reports a lost majority too, but hears from the others at once.
+  if (
+    isOnlyByQuorum &&
+    evidence.find(['laterAnswer', 'follows', 'denies', 'content'], since.at - MARGIN_MS, since.at + MARGIN_MS, since.by).length > 0 &&
+    until - since.at < limit
+  )
+    return undefined;
   const ran = evidence.parts.profile.logsSparsely !== true && lastOwn !== undefined && until - lastOwn.at < limit ? lastOwn : undefined;
   // A dead process doesn't make connections time out, because its machine closes them.
   const others: MemberState[] = errors.some(({ error }) => error === 'timeout') ? ['frozen'] : ['frozen', 'down'];

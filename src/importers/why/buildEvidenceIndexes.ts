@@ -11,10 +11,12 @@ import { UNKNOWN_WRITER } from './leaderReport.ts';
 import type { LeaderLossEvidence, LeaderLossEvidenceKind } from './evidence.ts';
 import type { EvidenceCollector, LogLinesOfWriter } from './evidenceCollector.ts';
 import { createLineNumbering } from './lineNumbering.ts';
+import { findUnidentifiedLogs } from './logCoverage.ts';
 import { MemberNameResolver } from './memberNameResolver.ts';
 import { isInterleaved, splitConcatenatedLog } from './mixedLogs.ts';
 import { RestoreBoundaries } from '../restoreBoundaries.ts';
 import { termResetInserter } from './termResetEvidence.ts';
+import { interpretVaultSeals } from './vaultSeals.ts';
 import { type VoterList, VoterLists } from './voterLists.ts';
 
 /** The events parsed from imported logs, before the analysis of why the leader changed has been added. */
@@ -130,7 +132,8 @@ export function buildEvidenceIndexes(trace: TraceBeforeLeaderAnalysis, records: 
     const { endedAt = Infinity } = trace.clusters[i] ?? {};
     const current = endedAt === Infinity ? items : items.filter(({ at }) => at <= endedAt);
     const sorted = removeDuplicates(resolvePeers(current, roster, parts.profile).sort((a, b) => a.at - b.at));
-    const named = isTimed && parts.logs.length > 0 ? addTermResets(sorted) : sorted;
+    const interpreted = parts.profile.product === 'vault' ? interpretVaultSeals(sorted, parts.unfiltered) : sorted;
+    const named = isTimed && parts.logs.length > 0 ? addTermResets(interpreted) : interpreted;
     const observers = parts.profile.hasObservers === true ? findObservers(trace, i, roster) : new Set<string>();
     return new EvidenceIndex({
       ...parts,
@@ -139,6 +142,7 @@ export function buildEvidenceIndexes(trace: TraceBeforeLeaderAnalysis, records: 
       isTimed,
       isUtc,
       restores,
+      unidentified: findUnidentifiedLogs({ profile: parts.profile, members: roster.members, items: named }),
       listedVoters: listed[i] ?? 0,
       voterLists: new VoterLists(
         parts.voterLists.map(({ by, at, voters }) => ({ by, at, voters: voters.map((id) => roster.resolveOrAdd(id)) })),
@@ -257,7 +261,7 @@ function addWriterLog(
     while (next < ordered.length && step * (ordered.lineOf(next) - line) <= 0) next += 1;
     const item = log.evidence[i];
     if (item === undefined && from === next) return;
-    const at = timeAt(log, i, item?.kind === 'start') ?? ordered.get(from)?.time ?? times[i] ?? NaN;
+    const at = timeAt(log, i, item?.kind) ?? ordered.get(from)?.time ?? times[i] ?? NaN;
     const author = ordered.length === 0 ? undefined : authors[ordered.laneOf(Math.max(0, next - 1))];
     if (Number.isNaN(at)) return;
     if (item !== undefined && author !== undefined && from === next && isMixed && (isWriterUnknown || item.writer !== undefined)) {
@@ -296,12 +300,15 @@ function addEvidence(
 }
 
 /**
- * Returns the time of line `i`. Without a timestamp, a startup banner takes the time of the lines below it, and anything else,
- * such as a panic, takes that of the lines above.
+ * Returns the time of line `i`. Without a timestamp, a startup banner or a stop signal takes the time of the lines below it, since
+ * an idle server's previous line can be days older. Anything else, such as a panic, takes that of the lines above.
  */
-function timeAt({ times, slacks }: LogLinesOfWriter, i: number, isBanner: boolean): number | undefined {
-  if (!isBanner && !Number.isNaN(times[i])) return times[i];
-  for (let below = i; below < i + 60; below += 1) if (!Number.isNaN(slacks[below])) return times[below];
+function timeAt({ times, slacks, evidence }: LogLinesOfWriter, i: number, kind: LeaderLossEvidenceKind | undefined): number | undefined {
+  if (kind !== 'start' && kind !== 'signal' && !Number.isNaN(times[i])) return times[i];
+  for (let below = i; below < i + 60; below += 1) {
+    if (kind === 'signal' && evidence[below]?.kind === 'start') return times[i];
+    if (!Number.isNaN(slacks[below])) return times[below];
+  }
   return undefined;
 }
 

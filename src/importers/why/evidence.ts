@@ -51,6 +51,12 @@ export type LeaderLossEvidenceKind =
   | 'separated'
   /** A forced member dropped the entries beyond its stored commit index, which can lag behind what clients were told. */
   | 'discardedEntries'
+  /** An operator restored a snapshot into the running cluster. */
+  | 'restoredSnapshot'
+  // Vault has no data yet, has just been given its first, or waits for its keys. See vaultSeals.ts.
+  | 'uninitialized'
+  | 'initialized'
+  | 'startedSealed'
   | 'signal'
   /** `peer` answered that it is shutting down. */
   | 'peerStopping'
@@ -66,6 +72,10 @@ export type LeaderLossEvidenceKind =
   /** An error on the connection to `peer`. */
   | 'link'
   | 'linkUp'
+  /** The member stopped sending entries to `peer`, whatever the reason. */
+  | 'replicationEnds'
+  /** `peer` has been admitted to a Vault cluster, and will start Raft next. */
+  | 'joining'
   /** The member dropped a message to `peer`, because too many were waiting. */
   | 'bufferFull'
   | 'added'
@@ -102,6 +112,7 @@ export interface LeaderLossEvidence {
    * - `anyPeer`: `peer` may be a client rather than a member.
    * - `empty`: the process started without data.
    * - `memory`, `space`: the process crashed for lack of memory or disk space.
+   * - `sealed`: Vault started without Raft, or stopped only Raft.
    * - `simulated`: the crash is in the playground's own trace.
    * - `reasonUnknown`: the process shut down in order, but may have decided that itself.
    * - any other: the reason that the line states.
@@ -117,6 +128,7 @@ export interface LeaderLossEvidence {
     | 'rejoined'
     | 'memory'
     | 'space'
+    | 'sealed'
     | 'simulated'
     | 'reasonUnknown'
     | StatedReason
@@ -317,8 +329,11 @@ function parseClockOffset(text: string): LeaderLossEvidence | null {
   return jump > 100 ? { kind: 'clockJump', ms: jump } : { kind: 'pause', ms };
 }
 
+/** In JSON, the command is a number. */
 function parseConfigurationChange(text: string): LeaderLossEvidence | null {
-  return withOptionalPeer(text.includes('RemoveServer') ? 'removed' : /AddVoter|AddStaging/.test(text) ? 'added' : 'naming')(text);
+  return withOptionalPeer(
+    /RemoveServer|"command":3/.test(text) ? 'removed' : /AddVoter|AddStaging|"command":0/.test(text) ? 'added' : 'naming',
+  )(text);
 }
 
 /**
@@ -362,13 +377,18 @@ const phrases: Readonly<Record<string, EvidenceParser>> = {
   'leadership transfer failed|failed to transfer leadership|leadership transfer timeout': kindOnly('handOverFailed'),
 
   'etcd Version: |"Running: "|been already initialized|configuring peer listeners|Welcome to TiKV|Welcome to Placement': kindOnly('start'),
-  'Starting Consul agent|Starting Nomad agent|Vault server configuration': kindOnly('start'),
+  'Starting Consul agent|Starting Nomad agent': kindOnly('start'),
+  'Vault server configuration|proxy environment: http_proxy|"proxy environment"': () => ({ kind: 'start', detail: 'sealed' }),
+  'core: marked as sealed|"marked as sealed"': () => ({ kind: 'signal', detail: 'sealed' }),
+  'security barrier not initialized': kindOnly('uninitialized'),
+  'security barrier initialized': kindOnly('initialized'),
+  'estored user snapshot': kindOnly('restoredSnapshot'),
+  'agent: requesting shutdown|"requesting shutdown"': () => ({ kind: 'signal', detail: 'reasonUnknown' }),
   'forcing restart member|forcing restart of member|found peers.json file, recovering|raft recovery initiated': kindOnly('forcedMembers'),
   'uncommitted WAL entries': kindOnly('discardedEntries'),
   'received signal; shutting|signal, shutting down|Vault shutdown triggered|server starting leave|racefully shutting down':
     kindOnly('signal'),
-  'Got signal to exit|, stopping server|core: marked as sealed|skipped leadership transfer; local|transfer for stopping non-leader':
-    kindOnly('signal'),
+  'Got signal to exit|, stopping server|skipped leadership transfer; local|transfer for stopping non-leader': kindOnly('signal'),
   'stepping down as Leader before shutdown': () => ({ kind: 'signal', detail: 'asLeader' }),
   'received signal "|Caught signal|Caught: signal|"@message":"Caught"': (text) =>
     /terminated|interrupt/.test(text) ? { kind: 'signal' } : null,
@@ -403,6 +423,8 @@ const phrases: Readonly<Record<string, EvidenceParser>> = {
   'rejected connection': connectionErrorOf('certificate'),
   'became active': withOptionalPeer('linkUp'),
   'pipelining replication': (text) => ({ kind: 'linkUp', peer: firstGroup(PEER, text), detail: 'asLeader' }),
+  'aborting pipeline replication': withOptionalPeer('replicationEnds'),
+  'answered the raft bootstrap challenge': withRequiredPeer('joining', either(field('follower_server_id'))),
   'sending buffer is full': (text) => ({
     kind: 'bufferFull',
     peer: firstGroup(RECEIVER, text),
@@ -418,7 +440,8 @@ const phrases: Readonly<Record<string, EvidenceParser>> = {
     /disarm|deactivat/i.test(text) ? null : { kind: 'full' },
   'leaderelection lost|leader election lost|error retrieving resource lock|ailed to renew lease': kindOnly('lock'),
   'starting an etcd server|election = ': withDuration('electionTimeout', ELECTION),
-  'nitial configuration|EventMemberJoin|(Addr: |asking for ': kindOnly('naming'),
+  'nitial configuration|EventMemberJoin|(Addr: |asking for |creating Raft|Cluster Address: |Advertise Addrs: |Node ID: |adding server':
+    kindOnly('naming'),
 };
 
 const parsers = new Map(Object.entries(phrases).flatMap(([all, read]) => all.split('|').map((phrase) => [phrase, read] as const)));

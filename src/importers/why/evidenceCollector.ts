@@ -24,6 +24,8 @@ export interface LogLinesOfWriter {
   readonly evidence: (LeaderLossEvidence | undefined)[];
   /** The id or name that the writer uses for itself. */
   self: string | undefined;
+  /** The names under which Consul, Nomad or Vault started, without a datacenter. Several show that the lines aren't one server's. */
+  readonly namesAtStart: Set<string>;
   profile: SystemProfile | undefined;
   /**
    * The common filters that every line so far would pass. If any is left at the end, the log may have been filtered, and the
@@ -59,10 +61,15 @@ const ALIASES = [
   /(?:server-id|from)=(?<name>\S+) (?:server-addr|address)=(?<address>\S+)/g,
   /leader-addr(?:ess)?"?[=:]"?(?<address>[^\s"]+)"?[ ,]"?(?:last-)?leader-id"?[=:]"?(?<name>[^\s"]+)/g,
   /[ "](?<name>[\w.-]+) \(Addr: (?:tcp\/)?(?<address>[^)]+)\)/g,
+  /adding server: name=(?<name>\S+) addr=(?<address>\S+)/g,
+  /"addr":\{"IP":"(?<address>[\d.]+)","Port":(?<port>\d+)[^}]*\}.{0,200}?"name":"(?<name>[^"]+)/g,
   /EventMember\w+: (?<name>\S+) (?<address>[\d.]+)/g,
 ];
 const HAS_ALIAS = /oter |Addr|addr|EventMember/;
 const OWN_ID = /"local-member-id": ?"(\w+)"/;
+const VAULT_ID = /LocalID:\\?"([^\s"\\]+)/;
+/** Matches the lines of a startup banner in which Consul, Vault and Nomad identify themselves. */
+const SELF_IN_BANNER = /(?:Node ID: '|Cluster Address: https:\/\/|Advertise Addrs: [^;]*; RPC: )([^\s;"']+)/;
 const PEER_HOST = /https?:\/\/([\w.-]+):\d/;
 const DIALED_HOST = /dial tcp ([\d.]+):\d+: /;
 
@@ -151,6 +158,7 @@ export class EvidenceCollector {
       slacks: new Float64Array(),
       evidence: [],
       self: undefined,
+      namesAtStart: new Set(),
       profile: undefined,
       filters: [
         ...FILTERS,
@@ -162,10 +170,21 @@ export class EvidenceCollector {
     return log;
   }
 
+  /**
+   * Vault states its id. The first member that a Consul or Nomad server without data sees joining is the server itself. After a restart,
+   * it can be a peer that was waiting for it.
+   */
+  #readOwnName(text: string, log: LogLinesOfWriter): void {
+    const name = (VAULT_ID.exec(text) ?? (this.#started.has(log) ? /EventMemberJoin: (\S+)/.exec(text) : null))?.[1];
+    log.self = SELF_IN_BANNER.exec(text)?.[1] ?? log.self ?? name;
+    if (name === undefined) return;
+    this.#started.delete(log);
+    log.namesAtStart.add(name.replace(/\.[a-z].*/i, ''));
+  }
+
   #readNames(text: string, { kind, peer }: LeaderLossEvidence, log: LogLinesOfWriter): void {
-    // The first member that a new Consul or Nomad server sees joining is the server itself.
-    if (text.includes('nitial configuration')) this.#started.add(log);
-    if (this.#started.has(log)) log.self ??= /EventMemberJoin: (\S+)/.exec(text)?.[1];
+    if (text.includes('nitial configuration') && /index"?[=:]0\b/.test(text)) this.#started.add(log);
+    if (kind === 'naming') this.#readOwnName(text, log);
     const host = kind === 'added' ? PEER_HOST.exec(text)?.[1] : undefined;
     if (host !== undefined && peer !== undefined) this.addresses.set(peer, host);
     // TLS errors name only a host, and etcd's failed dials reveal which member has that host.
@@ -175,7 +194,8 @@ export class EvidenceCollector {
     if (!HAS_ALIAS.test(text) || (kind === 'link' && this.addresses.has(peer ?? ''))) return;
     for (const pattern of ALIASES) {
       for (let found = pattern.exec(text); found !== null; found = pattern.exec(text)) {
-        const { name = '', address = '' } = found.groups ?? {};
+        const { name = '', address: logged = '', port } = found.groups ?? {};
+        const address = port === undefined ? logged : `${logged}:${port}`;
         if (address.includes(':') || !this.addresses.has(name)) this.addresses.set(name, address);
       }
     }

@@ -61,6 +61,8 @@ export interface EvidenceIndexData {
   /** The members whose log files go on with the start of a server that has another id. */
   readonly replaced: ReadonlySet<string>;
   readonly members: readonly MemberInLeaderReport[];
+  /** The members that are known only by the name of their log, and how many of them may be in `members` twice. */
+  readonly unidentified: { readonly names: readonly string[]; readonly duplicates: number };
   /** All evidence, sorted by time. */
   readonly items: readonly LossEvidenceLine[];
   readonly linesByMember: ReadonlyMap<string, readonly TimestampedLines[]>;

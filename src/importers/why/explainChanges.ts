@@ -137,14 +137,7 @@ function explainChange(given: plain.LeaderLossFacts): LeaderChange {
   // A disruptive member raised its term on its own while the old leader still led, so the skipped terms had no leader.
   const context = cause === 'disturbed' && isTie !== true ? { ...given, skipped: [] } : given;
   const gap = estimateLeaderlessPeriod(context, diagnosis);
-  // A member that is forced into a cluster of its own tells the others that they were removed.
-  const isForcedOut =
-    cause === 'members' && given.evidence.find('forcedMembers', old?.proof.at ?? given.from, given.noticed.latest).length > 0;
-  const isIntended =
-    !isForcedOut &&
-    isTie !== true &&
-    !(cause === 'stopped' && rivals?.includes('ended') === true && given.evidence.parts.profile.logsSparsely === true) &&
-    (cause === 'moved' || (leader !== undefined && who.includes(leader) && (cause === 'stopped' || cause === 'members')));
+  const isIntended = isIntendedChange(given, diagnosis);
   const isOverlong = isIntended && given.evidence.parts.isTimed && causedOutage(context, gap);
   const wanted = isIntended && !isOverlong;
   const isReported =
@@ -200,6 +193,23 @@ function explainChange(given: plain.LeaderLossFacts): LeaderChange {
   };
 }
 
+/** Returns whether someone asked for a change: by a stop, a transfer or a removal. */
+function isIntendedChange(
+  { evidence, old, leader, from, noticed }: plain.LeaderLossFacts,
+  { cause, rivals, isTie, who, went }: LossDiagnosis,
+): boolean {
+  // A member that is forced into a cluster of its own tells the others that they were removed.
+  const isForcedOut = cause === 'members' && evidence.find('forcedMembers', old?.proof.at ?? from, noticed.latest).length > 0;
+  return (
+    !isForcedOut &&
+    // Vault also seals itself after some errors.
+    !went.some(({ kind }) => kind === 'sealed') &&
+    isTie !== true &&
+    !(cause === 'stopped' && rivals?.includes('ended') === true && evidence.parts.profile.logsSparsely === true) &&
+    (cause === 'moved' || (leader !== undefined && who.includes(leader) && (cause === 'stopped' || cause === 'members')))
+  );
+}
+
 /** Returns whether the old leader asked for votes after the loss, which no leader does. */
 function hasOldLeaderStood({ evidence, old, noticed, until }: plain.LeaderLossFacts): boolean {
   return evidence.find('askedBy', noticed.at, until).some(({ peer, term = Infinity }) => peer === old?.leader && term > (old?.term ?? 0));
@@ -215,10 +225,12 @@ function causedOutage(
 ): boolean {
   // If a filter has removed the successor's candidacy, it has removed its win too.
   if (noticed.kind === 'takesOver' && evidence.all('stands').length === 0 && evidence.all('won').length === 0) return false;
+  // A sealed Vault waits without logging anything.
+  if (next === undefined && states.absencesBetween(until, until).some(({ state }) => state === 'sealed')) return true;
   const limit = plain.TOLERATED_LEADERLESS_TIMEOUTS * timeout;
   if (next !== undefined && (withoutLeaderMs?.[0] ?? 0) > limit) return true;
   return findLeaderlessEvidence(evidence, noticed.latest + limit, until).some(
-    ({ by, at }) => states.absenceAt(by, at)?.state !== 'stopped',
+    ({ by, at }) => !['stopped', 'sealed'].includes(states.absenceAt(by, at)?.state ?? ''),
   );
 }
 

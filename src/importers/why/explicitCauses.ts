@@ -2,8 +2,9 @@
  * Detects the causes of a lost leader that imported log lines state explicitly: a stop signal, a leadership transfer, a dead
  * process, a wrong address or certificate, and a membership change.
  */
+import { groupBy } from '../../base/groupBy.ts';
 import type { LogTimeMs } from '../timestamps.ts';
-import { type EvidenceIndex, type LossEvidenceLine, buildLeaderLossStatement } from './evidenceIndex.ts';
+import { type EvidenceIndex, type LossEvidenceLine, buildLeaderLossStatement, membersThatLoggedLines } from './evidenceIndex.ts';
 import type { LeaderLossStatement, LossDiagnosis, MemberStateSpan } from './leaderReport.ts';
 import type { LeaderLoss } from './leaderLosses.ts';
 import type { ConnectionError, LeaderLossEvidenceKind } from './evidence.ts';
@@ -56,6 +57,12 @@ function findStopSignal(evidence: EvidenceIndex, member: string, from: LogTimeMs
   return signals.find(({ detail }) => detail !== 'reasonUnknown') ?? signals[0];
 }
 
+/** Says who was told to stop, and who was only sealed. */
+export const stopStatements = (signals: readonly LossEvidenceLine[]): LeaderLossStatement[] =>
+  [...groupBy(signals, ({ detail }) => (detail === 'sealed' ? detail : 'signal'))].flatMap(([kind, lines]) =>
+    buildLeaderLossStatement(kind, lines),
+  );
+
 function findTransferLines({ evidence, leader, next, noticed, from, timeout }: LeaderLossFacts): LossEvidenceLine[] {
   const [since, to] = [
     Math.max(from, noticed.at - 2 * timeout),
@@ -95,15 +102,17 @@ export const diagnoseLeaderStopped: LeaderLossCauseDetector = (context) => {
   const others = (
     isHeldUp ? evidence.find('signal', noticed.at - MAX_EFFECT_DELAY_MS, Math.min(until, noticed.at + MAX_EFFECT_DELAY_MS)) : []
   ).filter(({ by, at }) => by !== leader && evidence.find('start', at, noticed.at, by).length === 0);
-  const signals = buildLeaderLossStatement('signal', [signal, ...others]);
+  const signals = stopStatements([signal, ...others]);
   return {
     cause: 'stopped',
     certain: true,
-    who: signals[0]?.who ?? [],
+    who: membersThatLoggedLines([signal, ...others]),
     went: [
       ...signals,
       ...transferStatements(context, findTransferLines(context)),
-      ...buildLeaderLossStatement('restarted', [old?.end?.kind === 'start' ? old.end : undefined]),
+      ...buildLeaderLossStatement(signal.detail === 'sealed' ? 'unsealed' : 'restarted', [
+        old?.end?.kind === 'start' ? old.end : undefined,
+      ]),
     ],
     wasnt: buildLeaderLossStatement('notFailure', [signal]),
   };
@@ -220,7 +229,7 @@ export function reclassifyLossAsShutdown({ evidence, old }: LeaderLossFacts, fou
       certain: false,
       rivals: [found.cause],
       who: found.who,
-      went: [...buildLeaderLossStatement('signal', [signal]), ...found.went],
+      went: [...stopStatements([signal]), ...found.went],
     }
   );
 }

@@ -124,7 +124,12 @@ function blockedUntil(context: LeaderLossFacts): LogTimeMs {
  * about leaders.
  */
 function staysDown({ evidence, until }: LeaderLossFacts, { member, state, certain, evidence: proofs }: MemberStateSpan): boolean {
-  if (state === 'stopped' || proofs.some(({ kind }) => kind === 'crashed' || kind === 'outOfMemory' || kind === 'outOfSpace')) return true;
+  if (
+    state === 'stopped' ||
+    state === 'sealed' ||
+    proofs.some(({ kind }) => kind === 'crashed' || kind === 'outOfMemory' || kind === 'outOfSpace')
+  )
+    return true;
   if (!certain && !proofs.some(({ kind }) => kind === 'refused')) return false;
   return evidence.parts.unfiltered.has(member) || evidence.lastUpTo(['won', 'follows'], until, member) !== undefined;
 }

@@ -116,6 +116,10 @@ export type LeaderLossStatementKind =
   // Events in the process, the machine or the network.
   | 'signal'
   | 'shutDown'
+  | 'sealed'
+  | 'startedSealed'
+  | 'unsealed'
+  | 'restoredSnapshot'
   | 'lostLeader'
   | 'crashed'
   | 'simulatedCrash'
@@ -217,9 +221,9 @@ export interface LeaderLossStatement {
 /**
  * The state of a member. `stopped` is a shutdown on purpose. `down` is any other process that isn't running, including one whose
  * shutdown no line shows. `unreachable` means that connections between the member and others failed, at whichever end. `separated` is how an old
- * cluster sees a member that was forced into a new one.
+ * cluster sees a member that was forced into a new one. `sealed` is a Vault that runs without Raft.
  */
-export type MemberState = 'up' | 'stopped' | 'down' | 'frozen' | 'unreachable' | 'removed' | 'separated' | 'unknown';
+export type MemberState = 'up' | 'stopped' | 'sealed' | 'down' | 'frozen' | 'unreachable' | 'removed' | 'separated' | 'unknown';
 
 /** A period in which a member was in one state. A member's spans cover the whole time of the logs, without gaps or overlaps. */
 export interface MemberStateSpan {
@@ -344,6 +348,8 @@ export interface MemberInLeaderReport {
 export interface MemberLogCoverage {
   /** The members that lines mention, but whose own logs weren't imported. */
   readonly missing: readonly string[];
+  /** The logs that don't say whose they are, and may be those of `missing` members. */
+  readonly unidentified?: readonly string[];
   /** True if the logs name fewer than three members, and nothing shows that the cluster is really that small. */
   readonly hasUnnamed: boolean;
   /** True if the members without a log could elect a leader among themselves. */

@@ -175,7 +175,8 @@ class TenureBuilder {
       this.#addTenure(leader, last.term, item).isResumed = true;
       return;
     }
-    last.missedBy.delete(item.by);
+    // When a partition heals, TCP can still deliver the heartbeats of a leader that has stepped down since.
+    if (last.end?.kind !== 'quorumLost') last.missedBy.delete(item.by);
     if (item.kind !== 'won' || last.proof.kind === 'won') return;
     last.proof = item;
     delete last.end;

@@ -2,13 +2,32 @@
  * Works out how much of a cluster the imported logs cover: whose logs are missing or filtered, and how many members it takes to
  * block a majority.
  */
-import type { EvidenceIndex } from './evidenceIndex.ts';
+import type { EvidenceIndex, EvidenceIndexData } from './evidenceIndex.ts';
 import type { MemberLogCoverage } from './leaderReport.ts';
+import { MAX_MEMBERS } from './stateIndex.ts';
+
+/** Finds the hashicorp/raft logs that have no address, and that may therefore belong to a member that only the others name. */
+export function findUnidentifiedLogs({
+  profile,
+  members,
+  items,
+}: Pick<EvidenceIndexData, 'profile' | 'members' | 'items'>): EvidenceIndexData['unidentified'] {
+  const known = profile.followerNamesLeader === 'whenLost' ? members.slice(0, MAX_MEMBERS) : [];
+  const pairs = known
+    .filter(({ hasLog, ids, name }) => hasLog && !ids.some((id) => id.includes(':')) && !items.some(({ peer }) => peer === name))
+    .flatMap(({ name }) => {
+      const peers = new Set(items.filter(({ by }) => by === name).map(({ peer }) => peer));
+      return known.filter((other) => !other.hasLog && !peers.has(other.name)).map((other) => ({ name, other }));
+    });
+  const names = [...new Set(pairs.map(({ name }) => name))];
+  return { names, duplicates: Math.min(names.length, new Set(pairs.map(({ other }) => other)).size) };
+}
 
 /** Returns the number of voters. If the logs name fewer than three, three are assumed unless a line shows that the cluster is smaller. */
 export function estimateClusterSize(evidence: EvidenceIndex): number {
-  const { members, listedVoters, profile } = evidence.parts;
-  if (members.length >= 3 || listedVoters >= members.length) return Math.max(members.length, listedVoters);
+  const { members, listedVoters, profile, unidentified } = evidence.parts;
+  if (members.length >= 3 || listedVoters >= members.length)
+    return Math.max(members.length - unidentified.duplicates, Math.min(3, members.length), listedVoters);
   // Before it steps down, a hashicorp/raft leader names every voter that it can't reach. One is enough only in a cluster of two.
   // An excerpt that begins among those lines may lack some of them.
   const isPair =
@@ -37,10 +56,11 @@ export const logIncludesStepDowns = (evidence: EvidenceIndex, member: string): b
 
 /** Returns which members' log files are missing from an import or were filtered, and whether the missing members could form a majority. */
 export function memberLogCoverageOf(evidence: EvidenceIndex): MemberLogCoverage {
-  const { members, unfiltered } = evidence.parts;
+  const { members, unfiltered, unidentified } = evidence.parts;
   const logged = members.filter(({ hasLog }) => hasLog).map(({ name }) => name);
   return {
     missing: members.filter(({ hasLog }) => !hasLog).map(({ name }) => name),
+    ...(unidentified.names.length > 0 && { unidentified: unidentified.names }),
     hasUnnamed: estimateClusterSize(evidence) > members.length,
     lacksMajority: logged.length < membersToBlockMajority(evidence),
     // Only lines with timestamps show whether a log was filtered.

@@ -118,10 +118,11 @@ class MemberStateTracker {
 
   #onOwnLine(member: TrackedMember, item: LossEvidenceLine): void {
     const { kind } = item;
-    if (kind === 'signal' || kind === 'crash' || kind === 'separated') return this.#declare(member, item);
+    if (kind === 'signal' || kind === 'crash' || kind === 'separated' || kind === 'startedSealed') return this.#declare(member, item);
     if (kind === 'start') return this.#onStart(member, item);
     if (kind === 'termReset') [this.#ledTerm, member.lastLedTerm] = [Math.min(this.#ledTerm, 0), undefined];
     if (!PROCESS_KINDS.has(kind)) return;
+    const wasCandidate = member.leaderless !== undefined && member.leaderless.at < item.at - ORDER_MS;
     if (member.absence !== undefined) this.#onLineWhileAbsent(member, member.absence, item);
     if (kind === 'lateHeartbeat' || kind === 'pause') this.#onStallReported(member, item);
     if (kind === 'won' || kind === 'follows' || kind === 'quorumLost') this.#ledTerm = Math.max(this.#ledTerm, item.term ?? 0);
@@ -131,7 +132,7 @@ class MemberStateTracker {
       [member.follows, member.leaderless] = [undefined, undefined];
     else if (LEADERLESS_KINDS.has(kind)) [member.follows, member.leaderless] = [undefined, member.leaderless ?? item];
     if (kind === 'won') member.lastLedTerm = item.term;
-    if (kind === 'won') this.#onReached(member, item);
+    if (kind === 'won' || (kind === 'follower' && wasCandidate && member.leaderless === undefined)) this.#onReached(member, item);
     if (member.absence === undefined) this.#sign(member, item);
   }
 
@@ -194,7 +195,7 @@ class MemberStateTracker {
     // If a filter has removed the lines of a start, any line after a quick shutdown may come from a new process.
     if (declared.kind === 'signal')
       return at <= declared.latest + (showsStarts(this.#evidence, declared.by) ? SHUTDOWN_MS : SHUTDOWN_MS / 2);
-    return declared.kind !== 'crash' || at <= declared.latest;
+    return (declared.kind !== 'crash' && declared.kind !== 'startedSealed') || at <= declared.latest;
   }
 
   /** Handles a member's own report that it made no progress for a while. */
@@ -210,9 +211,10 @@ class MemberStateTracker {
   #declare(member: TrackedMember | undefined, item: LossEvidenceLine): void {
     if (member === undefined) return;
     const { absence } = member;
-    const known = absence?.declared?.kind;
+    // A sealed process can still be stopped, crash or be removed.
+    const known = absence?.declared?.detail === 'sealed' ? undefined : absence?.declared?.kind;
     if (known !== undefined && (item.kind === 'signal' || item.kind === 'crash' || (known !== 'signal' && known !== 'crash'))) return;
-    if (absence !== undefined && known === undefined && isDown(absence)) {
+    if (absence !== undefined && absence.declared === undefined && isDown(absence)) {
       // A supervisor reports a crash after the others have seen the connections close. A later removal isn't why they closed.
       const isCause = item.kind === 'signal' || item.kind === 'crash' || item.at - absence.since.latest < this.#evidence.electionTimeout.ms;
       if (isCause) return void (absence.declared = item);
@@ -235,8 +237,26 @@ class MemberStateTracker {
     const isBack = item.kind === 'linkUp' && item.by !== member.name && absence?.declared?.kind === 'signal' && absence.refused.length > 0;
     if (absence !== undefined && !isBack && (absence.declared !== undefined || isDown(absence)) && this.#isGoneAt(absence, item))
       if (absence.declared !== undefined || item.kind !== 'linkUp') return;
+    if (this.#wasFaultOfOldLeader(member, item)) member.absence = undefined;
     this.#end(member, item);
     this.#sign(member, item);
+  }
+
+  /** Returns whether only a deposed leader failed to reach a member, which then found the others as soon as it looked for them. */
+  #wasFaultOfOldLeader({ name, absence }: TrackedMember, { by, peer, at }: LossEvidenceLine): boolean {
+    const reporter = this.#members.get(absence?.errors[0]?.by ?? '');
+    if (absence?.lastOwn === undefined || absence.declared !== undefined || isDown(absence)) return false;
+    if (reporter === undefined || reporter.follows !== undefined) return false;
+    if (
+      this.#evidence.find('quorumLost', absence.since.at, at, reporter.name).length === 0 ||
+      reporter.name === by ||
+      reporter.name === peer
+    )
+      return false;
+    return (
+      absence.errors.every((error) => error.by === reporter.name) &&
+      this.#evidence.find('timerFired', absence.since.at - ORDER_MS, at, name).length <= 2
+    );
   }
 
   /** Handles `reporter`'s line about a failed connection to `target`. */
@@ -296,7 +316,9 @@ class MemberStateTracker {
     const { leaderless, follows } = member;
     if (leaderless !== undefined) {
       absence.lastOwn ??= leaderless;
-      if (leaderless.at < absence.since.at && absence.since.at - leaderless.at < 2 * STALE_ERROR_MS) absence.since = leaderless;
+      // In etcd 3.5, only the prober reports a silent connection.
+      const delay = isConfirmed && this.#evidence.parts.profile.product === 'etcd' ? REPEAT_MS : 2 * STALE_ERROR_MS;
+      if (leaderless.at < absence.since.at && absence.since.at - leaderless.at < delay) absence.since = leaderless;
     } else if (follows === undefined ? item.kind !== 'link' || item.detail === 'asLeader' : item.by === follows.peer)
       absence.overdueSince ??= this.#silentSince(item);
     if (!isConfirmed || absence.isConfirmed) return;

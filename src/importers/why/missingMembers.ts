@@ -25,20 +25,26 @@ import { isNotRunning, REPORT_DELAY_MS } from './stateIndex.ts';
 
 const CAUSES: Partial<Record<MemberState, LeaderLossCause>> = {
   stopped: 'stopped',
+  sealed: 'stopped',
   down: 'ended',
   frozen: 'stalled',
   unreachable: 'network',
 };
 
-/** A voter that never answered has been missing since it was added, however late the first error about it came. */
-const onsetOf = ({ from, evidence: [first] }: MemberStateSpan): LogTimeMs => (first?.kind === 'added' ? first.at : from);
+/** Estimates when a fault began, for ordering the faults that cost a majority. */
+function onsetOf({ from, evidence: [first] }: MemberStateSpan, timeout: number): LogTimeMs {
+  // A voter that never answered has been missing since it was added, however late the first error about it came.
+  if (first?.kind === 'added') return first.at;
+  // Without connection errors, a freeze shows only once the majority is lost. A fault that is logged just before that came later.
+  return first?.kind === 'silent' ? from - 2.5 * timeout : from;
+}
 
 /** Returns the spans of the other members that the leader, or else the first member without one, couldn't count on at the loss. */
 function missingAtLoss({ states, noticed, leader, until, timeout }: LeaderLossFacts): MemberStateSpan[] {
   // Only connection errors are reported late. A signal or a closed connection after the loss can't have caused it.
   const mayPrecede = ({ from, evidence }: MemberStateSpan): boolean =>
     from <= noticed.latest ||
-    !evidence.some(({ kind }) => kind === 'signal' || kind === 'closed' || kind === 'crashed') ||
+    !evidence.some(({ kind }) => kind === 'signal' || kind === 'sealed' || kind === 'closed' || kind === 'crashed') ||
     (leader === undefined && from <= noticed.latest + timeout);
   const spans = states
     .absencesBetween(noticed.at, leader === undefined ? until : Math.min(Math.max(until, noticed.latest), noticed.latest + REPORT_DELAY_MS))
@@ -46,13 +52,13 @@ function missingAtLoss({ states, noticed, leader, until, timeout }: LeaderLossFa
   // Of a member's spans, the first counts for the loss of a leader, and the last for a wait. The newest fault comes first, since it
   // cost the majority.
   const step = leader === undefined ? 1 : -1;
-  return spans.filter((span, i) => spans[i + step]?.member !== span.member).toSorted((a, b) => onsetOf(b) - onsetOf(a));
+  return spans.filter((span, i) => spans[i + step]?.member !== span.member).toSorted((a, b) => onsetOf(b, timeout) - onsetOf(a, timeout));
 }
 
 function diagnosisOf(context: LeaderLossFacts, { member, state, from, certain, alternatives, evidence }: MemberStateSpan): LossDiagnosis {
   // A filter may hide a later restart, but that doesn't matter for a loss right after the stop or the crash.
   const isJustDeclared = alternatives.includes('up') && context.noticed.at - from < 3 * context.timeout;
-  const wrong = state === 'stopped' ? undefined : diagnoseMisconfigured(context, member);
+  const wrong = CAUSES[state] === 'stopped' ? undefined : diagnoseMisconfigured(context, member);
   if (wrong !== undefined && (wrong.certain || state !== 'down')) return wrong;
   const rivals = alternatives.flatMap((each) => CAUSES[each] ?? []);
   const isTie = state === 'unreachable' && rivals.length > 0;

@@ -17,7 +17,7 @@ const MAX_PARTS = 50;
 export function splitConcatenatedLog(log: LogLinesOfWriter, events: EventList, lanes: readonly ImportedNodeTimeline[]): LogLinesOfWriter[] {
   const { times, lines } = log;
   const stepsBack = new Set<number>();
-  for (let i = 1; i < times.length; i += 1) if ((times[i] ?? 0) < (times[i - 1] ?? 0) - STEP_BACK_MS) stepsBack.add(i);
+  for (let i = 1; i < times.length; i += 1) if ((times[i] ?? 0) < (times[i - 1] ?? 0) - STEP_BACK_MS) stepsBack.add(startOfBanner(log, i));
   const mayChangeId = log.profile?.product === 'etcd' && events.rows.some((_, i) => events.laneOf(i) !== events.laneOf(0));
   if ((stepsBack.size === 0 && !mayChangeId) || stepsBack.size >= MAX_PARTS) return [log];
   const nodeAt = new Map(events.map(({ line, lane }) => [line, lanes[lane]?.node]));
@@ -34,6 +34,13 @@ export function splitConcatenatedLog(log: LogLinesOfWriter, events: EventList, l
     slacks: log.slacks.slice(start, starts[i + 1]),
     evidence: log.evidence.slice(start, starts[i + 1]),
   }));
+}
+
+/** Returns where the startup banner above line `i` begins, or `i` if there is none. A banner has no timestamps. */
+function startOfBanner({ slacks, evidence }: LogLinesOfWriter, i: number): number {
+  let start = i;
+  for (let above = i - 1; Number.isNaN(slacks[above]); above -= 1) if (evidence[above]?.kind === 'start') start = above;
+  return start;
 }
 
 /** Returns the positions of the lines at which an etcd server starts as a new member, because it was replaced or restored from a backup. */

@@ -2,6 +2,7 @@
 import { groupBy } from '../../base/groupBy.ts';
 import { loggedActivityStartTime, type EvidenceIndex, type LossEvidenceLine, buildLeaderLossStatement } from './evidenceIndex.ts';
 import { isAboutElections, type LeaderChange, type LeaderLossStatement } from './leaderReport.ts';
+import { stopStatements } from './explicitCauses.ts';
 import { extentOf, summarizeElections } from './failedElections.ts';
 import { isElectionLogged, type LeaderTenure } from './leaderTenures.ts';
 import { findStatedReasons } from './statedReasons.ts';
@@ -26,6 +27,8 @@ export function longestHeartbeatDelays(evidence: EvidenceIndex): LeaderLossState
 }
 
 const MAX_REPORTED_PEERS = 9;
+
+const isOwnConnection = ({ detail }: LossEvidenceLine): boolean => detail !== 'anyPeer';
 
 /** Says how the connections to each member last failed. The member that most others complain about comes first. */
 function connectionStatements(links: readonly LossEvidenceLine[]): LeaderLossStatement[] {
@@ -69,7 +72,9 @@ export function findGeneralHealthProblems(evidence: EvidenceIndex, tenure: Leade
   const removed = later('removed').filter(
     ({ by, at, peer }) => peer === undefined || evidence.find('start', at - REPLAY_MS, at, by).length === 0,
   );
-  const elections = summarizeElections(evidence, since + 1, Infinity).filter(({ at }) => at > since);
+  // The last requests of an election can be answered after it is won.
+  const settled = since + (evidence.parts.isTimed ? evidence.electionTimeout.ms / 10 : 0);
+  const elections = summarizeElections(evidence, settled + 1, Infinity).filter(({ at }) => at > settled);
   const leaderless = later('leaderless').filter(({ at }) => at > (tenure?.proof.latest ?? -Infinity));
   const syncs = evidence.all('slowSync');
   // In a filtered log, the absence of a line proves nothing.
@@ -87,16 +92,19 @@ export function findGeneralHealthProblems(evidence: EvidenceIndex, tenure: Leade
     ...buildLeaderLossStatement('termReset', evidence.all('termReset')),
     ...buildLeaderLossStatement('forcedMembers', evidence.all('forcedMembers')),
     ...buildLeaderLossStatement('discardedEntries', evidence.all('discardedEntries')),
+    ...buildLeaderLossStatement('restoredSnapshot', evidence.all('restoredSnapshot')),
     ...buildLeaderLossStatement('removed', removed, { who: [...new Set(removed.map(({ by, peer = by }) => peer))] }),
     ...buildLeaderLossStatement('rejectedAsRemoved', failed('removed')),
     ...buildLeaderLossStatement('badCertificate', failed('certificate')),
-    ...buildLeaderLossStatement('signal', later('signal')),
+    ...stopStatements(later('signal')),
+    ...buildLeaderLossStatement('startedSealed', later('startedSealed')),
     ...termsWithoutWinner(evidence, tenure),
     ...elections,
     ...buildLeaderLossStatement('lostLeader', leaderless, extentOf(evidence, leaderless)),
     ...buildLeaderLossStatement('slowSync', syncs),
     ...buildLeaderLossStatement('noContact', later('noContact')),
-    ...connectionStatements(links),
+    // Gossip also passes on the suspicions of other members.
+    ...connectionStatements(links.some(isOwnConnection) ? links.filter(isOwnConnection) : links),
     ...buildLeaderLossStatement('bufferFull', later('bufferFull')),
     ...findStatedReasons(evidence, since, Infinity),
     ...buildLeaderLossStatement(
@@ -112,7 +120,7 @@ export function findGeneralHealthProblems(evidence: EvidenceIndex, tenure: Leade
 }
 
 /** These problems can cost writes, whatever caused the change of leader. */
-const ALWAYS_REPORTED = ['full', 'termReset', 'forcedMembers', 'discardedEntries'] as const;
+const ALWAYS_REPORTED = ['full', 'termReset', 'forcedMembers', 'discardedEntries', 'restoredSnapshot'] as const;
 
 export const isRiskToData = ({ kind }: LeaderLossStatement): boolean => ALWAYS_REPORTED.some((each) => each === kind);
 

@@ -4,12 +4,13 @@ import { partitionPoint } from '../../base/partitionPoint.ts';
 import type { LogTimeMs } from '../timestamps.ts';
 import { isMissing, type MemberInLeaderReport, type MemberStateSpan } from './leaderReport.ts';
 
-/** A hanging connection may be reported this much later. hashicorp/raft waits 10 s. etcd waits 5 s, and probes every 5 s. */
+/** A hanging connection may be reported this much later. hashicorp/raft waits 10 s. etcd 3.4 waits 5 s, and probes every 5 s. */
 export const REPORT_DELAY_MS = 12_000;
 /** No real cluster has more members than this. */
 export const MAX_MEMBERS = 50;
 
-export const isNotRunning = ({ state }: MemberStateSpan): boolean => state === 'stopped' || state === 'down';
+/** Returns whether the member's Raft isn't running. */
+export const isNotRunning = ({ state }: MemberStateSpan): boolean => state === 'stopped' || state === 'sealed' || state === 'down';
 
 export class MemberStateIndex {
   readonly #names: readonly string[];

@@ -13,7 +13,7 @@ import {
   buildLeaderLossStatement,
   membersThatLoggedLines,
 } from './evidenceIndex.ts';
-import { type LeaderLossStatement, UNKNOWN_WRITER } from './leaderReport.ts';
+import { type LeaderLossStatement, type MemberStateSpan, UNKNOWN_WRITER } from './leaderReport.ts';
 import { logIncludesStepDowns } from './logCoverage.ts';
 import { type LeaderLossCauseDetector, connectionErrorsToMember, type LeaderLossFacts } from './explicitCauses.ts';
 import type { LeaderLossEvidenceKind } from './evidence.ts';
@@ -167,6 +167,19 @@ function missedElection({ evidence, leader, next, noticed, timeout }: LeaderLoss
   return votes.length === 0 || (next.proof.kind === 'won' && end.at > next.proof.latest);
 }
 
+/** Returns the followers that lost the others together with the old leader, and stayed cut off after a new one was elected. */
+function cutOffWithLeader({ states, leader, next, noticed, until, timeout }: LeaderLossFacts): string[] {
+  const isWithLeader = (span: MemberStateSpan): boolean =>
+    span.state === 'unreachable' && span.certain && Math.abs(span.from - noticed.at) < 4 * timeout;
+  const later = until + 4 * timeout;
+  return next === undefined
+    ? []
+    : states
+        .absencesBetween(later, later)
+        .filter((span) => span.member !== leader && isWithLeader(span))
+        .map(({ member }) => member);
+}
+
 /**
  * Checks one possible cause of a lost leader: the network separated it from the others. Both sides kept running, and each lost
  * contact with the other.
@@ -195,7 +208,7 @@ export const diagnosePartitionedLeader: LeaderLossCauseDetector = (context) => {
     cause: 'network',
     certain,
     rivals: ['stalled'],
-    who: [leader],
+    who: [leader, ...cutOffWithLeader(context)],
     went,
     wasnt: buildLeaderLossStatement('notStalled', certain ? [quorumLost, candidacies[0]] : []),
   };
@@ -240,7 +253,7 @@ export const diagnoseUnreachableMembers: LeaderLossCauseDetector = (context) => 
   if (went.length === 0) return undefined;
   // Both sides were running: the leader stepped down, and the others reported losing it.
   if (leader !== undefined && quorumLost !== undefined && missed.length > 0 && absent.length === 0)
-    return { cause: 'network', certain: false, rivals: ['stalled'], who: [leader], went };
+    return { cause: 'network', certain: false, rivals: ['stalled'], who: [leader, ...cutOffWithLeader(context)], went };
   const who = [...new Set(lines.flatMap(({ peer }) => peer ?? []))];
   const heard =
     own === undefined ? [] : evidence.find('heard', lines[0]?.at ?? until, until, own).filter(({ peer }) => !who.includes(peer ?? ''));
@@ -282,7 +295,14 @@ export const diagnoseDisruptiveMember: LeaderLossCauseDetector = (context) => {
   const later = evidence.find(['laterAnswer', 'laterRequest'], end.at - 1000, end.latest, leader)[0];
   const peer = later?.peer;
   if (later === undefined || peer === undefined) return undefined;
-  if (later.detail === 'nonVoter')
+  // A leader keeps calling a peer a non-voter after promoting it, and every Vault server joins as one.
+  if (
+    later.detail === 'nonVoter' &&
+    evidence.parts.profile.product !== 'vault' &&
+    evidence
+      .mentioning(peer, 'added', later.at)
+      .every(({ at }) => evidence.find('removed', at, later.at).some((item) => item.peer === peer))
+  )
     return { cause: 'disturbed', certain: true, who: [peer], went: buildLeaderLossStatement('laterTermOfNonVoter', [later]) };
   // If the higher term has a leader, a majority had already lost the old one, unless a third member asked for its votes only afterwards.
   const isWonLater =
@@ -364,7 +384,10 @@ export const diagnoseRepeatedElections: LeaderLossCauseDetector = ({ evidence, s
   const terms = (items: readonly LossEvidenceLine[]): number => new Set(items.map(({ term, at }) => term ?? at)).size;
   const rounds = terms(evidence.find('stands', noticed.at, until).filter(({ detail }) => detail !== 'preVote'));
   const isAnswered = evidence.find('heard', noticed.at, until).length >= rounds;
-  const isOften = terms(evidence.find(['won', 'follows'], from, to)) >= 4 || evidence.find('quorumLost', from, to).length >= 3;
+  // Elections that followed a stop or a transfer say nothing about the timeout.
+  const hasOtherCause = evidence.find(['signal', 'takesOver', 'handsOver'], from, to).length > 0;
+  const isOften =
+    (!hasOtherCause && terms(evidence.find(['won', 'follows'], from, to)) >= 4) || evidence.find('quorumLost', from, to).length >= 3;
   // Only unfiltered logs can show that no connection failed.
   const isQuiet = evidence.parts.members.every(({ name, hasLog }) => !hasLog || evidence.parts.unfiltered.has(name));
   if (states.absencesBetween(noticed.at - 10 * timeout, until).length > 0) return undefined;

@@ -8,7 +8,7 @@ export interface FaultPair {
   readonly faults: readonly (readonly [FaultKind, 'leader' | 'follower'])[];
   /** Whether the first fault is also the first to be repaired. */
   readonly repairsInOrder: boolean;
-  /** Whether etcd runs with its defaults: no pre-vote, and text logs whose Raft lines have only whole seconds. */
+  /** Whether etcd runs with its defaults. In 3.4, those are no pre-vote, and text logs whose Raft lines have only whole seconds. */
   readonly usesDefaults: boolean;
 }
 
@@ -26,7 +26,7 @@ export const faultPairs: readonly FaultPair[] = TARGETED.flatMap((first, i) =>
 
 export const nameOfFaultPair = ({ faults }: FaultPair): string => faults.map((fault) => fault.join('-')).join('-then-');
 
-/** How long each fault lasts before the next step. etcd takes 5 s to report a connection that hangs. */
+/** How long each fault lasts before the next step. etcd 3.4 takes 5 s to report a connection that hangs. */
 const HOLD_MS = 8000;
 
 type ActiveFault = Omit<InjectedFault, 'member' | 'until'> & { readonly member: EtcdMember };

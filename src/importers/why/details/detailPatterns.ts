@@ -53,7 +53,7 @@ export const PROBLEM_PATTERNS = {
     /failed to find remote peer in cluster.*remote-peer-id-fromEQUALSPEER/,
     /saw \w+ (?:for|from) unknown peer PEER/,
   ),
-  tlsError: patterns(/(?<a>(?:x509|\btls): [^"\\)]{5,150})/),
+  tlsError: patterns(/(?<a>(?:x509|\btls): (?!internal error)[^"\\)]{5,150})/),
   partitioned: patterns(/running_partitioned_network, ?'?PEER/, /Partial partition detected/),
   transferReceived: patterns(/\b(?<self>\w+) \[term:? \d+\] received MsgTimeoutNow from PEER/),
   keptLeader: patterns(
@@ -111,7 +111,7 @@ export const CONTEXT_PATTERNS = {
   peerLeft: patterns(/EventMemberLeave(?: \(forced\))?: GOSSIP_MEMBER/),
   peerRemoved: patterns(
     /RemoveServer \(PEER/,
-    /RemoveServer.*server-idEQUALSPEER/,
+    /(?:RemoveServer|"command":3,).*server-idEQUALSPEER/,
     /Removed peer PEER, stopping/,
     /removed peer, stopping.*peerEQUALSPEER/,
   ),
@@ -126,10 +126,9 @@ export const CONTEXT_PATTERNS = {
   leaderProcessDown: patterns(/Leader monitor down with \{*(?!shutdown|noconnection)(?<a>\w+)/),
   groupStalled: patterns(/JetStream cluster (?<a>(?:stream|consumer) '[^']+') has NO quorum/),
   tally: patterns(/\b(?<self>\w+) (?:\[q\w*:\d+\] )?has received (?<a>\d+) (?:MsgVoteResp )?votes and (?<b>\d+) vote rej/),
-  preVoteTally: patterns(
-    /\b(?<self>\w+) (?:\[q\w*:\d+\] )?has received (?<a>\d+) MsgPreVoteResp votes and (?<b>\d+) vote rej/,
-    /pre-vote campaign failed(?=.*tallyEQUALS(?<a>\d+)).*refusedEQUALS(?<b>\d+)/,
-  ),
+  preVoteTally: patterns(/\b(?<self>\w+) (?:\[q\w*:\d+\] )?has received (?<a>\d+) MsgPreVoteResp votes and (?<b>\d+) vote rej/),
+  // hashicorp/raft counts a request that failed as a refusal.
+  preVotesMissing: patterns(/pre-vote campaign failed(?=.*tallyEQUALS(?<a>\d+)).*refusedEQUALS(?<b>\d+)/),
   wonWith: patterns(/election won.*tallyEQUALS(?<a>\d+)/i),
   votesNeeded: patterns(
     /votes:? ?needed(?:: needed)?EQUALS(?<a>\d+)/i,
@@ -157,7 +156,7 @@ export const CONTEXT_PATTERNS = {
     /clock difference against peer PEER is too high \[(?<a>\S+)/,
     /high clock drift.*remote-peer-idEQUALSPEER.*clock-driftEQUALS(?<a>[\w.]+)/,
   ),
-  peerAdded: patterns(/Add(?:Staging|Voter) \(PEER/, /Add(?:Staging|Voter).*server-idEQUALSPEER/),
+  peerAdded: patterns(/Add(?:Staging|Voter) \(PEER/, /(?:AddStaging|AddVoter|"command":0,).*server-idEQUALSPEER/),
   timedOutUnled: patterns(/eartbeat timeout from "" reached|starting election: last-leader(?:-addr)?=(?:""| |$)/),
   twoVoters: patterns(
     /nitial configuration.*\[(?:\{Suffrage:Voter [^}]+\} ?){2}\]/,
@@ -166,7 +165,7 @@ export const CONTEXT_PATTERNS = {
   ),
   stateAttempted: patterns(/Attempting durable transition to (?<a>Candidate|Prospective|Resigned)\w*\(.*?epoch=(?<b>\d+)/),
   healthCheckFailed: patterns(/error getting server health from "PEER/, /error getting server health from server[:"].*?\bserverEQUALSPEER/),
-  sealed: patterns(/core: vault is sealed/),
+  sealed: patterns(/(?:core: |"@message":")vault is sealed/),
   requestsFailed: patterns(
     /(?<a>leadership lost while committing log|timed out enqueuing operation|timed out waiting for read index response|no alive leader|active cluster node not found|[Uu]nable to register (?:the broker|with the controller quorum))/,
   ),

@@ -294,7 +294,7 @@ function repeatedWins(lines: readonly NearbyLine[]): LeaderLossStatement[] {
 }
 
 const STORED_TERM = /(?:\(epoch=|at term |term: )(\d+)/;
-const STARTUP = /agent: [Ss]tarted (?:DNS|HTTP|state syncer)|core: vault is unsealed|etcdserver: (?:re)?starting (?:member|server)/;
+const STARTUP = /agent: [Ss]tarted (?:DNS|HTTP|state syncer)|vault is unsealed|etcdserver: (?:re)?starting (?:member|server)/;
 
 function recentStart({ parts }: EvidenceIndex, lines: readonly NearbyLine[]): LeaderLossStatement[] {
   const start = lines.findLast(({ text, evidence }) => STARTUP.test(text) || evidence.some(({ kind }) => kind === 'start'));
@@ -325,7 +325,8 @@ function otherErrors(lines: readonly NearbyLine[]): LeaderLossStatement[] {
   const errors = SEVERE_LINES.flatMap((pattern) =>
     lines.flatMap((line) => {
       const [, message, error] = pattern.exec(line.text) ?? [];
-      if (message === undefined || /context canceled|use of closed network/.test(line.text)) return [];
+      if (message === undefined || /context canceled|use of closed network|transport shutdown|Raft RPC layer closed/.test(line.text))
+        return [];
       const quote = error === undefined ? message : `${message}: ${error}`;
       return { ...line, a: line.text.startsWith('{') ? quote.replaceAll('\\"', '"') : quote };
     }),

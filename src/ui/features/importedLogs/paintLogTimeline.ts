@@ -177,6 +177,7 @@ function laneStatesOf({ words }: LogPaintContext, scene: LogTimelineDrawingInput
 
 const MEMBER_STATE_LOOKS: Partial<Record<MemberState, LaneStateSpan['state']>> = {
   stopped: 'down',
+  sealed: 'down',
   down: 'down',
   removed: 'linksCut',
   frozen: 'frozen',
