@@ -3,7 +3,15 @@
  * no terms or votes.
  */
 import { connectionErrorEvidence } from '../why/evidence.ts';
-import { type LineFacts, type LinePattern, matchLine, stated, type SystemDefinition, type SystemLogLine } from './systemDefinition.ts';
+import {
+  type LineFacts,
+  type LinePattern,
+  matchLine,
+  msBetween,
+  stated,
+  type SystemDefinition,
+  type SystemLogLine,
+} from './systemDefinition.ts';
 import { reactionTimes } from './systemProfile.ts';
 
 const METADATA = 'JetStream metadata';
@@ -112,10 +120,25 @@ const patterns: readonly LinePattern[] = [
     (peer, error) => ({ evidence: connectionErrorEvidence(peer, error) }),
   ],
   [
-    /^(\S+):(\d+) - rid:\d+ - Router connection closed: (Client Closed|Stale Connection|Read Error|Write Error|Slow Consumer \([\w ]+\))(?: - Remote: (\S+))?/,
-    closedRoute,
+    /^(\S+):(\d+) - rid:(\d+) - Router connection closed: (Client Closed|Stale Connection|Read Error|Write Error|Slow Consumer \([\w ]+\))(?: - Remote: (\S+))?/,
+    (host, port, connection, reason, name) => ({ connection, ...closedRoute(host, port, reason, name) }),
   ],
+  [/^\S+ - rid:(\d+) - Route connection created/, (connection) => ({ connection })],
 ];
+
+const HANDSHAKE_MS = 500;
+
+/** Servers that dial each other drop the surplus routes at once. The other end logs that as it would a crash. */
+function ignoreDuplicateRoutes(lines: readonly SystemLogLine[]): void {
+  const created = new Map<string, SystemLogLine>();
+  for (const line of lines) {
+    const { connection, evidence, endpoint } = line.facts;
+    if (connection === undefined || line.time === null) continue;
+    const start = created.get(connection);
+    if (evidence === undefined) created.set(connection, line);
+    else if (start !== undefined && msBetween(start, line) < HANDSHAKE_MS) line.facts = { endpoint };
+  }
+}
 
 export const nats: SystemDefinition = {
   id: 'nats',
@@ -136,6 +159,7 @@ export const nats: SystemDefinition = {
     /\[(?:DBG|INF|WRN|ERR)\] (?:(?:Self is new |Healthcheck failed: ")?JetStream |Starting nats-server|Error trying to connect to route \(attempt|Waiting for routing|Catchup for stream '|RAFT \[\w+ - )/,
   lineStart: /\[\d+\] \d{4}\/\d\d\/\d\d [\d:.]{8,15} \[[A-Z]{3}\] /,
   startupPattern: /Starting nats-server/,
+  reviseLog: ignoreDuplicateRoutes,
   reviseGroup: mergeUneventfulConsumer,
   parse(text) {
     const level = LEVEL.exec(text);

@@ -17,6 +17,8 @@ export interface LineFacts {
   readonly endpoint?: { readonly node?: NodeId; readonly address: string } | undefined;
   /** The Raft group, if a process hosts several. An event without one, such as a start, applies to all of the writer's groups. */
   readonly group?: string | undefined;
+  /** The writer's number for the connection that the line is about. */
+  readonly connection?: string;
   /** True if the group no longer exists after this line. */
   readonly endsGroup?: boolean;
   /** Absent if the line is no event on the timeline. */

@@ -99,7 +99,7 @@ const diagnoseLeaderUnheard: LeaderLossCauseDetector = (context) => {
   const end = old?.end?.kind === 'start' ? undefined : old?.end;
   // A leader that steps down as the election starts was in touch with the candidate.
   const isLate =
-    (end?.kind === 'follower' || end?.kind === 'quorumLost') &&
+    (end?.kind === 'follower' || (end?.kind === 'leaderless' && end.at > context.until + timeout) || end?.kind === 'quorumLost') &&
     evidence.lineBefore(leader, noticed.at) !== undefined &&
     end.at > noticed.latest + SAME_EVENT_MS;
   if (went.length === 0 && !isLate) return undefined;

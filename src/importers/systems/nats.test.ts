@@ -1,0 +1,34 @@
+/** Checks lines in the forms of nats-server 2.15. ../../testing/recordedSystems.test.ts has a whole recording of version 2.9. */
+import { expect, it } from 'vitest';
+import { importTexts } from '../read.testkit.ts';
+
+const logOf = (name: string, lines: readonly (readonly [seconds: string, message: string])[]): string =>
+  [['10.000', 'Starting nats-server'], ['10.001', `  Name:     ${name}`], ...lines]
+    .map(([seconds, message]) => `[1] 2026/12/29 18:14:${seconds}000 [INF] ${message}\n`)
+    .join('');
+
+const WON = 'Self is new JetStream cluster metadata leader';
+
+it.each([
+  ['12.002', []],
+  ['20.000', ['connectionClosed']],
+])('reports a closed route only if it had outlived its handshake: %s', (closedAt, remarks) => {
+  const log = logOf('n1', [
+    ['11.000', WON],
+    ['12.000', '127.0.0.1:43890 - rid:17 - Route connection created'],
+    [closedAt, '127.0.0.1:43890 - rid:17 - Router connection closed: Client Closed'],
+  ]);
+  expect(importTexts(log).why[0]?.remarks.map(({ kind }) => kind)).toEqual(remarks);
+});
+
+it('suspects a freeze if the leader notices its loss long after it was replaced', () => {
+  const old = logOf('n1', [
+    ['11.000', WON],
+    ['55.000', 'JetStream cluster no metadata leader'],
+  ]);
+  expect(importTexts(old, logOf('n2', [['25.000', WON]])).why[0]?.changes[0]).toMatchObject({
+    cause: 'stalled',
+    certain: false,
+    who: ['n1'],
+  });
+});
