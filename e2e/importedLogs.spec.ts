@@ -69,6 +69,31 @@ test('two clusters each have a leader on the stage, and the verdicts name them',
   await expect(page.getByText('it doesn’t show the split')).toBeVisible();
 });
 
+test('the previous run can’t be played while the replay is being prepared', { tag: '@full' }, async ({ page }) => {
+  await Playground.open(page);
+  await drop(
+    page,
+    (loadExcerpts('vaultAndNomad.txt').get('vaultSealed') ?? []).map(([name, text]) => ({ name, text })),
+  );
+  await expect(page.getByText('host1 was sealed.').first()).toBeVisible();
+  const held = await page.evaluateHandle(() => {
+    const sends: (() => void)[] = [];
+    window.Worker = class extends Worker {
+      override postMessage(message: { kind?: string }, transfer?: unknown): void {
+        const send = (): void => super.postMessage(message, transfer as Transferable[]);
+        if (message.kind === 'follow') sends.push(send);
+        else send();
+      }
+    };
+    return sends;
+  });
+  await page.getByRole('button', { name: 'Simulate these elections' }).click();
+  await expect.poll(() => held.evaluate(({ length }) => length)).toBe(1);
+  await expect(page.getByRole('region', { name: 'The playground’s run' })).toHaveCount(0);
+  await held.evaluate(([send]) => send?.());
+  await expect(page.getByText('Term 2: host1 wins').first()).toBeVisible();
+});
+
 test('the stage and the legend call MongoDB’s leader the primary', { tag: '@full' }, async ({ page }) => {
   await Playground.open(page);
   await drop(page, await samples('systems/mongodb/', ['n1.log', 'n2.log', 'n3.log']));

@@ -337,7 +337,6 @@ export async function replayLogsInSimulator(page: PageController, words: Importe
   const story = await runInShortTasks(extractElectionHistory(logs.read, cluster, moment));
   if (importedLogsStore.getState().request !== request) return;
   if (story === null) return page.notify('info', words.played.noElection);
-  showSimulationBesideLogs();
   let followed: ElectionReplay;
   try {
     followed = await replayElectionsInWorker(story);
@@ -350,6 +349,7 @@ export async function replayLogsInSimulator(page: PageController, words: Importe
   if (followed.ends.length === 0) return page.notify('info', stopped ?? words.played.noElection);
   const title = words.played.name(words.title(logs.read.trace.files));
   const document = JSON.stringify(buildReplayScenario(story, followed, title, stopped, words));
+  showSimulationBesideLogs();
   if (await page.openScenario(document, title)) importedLogsStore.setState({ replay: { logs, story, followed, document } });
 }
 
