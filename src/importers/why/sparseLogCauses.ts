@@ -98,8 +98,11 @@ const diagnoseLeaderUnheard: LeaderLossCauseDetector = (context) => {
   const went = buildLeaderLossStatement('unreachable', errorsAboutLeader(context));
   const end = old?.end?.kind === 'start' ? undefined : old?.end;
   // A leader that steps down as the election starts was in touch with the candidate.
+  // Any member of a NATS stream reports a missing majority, also one that stopped leading long before.
   const isLate =
-    (end?.kind === 'follower' || (end?.kind === 'leaderless' && end.at > context.until + timeout) || end?.kind === 'quorumLost') &&
+    (end?.kind === 'follower' ||
+      (end?.kind === 'leaderless' && end.detail !== 'noMajority' && end.at > context.until + timeout) ||
+      end?.kind === 'quorumLost') &&
     evidence.lineBefore(leader, noticed.at) !== undefined &&
     end.at > noticed.latest + SAME_EVENT_MS;
   if (went.length === 0 && !isLate) return undefined;
