@@ -59,13 +59,27 @@ describe('a sealed Vault', () => {
     const report = reportOf('vaultLeftSealed');
     expect(words.headline(report)).toContain('No node leads as of the last line, 21 s later. Probably host2 and host3 were sealed.');
     expect(words.open(report, report.changes[0])?.text).toContain('vault operator unseal');
-    expect(words.summary(report)).not.toMatch(/TLS error|layer closed|transport shutdown/);
+    expect(report.details).toEqual([]);
+    expect(words.summary(explain(filesOf('vaultLeftSealed').slice(0, 2)))).not.toMatch(/TLS error|layer closed|transport shutdown/);
   });
 
   it('makes a planned restart of all servers an outage', () => {
     const report = reportOf('vaultAllSealed');
     expect(words.headline(report)).toContain('host1, host2 and host3 started again, but probably had to wait to be unsealed.');
     expect(report.changes[0]?.wanted).toBe(false);
+  });
+
+  it.each([
+    ['a shutdown', /(?<=vault is sealed.*\n)[^]*/],
+    ['a first start', /(?<=not initialized.*\n)[^]*/],
+    ['a start in a filtered log', /^(?!==>|.*entering follower).*\n/gm],
+  ])('isn’t reported after %s', (_, removed) => {
+    const files = filesOf('vaultLeftSealed').map(([name, text], i): NamedText => [
+      name,
+      i === 1 ? text.replace(removed, '') : text.replace(/(?<=entering standby.*\n)[^]*/, ''),
+    ]);
+    const report = explain(files);
+    expect(JSON.stringify([report.remarks, report.memberStates])).not.toMatch(/sealed/i);
   });
 
   it('is recognised in a log without any line of Raft', () => {
@@ -122,6 +136,12 @@ describe('logs that begin long after the start', () => {
     );
   });
 
+  it('don’t count a server twice towards the majority', () => {
+    const stepDown = '2026-12-29T17:52:00.000Z [WARN] nomad.raft: failed to contact quorum of nodes, stepping down\n';
+    const files = since('nomadRestored', '17:51:44').map(([name, text], i): NamedText => [name, i === 1 ? text + stepDown : text]);
+    expect(explain(files).changes[0]?.delay?.voters).toBe(3);
+  });
+
   it('don’t take the first peer that rejoins for their writer', () => {
     const { members } = explain(since('nomadFollowersKilled', '18:08:29').slice(2));
     expect(members[0]?.ids.filter((id) => id.includes(':'))).toEqual(['127.0.0.13:4647']);
@@ -168,4 +188,9 @@ it('a Consul server that removes itself is known by the id in its banner', () =>
 it('a suspicion that gossip passed on isn’t a failed connection', () => {
   const failed = reportOf('consulCutOff').remarks.filter(({ kind, whom }) => kind === 'unreachable' && whom.includes('host1'));
   expect(failed.flatMap(({ who }) => who)).toEqual(['host2']);
+});
+
+it('a candidate that becomes a follower wasn’t cut off, even if its new leader’s log is missing', () => {
+  const { memberStates } = explain(filesOf('vaultCutOff').slice(0, 2));
+  expect(memberStates.filter(({ member, certain }) => member === 'host2' && certain)).toEqual([]);
 });

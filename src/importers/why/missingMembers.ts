@@ -285,5 +285,5 @@ export function missingMemberStatements(
         ? [{ ...end, kind: 'alsoRestarted', isAboutDelay: isSlow(delay) }]
         : [],
     );
-  return [...named, ...returns, ...restarts];
+  return [...returns, ...named, ...restarts];
 }

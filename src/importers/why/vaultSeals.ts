@@ -25,6 +25,7 @@ export function interpretVaultSeals(items: readonly LossEvidenceLine[], unfilter
     const steps = own.filter(({ kind }) => kind === 'start' || kind === 'signal' || kind === 'crash' || kind === 'uninitialized');
     steps.forEach((item, i) => {
       const [before, next] = [steps[i - 1], steps[i + 1]];
+      const banner = before?.at === item.at && isProcessStart(before) ? before : item;
       if (item.kind === 'signal' && item.detail === 'sealed') {
         // The line about the signal goes to standard output, so a `log_file` shows a shutdown only by the next process.
         if ((before?.kind === 'signal' && item.at - before.at < ROUTINE_MS) || isProcessStart(next))
@@ -35,7 +36,7 @@ export function interpretVaultSeals(items: readonly LossEvidenceLine[], unfilter
         next?.kind !== 'uninitialized' &&
         (next?.at ?? Infinity) - item.at > ROUTINE_MS
       )
-        replacements.set(item, [item, item.with({ kind: 'startedSealed' })]);
+        replacements.set(item, [item, banner.with({ kind: 'startedSealed' })]);
     });
     for (const item of initializationLines(own)) replacements.set(item, []);
   }

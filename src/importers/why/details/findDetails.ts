@@ -37,7 +37,8 @@ const MAX_SEARCHED_STARTS = 7;
  */
 export function findDetails(index: EvidenceIndex, report: LeaderChangeReport, textAt: (line: LineRef) => string): LeaderLossStatement[] {
   const change = report.changes[report.main];
-  const isExplained = change === undefined ? report.firstLeader !== null : change.cause !== 'unknown' && change.to !== null;
+  const isSealed = change?.missing.some(({ state }) => state === 'sealed') === true;
+  const isExplained = change === undefined ? report.firstLeader !== null : change.cause !== 'unknown' && (change.to !== null || isSealed);
   const isPlanned = change?.wanted === true && change.certain && change.went.some(({ kind }) => kind === 'handedOver');
   const period = incidentPeriod(index, report);
   const atStartup = startupProblems(index, { ...period, at: change?.until ?? period.at }, textAt);
