@@ -82,6 +82,11 @@ describe('a sealed Vault', () => {
     expect(JSON.stringify([report.remarks, report.memberStates])).not.toMatch(/sealed/i);
   });
 
+  it('isn’t reported while a new server waits to be initialised', () => {
+    const files = filesOf('vaultHealthy').map(([name, text]): NamedText => [name, text.replace(/T18(?=.*proxy environment)/, 'T17')]);
+    expect(absencesOf(explain(files))).toEqual([]);
+  });
+
   it('is recognised in a log without any line of Raft', () => {
     expect(absencesOf(explain(since('vaultLeftSealed', '17:47:49')))).toContain('host3 sealed');
   });
