@@ -34,6 +34,12 @@ export function formatMemberNames(all: readonly string[], otherwise = 'a node'):
     : plainText(joinWithAnd(all.length > MAX_LISTED_NAMES ? [...shown, `${all.length - MAX_LISTED_NAMES} more`] : shown));
 }
 
+export const joinSentences = (...parts: readonly string[]): string =>
+  parts
+    .filter((part) => part !== '')
+    .join(' ')
+    .replaceAll('….', '…');
+
 const units = [
   [172_800_000, 86_400_000, 'days'],
   [7_200_000, 3_600_000, 'hours'],
