@@ -159,7 +159,7 @@ function identifyUnaddressed(
       return {
         key,
         logs: files.map(({ log }) => log),
-        isSettled: logged.length > 0 || (originsOf.get(key)?.length ?? 0) > 1,
+        isNamedByRaftLines: logged.length > 0 || (originsOf.get(key)?.length ?? 0) > 1,
         name: files[0]?.log.writer ?? (files[0]?.path ?? '').replace(/^.*[\\/]/, ''),
         own: [...new Set([...logged, ...files.flatMap(({ log }) => log.self ?? []), ...files.flatMap(({ log }) => [...log.namesAtStart])])],
         listed: configuration === undefined ? [] : serversIn(configuration).map(({ address }) => address),
@@ -170,7 +170,7 @@ function identifyUnaddressed(
   const found = identifyWriters(writers, new Map(records.flatMap(({ collector }) => [...collector.addresses])));
   const identities = new Map<string, WriterIdentity>();
   for (const writer of writers) {
-    const identity = writer.isSettled ? undefined : found.get(writer);
+    const identity = writer.isNamedByRaftLines ? undefined : found.get(writer);
     if (identity === undefined) continue;
     identities.set(writer.key, identity);
     for (const log of writer.logs) log.self ??= identity.node;

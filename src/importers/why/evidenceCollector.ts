@@ -87,7 +87,7 @@ export class EvidenceCollector {
   searchesPhrases = true;
   readonly #recent = new RecentEvidence((a, b) => a.writer === b.writer);
   readonly #file: number;
-  readonly #started = new Set<LogLinesOfWriter>();
+  readonly #startedWithoutData = new Set<LogLinesOfWriter>();
   readonly #intern: (name: string) => string;
 
   /** @param intern returns the single shared copy of a name */
@@ -175,15 +175,15 @@ export class EvidenceCollector {
    * it can be a peer that was waiting for it.
    */
   #readOwnName(text: string, log: LogLinesOfWriter): void {
-    const name = (VAULT_ID.exec(text) ?? (this.#started.has(log) ? /EventMemberJoin: (\S+)/.exec(text) : null))?.[1];
+    const name = (VAULT_ID.exec(text) ?? (this.#startedWithoutData.has(log) ? /EventMemberJoin: (\S+)/.exec(text) : null))?.[1];
     log.self = SELF_IN_BANNER.exec(text)?.[1] ?? log.self ?? name;
     if (name === undefined) return;
-    this.#started.delete(log);
+    this.#startedWithoutData.delete(log);
     log.namesAtStart.add(name.replace(/\.[a-z].*/i, ''));
   }
 
   #readNames(text: string, { kind, peer }: LeaderLossEvidence, log: LogLinesOfWriter): void {
-    if (text.includes('nitial configuration') && /index"?[=:]0\b/.test(text)) this.#started.add(log);
+    if (text.includes('nitial configuration') && /index"?[=:]0\b/.test(text)) this.#startedWithoutData.add(log);
     if (kind === 'naming') this.#readOwnName(text, log);
     const host = kind === 'added' ? PEER_HOST.exec(text)?.[1] : undefined;
     if (host !== undefined && peer !== undefined) this.addresses.set(peer, host);
