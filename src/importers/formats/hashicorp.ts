@@ -9,7 +9,7 @@ import type { NodeId, Term } from '../../raft/types.ts';
 import type { ImportedEventKind } from '../importedTrace.ts';
 import type { CrossFileImportState, LogLineParser, DetectableFormat, ParsedEventCollector } from '../recorder.ts';
 import { type HashicorpLogLine, HashicorpLineStore } from './hashicorpLines.ts';
-import { extractMessage, HASHICORP_SIGNATURE, hashicorpLineTimestamp, valueOfKey } from './hashicorpMessages.ts';
+import { extractMessage, type HashicorpLogMessage, HASHICORP_SIGNATURE, hashicorpLineTimestamp, valueOfKey } from './hashicorpMessages.ts';
 import { type HashicorpLoggerLines, NodeResolver, ownAddress, serversIn } from './hashicorpNodes.ts';
 
 export const hashicorpFormat: DetectableFormat = {
@@ -25,6 +25,8 @@ export const hashicorpFormat: DetectableFormat = {
 interface SharedSources {
   readonly origins: HashicorpLoggerLines[];
   readonly records: ParsedEventCollector[];
+  /** The terms for which some server won a pre-vote. */
+  readonly preVoteTerms: Set<Term>;
   names?: NodeResolver;
 }
 const sourcesByImport = new WeakMap<CrossFileImportState, SharedSources>();
@@ -43,7 +45,7 @@ class HashicorpReader implements LogLineParser {
 
   constructor(record: ParsedEventCollector) {
     this.#record = record;
-    this.#all = sourcesByImport.get(record.shared) ?? { origins: [], records: [] };
+    this.#all = sourcesByImport.get(record.shared) ?? { origins: [], records: [], preVoteTerms: new Set() };
     this.#all.records.push(record);
     sourcesByImport.set(record.shared, this.#all);
   }
@@ -55,6 +57,7 @@ class HashicorpReader implements LogLineParser {
     if (found === 'half') return record.warnMalformed();
     record.setTime(record.stamp);
     const { logger, message, keys } = found;
+    if (message.startsWith('pre-vote successful')) this.#all.preVoteTerms.add(termIn(found) ?? -1);
     const origin = this.#originOf(record.writer, logger);
     origin.lines.add({ message, keys, address: ENTERING.test(message) ? ownAddress(text, logger) : undefined }, record.line, record.time);
   }
@@ -88,7 +91,7 @@ class HashicorpReader implements LogLineParser {
         continue;
       }
       for (const [node, lines] of only === null ? byNearestAddress(all, origin.path) : [[only, all] as const]) {
-        const preVoteLines = preVoteRounds(lines);
+        const preVoteLines = preVoteRounds(lines, this.#all.preVoteTerms);
         const wins = unconfirmedWins(lines);
         record.shared.nodeInfo(node).product ??= productOf(origin.logger, node);
         if (this.#names.isOnlyFile(origin)) record.shared.nodeInfo(node).isOnlyFile = true;
@@ -210,20 +213,25 @@ function kindOf(message: string): ImportedEventKind {
   return eventKinds.find(([pattern]) => pattern.test(message))?.[1] ?? 'note';
 }
 
-function termIn(line: HashicorpLogLine): Term | undefined {
+function termIn(line: HashicorpLogMessage): Term | undefined {
   const text = valueOfKey(line, 'term') ?? /in term (\d+)/.exec(line.message)?.[1];
   return text === undefined || !/^\d{1,15}$/.test(text) ? undefined : Number(text);
 }
 
 /**
  * Returns the `entering candidate state` lines that start only a pre-vote. A pre-vote is recognised from lines that mention it,
- * or from the node proposing the same term again.
+ * or from the node proposing the same term again. One that gets too few answers has no line of its own, so a lost round also counts
+ * if another server needed a pre-vote for that term.
  */
-function preVoteRounds(lines: readonly HashicorpLogLine[]): ReadonlySet<HashicorpLogLine> {
+function preVoteRounds(lines: readonly HashicorpLogLine[], preVoteTerms: ReadonlySet<Term>): ReadonlySet<HashicorpLogLine> {
   const preVoteLines = new Set<HashicorpLogLine>();
   let round: HashicorpLogLine | undefined;
   let usesPreVote = false;
+  let lastRole: HashicorpLogLine | undefined;
   for (const line of lines) {
+    if (line.message === 'entering follower state' && round !== undefined && round === lastRole && preVoteTerms.has(termIn(round) ?? 0))
+      preVoteLines.add(round);
+    if (line.message.startsWith('entering ')) lastRole = line;
     if (/^(?:asking for )?pre-vot/.test(line.message)) {
       usesPreVote = true;
       if (round !== undefined) preVoteLines.add(round);
