@@ -69,6 +69,20 @@ test('two clusters each have a leader on the stage, and the verdicts name them',
   await expect(page.getByText('it doesn’t show the split')).toBeVisible();
 });
 
+test('an outage without a later election opens during the outage, and is replayed', { tag: '@full' }, async ({ page }) => {
+  await Playground.open(page);
+  await drop(
+    page,
+    (loadExcerpts('vaultAndNomad.txt').get('vaultAllSealed') ?? []).map(([name, text]) => ({ name, text })),
+  );
+  await expect(page.getByRole('img', { name: /^host\d, follower, .* sealed$/ })).toHaveCount(3);
+  await expect(page.getByRole('heading', { name: /^host2 was probably sealed/ })).toBeVisible();
+  await page.getByRole('button', { name: 'Simulate these elections' }).click();
+  await page.getByRole('button', { name: 'Term 2: host1 wins', exact: true }).first().click();
+  await page.getByRole('menu').getByText('Term 3: host1 wins').click();
+  await expect(page.getByText('host1, host2 and host3 are sealed').first()).toBeVisible();
+});
+
 test('the previous run can’t be played while the replay is being prepared', { tag: '@full' }, async ({ page }) => {
   await Playground.open(page);
   await drop(

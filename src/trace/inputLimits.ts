@@ -17,6 +17,8 @@ export const CLIENT_ID_MAX = 64;
 export const CODE_MAX = 100_000;
 /** The maximum length of the reason given for a crash. */
 export const CRASH_REASON_MAX = 200;
+/** The maximum number of paragraphs in a story's chapter. */
+export const PARAGRAPHS_MAX = 2;
 
 /** The maximum number of events that running a scenario may produce. */
 export const EVENTS_MAX = 5_000_000;

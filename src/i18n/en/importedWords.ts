@@ -174,7 +174,7 @@ function describeNote({ reported: { cut, applied, term } }: ImportedEvent, node:
   if (cut !== undefined)
     return cut.length === 0 ? `No link from ${node} is cut any more.` : `${node} can’t reach ${either(cut.map(label))}.`;
   if (applied !== undefined) return `${node} has applied up to ${applied}.`;
-  return typeof term === 'number' ? `${node} is in term ${term}.` : `${node} says something else.`;
+  return typeof term === 'number' ? `${node} is in term ${term}.` : `${node} logs no change of role or term here.`;
 }
 
 function either(names: readonly string[]): string {

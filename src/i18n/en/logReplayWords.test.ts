@@ -11,7 +11,7 @@ function chapters(trace: ImportedTrace): string[] {
   const story = runToCompletion(extractElectionHistory({ trace, ...indexLogEvents(trace) }, 0, Infinity));
   if (story === null) return [];
   const result = replayElections(story);
-  return story.elections.map((election, i) => `${words.chapter(story, election)}. ${words.text(story, i, result)}`);
+  return story.elections.map((election, i) => `${words.chapter(story, election)}. ${words.text(story, i, result).join(' ')}`);
 }
 
 it('a log replay’s chapters distinguish logged facts from assumptions and made-up entries', () => {
@@ -20,8 +20,8 @@ it('a log replay’s chapters distinguish logged facts from assumptions and made
       "Term 2: n1 wins. n1 campaigns in term 2 and wins. 5 entries follow, 3 of them here; what they hold is made up.",
       "Term 3: n3 wins. n1 is down. n3 campaigns in term 3 and wins. 2 entries follow; what they hold is made up. n1 starts again.",
       "Term 4: n1 wins. n1 is handed the leadership, and wins term 4.",
-      "Term 5: no node wins. The lines from n2 and n3 stop, so this run assumes a crash. n1 no longer leads by then. This run uses a restart for that. n1 campaigns in term 5, and no node wins.",
-      "Term 6: no node wins. n1 campaigns in term 6, and no node wins.",
+      "Term 5: no node wins. n2 and n3 are stopped. n1 no longer leads by then. This run uses a restart for that. n1 campaigns in term 5, and no line shows a winner.",
+      "Term 6: no node wins. n1 campaigns in term 6, and no line shows a winner.",
     ]
   `);
   const lines = ['100 A leader 1', '110 B follower 1', '110 C follower 1', '2000 B leader 4', '2010 C follower 4', '9000 A follower 4'];
@@ -40,11 +40,26 @@ it('doesn’t call a future member down, or its first start a restart', () => {
   const text = maintenanceText('grown');
   expect(text).toContain('n2 and n3 aren’t voters.');
   expect(text).toContain('n2 becomes a voter. This run starts n2 briefly for that.');
-  expect(text).not.toMatch(/ down| again/);
+  expect(text).not.toMatch(/n[23] is down| again/);
 });
 
 it('needs no dropped replies to explain why a learner doesn’t vote', () => {
   const text = maintenanceText('learner');
   expect(text).toContain('n4 isn’t a voter.');
   expect(text).not.toMatch(/drops the replies|assumes a cut/);
+});
+
+it('says that a fault is assumed if the report isn’t certain of it', () => {
+  const texts = chapters(importSamples(...[1, 2, 3].map((i) => `systems/mongodb/n${i}.log`)));
+  expect(texts[1]).toBe('Term 2: n3 wins. n2 is down. n3 campaigns in term 2 and wins. n2 starts again.');
+  expect(texts[3]).toBe('Term 4: n3 wins. This run assumes that n1 is frozen. n3 campaigns in term 4 and wins. This run brings n1 back.');
+});
+
+it('keeps a killed leader down if its log has no restart', () => {
+  expect(maintenanceText('lateStart')).toMatch(/n1 is down\. n2 campaigns in term 3 and wins\.$/);
+});
+
+it('says that it adds a third node to the two of an excerpt', () => {
+  const [text] = chapters(importSamples('incidents/etcd-slow-disk/m1.log'));
+  expect(text).toContain('This run assumes 3 nodes, although the lines name fewer.');
 });

@@ -1,18 +1,15 @@
 /**
- * Narrates a simulated run that replays the elections and crashes found in imported logs. Wherever the replay has to guess, the
+ * Narrates a simulated run that replays the elections and faults found in imported logs. Wherever the replay has to guess, the
  * narration says so.
  */
 import { escapeAndTruncate } from '../../base/escapeText.ts';
-import type { ElectionReplayDeviation, ElectionReplay } from '../../session/importedLogs/replay/replayElections.ts';
-import type {
-  NodeDownAtElection,
-  LoggedNodeIndex,
-  LoggedElection,
-  LoggedElectionHistory,
-} from '../../session/importedLogs/replay/electionsFromLogs.ts';
+import type { ElectionReplayDeviation, ElectionReplay, ReplayDetails } from '../../session/importedLogs/replay/replayElections.ts';
+import type { LoggedNodeIndex, LoggedElection } from '../../session/importedLogs/replay/clusterLogs.ts';
+import type { LoggedElectionHistory } from '../../session/importedLogs/replay/electionsFromLogs.ts';
+import { type AbsenceChange, type AbsenceKind, FAULT_OF } from '../../session/importedLogs/replay/scheduleAbsences.ts';
 import { pluralize, countWithNoun } from './nouns.ts';
 
-/** Limits for a chapter: the characters in its title, the characters of a node's name in the title, and the words in its text. */
+/** Limits for a chapter: the characters in its title, the characters of a node's name in the title, and the words in a paragraph. */
 const [TITLE_MAX, NAME_MAX, WORDS_MAX] = [40, 20, 60];
 
 const list = new Intl.ListFormat('en-GB', { type: 'conjunction' });
@@ -20,8 +17,6 @@ const list = new Intl.ListFormat('en-GB', { type: 'conjunction' });
 function namesOf({ nodes }: Pick<LoggedElectionHistory, 'nodes'>, some: readonly LoggedNodeIndex[]): string {
   return list.format(some.map((node) => escapeAndTruncate(nodes[node] ?? '', 40)));
 }
-
-const again = (nodes: readonly NodeDownAtElection[]): string => (nodes.some(({ end }) => end === 'unborn') ? '' : ' again');
 
 /** Returns the chapter title for an election: `Term 3: n3 wins`. */
 function chapter(story: LoggedElectionHistory, { term, candidates, hasWinner }: LoggedElection): string {
@@ -31,39 +26,47 @@ function chapter(story: LoggedElectionHistory, { term, candidates, hasWinner }: 
   );
 }
 
-/** Describes what happened before the election at index `at`, including the crashes and cuts that the replay assumes. */
-function describeBefore(story: LoggedElectionHistory, at: number, resigned: readonly LoggedNodeIndex[]): string[] {
-  const [election, last] = [story.elections[at], story.elections[at - 1]];
-  if (election === undefined) return [];
-  const wasDown = (last?.down ?? []).filter(({ back }) => back === null);
-  const fresh = election.down.filter(({ node }) => !wasDown.some((each) => each.node === node));
-  const back = wasDown.filter(({ node }) => !election.down.some((each) => each.node === node));
+function describeFault(who: string, count: number, kind: AbsenceKind, certain: boolean): string {
+  const [is, hears] = [pluralize(count, 'is', 'are'), pluralize(count, 'hears', 'hear')];
+  if (kind === 'notStarted') return `The lines from ${who} begin later, so ${pluralize(count, 'it is', 'they are')} down here.`;
+  if (kind === 'logEnds') return `The lines from ${who} stop, so this run assumes a crash.`;
+  if (kind === 'hearsLate') return `${who} ${hears} of this term late, so this run assumes a cut.`;
+  if (kind === 'neverHears') return `${who} never ${hears} of this term, so this run assumes a cut.`;
+  const state = { down: 'down', stopped: 'stopped', sealed: 'sealed, shown as down', frozen: 'frozen', unreachable: 'cut off' }[kind];
+  return `${certain ? '' : 'This run assumes that '}${who} ${is} ${state}.`;
+}
+
+function describeReturn(who: string, count: number, kind: AbsenceKind, certain: boolean): string {
+  const [is, starts] = [pluralize(count, 'is', 'are'), pluralize(count, 'starts', 'start')];
+  if (!certain) return `This run brings ${who} back.`;
+  if (kind === 'notStarted') return `${who} ${starts}.`;
+  if (kind === 'sealed') return `${who} ${is} unsealed.`;
+  return `${who} ${{ crash: `${starts} again`, pause: pluralize(count, 'resumes', 'resume'), partition: `${is} in reach again` }[FAULT_OF[kind]]}.`;
+}
+
+/** Returns one sentence for each run of like changes. */
+function describeChanges(story: LoggedElectionHistory, changes: readonly AbsenceChange[]): string[] {
+  const nodes: LoggedNodeIndex[] = [];
+  return changes.flatMap(({ node, kind, certain, isReturn }, i) => {
+    const next = changes[i + 1];
+    const count = nodes.push(node);
+    if (next?.kind === kind && next.certain === certain && next.isReturn === isReturn) return [];
+    return (isReturn ? describeReturn : describeFault)(namesOf(story, nodes.splice(0)), count, kind, certain);
+  });
+}
+
+/** Describes what happened before an election, including the faults that the replay assumes. */
+function describeBefore(story: LoggedElectionHistory, election: LoggedElection, resigned: readonly LoggedNodeIndex[]): string[] {
+  const last = story.elections[story.elections.indexOf(election) - 1];
   const outside = last === undefined ? [...story.nodes.keys()].filter((node) => !election.voters.includes(node)) : [];
-  const listNames = (some: readonly NodeDownAtElection[]): string =>
-    namesOf(
-      story,
-      some.map(({ node }) => node),
-    );
-  const ended = fresh.filter(({ end }) => end === 'file');
-  const unborn = fresh.filter(({ node, end }) => end === 'unborn' && !outside.includes(node));
-  const sure = fresh.filter(({ end }) => end !== 'file' && end !== 'unborn');
-  const { unheard } = election;
-  const cut = unheard.map(({ node }) => node);
-  const [isLate, isNever] = [unheard.some(({ heard }) => heard !== null), unheard.some(({ heard }) => heard === null)];
+  const changes = election.before.filter(({ node }) => !outside.includes(node));
   const gap = last === undefined ? 0 : election.term - last.term - 1;
   return [
+    ...(last === undefined && story.assumedNodes.length > 0
+      ? [`This run assumes ${story.nodes.length} nodes, although the lines name fewer.`]
+      : []),
     ...(outside.length > 0 ? [`${namesOf(story, outside)} ${pluralize(outside.length, 'isn’t a voter', 'aren’t voters')}.`] : []),
-    ...(unborn.length > 0
-      ? [`The lines from ${listNames(unborn)} begin later, so ${pluralize(unborn.length, 'it is', 'they are')} down here.`]
-      : []),
-    ...(back.length > 0 ? [`${listNames(back)} ${pluralize(back.length, 'is', 'are')} up${again(back)}.`] : []),
-    ...(sure.length > 0 ? [`${listNames(sure)} ${pluralize(sure.length, 'is', 'are')} down.`] : []),
-    ...(ended.length > 0 ? [`The lines from ${listNames(ended)} stop, so this run assumes a crash.`] : []),
-    ...(cut.length > 0
-      ? [
-          `${namesOf(story, cut)} ${isLate ? '' : 'never '}${pluralize(cut.length, 'hears', 'hear')} of this term${isLate ? (isNever ? ' late or never' : ' late') : ''}, so this run assumes a cut.`,
-        ]
-      : []),
+    ...describeChanges(story, changes),
     ...(resigned.length > 0
       ? [`${namesOf(story, resigned)} no longer ${pluralize(resigned.length, 'leads', 'lead')} by then. This run uses a restart for that.`]
       : []),
@@ -72,10 +75,7 @@ function describeBefore(story: LoggedElectionHistory, at: number, resigned: read
   ];
 }
 
-function describeElection(
-  story: LoggedElectionHistory,
-  { term, candidates, hasWinner, isHandedOver, down, unheard, voters }: LoggedElection,
-): string {
+function describeElection(story: LoggedElectionHistory, { term, candidates, hasWinner, isHandedOver }: LoggedElection): string {
   const all = namesOf(story, candidates);
   const winner = namesOf(story, candidates.slice(0, 1));
   if (isHandedOver) return `${winner} is handed the leadership, and wins term ${term}.`;
@@ -83,36 +83,54 @@ function describeElection(
     return candidates.length === 1
       ? `${winner} campaigns in term ${term} and wins.`
       : `${all} campaign in term ${term}, and ${winner} wins.`;
-  const isAlone = down.filter(({ node }) => voters.includes(node)).length + unheard.length + candidates.length === voters.length;
-  return `${all} ${pluralize(candidates.length, 'campaigns', 'campaign')} in term ${term}, and no node wins.${isAlone ? '' : ' This run drops the replies. The real reason may be another.'}`;
+  return `${all} ${pluralize(candidates.length, 'campaigns', 'campaign')} in term ${term}, and no line shows a winner.`;
 }
 
-function describeAfter(story: LoggedElectionHistory, { written, down, unheard, hasWinner }: LoggedElection, writes: number): string[] {
-  const back = down.flatMap(({ node, back: at }) => (at === null ? [] : [node]));
-  const heard = unheard.flatMap(({ node, heard: at }) => (at === null ? [] : [node]));
+function describeAfter(
+  story: LoggedElectionHistory,
+  election: LoggedElection,
+  details: ReplayDetails | undefined,
+  writes: number,
+): string[] {
+  const { written, hasWinner, omittedAbsences } = election;
   return [
+    ...(details?.dropsReplies === true ? ['This run drops the replies. The real reason may be another.'] : []),
     ...(hasWinner && written > 0
       ? [
           `${countWithNoun(written, 'entry', 'entries')} ${pluralize(written, 'follows', 'follow')}${written > writes ? `, ${writes} of them here` : ''}; what ${pluralize(written, 'it holds', 'they hold')} is made up.`,
         ]
       : []),
-    ...(back.length > 0
-      ? [`${namesOf(story, back)} ${pluralize(back.length, 'starts', 'start')}${again(down.filter(({ node }) => back.includes(node)))}.`]
-      : []),
-    ...(heard.length > 0 ? [`${namesOf(story, heard)} ${pluralize(heard.length, 'is', 'are')} in reach again.`] : []),
+    ...(omittedAbsences > 0 ? [`This run leaves out ${countWithNoun(omittedAbsences, 'fault')} of this term.`] : []),
+    ...describeChanges(story, election.after),
+    ...describeVoterChange(story, election, details?.startedBriefly ?? []),
+    ...describeChanges(story, election.afterVoters),
   ];
 }
 
-function describeVoterChange(story: LoggedElectionHistory, { voters, nextVoters, down }: LoggedElection): string[] {
+function describeVoterChange(
+  story: LoggedElectionHistory,
+  { voters, nextVoters }: LoggedElection,
+  started: readonly LoggedNodeIndex[],
+): string[] {
   if (nextVoters === null) return [];
   const added = nextVoters.filter((node) => !voters.includes(node));
   const removed = voters.filter((node) => !nextVoters.includes(node));
-  const started = added.filter((node) => down.some((each) => each.node === node && each.back === null));
   return [
     ...(removed.length > 0 ? [`${namesOf(story, removed)} ${pluralize(removed.length, 'is', 'are')} removed from the voters.`] : []),
     ...(added.length > 0 ? [`${namesOf(story, added)} ${pluralize(added.length, 'becomes a voter', 'become voters')}.`] : []),
     ...(started.length > 0 ? [`This run starts ${namesOf(story, started)} briefly for that.`] : []),
   ];
+}
+
+/** Fills paragraphs with whole sentences. Only a sentence with very many names is cut short. */
+function toParagraphs(sentences: readonly string[]): string[] {
+  const paragraphs: string[][] = [];
+  for (const sentence of sentences) {
+    const [words, last] = [sentence.split(/\s+/).slice(0, WORDS_MAX), paragraphs.at(-1)];
+    if (last !== undefined && last.length + words.length <= WORDS_MAX) last.push(...words);
+    else paragraphs.push(words);
+  }
+  return paragraphs.map((words) => words.join(' '));
 }
 
 const deviationReasons: Readonly<Record<ElectionReplayDeviation, (who: string) => string>> = {
@@ -126,21 +144,15 @@ const deviationReasons: Readonly<Record<ElectionReplayDeviation, (who: string) =
 
 export const importedLogReplayWords = {
   chapter,
-  /** Returns the chapter text for the election at index `at`. */
-  text: (story: LoggedElectionHistory, at: number, { writes, resigned }: Pick<ElectionReplay, 'writes' | 'resigned'>): string => {
+  /** Returns the paragraphs of the chapter for the election at index `at`. */
+  text: (story: LoggedElectionHistory, at: number, { writes, details }: Pick<ElectionReplay, 'writes' | 'details'>): string[] => {
     const logged = story.elections[at];
-    return logged === undefined
-      ? ''
-      : [
-          ...describeBefore(story, at, resigned[at] ?? []),
-          describeElection(story, logged),
-          ...describeAfter(story, logged, writes),
-          ...describeVoterChange(story, logged),
-        ]
-          .join(' ')
-          .split(/\s+/)
-          .slice(0, WORDS_MAX)
-          .join(' ');
+    if (logged === undefined) return [];
+    return toParagraphs([
+      ...describeBefore(story, logged, details[at]?.resigned ?? []),
+      describeElection(story, logged),
+      ...describeAfter(story, logged, details[at], writes),
+    ]);
   },
   name: (logs: string) => `Following ${logs}`,
   description:
@@ -157,7 +169,7 @@ export const importedLogReplayWords = {
   play: 'Simulate these elections',
   playTitle: 'Replay the log files’ elections, crashes and cuts with this page’s nodes',
   again: 'Simulate again',
-  noElection: 'No line names a candidate.',
+  noElection: 'No line names both a candidate and its term.',
   failed: (why: string) => `The log files could not be played: ${why}`,
   about: 'The stage shows the playground’s run, which has its own time. It can replay the elections in the log files.',
   run: 'The playground’s run',

@@ -4,7 +4,7 @@
  */
 import { groupBy } from '../../base/groupBy.ts';
 import type { LeaderLossEvidence, LeaderLossEvidenceKind } from '../why/evidence.ts';
-import { MAX_MEMBERS } from '../why/stateIndex.ts';
+import { MAX_MEMBERS, MIN_CLUSTER_SIZE } from '../why/stateIndex.ts';
 
 /** What the files of one host, pod or process say about who wrote them. */
 export interface WriterClues {
@@ -35,7 +35,6 @@ const ABOUT_PEER: ReadonlySet<LeaderLossEvidenceKind> = new Set([
   'content',
   'laterAnswer',
 ]);
-const MIN_CLUSTER_SIZE = 3;
 
 export const hasPort = (address: string): boolean => /:\d+$/.test(address);
 

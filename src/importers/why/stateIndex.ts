@@ -8,6 +8,8 @@ import { isMissing, type MemberInLeaderReport, type MemberStateSpan } from './le
 export const REPORT_DELAY_MS = 12_000;
 /** No real cluster has more members than this. */
 export const MAX_MEMBERS = 50;
+/** A cluster is assumed to have this many members, unless a line shows fewer. */
+export const MIN_CLUSTER_SIZE = 3;
 
 /** Returns whether the member's Raft isn't running. */
 export const isNotRunning = ({ state }: MemberStateSpan): boolean => state === 'stopped' || state === 'sealed' || state === 'down';

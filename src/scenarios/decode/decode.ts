@@ -11,6 +11,7 @@ import {
   type StoryPointer,
   type Until,
 } from '../../trace/scenario.ts';
+import { PARAGRAPHS_MAX } from '../../trace/inputLimits.ts';
 import type { ParsedChapter, ParsedStory } from '../../trace/story.ts';
 import type { Scenario } from '../decodedScenario.ts';
 import { parseJson } from './json.ts';
@@ -117,7 +118,6 @@ interface StoryContext {
 }
 
 const CHAPTER_NAME_MAX = 40;
-const PARAGRAPHS_MAX = 2;
 const PARAGRAPH_WORDS_MAX = 60;
 const SENTENCE_MAX = 600;
 const LINK_TEXT_MAX = 60;

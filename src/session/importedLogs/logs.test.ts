@@ -40,6 +40,14 @@ it('navigates between events, from a receive to its send, and to the same moment
   expect(logs.adjacentEvent(n1(1), -1)).toBeNull();
 });
 
+it('includes other files’ events in the state at a line whose time is known, but no later event of its own file', () => {
+  const restart = trace.events.findLast(({ kind, file }) => kind === 'start' && file === 0);
+  const place = n1((restart?.line ?? 0) - 1);
+  expect(logs.knownAt(logs.momentAt(place))[2]?.role).toBe('follower');
+  expect(logs.knownAt(logs.momentAtTime(place, restart?.time ?? 0, 0))[2]?.role).toBe('leader');
+  expect(logs.momentAtTime(place, Infinity, 0) + 1).toBe(logs.eventAt(n1(place.line + 1)));
+});
+
 it('searches case-insensitively across files, and wraps around', () => {
   const found = (text: string, from: LineRef, step: -1 | 1): LineRef | null => runToCompletion(searchLogLines(logs, [text], from, step));
   expect(found('BECAME leader', n1(1), 1)).toEqual(n1(69));

@@ -86,10 +86,10 @@ export class ImportedLogs {
   }
 
   /** Returns the line of `file` that corresponds in time to `place`: its last line with an event by then, or else its first line. */
-  correspondingLine(file: number, place: LineRef): LineRef {
+  correspondingLine(file: number, place: LineRef, moment = this.momentAt(place)): LineRef {
     if (file === place.file) return place;
     const events = this.read.eventsByTime[file] ?? new Int32Array();
-    const before = countBelow(events, this.momentAt(place) + 1, (each) => each);
+    const before = countBelow(events, moment + 1, (each) => each);
     return { file, line: this.event(events[before - 1] ?? null)?.line ?? this.firstLine(file) };
   }
 
@@ -101,10 +101,28 @@ export class ImportedLogs {
     return this.read.eventsByLine[file]?.[this.#firstFrom(file, line + 1) - 1] ?? -1;
   }
 
+  /** Like `momentAt`, for a line whose time is known: returns a cluster's last event in any file by then. */
+  momentAtTime(place: LineRef, time: number, cluster: number): number {
+    const { trace, axis, eventsByLine } = this.read;
+    const own = this.momentAt(place);
+    if (axis.of !== 'time') return own;
+    // The line comes before the next event of its file, even if both have the same time.
+    const next = eventsByLine[place.file]?.[this.#firstFrom(place.file, place.line + 1)] ?? Infinity;
+    let moment = Math.max(
+      own,
+      Math.min(
+        next,
+        partitionPoint(axis.at, (at) => at <= time),
+      ) - 1,
+    );
+    while (moment >= 0 && trace.lanes[trace.events.laneOf(moment)]?.cluster !== cluster) moment -= 1;
+    return moment;
+  }
+
   /** Returns the previous or next event from a line, in the merged order of all files. Returns null if there is none. */
-  adjacentEvent(place: LineRef, step: -1 | 1): number | null {
+  adjacentEvent(place: LineRef, step: -1 | 1, moment = this.momentAt(place)): number | null {
     const at = this.eventAt(place);
-    const from = at ?? this.momentAt(place) + (step < 0 ? 1 : 0);
+    const from = at ?? moment + (step < 0 ? 1 : 0);
     const line = this.event(at);
     // All events of one line count as a single step.
     for (let next = from + step; ; next += step) {

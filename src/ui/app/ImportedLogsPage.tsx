@@ -35,6 +35,7 @@ import {
   type LiveLogsState,
   selectLogsPanel,
   useCurrentImportedLogs,
+  selectedMoment,
   useImportedLogsState,
 } from '../state/importedLogs/importedLogsStore.ts';
 import { useImportedLogWords, useWords } from '../state/language.tsx';
@@ -324,7 +325,7 @@ function SimulatedRun({ corner }: { corner: ReactNode }) {
 function ImportedTermColors(): null {
   const logs = useCurrentImportedLogs();
   const led = logs.read.termsWithLeader;
-  const next = useImportedLogsState(({ selectedLine }) => logs.adjacentEvent(selectedLine, 1)) ?? Infinity;
+  const next = useImportedLogsState((state) => logs.adjacentEvent(state.selectedLine, 1, selectedMoment(state))) ?? Infinity;
   const ofRun = useClusterState(({ frame }) => frame.termsByColor ?? [], 'shallow');
   const beside = useImportedLogsState((state) => state.showsRun);
   const known = led.filter(({ event }, i) => i < TERM_COLOR_COUNT || event < next).map(({ term }) => term);

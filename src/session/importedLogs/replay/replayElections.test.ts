@@ -56,7 +56,7 @@ it.each([
 });
 
 it('turns the kills, restarts, leadership transfer and failed elections of an etcd log into scenario steps', () => {
-  const { document, resigned } = replayElections(told(importSamples(...three('etcd-text', 'n'))));
+  const { document, details } = replayElections(told(importSamples(...three('etcd-text', 'n'))));
   const acts = (document.steps ?? []).filter((step) => !('run' in step || 'propose' in step));
   expect(acts).toEqual<StepDocument[]>([
     { campaign: 'n1' },
@@ -71,8 +71,9 @@ it('turns the kills, restarts, leadership transfer and failed elections of an et
     { campaign: 'n1' },
     { campaign: 'n1' },
     { campaign: 'n1' },
+    { crash: 'n1' },
   ]);
-  expect(resigned.map((nodes) => nodes.length)).toEqual([0, 0, 0, 1, 0, 0]);
+  expect(details.map(({ resigned }) => resigned.length)).toEqual([0, 0, 0, 1, 0, 0]);
 });
 
 it('replays all leaders from a single member’s log', () => {
@@ -200,4 +201,58 @@ it('takes the voters from a follower if the leader’s log is missing', () => {
 
 it('distrusts a list of voters that lacks a node that the winner asked', () => {
   expect(followVoters([{ candidates: [0], hasWinner: true, before: [0, 1], after: [0, 1], asked: [1, 2] }])).toBeNull();
+});
+
+const faultPairs = loadExcerpts('etcdFaultPairs.txt');
+const recordings = new Map([...loadExcerpts('vaultAndNomad.txt'), ...faultPairs]);
+const replayOf = (name: string): ElectionReplay => replayElections(told(importNamedTexts(recordings.get(name) ?? []), 0));
+
+/** Lists a replay's steps, without its waits, writes and dropped messages. */
+function actions({ document: { steps = [] } }: ElectionReplay): string {
+  const shown = steps.filter((step) => !('run' in step || 'propose' in step || 'drop' in step));
+  return shown
+    .map((step) =>
+      JSON.stringify(step)
+        .replaceAll(/[{}"]|:true/g, '')
+        .replaceAll(':', ' '),
+    )
+    .join('; ');
+}
+
+it.each([
+  ['nomadFollowerKilled', 'campaign host1; crash host2'],
+  ['nomadStopped', 'campaign host1; crash host1; campaign host3; restart host1'],
+  ['nomadFrozen', 'campaign host3; pause host3; campaign host2; resume host3'],
+  ['nomadRemoved', 'campaign host3; crash host1; change via host3,voters [host2,host3]'],
+  ['vaultSealed', 'voters [host1,host2,host3]; crash host1; campaign host3; restart host1'],
+  ['vaultCutOff', 'voters [host1,host2,host3]; partition [[host2,host3],[host1]]; campaign host3; heal'],
+  ['vaultLeftSealed', 'voters [host1,host2,host3]; crash host2; crash host3'],
+  ['partition-follower-then-freeze-leader', 'campaign n1; partition [[n1,n3],[n2]]; pause n1; resume n1; heal'],
+  ['freeze-follower-then-kill-leader', 'campaign n2; resume n1; campaign n2; campaign n2; restart n3'],
+])('replays what was done to the cluster "%s"', (name, ending) => {
+  expect(actions(replayOf(name)).slice(-ending.length)).toBe(ending);
+});
+
+it.each([
+  ['incidents/etcd-killed', 'campaign n2; crash n2; campaign n1'],
+  ['etcd-faults/stopped', 'campaign n2; transfer from n2,to n1; crash n2'],
+  ['etcd-faults/cut-off', 'campaign n2; partition [[n1,n3],[n2]]; campaign n3'],
+])('replays the leader’s fault in %s', (folder, expected) => {
+  expect(actions(replayElections(told(importSamples(...three(folder, 'n')))))).toBe(expected);
+});
+
+it('replays a freeze and a handover that only the cause of a change shows', () => {
+  const result = replayElections(told(importSamples(...three('systems/mongodb', 'n'))));
+  expect(actions(result)).toContain('pause n1; campaign n3; resume n1; transfer from n3,to n1');
+});
+
+it('cuts both ends of a broken link off from each other', () => {
+  expect(actions(replayOf('stop-follower-then-partition-follower'))).toContain('partition [[n1],[n2],[n3]]');
+});
+
+// In vaultForced, two nodes lead one term.
+it.each([...recordings].filter(([name]) => name !== 'vaultForced'))('elects the logged leaders of "%s", and no others', (_, files) => {
+  const trace = importNamedTexts(files);
+  const result = replayElections(told(trace, 0));
+  expect([leadersHere(result), result.stopped]).toEqual([leadersOf(trace), null]);
 });

@@ -1,24 +1,25 @@
 /**
  * Builds a scenario that replays the elections from imported logs on simulated nodes. The same nodes campaign in the same terms,
- * and nodes that were down or partitioned in the logs are crashed or partitioned here too.
+ * and nodes that were down, frozen or cut off in the logs are crashed, paused or partitioned here.
  *
  * The scenario only sets up each election. The playground's own Raft decides every vote, so the result can differ from the logs.
- * The scenario is therefore run, and each result is compared with the logs. For example, if the logged winner of the third
- * election gets no majority here, the scenario is rebuilt with only the first two, and the reason is reported.
+ * Each step is therefore run as it is added, and each result is compared with the logs. For example, if the logged winner of the third
+ * election gets no majority here, the scenario keeps only the first two, and the reason is reported.
  */
-import { runToCompletion } from '../../../base/resumable.ts';
 import { isJoint } from '../../../raft/configAt.ts';
 import { lastIndex, lastTerm } from '../../../raft/log.ts';
-import type { NodeId, Term } from '../../../raft/types.ts';
+import type { NodeId } from '../../../raft/types.ts';
 import { isLogUpToDate } from '../../../raft/upToDate.ts';
 import { decodeScenario } from '../../../scenarios/decode/decode.ts';
-import { runScenarioResumable } from '../../../scenarios/runner.ts';
+import { runScenario } from '../../../scenarios/runner.ts';
 import { minimalFailureReasonFormatter } from '../../../scenarios/decodedScenario.ts';
 import type { ReadonlyNodeView } from '../../../trace/event.ts';
 import type { VirtualMs } from '../../../trace/ids.ts';
 import { SCENARIO_VERSION, type ScenarioDocument, type StepDocument } from '../../../trace/scenario.ts';
 import { createSameThreadSimulation } from '../../engine/inlineWorld.ts';
-import type { LoggedNodeIndex, LoggedElection, LoggedElectionHistory } from './electionsFromLogs.ts';
+import type { LoggedNodeIndex, LoggedElection } from './clusterLogs.ts';
+import type { LoggedElectionHistory } from './electionsFromLogs.ts';
+import { type AbsenceChange, FAULT_OF } from './scheduleAbsences.ts';
 
 /** A scenario that replays logged elections, with the positions of those elections in it. */
 export interface ElectionReplay {
@@ -28,16 +29,25 @@ export interface ElectionReplay {
   readonly ends: readonly number[];
   /** For each election, a time at which its votes have arrived and nothing else has happened yet. */
   readonly counted: readonly VirtualMs[];
-  /**
-   * For each election, the candidates that were still leaders here, but had stepped down by themselves in the logs, as with
-   * CheckQuorum. In the paper's Raft a leader continues until it sees a higher term, so they are restarted instead, which keeps
-   * their term and log.
-   */
-  readonly resigned: readonly (readonly LoggedNodeIndex[])[];
+  /** For each election. */
+  readonly details: readonly ReplayDetails[];
   /** The maximum number of entries that the scenario writes per term. */
   readonly writes: number;
   /** The reason why the next election couldn't be replayed. Null if all elections were. */
   readonly stopped: ElectionReplayDeviation | null;
+}
+
+/** What the scenario does for one election that the logs don't show. */
+export interface ReplayDetails {
+  /**
+   * The candidates that were still leaders here, but had stepped down by themselves in the logs, as with CheckQuorum. In the paper's
+   * Raft a leader continues until it sees a higher term, so they are restarted instead, which keeps their term and log.
+   */
+  readonly resigned: readonly LoggedNodeIndex[];
+  /** True if votes are dropped, so that no node wins. */
+  readonly dropsReplies: boolean;
+  /** The new voters that are down, and run only while they catch up. */
+  readonly startedBriefly: readonly LoggedNodeIndex[];
 }
 
 /** The reason why a logged election can't be reproduced in the simulation. */
@@ -57,15 +67,14 @@ export type ElectionReplayDeviation =
 
 /** Returns a scenario that replays the logged elections, up to the first one that the simulation can't reproduce. */
 export function replayElections(history: LoggedElectionHistory): ElectionReplay {
-  let count = history.elections.length;
+  const writer = new ScenarioWriter(history);
   let stopped: ElectionReplay['stopped'] = null;
-  for (;;) {
-    const { document, checks, unwritten, ...logged } = writeScenario(history, count);
-    const found = unwritten ?? firstDeviation(document, history, checks, logged.ends);
-    if (found === null) return { document, ...logged, writes: MAX_WRITES_PER_TERM, stopped };
-    stopped = found.why;
-    count = found.election;
-  }
+  for (const election of history.elections) stopped ??= writer.addElection(election);
+  const { ends, counted, details } = writer;
+  const steps = writer.steps.slice(0, ends.at(-1) ?? 0);
+  // Make the election timeout longer than the scenario, so that only the logged elections happen.
+  const document = scenarioOf(history, steps, 500 * Math.ceil(writer.endTime / 500 + 1));
+  return { document, ends, counted, details, writes: MAX_WRITES_PER_TERM, stopped };
 }
 
 /**
@@ -83,202 +92,176 @@ const LATENCY_MS = 10;
 const MAX_TERM_GAP = 50;
 /** Writing more entries per term would show nothing new. */
 const MAX_WRITES_PER_TERM = 3;
+/** The election timeout while the scenario's length is unknown. No scenario is that long. */
+const DRAFT_TIMEOUT_MS = 300_000;
 
-interface DraftScenario extends Pick<ElectionReplay, 'document' | 'ends' | 'counted' | 'resigned'> {
-  /** For each election, the step after which its result is checked. */
-  readonly checks: readonly number[];
-  /** The first election that couldn't even be set up. */
-  readonly unwritten: DeviatingElection | null;
-}
-
-interface DeviatingElection {
-  readonly election: number;
-  readonly why: ElectionReplayDeviation;
-}
-
-function writeScenario(history: LoggedElectionHistory, count: number): DraftScenario {
-  const writer = new ScenarioWriter(history);
-  const elections = history.elections.slice(0, count);
-  let unwritten: DeviatingElection | null = null;
-  for (const [i, election] of elections.entries()) {
-    const why = writer.addElection(election);
-    if (why !== null) {
-      unwritten = { election: i, why };
-      break;
-    }
-  }
-  const { steps, checks, ends, counted, resigned } = writer;
-  // Make the election timeout longer than the scenario, so that only the logged elections happen.
-  const timeout = 500 * Math.ceil(writer.time / 500 + 1);
-  const before = (history.elections[0]?.term ?? 1) - 1;
-  const voters = history.nodes.filter((_, node) => history.elections[0]?.voters.includes(node) ?? true);
-  const document: ScenarioDocument = {
+function scenarioOf(
+  { nodes, elections: [first] }: LoggedElectionHistory,
+  steps: readonly StepDocument[],
+  timeout: VirtualMs,
+): ScenarioDocument {
+  const term = (first?.term ?? 1) - 1;
+  const voters = nodes.filter((_, node) => first?.voters.includes(node) ?? true);
+  return {
     version: SCENARIO_VERSION,
     seed: 1,
     cluster: {
-      nodes: history.nodes.map((id) => (before === 0 ? id : { id, term: before })),
-      ...(voters.length < history.nodes.length && { voters }),
+      nodes: nodes.map((id) => (term === 0 ? id : { id, term })),
+      ...(voters.length < nodes.length && { voters }),
       options: { electionTimeoutMs: [timeout, 2 * timeout], heartbeatMs: HEARTBEAT_MS },
     },
     network: { mode: 'timed', latencyMs: [LATENCY_MS, LATENCY_MS] },
     steps,
   };
-  return { document, checks, ends, counted, resigned, unwritten };
 }
+
+type Fault = (typeof FAULT_OF)[keyof typeof FAULT_OF];
 
 class ScenarioWriter {
   readonly steps: StepDocument[] = [];
-  readonly checks: number[] = [];
   readonly ends: number[] = [];
   readonly counted: VirtualMs[] = [];
-  readonly resigned: LoggedNodeIndex[][] = [];
-  time: VirtualMs = 0;
-  readonly #ids: readonly NodeId[];
-  readonly #terms: Term[];
-  #voters: readonly LoggedNodeIndex[] = [];
-  #down = new Set<LoggedNodeIndex>();
-  #partitioned = new Set<LoggedNodeIndex>();
-  /** The nodes that consider themselves leader. */
-  readonly #leaders = new Set<LoggedNodeIndex>();
+  readonly details: ReplayDetails[] = [];
+  /** The time at which the last reproduced election is over. */
+  endTime: VirtualMs = 0;
+  readonly #history: LoggedElectionHistory;
+  readonly #world: ReturnType<typeof createSameThreadSimulation>;
+  readonly #faults = new Map<LoggedNodeIndex, Fault>();
 
-  constructor({ nodes, elections }: LoggedElectionHistory) {
-    this.#ids = nodes;
-    this.#terms = nodes.map(() => (elections[0]?.term ?? 1) - 1);
+  constructor(history: LoggedElectionHistory) {
+    this.#history = history;
+    this.#world = createSameThreadSimulation(this.#decode([]).setup);
   }
 
-  /** Appends the steps for one election. Returns null on success, or the reason why its candidates can't campaign in that term. */
+  /** Appends the steps for one election and its term. Returns null on success, or else the reason why the result differs. */
   addElection(election: LoggedElection): ElectionReplayDeviation | null {
-    const { term, candidates, hasWinner, isHandedOver, isForced, down, unheard, written } = election;
-    this.#voters = election.voters;
-    const from = this.steps.length;
-    this.#setDown(new Set(down.map(({ node }) => node)));
-    this.#setPartitioned(new Set(unheard.map(({ node }) => node)));
-    const resigned = candidates.filter((node) => this.#leaders.delete(node));
-    for (const node of resigned) this.steps.push({ crash: this.#id(node) }, { restart: this.#id(node) });
-    const [winner = -1] = candidates;
-    const id = this.#id(winner);
-    if (isForced) this.steps.push({ crash: id }, { recover: { node: id, voters: [id] } }, { restart: id });
-    if (this.steps.length > from) this.#wait('change');
+    const { term, candidates, hasWinner, isForced, voters, written } = election;
+    const { simulation } = this.#world;
+    const winner = this.#id(candidates[0] ?? -1);
+    this.#apply(election.before);
+    const resigned = isForced ? [] : candidates.filter((node) => this.#state(node)?.role === 'leader');
+    for (const node of resigned) this.#add({ crash: this.#id(node) }, { restart: this.#id(node) });
+    if (isForced) this.#add({ crash: winner }, { recover: { node: winner, voters: [winner] } }, { restart: winner });
+    if (isForced || resigned.length > 0) this.#wait('change');
     if (candidates.some((node) => this.#termOf(node) >= term)) return 'laterTerm';
     if (candidates.some((node) => term - this.#termOf(node) > MAX_TERM_GAP)) return 'gap';
-    const leader = [...this.#leaders].find((node) => this.#isReachable(node));
-    if (isHandedOver && leader !== undefined && this.#termOf(winner) === term - 1)
-      this.steps.push({ transfer: { from: this.#id(leader), to: this.#id(winner) } });
-    else
-      for (const node of candidates) for (let own = this.#termOf(node); own < term; own += 1) this.steps.push({ campaign: this.#id(node) });
+    this.#startElection(election);
+    // A paused node would vote when it resumes.
+    const paused = voters.filter((node) => this.#faults.get(node) === 'pause').map((node) => this.#id(node));
+    if (!hasWinner && paused.length > 0 && candidates.some((node) => !this.#faults.has(node)))
+      this.#add({ drop: { type: 'RequestVote', to: paused } });
     this.#wait('asked');
-    const voters = this.#ids.flatMap((_, node) => (this.#isReachable(node) && !candidates.includes(node) ? [node] : []));
-    if (!hasWinner && voters.length > 0)
-      this.steps.push({ drop: { type: 'RequestVoteReply', from: voters.map((node) => this.#id(node)) } });
+    const asked = voters.filter((node) => !candidates.includes(node) && candidates.some((each) => this.#reaches(each, node)));
+    const dropsReplies = !hasWinner && 2 * (asked.length + 1) > voters.length && asked.length > 0;
+    if (dropsReplies) this.#add({ drop: { type: 'RequestVoteReply', from: asked.map((node) => this.#id(node)) } });
     this.#wait('counted');
-    this.checks.push(this.steps.length);
-    this.counted.push(this.time - ELECTION_MARGIN_MS);
-    this.resigned.push(resigned);
-    this.#spreadTerm(term);
-    if (hasWinner) {
-      this.#leaders.add(winner);
-      for (let i = 1; i <= Math.min(written, MAX_WRITES_PER_TERM); i += 1) {
-        this.steps.push({ propose: { to: this.#id(winner), set: ['x', `${term}.${i}`] } });
-        this.#wait('written');
-      }
+    const deviation = this.#compare(election);
+    if (deviation !== null) return deviation;
+    const counted = simulation.now - ELECTION_MARGIN_MS;
+    for (let i = 1; hasWinner && i <= Math.min(written, MAX_WRITES_PER_TERM); i += 1) {
+      this.#add({ propose: { to: winner, set: ['x', `${term}.${i}`] } });
+      this.#wait('written');
     }
-    const [wasDown, wasCut] = [this.#down.size, this.#partitioned.size];
-    this.#setDown(new Set(down.flatMap(({ node, back }) => (back === null ? [node] : []))));
-    this.#setPartitioned(new Set(unheard.flatMap(({ node, heard }) => (heard === null ? [node] : []))));
-    if (this.#down.size < wasDown || this.#partitioned.size < wasCut) {
-      this.#wait('back');
-      if (hasWinner) this.#spreadTerm(term, winner);
-    }
-    this.#changeVoters(election);
+    this.#apply(election.after);
+    const startedBriefly = this.#changeVoters(election);
+    if (!hasChangedVoters(election, this.#history.nodes, simulation.observed)) return 'votersUnchanged';
+    this.#apply(election.afterVoters);
+    if (!hasWinner && this.#compare(election) !== null) return 'wins';
+    this.counted.push(counted);
+    this.details.push({ resigned, dropsReplies, startedBriefly });
     this.ends.push(this.steps.length);
+    this.endTime = simulation.now;
     return null;
   }
 
-  #changeVoters(election: LoggedElection): void {
-    const { nextVoters, term } = election;
-    const [leader = -1] = election.candidates;
-    if (nextVoters === null) return;
-    const down = this.#down;
-    // etcd adds a voter that isn't running yet, but here it has to catch up first.
-    this.#setDown(new Set([...down].filter((node) => this.#voters.includes(node) || !nextVoters.includes(node))));
-    this.steps.push({ change: { via: this.#id(leader), voters: nextVoters.map((node) => this.#id(node)) } });
+  #startElection({ term, candidates, isHandedOver, voters }: LoggedElection): void {
+    const [winner = -1] = candidates;
+    const leader = voters.find((node) => this.#state(node)?.role === 'leader' && this.#reaches(winner, node));
+    if (isHandedOver && leader !== undefined && this.#termOf(winner) === term - 1)
+      this.#add({ transfer: { from: this.#id(leader), to: this.#id(winner) } });
+    else for (const node of candidates) for (let own = this.#termOf(node); own < term; own += 1) this.#add({ campaign: this.#id(node) });
+  }
+
+  /** Returns the new voters that were started for the change. etcd adds a voter that isn't running yet, but here it has to catch up first. */
+  #changeVoters({ voters, nextVoters, candidates: [leader = -1] }: LoggedElection): LoggedNodeIndex[] {
+    if (nextVoters === null) return [];
+    const started = nextVoters.filter((node) => !voters.includes(node) && this.#faults.get(node) === 'crash');
+    for (const node of started) this.#setFault(node, undefined);
+    this.#add({ change: { via: this.#id(leader), voters: nextVoters.map((node) => this.#id(node)) } });
     this.#wait('voters');
-    this.#voters = nextVoters;
-    this.#spreadTerm(term, leader);
-    if (!nextVoters.includes(leader)) this.#leaders.delete(leader);
-    this.#setDown(down);
+    for (const node of started) this.#setFault(node, 'crash');
+    return started;
   }
 
-  /** Crashes and restarts nodes so that exactly these are down. */
-  #setDown(down: Set<LoggedNodeIndex>): void {
-    for (const node of this.#down) if (!down.has(node)) this.steps.push({ restart: this.#id(node) });
-    for (const node of down) {
-      if (!this.#down.has(node)) this.steps.push({ crash: this.#id(node) });
-      this.#leaders.delete(node);
-    }
-    this.#down = down;
-  }
-
-  /** Partitions exactly these nodes from the others. */
-  #setPartitioned(cut: Set<LoggedNodeIndex>): void {
-    if (cut.size === this.#partitioned.size && [...cut].every((node) => this.#partitioned.has(node))) return;
-    const groups = [false, true].map((isCut) => this.#ids.filter((_, node) => cut.has(node) === isCut));
-    this.steps.push(cut.size === 0 ? { heal: true } : { partition: groups });
-    this.#partitioned = cut;
-  }
-
-  #isReachable(node: LoggedNodeIndex): boolean {
-    return this.#voters.includes(node) && !this.#down.has(node) && !this.#partitioned.has(node);
-  }
-
-  /**
-   * Notes that all reachable nodes have moved to `term`.
-   * @param leader the only reachable node that remains leader
-   */
-  #spreadTerm(term: Term, leader?: LoggedNodeIndex): void {
-    this.#terms.forEach((_, node) => {
-      if (!this.#isReachable(node)) return;
-      this.#terms[node] = term;
-      if (node !== leader) this.#leaders.delete(node);
+  #apply(changes: readonly AbsenceChange[]): void {
+    changes.forEach(({ node, kind, isReturn, catchesUp }, i) => {
+      this.#setFault(node, isReturn ? undefined : FAULT_OF[kind]);
+      const next = changes[i + 1];
+      if (!isReturn && next?.isReturn !== false) this.#wait('change');
+      if (catchesUp && next?.catchesUp !== true) this.#wait('back');
     });
   }
 
-  #termOf(node: LoggedNodeIndex): Term {
-    return this.#terms[node] ?? 0;
+  #setFault(node: LoggedNodeIndex, fault: Fault | undefined): void {
+    const [old, id] = [this.#faults.get(node), this.#id(node)];
+    if (fault === undefined) this.#faults.delete(node);
+    else this.#faults.set(node, fault);
+    if (old === 'partition' || fault === 'partition') {
+      const cut = this.#history.nodes.filter((_, each) => this.#faults.get(each) === 'partition');
+      const groups = [this.#history.nodes.filter((each) => !cut.includes(each)), ...cut.map((each) => [each])].filter(
+        ({ length }) => length > 0,
+      );
+      this.#add(groups.length === 1 ? { heal: true } : { partition: groups });
+    }
+    if (old === 'crash') this.#add({ restart: id });
+    if (old === 'pause' && fault !== 'crash') this.#add({ resume: id });
+    if (fault === 'crash') this.#add({ crash: id });
+    if (fault === 'pause') this.#add({ pause: id });
+  }
+
+  /** Returns whether a node's messages get an answer from another node. */
+  #reaches(from: LoggedNodeIndex, to: LoggedNodeIndex): boolean {
+    return !this.#faults.has(from) && !this.#faults.has(to);
+  }
+
+  #compare({ term, candidates, hasWinner, voters }: LoggedElection): ElectionReplayDeviation | null {
+    const leads = (node: LoggedNodeIndex): boolean => this.#state(node)?.role === 'leader' && this.#termOf(node) === term;
+    if (!hasWinner) return candidates.some(leads) ? 'wins' : null;
+    const [winner = -1] = candidates;
+    if (leads(winner)) return null;
+    const own = this.#state(winner)?.log;
+    const refuses = (node: LoggedNodeIndex): boolean => {
+      const log = this.#state(node)?.log;
+      if (own === undefined || log === undefined || !this.#reaches(winner, node)) return false;
+      return lastTerm(log) < term && !isLogUpToDate(lastTerm(own), lastIndex(own), lastTerm(log), lastIndex(log));
+    };
+    return voters.some(refuses) ? 'refused' : 'noMajority';
+  }
+
+  #state(node: LoggedNodeIndex): ReadonlyNodeView['node'] {
+    return this.#world.simulation.observed.find(({ id }) => id === this.#id(node))?.node ?? null;
+  }
+
+  #termOf(node: LoggedNodeIndex): number {
+    return this.#state(node)?.currentTerm ?? 0;
   }
 
   #id(node: LoggedNodeIndex): NodeId {
-    return this.#ids[node] ?? '';
+    return this.#history.nodes[node] ?? '';
   }
 
   #wait(what: keyof typeof WAITS): void {
-    this.steps.push({ run: WAITS[what] });
-    this.time += WAITS[what];
+    this.#add({ run: WAITS[what] });
   }
-}
 
-/** Runs the scenario, and returns the first election whose result differs from the logs, or null if none does. */
-function firstDeviation(
-  document: ScenarioDocument,
-  history: LoggedElectionHistory,
-  checks: readonly number[],
-  ends: readonly number[],
-): DeviatingElection | null {
-  const scenario = decodeScenario(JSON.stringify(document));
-  const world = createSameThreadSimulation(scenario.setup);
-  let found: DeviatingElection | null = null;
-  const checkStep = (step: number): void => {
-    const ended = history.elections[ends.indexOf(step)];
-    if (ended !== undefined && !hasChangedVoters(ended, history.nodes, world.simulation.observed))
-      found ??= { election: ends.indexOf(step), why: 'votersUnchanged' };
-    const election = checks.indexOf(step);
-    const logged = history.elections[election];
-    if (logged === undefined || found !== null) return;
-    const why = compareElection(logged, history.nodes, world.simulation.observed);
-    if (why !== null) found = { election, why };
-  };
-  runToCompletion(runScenarioResumable(scenario, world, minimalFailureReasonFormatter, checkStep));
-  return found;
+  #add(...steps: StepDocument[]): void {
+    this.steps.push(...steps);
+    runScenario(this.#decode(steps), this.#world, minimalFailureReasonFormatter);
+  }
+
+  #decode(steps: readonly StepDocument[]): ReturnType<typeof decodeScenario> {
+    return decodeScenario(JSON.stringify(scenarioOf(this.#history, steps, DRAFT_TIMEOUT_MS)));
+  }
 }
 
 function hasChangedVoters(
@@ -290,23 +273,4 @@ function hasChangedVoters(
   const leader = observed.find(({ id }) => id === nodes[candidates[0] ?? -1])?.node ?? null;
   if (leader === null || leader.configIndex > leader.commitIndex || isJoint(leader.config)) return false;
   return nodes.every((id, node) => leader.config.voters.includes(id) === nextVoters.includes(node));
-}
-
-function compareElection(
-  { term, candidates, hasWinner, down, unheard }: LoggedElection,
-  nodes: readonly NodeId[],
-  observed: readonly ReadonlyNodeView[],
-): ElectionReplayDeviation | null {
-  if (!hasWinner) return observed.some(({ node }) => node?.role === 'leader' && node.currentTerm === term) ? 'wins' : null;
-  const first = observed.find(({ id }) => id === nodes[candidates[0] ?? -1])?.node;
-  if (first?.role === 'leader' && first.currentTerm === term) return null;
-  const away = [...down, ...unheard].map(({ node }) => nodes[node]);
-  const refuses = ({ id, node }: ReadonlyNodeView): boolean =>
-    node !== null &&
-    first !== null &&
-    first !== undefined &&
-    !away.includes(id) &&
-    lastTerm(node.log) < term &&
-    !isLogUpToDate(lastTerm(first.log), lastIndex(first.log), lastTerm(node.log), lastIndex(node.log));
-  return observed.some(refuses) ? 'refused' : 'noMajority';
 }

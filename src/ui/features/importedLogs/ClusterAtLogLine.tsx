@@ -10,7 +10,7 @@ import { forcedClusterOf, type MemberStateSpan } from '../../../importers/why/le
 import { absenceOfLane } from '../../../session/importedLogs/absenceOfLane.ts';
 import { MessageShape, NodeShape } from '../../components/StageShapes.tsx';
 import { termColors, termColorVars } from '../../components/termColors.ts';
-import { useImportedLogsState, useCurrentImportedLogs } from '../../state/importedLogs/importedLogsStore.ts';
+import { useCurrentImportedLogs, statementOfCitedLine, useImportedLogsState } from '../../state/importedLogs/importedLogsStore.ts';
 import { useImportedLogWords } from '../../state/language.tsx';
 import { useElementSize } from '../../state/useElementSize.ts';
 import { chevronPath } from '../../viz/glyphPaths.ts';
@@ -30,7 +30,7 @@ interface PictureProps {
   readonly bare?: boolean;
 }
 
-/** Describes the event on the selected line, or the last event before it. `corner` is rendered at the end of the line. */
+/** Describes the selected line by its event or by the report, or else the last event before it. `corner` is rendered at the end. */
 export function EventHeadline({ corner, bare = false }: PictureProps) {
   const logs = useCurrentImportedLogs();
   const words = useImportedLogWords();
@@ -39,15 +39,15 @@ export function EventHeadline({ corner, bare = false }: PictureProps) {
   const inProductTerms = useProductTerms();
   const event = logs.event(at);
   const node = label(logs.read.trace.lanes[event?.lane ?? -1]?.node ?? '');
+  const eventText =
+    event === null ? words.noEvent : words.told({ event, message: logs.messageOf(event), node, known: known[event.lane] ?? null, label });
+  const statement = useImportedLogsState(statementOfCitedLine);
+  const place = useImportedLogsState(({ selectedLine }) => (statement === undefined ? null : selectedLine)) ?? event;
   return (
     <div className={styles.headline}>
       <div>
-        <h2>
-          {event === null
-            ? words.noEvent
-            : inProductTerms(words.told({ event, message: logs.messageOf(event), node, known: known[event.lane] ?? null, label }))}
-        </h2>{' '}
-        {event !== null && !bare && words.place(logs.read.trace, event)}
+        <h2>{inProductTerms(statement === undefined ? eventText : words.lostLeader.statement(statement))}</h2>{' '}
+        {place !== null && !bare && words.place(logs.read.trace, place)}
       </div>
       {corner}
     </div>

@@ -30,11 +30,12 @@ function useElectionReplay(): LogsWithSimulatedRun | null {
 export function ReplayElectionsButton() {
   const page = usePage();
   const words = useImportedLogWords();
-  const { lanes } = useCurrentImportedLogs().read.trace;
+  const { trace, termsWithLeader } = useCurrentImportedLogs().read;
   const [isBusy, setBusy] = useState(false);
   // The menu of elections starts it again.
   if (useElectionReplay() !== null) return null;
-  const hasElection = lanes.some(({ spans }) => spans.some(({ role }) => role === 'candidate' || role === 'leader'));
+  const hasElection =
+    termsWithLeader.length > 0 || trace.lanes.some(({ spans }) => spans.some(({ role, term }) => term !== null && role === 'candidate'));
   const play = (): void => {
     setBusy(true);
     void replayLogsInSimulator(page, words).finally(() => setBusy(false));
@@ -98,7 +99,8 @@ function ElectionList({ played }: { played: LogsWithSimulatedRun }) {
         {election === undefined ? words.played.afterElections : words.played.chapter(story, election)}
       </TextMenu>
       <p role="status">
-        {election === undefined ? words.played.ending : words.played.text(story, now, followed)} {at !== null && <LogLineLink to={at} />}
+        {election === undefined ? words.played.ending : words.played.text(story, now, followed).join(' ')}{' '}
+        {at !== null && <LogLineLink to={at} />}
       </p>
       {isSplit && <p className={styles.stopped}>{words.played.twoClusters}</p>}
       {stopped !== null && <p className={styles.stopped}>{stopped}</p>}

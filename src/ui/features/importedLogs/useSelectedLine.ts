@@ -3,7 +3,12 @@ import { useMemo } from 'react';
 import { faultAt } from '../../../importers/faultPeriods.ts';
 import type { InferredNodeState } from '../../../importers/knownState.ts';
 import { absenceOfLane, isLaneInactive } from '../../../session/importedLogs/absenceOfLane.ts';
-import { useImportedLogsState, useCurrentImportedLogs } from '../../state/importedLogs/importedLogsStore.ts';
+import {
+  selectedMoment,
+  timeOfCitedLine,
+  useImportedLogsState,
+  useCurrentImportedLogs,
+} from '../../state/importedLogs/importedLogsStore.ts';
 import { useImportedLogWords } from '../../state/language.tsx';
 
 /** The state of an imported cluster at the selected log line. */
@@ -20,8 +25,7 @@ export interface ClusterStateAtLine {
 /** Returns the cluster's state as far as the logs reveal it at the selected line. */
 export function useStateAtSelectedLine(): ClusterStateAtLine {
   const logs = useCurrentImportedLogs();
-  const place = useImportedLogsState((state) => state.selectedLine);
-  const event = logs.momentAt(place);
+  const event = useImportedLogsState(selectedMoment);
   const all = logs.read.trace.lanes;
   const cluster = all[logs.event(event)?.lane ?? 0]?.cluster ?? 0;
   const lanes = useMemo(() => all.flatMap((lane, i) => (lane.cluster === cluster ? [i] : [])), [all, cluster]);
@@ -50,15 +54,15 @@ export function useProductTerms(): (text: string) => string {
 }
 
 /**
- * Returns the timestamp of the selected line in imported logs, if the line is a Raft event or is evidence for the selected
- * sentence of the report on leader changes. Otherwise returns that of the last event before the line. Null if unknown.
+ * Returns the timestamp of the selected line in imported logs, if the line is a Raft event or is evidence in the shown
+ * report on leader changes. Otherwise returns that of the last event before the line. Null if unknown.
  */
 export function useSelectedLineTimestamp(): number | null {
   const logs = useCurrentImportedLogs();
-  return useImportedLogsState(({ selectedLine, leaderSelection, live }) => {
+  return useImportedLogsState((state) => {
+    const { selectedLine, leaderSelection, live } = state;
     // The present of followed logs is their newest line, whether or not Raft wrote it.
     if (live?.isAtNow === true && leaderSelection?.report.isTimed === true) return leaderSelection.report.until;
-    const behind = leaderSelection?.sentence?.lines.find(({ file, line }) => file === selectedLine.file && line === selectedLine.line);
-    return (logs.eventAt(selectedLine) === null ? behind?.at : undefined) ?? logs.event(logs.momentAt(selectedLine))?.time ?? null;
+    return timeOfCitedLine(state) ?? logs.event(logs.momentAt(selectedLine))?.time ?? null;
   });
 }

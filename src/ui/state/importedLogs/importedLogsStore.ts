@@ -9,6 +9,7 @@ import { firstLogViolation } from '../../../importers/checks/coverage.ts';
 import type { DetectedFormat } from '../../../importers/sniff.ts';
 import type { LineRef } from '../../../importers/references.ts';
 import {
+  type CitedLogLine,
   type LeaderChange,
   type LeaderChangeReport,
   type LeaderLossStatement,
@@ -25,6 +26,7 @@ import type { CheckedLiveUpdate, LogImportData } from '../../../session/imported
 import { ImportedLogs } from '../../../session/importedLogs/logs.ts';
 import { type LoggedElectionHistory, extractElectionHistory } from '../../../session/importedLogs/replay/electionsFromLogs.ts';
 import type { ElectionReplay } from '../../../session/importedLogs/replay/replayElections.ts';
+import { PARAGRAPHS_MAX } from '../../../trace/inputLimits.ts';
 import type { ScenarioDocument } from '../../../trace/scenario.ts';
 import type { ImportedLogWords } from '../../../i18n/catalogue.ts';
 
@@ -256,7 +258,7 @@ export function selectAdjacentLogLine(step: -1 | 1): void {
 /** Selects the next (1) or previous (−1) event across all files. */
 export function selectAdjacentLogEvent(step: -1 | 1): void {
   const { logs, selectedLine } = importedLogsStore.getState();
-  const next = logs?.event(logs.adjacentEvent(selectedLine, step)) ?? null;
+  const next = logs?.event(logs.adjacentEvent(selectedLine, step, selectedMoment(importedLogsStore.getState()))) ?? null;
   if (next !== null) selectLogLine(next);
   else if (logs?.read.trace.events.length === 0) selectAdjacentLogLine(step);
 }
@@ -264,7 +266,8 @@ export function selectAdjacentLogEvent(step: -1 | 1): void {
 /** Switches to another imported log file, and selects its line for the same point in time. */
 export function selectLogFile(file: number): void {
   const { logs, selectedLine } = importedLogsStore.getState();
-  if (logs !== null && file < logs.read.trace.files.length) selectLogLine(logs.correspondingLine(file, selectedLine));
+  if (logs !== null && file < logs.read.trace.files.length)
+    selectLogLine(logs.correspondingLine(file, selectedLine, selectedMoment(importedLogsStore.getState())));
 }
 
 /** The leader change in the imported logs that the page is explaining, and the selected sentence of that explanation. */
@@ -310,6 +313,27 @@ function lineOfSelection(choice: LeaderChangeSelection): LineRef | undefined {
   return sentence?.lines[0] ?? outcome?.lines.at(-1);
 }
 
+const citationOf = (statement: LeaderLossStatement | undefined, place: LineRef): CitedLogLine | undefined =>
+  statement?.lines.find(({ file, line }) => file === place.file && line === place.line);
+
+/** Returns the shown statement that cites the selected line, unless that line is a Raft event. */
+export function statementOfCitedLine({ logs, selectedLine, leaderSelection }: ImportedLogsState): LeaderLossStatement | undefined {
+  if (leaderSelection?.report.isTimed !== true || logs?.eventAt(selectedLine) !== null) return undefined;
+  const statements = [...listShownStatements(leaderSelection), leaderSelection.sentence ?? undefined];
+  return statements.findLast((statement) => citationOf(statement, selectedLine) !== undefined);
+}
+
+export const timeOfCitedLine = (state: ImportedLogsState): number | undefined =>
+  citationOf(statementOfCitedLine(state), state.selectedLine)?.at;
+
+/** Returns the index of the last event by the selected line. A quiet node's own last event may be hours older than a cited line. */
+export function selectedMoment(state: ImportedLogsState): number {
+  const { logs, selectedLine, leaderSelection } = state;
+  const time = timeOfCitedLine(state);
+  if (logs === null) return -1;
+  return time === undefined ? logs.momentAt(selectedLine) : logs.momentAtTime(selectedLine, time, leaderSelection?.report.cluster ?? 0);
+}
+
 const TASK_MS = 20;
 
 async function runInShortTasks<T>(work: Resumable<null, T>): Promise<T> {
@@ -330,9 +354,9 @@ const REPLAY_SPEED = 0.05;
  * available in the "Recent" list.
  */
 export async function replayLogsInSimulator(page: PageController, words: ImportedLogWords): Promise<void> {
-  const { logs, request, selectedLine } = importedLogsStore.getState();
+  const { logs, request } = importedLogsStore.getState();
   if (logs === null) return;
-  const moment = logs.momentAt(selectedLine);
+  const moment = selectedMoment(importedLogsStore.getState());
   const cluster = logs.read.trace.lanes[logs.event(moment)?.lane ?? 0]?.cluster ?? 0;
   const story = await runInShortTasks(extractElectionHistory(logs.read, cluster, moment));
   if (importedLogsStore.getState().request !== request) return;
@@ -384,7 +408,7 @@ function buildReplayScenario(
       const election = story.elections[i];
       return election === undefined
         ? []
-        : [{ name: words.chapter(story, election), until: { step }, text: words.text(story, i, followed) }];
+        : [{ name: words.chapter(story, election), until: { step }, text: words.text(story, i, followed).slice(0, PARAGRAPHS_MAX) }];
     }),
     ending: { saw: stopped ?? words.ending },
   };

@@ -1,0 +1,366 @@
+/** Answers the replay's questions about one cluster in an imported trace: its nodes, terms, voters and absences. */
+import type { Resumable } from '../../../base/resumable.ts';
+import type { NodeId, Term } from '../../../raft/types.ts';
+import type {
+  ImportedEvent,
+  ImportedMessage,
+  ImportedTrace,
+  ImportedNodeTimeline,
+  ProcessLifetime,
+} from '../../../importers/importedTrace.ts';
+import { MAX_INITIAL_TERM } from '../../../importers/termResets.ts';
+import { isMissing, type LeaderChange, type LeaderChangeReport, type MemberState } from '../../../importers/why/leaderReport.ts';
+import { MAX_MEMBERS, MemberStateIndex, MIN_CLUSTER_SIZE } from '../../../importers/why/stateIndex.ts';
+import { NODE_ID_MAX } from '../../../trace/inputLimits.ts';
+import type { ElectionVoters, VoterEvidence } from './loggedVoters.ts';
+import { reportedAbsences } from './reportedAbsences.ts';
+import type { Absence, ElectionAbsences, ElectionTiming } from './scheduleAbsences.ts';
+
+/** A node's index in `LoggedElectionHistory.nodes`. */
+export type LoggedNodeIndex = number;
+
+/** One term's election as imported logs show it. */
+export interface LoggedElection extends ElectionVoters, ElectionAbsences {
+  readonly term: Term;
+  /** The winner, if there is one, comes first. */
+  readonly candidates: readonly LoggedNodeIndex[];
+  readonly hasWinner: boolean;
+  /** The index of the event that shows the win, or else the first candidacy. */
+  readonly at: number;
+  /** True if the previous leader transferred leadership to the winner. */
+  readonly isHandedOver: boolean;
+  /** The number of entries that clients wrote in this term, as far as the logs show. */
+  readonly written: number;
+}
+
+/** A node that hears of a leader later than this is assumed to have been partitioned. A heartbeat interval is a tenth of it. */
+const LATE_MS = 1000;
+
+/** The candidates (`stood`) and the leaders (`led`) of one term, each with the event that first shows it. */
+interface TermReport {
+  readonly term: Term;
+  readonly stood: ReadonlyMap<LoggedNodeIndex, number>;
+  readonly led: ReadonlyMap<LoggedNodeIndex, number>;
+  readonly began: number;
+  /** The event that shows the win, or else the one that started the election. */
+  readonly at: number;
+}
+
+type InferredAbsence = ElectionTiming['inferred'][number];
+
+const candidatesOf = ({ led, stood }: TermReport): LoggedNodeIndex[] => [...new Set([...led.keys(), ...stood.keys()])];
+
+/** A configuration that `node` logged at the event `at`, in the process whose first event is `startedAt`. */
+interface LoggedConfiguration {
+  readonly node: LoggedNodeIndex;
+  readonly at: number;
+  readonly startedAt: number;
+  readonly voters: readonly NodeId[];
+}
+
+/** Converts a name to a valid node id. A long name keeps its end, where names are more likely to differ. */
+function toNodeId(called: string): NodeId {
+  const name = called.replace(/\p{C}/gu, '').trim();
+  return name.length > NODE_ID_MAX ? `…${name.slice(1 - NODE_ID_MAX).trim()}` : name;
+}
+
+const ITEMS_PER_YIELD = 20_000;
+
+function* forEachIndex(count: number, visit: (index: number) => void): Resumable<null, void> {
+  for (let i = 0; i < count; i += 1) {
+    if (i % ITEMS_PER_YIELD === 0) yield null;
+    visit(i);
+  }
+}
+
+export class ClusterLogs {
+  readonly assumedNodes: LoggedNodeIndex[] = [];
+  readonly #trace: ImportedTrace;
+  readonly #terms: Int32Array;
+  readonly #isTimed: boolean;
+  readonly #resolution: number;
+  readonly #ids: NodeId[] = [];
+  readonly #numbers = new Map<NodeId, LoggedNodeIndex>();
+  /** Each node's lane. Undefined if the node's own log wasn't imported. */
+  readonly #lanes: readonly ImportedNodeTimeline[];
+  readonly #isInCluster: readonly boolean[];
+  /** For each node, the last event of each of its process lifetimes. */
+  readonly #lastEventOfLifetime: number[][] = [];
+  /** By term: the highest log index that is known to have that term. Term 0 stands for the empty start of the log. */
+  readonly #lastIndexByTerm = new Map<Term, number>();
+  /** For each node, the last event at which another node received a message from it. */
+  readonly #lastHeard: number[] = [];
+  /** The report on the cluster's leaders, if it has the states of the members. */
+  readonly #report: LeaderChangeReport | undefined;
+  readonly #states: MemberStateIndex;
+  /** The report's name for each node. */
+  readonly #memberNames = new Map<LoggedNodeIndex, string>();
+  readonly #isEtcd: boolean;
+  readonly #configurations: LoggedConfiguration[] = [];
+
+  constructor(trace: ImportedTrace, terms: Int32Array, isTimed: boolean, cluster: number) {
+    this.#trace = trace;
+    this.#terms = terms;
+    this.#isTimed = isTimed;
+    this.#resolution = isTimed ? Math.max(...trace.files.map((file) => file.resolution)) : 1;
+    this.#isInCluster = trace.lanes.map((lane) => lane.cluster === cluster);
+    this.#lanes = trace.lanes.filter((lane) => lane.cluster === cluster);
+    for (const { node } of this.#lanes) this.#numberOf(node);
+    this.#isEtcd = trace.files[trace.events.get(this.#lanes[0]?.lives[0]?.from ?? -1)?.file ?? -1]?.format === 'etcd';
+    this.#report = trace.why.find((report) => isTimed && report.cluster === cluster && report.memberStates.length > 0);
+    this.#states = MemberStateIndex.of([], this.#report?.memberStates ?? []);
+    for (const { name, label, ids } of this.#report?.members.slice(0, MAX_MEMBERS) ?? []) {
+      const node = this.#numberOf(ids.find((id) => this.#numbers.has(id)) ?? label);
+      this.#memberNames.set(node, name);
+      for (const id of ids) if (!this.#numbers.has(id)) this.#numbers.set(id, node);
+    }
+  }
+
+  /** Reads the cluster's messages and events. Call it before any other method. */
+  *read(): Resumable<null, void> {
+    const { messages, events, lanes } = this.#trace;
+    yield* forEachIndex(messages.length, (i) => {
+      const { from, to, sent, received } = messages[i] as ImportedMessage;
+      if (this.#isInCluster[events.laneOf(sent ?? received ?? 0)] !== true) return;
+      const sender = this.#numberOf(from);
+      this.#numberOf(to);
+      if (received !== null) this.#lastHeard[sender] = Math.max(this.#lastHeard[sender] ?? -1, received);
+    });
+    yield* this.#forEachEvent(({ lane, reported: { log, voters = [] } }, i) => {
+      const { node, lives } = lanes[lane] as ImportedNodeTimeline;
+      const last = (this.#lastEventOfLifetime[this.#numberOf(node)] ??= []);
+      if (lives[last.length]?.from === i) last.push(i);
+      else last[last.length - 1] = i;
+      if (voters.length > 0 && (this.#isEtcd || this.#report !== undefined))
+        this.#configurations.push({ node: this.#numberOf(node), at: i, startedAt: lives[last.length - 1]?.from ?? 0, voters });
+      if (log?.from === 1 && typeof log.terms[0] === 'number') this.#lastIndexByTerm.set(0, 0);
+      log?.terms.forEach((term, k) => {
+        if (term !== null) this.#lastIndexByTerm.set(term, Math.max(this.#lastIndexByTerm.get(term) ?? 0, log.from + k));
+      });
+    });
+    // Two nodes can't replace a leader. Like the report, the replay assumes at least three unless a line shows fewer.
+    if (this.#report?.coverage.hasUnnamed === true && !this.#report.isSingleServer && this.#configurations.length === 0)
+      while (this.#ids.length < MIN_CLUSTER_SIZE) this.assumedNodes.push(this.#numberOf(`unnamed-${this.assumedNodes.length + 1}`));
+  }
+
+  #numberOf(id: NodeId): LoggedNodeIndex {
+    if (!this.#numbers.has(id)) this.#numbers.set(id, this.#ids.push(id) - 1);
+    return this.#numbers.get(id) ?? -1;
+  }
+
+  #forEachEvent(visit: (event: ImportedEvent, index: number) => void): Resumable<null, void> {
+    const { events } = this.#trace;
+    return forEachIndex(events.length, (i) => {
+      if (this.#isInCluster[events.laneOf(i)] === true) visit(events.get(i) as ImportedEvent, i);
+    });
+  }
+
+  /**
+   * Returns the node names for the simulation: the lanes' labels, or else the logged ids, provided that they are valid and
+   * distinct. The fallback is S1, S2 and so on.
+   */
+  names(): NodeId[] {
+    const called = [this.#ids.map((id, i) => this.#lanes[i]?.label ?? id), this.#ids].map((names) => names.map(toNodeId));
+    return (
+      called.find((names) => new Set(names).size === names.length && names.every((name) => name !== '' && !(name in {}))) ??
+      this.#ids.map((_, i) => `S${i + 1}`)
+    );
+  }
+
+  /** Returns the event at which a server first lost its term, if a vote or a win then repeats a term. */
+  *findTermRestart(): Resumable<null, number | null> {
+    const reset = this.#trace.termResets.find(({ lane, lostTerm }) => this.#isInCluster[lane] === true && lostTerm > MAX_INITIAL_TERM);
+    if (reset === undefined) return null;
+    let found: number | null = null;
+    yield* this.#forEachEvent(({ reported: { term, role, vote } }, at) => {
+      if (at >= reset.at && (term ?? Infinity) <= reset.lostTerm && (role === 'leader' || typeof vote === 'string')) found = reset.at;
+    });
+    return found;
+  }
+
+  /** Returns the candidates and leaders of each term before the event `end`, sorted by term. */
+  *terms(end: number): Resumable<null, TermReport[]> {
+    const found = new Map<Term, { stood: Map<LoggedNodeIndex, number>; led: Map<LoggedNodeIndex, number> }>();
+    const add = (what: 'stood' | 'led', term: Term, node: LoggedNodeIndex, at: number): void => {
+      if (at >= end) return;
+      const report = found.get(term) ?? { stood: new Map(), led: new Map() };
+      found.set(term, report);
+      if (!report[what].has(node)) report[what].set(node, at);
+    };
+    this.#lanes.forEach((lane, node) => {
+      for (const { role, term, from } of lane.spans) {
+        if (term !== null && (role === 'candidate' || role === 'leader')) add(role === 'leader' ? 'led' : 'stood', term, node, from);
+      }
+    });
+    // A leader whose own log is missing or ends too early can still be known from its followers.
+    yield* this.#forEachEvent(({ reported: { leader } }, i) => {
+      if (typeof leader !== 'string') return;
+      const [node, term] = [this.#numbers.get(leader), this.#terms[i] ?? -1];
+      if (node !== undefined && term > 0 && (found.get(term)?.led.size ?? 0) === 0) add('led', term, node, i);
+    });
+    return [...found]
+      .map(([term, { stood, led }]) => {
+        const began = Math.min(...stood.values(), ...led.values());
+        // A node that is cut off counts up its terms at its own pace, so the other candidates say when the election was.
+        const connected = [...stood].filter(([node, at]) => !this.#statesOf(node, at, at).includes('unreachable'));
+        const at = [...led.values()][0] ?? (connected.length > 0 ? Math.min(...connected.map(([, event]) => event)) : began);
+        // A node that returns may campaign in a term that the others have long left.
+        for (const [node, own] of stood)
+          if (this.#timeOf(own) - this.#timeOf(at) > LATE_MS && this.#statesOf(node, at, own).some((state) => state !== 'unreachable'))
+            stood.delete(node);
+        return { term, stood, led, began, at };
+      })
+      .toSorted((a, b) => a.term - b.term);
+  }
+
+  /** Returns the states in which the report has a node missing between two events. */
+  #statesOf(node: LoggedNodeIndex, from: number, to: number): MemberState[] {
+    const spans = this.#states.spansOf(this.#memberNames.get(node) ?? '', this.#timeOf(from), this.#timeOf(to));
+    return spans.filter(isMissing).map(({ state }) => state);
+  }
+
+  /** Returns the last configuration before the event `end` that applies to an election's first candidate. */
+  #configurationAt(report: TermReport, end: number): LoggedConfiguration | undefined {
+    const [first = -1] = candidatesOf(report);
+    const hasOwnLog = this.#lanes[first] !== undefined;
+    const nextCandidate = this.#numbers.get(this.#trace.lanes[this.#trace.events.laneOf(end)]?.node ?? '');
+    // An etcd that starts replays all earlier configurations. One that campaigns has finished that.
+    const isCurrent = ({ node, startedAt }: LoggedConfiguration): boolean =>
+      startedAt <= report.at || (this.#isEtcd && node === nextCandidate);
+    const found = this.#configurations.findLast(
+      (each) => each.at < end && (each.node === first || (this.#isEtcd && !hasOwnLog)) && isCurrent(each),
+    );
+    // Only etcd logs every change on every member. Elsewhere, a list from before the term may be outdated.
+    return this.#isEtcd || end === report.at || (found?.at ?? -1) > report.at ? found : undefined;
+  }
+
+  /** @param until the event at which the next election starts */
+  voterEvidence(report: TermReport, until: number, isFirst: boolean): VoterEvidence {
+    const candidates = candidatesOf(report);
+    const [first = -1] = candidates;
+    const votersAt = (end: number): LoggedNodeIndex[] | undefined =>
+      this.#configurationAt(report, end)
+        ?.voters.map((id) => this.#numberOf(id))
+        .toSorted((a, b) => a - b);
+    const requests = this.#trace.messages.filter(
+      ({ type, term, from, sent }) =>
+        type === 'RequestVote' && term === report.term && from === this.#ids[first] && (sent ?? Infinity) < until,
+    );
+    const asked = requests.flatMap(({ to }) => this.#numbers.get(to) ?? []);
+    const wasForced = this.#report?.remarks.some(({ kind, at }) => kind === 'forcedMembers' && at <= this.#timeOf(report.at)) === true;
+    const logged = this.#isEtcd || isFirst || wasForced ? votersAt(report.at) : undefined;
+    const before = logged ?? (isFirst && !this.#isEtcd ? [...this.#ids.keys()] : undefined);
+    return { candidates, hasWinner: report.led.size > 0, before, after: votersAt(until), asked };
+  }
+
+  election(report: TermReport, members: ElectionVoters): Omit<LoggedElection, keyof ElectionAbsences> {
+    const { term, led, began, at } = report;
+    const candidates = candidatesOf(report);
+    const change = this.#changeTo(report);
+    const isReported = change?.term === term && change.went.some(({ kind }) => kind === 'handedOver');
+    const isHandedOver = led.size > 0 && (isReported || this.#wasTransferTarget(candidates[0] ?? -1, began));
+    return { ...members, term, candidates, hasWinner: led.size > 0, at, isHandedOver, written: this.#countWrites(term) };
+  }
+
+  /** Returns the reported change of leader that an election is a part of. */
+  #changeTo({ term, at }: TermReport): LeaderChange | undefined {
+    const [changes, time] = [this.#report?.changes ?? [], this.#timeOf(at)];
+    // A leader that was frozen may go on in its old term, which is a change without an election.
+    const isEndedByIt = (change: LeaderChange): boolean => change.term === term && change.at <= time + this.#resolution;
+    return changes.find(isEndedByIt) ?? changes.find((change) => change.at <= time && time <= change.until);
+  }
+
+  /** @param until the event at which the next election starts */
+  timing(
+    report: TermReport,
+    until: number,
+    { voters, nextVoters }: ElectionVoters,
+  ): Pick<ElectionTiming, 'time' | 'lostAt' | 'votersChangedAt' | 'inferred'> {
+    const { term, began, at } = report;
+    const [candidates, change] = [candidatesOf(report), this.#changeTo(report)];
+    // The report's times are finer than those of the events, which may be in whole seconds.
+    const time = change?.term === term && report.led.size > 0 ? change.until : Math.max(this.#timeOf(at), change?.at ?? -Infinity);
+    const inferred = [...this.#ids.keys()]
+      .filter((node) => !candidates.includes(node))
+      .flatMap(
+        (node) => this.#downAt(node, { began, at, until }) ?? (voters.includes(node) ? this.#heardLate(node, term, at, until) : null) ?? [],
+      )
+      // Of the servers, only etcd logs every term. Other followers may log nothing about an election in which they vote.
+      .filter(({ kind }) => this.#report === undefined || this.#isEtcd || kind === 'notStarted');
+    const votersChangedAt = nextVoters === null ? undefined : this.#timeOf(this.#configurationAt(report, until)?.at ?? at);
+    return { time, lostAt: change?.at ?? time, votersChangedAt, inferred };
+  }
+
+  /** Returns the report's absences from the time `from` to the event `end`. */
+  reportedAbsences(from: number, end: number): Absence[] {
+    const report = this.#report;
+    if (report === undefined) return [];
+    const startOf = (life: ProcessLifetime): number =>
+      this.#trace.events.get(life.from)?.kind === 'start' ? this.#timeOf(life.from) : -Infinity;
+    return [...this.#memberNames].flatMap(([node, member]) => {
+      const starts = this.#lanes[node]?.lives.map(startOf) ?? [];
+      return reportedAbsences(report, member, starts, from, this.#timeOf(end)).map((absence) => ({ ...absence, node }));
+    });
+  }
+
+  /** Returns the number of known entries in a term, not counting the no-op with which a leader starts. */
+  #countWrites(term: Term): number {
+    let before = -1;
+    for (const [other, last] of this.#lastIndexByTerm) if (other < term) before = Math.max(before, last);
+    return before < 0 ? 0 : Math.max(0, (this.#lastIndexByTerm.get(term) ?? 0) - before - 1);
+  }
+
+  /** Returns whether the winner received TimeoutNow just before the election. */
+  #wasTransferTarget(winner: LoggedNodeIndex, began: number): boolean {
+    return this.#trace.messages.some(
+      ({ type, to, received }) =>
+        type === 'TimeoutNow' &&
+        to === this.#ids[winner] &&
+        received !== null &&
+        received <= began &&
+        this.#timeOf(began) - this.#timeOf(received) < LATE_MS,
+    );
+  }
+
+  /** Returns how a node was down during an election, or null if it was up or that is unknown. */
+  #downAt(
+    node: LoggedNodeIndex,
+    { began, at, until }: { readonly began: number; readonly at: number; readonly until: number },
+  ): InferredAbsence | null {
+    const lives = this.#lanes[node]?.lives ?? [];
+    const lastOf = (life: number): number => this.#lastEventOfLifetime[node]?.[life] ?? -1;
+    const isOver = ({ until: end }: ProcessLifetime, life: number): boolean =>
+      lastOf(life) < began && (!this.#isTimed || end.time === null || end.time < this.#timeOf(began));
+    // A node that merely has no line yet may be up. Also, whole-second timestamps can't order events within a second.
+    const isAhead = ({ from }: ProcessLifetime): boolean =>
+      from > at && this.#trace.events.get(from)?.kind === 'start' && this.#timeOf(from) - this.#timeOf(at) >= this.#resolution;
+    if (lives.length === 0 || lives.some((life, i) => !isOver(life, i) && !isAhead(life))) return null;
+    const before = lives.findLastIndex((life) => !isAhead(life));
+    const end = lives[before]?.end;
+    // Its log ends, but others still hear from it, or it may be running without logging.
+    if (end === 'file' && ((this.#lastHeard[node] ?? -1) > began || !this.#logsFollowerRole(node))) return null;
+    const next = lives[before + 1]?.from ?? Infinity;
+    const kind = end === undefined ? 'notStarted' : end === 'file' ? 'logEnds' : 'down';
+    return { node, kind, until: next < until ? this.#timeOf(next) : Infinity };
+  }
+
+  /** Returns when a node heard of a term, if that was late or never. Returns null if it heard in time or that is unknown. */
+  #heardLate(node: LoggedNodeIndex, term: Term, at: number, until: number): InferredAbsence | null {
+    const spans = this.#lanes[node]?.spans ?? [];
+    if (!this.#logsFollowerRole(node) || spans.some((span) => span.term === null)) return null;
+    const heard = spans.find((span) => (span.term ?? 0) >= term)?.from ?? Infinity;
+    if (heard >= until) return { node, kind: 'neverHears', until: Infinity };
+    return this.#isTimed && this.#timeOf(heard) - this.#timeOf(at) > LATE_MS + this.#resolution
+      ? { node, kind: 'hearsLate', until: this.#timeOf(heard) }
+      : null;
+  }
+
+  /** Returns whether a node ever logs being a follower. Some programs don't, and their silence then proves nothing. */
+  #logsFollowerRole(node: LoggedNodeIndex): boolean {
+    return this.#lanes[node]?.spans.some(({ role }) => role === 'follower') === true;
+  }
+
+  #timeOf(event: number): number {
+    return this.#isTimed && event < Infinity ? (this.#trace.events.get(event)?.time ?? 0) : event;
+  }
+}

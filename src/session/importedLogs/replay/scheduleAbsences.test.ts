@@ -1,0 +1,50 @@
+import { expect, it } from 'vitest';
+import { type Absence, type AbsenceChange, type ElectionTiming, scheduleAbsences } from './scheduleAbsences.ts';
+
+const won = (winner: number, time: number): ElectionTiming => ({
+  time,
+  lostAt: time,
+  votersChangedAt: undefined,
+  candidates: [winner],
+  hasWinner: true,
+  voters: [0, 1, 2],
+  handedOverBy: undefined,
+  inferred: [],
+});
+const ELECTIONS = [won(0, 0), won(1, 100_000)];
+const down = (node: number, from: number, until = Infinity, certain = true): Absence => ({ node, kind: 'down', certain, from, until });
+const show = ({ node, kind, isReturn, certain }: AbsenceChange): string => `${node} ${isReturn ? 'back' : kind}${certain ? '' : '?'}`;
+const schedule = (absences: readonly Absence[], elections = ELECTIONS): string[] =>
+  scheduleAbsences(elections, absences).map(({ before, afterVoters }) =>
+    [...before.map(show), 'vote', ...afterVoters.map(show)].join(', '),
+  );
+
+it('puts a fault into the chapter of the election that it leads to', () => {
+  expect(schedule([down(2, 10, 20), down(0, 99_000, 200_000)])).toEqual(['vote, 2 down, 2 back', '0 down, vote, 0 back']);
+});
+
+it('lets a needed voter return early if its return was logged just after the election', () => {
+  expect(schedule([down(0, 10, 105_000), down(2, 20, 101_000)])[1]).toBe('0 down, 2 down, 2 back, vote, 0 back');
+});
+
+it('assumes the return of a needed voter only if its absence is in doubt', () => {
+  expect(schedule([down(0, 10), down(2, 20, Infinity, false)])[1]).toBe('0 down, 2 down?, 2 back?, vote');
+  expect(schedule([down(0, 10), down(2, 20)])[1]).toBe('0 down, 2 down, vote');
+});
+
+it('lets a winner win before it fails', () => {
+  expect(schedule([down(1, 98_000)])[1]).toBe('vote, 1 down');
+});
+
+it('doesn’t let the late term of a cut-off node move later faults before a win', () => {
+  const elections = [won(0, 0), { ...won(0, 300_000), hasWinner: false }, won(1, 100_000)];
+  expect(schedule([down(2, 200_000)], elections)).toEqual(['vote', 'vote', 'vote, 2 down']);
+});
+
+it('shows four of a term’s many short absences, and counts the others', () => {
+  const [first] = scheduleAbsences(
+    ELECTIONS,
+    Array.from({ length: 1000 }, (_, i) => down(2, 10 * i + 1, 10 * i + 5)),
+  );
+  expect([first?.afterVoters.length, first?.omittedAbsences]).toEqual([8, 996]);
+});
