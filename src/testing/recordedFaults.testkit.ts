@@ -16,7 +16,10 @@ const TRUTHS: Readonly<Record<string, RecordedFault['truths']>> = {
   TERM: ['stopped', 'moved', 'ended', 'down'],
   STOP: ['stalled', 'frozen'],
   move: ['moved'],
+  outrank: ['moved'],
 };
+/** The actions that end by themselves. MongoDB schedules a priority takeover one election timeout ahead. */
+const DURATION_MS: Readonly<Record<string, number>> = { move: 0, outrank: 10_000 };
 /** A fault can still be reported for this long after it was undone. */
 const RECOVERY_MS = 6000;
 
@@ -25,8 +28,8 @@ export function parseRecordedFaults(text: string): RecordedFault[] {
   const rows = text.split('\n').map((line) => line.split(' '));
   return rows.flatMap(([time = '', action = '', node = ''], i) => {
     const truths = TRUTHS[action];
-    const end = action === 'move' ? time : (rows.slice(i + 1).find((row) => row[2] === node)?.[0] ?? time);
-    return truths === undefined ? [] : { node, truths, from: Date.parse(time), until: Date.parse(end) };
+    const end = action in DURATION_MS ? time : (rows.slice(i + 1).find((row) => row[2] === node)?.[0] ?? time);
+    return truths === undefined ? [] : { node, truths, from: Date.parse(time), until: Date.parse(end) + (DURATION_MS[action] ?? 0) };
   });
 }
 

@@ -17,7 +17,7 @@ function causesIn(files: readonly NamedText[]): string {
 
 describe.each([
   ['mongodb', 'ended stopped stalled? moved ended', ['electionSafety', 'oneVote']],
-  ['mongodb4', 'ended stopped stalled? moved unknown? ended', ['electionSafety', 'oneVote']],
+  ['mongodb4', 'ended stopped stalled? moved moved ended', ['electionSafety', 'oneVote']],
   ['nats', 'ended stopped stalled? ended? unknown?', []],
   ['nuraft', 'ended stopped? stalled? moved? ended', ['electionSafety', 'oneVote', 'monotoneTerm']],
   ['rabbitmq3', 'ended? stopped network/stalled', ['electionSafety', 'oneVote']],

@@ -217,7 +217,7 @@ describe('the answers to why the leader was lost and why recovery took so long',
 
   it.each<[string, RegExp]>([
     ['dead-and-frozen', /n1 had been down for 25 s.*n3 was probably alone.*n2 was not answering. That fits a network failure or a frozen/],
-    ['follower-dead-then-leader', /Probably n1’s process ended.*no leader follow.*n2 was probably alone.*n3 had been down for 26 s/],
+    ['follower-dead-then-leader', /Probably n1’s process ended.*no leader follow.*n2 was probably alone.*n3 had been down for 25 s/],
     ['hand-over-fails', /Too few were up and in touch with each other for 40 s.*n1 was stopped.*n2 was stopped/],
     ['stopped-and-nobody-follows', /no leader follow\? No line says why. None shows what c3c3… did/],
     ['cut-off-leader-alone', /n1 was probably alone for 60 s.*may have elected a leader/],

@@ -41,6 +41,7 @@ import {
 import { describeMissingLogs } from './lostLeaderCoverage.ts';
 import {
   cutOffFollowers,
+  leaderWithoutMajority,
   otherMissingMembers,
   otherRestarts,
   possibleSecondCluster,
@@ -246,7 +247,7 @@ function questionsAbout(report: LeaderChangeReport, change: LeaderChange): Answe
 }
 
 function headline(report: LeaderChangeReport, change = report.changes[report.main]): string {
-  if (change === undefined) return twoLeadersOf(report) || joinSentences(noChangeHeadline(report));
+  if (change === undefined) return twoLeadersOf(report) || joinSentences(noChangeHeadline(report), leaderWithoutMajority(report));
   const { from, certain, loss, went } = change;
   if (from === null) return openingHeadline(report, change);
   if (leaderChangeHasStatement(change, 'mayStillLead')) return possibleSecondCluster(change);
@@ -365,6 +366,7 @@ function summary(report: LeaderChangeReport): string {
       : skips.map(describeLeaderLossStatement).join(''),
     overlong === 0 ? '' : `${planned} of leader went wrong: no new leader followed in time.`,
     wantedChanges(report, lost),
+    leaderWithoutMajority(report),
     remarks.some(({ kind }) => kind === 'full') ? 'Space ran out, and writes fail then even with a leader.' : describeWorstProblems(report),
     twoLeadersOf(report),
   );

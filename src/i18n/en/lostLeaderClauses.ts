@@ -343,10 +343,7 @@ const clauses: Readonly<Record<LeaderLossCause, (who: string, change: LeaderChan
           ? `${who}’s process ended`
           : `${who} was down${leaderChangeHasStatement(change, 'refused') ? ', as its address refused connections' : ''}`,
   stopped: (who, change) => `${who} ${pluralize(change.who.length, 'was', 'were')} ${stoppedOrSealed(change)}${handOver(change)}`,
-  moved: (who, change) =>
-    leaderChangeHasStatement(change, 'handOverBegun')
-      ? `${who} began to hand over${leaderChangeHasStatement(change, 'handOverFailed') ? ', and that failed' : ', as asked'}`
-      : `${who} handed over${successorClause(change)}, as asked`,
+  moved: describeMove,
   members: (who, change) =>
     leaderChangeHasStatement(change, 'removed') ? `${who} was removed from the cluster` : `the new voter ${who} didn’t answer`,
   disturbed: (who, { from }) => `${who} came back with a later term, so ${escapeAndTruncate(from ?? '', 40)} stepped down`,
@@ -368,6 +365,15 @@ function stoppedOrSealed(change: LeaderChange): string {
 }
 
 const successorClause = ({ to }: LeaderChange): string => (to === null ? '' : ` to ${escapeAndTruncate(to, 40)}`);
+
+function describeMove(who: string, change: LeaderChange): string {
+  const has = (kind: LeaderLossStatementKind): boolean => leaderChangeHasStatement(change, kind);
+  if (has('handOverBegun')) return `${who} began to hand over${has('handOverFailed') ? ', and that failed' : ', as asked'}`;
+  if (!has('handedOver') && has('higherPriority'))
+    return `${formatMemberNames([change.to ?? ''])} took over from ${who}, having a higher priority`;
+  if (!has('handedOver') && has('askedToStepDown')) return `${who} was asked to give up the lead`;
+  return `${who} handed over${successorClause(change)}, as asked`;
+}
 
 function handOver(change: LeaderChange): string {
   if (leaderChangeHasStatement(change, 'handOverFailed')) return ', and the hand-over failed';

@@ -1,5 +1,6 @@
 /** Writes the sentences of a lost leader's headline that are about the other members: who was missing, and who had formed another cluster. */
 import { isAboutSecondCluster, type LeaderChange, type LeaderChangeReport } from '../../importers/why/leaderReport.ts';
+import { isNotRunning, MemberStateIndex, MIN_CLUSTER_SIZE } from '../../importers/why/stateIndex.ts';
 import { plainText } from '../text.ts';
 import { describeLeaderLossStatement, formatMemberNames, formatMemberState, isCausedBySeal, RECENT_MS } from './lostLeaderClauses.ts';
 import { joinWithAnd, pluralize } from './nouns.ts';
@@ -47,4 +48,22 @@ export function sealedMembers(change: LeaderChange): string {
 export function cutOffFollowers({ memberStates }: LeaderChangeReport): string {
   const names = [...new Set(memberStates.filter(({ state, certain }) => state === 'unreachable' && certain).map(({ member }) => member))];
   return names.length === 0 ? '' : `${formatMemberNames(names)} kept running, but ${pluralize(names.length, 'was', 'were')} cut off.`;
+}
+
+/** Says that a RabbitMQ leader had no majority. It doesn't step down then, so the outage is no change of leader. */
+export function leaderWithoutMajority({ program, members, memberStates, changes }: LeaderChangeReport): string {
+  if (program !== 'rabbitmq') return '';
+  const states = MemberStateIndex.of(members, memberStates);
+  for (const { from } of memberStates.filter(isNotRunning)) {
+    const down = states.absencesBetween(from, from).filter(isNotRunning);
+    // Exactly half isn't enough, because one of four members may have been replaced by another.
+    const until = Math.min(...down.map((span) => span.until));
+    if (
+      2 * down.length <= Math.max(MIN_CLUSTER_SIZE, members.length) ||
+      changes.some((change) => change.at <= until && change.until >= from)
+    )
+      continue;
+    return `${formatMemberNames(down.map(({ member }) => member))} were probably down at the same time, so the leader had no majority for writes.`;
+  }
+  return '';
 }

@@ -1,7 +1,10 @@
 /** Words what the logs leave open about a lost leader or a failed election, and what to check next. */
+import { groupBy } from '../../base/groupBy.ts';
 import {
   isAboutCandidates,
   isInitialElection,
+  isMissing,
+  type MemberStateSpan,
   type LeaderChange,
   type LeaderChangeReport,
   type LeaderLossCause,
@@ -56,10 +59,7 @@ const questions: Readonly<Record<LeaderLossCause, (who: string, program: ServerP
     text: `What held ${who} up. Look for swapping, and ask the hypervisor about a backup, a migration or a snapshot.`,
     command: 'vmstat 1',
   }),
-  network: (who, program) => ({
-    text: `Where the packets were lost. Try the way between ${who} and another node.`,
-    command: `ping -c 100 -i 0.2 OTHER; nc -vz OTHER ${systemAdvice[program].peerPort}`,
-  }),
+  network: networkQuestion,
   clock: () => ({
     text: 'Why the clock jumped. Raft’s timers ignore it, but a frozen machine sets its clock afterwards.',
     command: 'chronyc tracking',
@@ -78,17 +78,31 @@ const questions: Readonly<Record<LeaderLossCause, (who: string, program: ServerP
     isCausedBySeal(change)
       ? { text: `What sealed ${who}: an operator, a shutdown or an error.`, command: journal(program) }
       : { text: `Who told ${who} to stop. Look for a rollout or a reboot at that time.`, command: journal(program) },
-  moved: () => ({ text: 'Who asked for the hand-over: an operator, a script or a scheduler.' }),
-  members: (_, program) => ({ text: 'Who changed the members, and which of them run now.', ...memberList(program) }),
-  disturbed: (who, _, change) => ({
-    text: `Why ${who} had been out of touch. Read its log from the minute before. ${leaderChangeHasStatement(change, 'laterTermOfNonVoter') ? 'If it had been removed, empty its data directory before it comes back, or update to hashicorp/raft 1.3.11.' : 'With pre-vote, such a member leaves the leader alone.'}`,
+  moved: (_who, _program, change) => ({
+    text: leaderChangeHasStatement(change, 'higherPriority')
+      ? 'Whether the members’ priorities are as intended.'
+      : 'Who asked for the hand-over: an operator, a script or a scheduler.',
   }),
+  members: (_, program) => ({ text: 'Who changed the members, and which of them run now.', ...memberList(program) }),
+  disturbed: (who, program, change) =>
+    program === 'rabbitmq'
+      ? { text: `Why ${who} didn’t hear the leader in time. That can happen just after a restart or a partition.` }
+      : {
+          text: `Why ${who} had been out of touch. Read its log from the minute before. ${leaderChangeHasStatement(change, 'laterTermOfNonVoter') ? 'If it had been removed, empty its data directory before it comes back, or update to hashicorp/raft 1.3.11.' : 'With pre-vote, such a member leaves the leader alone.'}`,
+        },
   address: (who) => ({ text: `Where to find ${who} now. Compare the result with the list of members.`, command: 'getent hosts NAME' }),
   timeouts: (_, program) => timeoutQuestion(program),
   certificate: () => CERTIFICATE_QUESTION,
   blocked: () => ({ text: 'What started that work. Look for timers and backups at that hour.', command: 'systemctl list-timers' }),
   unknown: () => ({ text: 'Why the nodes didn’t hear each other. A short freeze, lost packets and a crash can all leave no line.' }),
 };
+
+function networkQuestion(who: string, program: ServerProduct): OpenQuestion {
+  return {
+    text: `Where the packets were lost. Try the way between ${who} and another node.`,
+    command: `ping -c 100 -i 0.2 OTHER; nc -vz OTHER ${systemAdvice[program].peerPort}`,
+  };
+}
 
 /** Returns what to check about elections that failed, going by how the voters answered. */
 function electionQuestion(program: ServerProduct, statements: readonly LeaderLossStatement[]): OpenQuestion | null {
@@ -123,10 +137,20 @@ function electionQuestion(program: ServerProduct, statements: readonly LeaderLos
     : null;
 }
 
-function connectionQuestion(program: ServerProduct, remarks: readonly LeaderLossStatement[]): OpenQuestion | null {
+function connectionQuestion(
+  program: ServerProduct,
+  remarks: readonly LeaderLossStatement[],
+  missing: readonly MemberStateSpan[],
+): OpenQuestion | null {
   if (remarks.some(({ kind }) => kind === 'badCertificate')) return CERTIFICATE_QUESTION;
   const failed = remarks.filter(({ kind }) => ['refused', 'unreachable', 'badAddress', 'noContact', 'bufferFull'].includes(kind));
-  const peers = formatMemberNames([...new Set(failed.flatMap(({ whom }) => whom))], '');
+  const byMember = groupBy(missing, ({ member }) => member);
+  const wasOnlyRestarted = (name: string): boolean =>
+    byMember.get(name)?.every(({ state, end }) => state === 'stopped' && end !== null) === true;
+  const peers = formatMemberNames(
+    [...new Set(failed.flatMap(({ whom }) => whom))].filter((name) => !wasOnlyRestarted(name)),
+    '',
+  );
   return peers === ''
     ? null
     : { text: `What happened to ${peers}: check that each member runs at its listed address.`, ...memberList(program) };
@@ -143,7 +167,12 @@ export function openQuestion(
       command: 'vault status',
     };
   if (change === undefined || isInitialElection(change)) {
-    if (call === undefined) return electionQuestion(program, remarks) ?? connectionQuestion(program, remarks);
+    const missing = memberStates.filter(isMissing);
+    const [candidate = ''] = remarks.find(isAboutCandidates)?.who ?? [];
+    // To a member that is cut off, it is the others that don't answer.
+    if (call === undefined && missing.length > 0 && missing.every(({ member, state }) => member === candidate && state === 'unreachable'))
+      return networkQuestion(formatMemberNames([candidate]), program);
+    if (call === undefined) return electionQuestion(program, remarks) ?? connectionQuestion(program, remarks, missing);
     return {
       text: `Why ${formatMemberNames(call.who)} was silent. etcd blames the disk or the load, but it also does that when the machine freezes.`,
       command: syncTimes(program),

@@ -33,7 +33,12 @@ const isWin = ({ facts }: SystemLogLine): boolean => facts.state?.role === 'lead
 function peersIn(lines: readonly SystemLogLine[]): NodeId[] {
   const ids = lines.flatMap(({ facts: { self, state, replies = [], evidence } }) =>
     self === undefined
-      ? [state?.leader, state?.vote, ...replies.map(({ from }) => from), evidence?.kind === 'stated' ? undefined : evidence?.peer]
+      ? [
+          state?.leader,
+          state?.vote,
+          ...replies.map(({ from }) => from),
+          evidence?.kind === 'stated' || evidence?.detail === 'anyPeer' ? undefined : evidence?.peer,
+        ]
       : [],
   );
   return distinct(ids).filter((id) => typeof id === 'string');

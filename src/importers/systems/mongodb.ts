@@ -1,6 +1,6 @@
 /** Describes the log of a MongoDB replica set. The primary is the leader, and a dry run is a pre-vote. */
 import { asObject, parseJsonObject } from '../jsonFields.ts';
-import { parsersById, textPatterns } from './mongodbMessages.ts';
+import { NO_CONFIGURATION, parsersById, textPatterns } from './mongodbMessages.ts';
 import { matchLine, msBetween, type SystemDefinition, type SystemLogLine } from './systemDefinition.ts';
 import { reactionTimes } from './systemProfile.ts';
 
@@ -29,6 +29,32 @@ function dropReplacedPrimaries(lines: readonly SystemLogLine[]): void {
   }
 }
 
+/** `force: true` adds at least this to the version that the client asked for. */
+const FORCED_VERSION_STEP = 10_000;
+
+/** Marks the forced reconfigurations, and the starts of a member that has lost its data. */
+function markRecoveries(lines: readonly SystemLogLine[]): void {
+  let request: SystemLogLine | undefined;
+  let restart: SystemLogLine | undefined;
+  let wasMember = false;
+  for (const line of lines) {
+    const { kind, configVersion } = line.facts;
+    if (kind === 'start') restart = wasMember ? line : undefined;
+    if (line.facts === NO_CONFIGURATION && restart !== undefined)
+      restart.facts = { kind: 'start', state: { log: { last: 0, from: 1, terms: [] } } };
+    wasMember ||= kind === 'members' || kind === 'leader' || kind === 'role';
+    if (configVersion === undefined) continue;
+    if (
+      kind === 'members' &&
+      request !== undefined &&
+      configVersion - (request.facts.configVersion ?? Infinity) >= FORCED_VERSION_STEP &&
+      msBetween(request, line) < CORRECTION_MS
+    )
+      request.facts = { kind: 'note', evidence: { kind: 'forcedMembers' } };
+    request = kind === 'members' ? undefined : line;
+  }
+}
+
 export const mongodb: SystemDefinition = {
   id: 'mongodb',
   name: 'MongoDB',
@@ -47,7 +73,10 @@ export const mongodb: SystemDefinition = {
   signature: new RegExp(String.raw`^\{"t": ?\{"\$date": ?"[^"]+"\}, ?"s": ?"\w+", *"c": ?"|${TEXT_PREFIX.source}`),
   lineStart: /\{"t":\{"\$date"|\d{4}-\d\d-\d\dT[\d:.]{12}(?:Z|[+-]\d{4}) [IWEFD]\d? +[A-Z_-]+ +\[/,
   startupPattern: /"ctx":"main"| \[main\] /,
-  reviseLog: dropReplacedPrimaries,
+  reviseLog(lines) {
+    dropReplacedPrimaries(lines);
+    markRecoveries(lines);
+  },
   parse(text) {
     const prefix = TEXT_PREFIX.exec(text);
     if (prefix !== null) return matchLine(textPatterns, text.slice(prefix[0].length));

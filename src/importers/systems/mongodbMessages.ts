@@ -8,9 +8,13 @@ type MessageParser = (attributes: UnvalidatedJsonObject) => LineFacts | 'malform
 const textOf = (value: unknown): string => asNonEmptyString(value) ?? '';
 const errorText = (error: unknown): string => textOf(asObject(error)?.['errmsg'] ?? error);
 
+/** A starting member has no stored list of members. */
+export const NO_CONFIGURATION: LineFacts = {};
+
 /** The messages whose attributes don't matter: the id, the text before 4.4, and the meaning. */
 const fixedMessages: readonly (readonly [number, RegExp, LineFacts])[] = [
   [4615611, /^MongoDB starting/, { kind: 'start' }],
+  [21313, /^Did not find local replica set configuration document at startup/, NO_CONFIGURATION],
   [4784900, /^Stepping down the ReplicationCoordinator for shutdown/, { evidence: { kind: 'signal', detail: 'reasonUnknown' } }],
   [4615652, /^Starting an election, since we.ve seen no PRIMARY/, { ...stated('leaderTimedOut'), kind: 'timeout' }],
   [4615660, /^Starting an election for a priority takeover/, stated('higherPriority')],
@@ -28,25 +32,41 @@ const fixedMessages: readonly (readonly [number, RegExp, LineFacts])[] = [
 const roleInTerm = (role: 'leader' | 'candidate', term: number | undefined): LineFacts | 'malformed' =>
   term === undefined ? 'malformed' : { kind: 'role', state: { role, term } };
 
-function configuration(clusterId: string | undefined, voters: readonly string[], ms: number | undefined): LineFacts {
+function configuration(
+  clusterId: string | undefined,
+  configVersion: number | undefined,
+  voters: readonly string[],
+  ms: number | undefined,
+): LineFacts {
   if (voters.length === 0) return {};
-  return { clusterId, kind: 'members', state: { voters }, evidence: ms === undefined ? undefined : { kind: 'electionTimeout', ms } };
+  return {
+    clusterId,
+    configVersion,
+    kind: 'members',
+    state: { voters },
+    evidence: ms === undefined ? undefined : { kind: 'electionTimeout', ms },
+  };
 }
 
 const parseConfiguration: MessageParser = ({ config }) => {
-  const { _id: name, members, settings } = asObject(config) ?? {};
+  const { _id: name, version, members, settings } = asObject(config) ?? {};
   const voters = asArray(members).flatMap((member) => {
     const { host, votes, newlyAdded } = asObject(member) ?? {};
     return votes === 0 || newlyAdded === true ? [] : (asNonEmptyString(host) ?? []);
   });
-  return configuration(asNonEmptyString(name), voters, asWholeNumber(asObject(settings)?.['electionTimeoutMillis']));
+  return configuration(
+    asNonEmptyString(name),
+    asWholeNumber(version),
+    voters,
+    asWholeNumber(asObject(settings)?.['electionTimeoutMillis']),
+  );
 };
 
-function parseTextConfiguration(name: string, members: string, ms: string): LineFacts {
+function parseTextConfiguration(name: string, version: string, members: string, ms: string): LineFacts {
   const voters = members
     .split('{ _id: ')
     .flatMap((member) => (member.includes('votes: 0') ? [] : (/host: "([^"]+)"/.exec(member)?.[1] ?? [])));
-  return configuration(name, voters, ms === '' ? undefined : Number(ms));
+  return configuration(name, version === '' ? undefined : Number(version), voters, ms === '' ? undefined : Number(ms));
 }
 
 function ownState(newState: unknown, oldState: unknown): LineFacts {
@@ -116,6 +136,8 @@ export const parsersById: Readonly<Record<number, MessageParser>> = {
   // SIGUSR1 only rotates the log.
   23377: ({ signal }) => (signal === 15 || signal === 2 ? { evidence: { kind: 'signal' } } : null),
   21392: parseConfiguration,
+  // replSetReconfig admin command received from client
+  21352: ({ newConfig }) => ({ configVersion: asWholeNumber(asObject(newConfig)?.['version']) }),
   // Found self in config
   21393: ({ hostAndPort }) => ({ self: asNonEmptyString(hostAndPort) }),
   21358: ({ newState, oldState }) => ownState(newState, oldState),
@@ -136,9 +158,10 @@ export const textPatterns: readonly LinePattern[] = [
   ...fixedMessages.map(([, pattern, facts]): LinePattern => [pattern, facts]),
   [/^got signal (?:15|2) /, { evidence: { kind: 'signal' } }],
   [
-    /^New replica set config in use: \{ _id: "([^"]+)".{1,200}?members: \[(.*?) \](?:.*?electionTimeoutMillis: (\d{1,9}),)?/,
+    /^New replica set config in use: \{ _id: "([^"]+)"(?:, version: (\d{1,15}))?.{1,200}?members: \[(.*?) \](?:.*?electionTimeoutMillis: (\d{1,9}),)?/,
     parseTextConfiguration,
   ],
+  [/^replSetReconfig admin command received from client.{1,200}? version: (\d{1,15})/, (version) => ({ configVersion: Number(version) })],
   [/^This node is (\S+) in the config/, (self) => ({ self })],
   [/^transition to ([A-Z\d]+)(?: from (\w+))?/, ownState],
   [/^Member (\S+) is now in state (?:RS_)?(?:DOWN|UNKNOWN)(.*)/, failedRequest],

@@ -27,6 +27,8 @@ const LAST_TERM_BEFORE_JOINING = 3;
 const WITHDRAWAL_MS = 1000;
 /** All votes and wins of one term happen within this time, even by clocks that differ. */
 const ELECTION_MS = 60_000;
+/** The target of a transfer campaigns within this time. A leader whose log writer has failed waits longer before it gives up. */
+const TRANSFER_MS = 2000;
 
 /** In `source`, MEMBER stands for a member's id, such as `{'%2F_orders',rabbit@n1}`, and captures its node. */
 const withMember = (source: string): RegExp => new RegExp(source.replace('MEMBER', String.raw`\{.{1,600}?, ?'?([\w.-]+@[\w.:-]+)'?\}`));
@@ -37,6 +39,7 @@ const queuePatterns: readonly LinePattern[] = [
     /^leader -> follower in term: (\d{1,15})/,
     (term) => ({ kind: 'role', state: { role: 'follower', term: Number(term) }, evidence: { kind: 'deposed' } }),
   ],
+  [/^leader -> await_condition in term: (\d{1,15})/, (term) => ({ kind: 'transfer', state: { term: Number(term) } })],
   // Candidacies and suspicions are logged only at level debug.
   [/^pre_vote election called for in term/, { kind: 'role', state: { role: 'preCandidate' } }],
   [/^election called for in term (\d{1,15})/, (term) => ({ kind: 'role', state: { role: 'candidate', term: Number(term) } })],
@@ -85,13 +88,17 @@ const queuePatterns: readonly LinePattern[] = [
 ];
 
 const STORE_STARTS: LineFacts = {};
+const JOINS: LineFacts = {};
 
 const nodePatterns: readonly LinePattern[] = [
   [/ra: starting system coordination/, STORE_STARTS],
-  [/(?:^|> +)Starting RabbitMQ \d/, { kind: 'start' }],
-  [/(?:^|> +)node {2,}: (\S+@\S+)/, (self) => ({ self })],
+  [/(?:^|> +|"msg":"\\n )Starting RabbitMQ \d/, { kind: 'start' }],
+  [/DB: joining cluster using remote nodes/, JOINS],
+  [/(?:^|> +|"msg":"\\n )node {2,}: ([\w.-]+@[\w.:-]+)/, (self) => ({ self })],
   [/Cluster minority(?:\/secondary)? status detected/, { evidence: stated('noMajority').evidence }],
   [/\*\* Node '?([\w.-]+@[\w.:-]+)'? not responding/, (peer) => ({ evidence: { kind: 'link', peer, error: 'timeout' } })],
+  // "rabbit on node … up" is also logged about nodes that never left.
+  [/(?:> |"msg":")node '?([\w.-]+@[\w.:-]+)'? up/, (peer) => ({ evidence: { kind: 'linkUp', peer, detail: 'anyPeer' } })],
   [/Will transfer leadership of [1-9]\d* quorum queues/, { evidence: stated('askedToStepDown').evidence }],
   [/SIGTERM received - shutting down/, { evidence: { kind: 'signal' } }],
   // The node also stops itself in this way, under pause_minority.
@@ -122,10 +129,10 @@ function dropRememberedLeaders(lines: readonly SystemLogLine[]): void {
     let isLost = ofQueue.length > 1;
     const votes = new Map<Term | null | undefined, NodeId>();
     for (const [i, line] of ofQueue.entries()) {
-      const { leader, term, vote } = line.facts.state ?? {};
+      const { leader, term, vote, role } = line.facts.state ?? {};
       if (typeof vote === 'string') votes.set(term, vote);
       if (leader === null) votes.clear();
-      isLost ||= leader === null;
+      isLost = leader === null || (isLost && role !== 'leader');
       if (typeof leader !== 'string') continue;
       const [next, voted] = [ofQueue[i + 1], votes.get(term)];
       const isWithdrawn =
@@ -196,12 +203,54 @@ function moveStartsBeforeStore(lines: readonly SystemLogLine[]): void {
   }
 }
 
+/**
+ * At the default level, a leader that hands over logs only that it waits, as it also does for its log writer. It has handed over if the
+ * next term follows at once. In between, it may log that it has "detected a new leader", which is itself.
+ */
+function findTransfers(lines: readonly SystemLogLine[]): void {
+  const waits = new Map<string | undefined, { readonly line: SystemLogLine; readonly term: Term }>();
+  for (const line of lines) {
+    const { kind, group, state: { term, leader, vote } = {} } = line.facts;
+    if (typeof term !== 'number') continue;
+    const wait = waits.get(group);
+    if (kind === 'transfer') waits.set(group, { line, term });
+    else if (term !== wait?.term || typeof leader !== 'string') waits.delete(group);
+    if (waits.has(group)) discardFacts(line);
+    const peer = vote ?? leader;
+    if (wait?.term === term - 1 && typeof peer === 'string' && msBetween(wait.line, line) < TRANSFER_MS)
+      wait.line.facts = { group, kind: 'transfer', state: { role: 'follower', term: wait.term }, evidence: { kind: 'handsOver', peer } };
+  }
+}
+
+/** `join_cluster` stops and starts the new node, which isn't a member until then. */
+function dropRestartsBeforeJoining(lines: readonly SystemLogLine[]): void {
+  const before = lines.slice(
+    0,
+    Math.max(
+      0,
+      lines.findIndex(({ facts }) => facts === JOINS),
+    ),
+  );
+  if (before.some(({ facts: { state, group = STORE } }) => group !== STORE || (state?.leader ?? state?.vote) !== undefined)) return;
+  for (const line of before) if (line.facts.evidence?.kind === 'signal') line.facts = {};
+}
+
 /** Drops the elections of a node's own metadata store. It has one until it joins a cluster, and for good if that uses Mnesia. */
 function dropUnclusteredStores(lines: readonly SystemLogLine[]): void {
   const isClustered = lines.some(({ facts: { state, evidence } }) => (state?.leader ?? state?.vote ?? evidence) !== undefined);
+  const mentions = groupBy(lines, ({ facts: { state } }) => `${state?.leader ?? state?.vote} ${state?.term}`);
   for (const own of groupBy(lines, ({ node }) => node).values()) {
     const alone = own.findLastIndex(({ facts: { state } }) => state?.role === 'leader' && (state.term === 1 || !isClustered));
-    own.slice(0, alone + 1).forEach(discardFacts);
+    let nextWinAt = Infinity;
+    for (const line of own.slice(0, alone + 1).reverse()) {
+      const [{ role = 'follower', term } = {}, at] = [line.facts.state, line.time ?? 0];
+      // The store that the others joined is the cluster's.
+      const isFollowed = mentions
+        .get(`${line.node} ${term}`)
+        ?.some(({ time }) => (time ?? 0) >= at - WITHDRAWAL_MS && (time ?? 0) < nextWinAt);
+      if (role === 'leader') nextWinAt = at;
+      if (role !== 'follower' && isFollowed !== true) discardFacts(line);
+    }
   }
 }
 
@@ -217,6 +266,7 @@ export const rabbitmq: SystemDefinition = {
     noticesClose: 'atOnce',
     followerNamesLeader: 'sometimes',
     logsSparsely: true,
+    reportsErrorsOnce: true,
     hostsManyGroups: true,
     commonFilter: /queue/,
   },
@@ -233,8 +283,10 @@ export const rabbitmq: SystemDefinition = {
   },
   membersIn: ({ self, state, evidence }) => [self, state?.leader, state?.vote, evidence?.peer],
   reviseLog(lines) {
+    findTransfers(lines);
     dropRememberedLeaders(lines);
     moveStartsBeforeStore(lines);
+    dropRestartsBeforeJoining(lines);
   },
   reviseGroup(lines) {
     if (lines[0]?.facts.group === STORE) dropUnclusteredStores(lines);

@@ -19,6 +19,8 @@ export interface LineFacts {
   readonly group?: string | undefined;
   /** The writer's number for the connection that the line is about. */
   readonly connection?: string;
+  /** The version of a list of members that the writer uses, or that a client has asked for. */
+  readonly configVersion?: number | undefined;
   /** True if the group no longer exists after this line. */
   readonly endsGroup?: boolean;
   /** Absent if the line is no event on the timeline. */

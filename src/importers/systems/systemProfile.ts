@@ -37,6 +37,8 @@ export interface SystemProfile {
   readonly logsSlowSyncs?: true;
   /** A running member can lose its leader or its majority without logging that, so ../why/sparseLogCauses.ts diagnoses its losses. */
   readonly logsSparsely?: true;
+  /** Each end of a failed connection reports it once, and not again while it stays broken. */
+  readonly reportsErrorsOnce?: true;
   /** Nodes that aren't voters log like followers. They don't count towards a majority. */
   readonly hasObservers?: true;
   /** A process has many Raft groups, so a node that it connects to needn't be a member of a given one. */

@@ -237,18 +237,21 @@ function causedOutage(
 /** Returns the reasons that the nodes gave during a change whose cause is in doubt. */
 function statedReasonsFor(
   { evidence, old, next, from, until, quorumLost }: plain.LeaderLossFacts,
-  { certain, went }: LossDiagnosis,
+  { cause, certain, went }: LossDiagnosis,
 ): LeaderLossStatement[] {
-  if (certain) return [];
+  if (certain || (cause === 'disturbed' && evidence.parts.profile.logsSparsely === true)) return [];
   const since =
     old === undefined && next === undefined
       ? -Infinity
       : old !== undefined && isElectionLogged(old)
         ? Math.max(from, old.proof.latest + 1)
         : from;
-  return findStatedReasons(evidence, since, until).filter(
-    ({ kind }) => !went.some((each) => each.kind === kind) && (kind !== 'noMajority' || quorumLost === undefined),
-  );
+  // A member that catches up with the new leader says nothing about the old one.
+  const isCatchingUp = ({ kind, whom }: LeaderLossStatement): boolean =>
+    kind === 'missingEntries' && old !== undefined && !whom.includes(old.leader);
+  return findStatedReasons(evidence, since, until)
+    .filter((each) => !isCatchingUp(each))
+    .filter(({ kind }) => !went.some((each) => each.kind === kind) && (kind !== 'noMajority' || quorumLost === undefined));
 }
 
 /** Reports the longest range of terms that no line mentions, on behalf of all such ranges. */

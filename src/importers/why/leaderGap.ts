@@ -176,7 +176,7 @@ function lossTimeRange(context: LeaderLossFacts, diagnosis: LossDiagnosis): [num
     gone?.kind === 'closed' && (profile.noticesClose === 'onNextRequest' || (context.next !== undefined && until - gone.at < timeout / 2));
   if (gone !== undefined && !isSeenLate) return [gone.at, gone.at + (gone.at % 1000 === 0 ? slack : 0)];
   // A leader that is stopped hands over, but the followers of one that is removed wait for their timers.
-  const isNoticedAtOnce = cause === 'stopped' || (cause === 'members' && noticed.by === leader);
+  const isNoticedAtOnce = cause === 'stopped' || cause === 'moved' || (cause === 'members' && noticed.by === leader);
   if (isOfLeader && isNoticedAtOnce && noticed.kind !== 'quorumLost') return [noticed.at, noticed.latest];
   const held = went.find(
     ({ kind, who: [by], at, ms }) =>

@@ -53,7 +53,7 @@ export function isLossNoticedPromptly(context: LeaderLossFacts): boolean {
   // A member that has found no leader since its start doesn't know when the old one went.
   const isAfterStart = ({ kind, at, by }: LossEvidenceLine): boolean =>
     kind === 'timerFired' &&
-    evidence.parts.profile.followerNamesLeader === 'always' &&
+    evidence.parts.profile.followerNamesLeader !== 'whenLost' &&
     // In whole seconds, the next leader can have the same time as the timer.
     [at, at - 1].some((time) => evidence.lastUpTo(['start', 'follows'], time, by)?.kind === 'start');
   const missed = context.missed.filter((line) => !isAfterStart(line));

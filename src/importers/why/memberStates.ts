@@ -54,9 +54,22 @@ const ORDER_MS = 200;
 const REPEAT_MS = 35_000;
 
 /** Returns whether an absence rests only on errors that are no longer repeated, and so say nothing about `time`. */
-function hasLapsed(absence: Absence, time: LogTimeMs): boolean {
+function hasLapsed(evidence: EvidenceIndex, absence: Absence, time: LogTimeMs): boolean {
+  if (evidence.parts.profile.reportsErrorsOnce === true) return false;
   const { errors, shownAt, isOverdueByRaft, declared } = absence;
   return errors.length > 0 && time - shownAt > REPEAT_MS && !isOverdueByRaft && declared === undefined && !isDown(absence);
+}
+
+/** Returns whether the writer of a timeout lost more connections at that time than its peer did, so that the fault is at its own end. */
+function isWriterCutOff(evidence: EvidenceIndex, { by, peer = by, at, error }: LossEvidenceLine): boolean {
+  if (evidence.parts.profile.reportsErrorsOnce !== true || error !== 'timeout') return false;
+  const lostBy = (member: string): number => {
+    const timeouts = evidence.find('link', at - REPEAT_MS, at + REPEAT_MS, member).filter((line) => line.error === 'timeout');
+    return new Set(timeouts.map((line) => line.peer)).size;
+  };
+  const lost = lostBy(by);
+  const witnesses = evidence.find('link', at - REPEAT_MS, at + REPEAT_MS).filter((line) => line.peer === by && line.error === 'timeout');
+  return lost > lostBy(peer) && witnesses.some((line) => lostBy(line.by) < lost);
 }
 
 /** Returns the spans of all members, member by member and in time order. Empty unless the logs are server logs with times. */
@@ -84,6 +97,7 @@ class MemberStateTracker {
 
   add(item: LossEvidenceLine): void {
     const { kind } = item;
+    if (kind === 'link' && isWriterCutOff(this.#evidence, item)) return;
     const writer = this.#members.get(item.by);
     const peer = item.peer === item.by ? undefined : this.#members.get(item.peer ?? '');
     if (writer !== undefined) this.#onOwnLine(writer, item);
@@ -167,6 +181,7 @@ class MemberStateTracker {
 
   #onLineWhileAbsent(member: TrackedMember, absence: Absence, item: LossEvidenceLine): void {
     const { declared, since } = absence;
+    const isReportedOnce = this.#evidence.parts.profile.reportsErrorsOnce === true;
     if (declared !== undefined || isDown(absence)) {
       if (this.#isGoneAt(absence, item) || (declared !== undefined && !RAFT_KINDS.has(item.kind))) return;
       const { name } = member;
@@ -183,7 +198,7 @@ class MemberStateTracker {
     else if (LEADERLESS_KINDS.has(item.kind) && absence.errors.length > 0) [absence.lastOwn, absence.overdueSince] = [item, undefined];
     // Its log may begin only now, or it may have been silent while a working member kept failing to reach it.
     else if (this.#evidence.lineBefore(member.name, since.at) === undefined) this.#end(member, item);
-    else if (absence.isConfirmed && absence.shownAt - since.at > STALE_ERROR_MS) this.#end(member, item);
+    else if (absence.isConfirmed && (isReportedOnce || absence.shownAt - since.at > STALE_ERROR_MS)) this.#end(member, item);
     // The member is running and has its leader, so the errors were the fault of those who reported them. That doesn't follow if
     // its leader is gone, and it just hasn't noticed.
     else if (!absence.isOverdueByRaft || absence.errors.length === 0) member.absence = undefined;
@@ -224,6 +239,9 @@ class MemberStateTracker {
   }
 
   #onContact(writer: TrackedMember | undefined, peer: TrackedMember, item: LossEvidenceLine): void {
+    // A RabbitMQ node connects to its peers some seconds before it logs its start.
+    const mayBeEarly = item.kind === 'linkUp' && this.#evidence.parts.profile.product === 'rabbitmq';
+    if (mayBeEarly && this.#evidence.find('start', item.at, item.at + REPEAT_MS, peer.name).length > 0) return;
     if (writer !== undefined) this.#onReached(writer, item);
     // A member that wakes up first reads the messages that have been waiting for it.
     const woke = writer?.resumedAt ?? -Infinity;
@@ -306,7 +324,7 @@ class MemberStateTracker {
 
   /** @param isConfirmed true if the other end of the failed connection is working with a leader, so that the fault is at this end */
   #blame(member: TrackedMember, item: LossEvidenceLine, isConfirmed: boolean): void {
-    if (member.absence !== undefined && hasLapsed(member.absence, item.at)) this.#end(member, item, false);
+    if (member.absence !== undefined && hasLapsed(this.#evidence, member.absence, item.at)) this.#end(member, item, false);
     const absence = (member.absence ??= newAbsence(item));
     if (absence.declared !== undefined || absence.refused.length > 0) return;
     // A dead process doesn't make connections time out.
@@ -400,7 +418,7 @@ class MemberStateTracker {
   }
 
   #classify({ name }: TrackedMember, absence: Absence, time: LogTimeMs, back: LossEvidenceLine | undefined): MemberStateSpan | undefined {
-    return hasLapsed(absence, time)
+    return hasLapsed(this.#evidence, absence, time)
       ? classifyAbsence(this.#evidence, name, absence, absence.shownAt, undefined)
       : classifyAbsence(this.#evidence, name, absence, time, back);
   }

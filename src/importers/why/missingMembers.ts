@@ -31,6 +31,9 @@ const CAUSES: Partial<Record<MemberState, LeaderLossCause>> = {
   unreachable: 'network',
 };
 
+/** A wait for a majority that lasts this long is explained, however long the election timeout is. */
+const LONG_WAIT_MS = 10_000;
+
 /** Estimates when a fault began, for ordering the faults that cost a majority. */
 function onsetOf({ from, evidence: [first] }: MemberStateSpan, timeout: number): LogTimeMs {
   // A voter that never answered has been missing since it was added, however late the first error about it came.
@@ -215,7 +218,7 @@ export function explainElectionDelay(context: LeaderLossFacts, missing: readonly
       (name) => !waiting.includes(name) && !heard.has(name) && name !== next?.leader && !missing.some(({ member }) => member === name),
     );
   const base = { voters, ms: until - noticed.at, waiting, unheard, certain: false };
-  if (last !== null && (ms >= 2 * timeout || (next === undefined && last >= until))) {
+  if (last !== null && (ms >= Math.min(2 * timeout, LONG_WAIT_MS) || (next === undefined && last >= until))) {
     // In a larger cluster, members that were cut off from some may have been in touch with enough others.
     const proved = missing.filter((span) => span.certain && (isNotRunning(span) || span.state === 'frozen' || voters <= 3));
     const sure = overlapOf(proved, blocking, noticed.at, until);
@@ -251,6 +254,8 @@ export function missingMemberStatements(
   missing: readonly MemberStateSpan[],
   delay: ElectionDelay | null,
 ): LeaderLossStatement[] {
+  // Followers notice a dead leader only after a timeout.
+  const lostAt = Math.min(noticed.at, missing.find(({ member, state }) => member === leader && state === 'down')?.from ?? Infinity);
   const named = missing.flatMap((span, i): LeaderLossStatement[] => {
     const isOfLoss = quorumLost !== undefined && span.from <= quorumLost.latest && span.member !== quorumLost.by;
     const isDiagnosed = who.includes(span.member) && missing.findIndex(({ member }) => member === span.member) === i;
@@ -263,7 +268,7 @@ export function missingMemberStatements(
       who: [span.member],
       whom: [],
       at: span.from,
-      ms: span.member === leader ? 0 : Math.max(0, noticed.at - span.from),
+      ms: span.member === leader ? 0 : Math.max(0, lostAt - span.from),
       term: null,
       lines,
       count: lines.length,

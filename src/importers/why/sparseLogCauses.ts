@@ -2,8 +2,9 @@
  * Diagnoses a lost leader in systems whose members can lose their leader or their majority without logging it. There, silence proves
  * little, so these rules rest on lines that are present, and name every cause that fits them.
  */
-import { buildLeaderLossStatement, type LossEvidenceLine } from './evidenceIndex.ts';
+import { buildLeaderLossStatement, type EvidenceIndex, type LossEvidenceLine } from './evidenceIndex.ts';
 import { diagnoseLeaderStopped, type LeaderLossCauseDetector, type LeaderLossFacts } from './explicitCauses.ts';
+import type { StatedReason } from './leaderReport.ts';
 import { memberLogCoverageOf, membersToBlockMajority } from './logCoverage.ts';
 import { isNoticedAfterSkippedTerms } from './lossEvidence.ts';
 import { diagnoseMajorityMissing } from './missingMembers.ts';
@@ -21,6 +22,16 @@ function errorsAboutLeader({ evidence, leader, old, noticed, timeout }: LeaderLo
   return evidence.find('link', since, noticed.latest + SAME_EVENT_MS).filter(({ peer }) => peer === leader);
 }
 
+/** Erlang gives up on a node after 45 to 75 s of silence. By then, Ra has long replaced the leaders on it. */
+function lateTimeouts({ evidence, leader, old, noticed }: LeaderLossFacts): LossEvidenceLine[] {
+  if (evidence.parts.profile.product !== 'rabbitmq') return [];
+  const errors = evidence.find('link', noticed.at + 35_000, Math.min(noticed.at + 75_000, old?.end?.at ?? Infinity));
+  return errors.filter(({ peer, error }) => peer === leader && error === 'timeout');
+}
+
+const statedBy = (evidence: EvidenceIndex, member: string, reason: StatedReason, from: number, to: number): LossEvidenceLine[] =>
+  evidence.find('stated', from, to, member).filter(({ detail }) => detail === reason);
+
 /** Cause rule: another member reports that the leader was shutting down. */
 const diagnoseReportedShutdown: LeaderLossCauseDetector = ({ evidence, leader, noticed, missed }) => {
   const lines = [
@@ -28,6 +39,10 @@ const diagnoseReportedShutdown: LeaderLossCauseDetector = ({ evidence, leader, n
     ...missed.filter(({ detail }) => detail === 'leaderStopping'),
   ];
   if (leader === undefined || lines.length === 0) return undefined;
+  // To drain a node, RabbitMQ stops only its queues.
+  const asked = statedBy(evidence, leader, 'askedToStepDown', noticed.at - SHUTDOWN_MS, noticed.latest + SAME_EVENT_MS);
+  if (asked.length > 0 && evidence.parts.profile.hostsManyGroups === true)
+    return { cause: 'moved', certain: true, who: [leader], went: buildLeaderLossStatement('askedToStepDown', asked) };
   return {
     cause: 'stopped',
     certain: false,
@@ -37,7 +52,7 @@ const diagnoseReportedShutdown: LeaderLossCauseDetector = ({ evidence, leader, n
   };
 };
 
-/** Cause rule: the leader handed over. A shutdown does that too, so this is certain only if the same process kept running. */
+/** Cause rule: the leader handed over. A shutdown does that too, so this is certain only if it was asked to, or kept running. */
 const diagnoseHandOver: LeaderLossCauseDetector = ({ evidence, leader, old, noticed, next }) => {
   const around = [noticed.at - SAME_EVENT_MS, noticed.latest + SAME_EVENT_MS] as const;
   if (leader === undefined || next === undefined || next.proof.at > around[1] + 2 * SAME_EVENT_MS) return undefined;
@@ -46,13 +61,70 @@ const diagnoseHandOver: LeaderLossCauseDetector = ({ evidence, leader, old, noti
   if (lines.length === 0 || evidence.find('handOverFailed', ...around, leader).length > 0) return undefined;
   // The successor's line doesn't say who handed over to it.
   if (given.length === 0 && next.term !== (old?.term ?? NaN) + 1 && old?.proof.by !== next.leader) return undefined;
-  const certain =
-    given.length > 0 &&
+  const keptRunning =
     evidence.parts.unfiltered.has(leader) &&
     evidence.find(['follows', 'votes'], noticed.at, noticed.latest + SHUTDOWN_MS, leader).length > 0 &&
     evidence.find(['signal', 'start'], around[0], noticed.latest + SHUTDOWN_MS, leader).length === 0;
+  const certain = given.length > 0 && (keptRunning || statedBy(evidence, leader, 'askedToStepDown', ...around).length > 0);
   const went = buildLeaderLossStatement('handedOver', lines, { who: [leader], whom: [next.leader] });
   return { cause: 'moved', certain, rivals: ['stopped'], who: [leader], went };
+};
+
+/** Returns whether the old leader stepped down during the election that replaced it, so that it was running and in reach until then. */
+const isUnseated = ({ old, next }: LeaderLossFacts): boolean =>
+  old?.end?.kind === 'follower' && next?.proof.kind === 'won' && Math.abs(next.proof.at - old.end.at) < SAME_EVENT_MS;
+
+/** Cause rule: a member with a higher priority replaced a working primary. */
+const diagnosePriorityTakeover: LeaderLossCauseDetector = (context) => {
+  const { evidence, leader, next, until } = context;
+  if (leader === undefined || next === undefined || !isUnseated(context)) return undefined;
+  const went = buildLeaderLossStatement(
+    'higherPriority',
+    statedBy(evidence, next.leader, 'higherPriority', until - 2 * SAME_EVENT_MS, until),
+  );
+  return went.length === 0 ? undefined : { cause: 'moved', certain: true, who: [leader], went };
+};
+
+/** Cause rule: a member that had been away campaigned before it heard from the leader. Ra grants it a pre-vote even so. */
+const diagnoseReturningMember: LeaderLossCauseDetector = (context) => {
+  const { evidence, leader, old, next, noticed, until, missed, absent } = context;
+  if (old === undefined || next === undefined || !isUnseated(context) || next.term !== (old.term ?? NaN) + 1) return undefined;
+  const peer = next.leader;
+  const later = evidence
+    .find(['laterAnswer', 'laterRequest'], noticed.at - SAME_EVENT_MS, until, leader)
+    .filter((line) => line.peer === peer);
+  // If the majority depended on the old leader, the election may have waited for it.
+  const wasLost = [...missed, ...errorsAboutLeader(context)].some(({ by }) => by !== peer) || absent.some(({ member }) => member !== peer);
+  if (later.length === 0 || wasLost) return undefined;
+  const since = Math.max(old.proof.at, noticed.at - SHUTDOWN_MS);
+  const restart = evidence.find('start', since, until, peer).slice(-1);
+  const errors = restart.length > 0 ? [] : evidence.find('link', since, noticed.at).filter((line) => line.peer === peer);
+  const away = [...buildLeaderLossStatement('restarted', restart), ...buildLeaderLossStatement('unreachable', errors)];
+  const went = [...away, ...buildLeaderLossStatement('laterTerm', later)];
+  return { cause: 'disturbed', certain: false, rivals: away.length > 0 ? [] : ['network'], isTie: away.length === 0, who: [peer], went };
+};
+
+/** Cause rule: the leader and the others each reported the other side unreachable, and the others elected a successor meanwhile. */
+const diagnoseLeaderCutOff: LeaderLossCauseDetector = ({ evidence, leader, old, next, noticed, from, timeout, quorumLost }) => {
+  if (leader === undefined || next === undefined || next.leader === leader) return undefined;
+  const to = Math.min(
+    noticed.latest + evidence.parts.profile.reactions.followerSilence * timeout,
+    evidence.firstFrom('start', from, leader)?.at ?? Infinity,
+  );
+  const errors = evidence.find('link', from, to).filter(({ error }) => error === 'timeout' || error === 'noRoute');
+  // A frozen leader reports its errors when it wakes, just before it hears of the later term.
+  const ranUntil = quorumLost?.at ?? (old?.end?.at ?? Infinity) - timeout;
+  const own = errors.filter(({ by, at }) => by === leader && at <= ranUntil);
+  const others = errors.filter(({ peer }) => peer === leader);
+  if (next.proof.at > to || others.length === 0 || new Set(own.map(({ peer }) => peer)).size < membersToBlockMajority(evidence))
+    return undefined;
+  if (
+    quorumLost !== undefined &&
+    evidence.find(['linkUp', 'follows'], quorumLost.at - SAME_EVENT_MS, quorumLost.at + SAME_EVENT_MS, leader).length > 0
+  )
+    return undefined;
+  const went = [own, others].flatMap((lines) => buildLeaderLossStatement('unreachable', lines));
+  return { cause: 'network', certain: false, rivals: ['stalled'], who: [leader], went };
 };
 
 /** Cause rule: the leader's process ended. This is certain if its address refused connections, and its next line is a start. */
@@ -95,7 +167,7 @@ const diagnoseLeaderUnheard: LeaderLossCauseDetector = (context) => {
   const { evidence, leader, old, noticed, timeout } = context;
   if (leader === undefined) return undefined;
   const who = [leader];
-  const went = buildLeaderLossStatement('unreachable', errorsAboutLeader(context));
+  const went = buildLeaderLossStatement('unreachable', [...errorsAboutLeader(context), ...lateTimeouts(context)]);
   const end = old?.end?.kind === 'start' ? undefined : old?.end;
   // A leader that steps down as the election starts was in touch with the candidate.
   // Any member of a NATS stream reports a missing majority, also one that stopped leading long before.
@@ -154,9 +226,12 @@ const rules = [
   diagnoseLeaderStopped,
   diagnoseReportedShutdown,
   diagnoseHandOver,
+  diagnosePriorityTakeover,
   diagnoseProcessEnded,
   diagnoseMajorityMissing,
   diagnoseUnloggedQuorumLoss,
+  diagnoseReturningMember,
+  diagnoseLeaderCutOff,
   diagnoseLeaderUnheard,
   diagnosePeersUnheard,
 ];
