@@ -14,7 +14,7 @@ import { MAX_MEMBERS, MemberStateIndex, MIN_CLUSTER_SIZE } from '../../../import
 import { NODE_ID_MAX } from '../../../trace/inputLimits.ts';
 import type { ElectionVoters, VoterEvidence } from './loggedVoters.ts';
 import { reportedAbsences } from './reportedAbsences.ts';
-import type { Absence, ElectionAbsences, ElectionTiming } from './scheduleAbsences.ts';
+import type { NodeAbsence, ElectionAbsences, ElectionTiming } from './scheduleAbsences.ts';
 
 /** A node's index in `LoggedElectionHistory.nodes`. */
 export type LoggedNodeIndex = number;
@@ -275,7 +275,7 @@ export class ClusterLogs {
     report: TermReport,
     until: number,
     { voters, nextVoters }: ElectionVoters,
-  ): Pick<ElectionTiming, 'time' | 'lostAt' | 'votersChangedAt' | 'inferred'> {
+  ): Pick<ElectionTiming, 'time' | 'lostAt' | 'votersChangedAt' | 'inferred' | 'mayLackLines'> {
     const { term, began, at } = report;
     const [candidates, change] = [candidatesOf(report), this.#changeTo(report)];
     // The report's times are finer than those of the events, which may be in whole seconds.
@@ -288,11 +288,11 @@ export class ClusterLogs {
       // Of the servers, only etcd logs every term. Other followers may log nothing about an election in which they vote.
       .filter(({ kind }) => this.#report === undefined || this.#isEtcd || kind === 'notStarted');
     const votersChangedAt = nextVoters === null ? undefined : this.#timeOf(this.#configurationAt(report, until)?.at ?? at);
-    return { time, lostAt: change?.at ?? time, votersChangedAt, inferred };
+    return { time, lostAt: change?.at ?? time, votersChangedAt, inferred, mayLackLines: this.#report !== undefined };
   }
 
   /** Returns the report's absences from the time `from` to the event `end`. */
-  reportedAbsences(from: number, end: number): Absence[] {
+  reportedAbsences(from: number, end: number): NodeAbsence[] {
     const report = this.#report;
     if (report === undefined) return [];
     const startOf = (life: ProcessLifetime): number =>
@@ -348,6 +348,8 @@ export class ClusterLogs {
   #heardLate(node: LoggedNodeIndex, term: Term, at: number, until: number): InferredAbsence | null {
     const spans = this.#lanes[node]?.spans ?? [];
     if (!this.#logsFollowerRole(node) || spans.some((span) => span.term === null)) return null;
+    // A server's log may have been rotated since.
+    if (this.#report !== undefined && (spans[0]?.from ?? 0) > at) return null;
     const heard = spans.find((span) => (span.term ?? 0) >= term)?.from ?? Infinity;
     if (heard >= until) return { node, kind: 'neverHears', until: Infinity };
     return this.#isTimed && this.#timeOf(heard) - this.#timeOf(at) > LATE_MS + this.#resolution

@@ -256,3 +256,22 @@ it.each([...recordings].filter(([name]) => name !== 'vaultForced'))('elects the 
   const result = replayElections(told(trace, 0));
   expect([leadersHere(result), result.stopped]).toEqual([leadersOf(trace), null]);
 });
+
+it('doesn’t cut off a server for the terms before its rotated log begins', () => {
+  const files = (recordings.get('kill-follower-then-kill-leader') ?? []).map(
+    ([name, text]) => [name, name.endsWith('n3.log') ? text.slice(text.search(/^.*became candidate/m)) : text] as const,
+  );
+  expect(actions(replayElections(told(importNamedTexts(files))))).not.toContain('partition');
+});
+
+it('crashes no quiet follower when the leader hands over', () => {
+  const files = (loadExcerpts('mongodbAndRabbitmq.txt').get('rabbitmq-drain-revive') ?? []).map(
+    ([name, text]) => [name, name.endsWith('n3.log') ? text.replaceAll(/^.*23:08:50.*\n/gm, '') : text] as const,
+  );
+  expect(actions(replayElections(told(importNamedTexts(files))))).toBe('campaign n1; transfer from n1,to n2');
+});
+
+it('cuts a leader off once, although RabbitMQ reports the partition a minute after the election', () => {
+  const trace = importNamedTexts(loadExcerpts('mongodbAndRabbitmq.txt').get('rabbitmq-leader-partitioned') ?? []);
+  expect(actions(replayElections(told(trace)))).toBe('campaign n1; partition [[n2,n3],[n1]]; campaign n2; heal');
+});

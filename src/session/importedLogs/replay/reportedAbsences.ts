@@ -2,9 +2,9 @@
 import type { LogTimeMs } from '../../../importers/timestamps.ts';
 import type { LeaderChange, LeaderChangeReport, LeaderLossCause, MemberStateSpan } from '../../../importers/why/leaderReport.ts';
 import { REPORT_DELAY_MS } from '../../../importers/why/stateIndex.ts';
-import { type Absence, type AbsenceKind, FAULT_OF, SAME_MOMENT_MS } from './scheduleAbsences.ts';
+import { type NodeAbsence, type AbsenceKind, FAULT_OF, SAME_MOMENT_MS } from './scheduleAbsences.ts';
 
-type MemberAbsence = Omit<Absence, 'node'>;
+type MemberAbsence = Omit<NodeAbsence, 'node'>;
 
 const KIND_OF_CAUSE: Partial<Record<LeaderLossCause, AbsenceKind>> = {
   ended: 'down',
@@ -30,7 +30,7 @@ export function reportedAbsences(
     const kind = KIND_OF_CAUSE[change.cause];
     if (kind === undefined || change.until < from || change.at > until || !change.who.includes(member)) continue;
     // The line that shows a fault may come seconds after the election that the fault caused.
-    const shownAt = change.missing.find((span) => span.member === member)?.from ?? change.until;
+    const shownAt = change.missing.find((span) => span.member === member)?.from ?? lateStepDown(change, kind) ?? change.until;
     const index = absences.findIndex(
       (absence) => absence.from <= shownAt + (absence.kind === kind ? REPORT_DELAY_MS : 0) && absence.until >= change.at,
     );
@@ -46,6 +46,11 @@ export function reportedAbsences(
   return absences
     .filter((absence) => absence.from < until)
     .map((absence) => (isBeforeStart(absence) ? { ...absence, kind: 'notStarted', from: -Infinity } : absence));
+}
+
+/** Returns when an old leader that was frozen or cut off heard that it had been replaced. */
+function lateStepDown({ went, until }: LeaderChange, kind: AbsenceKind): LogTimeMs | undefined {
+  return FAULT_OF[kind] === 'crash' ? undefined : went.find((each) => each.kind === 'gaveUp' && each.at > until)?.at;
 }
 
 /** An absence lasts until a line shows the member again. Consecutive states that the simulator can't tell apart count as the last one. */

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { type Absence, type AbsenceChange, type ElectionTiming, scheduleAbsences } from './scheduleAbsences.ts';
+import { type NodeAbsence, type AbsenceChange, type ElectionTiming, scheduleAbsences } from './scheduleAbsences.ts';
 
 const won = (winner: number, time: number): ElectionTiming => ({
   time,
@@ -10,11 +10,12 @@ const won = (winner: number, time: number): ElectionTiming => ({
   voters: [0, 1, 2],
   handedOverBy: undefined,
   inferred: [],
+  mayLackLines: true,
 });
 const ELECTIONS = [won(0, 0), won(1, 100_000)];
-const down = (node: number, from: number, until = Infinity, certain = true): Absence => ({ node, kind: 'down', certain, from, until });
+const down = (node: number, from: number, until = Infinity, certain = true): NodeAbsence => ({ node, kind: 'down', certain, from, until });
 const show = ({ node, kind, isReturn, certain }: AbsenceChange): string => `${node} ${isReturn ? 'back' : kind}${certain ? '' : '?'}`;
-const schedule = (absences: readonly Absence[], elections = ELECTIONS): string[] =>
+const schedule = (absences: readonly NodeAbsence[], elections = ELECTIONS): string[] =>
   scheduleAbsences(elections, absences).map(({ before, afterVoters }) =>
     [...before.map(show), 'vote', ...afterVoters.map(show)].join(', '),
   );
@@ -47,4 +48,10 @@ it('shows four of a term’s many short absences, and counts the others', () => 
     Array.from({ length: 1000 }, (_, i) => down(2, 10 * i + 1, 10 * i + 5)),
   );
   expect([first?.afterVoters.length, first?.omittedAbsences]).toEqual([8, 996]);
+});
+
+it('doesn’t assume the crash of a server whose log ends, if the winner needed its vote', () => {
+  const second: ElectionTiming = { ...won(1, 100_000), inferred: [{ node: 2, kind: 'logEnds', until: Infinity }] };
+  expect(schedule([down(0, 10)], [won(0, 0), second])[1]).toBe('0 down, vote');
+  expect(schedule([], [won(0, 0), second])[1]).toBe('2 logEnds, vote');
 });

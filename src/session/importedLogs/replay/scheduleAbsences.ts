@@ -17,7 +17,7 @@ export const FAULT_OF = {
 export type AbsenceKind = keyof typeof FAULT_OF;
 
 /** A period in which a node took no part in the cluster. In logs without times, event indexes stand in for them. */
-export interface Absence {
+export interface NodeAbsence {
   readonly node: number;
   readonly kind: AbsenceKind;
   readonly certain: boolean;
@@ -29,7 +29,7 @@ export interface Absence {
 }
 
 /** The start or the end of an absence. A start replaces the node's earlier absence. */
-export interface AbsenceChange extends Pick<Absence, 'node' | 'kind' | 'certain'> {
+export interface AbsenceChange extends Pick<NodeAbsence, 'node' | 'kind' | 'certain'> {
   readonly isReturn: boolean;
   /** True for a return, unless the node misses all the rest of the term. */
   readonly catchesUp: boolean;
@@ -57,11 +57,13 @@ export interface ElectionTiming {
   /** The leader that handed over to the winner. */
   readonly handedOverBy: number | undefined;
   /** The absences at this election that follow from missing lines. `until` is Infinity if they last to the next election. */
-  readonly inferred: readonly Pick<Absence, 'node' | 'kind' | 'until'>[];
+  readonly inferred: readonly Pick<NodeAbsence, 'node' | 'kind' | 'until'>[];
+  /** True for a server's logs, which are often cut. A win then outweighs an inferred absence. In a lab's log, it may be the bug. */
+  readonly mayLackLines: boolean;
 }
 
 /** An absence that covers the elections from index `first` up to, but not including, `next`. */
-interface PlacedAbsence extends Absence {
+interface PlacedAbsence extends NodeAbsence {
   first: number;
   next: number;
   until: number;
@@ -75,7 +77,7 @@ export const SAME_MOMENT_MS = 1000;
 
 const covers = ({ first, next }: PlacedAbsence, election: number): boolean => first <= election && election < next;
 
-export function scheduleAbsences(elections: readonly ElectionTiming[], reported: readonly Absence[]): ElectionAbsences[] {
+export function scheduleAbsences(elections: readonly ElectionTiming[], reported: readonly NodeAbsence[]): ElectionAbsences[] {
   // Elections are sorted by term, and a node that is cut off may reach a term long before or after the others.
   const capped = elections.map(({ time }, i) => Math.min(time, elections.slice(i).find(({ hasWinner }) => hasWinner)?.time ?? Infinity));
   const times = capped.map((_, i) => Math.max(...capped.slice(0, i + 1)));
@@ -139,10 +141,13 @@ function fitToElection(absences: readonly PlacedAbsence[], election: ElectionTim
 /** Places the inferred absences, except where a reported one already explains the missing lines. */
 function placeInferred(reported: readonly PlacedAbsence[], elections: readonly ElectionTiming[]): PlacedAbsence[] {
   const placed: PlacedAbsence[] = [];
-  elections.forEach(({ time, candidates, inferred }, i) => {
+  elections.forEach(({ time, candidates, inferred, voters, hasWinner, mayLackLines }, i) => {
     const isAbsent = (node: number): boolean => reported.some((absence) => absence.node === node && covers(absence, i));
+    let spareVoters = voters.filter((node) => !isAbsent(node)).length - Math.floor(voters.length / 2) - 1;
     for (const { node, kind, until } of inferred) {
       if (isAbsent(node) || (kind !== 'notStarted' && candidates.every(isAbsent))) continue;
+      if (kind === 'logEnds' && elections.slice(i).some((later) => later.candidates.includes(node))) continue;
+      if (mayLackLines && hasWinner && voters.includes(node) && (spareVoters -= 1) < 0) continue;
       const end = { until, next: until === Infinity && i === elections.length - 1 ? Infinity : i + 1 };
       const open = placed.find((each) => each.node === node && each.next === i && each.until === Infinity);
       if (open !== undefined && FAULT_OF[open.kind] === FAULT_OF[kind]) Object.assign(open, end);
