@@ -1,3 +1,4 @@
+import { assertDefined } from '../../base/assert.ts';
 import { runToCompletion } from '../../base/resumable.ts';
 import { expect, it } from 'vitest';
 import { importNamedTexts, importSamples, importTexts, loadExcerpts } from '../../importers/read.testkit.ts';
@@ -62,4 +63,34 @@ it('keeps a killed leader down if its log has no restart', () => {
 it('says that it adds a third node to the two of an excerpt', () => {
   const [text] = chapters(importSamples('incidents/etcd-slow-disk/m1.log'));
   expect(text).toContain('This run assumes 3 nodes, although the lines name fewer.');
+});
+
+const recordedText = (collection: string, name: string): string =>
+  chapters(importNamedTexts(loadExcerpts(collection).get(name) ?? [])).join('\n');
+
+it('replays MongoDB’s forced reconfiguration, without claiming that the partition healed', () => {
+  expect(recordedText('mongodbAndRabbitmq.txt', 'mongodb-force-partitioned-m42')).toContain(
+    'This run brings n3 back. n3 is forced to be the only voter.',
+  );
+});
+
+it('leaves out the campaign of a node that resumes in a term that is long over', () => {
+  expect(recordedText('etcdFaultPairs.txt', 'freeze-leader-then-freeze-leader')).toMatch(
+    /n2 is frozen\. n3 campaigns in term 4.*term 9, [^.]*\. n1 resumes/s,
+  );
+});
+
+it('dates an election by the candidates that weren’t cut off', () => {
+  expect(recordedText('etcdFaultPairs.txt', 'partition-leader-then-kill-leader')).toContain('n1 is down. n2 and n3 campaign in term 4');
+});
+
+it('breaks a long chapter into paragraphs that a story accepts', () => {
+  const trace = importSamples('lab.log');
+  const story = assertDefined(runToCompletion(extractElectionHistory({ trace, ...indexLogEvents(trace) }, 0, 0)), 'a history');
+  const after = Array.from(
+    { length: 30 },
+    (_, i) => ({ node: 1, kind: 'down', certain: true, isReturn: i % 2 === 1, catchesUp: false }) as const,
+  );
+  const paragraphs = words.text({ ...story, elections: story.elections.map((each) => ({ ...each, after })) }, 0, replayElections(story));
+  expect(paragraphs.map((text) => text.endsWith('.') && text.split(' ').length <= 60)).toEqual([true, true]);
 });

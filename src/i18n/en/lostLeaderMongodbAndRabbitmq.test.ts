@@ -34,6 +34,11 @@ it.each([
   ['mongodb-primary-partitioned', 'network n1', 'n1 unreachable'],
   ['mongodb-secondary-partitioned', '', 'n3 unreachable'],
   ['mongodb-forced-reconfig', 'ended n1', 'n1 down, n2 down'],
+  ['mongodb-stepdown-term-m42', 'moved n1', 'n1 stopped'],
+  ['rabbitmq-follower-partitioned-r41 orders', 'disturbed n3', 'n3 unreachable'],
+  ['rabbitmq-frozen90-r313 orders', 'tie n1', 'n1 unreachable'],
+  ['rabbitmq-frozen90-r313 audit', 'disturbed n1', 'n1 unreachable'],
+  ['rabbitmq-replaced-r41 orders', 'members n1', 'n1 stopped, n3 down'],
   ['rabbitmq-healthy store', '', ''],
   ['rabbitmq-drain-revive store', 'moved n1', ''],
   ['rabbitmq-drain-revive orders', 'moved n1', ''],
@@ -53,6 +58,24 @@ it.each([
 });
 
 describe('MongoDB', () => {
+  it.each(['mongodb-force-partitioned-m42', 'mongodb-force-partitioned-heal-m6'])(
+    'doesn’t take the two primaries of %s for an outage',
+    (name) => {
+      const report = reportOf(name);
+      expect(words.headline(report)).toMatch(/^There may have been two clusters/);
+      expect(report.changes[0]?.withoutLeaderMs?.[0]).toBe(0);
+    },
+  );
+
+  it('sees a member abort', () => {
+    const { memberStates } = reportOf('mongodb-force-partitioned-heal-m6');
+    expect(memberStates.filter(({ evidence }) => evidence[0]?.kind === 'crashed').map(({ member }) => member)).toEqual(['n1']);
+  });
+
+  it('doesn’t take a restart before the replica set exists for a loss of data', () => {
+    expect(traceOf('mongodb-rolling-restart', (text) => text.replace(/^.*MongoDB starting.*\n/m, '$&$&')).termResets).toEqual([]);
+  });
+
   it('reports a forced reconfiguration, but no ordinary one', () => {
     expect(words.summary(reportOf('mongodb-forced-reconfig'))).toContain('on n3 was replaced by force');
     expect(words.summary(reportOf('mongodb-forced-reconfig', (text) => text.replace('67335', '2')))).not.toContain('force');
@@ -87,6 +110,26 @@ describe('MongoDB', () => {
 });
 
 describe('RabbitMQ', () => {
+  it('leaves out the unused metadata stores of a cluster on Mnesia', () => {
+    expect(traceOf('rabbitmq-replaced-r41').clusters.map(({ title }) => title?.split(' ')[0])).toEqual(['queue', 'queue']);
+  });
+
+  it('doesn’t say that a node that paused itself was told to stop', () => {
+    const kinds = reportOf('rabbitmq-pause-partition-r313 audit').remarks.map(({ kind }) => kind);
+    expect(kinds.filter((kind) => kind === 'signal' || kind === 'shutDown')).toEqual(['shutDown']);
+  });
+
+  it('doesn’t blame a returning node if a third one had lost the leader too', () => {
+    const lost = "2026-12-29 23:41:00.600000+00:00 [info] <0.1.0> queue 'orders' in vhost '/': Leader monitor down with noconnection\n";
+    const edit: Edit = (text, file) => (file.endsWith('n2.log') ? text.replace(/^.* 23:41:00/m, (line) => lost + line) : text);
+    expect(reportOf('rabbitmq-follower-partitioned-r41 orders', edit).changes[0]?.cause).not.toBe('disturbed');
+  });
+
+  it('keeps a freeze in question if the leader reports its timeouts only as it steps down', () => {
+    const edit: Edit = (text, file) => (file.endsWith('n1.log') ? text.replaceAll('23:06:28', '23:06:45') : text);
+    expect(reportOf('rabbitmq-leader-partitioned store', edit).changes[0]?.isTie).toBe(true);
+  });
+
   it('reports the forming of a cluster as one leader and no problem', () => {
     const report = reportOf('rabbitmq-healthy store');
     expect([words.headline(report), report.remarks]).toEqual(['n1 led term 1 at 23:03:39 UTC.', []]);

@@ -32,10 +32,11 @@ function dropReplacedPrimaries(lines: readonly SystemLogLine[]): void {
 /** `force: true` adds at least this to the version that the client asked for. */
 const FORCED_VERSION_STEP = 10_000;
 
-/** Marks the forced reconfigurations, and the starts of a member that has lost its data. */
+/** Marks the forced changes of voters, and the starts of a member that has lost its data. */
 function markRecoveries(lines: readonly SystemLogLine[]): void {
   let request: SystemLogLine | undefined;
   let restart: SystemLogLine | undefined;
+  let voters: string | undefined;
   let wasMember = false;
   for (const line of lines) {
     const { kind, configVersion } = line.facts;
@@ -46,11 +47,13 @@ function markRecoveries(lines: readonly SystemLogLine[]): void {
     if (configVersion === undefined) continue;
     if (
       kind === 'members' &&
+      line.facts.state?.voters?.join() !== voters &&
       request !== undefined &&
       configVersion - (request.facts.configVersion ?? Infinity) >= FORCED_VERSION_STEP &&
       msBetween(request, line) < CORRECTION_MS
     )
       request.facts = { kind: 'note', evidence: { kind: 'forcedMembers' } };
+    voters = line.facts.state?.voters?.join() ?? voters;
     request = kind === 'members' ? undefined : line;
   }
 }

@@ -135,6 +135,9 @@ export const parsersById: Readonly<Record<number, MessageParser>> = {
   ...Object.fromEntries(fixedMessages.map(([id, , facts]) => [id, () => facts])),
   // SIGUSR1 only rotates the log.
   23377: ({ signal }) => (signal === 15 || signal === 2 ? { evidence: { kind: 'signal' } } : null),
+  // Aborting after a failed invariant() or fassert()
+  23080: () => ({ evidence: { kind: 'crash' } }),
+  23092: () => ({ evidence: { kind: 'crash' } }),
   21392: parseConfiguration,
   // replSetReconfig admin command received from client
   21352: ({ newConfig }) => ({ configVersion: asWholeNumber(asObject(newConfig)?.['version']) }),

@@ -51,7 +51,7 @@ const queuePatterns: readonly LinePattern[] = [
     (peer) => stated('missingEntries', peer),
   ],
   [/^Forcing cluster change/, { kind: 'note', evidence: { kind: 'forcedMembers' } }],
-  [/^leader not in new cluster/, { kind: 'note', evidence: { kind: 'deposed', detail: 'notMember' } }],
+  [/^leader not in new cluster/, { kind: 'role', state: { role: 'follower' }, evidence: { kind: 'deposed', detail: 'notMember' } }],
   [withMember('^granting pre-vote for MEMBER'), (peer) => ({ kind: 'note', evidence: { kind: 'askedBy', peer, detail: 'preVote' } })],
   [
     withMember(String.raw`^declining (?:pre-)?vote for MEMBER for term \d+, candidate last`),
@@ -238,9 +238,10 @@ function dropRestartsBeforeJoining(lines: readonly SystemLogLine[]): void {
 /** Drops the elections of a node's own metadata store. It has one until it joins a cluster, and for good if that uses Mnesia. */
 function dropUnclusteredStores(lines: readonly SystemLogLine[]): void {
   const isClustered = lines.some(({ facts: { state, evidence } }) => (state?.leader ?? state?.vote ?? evidence) !== undefined);
+  if (!isClustered) for (const line of lines) line.facts = {};
   const mentions = groupBy(lines, ({ facts: { state } }) => `${state?.leader ?? state?.vote} ${state?.term}`);
   for (const own of groupBy(lines, ({ node }) => node).values()) {
-    const alone = own.findLastIndex(({ facts: { state } }) => state?.role === 'leader' && (state.term === 1 || !isClustered));
+    const alone = own.findLastIndex(({ facts: { state } }) => state?.role === 'leader' && state.term === 1);
     let nextWinAt = Infinity;
     for (const line of own.slice(0, alone + 1).reverse()) {
       const [{ role = 'follower', term } = {}, at] = [line.facts.state, line.time ?? 0];

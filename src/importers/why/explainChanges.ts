@@ -246,11 +246,13 @@ function statedReasonsFor(
       : old !== undefined && isElectionLogged(old)
         ? Math.max(from, old.proof.latest + 1)
         : from;
-  // A member that catches up with the new leader says nothing about the old one.
-  const isCatchingUp = ({ kind, whom }: LeaderLossStatement): boolean =>
-    kind === 'missingEntries' && old !== undefined && !whom.includes(old.leader);
+  // Catching up with the new leader, or the drain of another node, says nothing about the old leader.
+  const isUnrelated = ({ kind, who, whom }: LeaderLossStatement): boolean =>
+    old !== undefined &&
+    (kind === 'missingEntries' || kind === 'askedToStepDown') &&
+    !(kind === 'missingEntries' ? whom : who).includes(old.leader);
   return findStatedReasons(evidence, since, until)
-    .filter((each) => !isCatchingUp(each))
+    .filter((each) => !isUnrelated(each))
     .filter(({ kind }) => !went.some((each) => each.kind === kind) && (kind !== 'noMajority' || quorumLost === undefined));
 }
 

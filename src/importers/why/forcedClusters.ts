@@ -162,8 +162,14 @@ function signOfLeading(evidence: EvidenceIndex, { leader, end }: LeaderTenure, t
  * may be a recovery or a second cluster.
  */
 function findPossibleSecondCluster({ evidence, old, next, missed }: LeaderLossFacts): LeaderLossStatement[] {
-  if (old === undefined || next === undefined || old.leader === next.leader || old.end !== undefined || missed.length > 0) return [];
+  if (old === undefined || next === undefined || old.leader === next.leader) return [];
   const { proof } = next;
+  // A member that was cut off has lost the leader before it is forced, while the others haven't.
+  const ranOn =
+    evidence.lineFrom(old.leader, proof.latest) !== undefined &&
+    old.end?.kind !== 'start' &&
+    (old.end?.at ?? Infinity) > proof.latest + evidence.electionTimeout.ms;
+  if (missed.some(({ by }) => by !== next.leader) || (!ranOn && (old.end !== undefined || missed.length > 0))) return [];
   const [forced] = evidence.find('forcedMembers', old.proof.at, proof.latest, next.leader);
   // A new member replays the removal of the old ones as soon as it hears its leader.
   const removal = evidence.find('removed', proof.at, proof.latest + 1000, proof.by).find(({ peer }) => peer === old.leader);

@@ -42,7 +42,10 @@ export function estimateLeaderlessPeriod(context: LeaderLossFacts, diagnosis: Lo
     evidence.find('timerFired', noticed.at - 10, until).length > 2;
   // Any term that the logs skip may have had a leader.
   const coveredUntil = Math.min(skipped[0]?.before.at ?? Infinity, firstUnreportedElection(context));
-  const loggedMs = isAlone ? 0 : Math.max(0, Math.min(blocked, coveredUntil, notYetElectedUntil(context)) - latest);
+  const loggedMs =
+    isAlone || diagnosis.went.some(({ kind }) => kind === 'mayStillLead')
+      ? 0
+      : Math.max(0, Math.min(blocked, coveredUntil, notYetElectedUntil(context)) - latest);
   // Without a next leader, the range has no real upper bound anyway, and only counts up to the end of the logs.
   const since = next === undefined && earliest === -Infinity ? noticed.at - maxNoticeDelay(context) : earliest;
   const timerMs = shortestTimerWait(context, diagnosis);
@@ -155,7 +158,10 @@ function lossTimeRange(context: LeaderLossFacts, diagnosis: LossDiagnosis): [num
   const findStatement = (...kinds: readonly LeaderLossStatement['kind'][]): LeaderLossStatement | undefined =>
     went.find(({ kind }) => kinds.includes(kind));
   const slack = noticed.latest - noticed.at;
-  if (cause === 'disturbed' && old?.end !== undefined) return [old.end.at, old.end.latest];
+  // A leader may hear of the later term only after its election is over.
+  const [vote] = context.next === undefined ? [] : findVotesForLeader(evidence, context.next, context.from);
+  if (cause === 'disturbed' && old?.end !== undefined)
+    return old.end.at > until ? [vote?.at ?? until, until] : [old.end.at, old.end.latest];
   const transfer = findStatement('handedOver', 'handOverBegun', 'stoodUnprompted');
   if (noticed.kind === 'signal' && cause === 'stopped') {
     // A leader that is told to stop keeps leading while it tries to transfer leadership, and its log may end early.

@@ -76,6 +76,7 @@ export function findGeneralHealthProblems(evidence: EvidenceIndex, tenure: Leade
   const settled = since + (evidence.parts.isTimed ? evidence.electionTimeout.ms / 10 : 0);
   const elections = summarizeElections(evidence, settled + 1, Infinity).filter(({ at }) => at > settled);
   const leaderless = later('leaderless').filter(({ at }) => at > (tenure?.proof.latest ?? -Infinity));
+  const toldToStop = new Set(later('signal').flatMap(({ by, detail }) => (detail === 'reasonUnknown' ? [] : by)));
   const syncs = evidence.all('slowSync');
   // In a filtered log, the absence of a line proves nothing.
   const hasNoSlowSync =
@@ -96,7 +97,11 @@ export function findGeneralHealthProblems(evidence: EvidenceIndex, tenure: Leade
     ...buildLeaderLossStatement('removed', removed, { who: [...new Set(removed.map(({ by, peer = by }) => peer))] }),
     ...buildLeaderLossStatement('rejectedAsRemoved', failed('removed')),
     ...buildLeaderLossStatement('badCertificate', failed('certificate')),
-    ...stopStatements(later('signal')),
+    ...stopStatements(later('signal').filter(({ by }) => toldToStop.has(by))),
+    ...buildLeaderLossStatement(
+      'shutDown',
+      later('signal').filter(({ by }) => !toldToStop.has(by)),
+    ),
     ...buildLeaderLossStatement('startedSealed', later('startedSealed')),
     ...termsWithoutWinner(evidence, tenure),
     ...elections,

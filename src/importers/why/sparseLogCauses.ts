@@ -43,6 +43,8 @@ const diagnoseReportedShutdown: LeaderLossCauseDetector = ({ evidence, leader, n
   const asked = statedBy(evidence, leader, 'askedToStepDown', noticed.at - SHUTDOWN_MS, noticed.latest + SAME_EVENT_MS);
   if (asked.length > 0 && evidence.parts.profile.hostsManyGroups === true)
     return { cause: 'moved', certain: true, who: [leader], went: buildLeaderLossStatement('askedToStepDown', asked) };
+  // MongoDB's operators ask for a step-down first, and stop the member right after it.
+  if (asked.some(({ at }) => at >= noticed.at - SAME_EVENT_MS)) return undefined;
   return {
     cause: 'stopped',
     certain: false,
@@ -74,6 +76,15 @@ const diagnoseHandOver: LeaderLossCauseDetector = ({ evidence, leader, old, noti
 const isUnseated = ({ old, next }: LeaderLossFacts): boolean =>
   old?.end?.kind === 'follower' && next?.proof.kind === 'won' && Math.abs(next.proof.at - old.end.at) < SAME_EVENT_MS;
 
+/** Cause rule: the leader stepped down because a change of members left it out. */
+const diagnoseLeaderRemoved: LeaderLossCauseDetector = ({ evidence, leader, noticed }) => {
+  const lines = evidence
+    .find('deposed', noticed.at - SAME_EVENT_MS, noticed.latest + SAME_EVENT_MS)
+    .filter(({ by, detail }) => by === leader && detail === 'notMember');
+  const went = buildLeaderLossStatement('removed', lines);
+  return went[0] && { cause: 'members', certain: true, who: went[0].who, went };
+};
+
 /** Cause rule: a member with a higher priority replaced a working primary. */
 const diagnosePriorityTakeover: LeaderLossCauseDetector = (context) => {
   const { evidence, leader, next, until } = context;
@@ -87,19 +98,22 @@ const diagnosePriorityTakeover: LeaderLossCauseDetector = (context) => {
 
 /** Cause rule: a member that had been away campaigned before it heard from the leader. Ra grants it a pre-vote even so. */
 const diagnoseReturningMember: LeaderLossCauseDetector = (context) => {
-  const { evidence, leader, old, next, noticed, until, missed, absent } = context;
-  if (old === undefined || next === undefined || !isUnseated(context) || next.term !== (old.term ?? NaN) + 1) return undefined;
-  const peer = next.leader;
+  const { evidence, states, leader, old, next, until, missed, absent, timeout } = context;
+  if (old?.end?.kind !== 'follower' || next?.proof.kind !== 'won' || next.term !== (old.term ?? NaN) + 1) return undefined;
+  const [peer, end] = [next.leader, old.end];
   const later = evidence
-    .find(['laterAnswer', 'laterRequest'], noticed.at - SAME_EVENT_MS, until, leader)
+    .find(['laterAnswer', 'laterRequest'], end.at - SAME_EVENT_MS, end.latest, leader)
     .filter((line) => line.peer === peer);
   // If the majority depended on the old leader, the election may have waited for it.
   const wasLost = [...missed, ...errorsAboutLeader(context)].some(({ by }) => by !== peer) || absent.some(({ member }) => member !== peer);
   if (later.length === 0 || wasLost) return undefined;
-  const since = Math.max(old.proof.at, noticed.at - SHUTDOWN_MS);
-  const restart = evidence.find('start', since, until, peer).slice(-1);
-  const errors = restart.length > 0 ? [] : evidence.find('link', since, noticed.at).filter((line) => line.peer === peer);
-  const away = [...buildLeaderLossStatement('restarted', restart), ...buildLeaderLossStatement('unreachable', errors)];
+  const since = Math.max(old.proof.at, until - 2 * timeout);
+  const away = [
+    ...states.spansOf(peer, since, until).flatMap((span) => (span.state === 'unreachable' ? span.evidence : [])),
+    ...buildLeaderLossStatement('restarted', evidence.find('start', since, until, peer).slice(-1)),
+  ];
+  // The returning member may reconnect to the leader last.
+  if (!isUnseated(context) && (away.length === 0 || Math.abs(end.at - until) > 2 * timeout)) return undefined;
   const went = [...away, ...buildLeaderLossStatement('laterTerm', later)];
   return { cause: 'disturbed', certain: false, rivals: away.length > 0 ? [] : ['network'], isTie: away.length === 0, who: [peer], went };
 };
@@ -227,6 +241,7 @@ const rules = [
   diagnoseReportedShutdown,
   diagnoseHandOver,
   diagnosePriorityTakeover,
+  diagnoseLeaderRemoved,
   diagnoseProcessEnded,
   diagnoseMajorityMissing,
   diagnoseUnloggedQuorumLoss,

@@ -258,7 +258,7 @@ it.each([...recordings].filter(([name]) => name !== 'vaultForced'))('elects the 
 });
 
 it('doesn’t cut off a server for the terms before its rotated log begins', () => {
-  const files = (recordings.get('kill-follower-then-kill-leader') ?? []).map(
+  const files = (recordings.get('kill-follower-then-stop-leader') ?? []).map(
     ([name, text]) => [name, name.endsWith('n3.log') ? text.slice(text.search(/^.*became candidate/m)) : text] as const,
   );
   expect(actions(replayElections(told(importNamedTexts(files))))).not.toContain('partition');

@@ -30,7 +30,7 @@ export function reportedAbsences(
     const kind = KIND_OF_CAUSE[change.cause];
     if (kind === undefined || change.until < from || change.at > until || !change.who.includes(member)) continue;
     // The line that shows a fault may come seconds after the election that the fault caused.
-    const shownAt = change.missing.find((span) => span.member === member)?.from ?? lateStepDown(change, kind) ?? change.until;
+    const shownAt = change.missing.find((span) => span.member === member)?.from ?? lastSignOfFault(change, kind) ?? change.until;
     const index = absences.findIndex(
       (absence) => absence.from <= shownAt + (absence.kind === kind ? REPORT_DELAY_MS : 0) && absence.until >= change.at,
     );
@@ -48,17 +48,19 @@ export function reportedAbsences(
     .map((absence) => (isBeforeStart(absence) ? { ...absence, kind: 'notStarted', from: -Infinity } : absence));
 }
 
-/** Returns when an old leader that was frozen or cut off heard that it had been replaced. */
-function lateStepDown({ went, until }: LeaderChange, kind: AbsenceKind): LogTimeMs | undefined {
-  return FAULT_OF[kind] === 'crash' ? undefined : went.find((each) => each.kind === 'gaveUp' && each.at > until)?.at;
+/** Returns the time of the last line after the election that shows the old leader still frozen or cut off. */
+function lastSignOfFault({ went, until }: LeaderChange, kind: AbsenceKind): LogTimeMs | undefined {
+  return FAULT_OF[kind] === 'crash'
+    ? undefined
+    : went.findLast((each) => (each.kind === 'gaveUp' || each.kind === 'unreachable') && each.at > until)?.at;
 }
 
 /** An absence lasts until a line shows the member again. Consecutive states that the simulator can't tell apart count as the last one. */
 function absencesIn(spans: readonly MemberStateSpan[]): MemberAbsence[] {
   const absences: MemberAbsence[] = [];
   let open: Omit<MemberAbsence, 'until'> | undefined;
-  const close = (until: LogTimeMs): void => {
-    if (open !== undefined) absences.push({ ...open, until });
+  const close = (until: LogTimeMs, isEndAssumed = true): void => {
+    if (open !== undefined) absences.push({ ...open, until, isEndAssumed: isEndAssumed && until < Infinity });
     open = undefined;
   };
   for (const { state, from, until, certain, end } of spans) {
@@ -69,7 +71,7 @@ function absencesIn(spans: readonly MemberStateSpan[]): MemberAbsence[] {
       const continued = last?.until === from && FAULT_OF[last.kind] === FAULT_OF[state] ? absences.pop() : undefined;
       open = { kind: state, certain, from: continued?.from ?? from };
     }
-    if (end !== null) close(until);
+    if (end !== null) close(until, false);
   }
   close(Infinity);
   return absences;

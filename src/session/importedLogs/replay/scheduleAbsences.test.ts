@@ -7,6 +7,7 @@ const won = (winner: number, time: number): ElectionTiming => ({
   votersChangedAt: undefined,
   candidates: [winner],
   hasWinner: true,
+  isForced: false,
   voters: [0, 1, 2],
   handedOverBy: undefined,
   inferred: [],
@@ -54,4 +55,14 @@ it('doesn’t assume the crash of a server whose log ends, if the winner needed 
   const second: ElectionTiming = { ...won(1, 100_000), inferred: [{ node: 2, kind: 'logEnds', until: Infinity }] };
   expect(schedule([down(0, 10)], [won(0, 0), second])[1]).toBe('0 down, vote');
   expect(schedule([], [won(0, 0), second])[1]).toBe('2 logEnds, vote');
+});
+
+it('doesn’t assume the crash of a node whose log ends, if it wins later', () => {
+  const first: ElectionTiming = { ...won(0, 0), inferred: [{ node: 1, kind: 'logEnds', until: Infinity }] };
+  expect(schedule([], [first, won(1, 100_000)])).toEqual(['vote', 'vote']);
+});
+
+it('lets a leader that was told to leave change the voters before it stops', () => {
+  const [first] = scheduleAbsences([{ ...won(0, 0), votersChangedAt: 30 }], [down(2, 10), down(0, 20)]);
+  expect([first?.after.map(show), first?.afterVoters.map(show)]).toEqual([['2 down'], ['0 down']]);
 });

@@ -53,6 +53,7 @@ export interface ElectionTiming {
   readonly votersChangedAt: number | undefined;
   readonly candidates: readonly number[];
   readonly hasWinner: boolean;
+  readonly isForced: boolean;
   readonly voters: readonly number[];
   /** The leader that handed over to the winner. */
   readonly handedOverBy: number | undefined;
@@ -122,13 +123,21 @@ function fitToElection(absences: readonly PlacedAbsence[], election: ElectionTim
   const distance = (absence: PlacedAbsence): number => Math.min(sinceStart(absence), absence.until - time);
   const uncover = (absence: PlacedAbsence): void => {
     if (sinceStart(absence) < absence.until - time) absence.first = index + 1;
-    else Object.assign(absence, { next: index, until: time, isEndAssumed: absence.until - time > REPORT_DELAY_MS });
+    else
+      Object.assign(absence, {
+        next: index,
+        until: time,
+        isEndAssumed: absence.isEndAssumed === true || absence.until - time > REPORT_DELAY_MS,
+      });
   };
   for (const absence of current()) {
     const { node, kind } = absence;
     if (node === handedOverBy && absence.first === index) absence.first = index + 1;
     else if (candidates.includes(node) && (kind !== 'unreachable' || (hasWinner && node === candidates[0]))) uncover(absence);
   }
+  // A win as the only voter doesn't show that a partition has healed.
+  for (const absence of election.isForced ? absences : [])
+    if (absence.kind === 'unreachable' && absence.next === index) absence.isEndAssumed = true;
   if (!hasWinner) return;
   const doubtful = current().filter(
     (absence) =>

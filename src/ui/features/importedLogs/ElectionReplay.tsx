@@ -102,6 +102,9 @@ function ElectionList({ played }: { played: LogsWithSimulatedRun }) {
         {election === undefined ? words.played.ending : words.played.text(story, now, followed).join(' ')}{' '}
         {at !== null && <LogLineLink to={at} />}
       </p>
+      {election !== undefined && followed.ends.length > 1 && (
+        <p className={styles.stopped}>{words.played.progress(now + 1, followed.ends.length)}</p>
+      )}
       {isSplit && <p className={styles.stopped}>{words.played.twoClusters}</p>}
       {stopped !== null && <p className={styles.stopped}>{stopped}</p>}
       {story.before + story.after > 0 && <p className={styles.stopped}>{words.played.leftOut(story.before, story.after)}</p>}

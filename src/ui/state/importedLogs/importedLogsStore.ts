@@ -26,6 +26,7 @@ import type { CheckedLiveUpdate, LogImportData } from '../../../session/imported
 import { ImportedLogs } from '../../../session/importedLogs/logs.ts';
 import { type LoggedElectionHistory, extractElectionHistory } from '../../../session/importedLogs/replay/electionsFromLogs.ts';
 import type { ElectionReplay } from '../../../session/importedLogs/replay/replayElections.ts';
+import { escapeAndTruncate } from '../../../base/escapeText.ts';
 import { PARAGRAPHS_MAX } from '../../../trace/inputLimits.ts';
 import type { ScenarioDocument } from '../../../trace/scenario.ts';
 import type { ImportedLogWords } from '../../../i18n/catalogue.ts';
@@ -371,7 +372,9 @@ export async function replayLogsInSimulator(page: PageController, words: Importe
   if (importedLogsStore.getState().logs !== logs) return;
   const stopped = explainReplayDivergence({ logs, story, followed }, words);
   if (followed.ends.length === 0) return page.notify('info', stopped ?? words.played.noElection);
-  const title = words.played.name(words.title(logs.read.trace.files));
+  const { clusters, files } = logs.read.trace;
+  const group = clusters.length > 1 ? clusters[cluster]?.title : null;
+  const title = words.played.name(typeof group === 'string' ? escapeAndTruncate(group, 60) : words.title(files));
   const document = JSON.stringify(buildReplayScenario(story, followed, title, stopped, words));
   showSimulationBesideLogs();
   if (await page.openScenario(document, title)) importedLogsStore.setState({ replay: { logs, story, followed, document } });
