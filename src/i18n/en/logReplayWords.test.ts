@@ -80,7 +80,7 @@ it('leaves out the campaign of a node that resumes in a term that is long over',
   );
 });
 
-it('dates an election by the candidates that weren’t cut off', () => {
+it('shows the leader’s crash before the elections that it causes', () => {
   expect(recordedText('etcdFaultPairs.txt', 'partition-leader-then-kill-leader')).toContain('n1 is down. n2 and n3 campaign in term 4');
 });
 
