@@ -166,7 +166,7 @@ export const importedLogReplayWords = {
   termsRestart: (where: string) => `Not followed from ${where} on: terms start again, as after a restore from a backup.`,
   leftOut: (before: number, after: number) =>
     `${[before > 0 ? `${countWithNoun(before, 'election')} before` : '', after > 0 ? `${countWithNoun(after, 'election')} after` : ''].filter((part) => part !== '').join(' and ')} ${before + after === 1 ? 'is' : 'are'} left out.`,
-  progress: (number: number, count: number) => `Election ${number} of ${count}. Press Play for each one.`,
+  progress: (number: number, count: number) => `Election ${number} of ${count}.${number < count ? ' Press Play for each one.' : ''}`,
   play: 'Simulate these elections',
   playTitle: 'Replay the log files’ elections, crashes and cuts with this page’s nodes',
   again: 'Simulate again',

@@ -39,6 +39,7 @@ it.each([
   ['rabbitmq-frozen90-r313 orders', 'tie n1', 'n1 unreachable'],
   ['rabbitmq-frozen90-r313 audit', 'disturbed n1', 'n1 unreachable'],
   ['rabbitmq-replaced-r41 orders', 'members n1', 'n1 stopped, n3 down'],
+  ['rabbitmq-frozen90 audit', '', 'n1 unreachable'],
   ['rabbitmq-healthy store', '', ''],
   ['rabbitmq-drain-revive store', 'moved n1', ''],
   ['rabbitmq-drain-revive orders', 'moved n1', ''],

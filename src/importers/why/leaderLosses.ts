@@ -179,6 +179,9 @@ function isLostByFollowers(evidence: EvidenceIndex, old: LeaderTenure, missed: r
   const { members, voterLists } = evidence.parts;
   const size = voterLists.knownTo(last.by, last.at)?.length ?? members.length;
   if (membersThatLoggedLines(missed).length > Math.max(3, size) / 2) return true;
+  // A RabbitMQ node that wakes up finds its connections closed, opens new ones, and doesn't log that it has its leader again.
+  const reconnected = evidence.parts.profile.product === 'rabbitmq' ? evidence.find('linkUp', last.at - 1000, Infinity, old.leader) : [];
+  if (missed.every(({ by }) => reconnected.some(({ peer }) => peer === by))) return false;
   const later = last.latest + 2 * evidence.electionTimeout.ms;
   if (evidence.find('content', later, Infinity).length > 0 || evidence.find('content', last.at, Infinity, old.leader).length > 0)
     return false;
