@@ -65,6 +65,7 @@ function toNodeId(called: string): NodeId {
 }
 
 const ITEMS_PER_YIELD = 20_000;
+const TERMS_PER_YIELD = 1000;
 
 function* forEachIndex(count: number, visit: (index: number) => void): Resumable<null, void> {
   for (let i = 0; i < count; i += 1) {
@@ -198,19 +199,20 @@ export class ClusterLogs {
       const [node, term] = [this.#numbers.get(leader), this.#terms[i] ?? -1];
       if (node !== undefined && term > 0 && (found.get(term)?.led.size ?? 0) === 0) add('led', term, node, i);
     });
-    return [...found]
-      .map(([term, { stood, led }]) => {
-        const began = Math.min(...stood.values(), ...led.values());
-        // A node that is cut off counts up its terms at its own pace, so the other candidates say when the election was.
-        const connected = [...stood].filter(([node, at]) => !this.#statesOf(node, at, at).includes('unreachable'));
-        const at = [...led.values()][0] ?? (connected.length > 0 ? Math.min(...connected.map(([, event]) => event)) : began);
-        // A node that returns may campaign in a term that the others have long left.
-        for (const [node, own] of stood)
-          if (this.#timeOf(own) - this.#timeOf(at) > LATE_MS && this.#statesOf(node, at, own).some((state) => state !== 'unreachable'))
-            stood.delete(node);
-        return { term, stood, led, began, at };
-      })
-      .toSorted((a, b) => a.term - b.term);
+    const reports: TermReport[] = [];
+    for (const [term, { stood, led }] of found) {
+      if (reports.length % TERMS_PER_YIELD === 0) yield null;
+      const began = Math.min(...stood.values(), ...led.values());
+      // A node that is cut off counts up its terms at its own pace, so the other candidates say when the election was.
+      const connected = [...stood].filter(([node, at]) => !this.#statesOf(node, at, at).includes('unreachable'));
+      const at = [...led.values()][0] ?? (connected.length > 0 ? Math.min(...connected.map(([, event]) => event)) : began);
+      // A node that returns may campaign in a term that the others have long left.
+      for (const [node, own] of stood)
+        if (this.#timeOf(own) - this.#timeOf(at) > LATE_MS && this.#statesOf(node, at, own).some((state) => state !== 'unreachable'))
+          stood.delete(node);
+      reports.push({ term, stood, led, began, at });
+    }
+    return reports.toSorted((a, b) => a.term - b.term);
   }
 
   /** Returns the states in which the report has a node missing between two events. */
