@@ -232,7 +232,7 @@ export class ClusterLogs {
     const found = this.#configurations.findLast(
       (each) => each.at < end && (each.node === first || (this.#isEtcd && !hasOwnLog)) && isCurrent(each),
     );
-    // Only etcd logs every change on every member. Elsewhere, a list from before the term may be outdated.
+    // etcd logs every change on every member. hashicorp/raft doesn't, so its lists from before the term may be outdated.
     return this.#isEtcd || end === report.at || (found?.at ?? -1) > report.at ? found : undefined;
   }
 

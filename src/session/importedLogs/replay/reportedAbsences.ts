@@ -48,7 +48,7 @@ export function reportedAbsences(
     .map((absence) => (isBeforeStart(absence) ? { ...absence, kind: 'notStarted', from: -Infinity } : absence));
 }
 
-/** Returns the time of the last line after the election that shows the old leader still frozen or cut off. */
+/** Returns the time of the last statement after the election that shows the old leader still frozen or cut off. */
 function lastSignOfFault({ went, until }: LeaderChange, kind: AbsenceKind): LogTimeMs | undefined {
   return FAULT_OF[kind] === 'crash'
     ? undefined
