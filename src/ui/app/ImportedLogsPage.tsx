@@ -35,9 +35,9 @@ import {
   type LiveLogsState,
   selectLogsPanel,
   useCurrentImportedLogs,
-  selectedMoment,
   useImportedLogsState,
 } from '../state/importedLogs/importedLogsStore.ts';
+import { selectedMoment } from '../state/importedLogs/selectedMoment.ts';
 import { useImportedLogWords, useWords } from '../state/language.tsx';
 import { useLayoutState } from '../state/layoutStore.ts';
 import { showOverlayPage } from '../state/mode.ts';

@@ -10,7 +10,8 @@ import { forcedClusterOf, type MemberStateSpan } from '../../../importers/why/le
 import { absenceOfLane } from '../../../session/importedLogs/absenceOfLane.ts';
 import { MessageShape, NodeShape } from '../../components/StageShapes.tsx';
 import { termColors, termColorVars } from '../../components/termColors.ts';
-import { useCurrentImportedLogs, statementOfCitedLine, useImportedLogsState } from '../../state/importedLogs/importedLogsStore.ts';
+import { useCurrentImportedLogs, useImportedLogsState } from '../../state/importedLogs/importedLogsStore.ts';
+import { statementOfCitedLine } from '../../state/importedLogs/selectedMoment.ts';
 import { useImportedLogWords } from '../../state/language.tsx';
 import { useElementSize } from '../../state/useElementSize.ts';
 import { chevronPath } from '../../viz/glyphPaths.ts';

@@ -7,12 +7,11 @@ import { TextMenu } from '../../components/Controls.tsx';
 import { ContinueButton } from '../../components/ScrollableTextPane.tsx';
 import {
   type LogsWithSimulatedRun,
-  replayLogsInSimulator,
   selectLogEvent,
   useImportedLogsState,
   useCurrentImportedLogs,
-  explainReplayDivergence,
 } from '../../state/importedLogs/importedLogsStore.ts';
+import { replayLogsInSimulator, explainReplayDivergence } from '../../state/importedLogs/logReplay.ts';
 import { useImportedLogWords } from '../../state/language.tsx';
 import { useClusterState, usePage } from '../../state/PageProvider.tsx';
 import { LogLineLink } from './LogLineLink.tsx';

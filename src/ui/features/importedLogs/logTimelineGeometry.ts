@@ -2,7 +2,7 @@
 import { range, scaleUtc, ticks } from 'd3';
 import { timestampCompletenessOf } from '../../../importers/timestamps.ts';
 import type { ImportedLogs } from '../../../session/importedLogs/logs.ts';
-import type { LeaderChangeSelection } from '../../state/importedLogs/importedLogsStore.ts';
+import type { LeaderChangeSelection } from '../../state/importedLogs/leaderSelection.ts';
 import { type LaneLayout, layoutLanes } from '../../viz/lanePainting.ts';
 
 /** The visible range of the timeline's axis. */

@@ -5,7 +5,7 @@ import type { AxisExtents } from '../../../session/importedLogs/eventIndexes.ts'
 import type { ImportedMessage } from '../../../importers/importedTrace.ts';
 import type { MemberState } from '../../../importers/why/leaderReport.ts';
 import type { ImportedLogWords } from '../../../i18n/catalogue.ts';
-import { listSentencesCitingLogs } from '../../state/importedLogs/importedLogsStore.ts';
+import { listSentencesCitingLogs } from '../../state/importedLogs/leaderSelection.ts';
 import { canvasColorsOf } from '../../viz/canvasPalette.ts';
 import { type LaneStateSpan, paintLaneStateBox, paintLaneStateLabel } from '../../viz/laneStates.ts';
 import {

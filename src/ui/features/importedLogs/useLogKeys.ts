@@ -4,7 +4,6 @@ import { useEffect } from 'react';
 import {
   importedLogsStore,
   labReportOf,
-  listSentencesCitingLogs,
   selectAdjacentLogEvent,
   selectAdjacentLogLine,
   selectInLabReport,
@@ -12,6 +11,7 @@ import {
   showSurroundingLines,
   updateLeaderChangeSelection,
 } from '../../state/importedLogs/importedLogsStore.ts';
+import { listSentencesCitingLogs } from '../../state/importedLogs/leaderSelection.ts';
 
 const KEY_HANDLING_ELEMENTS =
   'input, textarea, select, [role=dialog], [role=menu], [role=radiogroup], [role=tablist], [role=separator], [data-region=inspector], [data-run]';

@@ -3,12 +3,8 @@ import { useMemo } from 'react';
 import { faultAt } from '../../../importers/faultPeriods.ts';
 import type { InferredNodeState } from '../../../importers/knownState.ts';
 import { absenceOfLane, isLaneInactive } from '../../../session/importedLogs/absenceOfLane.ts';
-import {
-  selectedMoment,
-  timeOfCitedLine,
-  useImportedLogsState,
-  useCurrentImportedLogs,
-} from '../../state/importedLogs/importedLogsStore.ts';
+import { useImportedLogsState, useCurrentImportedLogs } from '../../state/importedLogs/importedLogsStore.ts';
+import { selectedMoment, timeOfCitedLine } from '../../state/importedLogs/selectedMoment.ts';
 import { useImportedLogWords } from '../../state/language.tsx';
 
 /** The state of an imported cluster at the selected log line. */

@@ -1,35 +1,23 @@
 // Holds the state of the imported logs page: the import in progress, the open logs, the selected line and the leader change being
-// explained. Also replays the logs' elections in the simulator.
+// explained.
 
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
-import type { Resumable } from '../../../base/resumable.ts';
 import { logLinesProvingViolation } from '../../../importers/checks/checkVerdict.ts';
 import { firstLogViolation } from '../../../importers/checks/coverage.ts';
 import type { DetectedFormat } from '../../../importers/sniff.ts';
 import type { LineRef } from '../../../importers/references.ts';
-import {
-  type CitedLogLine,
-  type LeaderChange,
-  type LeaderChangeReport,
-  type LeaderLossStatement,
-  mostSevereLeaderReport,
-  remarksBeside,
-} from '../../../importers/why/leaderReport.ts';
-import type { PageController } from '../../../session/contract/page.ts';
 import type { OversizedLogs } from '../../../session/importedLogs/fileRanges.ts';
 import type { LabAttachment } from '../../../session/importedLogs/lab/labFiles.ts';
 import type { LabSelection } from '../../../session/importedLogs/lab/labFocus.ts';
 import type { LabReport } from '../../../session/importedLogs/lab/labReport.ts';
-import { replayElectionsInWorker, type LogImportRequest } from '../../../session/importedLogs/logReader.ts';
+import type { LogImportRequest } from '../../../session/importedLogs/logReader.ts';
 import type { CheckedLiveUpdate, LogImportData } from '../../../session/importedLogs/workerProtocol.ts';
 import { ImportedLogs } from '../../../session/importedLogs/logs.ts';
-import { type LoggedElectionHistory, extractElectionHistory } from '../../../session/importedLogs/replay/electionsFromLogs.ts';
+import type { LoggedElectionHistory } from '../../../session/importedLogs/replay/electionsFromLogs.ts';
 import type { ElectionReplay } from '../../../session/importedLogs/replay/replayElections.ts';
-import { escapeAndTruncate } from '../../../base/escapeText.ts';
-import { PARAGRAPHS_MAX } from '../../../trace/inputLimits.ts';
-import type { ScenarioDocument } from '../../../trace/scenario.ts';
-import type { ImportedLogWords } from '../../../i18n/catalogue.ts';
+import { defaultSelection, type LeaderChangeSelection, lineOfSelection } from './leaderSelection.ts';
+import { selectedMoment } from './selectedMoment.ts';
 
 /** The log files to read, and the report that `raft-playground lab` saved with them. */
 export interface PageLogRequest extends LogImportRequest {
@@ -269,150 +257,4 @@ export function selectLogFile(file: number): void {
   const { logs, selectedLine } = importedLogsStore.getState();
   if (logs !== null && file < logs.read.trace.files.length)
     selectLogLine(logs.correspondingLine(file, selectedLine, selectedMoment(importedLogsStore.getState())));
-}
-
-/** The leader change in the imported logs that the page is explaining, and the selected sentence of that explanation. */
-export interface LeaderChangeSelection {
-  readonly report: LeaderChangeReport;
-  /** Undefined if the logs show no leader change. */
-  readonly change: LeaderChange | undefined;
-  readonly sentence: LeaderLossStatement | null;
-  /** True to show all log lines, not only those that the explanation cites. */
-  readonly showsAllLines: boolean;
-}
-
-/** Selects the most important leader change in `reports`. Returns null if there are no reports. */
-function defaultSelection(reports: readonly LeaderChangeReport[]): LeaderChangeSelection | null {
-  const report = mostSevereLeaderReport(reports);
-  return report === undefined ? null : { report, change: report.changes[report.main], sentence: null, showsAllLines: false };
-}
-
-/** A node that restarts for hours causes thousands of statements, which would freeze the page. It shows this many at each end. */
-const STATEMENTS_PER_END = 50;
-
-function omitMiddle(statements: readonly LeaderLossStatement[]): readonly LeaderLossStatement[] {
-  if (statements.length <= 2 * STATEMENTS_PER_END) return statements;
-  return [...statements.slice(0, STATEMENTS_PER_END), ...statements.slice(-STATEMENTS_PER_END)];
-}
-
-/** Returns the statements of the report on a leader change that the page shows. */
-export function listShownStatements({ report, change }: LeaderChangeSelection): LeaderLossStatement[] {
-  const first = change !== undefined || report.twoLeaders.length > 0 || report.firstLeader === null ? [] : [report.firstLeader];
-  const own = change === undefined ? [] : [change.went, change.wasnt];
-  return [first, report.twoLeaders, ...own, report.closeCalls, remarksBeside(report, change), report.details].flatMap(omitMiddle);
-}
-
-/** Returns the shown statements that cite lines of the imported logs, in the order in which they are numbered. */
-export function listSentencesCitingLogs(choice: LeaderChangeSelection): LeaderLossStatement[] {
-  return listShownStatements(choice).filter(({ lines }) => lines.length > 0);
-}
-
-/** Returns the line to select: the first line of the selected sentence, or else the line of the outcome. */
-function lineOfSelection(choice: LeaderChangeSelection): LineRef | undefined {
-  const { sentence, change } = choice;
-  const outcome = change?.went.find(({ kind }) => kind === 'elected') ?? change?.went.at(-1) ?? listSentencesCitingLogs(choice)[0];
-  return sentence?.lines[0] ?? outcome?.lines.at(-1);
-}
-
-const citationOf = (statement: LeaderLossStatement | undefined, place: LineRef): CitedLogLine | undefined =>
-  statement?.lines.find(({ file, line }) => file === place.file && line === place.line);
-
-/** Returns the shown statement that cites the selected line, unless that line is a Raft event. */
-export function statementOfCitedLine({ logs, selectedLine, leaderSelection }: ImportedLogsState): LeaderLossStatement | undefined {
-  if (leaderSelection?.report.isTimed !== true || logs?.eventAt(selectedLine) !== null) return undefined;
-  const statements = [...listShownStatements(leaderSelection), leaderSelection.sentence ?? undefined];
-  return statements.findLast((statement) => citationOf(statement, selectedLine) !== undefined);
-}
-
-export const timeOfCitedLine = (state: ImportedLogsState): number | undefined =>
-  citationOf(statementOfCitedLine(state), state.selectedLine)?.at;
-
-/** Returns the index of the last event by the selected line. A quiet node's own last event may be hours older than a cited line. */
-export function selectedMoment(state: ImportedLogsState): number {
-  const { logs, selectedLine, leaderSelection } = state;
-  const time = timeOfCitedLine(state);
-  if (logs === null) return -1;
-  return time === undefined ? logs.momentAt(selectedLine) : logs.momentAtTime(selectedLine, time, leaderSelection?.report.cluster ?? 0);
-}
-
-const TASK_MS = 20;
-
-async function runInShortTasks<T>(work: Resumable<null, T>): Promise<T> {
-  for (let begun = performance.now(); ;) {
-    const next = work.next();
-    if (next.done === true) return next.value;
-    if (performance.now() - begun < TASK_MS) continue;
-    await new Promise((resolve) => setTimeout(resolve));
-    begun = performance.now();
-  }
-}
-
-/** Playback speed in virtual seconds per real second, slow enough to watch the votes travel. */
-const REPLAY_SPEED = 0.05;
-
-/**
- * Builds a scenario that reproduces the elections in the open imported logs, and opens it beside them. The previous run remains
- * available in the "Recent" list.
- */
-export async function replayLogsInSimulator(page: PageController, words: ImportedLogWords): Promise<void> {
-  const { logs, request } = importedLogsStore.getState();
-  if (logs === null) return;
-  const moment = selectedMoment(importedLogsStore.getState());
-  const cluster = logs.read.trace.lanes[logs.event(moment)?.lane ?? 0]?.cluster ?? 0;
-  const story = await runInShortTasks(extractElectionHistory(logs.read, cluster, moment));
-  if (importedLogsStore.getState().request !== request) return;
-  if (story === null) return page.notify('info', words.played.noElection);
-  let followed: ElectionReplay;
-  try {
-    followed = await replayElectionsInWorker(story);
-  } catch (error) {
-    return page.notify('bad', words.played.failed(error instanceof Error ? error.message : String(error)));
-  }
-  // Other logs were opened in the meantime.
-  if (importedLogsStore.getState().logs !== logs) return;
-  const stopped = explainReplayDivergence({ logs, story, followed }, words);
-  if (followed.ends.length === 0) return page.notify('info', stopped ?? words.played.noElection);
-  const { clusters, files } = logs.read.trace;
-  const group = clusters.length > 1 ? clusters[cluster]?.title : null;
-  const title = words.played.name(typeof group === 'string' ? escapeAndTruncate(group, 60) : words.title(files));
-  const document = JSON.stringify(buildReplayScenario(story, followed, title, stopped, words));
-  showSimulationBesideLogs();
-  if (await page.openScenario(document, title)) importedLogsStore.setState({ replay: { logs, story, followed, document } });
-}
-
-/** Says from which line of the imported logs their replay in the simulator stops matching them, and why. Null if it matches to the end. */
-export function explainReplayDivergence(
-  { logs, story, followed }: Omit<LogsWithSimulatedRun, 'document'>,
-  words: ImportedLogWords,
-): string | null {
-  const where = (event: number): string => {
-    const at = logs.event(event);
-    return at === null ? '' : words.place(logs.read.trace, at);
-  };
-  const next = story.elections[followed.ends.length];
-  if (followed.stopped !== null && next !== undefined) return words.played.stopped(story, next, followed.stopped, where(next.at));
-  if (story.termsRestartAt !== null) return words.played.termsRestart(where(story.termsRestartAt));
-  return story.twoLeaders === null ? null : words.played.twoLeaders(story.twoLeaders.term, where(story.twoLeaders.at));
-}
-
-function buildReplayScenario(
-  story: LoggedElectionHistory,
-  followed: ElectionReplay,
-  name: string,
-  stopped: string | null,
-  { played: words }: ImportedLogWords,
-): ScenarioDocument {
-  return {
-    ...followed.document,
-    name,
-    description: words.description,
-    speed: REPLAY_SPEED,
-    chapters: followed.ends.flatMap((step, i) => {
-      const election = story.elections[i];
-      return election === undefined
-        ? []
-        : [{ name: words.chapter(story, election), until: { step }, text: words.text(story, i, followed).slice(0, PARAGRAPHS_MAX) }];
-    }),
-    ending: { saw: stopped ?? words.ending },
-  };
 }

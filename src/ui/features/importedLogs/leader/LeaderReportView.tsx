@@ -18,13 +18,11 @@ import type { MenuAction } from '../../../components/menuEntry.ts';
 import { termColorVars } from '../../../components/termColors.ts';
 import {
   updateLeaderChangeSelection,
-  type LeaderChangeSelection,
-  listSentencesCitingLogs,
-  listShownStatements,
   selectLogLine,
   showSurroundingLines,
   useCurrentImportedLogs,
 } from '../../../state/importedLogs/importedLogsStore.ts';
+import { type LeaderChangeSelection, listSentencesCitingLogs, listShownStatements } from '../../../state/importedLogs/leaderSelection.ts';
 import { useImportedLogWords } from '../../../state/language.tsx';
 import { useLayoutState } from '../../../state/layoutStore.ts';
 import { EventIcon } from '../EventMark.tsx';
