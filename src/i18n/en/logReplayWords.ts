@@ -6,7 +6,8 @@ import { escapeAndTruncate } from '../../base/escapeText.ts';
 import type { ElectionReplayDeviation, ElectionReplay, ReplayDetails } from '../../session/importedLogs/replay/replayElections.ts';
 import type { LoggedNodeIndex, LoggedElection } from '../../session/importedLogs/replay/clusterLogs.ts';
 import type { LoggedElectionHistory } from '../../session/importedLogs/replay/electionsFromLogs.ts';
-import { type AbsenceChange, type AbsenceKind, FAULT_OF } from '../../session/importedLogs/replay/scheduleAbsences.ts';
+import { type AbsenceKind, FAULT_OF } from '../../session/importedLogs/replay/nodeAbsence.ts';
+import type { AbsenceChange } from '../../session/importedLogs/replay/scheduleAbsences.ts';
 import { pluralize, countWithNoun } from './nouns.ts';
 
 /** Limits for a chapter: the characters in its title, the characters of a node's name in the title, and the words in a paragraph. */

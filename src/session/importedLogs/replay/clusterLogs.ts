@@ -14,7 +14,9 @@ import { MAX_MEMBERS, MemberStateIndex, MIN_CLUSTER_SIZE } from '../../../import
 import { NODE_ID_MAX } from '../../../trace/inputLimits.ts';
 import type { ElectionVoters, VoterEvidence } from './loggedVoters.ts';
 import { reportedAbsences } from './reportedAbsences.ts';
-import type { NodeAbsence, ElectionAbsences, ElectionTiming } from './scheduleAbsences.ts';
+import type { NodeAbsence } from './nodeAbsence.ts';
+import type { ElectionTiming } from './placeAbsences.ts';
+import type { ElectionAbsences } from './scheduleAbsences.ts';
 
 /** A node's index in `LoggedElectionHistory.nodes`. */
 export type LoggedNodeIndex = number;

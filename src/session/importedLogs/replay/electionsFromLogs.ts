@@ -9,7 +9,8 @@ import type { NodeId, Term } from '../../../raft/types.ts';
 import type { TimeAxis } from '../axis.ts';
 import { ClusterLogs, type LoggedElection, type LoggedNodeIndex } from './clusterLogs.ts';
 import { followVoters, type VoterEvidence } from './loggedVoters.ts';
-import { type ElectionAbsences, type ElectionTiming, scheduleAbsences } from './scheduleAbsences.ts';
+import type { ElectionTiming } from './placeAbsences.ts';
+import { type ElectionAbsences, scheduleAbsences } from './scheduleAbsences.ts';
 
 /** The elections of one cluster in imported logs, in the form in which they are replayed. */
 export interface LoggedElectionHistory {

@@ -19,7 +19,8 @@ import { SCENARIO_VERSION, type ScenarioDocument, type StepDocument } from '../.
 import { createSameThreadSimulation } from '../../engine/inlineWorld.ts';
 import type { LoggedNodeIndex, LoggedElection } from './clusterLogs.ts';
 import type { LoggedElectionHistory } from './electionsFromLogs.ts';
-import { type AbsenceChange, FAULT_OF } from './scheduleAbsences.ts';
+import { FAULT_OF } from './nodeAbsence.ts';
+import type { AbsenceChange } from './scheduleAbsences.ts';
 
 /** A scenario that replays logged elections, with the positions of those elections in it. */
 export interface ElectionReplay {

@@ -2,7 +2,7 @@
 import type { LogTimeMs } from '../../../importers/timestamps.ts';
 import type { LeaderChange, LeaderChangeReport, LeaderLossCause, MemberStateSpan } from '../../../importers/why/leaderReport.ts';
 import { REPORT_DELAY_MS } from '../../../importers/why/stateIndex.ts';
-import { type NodeAbsence, type AbsenceKind, FAULT_OF, SAME_MOMENT_MS } from './scheduleAbsences.ts';
+import { type NodeAbsence, type AbsenceKind, FAULT_OF, SAME_MOMENT_MS } from './nodeAbsence.ts';
 
 type MemberAbsence = Omit<NodeAbsence, 'node'>;
 

@@ -1,5 +1,7 @@
 import { expect, it } from 'vitest';
-import { type NodeAbsence, type AbsenceChange, type ElectionTiming, scheduleAbsences } from './scheduleAbsences.ts';
+import type { NodeAbsence } from './nodeAbsence.ts';
+import type { ElectionTiming } from './placeAbsences.ts';
+import { type AbsenceChange, scheduleAbsences } from './scheduleAbsences.ts';
 
 const won = (winner: number, time: number): ElectionTiming => ({
   time,
