@@ -3,6 +3,7 @@
  * the user does rather than how the page implements it.
  */
 import { readFile } from 'node:fs/promises';
+import { dropFiles } from './support/dropFiles.ts';
 import { expect, test, type Page } from './support/test.ts';
 import { ClipDialogDriver } from '../src/cli/bench/clipDialogDriver.ts';
 import { courseLessons } from '../src/scenarios/course.ts';
@@ -249,12 +250,7 @@ async function drop(page: Page, names: readonly string[]): Promise<void> {
       text: await readFile(new URL(`../src/importers/samples/etcd-text/${name}`, import.meta.url), 'utf8'),
     })),
   );
-  const carried = await page.evaluateHandle((all) => {
-    const transfer = new DataTransfer();
-    for (const { name, text } of all) transfer.items.add(new File([text], name));
-    return transfer;
-  }, files);
-  await page.getByRole('main').dispatchEvent('drop', { dataTransfer: carried });
+  await dropFiles(page, files);
 }
 
 test('an operator enters a round trip, gets a timeout, and looks at one failure', { tag: '@full' }, async ({ page }) => {

@@ -3,6 +3,7 @@
  * underneath is unchanged.
  */
 import { readFile } from 'node:fs/promises';
+import { dropFiles } from './support/dropFiles.ts';
 import { FreePlayPage } from './support/freePlayPage.ts';
 import { expect, type Page, test } from './support/test.ts';
 import { Playground } from './support/playground.ts';
@@ -81,14 +82,6 @@ test.describe('with everything shown', { tag: '@full' }, () => {
   test('imported logs and the selected line survive a reload; logs too large to store show a notice', async ({ page }) => {
     const playground = await Playground.open(page);
     const there = await clock(page);
-    const drop = async (files: readonly { readonly name: string; readonly text: string }[]): Promise<void> => {
-      const carried = await page.evaluateHandle((all) => {
-        const transfer = new DataTransfer();
-        for (const { name, text } of all) transfer.items.add(new File([text], name));
-        return transfer;
-      }, files);
-      await page.getByRole('main').dispatchEvent('drop', { dataTransfer: carried });
-    };
     const names = ['n1.log', 'n2.log', 'n3.log'];
     const logs = await Promise.all(
       names.map(async (name) => ({
@@ -96,7 +89,7 @@ test.describe('with everything shown', { tag: '@full' }, () => {
         text: await readFile(new URL(`../src/importers/samples/etcd-text/${name}`, import.meta.url), 'utf8'),
       })),
     );
-    await drop(logs);
+    await dropFiles(page, logs);
     await page.getByRole('button', { name: 'n3 handed over to n1' }).click();
     await page.getByRole('button', { name: 'Verdicts' }).click();
     const line = page.getByRole('listbox', { name: 'Lines of the file' }).getByRole('option', { selected: true });
@@ -118,7 +111,7 @@ test.describe('with everything shown', { tag: '@full' }, () => {
     // Random digits compress poorly, so this file is too large to store.
     let seed = 1;
     const noise = Array.from({ length: 1_200_000 }, () => (seed = (seed * 48_271) % 2_147_483_647).toString(36)).join('\n');
-    await drop([{ name: 'large.log', text: `${logs[0]?.text}\n${noise}` }]);
+    await dropFiles(page, [{ name: 'large.log', text: `${logs[0]?.text}\n${noise}` }]);
     await expect(page.getByRole('banner')).toContainText('large.log');
     await page.reload();
     await expect(playground.messages).toContainText('large.log is closed: it’s too large to stay open when the page is reloaded.');

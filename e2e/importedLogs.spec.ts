@@ -3,26 +3,13 @@ import { gzipSync } from 'node:zlib';
 import { encode } from '@msgpack/msgpack';
 import { zipSync } from 'fflate';
 import { loadExcerpts } from '../src/importers/read.testkit.ts';
+import { dropFiles } from './support/dropFiles.ts';
 import { expectWithinBudget } from './support/frame.ts';
-import { expect, type Page, test } from './support/test.ts';
+import { expect, test } from './support/test.ts';
 import { accessibilityViolations } from './support/axe.ts';
 import { Playground } from './support/playground.ts';
 
 test.use({ everything: true });
-
-/** Drops files on the page, in any mode. */
-async function drop(
-  page: Page,
-  files: readonly { readonly name: string; readonly text: string }[],
-  onto = page.getByRole('main'),
-): Promise<void> {
-  const carried = await page.evaluateHandle((all) => {
-    const transfer = new DataTransfer();
-    for (const { name, text } of all) transfer.items.add(new File([text], name));
-    return transfer;
-  }, files);
-  await onto.dispatchEvent('drop', { dataTransfer: carried });
-}
 
 async function samples(folder: string, names: readonly string[]): Promise<{ name: string; text: string }[]> {
   return Promise.all(
@@ -35,7 +22,7 @@ async function samples(folder: string, names: readonly string[]): Promise<{ name
 
 test('a dead member is down in its lane, and a commit index of 0 is left out', { tag: '@full' }, async ({ page }) => {
   await Playground.open(page);
-  await drop(page, await samples('etcd-faults/killed-then-frozen/', ['n1.log', 'n2.log', 'n3.log']));
+  await dropFiles(page, await samples('etcd-faults/killed-then-frozen/', ['n1.log', 'n2.log', 'n3.log']));
   const lanes = page.getByRole('group', { name: 'The nodes over time' }).getByRole('paragraph');
   await expect(lanes.filter({ has: page.locator('[data-status="down"]') })).toHaveText(['n2']);
   await expect(page.getByRole('term')).toHaveText(['term', 'leader']);
@@ -43,7 +30,7 @@ test('a dead member is down in its lane, and a commit index of 0 is left out', {
 
 test('the verdicts on a restored cluster say what wasn’t compared', { tag: '@full' }, async ({ page }) => {
   await Playground.open(page);
-  await drop(
+  await dropFiles(
     page,
     (loadExcerpts('etcdMaintenance.txt').get('restored') ?? []).map(([name, text]) => ({ name, text })),
   );
@@ -56,7 +43,7 @@ test('the verdicts on a restored cluster say what wasn’t compared', { tag: '@f
 
 test('two clusters each have a leader on the stage, and the verdicts name them', { tag: '@full' }, async ({ page }) => {
   await Playground.open(page);
-  await drop(
+  await dropFiles(
     page,
     (loadExcerpts('etcdMaintenance.txt').get('forcedRestarted') ?? []).map(([name, text]) => ({ name, text })),
   );
@@ -71,7 +58,7 @@ test('two clusters each have a leader on the stage, and the verdicts name them',
 
 test('an outage without a later election opens during the outage, and is replayed', { tag: '@full' }, async ({ page }) => {
   await Playground.open(page);
-  await drop(
+  await dropFiles(
     page,
     (loadExcerpts('vaultAndNomad.txt').get('vaultAllSealed') ?? []).map(([name, text]) => ({ name, text })),
   );
@@ -85,7 +72,7 @@ test('an outage without a later election opens during the outage, and is replaye
 
 test('the previous run can’t be played while the replay is being prepared', { tag: '@full' }, async ({ page }) => {
   await Playground.open(page);
-  await drop(
+  await dropFiles(
     page,
     (loadExcerpts('vaultAndNomad.txt').get('vaultSealed') ?? []).map(([name, text]) => ({ name, text })),
   );
@@ -110,7 +97,7 @@ test('the previous run can’t be played while the replay is being prepared', { 
 
 test('the stage and the legend call MongoDB’s leader the primary', { tag: '@full' }, async ({ page }) => {
   await Playground.open(page);
-  await drop(page, await samples('systems/mongodb/', ['n1.log', 'n2.log', 'n3.log']));
+  await dropFiles(page, await samples('systems/mongodb/', ['n1.log', 'n2.log', 'n3.log']));
   await expect(page.getByRole('img', { name: 'n1, primary, term 6' })).toBeVisible();
   await expect(page.getByRole('term')).toHaveText(['term', 'primary']);
   await expect(page.getByRole('listitem').filter({ hasText: /^ *primary$/ })).toBeVisible();
@@ -120,7 +107,7 @@ test('the stage and the legend call MongoDB’s leader the primary', { tag: '@fu
 test('the files of raftos open as one table', { tag: '@full' }, async ({ page }) => {
   await Playground.open(page);
   const names = [8000, 8001, 8002].flatMap((port) => ['log', 'storage', 'state_machine'].map((kind) => `127.0.0.1_${port}.${kind}`));
-  await drop(page, await samples('raftos/', names));
+  await dropFiles(page, await samples('raftos/', names));
   const table = page.getByRole('region', { name: 'What each node has on disk' });
   const row = (name: string) => table.getByRole('row', { name: new RegExp(`^${name} `) }).getByRole('cell');
   await expect(row('Term')).toHaveText(['1', '1', '1']);
@@ -141,13 +128,13 @@ test('a single member’s log reports the missing logs, and doesn’t claim that
   await Playground.open(page);
   const answer = page.getByRole('region', { name: 'Why the leader changed' });
   const [leader, ...others] = await samples('etcd-faults/killed/', ['n2.log', 'n1.log', 'n3.log']);
-  await drop(page, leader === undefined ? [] : [leader]);
+  await dropFiles(page, leader === undefined ? [] : [leader]);
   await expect(answer.getByRole('heading', { level: 2 })).toContainText(/n2 led term 2 .*its last line/);
   await expect(answer).toContainText('are missing');
   await expect(answer).not.toContainText('Nothing was lost');
   await expect(answer).toContainText('can’t show whether any data was lost');
   await expect(answer.locator('.lucide-check')).toHaveCount(0);
-  await drop(page, others, answer.getByText('or drop them here'));
+  await dropFiles(page, others, answer.getByText('or drop them here'));
   await expect(answer.getByRole('heading', { level: 2 })).toContainText('n2’s process ended.');
   await expect(answer).not.toContainText('missing');
 });
@@ -158,10 +145,10 @@ test(
   async ({ page }) => {
     const playground = await Playground.open(page);
     const logs = await samples('etcd-text/', ['n1.log', 'n2.log', 'n3.log']);
-    await drop(page, logs.slice(1));
+    await dropFiles(page, logs.slice(1));
     const answer = page.getByRole('region', { name: 'Why the leader changed' });
     await expect(answer).toContainText('The log of bdae… is missing.');
-    await drop(page, logs.slice(0, 1), answer.getByText('or drop them here'));
+    await dropFiles(page, logs.slice(0, 1), answer.getByText('or drop them here'));
     await expect(answer.getByRole('heading', { level: 2 })).toHaveText('n1’s process ended.');
     await expect(answer).toContainText('No node led for 1.1 to 1.4 s.');
     const behind = page.getByRole('region', { name: 'The lines behind it' });
@@ -200,7 +187,7 @@ test(
           ? [line, line.replace('for bdae9bbc11dd390d', 'for 2943212f5e2cf73')]
           : [line],
       );
-    await drop(
+    await dropFiles(
       page,
       [n1, n2, n3 === undefined ? undefined : { name: n3.name, text: twice.join('\r\n') }].filter((file) => file !== undefined),
     );
@@ -211,7 +198,7 @@ test(
     );
 
     // A file in an unknown format keeps the current logs open, and the dialog lists the formats tried.
-    await drop(page, [{ name: 'notes.txt', text: 'dear diary\r\ntoday the cluster\r\nfell over\r\n<img src=x>' }]);
+    await dropFiles(page, [{ name: 'notes.txt', text: 'dear diary\r\ntoday the cluster\r\nfell over\r\n<img src=x>' }]);
     const dialog = page.getByRole('dialog', { name: 'Nothing here can be read' });
     await expect(dialog).toContainText('today the cluster');
     await expect(dialog).toContainText('hashicorp/raft');
@@ -262,7 +249,7 @@ test('a dropped folder opens, with gzipped, prefixed and newest-first logs', { t
 test('a non-linearizable history opens at the offending reply', { tag: '@full' }, async ({ page }) => {
   await page.emulateMedia({ colorScheme: 'dark', reducedMotion: 'reduce' });
   await Playground.open(page);
-  await drop(page, await samples('', ['jepsen.log']));
+  await dropFiles(page, await samples('', ['jepsen.log']));
   await expect(page.getByRole('banner')).toContainText('Not linearizable');
   await expect(page.getByRole('heading', { name: '3 of 79 operations' })).toBeVisible();
   await expect(page.getByRole('option', { selected: true })).toContainText(/:ok\s+:read\s+3/);
@@ -278,7 +265,7 @@ test.describe('a new visitor', () => {
     await Playground.open(page);
     const finding = page.getByRole('region', { name: 'Result of the checks' });
     const badge = page.getByRole('banner').locator('[data-outcome]');
-    await drop(page, [
+    await dropFiles(page, [
       { name: 'a.log', text: '2021-03-04 10:00:00.000000 I | raft: a1 became leader at term 4\n' },
       { name: 'b.log', text: '2021-03-04 12:00:00.000000 I | raft: raft.node: b1 elected leader c1 at term 4\n' },
     ]);
@@ -289,18 +276,18 @@ test.describe('a new visitor', () => {
     await expect(finding.getByRole('button', { name: 'b.log:1' })).toBeVisible();
 
     const leads = '@raft {"n":"S1","role":"leader","term":1}\n';
-    await drop(page, [{ name: 'half.log', text: `${leads}@raft {"n":"S2","role":"lea\n${leads}` }]);
+    await dropFiles(page, [{ name: 'half.log', text: `${leads}@raft {"n":"S2","role":"lea\n${leads}` }]);
     await expect(finding).toContainText('half.log:2');
     await expect(badge).toHaveAttribute('data-outcome', 'undecided');
     await expect(page.locator('[data-result=holds]')).toHaveCount(0);
 
     const done = (f: string, value: string): string =>
       ['invoke', 'ok'].map((type) => `{:process 0, :type :${type}, :f :${f}, :value ${value}}`).join(' ');
-    await drop(page, [{ name: 'cut.edn', text: `[${done('write', '1')} ${done('write', '2').slice(0, -9)}` }]);
+    await dropFiles(page, [{ name: 'cut.edn', text: `[${done('write', '1')} ${done('write', '2').slice(0, -9)}` }]);
     await expect(page.getByRole('heading', { name: 'The replies aren’t judged.' })).toBeVisible();
     await expect(badge).toHaveAttribute('data-outcome', 'undecided');
 
-    await drop(page, [{ name: 'keys.edn', text: `[${done('write', '[0 1]')} ${done('write', '[1 1]')} ${done('read', '[0 nil]')}]` }]);
+    await dropFiles(page, [{ name: 'keys.edn', text: `[${done('write', '[0 1]')} ${done('write', '[1 1]')} ${done('read', '[0 nil]')}]` }]);
     await expect(badge).toHaveAttribute('data-outcome', 'violated');
     await page.getByRole('combobox', { name: 'About which key' }).selectOption({ label: '1' });
     await expect(page.getByRole('heading', { name: 'The wrong reply is about another key.' })).toBeVisible();
@@ -316,7 +303,7 @@ test('an unknown log format is parsed with a custom regex, which can’t hang th
     '17:44:19.300 n1 becomes leader, epoch 1',
     `${'a'.repeat(60)}!`,
   ];
-  await drop(page, [{ name: 'own.log', text: text.join('\n') }]);
+  await dropFiles(page, [{ name: 'own.log', text: text.join('\n') }]);
   const unread = page.getByRole('dialog', { name: 'Nothing here can be read' });
   await unread.getByRole('button', { name: 'Read with an expression…' }).click();
   const dialog = page.getByRole('dialog', { name: 'Read own.log with an expression' });
@@ -346,7 +333,7 @@ test('an unknown log format is parsed with a custom regex, which can’t hang th
   await unread.getByRole('button', { name: 'Close' }).last().click();
 
   // The line that causes catastrophic backtracking is beyond the preview.
-  await drop(page, [{ name: 'late.log', text: `${'n1 in epoch 1\n'.repeat(30_000)}${'a'.repeat(60)}!\n` }]);
+  await dropFiles(page, [{ name: 'late.log', text: `${'n1 in epoch 1\n'.repeat(30_000)}${'a'.repeat(60)}!\n` }]);
   await unread.getByRole('button', { name: 'Read with an expression…' }).click();
   await page.getByRole('textbox', { name: 'Regular expression' }).fill('^(a+)+$|(?<term>1)$');
   await page.getByRole('button', { name: 'Read the log' }).click();
@@ -357,7 +344,7 @@ test('an unknown log format is parsed with a custom regex, which can’t hang th
 
 test('elections from etcd logs are simulated beside the logs, with independent playback', { tag: '@full' }, async ({ page }) => {
   const playground = await Playground.open(page);
-  await drop(page, await samples('etcd-text/', ['n1.log', 'n2.log', 'n3.log']));
+  await dropFiles(page, await samples('etcd-text/', ['n1.log', 'n2.log', 'n3.log']));
   const line = page.getByRole('listbox', { name: 'Lines of the file' }).getByRole('option', { selected: true });
   const run = page.getByRole('region', { name: 'The playground’s run' });
   const text = page.getByRole('region', { name: 'Log files of a cluster' });
@@ -431,7 +418,7 @@ test('of an outage with hundreds of restarts, the report shows the beginning and
     line(60 * i + 110, `raft: newRaft ${b} [peers: [${a},${b}], term: 5, commit: 3, applied: 0, lastindex: 3, lastterm: 5]`),
   ]);
   await Playground.open(page);
-  await drop(page, [
+  await dropFiles(page, [
     { name: 'n1.log', text: leader.join('') },
     { name: 'n2.log', text: restarts.flat().join('') },
   ]);

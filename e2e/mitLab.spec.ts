@@ -1,5 +1,6 @@
 /** Tests the page of a failed run that `raft-playground lab` has saved. */
 import { readFileSync } from 'node:fs';
+import { dropFiles } from './support/dropFiles.ts';
 import { accessibilityViolations } from './support/axe.ts';
 import { visibleControls } from './support/controls.ts';
 import { expect, type Page, test } from './support/test.ts';
@@ -11,12 +12,10 @@ const sample = (name: string): string => readFileSync(new URL(`../src/session/im
 const saved = { [TRACE]: sample(TRACE), [REPORT]: sample(REPORT) };
 
 async function drop(page: Page, files: Record<string, string>): Promise<void> {
-  const dataTransfer = await page.evaluateHandle((texts) => {
-    const transfer = new DataTransfer();
-    for (const [name, text] of Object.entries(texts)) transfer.items.add(new File([text], name));
-    return transfer;
-  }, files);
-  await page.getByRole('main').dispatchEvent('drop', { dataTransfer });
+  await dropFiles(
+    page,
+    Object.entries(files).map(([name, text]) => ({ name, text })),
+  );
 }
 
 const heading = (page: Page, name: string) => page.getByRole('heading', { name, exact: true });

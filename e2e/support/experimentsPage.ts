@@ -1,5 +1,6 @@
 /** Page object for the Experiments screen, which locates controls by their accessible names. */
 import { readFile } from 'node:fs/promises';
+import { dropFiles } from './dropFiles.ts';
 import { expect, type Locator, type Page } from './test.ts';
 
 /** A custom experiment definition, small enough to finish immediately. */
@@ -32,12 +33,7 @@ export class ExperimentsPageObject {
   }
 
   async dropFiles(files: readonly { name: string; text: string }[]): Promise<void> {
-    const carried = await this.page.evaluateHandle((all) => {
-      const transfer = new DataTransfer();
-      for (const { name, text } of all) transfer.items.add(new File([text], name));
-      return transfer;
-    }, files);
-    await this.page.getByRole('main').dispatchEvent('drop', { dataTransfer: carried });
+    await dropFiles(this.page, files);
   }
 
   async type(field: string, text: string): Promise<void> {
