@@ -47,6 +47,7 @@ async function importedLogs({ page, phone, check }: Tour): Promise<void> {
   await page.getByRole(phone ? 'menuitem' : 'button', { name: 'Simulated run' }).click();
   await button('Simulate these elections').click();
   await expect(button('Term 2: n1 wins')).toBeVisible();
+  await expect(page.getByText(phone ? 'Press Play for each one.' : 'Start the replay')).toBeVisible();
   await playground.idle();
   await check();
 

@@ -21,8 +21,8 @@ it('a log replay’s chapters distinguish logged facts from assumptions and made
       "Term 2: n1 wins. n1 campaigns in term 2 and wins. 5 entries follow, 3 of them here; what they hold is made up.",
       "Term 3: n3 wins. n1 is down. n3 campaigns in term 3 and wins. 2 entries follow; what they hold is made up. n1 starts again.",
       "Term 4: n1 wins. n1 is handed the leadership, and wins term 4.",
-      "Term 5: no node wins. n2 and n3 are stopped. n1 no longer leads by then. This run uses a restart for that. n1 campaigns in term 5, and no line shows a winner.",
-      "Term 6: no node wins. n1 campaigns in term 6, and no line shows a winner.",
+      "Term 5: no node wins. n2 and n3 are stopped. n1 no longer leads by then. This run uses a restart for that. n1 campaigns in term 5, and no line shows a winner. In this run, no candidate can reach a majority.",
+      "Term 6: no node wins. n1 campaigns in term 6, and no line shows a winner. In this run, no candidate can reach a majority.",
     ]
   `);
   const lines = ['100 A leader 1', '110 B follower 1', '110 C follower 1', '2000 B leader 4', '2010 C follower 4', '9000 A follower 4'];
@@ -76,7 +76,7 @@ it('replays MongoDB’s forced reconfiguration, without claiming that the partit
 
 it('leaves out the campaign of a node that resumes in a term that is long over', () => {
   expect(recordedText('etcdFaultPairs.txt', 'freeze-leader-then-freeze-leader')).toMatch(
-    /n2 is frozen\. n3 campaigns in term 4.*term 9, [^.]*\. n1 resumes/s,
+    /n2 is frozen\. n3 campaigns in term 4.*term 9, [^\n]*\. n1 resumes/s,
   );
 });
 
@@ -87,10 +87,14 @@ it('shows the leader’s crash before the elections that it causes', () => {
 it('breaks a long chapter into paragraphs that a story accepts', () => {
   const trace = importSamples('lab.log');
   const story = assertDefined(runToCompletion(extractElectionHistory({ trace, ...indexLogEvents(trace) }, 0, 0)), 'a history');
-  const after = Array.from(
+  const beforeWrites = Array.from(
     { length: 30 },
     (_, i) => ({ node: 1, kind: 'down', certain: true, isReturn: i % 2 === 1, catchesUp: false }) as const,
   );
-  const paragraphs = words.text({ ...story, elections: story.elections.map((each) => ({ ...each, after })) }, 0, replayElections(story));
+  const paragraphs = words.text(
+    { ...story, elections: story.elections.map((each) => ({ ...each, beforeWrites })) },
+    0,
+    replayElections(story),
+  );
   expect(paragraphs.map((text) => text.endsWith('.') && text.split(' ').length <= 60)).toEqual([true, true]);
 });

@@ -3,7 +3,12 @@
  * narration says so.
  */
 import { escapeAndTruncate } from '../../base/escapeText.ts';
-import type { ElectionReplayDeviation, ElectionReplay, ReplayDetails } from '../../session/importedLogs/replay/replayElections.ts';
+import type {
+  ElectionFailure,
+  ElectionReplayDeviation,
+  ElectionReplay,
+  ReplayDetails,
+} from '../../session/importedLogs/replay/replayElections.ts';
 import type { LoggedNodeIndex, LoggedElection } from '../../session/importedLogs/replay/clusterLogs.ts';
 import type { LoggedElectionHistory } from '../../session/importedLogs/replay/electionsFromLogs.ts';
 import { type AbsenceKind, FAULT_OF } from '../../session/importedLogs/replay/nodeAbsence.ts';
@@ -33,6 +38,7 @@ function describeFault(who: string, count: number, kind: AbsenceKind, certain: b
   if (kind === 'logEnds') return `The lines from ${who} stop, so this run assumes a crash.`;
   if (kind === 'hearsLate') return `${who} ${hears} of this term late, so this run assumes a cut.`;
   if (kind === 'neverHears') return `${who} never ${hears} of this term, so this run assumes a cut.`;
+  if (kind === 'unheard') return `Other nodes stay in an earlier term, so this run cuts ${who} off.`;
   const state = { down: 'down', stopped: 'stopped', sealed: 'sealed, shown as down', frozen: 'frozen', unreachable: 'cut off' }[kind];
   return `${certain ? '' : 'This run assumes that '}${who} ${is} ${state}.`;
 }
@@ -87,24 +93,30 @@ function describeElection(story: LoggedElectionHistory, { term, candidates, hasW
   return `${all} ${pluralize(candidates.length, 'campaigns', 'campaign')} in term ${term}, and no line shows a winner.`;
 }
 
-function describeAfter(
-  story: LoggedElectionHistory,
-  election: LoggedElection,
-  details: ReplayDetails | undefined,
-  writes: number,
-): string[] {
+function describeFailure(story: LoggedElectionHistory, { kind, nodes }: ElectionFailure): string {
+  return {
+    tooFewReachable: 'In this run, no candidate can reach a majority.',
+    logBehind: `In this run, ${namesOf(story, nodes)} ${pluralize(nodes.length, 'has a more up-to-date log, and refuses its vote', 'have more up-to-date logs, and refuse their votes')}.`,
+    splitVote: 'In this run, the votes are split.',
+    droppedReplies: 'This run drops the replies. The real reason may be another.',
+  }[kind];
+}
+
+function describeWrites(logged: number, replayed: number): string {
+  const entries = `${countWithNoun(logged, 'entry', 'entries')} ${pluralize(logged, 'follows', 'follow')}`;
+  if (replayed === 0) return `${entries}, which this run leaves out.`;
+  return `${entries}${logged > replayed ? `, ${replayed} of them here` : ''}; what ${pluralize(replayed, 'it holds', 'they hold')} is made up.`;
+}
+
+function describeAfter(story: LoggedElectionHistory, election: LoggedElection, details: ReplayDetails | undefined): string[] {
   const { written, hasWinner, omittedAbsences } = election;
   return [
-    ...(details?.dropsReplies === true ? ['This run drops the replies. The real reason may be another.'] : []),
-    ...(hasWinner && written > 0
-      ? [
-          `${countWithNoun(written, 'entry', 'entries')} ${pluralize(written, 'follows', 'follow')}${written > writes ? `, ${writes} of them here` : ''}; what ${pluralize(written, 'it holds', 'they hold')} is made up.`,
-        ]
-      : []),
+    ...(details?.failure ? [describeFailure(story, details.failure)] : []),
     ...(omittedAbsences > 0 ? [`This run leaves out ${countWithNoun(omittedAbsences, 'fault')} of this term.`] : []),
-    ...describeChanges(story, election.after),
+    ...describeChanges(story, election.beforeWrites),
+    ...(hasWinner && written > 0 ? [describeWrites(written, details?.writes ?? 0)] : []),
     ...describeVoterChange(story, election, details?.startedBriefly ?? []),
-    ...describeChanges(story, election.afterVoters),
+    ...describeChanges(story, election.afterWrites),
   ];
 }
 
@@ -134,9 +146,12 @@ function toParagraphs(sentences: readonly string[]): string[] {
   return paragraphs.map((words) => words.join(' '));
 }
 
-const deviationReasons: Readonly<Record<ElectionReplayDeviation, (who: string) => string>> = {
+const deviationReasons: Readonly<Record<ElectionReplayDeviation, (who: string, logged: LoggedElection) => string>> = {
   noMajority: (who) => `according to the lines, too few nodes can be reached for ${who} to win. The real voters may have been others.`,
-  refused: (who) => `according to the lines, the log of ${who} is behind, so it isn’t elected here.`,
+  refused: (who, { isWinnerBehind }) =>
+    isWinnerBehind
+      ? `according to the lines, ${who} lacks an entry that a majority has, so it isn’t elected here.`
+      : `the log of ${who} is behind in this run, so it isn’t elected. The real entries may have spread differently.`,
   laterTerm: (who) => `${who} is in a later term here already.`,
   gap: () => 'no line mentions the many terms before it.',
   votersUnchanged: (who) => `${who} changed the voters in its term, and can’t commit that change here.`,
@@ -146,28 +161,33 @@ const deviationReasons: Readonly<Record<ElectionReplayDeviation, (who: string) =
 export const importedLogReplayWords = {
   chapter,
   /** Returns the paragraphs of the chapter for the election at index `at`. */
-  text: (story: LoggedElectionHistory, at: number, { writes, details }: Pick<ElectionReplay, 'writes' | 'details'>): string[] => {
+  text: (story: LoggedElectionHistory, at: number, { details }: Pick<ElectionReplay, 'details'>): string[] => {
     const logged = story.elections[at];
     if (logged === undefined) return [];
     return toParagraphs([
       ...describeBefore(story, logged, details[at]?.resigned ?? []),
       describeElection(story, logged),
-      ...describeAfter(story, logged, details[at], writes),
+      ...describeAfter(story, logged, details[at]),
     ]);
   },
   name: (logs: string) => `Following ${logs}`,
   description:
     'Made from other systems’ logs: the same nodes campaign, win, fail and come back in the same order. Times, delays and the entries’ contents are made up.',
   ending: 'The run followed the logs up to here. From now on the nodes act on their own.',
+  pastEnd: 'The replay is over. What the nodes do now isn’t in the logs.',
   /** Explains why the replay stopped following the logs at the log position `where`. */
   stopped: (story: LoggedElectionHistory, logged: LoggedElection, why: ElectionReplayDeviation, where: string) =>
-    `Not followed from ${where} on: ${deviationReasons[why](namesOf(story, logged.candidates.slice(0, 1)))}`,
+    `Not followed from ${where} on: ${deviationReasons[why](namesOf(story, logged.candidates.slice(0, 1)), logged)}`,
   twoLeaders: (term: number, where: string) => `Not followed from ${where} on: two nodes lead term ${term}, which no correct Raft does.`,
   twoClusters: 'The logs probably show two clusters. This run puts the elections of both into one, so it doesn’t show the split.',
   termsRestart: (where: string) => `Not followed from ${where} on: terms start again, as after a restore from a backup.`,
   leftOut: (before: number, after: number) =>
     `${[before > 0 ? `${countWithNoun(before, 'election')} before` : '', after > 0 ? `${countWithNoun(after, 'election')} after` : ''].filter((part) => part !== '').join(' and ')} ${before + after === 1 ? 'is' : 'are'} left out.`,
-  progress: (number: number, count: number) => `Election ${number} of ${count}.${number < count ? ' Press Play for each one.' : ''}`,
+  progress: (number: number, count: number) => `Election ${number} of ${count}.`,
+  pressPlay: 'Press Play for each one.',
+  changed: 'You changed something, so this run no longer follows the logs.',
+  back: 'Return to the replay',
+  first: 'Start the replay',
   play: 'Simulate these elections',
   playTitle: 'Replay the log files’ elections, crashes and cuts with this page’s nodes',
   again: 'Simulate again',

@@ -12,8 +12,9 @@ import { MAX_INITIAL_TERM } from '../../../importers/termResets.ts';
 import { isMissing, type LeaderChange, type LeaderChangeReport, type MemberState } from '../../../importers/why/leaderReport.ts';
 import { MAX_MEMBERS, MemberStateIndex, MIN_CLUSTER_SIZE } from '../../../importers/why/stateIndex.ts';
 import { NODE_ID_MAX } from '../../../trace/inputLimits.ts';
+import { LoggedEntries, type TermWrites } from './loggedEntries.ts';
 import type { ElectionVoters, VoterEvidence } from './loggedVoters.ts';
-import { reportedAbsences } from './reportedAbsences.ts';
+import { loggedAbsences, reportedAbsences } from './reportedAbsences.ts';
 import type { NodeAbsence } from './nodeAbsence.ts';
 import type { ElectionTiming } from './placeAbsences.ts';
 import type { ElectionAbsences } from './scheduleAbsences.ts';
@@ -22,7 +23,7 @@ import type { ElectionAbsences } from './scheduleAbsences.ts';
 export type LoggedNodeIndex = number;
 
 /** One term's election as imported logs show it. */
-export interface LoggedElection extends ElectionVoters, ElectionAbsences {
+export interface LoggedElection extends ElectionVoters, ElectionAbsences, TermWrites {
   readonly term: Term;
   /** The winner, if there is one, comes first. */
   readonly candidates: readonly LoggedNodeIndex[];
@@ -31,12 +32,14 @@ export interface LoggedElection extends ElectionVoters, ElectionAbsences {
   readonly at: number;
   /** True if the previous leader transferred leadership to the winner. */
   readonly isHandedOver: boolean;
-  /** The number of entries that clients wrote in this term, as far as the logs show. */
-  readonly written: number;
+  /** True if the lines show that the winner lacked an entry that a majority had. */
+  readonly isWinnerBehind: boolean;
 }
 
 /** A node that hears of a leader later than this is assumed to have been partitioned. A heartbeat interval is a tenth of it. */
 const LATE_MS = 1000;
+/** In a program's tests a vote request takes less than this, since the paper's shortest election timeout is 150 ms. */
+const VOTE_REQUEST_MS = 100;
 
 /** The candidates (`stood`) and the leaders (`led`) of one term, each with the event that first shows it. */
 interface TermReport {
@@ -78,6 +81,10 @@ function* forEachIndex(count: number, visit: (index: number) => void): Resumable
 
 export class ClusterLogs {
   readonly assumedNodes: LoggedNodeIndex[] = [];
+  /** True for servers, whose leaders all begin with a no-op. Other programs may not, so only their logged entries count. */
+  readonly hasNoOps: boolean;
+  /** Whether any line reports a `cut`. If so, a node without such a line was connected. */
+  #logsCuts = false;
   readonly #trace: ImportedTrace;
   readonly #terms: Int32Array;
   readonly #isTimed: boolean;
@@ -89,8 +96,7 @@ export class ClusterLogs {
   readonly #isInCluster: readonly boolean[];
   /** For each node, the last event of each of its process lifetimes. */
   readonly #lastEventOfLifetime: number[][] = [];
-  /** By term: the highest log index that is known to have that term. Term 0 stands for the empty start of the log. */
-  readonly #lastIndexByTerm = new Map<Term, number>();
+  readonly #entries = new LoggedEntries();
   /** For each node, the last event at which another node received a message from it. */
   readonly #lastHeard: number[] = [];
   /** The report on the cluster's leaders, if it has the states of the members. */
@@ -109,7 +115,9 @@ export class ClusterLogs {
     this.#isInCluster = trace.lanes.map((lane) => lane.cluster === cluster);
     this.#lanes = trace.lanes.filter((lane) => lane.cluster === cluster);
     for (const { node } of this.#lanes) this.#numberOf(node);
-    this.#isEtcd = trace.files[trace.events.get(this.#lanes[0]?.lives[0]?.from ?? -1)?.file ?? -1]?.format === 'etcd';
+    const firstFile = trace.files[trace.events.get(this.#lanes[0]?.lives[0]?.from ?? -1)?.file ?? -1];
+    this.#isEtcd = firstFile?.format === 'etcd';
+    this.hasNoOps = firstFile?.isServerLog === true;
     this.#report = trace.why.find((report) => isTimed && report.cluster === cluster && report.memberStates.length > 0);
     this.#states = MemberStateIndex.of([], this.#report?.memberStates ?? []);
     for (const { name, label, ids } of this.#report?.members.slice(0, MAX_MEMBERS) ?? []) {
@@ -129,17 +137,15 @@ export class ClusterLogs {
       this.#numberOf(to);
       if (received !== null) this.#lastHeard[sender] = Math.max(this.#lastHeard[sender] ?? -1, received);
     });
-    yield* this.#forEachEvent(({ lane, reported: { log, voters = [] } }, i) => {
+    yield* this.#forEachEvent(({ lane, reported: { log, cut, voters = [] } }, i) => {
+      this.#logsCuts ||= cut !== undefined;
       const { node, lives } = lanes[lane] as ImportedNodeTimeline;
       const last = (this.#lastEventOfLifetime[this.#numberOf(node)] ??= []);
       if (lives[last.length]?.from === i) last.push(i);
       else last[last.length - 1] = i;
       if (voters.length > 0 && (this.#isEtcd || this.#report !== undefined))
         this.#configurations.push({ node: this.#numberOf(node), at: i, startedAt: lives[last.length - 1]?.from ?? 0, voters });
-      if (log?.from === 1 && typeof log.terms[0] === 'number') this.#lastIndexByTerm.set(0, 0);
-      log?.terms.forEach((term, k) => {
-        if (term !== null) this.#lastIndexByTerm.set(term, Math.max(this.#lastIndexByTerm.get(term) ?? 0, log.from + k));
-      });
+      if (log !== undefined) this.#entries.add(this.#numberOf(node), i, log.from, log.terms);
     });
     // Two nodes can't replace a leader. Like the report, the replay assumes at least three unless a line shows fewer.
     if (this.#report?.coverage.hasUnnamed === true && !this.#report.isSingleServer && this.#configurations.length === 0)
@@ -202,19 +208,25 @@ export class ClusterLogs {
       if (node !== undefined && term > 0 && (found.get(term)?.led.size ?? 0) === 0) add('led', term, node, i);
     });
     const reports: TermReport[] = [];
-    for (const [term, { stood, led }] of found) {
+    let laterTermBegan = Infinity;
+    for (const [term, { stood, led }] of [...found].toSorted(([a], [b]) => b - a)) {
       if (reports.length % TERMS_PER_YIELD === 0) yield null;
       const began = Math.min(...stood.values(), ...led.values());
       // A node that is cut off counts up its terms at its own pace, so the other candidates say when the election was.
       const connected = [...stood].filter(([node, at]) => !this.#statesOf(node, at, at).includes('unreachable'));
       const at = [...led.values()][0] ?? (connected.length > 0 ? Math.min(...connected.map(([, event]) => event)) : began);
       // A node that returns may campaign in a term that the others have long left.
-      for (const [node, own] of stood)
-        if (this.#timeOf(own) - this.#timeOf(at) > LATE_MS && this.#statesOf(node, at, own).some((state) => state !== 'unreachable'))
-          stood.delete(node);
+      for (const [node, own] of stood) {
+        const isLate =
+          this.#report === undefined
+            ? own > Math.max(at, laterTermBegan)
+            : this.#timeOf(own) - this.#timeOf(at) > LATE_MS && this.#statesOf(node, at, own).some((state) => state !== 'unreachable');
+        if (isLate) stood.delete(node);
+      }
+      laterTermBegan = Math.min(laterTermBegan, began);
       reports.push({ term, stood, led, began, at });
     }
-    return reports.toSorted((a, b) => a.term - b.term);
+    return reports.toReversed();
   }
 
   /** Returns the states in which the report has a node missing between two events. */
@@ -263,7 +275,9 @@ export class ClusterLogs {
     const change = this.#changeTo(report);
     const isReported = change?.term === term && change.went.some(({ kind }) => kind === 'handedOver');
     const isHandedOver = led.size > 0 && (isReported || this.#wasTransferTarget(candidates[0] ?? -1, began));
-    return { ...members, term, candidates, hasWinner: led.size > 0, at, isHandedOver, written: this.#countWrites(term) };
+    const writes = this.hasNoOps ? this.#entries.ofServers(term) : this.#entries.ofProgram(term, this.#ids.length);
+    const isWinnerBehind = !this.hasNoOps && [...led.keys()].some((node) => this.#entries.isBehind(node, at, term, this.#ids.length));
+    return { ...members, ...writes, isWinnerBehind, term, candidates, hasWinner: led.size > 0, at, isHandedOver };
   }
 
   /** Returns the reported change of leader that an election is a part of. */
@@ -278,40 +292,66 @@ export class ClusterLogs {
   timing(
     report: TermReport,
     until: number,
-    { voters, nextVoters }: ElectionVoters,
-  ): Pick<ElectionTiming, 'time' | 'lostAt' | 'votersChangedAt' | 'inferred' | 'mayLackLines'> {
-    const { term, began, at } = report;
+    { voters, nextVoters, replicatedAt }: ElectionVoters & TermWrites,
+  ): Pick<ElectionTiming, 'time' | 'lostAt' | 'campaignedAt' | 'lostCampaigns' | 'lastWriteAt' | 'inferred' | 'mayLackLines'> {
+    const { term, at } = report;
     const [candidates, change] = [candidatesOf(report), this.#changeTo(report)];
     // The report's times are finer than those of the events, which may be in whole seconds.
-    const time = change?.term === term && report.led.size > 0 ? change.until : Math.max(this.#timeOf(at), change?.at ?? -Infinity);
-    const inferred = [...this.#ids.keys()]
-      .filter((node) => !candidates.includes(node))
-      .flatMap(
-        (node) => this.#downAt(node, { began, at, until }) ?? (voters.includes(node) ? this.#heardLate(node, term, at, until) : null) ?? [],
-      )
-      // Of the servers, only etcd logs every term. Other followers may log nothing about an election in which they vote.
-      .filter(({ kind }) => this.#report === undefined || this.#isEtcd || kind === 'notStarted');
-    const votersChangedAt = nextVoters === null ? undefined : this.#timeOf(this.#configurationAt(report, until)?.at ?? at);
-    return { time, lostAt: change?.at ?? time, votersChangedAt, inferred, mayLackLines: this.#report !== undefined };
+    const time = change?.term === term && report.led.size > 0 ? change.until : Math.max(this.#positionOf(at), change?.at ?? -Infinity);
+    const inferred = this.#inferAbsences(report, until, voters);
+    const lastWrite = nextVoters === null ? replicatedAt : (this.#configurationAt(report, until)?.at ?? at);
+    const lastWriteAt = lastWrite === undefined ? undefined : this.#positionOf(lastWrite);
+    const losers = [...report.stood].filter(([node]) => !report.led.has(node));
+    const lostCampaigns = new Map(
+      losers.map(([node, event]) => [node, this.#positionOf(event) + (this.#report === undefined ? 0 : this.#resolution)]),
+    );
+    const campaignedAt = this.#positionOf(report.stood.get(candidates[0] ?? -1) ?? at);
+    return {
+      time,
+      lostAt: change?.at ?? time,
+      campaignedAt,
+      lostCampaigns,
+      lastWriteAt,
+      inferred,
+      mayLackLines: this.#report !== undefined,
+    };
   }
 
-  /** Returns the report's absences from the time `from` to the event `end`. */
+  #inferAbsences(report: TermReport, until: number, voters: readonly LoggedNodeIndex[]): InferredAbsence[] {
+    const { began, at } = report;
+    const candidates = candidatesOf(report);
+    if (this.#isIgnored(report)) return candidates.map((node) => ({ node, kind: 'unheard', until: Infinity }));
+    return (
+      [...this.#ids.keys()]
+        .filter((node) => !candidates.includes(node))
+        .flatMap(
+          (node) => this.#downAt(node, { began, at, until }) ?? (voters.includes(node) ? this.#heardLate(node, report, until) : null) ?? [],
+        )
+        // Of the servers, only etcd logs every term. Other followers may log nothing about an election in which they vote.
+        .filter(({ kind }) => this.#report === undefined || this.#isEtcd || kind === 'notStarted')
+    );
+  }
+
+  /** Returns whether a server kept leading through a later term's election. By the paper's rules, a vote request would depose it. */
+  #isIgnored(report: TermReport): boolean {
+    const { term, at, led } = report;
+    if (this.#report === undefined || led.size > 0 || this.#changeTo(report) !== undefined) return false;
+    return this.#lanes.some(({ spans }, node) => {
+      const span = spans.findLast(({ from }) => from <= at);
+      return span?.role === 'leader' && (span.term ?? term) < term && this.#statesOf(node, at, at).length === 0;
+    });
+  }
+
+  /** Returns the absences that the report or the lines state, from the position `from` to the event `end`. */
   reportedAbsences(from: number, end: number): NodeAbsence[] {
     const report = this.#report;
-    if (report === undefined) return [];
+    if (report === undefined) return this.#lanes.flatMap(loggedAbsences).filter((absence) => absence.until >= from && absence.from < end);
     const startOf = (life: ProcessLifetime): number =>
       this.#trace.events.get(life.from)?.kind === 'start' ? this.#timeOf(life.from) : -Infinity;
     return [...this.#memberNames].flatMap(([node, member]) => {
       const starts = this.#lanes[node]?.lives.map(startOf) ?? [];
       return reportedAbsences(report, member, starts, from, this.#timeOf(end)).map((absence) => ({ ...absence, node }));
     });
-  }
-
-  /** Returns the number of known entries in a term, not counting the no-op with which a leader starts. */
-  #countWrites(term: Term): number {
-    let before = -1;
-    for (const [other, last] of this.#lastIndexByTerm) if (other < term) before = Math.max(before, last);
-    return before < 0 ? 0 : Math.max(0, (this.#lastIndexByTerm.get(term) ?? 0) - before - 1);
   }
 
   /** Returns whether the winner received TimeoutNow just before the election. */
@@ -343,27 +383,36 @@ export class ClusterLogs {
     const end = lives[before]?.end;
     // Its log ends, but others still hear from it, or it may be running without logging.
     if (end === 'file' && ((this.#lastHeard[node] ?? -1) > began || !this.#logsFollowerRole(node))) return null;
+    if (this.#report === undefined && (end === 'stop' || (end === 'file' && this.#lanes.some(({ faults }) => faults.length > 0))))
+      return null;
     const next = lives[before + 1]?.from ?? Infinity;
     const kind = end === undefined ? 'notStarted' : end === 'file' ? 'logEnds' : 'down';
-    return { node, kind, until: next < until ? this.#timeOf(next) : Infinity };
+    return { node, kind, until: next < until ? this.#positionOf(next) : Infinity };
   }
 
   /** Returns when a node heard of a term, if that was late or never. Returns null if it heard in time or that is unknown. */
-  #heardLate(node: LoggedNodeIndex, term: Term, at: number, until: number): InferredAbsence | null {
+  #heardLate(node: LoggedNodeIndex, { term, at, led }: TermReport, until: number): InferredAbsence | null {
     const spans = this.#lanes[node]?.spans ?? [];
-    if (!this.#logsFollowerRole(node) || spans.some((span) => span.term === null)) return null;
+    if (this.#logsCuts || !this.#logsFollowerRole(node) || spans.some((span) => span.term === null)) return null;
     // A server's log may have been rotated since.
     if (this.#report !== undefined && (spans[0]?.from ?? 0) > at) return null;
-    const heard = spans.find((span) => (span.term ?? 0) >= term)?.from ?? Infinity;
-    if (heard >= until) return { node, kind: 'neverHears', until: Infinity };
-    return this.#isTimed && this.#timeOf(heard) - this.#timeOf(at) > LATE_MS + this.#resolution
-      ? { node, kind: 'hearsLate', until: this.#timeOf(heard) }
+    const span = spans.find((each) => (each.term ?? 0) >= term);
+    const heard = span?.from ?? Infinity;
+    if (heard >= until && span?.term !== term) return { node, kind: 'neverHears', until: Infinity };
+    const limit = this.#report === undefined && led.size === 0 ? VOTE_REQUEST_MS : LATE_MS;
+    return this.#isTimed && this.#timeOf(heard) - this.#timeOf(at) > limit + this.#resolution
+      ? { node, kind: 'hearsLate', until: this.#positionOf(heard) }
       : null;
   }
 
   /** Returns whether a node ever logs being a follower. Some programs don't, and their silence then proves nothing. */
   #logsFollowerRole(node: LoggedNodeIndex): boolean {
     return this.#lanes[node]?.spans.some(({ role }) => role === 'follower') === true;
+  }
+
+  /** Returns the unit of absences: the report's times, or else event indexes, which also order lines of the same time. */
+  #positionOf(event: number): number {
+    return this.#report === undefined ? event : this.#timeOf(event);
   }
 
   #timeOf(event: number): number {

@@ -17,6 +17,8 @@ export interface LoggedElectionHistory {
   readonly nodes: readonly NodeId[];
   /** The nodes that no line names, and that fill up the cluster. */
   readonly assumedNodes: readonly LoggedNodeIndex[];
+  /** True if each leader begins with a no-op, which `written` then doesn't count. */
+  readonly hasNoOps: boolean;
   /** Sorted by term. */
   readonly elections: readonly LoggedElection[];
   /** The number of earlier elections that were omitted because there are too many. `after` is the same for later ones. */
@@ -62,7 +64,9 @@ export function* extractElectionHistory(
       ? { term: all[firstWithTwoLeaders]?.term ?? 0, at: [...(all[firstWithTwoLeaders]?.led.values() ?? [])][1] ?? 0 }
       : null;
   const reports = validTerms.slice(from, to);
-  const endOf = (i: number): number => all[from + i + 1]?.began ?? restart ?? Infinity;
+  // A node that is cut off may have begun the next terms long ago.
+  const endOf = (i: number): number =>
+    all.find(({ began }, k) => k > from + i && began > (reports[i]?.at ?? -1))?.began ?? restart ?? Infinity;
   const evidence: VoterEvidence[] = [];
   for (const [i, report] of reports.entries()) {
     yield null;
@@ -83,6 +87,7 @@ export function* extractElectionHistory(
   return {
     nodes: logs.names(),
     assumedNodes: logs.assumedNodes,
+    hasNoOps: logs.hasNoOps,
     elections: elections.map((election, i) => ({ ...election, ...(absences[i] as ElectionAbsences) })),
     before: from,
     after: validTerms.length - to,

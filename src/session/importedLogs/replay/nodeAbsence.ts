@@ -1,6 +1,6 @@
 /** Defines the ways in which a logged node can be absent from its cluster. */
 
-/** The simulated fault for each kind of absence. The last four kinds are inferred from lines that a node's log lacks. */
+/** The simulated fault for each kind of absence. The last five kinds are inferred from lines that a node's log lacks. */
 export const FAULT_OF = {
   down: 'crash',
   stopped: 'crash',
@@ -11,10 +11,11 @@ export const FAULT_OF = {
   logEnds: 'crash',
   hearsLate: 'partition',
   neverHears: 'partition',
+  unheard: 'partition',
 } as const;
 export type AbsenceKind = keyof typeof FAULT_OF;
 
-/** A period in which a node took no part in the cluster. In logs without times, event indexes stand in for them. */
+/** A period in which a node took no part in the cluster. Its bounds are times for a server's logs, and otherwise event indexes. */
 export interface NodeAbsence {
   readonly node: number;
   readonly kind: AbsenceKind;

@@ -6,10 +6,14 @@ import { FAULT_OF, type NodeAbsence, SAME_MOMENT_MS } from './nodeAbsence.ts';
 export interface ElectionTiming {
   /** The time at which the previous leader was lost, if known, and otherwise `time`. */
   readonly lostAt: number;
+  /** The time at which the first of the candidates campaigned. */
+  readonly campaignedAt: number;
   readonly time: number;
-  /** The time of the winner's last change of voters. */
-  readonly votersChangedAt: number | undefined;
+  /** The time of the winner's last change of voters or last replicated entry, if known. */
+  readonly lastWriteAt: number | undefined;
   readonly candidates: readonly number[];
+  /** The time by which each candidate other than the winner had campaigned. */
+  readonly lostCampaigns: ReadonlyMap<number, number>;
   readonly hasWinner: boolean;
   readonly isForced: boolean;
   readonly voters: readonly number[];
@@ -51,12 +55,22 @@ function withAscendingTimes(elections: readonly ElectionTiming[]): IndexedElecti
 }
 
 function placeByTime(absence: NodeAbsence, elections: readonly ElectionTiming[]): PlacedAbsence {
+  const { node, kind, from, until } = absence;
   const countBefore = (end: number): number => partitionPoint(elections, ({ time }) => time < end);
-  return { ...absence, first: countBefore(absence.from), next: absence.until === Infinity ? Infinity : countBefore(absence.until) };
+  // A node that is cut off may get ahead in terms. It stays cut off until the replay has shown those campaigns.
+  const lastCampaign = elections.findLastIndex(({ lostCampaigns }) => {
+    const time = lostCampaigns.get(node) ?? Infinity;
+    return kind === 'unreachable' && from <= time && time < until;
+  });
+  return { ...absence, first: countBefore(from), next: until === Infinity ? Infinity : Math.max(countBefore(until), lastCampaign + 1) };
 }
 
 const isAbsentVoter = (absence: PlacedAbsence, { index, voters }: IndexedElection): boolean =>
   covers(absence, index) && voters.includes(absence.node);
+
+/** A program's own fault lines are exact. A win that needs a node that was absent throughout the election is the program's bug. */
+const rulesOutVote = ({ from }: PlacedAbsence, { mayLackLines, campaignedAt }: IndexedElection): boolean =>
+  !mayLackLines && from < campaignedAt;
 
 /** A candidate was running. The winner could also be reached, and so could a leader that handed over to it. */
 function fitToCandidates(absence: PlacedAbsence, election: IndexedElection): PlacedAbsence {
@@ -64,7 +78,8 @@ function fitToCandidates(absence: PlacedAbsence, election: IndexedElection): Pla
   const { node, kind, first } = absence;
   if (!isAbsentVoter(absence, election)) return absence;
   if (node === handedOverBy && first === index) return { ...absence, first: index + 1 };
-  const tookPart = kind === 'unreachable' ? hasWinner && node === candidates[0] : candidates.includes(node);
+  const tookPart =
+    kind === 'unreachable' ? hasWinner && node === candidates[0] && !rulesOutVote(absence, election) : candidates.includes(node);
   return tookPart ? excludeElection(absence, election) : absence;
 }
 
@@ -77,7 +92,9 @@ function doubtHealIfForced(absence: PlacedAbsence, { index, isForced }: IndexedE
 function restoreMajority(absences: readonly PlacedAbsence[], election: IndexedElection): PlacedAbsence[] {
   const shift = (absence: PlacedAbsence): number => Math.min(startShift(absence, election), absence.until - election.time);
   const isDoubtful = (absence: PlacedAbsence): boolean =>
-    !absence.certain || absence.isEndAssumed === true || absence.kind === 'unreachable' || shift(absence) <= REPORT_DELAY_MS;
+    election.mayLackLines
+      ? !absence.certain || absence.isEndAssumed === true || absence.kind === 'unreachable' || shift(absence) <= REPORT_DELAY_MS
+      : !rulesOutVote(absence, election);
   const current = absences.filter((absence) => isAbsentVoter(absence, election));
   const shortened = new Set<PlacedAbsence>();
   for (const absence of current.filter(isDoubtful).toSorted((a, b) => shift(a) - shift(b) || b.from - a.from)) {
@@ -103,18 +120,42 @@ function excludeElection(absence: PlacedAbsence, election: IndexedElection): Pla
 /** Places the inferred absences, except where a reported one already explains the missing lines. */
 function placeInferred(reported: readonly PlacedAbsence[], elections: readonly ElectionTiming[]): PlacedAbsence[] {
   const placed: PlacedAbsence[] = [];
-  elections.forEach(({ time, candidates, inferred, voters, hasWinner, mayLackLines }, i) => {
+  elections.forEach((election, i) => {
+    const { time, candidates, voters, hasWinner, mayLackLines } = election;
+    const openAbsence = (node: number): PlacedAbsence | undefined =>
+      placed.find((each) => each.node === node && each.next === i && each.until === Infinity);
     const isAbsent = (node: number): boolean => reported.some((absence) => absence.node === node && covers(absence, i));
     let spareVoters = voters.filter((node) => !isAbsent(node)).length - Math.floor(voters.length / 2) - 1;
-    for (const { node, kind, until } of inferred) {
+    for (const { node, kind, until } of hasWinner ? election.inferred : chooseCutSide(election, isAbsent, openAbsence)) {
       if (isAbsent(node) || (kind !== 'notStarted' && candidates.every(isAbsent))) continue;
       if (kind === 'logEnds' && elections.slice(i).some((later) => later.candidates.includes(node))) continue;
       if (mayLackLines && hasWinner && voters.includes(node) && (spareVoters -= 1) < 0) continue;
-      const end = { until, next: until === Infinity && i === elections.length - 1 ? Infinity : i + 1 };
-      const open = placed.find((each) => each.node === node && each.next === i && each.until === Infinity);
+      const end = {
+        until,
+        isEndAssumed: until === Infinity && FAULT_OF[kind] === 'partition',
+        next: until === Infinity && i === elections.length - 1 ? Infinity : i + 1,
+      };
+      const open = openAbsence(node);
       if (open !== undefined && FAULT_OF[open.kind] === FAULT_OF[kind]) placed[placed.indexOf(open)] = { ...open, ...end };
       else placed.push({ node, kind, certain: true, from: time, first: i, ...end });
     }
   });
   return placed;
+}
+
+/** If running nodes miss an election that nobody wins, either they or the candidates are cut off. Returns the absences with fewer new faults. */
+function chooseCutSide(
+  { candidates, inferred, voters }: ElectionTiming,
+  isAbsent: (node: number) => boolean,
+  openAbsence: (node: number) => PlacedAbsence | undefined,
+): ElectionTiming['inferred'] {
+  const silent = inferred.filter(
+    ({ node, kind }) => !isAbsent(node) && openAbsence(node) === undefined && ['logEnds', 'hearsLate', 'neverHears'].includes(kind),
+  );
+  const informed = voters.filter((node) => !isAbsent(node) && !inferred.some((each) => each.node === node));
+  const isCutAlready = candidates.every((node) => openAbsence(node)?.kind === 'unheard');
+  const isCutNow = silent.some(({ kind }) => kind !== 'logEnds') && 2 * informed.length <= voters.length;
+  if (silent.length === 0 || !(isCutAlready || isCutNow)) return inferred;
+  const until = Math.min(...silent.map((each) => each.until));
+  return [...inferred.filter((each) => !silent.includes(each)), ...candidates.map((node) => ({ node, kind: 'unheard' as const, until }))];
 }

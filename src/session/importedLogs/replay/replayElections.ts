@@ -32,8 +32,6 @@ export interface ElectionReplay {
   readonly counted: readonly VirtualMs[];
   /** For each election. */
   readonly details: readonly ReplayDetails[];
-  /** The maximum number of entries that the scenario writes per term. */
-  readonly writes: number;
   /** The reason why the next election couldn't be replayed. Null if all elections were. */
   readonly stopped: ElectionReplayDeviation | null;
 }
@@ -45,10 +43,19 @@ export interface ReplayDetails {
    * Raft a leader continues until it sees a higher term, so they are restarted instead, which keeps their term and log.
    */
   readonly resigned: readonly LoggedNodeIndex[];
-  /** True if votes are dropped, so that no node wins. */
-  readonly dropsReplies: boolean;
+  /** Why no node wins here. Null if one does. */
+  readonly failure: ElectionFailure | null;
+  /** The number of entries that the scenario writes. */
+  readonly writes: number;
   /** The new voters that are down, and run only while they catch up. */
   readonly startedBriefly: readonly LoggedNodeIndex[];
+}
+
+/** The reason why a replayed election has no winner, and the nodes that it concerns. */
+export interface ElectionFailure {
+  /** `droppedReplies`: a candidate would win, so the scenario drops the votes for it. */
+  readonly kind: 'tooFewReachable' | 'logBehind' | 'splitVote' | 'droppedReplies';
+  readonly nodes: readonly LoggedNodeIndex[];
 }
 
 /** The reason why a logged election can't be reproduced in the simulation. */
@@ -72,10 +79,24 @@ export function replayElections(history: LoggedElectionHistory): ElectionReplay 
   let stopped: ElectionReplay['stopped'] = null;
   for (const election of history.elections) stopped ??= writer.addElection(election);
   const { ends, counted, details } = writer;
+  const reduced = stopped === null ? null : withFewerWrites(history, ends.length);
+  const retry = reduced && replayElections(reduced);
+  if (retry !== null && retry.ends.length > ends.length) return retry;
   const steps = writer.steps.slice(0, ends.at(-1) ?? 0);
   // Make the election timeout longer than the scenario, so that only the logged elections happen.
   const document = scenarioOf(history, steps, 500 * Math.ceil(writer.endTime / 500 + 1));
-  return { document, ends, counted, details, writes: MAX_WRITES_PER_TERM, stopped };
+  return { document, ends, counted, details, stopped };
+}
+
+/**
+ * Entries can spread differently here than they did in the logs. If only that makes the winner at `index` lose, this leaves out the
+ * last entries before it. Returns null if there are none, or the lines show that the winner was behind.
+ */
+function withFewerWrites(history: LoggedElectionHistory, index: number): LoggedElectionHistory | null {
+  const { elections, hasNoOps } = history;
+  const last = elections.slice(0, index).findLast(({ replicated }) => replicated > 0);
+  if (hasNoOps || last === undefined || elections[index]?.isWinnerBehind === true) return null;
+  return { ...history, elections: elections.map((each) => (each === last ? { ...each, replicated: 0 } : each)) };
 }
 
 /**
@@ -97,7 +118,7 @@ const MAX_WRITES_PER_TERM = 3;
 const DRAFT_TIMEOUT_MS = 300_000;
 
 function scenarioOf(
-  { nodes, elections: [first] }: LoggedElectionHistory,
+  { nodes, hasNoOps, elections: [first] }: LoggedElectionHistory,
   steps: readonly StepDocument[],
   timeout: VirtualMs,
 ): ScenarioDocument {
@@ -109,7 +130,7 @@ function scenarioOf(
     cluster: {
       nodes: nodes.map((id) => (term === 0 ? id : { id, term })),
       ...(voters.length < nodes.length && { voters }),
-      options: { electionTimeoutMs: [timeout, 2 * timeout], heartbeatMs: HEARTBEAT_MS },
+      options: { electionTimeoutMs: [timeout, 2 * timeout], heartbeatMs: HEARTBEAT_MS, noOpOnElection: hasNoOps },
     },
     network: { mode: 'timed', latencyMs: [LATENCY_MS, LATENCY_MS] },
     steps,
@@ -136,7 +157,7 @@ class ScenarioWriter {
 
   /** Appends the steps for one election and its term. Returns null on success, or else the reason why the result differs. */
   addElection(election: LoggedElection): ElectionReplayDeviation | null {
-    const { term, candidates, hasWinner, isForced, voters, written } = election;
+    const { term, candidates, hasWinner, isForced, voters, replicated } = election;
     const { simulation } = this.#world;
     const winner = this.#id(candidates[0] ?? -1);
     this.#apply(election.before);
@@ -152,24 +173,25 @@ class ScenarioWriter {
     if (!hasWinner && paused.length > 0 && candidates.some((node) => !this.#faults.has(node)))
       this.#add({ drop: { type: 'RequestVote', to: paused } });
     this.#wait('asked');
-    const asked = voters.filter((node) => !candidates.includes(node) && candidates.some((each) => this.#reaches(each, node)));
-    const dropsReplies = !hasWinner && 2 * (asked.length + 1) > voters.length && asked.length > 0;
-    if (dropsReplies) this.#add({ drop: { type: 'RequestVoteReply', from: asked.map((node) => this.#id(node)) } });
+    const failure = hasWinner ? null : this.#explainFailure(election);
+    if (failure?.kind === 'droppedReplies' && failure.nodes.length > 0)
+      this.#add({ drop: { type: 'RequestVoteReply', from: failure.nodes.map((node) => this.#id(node)) } });
     this.#wait('counted');
     const deviation = this.#compare(election);
     if (deviation !== null) return deviation;
     const counted = simulation.now - ELECTION_MARGIN_MS;
-    for (let i = 1; hasWinner && i <= Math.min(written, MAX_WRITES_PER_TERM); i += 1) {
+    this.#apply(election.beforeWrites);
+    const writes = hasWinner && this.#state(candidates[0] ?? -1)?.role === 'leader' ? Math.min(replicated, MAX_WRITES_PER_TERM) : 0;
+    for (let i = 1; i <= writes; i += 1) {
       this.#add({ propose: { to: winner, set: ['x', `${term}.${i}`] } });
       this.#wait('written');
     }
-    this.#apply(election.after);
     const startedBriefly = this.#changeVoters(election);
     if (!hasChangedVoters(election, this.#history.nodes, simulation.observed)) return 'votersUnchanged';
-    this.#apply(election.afterVoters);
+    this.#apply(election.afterWrites);
     if (!hasWinner && this.#compare(election) !== null) return 'wins';
     this.counted.push(counted);
-    this.details.push({ resigned, dropsReplies, startedBriefly });
+    this.details.push({ resigned, failure, writes, startedBriefly });
     this.ends.push(this.steps.length);
     this.endTime = simulation.now;
     return null;
@@ -181,6 +203,19 @@ class ScenarioWriter {
     if (isHandedOver && leader !== undefined && this.#termOf(winner) === term - 1)
       this.#add({ transfer: { from: this.#id(leader), to: this.#id(winner) } });
     else for (const node of candidates) for (let own = this.#termOf(node); own < term; own += 1) this.#add({ campaign: this.#id(node) });
+  }
+
+  /** Call it when the vote requests of an election without a logged winner have arrived. */
+  #explainFailure({ term, candidates, voters }: LoggedElection): ElectionFailure {
+    const isMajority = ({ length }: readonly LoggedNodeIndex[]): boolean => 2 * length > voters.length;
+    const reachable = voters.filter((node) => candidates.some((each) => this.#reaches(each, node)));
+    if (!isMajority(reachable)) return { kind: 'tooFewReachable', nodes: [] };
+    const votersFor = (id: NodeId | null): LoggedNodeIndex[] =>
+      reachable.filter((node) => this.#termOf(node) === term && this.#state(node)?.votedFor === id);
+    const majority = candidates.map((node) => votersFor(this.#id(node))).find(isMajority);
+    if (majority !== undefined) return { kind: 'droppedReplies', nodes: majority.filter((node) => !candidates.includes(node)) };
+    const refusing = votersFor(null);
+    return { kind: refusing.length > 0 ? 'logBehind' : 'splitVote', nodes: refusing };
   }
 
   /** Returns the new voters that were started for the change. etcd adds a voter that isn't running yet, but here it has to catch up first. */

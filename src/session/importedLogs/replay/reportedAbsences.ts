@@ -1,4 +1,5 @@
-/** Lists the absences in the report on a cluster's leaders, so that the replay shows the faults that the report names. */
+/** Lists the absences that the report on a cluster's leaders or a program's own lines state, so that the replay shows the same faults. */
+import type { ImportedNodeTimeline } from '../../../importers/importedTrace.ts';
 import type { LogTimeMs } from '../../../importers/timestamps.ts';
 import type { LeaderChange, LeaderChangeReport, LeaderLossCause, MemberStateSpan } from '../../../importers/why/leaderReport.ts';
 import { REPORT_DELAY_MS } from '../../../importers/why/stateIndex.ts';
@@ -12,6 +13,13 @@ const KIND_OF_CAUSE: Partial<Record<LeaderLossCause, AbsenceKind>> = {
   stalled: 'frozen',
   network: 'unreachable',
 };
+
+/** Returns the absences in a program's `stop` and `cut` lines. A node that still has links to a majority isn't absent. */
+export function loggedAbsences({ faults }: ImportedNodeTimeline, node: number): NodeAbsence[] {
+  return faults
+    .filter(({ state }) => state !== 'linksCut')
+    .map(({ state, from, to }) => ({ node, kind: state === 'down' ? 'down' : 'unreachable', certain: true, from, until: to ?? Infinity }));
+}
 
 /**
  * Returns one member's absences between `from` and `until`. They may overlap.

@@ -6,8 +6,10 @@ import { type AbsenceChange, scheduleAbsences } from './scheduleAbsences.ts';
 const won = (winner: number, time: number): ElectionTiming => ({
   time,
   lostAt: time,
-  votersChangedAt: undefined,
+  campaignedAt: time,
+  lastWriteAt: undefined,
   candidates: [winner],
+  lostCampaigns: new Map(),
   hasWinner: true,
   isForced: false,
   voters: [0, 1, 2],
@@ -19,8 +21,8 @@ const ELECTIONS = [won(0, 0), won(1, 100_000)];
 const down = (node: number, from: number, until = Infinity, certain = true): NodeAbsence => ({ node, kind: 'down', certain, from, until });
 const show = ({ node, kind, isReturn, certain }: AbsenceChange): string => `${node} ${isReturn ? 'back' : kind}${certain ? '' : '?'}`;
 const schedule = (absences: readonly NodeAbsence[], elections = ELECTIONS): string[] =>
-  scheduleAbsences(elections, absences).map(({ before, afterVoters }) =>
-    [...before.map(show), 'vote', ...afterVoters.map(show)].join(', '),
+  scheduleAbsences(elections, absences).map(({ before, afterWrites }) =>
+    [...before.map(show), 'vote', ...afterWrites.map(show)].join(', '),
   );
 
 it('puts a fault into the chapter of the election that it leads to', () => {
@@ -50,7 +52,7 @@ it('shows four of a term’s many short absences, and counts the others', () => 
     ELECTIONS,
     Array.from({ length: 1000 }, (_, i) => down(2, 10 * i + 1, 10 * i + 5)),
   );
-  expect([first?.afterVoters.length, first?.omittedAbsences]).toEqual([8, 996]);
+  expect([first?.afterWrites.length, first?.omittedAbsences]).toEqual([8, 996]);
 });
 
 it('doesn’t assume the crash of a server whose log ends, if the winner needed its vote', () => {
@@ -65,6 +67,6 @@ it('doesn’t assume the crash of a node whose log ends, if it wins later', () =
 });
 
 it('lets a leader that was told to leave change the voters before it stops', () => {
-  const [first] = scheduleAbsences([{ ...won(0, 0), votersChangedAt: 30 }], [down(2, 10), down(0, 20)]);
-  expect([first?.after.map(show), first?.afterVoters.map(show)]).toEqual([['2 down'], ['0 down']]);
+  const [first] = scheduleAbsences([{ ...won(0, 0), lastWriteAt: 30 }], [down(2, 10), down(0, 20)]);
+  expect([first?.beforeWrites.map(show), first?.afterWrites.map(show)]).toEqual([['2 down'], ['0 down']]);
 });

@@ -12,9 +12,9 @@ export interface AbsenceChange extends Pick<NodeAbsence, 'node' | 'kind' | 'cert
 export interface ElectionAbsences {
   /** The changes that lead up to the election, in order. */
   readonly before: readonly AbsenceChange[];
-  /** The changes in its term: before and after the winner changes the voters, if it does. */
-  readonly after: readonly AbsenceChange[];
-  readonly afterVoters: readonly AbsenceChange[];
+  /** The changes in its term: before and after the winner writes its entries and changes the voters. */
+  readonly beforeWrites: readonly AbsenceChange[];
+  readonly afterWrites: readonly AbsenceChange[];
   /** The number of absences that began and ended since the election, and are left out. */
   readonly omittedAbsences: number;
 }
@@ -31,17 +31,21 @@ export function scheduleAbsences(elections: readonly ElectionTiming[], reported:
   const allOmitted = new Set(omitted.flat());
   const shown = absences.filter((absence) => absence.next > 0 && !allOmitted.has(absence));
   let before = changesBefore(shown, 0);
-  return elections.map(({ votersChangedAt = -Infinity, candidates }, i) => {
+  return elections.map(({ lastWriteAt = -Infinity, candidates }, i) => {
     const changes = changesBefore(shown, i + 1);
     const lostAt = elections[i + 1]?.lostAt;
     // A leader that is told to leave removes itself before it stops.
-    const latest = Math.min(votersChangedAt, changes.find(({ node }) => node === candidates[0])?.time ?? Infinity);
-    const beforeVoters = changes.filter(({ time }) => time < latest).length;
+    const latest = Math.min(
+      lastWriteAt,
+      elections[i + 1]?.time ?? Infinity,
+      changes.find(({ node }) => node === candidates[0])?.time ?? Infinity,
+    );
+    const firstAfterWrites = changes.filter(({ time }) => time < latest).length;
     const cause = changes.findIndex(
-      ({ catchesUp, until }, k) => k >= beforeVoters && !catchesUp && lostAt !== undefined && until >= lostAt,
+      ({ catchesUp, until }, k) => k >= firstAfterWrites && !catchesUp && lostAt !== undefined && until >= lostAt,
     );
     const ownChanges = cause < 0 ? changes : changes.slice(0, cause);
-    const result = { before, after: ownChanges.slice(0, beforeVoters), afterVoters: ownChanges.slice(beforeVoters) };
+    const result = { before, beforeWrites: ownChanges.slice(0, firstAfterWrites), afterWrites: ownChanges.slice(firstAfterWrites) };
     before = changes.slice(ownChanges.length);
     return { ...result, omittedAbsences: omitted[i]?.length ?? 0 };
   });

@@ -2,7 +2,7 @@
 // the menu of elections.
 
 import { useState } from 'react';
-import { isPlaybackPastMoment } from '../../../session/facts/story/storyMoments.ts';
+import { isPlaybackPastMoment, isRunFollowingStory } from '../../../session/facts/story/storyMoments.ts';
 import { TextMenu } from '../../components/Controls.tsx';
 import { ContinueButton } from '../../components/ScrollableTextPane.tsx';
 import {
@@ -12,8 +12,10 @@ import {
   useCurrentImportedLogs,
 } from '../../state/importedLogs/importedLogsStore.ts';
 import { replayLogsInSimulator, explainReplayDivergence } from '../../state/importedLogs/logReplay.ts';
-import { useImportedLogWords } from '../../state/language.tsx';
+import { useImportedLogWords, useWords } from '../../state/language.tsx';
+import { useLayoutState } from '../../state/layoutStore.ts';
 import { useClusterState, usePage } from '../../state/PageProvider.tsx';
+import { goToNextChapter, isAtLastStoryStop, restartStory } from '../../state/storyNavigation.ts';
 import { LogLineLink } from './LogLineLink.tsx';
 import styles from './ElectionReplay.module.css';
 
@@ -25,14 +27,36 @@ function useElectionReplay(): LogsWithSimulatedRun | null {
   return played !== null && played.logs === logs && played.document === document ? played : null;
 }
 
+/** Returns how far the replay has been played. It is `changed` once the user has intervened. */
+function useReplayProgress(): 'notStarted' | 'started' | 'finished' | 'changed' {
+  return useClusterState((state) => {
+    if (state.story === null || !isRunFollowingStory(state.story, state.frame)) return 'changed';
+    if (isAtLastStoryStop(state)) return 'finished';
+    return state.frame.eventCount === 0 ? 'notStarted' : 'started';
+  });
+}
+
+function ContinueReplayButton() {
+  const page = usePage();
+  const { played } = useImportedLogWords();
+  const { story } = useWords();
+  const progress = useReplayProgress();
+  // A phone has little room for text, and Play is right below it.
+  if (useLayoutState(({ phone }) => phone) && progress !== 'changed') return null;
+  return (
+    <ContinueButton ready onClick={() => (progress === 'finished' ? restartStory(page) : goToNextChapter(page))}>
+      {{ notStarted: played.first, started: story.on, finished: story.again, changed: played.back }[progress]}
+    </ContinueButton>
+  );
+}
+
 /** Renders the button that makes simulated nodes replay the elections in the logs. */
-export function ReplayElectionsButton() {
+export function ReplayElectionsButton({ showsRun }: { showsRun: boolean }) {
   const page = usePage();
   const words = useImportedLogWords();
   const { trace, termsWithLeader } = useCurrentImportedLogs().read;
   const [isBusy, setBusy] = useState(false);
-  // The menu of elections starts it again.
-  if (useElectionReplay() !== null) return null;
+  if (useElectionReplay() !== null) return showsRun && <ContinueReplayButton />;
   const hasElection =
     termsWithLeader.length > 0 || trace.lanes.some(({ spans }) => spans.some(({ role, term }) => term !== null && role === 'candidate'));
   const play = (): void => {
@@ -71,9 +95,11 @@ function ElectionList({ played }: { played: LogsWithSimulatedRun }) {
   const words = useImportedLogWords();
   // The index of the current election, or -1 after the last one.
   const now = useClusterState(({ story, frame }) => (story?.chapters ?? []).findIndex(({ until }) => !isPlaybackPastMoment(frame, until)));
+  const progress = useReplayProgress();
+  const phone = useLayoutState((state) => state.phone);
+  if (progress === 'changed') return <p role="status">{words.played.changed}</p>;
   const { story, followed } = played;
   const show = (i: number): void => {
-    if (page.first.store.getState().frame.branch !== 0) page.switchBranch(0);
     page.seekTime(followed.counted[i] ?? 0);
     selectLogEvent(story.elections[i]?.at ?? null);
   };
@@ -98,11 +124,14 @@ function ElectionList({ played }: { played: LogsWithSimulatedRun }) {
         {election === undefined ? words.played.afterElections : words.played.chapter(story, election)}
       </TextMenu>
       <p role="status">
-        {election === undefined ? words.played.ending : words.played.text(story, now, followed).join(' ')}{' '}
+        {election === undefined ? words.played.pastEnd : words.played.text(story, now, followed).join(' ')}{' '}
         {at !== null && <LogLineLink to={at} />}
       </p>
+      {election !== undefined && progress === 'finished' && <p>{words.played.ending}</p>}
       {election !== undefined && followed.ends.length > 1 && (
-        <p className={styles.stopped}>{words.played.progress(now + 1, followed.ends.length)}</p>
+        <p className={styles.stopped}>
+          {words.played.progress(now + 1, followed.ends.length)} {phone && progress !== 'finished' && words.played.pressPlay}
+        </p>
       )}
       {isSplit && <p className={styles.stopped}>{words.played.twoClusters}</p>}
       {stopped !== null && <p className={styles.stopped}>{stopped}</p>}

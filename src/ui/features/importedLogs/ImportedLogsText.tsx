@@ -55,7 +55,7 @@ export function ImportedLogsText({ showsRun }: { showsRun: boolean }) {
           ))}
         </div>
       )}
-      <ScrollableTextPane page={tab} footer={hasNodes && (showsRun || !phone) && <ReplayElectionsButton />} edgeToEdge>
+      <ScrollableTextPane page={tab} footer={hasNodes && (showsRun || !phone) && <ReplayElectionsButton showsRun={showsRun} />} edgeToEdge>
         {tab === 'leader' && report !== null && <LeaderReportView choice={report} />}
         {tab === 'verdicts' && <CheckResults />}
         {tab === 'run' && <SimulatedRunText />}

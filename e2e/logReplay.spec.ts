@@ -1,0 +1,57 @@
+import { dropFiles } from './support/dropFiles.ts';
+import { Playground } from './support/playground.ts';
+import { expect, type Page, test } from './support/test.ts';
+
+const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
+
+async function simulate(page: Page, files: readonly (readonly [string, string])[]): Promise<Playground> {
+  const playground = await Playground.openDefault(page);
+  await dropFiles(
+    page,
+    files.map(([name, text]) => ({ name, text })),
+  );
+  await button(page, 'Simulate these elections').click();
+  return playground;
+}
+
+const LINES = [
+  { n: 'A', role: 'leader', term: 1 },
+  { n: 'B', role: 'follower', term: 1 },
+  { n: 'C', role: 'follower', term: 1 },
+  { n: 'A', stop: true },
+  { n: 'B', role: 'leader', term: 2 },
+  { n: 'C', role: 'follower', term: 2 },
+  { n: 'B', stop: true },
+  { n: 'C', stop: true },
+];
+const LOG = ['test.log', LINES.map((line, t) => `@raft ${JSON.stringify({ t, ...line })}\n`).join('')] as const;
+
+test('a replay that ends with every node down says that it is over, and starts again', { tag: '@full' }, async ({ page }) => {
+  const playground = await simulate(page, [LOG]);
+  await expect(page.getByText('Election 1 of 2.')).toBeVisible();
+  await button(page, 'Start the replay').click();
+  await expect(playground.node('A')).toHaveAccessibleName(/^A, leader/);
+  await expect(button(page, 'Play')).toBeVisible();
+  await button(page, 'Next').click();
+  await expect(page.getByText('The run followed the logs up to here.')).toBeVisible();
+  await expect(page.getByText('A is down. B campaigns in term 2 and wins. B and C are down.').first()).toBeVisible();
+  await button(page, 'Again').last().click();
+  await expect(button(page, 'Start the replay')).toBeVisible();
+});
+
+test('after the user crashes a node, the replay no longer claims to follow the logs', { tag: '@full' }, async ({ page }) => {
+  const playground = await simulate(page, [LOG]);
+  await expect(button(page, 'Start the replay')).toBeVisible();
+  await playground.chooseFromNodeMenu('A', 'Crash');
+  await expect(page.getByText('this run no longer follows the logs')).toBeVisible();
+  await expect(button(page, 'Term 1: A wins')).toHaveCount(0);
+  await button(page, 'Return to the replay').click();
+  await expect(playground.node('A')).toHaveAccessibleName(/^A, follower/);
+  await expect(button(page, 'Term 1: A wins').first()).toBeVisible();
+});
+
+test('the replay of one of several Raft groups is named after it', { tag: '@full' }, async ({ page }) => {
+  const tests = ['TestFirst', 'TestSecond'].map((name) => `@raft {"test":"${name}"}\n${LOG[1]}`);
+  await simulate(page, [['tests.log', tests.join('')]]);
+  await expect(page.getByRole('heading', { name: 'Following TestSecond' })).toBeVisible();
+});

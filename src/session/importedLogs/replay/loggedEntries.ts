@@ -1,0 +1,76 @@
+/** Counts the entries of each term in the Raft logs that imported lines show. */
+import type { LogIndex, Term } from '../../../raft/types.ts';
+
+export interface TermWrites {
+  /** The number of entries in this term that the lines show, without a server's no-op. */
+  readonly written: number;
+  /** How many of them the replay may write. */
+  readonly replicated: number;
+  /** The event by which those had reached a majority, if the lines show that. */
+  readonly replicatedAt?: number | undefined;
+}
+
+interface TermEntries {
+  first: LogIndex;
+  /** For each node, its last index of this term and the first event that shows it. */
+  readonly last: Map<number, { readonly index: LogIndex; readonly at: number }>;
+}
+
+const lastIndexOf = (entries: TermEntries | undefined): LogIndex =>
+  [...(entries?.last.values() ?? [])].reduce((last, { index }) => Math.max(last, index), 0);
+
+export class LoggedEntries {
+  readonly #terms = new Map<Term, TermEntries>();
+  readonly #nodes = new Set<number>();
+
+  /** Records the terms that a node's log has from the index `from` on, at the event `at`. */
+  add(node: number, at: number, from: LogIndex, terms: readonly (Term | null)[]): void {
+    this.#nodes.add(node);
+    terms.forEach((term, k) => {
+      if (term === null || (term === terms[k - 1] && term === terms[k + 1])) return;
+      const index = from + k;
+      const entries: TermEntries = this.#terms.get(term) ?? { first: index, last: new Map() };
+      this.#terms.set(term, entries);
+      entries.first = Math.min(entries.first, index);
+      if (index > (entries.last.get(node)?.index ?? 0)) entries.last.set(node, { index, at });
+    });
+  }
+
+  /** A server logs only its last entry, and rarely. A term's entries are taken to follow those of all earlier terms. */
+  ofServers(term: Term): TermWrites {
+    let before = -1;
+    for (const [other, entries] of this.#terms) {
+      if (entries.first === 1) before = Math.max(before, 0);
+      if (other < term) before = Math.max(before, lastIndexOf(entries));
+    }
+    const written = before < 0 ? 0 : Math.max(0, lastIndexOf(this.#terms.get(term)) - before - 1);
+    return { written, replicated: written };
+  }
+
+  /** An entry that only a minority had is left out. It would spread further in the replay, and cost a rightful winner its votes. */
+  ofProgram(term: Term, clusterSize: number): TermWrites {
+    const entries = this.#terms.get(term);
+    if (entries === undefined) return { written: 0, replicated: 0 };
+    // A node whose log no line shows is taken to have the entries.
+    const rank = Math.max(0, this.#nodes.size - Math.ceil(clusterSize / 2));
+    const majority = [...entries.last.values()].toSorted((a, b) => b.index - a.index || a.at - b.at)[rank];
+    return {
+      written: lastIndexOf(entries) - entries.first + 1,
+      replicated: majority === undefined ? 0 : majority.index - entries.first + 1,
+      replicatedAt: majority?.at,
+    };
+  }
+
+  /** Returns whether, at the event `at`, a node lacks an entry that a majority has, and has none of a later term either. */
+  isBehind(node: number, at: number, term: Term, clusterSize: number): boolean {
+    if (!this.#nodes.has(node)) return false;
+    for (const [earlier, { first, last }] of [...this.#terms].filter(([each]) => each < term).toSorted(([a], [b]) => b - a)) {
+      const own = last.get(node);
+      const count = own !== undefined && own.at <= at ? own.index - first + 1 : 0;
+      const { replicated, replicatedAt = Infinity } = this.ofProgram(earlier, clusterSize);
+      if (replicatedAt < at && count < replicated) return true;
+      if (count > 0) return false;
+    }
+    return false;
+  }
+}
