@@ -84,6 +84,18 @@ it('shows the leader’s crash before the elections that it causes', () => {
   expect(recordedText('etcdFaultPairs.txt', 'partition-leader-then-kill-leader')).toContain('n1 is down. n2 and n3 campaign in term 4');
 });
 
+it('dates an election by its connected candidates, and refuses a cut-off one after the heal', () => {
+  const text = recordedText('cutOffCandidates.txt', 'etcd');
+  expect(text).toContain('n2 is frozen. n1 and n3 campaign in term 4');
+  expect(text).toMatch(/Term 12.*n3 is in reach again\.\nTerm 13.*n1 and n2 have more up-to-date logs/);
+});
+
+it('doesn’t depose a server that kept leading while another campaigned', () => {
+  const text = recordedText('cutOffCandidates.txt', 'consul');
+  expect(text).toContain('so this run cuts n2 off. n2 campaigns in term 3');
+  expect(text).not.toMatch(/drops the replies|back/);
+});
+
 it('breaks a long chapter into paragraphs that a story accepts', () => {
   const trace = importSamples('lab.log');
   const story = assertDefined(runToCompletion(extractElectionHistory({ trace, ...indexLogEvents(trace) }, 0, 0)), 'a history');

@@ -82,6 +82,12 @@ describe('MongoDB', () => {
     expect(words.summary(reportOf('mongodb-forced-reconfig', (text) => text.replace('67335', '2')))).not.toContain('force');
   });
 
+  it('doesn’t report a forced reconfiguration that keeps the voters', () => {
+    const others = '{"host":"127.0.0.1:28101","votes":1},{"host":"127.0.0.1:28102","votes":1},';
+    const report = reportOf('mongodb-forced-reconfig', (text) => text.replace('67335,"members":[', `$&${others}`));
+    expect(words.summary(report)).not.toContain('force');
+  });
+
   it('names a member that died with the primary, without calling it already down', () => {
     expect(words.headline(reportOf('mongodb-forced-reconfig'))).toContain('n2 was down, so too few nodes were left');
   });
