@@ -148,6 +148,8 @@ const statements: Readonly<Record<Exclude<LeaderLossStatementKind, StatedReason 
   lostLeader: ({ who, count, within }) => `${who} reported having no leader${within === '' ? '' : ` ${formatRepeats(count)}${within}`}.`,
   crashed: ({ who }) => `${who} ended with an error.`,
   simulatedCrash: ({ who }) => `${who} crashed.`,
+  loggedCut: ({ who, whom, peers }) => (peers > 0 ? `The link between ${who} and ${whom} was cut.` : `${who} was cut off from a majority.`),
+  restartedWithoutStop: ({ who }) => `${who} started again. No line shows it stepping down or stopping before.`,
   outOfMemory: ({ who }) => `${who} ran out of memory and ended.`,
   outOfSpace: ({ who }) => `${who} ended because its disk was full.`,
   logStops: ({ who }) => `${who}’s log stops, with no word of a shutdown.`,

@@ -178,7 +178,9 @@ export function openQuestion(
       command: syncTimes(program),
     };
   }
-  if (leaderChangeHasStatement(change, 'simulatedCrash')) return null;
+  if (leaderChangeHasStatement(change, 'simulatedCrash') || leaderChangeHasStatement(change, 'loggedCut')) return null;
+  if (leaderChangeHasStatement(change, 'restartedWithoutStop'))
+    return { text: `When ${formatMemberNames(change.who)} went down, and whether it had been cut off or frozen before.` };
   if (program === 'vault' && change.cause === 'ended' && !change.certain && leaderChangeHasStatement(change, 'refused'))
     return {
       text: `Whether Vault had ended or was only sealed, since it refuses connections in both cases. Ask on ${formatMemberNames(change.who)}.`,

@@ -17,6 +17,7 @@ import { isInterleaved, splitConcatenatedLog } from './mixedLogs.ts';
 import { RestoreBoundaries } from '../restoreBoundaries.ts';
 import { termResetInserter } from './termResetEvidence.ts';
 import { interpretVaultSeals } from './vaultSeals.ts';
+import { createCutLookup } from './loggedCuts.ts';
 import { type VoterList, VoterLists } from './voterLists.ts';
 
 /** The events parsed from imported logs, before the analysis of why the leader changed has been added. */
@@ -113,7 +114,7 @@ export function buildEvidenceIndexes(trace: TraceBeforeLeaderAnalysis, records: 
   }
   // The clusters have the evidence now, so the collectors' copies can be released.
   for (const { evidence } of eventsOf.keys()) evidence.length = 0;
-  const isRepeatedVote = createRepeatedVoteFilter(trace);
+  const isRepeated = createRepeatFilter();
   const serverLogFiles = new Set(Array.from(eventsOf.keys(), ({ file }) => file));
   events.forEach((event, i) => {
     const author = authors[event.lane];
@@ -121,7 +122,7 @@ export function buildEvidenceIndexes(trace: TraceBeforeLeaderAnalysis, records: 
     author.cluster.unfiltered.add(author.name);
     const [at, resolution] = isTimed ? [event.time ?? 0, files[event.file]?.resolution ?? 0] : [i, 0];
     for (const item of evidenceOfEvent(event, trace))
-      if (!isRepeatedVote(item, event)) addEvidence(author, item, event.file, event.line, at, resolution > 1 ? resolution : 0);
+      if (!isRepeated(item, event)) addEvidence(author, item, event.file, event.line, at, resolution > 1 ? resolution : 0);
   });
   const addTermResets = termResetInserter(trace);
   const restores = new RestoreBoundaries(trace);
@@ -142,6 +143,7 @@ export function buildEvidenceIndexes(trace: TraceBeforeLeaderAnalysis, records: 
       isTimed,
       isUtc,
       restores,
+      cutAt: createCutLookup(trace, i, (id) => roster.resolve(id)),
       unidentified: findUnidentifiedLogs({ profile: parts.profile, members: roster.members, items: named }),
       listedVoters: listed[i] ?? 0,
       voterLists: new VoterLists(
@@ -345,13 +347,13 @@ function makeEvidence(kind: LeaderLossEvidenceKind, peer?: string, term?: number
   return { kind, peer, term, ms: undefined, error: undefined, detail: undefined, writer: undefined };
 }
 
-/** The playground's trace repeats a node's vote in every line, and only the first is a sign of an election. */
-function createRepeatedVoteFilter({ files }: TraceBeforeLeaderAnalysis): (item: LeaderLossEvidence, event: ImportedEvent) => boolean {
-  const lastVotes = new Map<number, string>();
-  return ({ kind, term, peer }, { file, lane }) => {
-    if (kind !== 'votes' || files[file]?.format !== 'playground') return false;
-    const isRepeated = lastVotes.get(lane) === `${term} ${peer}`;
-    lastVotes.set(lane, `${term} ${peer}`);
+/** A program may repeat a node's role and vote in every line, and only the first is a sign of an election. */
+function createRepeatFilter(): (item: LeaderLossEvidence, event: ImportedEvent) => boolean {
+  const last = { votes: new Map<number, string>(), stands: new Map<number, string>() };
+  return ({ kind, term, peer, detail }, { lane }) => {
+    if ((kind !== 'votes' && kind !== 'stands') || term === undefined || detail === 'preVote') return false;
+    const isRepeated = last[kind].get(lane) === `${term} ${peer}`;
+    last[kind].set(lane, `${term} ${peer}`);
     return isRepeated;
   };
 }
@@ -367,8 +369,9 @@ function evidenceOfEvent(
   else if (reported.role === 'follower' || kind === 'stop') items.push(makeEvidence('follower', undefined, term));
   else if (reported.role === 'candidate') items.push(makeEvidence('stands', undefined, term));
   else if (reported.role === 'preCandidate') items.push({ ...makeEvidence('stands', undefined, term), detail: 'preVote' });
-  // A simulated node has no orderly shutdown.
-  if (kind === 'stop' && files[file]?.format === 'playground') items.push({ ...makeEvidence('crash'), detail: 'simulated' });
+  // A simulated node has no orderly shutdown, and `stop` in an `@raft` line means a crash or a kill.
+  if (kind === 'stop' && ['playground', 'raftLine'].includes(files[file]?.format ?? ''))
+    items.push({ ...makeEvidence('crash'), detail: 'simulated' });
   if (kind === 'timeout') items.push(makeEvidence('timerFired'));
   if (typeof reported.leader === 'string') items.push(makeEvidence('follows', reported.leader, term));
   if (typeof reported.vote === 'string') items.push(makeEvidence('votes', reported.vote, term));

@@ -5,7 +5,6 @@
  * then reports the cause `disk`. It is certain only if the leader logged other lines during the sync, because a frozen process
  * would also report a slow sync.
  */
-import { UNKNOWN_SYSTEM } from '../systems/systemProfile.ts';
 import { type EvidenceIndex, type LossEvidenceLine, buildLeaderLossStatement } from './evidenceIndex.ts';
 import { summarizeElections } from './failedElections.ts';
 import { type ClusterHistory, allowForSecondCluster } from './forcedClusters.ts';
@@ -15,6 +14,7 @@ import { type LeaderLoss, findLeaderlessEvidence, findLeaderLosses, findVotersAt
 import { isElectionLogged, type LeaderTenure } from './leaderTenures.ts';
 import { isNoticedAfterSkippedTerms, isStepDownLogged } from './lossEvidence.ts';
 import * as members from './missingMembers.ts';
+import { diagnoseProgramLoss, isProgramLog } from './programCauses.ts';
 import { type MemberStateIndex, REPORT_DELAY_MS } from './stateIndex.ts';
 import * as plain from './explicitCauses.ts';
 import { type SkippedTerms, findSkippedTerms } from './skippedTerms.ts';
@@ -111,10 +111,9 @@ function buildLossContext(
 }
 
 function diagnose(context: plain.LeaderLossFacts): LossDiagnosis {
-  const { linesByMember, isTimed, profile } = context.evidence.parts;
+  const { isTimed, profile } = context.evidence.parts;
   // The other rules need to know how the system behaves.
-  if (isTimed && linesByMember.size === 0 && profile === UNKNOWN_SYSTEM)
-    return plain.diagnoseSimulatedCrash(context) ?? plain.diagnoseLeadershipTransfer(context) ?? UNKNOWN;
+  if (isProgramLog(context.evidence)) return diagnoseProgramLoss(context) ?? UNKNOWN;
   if (isLeaderChangeUnlogged(context) || (context.old === undefined && context.noticed === context.next?.proof)) return UNKNOWN;
   if (isNoticedAfterSkippedTerms(context) && context.noticed === context.old?.end && !isStepDownLogged(context)) return UNKNOWN;
   if (!isTimed) return diagnoseFromLineOrder(context) ?? UNKNOWN;

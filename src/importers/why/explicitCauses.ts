@@ -118,13 +118,6 @@ export const diagnoseLeaderStopped: LeaderLossCauseDetector = (context) => {
   };
 };
 
-/** Checks whether the playground's own trace shows the leader's crash, before any other node missed it. */
-export const diagnoseSimulatedCrash: LeaderLossCauseDetector = ({ evidence, leader, noticed }) => {
-  const crash = evidence.find('crash', noticed.at, noticed.latest, leader).find(({ line }) => line === noticed.line);
-  if (crash?.detail !== 'simulated' || crash.by !== leader) return undefined;
-  return { cause: 'ended', certain: true, who: [leader], went: buildLeaderLossStatement('simulatedCrash', [crash]) };
-};
-
 /** Checks whether a cluster lost its leader because the leader transferred its leadership to another member. */
 export const diagnoseLeadershipTransfer: LeaderLossCauseDetector = (context) => {
   const { leader, next } = context;

@@ -16,6 +16,7 @@ import { type LeaderLoss, findLeaderlessEvidence } from './leaderLosses.ts';
 import { isElectionLogged, type LeaderTenure } from './leaderTenures.ts';
 import { isNoticedAfterSkippedTerms, isLossNoticedPromptly, lastKnownLeadingTime } from './lossEvidence.ts';
 import type { LeaderLossFacts } from './explicitCauses.ts';
+import { dateProgramLoss, isProgramLog } from './programCauses.ts';
 import { isNotRunning } from './stateIndex.ts';
 
 /** The fields of a `LeaderChange` that describe the time without a leader. */
@@ -160,6 +161,8 @@ function lossTimeRange(context: LeaderLossFacts, diagnosis: LossDiagnosis): [num
   const slack = noticed.latest - noticed.at;
   // A leader may hear of the later term only after its election is over.
   const [vote] = context.next === undefined ? [] : findVotesForLeader(evidence, context.next, context.from);
+  if (isProgramLog(evidence) && cause !== 'moved')
+    return !diagnosis.certain && isNoticedAfterSkippedTerms(context) ? undefined : dateProgramLoss(context, diagnosis);
   if (cause === 'disturbed' && old?.end !== undefined)
     return old.end.at > until ? [vote?.at ?? until, until] : [old.end.at, old.end.latest];
   const transfer = findStatement('handedOver', 'handOverBegun', 'stoodUnprompted');
@@ -172,8 +175,7 @@ function lossTimeRange(context: LeaderLossFacts, diagnosis: LossDiagnosis): [num
   }
   if (transfer !== undefined) return [Math.min(noticed.at, transfer.lines.at(-1)?.at ?? Infinity), noticed.latest];
   const isOfLeader = leader !== undefined && who.includes(leader);
-  const gone =
-    isOfLeader && cause === 'ended' ? findStatement('crashed', 'simulatedCrash', 'outOfMemory', 'outOfSpace', 'closed') : undefined;
+  const gone = isOfLeader && cause === 'ended' ? findStatement('crashed', 'outOfMemory', 'outOfSpace', 'closed') : undefined;
   const { profile } = evidence.parts;
   if (gone?.kind === 'closed' && profile.noticesClose === 'atOnce' && gone.at < until)
     return [Math.min(gone.at, noticed.at), Math.min(gone.at, noticed.latest)];

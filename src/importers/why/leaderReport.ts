@@ -123,6 +123,8 @@ export type LeaderLossStatementKind =
   | 'lostLeader'
   | 'crashed'
   | 'simulatedCrash'
+  | 'loggedCut'
+  | 'restartedWithoutStop'
   | 'outOfMemory'
   | 'outOfSpace'
   | 'logStops'

@@ -1,0 +1,68 @@
+/**
+ * Diagnoses a lost leader in the logs of a user's own program, or in the playground's trace. Their timeouts and habits of logging are
+ * unknown, so only logged crashes, cuts and restarts count.
+ */
+import { UNKNOWN_SYSTEM } from '../systems/systemProfile.ts';
+import type { LogTimeMs } from '../timestamps.ts';
+import { buildLeaderLossStatement, type EvidenceIndex } from './evidenceIndex.ts';
+import { diagnoseLeadershipTransfer, type LeaderLossCauseDetector, type LeaderLossFacts } from './explicitCauses.ts';
+import type { LossDiagnosis } from './leaderReport.ts';
+
+export const isProgramLog = ({ parts }: EvidenceIndex): boolean =>
+  parts.isTimed && parts.linesByMember.size === 0 && parts.profile === UNKNOWN_SYSTEM;
+
+const diagnoseCutOffLeader: LeaderLossCauseDetector = ({ evidence, leader, noticed }) => {
+  const cut = evidence.parts.cutAt(noticed.at, leader ?? '');
+  return cut && { cause: 'network', certain: true, who: [cut.by], went: buildLeaderLossStatement('loggedCut', [cut]) };
+};
+
+const diagnoseCrash: LeaderLossCauseDetector = ({ evidence, leader, noticed }) => {
+  const crash = evidence.find('crash', noticed.at, noticed.latest, leader).find(({ line }) => line === noticed.line);
+  if (crash?.detail !== 'simulated' || crash.by !== leader) return undefined;
+  return { cause: 'ended', certain: true, who: [leader], went: buildLeaderLossStatement('simulatedCrash', [crash]) };
+};
+
+/** Checks whether the term that replaced the leader was begun by a candidate that couldn't hear it. */
+const diagnoseCutOffCandidate: LeaderLossCauseDetector = ({ evidence, old, next, noticed }) => {
+  if (old === undefined || noticed.kind === 'start') return undefined;
+  const term = (noticed === old.end ? old.end.term : next?.term) ?? NaN;
+  const campaigns = evidence.find('stands', old.proof.at, noticed.at).filter(({ by }) => by !== old.leader);
+  const rival = campaigns.find((each) => each.term === term);
+  if (rival === undefined) return undefined;
+  // A partition may heal between two campaigns.
+  for (const { at, by } of campaigns.filter((each) => each.by === rival.by)) {
+    const own = evidence.parts.cutAt(at, by);
+    const cut = own ?? evidence.parts.cutAt(at, old.leader) ?? evidence.parts.cutAt(at, by, old.leader);
+    if (cut === undefined) continue;
+    if (own !== undefined && noticed !== old.end) return undefined;
+    const cause = own === undefined ? 'network' : 'disturbed';
+    return { cause, certain: true, who: [cut.by], went: buildLeaderLossStatement('loggedCut', [cut]) };
+  }
+  return undefined;
+};
+
+const diagnoseRestart: LeaderLossCauseDetector = ({ old }) =>
+  old?.end?.kind === 'start'
+    ? { cause: 'ended', certain: false, who: [old.leader], went: buildLeaderLossStatement('restartedWithoutStop', [old.end]) }
+    : undefined;
+
+export const diagnoseProgramLoss: LeaderLossCauseDetector = (context) =>
+  diagnoseCutOffLeader(context) ??
+  diagnoseCrash(context) ??
+  diagnoseLeadershipTransfer(context) ??
+  diagnoseCutOffCandidate(context) ??
+  diagnoseRestart(context);
+
+/**
+ * Returns the earliest and the latest time of the loss. Returns undefined if only a successor's campaign or a restart shows it, since
+ * the leader may have died or been cut off at any time before.
+ */
+export function dateProgramLoss({ evidence, old, noticed }: LeaderLossFacts, { went }: LossDiagnosis): [LogTimeMs, LogTimeMs] | undefined {
+  const cut = went.find(({ kind }) => kind === 'loggedCut');
+  if (old !== undefined && cut?.who[0] === old.leader) {
+    const at = Math.max(cut.at, old.proof.at);
+    return [at, evidence.parts.cutAt(noticed.at, old.leader) === undefined ? noticed.latest : at];
+  }
+  const isShown = old === undefined || cut !== undefined || (noticed === old.end && noticed.kind !== 'start');
+  return isShown ? [noticed.at, noticed.latest] : undefined;
+}
