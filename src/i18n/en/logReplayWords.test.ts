@@ -12,13 +12,13 @@ function chapters(trace: ImportedTrace): string[] {
   const story = runToCompletion(extractElectionHistory({ trace, ...indexLogEvents(trace) }, 0, Infinity));
   if (story === null) return [];
   const result = replayElections(story);
-  return story.elections.map((election, i) => `${words.chapter(story, election)}. ${words.text(story, i, result).join(' ')}`);
+  return story.elections.map((_, i) => `${words.chapter(story, i, result)}. ${words.text(story, i, result).join(' ')}`);
 }
 
 it('a log replay’s chapters distinguish logged facts from assumptions and made-up entries', () => {
   expect(chapters(importSamples('etcd-text/n1.log', 'etcd-text/n2.log', 'etcd-text/n3.log')).slice(0, 5)).toMatchInlineSnapshot(`
     [
-      "Term 2: n1 wins. n1 campaigns in term 2 and wins. 5 entries follow, 3 of them here; what they hold is made up.",
+      "Term 2: n1 wins. n1 campaigns in term 2 and wins. 5 entries follow, and this run writes 3; what they hold is made up.",
       "Term 3: n3 wins. n1 is down. n3 campaigns in term 3 and wins. 2 entries follow; what they hold is made up. n1 starts again.",
       "Term 4: n1 wins. n1 is handed the leadership, and wins term 4.",
       "Term 5: no node wins. n2 and n3 are stopped. n1 no longer leads by then. This run uses a restart for that. n1 campaigns in term 5, and no line shows a winner. In this run, no candidate can reach a majority.",

@@ -24,12 +24,11 @@ function namesOf({ nodes }: Pick<LoggedElectionHistory, 'nodes'>, some: readonly
   return list.format(some.map((node) => escapeAndTruncate(nodes[node] ?? '', 40)));
 }
 
-/** Returns the chapter title for an election: `Term 3: n3 wins`. */
-function chapter(story: LoggedElectionHistory, { term, candidates, hasWinner }: LoggedElection): string {
-  return `Term ${term}: ${hasWinner ? `${escapeAndTruncate(story.nodes[candidates[0] ?? -1] ?? '', NAME_MAX)} wins` : 'no node wins'}`.slice(
-    0,
-    TITLE_MAX,
-  );
+/** Returns the chapter title for the election at index `at`: `Term 3: n3 wins`. */
+function chapter(story: LoggedElectionHistory, at: number, { followedCount }: Pick<ElectionReplay, 'followedCount'>): string {
+  const { term = 0, candidates = [], hasWinner = false } = story.elections[at] ?? {};
+  const who = hasWinner ? escapeAndTruncate(story.nodes[candidates[0] ?? -1] ?? '', NAME_MAX) : 'no node';
+  return `Term ${term}: ${who} ${at < followedCount ? 'wins' : 'loses here'}`.slice(0, TITLE_MAX);
 }
 
 function describeFault(who: string, count: number, kind: AbsenceKind, certain: boolean): string {
@@ -38,9 +37,10 @@ function describeFault(who: string, count: number, kind: AbsenceKind, certain: b
   if (kind === 'logEnds') return `The lines from ${who} stop, so this run assumes a crash.`;
   if (kind === 'hearsLate') return `${who} ${hears} of this term late, so this run assumes a cut.`;
   if (kind === 'neverHears') return `${who} never ${hears} of this term, so this run assumes a cut.`;
+  if (kind === 'missesEntries') return `${who} ${pluralize(count, 'misses', 'miss')} entries, so this run assumes a cut.`;
   if (kind === 'unheard') return `Other nodes stay in an earlier term, so this run cuts ${who} off.`;
   const state = { down: 'down', stopped: 'stopped', sealed: 'sealed, shown as down', frozen: 'frozen', unreachable: 'cut off' }[kind];
-  return `${certain ? '' : 'This run assumes that '}${who} ${is} ${state}.`;
+  return `${certain ? '' : 'This run assumes that '}${who} ${is} ${state}${kind === 'unreachable' && count > 1 ? ', here also from each other' : ''}.`;
 }
 
 function describeReturn(who: string, count: number, kind: AbsenceKind, certain: boolean): string {
@@ -77,6 +77,7 @@ function describeBefore(story: LoggedElectionHistory, election: LoggedElection, 
     ...(resigned.length > 0
       ? [`${namesOf(story, resigned)} no longer ${pluralize(resigned.length, 'leads', 'lead')} by then. This run uses a restart for that.`]
       : []),
+    ...(election.hasCutLink ? ['The lines have a cut link, which this run doesn’t show.'] : []),
     ...(election.isForced ? [`${namesOf(story, election.voters)} is forced to be the only voter.`] : []),
     ...(gap > 0 ? [`No line names a candidate in the ${gap === 1 ? 'term' : `${gap} terms`} before.`] : []),
   ];
@@ -98,14 +99,14 @@ function describeFailure(story: LoggedElectionHistory, { kind, nodes }: Election
     tooFewReachable: 'In this run, no candidate can reach a majority.',
     logBehind: `In this run, ${namesOf(story, nodes)} ${pluralize(nodes.length, 'has a more up-to-date log, and refuses its vote', 'have more up-to-date logs, and refuse their votes')}.`,
     splitVote: 'In this run, the votes are split.',
-    droppedReplies: 'This run drops the replies. The real reason may be another.',
+    droppedReplies: 'A node would win here, so this run drops the replies. The real reason may be another.',
   }[kind];
 }
 
 function describeWrites(logged: number, replayed: number): string {
   const entries = `${countWithNoun(logged, 'entry', 'entries')} ${pluralize(logged, 'follows', 'follow')}`;
   if (replayed === 0) return `${entries}, which this run leaves out.`;
-  return `${entries}${logged > replayed ? `, ${replayed} of them here` : ''}; what ${pluralize(replayed, 'it holds', 'they hold')} is made up.`;
+  return `${entries}${logged > replayed ? `, and this run writes ${replayed}` : ''}; what ${pluralize(replayed, 'it holds', 'they hold')} is made up.`;
 }
 
 function describeAfter(story: LoggedElectionHistory, election: LoggedElection, details: ReplayDetails | undefined): string[] {
@@ -147,10 +148,11 @@ function toParagraphs(sentences: readonly string[]): string[] {
 }
 
 const deviationReasons: Readonly<Record<ElectionReplayDeviation, (who: string, logged: LoggedElection) => string>> = {
-  noMajority: (who) => `according to the lines, too few nodes can be reached for ${who} to win. The real voters may have been others.`,
+  noMajority: (who, { voters }) =>
+    `${who} needs ${Math.floor(voters.length / 2) + 1} of ${voters.length} votes, and gets fewer here. It may have miscounted, or the lines lack a node’s return or a change of voters.`,
   refused: (who, { isWinnerBehind }) =>
     isWinnerBehind
-      ? `according to the lines, ${who} lacks an entry that a majority has, so it isn’t elected here.`
+      ? `according to the lines, ${who} lacks an entry that a majority has, so no correct Raft elects it.`
       : `the log of ${who} is behind in this run, so it isn’t elected. The real entries may have spread differently.`,
   laterTerm: (who) => `${who} is in a later term here already.`,
   gap: () => 'no line mentions the many terms before it.',
@@ -161,13 +163,14 @@ const deviationReasons: Readonly<Record<ElectionReplayDeviation, (who: string, l
 export const importedLogReplayWords = {
   chapter,
   /** Returns the paragraphs of the chapter for the election at index `at`. */
-  text: (story: LoggedElectionHistory, at: number, { details }: Pick<ElectionReplay, 'details'>): string[] => {
+  text: (story: LoggedElectionHistory, at: number, { details, followedCount }: ElectionReplay): string[] => {
     const logged = story.elections[at];
     if (logged === undefined) return [];
     return toParagraphs([
       ...describeBefore(story, logged, details[at]?.resigned ?? []),
-      describeElection(story, logged),
-      ...describeAfter(story, logged, details[at]),
+      ...(at < followedCount
+        ? [describeElection(story, logged), ...describeAfter(story, logged, details[at])]
+        : [`${namesOf(story, logged.candidates.slice(0, 1))} wins term ${logged.term} in the logs, but not here.`]),
     ]);
   },
   name: (logs: string) => `Following ${logs}`,

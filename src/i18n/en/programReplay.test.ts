@@ -2,6 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { assertDefined } from '../../base/assert.ts';
 import { runToCompletion } from '../../base/resumable.ts';
+import { scriptedLog as log, withoutFaults } from '../../importers/programLogs.testkit.ts';
 import { importTexts } from '../../importers/read.testkit.ts';
 import { indexLogEvents } from '../../session/importedLogs/eventIndexes.ts';
 import { extractElectionHistory } from '../../session/importedLogs/replay/electionsFromLogs.ts';
@@ -14,27 +15,13 @@ function replay(text: string) {
   const trace = importTexts(text);
   const history = assertDefined(runToCompletion(extractElectionHistory({ trace, ...indexLogEvents(trace) }, 0, 0)), 'a history');
   const result = replayElections(history);
-  const next = history.elections[result.ends.length];
+  const next = history.elections[result.followedCount];
   return {
     history,
+    steps: (result.document.steps ?? []).flatMap((step) => ('run' in step ? [] : Object.keys(step))),
     chapters: result.ends.map((_, i) => words.text(history, i, result).join(' ')),
     stopped: result.stopped && next ? words.stopped(history, next, result.stopped, 'line') : null,
   };
-}
-
-const withoutFaults = (text: string): string => text.replaceAll(/^.*"(cut|stop)".*\n/gm, '');
-
-/** Expands `A leader 2 1,2` (node, role, term, log), `A cut B,C`, `A stop` and `A start`, 10 ms apart. `wait` skips 300 ms. */
-function log(script: string): string {
-  let t = 0;
-  const lines = `A follower 0; B follower 0; C follower 0; A leader 1; B follower 1; C follower 1; ${script}`.split('; ').map((line) => {
-    const [n, role = '', value, entries = ''] = line.split(' ');
-    t += n === 'wait' ? 300 : 10;
-    const fault = { cut: { cut: value?.split(',') ?? [] }, stop: { stop: true }, start: { start: true } }[role];
-    const fields = fault ?? { role, term: Number(value), log: JSON.parse(`[${entries}]`) as number[] };
-    return n === 'wait' ? '' : `@raft ${JSON.stringify({ t, n, ...fields })}\n`;
-  });
-  return lines.join('');
 }
 
 // In the first seeds, entries spread differently in the replay.
@@ -63,19 +50,62 @@ describe('a follower that misses an entry while it is cut off', () => {
     ]);
   });
 
-  it('is the one that the replay cuts off if no line reports the cut', () => {
-    expect(replay(withoutFaults(log(MISSES))).chapters[1]).toMatch(
-      /^Other nodes stay in an earlier term, so this run cuts C off\. C campaigns/,
-    );
+  it('is cut off and refused all the same if no line reports the cut', () => {
+    const { chapters } = replay(withoutFaults(log(MISSES)));
+    expect(chapters[0]).toContain('C misses entries, so this run assumes a cut.');
+    expect(chapters[2]).toContain('refuse their votes');
   });
 
-  it('stops the replay if it wins', () => {
-    expect(replay(log(`${MISSES}; C leader 3`)).stopped).toContain('according to the lines, C lacks an entry that a majority has');
+  it.each([String, withoutFaults])('loses here the election that it wins in the logs (%#)', (edit) => {
+    const { chapters, stopped } = replay(edit(log(`${MISSES}; C leader 3`)));
+    expect(chapters[2]).toBe('C wins term 3 in the logs, but not here.');
+    expect(stopped).toContain('according to the lines, C lacks an entry that a majority has');
   });
 });
 
+it('stops at an outdated winner, although no fault explains why it is behind', () => {
+  expect(replay(log('A leader 1 1; B follower 1 1; C leader 2; A follower 2 1; B follower 2 1')).stopped).toContain('C lacks an entry');
+});
+
+it.each([
+  ['has an entry of a later term, as in Figure 8', 'A leader 1 1; C leader 2 2; B follower 2; A leader 3 1; B follower 3 1; C leader 4 2'],
+  ['gets more entries of that term afterwards', 'A leader 1 1; B follower 1 1; C follower 1 1; C leader 2 1; C follower 3 1,1'],
+])('doesn’t call a winner outdated that %s', (_, script) => {
+  expect(replay(log(script)).history.elections.filter(({ isWinnerBehind }) => isWinnerBehind)).toEqual([]);
+});
+
+it('gives a node the entries from before its crash', () => {
+  const { steps } = replay(log('A leader 1 1; B follower 1 1; C follower 1 1; C stop; A leader 1 1,1; B follower 1 1,1'));
+  expect(steps).toEqual(['campaign', 'propose', 'crash', 'propose']);
+});
+
+it('cuts off a lone candidate rather than the others, and doesn’t claim to know when it returned', () => {
+  const { chapters } = replay(log('C candidate 2; wait; C candidate 3; wait; C leader 4; A follower 4; B follower 4'));
+  expect(chapters[1]).toMatch(/^Other nodes stay in an earlier term, so this run cuts C off\./);
+  expect(chapters[3]).toBe('This run brings C back. C campaigns in term 4 and wins.');
+});
+
+it('keeps a lone candidate cut off in the term that the leader learns from its reply', () => {
+  const { chapters } = replay(log('C candidate 2; wait; C candidate 3; A follower 3; wait; A leader 4; B follower 4; C follower 4'));
+  expect(chapters[2]).toMatch(/^C campaigns in term 3/);
+});
+
+it('assumes a crash before a restart, but not before the leader has brought a follower into its term', () => {
+  const { chapters } = replay(log('B leader 2; C follower 2; A start; A follower 2; A leader 3; C follower 3; B start'));
+  expect(chapters.slice(1)).toEqual([
+    'This run assumes that A is down. B campaigns in term 2 and wins. A starts again.',
+    'This run assumes that B is down. A campaigns in term 3 and wins. B starts again.',
+  ]);
+});
+
+it('says that it leaves out a single cut link', () => {
+  expect(replay(log('A cut B; B leader 2; C follower 2')).chapters[1]).toBe(
+    'The lines have a cut link, which this run doesn’t show. B campaigns in term 2 and wins.',
+  );
+});
+
 it.each(['C cut A,B', 'A stop; B stop'])('stops at a win without a majority after "%s"', (fault) => {
-  expect(replay(log(`${fault}; C candidate 2; C leader 2`)).stopped).toContain('too few nodes can be reached for C to win');
+  expect(replay(log(`${fault}; C candidate 2; C leader 2`)).stopped).toContain('C needs 2 of 3 votes');
 });
 
 it('counts the vote of a node that crashes during the election', () => {
@@ -94,7 +124,7 @@ it('leaves out the entries of a leader that was cut off, and counts those that r
 it('lets votes split by themselves, and drops replies only if a node would win', () => {
   const { chapters } = replay(log('A stop; B candidate 2; C candidate 2; B candidate 3; C follower 3'));
   expect(chapters[1]).toMatch(/the votes are split\.$/);
-  expect(chapters[2]).toContain('This run drops the replies.');
+  expect(chapters[2]).toContain('this run drops the replies.');
 });
 
 it('leaves out a campaign in a term that another node has long left', () => {

@@ -1,4 +1,5 @@
 /** Answers the replay's questions about one cluster in an imported trace: its nodes, terms, voters and absences. */
+import { partitionPoint } from '../../../base/partitionPoint.ts';
 import type { Resumable } from '../../../base/resumable.ts';
 import type { NodeId, Term } from '../../../raft/types.ts';
 import type {
@@ -8,10 +9,13 @@ import type {
   ImportedNodeTimeline,
   ProcessLifetime,
 } from '../../../importers/importedTrace.ts';
+import { faultAt } from '../../../importers/faultPeriods.ts';
 import { MAX_INITIAL_TERM } from '../../../importers/termResets.ts';
 import { isMissing, type LeaderChange, type LeaderChangeReport, type MemberState } from '../../../importers/why/leaderReport.ts';
 import { MAX_MEMBERS, MemberStateIndex, MIN_CLUSTER_SIZE } from '../../../importers/why/stateIndex.ts';
 import { NODE_ID_MAX } from '../../../trace/inputLimits.ts';
+import { AbsenceInference, type InferredAbsence, LATE_MS } from './absenceInference.ts';
+import { EventClock } from './eventClock.ts';
 import { LoggedEntries, type TermWrites } from './loggedEntries.ts';
 import type { ElectionVoters, VoterEvidence } from './loggedVoters.ts';
 import { loggedAbsences, reportedAbsences } from './reportedAbsences.ts';
@@ -34,12 +38,9 @@ export interface LoggedElection extends ElectionVoters, ElectionAbsences, TermWr
   readonly isHandedOver: boolean;
   /** True if the lines show that the winner lacked an entry that a majority had. */
   readonly isWinnerBehind: boolean;
+  /** True if a candidate lacked a link, but not to a majority. The replay doesn't show that. */
+  readonly hasCutLink: boolean;
 }
-
-/** A node that hears of a leader later than this is assumed to have been partitioned. A heartbeat interval is a tenth of it. */
-const LATE_MS = 1000;
-/** In a program's tests a vote request takes less than this, since the paper's shortest election timeout is 150 ms. */
-const VOTE_REQUEST_MS = 100;
 
 /** The candidates (`stood`) and the leaders (`led`) of one term, each with the event that first shows it. */
 interface TermReport {
@@ -50,8 +51,6 @@ interface TermReport {
   /** The event that shows the win, or else the one that started the election. */
   readonly at: number;
 }
-
-type InferredAbsence = ElectionTiming['inferred'][number];
 
 const candidatesOf = ({ led, stood }: TermReport): LoggedNodeIndex[] => [...new Set([...led.keys(), ...stood.keys()])];
 
@@ -83,22 +82,16 @@ export class ClusterLogs {
   readonly assumedNodes: LoggedNodeIndex[] = [];
   /** True for servers, whose leaders all begin with a no-op. Other programs may not, so only their logged entries count. */
   readonly hasNoOps: boolean;
-  /** Whether any line reports a `cut`. If so, a node without such a line was connected. */
-  #logsCuts = false;
   readonly #trace: ImportedTrace;
   readonly #terms: Int32Array;
-  readonly #isTimed: boolean;
-  readonly #resolution: number;
+  readonly #clock: EventClock;
   readonly #ids: NodeId[] = [];
   readonly #numbers = new Map<NodeId, LoggedNodeIndex>();
   /** Each node's lane. Undefined if the node's own log wasn't imported. */
   readonly #lanes: readonly ImportedNodeTimeline[];
   readonly #isInCluster: readonly boolean[];
-  /** For each node, the last event of each of its process lifetimes. */
-  readonly #lastEventOfLifetime: number[][] = [];
   readonly #entries = new LoggedEntries();
-  /** For each node, the last event at which another node received a message from it. */
-  readonly #lastHeard: number[] = [];
+  readonly #inference: AbsenceInference;
   /** The report on the cluster's leaders, if it has the states of the members. */
   readonly #report: LeaderChangeReport | undefined;
   readonly #states: MemberStateIndex;
@@ -110,8 +103,6 @@ export class ClusterLogs {
   constructor(trace: ImportedTrace, terms: Int32Array, isTimed: boolean, cluster: number) {
     this.#trace = trace;
     this.#terms = terms;
-    this.#isTimed = isTimed;
-    this.#resolution = isTimed ? Math.max(...trace.files.map((file) => file.resolution)) : 1;
     this.#isInCluster = trace.lanes.map((lane) => lane.cluster === cluster);
     this.#lanes = trace.lanes.filter((lane) => lane.cluster === cluster);
     for (const { node } of this.#lanes) this.#numberOf(node);
@@ -119,6 +110,8 @@ export class ClusterLogs {
     this.#isEtcd = firstFile?.format === 'etcd';
     this.hasNoOps = firstFile?.isServerLog === true;
     this.#report = trace.why.find((report) => isTimed && report.cluster === cluster && report.memberStates.length > 0);
+    this.#clock = new EventClock(trace, isTimed, this.#report !== undefined);
+    this.#inference = new AbsenceInference(trace.events, this.#lanes, this.#clock, this.#report !== undefined);
     this.#states = MemberStateIndex.of([], this.#report?.memberStates ?? []);
     for (const { name, label, ids } of this.#report?.members.slice(0, MAX_MEMBERS) ?? []) {
       const node = this.#numberOf(ids.find((id) => this.#numbers.has(id)) ?? label);
@@ -135,16 +128,19 @@ export class ClusterLogs {
       if (this.#isInCluster[events.laneOf(sent ?? received ?? 0)] !== true) return;
       const sender = this.#numberOf(from);
       this.#numberOf(to);
-      if (received !== null) this.#lastHeard[sender] = Math.max(this.#lastHeard[sender] ?? -1, received);
+      if (received !== null) this.#inference.addReceipt(sender, received);
     });
-    yield* this.#forEachEvent(({ lane, reported: { log, cut, voters = [] } }, i) => {
-      this.#logsCuts ||= cut !== undefined;
+    yield* this.#forEachEvent(({ lane, reported }, i) => {
+      const { log, voters = [] } = reported;
       const { node, lives } = lanes[lane] as ImportedNodeTimeline;
-      const last = (this.#lastEventOfLifetime[this.#numberOf(node)] ??= []);
-      if (lives[last.length]?.from === i) last.push(i);
-      else last[last.length - 1] = i;
+      this.#inference.addEvent(this.#numberOf(node), i, reported);
       if (voters.length > 0 && (this.#isEtcd || this.#report !== undefined))
-        this.#configurations.push({ node: this.#numberOf(node), at: i, startedAt: lives[last.length - 1]?.from ?? 0, voters });
+        this.#configurations.push({
+          node: this.#numberOf(node),
+          at: i,
+          startedAt: lives[partitionPoint(lives, ({ from }) => from <= i) - 1]?.from ?? 0,
+          voters,
+        });
       if (log !== undefined) this.#entries.add(this.#numberOf(node), i, log.from, log.terms);
     });
     // Two nodes can't replace a leader. Like the report, the replay assumes at least three unless a line shows fewer.
@@ -220,7 +216,8 @@ export class ClusterLogs {
         const isLate =
           this.#report === undefined
             ? own > Math.max(at, laterTermBegan)
-            : this.#timeOf(own) - this.#timeOf(at) > LATE_MS && this.#statesOf(node, at, own).some((state) => state !== 'unreachable');
+            : this.#clock.timeOf(own) - this.#clock.timeOf(at) > LATE_MS &&
+              this.#statesOf(node, at, own).some((state) => state !== 'unreachable');
         if (isLate) stood.delete(node);
       }
       laterTermBegan = Math.min(laterTermBegan, began);
@@ -231,7 +228,7 @@ export class ClusterLogs {
 
   /** Returns the states in which the report has a node missing between two events. */
   #statesOf(node: LoggedNodeIndex, from: number, to: number): MemberState[] {
-    const spans = this.#states.spansOf(this.#memberNames.get(node) ?? '', this.#timeOf(from), this.#timeOf(to));
+    const spans = this.#states.spansOf(this.#memberNames.get(node) ?? '', this.#clock.timeOf(from), this.#clock.timeOf(to));
     return spans.filter(isMissing).map(({ state }) => state);
   }
 
@@ -263,7 +260,8 @@ export class ClusterLogs {
         type === 'RequestVote' && term === report.term && from === this.#ids[first] && (sent ?? Infinity) < until,
     );
     const asked = requests.flatMap(({ to }) => this.#numbers.get(to) ?? []);
-    const wasForced = this.#report?.remarks.some(({ kind, at }) => kind === 'forcedMembers' && at <= this.#timeOf(report.at)) === true;
+    const wasForced =
+      this.#report?.remarks.some(({ kind, at }) => kind === 'forcedMembers' && at <= this.#clock.timeOf(report.at)) === true;
     const logged = this.#isEtcd || isFirst || wasForced ? votersAt(report.at) : undefined;
     const before = logged ?? (isFirst && !this.#isEtcd ? [...this.#ids.keys()] : undefined);
     return { candidates, hasWinner: report.led.size > 0, before, after: votersAt(until), asked };
@@ -276,15 +274,18 @@ export class ClusterLogs {
     const isReported = change?.term === term && change.went.some(({ kind }) => kind === 'handedOver');
     const isHandedOver = led.size > 0 && (isReported || this.#wasTransferTarget(candidates[0] ?? -1, began));
     const writes = this.hasNoOps ? this.#entries.ofServers(term) : this.#entries.ofProgram(term, this.#ids.length);
-    const isWinnerBehind = !this.hasNoOps && [...led.keys()].some((node) => this.#entries.isBehind(node, at, term, this.#ids.length));
-    return { ...members, ...writes, isWinnerBehind, term, candidates, hasWinner: led.size > 0, at, isHandedOver };
+    const hasCutLink = candidates.some((node) => faultAt(this.#lanes[node] ?? { faults: [] }, at)?.state === 'linksCut');
+    const isWinnerBehind =
+      !this.hasNoOps &&
+      [...led.keys()].some((node) => this.#entries.isBehind(node, at, term, this.#ids.length, this.#entries.nextShownAt(node, at)));
+    return { ...members, ...writes, isWinnerBehind, hasCutLink, term, candidates, hasWinner: led.size > 0, at, isHandedOver };
   }
 
   /** Returns the reported change of leader that an election is a part of. */
   #changeTo({ term, at }: TermReport): LeaderChange | undefined {
-    const [changes, time] = [this.#report?.changes ?? [], this.#timeOf(at)];
+    const [changes, time] = [this.#report?.changes ?? [], this.#clock.timeOf(at)];
     // A leader that was frozen may go on in its old term, which is a change without an election.
-    const isEndedByIt = (change: LeaderChange): boolean => change.term === term && change.at <= time + this.#resolution;
+    const isEndedByIt = (change: LeaderChange): boolean => change.term === term && change.at <= time + this.#clock.resolution;
     return changes.find(isEndedByIt) ?? changes.find((change) => change.at <= time && time <= change.until);
   }
 
@@ -293,22 +294,24 @@ export class ClusterLogs {
     report: TermReport,
     until: number,
     { voters, nextVoters, replicatedAt }: ElectionVoters & TermWrites,
-  ): Pick<ElectionTiming, 'time' | 'lostAt' | 'campaignedAt' | 'lostCampaigns' | 'lastWriteAt' | 'inferred' | 'mayLackLines'> {
+  ): Pick<ElectionTiming, 'time' | 'lostAt' | 'behind' | 'campaignedAt' | 'lostCampaigns' | 'lastWriteAt' | 'inferred' | 'mayLackLines'> {
     const { term, at } = report;
     const [candidates, change] = [candidatesOf(report), this.#changeTo(report)];
     // The report's times are finer than those of the events, which may be in whole seconds.
-    const time = change?.term === term && report.led.size > 0 ? change.until : Math.max(this.#positionOf(at), change?.at ?? -Infinity);
+    const time =
+      change?.term === term && report.led.size > 0 ? change.until : Math.max(this.#clock.positionOf(at), change?.at ?? -Infinity);
     const inferred = this.#inferAbsences(report, until, voters);
     const lastWrite = nextVoters === null ? replicatedAt : (this.#configurationAt(report, until)?.at ?? at);
-    const lastWriteAt = lastWrite === undefined ? undefined : this.#positionOf(lastWrite);
+    const lastWriteAt = lastWrite === undefined ? undefined : this.#clock.positionOf(lastWrite);
     const losers = [...report.stood].filter(([node]) => !report.led.has(node));
     const lostCampaigns = new Map(
-      losers.map(([node, event]) => [node, this.#positionOf(event) + (this.#report === undefined ? 0 : this.#resolution)]),
+      losers.map(([node, event]) => [node, this.#clock.positionOf(event) + (this.#report === undefined ? 0 : this.#clock.resolution)]),
     );
-    const campaignedAt = this.#positionOf(report.stood.get(candidates[0] ?? -1) ?? at);
+    const campaignedAt = this.#clock.positionOf(report.stood.get(candidates[0] ?? -1) ?? at);
     return {
       time,
       lostAt: change?.at ?? time,
+      behind: this.hasNoOps ? [] : voters.filter((node) => this.#entries.isBehind(node, at, term, this.#ids.length)),
       campaignedAt,
       lostCampaigns,
       lastWriteAt,
@@ -318,14 +321,15 @@ export class ClusterLogs {
   }
 
   #inferAbsences(report: TermReport, until: number, voters: readonly LoggedNodeIndex[]): InferredAbsence[] {
-    const { began, at } = report;
+    const election = { ...report, until, hasWinner: report.led.size > 0 };
     const candidates = candidatesOf(report);
     if (this.#isIgnored(report)) return candidates.map((node) => ({ node, kind: 'unheard', until: Infinity }));
     return (
       [...this.#ids.keys()]
         .filter((node) => !candidates.includes(node))
         .flatMap(
-          (node) => this.#downAt(node, { began, at, until }) ?? (voters.includes(node) ? this.#heardLate(node, report, until) : null) ?? [],
+          (node) =>
+            this.#inference.downAt(node, election) ?? (voters.includes(node) ? this.#inference.heardLate(node, election) : null) ?? [],
         )
         // Of the servers, only etcd logs every term. Other followers may log nothing about an election in which they vote.
         .filter(({ kind }) => this.#report === undefined || this.#isEtcd || kind === 'notStarted')
@@ -345,12 +349,15 @@ export class ClusterLogs {
   /** Returns the absences that the report or the lines state, from the position `from` to the event `end`. */
   reportedAbsences(from: number, end: number): NodeAbsence[] {
     const report = this.#report;
-    if (report === undefined) return this.#lanes.flatMap(loggedAbsences).filter((absence) => absence.until >= from && absence.from < end);
+    if (report === undefined)
+      return this.#lanes
+        .flatMap((lane, node) => [...loggedAbsences(lane, node), ...this.#inference.unloggedCrashes(node, from, end)])
+        .filter((absence) => absence.until >= from && absence.from < end);
     const startOf = (life: ProcessLifetime): number =>
-      this.#trace.events.get(life.from)?.kind === 'start' ? this.#timeOf(life.from) : -Infinity;
+      this.#trace.events.get(life.from)?.kind === 'start' ? this.#clock.timeOf(life.from) : -Infinity;
     return [...this.#memberNames].flatMap(([node, member]) => {
       const starts = this.#lanes[node]?.lives.map(startOf) ?? [];
-      return reportedAbsences(report, member, starts, from, this.#timeOf(end)).map((absence) => ({ ...absence, node }));
+      return reportedAbsences(report, member, starts, from, this.#clock.timeOf(end)).map((absence) => ({ ...absence, node }));
     });
   }
 
@@ -362,60 +369,7 @@ export class ClusterLogs {
         to === this.#ids[winner] &&
         received !== null &&
         received <= began &&
-        this.#timeOf(began) - this.#timeOf(received) < LATE_MS,
+        this.#clock.timeOf(began) - this.#clock.timeOf(received) < LATE_MS,
     );
-  }
-
-  /** Returns how a node was down during an election, or null if it was up or that is unknown. */
-  #downAt(
-    node: LoggedNodeIndex,
-    { began, at, until }: { readonly began: number; readonly at: number; readonly until: number },
-  ): InferredAbsence | null {
-    const lives = this.#lanes[node]?.lives ?? [];
-    const lastOf = (life: number): number => this.#lastEventOfLifetime[node]?.[life] ?? -1;
-    const isOver = ({ until: end }: ProcessLifetime, life: number): boolean =>
-      lastOf(life) < began && (!this.#isTimed || end.time === null || end.time < this.#timeOf(began));
-    // A node that merely has no line yet may be up. Also, whole-second timestamps can't order events within a second.
-    const isAhead = ({ from }: ProcessLifetime): boolean =>
-      from > at && this.#trace.events.get(from)?.kind === 'start' && this.#timeOf(from) - this.#timeOf(at) >= this.#resolution;
-    if (lives.length === 0 || lives.some((life, i) => !isOver(life, i) && !isAhead(life))) return null;
-    const before = lives.findLastIndex((life) => !isAhead(life));
-    const end = lives[before]?.end;
-    // Its log ends, but others still hear from it, or it may be running without logging.
-    if (end === 'file' && ((this.#lastHeard[node] ?? -1) > began || !this.#logsFollowerRole(node))) return null;
-    if (this.#report === undefined && (end === 'stop' || (end === 'file' && this.#lanes.some(({ faults }) => faults.length > 0))))
-      return null;
-    const next = lives[before + 1]?.from ?? Infinity;
-    const kind = end === undefined ? 'notStarted' : end === 'file' ? 'logEnds' : 'down';
-    return { node, kind, until: next < until ? this.#positionOf(next) : Infinity };
-  }
-
-  /** Returns when a node heard of a term, if that was late or never. Returns null if it heard in time or that is unknown. */
-  #heardLate(node: LoggedNodeIndex, { term, at, led }: TermReport, until: number): InferredAbsence | null {
-    const spans = this.#lanes[node]?.spans ?? [];
-    if (this.#logsCuts || !this.#logsFollowerRole(node) || spans.some((span) => span.term === null)) return null;
-    // A server's log may have been rotated since.
-    if (this.#report !== undefined && (spans[0]?.from ?? 0) > at) return null;
-    const span = spans.find((each) => (each.term ?? 0) >= term);
-    const heard = span?.from ?? Infinity;
-    if (heard >= until && span?.term !== term) return { node, kind: 'neverHears', until: Infinity };
-    const limit = this.#report === undefined && led.size === 0 ? VOTE_REQUEST_MS : LATE_MS;
-    return this.#isTimed && this.#timeOf(heard) - this.#timeOf(at) > limit + this.#resolution
-      ? { node, kind: 'hearsLate', until: this.#positionOf(heard) }
-      : null;
-  }
-
-  /** Returns whether a node ever logs being a follower. Some programs don't, and their silence then proves nothing. */
-  #logsFollowerRole(node: LoggedNodeIndex): boolean {
-    return this.#lanes[node]?.spans.some(({ role }) => role === 'follower') === true;
-  }
-
-  /** Returns the unit of absences: the report's times, or else event indexes, which also order lines of the same time. */
-  #positionOf(event: number): number {
-    return this.#report === undefined ? event : this.#timeOf(event);
-  }
-
-  #timeOf(event: number): number {
-    return this.#isTimed && event < Infinity ? (this.#trace.events.get(event)?.time ?? 0) : event;
   }
 }

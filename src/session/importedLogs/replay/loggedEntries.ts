@@ -6,33 +6,46 @@ export interface TermWrites {
   readonly written: number;
   /** How many of them the replay may write. */
   readonly replicated: number;
+  /** The event that shows the first of them. */
+  readonly firstWriteAt?: number;
   /** The event by which those had reached a majority, if the lines show that. */
   readonly replicatedAt?: number | undefined;
 }
 
 interface TermEntries {
   first: LogIndex;
-  /** For each node, its last index of this term and the first event that shows it. */
-  readonly last: Map<number, { readonly index: LogIndex; readonly at: number }>;
+  /** The first event that shows an entry of this term. */
+  readonly firstAt: number;
+  /** For each node, the events at which its last index of this term grew. */
+  readonly gains: Map<number, EntryGain[]>;
 }
 
+interface EntryGain {
+  readonly index: LogIndex;
+  readonly at: number;
+}
+
+const lastGains = (entries: TermEntries | undefined): EntryGain[] => [...(entries?.gains.values() ?? [])].flatMap((own) => own.slice(-1));
 const lastIndexOf = (entries: TermEntries | undefined): LogIndex =>
-  [...(entries?.last.values() ?? [])].reduce((last, { index }) => Math.max(last, index), 0);
+  lastGains(entries).reduce((last, { index }) => Math.max(last, index), 0);
 
 export class LoggedEntries {
   readonly #terms = new Map<Term, TermEntries>();
-  readonly #nodes = new Set<number>();
+  /** For each node, the events that show its log. */
+  readonly #nodes = new Map<number, number[]>();
 
   /** Records the terms that a node's log has from the index `from` on, at the event `at`. */
   add(node: number, at: number, from: LogIndex, terms: readonly (Term | null)[]): void {
-    this.#nodes.add(node);
+    if (this.#nodes.get(node)?.push(at) === undefined) this.#nodes.set(node, [at]);
     terms.forEach((term, k) => {
       if (term === null || (term === terms[k - 1] && term === terms[k + 1])) return;
       const index = from + k;
-      const entries: TermEntries = this.#terms.get(term) ?? { first: index, last: new Map() };
+      const entries: TermEntries = this.#terms.get(term) ?? { first: index, firstAt: at, gains: new Map() };
       this.#terms.set(term, entries);
       entries.first = Math.min(entries.first, index);
-      if (index > (entries.last.get(node)?.index ?? 0)) entries.last.set(node, { index, at });
+      const own = entries.gains.get(node) ?? [];
+      entries.gains.set(node, own);
+      if (index > (own.at(-1)?.index ?? 0)) own.push({ index, at });
     });
   }
 
@@ -53,20 +66,26 @@ export class LoggedEntries {
     if (entries === undefined) return { written: 0, replicated: 0 };
     // A node whose log no line shows is taken to have the entries.
     const rank = Math.max(0, this.#nodes.size - Math.ceil(clusterSize / 2));
-    const majority = [...entries.last.values()].toSorted((a, b) => b.index - a.index || a.at - b.at)[rank];
+    const majority = lastGains(entries).toSorted((a, b) => b.index - a.index || a.at - b.at)[rank];
     return {
       written: lastIndexOf(entries) - entries.first + 1,
       replicated: majority === undefined ? 0 : majority.index - entries.first + 1,
+      firstWriteAt: entries.firstAt,
       replicatedAt: majority?.at,
     };
   }
 
+  /** Returns the first event from `at` on that shows a node's log, or else `at`. A program may print its log only now and then. */
+  nextShownAt(node: number, at: number): number {
+    return this.#nodes.get(node)?.find((event) => event >= at) ?? at;
+  }
+
   /** Returns whether, at the event `at`, a node lacks an entry that a majority has, and has none of a later term either. */
-  isBehind(node: number, at: number, term: Term, clusterSize: number): boolean {
+  isBehind(node: number, at: number, term: Term, clusterSize: number, shownAt = at): boolean {
     if (!this.#nodes.has(node)) return false;
-    for (const [earlier, { first, last }] of [...this.#terms].filter(([each]) => each < term).toSorted(([a], [b]) => b - a)) {
-      const own = last.get(node);
-      const count = own !== undefined && own.at <= at ? own.index - first + 1 : 0;
+    for (const [earlier, { first, gains }] of [...this.#terms].filter(([each]) => each < term).toSorted(([a], [b]) => b - a)) {
+      const own = gains.get(node)?.findLast((gain) => gain.at <= shownAt);
+      const count = own === undefined ? 0 : own.index - first + 1;
       const { replicated, replicatedAt = Infinity } = this.ofProgram(earlier, clusterSize);
       if (replicatedAt < at && count < replicated) return true;
       if (count > 0) return false;

@@ -1,6 +1,6 @@
 /** Defines the ways in which a logged node can be absent from its cluster. */
 
-/** The simulated fault for each kind of absence. The last five kinds are inferred from lines that a node's log lacks. */
+/** The simulated fault for each kind of absence. The last six kinds are inferred from lines that a node's log lacks. */
 export const FAULT_OF = {
   down: 'crash',
   stopped: 'crash',
@@ -11,6 +11,7 @@ export const FAULT_OF = {
   logEnds: 'crash',
   hearsLate: 'partition',
   neverHears: 'partition',
+  missesEntries: 'partition',
   unheard: 'partition',
 } as const;
 export type AbsenceKind = keyof typeof FAULT_OF;
@@ -27,5 +28,7 @@ export interface NodeAbsence {
   readonly isEndAssumed?: boolean;
 }
 
+/** Added to an event's index, this gives a position before the next event. */
+export const BETWEEN_EVENTS = 0.5;
 /** Whole-second timestamps can't order lines that are closer than this. */
 export const SAME_MOMENT_MS = 1000;

@@ -1,7 +1,7 @@
 /** Decides which of the replayed elections each absent node misses. */
 import { partitionPoint } from '../../../base/partitionPoint.ts';
 import { REPORT_DELAY_MS } from '../../../importers/why/stateIndex.ts';
-import { FAULT_OF, type NodeAbsence, SAME_MOMENT_MS } from './nodeAbsence.ts';
+import { BETWEEN_EVENTS, FAULT_OF, type NodeAbsence, SAME_MOMENT_MS } from './nodeAbsence.ts';
 
 export interface ElectionTiming {
   /** The time at which the previous leader was lost, if known, and otherwise `time`. */
@@ -11,6 +11,9 @@ export interface ElectionTiming {
   readonly time: number;
   /** The time of the winner's last change of voters or last replicated entry, if known. */
   readonly lastWriteAt: number | undefined;
+  readonly firstWriteAt?: number;
+  /** The nodes that lack an entry that a majority has. */
+  readonly behind: readonly number[];
   readonly candidates: readonly number[];
   /** The time by which each candidate other than the winner had campaigned. */
   readonly lostCampaigns: ReadonlyMap<number, number>;
@@ -136,7 +139,10 @@ function placeInferred(reported: readonly PlacedAbsence[], elections: readonly E
         next: until === Infinity && i === elections.length - 1 ? Infinity : i + 1,
       };
       const open = openAbsence(node);
+      const missedAt = FAULT_OF[kind] === 'partition' && election.behind.includes(node) ? elections[i - 1]?.lastWriteAt : undefined;
       if (open !== undefined && FAULT_OF[open.kind] === FAULT_OF[kind]) placed[placed.indexOf(open)] = { ...open, ...end };
+      else if (missedAt !== undefined)
+        placed.push({ node, kind: 'missesEntries', certain: true, from: Math.min(time, missedAt - BETWEEN_EVENTS), first: i, ...end });
       else placed.push({ node, kind, certain: true, from: time, first: i, ...end });
     }
   });
@@ -153,7 +159,7 @@ function chooseCutSide(
     ({ node, kind }) => !isAbsent(node) && openAbsence(node) === undefined && ['logEnds', 'hearsLate', 'neverHears'].includes(kind),
   );
   const informed = voters.filter((node) => !isAbsent(node) && !inferred.some((each) => each.node === node));
-  const isCutAlready = candidates.every((node) => openAbsence(node)?.kind === 'unheard');
+  const isCutAlready = candidates.every((node) => FAULT_OF[openAbsence(node)?.kind ?? 'down'] === 'partition');
   const isCutNow = silent.some(({ kind }) => kind !== 'logEnds') && 2 * informed.length <= voters.length;
   if (silent.length === 0 || !(isCutAlready || isCutNow)) return inferred;
   const until = Math.min(...silent.map((each) => each.until));

@@ -122,7 +122,7 @@ it('stops the replay at an election that Raft doesn’t allow', () => {
     leader(9000, 'A', 3, [1, 1, 1, 3]),
   );
   const refused = replayElections(told(behind));
-  expect([leadersHere(refused), refused.ends.length, refused.stopped]).toEqual([['A in 1'], 1, 'refused']);
+  expect([leadersHere(refused), refused.followedCount, refused.stopped]).toEqual([['A in 1'], 1, 'refused']);
   const both = told(raftLines(leader(100, 'A', 1, [1]), leader(200, 'B', 2, [1, 2]), leader(210, 'C', 2, [1, 2])));
   expect([both.elections.map(({ term }) => term), both.twoLeaders]).toEqual([[1], { term: 2, at: 2 }]);
 });

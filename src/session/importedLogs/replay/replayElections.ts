@@ -4,7 +4,7 @@
  *
  * The scenario only sets up each election. The playground's own Raft decides every vote, so the result can differ from the logs.
  * Each step is therefore run as it is added, and each result is compared with the logs. For example, if the logged winner of the third
- * election gets no majority here, the scenario keeps only the first two, and the reason is reported.
+ * election gets no majority here, the scenario ends with that election, and the reason is reported.
  */
 import { isJoint } from '../../../raft/configAt.ts';
 import { lastIndex, lastTerm } from '../../../raft/log.ts';
@@ -32,6 +32,8 @@ export interface ElectionReplay {
   readonly counted: readonly VirtualMs[];
   /** For each election. */
   readonly details: readonly ReplayDetails[];
+  /** The number of elections that end as in the logs. If the next one's logged winner loses, the scenario shows that too. */
+  readonly followedCount: number;
   /** The reason why the next election couldn't be replayed. Null if all elections were. */
   readonly stopped: ElectionReplayDeviation | null;
 }
@@ -78,14 +80,14 @@ export function replayElections(history: LoggedElectionHistory): ElectionReplay 
   const writer = new ScenarioWriter(history);
   let stopped: ElectionReplay['stopped'] = null;
   for (const election of history.elections) stopped ??= writer.addElection(election);
-  const { ends, counted, details } = writer;
-  const reduced = stopped === null ? null : withFewerWrites(history, ends.length);
+  const { ends, counted, details, followedCount } = writer;
+  const reduced = stopped === null ? null : withFewerWrites(history, followedCount);
   const retry = reduced && replayElections(reduced);
-  if (retry !== null && retry.ends.length > ends.length) return retry;
+  if (retry !== null && retry.followedCount > followedCount) return retry;
   const steps = writer.steps.slice(0, ends.at(-1) ?? 0);
   // Make the election timeout longer than the scenario, so that only the logged elections happen.
   const document = scenarioOf(history, steps, 500 * Math.ceil(writer.endTime / 500 + 1));
-  return { document, ends, counted, details, stopped };
+  return { document, ends, counted, details, followedCount, stopped };
 }
 
 /**
@@ -144,6 +146,7 @@ class ScenarioWriter {
   readonly ends: number[] = [];
   readonly counted: VirtualMs[] = [];
   readonly details: ReplayDetails[] = [];
+  followedCount = 0;
   /** The time at which the last reproduced election is over. */
   endTime: VirtualMs = 0;
   readonly #history: LoggedElectionHistory;
@@ -178,23 +181,41 @@ class ScenarioWriter {
       this.#add({ drop: { type: 'RequestVoteReply', from: failure.nodes.map((node) => this.#id(node)) } });
     this.#wait('counted');
     const deviation = this.#compare(election);
-    if (deviation !== null) return deviation;
     const counted = simulation.now - ELECTION_MARGIN_MS;
-    this.#apply(election.beforeWrites);
-    const writes = hasWinner && this.#state(candidates[0] ?? -1)?.role === 'leader' ? Math.min(replicated, MAX_WRITES_PER_TERM) : 0;
-    for (let i = 1; i <= writes; i += 1) {
-      this.#add({ propose: { to: winner, set: ['x', `${term}.${i}`] } });
-      this.#wait('written');
+    if (deviation !== null) {
+      if (hasWinner) this.#endChapter(counted, { resigned, failure, writes: 0, startedBriefly: [] });
+      return deviation;
     }
+    // The winner has caught up here, but hadn't in the logs.
+    if (election.isWinnerBehind) return 'refused';
+    const total = hasWinner ? Math.min(replicated, MAX_WRITES_PER_TERM) : 0;
+    const early = this.#write(election, 0, election.hasEarlyWrites ? Math.floor(total / 2) : 0);
+    this.#apply(election.beforeWrites);
+    const writes = this.#write(election, early, total);
     const startedBriefly = this.#changeVoters(election);
     if (!hasChangedVoters(election, this.#history.nodes, simulation.observed)) return 'votersUnchanged';
     this.#apply(election.afterWrites);
     if (!hasWinner && this.#compare(election) !== null) return 'wins';
-    this.counted.push(counted);
-    this.details.push({ resigned, failure, writes, startedBriefly });
-    this.ends.push(this.steps.length);
-    this.endTime = simulation.now;
+    this.#endChapter(counted, { resigned, failure, writes, startedBriefly });
+    this.followedCount += 1;
     return null;
+  }
+
+  #endChapter(counted: VirtualMs, details: ReplayDetails): void {
+    this.counted.push(counted);
+    this.details.push(details);
+    this.ends.push(this.steps.length);
+    this.endTime = this.#world.simulation.now;
+  }
+
+  /** Writes a term's entries after the first `done`, up to `total` or until its winner no longer leads. Returns the new count. */
+  #write({ term, candidates: [winner = -1] }: LoggedElection, done: number, total: number): number {
+    let count = done;
+    for (; count < total && this.#state(winner)?.role === 'leader'; count += 1) {
+      this.#add({ propose: { to: this.#id(winner), set: ['x', `${term}.${count + 1}`] } });
+      this.#wait('written');
+    }
+    return count;
   }
 
   #startElection({ term, candidates, isHandedOver, voters }: LoggedElection): void {

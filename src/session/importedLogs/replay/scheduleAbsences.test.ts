@@ -6,6 +6,7 @@ import { type AbsenceChange, scheduleAbsences } from './scheduleAbsences.ts';
 const won = (winner: number, time: number): ElectionTiming => ({
   time,
   lostAt: time,
+  behind: [],
   campaignedAt: time,
   lastWriteAt: undefined,
   candidates: [winner],

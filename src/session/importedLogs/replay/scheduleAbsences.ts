@@ -15,6 +15,8 @@ export interface ElectionAbsences {
   /** The changes in its term: before and after the winner writes its entries and changes the voters. */
   readonly beforeWrites: readonly AbsenceChange[];
   readonly afterWrites: readonly AbsenceChange[];
+  /** True if some entries come before the term's first change all the same. */
+  readonly hasEarlyWrites: boolean;
   /** The number of absences that began and ended since the election, and are left out. */
   readonly omittedAbsences: number;
 }
@@ -31,7 +33,7 @@ export function scheduleAbsences(elections: readonly ElectionTiming[], reported:
   const allOmitted = new Set(omitted.flat());
   const shown = absences.filter((absence) => absence.next > 0 && !allOmitted.has(absence));
   let before = changesBefore(shown, 0);
-  return elections.map(({ lastWriteAt = -Infinity, candidates }, i) => {
+  return elections.map(({ firstWriteAt = Infinity, lastWriteAt = -Infinity, candidates }, i) => {
     const changes = changesBefore(shown, i + 1);
     const lostAt = elections[i + 1]?.lostAt;
     // A leader that is told to leave removes itself before it stops.
@@ -47,7 +49,7 @@ export function scheduleAbsences(elections: readonly ElectionTiming[], reported:
     const ownChanges = cause < 0 ? changes : changes.slice(0, cause);
     const result = { before, beforeWrites: ownChanges.slice(0, firstAfterWrites), afterWrites: ownChanges.slice(firstAfterWrites) };
     before = changes.slice(ownChanges.length);
-    return { ...result, omittedAbsences: omitted[i]?.length ?? 0 };
+    return { ...result, hasEarlyWrites: firstWriteAt < (changes[0]?.time ?? -Infinity), omittedAbsences: omitted[i]?.length ?? 0 };
   });
 }
 

@@ -41,7 +41,7 @@ function ContinueReplayButton() {
   const { played } = useImportedLogWords();
   const { story } = useWords();
   const progress = useReplayProgress();
-  // A phone has little room for text, and Play is right below it.
+  // A phone has little room for text, and Play is right above it.
   if (useLayoutState(({ phone }) => phone) && progress !== 'changed') return null;
   return (
     <ContinueButton ready onClick={() => (progress === 'finished' ? restartStory(page) : goToNextChapter(page))}>
@@ -114,27 +114,24 @@ function ElectionList({ played }: { played: LogsWithSimulatedRun }) {
         label={words.played.elections}
         align="start"
         entries={[
-          ...story.elections
-            .slice(0, followed.ends.length)
-            .map((each, i) => ({ label: words.played.chapter(story, each), checked: i === now, run: () => show(i) })),
+          ...followed.ends.map((_, i) => ({ label: words.played.chapter(story, i, followed), checked: i === now, run: () => show(i) })),
           'separator',
           { label: words.played.again, run: () => void replayLogsInSimulator(page, words) },
         ]}
       >
-        {election === undefined ? words.played.afterElections : words.played.chapter(story, election)}
+        {election === undefined ? words.played.afterElections : words.played.chapter(story, now, followed)}
       </TextMenu>
       <p role="status">
         {election === undefined ? words.played.pastEnd : words.played.text(story, now, followed).join(' ')}{' '}
         {at !== null && <LogLineLink to={at} />}
       </p>
-      {election !== undefined && progress === 'finished' && <p>{words.played.ending}</p>}
+      {stopped !== null ? <p>{stopped}</p> : election !== undefined && progress === 'finished' && <p>{words.played.ending}</p>}
       {election !== undefined && followed.ends.length > 1 && (
         <p className={styles.stopped}>
           {words.played.progress(now + 1, followed.ends.length)} {phone && progress !== 'finished' && words.played.pressPlay}
         </p>
       )}
       {isSplit && <p className={styles.stopped}>{words.played.twoClusters}</p>}
-      {stopped !== null && <p className={styles.stopped}>{stopped}</p>}
       {story.before + story.after > 0 && <p className={styles.stopped}>{words.played.leftOut(story.before, story.after)}</p>}
     </>
   );

@@ -66,7 +66,7 @@ export function explainReplayDivergence(
     const at = logs.event(event);
     return at === null ? '' : words.place(logs.read.trace, at);
   };
-  const next = story.elections[followed.ends.length];
+  const next = story.elections[followed.followedCount];
   if (followed.stopped !== null && next !== undefined) return words.played.stopped(story, next, followed.stopped, where(next.at));
   if (story.termsRestartAt !== null) return words.played.termsRestart(where(story.termsRestartAt));
   return story.twoLeaders === null ? null : words.played.twoLeaders(story.twoLeaders.term, where(story.twoLeaders.at));
@@ -84,12 +84,11 @@ function buildReplayScenario(
     name,
     description: words.description,
     speed: REPLAY_SPEED,
-    chapters: followed.ends.flatMap((step, i) => {
-      const election = story.elections[i];
-      return election === undefined
-        ? []
-        : [{ name: words.chapter(story, election), until: { step }, text: words.text(story, i, followed).slice(0, PARAGRAPHS_MAX) }];
-    }),
+    chapters: followed.ends.map((step, i) => ({
+      name: words.chapter(story, i, followed),
+      until: { step },
+      text: words.text(story, i, followed).slice(0, PARAGRAPHS_MAX),
+    })),
     ending: { saw: stopped ?? words.ending },
   };
 }
