@@ -18,20 +18,24 @@ interface Member {
  */
 export function findFaultPeriods(lanes: readonly Pick<ImportedNodeTimeline, 'cluster' | 'node'>[], events: EventList): FaultPeriod[][] {
   const members = lanes.map(({ node }): Member => ({ node, periods: [], open: null, upSince: null, cut: [] }));
+  const namedInCuts = new Map<number | undefined, Set<NodeId>>();
+  events.forEach(({ lane, reported: { cut } }) => {
+    const cluster = lanes[lane]?.cluster;
+    for (const id of cut ?? []) namedInCuts.set(cluster, (namedInCuts.get(cluster) ?? new Set<NodeId>()).add(id));
+  });
   let change: { readonly from: number; readonly time: number | null; readonly cluster: number | undefined } | undefined;
   const finishChange = (): void => {
     const cluster = members.filter((_, lane) => lanes[lane]?.cluster === change?.cluster);
-    if (change !== undefined) updateConnections(cluster, change.from);
+    if (change !== undefined) updateConnections(cluster, namedInCuts.get(change.cluster) ?? [], change.from);
     change = undefined;
   };
-  const hasCuts = events.some(({ reported }) => reported.cut !== undefined);
   events.forEach(({ lane, kind, reported, time }, at) => {
     const member = members[lane];
     const cluster = lanes[lane]?.cluster;
     if (member === undefined) return;
     const isChange = kind === 'stop' || reported.cut !== undefined || member.upSince === null;
     if (change !== undefined && (!isChange || change.time !== time || change.cluster !== cluster)) finishChange();
-    if (isChange && hasCuts) change ??= { from: at, time, cluster };
+    if (isChange && namedInCuts.size > 0) change ??= { from: at, time, cluster };
     member.cut = reported.cut ?? (kind === 'stop' ? [] : member.cut);
     if (kind === 'stop') {
       member.upSince = null;
@@ -46,12 +50,14 @@ export function findFaultPeriods(lanes: readonly Pick<ImportedNodeTimeline, 'clu
   return members.map(({ periods, open }) => (open === null ? periods : [...periods, { ...open, to: null }]));
 }
 
-function updateConnections(cluster: readonly Member[], from: number): void {
+function updateConnections(cluster: readonly Member[], named: Iterable<NodeId>, from: number): void {
   const up = cluster.filter(({ upSince }) => upSince !== null);
+  // A node that is named in a cut, but has no log, is taken to be up.
+  const unlogged = new Set([...named].filter((id) => !cluster.some(({ node }) => node === id)));
   const isCut = (a: Member, b: Member): boolean => a !== b && (a.cut.includes(b.node) || b.cut.includes(a.node));
   const isPartitioned = (member: Member): boolean => {
-    const lost = up.filter((other) => isCut(member, other)).length;
-    return lost > 0 && 2 * (up.length - lost) <= cluster.length;
+    const lost = up.filter((other) => isCut(member, other)).length + member.cut.filter((id) => unlogged.has(id)).length;
+    return lost > 0 && 2 * (up.length + unlogged.size - lost) <= cluster.length + unlogged.size;
   };
   const connected = up.filter((member) => !isPartitioned(member));
   for (const member of up) {

@@ -17,3 +17,9 @@ export function scriptedLog(script: string): string {
   });
   return lines.join('');
 }
+
+export const withoutTimes = (text: string): string => text.replaceAll(/"t":\d+,/g, '');
+
+/** Returns a file for each of the nodes whose one-letter names are in `nodes`. */
+export const filesOf = (text: string, nodes: string): string[] =>
+  nodes.split('').map((node) => text.replaceAll(/.*\n/g, (line) => (line.includes(`"n":"${node}"`) ? line : '')));

@@ -149,7 +149,7 @@ function toParagraphs(sentences: readonly string[]): string[] {
 
 const deviationReasons: Readonly<Record<ElectionReplayDeviation, (who: string, logged: LoggedElection) => string>> = {
   noMajority: (who, { voters }) =>
-    `${who} needs ${Math.floor(voters.length / 2) + 1} of ${voters.length} votes, and gets fewer here. It may have miscounted, or the lines lack a node’s return or a change of voters.`,
+    `${who} needs ${Math.floor(voters.length / 2) + 1} of ${voters.length} votes, and gets fewer here. It may have miscounted, or the lines lack a node, a return or a change of voters.`,
   refused: (who, { isWinnerBehind }) =>
     isWinnerBehind
       ? `according to the lines, ${who} lacks an entry that a majority has, so no correct Raft elects it.`

@@ -442,7 +442,7 @@ export const lostLeaderWords = {
   otherTimeout: ({ program, electionTimeout: { ms, isLogged } }: LeaderChangeReport, change: LeaderChange | undefined) => ({
     text:
       systemAdvice[program].timers?.concat(' The experiment simulates plain Raft, and not this system.') ??
-      `${isLogged ? 'The election timeout is' : 'No line names the election timeout. It’s probably'} ${formatWithCommas(Math.round(ms))} ms.`,
+      `${isLogged ? 'The election timeout is' : `No line names the election timeout. ${program === 'other' ? 'The experiment assumes' : 'It’s probably'}`} ${formatWithCommas(Math.round(ms))} ms.`,
     ask: ['disk', 'cpu', 'stalled', 'blocked', 'timeouts'].includes(change?.cause ?? '')
       ? 'Would a longer timeout help?'
       : 'Would a shorter timeout do?',

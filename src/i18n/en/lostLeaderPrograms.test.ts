@@ -1,17 +1,20 @@
 /** Tests the report on leaders for the `@raft` lines of a user's own program. */
 import { expect, it } from 'vitest';
 import { assertDefined } from '../../base/assert.ts';
-import { scriptedLog, withoutFaults } from '../../importers/programLogs.testkit.ts';
+import { filesOf, scriptedLog, withoutFaults, withoutTimes } from '../../importers/programLogs.testkit.ts';
+import { runToCompletion } from '../../base/resumable.ts';
+import { checkImportedTrace } from '../../importers/checks/checkImportedTrace.ts';
 import { importTexts } from '../../importers/read.testkit.ts';
 import type { LeaderChangeReport } from '../../importers/why/leaderReport.ts';
 import { lostLeaderWords as words } from './lostLeader.ts';
 import { describeLeaderLossStatement } from './lostLeaderClauses.ts';
 import { openQuestion } from './lostLeaderQuestions.ts';
 
-const reportOf = (text: string): LeaderChangeReport => assertDefined(importTexts(text).why[0], 'a report');
+const reportOf = (...texts: string[]): LeaderChangeReport => assertDefined(importTexts(...texts).why[0], 'a report');
 const B_WINS = 'wait; B candidate 2; C follower 2; B leader 2';
 
 it.each([
+  ['B stop; C stop; wait; A follower 1; B start; A leader 2', 'The processes of B and C ended. No node led for 20 ms.'],
   [`A stop; ${B_WINS}`, 'A’s process ended. No node led for 0.33 s.'],
   [`A cut B,C; ${B_WINS}`, 'The network to A failed. No node led for 0.33 s.'],
   [`A cut B; ${B_WINS}`, 'The network to B failed. No node led for 20 ms.'],
@@ -45,4 +48,40 @@ it('doesn’t count a repeated role or vote as another election', () => {
   const text = scriptedLog('wait; A stop; C follower 1; B candidate 2; B candidate 2; B leader 2');
   const { changes } = reportOf(text.replaceAll('"term":1', '"term":1,"vote":"A"'));
   expect(changes[0]?.went.map(describeLeaderLossStatement)).toContain('B asked for votes in term 2.');
+});
+
+it('gives a range if the leader was connected again before it stepped down', () => {
+  const report = reportOf(scriptedLog('A cut B,C; wait; B candidate 2; A cut; A follower 2; B leader 2'));
+  expect(report.changes[0]?.withoutLeaderMs).toEqual([10, 340]);
+});
+
+it('reads lines with only the changed fields like whole ones', () => {
+  const text = scriptedLog('A stop; B candidate 2; wait; B candidate 3; wait; B candidate 4; B leader 4');
+  const changesOnly = text.replaceAll(/"role":"candidate",(?="term":[34])|(?<="leader"),"term":4/g, '');
+  expect(changesOnly).not.toBe(text);
+  expect(reportOf(changesOnly).changes).toEqual(reportOf(text).changes);
+});
+
+it('allows for a leader whose log is missing', () => {
+  const text = scriptedLog('A stop; B leader 2; C follower 2; wait; A start; C candidate 3; C leader 3');
+  expect(reportOf(...filesOf(text, 'AC')).changes[0]?.withoutLeaderMs).toEqual([20, 350]);
+});
+
+it('only suspects the logged crash in files without times', () => {
+  const [change] = reportOf(...filesOf(withoutTimes(scriptedLog(`A stop; ${B_WINS}`)), 'BCA')).changes;
+  expect([change?.cause, change?.certain]).toEqual(['ended', false]);
+  expect(change?.went.map(({ kind }) => kind)).toContain('simulatedCrash');
+});
+
+it('doesn’t guess the program’s election timeout', () => {
+  expect(words.otherTimeout(reportOf(scriptedLog(B_WINS)), undefined).text).toContain('The experiment assumes 1,000 ms.');
+});
+
+it.each([
+  ['"stop":true', []],
+  ['"cut":[]', ['monotoneCommit']],
+])('lets the commit index fall after a stop, even without a start: %s', (between, violated) => {
+  const text = ['"commit":2', between, '"commit":0'].map((fields, t) => `@raft {"t":${t},"n":"A",${fields}}\n`).join('');
+  const verdicts = runToCompletion(checkImportedTrace(importTexts(text)));
+  expect(verdicts.flatMap(({ check, result }) => (result === 'violated' ? check : []))).toEqual(violated);
 });

@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { assertDefined } from '../../base/assert.ts';
 import { runToCompletion } from '../../base/resumable.ts';
-import { scriptedLog as log, withoutFaults } from '../../importers/programLogs.testkit.ts';
+import { filesOf, scriptedLog as log, withoutFaults, withoutTimes } from '../../importers/programLogs.testkit.ts';
 import { importTexts } from '../../importers/read.testkit.ts';
 import { indexLogEvents } from '../../session/importedLogs/eventIndexes.ts';
 import { extractElectionHistory } from '../../session/importedLogs/replay/electionsFromLogs.ts';
@@ -11,8 +11,8 @@ import { replayElections } from '../../session/importedLogs/replay/replayElectio
 import { chooseByTestTier } from '../../testing/sweep.ts';
 import { importedLogReplayWords as words } from './logReplayWords.ts';
 
-function replay(text: string) {
-  const trace = importTexts(text);
+function replay(text: string | string[]) {
+  const trace = importTexts(...[text].flat());
   const history = assertDefined(runToCompletion(extractElectionHistory({ trace, ...indexLogEvents(trace) }, 0, 0)), 'a history');
   const result = replayElections(history);
   const next = history.elections[result.followedCount];
@@ -135,4 +135,35 @@ it('leaves out a campaign in a term that another node has long left', () => {
 it('keeps a node cut off through the terms that it reached before the others’ election', () => {
   const { chapters } = replay(log('C cut A,B; C candidate 2; C candidate 3; B leader 2; A follower 2; C cut'));
   expect(chapters[2]).toMatch(/no candidate can reach a majority\. C is in reach again\.$/);
+});
+
+it('counts a node whose log is missing, if a cut names it', () => {
+  const { chapters, stopped } = replay(filesOf(log('B cut A; A cut B,C; B leader 2'), 'AB').join(''));
+  expect([chapters[1], stopped]).toEqual(['A is cut off. B campaigns in term 2 and wins.', null]);
+});
+
+it('doesn’t hold the guessed order of files without times against a winner', () => {
+  const text = withoutTimes(log('A stop; A start; B leader 2; C follower 2; B stop; C leader 3; A follower 3; A stop'));
+  for (const order of ['ABC', 'CBA']) {
+    const { chapters, stopped } = replay(filesOf(text, order));
+    expect([stopped, chapters.join(' ')]).toEqual([null, expect.stringContaining('This run assumes that')]);
+  }
+});
+
+it('doesn’t cut off a node that another’s crash leaves alone', () => {
+  expect(replay(log('C cut A,B; A stop; B candidate 2')).chapters[1]).toMatch(/^C is cut off\. A is down\. B campaigns/);
+});
+
+it('doesn’t call a winner outdated that prints its log only later', () => {
+  const text = log('A leader 1 1; B follower 1 1; C leader 2; C leader 2 1').replace('"term":2,"log":[]', '"term":2');
+  expect(replay(text).history.elections[1]?.isWinnerBehind).toBe(false);
+});
+
+it('keeps an assumed cut in the chapter of the term that the node misses', () => {
+  const { chapters } = replay(log('B leader 2; C follower 2; A leader 1 1; C follower 2 1'));
+  expect(chapters[1]).toMatch(/^A never hears of this term/);
+});
+
+it('counts the vote of a node that hears of a term after a cut-off node has passed it', () => {
+  expect(replay(log('C candidate 2; C candidate 3; B candidate 2; A follower 2; B leader 2')).stopped).toBeNull();
 });

@@ -97,6 +97,7 @@ interface CheckedLane {
   start: number | null;
   /** True if the process has started but hasn't logged its term yet. */
   awaitsTerm: boolean;
+  isStopped: boolean;
   /** The number of process starts so far. */
   life: number;
   /** True once the node has lost its term and isn't known to have rejoined. */
@@ -166,6 +167,7 @@ class EventChecker {
       durableTerm: null,
       start: null,
       awaitsTerm: false,
+      isStopped: false,
       life: 0,
       wasReset: false,
     }));
@@ -198,7 +200,10 @@ class EventChecker {
     const cluster = this.#trace.lanes[event.lane]?.cluster ?? 0;
     if (lane === undefined) return;
     lane.node.add(event);
-    if (event.kind === 'start') {
+    // A program that logs `stop` may leave out `start`.
+    const isUnmarkedStart = lane.isStopped && event.kind !== 'stop' && event.kind !== 'note';
+    if (event.kind !== 'note') lane.isStopped = event.kind === 'stop' && this.#trace.files[event.file]?.format === 'raftLine';
+    if (event.kind === 'start' || isUnmarkedStart) {
       // A crash may lose a term or vote that wasn't on disk yet. That is safe, because no other node had received it.
       lane.term = null;
       lane.commit = null;

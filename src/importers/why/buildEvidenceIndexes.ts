@@ -17,7 +17,8 @@ import { isInterleaved, splitConcatenatedLog } from './mixedLogs.ts';
 import { RestoreBoundaries } from '../restoreBoundaries.ts';
 import { termResetInserter } from './termResetEvidence.ts';
 import { interpretVaultSeals } from './vaultSeals.ts';
-import { createCutLookup } from './loggedCuts.ts';
+import { createFaultLookup } from './loggedFaults.ts';
+import { ProgramStates } from './programStates.ts';
 import { type VoterList, VoterLists } from './voterLists.ts';
 
 /** The events parsed from imported logs, before the analysis of why the leader changed has been added. */
@@ -114,15 +115,15 @@ export function buildEvidenceIndexes(trace: TraceBeforeLeaderAnalysis, records: 
   }
   // The clusters have the evidence now, so the collectors' copies can be released.
   for (const { evidence } of eventsOf.keys()) evidence.length = 0;
-  const isRepeated = createRepeatFilter();
+  const states = new ProgramStates(files);
   const serverLogFiles = new Set(Array.from(eventsOf.keys(), ({ file }) => file));
   events.forEach((event, i) => {
     const author = authors[event.lane];
     if (serverLogFiles.has(event.file) || author === undefined) return;
     author.cluster.unfiltered.add(author.name);
     const [at, resolution] = isTimed ? [event.time ?? 0, files[event.file]?.resolution ?? 0] : [i, 0];
-    for (const item of evidenceOfEvent(event, trace))
-      if (!isRepeated(item, event)) addEvidence(author, item, event.file, event.line, at, resolution > 1 ? resolution : 0);
+    for (const item of evidenceOfEvent(states.complete(event), trace))
+      if (!states.isRepeated(item, event)) addEvidence(author, item, event.file, event.line, at, resolution > 1 ? resolution : 0);
   });
   const addTermResets = termResetInserter(trace);
   const restores = new RestoreBoundaries(trace);
@@ -143,7 +144,7 @@ export function buildEvidenceIndexes(trace: TraceBeforeLeaderAnalysis, records: 
       isTimed,
       isUtc,
       restores,
-      cutAt: createCutLookup(trace, i, (id) => roster.resolve(id)),
+      faultAt: createFaultLookup(trace, i, isTimed, (id) => roster.resolve(id)),
       unidentified: findUnidentifiedLogs({ profile: parts.profile, members: roster.members, items: named }),
       listedVoters: listed[i] ?? 0,
       voterLists: new VoterLists(
@@ -345,17 +346,6 @@ function timestampedLines(log: LogLinesOfWriter): TimestampedLines {
 /** Creates evidence with the same object shape as that from an `EvidenceCollector`. */
 function makeEvidence(kind: LeaderLossEvidenceKind, peer?: string, term?: number): LeaderLossEvidence {
   return { kind, peer, term, ms: undefined, error: undefined, detail: undefined, writer: undefined };
-}
-
-/** A program may repeat a node's role and vote in every line, and only the first is a sign of an election. */
-function createRepeatFilter(): (item: LeaderLossEvidence, event: ImportedEvent) => boolean {
-  const last = { votes: new Map<number, string>(), stands: new Map<number, string>() };
-  return ({ kind, term, peer, detail }, { lane }) => {
-    if ((kind !== 'votes' && kind !== 'stands') || term === undefined || detail === 'preVote') return false;
-    const isRepeated = last[kind].get(lane) === `${term} ${peer}`;
-    last[kind].set(lane, `${term} ${peer}`);
-    return isRepeated;
-  };
 }
 
 function evidenceOfEvent(

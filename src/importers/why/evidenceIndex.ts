@@ -15,7 +15,7 @@ import type {
 import type { LeaderLossEvidence, LeaderLossEvidenceKind } from './evidence.ts';
 import type { LossEvidenceLine } from './evidenceLine.ts';
 import type { RestoreBoundaries } from '../restoreBoundaries.ts';
-import type { CutLookup } from './loggedCuts.ts';
+import type { FaultLookup } from './loggedFaults.ts';
 import type { VoterLists } from './voterLists.ts';
 import { groupBy } from '../../base/groupBy.ts';
 import { partitionPoint } from '../../base/partitionPoint.ts';
@@ -68,7 +68,7 @@ export interface EvidenceIndexData {
   readonly items: readonly LossEvidenceLine[];
   readonly linesByMember: ReadonlyMap<string, readonly TimestampedLines[]>;
   readonly logs: readonly MemberLog[];
-  readonly cutAt: CutLookup;
+  readonly faultAt: FaultLookup;
 }
 
 /** The evidence of one kind. `times` is a lazy copy of its times, which is several times faster to search than the objects. */

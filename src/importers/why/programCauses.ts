@@ -7,12 +7,13 @@ import type { LogTimeMs } from '../timestamps.ts';
 import { buildLeaderLossStatement, type EvidenceIndex } from './evidenceIndex.ts';
 import { diagnoseLeadershipTransfer, type LeaderLossCauseDetector, type LeaderLossFacts } from './explicitCauses.ts';
 import type { LossDiagnosis } from './leaderReport.ts';
+import { membersToBlockMajority } from './logCoverage.ts';
 
 export const isProgramLog = ({ parts }: EvidenceIndex): boolean =>
-  parts.isTimed && parts.linesByMember.size === 0 && parts.profile === UNKNOWN_SYSTEM;
+  (parts.isTimed ? parts.linesByMember.size : parts.logs.length) === 0 && parts.profile === UNKNOWN_SYSTEM;
 
 const diagnoseCutOffLeader: LeaderLossCauseDetector = ({ evidence, leader, noticed }) => {
-  const cut = evidence.parts.cutAt(noticed.at, leader ?? '');
+  const cut = evidence.parts.faultAt(noticed.at, leader ?? '', 'partitioned');
   return cut && { cause: 'network', certain: true, who: [cut.by], went: buildLeaderLossStatement('loggedCut', [cut]) };
 };
 
@@ -31,8 +32,8 @@ const diagnoseCutOffCandidate: LeaderLossCauseDetector = ({ evidence, old, next,
   if (rival === undefined) return undefined;
   // A partition may heal between two campaigns.
   for (const { at, by } of campaigns.filter((each) => each.by === rival.by)) {
-    const own = evidence.parts.cutAt(at, by);
-    const cut = own ?? evidence.parts.cutAt(at, old.leader) ?? evidence.parts.cutAt(at, by, old.leader);
+    const own = evidence.parts.faultAt(at, by, 'partitioned');
+    const cut = own ?? evidence.parts.faultAt(at, old.leader, 'partitioned') ?? evidence.parts.faultAt(at, by, 'linksCut', old.leader);
     if (cut === undefined) continue;
     if (own !== undefined && noticed !== old.end) return undefined;
     const cause = own === undefined ? 'network' : 'disturbed';
@@ -46,12 +47,34 @@ const diagnoseRestart: LeaderLossCauseDetector = ({ old }) =>
     ? { cause: 'ended', certain: false, who: [old.leader], went: buildLeaderLossStatement('restartedWithoutStop', [old.end]) }
     : undefined;
 
-export const diagnoseProgramLoss: LeaderLossCauseDetector = (context) =>
-  diagnoseCutOffLeader(context) ??
-  diagnoseCrash(context) ??
-  diagnoseLeadershipTransfer(context) ??
-  diagnoseCutOffCandidate(context) ??
-  diagnoseRestart(context);
+/** Checks whether the leader stepped down in its own term, as with CheckQuorum, while too many others were down. */
+const diagnoseCrashedFollowers: LeaderLossCauseDetector = ({ evidence, old, noticed, voters }) => {
+  if (noticed !== old?.end || old.end.kind !== 'follower' || old.end.term !== old.term) return undefined;
+  const stops = evidence.parts.members.flatMap(({ name }) => evidence.parts.faultAt(noticed.at, name, 'down') ?? []);
+  if (stops.length < membersToBlockMajority(evidence, voters)) return undefined;
+  return { cause: 'ended', certain: true, who: stops.map(({ by }) => by), went: buildLeaderLossStatement('simulatedCrash', stops) };
+};
+
+export const diagnoseProgramLoss: LeaderLossCauseDetector = (given) => {
+  const { isTimed } = given.evidence.parts;
+  // Without times, the order of different nodes' lines may be a guess, so the leader's own end counts.
+  const context = isTimed ? given : { ...given, noticed: given.old?.end ?? given.noticed };
+  const found =
+    diagnoseCutOffLeader(context) ??
+    diagnoseCrash(context) ??
+    diagnoseLeadershipTransfer(context) ??
+    diagnoseCrashedFollowers(context) ??
+    diagnoseCutOffCandidate(context) ??
+    diagnoseRestart(context);
+  return found && { ...found, certain: found.certain && isTimed };
+};
+
+/** Returns when a node first followed into a term that no logged node began. A node without a log may have won that term. */
+export function firstUnloggedElection({ evidence, old, next, noticed, until }: LeaderLossFacts): LogTimeMs {
+  const begun = new Set(evidence.find('stands', old?.proof.at ?? -Infinity, until).map(({ term }) => term));
+  const isUnlogged = (term: number): boolean => term > (old?.term ?? Infinity) && term < (next?.term ?? Infinity) && !begun.has(term);
+  return evidence.find('follower', noticed.at, until).find(({ term }) => isUnlogged(term ?? NaN))?.at ?? Infinity;
+}
 
 /**
  * Returns the earliest and the latest time of the loss. Returns undefined if only a successor's campaign or a restart shows it, since
@@ -61,7 +84,7 @@ export function dateProgramLoss({ evidence, old, noticed }: LeaderLossFacts, { w
   const cut = went.find(({ kind }) => kind === 'loggedCut');
   if (old !== undefined && cut?.who[0] === old.leader) {
     const at = Math.max(cut.at, old.proof.at);
-    return [at, evidence.parts.cutAt(noticed.at, old.leader) === undefined ? noticed.latest : at];
+    return [at, evidence.parts.faultAt(noticed.at, old.leader, 'partitioned') === undefined ? noticed.latest : at];
   }
   const isShown = old === undefined || cut !== undefined || (noticed === old.end && noticed.kind !== 'start');
   return isShown ? [noticed.at, noticed.latest] : undefined;

@@ -123,6 +123,7 @@ export class ClusterLogs {
   /** Reads the cluster's messages and events. Call it before any other method. */
   *read(): Resumable<null, void> {
     const { messages, events, lanes } = this.#trace;
+    const votedFor = new Set<NodeId>();
     yield* forEachIndex(messages.length, (i) => {
       const { from, to, sent, received } = messages[i] as ImportedMessage;
       if (this.#isInCluster[events.laneOf(sent ?? received ?? 0)] !== true) return;
@@ -131,7 +132,9 @@ export class ClusterLogs {
       if (received !== null) this.#inference.addReceipt(sender, received);
     });
     yield* this.#forEachEvent(({ lane, reported }, i) => {
-      const { log, voters = [] } = reported;
+      const { log, vote, cut = [], voters = [] } = reported;
+      for (const id of cut) this.#numberOf(id);
+      if (typeof vote === 'string' && !this.hasNoOps) votedFor.add(vote);
       const { node, lives } = lanes[lane] as ImportedNodeTimeline;
       this.#inference.addEvent(this.#numberOf(node), i, reported);
       if (voters.length > 0 && (this.#isEtcd || this.#report !== undefined))
@@ -143,6 +146,8 @@ export class ClusterLogs {
         });
       if (log !== undefined) this.#entries.add(this.#numberOf(node), i, log.from, log.terms);
     });
+    // A vote may name a node whose log is missing, unless the program spells its nodes differently in votes.
+    if ([...votedFor].some((id) => this.#numbers.has(id))) for (const id of votedFor) this.#numberOf(id);
     // Two nodes can't replace a leader. Like the report, the replay assumes at least three unless a line shows fewer.
     if (this.#report?.coverage.hasUnnamed === true && !this.#report.isSingleServer && this.#configurations.length === 0)
       while (this.#ids.length < MIN_CLUSTER_SIZE) this.assumedNodes.push(this.#numberOf(`unnamed-${this.assumedNodes.length + 1}`));
@@ -277,6 +282,7 @@ export class ClusterLogs {
     const hasCutLink = candidates.some((node) => faultAt(this.#lanes[node] ?? { faults: [] }, at)?.state === 'linksCut');
     const isWinnerBehind =
       !this.hasNoOps &&
+      this.#clock.isOrdered &&
       [...led.keys()].some((node) => this.#entries.isBehind(node, at, term, this.#ids.length, this.#entries.nextShownAt(node, at)));
     return { ...members, ...writes, isWinnerBehind, hasCutLink, term, candidates, hasWinner: led.size > 0, at, isHandedOver };
   }
@@ -316,7 +322,7 @@ export class ClusterLogs {
       lostCampaigns,
       lastWriteAt,
       inferred,
-      mayLackLines: this.#report !== undefined,
+      mayLackLines: this.#report !== undefined || !this.#clock.isOrdered,
     };
   }
 
@@ -351,7 +357,10 @@ export class ClusterLogs {
     const report = this.#report;
     if (report === undefined)
       return this.#lanes
-        .flatMap((lane, node) => [...loggedAbsences(lane, node), ...this.#inference.unloggedCrashes(node, from, end)])
+        .flatMap((_, node) => [
+          ...loggedAbsences(this.#lanes, node, this.#clock.isOrdered),
+          ...this.#inference.unloggedCrashes(node, from, end),
+        ])
         .filter((absence) => absence.until >= from && absence.from < end);
     const startOf = (life: ProcessLifetime): number =>
       this.#trace.events.get(life.from)?.kind === 'start' ? this.#clock.timeOf(life.from) : -Infinity;

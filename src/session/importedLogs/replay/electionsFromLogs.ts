@@ -64,9 +64,7 @@ export function* extractElectionHistory(
       ? { term: all[firstWithTwoLeaders]?.term ?? 0, at: [...(all[firstWithTwoLeaders]?.led.values() ?? [])][1] ?? 0 }
       : null;
   const reports = validTerms.slice(from, to);
-  // A node that is cut off may have begun the next terms long ago.
-  const endOf = (i: number): number =>
-    all.find(({ began }, k) => k > from + i && began > (reports[i]?.at ?? -1))?.began ?? restart ?? Infinity;
+  const endOf = (i: number): number => all[from + i + 1]?.began ?? restart ?? Infinity;
   const evidence: VoterEvidence[] = [];
   for (const [i, report] of reports.entries()) {
     yield null;

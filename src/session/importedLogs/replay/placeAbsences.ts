@@ -24,7 +24,7 @@ export interface ElectionTiming {
   readonly handedOverBy: number | undefined;
   /** The absences at this election that follow from missing lines. `until` is Infinity if they last to the next election. */
   readonly inferred: readonly Pick<NodeAbsence, 'node' | 'kind' | 'until'>[];
-  /** True for a server's logs, which are often cut. A win then outweighs an inferred absence. In a lab's log, it may be the bug. */
+  /** True for a server's logs, which are often cut, and for unordered ones. A win then outweighs an inferred absence. In a lab's log, it may be the bug. */
   readonly mayLackLines: boolean;
 }
 

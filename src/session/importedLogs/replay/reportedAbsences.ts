@@ -1,5 +1,6 @@
 /** Lists the absences that the report on a cluster's leaders or a program's own lines state, so that the replay shows the same faults. */
-import type { ImportedNodeTimeline } from '../../../importers/importedTrace.ts';
+import { partitionPoint } from '../../../base/partitionPoint.ts';
+import type { FaultPeriod, ImportedNodeTimeline } from '../../../importers/importedTrace.ts';
 import type { LogTimeMs } from '../../../importers/timestamps.ts';
 import type { LeaderChange, LeaderChangeReport, LeaderLossCause, MemberStateSpan } from '../../../importers/why/leaderReport.ts';
 import { REPORT_DELAY_MS } from '../../../importers/why/stateIndex.ts';
@@ -15,10 +16,18 @@ const KIND_OF_CAUSE: Partial<Record<LeaderLossCause, AbsenceKind>> = {
 };
 
 /** Returns the absences in a program's `stop` and `cut` lines. A node that still has links to a majority isn't absent. */
-export function loggedAbsences({ faults }: ImportedNodeTimeline, node: number): NodeAbsence[] {
-  return faults
-    .filter(({ state }) => state !== 'linksCut')
-    .map(({ state, from, to }) => ({ node, kind: state === 'down' ? 'down' : 'unreachable', certain: true, from, until: to ?? Infinity }));
+export function loggedAbsences(lanes: readonly ImportedNodeTimeline[], node: number, certain: boolean): NodeAbsence[] {
+  // A node that loses its majority through another's crash needs no cut of its own while the rest stay cut off.
+  const isLeftAlone = ({ from, to }: FaultPeriod): boolean => {
+    const others = lanes.flatMap(({ faults }) => faults[partitionPoint(faults, (each) => each.from <= from) - 1] ?? []);
+    return (
+      others.some((each) => each.state === 'down' && each.from === from) &&
+      others.some((each) => each.state === 'partitioned' && each.from < from && (each.to ?? Infinity) >= (to ?? Infinity))
+    );
+  };
+  return (lanes[node]?.faults ?? [])
+    .filter((fault) => fault.state === 'down' || (fault.state === 'partitioned' && !isLeftAlone(fault)))
+    .map(({ state, from, to }) => ({ node, kind: state === 'down' ? 'down' : 'unreachable', certain, from, until: to ?? Infinity }));
 }
 
 /**
