@@ -69,6 +69,7 @@ it('stops at an outdated winner, although no fault explains why it is behind', (
 
 it.each([
   ['has an entry of a later term, as in Figure 8', 'A leader 1 1; C leader 2 2; B follower 2; A leader 3 1; B follower 3 1; C leader 4 2'],
+  ['has the entries in a snapshot', 'A leader 1 1,1; B follower 1 1,1; C follower 1 null,null; C leader 2 null,null'],
   ['gets more entries of that term afterwards', 'A leader 1 1; B follower 1 1; C follower 1 1; C leader 2 1; C follower 3 1,1'],
 ])('doesn’t call a winner outdated that %s', (_, script) => {
   expect(replay(log(script)).history.elections.filter(({ isWinnerBehind }) => isWinnerBehind)).toEqual([]);
@@ -160,10 +161,15 @@ it('doesn’t call a winner outdated that prints its log only later', () => {
 });
 
 it('keeps an assumed cut in the chapter of the term that the node misses', () => {
-  const { chapters } = replay(log('B leader 2; C follower 2; A leader 1 1; C follower 2 1'));
-  expect(chapters[1]).toMatch(/^A never hears of this term/);
+  const { chapters } = replay(log('A leader 1 1; B leader 2; A follower 2 1; B leader 2 1'));
+  expect(chapters[1]).toMatch(/^C never hears of this term/);
 });
 
 it('counts the vote of a node that hears of a term after a cut-off node has passed it', () => {
   expect(replay(log('C candidate 2; C candidate 3; B candidate 2; A follower 2; B leader 2')).stopped).toBeNull();
+});
+
+it('doesn’t call a winner outdated whose earlier entries no line shows', () => {
+  const text = log('A leader 1 1; B follower 1 1; C leader 2 2').replace('"log":[2]', '"logFrom":2,"log":[2]');
+  expect(replay(text).history.elections[1]?.isWinnerBehind).toBe(false);
 });

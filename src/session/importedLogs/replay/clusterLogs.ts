@@ -358,7 +358,7 @@ export class ClusterLogs {
     if (report === undefined)
       return this.#lanes
         .flatMap((_, node) => [
-          ...loggedAbsences(this.#lanes, node, this.#clock.isOrdered),
+          ...loggedAbsences(this.#lanes, node, from, end, this.#clock.isOrdered),
           ...this.#inference.unloggedCrashes(node, from, end),
         ])
         .filter((absence) => absence.until >= from && absence.from < end);

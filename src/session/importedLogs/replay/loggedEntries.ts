@@ -33,10 +33,15 @@ export class LoggedEntries {
   readonly #terms = new Map<Term, TermEntries>();
   /** For each node, the events that show its log. */
   readonly #nodes = new Map<number, number[]>();
+  /** For each node, its last index so far, and the highest one whose term no line showed, as in a snapshot. */
+  readonly #extents = new Map<number, { readonly last: LogIndex; readonly hidden: LogIndex }>();
 
   /** Records the terms that a node's log has from the index `from` on, at the event `at`. */
   add(node: number, at: number, from: LogIndex, terms: readonly (Term | null)[]): void {
     if (this.#nodes.get(node)?.push(at) === undefined) this.#nodes.set(node, [at]);
+    const { last = 0, hidden = 0 } = this.#extents.get(node) ?? {};
+    const unshown = terms.includes(null) || from - 1 > last ? from + terms.lastIndexOf(null) : 0;
+    this.#extents.set(node, { last: from - 1 + terms.length, hidden: Math.max(hidden, unshown) });
     terms.forEach((term, k) => {
       if (term === null || (term === terms[k - 1] && term === terms[k + 1])) return;
       const index = from + k;
@@ -87,7 +92,7 @@ export class LoggedEntries {
       const own = gains.get(node)?.findLast((gain) => gain.at <= shownAt);
       const count = own === undefined ? 0 : own.index - first + 1;
       const { replicated, replicatedAt = Infinity } = this.ofProgram(earlier, clusterSize);
-      if (replicatedAt < at && count < replicated) return true;
+      if (replicatedAt < at && count < replicated) return (this.#extents.get(node)?.hidden ?? 0) < first + replicated - 1;
       if (count > 0) return false;
     }
     return false;

@@ -15,8 +15,14 @@ const KIND_OF_CAUSE: Partial<Record<LeaderLossCause, AbsenceKind>> = {
   network: 'unreachable',
 };
 
-/** Returns the absences in a program's `stop` and `cut` lines. A node that still has links to a majority isn't absent. */
-export function loggedAbsences(lanes: readonly ImportedNodeTimeline[], node: number, certain: boolean): NodeAbsence[] {
+/** Returns the absences in a program's `stop` and `cut` lines between two events. A node that still has links to a majority isn't absent. */
+export function loggedAbsences(
+  lanes: readonly ImportedNodeTimeline[],
+  node: number,
+  start: number,
+  end: number,
+  certain: boolean,
+): NodeAbsence[] {
   // A node that loses its majority through another's crash needs no cut of its own while the rest stay cut off.
   const isLeftAlone = ({ from, to }: FaultPeriod): boolean => {
     const others = lanes.flatMap(({ faults }) => faults[partitionPoint(faults, (each) => each.from <= from) - 1] ?? []);
@@ -26,6 +32,7 @@ export function loggedAbsences(lanes: readonly ImportedNodeTimeline[], node: num
     );
   };
   return (lanes[node]?.faults ?? [])
+    .filter(({ from, to }) => from < end && (to ?? Infinity) >= start)
     .filter((fault) => fault.state === 'down' || (fault.state === 'partitioned' && !isLeftAlone(fault)))
     .map(({ state, from, to }) => ({ node, kind: state === 'down' ? 'down' : 'unreachable', certain, from, until: to ?? Infinity }));
 }
