@@ -39,7 +39,7 @@ test('a replay that ends with every node down says that it is over, and starts a
   await expect(button(page, 'Start the replay')).toBeVisible();
 });
 
-test('after the user crashes a node, the replay no longer claims to follow the logs', { tag: '@full' }, async ({ page }) => {
+test('after the user crashes a node, the replay no longer claims to follow the logs', async ({ page }) => {
   const playground = await simulate(page, [LOG]);
   await expect(button(page, 'Start the replay')).toBeVisible();
   await playground.chooseFromNodeMenu('A', 'Crash');
