@@ -122,6 +122,7 @@ export type LeaderLossStatementKind =
   | 'restoredSnapshot'
   | 'lostLeader'
   | 'crashed'
+  /** A crash in the playground's trace, or a `stop` in a program's `@raft` lines. */
   | 'simulatedCrash'
   | 'loggedCut'
   | 'restartedWithoutStop'

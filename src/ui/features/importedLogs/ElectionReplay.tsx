@@ -1,5 +1,5 @@
-// Renders the controls for replaying the elections of imported logs in the simulator: the button that starts the replay and
-// the menu of elections.
+// Renders the controls for replaying the elections of imported logs in the simulator: the buttons that start and continue
+// the replay, the menu of elections, and their narration.
 
 import { useState } from 'react';
 import { isPlaybackPastMoment, isRunFollowingStory } from '../../../session/facts/story/storyMoments.ts';
