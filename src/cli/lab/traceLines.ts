@@ -24,6 +24,7 @@ export interface LabTraceLine {
   readonly n: string;
   readonly start?: true;
   readonly stop?: true;
+  readonly voters?: readonly string[];
   readonly cut?: readonly string[];
   readonly term?: number;
   readonly role?: Role;
@@ -67,7 +68,9 @@ export function toTraceLines(recording: Recording, rpcs: ReadonlyMap<number, Rpc
       cuts.set(n, cut.join());
     }
   }
-  return lines;
+  // The lab has no changes of membership.
+  const voters = [...new Set(lines.map(({ n }) => n))].toSorted();
+  return lines.map((line) => (line.start ? { ...line, voters } : line));
 }
 
 /** The number of the line in a formatted trace that holds `lines[0]`. */

@@ -36,7 +36,7 @@ export async function checkLiveLogs(
     for (const verdict of verdicts) {
       if (verdict.result !== 'undecided' || verdict.why !== 'linesMayBeLate' || noted.has(verdict.check)) continue;
       noted.add(verdict.check);
-      printError(`note: ${liveLogWords.undecided(verdict)}`);
+      printError(`note: ${liveLogWords.undecided(trace, verdict)}`);
     }
     for (const finding of findings)
       print(`${isJson ? JSON.stringify(liveFindingJson(trace, finding)) : formatLiveFinding(trace, finding)}\n`);

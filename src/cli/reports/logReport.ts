@@ -7,7 +7,14 @@ import { sourceLineWords } from '../../i18n/en/liveLogWords.ts';
 import { lostLeaderWords as leaderWords } from '../../i18n/en/lostLeader.ts';
 import { otherGroupWords } from '../../i18n/en/otherGroups.ts';
 import { type LogCheckVerdict, logLinesProvingViolation } from '../../importers/checks/checkVerdict.ts';
-import { firstLogViolation, mayHaveLostEntries, overallLogOutcome, unreadInputWarnings } from '../../importers/checks/coverage.ts';
+import {
+  firstLogViolation,
+  firstSuspectedVerdict,
+  linesToInspect,
+  mayHaveLostEntries,
+  overallLogOutcome,
+  unreadInputWarnings,
+} from '../../importers/checks/coverage.ts';
 import type { ImportedTrace } from '../../importers/importedTrace.ts';
 import { findLeaderTerms } from '../../importers/leaderTerms.ts';
 import { timestampCompletenessOf } from '../../importers/timestamps.ts';
@@ -33,7 +40,8 @@ import { formatStallAdvice } from './stallReport.ts';
 export function formatLogCheckFindings(trace: ImportedTrace, verdicts: readonly LogCheckVerdict[]): string[] {
   const outcome = overallLogOutcome(trace, verdicts);
   const [summary, changes] = [logImporterWords.summary(trace, verdicts), leaderChangeLines(trace)];
-  return outcome === 'violated' || outcome === 'undecided' ? [...changes, ...summary] : [...summary, ...changes];
+  const isUrgent = outcome === 'violated' || outcome === 'undecided' || firstSuspectedVerdict(verdicts) !== undefined;
+  return isUrgent ? [...changes, ...summary] : [...summary, ...changes];
 }
 
 const STATUS = { holds: 'passed', partial: 'undecided', unchecked: 'undecided', undecided: 'undecided', violated: 'failed' } as const;
@@ -53,7 +61,7 @@ export function formatLogCheckSummary(trace: ImportedTrace, verdicts: readonly L
     lines.length === 0 ? [] : ['', style.bold(`${title}:`), ...lines];
   const outcome = overallLogOutcome(trace, verdicts);
   const summary = logImporterWords.summary(trace, verdicts);
-  const status = STATUS[outcome === 'holds' && mayHaveLostEntries(trace) ? 'partial' : outcome];
+  const status = STATUS[outcome === 'holds' && (mayHaveLostEntries(trace) || firstSuspectedVerdict(verdicts)) ? 'partial' : outcome];
   const verdict = formatPassFailLine(status, summary.pop() ?? '', style);
   const checks = section('Rule checks', [...summary, verdict]);
   const changes = leaderChangeLines(trace);
@@ -70,7 +78,8 @@ export function formatLogCheckSummary(trace: ImportedTrace, verdicts: readonly L
 /** A violation matters more than the cause of any leader change, so the answer begins with it. */
 function violationLines(trace: ImportedTrace, verdicts: readonly LogCheckVerdict[]): string[] {
   const main = firstLogViolation(verdicts);
-  if (main === null) return [];
+  const suspected = firstSuspectedVerdict(verdicts);
+  if (main === null) return suspected === undefined ? [] : [`${logImporterWords.suspected(suspected.check)} (see “Rule checks” below).`];
   return [`${logImporterWords.broken(main.check)} (see “Rule checks” below). ${logImporterWords.lostEntries(trace, verdicts)}`];
 }
 
@@ -109,7 +118,11 @@ export function buildLogCheckJson(trace: ImportedTrace, verdicts: readonly LogCh
     verdicts: verdicts.map((verdict) => ({
       check: verdict.check,
       result: verdict.result,
-      says: logImporterWords.verdict(verdict),
+      says: logImporterWords.verdict(trace, verdict),
+      ...(verdict.result === 'unasked' && verdict.suspected !== undefined && { suspected: true }),
+      ...(linesToInspect(trace, verdict).length > 0 && {
+        lines: linesToInspect(trace, verdict).map((line) => logImporterWords.place(trace, line)),
+      }),
       ...(verdict.result !== 'unasked' && { compared: verdict.asked }),
       ...(verdict.result === 'holds' && verdict.isPartial === true && { partial: true }),
       ...(verdict.result === 'holds' && verdict.excludesTermResets === true && { excludesTermResets: true }),

@@ -11,7 +11,7 @@ import type { LabTraceLine, TraceMessage } from '../lab/traceLines.ts';
 type LineFields = Omit<LabTraceLine, 't' | 'n'>;
 type NodeMemory = NonNullable<ReadonlyNodeView['node']>;
 /** What a node's lines have said since it started. */
-type LoggedState = Required<Pick<LineFields, 'role' | 'term' | 'vote' | 'commit' | 'log'>>;
+type LoggedState = Required<Pick<LineFields, 'role' | 'term' | 'vote' | 'commit' | 'log' | 'voters'>>;
 
 /** Replays a failed test up to its failure, and returns its lines. The thread must be able to run the tested program. */
 export function replayAsTraceLines({ run, event }: TestFailureDetail): readonly LabTraceLine[] {
@@ -31,13 +31,20 @@ function describeMessage({ message }: Envelope, id: MessageId): TraceMessage {
 }
 
 /** An entry in a snapshot keeps the term that was logged for it, unless the snapshot came from elsewhere. */
-function stateOf({ role, currentTerm, votedFor, commitIndex, log }: NodeMemory, before: LoggedState | undefined): LoggedState {
+function stateOf({ role, currentTerm, votedFor, commitIndex, log, config }: NodeMemory, before: LoggedState | undefined): LoggedState {
   const { snapshotIndex, snapshotTerm, entries } = log;
   const compacted =
     before?.log[snapshotIndex - 1] === snapshotTerm
       ? before.log.slice(0, snapshotIndex)
       : Array.from({ length: snapshotIndex }, (_, i) => (i === snapshotIndex - 1 ? snapshotTerm : null));
-  return { role, term: currentTerm, vote: votedFor, commit: commitIndex, log: [...compacted, ...entries.map(({ term }) => term)] };
+  return {
+    role,
+    term: currentTerm,
+    vote: votedFor,
+    commit: commitIndex,
+    log: [...compacted, ...entries.map(({ term }) => term)],
+    voters: config.voters,
+  };
 }
 
 function changedFields(before: LoggedState, now: LoggedState): LineFields {
@@ -49,6 +56,7 @@ function changedFields(before: LoggedState, now: LoggedState): LineFields {
     ...(isNewTerm && { term: now.term }),
     ...((isNewTerm || now.vote !== before.vote) && { vote: now.vote }),
     ...(now.commit !== before.commit && { commit: now.commit }),
+    ...(now.voters.join() !== before.voters.join() && { voters: now.voters }),
     ...(kept < Math.max(now.log.length, before.log.length) && { logFrom: kept + 1, log: now.log.slice(kept) }),
   };
 }

@@ -14,11 +14,19 @@ import type {
   CheckSkippedReason,
   CheckUndecidedReason,
 } from '../../importers/checks/checkVerdict.ts';
-import { firstLogViolation, hasForcedRecovery, overallLogOutcome, unreadInputWarnings } from '../../importers/checks/coverage.ts';
+import {
+  firstLogViolation,
+  firstSuspectedVerdict,
+  hasForcedRecovery,
+  linesToInspect,
+  overallLogOutcome,
+  unreadInputWarnings,
+} from '../../importers/checks/coverage.ts';
 import type { ImportedOperation, ImportedTrace } from '../../importers/importedTrace.ts';
 import { type LogRegexError, LOG_REGEX_GROUP_NAMES } from '../../importers/formats/expression.ts';
 import type { LineRef } from '../../importers/references.ts';
 import type { ImportWarning } from '../../importers/importWarnings.ts';
+import { describeMissingMajority, describeSuspicion, describeUnconfirmed, HOW_TO_PRINT_VOTERS } from './majorityWords.ts';
 import { countWithNoun } from './nouns.ts';
 import { logFormatNames } from './logFormatNames.ts';
 import { describeTermResets } from './termResetWords.ts';
@@ -40,6 +48,8 @@ const checks: Readonly<Record<LogCheckId, string>> = {
   truncationSafety: 'Truncation Safety',
   leaderAppendOnly: 'Leader Append-Only',
   commitRule: 'Commit Rule',
+  electionMajority: 'Election by a majority',
+  commitMajority: 'Commit by a majority',
   matchIndex: 'Match Index',
   configurations: 'Configurations',
   runInvariants: 'The run’s own checks',
@@ -51,6 +61,10 @@ const uncheckedReasons: Readonly<Record<CheckSkippedReason, string>> = {
   notForSystem: 'This system’s logs can’t show whether this rule holds.',
   needsEntries: 'It needs the terms of log entries, and no line gives them.',
   nothingToCompare: 'The lines give terms of entries, but none that this rule could compare.',
+  needsOwnCommit: 'No line shows a leader committing an entry of its own term.',
+  needsVoters: `It needs each leader’s voters. ${HOW_TO_PRINT_VOTERS}`,
+  needsTimes: 'It needs the time "t" in each line.',
+  majorityNotShown: 'The lines don’t show every majority.',
   noAnswers: 'No operation has succeeded, so there is no reply to check.',
   onlyWrites: 'Only writes have succeeded, so no reply shows a value.',
   unreadOperations: 'The history has operations other than read, write and compare-and-set, or a reply that doesn’t fit its request.',
@@ -63,6 +77,10 @@ const shortUncheckedReasons: Readonly<Record<CheckSkippedReason, string>> = {
   notForSystem: 'not for this system',
   needsEntries: 'needs terms of entries',
   nothingToCompare: 'nothing to compare',
+  needsOwnCommit: 'nothing to compare',
+  needsVoters: 'needs "voters"',
+  needsTimes: 'needs "t"',
+  majorityNotShown: 'a majority isn’t shown',
   noAnswers: 'no replies',
   onlyWrites: 'only writes',
   unreadOperations: 'has other operations',
@@ -97,6 +115,8 @@ const evidenceUnits: Readonly<Record<LogCheckId, readonly [one: string, many: st
   truncationSafety: ['change of a log', 'changes of a log'],
   leaderAppendOnly: ['change of a leader’s log', 'changes of a leader’s log'],
   commitRule: ['commit by a leader', 'commits by a leader'],
+  electionMajority: ['election', 'elections'],
+  commitMajority: ['commit', 'commits'],
   matchIndex: ['change of a matchIndex', 'changes of a matchIndex'],
   configurations: ['configuration compared', 'configurations compared'],
   runInvariants: ['line of the trace', 'lines of the trace'],
@@ -200,7 +220,12 @@ function slowExpression(where: string): string {
   return `${where}: here the expression didn’t come to an end within 2 s. Some part of it can match the same text in many ways, as (a+)+ does.`;
 }
 
-function verdict(verdict: LogCheckVerdict): string {
+function formatEventPlace(trace: ImportedTrace, at: number): string {
+  const event = trace.events.get(at);
+  return event === undefined ? '' : formatLineRef(trace, event);
+}
+
+function verdict(trace: ImportedTrace, verdict: LogCheckVerdict): string {
   switch (verdict.result) {
     case 'holds':
       return `Holds${verdict.isPartial === true ? ' in the lines that were read' : ''}: ${basis(verdict)}.${verdict.excludesTermResets === true ? ' Not checked across a restore or a loss of data.' : ''}${describeAssumptions(verdict.initial)}`;
@@ -209,6 +234,8 @@ function verdict(verdict: LogCheckVerdict): string {
     case 'undecided':
       return undecided[verdict.why](basis(verdict));
     case 'unasked':
+      if (verdict.suspected !== undefined) return describeSuspicion(verdict.suspected, (at) => formatEventPlace(trace, at));
+      if (verdict.unconfirmed !== undefined) return describeUnconfirmed(verdict.unconfirmed, (at) => formatEventPlace(trace, at));
       return uncheckedReasons[verdict.why];
   }
 }
@@ -231,10 +258,7 @@ function basis(verdict: LogCheckVerdict): string {
 }
 
 function violation(trace: ImportedTrace, found: LogViolation): string {
-  const at = (event: number): string => {
-    const told = trace.events.get(event);
-    return told === undefined ? '' : formatLineRef(trace, told);
-  };
+  const at = (event: number): string => formatEventPlace(trace, event);
   const all = (events: readonly number[]): string => events.map(at).join(', ');
   const label = (lane: number): string => name(trace.lanes[lane]?.label ?? '');
   const called = (node: string): string => name(trace.lanes.find((lane) => lane.node === node)?.label ?? node);
@@ -285,6 +309,8 @@ function violation(trace: ImportedTrace, found: LogViolation): string {
       return `${label(found.lane)} removes or replaces its entry ${found.index} while it leads term ${found.term} (${all(found.events)}).`;
     case 'commitsOldTerm':
       return `${label(found.lane)} leads term ${found.term} and commits up to entry ${found.index}, which is from term ${found.entryTerm} (${all(found.events)}).`;
+    case 'noMajority':
+      return describeMissingMajority(found, at);
     case 'state':
       return `${describeStateViolation(found)} (${found.lines.map((line) => formatLineRef(trace, line)).join(', ')}).`;
     case 'notLinearizable':
@@ -324,6 +350,8 @@ function listed(items: readonly string[], type: 'conjunction' | 'disjunction' = 
 function violationHeading(check: LogCheckId): string {
   return check === 'runInvariants' ? 'A property is violated' : `${checks[check]} is violated`;
 }
+
+const suspicionHeading = (check: LogCheckId): string => `${checks[check]} may be violated`;
 
 /** The checks that fail when a committed entry is lost. */
 const DATA_LOSS_CHECKS: ReadonlySet<LogCheckId> = new Set(['leaderCompleteness', 'stateMachineSafety', 'truncationSafety']);
@@ -369,7 +397,8 @@ function summary(trace: ImportedTrace, verdicts: readonly LogCheckVerdict[]): st
   );
   const [lost] = unreadInputWarnings(trace);
   const cause =
-    lost !== undefined ? describeWarning(trace, lost) : open[0] === undefined ? '' : `${checks[open[0].check]}: ${verdict(open[0])}`;
+    lost !== undefined ? describeWarning(trace, lost) : open[0] === undefined ? '' : `${checks[open[0].check]}: ${verdict(trace, open[0])}`;
+  const suspected = firstSuspectedVerdict(verdicts);
   const answers = {
     violated: '',
     undecided: `No verdict. ${cause}`,
@@ -385,9 +414,12 @@ function summary(trace: ImportedTrace, verdicts: readonly LogCheckVerdict[]): st
     ),
     ...list('Not decided', named('undecided')),
     ...list('Not checked', named('unasked')),
+    ...verdicts.flatMap((each) => (linesToInspect(trace, each).length > 0 ? `${checks[each.check]}: ${verdict(trace, each)}` : [])),
     ...resets,
     lostEntries(trace, verdicts),
-    answers[overallLogOutcome(trace, verdicts)] + held.map(({ initial }) => describeAssumptions(initial)).join(''),
+    answers[overallLogOutcome(trace, verdicts)] +
+      held.map(({ initial }) => describeAssumptions(initial)).join('') +
+      (suspected === undefined ? '' : ` ${suspicionHeading(suspected.check)}.`),
   ];
 }
 
@@ -441,6 +473,7 @@ export const logImporterWords = {
   basis,
   violation,
   broken: violationHeading,
+  suspected: suspicionHeading,
   lostEntries,
   termResets: describeTermResets,
   summary,

@@ -1,6 +1,7 @@
 /** Defines the messages about logs that are followed while they are written. */
 import { formatWithCommas } from '../../base/numberFormat.ts';
 import type { LogCheckVerdict, LogViolation } from '../../importers/checks/checkVerdict.ts';
+import { linesToInspect } from '../../importers/checks/coverage.ts';
 import type { ImportedTrace } from '../../importers/importedTrace.ts';
 import type { ImportWarning } from '../../importers/importWarnings.ts';
 import { sourceLineOf } from '../../importers/lines.ts';
@@ -36,7 +37,8 @@ export const liveLogWords = {
   omissions,
   discardedViolations: ({ discardedViolations }: LiveLogStatus) =>
     `Violated in lines that have since been discarded: ${discardedViolations.map((check) => logImporterWords.checks[check]).join(', ')}.`,
-  undecided: (verdict: LogCheckVerdict) => `${logImporterWords.checks[verdict.check]}. ${logImporterWords.verdict(verdict)}`,
+  undecided: (trace: ImportedTrace, verdict: LogCheckVerdict) =>
+    `${logImporterWords.checks[verdict.check]}. ${logImporterWords.verdict(trace, verdict)}`,
   notRecognisedYet: (file: string) => `No line of ${logImporterWords.fileName(file)} is in a known format so far.`,
   waiting: {
     headline: (hasEnded: boolean): string => (hasEnded ? 'The input ended without a line about Raft.' : 'Waiting for a line about Raft.'),
@@ -63,6 +65,8 @@ function renumberAll(trace: ImportedTrace): ImportedTrace {
 export const sourceLineWords = {
   place: (trace: TraceFiles, at: LineRef) => logImporterWords.place(trace, renumber(trace, at)),
   trouble: (trace: TraceFiles, warning: ImportWarning) => logImporterWords.trouble(trace, renumber(trace, warning)),
+  verdict: (trace: ImportedTrace, verdict: LogCheckVerdict) =>
+    logImporterWords.verdict(linesToInspect(trace, verdict).length > 0 ? renumberAll(trace) : trace, verdict),
   violation: (trace: ImportedTrace, found: LogViolation) => logImporterWords.violation(renumberAll(trace), found),
   summary: (trace: ImportedTrace, verdicts: readonly LogCheckVerdict[]) => logImporterWords.summary(renumberAll(trace), verdicts),
 };

@@ -1,5 +1,5 @@
 // Runs all Raft safety checks on an imported trace. The checks on leaders, votes, terms, commit indexes and messages are in this
-// file. Those on Raft logs are in logRules.ts, and linearizability is in histories.ts.
+// file. Those on Raft logs are in logRules.ts, those on majorities in majorities/, and linearizability is in histories.ts.
 //
 // Imported logs are incomplete, so a check reports a violation only if no correct cluster could have written the lines. For
 // example, a node that logs term 7, crashes and restarts in term 6 may simply not have synced its disk. It violates a rule only
@@ -16,6 +16,8 @@ import { firstUnreadLines, limitVerdictsByTermResets, weakenVerdictsIfIncomplete
 import { LogCheckAccumulator } from './findings.ts';
 import { checkClientHistories } from './histories.ts';
 import { type RaftLogCheckResults, createLogCheckResults, RaftLogSafetyChecker } from './logRules.ts';
+import { checkMajorities } from './majorities/checkMajorities.ts';
+import { LeaderDecisionCollector } from './majorities/leaderDecisions.ts';
 import { NodeLogTracker } from './nodeLogs.ts';
 import type { TraceStateCheckResult } from './traceStates.ts';
 
@@ -63,7 +65,7 @@ export function* checkImportedTrace(trace: ImportedTrace): Resumable<number, rea
     if (i % EVENTS_PER_YIELD === 0) yield i / trace.events.length;
   }
   const histories = yield* checkClientHistories(trace);
-  const verdicts = [...checker.verdicts, histories, ...checker.logVerdicts()];
+  const verdicts = [...checker.verdicts, histories, ...checker.logVerdicts(), ...checkMajorities(trace, checker.decisions)];
   return weakenVerdictsIfIncomplete(trace, limitVerdictsByTermResets(trace, trace.stateFindings.reduce(withStateFindings, verdicts)));
 }
 
@@ -106,6 +108,7 @@ interface CheckedLane {
 
 /** Runs the checks that look at one event at a time. Pass all events to `add` in order. */
 class EventChecker {
+  readonly decisions: LeaderDecisionCollector;
   readonly #trace: ImportedTrace;
   readonly #lanes: readonly CheckedLane[];
   readonly #laneOf: ReadonlyMap<string, number>;
@@ -179,6 +182,7 @@ class EventChecker {
     this.#commitWithinLog = new LogCheckAccumulator('commitWithinLog', trace);
     this.#receiveHasSend = new LogCheckAccumulator('receiveHasSend', trace);
     this.#hasUnreadLines = firstUnreadLines(trace).some((line) => line < Infinity);
+    this.decisions = new LeaderDecisionCollector(trace);
     this.#nodeLogs = new NodeLogTracker(trace);
     this.#logFindings = createLogCheckResults(trace);
   }
@@ -218,6 +222,7 @@ class EventChecker {
     this.#checkMonotonicity(event, lane, at);
     this.#trackDurableTerms(event, lane, cluster, at);
     this.#checkReceiveHasSend(event, cluster, at);
+    this.decisions.add(event, at, lane.node);
     this.#nodeLogs.add(event, at, (this.#logRules[cluster] ??= new RaftLogSafetyChecker(this.#trace, this.#logFindings)));
   }
 

@@ -18,6 +18,9 @@ export type LogCheckId =
   | 'truncationSafety'
   | 'leaderAppendOnly'
   | 'commitRule'
+  // These two are checked only in `@raft` lines.
+  | 'electionMajority'
+  | 'commitMajority'
   // These three can be checked only in the playground's own traces.
   | 'matchIndex'
   | 'configurations'
@@ -49,7 +52,29 @@ export type LogCheckVerdict =
       readonly found: readonly LogViolation[];
     }
   | { readonly check: LogCheckId; readonly result: 'undecided'; readonly asked: number; readonly why: CheckUndecidedReason }
-  | { readonly check: LogCheckId; readonly result: 'unasked'; readonly why: CheckSkippedReason };
+  | {
+      readonly check: LogCheckId;
+      readonly result: 'unasked';
+      readonly why: CheckSkippedReason;
+      readonly suspected?: SuspectedViolation;
+      readonly unconfirmed?: UnconfirmedMajority;
+    };
+
+/** What would be a violation, unless some of the nodes weren't voters, or a stopped node restarted in a log that is missing. */
+export interface SuspectedViolation {
+  readonly found: MajorityViolation;
+  readonly unless: 'notVoters' | 'restarted';
+}
+
+/** The first of `count` wins or commits, out of `of`, for which the lines neither show a majority nor rule it out. */
+export interface UnconfirmedMajority extends Pick<MajorityViolation, 'leader' | 'term' | 'index'> {
+  readonly count: number;
+  readonly of: number;
+  /** The index of the leader's event. */
+  readonly at: number;
+  /** The voters whose support no line shows by then. */
+  readonly unseen: readonly NodeId[];
+}
 
 /** The value that a register held before a client history started. */
 export interface InitialRegisterValue {
@@ -84,6 +109,14 @@ export type CheckSkippedReason =
   | 'needsEntries'
   /** The logs give terms of entries, but no pair that this check compares. */
   | 'nothingToCompare'
+  /** No line shows a leader committing an entry of its own term. */
+  | 'needsOwnCommit'
+  /** A leader's lines don't list its voters. */
+  | 'needsVoters'
+  /** Without timestamps, the lines don't show that a vote or a copy came first. */
+  | 'needsTimes'
+  /** For some win or commit, the lines don't show a majority. */
+  | 'majorityNotShown'
   /** The history has operations that none of our models supports, or responses that don't match their requests. */
   | 'unreadOperations'
   /** No operation is known to have succeeded. */
@@ -190,8 +223,30 @@ export type LogViolation =
       readonly entryTerm: Term;
       readonly events: readonly number[];
     }
+  | MajorityViolation
   | TraceStateViolation
   | { readonly kind: 'notLinearizable'; readonly history: NonLinearizableHistory };
+
+/** A win of `term` without a majority, or a commit without one if there is an `index`. */
+export interface MajorityViolation {
+  readonly kind: 'noMajority';
+  readonly leader: NodeId;
+  readonly term: Term;
+  readonly index: LogIndex | null;
+  /** The number of voters. */
+  readonly voters: number;
+  readonly against: readonly MissingSupport[];
+  readonly events: readonly number[];
+}
+
+/** The proof, in the event `at`, that a voter didn't support a win or a commit. */
+export interface MissingSupport {
+  readonly node: NodeId;
+  readonly reason: 'votedForOther' | 'hadNotVoted' | 'inEarlierTerm' | 'leftTermWithoutEntry' | 'lacksEntry' | 'stopped';
+  /** The node that it voted for instead. */
+  readonly candidate?: NodeId;
+  readonly at: number;
+}
 
 /** A violation that was found in the node states of one of the playground's own traces, while the trace was parsed. */
 export interface TraceStateViolation {
@@ -218,7 +273,7 @@ interface TraceLineRefs {
   readonly operations: readonly { readonly asked: LineRef; readonly answered: LineRef | null }[];
 }
 
-/** Returns the log lines that prove a violation, in the order in which they happened. */
+/** Returns the log lines that prove a violation. The last one breaks the rule. */
 export function logLinesProvingViolation({ events, operations }: TraceLineRefs, found: LogViolation): LineRef[] {
   if (found.kind === 'state') return [...found.lines];
   if (found.kind !== 'notLinearizable') return found.events.flatMap((event) => events.get(event) ?? []);

@@ -4,7 +4,8 @@
 import type { ImportedTrace } from '../importedTrace.ts';
 import { lastLineNumber } from '../lines.ts';
 import type { ImportWarning, ImportWarningKind } from '../importWarnings.ts';
-import type { LogCheckId, LogCheckVerdict, LogViolation } from './checkVerdict.ts';
+import type { LineRef } from '../references.ts';
+import type { LogCheckId, LogCheckVerdict, LogViolation, SuspectedViolation } from './checkVerdict.ts';
 
 /**
  * The effect of each kind of warning on the verdicts:
@@ -127,4 +128,19 @@ export function firstLogViolation(
   for (const verdict of verdicts)
     if (verdict.result === 'violated' && verdict.found[0] !== undefined) return { check: verdict.check, found: verdict.found[0] };
   return null;
+}
+
+/** Returns the first verdict with a suspected violation. That doesn't change the outcome, but it takes the green mark away. */
+export function firstSuspectedVerdict(
+  verdicts: readonly LogCheckVerdict[],
+): (LogCheckVerdict & { suspected: SuspectedViolation }) | undefined {
+  for (const verdict of verdicts)
+    if (verdict.result === 'unasked' && verdict.suspected !== undefined) return { ...verdict, suspected: verdict.suspected };
+  return undefined;
+}
+
+/** Returns the lines that keep a check from having a verdict, if it names any. */
+export function linesToInspect({ events }: ImportedTrace, verdict: LogCheckVerdict): LineRef[] {
+  if (verdict.result !== 'unasked') return [];
+  return (verdict.suspected?.found.events ?? [verdict.unconfirmed?.at ?? -1]).flatMap((at) => events.get(at) ?? []);
 }

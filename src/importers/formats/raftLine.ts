@@ -49,6 +49,8 @@ class RaftLineReader implements LogLineParser {
   #logs = new RaftLogDiffer();
   /** How often each test has started. */
   readonly #tests = new Map<string, number>();
+  /** Equal lists share one array, since a program may print its voters in every line. */
+  readonly #voterLists = new Map<string, readonly NodeId[]>();
   readonly #seen = new Set<NodeId>();
   /** By node: the row of its first event in this file, if that line has `start`. */
   readonly #firstStarts = new Map<NodeId, number>();
@@ -72,6 +74,7 @@ class RaftLineReader implements LogLineParser {
       vote: NO_VOTE.has(line['vote']) ? null : asNonEmptyString(line['vote']),
       commit: asWholeNumber(line['commit']),
       log: terms === undefined ? undefined : this.#readLog(node, terms, line['logFrom']),
+      voters: this.#readVoters(line['voters']),
       applied: asWholeNumber(line['apply']),
       cut: Array.isArray(line['cut']) ? line['cut'].flatMap((other) => asNonEmptyString(other) ?? []) : undefined,
     });
@@ -106,6 +109,16 @@ class RaftLineReader implements LogLineParser {
     this.#record.setCluster(count === 1 ? test : `${test} (${count})`);
     this.#record.restartClock();
     this.#logs = new RaftLogDiffer();
+  }
+
+  /** Ignores anything but a list of names: programs may use this field for something else, such as a count. */
+  #readVoters(value: unknown): readonly NodeId[] | undefined {
+    if (!Array.isArray(value)) return undefined;
+    const names = value.flatMap((each) => asNonEmptyString(each) ?? []).toSorted();
+    if (names.length === 0 || names.length < value.length) return undefined;
+    const key = JSON.stringify(names);
+    if (!this.#voterLists.has(key)) this.#voterLists.set(key, [...new Set(names)]);
+    return this.#voterLists.get(key);
   }
 
   /** Reads a whole log, or the change to a log if `from` is given. Returns undefined if `from` isn't an index. */
@@ -160,7 +173,8 @@ export function chooseLineEventKind(
   if (reported.role !== undefined) return 'role';
   if (reported.vote !== undefined) return 'vote';
   if (reported.commit !== undefined) return 'commit';
-  return reported.log === undefined ? 'note' : 'log';
+  if (reported.log !== undefined) return 'log';
+  return reported.voters === undefined ? 'note' : 'members';
 }
 
 /** Parses the name of a role, ignoring case and punctuation. Returns undefined if it isn't a role. */

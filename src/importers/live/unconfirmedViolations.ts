@@ -15,6 +15,8 @@ export function withholdUnconfirmedViolations(
   keptFrom: readonly number[],
 ): LogCheckVerdict[] {
   return verdicts.map((verdict) => {
+    // A voter's line may arrive after its leader's.
+    if (verdict.result === 'unasked' && !hasEnded) return { check: verdict.check, result: 'unasked', why: verdict.why };
     if (verdict.result !== 'violated') return verdict;
     const found = verdict.found.filter(
       (each) => isConfirmed(trace, each, hasEnded) && (hasEnded || !awaitsOwnLines(trace, each, keptFrom)),

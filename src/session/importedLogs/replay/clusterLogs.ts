@@ -137,7 +137,9 @@ export class ClusterLogs {
       if (typeof vote === 'string' && !this.hasNoOps) votedFor.add(vote);
       const { node, lives } = lanes[lane] as ImportedNodeTimeline;
       this.#inference.addEvent(this.#numberOf(node), i, reported);
-      if (voters.length > 0 && (this.#isEtcd || this.#report !== undefined))
+      // A program may list its voters by other names than those of its lines.
+      const isUsable = this.hasNoOps ? this.#isEtcd || this.#report !== undefined : voters.some((id) => this.#numbers.has(id));
+      if (voters.length > 0 && isUsable)
         this.#configurations.push({
           node: this.#numberOf(node),
           at: i,

@@ -2,7 +2,13 @@
 
 import { Check, CircleAlert, Minus } from 'lucide-react';
 import { type LogCheckVerdict, logLinesProvingViolation, type LogViolation } from '../../../importers/checks/checkVerdict.ts';
-import { firstLogViolation, mayHaveLostEntries, overallLogOutcome } from '../../../importers/checks/coverage.ts';
+import {
+  firstLogViolation,
+  firstSuspectedVerdict,
+  linesToInspect,
+  mayHaveLostEntries,
+  overallLogOutcome,
+} from '../../../importers/checks/coverage.ts';
 import type { LineRef } from '../../../importers/references.ts';
 import { isAboutSecondCluster } from '../../../importers/why/leaderReport.ts';
 import { useCurrentImportedLogs, useImportedLogsState } from '../../state/importedLogs/importedLogsStore.ts';
@@ -75,6 +81,7 @@ export function CheckResults() {
 
 function CheckResultRow({ verdict }: { verdict: LogCheckVerdict }) {
   const words = useImportedLogWords();
+  const { trace } = useCurrentImportedLogs().read;
   const isViolated = verdict.result === 'violated';
   const Icon = isViolated ? CircleAlert : verdict.result === 'holds' ? Check : Minus;
   const more = isViolated ? verdict.count - verdict.found.length : 0;
@@ -82,13 +89,14 @@ function CheckResultRow({ verdict }: { verdict: LogCheckVerdict }) {
     <li className={styles.line} data-result={verdict.result}>
       <Icon size={14} aria-hidden />
       <p>{words.checks[verdict.check]}</p>
-      <p className={styles.basis} title={words.verdict(verdict)}>
+      <p className={styles.basis} title={words.verdict(trace, verdict)}>
         {words.basis(verdict)}
       </p>
       {(verdict.result === 'undecided' ||
         (verdict.result === 'holds' && (verdict.isPartial ?? verdict.excludesTermResets ?? verdict.initial) !== undefined)) && (
-        <p className={styles.found}>{words.verdict(verdict)}</p>
+        <p className={styles.found}>{words.verdict(trace, verdict)}</p>
       )}
+      <MissingEvidence verdict={verdict} />
       {isViolated && verdict.found.map((found, i) => <ViolationItem key={i} found={found} />)}
       {more > 0 && <p className={styles.found}>{words.asked.more(more)}</p>}
     </li>
@@ -107,6 +115,20 @@ function ViolationItem({ found }: { found: LogViolation }) {
   );
 }
 
+/** Explains why a check has no verdict, if particular lines are the reason. */
+function MissingEvidence({ verdict }: { verdict: LogCheckVerdict }) {
+  const words = useImportedLogWords();
+  const { trace } = useCurrentImportedLogs().read;
+  const lines = linesToInspect(trace, verdict);
+  if (lines.length === 0) return null;
+  return (
+    <div className={styles.found}>
+      <p>{words.verdict(trace, verdict)}</p>
+      <LineLinks lines={lines} />
+    </div>
+  );
+}
+
 function LineLinks({ lines }: { lines: readonly LineRef[] }) {
   return (
     <p className={styles.places}>
@@ -118,15 +140,24 @@ function LineLinks({ lines }: { lines: readonly LineRef[] }) {
 }
 
 /**
- * Shows a banner with the main violation and its lines, or with the reason why there is no verdict. The client history view has
- * its own headline instead.
+ * Shows a banner with the main violation and its lines, a suspected one, or the reason why there is no verdict. The client history
+ * view has its own headline instead.
  */
 export function ViolationBanner() {
   const words = useImportedLogWords();
   const { trace, verdicts } = useCurrentImportedLogs().read;
   const main = firstLogViolation(verdicts);
   const outcome = overallLogOutcome(trace, verdicts);
-  if (main === null && outcome !== 'undecided') return null;
+  const suspected = firstSuspectedVerdict(verdicts);
+  if (main === null && outcome !== 'undecided')
+    return (
+      suspected && (
+        <section className={styles.finding} aria-label={words.finding}>
+          <h2>{words.suspected(suspected.check)}</h2>
+          <MissingEvidence verdict={suspected} />
+        </section>
+      )
+    );
   return (
     <section className={styles.finding} data-outcome={outcome} aria-label={words.finding}>
       {main === null ? (
@@ -149,11 +180,12 @@ export function CheckOutcomeBadge({ short }: { short: boolean }) {
   const wasViolated = useImportedLogsState(({ live }) => live !== null && live.latest.status.discardedViolations.length > 0);
   // The status of the followed logs names that violation.
   if (wasViolated && outcome !== 'violated') return null;
-  const shown = outcome === 'holds' && mayHaveLostEntries(trace) ? 'partial' : outcome;
+  const caveat = firstSuspectedVerdict(verdicts) ? words.violationPossible : mayHaveLostEntries(trace) && words.lossPossible(short);
+  const shown = outcome === 'holds' && caveat !== false ? 'partial' : outcome;
   const Icon = shown === 'violated' ? CircleAlert : shown === 'holds' ? Check : Minus;
   return (
     <p className={styles.pill} data-outcome={shown} title={words.summary(trace, verdicts).join('\n')}>
-      <Icon size={14} aria-hidden /> {shown === outcome ? words.pill(verdicts, outcome, short) : words.lossPossible(short)}
+      <Icon size={14} aria-hidden /> {shown === outcome ? words.pill(verdicts, outcome, short) : caveat}
     </p>
   );
 }

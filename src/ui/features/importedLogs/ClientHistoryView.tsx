@@ -23,7 +23,7 @@ import styles from './ClientHistoryView.module.css';
  */
 export function LinearizabilityResult({ history }: { history: ImportedClientHistory }) {
   const { history: words, ...all } = useImportedLogWords();
-  const { verdicts } = useCurrentImportedLogs().read;
+  const { trace, verdicts } = useCurrentImportedLogs().read;
   const { found, operations, lastLine } = history;
   const verdict = verdicts.find(({ check }) => check === 'linearizability');
   const counts = (['ok', 'refused', 'unknown'] as const).map(
@@ -48,7 +48,7 @@ export function LinearizabilityResult({ history }: { history: ImportedClientHist
         {found === null ? (
           <div>
             <dt>{words.wholeHistory}</dt>
-            <dd>{verdict === undefined ? '' : all.verdict(verdict)}</dd>
+            <dd>{verdict === undefined ? '' : all.verdict(trace, verdict)}</dd>
           </div>
         ) : (
           <>
@@ -176,7 +176,7 @@ export function ClientHistoryHeadline({ history }: { history: ImportedClientHist
     found !== null
       ? [words.violation(trace, { kind: 'notLinearizable', history: found }), words.history.falseDetail]
       : verdict?.result === 'violated'
-        ? [words.history.otherKey, words.verdict(verdict)]
+        ? [words.history.otherKey, words.verdict(trace, verdict)]
         : [verdict?.result === 'holds' ? words.history.explained : words.history.unjudged, words.summary(trace, verdicts).at(-1)];
   return (
     <header className={styles.head}>

@@ -4,7 +4,7 @@
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import { logLinesProvingViolation } from '../../../importers/checks/checkVerdict.ts';
-import { firstLogViolation } from '../../../importers/checks/coverage.ts';
+import { firstLogViolation, firstSuspectedVerdict } from '../../../importers/checks/coverage.ts';
 import type { DetectedFormat } from '../../../importers/sniff.ts';
 import type { LineRef } from '../../../importers/references.ts';
 import type { OversizedLogs } from '../../../session/importedLogs/fileRanges.ts';
@@ -152,7 +152,7 @@ export function openParsedLogs(read: LogImportData, wanted: PageLogRequest): voi
     importedLogsStore.setState({ logs, live: null, request: wanted, tab: 'verdicts', panel: null, leaderSelection: null, showsRun: false });
     return selectInLabReport('failure');
   }
-  const broken = firstLogViolation(read.verdicts)?.found;
+  const broken = firstLogViolation(read.verdicts)?.found ?? firstSuspectedVerdict(read.verdicts)?.suspected.found;
   const place =
     broken === undefined
       ? (read.trace.events.findLast(({ reported }) => reported.role === 'leader') ??
