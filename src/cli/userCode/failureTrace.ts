@@ -14,7 +14,7 @@ type NodeMemory = NonNullable<ReadonlyNodeView['node']>;
 type LoggedState = Required<Pick<LineFields, 'role' | 'term' | 'vote' | 'commit' | 'log' | 'voters'>>;
 
 /** Replays a failed test up to its failure, and returns its lines. The thread must be able to run the tested program. */
-export function replayAsTraceLines({ run, event }: TestFailureDetail): readonly LabTraceLine[] {
+export function replayAsTraceLines({ run, event }: Pick<TestFailureDetail, 'run' | 'event'>): readonly LabTraceLine[] {
   const { simulation, host } = startSameThreadRun(run, run.commands);
   const writer = new RunLineWriter(simulation);
   simulation.onEvent((each) => writer.add(each));
