@@ -10,7 +10,7 @@ import type { LogIndex, NodeId, Term } from '../../raft/types.ts';
 import type { ImportedEvent, ImportedMessage, ImportedTrace, TermReset } from '../importedTrace.ts';
 import { NodeStateTracker } from '../knownState.ts';
 import { leaderProvenByEvent } from '../leaderTerms.ts';
-import { MAX_CLOCK_SKEW_MS } from '../timestamps.ts';
+import { type LogTimeMs, MAX_CLOCK_SKEW_MS } from '../timestamps.ts';
 import type { LogCheckVerdict } from './checkVerdict.ts';
 import { firstUnreadLines, limitVerdictsByTermResets, weakenVerdictsIfIncomplete } from './coverage.ts';
 import { LogCheckAccumulator } from './findings.ts';
@@ -370,11 +370,21 @@ class EventChecker {
     const last = this.#trace.lanes[sender]?.lives.at(-1)?.until;
     const isServerLog = this.#trace.files[file]?.isServerLog === true;
     const coversAfter = (last?.file === file && !isServerLog) || (last?.time ?? -Infinity) > (time ?? Infinity);
-    // The send may be in a line that wasn't read.
-    if (!isServerLog && this.#hasUnreadLines) return;
+    // The send may be in a line that wasn't read, or wasn't written.
+    if (!isServerLog && (this.#hasUnreadLines || this.#mayHaveLostOutput(sender, time))) return;
     if (!coversBefore || !coversAfter || (isServerLog && !this.#isSendImpossible(sender, message, cluster))) return;
     this.#receiveHasSend.asked += 1;
     this.#receiveHasSend.add(String(at), { kind: 'noSend', message: receives, events: [at] });
+  }
+
+  /** Returns whether a process of the node was killed around that time, which loses the lines in its buffer. */
+  #mayHaveLostOutput(lane: number, time: LogTimeMs | null): boolean {
+    const { lanes, events } = this.#trace;
+    return (lanes[lane]?.lives ?? []).some(({ end, until }, i, lives) => {
+      if (end !== 'restart') return false;
+      const [from, to] = [until.time ?? -Infinity, events.get(lives[i + 1]?.from ?? -1)?.time ?? Infinity];
+      return time === null || (from - MAX_CLOCK_SKEW_MS <= time && time <= to + MAX_CLOCK_SKEW_MS);
+    });
   }
 
   /**

@@ -22,6 +22,8 @@ interface CertainState {
   readonly role: string | null;
   readonly commit: { readonly index: LogIndex; readonly term: Term | null } | null;
   readonly log: ObservedRaftLog | null;
+  /** The index up to which `log` is committed. A later commit may be of entries that replaced those, if changes aren't all printed. */
+  readonly committedInLog: LogIndex;
 }
 
 /** The log with which a server last requested votes, and the nodes involved. The log can't change until the election is over. */
@@ -70,7 +72,8 @@ export class NodeLogTracker {
     const reportedLog =
       reported.log === undefined ? null : { lane, at, nodeTerm: term, leads: role === 'leader', ...toRunLengthLog(reported.log) };
     const log = reportedLog ?? before?.log ?? null;
-    this.#nodes.set(lane, { file, term, role, commit, log });
+    const committedInLog = (isComplete || reportedLog !== null ? commit?.index : before?.committedInLog) ?? 0;
+    this.#nodes.set(lane, { file, term, role, commit, log, committedInLog });
 
     if (reportedLog !== null) rules.onLog(reportedLog);
     if (reportedLog !== null && before !== undefined) this.#compare(before, reportedLog, rules);
@@ -93,13 +96,13 @@ export class NodeLogTracker {
     return isFresh ? undefined : before;
   }
 
-  #compare({ log: was, commit, file }: CertainState, log: ObservedRaftLog, rules: RaftLogSafetyChecker): void {
+  #compare({ log: was, committedInLog, file }: CertainState, log: ObservedRaftLog, rules: RaftLogSafetyChecker): void {
     if (was === null || (was.runs === log.runs && was.last === log.last)) return;
     const cut = firstConflictIndex(was, log) ?? (log.last < was.last ? log.last + 1 : null);
     // The playground's own traces have every step. In other logs, the truncation may have happened in any term since the log was
     // last printed.
     const term = this.#trace.files[file]?.format === 'playground' ? log.nodeTerm : was.nodeTerm;
-    rules.onLogChange({ was, log, cut, term, ownCommit: commit?.index ?? 0 });
+    rules.onLogChange({ was, log, cut, term, ownCommit: committedInLog });
   }
 
   /** Reports a leader's log from the lines of one process that votes for it and then follows it. That needs no other file's clock. */
