@@ -38,7 +38,8 @@ export function ImportedLogsText({ showsRun }: { showsRun: boolean }) {
           {mitLab.problem(problem)}
         </p>
       )}
-      <ViolationBanner />
+      {/* A phone has room for either the banner or the text about the run. */}
+      {!(phone && showsRun) && <ViolationBanner />}
       {phone ? (
         <div className={styles.tabs}>
           <TextMenu label={words.label} align="start" entries={choices}>
