@@ -71,10 +71,17 @@ describe('a win', () => {
   });
 
   it.each<[string, Line[]]>([
-    ['A voted for itself (n1.log:10); B voted for A (n1.log:11)', [campaigns(130, 'A', 2), follows(140, 'B', 2, 'A')]],
+    ['A and B voted for A (n1.log:10, n1.log:11)', [campaigns(130, 'A', 2), follows(140, 'B', 2, 'A')]],
     ['A and B hadn’t voted in that term (n1.log:10, n1.log:11)', [follows(130, 'AB', 2, null, [2])]],
-    ['A and B hadn’t voted in that term (n1.log:10, n1.log:11)', [follows(2000, 'AB', 2, null)]],
-    ['A and B hadn’t reached that term (n1.log:10, n1.log:11)', [follows(2000, 'AB', 1, 'A')]],
+    [
+      'A and B voted for A (n1.log:12, n1.log:13)',
+      [
+        [130, 'AB', { term: 2 }],
+        [131, 'AB', { vote: 'A' }],
+      ],
+    ],
+    ['A and B hadn’t voted over a second later, by "t" (n1.log:10, n1.log:11)', [follows(2000, 'AB', 2, null)]],
+    ['A and B hadn’t reached that term over a second later, by "t" (n1.log:10, n1.log:11)', [follows(2000, 'AB', 1, 'A')]],
   ])('is a violation if %s', (reason, lines) => {
     expect(elections(log(...C_WINS, ...lines))).toBe(`Violated: C leads term 2 (n1.log:9) with at most 1 of 3 votes: ${reason}.`);
   });
@@ -87,6 +94,15 @@ describe('a win', () => {
     ['their lines are less than a second later', [follows(1100, 'AB', 1, 'A'), follows(1110, 'AB', 2, null)]],
     ['they print the new term before they change the vote', [follows(130, 'AB', 2, 'A'), follows(131, 'AB', 2, 'C')]],
     ['they clear the vote in the next line', [follows(130, 'AB', 2, 'A'), [131, 'AB', { vote: null }]]],
+    [
+      'they print a vote before its term',
+      [
+        [130, 'AB', { term: 2 }],
+        [140, 'AB', { vote: 'A' }],
+        [141, 'AB', { term: 3 }],
+      ],
+    ],
+    ['the votes follow in the same millisecond', [follows(120, 'AB', 2, 'C')]],
     ['their votes name no node', [follows(130, 'AB', 2, 'host-c')]],
     ['their clocks are set back', [follows(2000, 'AB', 1, 'A'), follows(110, 'AB', 2, null)]],
     ['they stop while it campaigns', [[110, 'AB', { stop: true }]]],
@@ -107,6 +123,26 @@ describe('a win', () => {
     );
   });
 
+  it.each([
+    ['most votes', [5000, 5000, 0]],
+    ['the last vote', [0, 0, 5000]],
+  ])('has no verdict if the clocks disagree at %s', (_, delays) => {
+    const later = delays.flatMap((delay, i) => [campaigns(1e4 * (i + 1), 'C', 3 + i), follows(1e4 * (i + 1) + delay, 'AB', 3 + i, 'C')]);
+    expect(elections(log(...C_WINS, follows(2000, 'AB', 1, 'A'), ...later))).toMatch(UNCONFIRMED);
+  });
+
+  it('is confirmed by a vote with the same time in another file', () => {
+    expect(elections(...filesOf(log(...C_WINS, follows(120, 'B', 2, 'C')), 'CBA'))).toBe('Holds: 2 elections.');
+  });
+
+  it('that only its entries show keeps the check from holding', () => {
+    expect(elections(log(follows(100, 'AB', 2, 'C', [2])))).toMatch(/^Some entries are from a term whose leader printed no line/);
+  });
+
+  it('without a verdict names the missing logs', () => {
+    expect(elections(...filesOf(log(), 'A'))).toContain('No line’s "n" is B or C.');
+  });
+
   it('needs more than half of an even number of voters', () => {
     const text = log(C_WINS[0], follows(110, 'D', 2, 'C'), C_WINS[1], follows(130, 'AB', 2, 'A')).replaceAll('"C"]', '"C","D"]');
     expect(elections(text)).toMatch(/^Violated: .* at most 2 of 4 votes/);
@@ -115,7 +151,7 @@ describe('a win', () => {
   it('without stopped voters is a violation, unless they may have restarted in a missing file', () => {
     const text = log([50, 'AB', { stop: true }], ...C_WINS);
     expect(elections(text)).toMatch(/^Violated: .*A and B had stopped/);
-    expect(elections(...filesOf(text, 'ABC'))).toMatch(/^C leads.*unless the log of a restart is missing/);
+    expect(elections(...filesOf(text, 'ABC'))).toMatch(/^n3 leads.*unless the log of a restart is missing/);
     expect(elections(`${text}@raft {"n":\n${print([{ t: 200, n: 'C' }])}`)).toMatch(UNCONFIRMED);
     expect(elections(log([50, 'AB', { stop: true }], [60, 'B', { start: true }], ...C_WINS))).toMatch(UNCONFIRMED);
   });
@@ -137,7 +173,7 @@ describe('a commit', () => {
   it.each<[string, Line]>([
     ['lacked it in a later term', follows(130, 'BC', 2, null, [])],
     ['lacked it in a later term', follows(130, 'BC', 2, null, [2])],
-    ['still lacked it later', [2000, 'BC', { log: [] }]],
+    ['still lacked it over a second later, by "t"', [2000, 'BC', { log: [] }]],
   ])('is a violation if the others %s', (reason, line) => {
     expect(commits(log(...A_COMMITS, line, [3000, 'BC', { log: [1] }]))).toBe(
       `Violated: A commits entry 1 in term 1 (n1.log:9) with at most 1 of 3 copies: B and C ${reason} (n1.log:10, n1.log:11).`,
@@ -175,7 +211,7 @@ describe('the voters', () => {
 
   it('may be listed without the node itself', () => {
     const text = log(C_WINS[0], follows(110, 'B', 2, 'C'), C_WINS[1], campaigns(130, 'A', 2));
-    expect(elections(text.replaceAll(',"C"]', ']'))).toMatch(UNCONFIRMED);
+    expect(elections(text.replaceAll(',"C"]', ']'))).toContain('Its "voters" leave it out');
   });
 
   it.each(['3', '[]', '["A",{}]'])('are unknown if they are %s', (voters) => {
@@ -204,6 +240,18 @@ describe('without voters', () => {
   ])('nothing is suspected with %s', (_, files) => {
     expect(elections(...files)).toMatch(/^It needs each leader’s voters/);
   });
+});
+
+it('an unconfirmed commit ends the summary, and is still named beside a violation and in followed logs', () => {
+  const summarize = (...lines: readonly Line[]): string => {
+    const trace = importTexts(log(...A_COMMITS, ...lines));
+    return formatLogCheckFindings(trace, withholdUnconfirmedViolations(trace, runToCompletion(checkImportedTrace(trace)), false, [0])).join(
+      '\n',
+    );
+  };
+  expect(summarize()).not.toContain('isn’t confirmed');
+  expect(summarize([2000, 'A', { commit: 1 }])).toMatch(/Commit by a majority isn’t confirmed\.$/);
+  expect(summarize([2000, 'A', { commit: 5, log: [1] }])).toMatch(/no majority for 1 of 1 commit.*is violated/s);
 });
 
 it('other formats don’t get these checks', () => {

@@ -9,7 +9,7 @@ import { otherGroupWords } from '../../i18n/en/otherGroups.ts';
 import { type LogCheckVerdict, logLinesProvingViolation } from '../../importers/checks/checkVerdict.ts';
 import {
   firstLogViolation,
-  firstSuspectedVerdict,
+  mainDoubt,
   linesToInspect,
   mayHaveLostEntries,
   overallLogOutcome,
@@ -40,7 +40,7 @@ import { formatStallAdvice } from './stallReport.ts';
 export function formatLogCheckFindings(trace: ImportedTrace, verdicts: readonly LogCheckVerdict[]): string[] {
   const outcome = overallLogOutcome(trace, verdicts);
   const [summary, changes] = [logImporterWords.summary(trace, verdicts), leaderChangeLines(trace)];
-  const isUrgent = outcome === 'violated' || outcome === 'undecided' || firstSuspectedVerdict(verdicts) !== undefined;
+  const isUrgent = outcome === 'violated' || outcome === 'undecided' || mainDoubt(verdicts) !== undefined;
   return isUrgent ? [...changes, ...summary] : [...summary, ...changes];
 }
 
@@ -61,7 +61,7 @@ export function formatLogCheckSummary(trace: ImportedTrace, verdicts: readonly L
     lines.length === 0 ? [] : ['', style.bold(`${title}:`), ...lines];
   const outcome = overallLogOutcome(trace, verdicts);
   const summary = logImporterWords.summary(trace, verdicts);
-  const status = STATUS[outcome === 'holds' && (mayHaveLostEntries(trace) || firstSuspectedVerdict(verdicts)) ? 'partial' : outcome];
+  const status = STATUS[outcome === 'holds' && (mayHaveLostEntries(trace) || mainDoubt(verdicts)) ? 'partial' : outcome];
   const verdict = formatPassFailLine(status, summary.pop() ?? '', style);
   const checks = section('Rule checks', [...summary, verdict]);
   const changes = leaderChangeLines(trace);
@@ -78,8 +78,8 @@ export function formatLogCheckSummary(trace: ImportedTrace, verdicts: readonly L
 /** A violation matters more than the cause of any leader change, so the answer begins with it. */
 function violationLines(trace: ImportedTrace, verdicts: readonly LogCheckVerdict[]): string[] {
   const main = firstLogViolation(verdicts);
-  const suspected = firstSuspectedVerdict(verdicts);
-  if (main === null) return suspected === undefined ? [] : [`${logImporterWords.suspected(suspected.check)} (see “Rule checks” below).`];
+  const doubt = mainDoubt(verdicts);
+  if (main === null) return doubt === undefined ? [] : [`${logImporterWords.doubt(doubt)} (see “Rule checks” below).`];
   return [`${logImporterWords.broken(main.check)} (see “Rule checks” below). ${logImporterWords.lostEntries(trace, verdicts)}`];
 }
 

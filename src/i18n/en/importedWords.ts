@@ -309,7 +309,7 @@ export const importedLogViewWords = {
     unknown: 'unknown',
   },
   pill: statusBadge,
-  violationPossible: 'Possible violation',
+  doubtBadge: (isSuspected: boolean) => (isSuspected ? 'Possible violation' : 'Majority not confirmed'),
   lossPossible: (short: boolean) => (short ? 'Data loss possible' : 'No violation, data loss possible'),
   finding: 'Result of the checks',
   text: {

@@ -13,10 +13,11 @@ import type {
   TraceStateViolation,
   CheckSkippedReason,
   CheckUndecidedReason,
+  UncheckedLogVerdict,
 } from '../../importers/checks/checkVerdict.ts';
 import {
   firstLogViolation,
-  firstSuspectedVerdict,
+  mainDoubt,
   hasForcedRecovery,
   linesToInspect,
   overallLogOutcome,
@@ -26,7 +27,7 @@ import type { ImportedOperation, ImportedTrace } from '../../importers/importedT
 import { type LogRegexError, LOG_REGEX_GROUP_NAMES } from '../../importers/formats/expression.ts';
 import type { LineRef } from '../../importers/references.ts';
 import type { ImportWarning } from '../../importers/importWarnings.ts';
-import { describeMissingMajority, describeSuspicion, describeUnconfirmed, HOW_TO_PRINT_VOTERS } from './majorityWords.ts';
+import { describeMissingMajority, describeSuspicion, describeUnconfirmed, HOW_TO_PRINT_VOTERS, type LoggedNames } from './majorityWords.ts';
 import { countWithNoun } from './nouns.ts';
 import { logFormatNames } from './logFormatNames.ts';
 import { describeTermResets } from './termResetWords.ts';
@@ -64,6 +65,7 @@ const uncheckedReasons: Readonly<Record<CheckSkippedReason, string>> = {
   needsOwnCommit: 'No line shows a leader committing an entry of its own term.',
   needsVoters: `It needs each leader’s voters. ${HOW_TO_PRINT_VOTERS}`,
   needsTimes: 'It needs the time "t" in each line.',
+  leaderNotShown: 'Some entries are from a term whose leader printed no line in it. The other leaders had their majorities.',
   majorityNotShown: 'The lines don’t show every majority.',
   noAnswers: 'No operation has succeeded, so there is no reply to check.',
   onlyWrites: 'Only writes have succeeded, so no reply shows a value.',
@@ -80,6 +82,7 @@ const shortUncheckedReasons: Readonly<Record<CheckSkippedReason, string>> = {
   needsOwnCommit: 'nothing to compare',
   needsVoters: 'needs "voters"',
   needsTimes: 'needs "t"',
+  leaderNotShown: 'a leader’s lines are missing',
   majorityNotShown: 'a majority isn’t shown',
   noAnswers: 'no replies',
   onlyWrites: 'only writes',
@@ -220,9 +223,14 @@ function slowExpression(where: string): string {
   return `${where}: here the expression didn’t come to an end within 2 s. Some part of it can match the same text in many ways, as (a+)+ does.`;
 }
 
-function formatEventPlace(trace: ImportedTrace, at: number): string {
-  const event = trace.events.get(at);
-  return event === undefined ? '' : formatLineRef(trace, event);
+function namesIn(trace: ImportedTrace): LoggedNames {
+  return {
+    name: (node) => name(trace.lanes.find((lane) => lane.node === node)?.label ?? node),
+    place(at) {
+      const event = trace.events.get(at);
+      return event === undefined ? '' : formatLineRef(trace, event);
+    },
+  };
 }
 
 function verdict(trace: ImportedTrace, verdict: LogCheckVerdict): string {
@@ -234,8 +242,8 @@ function verdict(trace: ImportedTrace, verdict: LogCheckVerdict): string {
     case 'undecided':
       return undecided[verdict.why](basis(verdict));
     case 'unasked':
-      if (verdict.suspected !== undefined) return describeSuspicion(verdict.suspected, (at) => formatEventPlace(trace, at));
-      if (verdict.unconfirmed !== undefined) return describeUnconfirmed(verdict.unconfirmed, (at) => formatEventPlace(trace, at));
+      if (verdict.suspected !== undefined) return describeSuspicion(verdict.suspected, namesIn(trace));
+      if (verdict.unconfirmed !== undefined) return describeUnconfirmed(verdict.unconfirmed, namesIn(trace));
       return uncheckedReasons[verdict.why];
   }
 }
@@ -258,10 +266,9 @@ function basis(verdict: LogCheckVerdict): string {
 }
 
 function violation(trace: ImportedTrace, found: LogViolation): string {
-  const at = (event: number): string => formatEventPlace(trace, event);
+  const { place: at, name: called } = namesIn(trace);
   const all = (events: readonly number[]): string => events.map(at).join(', ');
   const label = (lane: number): string => name(trace.lanes[lane]?.label ?? '');
-  const called = (node: string): string => name(trace.lanes.find((lane) => lane.node === node)?.label ?? node);
   switch (found.kind) {
     case 'twoLeaders': {
       const { lanes, leaders, events, term } = found;
@@ -310,7 +317,7 @@ function violation(trace: ImportedTrace, found: LogViolation): string {
     case 'commitsOldTerm':
       return `${label(found.lane)} leads term ${found.term} and commits up to entry ${found.index}, which is from term ${found.entryTerm} (${all(found.events)}).`;
     case 'noMajority':
-      return describeMissingMajority(found, at);
+      return describeMissingMajority(found, namesIn(trace));
     case 'state':
       return `${describeStateViolation(found)} (${found.lines.map((line) => formatLineRef(trace, line)).join(', ')}).`;
     case 'notLinearizable':
@@ -351,7 +358,8 @@ function violationHeading(check: LogCheckId): string {
   return check === 'runInvariants' ? 'A property is violated' : `${checks[check]} is violated`;
 }
 
-const suspicionHeading = (check: LogCheckId): string => `${checks[check]} may be violated`;
+const doubtHeading = ({ check, suspected }: UncheckedLogVerdict): string =>
+  `${checks[check]} ${suspected ? 'may be violated' : 'isn’t confirmed'}`;
 
 /** The checks that fail when a committed entry is lost. */
 const DATA_LOSS_CHECKS: ReadonlySet<LogCheckId> = new Set(['leaderCompleteness', 'stateMachineSafety', 'truncationSafety']);
@@ -383,13 +391,16 @@ function summary(trace: ImportedTrace, verdicts: readonly LogCheckVerdict[]): st
   const resets = describeTermResets(trace).map(
     ({ says, lines }) => `${says} (${lines.map((line) => formatLineRef(trace, line)).join(', ')})`,
   );
+  const doubts = verdicts.flatMap((each) =>
+    linesToInspect(trace, each).length > 0 ? `${checks[each.check]}: ${verdict(trace, each)}` : [],
+  );
   if (main !== null) {
     const sentence = (check: LogCheckId, found: LogViolation): string =>
       `${violationHeading(check)}: ${violation(trace, found)}${found.kind === 'notLinearizable' ? ` (${answerPlace(trace, found.history)})` : ''}`;
     const others = verdicts.flatMap((each) =>
       each.result === 'violated' && each.check !== main.check ? each.found.slice(0, 1).map((found) => sentence(each.check, found)) : [],
     );
-    return [...resets, lostEntries(trace, verdicts), ...others, sentence(main.check, main.found)];
+    return [...doubts, ...resets, lostEntries(trace, verdicts), ...others, sentence(main.check, main.found)];
   }
   const held = verdicts.filter((each) => each.result === 'holds');
   const open = verdicts.filter(
@@ -398,7 +409,7 @@ function summary(trace: ImportedTrace, verdicts: readonly LogCheckVerdict[]): st
   const [lost] = unreadInputWarnings(trace);
   const cause =
     lost !== undefined ? describeWarning(trace, lost) : open[0] === undefined ? '' : `${checks[open[0].check]}: ${verdict(trace, open[0])}`;
-  const suspected = firstSuspectedVerdict(verdicts);
+  const doubt = mainDoubt(verdicts);
   const answers = {
     violated: '',
     undecided: `No verdict. ${cause}`,
@@ -414,12 +425,12 @@ function summary(trace: ImportedTrace, verdicts: readonly LogCheckVerdict[]): st
     ),
     ...list('Not decided', named('undecided')),
     ...list('Not checked', named('unasked')),
-    ...verdicts.flatMap((each) => (linesToInspect(trace, each).length > 0 ? `${checks[each.check]}: ${verdict(trace, each)}` : [])),
+    ...doubts,
     ...resets,
     lostEntries(trace, verdicts),
     answers[overallLogOutcome(trace, verdicts)] +
       held.map(({ initial }) => describeAssumptions(initial)).join('') +
-      (suspected === undefined ? '' : ` ${suspicionHeading(suspected.check)}.`),
+      (doubt === undefined ? '' : ` ${doubtHeading(doubt)}.`),
   ];
 }
 
@@ -473,7 +484,7 @@ export const logImporterWords = {
   basis,
   violation,
   broken: violationHeading,
-  suspected: suspicionHeading,
+  doubt: doubtHeading,
   lostEntries,
   termResets: describeTermResets,
   summary,

@@ -60,6 +60,8 @@ export type LogCheckVerdict =
       readonly unconfirmed?: UnconfirmedMajority;
     };
 
+export type UncheckedLogVerdict = Extract<LogCheckVerdict, { result: 'unasked' }>;
+
 /** What would be a violation, unless some of the nodes weren't voters, or a stopped node restarted in a log that is missing. */
 export interface SuspectedViolation {
   readonly found: MajorityViolation;
@@ -74,6 +76,10 @@ export interface UnconfirmedMajority extends Pick<MajorityViolation, 'leader' | 
   readonly at: number;
   /** The voters whose support no line shows by then. */
   readonly unseen: readonly NodeId[];
+  /** Those of them that have no lines at all. */
+  readonly unlogged: readonly NodeId[];
+  /** False if the leader's list of voters leaves it out. */
+  readonly isVoter: boolean;
 }
 
 /** The value that a register held before a client history started. */
@@ -117,6 +123,8 @@ export type CheckSkippedReason =
   | 'needsTimes'
   /** For some win or commit, the lines don't show a majority. */
   | 'majorityNotShown'
+  /** Some entries are from a term whose leader has no line. */
+  | 'leaderNotShown'
   /** The history has operations that none of our models supports, or responses that don't match their requests. */
   | 'unreadOperations'
   /** No operation is known to have succeeded. */
@@ -242,7 +250,14 @@ export interface MajorityViolation {
 /** The proof, in the event `at`, that a voter didn't support a win or a commit. */
 export interface MissingSupport {
   readonly node: NodeId;
-  readonly reason: 'votedForOther' | 'hadNotVoted' | 'inEarlierTerm' | 'leftTermWithoutEntry' | 'lacksEntry' | 'stopped';
+  readonly reason:
+    | 'votedForOther'
+    | 'followedWithoutVote'
+    | 'hadNotVoted'
+    | 'inEarlierTerm'
+    | 'leftTermWithoutEntry'
+    | 'lacksEntry'
+    | 'stopped';
   /** The node that it voted for instead. */
   readonly candidate?: NodeId;
   readonly at: number;

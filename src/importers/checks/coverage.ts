@@ -5,7 +5,7 @@ import type { ImportedTrace } from '../importedTrace.ts';
 import { lastLineNumber } from '../lines.ts';
 import type { ImportWarning, ImportWarningKind } from '../importWarnings.ts';
 import type { LineRef } from '../references.ts';
-import type { LogCheckId, LogCheckVerdict, LogViolation, SuspectedViolation } from './checkVerdict.ts';
+import type { LogCheckId, LogCheckVerdict, LogViolation, UncheckedLogVerdict } from './checkVerdict.ts';
 
 /**
  * The effect of each kind of warning on the verdicts:
@@ -130,13 +130,13 @@ export function firstLogViolation(
   return null;
 }
 
-/** Returns the first verdict with a suspected violation. That doesn't change the outcome, but it takes the green mark away. */
-export function firstSuspectedVerdict(
-  verdicts: readonly LogCheckVerdict[],
-): (LogCheckVerdict & { suspected: SuspectedViolation }) | undefined {
-  for (const verdict of verdicts)
-    if (verdict.result === 'unasked' && verdict.suspected !== undefined) return { ...verdict, suspected: verdict.suspected };
-  return undefined;
+/**
+ * Returns a check without a verdict whose lines may show a bug: a suspected violation, or else an unconfirmed majority. Neither changes
+ * the outcome, but both take the green mark away.
+ */
+export function mainDoubt(verdicts: readonly LogCheckVerdict[]): UncheckedLogVerdict | undefined {
+  const unchecked = verdicts.filter((verdict) => verdict.result === 'unasked');
+  return unchecked.find(({ suspected }) => suspected) ?? unchecked.find(({ unconfirmed }) => unconfirmed);
 }
 
 /** Returns the lines that keep a check from having a verdict, if it names any. */

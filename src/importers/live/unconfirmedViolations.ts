@@ -1,8 +1,9 @@
 /** Withholds the violations that a late or discarded line could explain. */
-import { type LogCheckVerdict, logLinesProvingViolation, type LogViolation } from '../checks/checkVerdict.ts';
+import { type LogCheckVerdict, logLinesProvingViolation, type LogViolation, type UncheckedLogVerdict } from '../checks/checkVerdict.ts';
 import { periodsThatNeedOrder } from '../checks/lineOrder.ts';
 import type { ImportedTrace } from '../importedTrace.ts';
 import { sourceLineOf } from '../lines.ts';
+import { MAX_CLOCK_SKEW_MS } from '../timestamps.ts';
 
 /**
  * Removes the unconfirmed violations from the verdicts on followed logs. A check that has no others is undecided.
@@ -16,7 +17,8 @@ export function withholdUnconfirmedViolations(
 ): LogCheckVerdict[] {
   return verdicts.map((verdict) => {
     // A voter's line may arrive after its leader's.
-    if (verdict.result === 'unasked' && !hasEnded) return { check: verdict.check, result: 'unasked', why: verdict.why };
+    if (verdict.result === 'unasked' && !hasEnded && isRecent(trace, verdict))
+      return { check: verdict.check, result: 'unasked', why: verdict.why };
     if (verdict.result !== 'violated') return verdict;
     const found = verdict.found.filter(
       (each) => isConfirmed(trace, each, hasEnded) && (hasEnded || !awaitsOwnLines(trace, each, keptFrom)),
@@ -25,6 +27,12 @@ export function withholdUnconfirmedViolations(
     const why = verdict.found.some((each) => isConfirmed(trace, each, true)) ? 'linesMayBeLate' : 'inputUnread';
     return { check: verdict.check, result: 'undecided', asked: verdict.asked, why };
   });
+}
+
+/** Returns whether the line that a check has doubts about is among the newest. */
+function isRecent({ events }: ImportedTrace, { suspected, unconfirmed }: UncheckedLogVerdict): boolean {
+  const time = events.get(suspected?.found.events.at(-1) ?? unconfirmed?.at ?? -1)?.time ?? -Infinity;
+  return (events.at(-1)?.time ?? Infinity) < time + MAX_CLOCK_SKEW_MS;
 }
 
 /** No waiting time is long enough to rule out a late line. */

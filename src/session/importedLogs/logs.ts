@@ -171,15 +171,15 @@ function countBelow(list: Int32Array, limit: number, valueOf: (each: number) => 
 type LineOfViolation = 'breaks' | 'supports';
 
 /**
- * Marks the lines of all stored violations. For linearizability, only the last line breaks the rule, and the others support it.
- * For any other violation, such as two votes, all its lines break the rule.
+ * Marks the lines of all stored violations. For linearizability and majorities, only the last line breaks the rule, and the others
+ * support it. For any other violation, such as two votes, all its lines break the rule.
  */
 function findViolationLines({ trace, verdicts }: Pick<LogImportData, 'trace' | 'verdicts'>): Map<string, LineOfViolation> {
   const lines = new Map<string, LineOfViolation>();
   for (const found of verdicts.flatMap((verdict) => (verdict.result === 'violated' ? verdict.found : []))) {
     const places = logLinesProvingViolation(trace, found);
     places.forEach(({ file, line }, i) => {
-      const breaks = found.kind !== 'notLinearizable' || i === places.length - 1;
+      const breaks = (found.kind !== 'notLinearizable' && found.kind !== 'noMajority') || i === places.length - 1;
       if (breaks || !lines.has(`${file} ${line}`)) lines.set(`${file} ${line}`, breaks ? 'breaks' : 'supports');
     });
   }

@@ -1,7 +1,7 @@
 // Checks that each win and each commit in `@raft` lines had a majority of the voters (paper §5.2, §5.3). A check holds only if the
 // lines show every such majority, and is violated only if they rule one out. Anything between has no verdict.
 
-import type { NodeId } from '../../../raft/types.ts';
+import type { NodeId, Term } from '../../../raft/types.ts';
 import type { ImportedTrace } from '../../importedTrace.ts';
 import { MAX_CLOCK_SKEW_MS } from '../../timestamps.ts';
 import type { LogCheckVerdict, MajorityViolation, MissingSupport, SuspectedViolation, UnconfirmedMajority } from '../checkVerdict.ts';
@@ -41,7 +41,8 @@ function checkDecisions(
     else findings.add(`${decision.leadership.lane} ${found.term}`, found);
   }
   const { verdict } = findings;
-  if (verdict.result !== 'holds' || open.length === 0) return verdict;
+  if (verdict.result !== 'holds') return verdict;
+  if (open.length === 0) return counter.hasUnloggedLeader() ? { check, result: 'unasked', why: 'leaderNotShown' } : verdict;
   const first = open.find(({ voters }) => voters !== null);
   if (suspected === undefined && Number.isNaN(first?.time)) return { check, result: 'unasked', why: 'needsTimes' };
   const why = first === undefined || suspected?.unless === 'notVoters' ? 'needsVoters' : 'majorityNotShown';
@@ -67,6 +68,14 @@ class SupportCounter {
     );
   }
 
+  hasUnloggedLeader(): boolean {
+    const keyOf = (lane: number, term: Term): string => `${this.#trace.lanes[lane]?.cluster} ${term}`;
+    const wins = new Set(
+      this.#collected.decisions.filter(({ index }) => index === null).map(({ leadership, term }) => keyOf(leadership.lane, term)),
+    );
+    return this.#collected.histories.some(({ termsWithEntries }, lane) => termsWithEntries.some((term) => !wins.has(keyOf(lane, term))));
+  }
+
   isConfirmed(decision: LoggedLeaderDecision): boolean {
     const hasMajority = (voters: Voters | null): boolean =>
       voters !== null && 2 * voters.filter((node) => this.#supports(decision, node)).length > voters.length;
@@ -75,7 +84,9 @@ class SupportCounter {
 
   describeSupport(decision: LoggedLeaderDecision): Omit<UnconfirmedMajority, 'count' | 'of'> {
     const { leader, term, index, at, voters } = decision;
-    return { leader, term, index, at, unseen: voters?.filter((node) => !this.#supports(decision, node)) ?? [] };
+    const unseen = voters?.filter((node) => !this.#supports(decision, node)) ?? [];
+    const unlogged = unseen.filter((node) => !this.#lanesOf(decision).has(node));
+    return { leader, term, index, at, unseen, unlogged, isVoter: voters?.includes(leader) === true };
   }
 
   /**
@@ -84,6 +95,8 @@ class SupportCounter {
    */
   refute(decision: LoggedLeaderDecision): MajorityViolation | undefined {
     const { leadership, leader, term, index, at } = decision;
+    // Most decisions end here, without a list of voters being built.
+    if (![...this.#lanesOf(decision).keys()].some((node) => this.#missingSupport(decision, node))) return undefined;
     const voters = decision.voters ?? this.#assumedVoters(decision);
     const againstIn = (list: Voters): MissingSupport[] => list.flatMap((node) => this.#missingSupport(decision, node) ?? []);
     const isBlocked = (list: Voters): boolean => 2 * againstIn(list).length >= list.length + Number(!list.includes(leader));
@@ -111,7 +124,10 @@ class SupportCounter {
   #supports(decision: LoggedLeaderDecision, node: NodeId): boolean {
     const { leader, index, leadership, at, time } = decision;
     if (node === leader || (index === null && (leadership.receivedVotes.get(node) ?? Infinity) <= at)) return true;
-    return (this.#collected.histories[this.#lanesOf(decision).get(node) ?? -1]?.supportFor(decision)?.time ?? NaN) <= time;
+    const support = this.#collected.histories[this.#lanesOf(decision).get(node) ?? -1]?.supportFor(decision);
+    if (support?.time !== time) return (support?.time ?? NaN) < time;
+    const { events } = this.#trace;
+    return support.at < at || events.get(support.at)?.file !== events.get(at)?.file;
   }
 
   #missingSupport(decision: LoggedLeaderDecision, node: NodeId): MissingSupport | undefined {

@@ -43,12 +43,19 @@ export class VoterHistory {
   /** By the term of the log's last entry: the lines at which the log grew. */
   readonly #appends = new Map<Term, (TimedEventIndex & { readonly last: LogIndex })[]>();
   readonly #sharesClock = new Map<VoterHistory, boolean>();
+  /** The node's term, if its previous line has a vote but no term. */
+  #termOfBareVote: Term | null = null;
   #latestTime = -Infinity;
   #isClockSetBack = false;
 
   /** The log that the node last printed. */
   get log(): RunLengthEncodedLog | undefined {
     return this.#logs.at(-1);
+  }
+
+  /** The terms that began while the node was logging, and of which it has entries. Each had a leader. */
+  get termsWithEntries(): Term[] {
+    return [...this.#appends.keys()].filter((term) => term > (this.#terms[0]?.term ?? Infinity));
   }
 
   /** @param term the node's term after this event, if known */
@@ -59,10 +66,12 @@ export class VoterHistory {
     if (typeof reported.term === 'number') this.#terms.push({ at, time, term: highestTerm });
     if (reported.log?.runs !== undefined) this.#addLog({ at, time, term: highestTerm, runs: reported.log.runs, last: reported.log.last });
     const { vote: candidate } = reported;
+    // A vote without a term may have been meant for the term in the next line.
+    if (this.#termOfBareVote !== null && term !== this.#termOfBareVote && candidate === undefined)
+      this.#lastVotes.delete(this.#termOfBareVote);
+    this.#termOfBareVote = candidate !== undefined && reported.term === undefined ? term : null;
     if (candidate === undefined || term === null) return;
     if (candidate !== null) this.addGrant(term, candidate, { at, time });
-    // A vote without a term may belong to the term in the next line.
-    if (reported.term !== term) return void this.#lastVotes.delete(term);
     const known = this.#lastVotes.get(term);
     if (known?.candidate === candidate && (candidate !== null || known.isAfterWin)) return;
     this.#lastVotes.set(term, { at, time, candidate, isAfterWin: this.#appends.has(term) });
@@ -101,8 +110,9 @@ export class VoterHistory {
       const theirs = other.#grants.get(key);
       return theirs === undefined ? [] : Math.abs(theirs.time - time);
     });
-    // One slow request can hide an offset or look like one, so the median decides.
-    const isClose = 2 * gaps.filter((gap) => gap < MAX_CLOCK_SKEW_MS / 2).length > gaps.length;
+    // One slow request can hide an offset or look like one, so the median decides. The last vote shows a clock that has jumped.
+    const areClose = gaps.map((gap) => gap < MAX_CLOCK_SKEW_MS / 2);
+    const isClose = 2 * areClose.filter(Boolean).length > gaps.length && areClose.at(-1) === true;
     const isShared = isClose && !this.#isClockSetBack && !other.#isClockSetBack;
     this.#sharesClock.set(other, isShared);
     return isShared;
@@ -122,7 +132,8 @@ export class VoterHistory {
     const support = this.supportFor(decision);
     const vote = support === undefined ? this.#lastVotes.get(decision.term) : undefined;
     if (typeof vote?.candidate === 'string') return { reason: 'votedForOther', candidate: vote.candidate, at: vote.at };
-    if (vote !== undefined && (vote.isAfterWin || vote.time > after)) return { reason: 'hadNotVoted', at: vote.at };
+    if (vote !== undefined && (vote.isAfterWin || vote.time > after))
+      return { reason: vote.isAfterWin ? 'followedWithoutVote' : 'hadNotVoted', at: vote.at };
     const later = firstAfter(this.#terms, after);
     const isBehind = later !== undefined && later.term < decision.term && later.at < (support?.at ?? Infinity);
     return isBehind ? { reason: 'inEarlierTerm', at: later.at } : undefined;

@@ -2,13 +2,7 @@
 
 import { Check, CircleAlert, Minus } from 'lucide-react';
 import { type LogCheckVerdict, logLinesProvingViolation, type LogViolation } from '../../../importers/checks/checkVerdict.ts';
-import {
-  firstLogViolation,
-  firstSuspectedVerdict,
-  linesToInspect,
-  mayHaveLostEntries,
-  overallLogOutcome,
-} from '../../../importers/checks/coverage.ts';
+import { firstLogViolation, mainDoubt, linesToInspect, mayHaveLostEntries, overallLogOutcome } from '../../../importers/checks/coverage.ts';
 import type { LineRef } from '../../../importers/references.ts';
 import { isAboutSecondCluster } from '../../../importers/why/leaderReport.ts';
 import { useCurrentImportedLogs, useImportedLogsState } from '../../state/importedLogs/importedLogsStore.ts';
@@ -140,7 +134,7 @@ function LineLinks({ lines }: { lines: readonly LineRef[] }) {
 }
 
 /**
- * Shows a banner with the main violation and its lines, a suspected one, or the reason why there is no verdict. The client history
+ * Shows a banner with the main violation and its lines, a possible one, or the reason why there is no verdict. The client history
  * view has its own headline instead.
  */
 export function ViolationBanner() {
@@ -148,13 +142,13 @@ export function ViolationBanner() {
   const { trace, verdicts } = useCurrentImportedLogs().read;
   const main = firstLogViolation(verdicts);
   const outcome = overallLogOutcome(trace, verdicts);
-  const suspected = firstSuspectedVerdict(verdicts);
+  const doubt = mainDoubt(verdicts);
   if (main === null && outcome !== 'undecided')
     return (
-      suspected && (
+      doubt && (
         <section className={styles.finding} aria-label={words.finding}>
-          <h2>{words.suspected(suspected.check)}</h2>
-          <MissingEvidence verdict={suspected} />
+          <h2>{words.doubt(doubt)}</h2>
+          <MissingEvidence verdict={doubt} />
         </section>
       )
     );
@@ -180,7 +174,8 @@ export function CheckOutcomeBadge({ short }: { short: boolean }) {
   const wasViolated = useImportedLogsState(({ live }) => live !== null && live.latest.status.discardedViolations.length > 0);
   // The status of the followed logs names that violation.
   if (wasViolated && outcome !== 'violated') return null;
-  const caveat = firstSuspectedVerdict(verdicts) ? words.violationPossible : mayHaveLostEntries(trace) && words.lossPossible(short);
+  const doubt = mainDoubt(verdicts);
+  const caveat = doubt ? words.doubtBadge(doubt.suspected !== undefined) : mayHaveLostEntries(trace) && words.lossPossible(short);
   const shown = outcome === 'holds' && caveat !== false ? 'partial' : outcome;
   const Icon = shown === 'violated' ? CircleAlert : shown === 'holds' ? Check : Minus;
   return (

@@ -4,7 +4,7 @@
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import { logLinesProvingViolation } from '../../../importers/checks/checkVerdict.ts';
-import { firstLogViolation, firstSuspectedVerdict } from '../../../importers/checks/coverage.ts';
+import { firstLogViolation, linesToInspect, mainDoubt } from '../../../importers/checks/coverage.ts';
 import type { DetectedFormat } from '../../../importers/sniff.ts';
 import type { LineRef } from '../../../importers/references.ts';
 import type { OversizedLogs } from '../../../session/importedLogs/fileRanges.ts';
@@ -152,10 +152,12 @@ export function openParsedLogs(read: LogImportData, wanted: PageLogRequest): voi
     importedLogsStore.setState({ logs, live: null, request: wanted, tab: 'verdicts', panel: null, leaderSelection: null, showsRun: false });
     return selectInLabReport('failure');
   }
-  const broken = firstLogViolation(read.verdicts)?.found ?? firstSuspectedVerdict(read.verdicts)?.suspected.found;
+  const broken = firstLogViolation(read.verdicts)?.found;
+  const doubt = mainDoubt(read.verdicts);
   const place =
     broken === undefined
-      ? (read.trace.events.findLast(({ reported }) => reported.role === 'leader') ??
+      ? ((doubt && linesToInspect(read.trace, doubt).at(-1)) ??
+        read.trace.events.findLast(({ reported }) => reported.role === 'leader') ??
         read.trace.events.at(0) ??
         read.trace.operations[0]?.asked)
       : broken.kind === 'notLinearizable'
