@@ -10,7 +10,6 @@ import type {
   NonLinearizableHistory,
   InitialRegisterValue,
   LogViolation,
-  TraceStateViolation,
   CheckSkippedReason,
   CheckUndecidedReason,
   UncheckedLogVerdict,
@@ -23,12 +22,13 @@ import {
   overallLogOutcome,
   unreadInputWarnings,
 } from '../../importers/checks/coverage.ts';
-import type { ImportedOperation, ImportedTrace } from '../../importers/importedTrace.ts';
+import type { ImportedTrace } from '../../importers/importedTrace.ts';
 import { type LogRegexError, LOG_REGEX_GROUP_NAMES } from '../../importers/formats/expression.ts';
-import type { LineRef } from '../../importers/references.ts';
 import type { ImportWarning } from '../../importers/importWarnings.ts';
-import { describeMissingMajority, describeSuspicion, describeUnconfirmed, HOW_TO_PRINT_VOTERS, type LoggedNames } from './majorityWords.ts';
+import { describeSuspicion, describeUnconfirmed, HOW_TO_PRINT_VOTERS } from './majorityWords.ts';
 import { countWithNoun } from './nouns.ts';
+import { fileName, formatLineRef, loggedName, namesIn } from './logNames.ts';
+import { describeClientCall, describeLogViolation } from './logViolationWords.ts';
 import { logFormatNames } from './logFormatNames.ts';
 import { describeTermResets } from './termResetWords.ts';
 import { describeUnsupportedLog } from './unsupportedLogs.ts';
@@ -127,19 +127,6 @@ const evidenceUnits: Readonly<Record<LogCheckId, readonly [one: string, many: st
 
 type Files = Pick<ImportedTrace, 'files'>;
 
-const MAX_PATH_LENGTH = 60;
-
-/** Shortens a long path to its end, which is the part that distinguishes it from other paths. */
-function fileName(path: string): string {
-  const end = path.length > MAX_PATH_LENGTH ? `…${path.slice(-MAX_PATH_LENGTH).replace(/^[^\\/]*(?=[\\/])/, '')}` : path;
-  return escapeAndTruncate(end, 2 * MAX_PATH_LENGTH);
-}
-
-/** Formats a position in a file: `n1.log:163`. */
-function formatLineRef({ files }: Files, { file, line }: LineRef): string {
-  return `${fileName(files[file]?.name ?? '')}:${line}`;
-}
-
 function describeWarning(trace: Files, { kind, count, format, ms, archive, field, system, ...at }: ImportWarning): string {
   const where = formatLineRef(trace, at);
   const file = fileName(trace.files[at.file]?.name ?? '');
@@ -223,16 +210,6 @@ function slowExpression(where: string): string {
   return `${where}: here the expression didn’t come to an end within 2 s. Some part of it can match the same text in many ways, as (a+)+ does.`;
 }
 
-function namesIn(trace: ImportedTrace): LoggedNames {
-  return {
-    name: (node) => name(trace.lanes.find((lane) => lane.node === node)?.label ?? node),
-    place(at) {
-      const event = trace.events.get(at);
-      return event === undefined ? '' : formatLineRef(trace, event);
-    },
-  };
-}
-
 function verdict(trace: ImportedTrace, verdict: LogCheckVerdict): string {
   switch (verdict.result) {
     case 'holds':
@@ -254,7 +231,7 @@ function describeAssumptions(initial: readonly InitialRegisterValue[] = []): str
   if (initial.length === 0) return '';
   const shown = initial
     .slice(0, MAX_INITIAL_VALUES)
-    .map(({ key, value }) => `${key === '' ? 'the register' : `key ${name(key)}`} began as ${name(value)}`);
+    .map(({ key, value }) => `${key === '' ? 'the register' : `key ${loggedName(key)}`} began as ${loggedName(value)}`);
   const more =
     initial.length > MAX_INITIAL_VALUES ? `, and the like of ${countWithNoun(initial.length - MAX_INITIAL_VALUES, 'more key')}` : '';
   return ` This assumes that ${shown.join(', ')}${more}: no operation before writes that initial value.`;
@@ -263,94 +240,6 @@ function describeAssumptions(initial: readonly InitialRegisterValue[] = []): str
 /** Says in a few words how much evidence a check examined, or why it couldn't run. */
 function basis(verdict: LogCheckVerdict): string {
   return verdict.result === 'unasked' ? shortUncheckedReasons[verdict.why] : countWithNoun(verdict.asked, ...evidenceUnits[verdict.check]);
-}
-
-function violation(trace: ImportedTrace, found: LogViolation): string {
-  const { place: at, name: called } = namesIn(trace);
-  const all = (events: readonly number[]): string => events.map(at).join(', ');
-  const label = (lane: number): string => name(trace.lanes[lane]?.label ?? '');
-  switch (found.kind) {
-    case 'twoLeaders': {
-      const { lanes, leaders, events, term } = found;
-      const isOwn = (i: 0 | 1): boolean => trace.lanes[lanes[i]]?.node === leaders[i];
-      const proof = (i: 0 | 1): string =>
-        `${label(lanes[i])} ${isOwn(i) ? 'leads' : `follows ${called(leaders[i])} in`} term ${term} (${at(events[i])})`;
-      return isOwn(0) && isOwn(1)
-        ? `${label(lanes[0])} (${at(events[0])}) and ${label(lanes[1])} (${at(events[1])}) both lead term ${term}.`
-        : `${proof(0)}, and ${proof(1)}.`;
-    }
-    case 'termForgotten':
-      return `${label(found.lane)} had to keep term ${found.from} on disk (${at(found.events[0])}), but it comes back in term ${found.to} (${at(found.events[1])}).`;
-    case 'twoVotes':
-      return `${called(found.voter)} votes for ${called(found.candidates[0])} (${at(found.events[0])}) and for ${called(found.candidates[1])} (${at(found.events[1])}) in term ${found.term}.`;
-    case 'termFell':
-      return `${label(found.lane)} goes from term ${found.from} (${at(found.events[0])}) back to term ${found.to} (${at(found.events[1])}).`;
-    case 'commitFell':
-      return `The commit index of ${label(found.lane)} goes from ${found.from} (${at(found.events[0])}) back to ${found.to} (${at(found.events[1])}).`;
-    case 'commitBeyondLog':
-      return `${label(found.lane)} has committed up to ${found.commit}, but its log ends at ${found.last} (${at(found.events[0])}).`;
-    case 'noSend': {
-      const { type, from, to } = trace.messages[found.message] ?? { type: 'other', from: '', to: '' };
-      return `${called(to)} has ${type === 'other' ? 'a message' : type} from ${called(from)} (${at(found.events[0])}), but no line before says that it was sent.`;
-    }
-    case 'logsDiffer': {
-      const { lanes, events, terms } = found;
-      return `${label(lanes[0])} (${at(events[0])}) and ${label(lanes[1])} (${at(events[1])}) both have entry ${found.index} from term ${found.term}, but their entry ${found.earlier} is from terms ${terms[0]} and ${terms[1]}.`;
-    }
-    case 'commitsDiffer': {
-      const { lanes, events, terms } = found;
-      return `${label(lanes[0])} commits entry ${found.index} from term ${terms[0]} (${at(events[0])}), and ${label(lanes[1])} commits entry ${found.index} from term ${terms[1]} (${at(events[1])}).`;
-    }
-    case 'leaderLacks': {
-      const { leader, lanes, events, index, lastIndex } = found;
-      const who = trace.lanes[lanes[1]]?.node === leader ? label(lanes[1]) : called(leader);
-      const entries = lastIndex > index ? `entries ${index} to ${lastIndex}` : `entry ${index}`;
-      return `${who} leads term ${found.term} (${all(events.slice(1))}) without the ${entries} that ${label(lanes[0])} has committed in an earlier term (${all(events.slice(0, 1))}).`;
-    }
-    case 'removesCommitted': {
-      const by =
-        found.events.length > 2 ? `${label(found.committedBy)} has committed (${all(found.events.slice(0, 1))})` : 'it has committed';
-      return `${label(found.lane)} removes entry ${found.index} from its log (${all(found.events.slice(-2))}), which ${by}.`;
-    }
-    case 'leaderOverwrites':
-      return `${label(found.lane)} removes or replaces its entry ${found.index} while it leads term ${found.term} (${all(found.events)}).`;
-    case 'commitsOldTerm':
-      return `${label(found.lane)} leads term ${found.term} and commits up to entry ${found.index}, which is from term ${found.entryTerm} (${all(found.events)}).`;
-    case 'noMajority':
-      return describeMissingMajority(found, namesIn(trace));
-    case 'state':
-      return `${describeStateViolation(found)} (${found.lines.map((line) => formatLineRef(trace, line)).join(', ')}).`;
-    case 'notLinearizable':
-      return describeNonLinearizable(trace, found.history);
-  }
-}
-
-function describeStateViolation({ detail }: TraceStateViolation): string {
-  const [one = '', other = ''] = detail.nodes.map(name);
-  switch (detail.is) {
-    case 'recorded':
-      return `The run that wrote this trace found ${name(detail.property)} violated${one === '' ? '' : ` at ${listed(detail.nodes.map(name))}`}`;
-    case 'commandsDiffer':
-      return `${one} and ${other} have different commands in entry ${detail.index} from term ${detail.term}`;
-    case 'resultsDiffer':
-      return `Command ${detail.seq} of ${name(detail.client)} gets another result when it’s sent again`;
-    case 'dictsDiffer':
-      return `${one} and ${other} have different data after applying entry ${detail.index}`;
-    case 'configsDiffer':
-      return `${one} and ${other} use different configurations, though both logs end with the same entry ${detail.index}`;
-    case 'electedByMinority':
-      return `${one} leads term ${detail.term} without the votes of a majority`;
-    case 'commitsWithoutQuorum':
-      return `${one} commits entry ${detail.index}, which no majority of the voters has on disk`;
-    case 'matchFell':
-      return `${one} lowers its matchIndex for ${other} to ${detail.index} within one term`;
-    case 'matchNotOnDisk':
-      return `${one} believes that ${other} has entry ${detail.index}, which isn’t on the disk of ${other}`;
-  }
-}
-
-function listed(items: readonly string[], type: 'conjunction' | 'disjunction' = 'conjunction'): string {
-  return new Intl.ListFormat('en-GB', { type }).format(items);
 }
 
 /** Returns the heading for a failed check: `Election Safety is violated`. */
@@ -396,7 +285,7 @@ function summary(trace: ImportedTrace, verdicts: readonly LogCheckVerdict[]): st
   );
   if (main !== null) {
     const sentence = (check: LogCheckId, found: LogViolation): string =>
-      `${violationHeading(check)}: ${violation(trace, found)}${found.kind === 'notLinearizable' ? ` (${answerPlace(trace, found.history)})` : ''}`;
+      `${violationHeading(check)}: ${describeLogViolation(trace, found)}${found.kind === 'notLinearizable' ? ` (${answerPlace(trace, found.history)})` : ''}`;
     const others = verdicts.flatMap((each) =>
       each.result === 'violated' && each.check !== main.check ? each.found.slice(0, 1).map((found) => sentence(each.check, found)) : [],
     );
@@ -438,42 +327,6 @@ function answerPlace(trace: ImportedTrace, { operation, line }: NonLinearizableH
   return formatLineRef(trace, { file: trace.operations[operation]?.asked.file ?? 0, line });
 }
 
-function describeNonLinearizable({ operations }: ImportedTrace, { key, operation, line, held }: NonLinearizableHistory): string {
-  const wrong = operations[operation];
-  if (wrong === undefined) return '';
-  const where = key === '' ? 'the register' : name(key);
-  const values = held.at(-1)?.values.map((value) => name(value ?? 'nil')) ?? [];
-  // If the register is versioned, the value may be right and only the version wrong, so don't list the possible values.
-  const version = wrong.what.of === 'register' ? wrong.what.call.version : undefined;
-  const could =
-    values.length === 0 || version !== undefined
-      ? 'no order of the operations gives that'
-      : `${where} could only be ${listed(values, 'disjunction')}`;
-  const client = /^\d+$/.test(wrong.client) ? `process ${wrong.client}` : name(wrong.client);
-  return `Line ${line}: ${client} is told ${name(answer(wrong))}${version === undefined ? '' : ` (version ${version})`} by ${call(wrong)}, but ${could}.`;
-}
-
-/** Formats a client operation: `write 3`, `compare-and-set 1 → 2`. */
-function call({ what }: ImportedOperation): string {
-  if (what.of === 'unread') return name(what.words);
-  if (what.of === 'dict') return name(JSON.stringify(what.call));
-  if (what.call.op === 'read') return 'a read';
-  return what.call.op === 'write'
-    ? `write ${name(what.call.value)}`
-    : `compare-and-set ${name(what.call.expected)} → ${name(what.call.next)}`;
-}
-
-function answer({ answer, what }: ImportedOperation): string {
-  if (what.of === 'register' && what.call.op === 'cas') return answer === true ? '“swapped”' : '“not swapped”';
-  if (what.of === 'register' && what.call.op === 'write') return '“written”';
-  return answer === null ? 'nil' : String(answer);
-}
-
-/** Truncates and sanitises a name from a log, which may have any length and contain any characters. */
-function name(text: string): string {
-  return escapeAndTruncate(text, 40);
-}
-
 export const logImporterWords = {
   formats: logFormatNames,
   checks,
@@ -482,13 +335,13 @@ export const logImporterWords = {
   trouble: describeWarning,
   verdict,
   basis,
-  violation,
+  violation: describeLogViolation,
   broken: violationHeading,
   doubt: doubtHeading,
   lostEntries,
   termResets: describeTermResets,
   summary,
-  call,
+  call: describeClientCall,
   expressionFault: describeExpressionError,
   slowExpression,
 };

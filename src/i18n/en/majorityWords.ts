@@ -2,16 +2,8 @@
 import { groupBy } from '../../base/groupBy.ts';
 import { formatWithCommas } from '../../base/numberFormat.ts';
 import type { MajorityViolation, MissingSupport, SuspectedViolation, UnconfirmedMajority } from '../../importers/checks/checkVerdict.ts';
+import { listed, type LoggedNames } from './logNames.ts';
 import { countWithNoun } from './nouns.ts';
-
-/** Gives a node's display name, and the position of an event's line. */
-export interface LoggedNames {
-  readonly name: (node: string) => string;
-  readonly place: (event: number) => string;
-}
-
-const listed = (names: readonly string[], type: Intl.ListFormatType = 'conjunction'): string =>
-  new Intl.ListFormat('en-GB', { type }).format(names);
 
 function describeDecision(
   { leader, term, index }: MajorityViolation | UnconfirmedMajority,
