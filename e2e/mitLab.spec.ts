@@ -57,7 +57,7 @@ test.describe('a failed run of the MIT lab', { tag: '@full' }, () => {
     await expect(markedLine(page)).toContainText('end.Call("Raft.AppendEntries"');
     await page.getByRole('button', { name: 'Go to the failure' }).click();
     await page.getByRole('tab', { name: 'Log files' }).click();
-    await expect(page.getByRole('option', { selected: true })).toContainText('"n":"S0","role":"leader"');
+    await expect(page.getByRole('option', { selected: true })).toContainText('S0 role=leader');
   });
 
   test('without a usable report is a plain trace, and the page says why', async ({ page }) => {

@@ -38,7 +38,7 @@ export const genericRaftLogFormat: DetectableFormat = {
 };
 
 /** Parses the JSON of an `@raft` line. Returns undefined if the line isn't one, and null if it is malformed. */
-function parseRaftLine(text: string): UnvalidatedJsonObject | null | undefined {
+export function parseRaftLine(text: string): UnvalidatedJsonObject | null | undefined {
   const marker = MARKER.exec(text);
   if (marker === null) return /@raft\s*$/.test(text.slice(-10)) ? null : undefined;
   return parseJsonObject(text.slice(marker.index + marker[0].length));

@@ -1,4 +1,5 @@
 /** Shortens lines of imported logs for display. */
+import { parseRaftLine } from '../../importers/formats/raftLine.ts';
 import { asNonEmptyString, parseJsonObject } from '../../importers/jsonFields.ts';
 import { stripLogLineWrappers } from '../../importers/wrappers/unwrap.ts';
 
@@ -36,4 +37,19 @@ export function compactJsonLogLine(line: string): string {
   return time === undefined
     ? line
     : [time, stripLogLineWrappers(line).writer, summarizeLogLine(line)].filter((part) => part !== '').join(' ');
+}
+
+/** The fields of an `@raft` line that are long, or that the page also shows elsewhere. They come last, in this order. */
+const TRAILING_FIELDS = ['logFrom', 'log', 'voters', 'at', 't'];
+const MAX_REFORMATTED_LENGTH = 20_000;
+
+/** Reformats an `@raft` line so that a narrow panel shows its role, term and vote. Other lines are returned unchanged. */
+export function compactRaftLine(line: string): string {
+  const { n, ...fields } = (line.length > MAX_REFORMATTED_LENGTH ? null : parseRaftLine(line)) ?? {};
+  const node = asNonEmptyString(n);
+  if (node === undefined) return line;
+  const parts = Object.entries(fields)
+    .toSorted(([a], [b]) => TRAILING_FIELDS.indexOf(a) - TRAILING_FIELDS.indexOf(b))
+    .map(([key, value]) => `${key}=${JSON.stringify(value).replaceAll(/"([a-z][\w.-]*)"/gi, '$1')}`);
+  return [node, ...parts, line.slice(0, line.indexOf('@raft'))].join(' ').trimEnd();
 }
