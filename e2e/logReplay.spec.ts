@@ -55,3 +55,25 @@ test('the replay of one of several Raft groups is named after it', { tag: '@full
   await simulate(page, [['tests.log', tests.join('')]]);
   await expect(page.getByRole('heading', { name: 'Following TestSecond' })).toBeVisible();
 });
+
+test('a win that the votes don’t back has no green mark, and its banner leads to the line', { tag: '@full' }, async ({ page }) => {
+  await Playground.openDefault(page);
+  await dropFiles(page, [{ name: LOG[0], text: LOG[1].replaceAll('"term"', '"voters":["A","B","C"],"term"') }]);
+  await expect(page.getByText('Majority not confirmed')).toHaveAttribute('data-outcome', 'partial');
+  await expect(page.getByRole('region', { name: 'Result of the checks' })).toContainText('no majority for 2 of 2 elections');
+  await expect(page.getByRole('option', { selected: true })).toContainText('A role=leader term=1');
+});
+
+test('on a phone, the notice about a new branch leaves the way back to the replay free', { tag: '@full' }, async ({ page }) => {
+  const playground = await simulate(page, [LOG]);
+  await expect(button(page, 'Start the replay')).toBeVisible();
+  await playground.chooseFromNodeMenu('A', 'Crash');
+  await expect(button(page, 'Return to the replay')).toBeVisible();
+  await page.setViewportSize({ width: 390, height: 844 });
+  // The list keeps its place after the notice has timed out.
+  const notices = page.locator('ul[data-place]');
+  await expect(async () => {
+    const bottom = await notices.evaluate((list) => list.getBoundingClientRect().bottom);
+    expect((await button(page, 'Return to the replay').boundingBox())?.y).toBeGreaterThan(bottom);
+  }).toPass();
+});

@@ -12,6 +12,7 @@ import { type FinishedRun, runTests } from '../cli/lab/runTests.ts';
 import { Workspace } from '../cli/lab/workspace.ts';
 import { runWith } from '../cli/parser/command.testkit.ts';
 import type { CommandContext } from '../cli/parser/command.ts';
+import { checkResults, importTexts } from '../importers/read.testkit.ts';
 import { parseLabReport } from '../session/importedLogs/lab/labReport.ts';
 import { requireInstalledProgram, requireVirtualTimeGo } from './installed.ts';
 
@@ -100,6 +101,8 @@ describe.for([
     expect(Object.values(runs[0]?.reading ?? {})).toEqual(Array.from({ length: 5 }, () => ({ meaning: expect.anything() as unknown })));
     for (const text of ['"stop":true', '"cut":["S0","S1"]', '"logFrom":1,"log":[null,null,null,null,1,1]'])
       expect(runs[0]?.trace).toContain(text);
+    const results = checkResults(importTexts(runs.map(({ trace }) => trace).join('')));
+    expect([typeof results['electionMajority'], typeof results['commitMajority']]).toEqual(['number', 'number']);
   });
 
   const mistakes = { 2020: MISTAKES, 2025: [...MISTAKES, ...STALLS], 2026: MISTAKES.slice(0, 2) }[edition];

@@ -70,7 +70,9 @@ describe('a failed run', { timeout: 120_000 }, () => {
     const verdicts = runToCompletion(checkImportedTrace(importTexts(text)));
     const checksWith = (wanted: string): string[] => verdicts.flatMap(({ check, result }) => (result === wanted ? [check] : []));
     expect(checksWith('violated')).toEqual([]);
-    expect(checksWith('holds')).toEqual(expect.arrayContaining(['oneVote', 'receiveHasSend', 'stateMachineSafety']));
+    expect(checksWith('holds')).toEqual(
+      expect.arrayContaining(['oneVote', 'receiveHasSend', 'stateMachineSafety', 'electionMajority', 'commitMajority']),
+    );
     for (const field of ['"stop":true', '"cut":["', '"logFrom"']) expect(text).toContain(field);
   });
 });

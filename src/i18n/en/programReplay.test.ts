@@ -173,3 +173,17 @@ it('doesn’t call a winner outdated whose earlier entries no line shows', () =>
   const text = log('A leader 1 1; B follower 1 1; C leader 2 2').replace('"log":[2]', '"logFrom":2,"log":[2]');
   expect(replay(text).history.elections[1]?.isWinnerBehind).toBe(false);
 });
+
+it('follows a program’s voters, unless they name none of its nodes', () => {
+  const text = log('A leader 1 1; B follower 1 1; C follower 1 1; B leader 2 1; A follower 2 1; C follower 2 1');
+  const withVoters = (first: string, later: string): string =>
+    text.replaceAll('"log":[]', `$&,"voters":${first}`).replaceAll('"log":[1]', `$&,"voters":${later}`);
+  const { history, stopped } = replay(withVoters('["A"]', '["A","B","C"]'));
+  expect([history.elections.map(({ voters }) => voters.length), stopped]).toEqual([[1, 3], null]);
+  expect(replay(withVoters('["a:1"]', '["a:1","b:1"]')).history.nodes).toEqual(['A', 'B', 'C']);
+});
+
+it('counts a node that only a vote names', () => {
+  const votes = '@raft {"t":100,"n":"A","vote":"A"}\n@raft {"t":100,"n":"C","vote":"D"}\n';
+  expect(replay(log('wait') + votes).history.nodes).toEqual(['A', 'B', 'C', 'D']);
+});
