@@ -103,6 +103,21 @@ describe('a win', () => {
       ],
     ],
     ['the votes follow in the same millisecond', [follows(120, 'AB', 2, 'C')]],
+    [
+      'they forget a term in which they may have voted',
+      [
+        [130, 'AB', { term: 2 }],
+        [2000, 'AB', { start: true, term: 1 }],
+      ],
+    ],
+    [
+      'they forget a vote that they sent',
+      [
+        [130, 'AB', { send: { ...reply, to: 'C' } }],
+        [2000, 'AB', { start: true, term: 1 }],
+      ],
+    ],
+    ['a vote arrives only later', [[130, 'C', { recv: { ...reply, from: 'B' } }]]],
     ['their votes name no node', [follows(130, 'AB', 2, 'host-c')]],
     ['their clocks are set back', [follows(2000, 'AB', 1, 'A'), follows(110, 'AB', 2, null)]],
     ['they stop while it campaigns', [[110, 'AB', { stop: true }]]],
@@ -137,6 +152,16 @@ describe('a win', () => {
 
   it('that only its entries show keeps the check from holding', () => {
     expect(elections(log(follows(100, 'AB', 2, 'C', [2])))).toMatch(/^Some entries are from a term whose leader printed no line/);
+  });
+
+  it('from before the logs begin doesn’t keep the check from holding', () => {
+    expect(elections(log().replaceAll('"term":1', '"term":4').replaceAll('"term":0,"log":[]', '"term":3,"log":[3]'))).toBe(
+      'Holds: 1 election.',
+    );
+  });
+
+  it('isn’t refuted by lines after an unreadable one, which may be the vote', () => {
+    expect(elections(C_WINS_ALONE.replace('@raft {"t":130', '@raft {"n":\n$&'))).toMatch(UNCONFIRMED);
   });
 
   it('without a verdict names the missing logs', () => {
@@ -186,6 +211,19 @@ describe('a commit', () => {
     ['the entry is lost only later', [[130, 'BC', { log: [1] }], follows(2000, 'BC', 2, null, [])]],
   ])('has no verdict if %s', (_, lines) => {
     expect(commits(log(...A_COMMITS, ...lines))).toMatch(UNCONFIRMED);
+  });
+
+  it('isn’t confirmed by a copy of an earlier entry', () => {
+    expect(commits(log([100, 'ABC', { log: [1] }], [120, 'A', { log: [1, 1], commit: 2 }]))).toMatch(UNCONFIRMED);
+  });
+
+  it('is refuted by stops only if they were certainly earlier, and without the entry', () => {
+    const after = (time: number, ...before: readonly Line[]): string =>
+      log(...before, [50, 'BC', { stop: true }], [60, 'A', { commit: 0 }], [time, 'A', { log: [1], commit: 1 }]);
+    expect(commits(after(2000))).toMatch(/^Violated: .*B and C had stopped/);
+    expect(commits(after(100))).toMatch(UNCONFIRMED);
+    expect(commits(after(2000, [40, 'B', { log: [null] }]))).toMatch(UNCONFIRMED);
+    expect(commits(after(2000).replaceAll(',"vote":"A"', ''))).toMatch(UNCONFIRMED);
   });
 
   it('isn’t the leader’s own if it comes from its successor', () => {
