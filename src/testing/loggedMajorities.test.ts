@@ -151,7 +151,7 @@ describe('a win', () => {
   });
 
   it('that only its entries show keeps the check from holding', () => {
-    expect(elections(log(follows(100, 'AB', 2, 'C', [2])))).toMatch(/^Some entries are from a term whose leader printed no line/);
+    expect(elections(log(follows(100, 'AB', 2, 'C', [2])))).toMatch(/^No line shows who won/);
   });
 
   it('from before the logs begin doesn’t keep the check from holding', () => {
@@ -190,8 +190,8 @@ describe('a win', () => {
 describe('a commit', () => {
   it('is confirmed by an earlier copy only', () => {
     expect(commits(log(A_COMMITS[0], [110, 'B', { logFrom: 1, log: [1] }], A_COMMITS[1]))).toBe('Holds: 1 commit.');
-    expect(commits(log(...A_COMMITS, [130, 'BC', { log: [1] }]))).toContain(
-      'A commits entry 1 in term 1 (n1.log:9), and no earlier line shows that entry on B or C.',
+    expect(commits(log(...A_COMMITS, [130, 'C', { log: [1] }], [150, 'B', { log: [1] }]))).toContain(
+      'A commits entry 1 in term 1 (n1.log:9), and no earlier line shows that entry on B or C. A majority shows 10 ms later.',
     );
   });
 
@@ -290,6 +290,24 @@ it('an unconfirmed commit ends the summary, and is still named beside a violatio
   expect(summarize()).not.toContain('isn’t confirmed');
   expect(summarize([2000, 'A', { commit: 1 }])).toMatch(/Commit by a majority isn’t confirmed\.$/);
   expect(summarize([2000, 'A', { commit: 5, log: [1] }])).toMatch(/no majority for 1 of 1 commit.*is violated/s);
+});
+
+it.each([
+  ['Election by a majority (needs "voters")', withoutVoters(log())],
+  ['A leader acted without a majority, so committed entries can be lost.', C_WINS_ALONE],
+  ['If these files hold several runs', log([100, 'ABC', { start: true, term: 0 }], campaigns(110, 'B', 1), wins(120, 'B'))],
+])('the summary says: %s', (sentence, text) => {
+  const trace = importTexts(text);
+  expect(words.summary(trace, runToCompletion(checkImportedTrace(trace))).join('\n')).toContain(sentence);
+});
+
+it('a node that already leads when an excerpt begins has no election in it', () => {
+  const trace = importTexts(print([{ t: 0, n: 'A', role: 'leader', term: 1, voters: ['A', 'B', 'C'] }]));
+  const excerpt = { ...trace, files: trace.files.map((file) => ({ ...file, firstLine: 50 })) };
+  expect([trace, excerpt].map((each) => verdictOf(each, 'electionMajority'))).toMatchObject([
+    { why: 'majorityNotShown' },
+    { why: 'notSaid' },
+  ]);
 });
 
 it('other formats don’t get these checks', () => {

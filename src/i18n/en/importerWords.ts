@@ -17,6 +17,7 @@ import type {
 import {
   firstLogViolation,
   mainDoubt,
+  mayHoldSeveralRuns,
   hasForcedRecovery,
   linesToInspect,
   overallLogOutcome,
@@ -27,7 +28,7 @@ import { type LogRegexError, LOG_REGEX_GROUP_NAMES } from '../../importers/forma
 import type { ImportWarning } from '../../importers/importWarnings.ts';
 import { describeSuspicion, describeUnconfirmed, HOW_TO_PRINT_VOTERS } from './majorityWords.ts';
 import { countWithNoun } from './nouns.ts';
-import { fileName, formatLineRef, loggedName, namesIn } from './logNames.ts';
+import { fileName, formatLineRef, loggedDuration, loggedName, namesIn } from './logNames.ts';
 import { describeClientCall, describeLogViolation } from './logViolationWords.ts';
 import { logFormatNames } from './logFormatNames.ts';
 import { describeTermResets } from './termResetWords.ts';
@@ -65,7 +66,7 @@ const uncheckedReasons: Readonly<Record<CheckSkippedReason, string>> = {
   needsOwnCommit: 'No line shows a leader committing an entry of its own term.',
   needsVoters: `It needs each leader’s voters. ${HOW_TO_PRINT_VOTERS}`,
   needsTimes: 'It needs the time "t" in each line.',
-  leaderNotShown: 'Some entries are from a term whose leader printed no line in it. The other leaders had their majorities.',
+  leaderNotShown: 'No line shows who won the term of some entries. The other leaders had their majorities.',
   majorityNotShown: 'The lines don’t show every majority.',
   noAnswers: 'No operation has succeeded, so there is no reply to check.',
   onlyWrites: 'Only writes have succeeded, so no reply shows a value.',
@@ -82,7 +83,7 @@ const shortUncheckedReasons: Readonly<Record<CheckSkippedReason, string>> = {
   needsOwnCommit: 'nothing to compare',
   needsVoters: 'needs "voters"',
   needsTimes: 'needs "t"',
-  leaderNotShown: 'a leader’s lines are missing',
+  leaderNotShown: 'a win isn’t shown',
   majorityNotShown: 'a majority isn’t shown',
   noAnswers: 'no replies',
   onlyWrites: 'only writes',
@@ -180,19 +181,14 @@ function describeWarning(trace: Files, { kind, count, format, ms, archive, field
     case 'mixed':
       return `${where} is of another format (${format === undefined ? 'unknown' : logFormatNames[format]}); such lines weren’t read.`;
     case 'clockBack':
-      return `${where}: the clock steps back by ${duration(ms)}${more}. The lines keep their order.`;
+      return `${where}: the clock steps back by ${loggedDuration(ms)}${more}. The lines keep their order.`;
     case 'clocksDiffer':
-      return `${where}: a message came ${duration(ms)} before it was sent${more}. The clocks of the files differ.`;
+      return `${where}: a message came ${loggedDuration(ms)} before it was sent${more}. The clocks of the files differ.`;
     case 'clocksUnlike':
       return 'Some files carry dates and others don’t, so their times can’t be compared.';
     case 'tooMuch':
       return `${where}: the file has more lines than can be read; from here on it is left out.`;
   }
-}
-
-/** Formats a duration with at most three decimals, in seconds from 1 s upwards. */
-function duration(ms = 0): string {
-  return ms >= 1000 ? `${Number((ms / 1000).toFixed(3))} s` : `${Number(ms.toFixed(3))} ms`;
 }
 
 function describeExpressionError(found: LogRegexError): string {
@@ -255,6 +251,8 @@ const DATA_LOSS_CHECKS: ReadonlySet<LogCheckId> = new Set(['leaderCompleteness',
 
 /** Answers the question "Was any data lost?" in one sentence. */
 function lostEntries(trace: ImportedTrace, verdicts: readonly LogCheckVerdict[]): string {
+  if (firstLogViolation(verdicts) !== null && mayHoldSeveralRuns(trace))
+    return 'Nodes go back to term 0, so they have lost their data. If these files hold several runs, check them apart, or begin each with @raft {"test": "NAME"}.';
   const rules = verdicts.filter(({ check }) => DATA_LOSS_CHECKS.has(check));
   if (rules.some(({ result }) => result === 'violated')) return 'These lines show that a node lost, or led without, a committed entry.';
   const held = rules.filter(({ result }) => result === 'holds');
@@ -264,6 +262,8 @@ function lostEntries(trace: ImportedTrace, verdicts: readonly LogCheckVerdict[])
   if (trace.termResets.length > 0 || trace.why.some(({ remarks }) => remarks.some(({ kind }) => kind === 'restoredSnapshot')))
     return 'Committed entries may have been lost in a restore or with a node’s disk. These checks can’t rule that out.';
   if (hasForcedRecovery(trace)) return 'Committed entries may have been lost in a forced recovery. These checks can’t rule that out.';
+  if (verdicts.some((each) => each.result === 'violated' && each.found.some(({ kind }) => kind === 'noMajority')))
+    return 'A leader acted without a majority, so committed entries can be lost.';
   if (held.length > 0)
     return `No committed entry is missing in what could be compared (${held.map(basis).join(', ')}), but these lines can’t show more than that.`;
   const history = verdicts.find(({ check }) => check === 'linearizability')?.result;
@@ -272,10 +272,16 @@ function lostEntries(trace: ImportedTrace, verdicts: readonly LogCheckVerdict[])
   return 'These lines can’t show whether any data was lost.';
 }
 
+/** Names a check, and the field that a program would have to print for it. */
+function nameWithRemedy(verdict: LogCheckVerdict): string {
+  const needsField = verdict.result === 'unasked' && (verdict.why === 'needsVoters' || verdict.why === 'needsTimes');
+  return needsField ? `${checks[verdict.check]} (${basis(verdict)})` : checks[verdict.check];
+}
+
 /** Summarises all verdicts as lines for a terminal. The last line is the overall result, which is the first violation if there is one. */
 function summary(trace: ImportedTrace, verdicts: readonly LogCheckVerdict[]): string[] {
   const named = (result: LogCheckVerdict['result']): string[] =>
-    verdicts.flatMap((each) => (each.result === result ? checks[each.check] : []));
+    verdicts.flatMap((each) => (each.result === result && linesToInspect(trace, each).length === 0 ? nameWithRemedy(each) : []));
   const main = firstLogViolation(verdicts);
   const resets = describeTermResets(trace).map(
     ({ says, lines }) => `${says} (${lines.map((line) => formatLineRef(trace, line)).join(', ')})`,

@@ -1,4 +1,4 @@
-/** Formats the files, lines and nodes that messages about imported logs name. */
+/** Formats the files, lines, nodes and durations that messages about imported logs name. */
 import { escapeAndTruncate } from '../../base/escapeText.ts';
 import type { ImportedTrace } from '../../importers/importedTrace.ts';
 import type { LineRef } from '../../importers/references.ts';
@@ -39,4 +39,9 @@ export function namesIn(trace: ImportedTrace): LoggedNames {
 
 export function listed(items: readonly string[], type: 'conjunction' | 'disjunction' = 'conjunction'): string {
   return new Intl.ListFormat('en-GB', { type }).format(items);
+}
+
+/** Formats a duration with at most three decimals, in seconds from 1 s upwards. */
+export function loggedDuration(ms = 0): string {
+  return ms >= 1000 ? `${Number((ms / 1000).toFixed(3))} s` : `${Number(ms.toFixed(3))} ms`;
 }

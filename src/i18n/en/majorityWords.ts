@@ -2,7 +2,7 @@
 import { groupBy } from '../../base/groupBy.ts';
 import { formatWithCommas } from '../../base/numberFormat.ts';
 import type { MajorityViolation, MissingSupport, SuspectedViolation, UnconfirmedMajority } from '../../importers/checks/checkVerdict.ts';
-import { listed, type LoggedNames } from './logNames.ts';
+import { listed, loggedDuration, type LoggedNames } from './logNames.ts';
 import { countWithNoun } from './nouns.ts';
 
 function describeDecision(
@@ -51,11 +51,12 @@ function explainUnconfirmed({ unlogged, isVoter, index }: UnconfirmedMajority, {
 }
 
 export function describeUnconfirmed(first: UnconfirmedMajority, names: LoggedNames): string {
-  const { count, of, index, at, unseen } = first;
+  const { count, of, index, at, unseen, delayMs } = first;
   const [unit, support] = index === null ? ['election', 'a vote for it from'] : ['commit', 'that entry on'];
   return [
     `The lines show no majority for ${formatWithCommas(count)} of ${countWithNoun(of, unit)}.`,
     `${describeDecision(first, at, names)}, and no earlier line shows ${support} ${listed(unseen.map(names.name), 'disjunction')}.`,
+    ...(delayMs === null ? [] : [`A majority shows ${delayMs === 0 ? 'just after it' : `${loggedDuration(delayMs)} later`}.`]),
     explainUnconfirmed(first, names),
   ].join(' ');
 }

@@ -78,6 +78,8 @@ export interface UnconfirmedMajority extends Pick<MajorityViolation, 'leader' | 
   readonly unseen: readonly NodeId[];
   /** Those of them that have no lines at all. */
   readonly unlogged: readonly NodeId[];
+  /** How much later the lines show a majority. Null if they don't. */
+  readonly delayMs: number | null;
   /** False if the leader's list of voters leaves it out. */
   readonly isVoter: boolean;
 }

@@ -1,7 +1,8 @@
 // Decides how unread input and term resets in imported logs weaken the verdicts of the checks on them, and combines all verdicts
 // into one overall outcome.
 
-import type { ImportedTrace } from '../importedTrace.ts';
+import { groupBy } from '../../base/groupBy.ts';
+import type { ImportedNodeTimeline, ImportedTrace } from '../importedTrace.ts';
 import { lastLineNumber } from '../lines.ts';
 import type { ImportWarning, ImportWarningKind } from '../importWarnings.ts';
 import type { LineRef } from '../references.ts';
@@ -93,6 +94,18 @@ export function limitVerdictsByTermResets({ termResets }: ImportedTrace, verdict
 
 export const hasForcedRecovery = ({ why }: ImportedTrace): boolean =>
   why.some(({ remarks }) => remarks.some(({ kind }) => kind === 'forcedMembers'));
+
+/** Returns whether several nodes of a program go back to term 0. Either it persists nothing, or the files hold several runs. */
+export function mayHoldSeveralRuns({ files, lanes }: ImportedTrace): boolean {
+  const startsAgain = ({ spans }: ImportedNodeTimeline): boolean => {
+    const terms = spans.flatMap(({ term }) => term ?? []);
+    return terms.some((term, i) => term === 0 && (terms[i - 1] ?? 0) > 0);
+  };
+  return (
+    files.some(({ format }) => format === 'raftLine') &&
+    [...groupBy(lanes, ({ cluster }) => cluster).values()].some((own) => own.filter(startsAgain).length > 1)
+  );
+}
 
 /** Returns whether the logs show an operation that can lose committed entries without a violation in any line. */
 export const mayHaveLostEntries = (trace: ImportedTrace): boolean => trace.termResets.length > 0 || hasForcedRecovery(trace);

@@ -8,6 +8,7 @@ import type { LogCheckVerdict, MajorityViolation, MissingSupport, SuspectedViola
 import { LogCheckAccumulator } from '../findings.ts';
 import { highestKnownTerm } from '../knownTerms.ts';
 import type { LeaderDecisionCollector, LoggedLeaderDecision } from './leaderDecisions.ts';
+import type { TimedEventIndex } from './voterHistory.ts';
 
 type Voters = readonly NodeId[];
 
@@ -86,7 +87,10 @@ class SupportCounter {
     const { leader, term, index, at, voters } = decision;
     const unseen = voters?.filter((node) => !this.#supports(decision, node)) ?? [];
     const unlogged = unseen.filter((node) => !this.#lanesOf(decision).has(node));
-    return { leader, term, index, at, unseen, unlogged, isVoter: voters?.includes(leader) === true };
+    const later = unseen.flatMap((node) => this.#firstSupport(decision, node)?.time ?? []).toSorted((a, b) => a - b);
+    const majorityAt = later[unseen.length - Math.ceil((voters?.length ?? 0) / 2)] ?? NaN;
+    const delayMs = Number.isNaN(majorityAt) ? null : majorityAt - decision.time;
+    return { leader, term, index, at, unseen, unlogged, delayMs, isVoter: voters?.includes(leader) === true };
   }
 
   /**
@@ -121,10 +125,14 @@ class SupportCounter {
     return this.#lanes[this.#trace.lanes[leadership.lane]?.cluster ?? -1] ?? new Map<NodeId, number>();
   }
 
+  #firstSupport(decision: LoggedLeaderDecision, node: NodeId): TimedEventIndex | undefined {
+    return this.#collected.histories[this.#lanesOf(decision).get(node) ?? -1]?.supportFor(decision);
+  }
+
   #supports(decision: LoggedLeaderDecision, node: NodeId): boolean {
     const { leader, index, leadership, at, time } = decision;
     if (node === leader || (index === null && (leadership.receivedVotes.get(node) ?? Infinity) <= at)) return true;
-    const support = this.#collected.histories[this.#lanesOf(decision).get(node) ?? -1]?.supportFor(decision);
+    const support = this.#firstSupport(decision, node);
     if (support?.time !== time) return (support?.time ?? NaN) < time;
     const { events } = this.#trace;
     return support.at < at || events.get(support.at)?.file !== events.get(at)?.file;

@@ -42,7 +42,7 @@ export class LeaderDecisionCollector {
   /** By file. */
   readonly firstUnread: readonly number[];
   readonly #trace: ImportedTrace;
-  /** By lane, before the current event. */
+  /** By lane, before the current event. Undefined until the node's first line. */
   readonly #voters: (readonly NodeId[] | null)[] = [];
   readonly #leaderships = new Map<number, Leadership>();
 
@@ -111,6 +111,8 @@ export class LeaderDecisionCollector {
       this.decisions.push({ at, time, leader, term, index, leadership, voters, previousVoters: previous?.voters ?? null, pendingAt });
       leadership.commit = index ?? 0;
     };
+    // A node that leads in its first line of an excerpt may have won long before.
+    if (this.#voters[lane] === undefined && (this.#trace.files[event.file]?.firstLine ?? 1) > 1) leadership.commit = state.commit ?? 0;
     if (leadership.commit === null) decide(null);
     const { commit = 0 } = event.reported;
     // A leader that has a later term's entry took its commit index from its successor.
