@@ -63,7 +63,7 @@ export async function checkLiveLogs(
     inputs.stop();
   }
 
-  const checked = logs.check();
+  const checked = logs.checkFinally();
   const { trace, verdicts } = checked;
   const { status } = logs;
   report(checked, tracker.flush(checked));

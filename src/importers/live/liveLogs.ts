@@ -103,6 +103,11 @@ export class LiveLogs {
     return checkLiveSnapshot(this.snapshot(), this.#importFiles);
   }
 
+  /** Checks the complete lines so far as if the inputs had ended, since a file never does. */
+  checkFinally(): CheckedLogs {
+    return checkLiveSnapshot({ ...this.snapshot(), status: { ...this.status, hasEnded: true } }, this.#importFiles);
+  }
+
   #markChanged(): void {
     this.version += 1;
     this.onChange?.();

@@ -107,6 +107,12 @@ describe('check-logs --follow', () => {
     });
   });
 
+  it('reports at Ctrl+C a violation that was waiting for late lines', async () => {
+    const text = '@raft {"t":1,"n":"A","role":"leader","term":1,"commit":2}\n@raft {"t":2,"n":"A","commit":1}\n';
+    const { code, lines } = await followUntil([fileWith('falls.log', text)], /leader/, false);
+    expect([code, JSON.parse(lines.at(-1) ?? '')]).toMatchObject([1, { type: 'violation', check: 'monotoneCommit' }]);
+  });
+
   it('prints a violation as a line of JSON in a pipe, and fails', async () => {
     const { code, lines } = await followUntil([fileWith('two.log', TWO_LEADERS)], /violation/, false);
     expect([code, JSON.parse(lines.at(-1) ?? '')]).toMatchObject([1, { type: 'violation', check: 'electionSafety' }]);
