@@ -62,6 +62,9 @@ test('a win that the votes don’t back has no green mark, and its banner leads 
   await expect(page.getByText('Majority not confirmed')).toHaveAttribute('data-outcome', 'partial');
   await expect(page.getByRole('region', { name: 'Result of the checks' })).toContainText('no majority for 2 of 2 elections');
   await expect(page.getByRole('option', { selected: true })).toContainText('A role=leader term=1');
+  await page.getByPlaceholder('Find in').fill('term=2');
+  await page.keyboard.press('Enter');
+  await expect(page.getByRole('option', { selected: true })).toContainText('B role=leader term=2');
 });
 
 test('on a phone, the notice about a new branch leaves the way back to the replay free', { tag: '@full' }, async ({ page }) => {

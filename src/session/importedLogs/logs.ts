@@ -11,6 +11,7 @@ import type { LineRef } from '../../importers/references.ts';
 import { decodeBytes } from './decodeBytes.ts';
 import type { StatesAfterEvent } from './eventIndexes.ts';
 import type { LogImportData } from './workerProtocol.ts';
+import { compactRaftLine } from './lineSummaries.ts';
 
 /** Wraps the result of an import, for navigating between log lines, events and node states. */
 export class ImportedLogs {
@@ -200,6 +201,8 @@ export function* searchLogLines(
   step: -1 | 1,
 ): Resumable<null, LineRef | null> {
   const needles = wanted.map((text) => text.toLowerCase());
+  // Users also search for what they see, such as role=leader.
+  const mayBeCompact = needles.some((needle) => /[=:,]/.test(needle));
   const count = logs.read.trace.files.length;
   let all = 0;
   for (let i = 0; i < count; i += 1) all += logs.lineCount(i);
@@ -210,7 +213,8 @@ export function* searchLogLines(
       file = (file + step + count) % count;
       line = step > 0 ? logs.firstLine(file) : logs.lastLine(file);
     }
-    const text = logs.text({ file, line }).toLowerCase();
+    const original = logs.text({ file, line });
+    const text = (mayBeCompact ? [original, compactRaftLine(original)].join('\n') : original).toLowerCase();
     if (needles.some((needle) => text.includes(needle))) return { file, line };
     if (searched % LINES_PER_YIELD === 0) yield null;
   }
