@@ -247,6 +247,10 @@ describe('the voters', () => {
     expect(elections(log([500, 'C', { role: 'leader', term: 2, voters: ['B', 'C'] }], campaigns(510, 'B', 2)))).toMatch(UNCONFIRMED);
   });
 
+  it('may have changed before the leader’s file begins', () => {
+    expect(elections(log([500, 'D', { role: 'leader', term: 2, voters: ['B', 'D'] }], campaigns(510, 'B', 2)))).toMatch(UNCONFIRMED);
+  });
+
   it('may be listed without the node itself', () => {
     const text = log(C_WINS[0], follows(110, 'B', 2, 'C'), C_WINS[1], campaigns(130, 'A', 2));
     expect(elections(text.replaceAll(',"C"]', ']'))).toContain('Its "voters" leave it out');

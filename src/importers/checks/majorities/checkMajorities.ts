@@ -99,6 +99,7 @@ class SupportCounter {
    */
   refute(decision: LoggedLeaderDecision): MajorityViolation | undefined {
     const { leadership, leader, term, index, at } = decision;
+    if (decision.isFirstLine) return undefined;
     // Most decisions end here, without a list of voters being built.
     if (![...this.#lanesOf(decision).keys()].some((node) => this.#missingSupport(decision, node))) return undefined;
     const voters = decision.voters ?? this.#assumedVoters(decision);

@@ -30,6 +30,8 @@ export interface LoggedLeaderDecision extends LeaderDecision {
   readonly previousVoters: readonly NodeId[] | null;
   /** The time of a line at which the leader was still waiting for this majority, or NaN. */
   readonly pendingAt: LogTimeMs;
+  /** True in a node's first line. The decision may then be much older, and from other voters. */
+  readonly isFirstLine: boolean;
 }
 
 /** Pass all events to `add` in order. */
@@ -106,13 +108,25 @@ export class LeaderDecisionCollector {
     if (message?.type === 'RequestVoteReply' && message.granted === true && message.term === term)
       leadership.receivedVotes.set(message.from, leadership.receivedVotes.get(message.from) ?? at);
     if (role !== 'leader') return;
+    const isFirstLine = this.#voters[lane] === undefined;
     const decide = (index: LogIndex | null): void => {
       const pendingAt = previous !== null && previous.last >= (index ?? 0) ? previous.time : NaN;
-      this.decisions.push({ at, time, leader, term, index, leadership, voters, previousVoters: previous?.voters ?? null, pendingAt });
+      this.decisions.push({
+        at,
+        time,
+        leader,
+        term,
+        index,
+        leadership,
+        voters,
+        previousVoters: previous?.voters ?? null,
+        pendingAt,
+        isFirstLine,
+      });
       leadership.commit = index ?? 0;
     };
     // A node that leads in its first line of an excerpt may have won long before.
-    if (this.#voters[lane] === undefined && (this.#trace.files[event.file]?.firstLine ?? 1) > 1) leadership.commit = state.commit ?? 0;
+    if (isFirstLine && (this.#trace.files[event.file]?.firstLine ?? 1) > 1) leadership.commit = state.commit ?? 0;
     if (leadership.commit === null) decide(null);
     const { commit = 0 } = event.reported;
     // A leader that has a later term's entry took its commit index from its successor.
