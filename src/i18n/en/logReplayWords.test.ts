@@ -30,7 +30,7 @@ it('a log replay’s chapters distinguish logged facts from assumptions and made
     .map((line) => line.replace(/(\d+) (\w) (\w+) (\d)/, '@raft {"t": $1, "n": "$2", "role": "$3", "term": $4}\n'))
     .join('');
   expect(chapters(importTexts(late))[1]).toMatchInlineSnapshot(
-    `"Term 4: B wins. A hears of this term late, so this run assumes a cut. No line names a candidate in the 2 terms before. B campaigns in term 4 and wins. A is in reach again."`,
+    `"Term 4: B wins. A hears of this term late, so this run assumes a cut. No voter’s campaign is logged in the 2 terms before. B campaigns in term 4 and wins. A is in reach again."`,
   );
 });
 

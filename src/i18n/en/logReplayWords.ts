@@ -79,7 +79,7 @@ function describeBefore(story: LoggedElectionHistory, election: LoggedElection, 
       : []),
     ...(election.hasCutLink ? ['The lines have a cut link, which this run doesn’t show.'] : []),
     ...(election.isForced ? [`${namesOf(story, election.voters)} is forced to be the only voter.`] : []),
-    ...(gap > 0 ? [`No line names a candidate in the ${gap === 1 ? 'term' : `${gap} terms`} before.`] : []),
+    ...(gap > 0 ? [`No voter’s campaign is logged in the ${gap === 1 ? 'term' : `${gap} terms`} before.`] : []),
   ];
 }
 

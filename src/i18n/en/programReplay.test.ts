@@ -187,3 +187,32 @@ it('counts a node that only a vote names', () => {
   const votes = '@raft {"t":100,"n":"A","vote":"A"}\n@raft {"t":100,"n":"C","vote":"D"}\n';
   expect(replay(log('wait') + votes).history.nodes).toEqual(['A', 'B', 'C', 'D']);
 });
+
+it('leaves out the campaign of a removed node, and still follows the voters', () => {
+  const text = log('A leader 1 1; B follower 1 1; wait; C candidate 2; B leader 3 1; A follower 3 1').replaceAll(
+    '"log":[1]',
+    '$&,"voters":["A","B"]',
+  );
+  const { history, stopped } = replay(text);
+  expect([history.elections.map(({ term, voters }) => `${term}: ${voters.length}`), stopped]).toEqual([['1: 3', '3: 2'], null]);
+});
+
+it.each([
+  [0, withoutTimes],
+  [4, String],
+])('a role that is printed before its term isn’t a campaign in term %i', (term, convert) => {
+  const lines = [{ role: 'follower', term }, { role: 'candidate' }, { term: term + 1 }, { role: 'leader' }];
+  const { history } = replay(convert(lines.map((line, t) => `@raft ${JSON.stringify({ t, n: 'A', ...line })}\n`).join('')));
+  expect(history.elections.map((each) => each.term)).toEqual([term + 1]);
+});
+
+it('a candidate that prints a later term just before it steps down doesn’t campaign in that term', () => {
+  const text = log('C candidate 2; wait; B candidate 3; C candidate 3; C follower 3; B leader 3');
+  const { history } = replay(text.replace('"n":"C","role":"candidate","term":3', '"n":"C","term":3'));
+  expect(history.elections.at(-1)?.candidates).toEqual([1]);
+});
+
+it('a change of voters happens at its first line, though later lines repeat it', () => {
+  const text = log('A leader 1 1; B follower 1 1; B stop; C stop; wait; A leader 1 1');
+  expect(replay(text.replaceAll('"log":[1]', '$&,"voters":["A","B"]')).stopped).toBeNull();
+});

@@ -18,6 +18,7 @@ import { AbsenceInference, type InferredAbsence, LATE_MS } from './absenceInfere
 import { EventClock } from './eventClock.ts';
 import { LoggedEntries, type TermWrites } from './loggedEntries.ts';
 import type { ElectionVoters, VoterEvidence } from './loggedVoters.ts';
+import { createCandidacyFilter } from './programCandidacies.ts';
 import { loggedAbsences, reportedAbsences } from './reportedAbsences.ts';
 import type { NodeAbsence } from './nodeAbsence.ts';
 import type { ElectionTiming } from './placeAbsences.ts';
@@ -124,6 +125,7 @@ export class ClusterLogs {
   *read(): Resumable<null, void> {
     const { messages, events, lanes } = this.#trace;
     const votedFor = new Set<NodeId>();
+    const lastVoters = new Map<number, readonly NodeId[]>();
     yield* forEachIndex(messages.length, (i) => {
       const { from, to, sent, received } = messages[i] as ImportedMessage;
       if (this.#isInCluster[events.laneOf(sent ?? received ?? 0)] !== true) return;
@@ -137,8 +139,12 @@ export class ClusterLogs {
       if (typeof vote === 'string' && !this.hasNoOps) votedFor.add(vote);
       const { node, lives } = lanes[lane] as ImportedNodeTimeline;
       this.#inference.addEvent(this.#numberOf(node), i, reported);
-      // A program may list its voters by other names than those of its lines.
-      const isUsable = this.hasNoOps ? this.#isEtcd || this.#report !== undefined : voters.some((id) => this.#numbers.has(id));
+      // A program may repeat its voters in every line, or list them by other names than those of its lines.
+      const isRepeated = lastVoters.get(lane) === voters;
+      if (voters.length > 0) lastVoters.set(lane, voters);
+      const isUsable = this.hasNoOps
+        ? this.#isEtcd || this.#report !== undefined
+        : !isRepeated && voters.some((id) => this.#numbers.has(id));
       if (voters.length > 0 && isUsable)
         this.#configurations.push({
           node: this.#numberOf(node),
@@ -194,15 +200,17 @@ export class ClusterLogs {
   *terms(end: number): Resumable<null, TermReport[]> {
     const found = new Map<Term, { stood: Map<LoggedNodeIndex, number>; led: Map<LoggedNodeIndex, number> }>();
     const add = (what: 'stood' | 'led', term: Term, node: LoggedNodeIndex, at: number): void => {
-      if (at >= end) return;
+      if (at >= end || term === 0) return;
       const report = found.get(term) ?? { stood: new Map(), led: new Map() };
       found.set(term, report);
       if (!report[what].has(node)) report[what].set(node, at);
     };
+    const isReplayed = createCandidacyFilter(this.#trace, this.#lanes, this.#configurations);
     this.#lanes.forEach((lane, node) => {
-      for (const { role, term, from } of lane.spans) {
-        if (term !== null && (role === 'candidate' || role === 'leader')) add(role === 'leader' ? 'led' : 'stood', term, node, from);
-      }
+      lane.spans.forEach(({ role, term, from }, i) => {
+        if (term !== null && role === 'leader') add('led', term, node, from);
+        if (term !== null && role === 'candidate' && (this.hasNoOps || isReplayed(lane, i))) add('stood', term, node, from);
+      });
     });
     // A leader whose own log is missing or ends too early can still be known from its followers.
     yield* this.#forEachEvent(({ reported: { leader } }, i) => {
