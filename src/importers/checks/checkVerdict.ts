@@ -125,7 +125,7 @@ export type CheckSkippedReason =
   | 'needsTimes'
   /** For some win or commit, the lines don't show a majority. */
   | 'majorityNotShown'
-  /** Some entries are from a term whose leader has no line. */
+  /** No line shows who won the term of some entries. */
   | 'leaderNotShown'
   /** The history has operations that none of our models supports, or responses that don't match their requests. */
   | 'unreadOperations'
