@@ -1,4 +1,5 @@
 /** Finds the periods in which each node of imported logs was down or cut off, from the lines that report stops and cut links. */
+import { partitionPoint } from '../base/partitionPoint.ts';
 import type { EventList } from './eventList.ts';
 import type { NodeId } from '../raft/types.ts';
 import type { FaultPeriod, ImportedNodeTimeline } from './importedTrace.ts';
@@ -77,5 +78,6 @@ function enter(member: Member, next: Pick<FaultPeriod, 'state' | 'peers'> | null
 
 /** Returns the period that a node is in after the event with index `moment`, if any. */
 export function faultAt({ faults }: Pick<ImportedNodeTimeline, 'faults'>, moment: number): FaultPeriod | undefined {
-  return faults.find(({ from, to }) => from <= moment && moment < (to ?? Infinity));
+  const last = faults[partitionPoint(faults, ({ from }) => from <= moment) - 1];
+  return moment < (last?.to ?? Infinity) ? last : undefined;
 }

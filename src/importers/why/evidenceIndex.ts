@@ -3,7 +3,7 @@
  * "did n2 log a slow sync in these ten seconds?". It also knows when each member logged any line at all, because silence can be
  * evidence too.
  */
-import type { SystemProfile } from '../systems/systemProfile.ts';
+import { type SystemProfile, UNKNOWN_SYSTEM } from '../systems/systemProfile.ts';
 import type { LogTimeMs } from '../timestamps.ts';
 import type {
   CitedLogLine,
@@ -102,6 +102,8 @@ const NOBODY: readonly string[] = [];
  */
 export class EvidenceIndex {
   readonly parts: EvidenceIndexData;
+  /** True for the logs of a user's own program and for the playground's trace, as opposed to a server's logs. */
+  readonly isProgramLog: boolean;
   readonly electionTimeout: LeaderChangeReport['electionTimeout'];
   readonly from: LogTimeMs;
   readonly until: LogTimeMs;
@@ -113,6 +115,7 @@ export class EvidenceIndex {
 
   constructor(parts: EvidenceIndexData) {
     this.parts = parts;
+    this.isProgramLog = (parts.isTimed ? parts.linesByMember.size : parts.logs.length) === 0 && parts.profile === UNKNOWN_SYSTEM;
     this.#byKind = listsBy(parts.items, ({ kind }) => kind);
     const written = [...parts.linesByMember.values()].flat();
     this.from = written.reduce((min, { times }) => Math.min(min, times[0] ?? min), parts.items[0]?.at ?? Infinity);

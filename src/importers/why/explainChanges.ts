@@ -14,7 +14,7 @@ import { type LeaderLoss, findLeaderlessEvidence, findLeaderLosses, findVotersAt
 import { isElectionLogged, type LeaderTenure } from './leaderTenures.ts';
 import { isNoticedAfterSkippedTerms, isStepDownLogged } from './lossEvidence.ts';
 import * as members from './missingMembers.ts';
-import { diagnoseProgramLoss, isProgramLog } from './programCauses.ts';
+import { diagnoseProgramLoss } from './programCauses.ts';
 import { type MemberStateIndex, REPORT_DELAY_MS } from './stateIndex.ts';
 import * as plain from './explicitCauses.ts';
 import { type SkippedTerms, findSkippedTerms } from './skippedTerms.ts';
@@ -113,7 +113,7 @@ function buildLossContext(
 function diagnose(context: plain.LeaderLossFacts): LossDiagnosis {
   const { isTimed, profile } = context.evidence.parts;
   // The other rules need to know how the system behaves.
-  if (isProgramLog(context.evidence)) return diagnoseProgramLoss(context) ?? UNKNOWN;
+  if (context.evidence.isProgramLog) return diagnoseProgramLoss(context) ?? UNKNOWN;
   if (isLeaderChangeUnlogged(context) || (context.old === undefined && context.noticed === context.next?.proof)) return UNKNOWN;
   if (isNoticedAfterSkippedTerms(context) && context.noticed === context.old?.end && !isStepDownLogged(context)) return UNKNOWN;
   if (!isTimed) return diagnoseFromLineOrder(context) ?? UNKNOWN;

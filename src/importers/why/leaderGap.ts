@@ -16,7 +16,7 @@ import { type LeaderLoss, findLeaderlessEvidence } from './leaderLosses.ts';
 import { isElectionLogged, type LeaderTenure } from './leaderTenures.ts';
 import { isNoticedAfterSkippedTerms, isLossNoticedPromptly, lastKnownLeadingTime } from './lossEvidence.ts';
 import type { LeaderLossFacts } from './explicitCauses.ts';
-import { dateProgramLoss, firstUnloggedElection, isProgramLog } from './programCauses.ts';
+import { dateProgramLoss, firstUnloggedElection } from './programCauses.ts';
 import { isNotRunning } from './stateIndex.ts';
 
 /** The fields of a `LeaderChange` that describe the time without a leader. */
@@ -80,7 +80,7 @@ function shortestTimerWait(
 /** If followers may not log who won, and no terms show what was skipped, any election that a member heard of may have ended the outage. */
 function firstUnreportedElection(context: LeaderLossFacts): LogTimeMs {
   const { evidence, old, noticed, until } = context;
-  if (isProgramLog(evidence)) return firstUnloggedElection(context);
+  if (evidence.isProgramLog) return firstUnloggedElection(context);
   if (evidence.parts.profile.logsSparsely !== true || old?.term !== undefined) return Infinity;
   // A leader that was down saw none of the elections meanwhile.
   if (old?.end?.kind === 'start' && noticed.by === old.leader && memberLogCoverageOf(evidence).lacksMajority) return noticed.at;
@@ -163,7 +163,7 @@ function lossTimeRange(context: LeaderLossFacts, diagnosis: LossDiagnosis): [num
   const slack = noticed.latest - noticed.at;
   // A leader may hear of the later term only after its election is over.
   const [vote] = context.next === undefined ? [] : findVotesForLeader(evidence, context.next, context.from);
-  if (isProgramLog(evidence) && cause !== 'moved')
+  if (evidence.isProgramLog && cause !== 'moved')
     return !diagnosis.certain && isNoticedAfterSkippedTerms(context) ? undefined : dateProgramLoss(context, diagnosis);
   if (cause === 'disturbed' && old?.end !== undefined)
     return old.end.at > until ? [vote?.at ?? until, until] : [old.end.at, old.end.latest];

@@ -299,11 +299,7 @@ export function twoLeadersShareTerm(evidence: EvidenceIndex, one: LeaderTenure, 
   if ((evidence.lastUpTo(['start'], other.proof.latest, other.proof.by)?.latest ?? Infinity) < one.proof.at) return true;
   const resets = termResetsBetween(evidence, one.proof, other.proof);
   if (resets.length > 0) return resets.every(({ detail }) => detail === 'rejoined');
-  const isServerLog = evidence.parts.linesByMember.size > 0;
-  return (
-    !isServerLog ||
-    !evidence
-      .find('start', one.proof.latest + 1, other.proof.at)
-      .some(({ detail, by }) => detail === 'empty' && evidence.lineBefore(by, one.proof.latest + 1) !== undefined)
-  );
+  return !evidence
+    .find('start', one.proof.latest + 1, other.proof.at)
+    .some(({ detail, by }) => detail === 'empty' && evidence.lineBefore(by, one.proof.latest + 1) !== undefined);
 }

@@ -5,7 +5,6 @@
  * one open `Absence` per member. Later lines may reclassify that absence, but never a span that has ended. This file decides when an
  * absence begins and ends, and whose it is; absences.ts decides what it was.
  */
-import { UNKNOWN_SYSTEM } from '../systems/systemProfile.ts';
 import type { LogTimeMs } from '../timestamps.ts';
 import { type Absence, classifyAbsence, isDown, keepEnds, newAbsence, reportsLeaderLoss, showsStarts, silenceLimitMs } from './absences.ts';
 import type { LeaderLossEvidenceKind } from './evidence.ts';
@@ -74,8 +73,8 @@ function isWriterCutOff(evidence: EvidenceIndex, { by, peer = by, at, error }: L
 
 /** Returns the spans of all members, member by member and in time order. Empty unless the logs are server logs with times. */
 export function trackMemberStates(evidence: EvidenceIndex): MemberStateSpan[] {
-  const { isTimed, profile, linesByMember, items } = evidence.parts;
-  if (!isTimed || (linesByMember.size === 0 && profile === UNKNOWN_SYSTEM)) return [];
+  const { isTimed, items } = evidence.parts;
+  if (!isTimed || evidence.isProgramLog) return [];
   const tracker = new MemberStateTracker(evidence);
   for (const item of items) tracker.add(item);
   return tracker.spansUntil(evidence.until);

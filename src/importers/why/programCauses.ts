@@ -2,15 +2,11 @@
  * Diagnoses a lost leader in the logs of a user's own program, or in the playground's trace. Their timeouts and habits of logging are
  * unknown, so only logged crashes, cuts and restarts count.
  */
-import { UNKNOWN_SYSTEM } from '../systems/systemProfile.ts';
 import type { LogTimeMs } from '../timestamps.ts';
-import { buildLeaderLossStatement, type EvidenceIndex } from './evidenceIndex.ts';
+import { buildLeaderLossStatement } from './evidenceIndex.ts';
 import { diagnoseLeadershipTransfer, type LeaderLossCauseDetector, type LeaderLossFacts } from './explicitCauses.ts';
 import type { LossDiagnosis } from './leaderReport.ts';
 import { membersToBlockMajority } from './logCoverage.ts';
-
-export const isProgramLog = ({ parts }: EvidenceIndex): boolean =>
-  (parts.isTimed ? parts.linesByMember.size : parts.logs.length) === 0 && parts.profile === UNKNOWN_SYSTEM;
 
 const diagnoseCutOffLeader: LeaderLossCauseDetector = ({ evidence, leader, noticed }) => {
   const cut = evidence.parts.faultAt(noticed.at, leader ?? '', 'partitioned');
