@@ -9,7 +9,8 @@ import type {
   ElectionReplay,
   ReplayDetails,
 } from '../../session/importedLogs/replay/replayElections.ts';
-import type { LoggedNodeIndex, LoggedElection } from '../../session/importedLogs/replay/clusterLogs.ts';
+import type { LoggedElection } from '../../session/importedLogs/replay/clusterLogs.ts';
+import type { LoggedNodeIndex } from '../../session/importedLogs/replay/clusterNodes.ts';
 import type { LoggedElectionHistory } from '../../session/importedLogs/replay/electionsFromLogs.ts';
 import { type AbsenceKind, FAULT_OF } from '../../session/importedLogs/replay/nodeAbsence.ts';
 import type { AbsenceChange } from '../../session/importedLogs/replay/scheduleAbsences.ts';

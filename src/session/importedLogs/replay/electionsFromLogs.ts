@@ -7,7 +7,8 @@ import type { Resumable } from '../../../base/resumable.ts';
 import type { ImportedTrace } from '../../../importers/importedTrace.ts';
 import type { NodeId, Term } from '../../../raft/types.ts';
 import type { TimeAxis } from '../axis.ts';
-import { ClusterLogs, type LoggedElection, type LoggedNodeIndex } from './clusterLogs.ts';
+import { ClusterLogs, type LoggedElection } from './clusterLogs.ts';
+import type { LoggedNodeIndex } from './clusterNodes.ts';
 import { followVoters, type VoterEvidence } from './loggedVoters.ts';
 import type { ElectionTiming } from './placeAbsences.ts';
 import { type ElectionAbsences, scheduleAbsences } from './scheduleAbsences.ts';
@@ -17,8 +18,8 @@ export interface LoggedElectionHistory {
   readonly nodes: readonly NodeId[];
   /** The nodes that no line names, and that fill up the cluster. */
   readonly assumedNodes: readonly LoggedNodeIndex[];
-  /** True if each leader begins with a no-op, which `written` then doesn't count. */
-  readonly hasNoOps: boolean;
+  /** True for servers, whose leaders begin with a no-op that `written` doesn't count. A program's leaders write only what is logged. */
+  readonly isServerLog: boolean;
   /** Sorted by term. */
   readonly elections: readonly LoggedElection[];
   /** The number of earlier elections that were omitted because there are too many. `after` is the same for later ones. */
@@ -53,7 +54,7 @@ export function* extractElectionHistory(
   yield* logs.read();
   const restart = yield* logs.findTermRestart();
   const all = yield* logs.terms(restart ?? Infinity);
-  const firstWithTwoLeaders = all.findIndex(({ led }) => led.size > 1);
+  const firstWithTwoLeaders = all.findIndex(({ wins }) => wins.size > 1);
   const validTerms = firstWithTwoLeaders < 0 ? all : all.slice(0, firstWithTwoLeaders);
   if (all.length === 0 && restart === null) return null;
   const reached = validTerms.filter(({ at }) => at <= moment).length;
@@ -61,7 +62,7 @@ export function* extractElectionHistory(
   const from = Math.max(0, to - MAX_ELECTIONS);
   const twoLeaders =
     firstWithTwoLeaders >= 0 && to === firstWithTwoLeaders
-      ? { term: all[firstWithTwoLeaders]?.term ?? 0, at: [...(all[firstWithTwoLeaders]?.led.values() ?? [])][1] ?? 0 }
+      ? { term: all[firstWithTwoLeaders]?.term ?? 0, at: [...(all[firstWithTwoLeaders]?.wins.values() ?? [])][1] ?? 0 }
       : null;
   const reports = validTerms.slice(from, to);
   const endOf = (i: number): number => all[from + i + 1]?.began ?? restart ?? Infinity;
@@ -71,7 +72,7 @@ export function* extractElectionHistory(
     evidence.push(logs.voterEvidence(report, endOf(i), i === 0));
   }
   const voters = followVoters(evidence);
-  const everyNodeVotes = { voters: [...logs.names().keys()], isForced: false, nextVoters: null };
+  const everyNodeVotes = { voters: [...logs.nodes.names().keys()], isForced: false, nextVoters: null };
   const elections: Omit<LoggedElection, keyof ElectionAbsences>[] = [];
   const timings: ElectionTiming[] = [];
   for (const [i, report] of reports.entries()) {
@@ -83,9 +84,9 @@ export function* extractElectionHistory(
   }
   const absences = scheduleAbsences(timings, logs.reportedAbsences(timings[0]?.time ?? Infinity, endOf(reports.length - 1)));
   return {
-    nodes: logs.names(),
+    nodes: logs.nodes.names(),
     assumedNodes: logs.assumedNodes,
-    hasNoOps: logs.hasNoOps,
+    isServerLog: logs.isServerLog,
     elections: elections.map((election, i) => ({ ...election, ...(absences[i] as ElectionAbsences) })),
     before: from,
     after: validTerms.length - to,

@@ -3,6 +3,7 @@ import { groupBy } from '../../../base/groupBy.ts';
 import { partitionPoint } from '../../../base/partitionPoint.ts';
 import type { ImportedNodeTimeline, ImportedTrace } from '../../../importers/importedTrace.ts';
 import type { NodeId } from '../../../raft/types.ts';
+import type { LoggedConfiguration } from './loggedConfigurations.ts';
 
 /** Two lines of a node that are closer than this are taken for one step, rather than for two timeouts. */
 const SAME_STEP_MS = 20;
@@ -10,12 +11,12 @@ const SAME_STEP_MS = 20;
 /**
  * Returns a test for a candidate's span. It rejects the moment between the lines for a new role and a new term. It also rejects
  * a node that the leader has removed, since the simulated node knows that and wouldn't campaign.
- * @param configurations in the order of their events. `node` is an index into `lanes`
+ * @param configurations in the order of their events
  */
 export function createCandidacyFilter(
   { events }: ImportedTrace,
   lanes: readonly ImportedNodeTimeline[],
-  configurations: readonly { readonly node: number; readonly at: number; readonly voters: readonly NodeId[] }[],
+  configurations: readonly LoggedConfiguration[],
 ): (lane: ImportedNodeTimeline, span: number) => boolean {
   const wins = lanes
     .flatMap(({ spans }, node) => spans.flatMap(({ role, from }) => (role === 'leader' ? { node, from } : [])))

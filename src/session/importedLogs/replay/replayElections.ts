@@ -17,7 +17,8 @@ import type { ReadonlyNodeView } from '../../../trace/event.ts';
 import type { VirtualMs } from '../../../trace/ids.ts';
 import { SCENARIO_VERSION, type ScenarioDocument, type StepDocument } from '../../../trace/scenario.ts';
 import { createSameThreadSimulation } from '../../engine/inlineWorld.ts';
-import type { LoggedNodeIndex, LoggedElection } from './clusterLogs.ts';
+import type { LoggedElection } from './clusterLogs.ts';
+import type { LoggedNodeIndex } from './clusterNodes.ts';
 import type { LoggedElectionHistory } from './electionsFromLogs.ts';
 import { FAULT_OF } from './nodeAbsence.ts';
 import type { AbsenceChange } from './scheduleAbsences.ts';
@@ -95,9 +96,9 @@ export function replayElections(history: LoggedElectionHistory): ElectionReplay 
  * last entries before it. Returns null if there are none, or the lines show that the winner was behind.
  */
 function withFewerWrites(history: LoggedElectionHistory, index: number): LoggedElectionHistory | null {
-  const { elections, hasNoOps } = history;
+  const { elections, isServerLog } = history;
   const last = elections.slice(0, index).findLast(({ replicated }) => replicated > 0);
-  if (hasNoOps || last === undefined || elections[index]?.isWinnerBehind === true) return null;
+  if (isServerLog || last === undefined || elections[index]?.isWinnerBehind === true) return null;
   return { ...history, elections: elections.map((each) => (each === last ? { ...each, replicated: 0 } : each)) };
 }
 
@@ -120,7 +121,7 @@ const MAX_WRITES_PER_TERM = 3;
 const DRAFT_TIMEOUT_MS = 300_000;
 
 function scenarioOf(
-  { nodes, hasNoOps, elections: [first] }: LoggedElectionHistory,
+  { nodes, isServerLog, elections: [first] }: LoggedElectionHistory,
   steps: readonly StepDocument[],
   timeout: VirtualMs,
 ): ScenarioDocument {
@@ -132,7 +133,7 @@ function scenarioOf(
     cluster: {
       nodes: nodes.map((id) => (term === 0 ? id : { id, term })),
       ...(voters.length < nodes.length && { voters }),
-      options: { electionTimeoutMs: [timeout, 2 * timeout], heartbeatMs: HEARTBEAT_MS, noOpOnElection: hasNoOps },
+      options: { electionTimeoutMs: [timeout, 2 * timeout], heartbeatMs: HEARTBEAT_MS, noOpOnElection: isServerLog },
     },
     network: { mode: 'timed', latencyMs: [LATENCY_MS, LATENCY_MS] },
     steps,

@@ -1,5 +1,5 @@
 /** Lists the absences that the report on a cluster's leaders or a program's own lines state, so that the replay shows the same faults. */
-import { partitionPoint } from '../../../base/partitionPoint.ts';
+import { faultAt } from '../../../importers/faultPeriods.ts';
 import type { FaultPeriod, ImportedNodeTimeline } from '../../../importers/importedTrace.ts';
 import type { LogTimeMs } from '../../../importers/timestamps.ts';
 import type { LeaderChange, LeaderChangeReport, LeaderLossCause, MemberStateSpan } from '../../../importers/why/leaderReport.ts';
@@ -25,7 +25,7 @@ export function loggedAbsences(
 ): NodeAbsence[] {
   // A node that loses its majority through another's crash needs no cut of its own while the rest stay cut off.
   const isLeftAlone = ({ from, to }: FaultPeriod): boolean => {
-    const others = lanes.flatMap(({ faults }) => faults[partitionPoint(faults, (each) => each.from <= from) - 1] ?? []);
+    const others = lanes.flatMap((lane) => faultAt(lane, from) ?? []);
     return (
       others.some((each) => each.state === 'down' && each.from === from) &&
       others.some((each) => each.state === 'partitioned' && each.from < from && (each.to ?? Infinity) >= (to ?? Infinity))
