@@ -146,8 +146,25 @@ describe('a win', () => {
     expect(elections(log(...C_WINS, follows(2000, 'AB', 1, 'A'), ...later))).toMatch(UNCONFIRMED);
   });
 
-  it('is confirmed by a vote with the same time in another file', () => {
-    expect(elections(...filesOf(log(...C_WINS, follows(120, 'B', 2, 'C')), 'CBA'))).toBe('Holds: 2 elections.');
+  it.each([
+    [120, /^Lines in different files have the same "t"/],
+    [119.5, /^Holds: 2 elections/],
+  ])('at 120, with a vote at %d in another file, reads %s', (time, sentence) => {
+    expect(elections(...filesOf(log(...C_WINS, follows(time, 'B', 2, 'C')), 'CBA'))).toMatch(sentence);
+  });
+
+  describe('that is printed before its vote arrives', () => {
+    const request = (node: string): Line => [110, node, { recv: { type: 'RequestVote', from: 'C', term: 2 } }];
+    const after = (...lines: readonly Line[]): string =>
+      elections(log(C_WINS[0], ...lines, C_WINS[1], [121, 'C', { recv: { ...reply, from: 'B' } }]));
+
+    it('isn’t confirmed if the program prints a message before its effect', () => {
+      expect(after(request('B'), follows(110, 'B', 2, 'C'))).toContain('C leads term 2 (n1.log:11), and only then receives the vote of B.');
+    });
+
+    it('is confirmed if it prints the effect first, even if another node ignores the request', () => {
+      expect(after(follows(110, 'B', 2, 'C'), request('B'), request('A'))).toBe('Holds: 2 elections.');
+    });
   });
 
   it('that only its entries show keeps the check from holding', () => {

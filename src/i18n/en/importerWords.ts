@@ -66,6 +66,7 @@ const uncheckedReasons: Readonly<Record<CheckSkippedReason, string>> = {
   needsOwnCommit: 'No line shows a leader committing an entry of its own term.',
   needsVoters: `It needs each leader’s voters. ${HOW_TO_PRINT_VOTERS}`,
   needsTimes: 'It needs the time "t" in each line.',
+  needsFinerTimes: 'Lines in different files have the same "t", so their order is unknown. Print "t" with fractions of a millisecond.',
   leaderNotShown: 'No line shows who won the term of some entries. The other leaders had their majorities.',
   majorityNotShown: 'The lines don’t show every majority.',
   noAnswers: 'No operation has succeeded, so there is no reply to check.',
@@ -83,6 +84,7 @@ const shortUncheckedReasons: Readonly<Record<CheckSkippedReason, string>> = {
   needsOwnCommit: 'nothing to compare',
   needsVoters: 'needs "voters"',
   needsTimes: 'needs "t"',
+  needsFinerTimes: 'needs a finer "t"',
   leaderNotShown: 'a win isn’t shown',
   majorityNotShown: 'a majority isn’t shown',
   noAnswers: 'no replies',
@@ -274,7 +276,7 @@ function lostEntries(trace: ImportedTrace, verdicts: readonly LogCheckVerdict[])
 
 /** Names a check, and the field that a program would have to print for it. */
 function nameWithRemedy(verdict: LogCheckVerdict): string {
-  const needsField = verdict.result === 'unasked' && (verdict.why === 'needsVoters' || verdict.why === 'needsTimes');
+  const needsField = verdict.result === 'unasked' && ['needsVoters', 'needsTimes', 'needsFinerTimes'].includes(verdict.why);
   return needsField ? `${checks[verdict.check]} (${basis(verdict)})` : checks[verdict.check];
 }
 

@@ -3,7 +3,7 @@ import { groupBy } from '../../base/groupBy.ts';
 import { formatWithCommas } from '../../base/numberFormat.ts';
 import type { MajorityViolation, MissingSupport, SuspectedViolation, UnconfirmedMajority } from '../../importers/checks/checkVerdict.ts';
 import { listed, loggedDuration, type LoggedNames } from './logNames.ts';
-import { countWithNoun } from './nouns.ts';
+import { countWithNoun, pluralize } from './nouns.ts';
 
 function describeDecision(
   { leader, term, index }: MajorityViolation | UnconfirmedMajority,
@@ -51,10 +51,15 @@ function explainUnconfirmed({ unlogged, isVoter, index }: UnconfirmedMajority, {
 }
 
 export function describeUnconfirmed(first: UnconfirmedMajority, names: LoggedNames): string {
-  const { count, of, index, at, unseen, delayMs } = first;
+  const { count, of, index, at, unseen, receivedLater, delayMs } = first;
   const [unit, support] = index === null ? ['election', 'a vote for it from'] : ['commit', 'that entry on'];
+  const total = `The lines show no majority for ${formatWithCommas(count)} of ${countWithNoun(of, unit)}.`;
+  if (receivedLater.length > 0) {
+    const votes = `${pluralize(receivedLater.length, 'vote', 'votes')} of ${listed(receivedLater.map(names.name))}`;
+    return `${total} ${describeDecision(first, at, names)}, and only then receives the ${votes}. That is a bug if its "voters" are complete, and it prints each "recv" before it counts the vote.`;
+  }
   return [
-    `The lines show no majority for ${formatWithCommas(count)} of ${countWithNoun(of, unit)}.`,
+    total,
     `${describeDecision(first, at, names)}, and no earlier line shows ${support} ${listed(unseen.map(names.name), 'disjunction')}.`,
     ...(delayMs === null ? [] : [`A majority shows ${delayMs === 0 ? 'just after it' : `${loggedDuration(delayMs)} later`}.`]),
     explainUnconfirmed(first, names),

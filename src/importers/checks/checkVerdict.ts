@@ -78,6 +78,8 @@ export interface UnconfirmedMajority extends Pick<MajorityViolation, 'leader' | 
   readonly unseen: readonly NodeId[];
   /** Those of them that have no lines at all. */
   readonly unlogged: readonly NodeId[];
+  /** Those of them whose votes the leader received only after its win. */
+  readonly receivedLater: readonly NodeId[];
   /** How much later the lines show a majority. Null if they don't. */
   readonly delayMs: number | null;
   /** False if the leader's list of voters leaves it out. */
@@ -123,6 +125,8 @@ export type CheckSkippedReason =
   | 'needsVoters'
   /** Without timestamps, the lines don't show that a vote or a copy came first. */
   | 'needsTimes'
+  /** A majority rests on a line that has the leader's own time, in another file. */
+  | 'needsFinerTimes'
   /** For some win or commit, the lines don't show a majority. */
   | 'majorityNotShown'
   /** No line shows who won the term of some entries. */

@@ -11,6 +11,8 @@ import type { LeaderDecisionCollector, LoggedLeaderDecision } from './leaderDeci
 import type { TimedEventIndex } from './voterHistory.ts';
 
 type Voters = readonly NodeId[];
+/** When a voter's support shows, relative to the leader's decision. `sameTime` is in another file, so either may have been first. */
+type SupportOrder = 'earlier' | 'sameTime' | 'receivedLater' | 'laterOrNever';
 
 /** Returns no verdicts for other formats, which don't log enough of each voter. */
 export function checkMajorities(trace: ImportedTrace, collected: LeaderDecisionCollector): LogCheckVerdict[] {
@@ -30,7 +32,8 @@ function checkDecisions(
   const findings = new LogCheckAccumulator(check, trace);
   findings.asked = decisions.length;
   findings.uncheckedReason = check === 'commitMajority' ? 'needsOwnCommit' : 'notSaid';
-  const open = decisions.filter((decision) => !counter.isConfirmed(decision));
+  const unproven = decisions.filter((decision) => !counter.hasMajority(decision, ['earlier']));
+  const open = unproven.filter((decision) => !counter.hasMajority(decision, ['earlier', 'sameTime']));
   let suspected: SuspectedViolation | undefined;
   for (const decision of open) {
     const found = counter.refute(decision);
@@ -43,6 +46,7 @@ function checkDecisions(
   }
   const { verdict } = findings;
   if (verdict.result !== 'holds') return verdict;
+  if (open.length === 0 && unproven.length > 0) return { check, result: 'unasked', why: 'needsFinerTimes' };
   if (open.length === 0) return counter.hasUnloggedLeader() ? { check, result: 'unasked', why: 'leaderNotShown' } : verdict;
   const first = open.find(({ voters }) => voters !== null);
   if (suspected === undefined && Number.isNaN(first?.time)) return { check, result: 'unasked', why: 'needsTimes' };
@@ -77,20 +81,21 @@ class SupportCounter {
     return this.#collected.histories.some(({ termsWithEntries }, lane) => termsWithEntries.some((term) => !wins.has(keyOf(lane, term))));
   }
 
-  isConfirmed(decision: LoggedLeaderDecision): boolean {
-    const hasMajority = (voters: Voters | null): boolean =>
-      voters !== null && 2 * voters.filter((node) => this.#supports(decision, node)).length > voters.length;
-    return hasMajority(decision.voters) || hasMajority(decision.previousVoters);
+  hasMajority(decision: LoggedLeaderDecision, counted: readonly SupportOrder[]): boolean {
+    const isMajorityOf = (voters: Voters | null): boolean =>
+      voters !== null && 2 * voters.filter((node) => counted.includes(this.#orderOfSupport(decision, node))).length > voters.length;
+    return isMajorityOf(decision.voters) || isMajorityOf(decision.previousVoters);
   }
 
   describeSupport(decision: LoggedLeaderDecision): Omit<UnconfirmedMajority, 'count' | 'of'> {
     const { leader, term, index, at, voters } = decision;
     const unseen = voters?.filter((node) => !this.#supports(decision, node)) ?? [];
     const unlogged = unseen.filter((node) => !this.#lanesOf(decision).has(node));
+    const receivedLater = unseen.filter((node) => this.#orderOfSupport(decision, node) === 'receivedLater');
     const later = unseen.flatMap((node) => this.#firstSupport(decision, node)?.time ?? []).toSorted((a, b) => a - b);
     const majorityAt = later[unseen.length - Math.ceil((voters?.length ?? 0) / 2)] ?? NaN;
-    const delayMs = Number.isNaN(majorityAt) ? null : majorityAt - decision.time;
-    return { leader, term, index, at, unseen, unlogged, delayMs, isVoter: voters?.includes(leader) === true };
+    const delayMs = Number.isNaN(majorityAt) || receivedLater.length > 0 ? null : majorityAt - decision.time;
+    return { leader, term, index, at, unseen, unlogged, receivedLater, delayMs, isVoter: voters?.includes(leader) === true };
   }
 
   /**
@@ -131,12 +136,20 @@ class SupportCounter {
   }
 
   #supports(decision: LoggedLeaderDecision, node: NodeId): boolean {
+    const order = this.#orderOfSupport(decision, node);
+    return order === 'earlier' || order === 'sameTime';
+  }
+
+  #orderOfSupport(decision: LoggedLeaderDecision, node: NodeId): SupportOrder {
     const { leader, index, leadership, at, time } = decision;
-    if (node === leader || (index === null && (leadership.receivedVotes.get(node) ?? Infinity) <= at)) return true;
+    const receivedAt = index === null ? leadership.receivedVotes.get(node) : undefined;
+    if (node === leader || (receivedAt ?? Infinity) <= at) return 'earlier';
+    if (receivedAt !== undefined && this.#collected.printsReceiptsFirst) return 'receivedLater';
     const support = this.#firstSupport(decision, node);
-    if (support?.time !== time) return (support?.time ?? NaN) < time;
+    if (support?.time !== time) return (support?.time ?? NaN) < time ? 'earlier' : 'laterOrNever';
     const { events } = this.#trace;
-    return support.at < at || events.get(support.at)?.file !== events.get(at)?.file;
+    if (events.get(support.at)?.file !== events.get(at)?.file) return 'sameTime';
+    return support.at < at ? 'earlier' : 'laterOrNever';
   }
 
   #missingSupport(decision: LoggedLeaderDecision, node: NodeId): MissingSupport | undefined {

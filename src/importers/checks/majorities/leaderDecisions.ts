@@ -1,6 +1,6 @@
 /** Collects from `@raft` lines what the majority checks compare: each leader's win and commits, and each node's history as a voter. */
 import type { LogIndex, NodeId, Term } from '../../../raft/types.ts';
-import type { ImportedEvent, ImportedTrace } from '../../importedTrace.ts';
+import type { ImportedEvent, ImportedMessage, ImportedTrace } from '../../importedTrace.ts';
 import type { InferredNodeState } from '../../knownState.ts';
 import { termOfEntry } from '../../termRuns.ts';
 import type { LogTimeMs } from '../../timestamps.ts';
@@ -43,9 +43,13 @@ export class LeaderDecisionCollector {
   readonly peers: readonly Set<NodeId>[];
   /** By file. */
   readonly firstUnread: readonly number[];
+  /** True if a line shows that the program prints a `recv` no later than the change that it causes. */
+  printsReceiptsFirst = false;
   readonly #trace: ImportedTrace;
   /** By lane, before the current event. Undefined until the node's first line. */
   readonly #voters: (readonly NodeId[] | null)[] = [];
+  /** By lane: the last request for a vote that was printed before its term. */
+  readonly #newRequests = new Map<number, ImportedMessage>();
   readonly #leaderships = new Map<number, Leadership>();
 
   constructor(trace: ImportedTrace) {
@@ -60,6 +64,12 @@ export class LeaderDecisionCollector {
     const history = this.histories[event.lane];
     if (history === undefined || !this.#isTrusted(event)) return;
     const line = { at, time: event.time ?? NaN };
+    const received = event.receives === null ? undefined : this.#trace.messages[event.receives];
+    // A node may ignore a request, so only one that it then grants shows the order.
+    if (received?.type === 'RequestVote' && (received.term ?? 0) > (history.highestTerm ?? Infinity))
+      this.#newRequests.set(event.lane, received);
+    const request = this.#newRequests.get(event.lane);
+    this.printsReceiptsFirst ||= request?.term === state.term && request.from === state.vote;
     history.add(event, line, state.term);
     const { vote, cut = [] } = event.reported;
     for (const node of [vote, ...cut]) if (typeof node === 'string') this.peers[event.lane]?.add(node);

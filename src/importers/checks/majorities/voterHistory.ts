@@ -48,6 +48,10 @@ export class VoterHistory {
   #latestTime = -Infinity;
   #isClockSetBack = false;
 
+  get highestTerm(): Term | undefined {
+    return this.#terms.at(-1)?.term;
+  }
+
   /** The log that the node last printed. */
   get log(): RunLengthEncodedLog | undefined {
     return this.#logs.at(-1);
@@ -62,7 +66,7 @@ export class VoterHistory {
   add({ reported }: ImportedEvent, { at, time }: TimedEventIndex, term: Term | null): void {
     this.#isClockSetBack ||= time < this.#latestTime - MAX_CLOCK_SKEW_MS / 2;
     if (time > this.#latestTime) this.#latestTime = time;
-    const highestTerm = Math.max(term ?? 0, this.#terms.at(-1)?.term ?? 0);
+    const highestTerm = Math.max(term ?? 0, this.highestTerm ?? 0);
     if (typeof reported.term === 'number') this.#terms.push({ at, time, term: highestTerm });
     if (reported.log?.runs !== undefined) this.#addLog({ at, time, term: highestTerm, runs: reported.log.runs, last: reported.log.last });
     const { vote: candidate } = reported;
@@ -99,7 +103,7 @@ export class VoterHistory {
   endsBefore(decision: LeaderDecision): boolean {
     const { term, index } = decision;
     if (this.supportFor(decision) !== undefined) return false;
-    return index === null ? (this.#terms.at(-1)?.term ?? term) < term : this.log !== undefined && lacksEntry(this.log, index, term);
+    return index === null ? (this.highestTerm ?? term) < term : this.log !== undefined && lacksEntry(this.log, index, term);
   }
 
   /** Returns whether both nodes cast their common votes at about the same time, and neither clock was set back. */
