@@ -134,6 +134,7 @@ const statements: Readonly<Record<Exclude<LeaderLossStatementKind, StatedReason 
   stoodUnprompted: ({ who }) => `${who} asked for votes before its timer ran out, as it does in a hand-over.`,
   turnedDown: ({ who, whom }) => refusals.hasLeader(who, whom),
   laterTerm: ({ who, whom }) => `${who} heard a later term from ${whom}. A leader has to step down then.`,
+  campaignOfNonVoter: ({ who, whom }) => `${who} wasn’t among the voters of ${whom}, but campaigned in a later term.`,
   laterTermOfNonVoter: ({ who, whom }) =>
     `${whom} isn’t a voter, but it answered ${who} with a later term. A leader has to step down then.`,
   added: ({ whom }) => `The cluster added ${whom} as a voter, and got no reply from there.`,
@@ -348,7 +349,8 @@ const clauses: Readonly<Record<LeaderLossCause, (who: string, change: LeaderChan
   moved: describeMove,
   members: (who, change) =>
     leaderChangeHasStatement(change, 'removed') ? `${who} was removed from the cluster` : `the new voter ${who} didn’t answer`,
-  disturbed: (who, { from }) => `${who} came back with a later term, so ${escapeAndTruncate(from ?? '', 40)} stepped down`,
+  disturbed: (who, change) =>
+    `${who} ${leaderChangeHasStatement(change, 'campaignOfNonVoter') ? 'wasn’t a voter, but began' : 'came back with'} a later term, so ${escapeAndTruncate(change.from ?? '', 40)} stepped down`,
   address: (who, change) =>
     `the address of ${who} led ${leaderChangeHasStatement(change, 'otherCluster') ? 'to a node with another cluster id' : 'nowhere'}`,
   timeouts: () => 'the election timeout is too short for this cluster',
@@ -393,7 +395,7 @@ export const leaderLossCauseNouns: Readonly<Record<LeaderLossCause, string>> = {
   stopped: 'a shutdown',
   moved: 'a hand-over',
   members: 'a change of members',
-  disturbed: 'a node that came back',
+  disturbed: 'a node with a later term',
   address: 'a wrong address',
   timeouts: 'a short election timeout',
   certificate: 'a refused certificate',

@@ -1,7 +1,7 @@
 /** Tests the report on leaders for the `@raft` lines of a user's own program. */
 import { expect, it } from 'vitest';
 import { assertDefined } from '../../base/assert.ts';
-import { filesOf, scriptedLog, withoutFaults, withoutTimes } from '../../importers/programLogs.testkit.ts';
+import { filesOf, scriptedLog, withoutFaults, withoutTimes, withVoters } from '../../importers/programLogs.testkit.ts';
 import { runToCompletion } from '../../base/resumable.ts';
 import { checkImportedTrace } from '../../importers/checks/checkImportedTrace.ts';
 import { importTexts } from '../../importers/read.testkit.ts';
@@ -84,4 +84,23 @@ it.each([
   const text = ['"commit":2', between, '"commit":0'].map((fields, t) => `@raft {"t":${t},"n":"A",${fields}}\n`).join('');
   const verdicts = runToCompletion(checkImportedTrace(importTexts(text)));
   expect(verdicts.flatMap(({ check, result }) => (result === 'violated' ? check : []))).toEqual(violated);
+});
+
+it.each([
+  [`A voters B,C; A follower 1; ${B_WINS}`, 'A was removed from the cluster. No node led for 0.33 s.'],
+  [`A voters B,C; A learner 1; ${B_WINS}`, 'A was removed from the cluster. No node led for 0.33 s.'],
+  ['A voters A,B; C candidate 2; A follower 2; A leader 3', 'C wasn’t a voter, but began a later term, so A stepped down.'],
+  ['A voters A,B; C candidate 2; B candidate 2; A follower 2; A leader 3', 'No line says why.'],
+  [`A voters A,B; C stop; A follower 1; ${B_WINS}`, 'No line says why.'],
+])('takes the voters into account in "%s"', (script, headline) => {
+  expect(words.headline(reportOf(withVoters(scriptedLog(script))))).toContain(headline);
+});
+
+it('doesn’t take a list of peers for a removal', () => {
+  expect(reportOf(scriptedLog(`A voters B,C; A follower 1; ${B_WINS}`)).changes[0]?.cause).toBe('unknown');
+});
+
+it('counts one campaign if its role is printed before its term', () => {
+  const text = scriptedLog('A stop; B candidate 9; B candidate 2; B leader 2').replace(',"term":9', '');
+  expect(reportOf(text).changes[0]?.went.map(describeLeaderLossStatement)).toContain('B asked for votes in term 2.');
 });

@@ -179,6 +179,10 @@ export function openQuestion(
     };
   }
   if (leaderChangeHasStatement(change, 'simulatedCrash') || leaderChangeHasStatement(change, 'loggedCut')) return null;
+  if (leaderChangeHasStatement(change, 'campaignOfNonVoter'))
+    return {
+      text: 'Whether your nodes ignore requests for votes while they have a leader. That keeps a removed node from doing this (paper §6).',
+    };
   if (leaderChangeHasStatement(change, 'restartedWithoutStop'))
     return { text: `When ${formatMemberNames(change.who)} went down, and whether it had been cut off or frozen before.` };
   if (program === 'vault' && change.cause === 'ended' && !change.certain && leaderChangeHasStatement(change, 'refused'))

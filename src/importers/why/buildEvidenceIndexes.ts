@@ -115,14 +115,16 @@ export function buildEvidenceIndexes(trace: TraceBeforeLeaderAnalysis, records: 
   }
   // The clusters have the evidence now, so the collectors' copies can be released.
   for (const { evidence } of eventsOf.keys()) evidence.length = 0;
-  const states = new ProgramStates(files);
+  const states = new ProgramStates(trace);
   const serverLogFiles = new Set(Array.from(eventsOf.keys(), ({ file }) => file));
   events.forEach((event, i) => {
     const author = authors[event.lane];
     if (serverLogFiles.has(event.file) || author === undefined) return;
     author.cluster.unfiltered.add(author.name);
     const [at, resolution] = isTimed ? [event.time ?? 0, files[event.file]?.resolution ?? 0] : [i, 0];
-    for (const item of evidenceOfEvent(states.complete(event), trace))
+    const voters = states.newVoters(event);
+    if (voters !== undefined) author.cluster.voterLists.push({ by: author.name, at, voters });
+    for (const item of evidenceOfEvent(states.complete(event, i), trace))
       if (!states.isRepeated(item, event)) addEvidence(author, item, event.file, event.line, at, resolution > 1 ? resolution : 0);
   });
   const addTermResets = termResetInserter(trace);

@@ -110,6 +110,7 @@ export type LeaderLossStatementKind =
   | 'turnedDown'
   | 'laterTerm'
   | 'laterTermOfNonVoter'
+  | 'campaignOfNonVoter'
   | 'added'
   | 'removed'
   | 'twoVoters'

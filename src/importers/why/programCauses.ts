@@ -1,6 +1,6 @@
 /**
  * Diagnoses a lost leader in the logs of a user's own program, or in the playground's trace. Their timeouts and habits of logging are
- * unknown, so only logged crashes, cuts and restarts count.
+ * unknown, so only logged crashes, cuts, restarts and changes of voters count.
  */
 import type { LogTimeMs } from '../timestamps.ts';
 import { buildLeaderLossStatement } from './evidenceIndex.ts';
@@ -38,6 +38,30 @@ const diagnoseCutOffCandidate: LeaderLossCauseDetector = ({ evidence, old, next,
   return undefined;
 };
 
+/** Checks whether the leader stepped down in its own term, with voters that leave it out. */
+const diagnoseRemovedLeader: LeaderLossCauseDetector = ({ evidence, old, noticed }) => {
+  if (noticed !== old?.end || noticed.kind !== 'follower' || old.end.term !== old.term) return undefined;
+  if (!evidence.parts.voterLists.isNonVoter(old.leader, noticed.at)) return undefined;
+  return { cause: 'members', certain: true, who: [old.leader], went: buildLeaderLossStatement('removed', [noticed]) };
+};
+
+/** Checks whether the leader stepped down into a term in which only nodes outside its voters had campaigned. */
+const diagnoseRemovedCandidate: LeaderLossCauseDetector = ({ evidence, old, noticed }) => {
+  if (noticed !== old?.end || noticed.kind !== 'follower' || old.end.term === old.term) return undefined;
+  const voters = evidence.parts.voterLists.knownTo(old.leader, noticed.at);
+  const campaigns = evidence
+    .find('stands', old.proof.at, noticed.latest)
+    .filter(({ term, detail }) => term === old.end?.term && detail !== 'preVote');
+  const [first] = campaigns;
+  if (voters === undefined || first === undefined || campaigns.some(({ by }) => voters.includes(by))) return undefined;
+  return {
+    cause: 'disturbed',
+    certain: true,
+    who: [first.by],
+    went: buildLeaderLossStatement('campaignOfNonVoter', [first], { whom: [old.leader] }),
+  };
+};
+
 const diagnoseRestart: LeaderLossCauseDetector = ({ old }) =>
   old?.end?.kind === 'start'
     ? { cause: 'ended', certain: false, who: [old.leader], went: buildLeaderLossStatement('restartedWithoutStop', [old.end]) }
@@ -46,7 +70,9 @@ const diagnoseRestart: LeaderLossCauseDetector = ({ old }) =>
 /** Checks whether the leader stepped down in its own term, as with CheckQuorum, while too many others were down. */
 const diagnoseCrashedFollowers: LeaderLossCauseDetector = ({ evidence, old, noticed, voters }) => {
   if (noticed !== old?.end || old.end.kind !== 'follower' || old.end.term !== old.term) return undefined;
-  const stops = evidence.parts.members.flatMap(({ name }) => evidence.parts.faultAt(noticed.at, name, 'down') ?? []);
+  const stops = (voters ?? evidence.parts.members.map(({ name }) => name)).flatMap(
+    (name) => evidence.parts.faultAt(noticed.at, name, 'down') ?? [],
+  );
   if (stops.length < membersToBlockMajority(evidence, voters)) return undefined;
   return { cause: 'ended', certain: true, who: stops.map(({ by }) => by), went: buildLeaderLossStatement('simulatedCrash', stops) };
 };
@@ -59,7 +85,9 @@ export const diagnoseProgramLoss: LeaderLossCauseDetector = (given) => {
     diagnoseCutOffLeader(context) ??
     diagnoseCrash(context) ??
     diagnoseLeadershipTransfer(context) ??
+    diagnoseRemovedLeader(context) ??
     diagnoseCrashedFollowers(context) ??
+    diagnoseRemovedCandidate(context) ??
     diagnoseCutOffCandidate(context) ??
     diagnoseRestart(context);
   return found && { ...found, certain: found.certain && isTimed };
