@@ -11,6 +11,7 @@ interface Member {
   /** The event since which the node is up. Null while it is down, and before its first line. */
   upSince: number | null;
   cut: readonly NodeId[];
+  voters: readonly NodeId[];
 }
 
 /**
@@ -18,7 +19,7 @@ interface Member {
  * time count as one change.
  */
 export function findFaultPeriods(lanes: readonly Pick<ImportedNodeTimeline, 'cluster' | 'node'>[], events: EventList): FaultPeriod[][] {
-  const members = lanes.map(({ node }): Member => ({ node, periods: [], open: null, upSince: null, cut: [] }));
+  const members = lanes.map(({ node }): Member => ({ node, periods: [], open: null, upSince: null, cut: [], voters: [] }));
   const namedInCuts = new Map<number | undefined, Set<NodeId>>();
   events.forEach(({ lane, reported: { cut } }) => {
     const cluster = lanes[lane]?.cluster;
@@ -34,9 +35,11 @@ export function findFaultPeriods(lanes: readonly Pick<ImportedNodeTimeline, 'clu
     const member = members[lane];
     const cluster = lanes[lane]?.cluster;
     if (member === undefined) return;
-    const isChange = kind === 'stop' || reported.cut !== undefined || member.upSince === null;
+    const { voters = member.voters } = reported;
+    const isChange = voters !== member.voters || kind === 'stop' || reported.cut !== undefined || member.upSince === null;
     if (change !== undefined && (!isChange || change.time !== time || change.cluster !== cluster)) finishChange();
     if (isChange && namedInCuts.size > 0) change ??= { from: at, time, cluster };
+    member.voters = voters;
     member.cut = reported.cut ?? (kind === 'stop' ? [] : member.cut);
     if (kind === 'stop') {
       member.upSince = null;
@@ -56,10 +59,19 @@ function updateConnections(cluster: readonly Member[], named: Iterable<NodeId>, 
   // A node that is named in a cut, but has no log, is taken to be up.
   const unlogged = new Set([...named].filter((id) => !cluster.some(({ node }) => node === id)));
   const isCut = (a: Member, b: Member): boolean => a !== b && (a.cut.includes(b.node) || b.cut.includes(a.node));
-  const isPartitioned = (member: Member): boolean => {
-    const lost = up.filter((other) => isCut(member, other)).length + member.cut.filter((id) => unlogged.has(id)).length;
-    return lost > 0 && 2 * (up.length + unlogged.size - lost) <= cluster.length + unlogged.size;
+  const lacksMajority = (member: Member, listed: readonly NodeId[]): boolean => {
+    const listsNodes = cluster.some(({ node }) => listed.includes(node));
+    const voters = new Set(listsNodes ? [member.node, ...listed] : [...cluster.map(({ node }) => node), ...unlogged]);
+    const down = cluster.filter(({ node, upSince }) => upSince === null && voters.has(node)).length;
+    const cutOff = [...up.filter((other) => isCut(member, other)).map(({ node }) => node), ...member.cut.filter((id) => unlogged.has(id))];
+    const lost = cutOff.filter((id) => voters.has(id)).length;
+    return lost > 0 && 2 * (lost + down) >= voters.size;
   };
+  // During a change of voters, a node can be part of a majority by the list of a voter that it reaches.
+  const isPartitioned = (member: Member): boolean =>
+    up
+      .filter((other) => other === member || (!isCut(member, other) && other.voters.includes(other.node)))
+      .every(({ voters }) => lacksMajority(member, voters));
   const connected = up.filter((member) => !isPartitioned(member));
   for (const member of up) {
     const at = Math.max(from, member.upSince ?? from);

@@ -69,10 +69,12 @@ function describeBefore(story: LoggedElectionHistory, election: LoggedElection, 
   const outside = last === undefined ? [...story.nodes.keys()].filter((node) => !election.voters.includes(node)) : [];
   const changes = election.before.filter(({ node }) => !outside.includes(node));
   const gap = last === undefined ? 0 : election.term - last.term - 1;
+  const skippedTerms = `the ${gap === 1 ? 'term' : `${gap} terms`} before`;
   return [
     ...(last === undefined && story.assumedNodes.length > 0
       ? [`This run assumes ${story.nodes.length} nodes, although the lines name fewer.`]
       : []),
+    ...(last === undefined && story.ignoresVoters ? ['The lines don’t show the voters of each election, so every node votes here.'] : []),
     ...(outside.length > 0 ? [`${namesOf(story, outside)} ${pluralize(outside.length, 'isn’t a voter', 'aren’t voters')}.`] : []),
     ...describeChanges(story, changes),
     ...(resigned.length > 0
@@ -80,7 +82,8 @@ function describeBefore(story: LoggedElectionHistory, election: LoggedElection, 
       : []),
     ...(election.hasCutLink ? ['The lines have a cut link, which this run doesn’t show.'] : []),
     ...(election.isForced ? [`${namesOf(story, election.voters)} is forced to be the only voter.`] : []),
-    ...(gap > 0 ? [`No voter’s campaign is logged in the ${gap === 1 ? 'term' : `${gap} terms`} before.`] : []),
+    ...(gap > 0 && last?.removedCandidates.length === 0 ? [`No campaign is logged in ${skippedTerms}.`] : []),
+    ...(gap > 0 && election.voters.length === 1 ? [`In this run, the only voter also wins ${skippedTerms}.`] : []),
   ];
 }
 
@@ -111,21 +114,26 @@ function describeWrites(logged: number, replayed: number): string {
 }
 
 function describeAfter(story: LoggedElectionHistory, election: LoggedElection, details: ReplayDetails | undefined): string[] {
-  const { written, hasWinner, omittedAbsences } = election;
+  const { written, hasWinner, omittedAbsences, removedCandidates } = election;
   return [
     ...(details?.failure ? [describeFailure(story, details.failure)] : []),
     ...(omittedAbsences > 0 ? [`This run leaves out ${countWithNoun(omittedAbsences, 'fault')} of this term.`] : []),
     ...describeChanges(story, election.beforeWrites),
     ...(hasWinner && written > 0 ? [describeWrites(written, details?.writes ?? 0)] : []),
-    ...describeVoterChange(story, election, details?.startedBriefly ?? []),
+    ...describeVoterChange(story, election, details?.backBriefly ?? []),
     ...describeChanges(story, election.afterWrites),
+    ...(removedCandidates.length > 0
+      ? [
+          `${namesOf(story, removedCandidates)} ${pluralize(removedCandidates.length, 'campaigns', 'campaign')} too in the logs. This run leaves out the campaigns of removed nodes.`,
+        ]
+      : []),
   ];
 }
 
 function describeVoterChange(
   story: LoggedElectionHistory,
-  { voters, nextVoters }: LoggedElection,
-  started: readonly LoggedNodeIndex[],
+  { voters, nextVoters, candidates: [leader = -1] }: LoggedElection,
+  backBriefly: readonly LoggedNodeIndex[],
 ): string[] {
   if (nextVoters === null) return [];
   const added = nextVoters.filter((node) => !voters.includes(node));
@@ -133,7 +141,8 @@ function describeVoterChange(
   return [
     ...(removed.length > 0 ? [`${namesOf(story, removed)} ${pluralize(removed.length, 'is', 'are')} removed from the voters.`] : []),
     ...(added.length > 0 ? [`${namesOf(story, added)} ${pluralize(added.length, 'becomes a voter', 'become voters')}.`] : []),
-    ...(started.length > 0 ? [`This run starts ${namesOf(story, started)} briefly for that.`] : []),
+    ...(backBriefly.length > 0 ? [`This run brings ${namesOf(story, backBriefly)} back briefly for that.`] : []),
+    ...(removed.includes(leader) ? [`${namesOf(story, [leader])} then steps down.`] : []),
   ];
 }
 

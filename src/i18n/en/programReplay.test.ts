@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { assertDefined } from '../../base/assert.ts';
 import { runToCompletion } from '../../base/resumable.ts';
-import { filesOf, scriptedLog as log, withoutFaults, withoutTimes } from '../../importers/programLogs.testkit.ts';
+import { filesOf, scriptedLog as log, withoutFaults, withoutTimes, withVoters } from '../../importers/programLogs.testkit.ts';
 import { importTexts } from '../../importers/read.testkit.ts';
 import { indexLogEvents } from '../../session/importedLogs/eventIndexes.ts';
 import { extractElectionHistory } from '../../session/importedLogs/replay/electionsFromLogs.ts';
@@ -176,11 +176,11 @@ it('doesn’t call a winner outdated whose earlier entries no line shows', () =>
 
 it('follows a program’s voters, unless they name none of its nodes', () => {
   const text = log('A leader 1 1; B follower 1 1; C follower 1 1; B leader 2 1; A follower 2 1; C follower 2 1');
-  const withVoters = (first: string, later: string): string =>
+  const listing = (first: string, later: string): string =>
     text.replaceAll('"log":[]', `$&,"voters":${first}`).replaceAll('"log":[1]', `$&,"voters":${later}`);
-  const { history, stopped } = replay(withVoters('["A"]', '["A","B","C"]'));
+  const { history, stopped } = replay(listing('["A"]', '["A","B","C"]'));
   expect([history.elections.map(({ voters }) => voters.length), stopped]).toEqual([[1, 3], null]);
-  expect(replay(withVoters('["a:1"]', '["a:1","b:1"]')).history.nodes).toEqual(['A', 'B', 'C']);
+  expect(replay(listing('["a:1"]', '["a:1","b:1"]')).history.nodes).toEqual(['A', 'B', 'C']);
 });
 
 it('counts a node that only a vote names', () => {
@@ -215,4 +215,50 @@ it('a candidate that prints a later term just before it steps down doesn’t cam
 it('a change of voters happens at its first line, though later lines repeat it', () => {
   const text = log('A leader 1 1; B follower 1 1; B stop; C stop; wait; A leader 1 1');
   expect(replay(text.replaceAll('"log":[1]', '$&,"voters":["A","B"]')).stopped).toBeNull();
+});
+
+describe('with changing voters', () => {
+  const chaptersOf = (script: string): string[] => {
+    const { chapters, stopped } = replay(withVoters(log(script)));
+    expect(stopped).toBeNull();
+    return chapters;
+  };
+
+  it.each([7, 11, 38, 52, 70, 292, ...SEEDS.slice(4)])('random run %i has the logged voters at each win', (seed) => {
+    const { text, voters } = logRandomRun(seed, true);
+    for (const { history, stopped } of [text, withoutFaults(text)].map(replay)) {
+      const wins = history.elections.filter(({ term }) => voters.has(term));
+      expect([stopped, history.ignoresVoters]).toEqual([null, false]);
+      expect(wins.map((win) => win.voters.map((node) => history.nodes[node]))).toEqual(wins.map(({ term }) => voters.get(term)));
+    }
+  });
+
+  it('a node is removed after it has campaigned alone', () => {
+    expect(chaptersOf('C cut A,B; C candidate 2; A voters A,B; B voters A,B')).toEqual([
+      expect.stringMatching(/C is removed from the voters\. C campaigns too in the logs\./),
+    ]);
+  });
+
+  it.each(['A stop', 'A stop; B leader 2; C follower 2'])('a change that only its leader had is left out: %s', (end) => {
+    expect(chaptersOf(`A voters A,B; ${end}`).join()).not.toContain('removed');
+  });
+
+  it('a change that commits after a heal gets its majority', () => {
+    expect(chaptersOf('C stop; A voters B,C; B voters B,C; C start; C voters B,C; B leader 2; C follower 2')[0]).toContain(
+      'A is removed from the voters. This run brings C back briefly for that. A then steps down.',
+    );
+  });
+
+  it('the only voter passes through the term of a removed node', () => {
+    expect(chaptersOf('A voters A; C candidate 2; A follower 2; A leader 3')[1]).toContain('the only voter also wins the term before.');
+  });
+
+  it('a winner isn’t cut off or outdated because of nodes that don’t vote', () => {
+    const script = 'A leader 1 1; D learner 1 1; E learner 1 1; B cut A,D,E; C cut A,D,E; B candidate 2; C follower 2; B leader 2';
+    expect(chaptersOf(script)[1]).toContain('B campaigns in term 2 and wins.');
+  });
+
+  it('says so if it can’t follow them', () => {
+    expect(chaptersOf('D leader 2; A follower 2; B follower 2')[0]).toContain('so every node votes here.');
+  });
 });

@@ -3,6 +3,7 @@ import type { Resumable } from '../../../base/resumable.ts';
 import type { NodeId, Term } from '../../../raft/types.ts';
 import type { ImportedEvent, ImportedMessage, ImportedTrace, ImportedNodeTimeline } from '../../../importers/importedTrace.ts';
 import { faultAt } from '../../../importers/faultPeriods.ts';
+import { findFalseCandidacies } from '../../../importers/partialSteps.ts';
 import { MAX_INITIAL_TERM } from '../../../importers/termResets.ts';
 import { MIN_CLUSTER_SIZE } from '../../../importers/why/stateIndex.ts';
 import { AbsenceInference, type InferredAbsence, LATE_MS } from './absenceInference.ts';
@@ -11,13 +12,12 @@ import { EventClock } from './eventClock.ts';
 import { LoggedConfigurations } from './loggedConfigurations.ts';
 import { LoggedEntries, type TermWrites } from './loggedEntries.ts';
 import type { ElectionVoters, VoterEvidence } from './loggedVoters.ts';
-import { createCandidacyFilter } from './programCandidacies.ts';
 import { loggedAbsences } from './reportedAbsences.ts';
 import { ReportLookup } from './reportLookup.ts';
 import type { NodeAbsence } from './nodeAbsence.ts';
 import type { ElectionTiming } from './placeAbsences.ts';
 import type { ElectionAbsences } from './scheduleAbsences.ts';
-import { candidatesOf, type TermReport } from './termReport.ts';
+import { candidatesOf, type TermReport, type TermWithVoters } from './termReport.ts';
 
 /** One term's election as imported logs show it. */
 export interface LoggedElection extends ElectionVoters, ElectionAbsences, TermWrites {
@@ -33,6 +33,8 @@ export interface LoggedElection extends ElectionVoters, ElectionAbsences, TermWr
   readonly isWinnerBehind: boolean;
   /** True if a candidate lacked a link, but not to a majority. The replay doesn't show that. */
   readonly hasCutLink: boolean;
+  /** The removed nodes that campaign in this term or before the next election. The replay doesn't show that. */
+  readonly removedCandidates: readonly LoggedNodeIndex[];
 }
 
 const ITEMS_PER_YIELD = 20_000;
@@ -73,14 +75,19 @@ export class ClusterLogs {
     this.#clock = new EventClock(trace, isTimed, report !== undefined);
     this.#inference = new AbsenceInference(trace.events, this.nodes.lanes, this.#clock, report !== undefined);
     this.#report = report && new ReportLookup(report, trace.events, this.nodes, this.#clock);
-    this.#configurations = new LoggedConfigurations(trace, this.nodes, this.#isEtcd);
+    this.#configurations = new LoggedConfigurations(
+      trace,
+      this.nodes,
+      this.#isEtcd ? 'etcd' : this.isServerLog ? 'otherServer' : 'program',
+    );
   }
 
   /** Reads the cluster's messages and events. Call it before any other method. */
   *read(): Resumable<null, void> {
     const { messages, events, lanes } = this.#trace;
     const votedFor = new Set<NodeId>();
-    const lastVoters = new Map<number, readonly NodeId[]>();
+    // Servers other than etcd list their voters by ids that only the report can match with nodes.
+    const canResolveVoters = !this.isServerLog || this.#isEtcd || this.#report !== undefined;
     yield* forEachIndex(messages.length, (i) => {
       const { from, to, sent, received } = messages[i] as ImportedMessage;
       if (this.#isInCluster[events.laneOf(sent ?? received ?? 0)] !== true) return;
@@ -94,19 +101,13 @@ export class ClusterLogs {
       if (typeof vote === 'string' && !this.isServerLog) votedFor.add(vote);
       const node = this.nodes.add((lanes[lane] as ImportedNodeTimeline).node);
       this.#inference.addEvent(node, i, reported);
-      // A program may repeat its voters in every line, or list them by other names than those of its lines.
-      const isRepeated = lastVoters.get(lane) === voters;
-      if (voters.length > 0) lastVoters.set(lane, voters);
-      const isUsable = this.isServerLog
-        ? this.#isEtcd || this.#report !== undefined
-        : !isRepeated && voters.some((id) => this.nodes.has(id));
-      if (voters.length > 0 && isUsable) this.#configurations.add(node, i, voters);
+      if (voters.length > 0 && canResolveVoters) this.#configurations.add(node, i, voters);
       if (log !== undefined) this.#entries.add(node, i, log.from, log.terms);
     });
     // A vote may name a node whose log is missing, unless the program spells its nodes differently in votes.
     if ([...votedFor].some((id) => this.nodes.has(id))) for (const id of votedFor) this.nodes.add(id);
     // Two nodes can't replace a leader. Like the report, the replay assumes at least three unless a line shows fewer.
-    if (this.#report?.hasUnnamedMembers === true && this.#configurations.all.length === 0)
+    if (this.#report?.hasUnnamedMembers === true && this.#configurations.isEmpty)
       while (this.nodes.ids.length < MIN_CLUSTER_SIZE) this.assumedNodes.push(this.nodes.add(`unnamed-${this.assumedNodes.length + 1}`));
   }
 
@@ -129,7 +130,7 @@ export class ClusterLogs {
   }
 
   /** Returns the candidates and leaders of each term before the event `end`, sorted by term. */
-  *terms(end: number): Resumable<null, TermReport[]> {
+  *terms(end: number): Resumable<null, TermWithVoters[]> {
     const found = new Map<Term, { candidacies: Map<LoggedNodeIndex, number>; wins: Map<LoggedNodeIndex, number> }>();
     const add = (what: 'candidacies' | 'wins', term: Term, node: LoggedNodeIndex, at: number): void => {
       if (at >= end || term === 0) return;
@@ -137,11 +138,11 @@ export class ClusterLogs {
       found.set(term, report);
       if (!report[what].has(node)) report[what].set(node, at);
     };
-    const isReplayed = createCandidacyFilter(this.#trace, this.nodes.lanes, this.#configurations.all);
+    const falseCandidacies = findFalseCandidacies(this.#trace.events, this.isServerLog ? [] : this.nodes.lanes);
     this.nodes.lanes.forEach((lane, node) => {
-      lane.spans.forEach(({ role, term, from }, i) => {
+      lane.spans.forEach(({ role, term, from }) => {
         if (term !== null && role === 'leader') add('wins', term, node, from);
-        if (term !== null && role === 'candidate' && (this.isServerLog || isReplayed(lane, i))) add('candidacies', term, node, from);
+        if (term !== null && role === 'candidate' && !falseCandidacies.has(from)) add('candidacies', term, node, from);
       });
     });
     // A leader whose own log is missing or ends too early can still be known from its followers.
@@ -166,32 +167,47 @@ export class ClusterLogs {
       laterTermBegan = Math.min(laterTermBegan, began);
       reports.push({ term, candidacies, wins, began, at });
     }
-    return reports.toReversed();
+    return yield* this.#configurations.assignVoters(reports.toReversed(), end);
+  }
+
+  get showsNonVoters(): boolean {
+    return this.#configurations.showsNonVoters;
   }
 
   /** @param until the event at which the next election starts */
-  voterEvidence(report: TermReport, until: number, isFirst: boolean): VoterEvidence {
+  voterEvidence(report: TermWithVoters, until: number, isFirst: boolean): VoterEvidence {
     return this.#configurations.evidence(report, until, { isFirst, wasForced: this.#report?.hasForcedRecoveryBy(report.at) === true });
   }
 
-  election(report: TermReport, members: ElectionVoters): Omit<LoggedElection, keyof ElectionAbsences> {
+  election(report: TermWithVoters, members: ElectionVoters): Omit<LoggedElection, keyof ElectionAbsences> {
     const { term, wins, began, at } = report;
     const candidates = candidatesOf(report);
     const change = this.#report?.changeOf(report);
     const isReported = change?.term === term && change.went.some(({ kind }) => kind === 'handedOver');
     const isHandedOver = wins.size > 0 && (isReported || this.#wasTransferTarget(candidates[0] ?? -1, began));
-    const writes = this.isServerLog ? this.#entries.ofServers(term) : this.#entries.ofProgram(term, this.nodes.ids.length);
+    const writes = this.isServerLog ? this.#entries.ofServers(term) : this.#entries.ofProgram(term, members.nextVoters ?? members.voters);
     const hasCutLink = candidates.some((node) => faultAt(this.nodes.lanes[node] ?? { faults: [] }, at)?.state === 'linksCut');
     const isWinnerBehind =
       !this.isServerLog &&
       this.#clock.isOrdered &&
-      [...wins.keys()].some((node) => this.#entries.isBehind(node, at, term, this.nodes.ids.length, this.#entries.nextShownAt(node, at)));
-    return { ...members, ...writes, isWinnerBehind, hasCutLink, term, candidates, hasWinner: wins.size > 0, at, isHandedOver };
+      [...wins.keys()].some((node) => this.#entries.isBehind(node, at, term, members.voters, this.#entries.nextShownAt(node, at)));
+    return {
+      ...members,
+      ...writes,
+      isWinnerBehind,
+      hasCutLink,
+      term,
+      candidates,
+      hasWinner: wins.size > 0,
+      at,
+      isHandedOver,
+      removedCandidates: [...report.removedCandidates],
+    };
   }
 
   /** @param until the event at which the next election starts */
   timing(
-    report: TermReport,
+    report: TermWithVoters,
     until: number,
     { voters, nextVoters, replicatedAt }: ElectionVoters & TermWrites,
   ): Pick<ElectionTiming, 'time' | 'lostAt' | 'behind' | 'campaignedAt' | 'lostCampaigns' | 'lastWriteAt' | 'inferred' | 'mayLackLines'> {
@@ -201,7 +217,7 @@ export class ClusterLogs {
     const time =
       change?.term === term && report.wins.size > 0 ? change.until : Math.max(this.#clock.positionOf(at), change?.at ?? -Infinity);
     const inferred = this.#inferAbsences(report, until, voters);
-    const lastWrite = nextVoters === null ? replicatedAt : (this.#configurations.lastBefore(report, until)?.at ?? at);
+    const lastWrite = nextVoters === null ? replicatedAt : (report.final?.at ?? at);
     const lastWriteAt = lastWrite === undefined ? undefined : this.#clock.positionOf(lastWrite);
     const losers = [...report.candidacies].filter(([node]) => !report.wins.has(node));
     const lostCampaigns = new Map(
@@ -211,7 +227,7 @@ export class ClusterLogs {
     return {
       time,
       lostAt: change?.at ?? time,
-      behind: this.isServerLog ? [] : voters.filter((node) => this.#entries.isBehind(node, at, term, this.nodes.ids.length)),
+      behind: this.isServerLog ? [] : voters.filter((node) => this.#entries.isBehind(node, at, term, voters)),
       campaignedAt,
       lostCampaigns,
       lastWriteAt,

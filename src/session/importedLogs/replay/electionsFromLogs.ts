@@ -20,6 +20,8 @@ export interface LoggedElectionHistory {
   readonly assumedNodes: readonly LoggedNodeIndex[];
   /** True for servers, whose leaders begin with a no-op that `written` doesn't count. A program's leaders write only what is logged. */
   readonly isServerLog: boolean;
+  /** True if every node votes, although the lines show that some didn't. */
+  readonly ignoresVoters: boolean;
   /** Sorted by term. */
   readonly elections: readonly LoggedElection[];
   /** The number of earlier elections that were omitted because there are too many. `after` is the same for later ones. */
@@ -87,6 +89,7 @@ export function* extractElectionHistory(
     nodes: logs.nodes.names(),
     assumedNodes: logs.assumedNodes,
     isServerLog: logs.isServerLog,
+    ignoresVoters: voters === null && logs.showsNonVoters,
     elections: elections.map((election, i) => ({ ...election, ...(absences[i] as ElectionAbsences) })),
     before: from,
     after: validTerms.length - to,

@@ -66,12 +66,14 @@ export class LoggedEntries {
   }
 
   /** An entry that only a minority had is left out. It would spread further in the replay, and cost a rightful winner its votes. */
-  ofProgram(term: Term, clusterSize: number): TermWrites {
+  ofProgram(term: Term, voters: readonly number[]): TermWrites {
     const entries = this.#terms.get(term);
     if (entries === undefined) return { written: 0, replicated: 0 };
     // A node whose log no line shows is taken to have the entries.
-    const rank = Math.max(0, this.#nodes.size - Math.ceil(clusterSize / 2));
-    const majority = lastGains(entries).toSorted((a, b) => b.index - a.index || a.at - b.at)[rank];
+    const rank = Math.max(0, voters.filter((node) => this.#nodes.has(node)).length - Math.ceil(voters.length / 2));
+    const majority = voters.flatMap((node) => entries.gains.get(node)?.at(-1) ?? []).toSorted((a, b) => b.index - a.index || a.at - b.at)[
+      rank
+    ];
     return {
       written: lastIndexOf(entries) - entries.first + 1,
       replicated: majority === undefined ? 0 : majority.index - entries.first + 1,
@@ -85,13 +87,13 @@ export class LoggedEntries {
     return this.#nodes.get(node)?.find((event) => event >= at) ?? at;
   }
 
-  /** Returns whether, at the event `at`, a node lacks an entry that a majority has, and has none of a later term either. */
-  isBehind(node: number, at: number, term: Term, clusterSize: number, shownAt = at): boolean {
+  /** Returns whether, at the event `at`, a node lacks an entry that a majority of `voters` has, and has none of a later term either. */
+  isBehind(node: number, at: number, term: Term, voters: readonly number[], shownAt = at): boolean {
     if (!this.#nodes.has(node)) return false;
     for (const [earlier, { first, gains }] of [...this.#terms].filter(([each]) => each < term).toSorted(([a], [b]) => b - a)) {
       const own = gains.get(node)?.findLast((gain) => gain.at <= shownAt);
       const count = own === undefined ? 0 : own.index - first + 1;
-      const { replicated, replicatedAt = Infinity } = this.ofProgram(earlier, clusterSize);
+      const { replicated, replicatedAt = Infinity } = this.ofProgram(earlier, voters);
       if (replicatedAt < at && count < replicated) return (this.#extents.get(node)?.hidden ?? 0) < first + replicated - 1;
       if (count > 0) return false;
     }

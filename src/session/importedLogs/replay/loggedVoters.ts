@@ -23,18 +23,19 @@ export interface ElectionVoters {
   readonly nextVoters: Voters | null;
 }
 
-const isWithin = (some: Voters, all: Voters): boolean => some.every((node) => all.includes(node));
-const isSame = (one: Voters, other: Voters): boolean => one.length === other.length && isWithin(one, other);
+const isWithin = <Node>(some: readonly Node[], all: readonly Node[]): boolean => some.every((node) => all.includes(node));
+export const isSameSet = <Node>(one: readonly Node[], other: readonly Node[]): boolean =>
+  one.length === other.length && isWithin(one, other);
 
 /** Returns the voters of each election, or null if the lists are missing or contradict the elections, as in an excerpt. */
 export function followVoters(elections: readonly VoterEvidence[]): ElectionVoters[] | null {
   const result: ElectionVoters[] = [];
   let current = elections[0]?.before ?? [];
   for (const { candidates, hasWinner, before, after, asked } of elections) {
-    const isForced = hasWinner && before?.length === 1 && !isSame(before, current);
+    const isForced = hasWinner && before?.length === 1 && !isSameSet(before, current);
     const voters = isForced ? before : current;
     if (!isWithin([...candidates, ...(hasWinner ? asked : [])], voters)) return null;
-    const nextVoters = hasWinner && after !== undefined && !isSame(after, voters) ? after : null;
+    const nextVoters = hasWinner && after !== undefined && !isSameSet(after, voters) ? after : null;
     result.push({ voters, isForced, nextVoters });
     current = nextVoters ?? voters;
   }

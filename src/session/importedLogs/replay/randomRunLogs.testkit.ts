@@ -1,5 +1,6 @@
 /** Runs a correct Raft through random faults, and prints the `@raft` lines that a user's program would. */
 import { createPrng, nextIntBelow } from '../../../base/prng.ts';
+import { isJoint } from '../../../raft/configAt.ts';
 import { decodeScenario } from '../../../scenarios/decode/decode.ts';
 import { minimalFailureReasonFormatter } from '../../../scenarios/decodedScenario.ts';
 import { runScenario } from '../../../scenarios/runner.ts';
@@ -11,12 +12,14 @@ export interface RandomRunLogs {
   readonly text: string;
   /** Each win, such as `S1 in 2`. */
   readonly leaders: readonly string[];
+  /** By term: the winner's voters, unless it won during a change. */
+  readonly voters: ReadonlyMap<number, readonly string[]>;
 }
 
 const ROUNDS = 8;
 
 /** Odd seeds have five nodes. Half of the seeds elect without a no-op, as MIT's labs do. */
-export function logRandomRun(seed: number): RandomRunLogs {
+export function logRandomRun(seed: number, changesVoters = false): RandomRunLogs {
   const prng = createPrng(seed);
   const ids = ['S1', 'S2', 'S3', ...(seed % 2 === 1 ? ['S4', 'S5'] : [])];
   const cluster = { nodes: ids, options: { noOpOnElection: seed % 4 < 2 } };
@@ -24,6 +27,7 @@ export function logRandomRun(seed: number): RandomRunLogs {
     decodeScenario(JSON.stringify({ version: SCENARIO_VERSION, seed, cluster, network: { mode: 'timed' }, steps }));
   const lines: string[] = [];
   const [leaders, cut, printed] = [new Set<string>(), new Set<string>(), new Map<string, string>()];
+  const votersByTerm = new Map<number, readonly string[]>();
   const world = createSameThreadSimulation(decode([]).setup);
   const { simulation } = world;
   const print = (n: string, fields: object): void => void lines.push(`@raft ${JSON.stringify({ t: simulation.now, n, ...fields })}\n`);
@@ -34,7 +38,15 @@ export function logRandomRun(seed: number): RandomRunLogs {
         if (printed.delete(id)) print(id, { stop: true });
         continue;
       }
-      const state = { role: node.role, term: node.currentTerm, log: node.log.entries.map(({ term }) => term) };
+      const voters = node.config.voters.toSorted();
+      const isSettled = !isJoint(node.config) && voters.includes(id);
+      if (node.role === 'leader' && isSettled && !leaders.has(`${id} in ${node.currentTerm}`)) votersByTerm.set(node.currentTerm, voters);
+      const state = {
+        ...(changesVoters && { voters }),
+        role: node.role,
+        term: node.currentTerm,
+        log: node.log.entries.map(({ term }) => term),
+      };
       const start = !printed.has(id);
       if (printed.get(id) !== JSON.stringify(state)) print(id, { ...state, start });
       if (start && cut.size > 0) printCut(id);
@@ -49,6 +61,8 @@ export function logRandomRun(seed: number): RandomRunLogs {
     run({ run: 100 + nextIntBelow(prng, 700) });
     const leader = simulation.observed.find(({ node }) => node?.role === 'leader')?.id;
     if (leader !== undefined && nextIntBelow(prng, 2) === 0) run({ propose: { to: leader, set: ['x', `${round}`] } });
+    const voters = ids.filter(() => changesVoters && nextIntBelow(prng, 4) > 0);
+    if (leader !== undefined && voters.length > 0) run({ change: { via: leader, voters } });
     run({ run: 1 + nextIntBelow(prng, 100) });
     const faulty = ids.filter((each) => cut.has(each) || !printed.has(each));
     const choices = [...ids, ...faulty, ...faulty, ...(leader === undefined ? [] : [leader])];
@@ -62,5 +76,5 @@ export function logRandomRun(seed: number): RandomRunLogs {
     }
   }
   run({ run: 500 });
-  return { text: lines.join(''), leaders: [...leaders] };
+  return { text: lines.join(''), leaders: [...leaders], voters: votersByTerm };
 }

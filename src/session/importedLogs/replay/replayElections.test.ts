@@ -187,10 +187,14 @@ it('lets every node vote if the lists of voters are cut off', () => {
   expect(told(importTexts(...files)).elections[0]?.voters).toEqual([0, 1, 2, 3]);
 });
 
-it('stops at a change of voters that has no majority here', () => {
+it('stops at a server’s change of voters that has no majority here', () => {
   const history = told(raftLines(follower(50, 'C', 0), leader(100, 'A', 1, [1]), follower(110, 'B', 1)));
   const nextVoters = ['A', 'C'].map((id) => history.nodes.indexOf(id));
-  const result = replayElections({ ...history, elections: history.elections.map((election) => ({ ...election, nextVoters })) });
+  const result = replayElections({
+    ...history,
+    isServerLog: true,
+    elections: history.elections.map((election) => ({ ...election, nextVoters })),
+  });
   expect([result.ends, result.stopped]).toEqual([[], 'votersUnchanged']);
 });
 

@@ -50,8 +50,8 @@ export interface ReplayDetails {
   readonly failure: ElectionFailure | null;
   /** The number of entries that the scenario writes. */
   readonly writes: number;
-  /** The new voters that are down, and run only while they catch up. */
-  readonly startedBriefly: readonly LoggedNodeIndex[];
+  /** The absent nodes that are back only for the change of voters. */
+  readonly backBriefly: readonly LoggedNodeIndex[];
 }
 
 /** The reason why a replayed election has no winner, and the nodes that it concerns. */
@@ -184,20 +184,22 @@ class ScenarioWriter {
     const deviation = this.#compare(election);
     const counted = simulation.now - ELECTION_MARGIN_MS;
     if (deviation !== null) {
-      if (hasWinner) this.#endChapter(counted, { resigned, failure, writes: 0, startedBriefly: [] });
+      if (hasWinner) this.#endChapter(counted, { resigned, failure, writes: 0, backBriefly: [] });
       return deviation;
     }
     // The winner has caught up here, but hadn't in the logs.
     if (election.isWinnerBehind) return 'refused';
-    const total = hasWinner ? Math.min(replicated, MAX_WRITES_PER_TERM) : 0;
+    // A leader changes the voters only once it has committed an entry of its term.
+    const leastWrites = election.nextVoters === null || this.#history.isServerLog ? 0 : 1;
+    const total = hasWinner ? Math.min(Math.max(leastWrites, replicated), MAX_WRITES_PER_TERM) : 0;
     const early = this.#write(election, 0, election.hasEarlyWrites ? Math.floor(total / 2) : 0);
     this.#apply(election.beforeWrites);
     const writes = this.#write(election, early, total);
-    const startedBriefly = this.#changeVoters(election);
+    const backBriefly = this.#changeVoters(election);
     if (!hasChangedVoters(election, this.#history.nodes, simulation.observed)) return 'votersUnchanged';
     this.#apply(election.afterWrites);
     if (!hasWinner && this.#compare(election) !== null) return 'wins';
-    this.#endChapter(counted, { resigned, failure, writes, startedBriefly });
+    this.#endChapter(counted, { resigned, failure, writes, backBriefly });
     this.followedCount += 1;
     return null;
   }
@@ -224,7 +226,14 @@ class ScenarioWriter {
     const leader = voters.find((node) => this.#state(node)?.role === 'leader' && this.#reaches(winner, node));
     if (isHandedOver && leader !== undefined && this.#termOf(winner) === term - 1)
       this.#add({ transfer: { from: this.#id(leader), to: this.#id(winner) } });
-    else for (const node of candidates) for (let own = this.#termOf(node); own < term; own += 1) this.#add({ campaign: this.#id(node) });
+    else for (const node of candidates) for (let own = this.#termOf(node); own < term; own += 1) this.#campaign(node);
+  }
+
+  /** The only voter wins each term that it skips, and has to step down before the next. */
+  #campaign(node: LoggedNodeIndex): void {
+    const id = this.#id(node);
+    if (this.#state(node)?.role === 'leader') this.#add({ crash: id }, { restart: id });
+    this.#add({ campaign: id });
   }
 
   /** Call it when the vote requests of an election without a logged winner have arrived. */
@@ -240,15 +249,33 @@ class ScenarioWriter {
     return { kind: refusing.length > 0 ? 'logBehind' : 'splitVote', nodes: refusing };
   }
 
-  /** Returns the new voters that were started for the change. etcd adds a voter that isn't running yet, but here it has to catch up first. */
-  #changeVoters({ voters, nextVoters, candidates: [leader = -1] }: LoggedElection): LoggedNodeIndex[] {
+  /** Returns the absent nodes that were brought back for the change. */
+  #changeVoters(election: LoggedElection): LoggedNodeIndex[] {
+    const { nextVoters, candidates } = election;
     if (nextVoters === null) return [];
-    const started = nextVoters.filter((node) => !voters.includes(node) && this.#faults.get(node) === 'crash');
-    for (const node of started) this.#setFault(node, undefined);
-    this.#add({ change: { via: this.#id(leader), voters: nextVoters.map((node) => this.#id(node)) } });
+    const faults = new Map(this.#faults);
+    const needed = this.#neededForChange(election, nextVoters);
+    for (const node of needed) this.#setFault(node, undefined);
+    this.#add({ change: { via: this.#id(candidates[0] ?? -1), voters: nextVoters.map((node) => this.#id(node)) } });
     this.#wait('voters');
-    for (const node of started) this.#setFault(node, 'crash');
-    return started;
+    for (const node of needed) this.#setFault(node, faults.get(node));
+    return needed;
+  }
+
+  /**
+   * etcd adds a voter that isn't running yet, but here it has to catch up first. A program's change may have been made in
+   * steps or committed later, but here it needs a majority of the old and of the new voters at once. The next winner has to know of it.
+   */
+  #neededForChange({ term, voters }: LoggedElection, nextVoters: readonly LoggedNodeIndex[]): LoggedNodeIndex[] {
+    const added = nextVoters.filter((node) => !voters.includes(node));
+    if (this.#history.isServerLog) return added.filter((node) => this.#faults.get(node) === 'crash');
+    const successor = this.#history.elections.find((each) => each.hasWinner && each.term > term)?.candidates.slice(0, 1) ?? [];
+    const needed = new Set([...added, ...successor].filter((node) => this.#faults.has(node)));
+    for (const list of [nextVoters, voters]) {
+      const absent = list.filter((node) => this.#faults.has(node) && !needed.has(node));
+      for (const node of absent.slice(Math.ceil(list.length / 2) - 1)) needed.add(node);
+    }
+    return [...needed];
   }
 
   #apply(changes: readonly AbsenceChange[]): void {
