@@ -1,43 +1,11 @@
-/**
- * Formats the two kinds of command: the state machine commands in log entries, and the run commands with which the user crashes
- * nodes, cuts links and so on.
- */
+/** Formats the run commands with which the user crashes nodes, cuts links and so on. */
 import { unreachable } from '../../base/assert.ts';
-import type { Command, DictCommand, NodeId, ClientSessionFields } from '../../raft/types.ts';
 import type { DiskSettings, LinkEnd, LinkSettings, RunCommand } from '../../trace/command.ts';
 import { joinTexts, plainText, say, type RichText } from '../text.ts';
+import { formatLogEntryCommand, formatVotersAndLearners } from './entryCommandWords.ts';
 import { countWithNoun, truncateText, formatConfigMembers, formatNodeGroups, formatMs, node, readModeWord } from './nouns.ts';
 import type { NodeOverrides } from '../../trace/nodeOverrides.ts';
 import { isDiskCommand, type DiskCommand } from '../../trace/diskCommand.ts';
-
-/**
- * Formats a log entry's command on one line: `set x=7`, `delete x`, `cas x: 7→8`, `append l←v`, `no-op`, `read x`,
- * `members S1 S2`. A command from a client session ends with the client and sequence number: `set x=7 (c1 #2)`.
- */
-export function formatLogEntryCommand(command: Command): string {
-  if (command === null) return 'no-op';
-  if ('read' in command) return `read ${command.read}`;
-  if ('config' in command) return `members ${formatConfigMembers(command.config)}`;
-  const stamp = formatClientAndSequence(command);
-  return `${formatDictCommand(command)}${stamp === null ? '' : ` (${stamp})`}`;
-}
-
-/** Formats a command's client and sequence number: `c1 #2`. Null if the command has no session. */
-export function formatClientAndSequence({ client, seq }: ClientSessionFields): string | null {
-  if (client === undefined) return null;
-  return seq === undefined ? client : `${client} #${seq}`;
-}
-
-function formatDictCommand(command: DictCommand): string {
-  if ('set' in command) return `${command.set[0]} = ${command.set[1]}`;
-  if ('delete' in command) return `delete ${command.delete}`;
-  if ('cas' in command) {
-    const [key, expected, next] = command.cas;
-    return `cas ${key}: ${expected ?? 'absent'}→${next}`;
-  }
-  if ('append' in command) return `append ${command.append[1]} to ${command.append[0]}`;
-  return unreachable(command);
-}
 
 /** Lists network links as rich text, in order of first appearance: `S1–S2` if both directions are in the list, `S1→S2` if only one is. */
 export function describeNetworkLinks(links: readonly LinkEnd[]): RichText {
@@ -77,11 +45,6 @@ export function formatMsRange([low, high]: DiskSettings['fsyncMs']): string {
 
 function percent(share: number): string {
   return `${Math.round(share * 1000) / 10} %`;
-}
-
-/** Formats a list of voters and learners: `S1 S2 S3`, or `S1 S2 +S3` if S3 is a learner. */
-export function formatVotersAndLearners(voters: readonly NodeId[], learners: readonly NodeId[]): string {
-  return formatConfigMembers({ voters, votersOutgoing: [], learners });
 }
 
 /** Describes a run command briefly enough for a timeline flag: `crash S1`, `set x=9 at S3`. */

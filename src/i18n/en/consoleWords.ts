@@ -8,7 +8,7 @@ import type { ConsoleLineContent } from '../../session/facts/console/consoleLine
 import type { LogFileLine } from '../../session/facts/console/logFileLines.ts';
 import type { NodeStateFileRemark } from '../../session/facts/console/nodeFiles.ts';
 import { say, type RichText } from '../text.ts';
-import { formatLogEntryCommand } from './commandWords.ts';
+import { formatLogEntryCommand } from './entryCommandWords.ts';
 import {
   formatCharRange,
   truncateText,

@@ -10,7 +10,7 @@ import type { DoomedEntryBlock } from '../../session/facts/logFacts.ts';
 import type { VoterSet, MembershipStatus } from '../../session/facts/members/memberFacts.ts';
 import type { VirtualMs } from '../../trace/ids.ts';
 import { plainText } from '../text.ts';
-import { formatLogEntryCommand } from './commandWords.ts';
+import { formatLogEntryCommand } from './entryCommandWords.ts';
 import { pluralize, countWithNoun, nodes } from './nouns.ts';
 
 // The text of one cell.

@@ -1,7 +1,7 @@
 /** Describes Raft messages (RPCs and their replies), using the field names of the paper's Figure 2. */
 import { unreachable } from '../../base/assert.ts';
 import type { InstallSnapshot, InstallSnapshotReply, Message } from '../../raft/messages.ts';
-import { formatLogEntryCommand } from './commandWords.ts';
+import { formatLogEntryCommand } from './entryCommandWords.ts';
 import type { Entry, LogIndex } from '../../raft/types.ts';
 import type { Envelope } from '../../trace/event.ts';
 import { say, type RichText } from '../text.ts';

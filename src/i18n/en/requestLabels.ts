@@ -4,7 +4,7 @@ import { unreachable } from '../../base/assert.ts';
 import type { ClientReply } from '../../raft/contract.ts';
 import type { ClientRequest } from '../../raft/types.ts';
 import type { ClientOperation } from '../../trace/client.ts';
-import { formatLogEntryCommand, formatVotersAndLearners } from './commandWords.ts';
+import { formatLogEntryCommand, formatVotersAndLearners } from './entryCommandWords.ts';
 import { truncateText, readModeWord } from './nouns.ts';
 
 /** Formats a request on one line: `set x=7`, `read x (lease)`, `members S1 S2 +S3`, `hand over to S3`. */

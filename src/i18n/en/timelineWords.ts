@@ -6,7 +6,8 @@ import type { TimelineNodeState, TimelineSummary, TimelineTooltipFacts } from '.
 import type { CommandMark, TimelineAxis } from '../../session/facts/timeline/timelineData.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import { plainText } from '../text.ts';
-import { describeRunCommand, formatLogEntryCommand } from './commandWords.ts';
+import { describeRunCommand } from './commandWords.ts';
+import { formatLogEntryCommand } from './entryCommandWords.ts';
 import { describeEventBriefly, describeEvent, messageLossReason } from './events/describeEvent.ts';
 import { messageWithRoute } from './messageWords.ts';
 import { truncateText, joinWithAnd, formatTimelinePosition, roleWord } from './nouns.ts';

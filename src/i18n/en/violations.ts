@@ -18,7 +18,7 @@ import type {
   WhereVoteWasSeen,
 } from '../../trace/verdict.ts';
 import { joinTexts, say, type SentenceBuildersByKind, type RichText, buildSentenceForKind } from '../text.ts';
-import { formatLogEntryCommand } from './commandWords.ts';
+import { formatLogEntryCommand } from './entryCommandWords.ts';
 import { entry, node, nodes, nodeCommaList, term, truncateText } from './nouns.ts';
 import { describeBrokenAssumptions } from './brokenAssumptions.ts';
 

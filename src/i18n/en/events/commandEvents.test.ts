@@ -1,7 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { defaultAutoClientSettings } from '../../../trace/client.ts';
 import type { CommandType, RunCommand } from '../../../trace/command.ts';
-import { describeRunCommand, formatLogEntryCommand, formatNetworkLinks } from '../commandWords.ts';
+import { describeRunCommand, formatNetworkLinks } from '../commandWords.ts';
+import { formatLogEntryCommand } from '../entryCommandWords.ts';
 import { plainText } from '../../text.ts';
 import { describeCommandEvent } from './commandEvents.ts';
 import { findUnlinkedMentions } from './notes.testkit.ts';

@@ -5,14 +5,8 @@ import type { RunCommand, NodeSlownessSettings, NodeStallPeriod } from '../../..
 import type { VirtualMs } from '../../../trace/ids.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
 import { type RichText, plainText, say } from '../../text.ts';
-import {
-  describeRunCommand,
-  formatLogEntryCommand,
-  formatNetworkLinkSettings,
-  formatMsRange,
-  describeNetworkLinks,
-  withOverrides,
-} from '../commandWords.ts';
+import { describeRunCommand, formatNetworkLinkSettings, formatMsRange, describeNetworkLinks, withOverrides } from '../commandWords.ts';
+import { formatLogEntryCommand } from '../entryCommandWords.ts';
 import { messageWithRoute } from '../messageWords.ts';
 import {
   countWithNoun,

@@ -2,7 +2,7 @@
 
 import type { NoteValuesByKind } from '../../../raft/notes.ts';
 import { say } from '../../text.ts';
-import { formatLogEntryCommand } from '../commandWords.ts';
+import { formatLogEntryCommand } from '../entryCommandWords.ts';
 import {
   pluralize,
   formatCharRange,

@@ -2,14 +2,8 @@
 
 import type { Command } from '../../../raft/types.ts';
 import type { RunCommand } from '../../../trace/command.ts';
-import {
-  describeRunCommand,
-  formatClientAndSequence,
-  formatLogEntryCommand,
-  formatMsRange,
-  formatNetworkLinks,
-  formatNetworkLinkSettings,
-} from '../commandWords.ts';
+import { describeRunCommand, formatMsRange, formatNetworkLinks, formatNetworkLinkSettings } from '../commandWords.ts';
+import { formatClientAndSequence, formatLogEntryCommand } from '../entryCommandWords.ts';
 import { describeNodeSlowness } from '../events/commandEvents.ts';
 import { capitalize, countWithNoun, formatMs, truncateText } from '../nouns.ts';
 
