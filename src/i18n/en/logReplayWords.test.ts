@@ -30,7 +30,7 @@ it('a log replay’s chapters distinguish logged facts from assumptions and made
     .map((line) => line.replace(/(\d+) (\w) (\w+) (\d)/, '@raft {"t": $1, "n": "$2", "role": "$3", "term": $4}\n'))
     .join('');
   expect(chapters(importTexts(late))[1]).toMatchInlineSnapshot(
-    `"Term 4: B wins. A hears of this term late, so this run assumes a cut. No voter’s campaign is logged in the 2 terms before. B campaigns in term 4 and wins. A is in reach again."`,
+    `"Term 4: B wins. A hears of this term late, so this run assumes a cut. No campaign is logged in the 2 terms before. B campaigns in term 4 and wins. A is in reach again."`,
   );
 });
 
@@ -40,7 +40,7 @@ const maintenanceText = (name: string): string =>
 it('doesn’t call a future member down, or its first start a restart', () => {
   const text = maintenanceText('grown');
   expect(text).toContain('n2 and n3 aren’t voters.');
-  expect(text).toContain('n2 becomes a voter. This run starts n2 briefly for that.');
+  expect(text).toContain('n2 becomes a voter. This run makes n2 available briefly for that.');
   expect(text).not.toMatch(/n[23] is down| again/);
 });
 

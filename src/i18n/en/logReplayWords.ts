@@ -141,7 +141,7 @@ function describeVoterChange(
   return [
     ...(removed.length > 0 ? [`${namesOf(story, removed)} ${pluralize(removed.length, 'is', 'are')} removed from the voters.`] : []),
     ...(added.length > 0 ? [`${namesOf(story, added)} ${pluralize(added.length, 'becomes a voter', 'become voters')}.`] : []),
-    ...(backBriefly.length > 0 ? [`This run brings ${namesOf(story, backBriefly)} back briefly for that.`] : []),
+    ...(backBriefly.length > 0 ? [`This run makes ${namesOf(story, backBriefly)} available briefly for that.`] : []),
     ...(removed.includes(leader) ? [`${namesOf(story, [leader])} then steps down.`] : []),
   ];
 }

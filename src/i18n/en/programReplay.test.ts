@@ -245,7 +245,7 @@ describe('with changing voters', () => {
 
   it('a change that commits after a heal gets its majority', () => {
     expect(chaptersOf('C stop; A voters B,C; B voters B,C; C start; C voters B,C; B leader 2; C follower 2')[0]).toContain(
-      'A is removed from the voters. This run brings C back briefly for that. A then steps down.',
+      'A is removed from the voters. This run makes C available briefly for that. A then steps down.',
     );
   });
 

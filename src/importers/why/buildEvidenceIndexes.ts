@@ -86,7 +86,7 @@ function newClusterEvidence(addresses: ReadonlyMap<string, string>): ClusterEvid
 
 /** Returns one `EvidenceIndex` for each cluster of the trace, in the order of the clusters. Takes the evidence out of `records`. */
 export function buildEvidenceIndexes(trace: TraceBeforeLeaderAnalysis, records: readonly FileLeaderLossEvidence[]): EvidenceIndex[] {
-  const { files, lanes, events } = trace;
+  const { lanes, events } = trace;
   const addresses = new Map(records.flatMap(({ collector }) => [...collector.addresses]));
   const clusters = Array.from({ length: Math.max(1, trace.clusters.length) }, () => newClusterEvidence(addresses));
   const logs = records.map((record) =>
@@ -115,18 +115,8 @@ export function buildEvidenceIndexes(trace: TraceBeforeLeaderAnalysis, records: 
   }
   // The clusters have the evidence now, so the collectors' copies can be released.
   for (const { evidence } of eventsOf.keys()) evidence.length = 0;
-  const states = new ProgramStates(trace);
   const serverLogFiles = new Set(Array.from(eventsOf.keys(), ({ file }) => file));
-  events.forEach((event, i) => {
-    const author = authors[event.lane];
-    if (serverLogFiles.has(event.file) || author === undefined) return;
-    author.cluster.unfiltered.add(author.name);
-    const [at, resolution] = isTimed ? [event.time ?? 0, files[event.file]?.resolution ?? 0] : [i, 0];
-    const voters = states.newVoters(event);
-    if (voters !== undefined) author.cluster.voterLists.push({ by: author.name, at, voters });
-    for (const item of evidenceOfEvent(states.complete(event, i), trace))
-      if (!states.isRepeated(item, event)) addEvidence(author, item, event.file, event.line, at, resolution > 1 ? resolution : 0);
-  });
+  addProgramEvidence(trace, authors, serverLogFiles, isTimed);
   const addTermResets = termResetInserter(trace);
   const restores = new RestoreBoundaries(trace);
   const listed = listedVoters(trace);
@@ -155,6 +145,27 @@ export function buildEvidenceIndexes(trace: TraceBeforeLeaderAnalysis, records: 
       members: roster.members.filter(({ name }) => !observers.has(name)),
       items: observers.size === 0 ? named : named.filter((item) => !observers.has(item.by) || isAboutVoters(item)),
     });
+  });
+}
+
+/** Adds the evidence of the events that aren't from a server's log. */
+function addProgramEvidence(
+  trace: TraceBeforeLeaderAnalysis,
+  authors: readonly EvidenceAuthor[],
+  serverLogFiles: ReadonlySet<number>,
+  isTimed: boolean,
+): void {
+  const { events, files } = trace;
+  const states = new ProgramStates(trace);
+  events.forEach((event, i) => {
+    const author = authors[event.lane];
+    if (serverLogFiles.has(event.file) || author === undefined) return;
+    author.cluster.unfiltered.add(author.name);
+    const [at, resolution] = isTimed ? [event.time ?? 0, files[event.file]?.resolution ?? 0] : [i, 0];
+    const voters = states.newVoters(event);
+    if (voters !== undefined) author.cluster.voterLists.push({ by: author.name, at, voters });
+    for (const item of evidenceOfEvent(states.complete(event, i), trace))
+      if (!states.isRepeated(item, event)) addEvidence(author, item, event.file, event.line, at, resolution > 1 ? resolution : 0);
   });
 }
 
