@@ -88,9 +88,9 @@ function trackWrite(
       message === undefined ? [] : [{ event: event.id, time: event.time, node: id, leader: message.from, term: message.term }];
     write = { ...write, holders: holders.filter((holder) => holder !== id), deletions: [...deletions, ...deletion] };
   }
-  // An index is first committed by a leader, in an event of its own.
+  // An index is first committed by a leader, in an event of its own. An old leader can still append at that index afterwards.
   if (write.fate === 'open' && (committed?.index ?? 0) >= entry.index) {
-    if (has) return settle('committed');
+    if (has && (view.node?.commitIndex ?? 0) >= entry.index) return settle('committed');
     write = { ...write, fate: 'superseded' };
   }
   return write.holders.length > 0 || simulation.hasStoredOrPendingCopy(entry.index, entry.term) ? write : settle('gone');
