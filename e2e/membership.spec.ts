@@ -79,7 +79,7 @@ test.describe('with everything shown', { tag: '@full' }, () => {
     const second = await assignMemberRoles(playground, { [b]: 'Out' });
     await second.getByRole('button', { name: 'Propose' }).click();
     await expect(second.getByRole('alert')).toHaveText(
-      `${leader} refuses (P6, T4.1): ${leader} has another change under way; one at a time.`,
+      `${leader} refuses (paper §6, dissertation §4.1): ${leader} has another change under way; one at a time.`,
     );
   });
 

@@ -146,9 +146,9 @@ describe('the headline with a leader', () => {
     );
   });
 
-  it('counts a node that can’t answer as out of reach', () => {
+  it('speaks of replies if links are cut in one direction', () => {
     const deaf = ['S1', 'S2', 'S3'].map((from) => ({ from, to: 'S5' }));
-    expect(text(five({ S5: leader }, { cuts: deaf }))).toContain('can’t reach a majority. | S5 reaches only S4');
+    expect(text(five({ S5: leader }, { cuts: deaf }))).toContain('can’t get replies from a majority. | S5 gets replies from only S4');
   });
 
   it('says when the leader is frozen', () => {

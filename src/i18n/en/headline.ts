@@ -20,7 +20,6 @@ import type {
   StaleLeaderFacts,
   SnapshotTransferStatus,
 } from '../../session/facts/headline/leaderFacts.ts';
-import type { LeaderCannotCommitReason } from '../../trace/whoLeads.ts';
 import type { RunFailure } from '../../session/contract/runStory.ts';
 import type { Violation } from '../../trace/verdict.ts';
 import { joinTexts, say, type RichText } from '../text.ts';
@@ -121,16 +120,16 @@ function describeMoment(facts: ClusterHeadlineFacts, waits: boolean): ClusterSta
         detail: say`${facts.sound ? 'What was committed is safe on the disks of a majority.' : 'Only what they saved on disk is left.'} Restart a majority to go on.`,
       };
     case 'leads':
-      return { title: leaderTitle(facts), detail: leaderDetail(facts.detail, facts.leader) };
+      return { title: leaderTitle(facts), detail: leaderDetail(facts) };
     case 'election':
       return {
         title: [sentence(say`No node leads ${term(facts.term)} yet.`, facts.term), sentence(election(facts), facts.term, 'plain')],
-        detail: electionDetail(facts.detail, facts.split, facts.needed),
+        detail: electionDetail(facts.detail, facts.split ? facts.needed : null),
       };
     case 'tooFewUp':
       return {
         title: [sentence(say`No node can lead: ${fewUp(facts)} up.`)],
-        detail: say`An election needs ${spellNumber(facts.needed)} votes, and nothing more can commit. Restart a node.`,
+        detail: say`An election needs ${votes(facts.needed)}, and nothing more can commit. ${facts.isAnyDown ? 'Restart' : 'Resume'} a node.`,
       };
     case 'asking':
       return {
@@ -167,11 +166,8 @@ function noLeaderTitle(inTerm: Term): HeadlineTitleSentence {
   return inTerm === 0 ? sentence(say`No node leads yet.`) : sentence(say`No node leads ${term(inTerm)}.`, inTerm);
 }
 
-const blockedClauses: Readonly<Record<LeaderCannotCommitReason, string>> = {
-  paused: ', but is frozen',
-  reach: ', but can’t reach a majority',
-  terms: ', but can’t commit',
-};
+/** Across a one-way cut, a node's messages may arrive although no reply does. */
+const cannotReach = (hasOneWayCut: boolean): string => `can’t ${hasOneWayCut ? 'get replies from' : 'reach'}`;
 
 function leaderTitle({
   leader,
@@ -182,11 +178,12 @@ function leaderTitle({
   replaced,
   challenge,
   task,
+  hasOneWayCut,
 }: HeadlineOf<'leads'>): HeadlineTitleSentence[] {
   const several = say`${nodes([leader, ...rivals])} ${rivals.length > 1 ? 'all' : 'both'} lead ${term(own)}.`;
   const rest =
     hindrance !== null
-      ? blockedClauses[hindrance]
+      ? `, but ${{ paused: 'is frozen', reach: `${cannotReach(hasOneWayCut)} a majority`, terms: 'can’t commit' }[hindrance]}`
       : followed !== null
         ? `, with ${spellNumber(followed.by)} of ${spellNumber(followed.of)}`
         : '';
@@ -227,9 +224,10 @@ function challengeTitle(challenge: HigherTermRivals): HeadlineTitleSentence {
 
 function election({ candidates, needed, split, joint }: ElectionTally): RichText {
   const [first] = candidates;
-  const need = spellNumber(needed);
   if (first === undefined) return [];
   if (joint !== null) return say`${node(first.node)} has ${describeQuorumTally(joint, 'votes')}.`;
+  if (needed === null) return say`${tally(candidates)}.`;
+  const need = spellNumber(needed);
   if (candidates.length === 1)
     return say`${node(first.node)} has ${votes(first.votes)} ${first.votes === 0 ? 'yet ' : ''}and needs ${need}.`;
   if (candidates.length > MAX_NAMED_CANDIDATES) {
@@ -251,8 +249,9 @@ function votes(count: number): string {
   return count === 1 ? 'one vote' : `${spellNumber(count)} votes`;
 }
 
-function fewUp({ up, voters }: HeadlineOf<'tooFewUp'>): string {
-  return up === 0 ? 'no node is' : `only ${spellNumber(up)} of ${spellNumber(voters)} nodes ${pluralize(up, 'is', 'are')}`;
+function fewUp({ up, voters, hasNonVoters }: HeadlineOf<'tooFewUp'>): string {
+  const noun = hasNonVoters ? 'voter' : 'node';
+  return up === 0 ? `no ${noun} is` : `only ${spellNumber(up)} of ${spellNumber(voters)} ${noun}s ${pluralize(up, 'is', 'are')}`;
 }
 
 function preVoteTitle({ askers, promised }: HeadlineOf<'asking'>): RichText {
@@ -275,58 +274,61 @@ function taskTitle(task: OngoingLeaderOperation): RichText {
   }
 }
 
-function leaderDetail(detail: LeaderHeadlineDetail, leader: NodeId): RichText {
+function leaderDetail({ detail, leader, hasOneWayCut }: HeadlineOf<'leads'>): RichText {
   switch (detail.kind) {
     case 'deposed':
-      return deposed(detail);
+      return deposed(detail, hasOneWayCut);
     case 'paused': {
       const others = say`The others hear no heartbeat from ${node(detail.leader)}`;
       return detail.next === null ? say`${others}.` : say`${others}. ${node(detail.next)} will time out first.`;
     }
     case 'noMajority':
-      return noMajority(detail);
+      return noMajority(detail, hasOneWayCut);
     case 'olds':
-      return say`${detail.olds.length > 1 ? 'Several' : 'Two'} nodes think they lead, ${oldLeader(detail.olds)}`;
+      return say`${detail.olds.length > 1 ? 'Several' : 'Two'} nodes think they lead, ${oldLeader(detail.olds, hasOneWayCut)}`;
     case 'task':
       return taskDetail(detail.task, detail.leader);
     case 'log':
       return joinTexts([
         describeUnavailable(detail.absent),
-        detail.cutOff.length === 0 ? [] : say`${node(leader)} can’t reach ${nodes(detail.cutOff)}.`,
+        detail.cutOff.length === 0 ? [] : say`${node(leader)} ${cannotReach(hasOneWayCut)} ${nodes(detail.cutOff)}.`,
         detail.snapshot !== null ? snapshotState(detail.snapshot) : logState(detail.log),
       ]);
   }
 }
 
 /** Explains that a node in a later term will depose a leader that still has its majority. */
-function deposed({ leader, by, behindCut }: PredictedStepDown): RichText {
+function deposed({ leader, by, behindCut }: PredictedStepDown, hasOneWayCut: boolean): RichText {
   const end = say`${node(by)}’s higher term will make ${node(leader)} step down.`;
-  return behindCut === null ? end : say`${node(by)} reaches ${fewPeers(behindCut)}. When the network heals, ${end}`;
+  return behindCut === null ? end : say`${node(by)} ${reachesOnly(behindCut, hasOneWayCut)}. When the network heals, ${end}`;
 }
 
-function noMajority({ leader, peers, short, checkQuorum, next }: Extract<LeaderHeadlineDetail, { kind: 'noMajority' }>): RichText {
+function noMajority(
+  { leader, peers, short, checkQuorum, next }: Extract<LeaderHeadlineDetail, { kind: 'noMajority' }>,
+  hasOneWayCut: boolean,
+): RichText {
   const halves = joinTexts(
     short.map(({ name, voters }) => say`the ${name} ${nodes(voters)}`),
     ' nor of ',
   );
-  const reach = say`${node(leader)} reaches ${fewPeers(peers)}${short.length === 0 ? '' : say`, no majority of ${halves}`}, so it can’t commit anything new.`;
+  const reach = say`${node(leader)} ${reachesOnly(peers, hasOneWayCut)}${short.length === 0 ? '' : say`, no majority of ${halves}`}, so it can’t commit anything new.`;
   if (checkQuorum) return say`${reach} With CheckQuorum it steps down within an election timeout.`;
   return next === null ? reach : say`${reach} ${node(next)} will try to lead next.`;
 }
 
-function fewPeers(peers: readonly NodeId[]): RichText {
-  return peers.length === 0 ? ['no other node'] : say`only ${nodes(peers)}`;
+function reachesOnly(peers: readonly NodeId[], hasOneWayCut: boolean): RichText {
+  return say`${hasOneWayCut ? 'gets replies from' : 'reaches'} ${peers.length === 0 ? 'no other node' : say`only ${nodes(peers)}`}`;
 }
 
 /** Describes one stale leader. Prefers one that can still commit, then one that has just learnt of the newer term, then the first. */
-function oldLeader(olds: readonly StaleLeaderFacts[]): RichText {
+function oldLeader(olds: readonly StaleLeaderFacts[], hasOneWayCut: boolean): RichText {
   const old = olds.find(({ because }) => because === 'commits') ?? olds.find(({ because }) => because === 'told') ?? olds[0];
   if (old === undefined) return [];
   if (old.because === 'commits') return say`and ${node(old.node)} can commit too.`;
-  return say`but only one has a majority. ${whyStaleLeaderIsHarmless(old)}`;
+  return say`but only one has a majority. ${whyStaleLeaderIsHarmless(old, hasOneWayCut)}`;
 }
 
-function whyStaleLeaderIsHarmless(old: Exclude<StaleLeaderFacts, { readonly because: 'commits' }>): RichText {
+function whyStaleLeaderIsHarmless(old: Exclude<StaleLeaderFacts, { readonly because: 'commits' }>, hasOneWayCut: boolean): RichText {
   switch (old.because) {
     case 'told':
       return say`${node(old.by)} has just told ${node(old.node)} that its term is over.`;
@@ -335,7 +337,7 @@ function whyStaleLeaderIsHarmless(old: Exclude<StaleLeaderFacts, { readonly beca
     case 'reachesMajority':
       return say`${node(old.node)} will step down as soon as it hears of the newer term.`;
     case 'reachesFew':
-      return say`${node(old.node)} reaches ${fewPeers(old.peers)}, so it can’t commit anything.`;
+      return say`${node(old.node)} ${reachesOnly(old.peers, hasOneWayCut)}, so it can’t commit anything.`;
   }
 }
 
@@ -387,12 +389,13 @@ function logState(log: ReplicationStatus): RichText {
   }
 }
 
-function electionDetail({ next, absent, hopeless, replaced }: ElectionHeadlineDetail, split: boolean, needed: number): RichText {
-  if (split) {
-    const again = say`No candidate can get ${votes(needed)}.`;
+/** @param outOfReach the number of votes needed, if the vote is split */
+function electionDetail({ next, absent, hopeless, replaced, hasOneWayCut }: ElectionHeadlineDetail, outOfReach: number | null): RichText {
+  if (outOfReach !== null) {
+    const again = say`No candidate can get ${votes(outOfReach)}.`;
     return next === null ? again : say`${again} ${node(next)} will time out first and try again.`;
   }
-  const odd = hopeless === null ? [] : [say`${node(hopeless)} can’t reach a majority, so it can’t win.`];
+  const odd = hopeless === null ? [] : [say`${node(hopeless)} ${cannotReach(hasOneWayCut)} a majority, so it can’t win.`];
   for (const old of replaced) odd.push(say`${node(old.node)} still thinks it leads ${term(old.term)}.`);
   const sentences = joinTexts([odd.length < 2 ? describeUnavailable(absent) : [], ...odd]);
   return sentences.length > 0 ? sentences : say`A node votes once a term, and only if the candidate’s log is at least as new as its own.`;

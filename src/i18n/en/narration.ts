@@ -114,13 +114,14 @@ function describeWrite(write: WriteFate): Outcome {
   }
 }
 
-function describeCopies({ copies, nodes: all, needed, leader }: FateOf<'waiting'>): RichText {
-  if (copies === 0) return [STRAY_COPY];
-  const have = `${copies === 1 && all === 1 ? 'the only node' : `${spellNumber(copies)} of ${spellNumber(all)} nodes`} ${pluralize(copies, 'has', 'have')} it`;
+function describeCopies({ copies, nodes: all, hasNonVoters, needed, leader, isJoint, isInNoLog }: FateOf<'waiting'>): RichText {
+  if (isInNoLog) return [STRAY_COPY];
+  const noun = hasNonVoters ? 'voter' : 'node';
+  const have = `${copies === 1 && all === 1 ? `the only ${noun}` : `${spellNumber(copies)} of ${spellNumber(all)} ${pluralize(all, noun, `${noun}s`)}`} ${pluralize(copies, 'has', 'have')} it`;
   if (needed !== null && copies < needed) return say`Only ${have}. It takes ${spellNumber(needed)} to commit it.`;
   return leader === null
     ? say`${capitalize(have)}, but no leader has committed it yet.`
-    : say`${capitalize(have)}. ${node(leader)} commits it once it knows that a majority has saved it.`;
+    : say`${capitalize(have)}. ${node(leader)} commits it once it knows that a majority ${isJoint ? 'of both the old and the new voters ' : ''}has saved it.`;
 }
 
 function whyGone({ to, had, nodes: all, minority, deletedFrom, replacedBy }: FateOf<'gone'>): RichText[] {
@@ -146,7 +147,7 @@ function writeState(write: WriteFate): string {
       return `refused by ${write.to}`;
     case 'waiting':
     case 'committed':
-      return `${write.kind}, ${on(write.copies)}`;
+      return `${write.kind}, ${on(write.copies)}${write.hasNonVoters ? pluralize(write.nodes, ' voter', ' voters') : ''}`;
     case 'doomed':
       return 'can’t be committed';
     case 'gone':

@@ -41,7 +41,7 @@ test.each<[EngineRefusalReason, string]>([
 test('a refused request names the section of the rule that decided', () => {
   const refusal = { node: 'S1', reason: { kind: 'changeUnderWay', node: 'S1' } as const };
   expect(plainText(describeRequestRefusal({ ...refusal, section: 'P6, T4.1' }))).toBe(
-    'S1 refuses (P6, T4.1): S1 has another change under way; one at a time.',
+    'S1 refuses (paper §6, dissertation §4.1): S1 has another change under way; one at a time.',
   );
   expect(plainText(describeRequestRefusal({ ...refusal, section: null }))).toBe(
     'S1 refuses: S1 has another change under way; one at a time.',

@@ -115,12 +115,12 @@ const sentences: SentenceBuildersByKind<EngineRefusalReason> = {
 };
 
 /**
- * Explains why a node refuses a request, citing the rule's source: `S1 refuses (P6, T4.1): S1 has another change under way; one
- * at a time.`
+ * Explains why a node refuses a request, citing the rule's source: `S1 refuses (paper §6, dissertation §4.1): S1 has another
+ * change under way; one at a time.`
  */
 export function describeRequestRefusal({ node: id, reason, section }: ClientRequestRefusal): RichText {
   const why = reason === null ? 'it doesn’t say why' : describeRequestFailure(reason);
-  return say`${node(id)} refuses${section === null ? '' : ` (${section})`}: ${why}.`;
+  return say`${node(id)} refuses${section === null ? '' : ` (${section.replaceAll(/P(?=\d)/g, 'paper §').replaceAll(/T(?=\d)/g, 'dissertation §')})`}: ${why}.`;
 }
 
 /** Explains in full sentences why a command or operation was refused. */

@@ -219,6 +219,7 @@ const reasons: Record<MissingVotes['because'], readonly [one: string, many: stri
   down: ['is down', 'are down'],
   paused: ['is frozen', 'are frozen'],
   cut: ['can’t be reached', 'can’t be reached'],
+  repliesCut: ['can’t reply, because its link back is cut', 'can’t reply, because their links back are cut'],
 };
 
 /** Says which nodes' votes are missing, and why. */

@@ -122,15 +122,19 @@ describe('the explanation of a committed entry', () => {
   });
 
   it('refers to the commit event and the entries committed with it', () => {
-    const commit = traceEvent({
-      id: 900,
-      time: 11_910,
-      kind: 'disk',
-      node: 'S5',
-      notes: [note('commitAdvanced', 'mayCommit', { from: 15, to: 18, copies: 3, needed: 3, leaderCommit: null, proven: null })],
-    });
-    const answer = why(exampleFrame(), 'S5', 16, [commit]);
-    expect(answer.remark).toMatchInlineSnapshot(`"S5 committed it in one step with the entries up to 18."`);
+    const commitUpTo = (to: number) =>
+      traceEvent({
+        id: 900,
+        time: 11_910,
+        kind: 'disk',
+        node: 'S5',
+        notes: [note('commitAdvanced', 'mayCommit', { from: 15, to, copies: 3, needed: 3, leaderCommit: null, proven: null })],
+      });
+    const answer = why(exampleFrame(), 'S5', 16, [commitUpTo(18)]);
+    expect(answer.answer).toContain('But a majority saved entry 18');
+    expect(why(exampleFrame(), 'S5', 16, [commitUpTo(17)]).remark).toMatchInlineSnapshot(
+      `"S5 committed it in one step with the entries up to 17."`,
+    );
     expect(answer.chain.at(-1)?.event).toBe(900);
   });
 

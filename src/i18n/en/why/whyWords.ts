@@ -94,11 +94,13 @@ const entryAnswers: WhyAnswerBuilderTable<LogEntryWhyQuestions> = {
   committed: ({ node: id, holders, majority, commitIndex, together, ...of }) => ({
     question: say`Why is ${named({ node: id, ...of })} committed?`,
     answer: say`${
-      majority === null
-        ? say`A majority had it on disk when it was committed.`
-        : say`${nodes(holders)} ${pluralize(holders.length, 'has', 'have')} it on disk, and ${majority} ${pluralize(majority, 'is', 'are')} enough for a majority. So no node can be elected leader without it, unless someone rewrites a disk.`
+      together?.terms
+        ? say`It is from ${term(together.terms.term)}, so its own copies weren’t enough for ${node(together.by)}, the leader of ${term(together.terms.leaderTerm)}. But a majority saved ${entry(together.to)}, from the leader’s own term, and that commits every entry before it.`
+        : majority === null
+          ? say`A majority had it on disk when it was committed.`
+          : say`${nodes(holders)} ${pluralize(holders.length, 'has', 'have')} it on disk, and ${majority} ${pluralize(majority, 'is', 'are')} enough for a majority. So no node can be elected leader without it, unless someone rewrites a disk.`
     }${commitIndex === null ? '' : say` ${node(id)} itself doesn’t know yet: its commitIndex is ${commitIndex}.`}`,
-    ...(together === null
+    ...(together?.terms !== null
       ? {}
       : { remark: say`${node(together.by)} committed it in one step with the entries up to ${index(together.to)}.` }),
   }),
@@ -165,6 +167,7 @@ const waiting: Record<Exclude<EntryReplicationState, 'counted'>, readonly [one: 
   missing: ['doesn’t have it yet', 'don’t have it yet'],
   beyond: ['is in a later term and refuses it', 'are in a later term and refuse it'],
   cut: ['can’t be reached', 'can’t be reached'],
+  repliesCut: ['can’t reply, because its link back is cut', 'can’t reply, because their links back are cut'],
   down: ['is down', 'are down'],
   paused: ['is frozen', 'are frozen'],
 };

@@ -1,6 +1,7 @@
 // Derives the facts about elections for the headline above the cluster diagram: who is available to vote, who is a candidate, and
 // whether a candidate can win or depose the leader.
 
+import { allVoters } from '../../../raft/members.ts';
 import type { NodeId, Term } from '../../../raft/types.ts';
 import type { Frame, NodeFrame } from '../../contract/frame.ts';
 import { mayShowPredictions, isLinkCut, votesForMajority } from '../clusterFacts.ts';
@@ -9,16 +10,6 @@ import { membershipStatus } from '../members/memberFacts.ts';
 import { isMajority, isUp, reachablePeers } from '../../../trace/whoLeads.ts';
 
 // Node availability and election timers.
-
-/** Counts the running nodes that are voters according to their own configuration. */
-export function countVotersUp(frame: Frame): number {
-  return frame.nodes.filter((node) => isUp(node) && isVoter(node)).length;
-}
-
-function isVoter(node: NodeFrame): boolean {
-  const { voters, votersOutgoing } = node.config;
-  return voters.includes(node.id) || votersOutgoing.includes(node.id);
-}
 
 /**
  * Returns the running non-leader node whose election timer fires next, ignoring the nodes in `except`. Null if no such timer is
@@ -56,8 +47,8 @@ export interface CandidateFacts {
 export interface ElectionTally {
   readonly term: Term;
   readonly candidates: readonly CandidateFacts[];
-  /** The number of votes needed to win. */
-  readonly needed: number;
+  /** The number of votes needed to win. Null if the candidates have different voters, or need two majorities. */
+  readonly needed: number | null;
   /** True if no candidate can reach a majority any more. */
   readonly split: boolean;
   /** The votes among the old and the new voters, if there is a single candidate in a joint configuration (paper §6). Otherwise null. */
@@ -72,11 +63,17 @@ export function tallyElection(frame: Frame, candidates: readonly NodeFrame[], te
   const [first, ...others] = candidates;
   if (first === undefined) throw new Error('a vote has a candidate');
   const { config, votes } = first;
+  const isUniform = candidates.every(
+    (each) => each.config.votersOutgoing.length === 0 && each.config.voters.join() === config.voters.join(),
+  );
+  const needed = votesForMajority(config, frame);
+  const granted = candidates.map((each) => grantedVoters(each).length);
+  const free = granted.reduce((left, count) => left - count, config.voters.length);
   return {
     term,
     candidates: candidates.map((each) => ({ node: each.id, votes: grantedVoters(each).length })),
-    needed: votesForMajority(config, frame),
-    split: isSplit(frame, candidates),
+    needed: isUniform ? needed : null,
+    split: isUniform && others.length > 0 && Math.max(...granted) + free < needed,
     joint: others.length === 0 && config.votersOutgoing.length > 0 ? countVotes(config, (voter) => votes[voter] === true, frame) : null,
   };
 }
@@ -105,17 +102,9 @@ export function canWinElection(frame: Frame, candidate: NodeFrame): boolean {
   ]);
 }
 
-/** Returns whether the vote is split: no candidate would have a majority even with all remaining votes. */
-function isSplit(frame: Frame, candidates: readonly NodeFrame[]): boolean {
-  const config = candidates[0]?.config;
-  if (config === undefined || candidates.length < 2 || config.votersOutgoing.length > 0) return false;
-  const granted = candidates.map((each) => grantedVoters(each).length);
-  const free = config.voters.length - granted.reduce((sum, count) => sum + count, 0);
-  return Math.max(...granted) + free < votesForMajority(config, frame);
-}
-
+/** A candidate that is being removed votes for itself, but that vote doesn't count. */
 function grantedVoters(candidate: NodeFrame): NodeId[] {
-  return Object.keys(candidate.votes).filter((voter) => candidate.votes[voter] === true);
+  return allVoters(candidate.config).filter((voter) => candidate.votes[voter] === true);
 }
 
 // Describes the nodes that are in a later term than the leader, and whether they are holding an election (paper §5.1).

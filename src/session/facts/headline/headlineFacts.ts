@@ -8,8 +8,8 @@ import type { VirtualMs } from '../../../trace/ids.ts';
 import type { Frame, NodeFrame } from '../../contract/frame.ts';
 import { displayedClusterMembership } from '../members/memberFacts.ts';
 import { latestViolation } from '../brokenInvariants.ts';
-import { highestTerm, raftGuaranteesApply, leadershipInFrame, votesForMajority } from '../clusterFacts.ts';
-import { votersSupportingLeader, type LeaderCannotCommitReason, isUp } from '../../../trace/whoLeads.ts';
+import { highestTerm, isLinkCut, raftGuaranteesApply, leadershipInFrame, votesForMajority } from '../clusterFacts.ts';
+import { votersSupportingLeader, type LeaderCannotCommitReason, isMajority, isUp } from '../../../trace/whoLeads.ts';
 import { countVotes, type VoteCount } from '../entryCopies.ts';
 import type { TimelineAxis } from '../timeline/timelineData.ts';
 import { detectStuckElection, type StuckElection } from '../stuckElection.ts';
@@ -22,7 +22,6 @@ import {
   firstToTimeOut,
   type ElectionTally,
   tallyElection,
-  countVotersUp,
 } from './electionFacts.ts';
 import {
   preCandidatesIn,
@@ -61,9 +60,17 @@ export type ClusterHeadlineFacts =
       readonly challenge: HigherTermRivals | null;
       readonly task: OngoingLeaderOperation | null;
       readonly detail: LeaderHeadlineDetail;
+      readonly hasOneWayCut: boolean;
     }
   | ({ readonly kind: 'election'; readonly detail: ElectionHeadlineDetail } & ElectionTally)
-  | { readonly kind: 'tooFewUp'; readonly up: number; readonly voters: number; readonly needed: number }
+  | {
+      readonly kind: 'tooFewUp';
+      readonly up: number;
+      readonly voters: number;
+      readonly needed: number;
+      readonly hasNonVoters: boolean;
+      readonly isAnyDown: boolean;
+    }
   /** There is no leader, and the pre-candidates in `askers` are holding a pre-vote (dissertation §9.6). */
   | {
       readonly kind: 'asking';
@@ -106,6 +113,7 @@ export interface ElectionHeadlineDetail {
   readonly absent: UnavailableNodes;
   /** The only candidate, if it cannot win. */
   readonly hopeless: NodeId | null;
+  readonly hasOneWayCut: boolean;
   readonly replaced: readonly SelfDeclaredLeader[];
 }
 
@@ -163,7 +171,12 @@ function leaderHeadline(frame: Frame, leader: NodeFrame, { checkQuorum }: RaftOp
     challenge,
     task: free && replaced.length === 0 && challenge === null ? ongoingLeaderOperation(frame, leader) : null,
     detail: leaderHeadlineDetail(frame, leader, checkQuorum),
+    hasOneWayCut: hasOneWayCut(frame),
   };
+}
+
+function hasOneWayCut(frame: Frame): boolean {
+  return frame.cuts.some(({ from, to }) => !isLinkCut(frame, to, from));
 }
 
 function replacedLeaders(frame: Frame): SelfDeclaredLeader[] {
@@ -181,6 +194,7 @@ function electionHeadline(frame: Frame, candidates: readonly NodeFrame[], term: 
       next: vote.split ? (firstToTimeOut(frame)?.id ?? null) : null,
       absent: unavailableNodes(frame.nodes),
       hopeless: only !== undefined && !canWinElection(frame, only) ? only.id : null,
+      hasOneWayCut: hasOneWayCut(frame),
       replaced: replacedLeaders(frame),
     },
   };
@@ -193,11 +207,11 @@ interface NextTimeout {
   readonly first: boolean;
 }
 
-function nextTimeout(frame: Frame, term: Term): NextTimeout | null {
+function nextTimeout(frame: Frame): NextTimeout | null {
   const node = firstToTimeOut(frame);
   if (node === null) return null;
   const first = frame.inFlightCount > 0 || frame.nextEventAt === null || (node.electionAt ?? 0) <= frame.nextEventAt;
-  return { node: node.id, term: Math.max(term, node.currentTerm) + 1, first };
+  return { node: node.id, term: node.currentTerm + 1, first };
 }
 
 /**
@@ -220,9 +234,29 @@ function startHeadline(frame: Frame, term: Term, { preVote }: RaftOptions): Clus
 
 function leaderlessHeadline(frame: Frame, term: Term): ClusterHeadlineFacts {
   const { config } = displayedClusterMembership(frame);
-  const up = countVotersUp(frame);
+  const voters = frame.nodes.filter(({ id }) => allVoters(config).includes(id));
+  const running = frame.nodes.filter(isUp);
+  const up = voters.filter(isUp).length;
   const needed = votesForMajority(config, frame);
-  if (up < needed) return { kind: 'tooFewUp', up, voters: allVoters(config).length, needed };
+  // A node that hasn't got the latest configuration may win by an earlier one.
+  if (
+    up < needed &&
+    !running.some((node) =>
+      isMajority(
+        frame,
+        node.config,
+        running.map(({ id }) => id),
+      ),
+    )
+  )
+    return {
+      kind: 'tooFewUp',
+      up,
+      voters: voters.length,
+      needed,
+      hasNonVoters: voters.length < frame.nodes.length,
+      isAnyDown: voters.some(({ status }) => status === 'down'),
+    };
   const replaced = replacedLeaders(frame);
   const preCandidates = preCandidatesIn(frame);
   const [preCandidate] = preCandidates;
@@ -241,6 +275,6 @@ function leaderlessHeadline(frame: Frame, term: Term): ClusterHeadlineFacts {
     kind: 'quiet',
     term,
     replaced,
-    detail: { kind: 'timed', absent: unavailableNodes(frame.nodes), next: nextTimeout(frame, term) },
+    detail: { kind: 'timed', absent: unavailableNodes(frame.nodes), next: nextTimeout(frame) },
   };
 }

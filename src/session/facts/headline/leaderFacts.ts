@@ -8,6 +8,7 @@ import {
   highestCommittedIndex,
   entryCommitStatus,
   raftGuaranteesApply,
+  isLinkCut,
   lastLogIndex,
   leadershipInFrame,
 } from '../clusterFacts.ts';
@@ -107,7 +108,9 @@ export function leaderHeadlineDetail(frame: Frame, leader: NodeFrame, checkQuoru
   if (blockedBy === 'paused') return { kind: 'paused', leader: leader.id, next: isStalled ? null : (firstToTimeOut(frame)?.id ?? null) };
   if (blockedBy === 'reach') {
     const hasCandidate = candidatesAboveTerm(frame, leader.currentTerm).length > 0;
-    const next = hasCandidate ? null : (firstToTimeOut(frame, new Set([leader.id, ...peers]))?.id ?? null);
+    // Heartbeats restart a follower's timer even if its replies are lost.
+    const following = frame.nodes.filter(({ id }) => !isLinkCut(frame, leader.id, id)).map(({ id }) => id);
+    const next = hasCandidate ? null : (firstToTimeOut(frame, new Set(following))?.id ?? null);
     return {
       kind: 'noMajority',
       leader: leader.id,

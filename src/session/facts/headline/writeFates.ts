@@ -1,13 +1,18 @@
 // Describes what has become of each of the user's latest writes: whether it is waiting, committed or gone, and which nodes have it.
 
+import { allVoters } from '../../../raft/members.ts';
 import type { DictCommand, NodeId, Term } from '../../../raft/types.ts';
 import type { Frame } from '../../contract/frame.ts';
 import type { TrackedWrite } from '../../contract/userActions.ts';
 import { currentLeader, mayShowPredictions, termAt, votesForMajority } from '../clusterFacts.ts';
 import { displayedClusterMembership } from '../members/memberFacts.ts';
 
-/** The state of one write, which was sent to node `to`. `nodes` is the size of the cluster. */
-export type WriteFate = Pick<TrackedWrite, 'number' | 'to' | 'reply'> & { readonly command: DictCommand; readonly nodes: number } &
+/** The state of one write, which was sent to node `to`. `copies` counts only voters, and `nodes` is their number. */
+export type WriteFate = Pick<TrackedWrite, 'number' | 'to' | 'reply'> & {
+  readonly command: DictCommand;
+  readonly nodes: number;
+  readonly hasNonVoters: boolean;
+} &
   /** `unhandled`: it is in the inbox of a frozen node. `refused`: the node didn't append it. */
   (
     | { readonly kind: 'unhandled' | 'refused' }
@@ -15,7 +20,14 @@ export type WriteFate = Pick<TrackedWrite, 'number' | 'to' | 'reply'> & { readon
      * It may still be committed. `needed` is the size of a majority, or null if not all nodes count equally. `leader` is the current
      * leader if that appended the entry, and so commits it by counting copies (paper §5.4.2).
      */
-    | { readonly kind: 'waiting'; readonly copies: number; readonly needed: number | null; readonly leader: NodeId | null }
+    | {
+        readonly kind: 'waiting';
+        readonly copies: number;
+        readonly needed: number | null;
+        readonly leader: NodeId | null;
+        readonly isJoint: boolean;
+        readonly isInNoLog: boolean;
+      }
     /** A copy still exists, but a conflicting entry has been committed. */
     | { readonly kind: 'doomed'; readonly holders: readonly NodeId[] }
     | { readonly kind: 'committed'; readonly copies: number }
@@ -38,9 +50,12 @@ export function writeFates(frame: Frame): WriteFate[] {
 }
 
 function writeFate(frame: Frame, { number, to, reply, command, entry, fate, holders, had, deletions }: TrackedWrite): WriteFate {
-  const write = { number, to, reply, command, nodes: frame.nodes.length };
+  const { config } = displayedClusterMembership(frame);
+  const voters = frame.nodes.filter(({ id }) => allVoters(config).includes(id));
+  const hasNonVoters = voters.length < frame.nodes.length;
+  const write = { number, to, reply, command, nodes: voters.length, hasNonVoters };
   const inClusterOrder = (ids: readonly NodeId[]) => frame.nodes.map(({ id }) => id).filter((id) => ids.includes(id));
-  const needed = simpleMajority(frame);
+  const needed = hasNonVoters || frame.nodes.some(({ configIndex }) => configIndex > 0) ? null : votesForMajority(config);
   if (entry === null && reply !== 'unknown') return { ...write, kind: reply === 'pending' ? 'unhandled' : 'refused' };
   if (entry === null || fate === 'gone') {
     const last = deletions.at(-1);
@@ -58,18 +73,19 @@ function writeFate(frame: Frame, { number, to, reply, command, entry, fate, hold
     return {
       ...write,
       kind: 'committed',
-      copies: frame.nodes.filter((node) => index <= node.snapshotIndex || termAt(node, index) === term).length,
+      copies: voters.filter((node) => index <= node.snapshotIndex || termAt(node, index) === term).length,
     };
   // Terms never decrease along a log, so the entry can't follow a committed entry of a later term either.
   if (fate === 'superseded' || (frame.committedEver?.term ?? 0) > term)
     return { ...write, kind: 'doomed', holders: inClusterOrder(holders) };
   const leader = currentLeader(frame);
-  return { ...write, kind: 'waiting', copies: holders.length, needed, leader: leader?.currentTerm === term ? leader.id : null };
-}
-
-/** Returns the size of a majority of all nodes. Null unless all of them are voters and the membership has never changed. */
-function simpleMajority(frame: Frame): number | null {
-  const { config } = displayedClusterMembership(frame);
-  const isSimple = config.voters.length === frame.nodes.length && frame.nodes.every(({ configIndex }) => configIndex === 0);
-  return isSimple ? votesForMajority(config) : null;
+  return {
+    ...write,
+    kind: 'waiting',
+    copies: voters.filter(({ id }) => holders.includes(id)).length,
+    isInNoLog: holders.length === 0,
+    isJoint: config.votersOutgoing.length > 0,
+    needed,
+    leader: leader?.currentTerm === term ? leader.id : null,
+  };
 }

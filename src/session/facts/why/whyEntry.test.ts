@@ -19,7 +19,7 @@ describe('the copies a leader counts', () => {
     const ack = testEnvelope(appendEntriesReply({ from: 'S2', to: 'S5', term: 4, success: true, matchIndex: 19 }));
     expect(states(exampleFrame({ S2: { durableIndex: 19 } }, { inFlight: [ack] }))[1]).toBe('answering');
     expect(states(exampleFrame({ S2: { durableIndex: 19 } }))[1]).toBe('unheard');
-    expect(states(exampleFrame({ S2: { durableIndex: 19 } }, { cuts: [{ from: 'S2', to: 'S5' }] }))[1]).toBe('cut');
+    expect(states(exampleFrame({ S2: { durableIndex: 19 } }, { cuts: [{ from: 'S2', to: 'S5' }] }))[1]).toBe('repliesCut');
   });
   it('have a reason when absent: paused, writing, down, cut or missing', () => {
     const frame = exampleFrame({ S1: { status: 'paused' }, S3: { status: 'down' } }, { cuts: cutBetween(['S5'], ['S4']) });

@@ -191,6 +191,8 @@ function explainCommitted(frame: Frame, events: EventWindow, node: NodeFrame, en
   );
   const event = first === null || first.id > frame.eventCount ? null : first;
   const then = event === null ? null : (findEventDecisionNote(event, 'commitAdvanced')?.values ?? null);
+  const term = termAt(node, index) ?? 0;
+  const leaderTerm = committedTermAt(frame, then?.to ?? index) ?? term;
   return makeExplanation(
     frame,
     {
@@ -199,7 +201,10 @@ function explainCommitted(frame: Frame, events: EventWindow, node: NodeFrame, en
       holders,
       majority: countVotes(config, (voter) => holders.includes(voter)).reached ? votesForMajority(config) : null,
       commitIndex: node.commitIndex >= index ? null : node.commitIndex,
-      together: then !== null && then.to > index && event !== null && event.node !== null ? { by: event.node, to: then.to } : null,
+      together:
+        then !== null && then.to > index && event !== null && event.node !== null
+          ? { by: event.node, to: then.to, terms: term === leaderTerm ? null : { term, leaderTerm } }
+          : null,
     },
     [
       buildRaftRuleEvidence('mayCommit', 'decides'),
@@ -342,7 +347,8 @@ function copyState(frame: Frame, events: EventWindow, leader: NodeFrame, voter: 
   if (deliverableMessages(frame, isAck).length > 0 || messagesInInbox(frame, events, leader.id).some(isAck))
     return peer?.lastDiskChange && peer.durableIndex < index ? 'forgotten' : 'answering';
   if (peer === null || peer.status !== 'up') return peer?.status === 'paused' ? 'paused' : 'down';
-  if (isLinkCut(frame, leader.id, voter) || isLinkCut(frame, voter, leader.id)) return 'cut';
+  if (isLinkCut(frame, leader.id, voter)) return 'cut';
+  if (isLinkCut(frame, voter, leader.id)) return 'repliesCut';
   const holds = termAt(peer, index) !== null && termAt(peer, index) === termAt(leader, index);
   if (holds && peer.durableIndex < index) return writeState(peer, index);
   if (peer.currentTerm > leader.currentTerm) return 'beyond';
@@ -365,7 +371,8 @@ export function messageCarriesEntry(message: Message, index: LogIndex): boolean 
 
 /** Returns a set of voters in which too few can acknowledge the entry to form a majority. Null if every set can reach one. */
 function findBlockedVoterSet({ states, tally }: EntryReplicationByVoter): VoterSetWithoutQuorum | null {
-  const canAnswer = (voter: NodeId): boolean => !['down', 'paused', 'cut', 'beyond', 'refuses'].includes(states.get(voter) ?? 'down');
+  const canAnswer = (voter: NodeId): boolean =>
+    !['down', 'paused', 'cut', 'repliesCut', 'beyond', 'refuses'].includes(states.get(voter) ?? 'down');
   const halves = tally.halves.map(({ name, voters, majority }) => ({
     half: name,
     left: voters.filter(canAnswer).length,

@@ -319,7 +319,8 @@ function missingReplyReason(frame: Frame, events: EventWindow, requester: NodeFr
   if (deliverableMessages(frame, isVotersReply).length > 0 || messagesInInbox(frame, events, requester.id).some(isVotersReply))
     return 'answering';
   if (status !== 'up') return status;
-  if (isLinkCut(frame, requester.id, voter) || isLinkCut(frame, voter, requester.id)) return 'cut';
+  if (isLinkCut(frame, requester.id, voter)) return 'cut';
+  if (isLinkCut(frame, voter, requester.id)) return 'repliesCut';
   if (deliverableMessages(frame, (message) => isVoteRequest(message, requester, voter)).length > 0) return 'asked';
   const came = last(
     ({ kind, message }) => (kind === 'deliver' || kind === 'inbox') && message !== null && isVoteRequest(message.message, requester, voter),
@@ -348,7 +349,13 @@ function explainLeader(frame: Frame, events: EventWindow, node: NodeFrame): Expl
   const won = event === null ? null : findEventDecisionNote(event, 'becameLeader');
   const committed = lastLogIndex(node) > 0 && lastLogIndex(node) === highestCommittedIndex(frame) ? highestCommittedIndex(frame) : null;
   const followers = frame.nodes.filter(
-    (each) => each.leaderId === id && each !== node && each.currentTerm === term && each.status === 'up' && !isLinkCut(frame, id, each.id),
+    (each) =>
+      allVoters(node.config).includes(each.id) &&
+      each.leaderId === id &&
+      each !== node &&
+      each.currentTerm === term &&
+      each.status === 'up' &&
+      !isLinkCut(frame, id, each.id),
   );
   return makeExplanation(
     frame,

@@ -195,9 +195,10 @@ export type FollowerLag =
  * - `ignores`: they hear a leader, and so ignore the request (dissertation §4.2.3).
  * - `lost`: the request or reply was lost, and requests are not repeated within a term.
  * - `down`, `paused`, `cut`: they are unavailable or unreachable.
+ * - `repliesCut`: only the link back is cut.
  */
 export interface MissingVotes {
-  readonly because: 'no' | 'asked' | 'writing' | 'unnoticed' | 'answering' | 'ignores' | 'lost' | 'down' | 'paused' | 'cut';
+  readonly because: 'no' | 'asked' | 'writing' | 'unnoticed' | 'answering' | 'ignores' | 'lost' | 'down' | 'paused' | 'cut' | 'repliesCut';
   readonly nodes: readonly NodeId[];
 }
 
@@ -250,13 +251,14 @@ export interface LogEntryWhyQuestions {
    * Why is the entry committed?
    * - `majority`: the size of a majority, or null if `holders` are no longer one because the membership has changed.
    * - `commitIndex`: this node's commitIndex, if it does not know of the commit yet.
-   * - `together`: set if leader `by` committed the entry in one step with later entries, up to index `to`.
+   * - `together`: set if leader `by` committed the entry in one step with later entries, up to index `to`. `terms` is set if
+   *   the entry is from an earlier term, so that its own copies didn't decide (paper §5.4.2).
    */
   committed: EntryBeingExplained & {
     holders: readonly NodeId[];
     majority: number | null;
     commitIndex: LogIndex | null;
-    together: Readonly<{ by: NodeId; to: LogIndex }> | null;
+    together: Readonly<{ by: NodeId; to: LogIndex; terms: Readonly<{ term: Term; leaderTerm: Term }> | null }> | null;
   };
   /**
    * Why will the entry be removed? At index `from`, the node's log has term `mine`, but the committed log has term `theirs`. `by`
@@ -295,6 +297,7 @@ export interface LogEntryWhyQuestions {
  * - `inFlight`: it is on its way to the voter.
  * - `beyond`: the voter is in a later term, and rejects the leader.
  * - `down`, `paused`, `cut`: the voter is unavailable or unreachable.
+ * - `repliesCut`: only the link back is cut.
  * - `missing`: none of these; the voter does not have it yet.
  */
 export type EntryReplicationState =
@@ -310,6 +313,7 @@ export type EntryReplicationState =
   | 'down'
   | 'paused'
   | 'cut'
+  | 'repliesCut'
   | 'missing';
 
 /** The replication state of one entry on every voter. */

@@ -1,4 +1,4 @@
-// Lists every sentence that the narration can show after the three suggested buttons, each with a check of what it claims.
+// Lists every sentence that the narration can show after writes, faults and changes of voters, each with a check of what it claims.
 
 import { assertDefined } from '../../../base/assert.ts';
 import { logOf, type SeenWrite, valueOf, type Witness } from './witness.testkit.ts';
@@ -24,25 +24,41 @@ const termOf = (run: Witness, id: string) => (run.node(id).node ?? run.node(id).
 const hasRole = (run: Witness, id: string, role: string) => run.node(id).node?.role === role;
 const leads = (run: Witness, id: string, term: string) => hasRole(run, id, 'leader') && termOf(run, id) === Number(term);
 const inRole = (run: Witness, role: string) => run.nodes.filter(({ id }) => hasRole(run, id, role)).map(({ id }) => id);
-const votesOf = (run: Witness, id: string) => Object.values(run.node(id).node?.votes ?? {}).filter(Boolean).length;
-const reach = (run: Witness, id: string) => run.peersOf(id).length + 1;
-const followers = (run: Witness, id: string) => run.peersOf(id).filter((peer) => termOf(run, peer) <= termOf(run, id)).length + 1;
+const votersOf = (run: Witness, id: string) => [...new Set(run.voterSetsOf(id).flat())];
+const votesOf = (run: Witness, id: string, voters: readonly string[] = votersOf(run, id)) =>
+  voters.filter((voter) => run.node(id).node?.votes[voter] === true).length;
+const majorityOf = (voters: readonly string[]) => (voters.length >> 1) + 1;
+const needs = (run: Witness, id: string, needed: string) =>
+  run.voterSetsOf(id).length === 1 && majorityOf(votersOf(run, id)) === count(needed);
+const followers = (run: Witness, id: string) => run.peersOf(id).filter((peer) => termOf(run, peer) <= termOf(run, id));
+const canCommit = (run: Witness, id: string) => run.node(id).status === 'up' && run.isQuorum(id, followers(run, id));
+/** Returns the nodes that `id` reaches or gets replies from, as `verb` says. */
+const contactsOf = (run: Witness, id: string, verb: string) => (verb.startsWith('reach') ? run.reachedBy(id) : run.peersOf(id));
+const inStatus = (run: Witness, status: string) => run.nodes.filter((node) => node.status === status).map(({ id }) => id);
+const areFrozen = (run: Witness, list: string) => ids(list).every((id) => inStatus(run, 'paused').includes(id));
+const newestLeader = (run: Witness) => inRole(run, 'leader').sort((a, b) => termOf(run, b) - termOf(run, a))[0] ?? '';
+const hasChangedVoters = (run: Witness) => run.actions.some(({ command }) => command.type === 'change');
+const cameBack = (run: Witness, id: string) => did(run, 'restart', id) || did(run, 'resume', id);
+const hasCommittedLog = (run: Witness, id: string) => run.countMissing(id, run.committed) === 0;
 const missing = (run: Witness, id: string) => run.countMissing(id, action(run).committed);
 const missedAndUp = (run: Witness) => action(run).lacking.filter((id) => !isDown(run, id));
+/** Nodes that have been removed may be left out. */
+const listsMembers = (run: Witness, list: string, nodes: readonly string[]) =>
+  hasChangedVoters(run) ? ids(list).every((id) => nodes.includes(id)) : same(list, nodes);
 const isHealed = (run: Witness) => did(run, 'heal') && run.simulation.conditions.cuts.length === 0;
 const isGone = (run: Witness, write: SeenWrite) => !write.committed && !run.existsAnywhere(write);
 const timeoutOf = (run: Witness, id: string) => run.simulation.timersOf(id).electionAt ?? Infinity;
-const timesOutFirst = (run: Witness, id: string, among = run.nodes.map((node) => node.id)) =>
+const timesOutFirst = (run: Witness, id: string, among = inStatus(run, 'up')) =>
   among.every((other) => timeoutOf(run, id) <= timeoutOf(run, other));
 const tallyIsRight = (run: Witness, tally: string) =>
   [...tally.matchAll(/(S\d) has (\w+)/g)].every(
     ([, id = '', votes = '']) => hasRole(run, id, 'candidate') && votesOf(run, id) === count(votes),
   );
 const newestCandidates = (run: Witness) => {
-  const all = inRole(run, 'candidate');
+  const all = inRole(run, 'candidate').filter((id) => !areFrozen(run, id));
   return all.filter((id) => all.every((other) => termOf(run, other) <= termOf(run, id)));
 };
-const cannotWin = (run: Witness, id: string) => hasRole(run, id, 'candidate') && reach(run, id) < run.majority;
+const cannotWin = (run: Witness, id: string) => hasRole(run, id, 'candidate') && !run.isQuorum(id, run.peersOf(id));
 
 /** Returns whether no log that contains the committed log could contain the write too. */
 function conflictsWithCommitted(run: Witness, { entry, committed }: SeenWrite): boolean {
@@ -52,7 +68,15 @@ function conflictsWithCommitted(run: Witness, { entry, committed }: SeenWrite): 
 const isWaiting = (run: Witness, write: SeenWrite) => !write.committed && run.existsAnywhere(write) && !conflictsWithCommitted(run, write);
 const isDoomed = (run: Witness, write: SeenWrite) => run.existsAnywhere(write) && conflictsWithCommitted(run, write);
 const hasCopies = (run: Witness, write: SeenWrite, have: string, of: string) =>
-  write.holders.length === count(have) && run.nodes.length === count(of);
+  write.holders.length === count(have) && run.nodes.length === count(of) && votersHaveCopies(run, write, have, of);
+const votersHaveCopies = (run: Witness, write: SeenWrite, have: string, of: string) =>
+  run.nodes.some(
+    ({ id }) =>
+      votersOf(run, id).length === count(of) && votersOf(run, id).filter((voter) => write.holders.includes(voter)).length === count(have),
+  ) || run.nodes.every(({ id }) => isDown(run, id));
+const isUnhandled = (run: Witness, write: SeenWrite) => write.entry === null && run.replyTo(write) === 'pending';
+const isRefused = (run: Witness, write: SeenWrite) =>
+  write.entry === null && !['pending', 'ok', 'unknown'].includes(run.replyTo(write) ?? 'ok');
 
 /** Wraps a check of a sentence that names a write, which must be the latest one. */
 const aboutLatest =
@@ -72,16 +96,18 @@ export const outcomeClaims: Readonly<Record<string, Check>> = {
     (run, { value }) => did(run, 'crash') && action(run).committed.some((entry) => valueOf(entry) === value),
   ),
   '(?:Only )?# of # nodes ha(?:s|ve) it.': (run, have, of) => hasCopies(run, latest(run), have, of),
-  '# of # nodes have it, but no leader has committed it yet.': (run, have, of) =>
+  '# of # nodes ha(?:s|ve) it, but no leader has committed it yet.': (run, have, of) =>
     hasCopies(run, latest(run), have, of) && !latest(run).committed,
   'It takes # to commit it.': (run, needed) => count(needed) === run.majority && latest(run).holders.length < run.majority,
-  '@ commits it once it knows that a majority has saved it.': (run, id) => leads(run, id, String(latest(run).entry?.term)),
+  '@ commits it once it knows that a majority has saved it.': (run, id) =>
+    leads(run, id, String(latest(run).entry?.term)) && run.voterSetsOf(id).length === 1,
   'No node has it in its log, but a message or a disk still has a copy.': (run) =>
     latest(run).holders.length === 0 && run.existsAnywhere(latest(run)),
   'Your client got no OK, but it may still be committed.': (run) => run.replyTo(latest(run)) === 'unknown' && isWaiting(run, latest(run)),
   '@ still ha(?:s|ve) it.': (run, list) => same(list, latest(run).holders),
   'A newer leader has committed a conflicting entry.': (run) => conflictsWithCommitted(run, latest(run)),
-  'A majority saved it, so every later leader will have it.': (run) => latest(run).committed && latest(run).saved.size >= run.majority,
+  'A majority saved it, so every later leader will have it.': (run) =>
+    latest(run).committed && latest(run).saved.size >= (hasChangedVoters(run) ? 1 : run.majority),
   'Your client got OK.': (run) => run.replyTo(latest(run)) === 'ok',
   '@ hasn’t replied to your client yet.': (run, id) => run.replyTo(latest(run)) === 'pending' && run.simulation.requests.at(-1)?.to === id,
   'A write without OK hasn’t necessarily failed.': (run) => latest(run).committed,
@@ -120,63 +146,80 @@ export const outcomeClaims: Readonly<Record<string, Check>> = {
       cuts.every(({ from, to }) => side.includes(from) !== side.includes(to))
     );
   },
-  '@ is back.': (run, id) => did(run, 'restart', id) && !isDown(run, id),
+  '@ is back.': (run, id) => cameBack(run, id) && !isDown(run, id),
   'It missed no committed entry.': (run) => !action(run).lacking.includes(subject(run)),
   '@ is back and has missed # entr(?:y|ies).': (run, id, entries) =>
-    did(run, 'restart', id) && missing(run, id) === count(entries) && count(entries) > 0,
+    cameBack(run, id) && missing(run, id) === count(entries) && count(entries) > 0,
   'The leader, @, is bringing it up to date.': (run, id) =>
     hasRole(run, id, 'leader') && run.peersOf(id).includes(subject(run)) && missing(run, id) === 0,
   'It needs a leader that can send (?:it|them).': (run) => missing(run, subject(run)) > 0,
   '@ ha(?:s|ve) caught up.': (run, list) =>
-    (did(run, 'restart', list) || (isHealed(run) && same(list, missedAndUp(run)))) &&
+    (cameBack(run, list) || (isHealed(run) && listsMembers(run, list, missedAndUp(run)))) &&
     ids(list).every((id) => action(run).lacking.includes(id) && missing(run, id) === 0),
   'It now has every entry that was committed before it came back.': (run) => missing(run, subject(run)) === 0,
   '(?:It|They) now ha(?:s|ve) every entry that was committed before the network healed.': (run) =>
-    missedAndUp(run).every((id) => missing(run, id) === 0),
+    missedAndUp(run)[hasChangedVoters(run) ? 'some' : 'every']((id) => missing(run, id) === 0),
   'The network has healed.': isHealed,
   'The network has healed, but @ (?:is|are) still behind.': (run, list) =>
     isHealed(run) &&
-    same(
+    listsMembers(
+      run,
       list,
       missedAndUp(run).filter((id) => missing(run, id) > 0),
     ),
 };
 
 const clusterClaims: Readonly<Record<string, Check>> = {
-  '@ leads term #.': (run, id, term) => leads(run, id, term) && followers(run, id) >= run.majority,
+  '@ leads term #.': (run, id, term) => leads(run, id, term) && canCommit(run, id),
   '@ leads term #, with # of #.': (run, id, term, by, of) =>
-    leads(run, id, term) && followers(run, id) === count(by) && run.nodes.length === count(of),
-  '@ leads term #, but can’t reach a majority.': (run, id, term) => leads(run, id, term) && reach(run, id) < run.majority,
-  '@ leads term #, but can’t commit.': (run, id, term) => leads(run, id, term) && followers(run, id) < run.majority,
+    leads(run, id, term) &&
+    votersOf(run, id).filter((each) => [id, ...followers(run, id)].includes(each)).length === count(by) &&
+    votersOf(run, id).length === count(of),
+  '@ leads term #, but can’t (reach|get replies from) a majority.': (run, id, term, verb) =>
+    leads(run, id, term) && !run.isQuorum(id, contactsOf(run, id, verb)),
+  '@ leads term #, but can’t commit.': (run, id, term) => leads(run, id, term) && !canCommit(run, id),
   '@ still thinks it leads term #.': (run, id, term) => leads(run, id, term) && run.elections.some((won) => won.term > count(term)),
   'No node leads term #(?: yet)?.': (run, term) => run.nodes.every(({ id }) => !leads(run, id, term)),
   'No node leads yet.': (run) => run.elections.length === 0,
   '@ (?:is|are) down.': (run, list) => ids(list).every((id) => isDown(run, id)),
-  '@ has # votes?(?: yet)? and needs #.': (run, id, votes, needed) =>
-    tallyIsRight(run, `${id} has ${votes}`) && count(needed) === run.majority,
+  '@ has # votes?(?: yet)? and needs #.': (run, id, votes, needed) => tallyIsRight(run, `${id} has ${votes}`) && needs(run, id, needed),
   '(?:The vote is split: )?(S\\d has \\w+ votes?(?:, S\\d has \\w+)+).': tallyIsRight,
-  'It takes # to win.': (run, needed) => count(needed) === run.majority,
+  'It takes # to win.': (run, needed) => newestCandidates(run).every((id) => needs(run, id, needed)),
   '# nodes ask for votes.': (run, number) => newestCandidates(run).length === count(number),
   'The one in front has # and needs #.': (run, best, needed) =>
-    Math.max(...newestCandidates(run).map((id) => votesOf(run, id))) === count(best) && count(needed) === run.majority,
+    Math.max(...newestCandidates(run).map((id) => votesOf(run, id))) === count(best) &&
+    newestCandidates(run).every((id) => needs(run, id, needed)),
   'No candidate can get # votes.': (run, needed) => {
     const votes = newestCandidates(run).map((id) => votesOf(run, id));
-    return Math.max(...votes) + run.nodes.length - votes.reduce((sum, each) => sum + each) < count(needed);
+    return newestCandidates(run).every(
+      (id) =>
+        needs(run, id, needed) && votesOf(run, id) + votersOf(run, id).length - votes.reduce((sum, each) => sum + each) < count(needed),
+    );
   },
   '@ asks? for votes and can’t win.': (run, list) => ids(list).every((id) => cannotWin(run, id)),
-  '@ can’t reach a majority, so it can’t win.': cannotWin,
+  '@ can’t (reach|get replies from) a majority, so it can’t win.': (run, id, verb) =>
+    cannotWin(run, id) && !run.isQuorum(id, contactsOf(run, id, verb)),
   '@ (?:is|are) in term # already.': (run, list, term) => ids(list).every((id) => termOf(run, id) === count(term)),
   'A node votes once a term, and only if the candidate’s log is at least as new as its own.': () => true,
-  'The followers hear no leader.': (run) => inRole(run, 'leader').every((id) => followers(run, id) < run.majority),
-  '@ will time out first and (?:try again|ask for votes in term \\d+).': (run, id) => timesOutFirst(run, id),
-  '@ will try to lead next.': (run, id) => timesOutFirst(run, id, run.peersOf(id)),
-  '@ reaches (only .*|no other node), so it can’t commit anything(?: new)?.': (run, id, peers) =>
-    same(peers, run.peersOf(id)) && reach(run, id) < run.majority,
-  '@ reaches (only .*|no other node).': (run, id, peers) => same(peers, run.peersOf(id)),
+  'The followers hear no leader.': (run) => inRole(run, 'leader').every((id) => !canCommit(run, id)),
+  '@ will time out first(?: and try again)?.': (run, id) => timesOutFirst(run, id),
+  '@ will time out first and ask for votes in term #.': (run, id, term) => timesOutFirst(run, id) && count(term) === termOf(run, id) + 1,
+  '@ will try to lead next.': (run, id) => {
+    const leader = newestLeader(run);
+    const unreached = inStatus(run, 'up').filter((other) => !run.isOpen(leader, other) || termOf(run, other) > termOf(run, leader));
+    return unreached.includes(id) && timesOutFirst(run, id, unreached);
+  },
+  '@ (reaches|gets replies from) (only .*?|no other node)(?:, no majority of .*)?, so it can’t commit anything(?: new)?.': (
+    run,
+    id,
+    verb,
+    peers,
+  ) => same(peers, contactsOf(run, id, verb)) && !run.isQuorum(id, ids(peers)),
+  '@ (reaches|gets replies from) (only .*|no other node).': (run, id, verb, peers) => same(peers, contactsOf(run, id, verb)),
   '(?:When the network heals, )?@’s higher term will make @ step down.': (run, by, id) =>
     hasRole(run, id, 'leader') && termOf(run, by) > termOf(run, id),
   '(?:Two|Several) nodes think they lead, but only one has a majority.': (run) =>
-    inRole(run, 'leader').length > 1 && inRole(run, 'leader').filter((id) => followers(run, id) >= run.majority).length <= 1,
+    inRole(run, 'leader').length > 1 && inRole(run, 'leader').filter((id) => canCommit(run, id)).length <= 1,
   '@ has just told @ that its term is over.': (run, by, id) =>
     run.simulation.inFlight().some(({ message }) => message.from === by && message.to === id && message.term > termOf(run, id)),
   '@ will step down as soon as it hears of the newer term.': (run, id) => run.elections.some(({ term }) => term > termOf(run, id)),
@@ -184,12 +227,80 @@ const clusterClaims: Readonly<Record<string, Check>> = {
   'As long as the others hear its heartbeats, none of them asks for votes.': (run) => inRole(run, 'leader').length === 1,
 };
 
+/** The sentences that take a command from the menu of a node or a link. */
+const menuClaims: Readonly<Record<string, Check>> = {
+  '$ was refused.': aboutLatest(isRefused),
+  '@ didn’t add it to its log.': (run) => latest(run).had.size === 0,
+  'Only an active leader accepts writes.': (run) => isRefused(run, latest(run)),
+  '@ hasn’t handled it yet.': (run) => isUnhandled(run, latest(run)),
+  '@ crashed before it handled the write, so your client never got OK.': (run) =>
+    latest(run).had.size === 0 && run.replyTo(latest(run)) === 'unknown',
+  '# of # voters? ha(?:s|ve) it(?:, but no leader has committed it yet)?.': (run, have, of) =>
+    !latest(run).committed && votersHaveCopies(run, latest(run), have, of),
+  'The only voter has it(?:, but no leader has committed it yet)?.': (run) =>
+    !latest(run).committed && votersHaveCopies(run, latest(run), '1', '1'),
+  '@ commits it once it knows that a majority of both the old and the new voters has saved it.': (run, id) =>
+    leads(run, id, String(latest(run).entry?.term)) && run.voterSetsOf(id).length === 2,
+  'Some links are cut.': (run) => run.simulation.conditions.cuts.length > 0,
+  '@ can’t (reach|get replies from) @.': (run, id, verb, list) => ids(list).every((other) => !contactsOf(run, id, verb).includes(other)),
+  '@ (?:is|are) frozen(?: and can’t know yet)?.': areFrozen,
+  '@ (?:is|are) down, @ (?:is|are) frozen.': (run, down, frozen) => ids(down).every((id) => isDown(run, id)) && areFrozen(run, frozen),
+  '@ leads term #, but is frozen.': (run, id, term) => leads(run, id, term) && areFrozen(run, id),
+  'The others hear no heartbeat from @.': areFrozen,
+  'Every node is down.': (run) => run.nodes.every(({ id }) => isDown(run, id)),
+  'What was committed is safe on the disks of a majority.': (run) =>
+    run.nodes.filter(({ id }) => hasCommittedLog(run, id)).length >= (hasChangedVoters(run) ? 1 : run.majority),
+  'Restart a (?:node|majority to go on).': (run) => inStatus(run, 'down').length > 0,
+  'Resume a node.': (run) => inStatus(run, 'paused').length > 0,
+  'No node can lead: no node is up.': (run) => inStatus(run, 'up').length === 0,
+  'No node can lead: (?:no voter|only # of \\w+ (nodes|voters)) (?:is|are) up.': (run, up, noun) =>
+    (noun !== 'nodes' || inStatus(run, 'up').length === count(up)) &&
+    inStatus(run, 'up').every((id) => timeoutOf(run, id) === Infinity || !run.isQuorum(id, inStatus(run, 'up'))),
+  'An election needs (one(?= vote,)|\\w+(?<!one)) votes?, and nothing more can commit.': (run, needed) =>
+    run.nodes.some(({ id }) => run.voterSetsOf(id).some((voters) => majorityOf(voters) === count(needed))) &&
+    inRole(run, 'leader').every((id) => !canCommit(run, id)),
+  'No election timer is running.': (run) => inStatus(run, 'up').every((id) => timeoutOf(run, id) === Infinity),
+  'Two majorities have to agree.': (run) => run.voterSetsOf(newestLeader(run)).length === 2,
+  'Until entry # is committed, a majority of @ and a majority of @ have to agree.': (run, index, ...lists) =>
+    run.node(newestLeader(run)).node?.configIndex === count(index) &&
+    lists.every((list, i) => same(list, run.voterSetsOf(newestLeader(run))[i] ?? [])),
+  '@ has (.*) the old half, (.*) the new.': (run, id, ...tallies) =>
+    tallies.every((tally, i) => {
+      const voters = run.voterSetsOf(id)[i] ?? [];
+      const [have, needed] = [votesOf(run, id, voters), majorityOf(voters)];
+      return tally.startsWith(have >= needed ? 'a majority' : `${have} of the ${needed} `);
+    }),
+  '@ catch(?:es)? up to become (?:a voter|voters).': (run, list) => ids(list).every((id) => !votersOf(run, newestLeader(run)).includes(id)),
+  'New voters get the log before they count: @ has # of #.': (run, id, have) =>
+    run.node(newestLeader(run)).node?.progress[id]?.matchIndex === count(have),
+  'All (nodes|members) that are up have the committed log, up to entry #.': (run, noun, index) =>
+    run.committed.length === count(index) &&
+    inStatus(run, 'up').every((id) => hasCommittedLog(run, id) || (noun === 'members' && !run.isMemberFor(newestLeader(run), id))),
+  'The log is committed up to entry #.': (run, index) => run.committed.length === count(index),
+  '@ (?:is|are) behind.': (run, list) => ids(list).every((id) => !hasCommittedLog(run, id)),
+  'Enough disks have the next entry, but the leader hasn’t heard yet.': (run) => missingCopies(run, run.committed.length + 1) === 0,
+  'Entry # needs # more cop(?:y|ies) to commit.': (run, index, copies) => missingCopies(run, count(index)) === count(copies),
+  '# entries need # more cop(?:y|ies) to commit.': (run, entries, copies) =>
+    missingCopies(run, run.committed.length + count(entries)) >= count(copies),
+};
+
+/** Counts the disks that the leader's entry lacks for a majority, in the set of voters that lacks the most. */
+function missingCopies(run: Witness, index: number): number {
+  const leader = newestLeader(run);
+  const hasIt = (id: string) => run.node(id).disk.log.entries[index - 1]?.term === logOf(run.node(leader))[index - 1]?.term;
+  return Math.max(0, ...run.voterSetsOf(leader).map((voters) => majorityOf(voters) - voters.filter(hasIt).length));
+}
+
 /** The rows of *Your writes*, without the name of the write. */
 const rowClaims: Readonly<Record<string, (run: Witness, write: SeenWrite, ...parts: string[]) => boolean>> = {
   'waiting, on # of #': (run, write, have, of) => isWaiting(run, write) && hasCopies(run, write, have, of),
   'waiting, on all #': (run, write, all) => isWaiting(run, write) && hasCopies(run, write, all, all),
   'committed, on # of #': (run, write, have, of) => write.committed && hasCopies(run, write, have, of),
   'committed, on all #': (run, write, all) => write.committed && hasCopies(run, write, all, all),
+  '(waiting|committed), on (?:# of|all) # voters?': (run, write, state, have, of) =>
+    (state === 'waiting' ? isWaiting(run, write) : write.committed) && votersHaveCopies(run, write, have || of, of),
+  'waiting for @': isUnhandled,
+  'refused by @': isRefused,
   'can’t be committed': isDoomed,
   'lost in a crash': (run, write) => isGone(run, write) && write.deleted.size === 0,
   'deleted from @': (run, write, list) => isGone(run, write) && same(list, write.deleted),
@@ -206,7 +317,7 @@ function compile<T>(claims: Readonly<Record<string, T>>): (text: string) => { pa
   };
 }
 
-const matchSentence = compile({ ...outcomeClaims, ...clusterClaims });
+const matchSentence = compile({ ...outcomeClaims, ...clusterClaims, ...menuClaims });
 const matchRow = compile(rowClaims);
 
 /** Returns the sentences of `text` that are false or unknown. Adds the patterns that occurred to `seen`. */

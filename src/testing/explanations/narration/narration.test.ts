@@ -302,3 +302,47 @@ it('offers only questions that the inspector answers', async () => {
   }
   expect([...seen].sort()).toEqual(['committed', 'deleted', 'down', 'leads', 'notElected', 'thinksItLeads', 'waits']);
 });
+
+it('a write to an old leader isn’t committed, although its index is', async () => {
+  const player = await Player.start();
+  await player.press(PARTITION, 1000);
+  await player.give({ type: 'propose', to: 'S2', command: { set: ['x', 'old'] } });
+  await player.wait(100);
+  expect(player.text).toMatchObject({ title: 'x = old can no longer be committed.', writes: ['x = old: can’t be committed'] });
+  await player.press(PARTITION, 1000);
+  expect(player.text.title).toBe('x = old is gone.');
+});
+
+/** Returns the answer to the suggested question about a node or an entry. */
+function suggestedAnswer({ page: { state } }: Player): string {
+  const about = assertDefined(suggestWhyQuestion(state), 'a question').about;
+  const node = assertDefined(
+    state.frame.nodes.find(({ id }) => 'node' in about && id === about.node),
+    'a node',
+  );
+  const why =
+    about.kind === 'entry'
+      ? explainEntry(state.frame, state.events, node, about.index)
+      : explainNode(state.frame, state.events, node).find((each) => each.about.kind === 'leads');
+  return plainText(whyWords.format(assertDefined(why, 'an explanation')).answer).replaceAll('\u00a0', ' ');
+}
+
+it('a leader that gets no replies keeps its followers, and its entry is committed by one of the next term', async () => {
+  const player = await Player.start();
+  await player.give({ type: 'cut', links: ['S1', 'S3', 'S4', 'S5'].map((from) => ({ from, to: 'S2' })) });
+  expect(player.text.body).toMatch(/S2 gets replies from no other node, so it can’t commit anything new\.$/);
+  await player.press(WRITE, 1000);
+  expect(suggestedAnswer(player)).toContain('S1, S3, S4 and S5 can’t reply, because their links back are cut.');
+  await player.press(CRASH, 1500);
+  expect(suggestedAnswer(player)).toMatch(/^It is from term 1, so its own copies weren’t enough .* But a majority saved entry 3,/);
+});
+
+it('removed nodes count neither as followers nor towards the copies', async () => {
+  const player = await Player.start();
+  await player.give({ type: 'change', via: 'S2', voters: ['S2', 'S4', 'S5'], learners: [] });
+  await player.wait(500);
+  expect(suggestedAnswer(player)).toContain('. S4 and S5 follow it');
+  await player.give({ type: 'crash', node: 'S4' });
+  await player.press(WRITE, 300);
+  expect(player.text.writes).toEqual(['x = apple: committed, on two of three voters']);
+});

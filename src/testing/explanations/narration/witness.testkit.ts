@@ -80,11 +80,34 @@ export class Witness {
     return found;
   }
 
-  /** Returns the other nodes that are up and have a working link to `id`. */
+  /** Returns each set of voters in which a running node needs a majority: two during a joint configuration. */
+  voterSetsOf(id: string): (readonly string[])[] {
+    const { voters = [], votersOutgoing = [] } = this.node(id).node?.config ?? {};
+    return votersOutgoing.length === 0 ? [voters] : [votersOutgoing, voters];
+  }
+
+  isMemberFor(id: string, other: string): boolean {
+    return [...this.voterSetsOf(id).flat(), ...(this.node(id).node?.config.learners ?? [])].includes(other);
+  }
+
+  /** Returns whether `id` and `others` are a majority by the configuration of `id`. */
+  isQuorum(id: string, others: readonly string[]): boolean {
+    return this.voterSetsOf(id).every((voters) => 2 * voters.filter((each) => each === id || others.includes(each)).length > voters.length);
+  }
+
+  isOpen(from: string, to: string): boolean {
+    return !this.simulation.conditions.cuts.some((cut) => cut.from === from && cut.to === to);
+  }
+
+  /** Returns the other members that are up, and that the messages of `id` get to. */
+  reachedBy(id: string): string[] {
+    const up = this.nodes.filter(({ status }) => status === 'up').map((node) => node.id);
+    return up.filter((other) => other !== id && this.isMemberFor(id, other) && this.isOpen(id, other));
+  }
+
+  /** Returns those of them whose replies get back. */
   peersOf(id: string): string[] {
-    const { cuts } = this.simulation.conditions;
-    const isCut = (other: string) => cuts.some(({ from, to }) => (from === id && to === other) || (from === other && to === id));
-    return this.nodes.filter((node) => node.id !== id && node.status === 'up' && !isCut(node.id)).map((node) => node.id);
+    return this.reachedBy(id).filter((other) => this.isOpen(other, id));
   }
 
   countMissing(id: string, entries: readonly Entry[]): number {

@@ -60,6 +60,8 @@ export const entryExplanationChecks: ExplanationTruthChecks<LogEntryWhyQuestions
           commitIndex === null
             ? (now.memory(of.node).commitIndex ?? Infinity) >= of.index
             : now.memory(of.node).commitIndex === commitIndex || !now.isUp(of.node),
+        'that entry is from a later term':
+          !together?.terms || (together.terms.term === term && together.terms.leaderTerm === now.committed(together.to)?.term),
         'with those up to there':
           together === null ||
           now.run.commits.some(
@@ -211,7 +213,8 @@ function copyStateClaims(
     beyond: (voter) => now.term(voter) > now.term(leader),
     down: (voter) => now.slots.every(({ id }) => id !== voter) || now.slot(voter).status === 'down',
     paused: (voter) => now.slot(voter).status === 'paused',
-    cut: (voter) => !now.isLinkOpen(leader, voter) || !now.isLinkOpen(voter, leader),
+    cut: (voter) => !now.isLinkOpen(leader, voter),
+    repliesCut: (voter) => now.isLinkOpen(leader, voter) && !now.isLinkOpen(voter, leader),
     missing: (voter) => !now.has(voter, index, term) && !now.isInFlight(brings(voter)),
   };
   return {

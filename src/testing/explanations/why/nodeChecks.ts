@@ -21,6 +21,9 @@ export const nodeExplanationChecks: ExplanationTruthChecks<NodeWhyQuestions> = {
         'they follow it': followers.every(
           (id) => now.isUp(id) && now.memory(id).leaderId === node && now.term(id) === term && now.isLinkOpen(node, id),
         ),
+        'they are voters, which get heartbeats and have timers': followers.every((id) =>
+          [config?.voters, config?.votersOutgoing].flat().includes(id),
+        ),
         'timers run': timed === (now.simulation.setup.network.mode === 'timed'),
         'it reaches a majority': config !== undefined && enough === now.isQuorumByRules(config, (id) => now.canTalk(node, id)),
         'all of its log is committed': committed === null || (committed === now.last(node) && committed === now.committedTo),
@@ -309,7 +312,8 @@ function voteClaims(
     lost: (voter) => !hears(voter) && wasLost(now, voter, (message) => asks(voter)(message) || answers(voter)(message)),
     down: (voter) => now.slots.every(({ id }) => id !== voter) || now.slot(voter).status === 'down',
     paused: (voter) => now.slot(voter).status === 'paused',
-    cut: (voter) => !now.isLinkOpen(node, voter) || !now.isLinkOpen(voter, node),
+    cut: (voter) => !now.isLinkOpen(node, voter),
+    repliesCut: (voter) => now.isLinkOpen(node, voter) && !now.isLinkOpen(voter, node),
   };
   const named = missing.flatMap(({ nodes }) => nodes);
   const others = [...new Set([...config.voters, ...config.votersOutgoing])].filter((id) => id !== node && given[id] !== true);
