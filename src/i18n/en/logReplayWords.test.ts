@@ -110,3 +110,14 @@ it('breaks a long chapter into paragraphs that a story accepts', () => {
   );
   expect(paragraphs.map((text) => text.endsWith('.') && text.split(' ').length <= 60)).toEqual([true, true]);
 });
+
+it('shows the removal of an etcd member that had been campaigning alone', () => {
+  const line = (second: number, id: number, text: string): string => `raft2026/01/01 10:00:${second} INFO: ${id} ${text}\n`;
+  const files = [1, 2, 3].map(
+    (id) =>
+      line(10, id, 'switched to configuration voters=(1 2 3)') +
+      line(11, id, `became ${id === 1 ? 'leader' : 'follower'} at term 2`) +
+      (id === 3 ? line(20, id, 'became candidate at term 3') : line(30, id, 'switched to configuration voters=(1 2)')),
+  );
+  expect(chapters(importTexts(...files))).toEqual([expect.stringContaining('n3 is removed from the voters. n3 campaigns too')]);
+});
