@@ -258,6 +258,21 @@ describe('with changing voters', () => {
     expect(chaptersOf(script)[1]).toContain('B campaigns in term 2 and wins.');
   });
 
+  it('a change gets a majority of the old voters too', () => {
+    expect(chaptersOf('B stop; C stop; A voters A; B start')[0]).toContain('available briefly');
+  });
+
+  it('a leader that lists only its peers isn’t removed', () => {
+    expect(replay(log('A voters B,C')).chapters).toEqual(['A campaigns in term 1 and wins.']);
+  });
+
+  it('a replay that begins with a failed campaign has the voters of the last leader', () => {
+    const campaigns = Array.from({ length: 20 }, (_, i) => `C candidate ${i + 2}`).join('; ');
+    const trace = importTexts(withVoters(log(`A voters A,B,C,D; B voters A,B,C,D; ${campaigns}`)));
+    const history = runToCompletion(extractElectionHistory({ trace, ...indexLogEvents(trace) }, 0, Infinity));
+    expect(history?.elections[0]).toMatchObject({ term: 2, voters: [0, 1, 2, 3] });
+  });
+
   it('says so if it can’t follow them', () => {
     expect(chaptersOf('D leader 2; A follower 2; B follower 2')[0]).toContain('so every node votes here.');
   });

@@ -256,6 +256,7 @@ class ScenarioWriter {
     const faults = new Map(this.#faults);
     const needed = this.#neededForChange(election, nextVoters);
     for (const node of needed) this.#setFault(node, undefined);
+    if (needed.some((node) => election.voters.includes(node))) this.#wait('back');
     this.#add({ change: { via: this.#id(candidates[0] ?? -1), voters: nextVoters.map((node) => this.#id(node)) } });
     this.#wait('voters');
     for (const node of needed) this.#setFault(node, faults.get(node));
