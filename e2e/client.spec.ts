@@ -1,4 +1,5 @@
 import { FreePlayPage } from './support/freePlayPage.ts';
+import { setClientName } from './support/members.ts';
 import { expect, test } from './support/test.ts';
 import { Playground } from './support/playground.ts';
 
@@ -33,6 +34,18 @@ test('a write is applied on every node, and the client is told if the leader cra
   await playground.expectDicts([follower], 'colour', 'green');
 });
 
+test('the client keeps its name while an explanation replaces the form', { tag: '@full' }, async ({ page }) => {
+  const playground = await FreePlayPage.open(page);
+  await playground.elect();
+  await playground.send({ key: 'x', value: '1' });
+  await setClientName(playground, 'al');
+  await page.getByRole('button', { name: /^Why isn’t x/ }).click();
+  await expect(page.getByRole('form', { name: 'Client request' })).toHaveCount(0);
+  await page.keyboard.press('Escape');
+  await playground.send({ key: 'x', value: '2' });
+  await expect(playground.newestRequest).toContainText('x = 2 (al #1)');
+});
+
 test.describe('with everything shown', { tag: '@full' }, () => {
   test.use({ everything: true });
 
@@ -48,7 +61,7 @@ test.describe('with everything shown', { tag: '@full' }, () => {
     await playground.send({ operation: 'compare-and-set', key: 'x', expected: null, value: '1' });
     await answered(/absent→1 swapped at index 2$/);
     await playground.send({ operation: 'compare-and-set', key: 'x', expected: '7', value: '8' });
-    await answered(/7→8 not swapped, another value was there at index 3$/);
+    await answered(/7→8 not swapped, the comparison failed at index 3$/);
     await playground.send({ operation: 'compare-and-set', key: 'x', expected: '1', value: '9' });
     await answered(/1→9 swapped at index 4$/);
     await playground.cluster.agreement();

@@ -135,6 +135,9 @@ function Field({
 
 const operations: readonly RequestDraftOperation[] = ['set', 'delete', 'cas', 'append', 'read'];
 
+/** The client's name outlives the form, which closes whenever the user asks for an explanation. */
+const sessionsByRun = new WeakMap<object, ClientId>();
+
 /** Renders the request form: operation, arguments, target node and a Send button. A validation error appears on a line above it. */
 export function ClientForm({ onSend }: { onSend: (to: NodeId, asked: ClientRequest) => void }) {
   const words = useAllWords().client;
@@ -142,9 +145,10 @@ export function ClientForm({ onSend }: { onSend: (to: NodeId, asked: ClientReque
   const cluster = useCluster();
   const nodes = useClusterState((state) => state.frame.nodes.map((node) => node.id), 'shallow');
   const leader = useClusterState((state) => currentLeader(state.frame)?.id ?? null);
-  const [draft, setDraft] = useState<RequestDraft>(emptyRequestDraft);
   const [tried, setTried] = useState(false);
   const setup = useClusterState((state) => state.openedAs);
+  const [draft, setDraft] = useState<RequestDraft>({ ...emptyRequestDraft, client: sessionsByRun.get(setup ?? cluster) ?? '' });
+  useEffect(() => void sessionsByRun.set(setup ?? cluster, draft.client), [setup, cluster, draft.client]);
   // Clear the draft when a lesson opens another run, since input for one task is of no use in the next.
   const inLesson = useClusterState(isLessonRun);
   const [draftedIn, setDraftedIn] = useState(setup);
