@@ -47,7 +47,8 @@ describe('a client request’s status text', () => {
     [{ delete: 'x' }, true, 'deleted'],
     [{ delete: 'x' }, false, 'got OK, nothing was there'],
     [{ cas: ['x', '1', '2'] }, true, 'swapped'],
-    [{ cas: ['x', '1', '2'] }, false, 'not swapped, another value was there'],
+    [{ cas: ['x', '1', '2'] }, false, 'not swapped, the comparison failed'],
+    [{ append: ['x', 'v'] }, null, 'not appended, the value isn’t a list'],
     [{ append: ['l', 'v'] }, 3, 'appended, 3 in the list'],
   ] as const)('describes the result of %o → %s', (command, result, words) => {
     expect(clientRequestFormWords.outcome(request({ status: 'ok', result }, { op: 'propose', command }), null)).toBe(words);

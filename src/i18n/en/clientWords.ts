@@ -11,6 +11,9 @@ import { truncateText, formatMs } from './nouns.ts';
 import { formatClientRequest } from './requestLabels.ts';
 import { describeCommandRefusal, describeRequestFailure } from './refusals.ts';
 
+/** These reasons stay on the page after it has shown that the command is gone. */
+const MAY_STILL_COMMIT: ReadonlySet<string> = new Set(['leadLostBeforeApplied', 'leadLostBeforeChange', 'crashed']);
+
 /**
  * Describes a request's outcome as a clause: `done at index 19`, `S2 is not the leader; ask S5`. `index` is the request's log
  * index, or null if unknown.
@@ -27,7 +30,7 @@ function describeOutcome(request: RequestRecord, index: LogIndex | null): string
     case 'unknown':
       return request.reason === null
         ? `${request.to} stopped leading before it could tell`
-        : plainText(describeRequestFailure(request.reason));
+        : `${plainText(describeRequestFailure(request.reason))}${MAY_STILL_COMMIT.has(request.reason.kind) ? ', for all the client knows' : ''}`;
   }
 }
 
@@ -69,8 +72,8 @@ function describeResult(request: RequestRecord): string {
 function commandResult(command: DictCommand | null, result: RequestRecord['result']): string {
   if (command === null || 'set' in command) return 'got OK';
   if ('delete' in command) return result === false ? 'got OK, nothing was there' : 'deleted';
-  if ('cas' in command) return result === false ? 'not swapped, another value was there' : 'swapped';
-  return typeof result === 'number' ? `appended, ${result} in the list` : 'appended';
+  if ('cas' in command) return result === false ? 'not swapped, the comparison failed' : 'swapped';
+  return typeof result === 'number' ? `appended, ${result} in the list` : 'not appended, the value isn’t a list';
 }
 
 function readResult(local: boolean, result: RequestRecord['result']): string {

@@ -164,7 +164,7 @@ describe('the headline with a leader', () => {
       `"S5 leads term 4, with three of five. S3 asks for votes and can’t win. | S3 reaches only S2. When the network heals, S3’s higher term will make S5 step down."`,
     );
     expect(text(five({ S5: leader, S2: { currentTerm: 7 }, S3 }))).toMatchInlineSnapshot(
-      `"S5 leads term 4, with three of five. S3 has two votes and needs three. | S3’s higher term will make S5 step down."`,
+      `"S5 leads term 4, with three of five. S3 has two votes and needs three. | S3’s higher term will make S5 step down once S5 hears of it."`,
     );
     // Votes that are on their way count: the cut came after them.
     const vote = (from: string, id: number): Envelope => ({
@@ -175,7 +175,7 @@ describe('the headline with a leader', () => {
       'S3 has two votes and needs three.',
     );
     expect(text(five({ S5: leader, S2: { currentTerm: 5 }, S1: { status: 'down', currentTerm: 9 } }))).toMatchInlineSnapshot(
-      `"S5 leads term 4, with three of five. S2 is in term 5 already. | S2’s higher term will make S5 step down."`,
+      `"S5 leads term 4, with three of five. S2 is in term 5 already. | S2’s higher term will make S5 step down once S5 hears of it."`,
     );
   });
 
@@ -186,7 +186,7 @@ describe('the headline with a leader', () => {
     );
     const voted = { currentTerm: 5 };
     expect(text(five({ S5: leader, S1, S2: voted, S3: voted }))).toMatchInlineSnapshot(
-      `"S5 leads term 4, but can’t commit. S1 has one vote and needs three. | S1’s higher term will make S5 step down."`,
+      `"S5 leads term 4, but can’t commit. S1 has one vote and needs three. | S1’s higher term will make S5 step down once S5 hears of it."`,
     );
   });
 
@@ -196,7 +196,7 @@ describe('the headline with a leader', () => {
     const frame = makeFrame(five({ S5: leader, S4 }).nodes.map((node) => (node.id === 'S4' ? node : { ...node, config })));
     const { detail } = sentences(clusterHeadlineFacts(frame, { ...defaultRaftOptions, checkQuorum: true }));
     expect(plainText(detail)).toMatchInlineSnapshot(`"All members that are up have the committed log, up to entry 2."`);
-    expect(text(frame)).toContain('S4’s higher term will make S5 step down.');
+    expect(text(frame)).toContain('S4’s higher term will make S5 step down once S5 hears of it.');
   });
 
   it('names both leaders if two lead the same term', () => {

@@ -117,7 +117,7 @@ function describeMoment(facts: ClusterHeadlineFacts, waits: boolean): ClusterSta
     case 'everybodyDown':
       return {
         title: [sentence(say`Every node is down.`)],
-        detail: say`${facts.sound ? 'What was committed is safe on the disks of a majority.' : 'Only what they saved on disk is left.'} Restart a majority to go on.`,
+        detail: say`${facts.sound ? 'What was committed is safe on the disks of a majority.' : 'Only what they saved on disk is left.'} Restart a majority to go on.${adviseOnFullDisks(facts.fullDisks)}`,
       };
     case 'leads':
       return { title: leaderTitle(facts), detail: leaderDetail(facts) };
@@ -129,7 +129,7 @@ function describeMoment(facts: ClusterHeadlineFacts, waits: boolean): ClusterSta
     case 'tooFewUp':
       return {
         title: [sentence(say`No node can lead: ${fewUp(facts)} up.`)],
-        detail: say`An election needs ${votes(facts.needed)}, and nothing more can commit. ${facts.isAnyDown ? 'Restart' : 'Resume'} a node.`,
+        detail: say`An election needs ${votes(facts.needed)}, and nothing more can commit. ${facts.isAnyDown ? 'Restart' : 'Resume'} a node.${adviseOnFullDisks(facts.fullDisks)}`,
       };
     case 'asking':
       return {
@@ -147,6 +147,10 @@ function describeMoment(facts: ClusterHeadlineFacts, waits: boolean): ClusterSta
     case 'quiet':
       return { title: [noLeaderTitle(facts.term), ...facts.replaced.map(staleLeaderTitle)], detail: noElectionDetail(facts.detail) };
   }
+}
+
+function adviseOnFullDisks(full: readonly NodeId[]): RichText {
+  return full.length === 0 ? [] : say` A full disk stops a node at its next write, so free up space on ${nodes(full)}.`;
 }
 
 /** Says what will happen when the first election timer fires, if nothing happens earlier. */
@@ -299,8 +303,10 @@ function leaderDetail({ detail, leader, hasOneWayCut }: HeadlineOf<'leads'>): Ri
 
 /** Explains that a node in a later term will depose a leader that still has its majority. */
 function deposed({ leader, by, behindCut }: PredictedStepDown, hasOneWayCut: boolean): RichText {
-  const end = say`${node(by)}’s higher term will make ${node(leader)} step down.`;
-  return behindCut === null ? end : say`${node(by)} ${reachesOnly(behindCut, hasOneWayCut)}. When the network heals, ${end}`;
+  const end = say`${node(by)}’s higher term will make ${node(leader)} step down`;
+  return behindCut === null
+    ? say`${end} once ${node(leader)} hears of it.`
+    : say`${node(by)} ${reachesOnly(behindCut, hasOneWayCut)}. When the network heals, ${end}.`;
 }
 
 function noMajority(
@@ -345,7 +351,7 @@ function taskDetail(task: OngoingLeaderOperation, leader: NodeId): RichText {
   switch (task.kind) {
     case 'transfer': {
       const state = task.told ? 'has everything and was told to start an election' : 'first gets the entries it’s missing';
-      return say`${node(task.target)} ${state}. ${node(leader)} takes no commands meanwhile.`;
+      return say`${node(task.target)} ${task.isReachable ? state : say`can’t reply, so ${node(leader)} waits for up to an election timeout`}. ${node(leader)} takes no commands meanwhile.`;
     }
     case 'joint': {
       const until = task.until === null ? say`Until the new configuration is appended` : say`Until ${entry(task.until)} is committed`;

@@ -9,6 +9,7 @@ import type { SuggestedWhyQuestion } from '../../session/facts/suggestions.ts';
 import { joinTexts, plainText, type RichText, say } from '../text.ts';
 import type { ClusterStatusHeadline, HeadlineTitleSentence } from './headline.ts';
 import { capitalize, formatKeyValueWrite, index, node, nodes, pluralize, spellNumber, term, truncateText } from './nouns.ts';
+import { describeRequestFailure } from './refusals.ts';
 
 export const narrationWords = {
   narrate,
@@ -93,7 +94,10 @@ function describeWrite(write: WriteFate): Outcome {
     case 'unhandled':
       return [say`${name} is waiting.`, say`${node(write.to)} hasn’t handled it yet.`];
     case 'refused':
-      return [say`${name} was refused.`, say`${node(write.to)} didn’t add it to its log. Only an active leader accepts writes.`];
+      return [
+        say`${name} was refused.`,
+        say`${node(write.to)} didn’t add it to its log${write.reason === null ? '' : say`: ${describeRequestFailure(write.reason)}`}.`,
+      ];
     case 'waiting': {
       const noOk = write.reply === 'unknown' ? say`Your client got no OK, but it may still be committed.` : [];
       return [say`${name} is waiting.`, joinTexts([describeCopies(write), noOk])];
@@ -104,6 +108,7 @@ function describeWrite(write: WriteFate): Outcome {
       return [say`${name} can no longer be committed.`, say`${copies} A newer leader has committed a conflicting entry.`];
     }
     case 'committed': {
+      if (write.hadNoEffect) return [say`${name} changed nothing.`, say`Its entry is committed, but ${whyNoEffect(write)}.`];
       const safe = 'A majority saved it, so every later leader will have it.';
       if (write.reply === 'ok') return [say`${name} is committed.`, say`${safe} Your client got OK.`];
       if (write.reply === 'pending') return [say`${name} is committed.`, say`${safe} ${node(write.to)} hasn’t replied to your client yet.`];
@@ -112,6 +117,12 @@ function describeWrite(write: WriteFate): Outcome {
     case 'gone':
       return [say`${name} is gone.`, ...whyGone(write)];
   }
+}
+
+function whyNoEffect({ command, reason }: WriteFate): RichText {
+  if (reason?.kind === 'sequencePassed') return say`its client’s later command ${reason.lastSeq} was applied first`;
+  if (reason !== null) return describeRequestFailure(reason);
+  return ['cas' in command ? 'the comparison failed when it was applied' : 'the key’s value isn’t a list'];
 }
 
 function describeCopies({ copies, nodes: all, hasNonVoters, needed, leader, isJoint, isInNoLog }: FateOf<'waiting'>): RichText {
@@ -147,6 +158,7 @@ function writeState(write: WriteFate): string {
       return `refused by ${write.to}`;
     case 'waiting':
     case 'committed':
+      if (write.kind === 'committed' && write.hadNoEffect) return 'committed, no effect';
       return `${write.kind}, ${on(write.copies)}${write.hasNonVoters ? pluralize(write.nodes, ' voter', ' voters') : ''}`;
     case 'doomed':
       return 'can’t be committed';

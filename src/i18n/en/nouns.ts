@@ -91,7 +91,8 @@ export function capitalize(word: string): string {
  * majority of S3 and S4 have to agree`.
  */
 export function describeClusterConfig({ voters, votersOutgoing, learners }: Configuration): RichText {
-  const learn = learners.length === 0 ? '' : say`; ${nodes(learners)} ${pluralize(learners.length, 'listens', 'listen')}`;
+  const listening = learners.filter((id) => !votersOutgoing.includes(id));
+  const learn = listening.length === 0 ? '' : say`; ${nodes(listening)} ${pluralize(listening.length, 'listens', 'listen')}`;
   if (votersOutgoing.length > 0)
     return say`a majority of ${nodes(votersOutgoing)} and a majority of ${nodes(voters)} have to agree${learn}`;
   return say`${nodes(voters)} ${pluralize(voters.length, 'votes', 'vote')}${learn}`;

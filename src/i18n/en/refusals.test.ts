@@ -73,3 +73,8 @@ test('a term in a request failure is a clickable reference', () => {
     names: { term: 2 },
   });
 });
+
+test('a node gives up a transfer that it had accepted', () => {
+  const reason = { kind: 'targetTooSlow', node: 'S2', target: 'S1', timeoutMs: 150 } as const;
+  expect(plainText(describeRequestRefusal({ node: 'S2', reason, section: null }))).toMatch(/^S2 gives up: /);
+});

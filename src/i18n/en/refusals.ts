@@ -120,7 +120,8 @@ const sentences: SentenceBuildersByKind<EngineRefusalReason> = {
  */
 export function describeRequestRefusal({ node: id, reason, section }: ClientRequestRefusal): RichText {
   const why = reason === null ? 'it doesn’t say why' : describeRequestFailure(reason);
-  return say`${node(id)} refuses${section === null ? '' : ` (${section.replaceAll(/P(?=\d)/g, 'paper §').replaceAll(/T(?=\d)/g, 'dissertation §')})`}: ${why}.`;
+  const hadStarted = ['targetTooSlow', 'targetLeft', 'tooFarBehind', 'silent'].includes(reason?.kind ?? '');
+  return say`${node(id)} ${hadStarted ? 'gives up' : 'refuses'}${section === null ? '' : ` (${section.replaceAll(/P(?=\d)/g, 'paper §').replaceAll(/T(?=\d)/g, 'dissertation §')})`}: ${why}.`;
 }
 
 /** Explains in full sentences why a command or operation was refused. */

@@ -4,6 +4,7 @@ import { unreachable } from '../../base/assert.ts';
 import type { ClientReply } from '../../raft/contract.ts';
 import type { ClientRequest } from '../../raft/types.ts';
 import type { ClientOperation } from '../../trace/client.ts';
+import { hasFailedCondition } from '../../trace/writeEffect.ts';
 import { formatLogEntryCommand, formatVotersAndLearners } from './entryCommandWords.ts';
 import { truncateText, readModeWord } from './nouns.ts';
 
@@ -40,6 +41,7 @@ export function formatClientRequestShort(request: ClientRequest): string {
  */
 export function formatOperationResultShort({ outcome, asks: asked, result }: ClientOperation): string {
   if (outcome !== 'ok') return '';
+  if (asked.op === 'propose' && hasFailedCondition(asked.command, result)) return '→ no effect';
   const words = resultWords(result);
   if (asked.op === 'read') return `→ ${words || 'nothing'}`;
   return words === '' ? '' : `→ ${words}`;

@@ -15,7 +15,8 @@ export const keyValuePanelWords = {
   key: 'key',
   down: 'down',
   appliedUpTo: (index: LogIndex) => `applied ${index}`,
-  empty: (coming: string | null) => `${coming === null ? 'A value' : truncateText(coming, 24)} appears here once it’s committed.`,
+  empty: (coming: string | null) =>
+    `${coming === null ? 'A value' : truncateText(coming, 24)} appears here once a node knows it’s committed.`,
   summary,
   foot: columnFooter,
   restoredTitle: (node: NodeId, index: LogIndex) =>

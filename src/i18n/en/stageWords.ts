@@ -1,5 +1,6 @@
 // Defines the text on the stage, the picture of the cluster: the labels of nodes, messages and clients, the toolbar, and the context menus.
 
+import { hasFailedCondition } from '../../trace/writeEffect.ts';
 import { formatMsAsSeconds } from '../../base/numberFormat.ts';
 import type { InstallSnapshot, Message } from '../../raft/messages.ts';
 import type { ClientId, NodeId } from '../../raft/types.ts';
@@ -427,6 +428,7 @@ function outcome(request: RequestRecord, short: (value: string) => string): stri
   }
   switch (request.op) {
     case 'propose':
+      return hasFailedCondition(request.command, request.result) ? 'no effect' : 'got OK';
     case 'change':
       return 'got OK';
     case 'transfer':

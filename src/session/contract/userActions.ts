@@ -30,6 +30,9 @@ export interface TrackedWrite {
   readonly to: NodeId;
   readonly command: DictCommand;
   readonly reply: RequestRecord['status'];
+  /** The reply's result and its reason for a failure. Both are absent until the reply. */
+  readonly result?: RequestRecord['result'];
+  readonly reason?: RequestRecord['reason'];
   /** Null until a leader has appended the write. */
   readonly entry: EntryPosition | null;
   /**

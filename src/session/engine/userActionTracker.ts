@@ -68,8 +68,8 @@ function trackWrite(
   simulation: Simulation,
   committed: EntryPosition | null,
 ): TrackedWrite {
-  const reply = simulation.requests[before.request - 1]?.status ?? before.reply;
-  let write = reply === before.reply ? before : { ...before, reply };
+  const { status: reply = before.reply, result = null, reason = null } = simulation.requests[before.request - 1] ?? {};
+  let write = reply === before.reply ? before : { ...before, reply, result, reason };
   if (write.settledAfter !== null) return write;
   const settle = (fate: 'committed' | 'gone') => ({ ...write, fate, settledAfter: simulation.commandsDone });
   for (const { what, values } of event.notes)

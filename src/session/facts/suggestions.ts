@@ -26,7 +26,9 @@ export type SuggestedAction = {
  */
 export function suggestActions(frame: Frame): SuggestedAction[] {
   const leader = currentLeader(frame)?.id ?? null;
-  const down = frame.nodes.find(({ status }) => status === 'down')?.id;
+  const stopped = frame.nodes.filter(({ status }) => status === 'down');
+  // A node whose disk is full would stop again.
+  const down = (stopped.find(({ diskMode }) => diskMode !== 'full') ?? stopped[0])?.id;
   const [key, value] = nextWrite(frame);
   const actions: SuggestedAction[] = [
     { kind: 'write', key, value, command: leader === null ? null : { type: 'propose', to: leader, command: { set: [key, value] } } },

@@ -153,7 +153,7 @@ describe('the explanation of a follower', () => {
     const none = exampleFrame({ S3: { role: 'follower' }, S5: { status: 'down', role: 'follower' }, S1: { electionAt: 12_520 } });
     const answer = ask(none, 'S1');
     expect(answer.question).toMatchInlineSnapshot(`"Why is there no leader?"`);
-    expect(answer.answer).toContain('The next election timer fires at 12.520 s, on S1.');
+    expect(answer.answer).toContain('The next election timer is due at 12.520 s, on S1.');
     expect(answer.checks.at(-1)?.value).toBe('3 ≥ 3');
     const split = exampleFrame({ S3: { role: 'follower' }, S5: { status: 'down', role: 'follower' } }, { cuts: apart });
     expect(ask(split, 'S1').remark).toMatchInlineSnapshot(`"S1 can’t win an election now: it can’t reach a majority."`);

@@ -125,7 +125,7 @@ export const nodeExplanationSentences: WhyAnswerBuilderTable<NodeWhyQuestions> =
         : last === null
           ? 'A node has to win an election first.'
           : say`${node(last.node)} led ${term(last.term)}${last.down ? ' and is down' : ', but no longer leads'}.`
-    }${next === null ? '' : say` The next election timer fires at ${formatTimelinePosition('time', next.at)}, on ${node(next.node)}.`}`,
+    }${next === null ? '' : say` The next election timer is due at ${formatTimelinePosition('time', next.at)}, on ${node(next.node)}.`}`,
     ...(short === null ? {} : { promise: cannotWin(id, short) }),
   }),
   paused: ({ node: id }) => ({

@@ -11,17 +11,29 @@ import { isMajority, isUp, reachablePeers } from '../../../trace/whoLeads.ts';
 
 // Node availability and election timers.
 
-/**
- * Returns the running non-leader node whose election timer fires next, ignoring the nodes in `except`. Null if no such timer is
- * running.
- */
-export function firstToTimeOut(frame: Frame, except: ReadonlySet<NodeId> = new Set()): NodeFrame | null {
+/** Returns the running non-leader node whose election timer is due next. Null if no such timer is running. */
+export function firstToTimeOut(frame: Pick<Frame, 'nodes'>): NodeFrame | null {
   let first: NodeFrame | null = null;
   for (const node of frame.nodes) {
-    if (!isUp(node) || node.role === 'leader' || node.electionAt === null || except.has(node.id)) continue;
+    if (!isUp(node) || node.role === 'leader' || node.electionAt === null) continue;
     if (first === null || node.electionAt < (first.electionAt ?? Infinity)) first = node;
   }
   return first;
+}
+
+/**
+ * Returns the node that will time out first, of those that get no heartbeats. Null if there is none, or if a message in flight may
+ * restart one of their timers.
+ */
+export function predictFirstTimeout(frame: Frame): NodeFrame | null {
+  const leaders = frame.nodes.filter((node) => isUp(node) && node.role === 'leader');
+  const hearsLeader = ({ id, currentTerm }: NodeFrame) =>
+    leaders.some((leader) => leader.currentTerm >= currentTerm && !isLinkCut(frame, leader.id, id));
+  const waiting = frame.nodes.filter((node) => isUp(node) && node.role !== 'leader' && !hearsLeader(node));
+  const mayRestartTimer = frame.inFlight.some(
+    ({ message: { from, to } }) => waiting.some(({ id }) => id === to) && !isLinkCut(frame, from, to),
+  );
+  return mayRestartTimer ? null : firstToTimeOut({ nodes: waiting });
 }
 
 /** The nodes that are down and the nodes that are paused. */

@@ -21,6 +21,7 @@ import {
   findHigherTermRivals,
   firstToTimeOut,
   type ElectionTally,
+  predictFirstTimeout,
   tallyElection,
 } from './electionFacts.ts';
 import {
@@ -46,7 +47,7 @@ export type ClusterHeadlineFacts =
   /** No leader is elected although one could be. `violated` is true if a property has been violated in this run. */
   | ({ readonly kind: 'stuck'; readonly violated: boolean } & StuckElection)
   /** `sound` is true if Raft's guarantees apply: no bug is on, no user code runs and no property is violated. */
-  | { readonly kind: 'everybodyDown'; readonly sound: boolean }
+  | { readonly kind: 'everybodyDown'; readonly sound: boolean; readonly fullDisks: readonly NodeId[] }
   | {
       readonly kind: 'leads';
       readonly leader: NodeId;
@@ -70,6 +71,7 @@ export type ClusterHeadlineFacts =
       readonly needed: number;
       readonly hasNonVoters: boolean;
       readonly isAnyDown: boolean;
+      readonly fullDisks: readonly NodeId[];
     }
   /** There is no leader, and the pre-candidates in `askers` are holding a pre-vote (dissertation §9.6). */
   | {
@@ -141,7 +143,8 @@ export function clusterHeadlineFacts(frame: Frame, options: RaftOptions): Cluste
 
 function unmaskedHeadline(frame: Frame, options: RaftOptions): ClusterHeadlineFacts {
   if (frame.nodes.length === 0) return { kind: 'starting' };
-  if (!frame.nodes.some((node) => node.status !== 'down')) return { kind: 'everybodyDown', sound: raftGuaranteesApply(frame) };
+  if (!frame.nodes.some((node) => node.status !== 'down'))
+    return { kind: 'everybodyDown', sound: raftGuaranteesApply(frame), fullDisks: fullDisksOf(frame.nodes) };
   const stuckElection = detectStuckElection(frame, options);
   if (stuckElection !== null) return { kind: 'stuck', violated: latestViolation(frame) !== null, ...stuckElection };
   const { leader } = leadershipInFrame(frame);
@@ -175,6 +178,10 @@ function leaderHeadline(frame: Frame, leader: NodeFrame, { checkQuorum }: RaftOp
   };
 }
 
+function fullDisksOf(nodes: readonly NodeFrame[]): NodeId[] {
+  return nodes.filter(({ diskMode }) => diskMode === 'full').map(({ id }) => id);
+}
+
 function hasOneWayCut(frame: Frame): boolean {
   return frame.cuts.some(({ from, to }) => !isLinkCut(frame, to, from));
 }
@@ -191,7 +198,7 @@ function electionHeadline(frame: Frame, candidates: readonly NodeFrame[], term: 
     kind: 'election',
     ...vote,
     detail: {
-      next: vote.split ? (firstToTimeOut(frame)?.id ?? null) : null,
+      next: vote.split ? (predictFirstTimeout(frame)?.id ?? null) : null,
       absent: unavailableNodes(frame.nodes),
       hopeless: only !== undefined && !canWinElection(frame, only) ? only.id : null,
       hasOneWayCut: hasOneWayCut(frame),
@@ -200,7 +207,7 @@ function electionHeadline(frame: Frame, candidates: readonly NodeFrame[], term: 
   };
 }
 
-/** The next election timeout. `first` is false if something else, such as a recorded command, is known to come before it. */
+/** The next election timeout. `first` is false if something else, such as a recorded command or a heartbeat, may come before it. */
 interface NextTimeout {
   readonly node: NodeId;
   readonly term: Term;
@@ -210,7 +217,9 @@ interface NextTimeout {
 function nextTimeout(frame: Frame): NextTimeout | null {
   const node = firstToTimeOut(frame);
   if (node === null) return null;
-  const first = frame.inFlightCount > 0 || frame.nextEventAt === null || (node.electionAt ?? 0) <= frame.nextEventAt;
+  const first =
+    node === predictFirstTimeout(frame) &&
+    (frame.inFlightCount > 0 || frame.nextEventAt === null || (node.electionAt ?? 0) <= frame.nextEventAt);
   return { node: node.id, term: node.currentTerm + 1, first };
 }
 
@@ -255,6 +264,7 @@ function leaderlessHeadline(frame: Frame, term: Term): ClusterHeadlineFacts {
       voters: voters.length,
       needed,
       hasNonVoters: voters.length < frame.nodes.length,
+      fullDisks: fullDisksOf(voters),
       isAnyDown: voters.some(({ status }) => status === 'down'),
     };
   const replaced = replacedLeaders(frame);

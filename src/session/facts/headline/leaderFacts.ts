@@ -8,7 +8,6 @@ import {
   highestCommittedIndex,
   entryCommitStatus,
   raftGuaranteesApply,
-  isLinkCut,
   lastLogIndex,
   leadershipInFrame,
 } from '../clusterFacts.ts';
@@ -21,7 +20,7 @@ import {
   candidatesAboveTerm,
   type PredictedStepDown,
   predictStepDown,
-  firstToTimeOut,
+  predictFirstTimeout,
 } from './electionFacts.ts';
 
 /**
@@ -29,7 +28,7 @@ import {
  * or (`asked`) a pre-vote by other nodes. See paper §6 and dissertation §3.10, §4.2.1 and §9.6.
  */
 export type OngoingLeaderOperation =
-  | { readonly kind: 'transfer'; readonly target: NodeId; readonly told: boolean }
+  | { readonly kind: 'transfer'; readonly target: NodeId; readonly told: boolean; readonly isReachable: boolean }
   /**
    * `until` is the index of the joint entry, which must commit first. Null if it has committed but the final configuration is not
    * appended yet.
@@ -105,12 +104,11 @@ export function leaderHeadlineDetail(frame: Frame, leader: NodeFrame, checkQuoru
   const { peers } = quorumReachabilityOf(frame, leader);
   // A stalled leader may resume before any election timer fires, so no successor is predicted.
   const isStalled = Boolean(leader.slow?.stall);
-  if (blockedBy === 'paused') return { kind: 'paused', leader: leader.id, next: isStalled ? null : (firstToTimeOut(frame)?.id ?? null) };
+  if (blockedBy === 'paused')
+    return { kind: 'paused', leader: leader.id, next: isStalled ? null : (predictFirstTimeout(frame)?.id ?? null) };
   if (blockedBy === 'reach') {
     const hasCandidate = candidatesAboveTerm(frame, leader.currentTerm).length > 0;
-    // Heartbeats restart a follower's timer even if its replies are lost.
-    const following = frame.nodes.filter(({ id }) => !isLinkCut(frame, leader.id, id)).map(({ id }) => id);
-    const next = hasCandidate ? null : (firstToTimeOut(frame, new Set(following))?.id ?? null);
+    const next = hasCandidate ? null : (predictFirstTimeout(frame)?.id ?? null);
     return {
       kind: 'noMajority',
       leader: leader.id,
@@ -138,7 +136,13 @@ export function leaderHeadlineDetail(frame: Frame, leader: NodeFrame, checkQuoru
 /** Returns the leadership transfer, configuration change or pre-vote that is in progress, or null if there is none. */
 export function ongoingLeaderOperation(frame: Frame, leader: NodeFrame): OngoingLeaderOperation | null {
   const { transfer, change, config, configIndex, commitIndex } = leader;
-  if (transfer !== null) return { kind: 'transfer', target: transfer.target, told: transfer.told };
+  if (transfer !== null)
+    return {
+      kind: 'transfer',
+      target: transfer.target,
+      told: transfer.told,
+      isReachable: quorumReachabilityOf(frame, leader).peers.includes(transfer.target),
+    };
   if (config.votersOutgoing.length > 0) return { kind: 'joint', config, until: configIndex > commitIndex ? configIndex : null };
   if (change !== null && change.catchUp !== null) {
     const joining = change.voters

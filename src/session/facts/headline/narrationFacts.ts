@@ -33,7 +33,7 @@ export function narrationFacts(frame: Frame): NarrationFacts {
   const fault = latestFaultResult(frame);
   if (write !== undefined && isLatestWriteCurrent(frame))
     return { kind: 'write', write, fault, noOp: fault === null ? noOpBeforeFirstWrite(frame) : null };
-  if (write?.kind === 'committed' && fault?.kind === 'tookOver') return { ...fault, kind: 'survived', write };
+  if (write?.kind === 'committed' && !write.hadNoEffect && fault?.kind === 'tookOver') return { ...fault, kind: 'survived', write };
   return fault === null ? { kind: 'cluster', elected: leaderWithoutWrites(frame) } : { kind: 'fault', fault };
 }
 

@@ -2,6 +2,8 @@
 
 import { allVoters } from '../../../raft/members.ts';
 import type { DictCommand, NodeId, Term } from '../../../raft/types.ts';
+import type { RequestRecord } from '../../../trace/event.ts';
+import { hasFailedCondition } from '../../../trace/writeEffect.ts';
 import type { Frame } from '../../contract/frame.ts';
 import type { TrackedWrite } from '../../contract/userActions.ts';
 import { currentLeader, mayShowPredictions, termAt, votesForMajority } from '../clusterFacts.ts';
@@ -12,6 +14,7 @@ export type WriteFate = Pick<TrackedWrite, 'number' | 'to' | 'reply'> & {
   readonly command: DictCommand;
   readonly nodes: number;
   readonly hasNonVoters: boolean;
+  readonly reason: RequestRecord['reason'];
 } &
   /** `unhandled`: it is in the inbox of a frozen node. `refused`: the node didn't append it. */
   (
@@ -30,7 +33,8 @@ export type WriteFate = Pick<TrackedWrite, 'number' | 'to' | 'reply'> & {
       }
     /** A copy still exists, but a conflicting entry has been committed. */
     | { readonly kind: 'doomed'; readonly holders: readonly NodeId[] }
-    | { readonly kind: 'committed'; readonly copies: number }
+    /** `hadNoEffect` is true if the reply shows that a condition failed, or that the client's session rejected the command. */
+    | { readonly kind: 'committed'; readonly copies: number; readonly hadNoEffect: boolean }
     /**
      * No log, disk or message has it. `minority` is true if the nodes that `had` it were too few to commit it. `replacedBy` is the
      * last leader that made a node delete it, or null if it was lost only in crashes.
@@ -49,11 +53,14 @@ export function writeFates(frame: Frame): WriteFate[] {
   return mayShowPredictions(frame) ? (frame.userActions?.writes ?? []).map((write) => writeFate(frame, write)).reverse() : [];
 }
 
-function writeFate(frame: Frame, { number, to, reply, command, entry, fate, holders, had, deletions }: TrackedWrite): WriteFate {
+function writeFate(
+  frame: Frame,
+  { number, to, reply, result = null, reason = null, command, entry, fate, holders, had, deletions }: TrackedWrite,
+): WriteFate {
   const { config } = displayedClusterMembership(frame);
   const voters = frame.nodes.filter(({ id }) => allVoters(config).includes(id));
   const hasNonVoters = voters.length < frame.nodes.length;
-  const write = { number, to, reply, command, nodes: voters.length, hasNonVoters };
+  const write = { number, to, reply, reason, command, nodes: voters.length, hasNonVoters };
   const inClusterOrder = (ids: readonly NodeId[]) => frame.nodes.map(({ id }) => id).filter((id) => ids.includes(id));
   const needed = hasNonVoters || frame.nodes.some(({ configIndex }) => configIndex > 0) ? null : votesForMajority(config);
   if (entry === null && reply !== 'unknown') return { ...write, kind: reply === 'pending' ? 'unhandled' : 'refused' };
@@ -73,6 +80,7 @@ function writeFate(frame: Frame, { number, to, reply, command, entry, fate, hold
     return {
       ...write,
       kind: 'committed',
+      hadNoEffect: reply === 'refused' || (reply === 'ok' && hasFailedCondition(command, result)),
       copies: voters.filter((node) => index <= node.snapshotIndex || termAt(node, index) === term).length,
     };
   // Terms never decrease along a log, so the entry can't follow a committed entry of a later term either.

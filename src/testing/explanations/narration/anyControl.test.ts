@@ -38,7 +38,8 @@ function chooseCommand(run: Witness, pick: PickOne, changesVoters: boolean): Run
   return pick<RunCommand>([write, write, network, network, { type: pick(['crash', 'pause'] as const), node: id }]);
 }
 
-it.each(Array.from({ length: chooseByTestTier(4, 60) }, (_, i) => i + 1))('the narration of run %i is true', async (seed) => {
+// In run 78, a node that is being removed campaigns.
+it.each([78, ...Array.from({ length: chooseByTestTier(4, 60) }, (_, i) => i + 1)])('the narration of run %i is true', async (seed) => {
   const prng = createPrng(seed);
   const pick: PickOne = (items) => assertDefined(items[nextIntBelow(prng, items.length)], 'an item');
   const player = await Player.start({ seed, cluster: emptyClusterSetup(pick([2, 3, 4, 5, 5])) }, 0);

@@ -48,8 +48,6 @@ const listsMembers = (run: Witness, list: string, nodes: readonly string[]) =>
 const isHealed = (run: Witness) => did(run, 'heal') && run.simulation.conditions.cuts.length === 0;
 const isGone = (run: Witness, write: SeenWrite) => !write.committed && !run.existsAnywhere(write);
 const timeoutOf = (run: Witness, id: string) => run.simulation.timersOf(id).electionAt ?? Infinity;
-const timesOutFirst = (run: Witness, id: string, among = inStatus(run, 'up')) =>
-  among.every((other) => timeoutOf(run, id) <= timeoutOf(run, other));
 const tallyIsRight = (run: Witness, tally: string) =>
   [...tally.matchAll(/(S\d) has (\w+)/g)].every(
     ([, id = '', votes = '']) => hasRole(run, id, 'candidate') && votesOf(run, id) === count(votes),
@@ -202,13 +200,8 @@ const clusterClaims: Readonly<Record<string, Check>> = {
   '@ (?:is|are) in term # already.': (run, list, term) => ids(list).every((id) => termOf(run, id) === count(term)),
   'A node votes once a term, and only if the candidate’s log is at least as new as its own.': () => true,
   'The followers hear no leader.': (run) => inRole(run, 'leader').every((id) => !canCommit(run, id)),
-  '@ will time out first(?: and try again)?.': (run, id) => timesOutFirst(run, id),
-  '@ will time out first and ask for votes in term #.': (run, id, term) => timesOutFirst(run, id) && count(term) === termOf(run, id) + 1,
-  '@ will try to lead next.': (run, id) => {
-    const leader = newestLeader(run);
-    const unreached = inStatus(run, 'up').filter((other) => !run.isOpen(leader, other) || termOf(run, other) > termOf(run, leader));
-    return unreached.includes(id) && timesOutFirst(run, id, unreached);
-  },
+  '@ will (?:time out first(?: and try again)?|try to lead next).': (run, id) => run.expectNextTimeout(id),
+  '@ will time out first and ask for votes in term #.': (run, id, term) => run.expectNextTimeout(id) && count(term) === termOf(run, id) + 1,
   '@ (reaches|gets replies from) (only .*?|no other node)(?:, no majority of .*)?, so it can’t commit anything(?: new)?.': (
     run,
     id,
@@ -216,7 +209,7 @@ const clusterClaims: Readonly<Record<string, Check>> = {
     peers,
   ) => same(peers, contactsOf(run, id, verb)) && !run.isQuorum(id, ids(peers)),
   '@ (reaches|gets replies from) (only .*|no other node).': (run, id, verb, peers) => same(peers, contactsOf(run, id, verb)),
-  '(?:When the network heals, )?@’s higher term will make @ step down.': (run, by, id) =>
+  '(?:When the network heals, )?@’s higher term will make @ step down(?: once @ hears of it)?.': (run, by, id) =>
     hasRole(run, id, 'leader') && termOf(run, by) > termOf(run, id),
   '(?:Two|Several) nodes think they lead, but only one has a majority.': (run) =>
     inRole(run, 'leader').length > 1 && inRole(run, 'leader').filter((id) => canCommit(run, id)).length <= 1,
@@ -230,8 +223,7 @@ const clusterClaims: Readonly<Record<string, Check>> = {
 /** The sentences that take a command from the menu of a node or a link. */
 const menuClaims: Readonly<Record<string, Check>> = {
   '$ was refused.': aboutLatest(isRefused),
-  '@ didn’t add it to its log.': (run) => latest(run).had.size === 0,
-  'Only an active leader accepts writes.': (run) => isRefused(run, latest(run)),
+  '@ didn’t add it to its log: .+.': (run) => isRefused(run, latest(run)),
   '@ hasn’t handled it yet.': (run) => isUnhandled(run, latest(run)),
   '@ crashed before it handled the write, so your client never got OK.': (run) =>
     latest(run).had.size === 0 && run.replyTo(latest(run)) === 'unknown',
@@ -320,13 +312,14 @@ function compile<T>(claims: Readonly<Record<string, T>>): (text: string) => { pa
 const matchSentence = compile({ ...outcomeClaims, ...clusterClaims, ...menuClaims });
 const matchRow = compile(rowClaims);
 
-/** Returns the sentences of `text` that are false or unknown. Adds the patterns that occurred to `seen`. */
+/** Returns the sentences of `text` that are false or unknown, and earlier predictions that failed. Adds the patterns that occurred to `seen`. */
 export function untrueSentences(run: Witness, text: string, seen: Set<string>): string[] {
-  return text.split(/(?<=\.) /).filter((sentence) => {
+  const untrue = text.split(/(?<=\.) /).filter((sentence) => {
     const claim = matchSentence(sentence);
     if (claim !== null) seen.add(claim.pattern);
     return claim?.check(run, ...claim.parts) !== true;
   });
+  return [...untrue, ...run.failedPredictions.splice(0)];
 }
 
 /** Returns the rows of *Your writes* that are false, unknown or about the wrong write. */

@@ -4,6 +4,7 @@ import { expect, it } from 'vitest';
 import { assertDefined } from '../../../base/assert.ts';
 import { whyWords } from '../../../i18n/en/why/whyWords.ts';
 import { plainText } from '../../../i18n/text.ts';
+import type { DictCommand } from '../../../raft/types.ts';
 import { eventAt } from '../../../session/facts/eventWindow.ts';
 import { findDeletedWrites } from '../../../session/facts/deletedWrites.ts';
 import { narrationFacts } from '../../../session/facts/headline/narrationFacts.ts';
@@ -345,4 +346,39 @@ it('removed nodes count neither as followers nor towards the copies', async () =
   await player.give({ type: 'crash', node: 'S4' });
   await player.press(WRITE, 300);
   expect(player.text.writes).toEqual(['x = apple: committed, on two of three voters']);
+});
+
+it.each<[DictCommand, string]>([
+  [{ cas: ['x', 'pear', 'plum'] }, 'the comparison failed'],
+  [{ append: ['x', 'pie'] }, 'the key’s value isn’t a list'],
+  [{ set: ['x', 'old'], client: 'A', seq: 1 }, 'its client’s later command 2 was applied first'],
+])('%j is committed, but changes nothing', async (command, reason) => {
+  const player = await Player.start();
+  await player.give({ type: 'propose', to: 'S2', command: { set: ['x', 'apple'], client: 'A', seq: 2 } });
+  await player.give({ type: 'propose', to: 'S2', command });
+  await player.wait(400);
+  expect(`${player.text.title} ${player.text.body}`).toContain(`changed nothing. Its entry is committed, but ${reason}`);
+  expect(player.text.writes).toEqual([expect.stringMatching(/no effect$/), 'x = apple: committed, on all five']);
+});
+
+it('a handover to a node that is down waits, and is the reason for a refused write', async () => {
+  const player = await Player.start();
+  await player.give({ type: 'crash', node: 'S1' });
+  await player.give({ type: 'transfer', from: 'S2', to: 'S1' });
+  expect(player.text.body).toContain('S1 can’t reply, so S2 waits');
+  await player.press(WRITE);
+  expect(player.text.body).toContain('S2 is handing over leadership to S1.');
+});
+
+it('a restart is suggested for a node whose disk has room, and the full disk is named', async () => {
+  const player = await quickRun(2);
+  await player.give({ type: 'nodeDisk', node: 'S1', mode: 'full' });
+  for (const node of ['S1', 'S2']) await player.give({ type: 'crash', node });
+  expect([player.buttons[CRASH], player.text.body]).toEqual(['Restart S2', expect.stringContaining('free up space on S1.')]);
+});
+
+it('a voter that becomes a learner isn’t said to listen while it still votes', async () => {
+  const player = await Player.start();
+  await player.give({ type: 'change', via: 'S2', voters: ['S2', 'S3', 'S4', 'S5'], learners: ['S1'] });
+  expect(player.text.body).toMatch(/have to agree\.$/);
 });

@@ -42,6 +42,9 @@ export class Witness {
   readonly elections: { node: string; term: number; log: readonly Entry[]; votes: number }[] = [];
   /** The longest log that any node has considered committed. */
   committed: readonly Entry[] = [];
+  readonly failedPredictions: string[] = [];
+  /** The nodes that were said to time out next, since the last timeout or command. */
+  readonly #predicted = new Set<string>();
 
   constructor(simulation: Simulation) {
     this.simulation = simulation;
@@ -52,6 +55,7 @@ export class Witness {
   beforeAction(command: RunCommand): void {
     const write = this.writes.at(-1);
     const { committed } = this;
+    this.#predicted.clear();
     this.actions.push({
       command,
       committed,
@@ -128,7 +132,17 @@ export class Witness {
     return this.simulation.requests[request]?.status;
   }
 
+  /** Records a prediction, to check at the next timeout. Returns whether the node's timer is running. */
+  expectNextTimeout(id: string): boolean {
+    this.#predicted.add(id);
+    return this.simulation.timersOf(id).electionAt !== null;
+  }
+
   #see(event: TraceEvent): void {
+    if (event.notes.some(({ what }) => what === 'electionStarted')) {
+      for (const id of this.#predicted) if (id !== event.node) this.failedPredictions.push(`${event.node} timed out before ${id}`);
+      this.#predicted.clear();
+    }
     for (const { id, node } of this.nodes) {
       if (node === null) continue;
       if (node.commitIndex > this.committed.length) this.committed = node.log.entries.slice(0, node.commitIndex);
