@@ -22,6 +22,11 @@ function request(
 }
 
 describe('a client request’s status text', () => {
+  it('words an unknown outcome as what the client knows', () => {
+    const crashed = request({ status: 'unknown', reason: { kind: 'crashed', node: 'S2' } });
+    expect(clientRequestFormWords.outcome(crashed, null)).toMatch(/may still commit, for all the client knows$/);
+  });
+
   it('says what a pending request is waiting for', () => {
     expect(clientRequestFormWords.asked(request())).toBe('x = 7');
     expect(clientRequestFormWords.outcome(request(), 19)).toMatchInlineSnapshot(`"waiting for a majority at index 19"`);

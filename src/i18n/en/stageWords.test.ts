@@ -229,6 +229,7 @@ describe('a manual request’s label', () => {
   it('shows the outcome', () => {
     expect(outcome({ status: 'pending' })).toBe('waiting');
     expect(outcome({})).toBe('got OK');
+    expect(outcome({ op: 'propose', command: { cas: ['x', '1', '2'] }, result: false })).toBe('no effect');
     expect(outcome({ status: 'refused', leader: 'S2' })).toMatchInlineSnapshot(`"refused: ask S2"`);
     expect([null, 'S5'].map((leader) => outcome({ status: 'refused', leader }))).toEqual(['refused', 'refused']);
     expect(outcome({ status: 'unknown' })).toBe('outcome unknown');
@@ -278,6 +279,7 @@ describe('an automatic client', () => {
       ]
     `);
     expect(told({ kind: 'done' }, { operation: { ...operation, outcome: 'ok', result: 4 } })).toBe('got OK → 4');
+    expect(told({ kind: 'done' }, { operation: { ...operation, outcome: 'ok', result: null } })).toBe('got OK → no effect');
     expect(told({ kind: 'done' }, { operation: { ...operation, outcome: 'gaveUp' } })).toBe('gave up');
     expect(told({ kind: 'sessionExpired' })).toBe('session expired');
   });

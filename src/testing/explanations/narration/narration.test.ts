@@ -359,6 +359,8 @@ it.each<[DictCommand, string]>([
   await player.wait(400);
   expect(`${player.text.title} ${player.text.body}`).toContain(`changed nothing. Its entry is committed, but ${reason}`);
   expect(player.text.writes).toEqual([expect.stringMatching(/no effect$/), 'x = apple: committed, on all five']);
+  await player.press(CRASH, 2000);
+  expect(player.text.title).toMatch(/took over from S2/);
 });
 
 it('a handover to a node that is down waits, and is the reason for a refused write', async () => {
