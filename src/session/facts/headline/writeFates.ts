@@ -28,7 +28,9 @@ export type WriteFate = Pick<TrackedWrite, 'number' | 'to' | 'reply'> & {
         readonly copies: number;
         readonly needed: number | null;
         readonly leader: NodeId | null;
+        /** True during a joint configuration, in which it needs two majorities. */
         readonly isJoint: boolean;
+        /** True if only a message or a disk still has a copy. */
         readonly isInNoLog: boolean;
       }
     /** A copy still exists, but a conflicting entry has been committed. */

@@ -17,7 +17,7 @@ import { ReportLookup } from './reportLookup.ts';
 import type { NodeAbsence } from './nodeAbsence.ts';
 import type { ElectionTiming } from './placeAbsences.ts';
 import type { ElectionAbsences } from './scheduleAbsences.ts';
-import { candidatesOf, type TermReport, type TermWithVoters } from './termReport.ts';
+import { candidatesOf, TERMS_PER_YIELD, type TermReport, type TermWithVoters } from './termReport.ts';
 
 /** One term's election as imported logs show it. */
 export interface LoggedElection extends ElectionVoters, ElectionAbsences, TermWrites {
@@ -38,7 +38,6 @@ export interface LoggedElection extends ElectionVoters, ElectionAbsences, TermWr
 }
 
 const ITEMS_PER_YIELD = 20_000;
-const TERMS_PER_YIELD = 1000;
 
 function* forEachIndex(count: number, visit: (index: number) => void): Resumable<null, void> {
   for (let i = 0; i < count; i += 1) {

@@ -5,7 +5,7 @@ import type { ImportedTrace } from '../../../importers/importedTrace.ts';
 import type { NodeId, Term } from '../../../raft/types.ts';
 import type { ClusterNodes, LoggedNodeIndex } from './clusterNodes.ts';
 import { isSameSet, type VoterEvidence } from './loggedVoters.ts';
-import { candidatesOf, type TermReport, type TermWithVoters } from './termReport.ts';
+import { candidatesOf, TERMS_PER_YIELD, type TermReport, type TermWithVoters } from './termReport.ts';
 
 /** A configuration that `node` logged at the event `at`, in the process whose first event is `startedAt`. */
 interface LoggedConfiguration {
@@ -18,8 +18,6 @@ interface LoggedConfiguration {
 /** etcd logs every change on every member, and so does a program. Of other servers, only the leader may log it. */
 type LogSource = 'etcd' | 'otherServer' | 'program';
 
-const TERMS_PER_YIELD = 1000;
-
 export class LoggedConfigurations {
   /** In the order of their events. */
   readonly #all: LoggedConfiguration[] = [];
@@ -28,6 +26,7 @@ export class LoggedConfigurations {
   readonly #firstListed = new Map<NodeId, number>();
   /** The nodes that ever list themselves. A program may list only a node's peers. */
   readonly #listsItself = new Set<LoggedNodeIndex>();
+  /** By term: the earlier voters that were still in force, although its winner had printed a change. */
   readonly #votersWhilePending = new Map<Term, readonly NodeId[]>();
   readonly #trace: ImportedTrace;
   readonly #nodes: ClusterNodes;
@@ -98,6 +97,7 @@ export class LoggedConfigurations {
       ({ type, term, from, sent }) =>
         type === 'RequestVote' && term === report.term && from === nodes.ids[first] && (sent ?? Infinity) < until,
     );
+    // A program may also ask learners or outgoing voters, so its requests don't contradict its list.
     const asked = this.#source === 'program' ? [] : requests.flatMap(({ to }) => nodes.find(to) ?? []);
     const isEtcd = this.#source === 'etcd';
     const own = this.#source === 'program' ? this.#programVotersAt(report) : this.#lastOfServer(report, report.at)?.voters;

@@ -23,3 +23,6 @@ export interface TermWithVoters extends TermReport {
 
 /** The winner, if there is one, comes first. */
 export const candidatesOf = ({ wins, candidacies }: TermReport): LoggedNodeIndex[] => [...new Set([...wins.keys(), ...candidacies.keys()])];
+
+/** A loop over terms yields this often, so that the page stays responsive. */
+export const TERMS_PER_YIELD = 1000;
