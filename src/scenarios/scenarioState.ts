@@ -88,9 +88,9 @@ function buildState(
   };
 }
 
-/** Returns the leader if it is able to commit, or else null. */
+/** Returns the leader if it is able to commit, or else null. Message loss doesn't count, which stored scenarios rely on. */
 export function findCommittingLeader(simulation: Simulation): NodeWithRole | null {
-  const { leader, blockedBy } = computeLeadership(leaderDetectionInputOf(simulation));
+  const { leader, blockedBy } = computeLeadership({ ...leaderDetectionInputOf(simulation), hasTotalLoss: false });
   return blockedBy === null ? leader : null;
 }
 

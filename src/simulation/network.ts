@@ -84,6 +84,11 @@ export function listCutLinks(network: Network): LinkEnd[] {
   return ids.flatMap((from) => ids.filter((to) => isNetworkLinkCut(network, from, to)).map((to) => ({ from, to })));
 }
 
+/** Returns whether the probability of loss is 1 on every link. In manual mode, it has no effect. */
+export function losesAllMessages({ settings, linkOverrides }: Network): boolean {
+  return settings.loss === 1 && settings.mode === 'timed' && linkOverrides.every((link) => (link?.loss ?? 1) === 1);
+}
+
 /** Cuts or heals the given links. Null means all links. */
 export function cutOrHealLinks(network: Network, links: readonly LinkEnd[] | null, cut: boolean): void {
   if (links === null) network.cut.fill(cut);

@@ -32,7 +32,7 @@ import { createEventDraft, type TraceEventDraft } from './eventDraft.ts';
 import { LimitReached, checkRunLimits, checkInFlightLimit } from './limits.ts';
 import { NO_NODE_OPERATION, type NodeProcessOperation } from './nodeWork.ts';
 import { findPrecomputableNodeSteps, type PrecomputableNodeSteps } from './lookahead.ts';
-import { listCutLinks } from './network.ts';
+import { listCutLinks, losesAllMessages } from './network.ts';
 import { earliestDueTime, findMessageInFlight, listMessagesInFlight } from './queue.ts';
 import { requestToNodeInput, resolveClientRequests } from './requests.ts';
 import { nodeStartParamsOf, type SimulatedNode } from './slots.ts';
@@ -122,9 +122,9 @@ export class Simulation {
   }
 
   /** The current network and disk settings, and the links that are cut. */
-  get conditions(): Pick<SimulationState, 'disk'> & { network: RunSetup['network']; cuts: LinkEnd[] } {
+  get conditions(): Pick<SimulationState, 'disk'> & { network: RunSetup['network']; cuts: LinkEnd[]; hasTotalLoss: boolean } {
     const { network, disk } = this.#state;
-    return { network: network.settings, disk, cuts: listCutLinks(network) };
+    return { network: network.settings, disk, cuts: listCutLinks(network), hasTotalLoss: losesAllMessages(network) };
   }
 
   /** The observable state of each node, in cluster order. The array is live: every event updates it in place. */

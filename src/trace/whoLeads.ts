@@ -116,6 +116,8 @@ export interface NetworkNode {
 export interface NetworkTopology<N extends NetworkNode = NetworkNode> {
   readonly nodes: readonly N[];
   readonly cuts: readonly LinkEnd[];
+  /** True if every new message is lost, so that no two nodes are connected. */
+  readonly hasTotalLoss?: boolean;
   /** The quorum size that these nodes use, indexed by the number of voters. If absent, it is more than half, as in the paper. */
   readonly enough?: readonly number[];
 }
@@ -125,7 +127,8 @@ export function isUp({ status }: Pick<NetworkNode, 'status'>): boolean {
 }
 
 /** Returns the members of the node's configuration that are up and connected to it in both directions. */
-export function reachablePeers<N extends NetworkNode>({ nodes, cuts }: NetworkTopology<N>, node: N): N[] {
+export function reachablePeers<N extends NetworkNode>({ nodes, cuts, hasTotalLoss }: NetworkTopology<N>, node: N): N[] {
+  if (hasTotalLoss) return [];
   const members = new Set(otherMembers(node.config, node.id));
   const apart = new Set<NodeId>();
   for (const { from, to } of cuts) {

@@ -297,7 +297,7 @@ describe('the headline with Raft extensions', () => {
   it('says to whom the leader hands over', () => {
     const transfer = { request: 1, target: 'S2', told: false, until: null };
     expect(text(five({ S5: { ...leader, transfer } }))).toMatchInlineSnapshot(
-      `"S5 leads term 4. It hands over to S2. | S2 first gets the entries it’s missing. S5 takes no commands meanwhile."`,
+      `"S5 leads term 4. It hands over to S2. | S2 first has to confirm that it has saved every entry. S5 takes no commands meanwhile."`,
     );
     expect(text(five({ S5: { ...leader, transfer: { ...transfer, told: true } } }))).toContain('was told to start an election');
   });

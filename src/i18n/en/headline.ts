@@ -134,7 +134,7 @@ function describeMoment(facts: ClusterHeadlineFacts, waits: boolean): ClusterSta
     case 'asking':
       return {
         title: [noLeaderTitle(facts.term), ...facts.replaced.map(staleLeaderTitle), sentence(preVoteTitle(facts), facts.term, 'plain')],
-        detail: say`Asking doesn’t raise the term. A node that a majority would vote for starts an election for ${term(facts.nextTerm)}.`,
+        detail: say`Asking doesn’t raise the term. A node that a majority would vote for starts an election${facts.nextTerm === null ? '' : say` for ${term(facts.nextTerm)}`}.`,
       };
     case 'beginning':
       return {
@@ -350,7 +350,7 @@ function whyStaleLeaderIsHarmless(old: Exclude<StaleLeaderFacts, { readonly beca
 function taskDetail(task: OngoingLeaderOperation, leader: NodeId): RichText {
   switch (task.kind) {
     case 'transfer': {
-      const state = task.told ? 'has everything and was told to start an election' : 'first gets the entries it’s missing';
+      const state = task.told ? 'has everything and was told to start an election' : 'first has to confirm that it has saved every entry';
       return say`${node(task.target)} ${task.isReachable ? state : say`can’t reply, so ${node(leader)} waits for up to an election timeout`}. ${node(leader)} takes no commands meanwhile.`;
     }
     case 'joint': {

@@ -125,7 +125,7 @@ function whyNoEffect({ command, reason }: WriteFate): RichText {
   return ['cas' in command ? 'the comparison failed when it was applied' : 'the key’s value isn’t a list'];
 }
 
-function describeCopies({ copies, nodes: all, hasNonVoters, needed, leader, isJoint, isInNoLog }: FateOf<'waiting'>): RichText {
+function describeCopies({ copies, voterCount: all, hasNonVoters, needed, leader, isJoint, isInNoLog }: FateOf<'waiting'>): RichText {
   if (isInNoLog) return [STRAY_COPY];
   const noun = hasNonVoters ? 'voter' : 'node';
   const have = `${copies === 1 && all === 1 ? `the only ${noun}` : `${spellNumber(copies)} of ${spellNumber(all)} ${pluralize(all, noun, `${noun}s`)}`} ${pluralize(copies, 'has', 'have')} it`;
@@ -135,7 +135,7 @@ function describeCopies({ copies, nodes: all, hasNonVoters, needed, leader, isJo
     : say`${capitalize(have)}. ${node(leader)} commits it once it knows that a majority ${isJoint ? 'of both the old and the new voters ' : ''}has saved it.`;
 }
 
-function whyGone({ to, had, nodes: all, minority, deletedFrom, replacedBy }: FateOf<'gone'>): RichText[] {
+function whyGone({ to, had, voterCount: all, minority, deletedFrom, replacedBy }: FateOf<'gone'>): RichText[] {
   if (had.length === 0) return [say`${node(to)} crashed before it handled the write, so your client never got OK.`];
   const uncommitted = minority
     ? say`Only ${nodes(had)} had it. ${capitalize(spellNumber(had.length))} of ${spellNumber(all)} isn’t a majority, so it was never committed`
@@ -150,7 +150,9 @@ function whyGone({ to, had, nodes: all, minority, deletedFrom, replacedBy }: Fat
 /** Returns a write's state in a few words, for the list of writes. */
 function writeState(write: WriteFate): string {
   const on = (copies: number) =>
-    copies === write.nodes && copies > 2 ? `on all ${spellNumber(copies)}` : `on ${spellNumber(copies)} of ${spellNumber(write.nodes)}`;
+    copies === write.voterCount && copies > 2
+      ? `on all ${spellNumber(copies)}`
+      : `on ${spellNumber(copies)} of ${spellNumber(write.voterCount)}`;
   switch (write.kind) {
     case 'unhandled':
       return `waiting for ${write.to}`;
@@ -159,7 +161,7 @@ function writeState(write: WriteFate): string {
     case 'waiting':
     case 'committed':
       if (write.kind === 'committed' && write.hadNoEffect) return 'committed, no effect';
-      return `${write.kind}, ${on(write.copies)}${write.hasNonVoters ? pluralize(write.nodes, ' voter', ' voters') : ''}`;
+      return `${write.kind}, ${on(write.copies)}${write.hasNonVoters ? pluralize(write.voterCount, ' voter', ' voters') : ''}`;
     case 'doomed':
       return 'can’t be committed';
     case 'gone':
@@ -174,6 +176,15 @@ function describeFault(fault: FaultResult): Outcome {
     case 'down':
     case 'frozen':
       return [say`${node(fault.node)} is ${fault.kind}.`];
+    case 'diskFull':
+      return fault.hasStopped
+        ? [say`${node(fault.node)} has stopped, because its disk is full.`, say`Free up space before you restart it.`]
+        : [say`${node(fault.node)}’s disk is full.`, say`Its next write will fail, and that stops the node.`];
+    case 'loss':
+      return [
+        say`The network loses ${fault.probability === 1 ? 'every new message' : `about ${Number((100 * fault.probability).toPrecision(3))}\u00a0% of messages`}.`,
+        say`Nodes aren’t told of a loss. They try again when a timer runs out.`,
+      ];
     case 'leaderDown':
       return [say`The leader is down.`, say`A new one needs the votes of a majority, which can take several elections.`];
     case 'tookOver':
@@ -185,7 +196,7 @@ function describeFault(fault: FaultResult): Outcome {
     case 'catchingUp': {
       const them = pluralize(fault.missing, 'it', 'them');
       return [
-        say`${node(fault.node)} is back and has missed ${spellNumber(fault.missing)} ${pluralize(fault.missing, 'entry', 'entries')}.`,
+        say`${node(fault.node)} is back and has missed ${fault.isExact ? '' : 'at least '}${spellNumber(fault.missing)} ${pluralize(fault.missing, 'entry', 'entries')}.`,
         fault.from === null
           ? say`It needs a leader that can send ${them}.`
           : say`The leader, ${node(fault.from)}, is bringing it up to date.`,

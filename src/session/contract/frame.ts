@@ -166,6 +166,8 @@ export interface Frame {
   readonly inFlightCount: number;
   /** The links that are cut, one element per direction. */
   readonly cuts: readonly LinkEnd[];
+  /** True if every new message is lost, so that no two nodes are connected. */
+  readonly hasTotalLoss?: boolean;
   /** The current cluster-wide network settings. */
   readonly network: NetworkSettings;
   readonly fsyncMs: readonly [low: number, high: number];

@@ -20,7 +20,7 @@ import { paperRules, type Rules } from '../../raft/rules.ts';
 import type { RaftNode } from '../../raft/state.ts';
 import type { NodeId, Term } from '../../raft/types.ts';
 import { toLocalTime } from '../../simulation/clock.ts';
-import { isNetworkLinkCut } from '../../simulation/network.ts';
+import { isNetworkLinkCut, losesAllMessages } from '../../simulation/network.ts';
 import type { Simulation } from '../../simulation/simulation.ts';
 import { type SimulationState, getSimulatedNode } from '../../simulation/simulationState.ts';
 import type { SimulatedNode } from '../../simulation/slots.ts';
@@ -218,13 +218,13 @@ function predictLeadership(copy: Simulation, rules: Rules): Pick<CrashImpact, 'l
 function afterStepDown(copy: Simulation, leader: NodeId, rules: Rules): Simulation | null {
   const {
     observed,
-    conditions: { cuts },
+    conditions: { cuts, hasTotalLoss },
     eventCount,
     now,
   } = copy;
   const subject = observed.find(({ id, status }) => id === leader && status === 'up')?.node;
   if (subject?.role !== 'leader') return null;
-  const isOpen = (from: NodeId, to: NodeId) => !cuts.some((cut) => cut.from === from && cut.to === to);
+  const isOpen = (from: NodeId, to: NodeId) => !hasTotalLoss && !cuts.some((cut) => cut.from === from && cut.to === to);
   const refusals = observed.flatMap(({ id, status, node }) => {
     const refuses =
       status === 'up' &&
@@ -301,7 +301,7 @@ function simulateElection({ slots, network }: SimulationState, candidate: NodeId
       const { from, to } = message;
       // Ignore messages that aren't part of this election, such as those that the winner sends as leader.
       if ((from !== candidate && to !== candidate) || !message.type.includes('Vote')) continue;
-      const arrives = slotOf(to)?.status === 'up' && !isNetworkLinkCut(network, from, to);
+      const arrives = slotOf(to)?.status === 'up' && !isNetworkLinkCut(network, from, to) && !losesAllMessages(network);
       if (!arrives) unreached.add(from === candidate ? to : from);
       else queue.push(message);
       if (!arrives || !('voteGranted' in message)) continue;

@@ -79,8 +79,8 @@ function trackWrite(
 
   const { id } = view;
   const held = holders.includes(id);
-  // The leader that commits an entry may compact it in the same step.
-  const has = holds(view, entry, held && view.node?.role === 'leader');
+  // The leader that commits an entry may compact it, and step down, in the same step.
+  const has = holds(view, entry, held && write.fate === 'open');
   if (has && !held) write = { ...write, holders: [...holders, id], had: had.includes(id) ? had : [...had, id] };
   if (held && !has) {
     const message = event.message?.message;

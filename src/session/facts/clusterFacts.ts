@@ -44,6 +44,11 @@ export function isLinkCut(frame: Frame, from: NodeId, to: NodeId): boolean {
   return frame.cuts.some((cut) => cut.from === from && cut.to === to);
 }
 
+/** Returns whether a message that is sent now can arrive. For one that is already in flight, only `isLinkCut` matters. */
+export function canSend(frame: Frame, from: NodeId, to: NodeId): boolean {
+  return !frame.hasTotalLoss && !isLinkCut(frame, from, to);
+}
+
 /** Returns the last index of a node's log, or 0 if the log is empty. */
 export function lastLogIndex(node: NodeFrame): LogIndex {
   return node.snapshotIndex + node.entries.length;

@@ -1,7 +1,7 @@
 /** Computes how many more node failures the cluster can tolerate. */
 import type { NodeId } from '../../raft/types.ts';
 import type { Frame } from '../contract/frame.ts';
-import { isLinkCut } from './clusterFacts.ts';
+import { canSend } from './clusterFacts.ts';
 import { displayedClusterMembership, voterSetsOf } from './members/memberFacts.ts';
 
 /**
@@ -15,7 +15,7 @@ export function tolerableNodeFailures(frame: Frame): number | null {
   const { config } = displayedClusterMembership(frame);
   const voters = new Set<NodeId>([...config.voters, ...config.votersOutgoing]);
   const up = frame.nodes.filter(({ id, status }) => status === 'up' && voters.has(id)).map(({ id }) => id);
-  const reach = up.map((id) => up.filter((other) => other === id || (!isLinkCut(frame, id, other) && !isLinkCut(frame, other, id))));
+  const reach = up.map((id) => up.filter((other) => other === id || (canSend(frame, id, other) && canSend(frame, other, id))));
   const groups = new Set(reach.map((group) => group.join(' ')));
   // The groups must be disjoint: all nodes in a group must reach the same nodes.
   if (reach.some((group) => group.some((id) => reach[up.indexOf(id)]?.join(' ') !== group.join(' ')))) return null;

@@ -32,17 +32,19 @@ export function describeCommandEvent(event: TraceEvent): EventSentence {
     refused === undefined
       ? describeCommand(event, command)
       : sentenceWithReason(`“${describeRunCommand(command)}” does nothing`, clause(plainText(refusal(refused))));
-  return { ...sentence, brief: briefRequest(command) ?? sentence.brief };
+  return { ...sentence, brief: briefRequest(command, event.notes.length > 0) ?? sentence.brief };
 }
 
 /**
  * Returns the brief form for a client's request, or null if the sentence's own brief form is enough. It never says "you", because
- * the command may come from a recording.
+ * the command may come from a recording. A node that was frozen handles a request later than it was sent.
  */
-function briefRequest(command: RunCommand): RichText | null {
+function briefRequest(command: RunCommand, isHandled: boolean): RichText | null {
   switch (command.type) {
-    case 'propose':
-      return say`A client sends ${truncateText(formatLogEntryCommand(command.command))} to ${node(command.to)}`;
+    case 'propose': {
+      const write = truncateText(formatLogEntryCommand(command.command));
+      return isHandled ? say`${node(command.to)} gets ${write} from a client` : say`A client sends ${write} to ${node(command.to)}`;
+    }
     case 'read':
       return say`A client asks: ${describeRunCommand(command)}`;
     default:

@@ -44,7 +44,7 @@ describe('the what-if prediction for a crash', () => {
     const thin = await playExampleCluster();
     for (const node of ['S1', 'S4']) await thin.command({ type: 'crash', node });
     expect(renderPlainExplanation(thin.whatIf('S3', 'crash')).remark).toMatchInlineSnapshot(
-      `"S5 still leads, but reaches no majority. So it can’t commit anything new."`,
+      `"S5 still leads, but can’t get replies from a majority. So it can’t commit anything new."`,
     );
     expect(renderPlainExplanation(thin.whatIf('S5', 'crash')).remark).toMatchInlineSnapshot(
       `"No node that is left could win an election."`,
@@ -114,8 +114,10 @@ describe('the what-if prediction for a crash', () => {
       await stage.command({ type: 'crash', node: 'S3' });
       return renderPlainExplanation(stage.whatIf('S2', 'campaign')).remark;
     };
-    expect(await crashed([])).toMatchInlineSnapshot(`"S1 would vote for it, S3 and S4 are out of reach: S2 couldn’t win."`);
-    expect(await crashed(['half-is-enough'])).toMatchInlineSnapshot(`"S1 would vote for it, S3 and S4 are out of reach: S2 would win."`);
+    expect(await crashed([])).toMatchInlineSnapshot(`"S1 would vote for it, S3 and S4 can’t exchange messages with it: S2 couldn’t win."`);
+    expect(await crashed(['half-is-enough'])).toMatchInlineSnapshot(
+      `"S1 would vote for it, S3 and S4 can’t exchange messages with it: S2 would win."`,
+    );
   });
 });
 
@@ -169,7 +171,7 @@ describe('the what-if prediction for a timeout or restart', () => {
       ],
     });
     expect(renderPlainExplanation(stage.whatIf('S2', 'campaign')).remark).toMatchInlineSnapshot(
-      `"S1 and S3 would vote for it, S4 and S5 are out of reach: S2 would win."`,
+      `"S1 and S3 would vote for it, S4 and S5 can’t exchange messages with it: S2 would win."`,
     );
   });
 

@@ -110,7 +110,7 @@ function describeCrashAftermath(
     return goesOn
       ? { remark: say`${node(leader)} still leads and reaches a majority.`, promise: ['So the cluster keeps working.'] }
       : {
-          remark: say`${node(leader)} still leads, but reaches no majority. So it can’t commit anything new${isChangingMembers ? ', unless its change of members gets through' : ''}.`,
+          remark: say`${node(leader)} still leads, but can’t get replies from a majority. So it can’t commit anything new${isChangingMembers ? ', unless its change of members gets through' : ''}.`,
         };
   }
   const who = (wins: boolean): NodeId[] => polls.filter((poll) => poll.wins === wins).map(({ candidate }) => candidate);
@@ -138,7 +138,7 @@ function describePredictedElection({ candidate, wins, yes, no, ahead, silent, un
     ...clause(no, 'would not'),
     ...clause(ahead, 'would name a later term'),
     ...clause(silent, 'wouldn’t reply'),
-    ...clause(unreached, `${pluralize(unreached.length, 'is', 'are')} out of reach`),
+    ...clause(unreached, 'can’t exchange messages with it'),
   ];
   return say`${joinTexts(clauses, ', ')}${clauses.length === 0 ? '' : ': '}${node(candidate)} ${wins ? 'would win' : 'couldn’t win'}.`;
 }

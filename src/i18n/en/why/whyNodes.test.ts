@@ -156,7 +156,7 @@ describe('the explanation of a follower', () => {
     expect(answer.answer).toContain('The next election timer is due at 12.520 s, on S1.');
     expect(answer.checks.at(-1)?.value).toBe('3 ≥ 3');
     const split = exampleFrame({ S3: { role: 'follower' }, S5: { status: 'down', role: 'follower' } }, { cuts: apart });
-    expect(ask(split, 'S1').remark).toMatchInlineSnapshot(`"S1 can’t win an election now: it can’t reach a majority."`);
+    expect(ask(split, 'S1').remark).toMatchInlineSnapshot(`"S1 can’t win an election now: it can’t get replies from a majority."`);
     // S4 has no entries after its snapshot, so the other voters have newer logs.
     const poor = exampleFrame({
       S3: { role: 'follower' },

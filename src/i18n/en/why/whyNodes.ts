@@ -170,6 +170,7 @@ const notFollowingReasons: Record<
   ) => RichText
 > = {
   cut: (id, leader) => say`The link from ${leader} to ${id} is cut, so ${id} hears nothing from it.`,
+  loss: (id, leader) => say`The network loses every new message, so nothing that ${leader} sends now gets to ${id}.`,
   paused: (id, leader) => say`${leader} is frozen, so ${id} hears nothing from it.`,
   beyond: (id, leader, own, leaderTerm) =>
     say`${id} is in ${own} and ${leader} leads ${leaderTerm}, so ${id} refuses its messages. When ${leader} hears of the later term, it steps down.`,
@@ -178,7 +179,7 @@ const notFollowingReasons: Record<
 };
 
 function cannotWin(id: string, short: CannotWinReason): RichText {
-  return say`${node(id)} can’t win an election now: ${short === 'reach' ? 'it can’t reach a majority' : 'too many voters have a newer log'}.`;
+  return say`${node(id)} can’t win an election now: ${short === 'reach' ? 'it can’t get replies from a majority' : 'too many voters have a newer log'}.`;
 }
 
 /** Explains why a follower hasn't applied committed entries yet. `one` selects the singular. */

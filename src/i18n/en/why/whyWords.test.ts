@@ -73,7 +73,7 @@ describe('the explanation of an uncommitted entry', () => {
     });
     const chain = why({ ...waiting, inFlight: [carrier, ack] }, 'S5', 19, [born]).chain;
     expect(chain.map((item) => [item.time, item.text, item.state])).toEqual([
-      [12_431, 'A client sends x = 7 to S5', 'now'],
+      [12_431, 'S5 gets x = 7 from a client', 'now'],
       [12_500, 'S2’s reply reaches S5', 'expected'],
       [12_512, 'S5’s AppendEntries 19 reaches S1', 'expected'],
     ]);

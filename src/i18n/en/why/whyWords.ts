@@ -295,7 +295,7 @@ const factLabels: Record<SupportingEvidenceKind, string | ((of: number | string)
   votedFor: 'votedFor',
   logEnd: 'its log ends at',
   commitIndex: 'commitIndex',
-  reached: (node) => `voters that ${node} reaches, itself included`,
+  reached: (node) => `voters that ${node} can get replies from, itself included`,
   notBeyond: 'voters that aren’t in a later term',
   wouldVote: (node) => `votes that ${node} would get`,
   commitIndexes: 'commitIndex here, at the leader',

@@ -4,7 +4,7 @@
 import { allVoters } from '../../../raft/members.ts';
 import type { NodeId, Term } from '../../../raft/types.ts';
 import type { Frame, NodeFrame } from '../../contract/frame.ts';
-import { mayShowPredictions, isLinkCut, votesForMajority } from '../clusterFacts.ts';
+import { canSend, mayShowPredictions, isLinkCut, votesForMajority } from '../clusterFacts.ts';
 import { countVotes, type VoteCount } from '../entryCopies.ts';
 import { membershipStatus } from '../members/memberFacts.ts';
 import { isMajority, isUp, reachablePeers } from '../../../trace/whoLeads.ts';
@@ -22,18 +22,31 @@ export function firstToTimeOut(frame: Pick<Frame, 'nodes'>): NodeFrame | null {
 }
 
 /**
- * Returns the node that will time out first, of those that get no heartbeats. Null if there is none, or if a message in flight may
- * restart one of their timers.
+ * Returns the node that will time out first, of those that get no heartbeats. Null if there is none, if one of their timers may be
+ * restarted, or if another node's heartbeat may come too late.
  */
 export function predictFirstTimeout(frame: Frame): NodeFrame | null {
-  const leaders = frame.nodes.filter((node) => isUp(node) && node.role === 'leader');
-  const hearsLeader = ({ id, currentTerm }: NodeFrame) =>
-    leaders.some((leader) => leader.currentTerm >= currentTerm && !isLinkCut(frame, leader.id, id));
-  const waiting = frame.nodes.filter((node) => isUp(node) && node.role !== 'leader' && !hearsLeader(node));
-  const mayRestartTimer = frame.inFlight.some(
-    ({ message: { from, to } }) => waiting.some(({ id }) => id === to) && !isLinkCut(frame, from, to),
-  );
-  return mayRestartTimer ? null : firstToTimeOut({ nodes: waiting });
+  const { loss, latencyMs } = frame.network;
+  const running = frame.nodes.filter(isUp);
+  const waiting: NodeFrame[] = [];
+  for (const node of running.filter(({ role }) => role !== 'leader')) {
+    const { id, currentTerm } = node;
+    const leader = running.find(
+      (each) =>
+        each.role === 'leader' &&
+        membershipStatus(each.config, id) !== 'outside' &&
+        each.currentTerm >= currentTerm &&
+        canSend(frame, each.id, id),
+    );
+    if (leader === undefined) waiting.push(node);
+    else if (loss > 0 || node.clockRate > leader.clockRate || (node.electionAt ?? Infinity) < (leader.heartbeatAt ?? 0) + latencyMs[1])
+      return null;
+  }
+  // A candidate's requests are still to come if it hasn't saved its own vote.
+  const mayRestartTimer = ({ id, timerRunsFreely, role, votes }: NodeFrame) =>
+    (role === 'candidate' ? !votes[id] : timerRunsFreely) ||
+    frame.inFlight.some(({ message: { from, to } }) => to === id && !isLinkCut(frame, from, to));
+  return waiting.some(mayRestartTimer) ? null : firstToTimeOut({ nodes: waiting });
 }
 
 /** The nodes that are down and the nodes that are paused. */
@@ -163,8 +176,7 @@ export function predictStepDown(frame: Frame, leader: NodeFrame, checkQuorum: bo
   const asks = (node: NodeFrame) => !checkQuorum && node.role === 'candidate';
   const leaderSide = new Set([leader, ...reachablePeers(frame, leader)]);
   const now = ahead.find(
-    (node) =>
-      (answers(node) && leaderSide.has(node)) || (asks(node) && [...leaderSide].some((other) => !isLinkCut(frame, node.id, other.id))),
+    (node) => (answers(node) && leaderSide.has(node)) || (asks(node) && [...leaderSide].some((other) => canSend(frame, node.id, other.id))),
   );
   if (now !== undefined) return { leader: leader.id, by: now.id, behindCut: null };
   const later = ahead.find((node) => answers(node) || asks(node));

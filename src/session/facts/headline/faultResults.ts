@@ -1,9 +1,10 @@
 // Describes the result of the user's latest command, if that was a fault or a repair: who has taken over, and who is catching up.
 
 import type { NodeId } from '../../../raft/types.ts';
+import { WRITE_FAILED } from '../../../trace/diskCommand.ts';
 import type { Frame, NodeFrame } from '../../contract/frame.ts';
 import type { EntryPosition, TrackedCommand } from '../../contract/userActions.ts';
-import { currentLeader, entryCommitStatus, findNode, lastLogIndex, mayShowPredictions, termAt } from '../clusterFacts.ts';
+import { committedTermAt, currentLeader, entryCommitStatus, findNode, lastLogIndex, mayShowPredictions, termAt } from '../clusterFacts.ts';
 import { displayedClusterMembership, membershipStatus } from '../members/memberFacts.ts';
 import { listPartitionGroups, partitionFromCuts } from '../partitionGroups.ts';
 import { reachablePeers } from '../../../trace/whoLeads.ts';
@@ -11,11 +12,20 @@ import { reachablePeers } from '../../../trace/whoLeads.ts';
 export type FaultResult =
   /** `down` is for a node that wasn't the leader, and `leaderDown` for a leader that has no successor yet. */
   | { readonly kind: 'down' | 'leaderDown' | 'frozen'; readonly node: NodeId }
+  | { readonly kind: 'diskFull'; readonly node: NodeId; readonly hasStopped: boolean }
+  | { readonly kind: 'loss'; readonly probability: number }
   | { readonly kind: 'tookOver'; readonly node: NodeId; readonly successor: NodeId }
   /** `side` is the smaller side if the cuts split the cluster cleanly in two, and otherwise null. */
   | { readonly kind: 'partitioned'; readonly side: readonly NodeId[] | null }
   /** The node was restarted or resumed, and lacks `missing` of the entries committed before that. `from` is a leader that can send them. */
-  | { readonly kind: 'catchingUp'; readonly node: NodeId; readonly missing: number; readonly from: NodeId | null }
+  | {
+      readonly kind: 'catchingUp';
+      readonly node: NodeId;
+      readonly missing: number;
+      /** False if it may lack more, because the entries with which its own would be compared have been compacted. */
+      readonly isExact: boolean;
+      readonly from: NodeId | null;
+    }
   /** The node was restarted or resumed. `back` means that it had missed no committed entry. */
   | { readonly kind: 'back' | 'caughtUp'; readonly node: NodeId }
   /** Of the running nodes, those in `missed` lacked a committed entry when the network healed, and those in `behind` still lack it. */
@@ -26,12 +36,18 @@ export function latestFaultResult(frame: Frame): FaultResult | null {
   const latest = frame.userActions?.latest ?? null;
   if (latest === null || !mayShowPredictions(frame)) return null;
   const { command, leader, successor } = latest;
+  const changesLoss = command.type === 'network' && command.link === null && (command.settings.loss ?? 0) > 0;
+  if ((changesLoss && frame.network.mode === 'timed') || (command.type === 'heal' && frame.hasTotalLoss))
+    return { kind: 'loss', probability: frame.network.loss };
   if (command.type === 'partition' || command.type === 'cut' || command.type === 'heal') {
     if (frame.cuts.length > 0) return { kind: 'partitioned', side: smallerSide(frame) };
     return command.type === 'heal' ? healResult(frame, latest) : null;
   }
   const node = 'node' in command && command.node !== null ? findNode(frame, command.node) : null;
   if (node === null) return null;
+  const hasStopped = node.error === WRITE_FAILED;
+  if (node.diskMode === 'full' && (hasStopped || (command.type === 'nodeDisk' && node.status !== 'down')))
+    return { kind: 'diskFull', node: node.id, hasStopped };
   if (command.type === 'crash' && node.status === 'down') {
     if (leader !== node.id) return { kind: 'down', node: node.id };
     return successor === null ? { kind: 'leaderDown', node: node.id } : { kind: 'tookOver', node: node.id, successor };
@@ -45,14 +61,21 @@ function returnResult(frame: Frame, node: NodeFrame, { committed, behind }: Trac
   if (committed === null || !behind.includes(node.id)) return { kind: 'back', node: node.id };
   if (hasCommittedEntry(node, committed)) return { kind: 'caughtUp', node: node.id };
   let matched = Math.min(lastLogIndex(node), committed.index - 1);
-  while (matched > 0 && entryCommitStatus(frame, node, matched) !== 'committed') matched -= 1;
+  const matches = (index: number) => termAt(node, index) === committed.term || entryCommitStatus(frame, node, index) === 'committed';
+  while (!matches(matched) && committedTermAt(frame, matched) !== null) matched -= 1;
   const leader = currentLeader(frame);
   const canSend =
     leader?.status === 'up' &&
     leader.currentTerm >= node.currentTerm &&
     hasCommittedEntry(leader, committed) &&
     reachablePeers(frame, leader).includes(node);
-  return { kind: 'catchingUp', node: node.id, missing: committed.index - matched, from: canSend ? leader.id : null };
+  return {
+    kind: 'catchingUp',
+    node: node.id,
+    missing: committed.index - matched,
+    isExact: matches(matched),
+    from: canSend ? leader.id : null,
+  };
 }
 
 function healResult(frame: Frame, { committed, behind }: TrackedCommand): FaultResult {

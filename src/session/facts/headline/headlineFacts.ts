@@ -77,7 +77,8 @@ export type ClusterHeadlineFacts =
   | {
       readonly kind: 'asking';
       readonly term: Term;
-      readonly nextTerm: Term;
+      /** Null if the askers are in different terms. */
+      readonly nextTerm: Term | null;
       readonly askers: readonly NodeId[];
       readonly promised: VoteCount;
       readonly replaced: readonly SelfDeclaredLeader[];
@@ -272,7 +273,10 @@ function leaderlessHeadline(frame: Frame, term: Term): ClusterHeadlineFacts {
   const [preCandidate] = preCandidates;
   if (preCandidate !== undefined) {
     const promised = countVotes(preCandidate.config, (voter) => preCandidate.votes[voter] === true, frame);
-    return { kind: 'asking', term, nextTerm: preCandidate.currentTerm + 1, askers: preCandidates.map(({ id }) => id), promised, replaced };
+    const nextTerm = preCandidates.every(({ currentTerm }) => currentTerm === preCandidate.currentTerm)
+      ? preCandidate.currentTerm + 1
+      : null;
+    return { kind: 'asking', term, nextTerm, askers: preCandidates.map(({ id }) => id), promised, replaced };
   }
   if (frame.network.mode === 'manual')
     return {

@@ -13,7 +13,7 @@ import {
 } from '../clusterFacts.ts';
 import { findCommitBlocker, countVotes, type VoterSetTally } from '../entryCopies.ts';
 import { membershipStatus } from '../members/memberFacts.ts';
-import { quorumReachabilityOf, isUp } from '../../../trace/whoLeads.ts';
+import { quorumReachabilityOf, reachablePeers, isUp } from '../../../trace/whoLeads.ts';
 import {
   type UnavailableNodes,
   unavailableNodes,
@@ -179,9 +179,9 @@ function voterSetsWithoutMajority(frame: Frame, { id, config }: NodeFrame, peers
 
 /** Reports which followers are receiving a snapshot from the leader. Null if none is (paper §7). */
 function snapshotTransferStatus(frame: Frame, leader: NodeFrame): SnapshotTransferStatus | null {
-  const receivers = frame.nodes.filter((node) => {
+  const receivers = reachablePeers(frame, leader).filter((node) => {
     const known = leader.progress[node.id];
-    return isUp(node) && known?.state === 'snapshot' && known.snapshotIndex > Math.min(node.commitIndex, lastLogIndex(node));
+    return known?.state === 'snapshot' && known.snapshotIndex > Math.min(node.commitIndex, lastLogIndex(node));
   });
   const [first] = receivers;
   if (first === undefined) return null;

@@ -9,10 +9,10 @@ import type { TrackedWrite } from '../../contract/userActions.ts';
 import { currentLeader, mayShowPredictions, termAt, votesForMajority } from '../clusterFacts.ts';
 import { displayedClusterMembership } from '../members/memberFacts.ts';
 
-/** The state of one write, which was sent to node `to`. `copies` counts only voters, and `nodes` is their number. */
+/** The state of one write, which was sent to node `to`. `copies` counts only voters. */
 export type WriteFate = Pick<TrackedWrite, 'number' | 'to' | 'reply'> & {
   readonly command: DictCommand;
-  readonly nodes: number;
+  readonly voterCount: number;
   readonly hasNonVoters: boolean;
   readonly reason: RequestRecord['reason'];
 } &
@@ -62,7 +62,7 @@ function writeFate(
   const { config } = displayedClusterMembership(frame);
   const voters = frame.nodes.filter(({ id }) => allVoters(config).includes(id));
   const hasNonVoters = voters.length < frame.nodes.length;
-  const write = { number, to, reply, reason, command, nodes: voters.length, hasNonVoters };
+  const write = { number, to, reply, reason, command, voterCount: voters.length, hasNonVoters };
   const inClusterOrder = (ids: readonly NodeId[]) => frame.nodes.map(({ id }) => id).filter((id) => ids.includes(id));
   const needed = hasNonVoters || frame.nodes.some(({ configIndex }) => configIndex > 0) ? null : votesForMajority(config);
   if (entry === null && reply !== 'unknown') return { ...write, kind: reply === 'pending' ? 'unhandled' : 'refused' };

@@ -5,7 +5,7 @@ import type { Message } from '../../../raft/messages.ts';
 import type { LogIndex, NodeId, Term } from '../../../raft/types.ts';
 import type { Envelope } from '../../../trace/event.ts';
 import type { Frame, NodeFrame } from '../../contract/frame.ts';
-import { currentLeader, isLinkCut, lastDiscardedIndex, lastLogIndex, findNode, termAt } from '../clusterFacts.ts';
+import { currentLeader, canSend, isLinkCut, lastDiscardedIndex, lastLogIndex, findNode, termAt } from '../clusterFacts.ts';
 import type { EventWindow } from '../eventWindow.ts';
 import { findEventBackward } from '../findEvents.ts';
 import { voterSetsOf } from '../members/memberFacts.ts';
@@ -71,7 +71,7 @@ export function lostEntriesRemarks(frame: Frame, peers: readonly NodeFrame[]): E
 
 /** Returns whether both nodes are up and their link works in both directions. */
 export function canCommunicate(frame: Frame, a: NodeId, b: NodeId): boolean {
-  return findNode(frame, a)?.status === 'up' && findNode(frame, b)?.status === 'up' && !isLinkCut(frame, a, b) && !isLinkCut(frame, b, a);
+  return findNode(frame, a)?.status === 'up' && findNode(frame, b)?.status === 'up' && canSend(frame, a, b) && canSend(frame, b, a);
 }
 
 /** Returns whether the message is a reply that confirms to `leader` that its sender holds the entry at `index`. */
@@ -118,7 +118,7 @@ function indexAwaitingDisk(frame: Frame, leader: NodeFrame, voter: NodeFrame): L
   const last = lastLogIndex(voter);
   if (
     voter.status === 'down' ||
-    isLinkCut(frame, voter.id, leader.id) ||
+    !canSend(frame, voter.id, leader.id) ||
     (last === voter.durableIndex && voter.diskTerm === voter.currentTerm)
   )
     return 0;

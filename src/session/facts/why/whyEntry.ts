@@ -15,6 +15,7 @@ import {
   logEntryAt,
   entryCommitStatus,
   mayShowPredictions,
+  canSend,
   isLinkCut,
   lastDiscardedIndex,
   lastLogIndex,
@@ -347,10 +348,11 @@ function copyState(frame: Frame, events: EventWindow, leader: NodeFrame, voter: 
   if (deliverableMessages(frame, isAck).length > 0 || messagesInInbox(frame, events, leader.id).some(isAck))
     return peer?.lastDiskChange && peer.durableIndex < index ? 'forgotten' : 'answering';
   if (peer === null || peer.status !== 'up') return peer?.status === 'paused' ? 'paused' : 'down';
-  if (isLinkCut(frame, leader.id, voter)) return 'cut';
-  if (isLinkCut(frame, voter, leader.id)) return 'repliesCut';
   const holds = termAt(peer, index) !== null && termAt(peer, index) === termAt(leader, index);
-  if (holds && peer.durableIndex < index) return writeState(peer, index);
+  // A voter that is saving the entry replies without another message from the leader.
+  if (holds && peer.durableIndex < index && canSend(frame, voter, leader.id)) return writeState(peer, index);
+  if (!canSend(frame, leader.id, voter)) return 'cut';
+  if (isLinkCut(frame, voter, leader.id)) return 'repliesCut';
   if (peer.currentTerm > leader.currentTerm) return 'beyond';
   if (holds) return 'unheard';
   if (isStuckOnLostEntries(frame, leader, peer)) return 'refuses';

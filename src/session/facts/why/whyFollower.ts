@@ -51,6 +51,7 @@ export function explainFollower(frame: Frame, events: EventWindow, node: NodeFra
 function notFollowingReason(frame: Frame, leader: NodeFrame, node: NodeFrame): NotFollowingReason | null {
   if (node.currentTerm > leader.currentTerm) return 'beyond';
   if (isLinkCut(frame, leader.id, node.id)) return 'cut';
+  if (frame.hasTotalLoss) return 'loss';
   if (leader.status === 'paused') return 'paused';
   if (node.currentTerm < leader.currentTerm || node.leaderId === null) return 'untold';
   return node.leaderId === leader.id ? null : 'another';

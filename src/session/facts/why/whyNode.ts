@@ -11,6 +11,7 @@ import {
   highestCommittedIndex,
   firstDoomedIndex,
   highestTerm,
+  canSend,
   isLinkCut,
   isStaleLeader,
   lastLogIndex,
@@ -319,7 +320,7 @@ function missingReplyReason(frame: Frame, events: EventWindow, requester: NodeFr
   if (deliverableMessages(frame, isVotersReply).length > 0 || messagesInInbox(frame, events, requester.id).some(isVotersReply))
     return 'answering';
   if (status !== 'up') return status;
-  if (isLinkCut(frame, requester.id, voter)) return 'cut';
+  if (!canSend(frame, requester.id, voter)) return 'cut';
   if (isLinkCut(frame, voter, requester.id)) return 'repliesCut';
   if (deliverableMessages(frame, (message) => isVoteRequest(message, requester, voter)).length > 0) return 'asked';
   const came = last(
@@ -327,8 +328,6 @@ function missingReplyReason(frame: Frame, events: EventWindow, requester: NodeFr
   );
   if (came === null)
     return last(({ sent }) => sent.some(({ message }) => isVoteRequest(message, requester, voter))) === null ? null : 'lost';
-  // The request was queued while the voter was paused, and is about to be handled.
-  if (came.kind === 'inbox') return 'asked';
   if (findEventDecisionNote(came, 'voteIgnored') !== null || findEventDecisionNote(came, 'preVoteDropped') !== null) return 'ignores';
   const gone = last(
     ({ id, node, command, sent }) =>
@@ -336,6 +335,8 @@ function missingReplyReason(frame: Frame, events: EventWindow, requester: NodeFr
       ((node === voter && command?.type === 'crash') || sent.some(({ message }) => isVoteReply(message, requester, voter))),
   );
   if (gone !== null) return 'lost';
+  // The request was queued while the voter was paused, and is about to be handled.
+  if (came.kind === 'inbox') return 'asked';
   // The reply waits for the voter's latest write, which may have completed while the voter was paused.
   const wrote = last(({ id, node, persist }) => id <= came.id && node === voter && persist.length > 0);
   return wrote !== null && last(({ kind, cause }) => kind === 'disk' && cause === wrote.id) !== null ? 'unnoticed' : 'writing';
@@ -355,7 +356,7 @@ function explainLeader(frame: Frame, events: EventWindow, node: NodeFrame): Expl
       each !== node &&
       each.currentTerm === term &&
       each.status === 'up' &&
-      !isLinkCut(frame, id, each.id),
+      canSend(frame, id, each.id),
   );
   return makeExplanation(
     frame,

@@ -166,7 +166,7 @@ export type CannotWinReason = 'reach' | 'log';
  * - `untold`: no message from the leader has arrived yet.
  * - `another`: it follows another leader of the same term, which violates Election Safety.
  */
-export type NotFollowingReason = 'cut' | 'paused' | 'beyond' | 'untold' | 'another';
+export type NotFollowingReason = 'cut' | 'loss' | 'paused' | 'beyond' | 'untold' | 'another';
 
 /**
  * Describes what a follower is missing from the committed log.

@@ -1,7 +1,7 @@
 // Lists every sentence that the narration can show after writes, faults and changes of voters, each with a check of what it claims.
 
 import { assertDefined } from '../../../base/assert.ts';
-import { logOf, type SeenWrite, valueOf, type Witness } from './witness.testkit.ts';
+import { type SeenWrite, valueOf, type Witness } from './witness.testkit.ts';
 
 /** Checks a sentence. `parts` are the groups of its pattern. */
 type Check = (run: Witness, ...parts: string[]) => boolean;
@@ -45,7 +45,7 @@ const missedAndUp = (run: Witness) => action(run).lacking.filter((id) => !isDown
 /** Nodes that have been removed may be left out. */
 const listsMembers = (run: Witness, list: string, nodes: readonly string[]) =>
   hasChangedVoters(run) ? ids(list).every((id) => nodes.includes(id)) : same(list, nodes);
-const isHealed = (run: Witness) => did(run, 'heal') && run.simulation.conditions.cuts.length === 0;
+const isHealed = (run: Witness) => did(run, 'heal') && run.nodes.every((from) => run.nodes.every((to) => run.isOpen(from.id, to.id)));
 const isGone = (run: Witness, write: SeenWrite) => !write.committed && !run.existsAnywhere(write);
 const timeoutOf = (run: Witness, id: string) => run.simulation.timersOf(id).electionAt ?? Infinity;
 const tallyIsRight = (run: Witness, tally: string) =>
@@ -56,6 +56,11 @@ const newestCandidates = (run: Witness) => {
   const all = inRole(run, 'candidate').filter((id) => !areFrozen(run, id));
   return all.filter((id) => all.every((other) => termOf(run, other) <= termOf(run, id)));
 };
+const hasTallies: Check = (run, id, ...tallies) =>
+  run.voterSetsOf(id).every((voters, i) => {
+    const [have, needed] = [votesOf(run, id, voters), majorityOf(voters)];
+    return tallies[i]?.startsWith(have >= needed ? 'a majority' : `${have} of the ${needed} `);
+  });
 const cannotWin = (run: Witness, id: string) => hasRole(run, id, 'candidate') && !run.isQuorum(id, run.peersOf(id));
 
 /** Returns whether no log that contains the committed log could contain the write too. */
@@ -121,7 +126,7 @@ export const outcomeClaims: Readonly<Record<string, Check>> = {
       (won) => won.node === id && won.term === count(term) && won.log.every((entry) => valueOf(entry) !== latest(run).value),
     ),
   'Entry # is a no-op, an empty entry that a new leader adds.': (run, index) =>
-    latest(run).holders.every((id) => logOf(run.node(id))[count(index) - 1]?.command === null),
+    latest(run).holders.every((id) => run.logOf(id)[count(index) - 1]?.command === null),
   '@ is down, but @ already had it when it won the election.': (run, old, next) =>
     isDown(run, old) &&
     electedSince(run).some(({ node, log }) => node === next && log.some((entry) => valueOf(entry) === latest(run).value)),
@@ -256,12 +261,7 @@ const menuClaims: Readonly<Record<string, Check>> = {
   'Until entry # is committed, a majority of @ and a majority of @ have to agree.': (run, index, ...lists) =>
     run.node(newestLeader(run)).node?.configIndex === count(index) &&
     lists.every((list, i) => same(list, run.voterSetsOf(newestLeader(run))[i] ?? [])),
-  '@ has (.*) the old half, (.*) the new.': (run, id, ...tallies) =>
-    tallies.every((tally, i) => {
-      const voters = run.voterSetsOf(id)[i] ?? [];
-      const [have, needed] = [votesOf(run, id, voters), majorityOf(voters)];
-      return tally.startsWith(have >= needed ? 'a majority' : `${have} of the ${needed} `);
-    }),
+  '@ has (.*) the old half, (.*) the new.': hasTallies,
   '@ catch(?:es)? up to become (?:a voter|voters).': (run, list) => ids(list).every((id) => !votersOf(run, newestLeader(run)).includes(id)),
   'New voters get the log before they count: @ has # of #.': (run, id, have) =>
     run.node(newestLeader(run)).node?.progress[id]?.matchIndex === count(have),
@@ -276,10 +276,50 @@ const menuClaims: Readonly<Record<string, Check>> = {
     missingCopies(run, run.committed.length + count(entries)) >= count(copies),
 };
 
+const preCandidates = (run: Witness) => inRole(run, 'preCandidate').filter((id) => !areFrozen(run, id));
+const leaderState = (run: Witness) => assertDefined(run.node(newestLeader(run)).node, 'a leader');
+const repliesToLeader = (run: Witness, id: string) => run.peersOf(newestLeader(run)).includes(id);
+const getsSnapshot = (run: Witness, id: string) => repliesToLeader(run, id) && leaderState(run).progress[id]?.state === 'snapshot';
+
+/** The sentences that take other options, a handover, or a change of the network or a disk. */
+const settingClaims: Readonly<Record<string, Check>> = {
+  '@ asks? whether (?:it|they) could win.': (run, list) => same(list, preCandidates(run)),
+  'So far it would get (.*).': (run, tallies) => hasTallies(run, preCandidates(run)[0] ?? '', ...tallies.split(', ')),
+  'Asking doesn’t raise the term.': (run) => preCandidates(run).length > 0,
+  'Asking doesn’t raise the term, and nodes that hear @ say no to @.': (run, leader, id) =>
+    hasRole(run, leader, 'leader') && preCandidates(run).includes(id),
+  'A node that a majority would vote for starts an election(?: for term #)?.': (run, term) =>
+    !term || preCandidates(run).every((id) => termOf(run, id) + 1 === count(term)),
+  'With CheckQuorum it steps down within an election timeout.': (run) => leaderState(run).options.checkQuorum,
+  'The log is empty until a client writes something.': (run) => run.logOf(newestLeader(run)).length === 0,
+  'Entries from older terms are committed together with the first one from term #.': (run, term) =>
+    leads(run, newestLeader(run), term) && run.logOf(newestLeader(run)).length > run.committed.length,
+  'It hands over to @.': (run, id) => leaderState(run).transfer?.target === id,
+  '@ takes no commands meanwhile.': (run, id) => Boolean(run.node(id).node?.transfer),
+  '@ has everything and was told to start an election.': (run, id) =>
+    leaderState(run).transfer?.told === true && run.countMissing(id, run.logOf(newestLeader(run))) === 0,
+  '@ first has to confirm that it has saved every entry.': (run, id) => repliesToLeader(run, id) && !leaderState(run).transfer?.told,
+  '@ can’t reply, so @ waits for up to an election timeout.': (run, id) => !repliesToLeader(run, id),
+  '@ gets the snapshot through #(?:: # of # characters)?.': (run, id, index) =>
+    getsSnapshot(run, id) && leaderState(run).progress[id]?.snapshotIndex === count(index),
+  '@ get a snapshot.': (run, list) => ids(list).every((id) => getsSnapshot(run, id)),
+  '@ is back and has missed at least # entr(?:y|ies).': (run, id, entries) => cameBack(run, id) && missing(run, id) >= count(entries),
+  'A full disk stops a node at its next write, so free up space on @.': (run, list) =>
+    ids(list).every((id) => run.node(id).diskMode === 'full'),
+  '@’s disk is full.': (run, id) => run.node(id).diskMode === 'full',
+  'Its next write will fail, and that stops the node.': (run) => run.node(subject(run)).diskMode === 'full' && !isDown(run, subject(run)),
+  '@ has stopped, because its disk is full.': (run, id) => run.node(id).diskMode === 'full' && run.node(id).error === 'a write failed',
+  'Free up space before you restart it.': (run) => isDown(run, subject(run)),
+  'The network loses (?:every new message|about # % of messages).': (run, percent) =>
+    run.simulation.conditions.network.loss === (percent ? Number(percent) / 100 : 1),
+  'Nodes aren’t told of a loss.': () => true,
+  'They try again when a timer runs out.': () => true,
+};
+
 /** Counts the disks that the leader's entry lacks for a majority, in the set of voters that lacks the most. */
 function missingCopies(run: Witness, index: number): number {
   const leader = newestLeader(run);
-  const hasIt = (id: string) => run.node(id).disk.log.entries[index - 1]?.term === logOf(run.node(leader))[index - 1]?.term;
+  const hasIt = (id: string) => run.wholeLog(run.node(id).disk.log)[index - 1]?.term === run.logOf(leader)[index - 1]?.term;
   return Math.max(0, ...run.voterSetsOf(leader).map((voters) => majorityOf(voters) - voters.filter(hasIt).length));
 }
 
@@ -309,7 +349,7 @@ function compile<T>(claims: Readonly<Record<string, T>>): (text: string) => { pa
   };
 }
 
-const matchSentence = compile({ ...outcomeClaims, ...clusterClaims, ...menuClaims });
+const matchSentence = compile({ ...outcomeClaims, ...clusterClaims, ...menuClaims, ...settingClaims });
 const matchRow = compile(rowClaims);
 
 /** Returns the sentences of `text` that are false or unknown, and earlier predictions that failed. Adds the patterns that occurred to `seen`. */

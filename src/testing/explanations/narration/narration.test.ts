@@ -107,7 +107,7 @@ it('names the partition among the causes of a deleted write', async () => {
   expect(explainEvent(events, deletion).chain.map((link) => plainText(whyWords.link(link)))).toMatchInlineSnapshot(`
     [
       "S2 and S3 are partitioned from S1, S4 and S5",
-      "A client sends x = pear to S2",
+      "S2 gets x = pear from a client",
       "S4 becomes leader of term 3",
       "The network heals",
       "AppendEntries 1–3, S4 to S2",

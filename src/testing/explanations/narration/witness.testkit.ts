@@ -1,7 +1,7 @@
 // An independent record of a run, against which the narration is checked. It shares no code with the narration: it reads the
 // simulation's own state after every event, and recognises a write by its value rather than by index and term.
 
-import type { Entry } from '../../../raft/types.ts';
+import type { Entry, ReadonlyLog } from '../../../raft/types.ts';
 import type { Simulation } from '../../../simulation/simulation.ts';
 import type { RunCommand } from '../../../trace/command.ts';
 import type { ReadonlyNodeView, TraceEvent } from '../../../trace/event.ts';
@@ -31,7 +31,6 @@ export interface SeenAction {
   readonly electionsBefore: number;
 }
 
-export const logOf = ({ node, disk }: ReadonlyNodeView): readonly Entry[] => (node ?? disk).log.entries;
 export const valueOf = ({ command }: Entry): string | null => (command !== null && 'set' in command ? command.set[1] : null);
 
 export class Witness {
@@ -45,6 +44,8 @@ export class Witness {
   readonly failedPredictions: string[] = [];
   /** The nodes that were said to time out next, since the last timeout or command. */
   readonly #predicted = new Set<string>();
+  /** For each entry that was ever in a log, by index and term, the log that ends with it. */
+  readonly #prefixes = new Map<string, readonly Entry[]>();
 
   constructor(simulation: Simulation) {
     this.simulation = simulation;
@@ -84,6 +85,17 @@ export class Witness {
     return found;
   }
 
+  /** Returns a log from its first entry on, including those that a snapshot has replaced. */
+  wholeLog({ entries, snapshotIndex, snapshotTerm }: ReadonlyLog): readonly Entry[] {
+    return [...(this.#prefixes.get(`${snapshotIndex} ${snapshotTerm}`) ?? []), ...entries];
+  }
+
+  /** Returns the log in a node's memory, or on its disk if it is down. */
+  logOf(id: string): readonly Entry[] {
+    const { node, disk } = this.node(id);
+    return this.wholeLog((node ?? disk).log);
+  }
+
   /** Returns each set of voters in which a running node needs a majority: two during a joint configuration. */
   voterSetsOf(id: string): (readonly string[])[] {
     const { voters = [], votersOutgoing = [] } = this.node(id).node?.config ?? {};
@@ -100,7 +112,8 @@ export class Witness {
   }
 
   isOpen(from: string, to: string): boolean {
-    return !this.simulation.conditions.cuts.some((cut) => cut.from === from && cut.to === to);
+    const { cuts, network } = this.simulation.conditions;
+    return network.loss < 1 && !cuts.some((cut) => cut.from === from && cut.to === to);
   }
 
   /** Returns the other members that are up, and that the messages of `id` get to. */
@@ -115,7 +128,7 @@ export class Witness {
   }
 
   countMissing(id: string, entries: readonly Entry[]): number {
-    const log = logOf(this.node(id));
+    const log = this.logOf(id);
     return entries.filter(({ index, term }) => log[index - 1]?.term !== term).length;
   }
 
@@ -139,27 +152,29 @@ export class Witness {
   }
 
   #see(event: TraceEvent): void {
-    if (event.notes.some(({ what }) => what === 'electionStarted')) {
+    if (event.notes.some(({ what }) => what === 'electionStarted' || what === 'preVoteStarted')) {
       for (const id of this.#predicted) if (id !== event.node) this.failedPredictions.push(`${event.node} timed out before ${id}`);
       this.#predicted.clear();
     }
     for (const { id, node } of this.nodes) {
       if (node === null) continue;
-      if (node.commitIndex > this.committed.length) this.committed = node.log.entries.slice(0, node.commitIndex);
+      const log = this.logOf(id);
+      if (id === event.node) for (const { index, term } of node.log.entries) this.#prefixes.set(`${index} ${term}`, log.slice(0, index));
+      if (node.commitIndex > this.committed.length) this.committed = log.slice(0, node.commitIndex);
       if (node.role !== 'leader' || this.elections.some(({ term }) => term === node.currentTerm)) continue;
       const votes = this.nodes.filter((voter) => voter.disk.currentTerm > node.currentTerm || voter.disk.votedFor === id).length;
-      this.elections.push({ node: id, term: node.currentTerm, log: [...node.log.entries], votes });
+      this.elections.push({ node: id, term: node.currentTerm, log, votes });
     }
     for (const write of this.writes) {
       const isIt = (entry: Entry) => valueOf(entry) === write.value;
-      const holders = this.nodes.filter((node) => logOf(node).some(isIt));
+      const holders = this.nodes.filter(({ id }) => this.logOf(id).some(isIt));
       for (const id of write.holders) {
         if (!holders.includes(this.node(id))) (event.command?.type === 'crash' ? write.crashedWithIt : write.deleted).add(id);
       }
       write.holders = holders.map(({ id }) => id);
-      write.entry ??= holders.flatMap(logOf).find(isIt) ?? null;
+      write.entry ??= holders.flatMap(({ id }) => this.logOf(id)).find(isIt) ?? null;
       for (const id of write.holders) write.had.add(id);
-      for (const { id, disk } of this.nodes) if (disk.log.entries.some(isIt)) write.saved.add(id);
+      for (const { id, disk } of this.nodes) if (this.wholeLog(disk.log).some(isIt)) write.saved.add(id);
       write.committed = this.committed.some(isIt);
     }
   }

@@ -7,6 +7,7 @@
  */
 import { expect, it } from 'vitest';
 import { onlyInFullTier, sampleForTestTier, chooseByTestTier } from '../../sweep.ts';
+import { playAnyControls } from '../narration/anyControl.testkit.ts';
 import { explanationKinds } from './checkExplanation.ts';
 import { type EventsBetweenExplanationChecks, ExplanationCoverage, findFalseClaimsInRun } from './checkRun.ts';
 import { fuzzedRun, libraryScenarioRuns } from './runs.ts';
@@ -52,4 +53,21 @@ it.each(runs.map(({ name, make }) => [name, make] as const))(
 
 onlyInFullTier(it)('the runs cover every kind of explanation', () => {
   expect([...asked.kinds.keys()].sort()).toEqual([...explanationKinds].sort());
+});
+
+it.each([
+  ['total loss under a leader', 14],
+  ...chooseByTestTier<[string, number][]>(
+    [],
+    [
+      ['total loss without a leader', 27],
+      ['total loss and a crash', 36],
+      ['a request that is lost with a frozen voter’s inbox', 72],
+      ['a slow disk behind a one-way cut', 73],
+    ],
+  ),
+])('the "Why?" explanations are true in free play with %s', async (_name, seed) => {
+  const { simulation } = await playAnyControls(seed, true);
+  const run = { setup: simulation.setup, commands: simulation.toRun().commands, events: simulation.eventCount };
+  expect(findFalseClaimsInRun(run, { nodesAndEntries: 7, dryRuns: 60 }, new ExplanationCoverage())).toEqual([]);
 });

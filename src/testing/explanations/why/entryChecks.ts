@@ -213,7 +213,7 @@ function copyStateClaims(
     beyond: (voter) => now.term(voter) > now.term(leader),
     down: (voter) => now.slots.every(({ id }) => id !== voter) || now.slot(voter).status === 'down',
     paused: (voter) => now.slot(voter).status === 'paused',
-    cut: (voter) => !now.isLinkOpen(leader, voter),
+    cut: (voter) => now.losesEverything || !now.isLinkOpen(leader, voter),
     repliesCut: (voter) => now.isLinkOpen(leader, voter) && !now.isLinkOpen(voter, leader),
     missing: (voter) => !now.has(voter, index, term) && !now.isInFlight(brings(voter)),
   };

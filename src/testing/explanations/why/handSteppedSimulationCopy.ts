@@ -21,6 +21,9 @@ const MAX_ROUNDS = 40;
 /** The most elections that a candidate needs to pass every term it hears of and reach one in which no node has voted. */
 const MAX_ELECTIONS = 4;
 
+/** For each copy, the event after which no new message is delivered. This stands in for total loss, which manual mode ignores. */
+const lossStarts = new WeakMap<Simulation, number>();
+
 /** The result of an election that a test held on a copy of the simulation. */
 export interface HypotheticalElectionResult {
   readonly wins: boolean;
@@ -37,6 +40,7 @@ export class HandSteppedSimulationCopy {
   constructor(of: Simulation, rules: Rules = rulesWithBugs(of.setup.cluster.bugs)) {
     this.#host = new SameThreadHost(new BuiltInRaftProgram(rules));
     this.simulation = restoreSameThreadRun(toManualMode(of.checkpoint()), this.#host, []);
+    lossStarts.set(this.simulation, lossStarts.get(of) ?? (of.conditions.hasTotalLoss ? of.eventCount : Infinity));
     this.simulation.onEvent((event) => this.events.push(event));
   }
 
@@ -163,7 +167,9 @@ export class HandSteppedSimulationCopy {
   ): void {
     for (;;) {
       this.flushDisks();
-      const next = this.simulation.inFlight().find(matters);
+      const next = this.simulation
+        .inFlight()
+        .find((envelope) => envelope.sentBy <= (lossStarts.get(this.simulation) ?? Infinity) && matters(envelope));
       if (next === undefined || enough()) return;
       if (this.deliver(next)?.kind === 'deliver') heard(next.message);
     }

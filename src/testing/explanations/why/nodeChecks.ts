@@ -102,6 +102,7 @@ export const nodeExplanationChecks: ExplanationTruthChecks<NodeWhyQuestions> = {
     is: {
       'that one leads': now.leads(leader, leaderTerm),
       'it is in that term': now.term(node) === term,
+      'every message is lost': because !== 'loss' || now.losesEverything,
       'the link is cut': because !== 'cut' || !now.isLinkOpen(leader, node),
       'the leader is paused': because !== 'paused' || now.slot(leader).status === 'paused',
       'its term is later': (because === 'beyond') === term > leaderTerm,
@@ -312,7 +313,7 @@ function voteClaims(
     lost: (voter) => !hears(voter) && wasLost(now, voter, (message) => asks(voter)(message) || answers(voter)(message)),
     down: (voter) => now.slots.every(({ id }) => id !== voter) || now.slot(voter).status === 'down',
     paused: (voter) => now.slot(voter).status === 'paused',
-    cut: (voter) => !now.isLinkOpen(node, voter),
+    cut: (voter) => now.losesEverything || !now.isLinkOpen(node, voter),
     repliesCut: (voter) => now.isLinkOpen(node, voter) && !now.isLinkOpen(voter, node),
   };
   const named = missing.flatMap(({ nodes }) => nodes);

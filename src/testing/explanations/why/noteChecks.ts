@@ -178,7 +178,7 @@ const noteChecks: NoteChecks = {
     return (
       after.event.sent.some(({ message }) => isThatChunk(message)) &&
       (snapshot?.lastIncludedIndex === lastIncludedIndex ? snapshot.data.length === total : alsoHasNote(after, 'snapshotTaken')) &&
-      (peer in progress ? progress[peer]?.state === 'snapshot' : alsoHasNote(after, 'changeDone'))
+      (peer in progress ? progress[peer]?.state === 'snapshot' : alsoHasNote(after, 'changeDone') || alsoHasNote(after, 'quorumLost'))
     );
   },
   chunkTaken: ({ offset, bytes, done }, { node }) => done || node.incoming?.data.length === offset + bytes,

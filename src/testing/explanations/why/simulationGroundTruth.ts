@@ -95,8 +95,13 @@ export class SimulationGroundTruth {
     return !this.simulation.conditions.cuts.some((cut) => cut.from === from && cut.to === to);
   }
 
+  get losesEverything(): boolean {
+    const { loss, mode } = this.simulation.conditions.network;
+    return loss === 1 && mode === 'timed';
+  }
+
   canTalk(a: NodeId, b: NodeId): boolean {
-    return a === b || (this.isUp(a) && this.isUp(b) && this.isLinkOpen(a, b) && this.isLinkOpen(b, a));
+    return a === b || (!this.losesEverything && this.isUp(a) && this.isUp(b) && this.isLinkOpen(a, b) && this.isLinkOpen(b, a));
   }
 
   /** Checks whether a matching message is in flight and will arrive if nothing changes. */
