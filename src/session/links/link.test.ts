@@ -61,6 +61,12 @@ it('disk faults and operator commands (wipe, restore, recover, replace) round-tr
   expect(readRunLink(writeRunLink(link))).toEqual(link);
 });
 
+it('a link that an earlier version wrote with its moment just after its end opens at the end', () => {
+  const link =
+    '#v1.r.ZIMCvZa7DcAgDEQXciTABsMsFlUyQPavcpCPUEgdaGgO0OmdbdOXRY5_Nck4aXSJWOfwPkXsfn0M72XDxHwTDcwjmSClc28x5cKF8qeu3T3odgSgyyp5laL4oeDcTI5CHksCWu66acgAjrHP4cAWtKt6AA';
+  expect(readRunLink(link).run.time).toBe(1111.421);
+});
+
 describe('the length of a link', () => {
   it('is at most 614 characters for three scenarios, which round-trip', async () => {
     for (const { text } of allScenarioDocuments.slice(0, 3)) {
@@ -152,7 +158,7 @@ describe('a link of version 1', () => {
 
   it.each([
     [{ 4: [1, 92] }, { path: 'moment, events', expected: '≤91', found: '92' }],
-    [{ 4: [1, 81, 900_001] }, { path: 'moment, time', expected: '≤900000', found: '900001' }],
+    [{ 4: [1, 81, -1] }, { path: 'moment, time', expected: '≥0', found: '-1' }],
     [{ 4: [2] }, { path: 'moment, branch', expected: '≤1', found: '2' }],
     [{ 3: [[[[0, 0, { crash: 'S9' }]], 0, 0]] }, { path: 'branch 1, command 1.crash', expected: '"S1" "S2" "S3"', found: '"S9"' }],
     [

@@ -74,11 +74,8 @@ export function decodeRunLinkV1(place: JsonValueWithPath): RunLinkContents {
     low: 0,
     high: shown.endEvents,
   });
-  const time =
-    readInteger(moment.at(2, 'moment, time', 0), 'microseconds (where its branch ends)', {
-      low: 0,
-      high: Math.round(shown.endTime * 1000),
-    }) / 1000;
+  // The moment comes from the page's clock, which runs ahead of the simulation between two events.
+  const time = Math.min(shown.endTime, readInteger(moment.at(2, 'moment, time', 0), 'microseconds', MICROS_RANGE) / 1000);
   const title = readNullable(at(1, 'title'), (text) => readText(text, 'a title', MAX_TEXT_LENGTH));
   const run: SavedRun = { setup, title, story: null, branches, branch, time, events };
   const core = readInteger(at(0, 'core'), 'a version of the core', { low: 1, high: MAX_SCENARIO_NUMERIC_VALUE });

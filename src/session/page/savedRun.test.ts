@@ -5,6 +5,7 @@ import { threeNodeSetup } from '../engine/page.testkit.ts';
 import { currentLeader } from '../facts/clusterFacts.ts';
 import type { SavedRun } from '../contract/engineProtocol.ts';
 import type { PageController } from '../contract/page.ts';
+import { readRunLink, writeRunLink } from '../links/link.ts';
 import { createPlaygroundPage } from './playgroundPage.ts';
 import { FakeBrowser, waitForEngines } from './fakeBrowser.testkit.ts';
 
@@ -73,4 +74,21 @@ it('an invalid saved run is rejected with a reason, and leaves the page unchange
   page.stepForward();
   await waitForEngines();
   expect(page.store.getState().trouble).toBeNull();
+});
+
+it.each(['playing', 'paused'])('a link opens if it was made between two events, while %s', async (state) => {
+  const browser = new FakeBrowser();
+  const [sender, receiver] = [createPlaygroundPage(browser), createPlaygroundPage(new FakeBrowser())];
+  await sender.newRun(threeNodeSetup);
+  // At this speed, the clock stops between two microseconds.
+  sender.setSpeed(5 / 7);
+  for (let links = 0; links < 12; links += 1) {
+    sender.play();
+    for (let frames = 0; frames < 3; frames += 1) await browser.frame();
+    if (state === 'paused') sender.pause();
+    await waitForEngines();
+    const link = writeRunLink({ run: stored(sender), made: { core: 1, seen: null }, view: null, told: null });
+    expect(await receiver.openSavedRun(readRunLink(link).run)).toBeNull();
+    expect(shown(receiver)).toMatchObject({ hash: shown(sender).hash, now: shown(sender).frame.time });
+  }
 });
