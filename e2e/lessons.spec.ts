@@ -275,11 +275,14 @@ test.describe('with motion', { tag: '@full' }, () => {
     await expect(question(page)).toHaveText(teachingWords.lesson.watch);
     await frames.runUntil(() => playground.playButton('Pause').isVisible());
     await expect(question(page)).toHaveText(teachingWords.lesson.watch);
+    // The inspector of a node that is selected meanwhile must not open over the verdict.
+    await press(page, 'Escape', '2');
     await frames.runUntil(async () => (await question(page).innerText()) !== teachingWords.lesson.watch, 3);
     await expect(question(page)).toHaveText(teachingWords.lesson.verdict(true, { mark: teachingWords.lesson.numbers([2, 2]), text: '' }));
     await frames.release();
     await playground.idle();
     await expect(clock).toHaveAttribute('aria-valuenow', '45');
+    await expect(playground.inspector).toBeHidden();
 
     // Again replays the outcome, and Space skips to its end.
     const again = page.getByRole('button', { name: 'Again', exact: true });
@@ -305,12 +308,48 @@ test('a step shows its conclusion only after playing, and a task says when to pr
 
   await playground.goTo('lesson=why-agree-at-all&at=4');
   await expect(panel(page).getByRole('list', { name: 'Goals' })).toBeVisible();
-  await expect(panel(page)).not.toContainText(teachingWords.lesson.pressPlay);
+  await expect(panel(page)).not.toContainText(teachingWords.lesson.paused(null));
   await playground.cluster.restart('S3');
-  await expect(panel(page)).toContainText(teachingWords.lesson.pressPlay);
+  await expect(panel(page)).toContainText(teachingWords.lesson.paused(null));
   await playground.cluster.run(200);
   await expect(panel(page)).toContainText('Done in one action');
-  await expect(panel(page)).not.toContainText(teachingWords.lesson.pressPlay);
+  await expect(panel(page)).not.toContainText(teachingWords.lesson.paused(null));
+});
+
+test('a step whose run was changed says so, plays on, and returns to its text', { tag: '@full' }, async ({ page }) => {
+  const { changed } = teachingWords.lesson;
+  const playground = await Playground.openDefault(page, './#lesson=cut-in-two&at=1');
+  const claim = panel(page).getByText('No node has crashed.');
+  // A crash at the end extends the run, and an earlier one starts a branch.
+  for (const key of ['End', 'Home']) {
+    await expect(claim).toBeVisible();
+    await playground.key(key);
+    await playground.cluster.crash('S3');
+    await expect(question(page)).toHaveText(changed.title);
+    await expect(claim).toBeHidden();
+    await expect(playground.playButton('Play')).toBeVisible();
+    await panel(page).getByRole('button', { name: changed.back }).click();
+    await expect(claim).toBeVisible();
+    await playground.idle();
+    await expect(page.getByTestId('node-S3')).not.toContainText('down');
+  }
+});
+
+test('an unfinished task shows its unmet goal and a restart, even on a phone', { tag: '@full' }, async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  const playground = await Playground.openDefault(page, './#lesson=a-write&at=4');
+  const restart = panel(page).getByRole('button', { name: teachingWords.lesson.resetShort });
+  await expect(question(page)).toContainText('Crash S1 now');
+  await playground.cluster.run(100);
+  await expect(panel(page).getByText('Goal not met: “S1 is down')).toBeInViewport();
+  await expect(restart).toBeInViewport({ ratio: 1 });
+  await restart.click();
+  await expect(restart).toBeHidden();
+  await expect(question(page)).toBeInViewport();
+  await playground.cluster.crash('S1');
+  await playground.cluster.run(600);
+  await expect(panel(page)).toContainText('Done in one action');
+  await expect(restart).toBeHidden();
 });
 
 test('the last lesson shows a clock’s rate in full, and leads on to the challenges', { tag: '@full' }, async ({ page }) => {

@@ -17,6 +17,8 @@ import { correctAnswerOf, findRulesBehindAnswer, feedbackForAnswer, correctOptio
 import { conditionHolds, type LessonConditionContext } from '../session/lessons/conditions.ts';
 import { simulateLessonActions, type LessonRunSegment, simulateLessonSegment } from '../session/lessons/lessonRun.ts';
 import { isPracticeStepDone } from '../session/lessons/practice.ts';
+import { readLesson } from '../scenarios/lesson/readLesson.ts';
+import cutInTwo from '../scenarios/lessons/06-cut-in-two.json' with { type: 'json' };
 import { sampleForTestTier } from './sweep.ts';
 
 /** The texts of the correct options. */
@@ -87,6 +89,36 @@ describe.each(
     const wanted = courseLessons.some((lesson) => lesson.id === id) ? ['predict', 'do'] : ['do'];
     expect(steps.map(({ kind }) => kind)).toEqual(expect.arrayContaining(wanted));
   });
+});
+
+it('“Cut in two” says that a majority can commit without S1, and it can', () => {
+  const solve = [
+    {
+      partition: [
+        ['S1', 'S2', 'S3', 'S4'],
+        ['S5', 'S6', 'S7', 'S8', 'S9'],
+      ],
+    },
+    { campaign: 'S5' },
+    { run: 60 },
+    { propose: { to: 'S5', set: ['x', '2'] } },
+    { run: 100 },
+  ];
+  const task = readLesson({ ...cutInTwo, steps: cutInTwo.steps.map((step) => (step.kind === 'do' ? { ...step, solve } : step)) }).steps.at(
+    -1,
+  );
+  if (task?.kind !== 'do') throw new Error('the lesson should end with a task');
+  expect(
+    simulateLessonActions(task.run, task.at, task.solve)
+      .nodes.find(({ id }) => id === 'S5')
+      ?.dict.get('x'),
+  ).toBe('2');
+  expect(task.after).toContain('without S1');
+});
+
+it('no task’s help relies on a keyboard shortcut, which a phone lacks', () => {
+  const tasks = [...courseLessons, ...challengeLessons].flatMap(({ steps }) => steps.filter((step) => step.kind === 'do'));
+  expect(tasks.flatMap(({ hint, show }) => [hint, show.text]).filter((text) => /[Pp]ress [A-Z]\b/.test(text))).toEqual([]);
 });
 
 it('every known bug has a find-the-bug lesson', () => {

@@ -19,6 +19,14 @@ const lessonWords = {
   },
   step: (at: number, of: number) => `Step ${at} of ${of}`,
   reset: 'Restart this step',
+  /** The same action in a task's footer, which has less room than the menu. */
+  resetShort: 'Restart step',
+  /** Replaces the text of a step that isn't a task, once the user has changed its run. */
+  changed: {
+    title: 'You’ve changed the run',
+    text: 'This step describes the original run. You can play on to see what your change does. Returning to the lesson undoes it.',
+    back: 'Return to the lesson',
+  },
   /** Names each kind of step, for screen readers that announce only its heading. */
   kind: { show: 'Watch', predict: 'A question', reveal: 'What happened', do: 'Your turn', play: 'Free play' } satisfies Record<
     LessonStep['kind'],
@@ -76,7 +84,9 @@ const lessonWords = {
   help: { hint: 'Hint', show: 'Show me where', solve: 'Show solution' },
   done: (count: number, fewest: number) =>
     `Done in ${count === 1 ? 'one action' : `${count} actions`}. The best known solution takes ${fewest}.`,
-  pressPlay: 'Playback is paused. Press Play to see what happens next.',
+  /** Shown while an unfinished task is paused. The page doesn't know whether `unmetGoal` can still be reached. */
+  paused: (unmetGoal: string | null) =>
+    `${unmetGoal === null ? '' : `Goal not met: “${unmetGoal}”. `}Press Play to let time run, try another action, or restart the step.`,
   afterLast: { title: 'That was the last lesson', challenges: 'Try the challenges', write: 'Write Raft yourself' },
   solved: 'Done. This is one way to do it.',
   card: { start: 'Start', end: 'End', rule: 'Rule', without: 'Without this rule', course: 'All lessons' },

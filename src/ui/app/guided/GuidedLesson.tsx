@@ -5,7 +5,7 @@ import { findNextStoryPause } from '../../../session/facts/story/storyMoments.ts
 import { keepMatchingLessonEvents } from '../../../session/lessons/lessonAnswers.ts';
 import { lessonStepUiNeeds } from '../../../session/lessons/stepUiNeeds.ts';
 import { LessonContent } from '../../features/lesson/LessonPanel.tsx';
-import { type OpenLessonState, useLesson } from '../../features/lesson/useLesson.ts';
+import { type OpenLessonState, useHasChangedRun, useLesson } from '../../features/lesson/useLesson.ts';
 import { useLessonWords, useWords } from '../../state/language.tsx';
 import { useLessonAnnotations } from '../../state/highlights.ts';
 import {
@@ -33,6 +33,7 @@ function Step({ view }: { view: OpenLessonState }) {
   const { label } = useWords().app.panels.lesson;
   const { lesson, at, step } = view;
   const card = useLessonSummaryShown(lesson.id);
+  const hasChangedRun = useHasChangedRun(step);
   const kind = lessonKindOf(lesson.id);
   const needs = useMemo(() => lessonStepUiNeeds(lesson, at), [lesson, at]);
   // In a challenge or a find-the-bug exercise, showing only some panels would hint at where to look.
@@ -50,7 +51,7 @@ function Step({ view }: { view: OpenLessonState }) {
       leavesTo="course"
       needs={free ? { ...needs, data: true, client: true, tools: true } : kind === 'bug' ? { ...needs, side: 'logs', data: true } : needs}
       knows={kind === 'bug'}
-      excerpt={needs.acts || kind === 'bug' ? undefined : (isWhole) => <StepPlaybackBar view={view} isWhole={isWhole} />}
+      excerpt={needs.acts || hasChangedRun || kind === 'bug' ? undefined : (isWhole) => <StepPlaybackBar view={view} isWhole={isWhole} />}
     >
       <LessonContent view={view} />
     </GuidedFrame>

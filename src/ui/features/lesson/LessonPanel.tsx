@@ -1,6 +1,6 @@
 // Renders a lesson in the text column: the current step, the navigation buttons, and the summary card at the end.
 
-import { type KeyboardEvent, useEffect, useMemo } from 'react';
+import { type KeyboardEvent, type MouseEvent, useEffect, useMemo } from 'react';
 import type { CourseLesson } from '../../../scenarios/course.ts';
 import type { PlaybackLessonStep, TaskLessonStep } from '../../../scenarios/lesson/lessonDocument.ts';
 import { storyPointerToSelection } from '../../../session/facts/story/storyPointer.ts';
@@ -25,6 +25,7 @@ import {
   goToNextLessonStep,
   navigateToLesson,
   playStepSolution,
+  resetLessonStep,
   useLessonAttempt,
   useLessonSummaryShown,
   useUnmetGoalOverlays,
@@ -37,24 +38,45 @@ import { skipLessonAnswerPlayback } from '../../state/storyNavigation.ts';
 import { showOverlayPage } from '../../state/mode.ts';
 import { PredictionStepView } from './Prediction.tsx';
 import { RevealAnswerStepView } from './Reveal.tsx';
-import { type OpenLessonState, useHasStepPlayed, usePredictedLogOverlay } from './useLesson.ts';
+import {
+  type OpenLessonState,
+  useDeselectOnAnswer,
+  useHasChangedRun,
+  useHasStepPlayed,
+  useIsTaskInProgress,
+  usePredictedLogOverlay,
+} from './useLesson.ts';
 import { navigateAfter } from '../../state/navigation.ts';
 import styles from './LessonPanel.module.css';
 import body from './StepBody.module.css';
 
-/** Renders the navigation buttons (back, skip and continue), which keep their positions from step to step. */
+/**
+ * Renders the navigation buttons (back, skip and continue), which keep their positions from step to step. During a task, a
+ * restart takes the place of *Back*, because a phone has no room for both.
+ */
 function LessonFoot({ view }: { view: OpenLessonState }) {
   const page = usePage();
   const words = useLessonWords();
   const { lesson, at, step } = view;
   const { answer, showsFollowUp } = useLessonAttempt(lesson.id, at);
   const done = useDone(view);
+  const inProgress = useIsTaskInProgress(step);
   const phase = useLessonQuestionPhase(lesson.id, at);
   const asks = step.kind === 'predict' && phase === 'asks';
   const plays = phase === 'plays';
   const sawAhead = step.kind === 'reveal' && step.saw.length > 0 && !showsFollowUp;
   const open = asks ? answer === null : !plays && !sawAhead && !done;
   const last = at + 1 === lesson.steps.length && !sawAhead;
+  const restart = ({ currentTarget }: MouseEvent<HTMLElement>): void => {
+    // This button is about to be removed. Focusing the heading also scrolls back to the task.
+    currentTarget.closest('section')?.querySelector<HTMLElement>('[data-heading]')?.focus();
+    void resetLessonStep(page, lesson, at);
+  };
+  const back = ({ detail }: MouseEvent): void => {
+    if (showsFollowUp) updateLessonAttempt(lesson.id, at, { showsFollowUp: false });
+    // The second click of a double click on a task's restart button lands here.
+    else if (step.kind !== 'do' || detail < 2) void goToLessonStep(page, lesson, at - 1);
+  };
   const proceed = (): void => {
     if (asks) void revealPredictionOutcome(page, lesson, at);
     else if (sawAhead) updateLessonAttempt(lesson.id, at, { showsFollowUp: true });
@@ -62,15 +84,8 @@ function LessonFoot({ view }: { view: OpenLessonState }) {
   };
   return (
     <>
-      {at > 0 && (
-        <Button
-          onClick={() =>
-            showsFollowUp ? updateLessonAttempt(lesson.id, at, { showsFollowUp: false }) : void goToLessonStep(page, lesson, at - 1)
-          }
-        >
-          {words.back}
-        </Button>
-      )}
+      {inProgress && <Button onClick={restart}>{words.resetShort}</Button>}
+      {!inProgress && at > 0 && <Button onClick={back}>{words.back}</Button>}
       {(asks || open) && (
         <Button look="quiet" onClick={() => void goToNextLessonStep(page, lesson, at, false)}>
           {words.skip}
@@ -209,6 +224,8 @@ function PracticeStep({ view: { lesson, at }, step }: { view: OpenLessonState; s
   const done = useClusterState((state) => isPracticeStepDone(step, buildLessonConditionContext(state)));
   const actions = useClusterState(({ frame, story }) => frame.moment.commands - (story?.lesson?.begins.commands ?? 0));
   const playing = usePageState((state) => state.playing);
+  const inProgress = useIsTaskInProgress(step);
+  const unmetGoal = goals.find(({ reached }) => !reached)?.text ?? null;
   useUnmetGoalOverlays(wanted, done);
   const solvedByUser = done && !help.includes('solve');
   useEffect(() => {
@@ -243,7 +260,7 @@ function PracticeStep({ view: { lesson, at }, step }: { view: OpenLessonState; s
           </>
         )}
       </p>
-      {!done && actions > 0 && !playing && <AnswerFeedbackText className={body.words}>{words.pressPlay}</AnswerFeedbackText>}
+      {inProgress && !playing && <AnswerFeedbackText className={body.words}>{words.paused(unmetGoal)}</AnswerFeedbackText>}
       {!done && (
         <div className={styles.help}>
           {(['hint', 'show', 'solve'] as const).map((kind) => (
@@ -292,26 +309,54 @@ function StepBody({ view }: { view: OpenLessonState }) {
   }
 }
 
+/** Takes the place of a step whose text no longer describes the run, and leads back to it. */
+function ChangedRunNotice({ view: { lesson, at } }: { view: OpenLessonState }) {
+  const page = usePage();
+  const words = useLessonWords().changed;
+  return (
+    <ScrollableTextPane
+      page="changed"
+      focused
+      footer={
+        <ContinueButton ready onClick={() => void goToLessonStep(page, lesson, at)}>
+          {words.back}
+        </ContinueButton>
+      }
+    >
+      <h2 className={body.question} data-heading tabIndex={-1}>
+        {words.title}
+      </h2>
+      <p className={body.words}>{words.text}</p>
+    </ScrollableTextPane>
+  );
+}
+
 /** Renders the text and buttons of the lesson's current step. */
 export function LessonContent({ view }: { view: OpenLessonState }) {
   const page = usePage();
   const { lesson, at } = view;
   const card = useLessonSummaryShown(lesson.id);
   const phase = useLessonQuestionPhase(lesson.id, at);
+  const hasChangedRun = useHasChangedRun(view.step);
   usePredictedLogOverlay(view);
+  useDeselectOnAnswer();
   const { showsFollowUp } = useLessonAttempt(lesson.id, at);
   const words = useLessonWords();
   return (
     <div className={styles.panel} onKeyDown={onKey}>
       <p className="spoken">{`${lesson.name}. ${words.step(at + 1, lesson.steps.length)}`}</p>
-      <ScrollableTextPane
-        page={[lesson.id, at, card, phase, showsFollowUp].join()}
-        focused
-        footer={card ? <CardFoot lesson={lesson} /> : <LessonFoot view={view} />}
-        onClick={() => skipLessonAnswerPlayback(page)}
-      >
-        {card ? <LessonSummary lesson={lesson} /> : <StepBody key={`${lesson.id} ${at}`} view={view} />}
-      </ScrollableTextPane>
+      {hasChangedRun && !card ? (
+        <ChangedRunNotice view={view} />
+      ) : (
+        <ScrollableTextPane
+          page={[lesson.id, at, card, phase, showsFollowUp].join()}
+          focused
+          footer={card ? <CardFoot lesson={lesson} /> : <LessonFoot view={view} />}
+          onClick={() => skipLessonAnswerPlayback(page)}
+        >
+          {card ? <LessonSummary lesson={lesson} /> : <StepBody key={`${lesson.id} ${at}`} view={view} />}
+        </ScrollableTextPane>
+      )}
     </div>
   );
 }
