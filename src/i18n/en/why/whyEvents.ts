@@ -6,7 +6,7 @@ import type { TraceEvent } from '../../../trace/event.ts';
 import { joinTexts, say, type RichText } from '../../text.ts';
 import { describeEvent, messageLossReason } from '../events/describeEvent.ts';
 import { getEntryIndexRange, messageWithSender } from '../messageWords.ts';
-import { pluralize, entries as entryRange, index, node, nodes, term } from '../nouns.ts';
+import { entries as entryRange, index, node, nodes, term } from '../nouns.ts';
 import { type WhyQuestionAndAnswer, type WhyAnswerBuilderTable, BUG_LOSES_DISK_REMARK } from './answerTable.ts';
 
 /** The question and answer for each kind of explanation about an event, a lost message or a dry run. */
