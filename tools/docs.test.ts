@@ -32,8 +32,8 @@ function pathsIn(text: string): string[] {
   ];
 }
 
-/** Build outputs. */
-const made = ['dist/', 'lib/', 'embed.html', 'sandbox.html'];
+/** Outputs of builds and tests, which a fresh clone doesn't have. */
+const made = ['dist/', 'lib/', 'embed.html', 'sandbox.html', 'node_modules/.cache/raft-playground/e2e-results/'];
 const isThere = (path: string): boolean => existsSync(join(root, path));
 
 it.each(documents)('%s mentions only files that exist', (document) => {
