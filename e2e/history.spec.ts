@@ -121,7 +121,7 @@ test.describe('with everything shown', { tag: '@full' }, () => {
     await expect(page.getByRole('banner')).toContainText('n1.log');
   });
 
-  test('a lecture keeps its plan and speaker notes after a reload and a back/forward cache restore', async ({ page }) => {
+  test('a lecture keeps its plan and speaker notes after a reload, Escape and a back/forward cache restore', async ({ page }) => {
     await page.clock.setFixedTime('2026-03-02T10:00');
     await page.goto('./#talk=50');
     const slide = page.getByRole('region', { name: 'Slide' });
@@ -135,6 +135,11 @@ test.describe('with everything shown', { tag: '@full' }, () => {
     await page.clock.setFixedTime('2026-03-02T10:05');
     await page.reload();
     await expect(slide).toBeVisible();
+    await expect(ended).toBeHidden();
+    await expect(plan).toBeVisible();
+    await page.keyboard.press('Escape');
+    await expect(ended).toBeVisible();
+    await page.keyboard.press('Shift+P');
     await expect(ended).toBeHidden();
     await expect(plan).toBeVisible();
     const idle = (): Promise<void> => expect(page.locator('html')).toHaveAttribute('data-idle', 'true');

@@ -58,7 +58,7 @@ export function Presenter() {
     beginPresentation(page);
     if (root.current !== null) focusWithoutRing(root.current);
     // Opening an overlay page, such as the library, also ends the lecture plan.
-    return screenStore.subscribe(() => isOverlayPageShown() && endPresentation());
+    return screenStore.subscribe(() => isOverlayPageShown() && endPresentation(page));
   }, [page]);
   return (
     <div
@@ -74,7 +74,7 @@ export function Presenter() {
         sideWidth={kind === 'exercise' ? 'wide' : 'normal'}
         bar={
           <TopBar actions={<TopBarActions onNotes={openNotes} />}>
-            <OpenRunTitle {...title} more={null} onLeave={endPresentation} />
+            <OpenRunTitle {...title} more={null} onLeave={() => endPresentation(page)} />
           </TopBar>
         }
         column={

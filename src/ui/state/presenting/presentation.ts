@@ -167,14 +167,26 @@ export function isQuestionShown(lesson: string, at: number, { words }: Predictio
   return words === '' || asked === pollKeyOf(lesson, at);
 }
 
+/** How long after leaving a lesson the teacher is taken to be in front of the same class. */
+const MAX_INTERRUPTION_MS = 30 * 60_000;
+
+/** The lesson in which the latest presentation was left, with the time and the lecture plan. */
+let interruption: { readonly lesson: string; readonly at: number; readonly plan: LecturePlan | null } | null = null;
+
 /**
  * Initialises presentation mode, in which a teacher shows a lesson to a class. It discards earlier answers to the current lesson,
- * so that the class gets to answer its questions.
+ * so that the class gets to answer its questions. After a short interruption in the same lesson, it continues the last presentation.
  */
 export function beginPresentation(page: PageController): void {
+  const shown = currentLessonStep(page);
+  const left = interruption;
+  interruption = null;
+  if (left !== null && left.lesson === shown?.lesson.id && Date.now() - left.at < MAX_INTERRUPTION_MS) {
+    presentationStore.setState({ plan: left.plan, counting: null, blank: false });
+    return;
+  }
   presentationStore.setState({ began: resumed?.began ?? Date.now(), asked: null, counting: null, blank: false });
   resumed = null;
-  const shown = currentLessonStep(page);
   if (shown === null || isLessonSummaryShown(shown.lesson.id)) return;
   clearLessonAttempts(shown.lesson.id, null);
   const asks = page.first.store.getState().story?.lesson?.asks === true;
@@ -190,11 +202,14 @@ export async function navigateToLecture(page: PageController, plan: LecturePlan)
 }
 
 async function openLecture(page: PageController, plan: LecturePlan): Promise<void> {
+  interruption = null;
   await beginLesson(page, plan.parts[0]?.lesson ?? '');
   presentationStore.setState({ plan });
 }
 
-export function endPresentation(): void {
+export function endPresentation(page: PageController): void {
+  const lesson = currentLessonStep(page)?.lesson.id;
+  if (lesson !== undefined) interruption = { lesson, at: Date.now(), plan: presentationStore.getState().plan };
   presentationStore.setState({ plan: null });
   setPresenting(false);
 }
@@ -271,7 +286,7 @@ export function performPresenterAction(page: PageController, act: PresenterActio
   if (act === 'blank') presentationStore.setState({ blank: !blank });
   else if (act === 'spotlight') presentationStore.setState(({ spotlight }) => ({ spotlight: !spotlight }));
   else if (act === 'panel') presentationStore.setState(({ isPanelToggled }) => ({ isPanelToggled: !isPanelToggled }));
-  else if (act === 'leave') endPresentation();
+  else if (act === 'leave') endPresentation(page);
   else if (act === 'fullScreen') toggleFullScreen();
   else if (act === 'again') enqueue(() => again(page));
   else if (act === 'next' || act === 'previous') {

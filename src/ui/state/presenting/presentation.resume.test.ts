@@ -1,0 +1,51 @@
+// Tests what a presentation keeps when the teacher leaves it and presents again.
+
+import { afterEach, expect, it, vi } from 'vitest';
+import { FakeBrowser } from '../../../session/page/fakeBrowser.testkit.ts';
+import { createPlaygroundPage } from '../../../session/page/playgroundPage.ts';
+import { openLesson } from '../lessons/lessonNavigation.ts';
+import { beginPresentation, endPresentation, openLectureByLength, presentationStore } from './presentation.ts';
+
+const MINUTE_MS = 60_000;
+afterEach(() => {
+  vi.restoreAllMocks();
+  vi.unstubAllGlobals();
+});
+
+/** Presents the 50-minute lecture from minute 0 to minute 40. */
+async function interruptLecture() {
+  vi.stubGlobal('matchMedia', () => ({ matches: true }));
+  const now = vi.spyOn(Date, 'now').mockReturnValue(0);
+  const page = createPlaygroundPage(new FakeBrowser());
+  await openLectureByLength(page, '50');
+  beginPresentation(page);
+  now.mockReturnValue(40 * MINUTE_MS);
+  endPresentation(page);
+  const presentAt = (minute: number) => {
+    now.mockReturnValue(minute * MINUTE_MS);
+    beginPresentation(page);
+    const { began, plan } = presentationStore.getState();
+    return { firstMinute: began / MINUTE_MS, plan: plan?.minutes ?? null };
+  };
+  return { page, presentAt };
+}
+
+it('continues after a short interruption', async () => {
+  expect((await interruptLecture()).presentAt(45)).toEqual({ firstMinute: 0, plan: 50 });
+});
+
+it('starts anew after half an hour', async () => {
+  expect((await interruptLecture()).presentAt(70)).toEqual({ firstMinute: 70, plan: null });
+});
+
+it('starts anew in another lesson', async () => {
+  const { page, presentAt } = await interruptLecture();
+  await openLesson(page, 'figure-8', 0);
+  expect(presentAt(45)).toEqual({ firstMinute: 45, plan: null });
+});
+
+it('starts anew when a lecture is chosen again', async () => {
+  const { page, presentAt } = await interruptLecture();
+  await openLectureByLength(page, '50');
+  expect(presentAt(45)).toEqual({ firstMinute: 45, plan: 50 });
+});
