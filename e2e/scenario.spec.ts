@@ -29,6 +29,23 @@ test('a run is downloaded, and its file opens as the same run', async ({ page })
   expect(await playground.cluster.now()).toEqual(there);
 });
 
+test('a download says when it leaves out the rest of the run', { tag: '@full' }, async ({ page }) => {
+  await keepNotices(page);
+  const playground = await FreePlayPage.open(page);
+  const notice = page.getByText('only up to the moment shown').first();
+  await playground.openFile('mine.json', JSON.stringify({ version: 1, cluster: { nodes: ['A'] }, steps: [{ run: 500 }, { crash: 'A' }] }));
+  await expect(playground.node('A')).toBeVisible();
+  for (const key of ['End', 'Home']) {
+    await playground.idle();
+    await playground.key(key);
+    const download = page.waitForEvent('download');
+    await playground.choose('Download this run');
+    const isWhole = (await readFile(await (await download).path(), 'utf8')).includes('crash');
+    expect(isWhole).toBe(key === 'End');
+    await expect(notice).toHaveCount(isWhole ? 0 : 1);
+  }
+});
+
 test('a file with until, let and repeat shows its failed assertion, and its link is the same run', { tag: '@full' }, async ({ page }) => {
   const playground = await FreePlayPage.open(page);
   const { cluster } = playground;

@@ -290,6 +290,7 @@ export const fileOpeningWords = {
   tooLarge: (name: string, bytes: number) => `${name}: expected a scenario of at most 5 MB, found ${Math.round(bytes / 1e6)} MB.`,
   notHanded: 'The files from the command line can’t be opened. Start raft-playground with them again.',
   cancelled: 'Cancelled. Nothing was written.',
+  partial: 'This exports the run only up to the moment shown. For all of it, go to the end first.',
   copied: {
     scenario: 'The scenario is on the clipboard.',
     test: 'The test is on the clipboard. Run it with the package raft-playground.',

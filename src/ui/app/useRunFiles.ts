@@ -32,9 +32,13 @@ async function tryExportScenario(
   form: 'scenario' | 'test',
 ): Promise<string | null> {
   try {
+    const { story, frame } = cluster.store.getState();
     // Saving free play must not depend on fetching another script.
-    if (form === 'scenario' && cluster.store.getState().story === null) return await cluster.exportScenario();
-    return await (await import('./exportRunText.ts')).exportRunText(cluster, form);
+    const text = await (form === 'scenario' && story === null
+      ? cluster.exportScenario()
+      : (await import('./exportRunText.ts')).exportRunText(cluster, form));
+    if (frame.eventCount < frame.endEvents && !story?.recording && text !== story?.document) page.notify('info', words.partial);
+    return text;
   } catch (error) {
     if (error instanceof EngineCallCancelledError) page.notify('info', words.cancelled);
     else page.notify('bad', { kind: 'runNotExported', reason: errorToFailure(error) });
