@@ -33,6 +33,17 @@ test('a reload keeps a recording and its undo history, and so does stopping it',
   await expect(recorder.steps).toHaveText(steps);
 });
 
+test('leaving a story returns to the recording that it interrupted', { tag: '@full' }, async ({ page }) => {
+  const recorder = new RecorderPage(page);
+  await recorder.recordWrite();
+  const steps = await recorder.steps.allTextContents();
+  await page.goto('./#scenario=figure-8-overwritten');
+  await recorder.press('Leave');
+  await expect(recorder.steps).toHaveText(steps);
+  await recorder.press('Undo');
+  await expect(recorder.steps).not.toHaveCount(steps.length);
+});
+
 test('steps are edited, moved and deleted, and an invalid edit changes nothing', { tag: '@full' }, async ({ page }) => {
   const recorder = new RecorderPage(page);
   await recorder.recordWrite();

@@ -48,9 +48,8 @@ function recordOpenedRun(page: PageController): void {
 }
 
 /** Reopens the run that `owner`'s previews replaced, as the user left it. Returns false if there is none or it can't be opened. */
-export async function returnFromPreview(page: PageController, owner: PreviewOwner): Promise<boolean> {
-  const run = previewStore.getState().returnTo[owner] ?? null;
-  return run !== null && (await openRunWithView(page, run)) === null;
+export function returnFromPreview(page: PageController, owner: PreviewOwner): Promise<boolean> {
+  return reopen(page, previewStore.getState().returnTo[owner]);
 }
 
 /** Captures the open run or, if that is an experiment's trial, the run that the trial replaced. */
@@ -74,18 +73,34 @@ export function isFreePlay(page: PageController): boolean {
 
 /** The latest run of free play that another run has replaced. */
 let lastFreePlay: RunWithViewSettings | null = null;
+/** The recording that another run has interrupted, unless there has been free play since. */
+let lastRecording: RunWithViewSettings | null = null;
 
-/** Remembers the open run for `returnToFreePlay`, if it is the user's own free play. Call it before another run opens. */
-export function rememberFreePlay(page: PageController): void {
-  if (previewStore.getState().owner === null && isFreePlay(page)) lastFreePlay = captureRunWithView(page);
+/** Remembers the open run, if it is the user's own free play or recording. Call it before another run opens. */
+export function rememberOwnRun(page: PageController): void {
+  if (previewStore.getState().owner !== null) return;
+  const open = captureRunWithView(page);
+  if (open?.run.story?.recording) lastRecording = open;
+  else if (isFreePlay(page)) [lastFreePlay, lastRecording] = [open, null];
+}
+
+export function forgetRecording(): void {
+  lastRecording = null;
 }
 
 /** Leaves a lesson, a story or the like for the user's latest free play, or for a new run if there was none. */
 export async function returnToFreePlay(page: PageController): Promise<void> {
-  if (lastFreePlay === null || (await openRunWithView(page, lastFreePlay)) !== null) await page.newRun(firstVisitSetup);
+  if (!(await reopen(page, lastFreePlay))) await page.newRun(firstVisitSetup);
 }
 
-/** Returns to free play as the user's choice. Resolves to false if they have chosen something else since. */
-export function navigateToFreePlay(page: PageController): Promise<boolean> {
-  return navigate(page, (isCurrent) => returnToFreePlay(page).then(isCurrent));
+async function reopen(page: PageController, run?: RunWithViewSettings | null): Promise<boolean> {
+  return !!run && (await openRunWithView(page, run)) === null;
+}
+
+/** Returns to the interrupted recording, or else to free play, as the user's choice. Resolves to false if they have chosen something else since. */
+export function navigateToOwnRun(page: PageController): Promise<boolean> {
+  return navigate(page, async (isCurrent) => {
+    if (!(await reopen(page, lastRecording)) && isCurrent()) await returnToFreePlay(page);
+    return isCurrent();
+  });
 }

@@ -22,7 +22,7 @@ export const recorderToolWords = {
   },
   seeds: {
     start: (count: number) => `Try ${count} seeds`,
-    hint: 'Does it also pass with other timing?',
+    hint: 'Does it pass with other timing?',
     manual: 'In manual mode the steps decide the timing, not the seed.',
     cancel: 'Cancel',
     progress: 'Seeds tried',

@@ -106,17 +106,22 @@ export const recorderWords = {
   },
 };
 
-function describeVerdict({ assertions, failing, isCutShort, violated }: RecordingVerdict): string {
-  if (isCutShort) return `Step ${(failing[0] ?? 0) + 1} fails.`;
+function describeVerdict({ assertions, failing, ineffective, isCutShort, violated }: RecordingVerdict): string {
+  if (isCutShort) return `${capitalize(describeSteps(failing, 'fails', 'fail'))}.`;
   if (failing.length > 0) {
     const some = `${capitalize(spellNumber(failing.length))} of the ${spellNumber(assertions)} assertions ${pluralize(failing.length, 'fails', 'fail')}.`;
     return assertions === 1 ? 'The assertion fails.' : some;
   }
   if (violated.length > 0) return `The run violates ${violated.join(' and ')}.`;
   if (assertions === 0) return 'Everything you do becomes a step.';
-  return assertions === 1
-    ? 'The assertion passes in this run.'
-    : `${assertions === 2 ? 'Both' : `All ${spellNumber(assertions)}`} assertions pass in this run.`;
+  const pass =
+    assertions === 1 ? 'The assertion passes' : `${assertions === 2 ? 'Both' : `All ${spellNumber(assertions)}`} assertions pass`;
+  return `${pass} in this run${ineffective.length === 0 ? '' : `, but ${describeSteps(ineffective, 'has', 'have')} no effect`}.`;
+}
+
+/** Names the first step and counts the rest: `step 3 and two more fail`. */
+function describeSteps([first = 0, ...rest]: readonly number[], singular: string, plural: string): string {
+  return `step ${first + 1} ${rest.length === 0 ? singular : `and ${spellNumber(rest.length)} more ${plural}`}`;
 }
 
 /** Null unless the two sentences of an edited step differ in exactly one value. */

@@ -29,6 +29,8 @@ export interface RecordingVerdict {
   readonly passed: number;
   /** The indexes of the steps that fail, whether or not they are assertions. */
   readonly failing: readonly number[];
+  /** The indexes of the steps that have no effect, such as restarting a node that is up. */
+  readonly ineffective: readonly number[];
   /** True if a step has ended the run, or failed without being an assertion. */
   readonly isCutShort: boolean;
   readonly violated: readonly string[];
@@ -40,6 +42,7 @@ export function judgeRecording({ steps = [] }: ScenarioDocument, results: Record
     assertions: steps.filter(isAssertionStep).length,
     passed: statuses.filter((status) => status === 'passes').length,
     failing: statuses.flatMap((status, i) => (status === 'fails' ? [i] : [])),
+    ineffective: statuses.flatMap((status, i) => (status === 'noEffect' ? [i] : [])),
     isCutShort: steps.some((step, i) => statuses[i] === 'notReached' || (statuses[i] === 'fails' && !isAssertionStep(step))),
     violated: results.violated,
   };

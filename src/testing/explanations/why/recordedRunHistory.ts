@@ -137,7 +137,10 @@ export class RecordedRunHistory {
    * membership change. Infinity if there is none.
    */
   lastEventBeforeRepair(at: EventId): EventId {
-    return (this.after(at, ({ command }) => command !== null && repairCommands.has(command.type))?.id ?? Infinity) - 1;
+    const lossSetBy = (event: TraceEvent | null) => (event?.command?.type === 'network' ? event.command.settings.loss : undefined);
+    const hasTotalLoss = lossSetBy(this.before(at, (event) => lossSetBy(event) !== undefined)) === 1;
+    const repairs = (event: TraceEvent) => repairCommands.has(event.command?.type ?? '') || (hasTotalLoss && (lossSetBy(event) ?? 1) < 1);
+    return (this.after(at, repairs)?.id ?? Infinity) - 1;
   }
 }
 

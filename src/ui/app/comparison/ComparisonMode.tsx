@@ -19,7 +19,7 @@ import { usePartShown, useShowsEverything } from '../../state/frameParts.ts';
 import { useAllWords, useLazyDialogWords, useWords } from '../../state/language.tsx';
 import { useLayoutState } from '../../state/layoutStore.ts';
 import { ClusterProvider, usePage, usePageState } from '../../state/PageProvider.tsx';
-import { navigateToFreePlay } from '../../state/runPreview.ts';
+import { navigateToOwnRun } from '../../state/runPreview.ts';
 import { openDialog } from '../../state/uiStore.ts';
 import { ErrorBoundary } from '../ErrorBoundary.tsx';
 import { Frame } from '../frame/Frame.tsx';
@@ -140,7 +140,7 @@ function ComparisonTopBar({ second, story, more }: ComparisonTopBarProps) {
   const leave = (): void => {
     page.endComparison();
     // The story describes both clusters, so it makes no sense without the second.
-    if (story !== null) void navigateToFreePlay(page);
+    if (story !== null) void navigateToOwnRun(page);
   };
   return (
     <TopBar>

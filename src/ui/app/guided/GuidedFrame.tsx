@@ -16,7 +16,7 @@ import { useAllWords } from '../../state/language.tsx';
 import { useLayoutState } from '../../state/layoutStore.ts';
 import { showOverlayPage } from '../../state/mode.ts';
 import { usePage, usePageState } from '../../state/PageProvider.tsx';
-import { navigateToFreePlay } from '../../state/runPreview.ts';
+import { navigateToOwnRun } from '../../state/runPreview.ts';
 import { selectPanel, uiStore } from '../../state/uiStore.ts';
 import { Frame } from '../frame/Frame.tsx';
 import { OpenRunTitle, type StepProgress } from '../frame/OpenRunTitle.tsx';
@@ -69,7 +69,7 @@ export function GuidedFrame({ label, scene, title, more = [], leavesTo, needs, k
   const timeHeight = useTimeBarHeight();
   const allTools = { label: words.allTools, checked: hasAllTools, run: () => setAllToolsIn(hasAllTools ? null : scene) };
   const leave = async (): Promise<void> => {
-    if ((await navigateToFreePlay(page)) && leavesTo !== undefined) showOverlayPage(leavesTo);
+    if ((await navigateToOwnRun(page)) && leavesTo !== undefined) showOverlayPage(leavesTo);
   };
   return (
     <Frame

@@ -11,7 +11,7 @@ import { navigateToLab } from '../../state/lab/openLab.ts';
 import { useLabFacts, useLabWords } from '../../state/lab/useLab.ts';
 import { useLayoutState } from '../../state/layoutStore.ts';
 import { useClusterState, usePage, usePageState } from '../../state/PageProvider.tsx';
-import { navigateToFreePlay } from '../../state/runPreview.ts';
+import { navigateToOwnRun } from '../../state/runPreview.ts';
 import { selectPanel } from '../../state/uiStore.ts';
 import { Frame } from '../frame/Frame.tsx';
 import { OpenRunTitle } from '../frame/OpenRunTitle.tsx';
@@ -44,7 +44,7 @@ export function LabMode() {
             kind={words.kind}
             name={words.name}
             more={[{ label: words.again, run: () => void navigateToLab(page) }]}
-            onLeave={() => void navigateToFreePlay(page)}
+            onLeave={() => void navigateToOwnRun(page)}
           />
         </TopBar>
       }

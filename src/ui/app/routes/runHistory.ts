@@ -17,7 +17,7 @@ import { loadWords } from '../../state/language.tsx';
 import { isOverlayPageShown, screenStore } from '../../state/mode.ts';
 import {
   captureUserRun,
-  rememberFreePlay,
+  rememberOwnRun,
   isPreviewOpening,
   previewStore,
   returnFromPreview,
@@ -90,7 +90,7 @@ export class BrowserHistorySync {
   }
 
   #onRunLeaving(): void {
-    rememberFreePlay(this.#page);
+    rememberOwnRun(this.#page);
     if (!isTrialShown()) this.#hashBehindTrial = addressBarHash(this.#page) ?? '';
     if (isPreviewOpening('experiment')) return;
     this.#changing = true;

@@ -36,7 +36,12 @@ export function FailureHeadline({ verdict, index }: { verdict: RecordingVerdict;
 export function VerdictLine({ verdict }: { verdict: RecordingVerdict }) {
   const words = useRecorderWords();
   const [failing] = verdict.failing;
-  const tone = failing !== undefined || verdict.violated.length > 0 ? 'bad' : verdict.passed > 0 ? 'good' : 'plain';
+  const tone =
+    failing !== undefined || verdict.violated.length > 0
+      ? 'bad'
+      : verdict.passed > 0 && verdict.ineffective.length === 0
+        ? 'good'
+        : 'plain';
   return (
     <p className={styles.line} role="status" data-tone={tone}>
       {tone === 'good' && <Check size={15} aria-hidden />}

@@ -257,4 +257,9 @@ describe('recording', () => {
     const { verdict } = await open({ network: { mode: 'manual' }, steps: [{ runEvents: 1 }, { expect: { leader: null } }] });
     expect(verdict()).toBe('Step 1 fails.');
   });
+
+  it('mentions steps that have no effect beside a passing assertion', async () => {
+    const { verdict } = await open({ steps: [{ restart: 'S1' }, { restart: 'S2' }, { expect: { leader: null } }] });
+    expect(verdict()).toBe('The assertion passes in this run, but step 1 and one more have no effect.');
+  });
 });

@@ -17,7 +17,7 @@ import type { ScenarioDocument, StepDocument } from '../../../trace/scenario.ts'
 import { loadWords } from '../language.tsx';
 import { modeOfRun } from '../mode.ts';
 import { asRecord } from '../persistentStore.ts';
-import { returnToFreePlay } from '../runPreview.ts';
+import { forgetRecording, returnToFreePlay } from '../runPreview.ts';
 import { revealOpenedRun } from '../navigation.ts';
 
 /** The texts that the document has had, oldest first, and the index of the current one. */
@@ -125,7 +125,9 @@ function countAssertions(story: RunStory | null): number {
 export async function stopRecording(page: PageController): Promise<void> {
   const time = page.clock.now();
   const { store } = page.first;
-  if (!(await page.openScenario(store.getState().story?.document ?? '', '')) || modeOfRun(store.getState()) === 'story') return;
+  if (!(await page.openScenario(store.getState().story?.document ?? '', ''))) return;
+  forgetRecording();
+  if (modeOfRun(store.getState()) === 'story') return;
   if (time > 0) await page.playTo(time);
   else page.seekEnd();
 }
