@@ -78,6 +78,8 @@ export interface Checker {
   isSafeToReplace(node: NodeId): boolean;
   /** The highest entry that any node has ever considered committed, even if that node has crashed since. Null if there is none yet. */
   readonly committed: { readonly index: LogIndex; readonly term: Term } | null;
+  /** Returns the term of the entry that was first committed at `index`, if any. */
+  committedTermAt(index: LogIndex): Term | undefined;
   /** Returns an independent copy, for a checkpoint. Costs a few pointers per 256 log entries. */
   clone(): Checker;
 }
@@ -212,6 +214,10 @@ class RunChecker implements Checker, InvariantCheckContext {
     const { committed } = this.ghost;
     const entry = committed.get(committed.length - 1)?.entry;
     return entry === undefined ? null : { index: entry.index, term: entry.term };
+  }
+
+  committedTermAt(index: LogIndex): Term | undefined {
+    return this.ghost.committed.get(index)?.entry.term;
   }
 
   report(property: InvariantName, detail: ViolationDetail, nodes: readonly NodeId[], index: LogIndex | null): void {

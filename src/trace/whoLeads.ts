@@ -11,7 +11,7 @@
 
 import { allVoters, otherMembers } from '../raft/members.ts';
 import type { Configuration, NodeId, Role, Term } from '../raft/types.ts';
-import type { LinkEnd } from './command.ts';
+import type { LinkEnd, NodeStallPeriod } from './command.ts';
 
 /** The fields of a node that are needed to decide who the leader is. */
 export interface NodeWithRole extends NetworkNode {
@@ -110,6 +110,7 @@ export interface NetworkNode {
   readonly id: NodeId;
   readonly status: 'up' | 'paused' | 'down';
   readonly config: Configuration;
+  readonly slow?: { readonly stall: NodeStallPeriod | null };
 }
 
 /** A set of nodes and the links between them that are cut. A `Frame` satisfies this type. */
@@ -126,7 +127,12 @@ export function isUp({ status }: Pick<NetworkNode, 'status'>): boolean {
   return status === 'up';
 }
 
-/** Returns the members of the node's configuration that are up and connected to it in both directions. */
+/** Returns whether the node is up, or is slow and only stalled, so that it will reply without anybody's help. */
+export function isAvailable(node: NetworkNode): boolean {
+  return isUp(node) || (node.status === 'paused' && Boolean(node.slow?.stall));
+}
+
+/** Returns the members of the node's configuration that are available and connected to it in both directions. */
 export function reachablePeers<N extends NetworkNode>({ nodes, cuts, hasTotalLoss }: NetworkTopology<N>, node: N): N[] {
   if (hasTotalLoss) return [];
   const members = new Set(otherMembers(node.config, node.id));
@@ -135,7 +141,7 @@ export function reachablePeers<N extends NetworkNode>({ nodes, cuts, hasTotalLos
     if (from === node.id) apart.add(to);
     if (to === node.id) apart.add(from);
   }
-  return nodes.filter((peer) => members.has(peer.id) && isUp(peer) && !apart.has(peer.id));
+  return nodes.filter((peer) => members.has(peer.id) && isAvailable(peer) && !apart.has(peer.id));
 }
 
 /**

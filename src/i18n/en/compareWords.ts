@@ -34,7 +34,8 @@ export const clusterComparisonWords = {
     downloadB: 'Download B',
     onlyInA: 'Only in A',
     command: (command: RunCommand) => describeRunCommand(command),
-    refused: (time: number, reason: EngineRefusalReason) => `at ${formatMsAsSeconds(time)} s. ${plainText(describeCommandRefusal(reason))}`,
+    refused: (time: number, reason: EngineRefusalReason) =>
+      `at ${formatMsAsSeconds(time)} s. In B: ${plainText(describeCommandRefusal(reason))}`,
     before: (count: number) => `and ${count} before.`,
   },
   /** For clusters that differ in their steps. */

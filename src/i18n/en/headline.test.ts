@@ -335,10 +335,10 @@ describe('the headline with Raft extensions', () => {
   it('describes a pre-vote, with and without a leader', () => {
     const S2 = { role: 'preCandidate', votes: { S2: true, S3: false } } as const;
     expect(text(five({ S2 }))).toMatchInlineSnapshot(
-      `"No node leads term 4. S2 asks whether it could win. So far it would get 1 of the 3 votes it needs. | Asking doesn’t raise the term. A node that a majority would vote for starts an election for term 5."`,
+      `"No node leads term 4. S2 asks whether it could win. So far it would get 1 of the 3 votes it needs. | A pre-vote doesn’t raise the term. A node that a majority would vote for starts an election for term 5."`,
     );
     expect(text(five({ S5: leader, S2 }))).toMatchInlineSnapshot(
-      `"S5 leads term 4. S2 asks whether it could win. | Asking doesn’t raise the term, and nodes that hear S5 say no to S2."`,
+      `"S5 leads term 4. S2 asks whether it could win. | A pre-vote doesn’t raise the term, and nodes that hear S5 would say no to S2."`,
     );
   });
 

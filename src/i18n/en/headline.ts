@@ -134,7 +134,7 @@ function describeMoment(facts: ClusterHeadlineFacts, waits: boolean): ClusterSta
     case 'asking':
       return {
         title: [noLeaderTitle(facts.term), ...facts.replaced.map(staleLeaderTitle), sentence(preVoteTitle(facts), facts.term, 'plain')],
-        detail: say`Asking doesn’t raise the term. A node that a majority would vote for starts an election${facts.nextTerm === null ? '' : say` for ${term(facts.nextTerm)}`}.`,
+        detail: say`A pre-vote doesn’t raise the term. A node that a majority would vote for starts an election${facts.nextTerm === null ? '' : say` for ${term(facts.nextTerm)}`}.`,
       };
     case 'beginning':
       return {
@@ -362,7 +362,7 @@ function taskDetail(task: OngoingLeaderOperation, leader: NodeId): RichText {
       return say`New voters get the log before they count: ${joinWithAnd(matches)}.`;
     }
     case 'asked':
-      return say`Asking doesn’t raise the term, and nodes that hear ${node(leader)} say no to ${node(task.askers[0] ?? '')}.`;
+      return say`A pre-vote doesn’t raise the term, and nodes that hear ${node(leader)} would say no to ${node(task.askers[0] ?? '')}.`;
   }
 }
 

@@ -196,7 +196,7 @@ function describeFault(fault: FaultResult): Outcome {
     case 'catchingUp': {
       const them = pluralize(fault.missing, 'it', 'them');
       return [
-        say`${node(fault.node)} is back and has missed ${fault.isExact ? '' : 'at least '}${spellNumber(fault.missing)} ${pluralize(fault.missing, 'entry', 'entries')}.`,
+        say`${node(fault.node)} is back and has missed ${spellNumber(fault.missing)} ${pluralize(fault.missing, 'entry', 'entries')}.`,
         fault.from === null
           ? say`It needs a leader that can send ${them}.`
           : say`The leader, ${node(fault.from)}, is bringing it up to date.`,

@@ -156,6 +156,11 @@ export interface Frame {
    * Null if the nodes' own commitIndex values are all that is known.
    */
   readonly committedEver: { readonly index: LogIndex; readonly term: Term } | null;
+  /**
+   * For each node, the index up to which its log equals the committed log. It is given only if there are snapshots, because the
+   * other logs may then no longer show that.
+   */
+  readonly committedPrefixes?: readonly LogIndex[] | undefined;
   /** The latest command that Raft isn't meant to survive, such as wiping a disk. */
   readonly brokenAssumption?: DiskRewriteCommand | undefined;
   /**

@@ -1,6 +1,7 @@
 // Builds the updates that the simulation worker sends to the page. It tracks what the page already has (node states, commands and
 // a range of recent events), so that each update contains only the changes.
 
+import { lastIndex, termAt } from '../../raft/log.ts';
 import type { Mutable } from '../../base/typeLevel.ts';
 import { propertyBrokenByBug } from '../../bugs/brokenProperties.ts';
 import { invariants } from '../../checking/invariants.ts';
@@ -223,6 +224,7 @@ export class EngineUpdateBuilder {
       frame.inFlightCount = inFlight.length;
       frame.inFlight = inFlight.slice(0, MAX_IN_FLIGHT);
       frame.termsByColor = world.tally.coloredTerms(simulation).terms;
+      frame.committedPrefixes = committedPrefixesOf(world);
       frame.firings = world.tally.firings;
       this.#eventCount = simulation.eventCount;
     }
@@ -313,4 +315,14 @@ function invariantStatuses({ checker }: MonitoredSimulation): InvariantStatus[] 
     violation: checker.violations.find((violation) => violation.property === invariant.property) ?? null,
     ...(invariant.property === 'Linearizability' && checker.linearizable === 'unknown' && { undecided: true as const }),
   }));
+}
+
+function committedPrefixesOf({ simulation, checker }: MonitoredSimulation): Frame['committedPrefixes'] {
+  const logs = simulation.observed.map(({ node, disk }) => (node ?? disk).log);
+  if (logs.every(({ snapshotIndex }) => snapshotIndex === 0)) return undefined;
+  return logs.map((log) => {
+    let index = Math.min(lastIndex(log), checker.committed?.index ?? 0);
+    while (index > log.snapshotIndex && termAt(log, index) !== checker.committedTermAt(index)) index -= 1;
+    return index;
+  });
 }

@@ -256,7 +256,7 @@ function cachedFactsOf(frame: Frame): ClusterFacts {
     committed = Math.max(committed, node.commitIndex);
   }
   const witnesses = frame.nodes
-    .map((node) => ({ node, upTo: Math.max(node.commitIndex, everCommittedIn(frame, node)) }))
+    .map((node, i) => ({ node, upTo: Math.max(node.commitIndex, frame.committedPrefixes?.[i] ?? everCommittedIn(frame, node)) }))
     .filter(({ upTo }) => upTo > 0)
     .sort((a, b) => b.upTo - a.upTo || a.node.snapshotIndex - b.node.snapshotIndex);
   committed = Math.max(committed, frame.committedEver?.index ?? 0);

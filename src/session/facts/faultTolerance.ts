@@ -1,7 +1,8 @@
 /** Computes how many more node failures the cluster can tolerate. */
 import type { NodeId } from '../../raft/types.ts';
-import type { Frame } from '../contract/frame.ts';
-import { canSend } from './clusterFacts.ts';
+import { isAvailable } from '../../trace/whoLeads.ts';
+import type { Frame, NodeFrame } from '../contract/frame.ts';
+import { canSend, currentLeader, lastLogIndex } from './clusterFacts.ts';
 import { displayedClusterMembership, voterSetsOf } from './members/memberFacts.ts';
 
 /**
@@ -14,7 +15,11 @@ import { displayedClusterMembership, voterSetsOf } from './members/memberFacts.t
 export function tolerableNodeFailures(frame: Frame): number | null {
   const { config } = displayedClusterMembership(frame);
   const voters = new Set<NodeId>([...config.voters, ...config.votersOutgoing]);
-  const up = frame.nodes.filter(({ id, status }) => status === 'up' && voters.has(id)).map(({ id }) => id);
+  const progress = currentLeader(frame)?.progress;
+  // A leader doesn't send entries again that a node has confirmed, so one that lost them can't help it to commit.
+  const hasLostEntries = (node: NodeFrame) =>
+    node.lastDiskChange !== undefined && lastLogIndex(node) < (progress?.[node.id]?.matchIndex ?? 0);
+  const up = frame.nodes.filter((node) => isAvailable(node) && voters.has(node.id) && !hasLostEntries(node)).map(({ id }) => id);
   const reach = up.map((id) => up.filter((other) => other === id || (canSend(frame, id, other) && canSend(frame, other, id))));
   const groups = new Set(reach.map((group) => group.join(' ')));
   // The groups must be disjoint: all nodes in a group must reach the same nodes.

@@ -100,7 +100,7 @@ describe('the explanation of a non-member', () => {
     const entries = makeEntries([1, 2, 2, 3, 3, 4], 12, [null, null, null, null, null, { config }]);
     const removed = { config, configIndex: 18, entries };
     expect(ask(exampleFrame({ S1: removed, S5: removed }), 'S1').answer).toMatchInlineSnapshot(
-      `"S1 was removed with entry 18, and knows it. It starts no election and counts in no majority."`,
+      `"S1 was removed with entry 18, and knows it. It starts no election, and a leader with the same list of members doesn’t count it."`,
     );
     const why = ask(exampleFrame({ S5: removed }), 'S1');
     expect(why.question).toMatchInlineSnapshot(`"Why is S1 no longer a member?"`);

@@ -1,5 +1,6 @@
 // Words the Why panel's questions and answers about disks, replaced nodes and slow state machines.
 
+import { isSameJson } from '../../../base/sameJson.ts';
 import type { ExplanationRemark, StorageWhyQuestions } from '../../../session/facts/why/whyQuestions.ts';
 import type { DiskChange, DiskContents, DiskRewriteCommand } from '../../../trace/diskCommand.ts';
 import { joinTexts, say, type RichText } from '../../text.ts';
@@ -75,6 +76,8 @@ function describeDiskCommand(command: DiskRewriteCommand): RichText {
 
 function describeDifference({ command, before, after }: DiskChange): RichText {
   if (command.type === 'recover') return say`The new list of members became ${entry(after.last)}.`;
+  if (isSameJson(before, after))
+    return say`The disk’s term, vote and last index stayed the same. Only its snapshot or the entries themselves can differ.`;
   return say`Before, the disk had ${describeDiskContents(before)}. Afterwards it had ${describeDiskContents(after)}.`;
 }
 

@@ -217,7 +217,7 @@ const memberAnswers: WhyAnswerBuilderTable<MembershipWhyQuestions> = {
     answer: say`${index === null ? say`${node(id)} isn’t a member` : removed(id, index)}, and knows it. ${
       campaigns
         ? 'But it doesn’t know yet that this is committed, so it still starts an election if it hears from no leader.'
-        : 'It starts no election and counts in no majority.'
+        : 'It starts no election, and a leader with the same list of members doesn’t count it.'
     }`,
   }),
   mistaken: ({ node: id, index, leader }) => ({
@@ -394,6 +394,10 @@ function remarkText(remark: ExplanationRemark): RichText {
       return say`${nodes(remark.nodes)} ${pluralize(remark.nodes.length, 'uses', 'use')} this list of members: it counts as soon as it’s in the log, even before it’s committed.`;
     case 'read':
       return say`A read changes nothing. Its place in the log says which writes it has to see.`;
+    case 'stalled':
+      return say`${nodes(remark.nodes)} ${pluralize(remark.nodes.length, 'is', 'are')} slow and frozen only for a while, so this may change without your help.`;
+    case 'changedRule':
+      return say`The rules above are the paper’s. A bug changes at least one of them, so a node may decide otherwise.`;
     case 'blockedDisks':
       return describeBlockedDisks(remark);
     case 'lostEntries':

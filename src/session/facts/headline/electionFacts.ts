@@ -26,6 +26,8 @@ export function firstToTimeOut(frame: Pick<Frame, 'nodes'>): NodeFrame | null {
  * restarted, or if another node's heartbeat may come too late.
  */
 export function predictFirstTimeout(frame: Frame): NodeFrame | null {
+  // A stall can end, or begin, before any timer fires.
+  if (frame.nodes.some(({ slow }) => slow?.stall || slow?.settings.pauses || slow?.settings.busy)) return null;
   const { loss, latencyMs } = frame.network;
   const running = frame.nodes.filter(isUp);
   const waiting: NodeFrame[] = [];

@@ -4,7 +4,7 @@ import type { NodeId } from '../../../raft/types.ts';
 import { WRITE_FAILED } from '../../../trace/diskCommand.ts';
 import type { Frame, NodeFrame } from '../../contract/frame.ts';
 import type { EntryPosition, TrackedCommand } from '../../contract/userActions.ts';
-import { committedTermAt, currentLeader, entryCommitStatus, findNode, lastLogIndex, mayShowPredictions, termAt } from '../clusterFacts.ts';
+import { currentLeader, entryCommitStatus, findNode, lastLogIndex, mayShowPredictions, termAt } from '../clusterFacts.ts';
 import { displayedClusterMembership, membershipStatus } from '../members/memberFacts.ts';
 import { listPartitionGroups, partitionFromCuts } from '../partitionGroups.ts';
 import { reachablePeers } from '../../../trace/whoLeads.ts';
@@ -18,14 +18,7 @@ export type FaultResult =
   /** `side` is the smaller side if the cuts split the cluster cleanly in two, and otherwise null. */
   | { readonly kind: 'partitioned'; readonly side: readonly NodeId[] | null }
   /** The node was restarted or resumed, and lacks `missing` of the entries committed before that. `from` is a leader that can send them. */
-  | {
-      readonly kind: 'catchingUp';
-      readonly node: NodeId;
-      readonly missing: number;
-      /** False if it may lack more, because the entries with which its own would be compared have been compacted. */
-      readonly isExact: boolean;
-      readonly from: NodeId | null;
-    }
+  | { readonly kind: 'catchingUp'; readonly node: NodeId; readonly missing: number; readonly from: NodeId | null }
   /** The node was restarted or resumed. `back` means that it had missed no committed entry. */
   | { readonly kind: 'back' | 'caughtUp'; readonly node: NodeId }
   /** Of the running nodes, those in `missed` lacked a committed entry when the network healed, and those in `behind` still lack it. */
@@ -61,21 +54,14 @@ function returnResult(frame: Frame, node: NodeFrame, { committed, behind }: Trac
   if (committed === null || !behind.includes(node.id)) return { kind: 'back', node: node.id };
   if (hasCommittedEntry(node, committed)) return { kind: 'caughtUp', node: node.id };
   let matched = Math.min(lastLogIndex(node), committed.index - 1);
-  const matches = (index: number) => termAt(node, index) === committed.term || entryCommitStatus(frame, node, index) === 'committed';
-  while (!matches(matched) && committedTermAt(frame, matched) !== null) matched -= 1;
+  while (matched > 0 && entryCommitStatus(frame, node, matched) !== 'committed') matched -= 1;
   const leader = currentLeader(frame);
   const canSend =
     leader?.status === 'up' &&
     leader.currentTerm >= node.currentTerm &&
     hasCommittedEntry(leader, committed) &&
     reachablePeers(frame, leader).includes(node);
-  return {
-    kind: 'catchingUp',
-    node: node.id,
-    missing: committed.index - matched,
-    isExact: matches(matched),
-    from: canSend ? leader.id : null,
-  };
+  return { kind: 'catchingUp', node: node.id, missing: committed.index - matched, from: canSend ? leader.id : null };
 }
 
 function healResult(frame: Frame, { committed, behind }: TrackedCommand): FaultResult {

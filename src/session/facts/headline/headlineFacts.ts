@@ -9,7 +9,7 @@ import type { Frame, NodeFrame } from '../../contract/frame.ts';
 import { displayedClusterMembership } from '../members/memberFacts.ts';
 import { latestViolation } from '../brokenInvariants.ts';
 import { highestTerm, isLinkCut, raftGuaranteesApply, leadershipInFrame, votesForMajority } from '../clusterFacts.ts';
-import { votersSupportingLeader, type LeaderCannotCommitReason, isMajority, isUp } from '../../../trace/whoLeads.ts';
+import { votersSupportingLeader, type LeaderCannotCommitReason, isAvailable, isMajority, isUp } from '../../../trace/whoLeads.ts';
 import { countVotes, type VoteCount } from '../entryCopies.ts';
 import type { TimelineAxis } from '../timeline/timelineData.ts';
 import { detectStuckElection, type StuckElection } from '../stuckElection.ts';
@@ -245,8 +245,8 @@ function startHeadline(frame: Frame, term: Term, { preVote }: RaftOptions): Clus
 function leaderlessHeadline(frame: Frame, term: Term): ClusterHeadlineFacts {
   const { config } = displayedClusterMembership(frame);
   const voters = frame.nodes.filter(({ id }) => allVoters(config).includes(id));
-  const running = frame.nodes.filter(isUp);
-  const up = voters.filter(isUp).length;
+  const running = frame.nodes.filter(isAvailable);
+  const up = voters.filter(isAvailable).length;
   const needed = votesForMajority(config, frame);
   // A node that hasn't got the latest configuration may win by an earlier one.
   if (

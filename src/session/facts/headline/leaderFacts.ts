@@ -102,10 +102,7 @@ export type LeaderHeadlineDetail =
 export function leaderHeadlineDetail(frame: Frame, leader: NodeFrame, checkQuorum: boolean): LeaderHeadlineDetail {
   const { blockedBy, replaced } = leadershipInFrame(frame);
   const { peers } = quorumReachabilityOf(frame, leader);
-  // A stalled leader may resume before any election timer fires, so no successor is predicted.
-  const isStalled = Boolean(leader.slow?.stall);
-  if (blockedBy === 'paused')
-    return { kind: 'paused', leader: leader.id, next: isStalled ? null : (predictFirstTimeout(frame)?.id ?? null) };
+  if (blockedBy === 'paused') return { kind: 'paused', leader: leader.id, next: predictFirstTimeout(frame)?.id ?? null };
   if (blockedBy === 'reach') {
     const hasCandidate = candidatesAboveTerm(frame, leader.currentTerm).length > 0;
     const next = hasCandidate ? null : (predictFirstTimeout(frame)?.id ?? null);

@@ -5,7 +5,7 @@ import type { Configuration, LogIndex, NodeId } from '../../../raft/types.ts';
 import type { RunCommand } from '../../../trace/command.ts';
 import type { Frame, NodeFrame } from '../../contract/frame.ts';
 import type { MembershipActionUnavailableReason } from '../../contract/refusalReason.ts';
-import { currentLeader } from '../clusterFacts.ts';
+import { currentLeader, entryCommitStatus } from '../clusterFacts.ts';
 import { type QuorumSizes, majoritySize } from '../../../trace/whoLeads.ts';
 
 /**
@@ -33,10 +33,10 @@ const EMPTY: Configuration = { voters: [], votersOutgoing: [], learners: [] };
 
 /**
  * Returns the configuration to display for the whole cluster: the current leader's or, without a leader, the one with the highest
- * index. Nodes that are down are considered only if all are down.
+ * index. A node that is down counts only if its configuration is committed or comes from a recovery, or if all are down.
  */
 export function displayedClusterMembership(frame: Frame): ActiveConfiguration {
-  const node = currentLeader(frame) ?? nodeWithLatestConfig(frame.nodes);
+  const node = currentLeader(frame) ?? nodeWithLatestConfig(frame);
   return node === null ? { config: EMPTY, index: 0, committed: true } : membershipSeenByNode(node);
 }
 
@@ -45,9 +45,14 @@ export function membershipSeenByNode({ config, configIndex, commitIndex }: NodeF
   return { config, index: configIndex, committed: configIndex <= commitIndex };
 }
 
-function nodeWithLatestConfig(nodes: readonly NodeFrame[]): NodeFrame | null {
+function nodeWithLatestConfig(frame: Frame): NodeFrame | null {
+  // A new node has no configuration until it gets one from a leader.
+  const nodes = frame.nodes.filter(({ config }) => config.voters.length > 0);
   const running = nodes.filter(({ status }) => status !== 'down');
-  const considered = running.length > 0 ? running : nodes;
+  const settled = nodes.filter(
+    (node) => entryCommitStatus(frame, node, node.configIndex) === 'committed' || node.lastDiskChange?.command.type === 'recover',
+  );
+  const considered = running.length > 0 ? [...running, ...settled] : nodes;
   return considered.reduce<NodeFrame | null>(
     (latest, node) => (latest === null || node.configIndex > latest.configIndex ? node : latest),
     null,

@@ -18,7 +18,8 @@ import {
   type SingleEvidenceValue,
   buildRaftRuleEvidence,
 } from './check.ts';
-import type { CauseChainStep, ExplanationRemark, WhatIfStep, NoRaftGuaranteeReason, Explanation, WhyQuestion } from './whyQuestions.ts';
+import { makeExplanation } from './makeExplanation.ts';
+import type { ExplanationRemark, WhatIfStep, Explanation } from './whyQuestions.ts';
 
 /** Returns the hypothetical ("what if…?") actions that make sense for a node, given its status and role. */
 export function availableWhatIfSteps({ status, role }: NodeFrame): readonly WhatIfStep[] {
@@ -70,44 +71,6 @@ function crashImpactChecks({ event }: DryRunResult, { entries, unsent, leader }:
     ...some('unread', event.replies.length - unknown),
     buildSupportingFactEvidence('leadsThen', { nodes: leader === null ? [] : [leader] }),
   ];
-}
-
-/** Builds an `Explanation` (the answer to a "why?" question), and records in it whether Raft's guarantees apply to this run. */
-export function makeExplanation(
-  frame: Frame,
-  about: WhyQuestion,
-  checks: readonly ExplanationEvidenceLine[],
-  chain: readonly CauseChainStep[] = [],
-  remarks: readonly ExplanationRemark[] = [],
-): Explanation {
-  return { about, checks, remarks: [...remarks, ...blockedDiskRemarks(frame, about)], chain, uncertainty: uncertaintyReason(frame) };
-}
-
-/** Names the full and held disks that an answer depends on. */
-function blockedDiskRemarks(frame: Frame, about: WhyQuestion): ExplanationRemark[] {
-  return (['full', 'manual'] as const).flatMap((mode) => {
-    const nodes = frame.nodes.filter((node) => node.diskMode === mode && dependsOnDisk(about, node)).map(({ id }) => id);
-    return nodes.length === 0 ? [] : [{ kind: 'blockedDisks', mode, nodes }];
-  });
-}
-
-function dependsOnDisk(about: WhyQuestion, { id, status }: NodeFrame): boolean {
-  if ('dryRun' in about) {
-    const { event, loss, elections } = about.dryRun;
-    if (event.node === id)
-      return event.persist.length > 0 || elections.some(({ candidate }) => candidate === id) || event.command?.type === 'restart';
-    return status === 'up' && (loss !== null || elections.length > 0);
-  }
-  if (status !== 'up') return false;
-  if (about.kind === 'waits') return !['counted', 'answering'].includes(about.copies.states.get(id) ?? 'counted');
-  if (about.kind !== 'notElected') return false;
-  return id === about.node ? about.ownVote === 'isWritten' : about.missing.some(({ nodes }) => nodes.includes(id));
-}
-
-function uncertaintyReason({ bugs = [], nodes, hasCode, invariants, brokenAssumption }: Frame): NoRaftGuaranteeReason | null {
-  if (bugs.length > 0 || nodes.some((node) => node.bugs?.length)) return 'bug';
-  if (brokenAssumption) return brokenAssumption;
-  return invariants.some(({ violation }) => violation !== null) ? 'broken' : hasCode ? 'code' : null;
 }
 
 // Turning a dry run into checks.

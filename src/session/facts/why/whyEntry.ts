@@ -33,7 +33,7 @@ import { buildCauseChain, eventCauseLink } from './causeChain.ts';
 import { buildExpectedArrivalSteps } from './commitProspects.ts';
 import { acknowledgesEntry, deliverableMessages, isStuckOnLostEntries, lostEntriesRemarks, messagesInInbox } from './commitProspects.ts';
 import { buildSupportingFactEvidence, buildNumberComparison, buildRaftRuleEvidence } from './check.ts';
-import { makeExplanation } from './whatIf.ts';
+import { makeExplanation } from './makeExplanation.ts';
 import type {
   CauseChainStep,
   EntryReplicationByVoter,

@@ -23,10 +23,15 @@ import { firstToTimeOut } from '../headline/electionFacts.ts';
 import { displayedClusterMembership } from '../members/memberFacts.ts';
 import { isUp } from '../../../trace/whoLeads.ts';
 import { buildCauseChain } from './causeChain.ts';
-import { buildExpectedArrivalSteps } from './commitProspects.ts';
-import { deliverableMessages, canCommunicate, lostEntriesRemarks } from './commitProspects.ts';
+import {
+  buildExpectedArrivalSteps,
+  deliverableMessages,
+  isStuckOnLostEntries,
+  canCommunicate,
+  lostEntriesRemarks,
+} from './commitProspects.ts';
 import { type ExplanationEvidenceLine, buildSupportingFactEvidence, buildNumberComparison, buildRaftRuleEvidence } from './check.ts';
-import { makeExplanation } from './whatIf.ts';
+import { makeExplanation } from './makeExplanation.ts';
 import { messageCarriesEntry } from './whyEntry.ts';
 import type { CauseChainStep, NotFollowingReason, FollowerLag, NodeWhyQuestions, CannotWinReason, Explanation } from './whyQuestions.ts';
 
@@ -93,7 +98,7 @@ function explainNotFollowing(frame: Frame, node: NodeFrame, leader: NodeFrame, b
     [
       because === 'beyond'
         ? buildRaftRuleEvidence('isStale', 'decides', buildNumberComparison(leader.currentTerm, term))
-        : buildRaftRuleEvidence('startElection', 'passes'),
+        : buildRaftRuleEvidence(node.role === 'learner' ? 'sendsHeartbeats' : 'startElection', 'passes'),
       ...electionChanceChecks(frame, node),
     ],
     expectedCampaignLinks(node, true),
@@ -157,7 +162,7 @@ function entryDeliveryState(
   )
     return 'coming';
   const known = leader.progress[node.id];
-  if (index <= lastDiscardedIndex(leader)) return 'compacted';
+  if (index <= lastDiscardedIndex(leader) && !isStuckOnLostEntries(frame, leader, node)) return 'compacted';
   if ((known?.matchIndex ?? 0) >= index) return 'lost';
   if (known?.state === 'probe') return 'searched';
   return (known?.nextIndex ?? 0) > index ? 'believed' : 'next';
@@ -208,8 +213,9 @@ function wouldVoteFor(frame: Frame, node: NodeFrame): { readonly reached: readon
   return { reached: reached.map(({ id }) => id), willing: willing.map(({ id }) => id) };
 }
 
-/** Returns what would keep `node` from winning an election now, or null if neither connectivity nor its log would. */
+/** Returns what would keep `node` from winning an election now, or null if neither connectivity nor its log would, or it is a learner. */
 function cannotWinReason(frame: Frame, node: NodeFrame): CannotWinReason | null {
+  if (node.role === 'learner') return null;
   const { reached, willing } = wouldVoteFor(frame, node);
   const enough = (ids: readonly NodeId[]) => countVotes(node.config, (voter) => ids.includes(voter)).reached;
   return enough(willing) ? null : enough(reached) ? 'log' : 'reach';
@@ -217,6 +223,7 @@ function cannotWinReason(frame: Frame, node: NodeFrame): CannotWinReason | null 
 
 /** Returns the checks that show how many voters the node reaches, and how many would vote for it. */
 function electionChanceChecks(frame: Frame, node: NodeFrame): ExplanationEvidenceLine[] {
+  if (node.role === 'learner') return [buildRaftRuleEvidence('mayCampaign', 'passes')];
   const { reached, willing } = wouldVoteFor(frame, node);
   const count = (ids: readonly NodeId[]) => countVotes(node.config, (voter) => ids.includes(voter));
   return [

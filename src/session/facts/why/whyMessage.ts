@@ -7,7 +7,8 @@ import type { Frame } from '../../contract/frame.ts';
 import { findNode, termAt } from '../clusterFacts.ts';
 import { eventAt, type EventWindow } from '../eventWindow.ts';
 import type { MessageDeliveryStatus } from '../messageStatus.ts';
-import { makeExplanation, dryRunStateChanges, buildDryRunEvidence, dryRunClosingRemark } from './whatIf.ts';
+import { makeExplanation } from './makeExplanation.ts';
+import { dryRunStateChanges, buildDryRunEvidence, dryRunClosingRemark } from './whatIf.ts';
 import { findCauseEvent, buildCauseChain, eventCauseLink, messageSentCauseLink, explainEvent } from './causeChain.ts';
 import type { CauseChainStep, Explanation } from './whyQuestions.ts';
 

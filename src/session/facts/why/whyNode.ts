@@ -27,7 +27,7 @@ import { buildCauseChain, explainEvent } from './causeChain.ts';
 import { buildExpectedArrivalSteps } from './commitProspects.ts';
 import { deliverableMessages, canCommunicate, highestCommittableIndex, lostEntriesRemarks, messagesInInbox } from './commitProspects.ts';
 import { buildSupportingFactEvidence, buildNumberComparison, buildRaftRuleEvidence } from './check.ts';
-import { makeExplanation } from './whatIf.ts';
+import { makeExplanation } from './makeExplanation.ts';
 import { entryReplicationByVoter, entryWorthExplaining, explainEntry } from './whyEntry.ts';
 import { explainFollower, explainUnavailableNode, explainSnapshotTransfer } from './whyFollower.ts';
 import type { CauseChainStep, MissingVotes, NodeWhyQuestions, Explanation } from './whyQuestions.ts';

@@ -370,6 +370,10 @@ export type ExplanationRemark =
   | { readonly kind: 'lostEntries'; readonly leader: NodeId; readonly nodes: readonly NodeId[] }
   /** These nodes are down, and their disks are full. */
   | { readonly kind: 'needsSpace'; readonly nodes: readonly NodeId[] }
+  /** These nodes count as frozen in the answer, but are slow and will run again by themselves. */
+  | { readonly kind: 'stalled'; readonly nodes: readonly NodeId[] }
+  /** A bug that is switched on overrides one of the rules that the answer lists. */
+  | { readonly kind: 'changedRule' }
   /** The writes of these nodes fail, or wait for the user. */
   | { readonly kind: 'blockedDisks'; readonly mode: 'full' | 'manual'; readonly nodes: readonly NodeId[] }
   /**

@@ -6,7 +6,7 @@ import { currentLeader, lastLogIndex } from '../clusterFacts.ts';
 import { eventAt, type EventWindow } from '../eventWindow.ts';
 import { buildCauseChain, eventCauseLink } from './causeChain.ts';
 import { buildRaftRuleEvidence } from './check.ts';
-import { makeExplanation } from './whatIf.ts';
+import { makeExplanation } from './makeExplanation.ts';
 import type { Explanation } from './whyQuestions.ts';
 
 /** Returns the answers that go before those about the node's role, and those that go after them. */

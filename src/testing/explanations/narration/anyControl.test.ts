@@ -6,10 +6,14 @@ const seeds = Array.from({ length: chooseByTestTier(4, 60) }, (_, i) => i + 1);
 
 // In run 78, a node that is being removed campaigns. In run 260, a removed node times out first.
 it.each([78, 260, ...seeds])('the narration of run %i is true', async (seed) => {
-  expect((await playAnyControls(seed, false)).untrue).toEqual([]);
+  expect((await playAnyControls(seed, 'faults')).untrue).toEqual([]);
 });
 
 // In run 652, a leader commits a write, compacts it and steps down in one event.
 it.each([652, ...seeds])('the narration of run %i is true with other options, networks, disks and clocks', async (seed) => {
-  expect((await playAnyControls(seed, true)).untrue).toEqual([]);
+  expect((await playAnyControls(seed, 'settings')).untrue).toEqual([]);
+});
+
+it.each(seeds.slice(0, 20))('the narration of run %i is true while nodes wait for slow disks', async (seed) => {
+  expect((await playAnyControls(seed, 'stalls')).untrue).toEqual([]);
 });

@@ -51,7 +51,7 @@ function chooseOptions(pick: PickOne): Partial<RaftOptions> {
 }
 
 /** Chooses a change of the network, a disk or a clock, a handover, or a forced timeout. */
-function chooseRareCommand(run: Witness, pick: PickOne): RunCommand {
+function chooseRareCommand(run: Witness, pick: PickOne, waitsForDisk: boolean): RunCommand {
   const { id, status, diskMode } = pick(run.nodes);
   const leader = run.nodes.find(({ node }) => node?.role === 'leader')?.id ?? id;
   if (diskMode === 'full') return { type: 'nodeDisk', node: id, mode: 'timed' };
@@ -59,15 +59,22 @@ function chooseRareCommand(run: Witness, pick: PickOne): RunCommand {
     { type: 'network', link: null, settings: { loss: pick([0, 0.3, 1]) } },
     { type: 'network', link: null, settings: { loss: 0, latencyMs: [10, pick([20, 200])] } },
     { type: 'nodeDisk', node: id, mode: 'full' },
-    { type: 'slow', node: id, settings: { fsyncMs: [100, 400] } },
+    { type: 'slow', node: id, settings: { fsyncMs: [100, 400], waitsForDisk } },
     { type: 'clockRate', node: id, rate: pick([0.25, 4]) },
     ...(leader === id ? [] : [{ type: 'transfer', from: leader, to: id } as const]),
     ...(status === 'up' ? [{ type: 'campaign', node: id } as const] : []),
   ]);
 }
 
-/** Plays one run, and returns each false or unknown sentence with its context. With `variesSettings`, options and rare commands vary too. */
-export async function playAnyControls(seed: number, variesSettings: boolean): Promise<{ untrue: string[]; simulation: Simulation }> {
+/**
+ * Plays one run, and returns each false or unknown sentence with its context. `settings` varies options and adds rare commands, and
+ * `stalls` also makes nodes wait for their slow disks.
+ */
+export async function playAnyControls(
+  seed: number,
+  variety: 'faults' | 'settings' | 'stalls',
+): Promise<{ untrue: string[]; simulation: Simulation }> {
+  const variesSettings = variety !== 'faults';
   const prng = createPrng(seed);
   const pick: PickOne = (items) => assertDefined(items[nextIntBelow(prng, items.length)], 'an item');
   const cluster = emptyClusterSetup(pick([2, 3, 4, 5, 5]), variesSettings ? chooseOptions(pick) : {});
@@ -76,7 +83,10 @@ export async function playAnyControls(seed: number, variesSettings: boolean): Pr
   const found: string[] = [];
   await player.wait(500);
   for (let commands = 0; commands < COMMANDS_PER_RUN; commands += 1) {
-    const command = variesSettings && pick([true, false, false]) ? chooseRareCommand(run, pick) : chooseCommand(run, pick, seed % 2 === 0);
+    const command =
+      variesSettings && pick([true, false, false])
+        ? chooseRareCommand(run, pick, variety === 'stalls')
+        : chooseCommand(run, pick, seed % 2 === 0);
     run.beforeAction(command);
     await player.give(command);
     const longestWait = pick([10, 60, 250]);

@@ -249,10 +249,10 @@ const menuClaims: Readonly<Record<string, Check>> = {
     run.nodes.filter(({ id }) => hasCommittedLog(run, id)).length >= (hasChangedVoters(run) ? 1 : run.majority),
   'Restart a (?:node|majority to go on).': (run) => inStatus(run, 'down').length > 0,
   'Resume a node.': (run) => inStatus(run, 'paused').length > 0,
-  'No node can lead: no node is up.': (run) => inStatus(run, 'up').length === 0,
+  'No node can lead: no node is up.': (run) => run.available.length === 0,
   'No node can lead: (?:no voter|only # of \\w+ (nodes|voters)) (?:is|are) up.': (run, up, noun) =>
-    (noun !== 'nodes' || inStatus(run, 'up').length === count(up)) &&
-    inStatus(run, 'up').every((id) => timeoutOf(run, id) === Infinity || !run.isQuorum(id, inStatus(run, 'up'))),
+    (noun !== 'nodes' || run.available.length === count(up)) &&
+    run.available.every((id) => timeoutOf(run, id) === Infinity || !run.isQuorum(id, run.available)),
   'An election needs (one(?= vote,)|\\w+(?<!one)) votes?, and nothing more can commit.': (run, needed) =>
     run.nodes.some(({ id }) => run.voterSetsOf(id).some((voters) => majorityOf(voters) === count(needed))) &&
     inRole(run, 'leader').every((id) => !canCommit(run, id)),
@@ -285,8 +285,8 @@ const getsSnapshot = (run: Witness, id: string) => repliesToLeader(run, id) && l
 const settingClaims: Readonly<Record<string, Check>> = {
   '@ asks? whether (?:it|they) could win.': (run, list) => same(list, preCandidates(run)),
   'So far it would get (.*).': (run, tallies) => hasTallies(run, preCandidates(run)[0] ?? '', ...tallies.split(', ')),
-  'Asking doesn’t raise the term.': (run) => preCandidates(run).length > 0,
-  'Asking doesn’t raise the term, and nodes that hear @ say no to @.': (run, leader, id) =>
+  'A pre-vote doesn’t raise the term.': (run) => preCandidates(run).length > 0,
+  'A pre-vote doesn’t raise the term, and nodes that hear @ would say no to @.': (run, leader, id) =>
     hasRole(run, leader, 'leader') && preCandidates(run).includes(id),
   'A node that a majority would vote for starts an election(?: for term #)?.': (run, term) =>
     !term || preCandidates(run).every((id) => termOf(run, id) + 1 === count(term)),
@@ -303,7 +303,6 @@ const settingClaims: Readonly<Record<string, Check>> = {
   '@ gets the snapshot through #(?:: # of # characters)?.': (run, id, index) =>
     getsSnapshot(run, id) && leaderState(run).progress[id]?.snapshotIndex === count(index),
   '@ get a snapshot.': (run, list) => ids(list).every((id) => getsSnapshot(run, id)),
-  '@ is back and has missed at least # entr(?:y|ies).': (run, id, entries) => cameBack(run, id) && missing(run, id) >= count(entries),
   'A full disk stops a node at its next write, so free up space on @.': (run, list) =>
     ids(list).every((id) => run.node(id).diskMode === 'full'),
   '@’s disk is full.': (run, id) => run.node(id).diskMode === 'full',

@@ -75,6 +75,11 @@ export class Witness {
     return this.simulation.observed;
   }
 
+  /** The nodes that run, or will do so again without a command. */
+  get available(): string[] {
+    return this.nodes.filter(({ status, slow }) => status === 'up' || (status === 'paused' && slow?.stall)).map(({ id }) => id);
+  }
+
   get majority(): number {
     return (this.nodes.length >> 1) + 1;
   }
@@ -116,10 +121,9 @@ export class Witness {
     return network.loss < 1 && !cuts.some((cut) => cut.from === from && cut.to === to);
   }
 
-  /** Returns the other members that are up, and that the messages of `id` get to. */
+  /** Returns the other members that are available, and that the messages of `id` get to. */
   reachedBy(id: string): string[] {
-    const up = this.nodes.filter(({ status }) => status === 'up').map((node) => node.id);
-    return up.filter((other) => other !== id && this.isMemberFor(id, other) && this.isOpen(id, other));
+    return this.available.filter((other) => other !== id && this.isMemberFor(id, other) && this.isOpen(id, other));
   }
 
   /** Returns those of them whose replies get back. */

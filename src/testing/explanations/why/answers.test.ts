@@ -63,11 +63,13 @@ it.each([
       ['total loss without a leader', 27],
       ['total loss and a crash', 36],
       ['a request that is lost with a frozen voter’s inbox', 72],
+      ['a candidate that stops on a full disk', 5],
+      ['a removed node and a stale leader', 6],
       ['a slow disk behind a one-way cut', 73],
     ],
   ),
 ])('the "Why?" explanations are true in free play with %s', async (_name, seed) => {
-  const { simulation } = await playAnyControls(seed, true);
+  const { simulation } = await playAnyControls(seed, 'settings');
   const run = { setup: simulation.setup, commands: simulation.toRun().commands, events: simulation.eventCount };
   expect(findFalseClaimsInRun(run, { nodesAndEntries: 7, dryRuns: 60 }, new ExplanationCoverage())).toEqual([]);
 });

@@ -161,6 +161,8 @@ const remarks: {
   ) => boolean;
 } = {
   inForce: ({ nodes }, now, about) => nodes.every((id) => 'index' in about && now.memory(id).configIndex === about.index),
+  stalled: ({ nodes }, now) => nodes.every((id) => now.slot(id).status === 'paused' && now.slot(id).slow?.stall),
+  changedRule: (_, now) => now.slots.some(({ bugs = now.simulation.setup.cluster.bugs }) => bugs.length > 0),
   blockedDisks: ({ mode, nodes }, now) => nodes.every((id) => now.slot(id).diskMode === mode),
   lostEntries: ({ leader, nodes }, now) => nodes.every((id) => now.staysBehind(leader, id)),
   needsSpace: ({ nodes }, now) => nodes.every((id) => now.slot(id).status === 'down' && now.slot(id).diskMode === 'full'),
@@ -205,7 +207,9 @@ const remarks: {
  * Returns how many committed entries the node would lose if it accepted the AppendEntries that it refuses. Zero if the
  * consistency check fails, because it then refuses for that reason.
  */
-function committedEntriesSaved({ before: { node }, event }: DryRunResult, now: SimulationGroundTruth): number {
+function committedEntriesSaved({ before: { node, role }, event }: DryRunResult, now: SimulationGroundTruth): number {
+  // A leader wouldn't take the entries even without the term check.
+  if (role === 'leader') return 0;
   const message = event.message?.message;
   if (message?.type !== 'AppendEntries' || !event.notes.some(({ what }) => what === 'appendRefused')) return 0;
   const { prevLogIndex, prevLogTerm, entries } = message;

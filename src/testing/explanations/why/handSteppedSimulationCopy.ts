@@ -171,7 +171,11 @@ export class HandSteppedSimulationCopy {
         .inFlight()
         .find((envelope) => envelope.sentBy <= (lossStarts.get(this.simulation) ?? Infinity) && matters(envelope));
       if (next === undefined || enough()) return;
-      if (this.deliver(next)?.kind === 'deliver') heard(next.message);
+      // A reply still counts as given if its receiver has just stopped on a full disk.
+      const { from, to } = next.message;
+      const hasStopped = this.#slots.some(({ id, status, diskMode }) => id === to && status === 'down' && diskMode === 'full');
+      const isCut = this.simulation.conditions.cuts.some((cut) => cut.from === from && cut.to === to);
+      if (this.deliver(next)?.kind === 'deliver' || (hasStopped && !isCut)) heard(next.message);
     }
   }
 
@@ -194,6 +198,8 @@ function toManualMode(state: SimulationState): SimulationState {
   for (const slot of slots) {
     for (const write of slot.writes) write.doneAt = Infinity;
     if (slot.diskMode === 'timed') delete slot.diskMode;
+    // No time passes in the copy, so a new stall would never end. A node that is stalled now stays frozen, as the answers assume.
+    slot.slow = null;
   }
   // Inputs that were queued for a just-resumed node go back into its inbox.
   for (const item of state.queue)

@@ -45,10 +45,13 @@ export const membershipExplanationChecks: ExplanationTruthChecks<MembershipWhyQu
       'it knows': !isMember(now.memory(node).config, node),
       'it campaigns': campaigns === (now.simulation.timersOf(node).electionAt !== null),
       'it doesn’t know yet that this is committed': !campaigns || (now.memory(node).commitIndex ?? 0) < (now.memory(node).configIndex ?? 0),
-      'it counts in no majority':
+      'no leader with its configuration counts it':
         campaigns ||
         now.slots.every(
-          ({ node: each }) => each?.role !== 'leader' || ![...each.config.voters, ...each.config.votersOutgoing].includes(node),
+          ({ node: each }) =>
+            each?.role !== 'leader' ||
+            each.configIndex !== now.memory(node).configIndex ||
+            ![...each.config.voters, ...each.config.votersOutgoing].includes(node),
         ),
     },
   }),

@@ -25,7 +25,8 @@ export const nodeExplanationChecks: ExplanationTruthChecks<NodeWhyQuestions> = {
           [config?.voters, config?.votersOutgoing].flat().includes(id),
         ),
         'timers run': timed === (now.simulation.setup.network.mode === 'timed'),
-        'it reaches a majority': config !== undefined && enough === now.isQuorumByRules(config, (id) => now.canTalk(node, id)),
+        'it reaches a majority':
+          config !== undefined && enough === now.isQuorumByRules(config, (id) => now.canTalk(node, id, 'afterStalls')),
         'all of its log is committed': committed === null || (committed === now.last(node) && committed === now.committedTo),
       },
     };

@@ -100,8 +100,11 @@ export class SimulationGroundTruth {
     return loss === 1 && mode === 'timed';
   }
 
-  canTalk(a: NodeId, b: NodeId): boolean {
-    return a === b || (!this.losesEverything && this.isUp(a) && this.isUp(b) && this.isLinkOpen(a, b) && this.isLinkOpen(b, a));
+  canTalk(a: NodeId, b: NodeId, when: 'now' | 'afterStalls' = 'now'): boolean {
+    const runs = (id: NodeId) =>
+      this.isUp(id) ||
+      (when === 'afterStalls' && this.slots.some((slot) => slot.id === id && slot.status === 'paused' && slot.slow?.stall));
+    return a === b || (!this.losesEverything && runs(a) && runs(b) && this.isLinkOpen(a, b) && this.isLinkOpen(b, a));
   }
 
   /** Checks whether a matching message is in flight and will arrive if nothing changes. */

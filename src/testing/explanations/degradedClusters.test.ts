@@ -1,0 +1,83 @@
+// Checks what the page says about clusters with stalled, wiped or removed nodes, learners, snapshots and bugs.
+
+import { expect, it } from 'vitest';
+import { renderPlainExplanation } from '../../i18n/en/why/plainExplanation.testkit.ts';
+import type { RaftOptions } from '../../raft/types.ts';
+import { tolerableNodeFailures } from '../../session/facts/faultTolerance.ts';
+import { displayedClusterMembership } from '../../session/facts/members/memberFacts.ts';
+import { explainNode } from '../../session/facts/why/whyNode.ts';
+import { firstVisitSetup } from '../../session/page/initialRun.ts';
+import { emptyClusterSetup } from '../../trace/run.ts';
+import { Player, WRITE } from './narration/player.testkit.ts';
+
+/** Starts three nodes, of which S2 leads. */
+function start(options: Partial<RaftOptions> = {}, bugs: string[] = []): Promise<Player> {
+  return Player.start({ cluster: { ...emptyClusterSetup(3, { ...firstVisitSetup.cluster.options, ...options }), bugs } });
+}
+
+function answersAbout({ page }: Player, node: string): string {
+  const answers = explainNode(page.state.frame, page.state.events, page.node(node)).map(renderPlainExplanation);
+  return answers
+    .map(({ answer, remark }) => `${answer} ${remark ?? ''}`)
+    .join(' ')
+    .replaceAll('\u00a0', ' ');
+}
+
+it('doesn’t give up on a write while the followers wait for their disks', async () => {
+  const player = await start();
+  for (const node of ['S1', 'S3']) await player.give({ type: 'slow', node, settings: { fsyncMs: [80, 80], waitsForDisk: true } });
+  await player.press(WRITE, 60);
+  expect(['S1', 'S3'].map((id) => player.page.node(id).status)).toEqual(['paused', 'paused']);
+  expect(JSON.stringify(player.text)).not.toMatch(/can’t|Resume/);
+  expect(answersAbout(player, 'S2')).toContain('S1 and S3 are slow and frozen only for a while');
+  await player.wait(200);
+  expect(player.page.node('S2').dict.get('x')).toBe('apple');
+});
+
+it('counts the entries that a node missed, although the others have compacted theirs', async () => {
+  const player = await start({ snapshotThreshold: 2 });
+  await player.give({ type: 'crash', node: 'S1' });
+  await player.give({ type: 'campaign', node: 'S3' });
+  await player.wait(300);
+  for (let i = 0; i < 4; i += 1) await player.press(WRITE, 200);
+  await player.give({ type: 'restart', node: 'S1' });
+  expect(player.page.node('S3').commitIndex - player.page.node('S1').entries.length).toBe(5);
+  expect(player.text.title).toBe('S1 is back and has missed five entries.');
+});
+
+it('neither counts on a wiped node nor says that it gets a snapshot', async () => {
+  const player = await start({ snapshotThreshold: 2 });
+  await player.press(WRITE, 300);
+  expect(tolerableNodeFailures(player.page.state.frame)).toBe(1);
+  for (const type of ['crash', 'wipe', 'restart'] as const) await player.give({ type, node: 'S1' });
+  await player.wait(1000);
+  expect(player.page.node('S1').snapshotIndex).toBe(0);
+  expect(tolerableNodeFailures(player.page.state.frame)).toBe(0);
+  expect(answersAbout(player, 'S1')).not.toMatch(/sends (the|its) snapshot/);
+});
+
+it('keeps a committed membership when all the nodes that know it are down', async () => {
+  const player = await start();
+  await player.give({ type: 'pause', node: 'S1' });
+  await player.give({ type: 'change', via: 'S2', voters: ['S2', 'S3'], learners: [] });
+  await player.wait(500);
+  for (const node of ['S2', 'S3']) await player.give({ type: 'crash', node });
+  expect(displayedClusterMembership(player.page.state.frame).config.voters).toEqual(['S2', 'S3']);
+});
+
+it('doesn’t discuss a learner’s chances in an election', async () => {
+  const player = await start();
+  await player.give({ type: 'change', via: 'S2', voters: ['S2', 'S3'], learners: ['S1'] });
+  await player.wait(500);
+  await player.give({ type: 'partition', groups: [['S1'], ['S2', 'S3']] });
+  await player.wait(100);
+  expect(player.page.node('S1').role).toBe('learner');
+  expect(answersAbout(player, 'S1')).not.toMatch(/\bwin\b/);
+});
+
+it.each([
+  ['half-is-enough', true],
+  ['no-deduplication', false],
+])('with %s, warns that an election’s rules have changed: %s', async (bug, warns) => {
+  expect(answersAbout(await start({}, [bug]), 'S2').includes('A bug changes')).toBe(warns);
+});
