@@ -17,6 +17,22 @@ test.describe('a new visitor', () => {
     await expect(desk.strip).toContainText('One Vote');
     await expect(page.locator('[data-tests]')).toHaveAttribute('data-tests', 'failed');
   });
+
+  test('is told when a link would lack the latest edit', { tag: '@full' }, async ({ page }) => {
+    const editor = await EditorPageObject.open(page);
+    const dialog = page.getByRole('dialog', { name: 'Share' });
+    for (const [from, to, warnings] of [
+      ['term <= node', 'term <=< node', 1],
+      ['term <=< node', 'term < node', 0],
+    ] as const) {
+      await editor.change(from, to);
+      await page.keyboard.press('Escape');
+      await page.keyboard.press('Shift+S');
+      await expect(dialog).toContainText('the code, seed');
+      await expect(dialog.getByText('differs from the code in the editor')).toHaveCount(warnings);
+      await page.keyboard.press('Escape');
+    }
+  });
 });
 
 test('the editor annotates an event’s executed lines, with keyboard and screen reader support', { tag: '@full' }, async ({ page }) => {

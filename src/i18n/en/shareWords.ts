@@ -57,6 +57,7 @@ export const shareWords = {
   characters: 'characters',
   parts: { run: 'Run', story: 'Story', branches: 'Branches', moment: 'Moment', view: 'View' },
   story: 'its texts and assertions',
+  otherCode: 'The link has the code that the nodes run, which differs from the code in the editor.',
   always: 'A link always holds the run',
   run: (seed: number, nodes: number, acts: number, hasCode: boolean) =>
     `${hasCode ? 'the code, ' : ''}seed ${seed}, ${countWithNoun(nodes, 'node')}, ${countWithNoun(acts, 'command')}`,

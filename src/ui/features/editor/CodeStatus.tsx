@@ -16,13 +16,8 @@ import { Menu } from '../../components/Menu.tsx';
 import { goToLine, type OpenEditorDocument, useEditorState } from '../../state/editor/editorStore.ts';
 import { MY_RAFT_DOCUMENT_NAME } from '../../state/editor/savedSources.ts';
 import { downloadSource, openEditor } from '../../state/editor/openEditor.ts';
-import {
-  SHARED_CODE_DOCUMENT_NAME,
-  codeChangesInRun,
-  codeRunningOnNode,
-  useEditorSyncState,
-  getEditorRunSync,
-} from '../../state/editor/editorSync.ts';
+import { SHARED_CODE_DOCUMENT_NAME, useEditorSyncState, getEditorRunSync } from '../../state/editor/editorSync.ts';
+import { codeChangesInRun, codeRunningOnNode } from '../../state/editor/runningCode.ts';
 import { useAllWords, useEditorWords } from '../../state/language.tsx';
 import { useCluster, useClusterState, usePage, usePageState } from '../../state/PageProvider.tsx';
 import styles from './UserCodeEditor.module.css';

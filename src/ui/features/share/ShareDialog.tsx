@@ -15,6 +15,8 @@ import { CopyableLinkField, CopyButton } from '../../components/CopyableLinkFiel
 import { browserHistoryWriter } from '../../state/address/historyWriter.ts';
 import { findOwnStory } from '../../state/address/ownStory.ts';
 import { currentShortUrlHash, currentSidePanel, shareUrlHashOf, type ShareLinkOptions } from '../../state/address/shareLinks.ts';
+import { useEditorState } from '../../state/editor/editorStore.ts';
+import { codeRunningOnNode } from '../../state/editor/runningCode.ts';
 import { buildEmbedSnippet, type EmbedPanel, embedPanels, defaultEmbedOptions } from '../../state/embed/embedOptions.ts';
 import { useLazyDialogWords, useWords } from '../../state/language.tsx';
 import { useClusterState, usePage } from '../../state/PageProvider.tsx';
@@ -259,6 +261,9 @@ export function ShareDialog({ onClose, pictured }: { onClose: () => void; pictur
     const [base = ''] = location.href.split('#');
     return (parts: ShareLinkOptions): string => base + shareUrlHashOf(page, parts);
   }, [page]);
+  // This also renders the link again when an edit reaches the nodes after the dialog has opened.
+  const code = useClusterState(() => codeRunningOnNode(page));
+  const editorCode = useEditorState(({ open, text }) => (open === null ? code : text));
   const link = linkOf(held);
   // Put the link in the address bar, so that it can be copied from there too. A reload would then end a recording, though.
   useEffect(() => {
@@ -270,6 +275,7 @@ export function ShareDialog({ onClose, pictured }: { onClose: () => void; pictur
       <div className={styles.top}>
         <CopyableLinkField link={link} />
         <div>
+          {code !== undefined && code !== editorCode && <p className={styles.warning}>{words.otherCode}</p>}
           <LinkLengthMeter link={link} withoutBranches={several && held.branches ? linkOf({ ...held, branches: false }).length : null} />
           <LinkPartsTable
             held={held}

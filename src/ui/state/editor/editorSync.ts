@@ -23,6 +23,7 @@ import type { EventId } from '../../../trace/ids.ts';
 import { browserHistoryWriter } from '../address/historyWriter.ts';
 import { asRecord } from '../persistentStore.ts';
 import { editorUrlHash, editorStore, openEditorDocument, showEditorColumn, type EditorDocumentSpec } from './editorStore.ts';
+import { codeRunningOnNode } from './runningCode.ts';
 import { getSavedCodeDocument, MY_RAFT_DOCUMENT_NAME } from './savedSources.ts';
 
 /** The delay after the last keystroke. Checking the source and rerunning take the rest of half a second. */
@@ -68,26 +69,6 @@ export const editorSyncStore = createStore<EditorSyncState>(() => initialState);
 
 export function useEditorSyncState<T>(selector: (state: EditorSyncState) => T): T {
   return useStore(editorSyncStore, selector);
-}
-
-/**
- * Returns the `code` commands in the displayed branch of the run's history. These replace the nodes' source during the run, and
- * are returned in order.
- */
-export function codeChangesInRun(
-  page: PageController,
-): { readonly text: string; readonly nodes: readonly NodeId[] | undefined; readonly after: EventId }[] {
-  const run = page.toSavedRun();
-  const commands = run?.branches.find(({ id }) => id === run.branch)?.commands ?? [];
-  return commands.flatMap(({ command, afterEvents }) =>
-    command.type === 'code' ? [{ text: command.text, nodes: command.nodes, after: afterEvents }] : [],
-  );
-}
-
-/** Returns the source that `node` was running at `event`. Without those arguments, returns the latest source given to any node. */
-export function codeRunningOnNode(page: PageController, node: NodeId | null = null, event: EventId = Infinity): string | undefined {
-  const given = codeChangesInRun(page).findLast(({ nodes, after }) => after < event && (node === null || nodes?.includes(node) !== false));
-  return given?.text ?? page.first.store.getState().setup.cluster.code?.text;
 }
 
 /** Saves the open document and column for this tab, so that a reload restores them. The column is stored as `rail`. */
