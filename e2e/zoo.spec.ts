@@ -17,6 +17,8 @@ test('a known bug breaks its property, and the same run without it is clean', as
   await playground.key('End');
   expect((await playground.cluster.now()).leaders).toHaveLength(2);
   expect(await playground.cluster.checkProperties()).toMatchObject({ verdict: 'violated' });
+  await page.getByRole('button', { name: /^Why/ }).click();
+  await expect(page.getByRole('group', { name: 'After the violation' })).toContainText('Election Safety');
   await chip(page).click();
   await page.getByRole('button', { name: 'Same run without the bug', exact: true }).click();
   await expect(chip(page)).toBeHidden();

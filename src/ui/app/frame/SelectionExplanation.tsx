@@ -8,7 +8,7 @@ import { ViolationBar } from '../../features/statusLine/CurrentEvent.tsx';
 import { useAllWords } from '../../state/language.tsx';
 import { useLayoutBreakpoint } from '../../state/layoutStore.ts';
 import { useCluster, useClusterState } from '../../state/PageProvider.tsx';
-import { violationAtPlayhead } from '../../../session/facts/brokenInvariants.ts';
+import { latestViolation } from '../../../session/facts/brokenInvariants.ts';
 import { inspectorPanel as panel } from '../panels.ts';
 import { PanelView } from '../PanelView.tsx';
 import { SplitHandle } from './SplitHandle.tsx';
@@ -25,8 +25,9 @@ export function SelectionExplanation({ back }: { back: string }) {
   const words = useAllWords();
   const isDesktop = useLayoutBreakpoint() === 'desktop';
   const ofLink = useClusterState(({ selection }) => selection?.kind === 'link');
-  // Keep the violation visible, unless the user has selected an event.
-  const broken = useClusterState((state) => violationAtPlayhead(state) !== null && state.selection?.kind !== 'event');
+  const selectedEvent = useClusterState(({ selection }) => (selection?.kind === 'event' ? selection.event : null));
+  // Keep a violation visible while its event is selected, or else is the current one.
+  const broken = useClusterState(({ frame }) => latestViolation(frame)?.event === (selectedEvent ?? frame.eventCount));
   const answer = useRef<HTMLDivElement>(null);
   useEffect(() => {
     // The question's button had the focus and has been removed.
@@ -46,7 +47,7 @@ export function SelectionExplanation({ back }: { back: string }) {
       </Button>
       {broken && (
         <div className={styles.broken}>
-          <ViolationBar />
+          <ViolationBar hasButtons={selectedEvent === null} />
         </div>
       )}
       <div className={styles.scroll}>

@@ -126,7 +126,7 @@ function Cause({ event }: { event: TraceEvent }) {
  * Shows which invariant the event at the playhead violated, and how. Offers to explain it, to continue playing, and to run or
  * compare the same scenario without the injected bugs.
  */
-export function ViolationBar() {
+export function ViolationBar({ hasButtons = true }: { hasButtons?: boolean }) {
   const page = usePage();
   const cluster = useCluster();
   const { breach, moments, playButton, zoo } = useAllWords();
@@ -151,18 +151,20 @@ export function ViolationBar() {
         <RichTextView text={sentence} />
       </span>
       <LiveAnnouncement text={`${property}: ${plainText(sentence)}`} minIntervalMs={0} />
-      <span className={styles.buttons}>
-        <Button onClick={why}>{words.why}</Button>
-        <Button look="strong" disabledReason={more || playing ? null : playButton.atEnd} onClick={() => page.toggle()}>
-          {playing ? playButton.pause : words.playOn}
-        </Button>
-        {bugs > 0 && !compared && (
-          <>
-            <Button onClick={() => void rerunWithoutBugs(page, cluster, zoo)}>{words.without(bugs)}</Button>
-            <Button onClick={() => void compareWithoutBugs(page)}>{words.sideBySide}</Button>
-          </>
-        )}
-      </span>
+      {hasButtons && (
+        <span className={styles.buttons}>
+          <Button onClick={why}>{words.why}</Button>
+          <Button look="strong" disabledReason={more || playing ? null : playButton.atEnd} onClick={() => page.toggle()}>
+            {playing ? playButton.pause : words.playOn}
+          </Button>
+          {bugs > 0 && !compared && (
+            <>
+              <Button onClick={() => void rerunWithoutBugs(page, cluster, zoo)}>{words.without(bugs)}</Button>
+              <Button onClick={() => void compareWithoutBugs(page)}>{words.sideBySide}</Button>
+            </>
+          )}
+        </span>
+      )}
     </div>
   );
 }
