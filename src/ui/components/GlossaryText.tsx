@@ -94,13 +94,18 @@ export function GlossaryText({ text }: { text: string }) {
 function GlossarySegments({ text }: { text: string }) {
   const { terms } = useLazyDialogWords().glossary;
   const parts = useMemo(() => splitByGlossaryWords(text, terms), [text, terms]);
+  // Browsers may break a line after any button, which would start the next line with a comma.
+  const punctuationAfter = (i: number) => (parts[i]?.entry ? (/^[,.:;?!)]+/.exec(parts[i + 1]?.text ?? '')?.[0] ?? '') : '');
   return parts.map(({ text: part, entry }, i) =>
     entry === null ? (
-      part
+      part.slice(punctuationAfter(i - 1).length)
     ) : (
-      <GlossaryWord key={i} entry={entry} inText>
-        {part}
-      </GlossaryWord>
+      <span key={i} className={styles.unbroken}>
+        <GlossaryWord entry={entry} inText>
+          {part}
+        </GlossaryWord>
+        {punctuationAfter(i)}
+      </span>
     ),
   );
 }

@@ -146,7 +146,7 @@ const YourWrites = memo(function Writes() {
       <h3 id={heading}>{words.label}</h3>
       <ul aria-labelledby={heading}>
         {writes.map((write) => {
-          const state = writeStates[write.kind];
+          const state = write.kind === 'committed' && write.hadNoEffect ? 'lost' : writeStates[write.kind];
           const Icon = stateIcons[state];
           return (
             <li key={write.number} data-state={state}>

@@ -33,7 +33,7 @@ function ModeField({ mode, onChange }: { mode: ReadMode; onChange: (mode: ReadMo
       aria-label={words.read}
       className={styles.field}
       data-mode
-      title={`${translateToPageLanguage(rule.sentence)} ${rule.section}`}
+      title={translateToPageLanguage(rule.sentence)}
       value={mode}
       onChange={(event) => onChange(event.target.value as ReadMode)}
     >
