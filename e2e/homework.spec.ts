@@ -7,7 +7,9 @@ import { studentActionKinds, type HomeworkTask } from '../src/session/homework/t
 import { gradeRunAnswer } from '../src/session/homework/gradeRunAnswer.ts';
 import { readAnswerLink, writeTaskLink } from '../src/session/homework/taskLinks.ts';
 import { makeAnswer, answerUrl, makeTask } from '../src/session/homework/class.testkit.ts';
+import { writeCodeTaskLink } from '../src/session/homework/codeHomework.ts';
 import { accessibilityViolations } from './support/axe.ts';
+import { openHomeworkAnswers } from './support/codeAnswers.ts';
 import { paceFrames } from './support/pace.ts';
 import { Playground } from './support/playground.ts';
 import { keepTapsSeparate } from './support/taps.ts';
@@ -94,15 +96,38 @@ test('the grading table numbers its rows, marks a duplicate, and shows totals', 
     await expect(page.getByText(total, { exact: true })).toBeVisible();
 });
 
+test('graded answers survive a reload, until others are pasted', { tag: '@full' }, async ({ page }) => {
+  const playground = await Playground.open(page);
+  await openHomeworkAnswers(page, answerUrl(await makeAnswer(await makeTask(), 'Ada')));
+  await expect(page.getByRole('row', { name: 'Ada' })).toBeVisible();
+  await page.reload();
+  await expect(page.getByRole('row', { name: 'Ada' })).toContainText('passed');
+  await page.getByRole('button', { name: 'Paste others' }).click();
+  await page.reload();
+  await playground.idle();
+  await expect(page.getByRole('textbox', { name: 'Links or a table' })).toBeEmpty();
+});
+
+test('the teacher gets their own run back after viewing an answer', { tag: '@full' }, async ({ page }) => {
+  const playground = await Playground.open(page);
+  await playground.chooseFromNodeMenu('S5', 'Crash');
+  await openHomeworkAnswers(page, answerUrl(await makeAnswer(await makeTask(), 'Ada')));
+  await page.getByRole('button', { name: 'Open the run of Ada' }).click();
+  await page.getByRole('button', { name: 'All answers' }).click();
+  await page.getByRole('button', { name: 'Back to your run' }).click();
+  await playground.expectRole('S5', 'down');
+});
+
 test.describe('a student', () => {
   test.use({ everything: false });
 
   /** Opens a task whose goal is that a follower becomes leader, and gives that follower's name. */
-  async function begin(playground: Playground, rules: Partial<HomeworkTask>): Promise<{ sheet: Locator; follower: string }> {
+  async function begin(playground: Playground, rules: Partial<HomeworkTask>): Promise<{ sheet: Locator; follower: string; link: string }> {
     const task = await makeTask({ ownSeeds: false, ...rules });
     const [leaderIsDown] = task.goals;
     const follower = leaderIsDown?.kind === 'down' && leaderIsDown.node === 'S1' ? 'S2' : 'S1';
-    await playground.page.goto(`./${writeTaskLink({ ...task, goals: [{ kind: 'leader', node: follower }] })}`);
+    const link = `./${writeTaskLink({ ...task, goals: [{ kind: 'leader', node: follower }] })}`;
+    await playground.page.goto(link);
     const sheet = playground.page.getByRole('region', { name: 'Homework' });
     await sheet.getByRole('textbox', { name: 'Your name' }).fill('Ann');
     await sheet.getByRole('button', { name: 'Start', exact: true }).click();
@@ -110,7 +135,7 @@ test.describe('a student', () => {
     await playground.idle();
     const { x, y } = await playground.positionOf(follower);
     await playground.page.mouse.click(x, y);
-    return { sheet, follower };
+    return { sheet, follower, link };
   }
 
   test('can’t do what the task forbids, by button, menu or key, and is told why', { tag: '@full' }, async ({ page }) => {
@@ -173,6 +198,57 @@ test.describe('a student', () => {
     await playground.cluster.run(100);
     await playground.idle();
     await expect(link).toBeVisible();
+  });
+
+  test('keeps the answer link after rewinding, and is told what a new one would leave out', { tag: '@full' }, async ({ page }) => {
+    const playground = new Playground(page);
+    const { sheet, follower } = await begin(playground, { allowed: studentActionKinds });
+    const link = sheet.getByRole('textbox', { name: 'Link' });
+    const rewind = async (): Promise<void> => {
+      await sheet.getByRole('heading').click();
+      await playground.key('ControlOrMeta+z');
+      await expect(sheet).toContainText('your actions 0');
+    };
+    await playground.chooseFromNodeMenu(follower, 'Trigger timeout');
+    await playground.cluster.run(100);
+    await sheet.getByRole('button', { name: 'Hand in' }).click();
+    const handedIn = await link.inputValue();
+    await rewind();
+    await expect(link).toHaveValue(handedIn);
+    await expect(sheet).toContainText(homeworkWords.task.rewound);
+    await sheet.getByRole('button', { name: homeworkWords.task.toEnd }).click();
+    await expect(sheet).not.toContainText(homeworkWords.task.rewound);
+    await expect(link).toHaveValue(handedIn);
+    await rewind();
+    await playground.chooseFromNodeMenu(follower, 'Crash');
+    await expect(sheet).toContainText(homeworkWords.task.outdated);
+    const notice = await playground.messages.getByRole('listitem').last().boundingBox();
+    const acts = await page.getByRole('group', { name: 'What you can do' }).getByRole('button').first().boundingBox();
+    expect(notice && notice.y + notice.height, 'the notice of the new branch is above the buttons').toBeLessThan(acts?.y ?? 0);
+  });
+
+  test('can continue their saved attempt from the task’s link', { tag: '@full' }, async ({ page }) => {
+    const playground = new Playground(page);
+    const { sheet, follower, link } = await begin(playground, { allowed: ['timeout'] });
+    await playground.chooseFromNodeMenu(follower, 'Trigger timeout');
+    await expect(sheet).toContainText('your actions 1');
+    // Checking the answer's link must not replace the attempt.
+    await sheet.getByRole('button', { name: 'Hand in' }).click();
+    await page.goto(await sheet.getByRole('textbox', { name: 'Link' }).inputValue());
+    await expect(sheet).toContainText('Ann’s answer');
+    await playground.idle();
+    await page.goto('about:blank');
+    await page.goto(link);
+    await sheet.getByRole('button', { name: 'Continue as Ann' }).click();
+    await expect(sheet).toContainText('your actions 1');
+  });
+
+  test('doesn’t have to type their name again for a coding task', { tag: '@full' }, async ({ page }) => {
+    const name = page.getByRole('textbox', { name: 'Your name' });
+    await page.goto(`./${writeCodeTaskLink({ title: 'Vote', text: '', stage: 'vote' })}`);
+    await name.fill('Ann');
+    await page.reload();
+    await expect(name).toHaveValue('Ann');
   });
 
   test('isn’t asked to hand in an answer that is over a limit, and can undo', { tag: '@full' }, async ({ page }) => {
@@ -245,4 +321,22 @@ test('Leave returns a teacher who tries a task to its form, and a student to fre
   await expect(leave).toBeHidden();
   await playground.idle();
   await expect(form).toBeHidden();
+});
+
+test('New task can be undone, and a task can be tried after copying its link', { tag: '@full' }, async ({ page }) => {
+  const playground = await Playground.open(page);
+  await openHomeworkAnswers(page);
+  const form = page.getByRole('form', { name: 'Task' });
+  const title = form.getByRole('textbox', { name: 'title' });
+  await title.fill('Crash it');
+  await form.getByRole('combobox', { name: 'Add a goal' }).selectOption({ label: 'S1 is down' });
+  await form.getByRole('button', { name: 'New task' }).click();
+  await expect(title).toBeEmpty();
+  await playground.messages.getByRole('button', { name: 'Undo' }).click();
+  await expect(title).toHaveValue('Crash it');
+  for (const kind of Object.values(homeworkWords.form.kinds)) {
+    await form.getByRole('radio', { name: kind }).click();
+    await form.getByRole('button', { name: homeworkWords.form.copy }).click();
+    await expect(form.getByRole('button', { name: homeworkWords.form.tryIt })).toBeEnabled();
+  }
 });

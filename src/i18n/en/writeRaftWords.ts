@@ -265,6 +265,8 @@ export const writeRaftCourseWords = {
     label: 'Homework',
     answerOf: (name: string) => `${truncateText(name, 40)}’s answer`,
     changed: 'You’ve changed the code, so this is no longer the verdict on what was handed in.',
+    earlierCode: (title: string) => `You wrote code for this part in an earlier task, “${truncateText(title, 60)}”.`,
+    copyEarlierCode: 'Continue with that code',
     otherName: 'Change the name',
     yourName: 'Your name',
     nameFirst: 'Write your name first.',

@@ -175,6 +175,14 @@ function homeworkStory(
   return { title, story: { ...emptyStory(title, { event, time }, null), task: { ...mark, begins: { event, commands: commands.length } } } };
 }
 
+/** Returns whether `run` has only been rewound from the end of `answer`, so that playing on would lead there again. */
+export function isRewoundFrom(run: SavedRun, { run: answer }: HomeworkRun): boolean {
+  const shown = run.branches.find(({ id }) => id === run.branch);
+  if (shown === undefined || run.events >= answer.events || shown.endEvents < answer.events) return false;
+  const commands = shown.commands.filter(({ afterEvents }) => afterEvents < answer.events);
+  return JSON.stringify([run.setup, commands]) === JSON.stringify([answer.setup, answer.branches[0]?.commands]);
+}
+
 /**
  * Cuts a saved run off at its playback position, and drops its narration and the other branches of its history. `commands` is the
  * number of commands issued up to that position.

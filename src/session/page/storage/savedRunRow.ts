@@ -104,6 +104,8 @@ export function hashRunContents(run: SavedRun): string {
   );
   // A recording must not share the row of a run with the same commands, which lacks its assertions.
   if (run.story?.recording) addTextToHash(hash, run.story.document);
+  // A student who opens their own answer's link must not overwrite the attempt that it came from.
+  if (run.story?.task?.answer) addTextToHash(hash, 'answer');
   return hashDigest(hash);
 }
 

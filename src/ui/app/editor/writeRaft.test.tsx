@@ -16,6 +16,7 @@ import { MANUAL_SAVE_SNAPSHOT_RAFT_SOURCE as FULL_RAFT, SNAPSHOT_RAFT_SOURCE } f
 import { WHOLE_RAFT } from '../../../userCode/sources/wholeRaft.ts';
 import { EditorNotices, SwitchCodeNowMenu } from '../../features/editor/CodeStatus.tsx';
 import { CourseEndingColumn } from '../../features/editor/CourseEnding.tsx';
+import { HomeworkColumn } from '../../features/editor/HomeworkColumn.tsx';
 import { CourseStepColumn } from '../../features/editor/TaskColumn.tsx';
 import { TestsStatus } from '../../features/editor/TestList.tsx';
 import { syntaxHighlightLine } from '../../features/editor/editorSetup.ts';
@@ -109,6 +110,21 @@ it('gives every document its own file name', async () => {
   expect(openDocument().file).toBe('part1-step2.js');
   await open(writeCodeTaskLink({ title: 'Task', text: '', stage: 'vote' }).slice(1));
   expect(openDocument().file).toBe(editorWords.homeworkFile);
+});
+
+it('offers a student’s earlier code in a reworded task, until they write something there', async () => {
+  const columnOf = async (title: string, stage: 'vote' | 'stand'): Promise<string> => {
+    await open(writeCodeTaskLink({ title, text: '', stage }).slice(1));
+    return html(<HomeworkColumn />);
+  };
+  const { earlierCode, copyEarlierCode } = writeRaftCourseWords.homework;
+  expect(await columnOf('First', 'vote')).not.toContain(copyEarlierCode);
+  type(`${openDocument().start}// Mine.\n`);
+  expect(await columnOf('Another part', 'stand')).not.toContain(copyEarlierCode);
+  expect(await columnOf('Second', 'vote')).toContain(earlierCode('First'));
+  expect(await columnOf('Third', 'vote')).toContain(earlierCode('First'));
+  type(`${openDocument().start}// New.\n`);
+  expect(await html(<HomeworkColumn />)).not.toContain(copyEarlierCode);
 });
 
 describe('with functions that aren’t adapted to snapshots', () => {

@@ -6,14 +6,16 @@ import { RotateCcw } from 'lucide-react';
 import { useState } from 'react';
 import { type CodeAnswer, type CodeTask, writeCodeAnswerLink } from '../../../session/homework/codeHomework.ts';
 import { MAX_STUDENT_NAME_LENGTH } from '../../../session/homework/task.ts';
+import { createLocalStorageItem } from '../../../session/page/storage/deviceStorage.ts';
 import { CODE_MAX } from '../../../trace/inputLimits.ts';
 import { IconButton } from '../../components/Controls.tsx';
 import { Button } from '../../components/Button.tsx';
 import { CopyableLinkField } from '../../components/CopyableLinkField.tsx';
 import { useEditorState } from '../../state/editor/editorStore.ts';
-import { usePastedAnswers, pageUrlWithHash } from '../../state/homework/openHomework.ts';
+import { findEarlierCode } from '../../state/homework/earlierCode.ts';
+import { returnToAnswers, usePastedAnswers, pageUrlWithHash } from '../../state/homework/openHomework.ts';
 import { useWriteRaftWords } from '../../state/language.tsx';
-import { showOverlayPage } from '../../state/mode.ts';
+import { usePage } from '../../state/PageProvider.tsx';
 import { codeHomeworkOf } from '../../state/editor/testResults.ts';
 import styles from './TaskColumn.module.css';
 import { TextWithInlineCode, ColumnLayout, useResetCode, GradingFailureWarning } from './TaskColumn.tsx';
@@ -37,6 +39,7 @@ export function HomeworkColumn() {
   const instructions = (
     <>
       <h2 className={styles.question}>{task.title}</h2>
+      <EarlierCodeOffer />
       {task.text !== '' && <p className={styles.text}>{task.text}</p>}
       <p className={styles.text}>
         <TextWithInlineCode text={words.toDo(task.stage)} />
@@ -57,6 +60,20 @@ export function HomeworkColumn() {
   );
 }
 
+/** Offers the student's code from a similar task, for as long as they have written nothing for this one. */
+function EarlierCodeOffer() {
+  const words = useWriteRaftWords().homework;
+  const blank = useEditorState(({ open, text }) => (text === open?.start ? open : null));
+  const earlier = blank && findEarlierCode(blank);
+  if (blank === null || earlier === null) return null;
+  return (
+    <div className={styles.handed}>
+      <p className={styles.small}>{words.earlierCode(earlier.title)}</p>
+      <Button onClick={() => blank.kept.replace(earlier.code, 'version')}>{words.copyEarlierCode}</Button>
+    </div>
+  );
+}
+
 /** Summarises the test results for the code that is currently in the editor. */
 function TestSummaryLine() {
   const { status, says } = useTestSummary();
@@ -67,10 +84,12 @@ function TestSummaryLine() {
   );
 }
 
+const savedName = createLocalStorageItem('studentName');
+
 function SubmitForm({ task }: { task: CodeTask }) {
   const words = useWriteRaftWords().homework;
   const code = useEditorState((state) => state.text);
-  const [name, setName] = useState('');
+  const [name, setName] = useState(() => savedName.read() ?? '');
   const [submitted, setSubmitted] = useState<CodeAnswer | null>(null);
   const reason = name.trim() === '' ? words.nameFirst : code.length > CODE_MAX ? words.tooLong : null;
   // Show the link only while it matches the code, so that the student doesn't send an outdated one.
@@ -100,7 +119,10 @@ function SubmitForm({ task }: { task: CodeTask }) {
         autoComplete="name"
         placeholder={words.yourName}
         aria-label={words.yourName}
-        onChange={({ target }) => setName(target.value)}
+        onChange={({ target }) => {
+          setName(target.value);
+          savedName.write(target.value);
+        }}
       />
       <Button type="submit" disabledReason={reason}>
         {words.handIn}
@@ -110,6 +132,7 @@ function SubmitForm({ task }: { task: CodeTask }) {
 }
 
 function SubmissionResult({ answer }: { answer: CodeAnswer }) {
+  const page = usePage();
   const words = useWriteRaftWords().homework;
   const isChanged = useEditorState(({ text }) => text !== answer.code);
   const { codeBatch } = usePastedAnswers();
@@ -117,7 +140,7 @@ function SubmissionResult({ answer }: { answer: CodeAnswer }) {
     <div className={styles.handed}>
       <TestSummaryLine />
       <p className={isChanged ? styles.warning : styles.small}>{isChanged ? words.changed : words.editorTests}</p>
-      {codeBatch !== null && <Button onClick={() => showOverlayPage('homework')}>{words.all}</Button>}
+      {codeBatch !== null && <Button onClick={() => void returnToAnswers(page)}>{words.all}</Button>}
     </div>
   );
 }

@@ -17,8 +17,8 @@ import { MAX_TASK_TEXT_LENGTH, MAX_TASK_TITLE_LENGTH } from '../../../session/ho
 import { Button } from '../../components/Button.tsx';
 import { CopyableLinkField } from '../../components/CopyableLinkField.tsx';
 import { downloadTextFile } from '../../state/files.ts';
-import { clearSavedAnswers, gradeCodeAnswers, gradeSaveStatusStore, stopGrading } from '../../state/homework/classGrading.ts';
-import { usePastedAnswers, pageUrlWithHash } from '../../state/homework/openHomework.ts';
+import { gradeCodeAnswers, gradeSaveStatusStore, stopGrading } from '../../state/homework/classGrading.ts';
+import { clearSavedAnswers, usePastedAnswers, pageUrlWithHash } from '../../state/homework/openHomework.ts';
 import { useHomeworkWords, useWriteRaftWords } from '../../state/language.tsx';
 import { usePage } from '../../state/PageProvider.tsx';
 import { navigateToExercise } from '../../state/lazyModes.ts';
@@ -86,15 +86,13 @@ export function CodeTaskForm({ kinds }: { kinds: ReactNode }) {
         />
       </label>
       <div className={styles.foot}>
+        <Button onClick={tryTask}>{form.tryIt}</Button>
         {copied === link ? (
           <CopyableLinkField link={pageUrlWithHash(link)} />
         ) : (
-          <>
-            <Button onClick={tryTask}>{form.tryIt}</Button>
-            <Button look="strong" onClick={() => setCopied(link)}>
-              {form.copy}
-            </Button>
-          </>
+          <Button look="strong" onClick={() => setCopied(link)}>
+            {form.copy}
+          </Button>
         )}
       </div>
     </form>

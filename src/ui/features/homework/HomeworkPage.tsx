@@ -33,7 +33,8 @@ import {
   gradePastedAnswers,
   openHomeworkAnswer,
   openHomeworkTask,
-  restoreSavedAnswers,
+  clearSavedAnswers,
+  clearTaskDraft,
   currentHomeworkRun,
   type TaskDraft,
   usePastedAnswers,
@@ -59,6 +60,10 @@ function TaskForm({ draft, kinds }: { draft: TaskDraft; kinds: ReactNode }) {
   const [copied, setCopied] = useState<string | null>(null);
   const need = checked.problem === null ? null : words.needs[checked.problem];
   const reason = typeof need === 'function' ? need(MAX_TASK_START_EVENTS) : need;
+  const clear = (): void => {
+    const undo = clearTaskDraft(page);
+    if (undo !== null) page.notify('info', words.cleared, { label: words.undo, run: undo });
+  };
   const tryTask = (): void => {
     if (link === null) return;
     triedTaskLink.write(link);
@@ -68,7 +73,7 @@ function TaskForm({ draft, kinds }: { draft: TaskDraft; kinds: ReactNode }) {
     <form className={styles.form} aria-label={words.title} onSubmit={(event) => event.preventDefault()}>
       <div className={styles.head}>
         <h2 className={styles.title}>{words.title}</h2>
-        <Button look="quiet" onClick={() => startTaskDraft(page, true)}>
+        <Button look="quiet" onClick={clear}>
           {words.another}
         </Button>
         <p className={styles.detail}>{words.detail}</p>
@@ -112,17 +117,15 @@ function TaskForm({ draft, kinds }: { draft: TaskDraft; kinds: ReactNode }) {
         <p className={styles.reason} role="status">
           {reason}
         </p>
+        <Button disabledReason={reason} onClick={tryTask}>
+          {words.tryIt}
+        </Button>
         {link !== null && copied === link ? (
           <CopyableLinkField link={pageUrlWithHash(link)} />
         ) : (
-          <>
-            <Button disabledReason={reason} onClick={tryTask}>
-              {words.tryIt}
-            </Button>
-            <Button look="strong" disabledReason={reason} onClick={() => setCopied(link)}>
-              {words.copy}
-            </Button>
-          </>
+          <Button look="strong" disabledReason={reason} onClick={() => setCopied(link)}>
+            {words.copy}
+          </Button>
         )}
       </div>
     </form>
@@ -361,7 +364,7 @@ function SubmittedAnswers() {
         </p>
         {isGraded && (
           <div className={styles.buttons}>
-            <Button onClick={() => pastedAnswersStore.setState({ batch: null })}>{words.other}</Button>
+            <Button onClick={clearSavedAnswers}>{words.other}</Button>
             <SaveButton batch={batch} />
           </div>
         )}
@@ -454,7 +457,6 @@ export function HomeworkAnswers() {
   const { codeBatch, text } = usePastedAnswers();
   const hasForm = useTaskDraft() !== null;
   const root = useRef<HTMLDivElement>(null);
-  useEffect(() => void restoreSavedAnswers(), []);
   // On a phone the form is above the answers, so scroll again once it has appeared.
   useEffect(() => void goToPagePart(root.current?.parentElement ?? null, requestedPagePart()), [hasForm]);
   return (

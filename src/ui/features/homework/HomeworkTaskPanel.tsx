@@ -4,6 +4,7 @@
  */
 import { Check, RotateCcw } from 'lucide-react';
 import { useEffect, useId, useMemo, useRef, useState } from 'react';
+import type { SavedRun } from '../../../session/contract/engineProtocol.ts';
 import type { HomeworkRunInfo } from '../../../session/contract/runStory.ts';
 import type { PageController } from '../../../session/contract/page.ts';
 import {
@@ -11,12 +12,16 @@ import {
   studentActionKindsOf,
   goalToCondition,
   type HomeworkAnswer,
+  type HomeworkRun,
   MAX_STUDENT_NAME_LENGTH,
   type HomeworkTask,
   taskGoalStatus,
 } from '../../../session/homework/task.ts';
 import { gradeRunAnswer, type TaskVerdict, taskIdentityKey } from '../../../session/homework/gradeRunAnswer.ts';
 import { readAnswerLink, readTaskLink, writeAnswerLink } from '../../../session/homework/taskLinks.ts';
+import { isRewoundFrom } from '../../../session/homework/taskStart.ts';
+import { findSavedAttempt, type SavedAttempt } from '../../../session/homework/savedAttempt.ts';
+import { getAutosaver } from '../../../session/page/storage/autosave.ts';
 import type { GoalStatus } from '../../../session/lessons/practice.ts';
 import { buildLessonConditionContext } from '../../../session/lessons/conditions.ts';
 import { LinkError } from '../../../session/links/linkContents.ts';
@@ -26,11 +31,17 @@ import { GoalList } from '../../components/GoalList.tsx';
 import { IconButton } from '../../components/Controls.tsx';
 import { CopyableLinkField } from '../../components/CopyableLinkField.tsx';
 import { RichTextView } from '../../components/RichTextView.tsx';
-import { openHomeworkTask, currentHomeworkRun, usePastedAnswers, pageUrlWithHash } from '../../state/homework/openHomework.ts';
+import {
+  openHomeworkTask,
+  openSavedAttempt,
+  currentHomeworkRun,
+  returnToAnswers,
+  usePastedAnswers,
+  pageUrlWithHash,
+} from '../../state/homework/openHomework.ts';
 import { useHomeworkWords } from '../../state/language.tsx';
 import { useUnmetGoalOverlays } from '../../state/lessons/lessonNavigation.ts';
 import { useClusterState, usePage, usePageState } from '../../state/PageProvider.tsx';
-import { showOverlayPage } from '../../state/mode.ts';
 import styles from './HomeworkTaskPanel.module.css';
 
 /**
@@ -67,11 +78,31 @@ function OpenTask({ view }: { view: TaskView }) {
         {answer !== null ? (
           <AnswerView answer={answer} />
         ) : mark.name === null ? (
-          <StudentNameForm view={view} />
+          <>
+            <SavedAttemptOffer key={mark.link} view={view} />
+            <StudentNameForm view={view} />
+          </>
         ) : (
-          <TaskInProgress view={view} name={mark.name} />
+          <TaskInProgress key={mark.link + mark.name} view={view} name={mark.name} />
         )}
       </div>
+    </div>
+  );
+}
+
+/** Offers to continue the latest attempt at this task that is saved in this browser, if there is one. */
+function SavedAttemptOffer({ view: { task, mark } }: { view: TaskView }) {
+  const page = usePage();
+  const { task: words } = useHomeworkWords();
+  const [attempt, setAttempt] = useState<SavedAttempt | null>(null);
+  useEffect(() => void findSavedAttempt(getAutosaver(page).runs, task.title, mark.link).then(setAttempt), [page, task.title, mark.link]);
+  if (attempt === null) return null;
+  return (
+    <div className={styles.begin}>
+      <p role="status">{words.savedAttempt}</p>
+      <Button onClick={() => void openSavedAttempt(page, attempt.run)}>
+        <span className="clip">{words.continueAs(attempt.name)}</span>
+      </Button>
     </div>
   );
 }
@@ -142,7 +173,7 @@ function AnswerView({ answer }: { answer: HomeworkAnswer }) {
           ))}
         </ul>
       )}
-      {batch !== null && <Button onClick={() => showOverlayPage('homework')}>{words.all}</Button>}
+      {batch !== null && <Button onClick={() => void returnToAnswers(page)}>{words.all}</Button>}
     </>
   );
 }
@@ -152,15 +183,20 @@ interface GradedSubmission {
   readonly verdict: TaskVerdict;
   /** A key made of the task, the student's name and their actions. Unlike the link, it doesn't change when only time passes. */
   readonly work: string;
+  /** The run in the link, which ends at the playback position. */
+  readonly run: HomeworkRun;
+  /** The run that it was cut from. */
+  readonly wholeRun: SavedRun;
 }
 
 /** Encodes the current run as an answer link, with the verdict that the teacher will get from it. Null if there is no run yet. */
 function buildSubmission(page: PageController, task: HomeworkTask, name: string): GradedSubmission | null {
   const run = currentHomeworkRun(page);
-  if (run === null) return null;
+  const wholeRun = page.toSavedRun();
+  if (run === null || wholeRun === null) return null;
   const link = writeAnswerLink({ task, name, run });
   const work = JSON.stringify([taskIdentityKey(task), name, run.run.setup, run.run.branches[0]?.commands]);
-  return { link, verdict: gradeRunAnswer(readAnswerLink(link)), work };
+  return { link, verdict: gradeRunAnswer(readAnswerLink(link)), work, run, wholeRun };
 }
 
 /**
@@ -217,8 +253,12 @@ function TaskInProgress({ view, name }: { view: TaskView; name: string }) {
   const now = useCurrentSubmission(task, name, goals.map(({ reached }) => reached).join(), last);
   const verdict = now?.verdict ?? null;
   const submitted = last === 'outdated' ? null : last;
-  // Withdraw the link once it no longer matches the run's actions and verdict.
-  if (submitted !== null && (now?.work !== submitted.work || summary(now.verdict) !== summary(submitted.verdict))) setLast('outdated');
+  // Withdraw the link once it no longer matches the run's actions and verdict. Looking back at the run doesn't change it.
+  if (submitted !== null) {
+    const isSame = now?.work === submitted.work && summary(now.verdict) === summary(submitted.verdict);
+    const isLookingBack = now !== null && isRewoundFrom(now.wholeRun, submitted.run);
+    if (!isSame && !isLookingBack) setLast('outdated');
+  }
   const result = useRef<HTMLDivElement>(null);
   // Newer browsers return a promise here, which React would call as the effect's cleanup.
   useEffect(() => {
@@ -227,6 +267,8 @@ function TaskInProgress({ view, name }: { view: TaskView; name: string }) {
   const rejection = verdict === null || verdict.kind === 'passed' || verdict.kind === 'notYet' ? null : summary(verdict);
   const isPassed = verdict?.kind === 'passed';
   const isBefore = useClusterState(({ frame }) => frame.eventCount < view.mark.begins.event);
+  // An answer ends at the playback position, because that is how Undo takes an action back.
+  const isRewound = useClusterState(({ frame }) => frame.eventCount < frame.endEvents);
   return (
     <>
       <GoalList label={words.goals} of={words.of} was={words.was} goals={goals} />
@@ -258,6 +300,14 @@ function TaskInProgress({ view, name }: { view: TaskView; name: string }) {
         </div>
       )}
       <div className={styles.foot}>
+        {isRewound && (
+          <div className={styles.rewound}>
+            <p className={styles.small} role="status">
+              {words.rewound}
+            </p>
+            <Button onClick={() => page.seekEnd()}>{words.toEnd}</Button>
+          </div>
+        )}
         <Button
           look={isPassed ? 'strong' : 'plain'}
           disabledReason={isBefore ? words.before : rejection}

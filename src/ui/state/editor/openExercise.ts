@@ -23,6 +23,7 @@ import { browserHistoryWriter } from '../address/historyWriter.ts';
 import { editorStore, goToLine, openEditorDocument, showEditorColumn, type EditorDocumentSpec } from './editorStore.ts';
 import { getSavedCodeDocument } from './savedSources.ts';
 import { checkCodeInSandbox, getEditorRunSync } from './editorSync.ts';
+import { rememberCodeTask } from '../homework/earlierCode.ts';
 import { loadWords } from '../language.tsx';
 import { waitForPreviews } from '../runPreview.ts';
 import { showPanelBesideStage } from '../uiStore.ts';
@@ -118,11 +119,14 @@ async function openHomework(page: PageController, place: string): Promise<boolea
   const words = await loadWords('write');
   try {
     if (detectShareLinkKind(link) === 'w') {
-      const { stage } = readCodeTaskLink(link);
+      const task = readCodeTaskLink(link);
+      const { stage } = task;
+      const name = documentNameOf('task', link);
+      rememberCodeTask(name, task);
       return await openWithCluster(
         page,
         {
-          name: documentNameOf('task', link),
+          name,
           start: coursePartStarterSource(stage),
           file: (await loadWords('editor')).homeworkFile,
           place,

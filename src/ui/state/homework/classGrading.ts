@@ -7,7 +7,7 @@ import { saveGrades, applySeedAndVersion } from '../../../session/homework/saved
 import { trustCode } from '../../../session/page/code/consent.ts';
 import { startSandboxThread } from '../../../session/sandbox/sandboxThread.ts';
 import { onPageHide } from '../../../session/page/storage/pageHide.ts';
-import { pastedAnswersStore, codeAnswersStorage } from './openHomework.ts';
+import { pastedAnswersStore, answersStorage } from './openHomework.ts';
 
 /** A store for the grading of a class's homework. Its `isSaved` is true if the browser has stored the answers and all grades so far. */
 export const gradeSaveStatusStore = createStore(() => ({ isSaved: true }));
@@ -29,9 +29,9 @@ export async function gradeCodeAnswers(given: ClassCodeAnswers, terms: GradingSe
   const open = batch.rows.filter((row) =>
     only === undefined ? row.verdict.kind === 'notRun' : row.row === only.row && row.link === only.link,
   );
-  const hasText = codeAnswersStorage.text.write(pastedAnswersStore.getState().text);
+  const hasText = answersStorage.text.write(pastedAnswersStore.getState().text);
   const save = (next: CodeAnswerRow | null): void =>
-    gradeSaveStatusStore.setState({ isSaved: saveGrades(codeAnswersStorage.grades, batch, next) && hasText });
+    gradeSaveStatusStore.setState({ isSaved: saveGrades(answersStorage.grades, batch, next) && hasText });
   // If the page is closed normally, record that no answer is running, so that it isn't mistaken for a crash.
   const finished = new AbortController();
   onPageHide(() => save(null), finished.signal);
@@ -51,11 +51,4 @@ export async function gradeCodeAnswers(given: ClassCodeAnswers, terms: GradingSe
   if (running.signal !== signal) return;
   save(null);
   pastedAnswersStore.setState({ progress: null });
-}
-
-/** Returns the teacher's grading page to its empty form, and deletes the class's homework answers and grades from this device. */
-export function clearSavedAnswers(): void {
-  codeAnswersStorage.text.write('');
-  codeAnswersStorage.grades.write('');
-  pastedAnswersStore.setState({ codeBatch: null });
 }

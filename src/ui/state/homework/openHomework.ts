@@ -1,6 +1,7 @@
 // The page's homework state. It opens tasks and answers as runs, grades pasted answers, and holds the draft of the task that a
 // teacher is writing.
 
+import { useEffect } from 'react';
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import type { SavedRun } from '../../../session/contract/engineProtocol.ts';
@@ -29,6 +30,9 @@ import { createLocalStorageItem } from '../../../session/page/storage/deviceStor
 import type { HomeworkWords } from '../../../i18n/catalogue.ts';
 import { runLinkContentsOf } from '../address/shareLinks.ts';
 import { loadWords } from '../language.tsx';
+import { showOverlayPage } from '../mode.ts';
+import { navigate } from '../navigation.ts';
+import { returnFromPreview, returnToFreePlay } from '../runPreview.ts';
 import { createDraftStore } from './draftStore.ts';
 
 /** Opens a task at its start for the student `name`, which is null if they haven't entered one yet. */
@@ -40,6 +44,19 @@ export function openHomeworkAnswer(page: PageController, link: string): Promise<
   return open(page, () => {
     const answer = readAnswerLink(link);
     return answerToSavedRun(answer, writeTaskLink(answer.task), link);
+  });
+}
+
+export function openSavedAttempt(page: PageController, run: SavedRun): Promise<boolean> {
+  return open(page, () => run);
+}
+
+/** Leaves a student's answer for the table of all answers. The teacher's own run reopens behind it, for *Back to your run*. */
+export async function returnToAnswers(page: PageController): Promise<void> {
+  await navigate(page, async (isCurrent) => {
+    const isCode = page.first.store.getState().setup.cluster.code !== undefined;
+    if (!(isCode && (await returnFromPreview(page, 'editor')))) await returnToFreePlay(page);
+    if (isCurrent()) showOverlayPage('homework');
   });
 }
 
@@ -97,30 +114,44 @@ export const pastedAnswersStore = createStore<PastedStudentAnswers>(() => ({
   progress: null,
 }));
 
+/** Returns the pasted answers. After a reload, the first view that asks for them restores them. */
 export function usePastedAnswers(): PastedStudentAnswers {
+  useEffect(() => void restoreSavedAnswers(), []);
   return useStore(pastedAnswersStore);
 }
 
-/** Storage for a class's code answers and their grades so far (see classGrading.ts). */
-export const codeAnswersStorage = { text: createLocalStorageItem('codeAnswers'), grades: createLocalStorageItem('codeGrades') };
+/**
+ * Storage for a class's answers of either kind. Only code has saved grades (see classGrading.ts), because runs are quick to grade
+ * again.
+ */
+export const answersStorage = { text: createLocalStorageItem('codeAnswers'), grades: createLocalStorageItem('codeGrades') };
 
 async function readCodeAnswers(text: string): Promise<ClassCodeAnswers | null> {
+  if (!/v\d+\.[wc]\./.test(text)) return null;
   const [{ parseClassCodeAnswers }, { withSavedGrades }] = await Promise.all([
     import('../../../session/homework/codeBatch.ts'),
     import('../../../session/homework/savedGrades.ts'),
   ]);
   const batch = parseClassCodeAnswers(text, null);
-  return batch && withSavedGrades(codeAnswersStorage.grades, batch);
+  return batch && withSavedGrades(answersStorage.grades, batch);
 }
 
 /**
- * Restores the students' code submissions and grades last saved on this device, unless the user has already pasted other
+ * Restores the students' submissions and grades last saved on this device, unless the user has already pasted other
  * submissions. It runs no code.
  */
-export async function restoreSavedAnswers(): Promise<void> {
-  const text = codeAnswersStorage.text.read() ?? '';
-  const codeBatch = text === '' || pastedAnswersStore.getState().text !== '' ? null : await readCodeAnswers(text);
-  if (codeBatch !== null && pastedAnswersStore.getState().text === '') pastedAnswersStore.setState({ text, codeBatch });
+async function restoreSavedAnswers(): Promise<void> {
+  const text = answersStorage.text.read() ?? '';
+  if (text === '' || pastedAnswersStore.getState().text !== '') return;
+  const codeBatch = await readCodeAnswers(text);
+  if (pastedAnswersStore.getState().text === '') await showAnswers(text, codeBatch);
+}
+
+/** Returns the teacher's grading page to its form, and deletes the class's homework answers and grades from this device. */
+export function clearSavedAnswers(): void {
+  answersStorage.text.write('');
+  answersStorage.grades.write('');
+  pastedAnswersStore.setState({ batch: null, codeBatch: null });
 }
 
 /**
@@ -128,16 +159,21 @@ export async function restoreSavedAnswers(): Promise<void> {
  * of code are only listed here; `gradeCodeAnswers` runs them.
  */
 export async function gradePastedAnswers(text: string): Promise<void> {
-  const codeBatch = /v\d+\.[wc]\./.test(text) ? await readCodeAnswers(text) : null;
-  pastedAnswersStore.setState({ text, batch: null, codeBatch });
+  await showAnswers(text, await readCodeAnswers(text));
+}
+
+async function showAnswers(text: string, codeBatch: ClassCodeAnswers | null): Promise<void> {
+  pastedAnswersStore.setState({ text, batch: null, codeBatch, progress: null });
   if (codeBatch !== null) return;
   const began = performance.now();
   const grading = gradeClassSubmissions(text, null);
   let turn = began;
   pastedAnswersStore.setState({ progress: { done: 0, of: 0 } });
-  for (;;) {
+  // A dropped file may replace the answers in the meantime.
+  while (pastedAnswersStore.getState().text === text) {
     const next = grading.next();
     if (next.done === true) {
+      if (next.value.rows.length > 0) answersStorage.text.write(text);
       pastedAnswersStore.setState({ batch: next.value, tookMs: performance.now() - began, progress: null });
       return;
     }
@@ -173,15 +209,27 @@ export function updateTaskDraft(change: Partial<TaskDraft>): void {
 
 /**
  * Starts the teacher's draft of a homework task from the current run: from the run's task if it has one, or else from its current
- * playback position. An existing draft with a title, text or goals is kept, unless `another` asks for a blank one.
+ * playback position. An existing draft with a title, text or goals is kept.
  */
-export function startTaskDraft(page: PageController, another = false): void {
+export function startTaskDraft(page: PageController): void {
   const { draft } = store.getState();
   const start = currentHomeworkRun(page);
-  const isWritten = draft !== null && (draft.title !== '' || draft.text !== '' || draft.goals.length > 0);
-  if (start === null || (isWritten && !another)) return;
+  if (start === null || isWritten(draft)) return;
   const mark = page.first.store.getState().story?.task;
-  store.setState({ draft: mark === undefined || another ? { ...emptyDraft, start } : draftOf(readTaskLink(mark.link)) });
+  store.setState({ draft: mark === undefined ? { ...emptyDraft, start } : draftOf(readTaskLink(mark.link)) });
+}
+
+/** Replaces the draft with a blank one. Returns a function that restores it, or null if nothing was lost. */
+export function clearTaskDraft(page: PageController): (() => void) | null {
+  const { draft } = store.getState();
+  const start = currentHomeworkRun(page);
+  if (start === null) return null;
+  store.setState({ draft: { ...emptyDraft, start } });
+  return isWritten(draft) ? () => store.setState({ draft }) : null;
+}
+
+function isWritten(draft: TaskDraft | null): boolean {
+  return draft !== null && (draft.title !== '' || draft.text !== '' || draft.goals.length > 0);
 }
 
 const emptyDraft: Omit<TaskDraft, 'start'> = {
