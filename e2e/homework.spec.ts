@@ -251,6 +251,21 @@ test.describe('a student', () => {
     await expect(name).toHaveValue('Ann');
   });
 
+  test('finds their coding task in a new tab that continues its run', { tag: '@full' }, async ({ page, context }) => {
+    const playground = new Playground(page);
+    await page.goto(`./${writeCodeTaskLink({ title: 'Vote', text: '', stage: 'vote' })}`);
+    await expect(page.getByRole('textbox', { name: 'Your name' })).toBeVisible();
+    await playground.playButton('Pause').click();
+    await playground.cluster.run(100);
+    await playground.key('Home');
+    await playground.cluster.crash('S1');
+    // The run is saved shortly after the last change.
+    await page.waitForFunction(() => localStorage.getItem('raft-playground.run'));
+    const other = await context.newPage();
+    await other.goto('./');
+    await expect(other.getByRole('textbox', { name: 'Your name' })).toBeVisible();
+  });
+
   test('isn’t asked to hand in an answer that is over a limit, and can undo', { tag: '@full' }, async ({ page }) => {
     const playground = new Playground(page);
     const { sheet, follower } = await begin(playground, { allowed: studentActionKinds, most: { actions: 1, ms: 500 } });

@@ -15,7 +15,7 @@ import type { NodeId } from '../../../raft/types.ts';
 import type { PageController } from '../../../session/contract/page.ts';
 import { runAsPendingOperation } from '../../../session/page/busy.ts';
 import { isCodeTrusted, openTabs, trustCode } from '../../../session/page/code/consent.ts';
-import { createSessionStorageItem } from '../../../session/page/storage/deviceStorage.ts';
+import { createInheritedTabStorage, createSessionStorageItem } from '../../../session/page/storage/deviceStorage.ts';
 import { startJob } from '../../../session/sandbox/jobs.ts';
 import type { Diagnostic } from '../../../trace/userCodeReport.ts';
 import { changedLineRange } from '../../../base/lineDiff.ts';
@@ -71,12 +71,13 @@ export function useEditorSyncState<T>(selector: (state: EditorSyncState) => T): 
   return useStore(editorSyncStore, selector);
 }
 
-/** Saves the open document and column for this tab, so that a reload restores them. The column is stored as `rail`. */
-const editorStorage = createSessionStorageItem('desk');
+/** Saves the open document and column for this tab, so that a reload or a new tab restores them. The column is stored as `rail`. */
+const editorStorage = createInheritedTabStorage('desk');
 
 function loadLastDocument(): { readonly text: EditorDocumentSpec; readonly column: string | null } | null {
   try {
-    const { text, rail: column } = asRecord(JSON.parse(editorStorage.read() ?? 'null'));
+    // A tab that reloads to update from an earlier version has the value under another key.
+    const { text, rail: column } = asRecord(JSON.parse(editorStorage.read() ?? createSessionStorageItem('desk').read() ?? 'null'));
     const { name, start } = asRecord(text);
     if (typeof name !== 'string' || typeof start !== 'string') return null;
     return {
