@@ -38,10 +38,20 @@ it('starts anew after half an hour', async () => {
   expect((await interruptLecture()).presentAt(70)).toEqual({ firstMinute: 70, plan: null });
 });
 
-it('starts anew in another lesson', async () => {
+it('continues a lecture in another lesson', async () => {
   const { page, presentAt } = await interruptLecture();
   await openLesson(page, 'figure-8', 0);
-  expect(presentAt(45)).toEqual({ firstMinute: 45, plan: null });
+  expect(presentAt(45)).toEqual({ firstMinute: 0, plan: 50 });
+});
+
+it('without a lecture, continues only in the same lesson', async () => {
+  const { page, presentAt } = await interruptLecture();
+  presentAt(70);
+  endPresentation(page);
+  expect(presentAt(71).firstMinute).toBe(70);
+  endPresentation(page);
+  await openLesson(page, 'figure-8', 0);
+  expect(presentAt(72).firstMinute).toBe(72);
 });
 
 it('starts anew when a lecture is chosen again', async () => {

@@ -170,24 +170,22 @@ export function isQuestionShown(lesson: string, at: number, { words }: Predictio
 /** How long after leaving a lesson the teacher is taken to be in front of the same class. */
 const MAX_INTERRUPTION_MS = 30 * 60_000;
 
-/** The lesson in which the latest presentation was left, with the time and the lecture plan. */
-let interruption: { readonly lesson: string; readonly at: number; readonly plan: LecturePlan | null } | null = null;
+/** The lesson, if any, in which the latest presentation was left, with the time and the lecture plan. */
+let interruption: { readonly lesson: string | null; readonly at: number; readonly plan: LecturePlan | null } | null = null;
 
 /**
  * Initialises presentation mode, in which a teacher shows a lesson to a class. It discards earlier answers to the current lesson,
- * so that the class gets to answer its questions. After a short interruption in the same lesson, it continues the last presentation.
+ * so that the class gets to answer its questions. After a short interruption, it continues the same lesson or lecture.
  */
 export function beginPresentation(page: PageController): void {
   const shown = currentLessonStep(page);
-  const left = interruption;
+  const left = interruption !== null && Date.now() - interruption.at < MAX_INTERRUPTION_MS ? interruption : null;
+  const isSameLesson = left !== null && left.lesson === shown?.lesson.id;
+  if (left !== null && (isSameLesson || left.plan !== null)) presentationStore.setState({ plan: left.plan, counting: null, blank: false });
+  else presentationStore.setState({ began: resumed?.began ?? Date.now(), asked: null, counting: null, blank: false });
   interruption = null;
-  if (left !== null && left.lesson === shown?.lesson.id && Date.now() - left.at < MAX_INTERRUPTION_MS) {
-    presentationStore.setState({ plan: left.plan, counting: null, blank: false });
-    return;
-  }
-  presentationStore.setState({ began: resumed?.began ?? Date.now(), asked: null, counting: null, blank: false });
   resumed = null;
-  if (shown === null || isLessonSummaryShown(shown.lesson.id)) return;
+  if (isSameLesson || shown === null || isLessonSummaryShown(shown.lesson.id)) return;
   clearLessonAttempts(shown.lesson.id, null);
   const asks = page.first.store.getState().story?.lesson?.asks === true;
   if (shown.step.kind === 'predict' && !asks) void goToLessonStep(page, shown.lesson, shown.at);
@@ -208,8 +206,8 @@ async function openLecture(page: PageController, plan: LecturePlan): Promise<voi
 }
 
 export function endPresentation(page: PageController): void {
-  const lesson = currentLessonStep(page)?.lesson.id;
-  if (lesson !== undefined) interruption = { lesson, at: Date.now(), plan: presentationStore.getState().plan };
+  const lesson = currentLessonStep(page)?.lesson.id ?? null;
+  interruption = { lesson, at: Date.now(), plan: presentationStore.getState().plan };
   presentationStore.setState({ plan: null });
   setPresenting(false);
 }
