@@ -199,7 +199,7 @@ function toManualMode(state: SimulationState): SimulationState {
     for (const write of slot.writes) write.doneAt = Infinity;
     if (slot.diskMode === 'timed') delete slot.diskMode;
     // No time passes in the copy, so a new stall would never end. A node that is stalled now stays frozen, as the answers assume.
-    slot.slow = null;
+    if (slot.slow) slot.slow = { ...slot.slow, stall: null, settings: { ...slot.slow.settings, waitsForDisk: false } };
   }
   // Inputs that were queued for a just-resumed node go back into its inbox.
   for (const item of state.queue)

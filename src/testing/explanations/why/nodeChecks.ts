@@ -151,9 +151,11 @@ export const nodeExplanationChecks: ExplanationTruthChecks<NodeWhyQuestions> = {
                   ),
                 'the leader looks for where they agree': lack.state !== 'searched' || known?.state === 'probe',
                 'the leader sends it next': lack.state !== 'next' || (known?.nextIndex ?? Infinity) <= lack.from,
-                'the leader has compacted it':
+                'the leader has compacted it, and sends its snapshot':
                   (lack.state === 'compacted') ===
-                  (lack.state !== 'coming' && lack.from <= (now.memory(leader).snapshot?.trailing ?? now.log(leader)).snapshotIndex),
+                  (lack.state !== 'coming' &&
+                    lack.from <= (now.memory(leader).snapshot?.trailing ?? now.log(leader)).snapshotIndex &&
+                    !(lack.state === 'lost' && now.staysBehind(leader, node))),
                 'it was acknowledged, and is gone':
                   (lack.state === 'lost') ===
                   (lack.state !== 'coming' && lack.state !== 'compacted' && (known?.matchIndex ?? 0) >= lack.from),
