@@ -4,6 +4,7 @@ import { expect, it } from 'vitest';
 import { renderPlainExplanation } from '../../i18n/en/why/plainExplanation.testkit.ts';
 import type { RaftOptions } from '../../raft/types.ts';
 import { tolerableNodeFailures } from '../../session/facts/faultTolerance.ts';
+import { predictFirstTimeout } from '../../session/facts/headline/electionFacts.ts';
 import { displayedClusterMembership } from '../../session/facts/members/memberFacts.ts';
 import { explainNode } from '../../session/facts/why/whyNode.ts';
 import { firstVisitSetup } from '../../session/page/initialRun.ts';
@@ -32,6 +33,15 @@ it('doesn’t give up on a write while the followers wait for their disks', asyn
   expect(answersAbout(player, 'S2')).toContain('S1 and S3 are slow and frozen only for a while');
   await player.wait(200);
   expect(player.page.node('S2').dict.get('x')).toBe('apple');
+});
+
+it('doesn’t predict who times out first once a node can stall', async () => {
+  const player = await start();
+  await player.give({ type: 'crash', node: 'S2' });
+  await player.wait(50);
+  expect(predictFirstTimeout(player.page.state.frame)).not.toBeNull();
+  await player.give({ type: 'slow', node: 'S1', settings: { pauses: { everyMs: [20, 20], forMs: [500, 500] } } });
+  expect(predictFirstTimeout(player.page.state.frame)).toBeNull();
 });
 
 it('counts the entries that a node missed, although the others have compacted theirs', async () => {
