@@ -134,7 +134,7 @@ export class RecordedRunHistory {
 
   /**
    * Returns the last event before the next command after `at` that could help the cluster, such as a restart, a healed link or a
-   * membership change. Infinity if there is none.
+   * membership change. Ending total loss counts too. Infinity if there is none.
    */
   lastEventBeforeRepair(at: EventId): EventId {
     const lossSetBy = (event: TraceEvent | null) => (event?.command?.type === 'network' ? event.command.settings.loss : undefined);

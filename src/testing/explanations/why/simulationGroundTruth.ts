@@ -100,6 +100,7 @@ export class SimulationGroundTruth {
     return loss === 1 && mode === 'timed';
   }
 
+  /** Checks whether two nodes can exchange messages. With `afterStalls`, a slow node that is only stalled counts as running. */
   canTalk(a: NodeId, b: NodeId, when: 'now' | 'afterStalls' = 'now'): boolean {
     const runs = (id: NodeId) =>
       this.isUp(id) ||

@@ -57,7 +57,7 @@ export function Presenter() {
   useEffect(() => {
     beginPresentation(page);
     if (root.current !== null) focusWithoutRing(root.current);
-    // Opening an overlay page, such as the library, also ends the lecture plan.
+    // Opening an overlay page, such as the library, counts as leaving the presentation.
     return screenStore.subscribe(() => isOverlayPageShown() && endPresentation(page));
   }, [page]);
   return (
