@@ -203,3 +203,39 @@ test('after a reload, Back leads through an experiment to the run before it', { 
   await expect(page.getByRole('banner')).toContainText('The raftos lab, by hand');
   await expect(page).toHaveURL(/#lab$/);
 });
+
+test('after a reload, Leave and Back return to the user’s run', { tag: '@full' }, async ({ page }) => {
+  const modes = await ModeNavigator.open(page);
+  await modes.arriveAt({ mode: 'freePlay' });
+  const leave = (): Promise<void> => page.getByRole('button', { name: 'Leave' }).click();
+  const back = (): Promise<void> => modes.go(-1);
+  const reloadIn = async (mode: Mode, from: Mode, goHome: () => Promise<void>): Promise<void> => {
+    await modes.enter(mode, from);
+    const here = await modes.arriveAt({ mode });
+    await page.reload();
+    await modes.arriveAt(here);
+    // The library gets its entry once the page follows the browser's history again.
+    await modes.enter('library', mode);
+    await modes.arriveAt({ mode: 'library' });
+    await back();
+    await modes.arriveAt(here);
+    await goHome();
+    await modes.arriveAt({ mode: from });
+  };
+  await reloadIn('story', 'freePlay', back);
+
+  const saved = await modes.savedRunId();
+  await modes.playground.cluster.crash('S2');
+  await expect.poll(async () => ['', saved].includes(await modes.savedRunId())).toBe(false);
+  for (const [mode, goHome] of [
+    ['story', leave],
+    ['lesson', back],
+    ['editor', leave],
+  ] as const) {
+    await reloadIn(mode, 'freePlay', goHome);
+    await expect(page.getByRole('button', { name: /^S2\b.*down/ }), mode).toBeVisible();
+  }
+  await modes.enter('recorder', 'freePlay');
+  await modes.arriveAt({ mode: 'recorder' });
+  await reloadIn('story', 'recorder', leave);
+});

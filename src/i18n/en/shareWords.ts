@@ -84,7 +84,7 @@ export const shareWords = {
 
   trouble: describeShareLinkError,
   notOpened: formatFailureReason,
-  gone: 'This browser no longer has the run that was here. The runs that it saved are in the library.',
+  gone: 'The run that was here has changed or isn’t saved any more. Saved runs are in the library.',
   noLesson: (name: string) => `This version of the page has no lesson named ${name}.`,
   noChapter: (at: string) => `This run has no chapter and no event ${at}, so it opened at the beginning.`,
   /**

@@ -6,6 +6,7 @@ import type { SavedRun } from '../../session/contract/engineProtocol.ts';
 import type { PageController } from '../../session/contract/page.ts';
 import { firstVisitSetup } from '../../session/page/initialRun.ts';
 import { captureRunWithView, openRunWithView, type RunWithViewSettings } from '../../session/page/savedView.ts';
+import { openLeftRun, rememberLeftRun } from '../../session/page/storage/leftRuns.ts';
 import { modeOfRun } from './mode.ts';
 import { navigate } from './navigation.ts';
 
@@ -37,6 +38,8 @@ export function previewRun(page: PageController, owner: PreviewOwner, open: () =
   const current = captureUserRun(page);
   const isFirst = owner === 'editor' ? current?.run.setup.cluster.code === undefined : state.owner !== owner;
   if (isFirst) previewStore.setState({ returnTo: { ...state.returnTo, [owner]: current } });
+  // Only the editor reopens its preview after a reload. No run is open yet when it does.
+  if (isFirst && owner === 'editor' && current !== null) rememberLeftRun(owner, current.run);
   const opened: Promise<boolean> = open().finally(() => opening.delete(opened));
   opening.set(opened, owner);
   return opened;
@@ -49,7 +52,7 @@ function recordOpenedRun(page: PageController): void {
 
 /** Reopens the run that `owner`'s previews replaced, as the user left it. Returns false if there is none or it can't be opened. */
 export function returnFromPreview(page: PageController, owner: PreviewOwner): Promise<boolean> {
-  return reopen(page, previewStore.getState().returnTo[owner]);
+  return reopen(page, owner, previewStore.getState().returnTo[owner]);
 }
 
 /** Captures the open run or, if that is an experiment's trial, the run that the trial replaced. */
@@ -71,36 +74,43 @@ export function isFreePlay(page: PageController): boolean {
   return page.store.getState().compared === null && modeOfRun(page.first.store.getState()) === 'freePlay';
 }
 
-/** The latest run of free play that another run has replaced. */
-let lastFreePlay: RunWithViewSettings | null = null;
-/** The recording that another run has interrupted, unless there has been free play since. */
-let lastRecording: RunWithViewSettings | null = null;
+/** The latest free play that another run has replaced, and the interrupted recording, unless there has been free play since. */
+const ownRuns: Record<'freePlay' | 'recording', RunWithViewSettings | null> = { freePlay: null, recording: null };
+
+function setOwnRun(kind: keyof typeof ownRuns, left: RunWithViewSettings | null): void {
+  ownRuns[kind] = left;
+  rememberLeftRun(kind, left?.run ?? null);
+}
 
 /** Remembers the open run, if it is the user's own free play or recording. Call it before another run opens. */
 export function rememberOwnRun(page: PageController): void {
   if (previewStore.getState().owner !== null) return;
   const open = captureRunWithView(page);
-  if (open?.run.story?.recording) lastRecording = open;
-  else if (isFreePlay(page)) [lastFreePlay, lastRecording] = [open, null];
+  if (open?.run.story?.recording) setOwnRun('recording', open);
+  else if (open !== null && isFreePlay(page)) {
+    setOwnRun('freePlay', open);
+    forgetRecording();
+  }
 }
 
 export function forgetRecording(): void {
-  lastRecording = null;
+  setOwnRun('recording', null);
 }
 
 /** Leaves a lesson, a story or the like for the user's latest free play, or for a new run if there was none. */
 export async function returnToFreePlay(page: PageController): Promise<void> {
-  if (!(await reopen(page, lastFreePlay))) await page.newRun(firstVisitSetup);
+  if (!(await reopen(page, 'freePlay', ownRuns.freePlay))) await page.newRun(firstVisitSetup);
 }
 
-async function reopen(page: PageController, run?: RunWithViewSettings | null): Promise<boolean> {
-  return !!run && (await openRunWithView(page, run)) === null;
+/** Opens `run` or, if a reload has cleared it from memory, the saved run that is remembered under `key`. */
+async function reopen(page: PageController, key: string, run?: RunWithViewSettings | null): Promise<boolean> {
+  return run ? (await openRunWithView(page, run)) === null : openLeftRun(page, key);
 }
 
 /** Returns to the interrupted recording, or else to free play, as the user's choice. Resolves to false if they have chosen something else since. */
 export function navigateToOwnRun(page: PageController): Promise<boolean> {
   return navigate(page, async (isCurrent) => {
-    if (!(await reopen(page, lastRecording)) && isCurrent()) await returnToFreePlay(page);
+    if (!(await reopen(page, 'recording', ownRuns.recording)) && isCurrent()) await returnToFreePlay(page);
     return isCurrent();
   });
 }

@@ -2,7 +2,7 @@
 //
 // Each opened run gets a history entry, and so does each screen that replaces it (library, course, presentation). The entry's URL
 // names the run if it has a short address; otherwise the URL has no hash until the run is shared. Runs that the user has left are
-// cached in memory, so Back restores them with their changes.
+// cached in memory, so Back restores them with their changes. After a reload, a run opens from its address, or else from autosave.
 //
 // Closing a screen goes back in the history instead of adding an entry. For example, run A → library → course makes three
 // entries, the last with `above: 2`, and closing the course calls `history.go(-2)`.
@@ -13,6 +13,7 @@ import type { SavedRun } from '../../../session/contract/engineProtocol.ts';
 import type { PageController } from '../../../session/contract/page.ts';
 import { runAsPendingOperation } from '../../../session/page/busy.ts';
 import { type RunWithViewSettings, openRunWithView } from '../../../session/page/savedView.ts';
+import { openLeftRun, rememberLeftRun } from '../../../session/page/storage/leftRuns.ts';
 import { loadWords } from '../../state/language.tsx';
 import { isOverlayPageShown, screenStore } from '../../state/mode.ts';
 import {
@@ -30,7 +31,7 @@ import { addressBarHash } from '../../state/address/shareLinks.ts';
 import { openUrlHash } from './routes.ts';
 import { navigateNow, navigationStore } from '../../state/navigation.ts';
 
-/** Maximum number of runs cached for Back and Forward. Older ones are still listed under Recent. */
+/** Maximum number of runs cached for Back and Forward. Older ones open as they do after a reload. */
 const MAX_CACHED_RUNS = 20;
 
 /** A run that the user has left, with the tab that was selected beside it, such as the editor's. */
@@ -83,6 +84,7 @@ export class BrowserHistorySync {
   #cacheCurrentRun(): void {
     const left = captureUserRun(this.#page);
     if (left === null) return;
+    rememberLeftRun(this.#entry.run, left.run);
     this.#cachedRuns.delete(this.#entry.run);
     this.#cachedRuns.set(this.#entry.run, { ...left, panel: uiStore.getState().panel });
     const [oldest] = this.#cachedRuns.keys();
@@ -244,9 +246,10 @@ export class BrowserHistorySync {
   async #open(entry: BrowserHistoryEntry | null, hash: string, isCurrent: () => boolean): Promise<boolean> {
     const left = entry === null ? undefined : this.#cachedRuns.get(entry.run);
     if (left === undefined) {
-      const isNamed = hash.length > 1;
-      if (!isNamed) this.#page.notify('info', (await loadWords('asked')).share.gone);
-      return isNamed && openUrlHash(this.#page, hash, isCurrent);
+      if (hash.length > 1) return openUrlHash(this.#page, hash, isCurrent);
+      const isOpen = entry !== null && (await openLeftRun(this.#page, entry.run));
+      if (!isOpen) this.#page.notify('info', (await loadWords('asked')).share.gone);
+      return isOpen;
     }
     browserHistoryWriter.restoringHash = hash;
     const failure = await openRunWithView(this.#page, left).finally(() => (browserHistoryWriter.restoringHash = null));
