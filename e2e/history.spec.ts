@@ -139,10 +139,15 @@ test.describe('with everything shown', { tag: '@full' }, () => {
     await expect(plan).toBeVisible();
     await page.keyboard.press('Escape');
     await expect(ended).toBeVisible();
+    const idle = (): Promise<void> => expect(page.locator('html')).toHaveAttribute('data-idle', 'true');
+    await expect.poll(() => page.evaluate(() => history.state as unknown)).toMatchObject({ shows: 'run' });
+    await page.reload();
+    await expect(page.getByRole('region', { name: 'Lesson' })).toBeVisible();
+    await idle();
     await page.keyboard.press('Shift+P');
     await expect(ended).toBeHidden();
     await expect(plan).toBeVisible();
-    const idle = (): Promise<void> => expect(page.locator('html')).toHaveAttribute('data-idle', 'true');
+    await expect(notes.getByText('5:00', { exact: true })).toBeVisible();
     await idle();
     const first = await slide.innerText();
     await page.keyboard.press('PageDown');

@@ -171,7 +171,7 @@ export const presenterWords = {
       explain: 'Few got it right. Ask why they chose their answers, point at the screen, then vote again (V).',
       discuss: 'Give neighbours two minutes to convince each other. Then vote again (V).',
       goOn: 'Most got it right. Move on.',
-      solve: 'Ask the class for a way. Press PgDn to play one, or Esc to end the presentation and do it by hand.',
+      solve: 'Ask the class for a way. Press PgDn to play one, or Esc to do it by hand and then Shift P to continue.',
     },
     plan: (at: number, of: number, until: string) => `lesson ${at} of ${of}, until ${until}`,
     keys: 'keys, here and in the room’s window',
@@ -190,7 +190,7 @@ export const presenterWords = {
     blank: 'Blank',
     light: 'Light',
     waiting: 'Waiting for the room’s window.',
-    gone: 'The presentation has ended, or its window was closed. Start it there again, and press N for notes.',
+    gone: 'The presentation has ended, or its window was closed. Press Shift P there to present again, and N for notes.',
   },
 };
 

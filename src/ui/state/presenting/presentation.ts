@@ -119,23 +119,37 @@ interface SavedPresentation {
   readonly began: number;
   /** The lecture plan's length, which identifies it. */
   readonly minutes: number | null;
+  readonly interruption: Interruption | null;
+}
+
+/** The lesson, if any, in which the latest presentation was left, with the time and the lecture plan's length. */
+interface Interruption {
+  readonly lesson: string | null;
+  readonly at: number;
+  readonly minutes: number | null;
 }
 
 const storage = createSessionStorageItem('talk');
-let resumed = initialHistoryEntry?.shows === 'room' ? loadPresentation() : null;
+const saved = loadPresentation();
+let resumed = initialHistoryEntry?.shows === 'room' ? saved : null;
+let interruption = saved?.interruption ?? null;
 
 export const presentationStore = createStore<PresentationState>(() => {
-  const plan = lecturePlans.find(({ minutes }) => minutes === resumed?.minutes) ?? null;
-  return { began: 0, asked: null, counting: null, blank: false, spotlight: false, isPanelToggled: false, plan };
+  const plan = findPlan(resumed?.minutes);
+  return { began: saved?.began ?? 0, asked: null, counting: null, blank: false, spotlight: false, isPanelToggled: false, plan };
 });
 presentationStore.subscribe(({ began, plan }) =>
-  storage.write(JSON.stringify({ began, minutes: plan?.minutes ?? null } satisfies SavedPresentation)),
+  storage.write(JSON.stringify({ began, minutes: plan?.minutes ?? null, interruption } satisfies SavedPresentation)),
 );
+
+function findPlan(length: number | null | undefined): LecturePlan | null {
+  return lecturePlans.find(({ minutes }) => minutes === length) ?? null;
+}
 
 function loadPresentation(): SavedPresentation | null {
   try {
-    const { began, minutes } = JSON.parse(storage.read() ?? '') as SavedPresentation;
-    return Number.isFinite(began) ? { began, minutes } : null;
+    const stored = JSON.parse(storage.read() ?? '') as SavedPresentation;
+    return Number.isFinite(stored.began) ? stored : null;
   } catch {
     return null;
   }
@@ -170,9 +184,6 @@ export function isQuestionShown(lesson: string, at: number, { words }: Predictio
 /** How long after leaving a lesson the teacher is taken to be in front of the same class. */
 const MAX_INTERRUPTION_MS = 30 * 60_000;
 
-/** The lesson, if any, in which the latest presentation was left, with the time and the lecture plan. */
-let interruption: { readonly lesson: string | null; readonly at: number; readonly plan: LecturePlan | null } | null = null;
-
 /**
  * Initialises presentation mode, in which a teacher shows a lesson to a class. It discards earlier answers to the current lesson,
  * so that the class gets to answer its questions. After a short interruption, it continues the same lesson or lecture.
@@ -181,9 +192,10 @@ export function beginPresentation(page: PageController): void {
   const shown = currentLessonStep(page);
   const left = interruption !== null && Date.now() - interruption.at < MAX_INTERRUPTION_MS ? interruption : null;
   const isSameLesson = left !== null && left.lesson === shown?.lesson.id;
-  if (left !== null && (isSameLesson || left.plan !== null)) presentationStore.setState({ plan: left.plan, counting: null, blank: false });
-  else presentationStore.setState({ began: resumed?.began ?? Date.now(), asked: null, counting: null, blank: false });
+  const plan = findPlan(left?.minutes);
   interruption = null;
+  if (isSameLesson || plan !== null) presentationStore.setState({ plan, counting: null, blank: false });
+  else presentationStore.setState({ began: resumed?.began ?? Date.now(), asked: null, counting: null, blank: false });
   resumed = null;
   if (isSameLesson || shown === null || isLessonSummaryShown(shown.lesson.id)) return;
   clearLessonAttempts(shown.lesson.id, null);
@@ -207,7 +219,7 @@ async function openLecture(page: PageController, plan: LecturePlan): Promise<voi
 
 export function endPresentation(page: PageController): void {
   const lesson = currentLessonStep(page)?.lesson.id ?? null;
-  interruption = { lesson, at: Date.now(), plan: presentationStore.getState().plan };
+  interruption = { lesson, at: Date.now(), minutes: presentationStore.getState().plan?.minutes ?? null };
   presentationStore.setState({ plan: null });
   setPresenting(false);
 }
