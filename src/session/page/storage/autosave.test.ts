@@ -136,6 +136,22 @@ it('reopening a closed page restores its branches, cursor, selection, speed and 
   expect(browser.rows.size).toBe(1);
 });
 
+it('closing the page during playback saves the time that has passed since the last event', async () => {
+  const { bench, page, close } = browser.tab();
+  await page.newRun(threeNodeSetup);
+  page.play();
+  await bench.frame();
+  await bench.frame();
+  await pass(2000);
+  const savedAt = page.clock.now();
+  await bench.frame(50);
+  expect(page.clock.now()).toBeGreaterThan(savedAt);
+  close();
+  const again = browser.tab();
+  await again.keeping.openLast(browser.last ?? '');
+  expect(again.page.clock.now()).toBe(page.clock.now());
+});
+
 it('a save that stopped halfway when the page was left is completed by the second call', async () => {
   const { page, close } = browser.tab();
   await page.newRun(threeNodeSetup);

@@ -92,6 +92,8 @@ export class Autosaver {
     });
     dependencies.onHide(() => {
       if (this.#row === null) this.#useFallbackRow();
+      // The clock also advances between events, which changes no store.
+      this.#hasUnsavedChanges ||= page.store.getState().playing;
       save();
       // WebKit can abort a transaction of a page that is unloading, even after `commit()`.
       if (this.#unconfirmed !== null) dependencies.backup.write(JSON.stringify({ version: SAVE_FORMAT_VERSION, ...this.#unconfirmed }));
