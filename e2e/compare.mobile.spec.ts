@@ -44,6 +44,34 @@ test('on a phone the stage shows what the story of two clusters says', { tag: '@
   await expect(page.getByRole('list', { name: 'Key' })).toContainText('cfg 1v: a change to 1 voter');
 });
 
+for (const [when, keys] of [
+  ['before', ['End', 'ArrowLeft']],
+  ['after', ['End']],
+] as const) {
+  test(`a crash ${when} the end of a comparison brings up Play and the suggested actions`, { tag: '@full' }, async ({ page }) => {
+    const playground = await Playground.openDefault(page, './#comparison=pipelining');
+    const title = page.getByRole('heading', { name: 'Messages in flight: no limit' });
+    expect(
+      await title.evaluate((each) => Math.max(each.scrollWidth - each.clientWidth, each.scrollHeight - each.clientHeight)),
+    ).toBeLessThan(3);
+    for (const key of keys) {
+      await playground.idle();
+      await playground.key(key);
+    }
+    await playground.idle();
+    const column = page.getByRole('region', { name: 'Comparison' });
+    await expect(column.getByRole('group', { name: 'Your turn' })).toBeHidden();
+    await playground.cluster.crash('S2');
+    const crashed = page.getByRole('button', { name: /^S2, down/ });
+    await expect(crashed).toHaveCount(2);
+    await expect(column.getByRole('button', { name: 'Play', exact: true })).toBeInViewport({ ratio: 1 });
+    const restart = column.getByRole('button', { name: 'Restart S2' });
+    await playground.waitUntilClickable(restart);
+    await restart.tap();
+    await expect(crashed).toHaveCount(0);
+  });
+}
+
 test.describe('with motion', { tag: '@full' }, () => {
   test.use({ reducedMotion: 'no-preference' });
 

@@ -23,9 +23,13 @@ test('an address opens a story at a chapter; the reader leaves it by an action, 
   await playground.chooseFromNodeMenu('S1', 'Crash');
   await expect(column(page)).toContainText(storyWords.off.title);
   await expect(playground.node('S1')).toHaveAccessibleName(/^S1, down/);
+  await expect(column(page)).toContainText('Nothing happens on its own');
+  const tools = page.getByRole('button', { name: /^(Write|Partition)$/ });
+  await expect(tools).toHaveCount(2);
   await playground.waitUntilClickable(foot(page, /^Return to/));
   await foot(page, /^Return to/).click();
   await expect(playground.headline).toContainText('S1 leads term 4.');
+  await expect(tools).toHaveCount(0);
   await foot(page, 'Back').click();
   await expect(playground.headline).toContainText('S5 leads term 3.');
 });

@@ -103,7 +103,10 @@ function listDifferences({ options, bugs, code }: SetupDifferences): string {
 
 /** Names one cluster by its values of the settings that differ. `which` is 0 for the first cluster and 1 for the second. */
 function clusterLabel({ options, bugs, code }: SetupDifferences, { cluster }: RunSetup, which: 0 | 1): string {
-  const values = options.map((entry) => `${raftOptionWords.table[entry.key].label} ${raftOptionWords.value(entry, cluster.options)}`);
+  const values = options.map((entry) => {
+    const separator = typeof cluster.options[entry.key] === 'boolean' ? ' ' : ': ';
+    return raftOptionWords.table[entry.key].label + separator + raftOptionWords.value(entry, cluster.options);
+  });
   if (bugs) values.push(bugsOfNodes(cluster, cluster.nodes).join(', ') || 'no bug');
   if (code) values.push(cluster.code?.nodes?.length === 0 ? 'the paper' : 'your code');
   return values.length === 0 ? (which === 0 ? 'first cluster' : 'second cluster') : values.join(', ');

@@ -30,9 +30,10 @@ export const storyWords = {
   again: 'Again',
   off: {
     title: 'You’ve left the story',
-    text: 'You changed something, so this run now differs from the story. You can return to the story at any time.',
-    back: (letter: string | null) => (letter === null ? 'Return to the story' : `Return to (${letter})`),
+    text: 'You changed something, so this run now differs from the story.',
+    back: 'Return to the story',
   },
+  manualRun: 'Nothing happens on its own in this run. Select a node to trigger its timer, or a message to deliver it.',
   changed: {
     title: 'This run was changed',
     text: 'The same actions now lead to different events, so the chapters no longer fit.',

@@ -51,7 +51,7 @@ export function ComparisonColumn({ second, story, hasPlayButton, onDownloadB }: 
           ) : (
             <Story second={second} story={story} hasPlayButton={hasPlayButton} />
           )}
-          <SuggestedActions away={story !== null} />
+          {story === null && <SuggestedActions away={false} />}
         </ClusterProvider>
       </TextColumn>
     </ClusterProvider>
@@ -66,6 +66,9 @@ function Story({ second, story, hasPlayButton }: { second: ClusterHandle; story:
     <StoryPage view={story} clusterName="A" playButton={hasPlayButton && <PlayButton variant="plain" className={styles.play} />}>
       {phone && hasOwnSteps && story.ended && <ComparisonVerdicts second={second} />}
       <RefusedCommands second={second} />
+      <div className={styles.actions} aria-live="off">
+        <SuggestedActions away={!story.isUnscripted} />
+      </div>
     </StoryPage>
   );
 }

@@ -8,6 +8,7 @@ import { useStory } from '../../features/story/StoryParts.tsx';
 import { useClusterState, usePage } from '../../state/PageProvider.tsx';
 import { triedTaskLink } from '../../state/homework/draftStore.ts';
 import { useAllWords } from '../../state/language.tsx';
+import { useLayoutState } from '../../state/layoutStore.ts';
 import { GuidedFrame } from './GuidedFrame.tsx';
 import { sidePanelFor, storyProgress } from './storyFrame.ts';
 
@@ -26,9 +27,10 @@ function GuidedStory() {
   const page = usePage();
   const view = useStory();
   const all = useAllWords();
+  const phone = useLayoutState((state) => state.phone);
   const { story: words, app } = all;
   if (view === null) return null;
-  const { story } = view;
+  const { story, isUnscripted } = view;
   const name = story.name ?? words.untitled;
   return (
     <GuidedFrame
@@ -39,7 +41,7 @@ function GuidedStory() {
         name,
         progress: storyProgress(page, view, all),
       }}
-      needs={{ side: sidePanelFor(story), data: true, acts: false, client: false, tools: false }}
+      needs={{ side: sidePanelFor(story), data: true, acts: false, client: isUnscripted, tools: isUnscripted && !phone }}
       knows={story.chapters.some(({ text }) => /nextIndex|matchIndex/.test(text.join()))}
     >
       <StoryPage view={view} />

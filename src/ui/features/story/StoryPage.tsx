@@ -18,7 +18,7 @@ interface StoryPageProps {
   readonly view: OpenStoryState;
   /** In a comparison, the name of the cluster whose violations the story lists. */
   readonly clusterName?: string | undefined;
-  /** Shown until a chapter has played to its end, in a layout that has no time bar. */
+  /** For a layout without a time bar. Shown until a chapter has played to its end, and once the run is unscripted. */
   readonly playButton?: ReactNode;
   /** Rendered below the text. */
   readonly children?: ReactNode;
@@ -29,6 +29,7 @@ export function StoryPage({ view, clusterName, playButton, children }: StoryPage
   const page = usePage();
   const { story, place, open, ended } = view;
   const pressed = useRef(0);
+  const isManual = useClusterState(({ setup }) => setup.network.mode === 'manual');
   const isAhead = useClusterState(({ frame }) => chapterProgress(story, frame) !== null);
   const playing = usePageState((state) => state.playing);
   const words = useAllWords().story;
@@ -46,6 +47,7 @@ export function StoryPage({ view, clusterName, playButton, children }: StoryPage
         <div className={styles.text} aria-live="polite" data-ahead={isAhead}>
           {isAhead && !playing && <p>{words.textIsAhead}</p>}
           <PageText view={view} />
+          {view.isUnscripted && isManual && <p>{words.manualRun}</p>}
           <ChapterViolations view={view} clusterName={clusterName} />
           {children}
         </div>
@@ -76,7 +78,7 @@ function PageText({ view }: { view: OpenStoryState }) {
 }
 
 /** Lists the properties violated so far in this chapter, or in the whole run if it has no chapters. */
-function ChapterViolations({ view: { story, place, open }, clusterName }: StoryPageProps) {
+function ChapterViolations({ view: { story, hasLeft, open }, clusterName }: StoryPageProps) {
   const { first } = usePage();
   const { story: words, breach } = useAllWords();
   const before = open?.kind === 'chapter' ? story.chapters[story.chapters.indexOf(open.chapter) - 1] : story.chapters.at(-1);
@@ -84,7 +86,7 @@ function ChapterViolations({ view: { story, place, open }, clusterName }: StoryP
     ({ frame }) => story.violations.filter(({ event }) => event > (before?.until.event ?? 0) && event <= frame.eventCount),
     'shallow',
   );
-  if (place.is === 'off' || place.is === 'changed') return null;
+  if (hasLeft) return null;
   // One wrong step of an operator violates several properties. Only the first is explained, to keep the page short.
   const repeats = story.violations.filter(
     ({ brokenAssumptions: steps }, i) => steps && steps.length === story.violations[i - 1]?.brokenAssumptions?.length,
@@ -105,22 +107,25 @@ function ChapterViolations({ view: { story, place, open }, clusterName }: StoryP
   ));
 }
 
-function PageButtons({ view: { place, reachedLastStop, ended, story }, playButton }: StoryPageProps) {
+function PageButtons({ view: { place, hasLeft, isUnscripted, reachedLastStop, ended, story }, playButton }: StoryPageProps) {
   const page = usePage();
   const words = useAllWords().story;
   const playing = usePageState((state) => state.playing);
   const progress = useClusterState(({ frame }) => chapterProgress(story, frame));
-  if (place.is === 'off' || place.is === 'changed')
+  if (hasLeft)
     return (
-      <ContinueButton onClick={() => goToNextChapter(page)}>
-        {place.is === 'off' ? words.off.back(null) : words.changed.back}
-      </ContinueButton>
+      <>
+        {playButton}
+        <ContinueButton ready onClick={() => goToNextChapter(page)}>
+          {place.is === 'off' ? words.off.back : words.changed.back}
+        </ContinueButton>
+      </>
     );
   const over = reachedLastStop && (ended || story.ending === null);
   return (
     <>
       {place.is !== 'begin' && <Button onClick={() => goToPreviousChapter(page)}>{words.back}</Button>}
-      {progress !== null && playButton}
+      {(progress !== null || isUnscripted) && playButton}
       {progress !== null && (
         <label className={styles.progress}>
           {playing ? words.stillPlaying : words.pausedEarly}

@@ -127,6 +127,10 @@ export interface OpenStoryState {
   readonly reachedLastStop: boolean;
   /** True if the story's ending is being shown. */
   readonly ended: boolean;
+  /** True if the user has changed the run, so that the story no longer describes it. */
+  readonly hasLeft: boolean;
+  /** True if the user has left the story or continued the run past its end, and so needs controls of their own. */
+  readonly isUnscripted: boolean;
 }
 
 /**
@@ -138,12 +142,24 @@ export function useStory(): OpenStoryState | null {
   const rows = useMemo(() => (story === null ? [] : storyOutlineRows(story)), [story]);
   const place = useClusterState(({ frame }) => (story === null ? null : storyPosition(story, frame, rows)), 'shallow');
   const next = useClusterState(({ frame }) => story && adjacentStoryRows(story, frame, rows).next);
+  const isPastEnd = useClusterState(({ frame }) => story !== null && frame.eventCount > story.end.event);
   const toldOut = useClusterState(isAtLastStoryStop);
   const asked = useStore(storyEndingStore, ({ ending }) => ending === story);
   if (story === null || place === null) return null;
   // The closing text follows all chapters, or the last one if the user has asked to continue.
   const ended = place.is === 'over' || (place.is === 'in' && toldOut && asked);
-  return { story, rows, place, next, reachedLastStop: toldOut, ended, open: place.is === 'in' && !ended ? place.row : null };
+  const hasLeft = place.is === 'off' || place.is === 'changed';
+  return {
+    story,
+    rows,
+    place,
+    hasLeft,
+    isUnscripted: hasLeft || isPastEnd,
+    next,
+    reachedLastStop: toldOut,
+    ended,
+    open: place.is === 'in' && !ended ? place.row : null,
+  };
 }
 
 /**
