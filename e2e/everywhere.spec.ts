@@ -325,7 +325,7 @@ test('the presenter, which zooms the page, fills the window', { tag: '@full' }, 
 test('a teacher saves a GIF of the first election, and a video if the browser can encode one', { tag: '@full' }, async ({ page }) => {
   await Playground.openDefault(page);
   const clip = await ClipDialogDriver.open(page);
-  await clip.choose({ from: 0, to: 400, speed: 'full speed' });
+  await clip.choose({ from: 0, to: 400, speed: '1× speed' });
   await clip.saveButton.click();
   await expect(clip.dialog.getByRole('status')).toContainText(/^Saved .*\.gif/);
 

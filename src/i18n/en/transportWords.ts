@@ -89,9 +89,9 @@ function speedText(speed: number): string {
   return speed < 1 ? `1/${roundToSignificantDigits(1 / speed)}×` : `${roundToSignificantDigits(speed)}×`;
 }
 
-/** Formats a playback speed in words: `1/20 speed`, `full speed`, `10× speed`. */
+/** Formats a playback speed in words: `1/20 speed`, `1× speed`, `10× speed`. */
 function speedWords(speed: number): string {
-  if (speed === Infinity || speed === 1) return speed === 1 ? 'full speed' : 'top speed';
+  if (speed === Infinity) return 'top speed';
   return `${speedText(speed).replace(/^(1\/.*)×$/, '$1')} speed`;
 }
 
