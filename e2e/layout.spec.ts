@@ -1,6 +1,6 @@
 /** Browser tests of layout: no labels overlap and nothing overflows its box, for any window size, cluster and node names. */
 import { FreePlayPage } from './support/freePlayPage.ts';
-import { expect, type Page, test } from './support/test.ts';
+import { expect, type Locator, type Page, test } from './support/test.ts';
 import { keepNotices } from './support/notices.ts';
 import { Playground } from './support/playground.ts';
 import { RecorderPage } from './support/recorder.ts';
@@ -279,4 +279,57 @@ for (const [width, height] of [
     expect(box?.width).toBeGreaterThan(300);
     expect(box?.x).toBeGreaterThan(views?.x ?? NaN);
   });
+}
+
+test('a notice covers neither the toolbar nor a phone’s suggested actions', { tag: '@full' }, async ({ page }) => {
+  await keepNotices(page);
+  const playground = await Playground.openDefault(page, './#scenario=figure-8-overwritten&at=c');
+  const expectNoticeAbove = async (controls: Locator): Promise<void> => {
+    const gap = async (): Promise<number> => {
+      const [notice, box] = [await playground.messages.getByRole('listitem').last().boundingBox(), await controls.boundingBox()];
+      return notice && box ? box.y - notice.y - notice.height : NaN;
+    };
+    await expect.poll(gap).toBeGreaterThanOrEqual(0);
+  };
+  await playground.chooseFromNodeMenu('S1', 'Crash');
+  await expectNoticeAbove(page.getByRole('toolbar').filter({ hasText: 'Partition' }));
+  await page.setViewportSize({ width: 390, height: 844 });
+  await playground.cluster.open({ nodes: 3, seed: 1 });
+  await playground.cluster.write('x', '1');
+  await playground.goTo('#scenario=no-such-run');
+  await expectNoticeAbove(page.getByRole('group', { name: 'Your turn' }));
+});
+
+test('a line never starts with a unit, or with the punctuation after a glossary word', { tag: '@full' }, async ({ page }) => {
+  const playground = await Playground.openDefault(page, './#lesson=first-election');
+  const text = page.getByRole('region', { name: 'Lesson' }).locator('p:has([data-glossary])').first();
+  await expect(text).toContainText('the term.');
+  expect(await text.evaluate(findLineStarts)).not.toContainEqual(expect.stringMatching(/^[,.]/));
+  await page.getByRole('slider').press('Home');
+  await expect(playground.headline).toContainText('at 0.167 s.');
+  const starts = await playground.headline.evaluate(findLineStarts);
+  expect(starts).toContain('0.');
+  expect(starts).not.toContain('s.');
+});
+
+/** Runs in the page. Returns the first two characters of every line that `element` has at any of a range of widths. */
+function findLineStarts(element: HTMLElement): string[] {
+  const starts = new Set<string>();
+  const range = new Range();
+  for (let width = 140; width < 500; width += 2) {
+    element.style.cssText = `display: block; width: ${width}px`;
+    const walker = document.createTreeWalker(element, NodeFilter.SHOW_TEXT);
+    let [index, lastLeft] = [0, 0];
+    for (let node = walker.nextNode(); node instanceof Text; node = walker.nextNode()) {
+      for (let i = 0; i < node.length; i += 1, index += 1) {
+        if (node.data[i] === ' ') continue;
+        range.setStart(node, i);
+        range.setEnd(node, i + 1);
+        const { left } = range.getBoundingClientRect();
+        if (left < lastLeft) starts.add(element.textContent.slice(index, index + 2));
+        lastLeft = left;
+      }
+    }
+  }
+  return [...starts];
 }

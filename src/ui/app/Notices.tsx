@@ -70,7 +70,9 @@ function PlacedNotice({ notice }: { notice: Notice }) {
 
 /** Selectors of the layouts in which notices have a place of their own, by the name that Notices.module.css uses for each. */
 const SPECIAL_PLACES = {
-  actions: '[data-below-actions]',
+  toolbar: '[data-below-actions=false]',
+  actions: '[data-below-actions=true]',
+  suggestions: '#your-turn',
   embed: '[data-embed]',
   over: '[data-over=true][tabindex], [data-over][role=dialog]',
 };

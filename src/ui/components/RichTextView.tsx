@@ -16,15 +16,28 @@ export function RichTextView({ text, noLinks = false }: { text: RichText; noLink
 }
 
 function RichTextPartView({ part, noLinks }: { part: RichTextPart; noLinks: boolean }): ReactNode {
-  if (typeof part === 'string') return part;
+  if (typeof part === 'string') return withUnbrokenNumbers(part);
   if ('term' in part.names) {
     return (
-      <strong className={styles.term} style={{ color: termColors(part.names.term).ink }}>
+      <strong className={styles.unbroken} style={{ color: termColors(part.names.term).ink }}>
         {part.text}
       </strong>
     );
   }
   return noLinks ? part.text : <Link part={part} names={part.names} />;
+}
+
+/** Prevents a line break inside "0.186 s" or "event 17". */
+function withUnbrokenNumbers(text: string): ReactNode {
+  return text.split(/([\d.]+ m?s\b|event \d+)/).map((piece, i) =>
+    i % 2 === 0 ? (
+      piece
+    ) : (
+      <span key={i} className={styles.unbroken}>
+        {piece}
+      </span>
+    ),
+  );
 }
 
 /**
@@ -37,7 +50,7 @@ function Link({ part, names }: { part: RichTextLink; names: Exclude<RichTextLink
   const highlightHandlers = useHighlightOnHover(() => resolveTextLinkSelection(store.getState().frame, names));
   return (
     <span role="button" className={styles.link} tabIndex={-1} onClick={() => goTo(names)} {...highlightHandlers}>
-      {part.text}
+      {withUnbrokenNumbers(part.text)}
     </span>
   );
 }

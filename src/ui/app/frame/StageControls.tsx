@@ -117,7 +117,7 @@ export function StageControls({ selectionActions = false, tools = false, onWrite
         </LazyBoundary>
       )}
       {(hasTools || onWrite !== null) && (
-        <div className={styles.tools} role="toolbar" aria-label={stage.toolbar} data-below-actions={selectionActions || undefined}>
+        <div className={styles.tools} role="toolbar" aria-label={stage.toolbar} data-below-actions={selectionActions}>
           {onWrite !== null && (
             <Button look="quiet" gives="propose" icon={<Pencil size={15} aria-hidden />} onClick={onWrite}>
               {words.write}
