@@ -3,7 +3,7 @@
  * really have decided the outcome. Each goal must be reachable in every known way, but not too early or by a near miss. Each
  * find-the-bug exercise must violate what it claims to, with one rule responsible.
  */
-import { describe, expect, it } from 'vitest';
+import { assert, describe, expect, it } from 'vitest';
 import { bugNames } from '../bugs/registry.ts';
 import { challengeLessons, courseLessons, findTheBugLessons } from '../scenarios/course.ts';
 import type { Scenario } from '../scenarios/decodedScenario.ts';
@@ -72,6 +72,14 @@ it('the answer to a drawing question is the log of the node that it asks about',
   const drawings = steps.flatMap((step) => (step.kind === 'predict' && step.asks.by === 'drawing' ? [correctAnswerOf(step)] : []));
   // Heartbeats alone delete nothing, so the old leader keeps both entries that nobody else has.
   expect(drawings[0]).toEqual({ by: 'drawing', numbers: [1, 1, 1] });
+});
+
+it('a write on the other side of the cut meets none of the goals for x = 1', () => {
+  const step = courseLessons.find(({ id }) => id === 'cut-in-two')?.steps.find((each) => each.kind === 'do');
+  assert(step?.misses[0]);
+  const seen = simulateLessonActions(step.run, step.at, step.misses[0]);
+  expect(seen.requests.map(({ status }) => status)).toEqual(['pending', 'ok']);
+  expect(step.goals.filter(({ when }) => conditionHolds(when, seen)).map(({ text }) => text)).toEqual([]);
 });
 
 describe.each(
