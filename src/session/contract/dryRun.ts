@@ -69,6 +69,8 @@ export interface CrashImpact {
   readonly goesOn: boolean;
   /** Set if `leader` reaches no majority of the present members, but is in the middle of changing them. */
   readonly isChangingMembers?: true;
+  /** Set if `leader` reaches a majority of the present voters, but not of those that it is about to change to. */
+  readonly lacksNextMajority?: true;
 }
 
 interface EntryRange {

@@ -154,7 +154,8 @@ function predictCrashLoss(
   )
     lastSharedIndex += 1;
   const beyond = (to: number): CrashImpact['entries'] => (to > lastSharedIndex ? { from: lastSharedIndex + 1, to } : null);
-  const { leader, goesOn, polls } = predictLeadership(withoutFailingDisks(copy, rules), rules);
+  const survivors = withoutFailingDisks(copy, rules);
+  const { leader, goesOn, polls } = predictLeadership(survivors, rules);
   return {
     loss: {
       entries: beyond(lastIndex(memory)),
@@ -167,6 +168,7 @@ function predictCrashLoss(
       leader,
       goesOn,
       ...(!goesOn && copy.observed.some((each) => each.id === leader && isChangingMembers(each)) && { isChangingMembers: true }),
+      ...(goesOn && lacksNextMajority(survivors, leader) && { lacksNextMajority: true }),
     },
     polls,
   };
@@ -178,6 +180,16 @@ function failsNextWrite({ diskMode, writes }: SimulatedNode): boolean {
 
 function isChangingMembers({ node }: ReadonlyNodeView): boolean {
   return node !== null && (node.change !== null || node.config.votersOutgoing.length > 0);
+}
+
+/** Returns whether `leader` would be unable to commit once the change of members that it has accepted is in its log. */
+function lacksNextMajority(simulation: Simulation, leader: NodeId | null): boolean {
+  const change = simulation.observed.find(({ id }) => id === leader)?.node?.change;
+  if (!change) return false;
+  const config = { voters: change.voters, votersOutgoing: [], learners: [] };
+  const cluster = leaderDetectionInputOf(simulation);
+  const nodes = cluster.nodes.map((node) => (node.id === leader ? { ...node, config } : node));
+  return computeLeadership({ ...cluster, nodes }).blockedBy !== null;
 }
 
 /** Crashes the nodes that would stop before they could save another entry or vote. */

@@ -103,10 +103,14 @@ function logUpTo(last: number): RichText {
 }
 
 function describeCrashAftermath(
-  { leader, goesOn, isChangingMembers }: CrashImpact,
+  { leader, goesOn, isChangingMembers, lacksNextMajority }: CrashImpact,
   polls: readonly DryRunElection[],
 ): Pick<WhyQuestionAndAnswer, 'remark' | 'promise'> {
   if (leader !== null) {
+    if (lacksNextMajority)
+      return {
+        remark: say`${node(leader)} still leads and reaches a majority, but not of the voters that it is changing to. If that change takes effect, it can’t commit anything new.`,
+      };
     return goesOn
       ? { remark: say`${node(leader)} still leads and reaches a majority.`, promise: ['So the cluster keeps working.'] }
       : {

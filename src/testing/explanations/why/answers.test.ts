@@ -69,7 +69,15 @@ it.each([
     ],
   ),
 ])('the "Why?" explanations are true in free play with %s', async (_name, seed) => {
-  const { simulation } = await playAnyControls(seed, 'settings');
-  const run = { setup: simulation.setup, commands: simulation.toRun().commands, events: simulation.eventCount };
-  expect(findFalseClaimsInRun(run, { nodesAndEntries: 7, dryRuns: 60 }, new ExplanationCoverage())).toEqual([]);
+  expect(await falseClaimsInFreePlay(seed, 'settings')).toEqual([]);
 });
+
+it.each([['a new voter that is about to count', 1138]])('the "Why?" explanations are true with stalls and %s', async (_name, seed) => {
+  expect(await falseClaimsInFreePlay(seed, 'stalls')).toEqual([]);
+});
+
+async function falseClaimsInFreePlay(...play: Parameters<typeof playAnyControls>): Promise<string[]> {
+  const { simulation } = await playAnyControls(...play);
+  const run = { setup: simulation.setup, commands: simulation.toRun().commands, events: simulation.eventCount };
+  return findFalseClaimsInRun(run, { nodesAndEntries: 7, dryRuns: 60 }, new ExplanationCoverage());
+}

@@ -109,6 +109,8 @@ function checkCrash(now: SimulationGroundTruth, id: NodeId, loss: CrashImpact | 
       : {
           'that one leads then': crashed.isUp(leader) && crashed.memory(leader).role === 'leader',
           'it reaches a majority, or not': goesOn === reachesMajorityWithout(now, leader, id),
+          'it lacks a majority of the next voters':
+            (loss.lacksNextMajority === true) === (goesOn && lacksNextMajorityWithout(now, leader, id)),
           ...checkCanCommit(now, crashed, leader, loss),
         };
   fork.apply({ type: 'restart', node: id });
@@ -120,11 +122,15 @@ function checkCrash(now: SimulationGroundTruth, id: NodeId, loss: CrashImpact | 
 }
 
 /** Counts the voters that can follow `leader` and save an entry. The answer names the full disks. */
-function reachesMajorityWithout(now: SimulationGroundTruth, leader: NodeId, crashed: NodeId): boolean {
-  const { config } = now.memory(leader);
+function reachesMajorityWithout(now: SimulationGroundTruth, leader: NodeId, crashed: NodeId, config = now.memory(leader).config): boolean {
   const canSave = (id: NodeId) => now.slot(id).diskMode !== 'full' && !now.slot(id).writes.some(({ fails }) => fails);
   const follows = (id: NodeId) => id !== crashed && now.canTalk(leader, id) && now.term(id) <= now.term(leader) && canSave(id);
   return config !== undefined && now.isQuorumByRules(config, follows);
+}
+
+function lacksNextMajorityWithout(now: SimulationGroundTruth, leader: NodeId, crashed: NodeId): boolean {
+  const voters = now.memory(leader).change?.voters;
+  return voters !== undefined && !reachesMajorityWithout(now, leader, crashed, { voters, votersOutgoing: [], learners: [] });
 }
 
 /** Compares the node's state after a restart with its state before the crash, and checks the predicted loss. */
@@ -159,7 +165,7 @@ function checkCanCommit(
   now: SimulationGroundTruth,
   crashed: SimulationGroundTruth,
   leader: NodeId,
-  { goesOn, isChangingMembers }: CrashImpact,
+  { goesOn, isChangingMembers, lacksNextMajority }: CrashImpact,
 ): TruthByClaim {
   const { transfer, commitIndex = 0, config } = crashed.memory(leader);
   if (transfer !== null) return {};
@@ -167,6 +173,8 @@ function checkCanCommit(
   const does = fork.canCommitMore(leader);
   const then = new SimulationGroundTruth(now.run, fork.simulation).memory(leader);
   const more = (then.commitIndex ?? 0) > commitIndex;
+  if (lacksNextMajority && !isSameJson(then.config, now.memory(leader).config))
+    return { 'it can’t commit after the change': !fork.canCommitMore(leader) };
   // With a bug enabled or an assumption broken, the answer has a warning in place of this promise.
   if (goesOn)
     return now.simulation.setup.cluster.bugs.length > 0 || now.run.rewrites.some(({ id }) => id <= now.at)
