@@ -14,6 +14,7 @@ it.each([652, ...seeds])('the narration of run %i is true with other options, ne
   expect((await playAnyControls(seed, 'settings')).untrue).toEqual([]);
 });
 
-it.each(seeds.slice(0, 20))('the narration of run %i is true while nodes wait for slow disks', async (seed) => {
+// In run 1253, a stalled node has saved a write and its deletion, and has been told of neither.
+it.each([1253, ...seeds.slice(0, 20)])('the narration of run %i is true while nodes wait for slow disks', async (seed) => {
   expect((await playAnyControls(seed, 'stalls')).untrue).toEqual([]);
 });

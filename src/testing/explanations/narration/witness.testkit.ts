@@ -141,8 +141,13 @@ export class Witness {
     if (write.holders.length > 0) return true;
     const { slots, queue, held } = this.simulation.checkpoint();
     // The history that `loseWrites` needs belongs to the simulation. No node can read it.
-    const nodes = slots.map(({ undoableWrites: _history, ...slot }) => slot);
-    return JSON.stringify([nodes, queue, [...held.values()]]).includes(`"${write.value}"`);
+    const nodes = slots.map(({ undoableWrites: _history, ...slot }) => ({
+      ...slot,
+      // A completed write is never applied again, so only the messages that wait for it can still carry the value.
+      inbox: slot.inbox.map((item) => (item.kind === 'disk' ? item.done.gated : item)),
+    }));
+    const queued = queue.map((item) => (item.kind === 'disk' && item.durable ? item.done.gated : item));
+    return JSON.stringify([nodes, queued, [...held.values()]]).includes(`"${write.value}"`);
   }
 
   replyTo({ request }: SeenWrite): string | undefined {
