@@ -15,6 +15,7 @@ it.each([652, ...seeds])('the narration of run %i is true with other options, ne
 });
 
 // In run 1253, a stalled node has saved a write and its deletion, and has been told of neither.
-it.each([1253, ...seeds.slice(0, 20)])('the narration of run %i is true while nodes wait for slow disks', async (seed) => {
+// In run 1212, the only node that knows the committed voters is down.
+it.each([1212, 1253, ...seeds.slice(0, 20)])('the narration of run %i is true while nodes wait for slow disks', async (seed) => {
   expect((await playAnyControls(seed, 'stalls')).untrue).toEqual([]);
 });

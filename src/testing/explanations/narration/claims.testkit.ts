@@ -73,9 +73,8 @@ const isDoomed = (run: Witness, write: SeenWrite) => run.existsAnywhere(write) &
 const hasCopies = (run: Witness, write: SeenWrite, have: string, of: string) =>
   write.holders.length === count(have) && run.nodes.length === count(of) && votersHaveCopies(run, write, have, of);
 const votersHaveCopies = (run: Witness, write: SeenWrite, have: string, of: string) =>
-  run.nodes.some(
-    ({ id }) =>
-      votersOf(run, id).length === count(of) && votersOf(run, id).filter((voter) => write.holders.includes(voter)).length === count(have),
+  [run.committedVoters, ...run.nodes.map(({ id }) => votersOf(run, id))].some(
+    (voters) => voters.length === count(of) && voters.filter((voter) => write.holders.includes(voter)).length === count(have),
   ) || run.nodes.every(({ id }) => isDown(run, id));
 const isUnhandled = (run: Witness, write: SeenWrite) => write.entry === null && run.replyTo(write) === 'pending';
 const isRefused = (run: Witness, write: SeenWrite) =>

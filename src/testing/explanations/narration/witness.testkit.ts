@@ -107,6 +107,12 @@ export class Witness {
     return votersOutgoing.length === 0 ? [voters] : [votersOutgoing, voters];
   }
 
+  /** The voters of the last committed configuration entry, which no running node may know. Empty if there is none. */
+  get committedVoters(): string[] {
+    const config = this.committed.flatMap(({ command }) => (command !== null && 'config' in command ? [command.config] : [])).at(-1);
+    return [...new Set([...(config?.voters ?? []), ...(config?.votersOutgoing ?? [])])];
+  }
+
   isMemberFor(id: string, other: string): boolean {
     return [...this.voterSetsOf(id).flat(), ...(this.node(id).node?.config.learners ?? [])].includes(other);
   }

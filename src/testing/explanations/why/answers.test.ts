@@ -36,7 +36,7 @@ const stories = [
 
 const fullTierRuns = [
   ...libraryScenarioRuns(['replace-node-wiped', 'restore-backup', 'restore-backup-stale', 'full-disk-deleted']),
-  ...[1, 2, 5, 12, 14, 16, 20, 22, 32, 43, 56, 59].map((seed) => fuzzedRun(seed, [], 'operations')),
+  ...[1, 2, 5, 12, 14, 16, 20, 22, 32, 43, 56, 59, 71].map((seed) => fuzzedRun(seed, [], 'operations')),
   ...[4, 8, 10, 45, 57, 60, 79].map((seed) => fuzzedRun(seed, [], 'operations', true)),
   ...[2, 3, 4].map((seed) => fuzzedRun(seed)),
   ...infected.map((bug, i) => fuzzedRun(i + 1, [bug])),
@@ -72,7 +72,10 @@ it.each([
   expect(await falseClaimsInFreePlay(seed, 'settings')).toEqual([]);
 });
 
-it.each([['a new voter that is about to count', 1138]])('the "Why?" explanations are true with stalls and %s', async (_name, seed) => {
+it.each([
+  ['a new voter that is about to count', 1138],
+  ['committed voters that no running node knows', 1016],
+])('the "Why?" explanations are true with stalls and %s', async (_name, seed) => {
   expect(await falseClaimsInFreePlay(seed, 'stalls')).toEqual([]);
 });
 

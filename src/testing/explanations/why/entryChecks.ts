@@ -55,7 +55,7 @@ export const entryExplanationChecks: ExplanationTruthChecks<LogEntryWhyQuestions
         'they are a majority':
           majority === null ||
           now.slots.every(({ node }) => node === null) ||
-          now.slots.some(({ node }) => node !== null && now.isMajority(node.config, (id) => holders.includes(id))),
+          now.configs.some((config) => now.isMajority(config, (id) => holders.includes(id))),
         'this node doesn’t know yet':
           commitIndex === null
             ? (now.memory(of.node).commitIndex ?? Infinity) >= of.index

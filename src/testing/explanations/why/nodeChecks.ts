@@ -212,7 +212,6 @@ export const nodeExplanationChecks: ExplanationTruthChecks<NodeWhyQuestions> = {
     const slot = now.slot(node);
     const canWrite = (id: NodeId) => now.isUp(id) && now.slot(id).diskMode !== 'full';
     const back = now.afterCommand({ type: 'restart', node });
-    const configs = now.slots.map(({ node: each }) => each?.config).filter((config) => config !== undefined);
     return {
       is: {
         'it is down': slot.status === 'down' && slot.error === error,
@@ -226,8 +225,8 @@ export const nodeExplanationChecks: ExplanationTruthChecks<NodeWhyQuestions> = {
       },
       underPaperRules: {
         'so many are up, and a majority can talk':
-          configs.length === 0 ||
-          configs.some((config) => {
+          now.slots.every(({ status }) => status === 'down') ||
+          now.configs.some((config) => {
             const all = [...new Set([...config.voters, ...config.votersOutgoing])];
             return (
               all.length === voters &&

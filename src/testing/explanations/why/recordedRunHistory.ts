@@ -1,6 +1,6 @@
 /** Records a whole run by reading the nodes' state after every event, so that claims about the past and the future can be checked. */
 import { startSameThreadRun, runToEventCount } from '../../../hosts/inline/sameThreadHost.ts';
-import type { LogIndex, NodeId, Role, Term } from '../../../raft/types.ts';
+import type { Configuration, LogIndex, NodeId, Role, Term } from '../../../raft/types.ts';
 import type { LinkEnd } from '../../../trace/command.ts';
 import type { ReadonlyNodeView, TraceEvent } from '../../../trace/event.ts';
 import type { EventId } from '../../../trace/ids.ts';
@@ -31,6 +31,8 @@ export class RecordedRunHistory {
   /** The state of each event's node, by event id. Null for an event without a node. */
   readonly #states: (NodeAfterEvent | null)[] = [null];
   readonly commits: RecordedCommit[] = [];
+  /** The configurations that were committed, in order, each with the first event after which a node knew that. */
+  readonly committedConfigs: { event: EventId; index: LogIndex; config: Configuration }[] = [];
   /** The events that wiped, restored or recovered a disk, or lost its writes. */
   readonly rewrites: TraceEvent[] = [];
   /** The link directions that were cut after each event, by event id. */
@@ -65,6 +67,8 @@ export class RecordedRunHistory {
 
   #commit(event: TraceEvent | null, { id, node }: ReadonlyNodeView, before: LogIndex): void {
     if (node === null) return;
+    if (node.configIndex <= node.commitIndex && node.configIndex > (this.committedConfigs.at(-1)?.index ?? 0))
+      this.committedConfigs.push({ event: event?.id ?? 0, index: node.configIndex, config: node.config });
     // Remember terms across events: an entry that is committed and compacted in one event was in the log before.
     const terms: (Term | undefined)[] = this.#terms.get(id) ?? [];
     this.#terms.set(id, terms);

@@ -91,6 +91,12 @@ export class SimulationGroundTruth {
     return this.run.committedTo(this.at);
   }
 
+  /** The configurations of the running nodes, and the last committed one, which only nodes that are down may have. */
+  get configs(): Configuration[] {
+    const committed = this.run.committedConfigs.findLast(({ event }) => event <= this.at);
+    return [committed, ...this.slots.map(({ node }) => node)].flatMap((each) => each?.config ?? []);
+  }
+
   isLinkOpen(from: NodeId, to: NodeId): boolean {
     return !this.simulation.conditions.cuts.some((cut) => cut.from === from && cut.to === to);
   }
