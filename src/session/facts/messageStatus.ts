@@ -7,7 +7,7 @@ import { findEventForward, findEventBackward } from './findEvents.ts';
 
 /**
  * Where a message is at the current playback position. `inbox` means that it is queued at a paused node, and `removed` that a
- * command took it off the network.
+ * command took it off the network. For a message that was `lost` with an inbox, `event` is the one in which its receiver went down.
  */
 export type MessageDeliveryStatus =
   | { readonly kind: 'inFlight' }
@@ -44,6 +44,12 @@ export function messageDeliveryStatus(frame: Frame, events: EventWindow, envelop
     return again ? { kind: 'inFlight' } : { kind: 'removed', event };
   }
   if (event.kind === 'lost') return { kind: 'lost', event };
-  if (event.kind === 'inbox') return { kind: 'inbox', event };
-  return { kind: 'delivered', event };
+  if (event.kind !== 'inbox') return { kind: 'delivered', event };
+  const end = findEventForward(events, event.id, (each) => each.node === event.node && endsProcess(each));
+  return end === null || end.id > frame.eventCount ? { kind: 'inbox', event } : { kind: 'lost', event: end };
+}
+
+/** Returns whether the event's node crashed or stopped in it, which discards its inbox. */
+export function endsProcess({ command, error }: TraceEvent): boolean {
+  return command?.type === 'crash' || error !== null;
 }

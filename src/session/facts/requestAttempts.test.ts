@@ -155,6 +155,11 @@ describe('a message’s delivery status', () => {
     expect(fate([timer], { ...request, lost: 'loss' })).toBe('lost');
   });
 
+  it.each([{ command: { type: 'crash', node: 'S2' } }, { error: 'it threw' }] as const)('is lost with the inbox after %j', (end) => {
+    const events = [timer, traceEvent({ id: 2, kind: 'inbox', node: 'S2', message: request }), traceEvent({ id: 3, node: 'S2', ...end })];
+    expect([2, 3].map((eventCount) => fate(events, request, { eventCount }))).toEqual(['inbox', 'lost']);
+  });
+
   it('is removed after a drop, and still in flight after a delay', () => {
     const drop = traceEvent({ id: 2, kind: 'command', command: { type: 'drop', message: 40 }, message: request, removed: [40] });
     expect(fate([timer, drop], request)).toBe('removed');

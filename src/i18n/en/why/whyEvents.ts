@@ -15,12 +15,15 @@ export const eventExplanationSentences: WhyAnswerBuilderTable<EventWhyQuestions>
     question: eventQuestion(asks, event),
     answer: describeEvent(only === undefined ? event : { ...event, notes: [only] }),
   }),
-  lost: ({ envelope, event, lacks }) => {
+  lost: ({ envelope, event, wasInInbox, lacks }) => {
     const { from, to } = envelope.message;
     const span = getEntryIndexRange(lacks);
+    const reason = wasInInbox
+      ? say`it was still in the inbox when ${node(to)} went down`
+      : messageLossReason(event?.message ?? envelope, 'was');
     return {
-      question: say`Why didn’t it arrive?`,
-      answer: say`It was lost: ${messageLossReason(event?.message ?? envelope, 'was')}. ${node(from)} isn’t told.${span === null ? '' : say` ${node(to)} lacks ${entryRange(span.from, span.to)}.`}`,
+      question: wasInInbox ? say`Why wasn’t it handled?` : say`Why didn’t it arrive?`,
+      answer: say`It was lost: ${reason}. ${node(from)} isn’t told.${span === null ? '' : say` ${node(to)} lacks ${entryRange(span.from, span.to)}.`}`,
       remark: say`A leader keeps sending entries until they’re acknowledged.`,
     };
   },

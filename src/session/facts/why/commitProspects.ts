@@ -9,6 +9,7 @@ import { currentLeader, canSend, isLinkCut, lastDiscardedIndex, lastLogIndex, fi
 import type { EventWindow } from '../eventWindow.ts';
 import { findEventBackward } from '../findEvents.ts';
 import { voterSetsOf } from '../members/memberFacts.ts';
+import { endsProcess } from '../messageStatus.ts';
 import type { CauseChainStep, ExplanationRemark } from './whyQuestions.ts';
 
 /**
@@ -31,11 +32,12 @@ export function deliverableMessages(frame: Frame, predicate: (message: Message) 
 export function messagesInInbox(frame: Frame, events: EventWindow, node: NodeId): Message[] {
   const handled = new Set<Envelope['id']>();
   const waiting: Message[] = [];
-  findEventBackward(events, frame.eventCount, ({ node: at, kind, command, message: envelope }) => {
+  findEventBackward(events, frame.eventCount, (event) => {
+    const { node: at, kind, message: envelope } = event;
     if (at !== node) return false;
     if (envelope !== null && kind === 'deliver') handled.add(envelope.id);
     if (envelope !== null && kind === 'inbox' && !handled.has(envelope.id)) waiting.push(envelope.message);
-    return command?.type === 'crash';
+    return endsProcess(event);
   });
   return waiting;
 }

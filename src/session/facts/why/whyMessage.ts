@@ -155,5 +155,5 @@ function explainLostMessage(frame: Frame, events: EventWindow, envelope: Envelop
   const to = findNode(frame, message.to);
   const entries = message.type === 'AppendEntries' && to !== null ? message.entries : [];
   const lacks = entries.filter(({ index, term }) => to !== null && index > to.snapshotIndex && termAt(to, index) !== term);
-  return makeExplanation(frame, { kind: 'lost', envelope, event, lacks }, [], chain);
+  return makeExplanation(frame, { kind: 'lost', envelope, event, wasInInbox: event !== null && event.kind !== 'lost', lacks }, [], chain);
 }

@@ -338,7 +338,7 @@ export interface EventWhyQuestions {
   /** A recorded event, which is explained by its own sentence. `only` restricts that sentence to one of its notes. */
   event: { asks: 'why' | 'did' | 'where' | 'stepDown' | 'refuse' | 'ignore' | 'vote'; event: TraceEvent; only?: Note };
   /** A lost message. `lacks` lists the entries in it that its receiver does not have. */
-  lost: { envelope: Envelope; event: TraceEvent | null; lacks: readonly Entry[] };
+  lost: { envelope: Envelope; event: TraceEvent | null; wasInInbox: boolean; lacks: readonly Entry[] };
   /** The result of delivering a message in flight now. */
   arrives: { dryRun: DryRunResult };
   whatIf: { step: WhatIfStep; dryRun: DryRunResult };

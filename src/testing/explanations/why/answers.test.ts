@@ -75,6 +75,7 @@ it.each([
 it.each([
   ['a new voter that is about to count', 1138],
   ['committed voters that no running node knows', 1016],
+  ['a message in the inbox of a node that crashes', 1248],
 ])('the "Why?" explanations are true with stalls and %s', async (_name, seed) => {
   expect(await falseClaimsInFreePlay(seed, 'stalls')).toEqual([]);
 });

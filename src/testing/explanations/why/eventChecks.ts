@@ -44,7 +44,7 @@ export const eventExplanationChecks: ExplanationTruthChecks<EventWhyQuestions> =
       },
     };
   },
-  lost: ({ envelope, event, lacks }, now) => {
+  lost: ({ envelope, event, wasInInbox, lacks }, now) => {
     const { id, message, sentBy } = envelope;
     const { lost } = event?.message ?? envelope;
     const entries = message.type === 'AppendEntries' ? message.entries : [];
@@ -56,7 +56,9 @@ export const eventExplanationChecks: ExplanationTruthChecks<EventWhyQuestions> =
         'nobody has handled it': now.run.before(now.at, ({ kind, message: other }) => kind === 'deliver' && other?.id === id) === null,
         'the link was cut': lost !== 'cut' || now.run.wasCut(at, from, to),
         'the network dropped it, and nothing else': lost !== 'loss' || (event === null && !now.run.wasCut(at, from, to)),
-        'its receiver was down': lost !== null || (event !== null && !now.run.wasCut(at, from, to) && isDown(now, at, to)),
+        'its receiver was down': lost !== null || (event !== null && (wasInInbox || !now.run.wasCut(at, from, to)) && isDown(now, at, to)),
+        'it was in the inbox':
+          wasInInbox === (now.run.before(at, ({ kind, message: other }) => kind === 'inbox' && other?.id === id) !== null),
         'its receiver lacks that, and has the rest': entries.every(
           (entry) => now.has(to, entry.index, entry.term) !== lacks.includes(entry),
         ),
