@@ -90,7 +90,7 @@ function buildState(
 
 /** Returns the leader if it is able to commit, or else null. Message loss doesn't count, which stored scenarios rely on. */
 export function findCommittingLeader(simulation: Simulation): NodeWithRole | null {
-  const { leader, blockedBy } = computeLeadership({ ...leaderDetectionInputOf(simulation), hasTotalLoss: false });
+  const { leader, blockedBy } = computeLeadership({ ...leaderDetectionInputOf(simulation), deadLinks: [] });
   return blockedBy === null ? leader : null;
 }
 

@@ -15,11 +15,11 @@ const NO_CONFIG: Configuration = { voters: [], votersOutgoing: [], learners: [] 
 /** Returns the simulation's current state in the form needed to determine the leader and majorities. */
 export function leaderDetectionInputOf({
   observed,
-  conditions: { cuts, hasTotalLoss },
+  conditions: { cuts, deadLinks },
   setup,
 }: Pick<Simulation, 'observed' | 'conditions' | 'setup'>): LeaderDetectionInput {
   const quorumSizes = quorumSizesFor({ observed, setup });
-  return { nodes: observed.map(toLeadershipNode), cuts, hasTotalLoss, ...(quorumSizes === null ? null : { enough: quorumSizes }) };
+  return { nodes: observed.map(toLeadershipNode), cuts, deadLinks, ...(quorumSizes === null ? null : { enough: quorumSizes }) };
 }
 
 function toLeadershipNode({ id, status, node, disk }: ReadonlyNodeView): NodeWithRole {

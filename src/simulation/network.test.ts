@@ -5,7 +5,8 @@ import { defaultNetworkSettings } from '../trace/run.ts';
 import {
   createNetwork,
   partitionNetwork,
-  listCutLinks,
+  isNetworkLinkCut,
+  listLinks,
   transmitMessage,
   setLinkSettings,
   maybeDuplicateMessage,
@@ -156,7 +157,7 @@ describe('a cut link', () => {
   it('a partition isolates nodes that are in no group, and replaces all earlier cuts', () => {
     const network = createNetwork(['A', 'B', 'C', 'D'], defaultNetworkSettings, 1);
     partitionNetwork(network, [['A', 'B']]);
-    const keys = (): string[] => listCutLinks(network).map(({ from, to }) => from + to);
+    const keys = (): string[] => listLinks(network, isNetworkLinkCut).map(({ from, to }) => from + to);
     expect(keys()).toEqual(['AC', 'AD', 'BC', 'BD', 'CA', 'CB', 'CD', 'DA', 'DB', 'DC']);
     partitionNetwork(network, [['A', 'C', 'D'], ['B']]);
     expect(keys()).toEqual(['AB', 'BA', 'BC', 'BD', 'CB', 'DB']);

@@ -78,15 +78,16 @@ export function isNetworkLinkCut(network: Network, from: NodeId, to: NodeId): bo
   return network.cut[linkIndex(network, from, to)] === true;
 }
 
-/** Returns all links that are cut, one per direction, in cluster order. */
-export function listCutLinks(network: Network): LinkEnd[] {
+/** Returns all links that pass `test`, one per direction, in cluster order. */
+export function listLinks(network: Network, test: typeof isNetworkLinkCut): LinkEnd[] {
   const { ids } = network;
-  return ids.flatMap((from) => ids.filter((to) => isNetworkLinkCut(network, from, to)).map((to) => ({ from, to })));
+  return ids.flatMap((from) => ids.filter((to) => test(network, from, to)).map((to) => ({ from, to })));
 }
 
-/** Returns whether the probability of loss is 1 on every link. In manual mode, it has no effect. */
-export function losesAllMessages({ settings, linkOverrides }: Network): boolean {
-  return settings.loss === 1 && settings.mode === 'timed' && linkOverrides.every((link) => (link?.loss ?? 1) === 1);
+/** Returns whether a link's settings let no new message through. Loss affects neither duplicates nor manual mode. */
+export function losesAllMessages(network: Network, from: NodeId, to: NodeId): boolean {
+  const settings = settingsOf(network, linkIndex(network, from, to));
+  return from !== to && settings.loss === 1 && settings.duplicate === 0 && settings.mode === 'timed';
 }
 
 /** Cuts or heals the given links. Null means all links. */

@@ -32,7 +32,7 @@ import { createEventDraft, type TraceEventDraft } from './eventDraft.ts';
 import { LimitReached, checkRunLimits, checkInFlightLimit } from './limits.ts';
 import { NO_NODE_OPERATION, type NodeProcessOperation } from './nodeWork.ts';
 import { findPrecomputableNodeSteps, type PrecomputableNodeSteps } from './lookahead.ts';
-import { listCutLinks, losesAllMessages } from './network.ts';
+import { isNetworkLinkCut, listLinks, losesAllMessages } from './network.ts';
 import { earliestDueTime, findMessageInFlight, listMessagesInFlight } from './queue.ts';
 import { requestToNodeInput, resolveClientRequests } from './requests.ts';
 import { nodeStartParamsOf, type SimulatedNode } from './slots.ts';
@@ -121,10 +121,10 @@ export class Simulation {
     return this.#state.setup;
   }
 
-  /** The current network and disk settings, and the links that are cut. */
-  get conditions(): Pick<SimulationState, 'disk'> & { network: RunSetup['network']; cuts: LinkEnd[]; hasTotalLoss: boolean } {
+  /** The current network and disk settings, the links that are cut, and those that lose every new message. */
+  get conditions(): Pick<SimulationState, 'disk'> & { network: RunSetup['network']; cuts: LinkEnd[]; deadLinks: LinkEnd[] } {
     const { network, disk } = this.#state;
-    return { network: network.settings, disk, cuts: listCutLinks(network), hasTotalLoss: losesAllMessages(network) };
+    return { network: network.settings, disk, cuts: listLinks(network, isNetworkLinkCut), deadLinks: listLinks(network, losesAllMessages) };
   }
 
   /** The observable state of each node, in cluster order. The array is live: every event updates it in place. */

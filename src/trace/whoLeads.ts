@@ -117,8 +117,8 @@ export interface NetworkNode {
 export interface NetworkTopology<N extends NetworkNode = NetworkNode> {
   readonly nodes: readonly N[];
   readonly cuts: readonly LinkEnd[];
-  /** True if every new message is lost, so that no two nodes are connected. */
-  readonly hasTotalLoss?: boolean;
+  /** The links that lose every new message. Unlike a cut, that doesn't affect messages in flight. */
+  readonly deadLinks?: readonly LinkEnd[];
   /** The quorum size that these nodes use, indexed by the number of voters. If absent, it is more than half, as in the paper. */
   readonly enough?: readonly number[];
 }
@@ -133,11 +133,10 @@ export function isAvailable(node: NetworkNode): boolean {
 }
 
 /** Returns the members of the node's configuration that are available and connected to it in both directions. */
-export function reachablePeers<N extends NetworkNode>({ nodes, cuts, hasTotalLoss }: NetworkTopology<N>, node: N): N[] {
-  if (hasTotalLoss) return [];
+export function reachablePeers<N extends NetworkNode>({ nodes, cuts, deadLinks = [] }: NetworkTopology<N>, node: N): N[] {
   const members = new Set(otherMembers(node.config, node.id));
   const apart = new Set<NodeId>();
-  for (const { from, to } of cuts) {
+  for (const { from, to } of [...cuts, ...deadLinks]) {
     if (from === node.id) apart.add(to);
     if (to === node.id) apart.add(from);
   }

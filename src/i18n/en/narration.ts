@@ -171,6 +171,8 @@ function writeState(write: WriteFate): string {
 
 // Faults and repairs.
 
+const SILENT_LOSS = 'Nodes aren’t told of a loss. They try again when a timer runs out.';
+
 function describeFault(fault: FaultResult): Outcome {
   switch (fault.kind) {
     case 'down':
@@ -183,8 +185,10 @@ function describeFault(fault: FaultResult): Outcome {
     case 'loss':
       return [
         say`The network loses ${fault.probability === 1 ? 'every new message' : `about ${Number((100 * fault.probability).toPrecision(3))}\u00a0% of messages`}.`,
-        say`Nodes aren’t told of a loss. They try again when a timer runs out.`,
+        [fault.probability === 1 && fault.hasDuplicates ? 'Only duplicates get through.' : SILENT_LOSS],
       ];
+    case 'deadLinks':
+      return [say`Some links lose every new message.`, [SILENT_LOSS]];
     case 'leaderDown':
       return [say`The leader is down.`, say`A new one needs the votes of a majority, which can take several elections.`];
     case 'tookOver':

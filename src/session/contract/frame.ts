@@ -171,8 +171,8 @@ export interface Frame {
   readonly inFlightCount: number;
   /** The links that are cut, one element per direction. */
   readonly cuts: readonly LinkEnd[];
-  /** True if every new message is lost, so that no two nodes are connected. */
-  readonly hasTotalLoss?: boolean;
+  /** The links that lose every new message. Unlike a cut, that doesn't affect messages in flight. */
+  readonly deadLinks?: readonly LinkEnd[];
   /** The current cluster-wide network settings. */
   readonly network: NetworkSettings;
   readonly fsyncMs: readonly [low: number, high: number];

@@ -230,22 +230,23 @@ function predictLeadership(copy: Simulation, rules: Rules): Pick<CrashImpact, 'l
 function afterStepDown(copy: Simulation, leader: NodeId, rules: Rules): Simulation | null {
   const {
     observed,
-    conditions: { cuts, hasTotalLoss },
+    conditions: { cuts, deadLinks },
     eventCount,
     now,
   } = copy;
   const subject = observed.find(({ id, status }) => id === leader && status === 'up')?.node;
   if (subject?.role !== 'leader') return null;
-  const isOpen = (from: NodeId, to: NodeId) => !hasTotalLoss && !cuts.some((cut) => cut.from === from && cut.to === to);
+  const isOpen = (from: NodeId, to: NodeId) => ![...cuts, ...deadLinks].some((cut) => cut.from === from && cut.to === to);
+  // Neither a node's removal nor total loss stops a message that is already in flight.
+  const getsEarlierMessage = (id: NodeId) =>
+    !cuts.some(({ from, to }) => from === leader && to === id) &&
+    copy.inFlight().some(({ message }) => message.from === leader && message.to === id && isReplication(message));
   const refusals = observed.flatMap(({ id, status, node }) => {
     const refuses =
       status === 'up' &&
       node !== null &&
       node.currentTerm > subject.currentTerm &&
-      // A removed node may still get a message that was sent earlier.
-      (id in subject.progress ||
-        copy.inFlight().some(({ message }) => message.from === leader && message.to === id && isReplication(message))) &&
-      isOpen(leader, id) &&
+      ((id in subject.progress && isOpen(leader, id)) || getsEarlierMessage(id)) &&
       isOpen(id, leader);
     return refuses ? [laterTermReply(id, node.currentTerm, subject)] : [];
   });
@@ -313,7 +314,7 @@ function simulateElection({ slots, network }: SimulationState, candidate: NodeId
       const { from, to } = message;
       // Ignore messages that aren't part of this election, such as those that the winner sends as leader.
       if ((from !== candidate && to !== candidate) || !message.type.includes('Vote')) continue;
-      const arrives = slotOf(to)?.status === 'up' && !isNetworkLinkCut(network, from, to) && !losesAllMessages(network);
+      const arrives = slotOf(to)?.status === 'up' && !isNetworkLinkCut(network, from, to) && !losesAllMessages(network, from, to);
       if (!arrives) unreached.add(from === candidate ? to : from);
       else queue.push(message);
       if (!arrives || !('voteGranted' in message)) continue;

@@ -230,8 +230,8 @@ export class EngineUpdateBuilder {
     }
     if (world.tally.userActions !== this.#userActions) frame.userActions = this.#userActions = world.tally.userActions;
     if (this.#conditionsChanged) {
-      const { network, disk, cuts, hasTotalLoss } = simulation.conditions;
-      Object.assign(frame, { network, cuts, hasTotalLoss, fsyncMs: disk.fsyncMs });
+      const { network, disk, cuts, deadLinks } = simulation.conditions;
+      Object.assign(frame, { network, cuts, deadLinks, fsyncMs: disk.fsyncMs });
       this.#conditionsChanged = false;
     }
     if (this.#requestsChanged) {

@@ -46,7 +46,7 @@ export function isLinkCut(frame: Frame, from: NodeId, to: NodeId): boolean {
 
 /** Returns whether a message that is sent now can arrive. For one that is already in flight, only `isLinkCut` matters. */
 export function canSend(frame: Frame, from: NodeId, to: NodeId): boolean {
-  return !frame.hasTotalLoss && !isLinkCut(frame, from, to);
+  return !frame.deadLinks?.some((link) => link.from === from && link.to === to) && !isLinkCut(frame, from, to);
 }
 
 /** Returns the last index of a node's log, or 0 if the log is empty. */

@@ -91,3 +91,24 @@ it.each([
 ])('with %s, warns that an election’s rules have changed: %s', async (bug, warns) => {
   expect(answersAbout(await start({}, [bug]), 'S2').includes('A bug changes')).toBe(warns);
 });
+
+it('treats a link that loses every message like a cut one', async () => {
+  const player = await start({ checkQuorum: false });
+  await player.give({ type: 'network', link: { from: 'S2', to: 'S1' }, settings: { loss: 1 } });
+  await player.give({ type: 'network', link: { from: 'S3', to: 'S2' }, settings: { loss: 1 } });
+  expect(player.text.body).toContain('S2 leads term 1, but can’t get replies from a majority.');
+  expect(answersAbout(player, 'S1')).toContain('The link from S2 to S1 loses every new message');
+  await player.give({ type: 'heal', links: null });
+  expect(player.text.title).toBe('Some links lose every new message.');
+  await player.press(WRITE, 60);
+  expect(answersAbout(player, 'S2')).toContain('S3 can’t reply, because its link back loses every message');
+  expect(answersAbout(player, 'S2')).toContain('so S2 can’t commit it now');
+});
+
+it('doesn’t give up on a network that loses every message but delivers duplicates', async () => {
+  const player = await start();
+  await player.give({ type: 'network', link: null, settings: { loss: 1, duplicate: 1 } });
+  expect(player.text.body).toBe('Only duplicates get through. S2 leads term 1.');
+  await player.press(WRITE, 200);
+  expect(player.text.title).toBe('x = apple is committed.');
+});

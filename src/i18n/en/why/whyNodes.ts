@@ -170,7 +170,7 @@ const notFollowingReasons: Record<
   ) => RichText
 > = {
   cut: (id, leader) => say`The link from ${leader} to ${id} is cut, so ${id} hears nothing from it.`,
-  loss: (id, leader) => say`The network loses every new message, so nothing that ${leader} sends now gets to ${id}.`,
+  loss: (id, leader) => say`The link from ${leader} to ${id} loses every new message, so nothing that ${leader} sends now gets there.`,
   paused: (id, leader) => say`${leader} is frozen, so ${id} hears nothing from it.`,
   beyond: (id, leader, own, leaderTerm) =>
     say`${id} is in ${own} and ${leader} leads ${leaderTerm}, so ${id} refuses its messages. When ${leader} hears of the later term, it steps down.`,
@@ -221,6 +221,7 @@ const reasons: Record<MissingVotes['because'], readonly [one: string, many: stri
   paused: ['is frozen', 'are frozen'],
   cut: ['can’t be reached', 'can’t be reached'],
   repliesCut: ['can’t reply, because its link back is cut', 'can’t reply, because their links back are cut'],
+  repliesLost: ['can’t reply, because its link back loses every message', 'can’t reply, because their links back lose every message'],
 };
 
 /** Says which nodes' votes are missing, and why. */

@@ -168,6 +168,7 @@ const waiting: Record<Exclude<EntryReplicationState, 'counted'>, readonly [one: 
   beyond: ['is in a later term and refuses it', 'are in a later term and refuse it'],
   cut: ['can’t be reached', 'can’t be reached'],
   repliesCut: ['can’t reply, because its link back is cut', 'can’t reply, because their links back are cut'],
+  repliesLost: ['can’t reply, because its link back loses every message', 'can’t reply, because their links back lose every message'],
   down: ['is down', 'are down'],
   paused: ['is frozen', 'are frozen'],
 };

@@ -13,7 +13,9 @@ export type FaultResult =
   /** `down` is for a node that wasn't the leader, and `leaderDown` for a leader that has no successor yet. */
   | { readonly kind: 'down' | 'leaderDown' | 'frozen'; readonly node: NodeId }
   | { readonly kind: 'diskFull'; readonly node: NodeId; readonly hasStopped: boolean }
-  | { readonly kind: 'loss'; readonly probability: number }
+  | { readonly kind: 'loss'; readonly probability: number; readonly hasDuplicates: boolean }
+  /** Some links, but not all, lose every new message. */
+  | { readonly kind: 'deadLinks' }
   | { readonly kind: 'tookOver'; readonly node: NodeId; readonly successor: NodeId }
   /** `side` is the smaller side if the cuts split the cluster cleanly in two, and otherwise null. */
   | { readonly kind: 'partitioned'; readonly side: readonly NodeId[] | null }
@@ -29,9 +31,8 @@ export function latestFaultResult(frame: Frame): FaultResult | null {
   const latest = frame.userActions?.latest ?? null;
   if (latest === null || !mayShowPredictions(frame)) return null;
   const { command, leader, successor } = latest;
-  const changesLoss = command.type === 'network' && command.link === null && (command.settings.loss ?? 0) > 0;
-  if ((changesLoss && frame.network.mode === 'timed') || (command.type === 'heal' && frame.hasTotalLoss))
-    return { kind: 'loss', probability: frame.network.loss };
+  const loss = lossResult(frame, latest);
+  if (loss !== null) return loss;
   if (command.type === 'partition' || command.type === 'cut' || command.type === 'heal') {
     if (frame.cuts.length > 0) return { kind: 'partitioned', side: smallerSide(frame) };
     return command.type === 'heal' ? healResult(frame, latest) : null;
@@ -48,6 +49,16 @@ export function latestFaultResult(frame: Frame): FaultResult | null {
   if (command.type === 'pause' && node.status === 'paused') return { kind: 'frozen', node: node.id };
   const isBack = (command.type === 'restart' || command.type === 'resume') && isRunningMember(frame, node);
   return isBack ? returnResult(frame, node, latest) : null;
+}
+
+function lossResult({ network, nodes, deadLinks = [] }: Frame, { command }: TrackedCommand): FaultResult | null {
+  if (command.type === 'network' && command.link === null && (command.settings.loss ?? 0) > 0 && network.mode === 'timed')
+    return { kind: 'loss', probability: network.loss, hasDuplicates: network.duplicate > 0 };
+  const isAboutLinks = command.type === 'heal' || (command.type === 'network' && command.settings.loss === 1);
+  if (!isAboutLinks || deadLinks.length === 0) return null;
+  return deadLinks.length < nodes.length * (nodes.length - 1)
+    ? { kind: 'deadLinks' }
+    : { kind: 'loss', probability: 1, hasDuplicates: false };
 }
 
 function returnResult(frame: Frame, node: NodeFrame, { committed, behind }: TrackedCommand): FaultResult {

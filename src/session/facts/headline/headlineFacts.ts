@@ -8,7 +8,7 @@ import type { VirtualMs } from '../../../trace/ids.ts';
 import type { Frame, NodeFrame } from '../../contract/frame.ts';
 import { displayedClusterMembership } from '../members/memberFacts.ts';
 import { latestViolation } from '../brokenInvariants.ts';
-import { highestTerm, isLinkCut, raftGuaranteesApply, leadershipInFrame, votesForMajority } from '../clusterFacts.ts';
+import { canSend, highestTerm, raftGuaranteesApply, leadershipInFrame, votesForMajority } from '../clusterFacts.ts';
 import { votersSupportingLeader, type LeaderCannotCommitReason, isAvailable, isMajority, isUp } from '../../../trace/whoLeads.ts';
 import { countVotes, type VoteCount } from '../entryCopies.ts';
 import type { TimelineAxis } from '../timeline/timelineData.ts';
@@ -184,7 +184,7 @@ function fullDisksOf(nodes: readonly NodeFrame[]): NodeId[] {
 }
 
 function hasOneWayCut(frame: Frame): boolean {
-  return frame.cuts.some(({ from, to }) => !isLinkCut(frame, to, from));
+  return [...frame.cuts, ...(frame.deadLinks ?? [])].some(({ from, to }) => canSend(frame, to, from));
 }
 
 function replacedLeaders(frame: Frame): SelfDeclaredLeader[] {

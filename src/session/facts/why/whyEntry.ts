@@ -353,6 +353,7 @@ function copyState(frame: Frame, events: EventWindow, leader: NodeFrame, voter: 
   if (holds && peer.durableIndex < index && canSend(frame, voter, leader.id)) return writeState(peer, index);
   if (!canSend(frame, leader.id, voter)) return 'cut';
   if (isLinkCut(frame, voter, leader.id)) return 'repliesCut';
+  if (!canSend(frame, voter, leader.id)) return 'repliesLost';
   if (peer.currentTerm > leader.currentTerm) return 'beyond';
   if (holds) return 'unheard';
   if (isStuckOnLostEntries(frame, leader, peer)) return 'refuses';
@@ -374,7 +375,7 @@ export function messageCarriesEntry(message: Message, index: LogIndex): boolean 
 /** Returns a set of voters in which too few can acknowledge the entry to form a majority. Null if every set can reach one. */
 function findBlockedVoterSet({ states, tally }: EntryReplicationByVoter): VoterSetWithoutQuorum | null {
   const canAnswer = (voter: NodeId): boolean =>
-    !['down', 'paused', 'cut', 'repliesCut', 'beyond', 'refuses'].includes(states.get(voter) ?? 'down');
+    !['down', 'paused', 'cut', 'repliesCut', 'repliesLost', 'beyond', 'refuses'].includes(states.get(voter) ?? 'down');
   const halves = tally.halves.map(({ name, voters, majority }) => ({
     half: name,
     left: voters.filter(canAnswer).length,

@@ -9,6 +9,7 @@ import type { Frame, NodeFrame } from '../../contract/frame.ts';
 import {
   highestCommittedIndex,
   highestTerm,
+  canSend,
   isLinkCut,
   lastDiscardedIndex,
   lastLogIndex,
@@ -56,7 +57,7 @@ export function explainFollower(frame: Frame, events: EventWindow, node: NodeFra
 function notFollowingReason(frame: Frame, leader: NodeFrame, node: NodeFrame): NotFollowingReason | null {
   if (node.currentTerm > leader.currentTerm) return 'beyond';
   if (isLinkCut(frame, leader.id, node.id)) return 'cut';
-  if (frame.hasTotalLoss) return 'loss';
+  if (!canSend(frame, leader.id, node.id)) return 'loss';
   if (leader.status === 'paused') return 'paused';
   if (node.currentTerm < leader.currentTerm || node.leaderId === null) return 'untold';
   return node.leaderId === leader.id ? null : 'another';

@@ -322,6 +322,7 @@ function missingReplyReason(frame: Frame, events: EventWindow, requester: NodeFr
   if (status !== 'up') return status;
   if (!canSend(frame, requester.id, voter)) return 'cut';
   if (isLinkCut(frame, voter, requester.id)) return 'repliesCut';
+  if (!canSend(frame, voter, requester.id)) return 'repliesLost';
   if (deliverableMessages(frame, (message) => isVoteRequest(message, requester, voter)).length > 0) return 'asked';
   const came = last(
     ({ kind, message }) => (kind === 'deliver' || kind === 'inbox') && message !== null && isVoteRequest(message.message, requester, voter),

@@ -161,6 +161,7 @@ export type CannotWinReason = 'reach' | 'log';
 /**
  * Why a node does not follow the current leader.
  * - `cut`: the link from the leader is cut.
+ * - `loss`: that link loses every new message.
  * - `paused`: the leader is paused.
  * - `beyond`: the node is in a later term, and rejects the leader.
  * - `untold`: no message from the leader has arrived yet.
@@ -196,9 +197,22 @@ export type FollowerLag =
  * - `lost`: the request or reply was lost, and requests are not repeated within a term.
  * - `down`, `paused`, `cut`: they are unavailable or unreachable.
  * - `repliesCut`: only the link back is cut.
+ * - `repliesLost`: only the link back loses every message.
  */
 export interface MissingVotes {
-  readonly because: 'no' | 'asked' | 'writing' | 'unnoticed' | 'answering' | 'ignores' | 'lost' | 'down' | 'paused' | 'cut' | 'repliesCut';
+  readonly because:
+    | 'no'
+    | 'asked'
+    | 'writing'
+    | 'unnoticed'
+    | 'answering'
+    | 'ignores'
+    | 'lost'
+    | 'down'
+    | 'paused'
+    | 'cut'
+    | 'repliesCut'
+    | 'repliesLost';
   readonly nodes: readonly NodeId[];
 }
 
@@ -298,6 +312,7 @@ export interface LogEntryWhyQuestions {
  * - `beyond`: the voter is in a later term, and rejects the leader.
  * - `down`, `paused`, `cut`: the voter is unavailable or unreachable.
  * - `repliesCut`: only the link back is cut.
+ * - `repliesLost`: only the link back loses every message.
  * - `missing`: none of these; the voter does not have it yet.
  */
 export type EntryReplicationState =
@@ -314,6 +329,7 @@ export type EntryReplicationState =
   | 'paused'
   | 'cut'
   | 'repliesCut'
+  | 'repliesLost'
   | 'missing';
 
 /** The replication state of one entry on every voter. */

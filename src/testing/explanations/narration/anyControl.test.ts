@@ -19,3 +19,7 @@ it.each([652, ...seeds])('the narration of run %i is true with other options, ne
 it.each([1212, 1253, ...seeds.slice(0, 20)])('the narration of run %i is true while nodes wait for slow disks', async (seed) => {
   expect((await playAnyControls(seed, 'stalls')).untrue).toEqual([]);
 });
+
+it.each(seeds.slice(0, 20))('the narration of run %i is true while single links lose every message', async (seed) => {
+  expect((await playAnyControls(seed, 'links')).untrue).toEqual([]);
+});

@@ -66,13 +66,21 @@ function chooseRareCommand(run: Witness, pick: PickOne, waitsForDisk: boolean): 
   ]);
 }
 
+/** Sets the loss of one link to or from a leader, if there is one. */
+function chooseLinkLoss({ nodes }: Witness, pick: PickOne): RunCommand {
+  const { id } = nodes.find(({ node }) => node?.role === 'leader') ?? pick(nodes);
+  const other = pick(nodes.filter((each) => each.id !== id)).id;
+  const link = pick([true, false]) ? { from: id, to: other } : { from: other, to: id };
+  return { type: 'network', link, settings: { loss: pick([1, 1, 1, 0]) } };
+}
+
 /**
  * Plays one run, and returns each false or unknown sentence with its context. `settings` varies options and adds rare commands, and
- * `stalls` also makes nodes wait for their slow disks.
+ * `stalls` also makes nodes wait for their slow disks. `links` is like `settings`, but also gives single links total loss.
  */
 export async function playAnyControls(
   seed: number,
-  variety: 'faults' | 'settings' | 'stalls',
+  variety: 'faults' | 'settings' | 'stalls' | 'links',
 ): Promise<{ untrue: string[]; simulation: Simulation }> {
   const variesSettings = variety !== 'faults';
   const prng = createPrng(seed);
@@ -81,12 +89,11 @@ export async function playAnyControls(
   const player = await Player.start({ seed, cluster }, 0);
   const run = new Witness(player.page.engine.simulation);
   const found: string[] = [];
+  const chooseSetting = () =>
+    variety === 'links' && pick([true, true, false]) ? chooseLinkLoss(run, pick) : chooseRareCommand(run, pick, variety === 'stalls');
   await player.wait(500);
   for (let commands = 0; commands < COMMANDS_PER_RUN; commands += 1) {
-    const command =
-      variesSettings && pick([true, false, false])
-        ? chooseRareCommand(run, pick, variety === 'stalls')
-        : chooseCommand(run, pick, seed % 2 === 0);
+    const command = variesSettings && pick([true, false, false]) ? chooseSetting() : chooseCommand(run, pick, seed % 2 === 0);
     run.beforeAction(command);
     await player.give(command);
     const longestWait = pick([10, 60, 250]);

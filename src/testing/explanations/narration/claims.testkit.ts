@@ -309,7 +309,10 @@ const settingClaims: Readonly<Record<string, Check>> = {
   '@ has stopped, because its disk is full.': (run, id) => run.node(id).diskMode === 'full' && run.node(id).error === 'a write failed',
   'Free up space before you restart it.': (run) => isDown(run, subject(run)),
   'The network loses (?:every new message|about # % of messages).': (run, percent) =>
-    run.simulation.conditions.network.loss === (percent ? Number(percent) / 100 : 1),
+    percent
+      ? run.simulation.conditions.network.loss === Number(percent) / 100
+      : run.nodes.every((from) => run.nodes.every((to) => from === to || run.isDead(from.id, to.id))),
+  'Some links lose every new message.': (run) => run.nodes.some((from) => run.nodes.some((to) => run.isDead(from.id, to.id))),
   'Nodes aren’t told of a loss.': () => true,
   'They try again when a timer runs out.': () => true,
 };

@@ -5,6 +5,7 @@ import type { Entry, ReadonlyLog } from '../../../raft/types.ts';
 import type { Simulation } from '../../../simulation/simulation.ts';
 import type { RunCommand } from '../../../trace/command.ts';
 import type { ReadonlyNodeView, TraceEvent } from '../../../trace/event.ts';
+import { isLinkDeadAfter } from '../linkLoss.ts';
 
 export interface SeenWrite {
   readonly value: string;
@@ -123,8 +124,12 @@ export class Witness {
   }
 
   isOpen(from: string, to: string): boolean {
-    const { cuts, network } = this.simulation.conditions;
-    return network.loss < 1 && !cuts.some((cut) => cut.from === from && cut.to === to);
+    return !this.isDead(from, to) && !this.simulation.conditions.cuts.some((cut) => cut.from === from && cut.to === to);
+  }
+
+  isDead(from: string, to: string): boolean {
+    const commands = this.actions.map(({ command }) => command);
+    return isLinkDeadAfter(this.simulation.setup, commands, from, to);
   }
 
   /** Returns the other members that are available, and that the messages of `id` get to. */

@@ -80,6 +80,14 @@ it.each([
   expect(await falseClaimsInFreePlay(seed, 'stalls')).toEqual([]);
 });
 
+// In run 101, a heartbeat that was sent before the loss began makes the leader step down.
+it.each([101, ...chooseByTestTier([], [1, 2, 3, 4])])(
+  'the "Why?" explanations are true in run %i with total loss on single links',
+  async (seed) => {
+    expect(await falseClaimsInFreePlay(seed, 'links')).toEqual([]);
+  },
+);
+
 async function falseClaimsInFreePlay(...play: Parameters<typeof playAnyControls>): Promise<string[]> {
   const { simulation } = await playAnyControls(...play);
   const run = { setup: simulation.setup, commands: simulation.toRun().commands, events: simulation.eventCount };

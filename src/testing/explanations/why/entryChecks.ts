@@ -213,7 +213,8 @@ function copyStateClaims(
     beyond: (voter) => now.term(voter) > now.term(leader),
     down: (voter) => now.slots.every(({ id }) => id !== voter) || now.slot(voter).status === 'down',
     paused: (voter) => now.slot(voter).status === 'paused',
-    cut: (voter) => now.losesEverything || !now.isLinkOpen(leader, voter),
+    cut: (voter) => !now.canSend(leader, voter),
+    repliesLost: (voter) => now.canSend(leader, voter) && now.isLinkDead(voter, leader),
     repliesCut: (voter) => now.isLinkOpen(leader, voter) && !now.isLinkOpen(voter, leader),
     missing: (voter) => !now.has(voter, index, term) && !now.isInFlight(brings(voter)),
   };

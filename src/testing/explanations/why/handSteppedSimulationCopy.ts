@@ -11,7 +11,7 @@ import type { NodeId, Term } from '../../../raft/types.ts';
 import type { Simulation } from '../../../simulation/simulation.ts';
 import type { SimulatedNode } from '../../../simulation/slots.ts';
 import type { SimulationState } from '../../../simulation/simulationState.ts';
-import type { RunCommand } from '../../../trace/command.ts';
+import type { LinkEnd, RunCommand } from '../../../trace/command.ts';
 import type { Envelope, TraceEvent } from '../../../trace/event.ts';
 import { longestElectionTimeoutMs } from '../../../trace/nodeOverrides.ts';
 
@@ -21,8 +21,8 @@ const MAX_ROUNDS = 40;
 /** The most elections that a candidate needs to pass every term it hears of and reach one in which no node has voted. */
 const MAX_ELECTIONS = 4;
 
-/** For each copy, the event after which no new message is delivered. This stands in for total loss, which manual mode ignores. */
-const lossStarts = new WeakMap<Simulation, number>();
+/** For each copy, the links that deliver no message sent after event `since`. This stands in for total loss, which manual mode ignores. */
+const losses = new WeakMap<Simulation, { since: number; links: readonly LinkEnd[] }>();
 
 /** The result of an election that a test held on a copy of the simulation. */
 export interface HypotheticalElectionResult {
@@ -40,7 +40,7 @@ export class HandSteppedSimulationCopy {
   constructor(of: Simulation, rules: Rules = rulesWithBugs(of.setup.cluster.bugs)) {
     this.#host = new SameThreadHost(new BuiltInRaftProgram(rules));
     this.simulation = restoreSameThreadRun(toManualMode(of.checkpoint()), this.#host, []);
-    lossStarts.set(this.simulation, lossStarts.get(of) ?? (of.conditions.hasTotalLoss ? of.eventCount : Infinity));
+    losses.set(this.simulation, losses.get(of) ?? { since: of.eventCount, links: of.conditions.deadLinks });
     this.simulation.onEvent((event) => this.events.push(event));
   }
 
@@ -167,9 +167,7 @@ export class HandSteppedSimulationCopy {
   ): void {
     for (;;) {
       this.flushDisks();
-      const next = this.simulation
-        .inFlight()
-        .find((envelope) => envelope.sentBy <= (lossStarts.get(this.simulation) ?? Infinity) && matters(envelope));
+      const next = this.simulation.inFlight().find((envelope) => !this.#isLost(envelope) && matters(envelope));
       if (next === undefined || enough()) return;
       // A reply still counts as given if its receiver has just stopped on a full disk.
       const { from, to } = next.message;
@@ -177,6 +175,11 @@ export class HandSteppedSimulationCopy {
       const isCut = this.simulation.conditions.cuts.some((cut) => cut.from === from && cut.to === to);
       if (this.deliver(next)?.kind === 'deliver' || (hasStopped && !isCut)) heard(next.message);
     }
+  }
+
+  #isLost({ sentBy, message }: Envelope): boolean {
+    const loss = losses.get(this.simulation);
+    return loss !== undefined && sentBy > loss.since && loss.links.some(({ from, to }) => from === message.from && to === message.to);
   }
 
   get #slots(): readonly SimulatedNode[] {

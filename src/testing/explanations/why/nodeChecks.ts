@@ -19,7 +19,7 @@ export const nodeExplanationChecks: ExplanationTruthChecks<NodeWhyQuestions> = {
           latest === (now.run.before(now.at, (_, state) => state?.role === 'leader' && state.term > term) === null),
         'so many voted for it': votes === null || Object.keys(given).filter(counts).length === votes,
         'they follow it': followers.every(
-          (id) => now.isUp(id) && now.memory(id).leaderId === node && now.term(id) === term && now.isLinkOpen(node, id),
+          (id) => now.isUp(id) && now.memory(id).leaderId === node && now.term(id) === term && now.canSend(node, id),
         ),
         'they are voters, which get heartbeats and have timers': followers.every((id) =>
           [config?.voters, config?.votersOutgoing].flat().includes(id),
@@ -87,7 +87,7 @@ export const nodeExplanationChecks: ExplanationTruthChecks<NodeWhyQuestions> = {
       'that one leads': now.leads(leader, term) && now.isUp(leader),
       'it follows': now.memory(node).role === 'follower' && now.memory(node).leaderId === leader && now.term(node) === term,
       'it has heard it in this term': heard(now, node, leader, term),
-      'it goes on hearing it': now.isLinkOpen(leader, node) && now.memory(leader).progress?.[node] !== undefined,
+      'it goes on hearing it': now.canSend(leader, node) && now.memory(leader).progress?.[node] !== undefined,
       'timers run': timed === (now.simulation.setup.network.mode === 'timed'),
     },
   }),
@@ -96,14 +96,14 @@ export const nodeExplanationChecks: ExplanationTruthChecks<NodeWhyQuestions> = {
       'it takes itself for a learner': now.memory(node).role === 'learner' && now.memory(leader).role === 'leader',
       'it counts in a majority':
         promoted === [...(now.memory(leader).config?.voters ?? []), ...(now.memory(leader).config?.votersOutgoing ?? [])].includes(node),
-      'it is sent entries': now.memory(leader).progress?.[node] !== undefined && now.isLinkOpen(leader, node),
+      'it is sent entries': now.memory(leader).progress?.[node] !== undefined && now.canSend(leader, node),
     },
   }),
   notFollowing: ({ node, term, leader, leaderTerm, because, next, short }, now) => ({
     is: {
       'that one leads': now.leads(leader, leaderTerm),
       'it is in that term': now.term(node) === term,
-      'every message is lost': because !== 'loss' || now.losesEverything,
+      'every message is lost': because !== 'loss' || now.isLinkDead(leader, node),
       'the link is cut': because !== 'cut' || !now.isLinkOpen(leader, node),
       'the leader is paused': because !== 'paused' || now.slot(leader).status === 'paused',
       'its term is later': (because === 'beyond') === term > leaderTerm,
@@ -112,7 +112,7 @@ export const nodeExplanationChecks: ExplanationTruthChecks<NodeWhyQuestions> = {
         (because === 'another') ===
         (term === leaderTerm &&
           ![null, undefined, leader].includes(now.memory(node).leaderId) &&
-          now.isLinkOpen(leader, node) &&
+          now.canSend(leader, node) &&
           now.isUp(leader)),
       'its timer fires then': (because === 'untold' && next === null) || next === now.simulation.timersOf(node).electionAt,
     },
@@ -165,8 +165,7 @@ export const nodeExplanationChecks: ExplanationTruthChecks<NodeWhyQuestions> = {
       is: {
         'it knows that much to be committed': now.memory(node).commitIndex === own,
         'that much is committed': now.committedTo === committed,
-        'it follows that leader':
-          now.memory(node).leaderId === leader && now.memory(leader).role === 'leader' && now.isLinkOpen(leader, node),
+        'it follows that leader': now.memory(node).leaderId === leader && now.memory(leader).role === 'leader' && now.canSend(leader, node),
         'nextIndex has moved back so often': (known?.rollbacks ?? 0) === rollbacks,
         ...claims,
       },
@@ -185,7 +184,7 @@ export const nodeExplanationChecks: ExplanationTruthChecks<NodeWhyQuestions> = {
           (now.memory(leader).snapshot?.trailing ?? now.log(leader)).snapshotIndex === compacted && needs <= compacted,
         'the leader sends that next': now.memory(leader).progress?.[node]?.nextIndex === needs,
         'that much is there': has === null ? incoming === null : incoming?.data.length === has.bytes,
-        'it can be sent': now.isLinkOpen(leader, node) && now.isUp(leader),
+        'it can be sent': now.canSend(leader, node) && now.isUp(leader),
       },
     };
   },
@@ -315,7 +314,8 @@ function voteClaims(
     lost: (voter) => !hears(voter) && wasLost(now, voter, (message) => asks(voter)(message) || answers(voter)(message)),
     down: (voter) => now.slots.every(({ id }) => id !== voter) || now.slot(voter).status === 'down',
     paused: (voter) => now.slot(voter).status === 'paused',
-    cut: (voter) => now.losesEverything || !now.isLinkOpen(node, voter),
+    cut: (voter) => !now.canSend(node, voter),
+    repliesLost: (voter) => now.canSend(node, voter) && now.isLinkDead(voter, node),
     repliesCut: (voter) => now.isLinkOpen(node, voter) && !now.isLinkOpen(voter, node),
   };
   const named = missing.flatMap(({ nodes }) => nodes);

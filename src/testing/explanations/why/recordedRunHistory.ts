@@ -4,6 +4,7 @@ import type { Configuration, LogIndex, NodeId, Role, Term } from '../../../raft/
 import type { LinkEnd } from '../../../trace/command.ts';
 import type { ReadonlyNodeView, TraceEvent } from '../../../trace/event.ts';
 import type { EventId } from '../../../trace/ids.ts';
+import { isLinkDeadAfter } from '../linkLoss.ts';
 import type { ReplayableRun } from './runs.ts';
 import { isDiskRewrite, type DiskContents } from '../../../trace/diskCommand.ts';
 
@@ -41,8 +42,12 @@ export class RecordedRunHistory {
   readonly #reached: LogIndex[] = [];
   /** The terms in each node's log by index, including entries that have since been compacted. */
   readonly #terms = new Map<NodeId, (Term | undefined)[]>();
+  readonly #networkChanges: TraceEvent[] = [];
+  readonly #setup: ReplayableRun['setup'];
+  readonly #ids: readonly NodeId[];
 
   constructor({ setup, commands, events: count }: ReplayableRun) {
+    this.#setup = setup;
     const { simulation, host } = startSameThreadRun(setup, commands);
     for (const each of simulation.observed) this.#commit(null, each, 0);
     const highest = (): LogIndex => Math.max(this.#reached.at(-1) ?? 0, ...simulation.observed.map(({ node }) => node?.commitIndex ?? 0));
@@ -51,6 +56,7 @@ export class RecordedRunHistory {
     const before = new Map(simulation.observed.map(({ id, node }) => [id, node?.commitIndex ?? 0]));
     simulation.onEvent((event, observed) => {
       this.events.push(event);
+      if (event.command?.type === 'network') this.#networkChanges.push(event);
       if (event.command !== null && isDiskRewrite(event.command) && event.command.type !== 'replace') this.rewrites.push(event);
       this.#reached.push(highest());
       this.#cuts.push(
@@ -63,6 +69,7 @@ export class RecordedRunHistory {
       before.set(of.id, of.node?.commitIndex ?? 0);
     });
     runToEventCount(simulation, host, count);
+    this.#ids = simulation.observed.map(({ id }) => id);
   }
 
   #commit(event: TraceEvent | null, { id, node }: ReadonlyNodeView, before: LogIndex): void {
@@ -108,6 +115,12 @@ export class RecordedRunHistory {
     return (this.#cuts[event] ?? []).some((cut) => cut.from === from && cut.to === to);
   }
 
+  /** Checks whether the link lost every new message right after the event. */
+  wasDead(event: EventId, from: NodeId, to: NodeId): boolean {
+    const commands = this.#networkChanges.filter(({ id }) => id <= event).flatMap(({ command }) => command ?? []);
+    return isLinkDeadAfter(this.#setup, commands, from, to);
+  }
+
   /** Returns the node's state right after the event, or null if no event had involved the node by then. */
   nodeStateAt(event: EventId, node: NodeId): NodeAfterEvent | null {
     const last = this.before(event, (each) => each.node === node);
@@ -138,12 +151,13 @@ export class RecordedRunHistory {
 
   /**
    * Returns the last event before the next command after `at` that could help the cluster, such as a restart, a healed link or a
-   * membership change. Ending total loss counts too. Infinity if there is none.
+   * membership change. Ending a link's total loss counts too. Infinity if there is none.
    */
   lastEventBeforeRepair(at: EventId): EventId {
-    const lossSetBy = (event: TraceEvent | null) => (event?.command?.type === 'network' ? event.command.settings.loss : undefined);
-    const hasTotalLoss = lossSetBy(this.before(at, (event) => lossSetBy(event) !== undefined)) === 1;
-    const repairs = (event: TraceEvent) => repairCommands.has(event.command?.type ?? '') || (hasTotalLoss && (lossSetBy(event) ?? 1) < 1);
+    const links = this.#ids.flatMap((from) => this.#ids.map((to) => [from, to] as const));
+    const dead = links.filter((link) => this.wasDead(at, ...link));
+    const repairs = ({ id, command }: TraceEvent) =>
+      repairCommands.has(command?.type ?? '') || (command?.type === 'network' && dead.some((link) => !this.wasDead(id, ...link)));
     return (this.after(at, repairs)?.id ?? Infinity) - 1;
   }
 }

@@ -101,9 +101,13 @@ export class SimulationGroundTruth {
     return !this.simulation.conditions.cuts.some((cut) => cut.from === from && cut.to === to);
   }
 
-  get losesEverything(): boolean {
-    const { loss, mode } = this.simulation.conditions.network;
-    return loss === 1 && mode === 'timed';
+  isLinkDead(from: NodeId, to: NodeId): boolean {
+    return this.simulation.setup.network.mode === 'timed' && this.run.wasDead(this.at, from, to);
+  }
+
+  /** Checks whether a message that is sent now can arrive. */
+  canSend(from: NodeId, to: NodeId): boolean {
+    return this.isLinkOpen(from, to) && !this.isLinkDead(from, to);
   }
 
   /** Checks whether two nodes can exchange messages. With `afterStalls`, a slow node that is only stalled counts as running. */
@@ -111,7 +115,7 @@ export class SimulationGroundTruth {
     const runs = (id: NodeId) =>
       this.isUp(id) ||
       (when === 'afterStalls' && this.slots.some((slot) => slot.id === id && slot.status === 'paused' && slot.slow?.stall));
-    return a === b || (!this.losesEverything && runs(a) && runs(b) && this.isLinkOpen(a, b) && this.isLinkOpen(b, a));
+    return a === b || (runs(a) && runs(b) && this.canSend(a, b) && this.canSend(b, a));
   }
 
   /** Checks whether a matching message is in flight and will arrive if nothing changes. */
