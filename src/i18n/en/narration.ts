@@ -206,6 +206,8 @@ function describeFault(fault: FaultResult): Outcome {
           : say`The leader, ${node(fault.from)}, is bringing it up to date.`,
       ];
     }
+    case 'saving':
+      return [say`${node(fault.node)} is back and has yet to save what it missed.`, say`A crash would lose what is only in its memory.`];
     case 'caughtUp':
       return [say`${node(fault.node)} has caught up.`, say`It now has every entry that was committed before it came back.`];
     case 'healed':

@@ -112,3 +112,20 @@ it('doesn’t give up on a network that loses every message but delivers duplica
   await player.press(WRITE, 200);
   expect(player.text.title).toBe('x = apple is committed.');
 });
+
+it.each(['restart', 'heal'] as const)('says that a node has caught up after a %s only once it has saved the entries', async (repair) => {
+  const player = await start({ preVote: true });
+  await player.give({ type: 'slow', node: 'S1', settings: { fsyncMs: [600, 600] } });
+  await player.give(repair === 'heal' ? { type: 'partition', groups: [['S1'], ['S2', 'S3']] } : { type: 'crash', node: 'S1' });
+  await player.press(WRITE, 200);
+  // A heal that directly follows a write would leave the headline to the write.
+  await player.give({ type: 'heartbeat', node: 'S2' });
+  await player.give(repair === 'heal' ? { type: 'heal', links: null } : { type: 'restart', node: 'S1' });
+  await player.wait(400);
+  expect(player.page.node('S1')).toMatchObject({ entries: { length: 2 }, durableIndex: 1 });
+  expect(player.text.title).toBe(
+    repair === 'heal' ? 'The network has healed, but S1 is still behind.' : 'S1 is back and has yet to save what it missed.',
+  );
+  await player.wait(600);
+  expect(player.text.title).toBe('S1 has caught up.');
+});

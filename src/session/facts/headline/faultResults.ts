@@ -21,9 +21,9 @@ export type FaultResult =
   | { readonly kind: 'partitioned'; readonly side: readonly NodeId[] | null }
   /** The node was restarted or resumed, and lacks `missing` of the entries committed before that. `from` is a leader that can send them. */
   | { readonly kind: 'catchingUp'; readonly node: NodeId; readonly missing: number; readonly from: NodeId | null }
-  /** The node was restarted or resumed. `back` means that it had missed no committed entry. */
-  | { readonly kind: 'back' | 'caughtUp'; readonly node: NodeId }
-  /** Of the running nodes, those in `missed` lacked a committed entry when the network healed, and those in `behind` still lack it. */
+  /** The node was restarted or resumed. `back` means that it had missed no committed entry, and `saving` that it has them only in memory. */
+  | { readonly kind: 'back' | 'saving' | 'caughtUp'; readonly node: NodeId }
+  /** Of the running nodes, those in `missed` lacked a committed entry when the network healed, and those in `behind` haven't saved it. */
   | { readonly kind: 'healed'; readonly missed: readonly NodeId[]; readonly behind: readonly NodeId[] };
 
 /** Returns null if the latest command is no fault or repair, a lesson hides conclusions, or Raft's guarantees don't apply. */
@@ -63,7 +63,7 @@ function lossResult({ network, nodes, deadLinks = [] }: Frame, { command }: Trac
 
 function returnResult(frame: Frame, node: NodeFrame, { committed, behind }: TrackedCommand): FaultResult {
   if (committed === null || !behind.includes(node.id)) return { kind: 'back', node: node.id };
-  if (hasCommittedEntry(node, committed)) return { kind: 'caughtUp', node: node.id };
+  if (hasCommittedEntry(node, committed)) return { kind: hasSavedEntry(node, committed) ? 'caughtUp' : 'saving', node: node.id };
   let matched = Math.min(lastLogIndex(node), committed.index - 1);
   while (matched > 0 && entryCommitStatus(frame, node, matched) !== 'committed') matched -= 1;
   const leader = currentLeader(frame);
@@ -80,12 +80,16 @@ function healResult(frame: Frame, { committed, behind }: TrackedCommand): FaultR
   return {
     kind: 'healed',
     missed: missed.map(({ id }) => id),
-    behind: missed.filter((node) => committed !== null && !hasCommittedEntry(node, committed)).map(({ id }) => id),
+    behind: missed.filter((node) => committed !== null && !hasSavedEntry(node, committed)).map(({ id }) => id),
   };
 }
 
 function hasCommittedEntry(node: NodeFrame, { index, term }: EntryPosition): boolean {
   return index <= node.snapshotIndex || termAt(node, index) === term;
+}
+
+function hasSavedEntry(node: NodeFrame, entry: EntryPosition): boolean {
+  return hasCommittedEntry(node, entry) && entry.index <= (node.savedIndex ?? node.durableIndex);
 }
 
 function isRunningMember(frame: Frame, { id, status }: NodeFrame): boolean {

@@ -41,6 +41,10 @@ const hasChangedVoters = (run: Witness) => run.actions.some(({ command }) => com
 const cameBack = (run: Witness, id: string) => did(run, 'restart', id) || did(run, 'resume', id);
 const hasCommittedLog = (run: Witness, id: string) => run.countMissing(id, run.committed) === 0;
 const missing = (run: Witness, id: string) => run.countMissing(id, action(run).committed);
+const hasSavedMissed = (run: Witness, id: string) => {
+  const saved = run.wholeLog(run.node(id).disk.log);
+  return missing(run, id) === 0 && action(run).committed.every(({ index, term }) => saved[index - 1]?.term === term);
+};
 const missedAndUp = (run: Witness) => action(run).lacking.filter((id) => !isDown(run, id));
 /** Nodes that have been removed may be left out. */
 const listsMembers = (run: Witness, list: string, nodes: readonly string[]) =>
@@ -157,7 +161,7 @@ export const outcomeClaims: Readonly<Record<string, Check>> = {
   'It needs a leader that can send (?:it|them).': (run) => missing(run, subject(run)) > 0,
   '@ ha(?:s|ve) caught up.': (run, list) =>
     (cameBack(run, list) || (isHealed(run) && listsMembers(run, list, missedAndUp(run)))) &&
-    ids(list).every((id) => action(run).lacking.includes(id) && missing(run, id) === 0),
+    ids(list).every((id) => action(run).lacking.includes(id) && hasSavedMissed(run, id)),
   'It now has every entry that was committed before it came back.': (run) => missing(run, subject(run)) === 0,
   '(?:It|They) now ha(?:s|ve) every entry that was committed before the network healed.': (run) =>
     missedAndUp(run)[hasChangedVoters(run) ? 'some' : 'every']((id) => missing(run, id) === 0),
@@ -167,7 +171,7 @@ export const outcomeClaims: Readonly<Record<string, Check>> = {
     listsMembers(
       run,
       list,
-      missedAndUp(run).filter((id) => missing(run, id) > 0),
+      missedAndUp(run).filter((id) => !hasSavedMissed(run, id)),
     ),
 };
 
@@ -237,6 +241,8 @@ const menuClaims: Readonly<Record<string, Check>> = {
     !latest(run).committed && votersHaveCopies(run, latest(run), '1', '1'),
   '@ commits it once it knows that a majority of both the old and the new voters has saved it.': (run, id) =>
     leads(run, id, String(latest(run).entry?.term)) && run.voterSetsOf(id).length === 2,
+  '@ is back and has yet to save what it missed.': (run, id) => cameBack(run, id) && missing(run, id) === 0 && !hasSavedMissed(run, id),
+  'A crash would lose what is only in its memory.': (run) => !hasSavedMissed(run, subject(run)),
   'Some links are cut.': (run) => run.simulation.conditions.cuts.length > 0,
   '@ can’t (reach|get replies from) @.': (run, id, verb, list) => ids(list).every((other) => !contactsOf(run, id, verb).includes(other)),
   '@ (?:is|are) frozen(?: and can’t know yet)?.': areFrozen,
