@@ -203,7 +203,7 @@ export const membershipEditorWords = {
   leader: 'leader',
   crashed: ', down',
   /** Labels for a node's status in a configuration. */
-  memberships: { voter: 'voter', learner: 'learner', joining: 'joining', leaving: 'leaving', outside: 'outside' },
+  memberships: { voter: 'voter', learner: 'learner', joining: 'joining', leaving: 'leaving', demoting: 'demoting', outside: 'outside' },
   /** Labels for a configuration's sets of voters. A joint configuration has an old and a new set. */
   halves: { voters: 'voters', 'old half': 'old half', 'new half': 'new half' },
   majority: (majority: number, voters: number) => `${majority} of ${voters}`,

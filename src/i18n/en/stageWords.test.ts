@@ -93,6 +93,11 @@ describe('a node’s label', () => {
     expect(told({ electionAt: 20_000 })[1]).toMatchInlineSnapshot(`"times out in 20.0 s"`);
   });
 
+  it('doesn’t call a voter that becomes a learner leaving', () => {
+    const node = makeNodeFrame('S2', { config: { voters: ['S1'], votersOutgoing: ['S1', 'S2'], learners: ['S2'] } });
+    expect(stageWords.node.role(buildNodeDisplayData(makeFrame([node]), node, null))).toBe('demoting');
+  });
+
   it('shows whether it is joining, leaving, a learner or outside the configuration', () => {
     const joint = { voters: ['S1', 'S4'], votersOutgoing: ['S1', 'S2'], learners: ['S3'] };
     const nodes = ['S1', 'S2', 'S3', 'S4', 'S5'].map((id) =>

@@ -10,16 +10,16 @@ import { type QuorumSizes, majoritySize } from '../../../trace/whoLeads.ts';
 
 /**
  * A node's status in a configuration. In a joint configuration, a `joining` node is only among the new voters and a `leaving`
- * node only among the old. An `outside` node is not a member, so it is neither replicated to nor counted.
+ * node only among the old. So is a `demoting` node, but it stays as a learner. An `outside` node is not a member, so it is neither
+ * replicated to nor counted.
  */
-export type MembershipStatus = 'voter' | 'learner' | 'joining' | 'leaving' | 'outside';
+export type MembershipStatus = 'voter' | 'learner' | 'joining' | 'leaving' | 'demoting' | 'outside';
 
 export function membershipStatus({ voters, votersOutgoing, learners }: Configuration, id: NodeId): MembershipStatus {
-  const isNew = voters.includes(id);
-  if (votersOutgoing.length === 0) return isNew ? 'voter' : learners.includes(id) ? 'learner' : 'outside';
   const isOld = votersOutgoing.includes(id);
-  if (isNew) return isOld ? 'voter' : 'joining';
-  return isOld ? 'leaving' : learners.includes(id) ? 'learner' : 'outside';
+  if (voters.includes(id)) return isOld || votersOutgoing.length === 0 ? 'voter' : 'joining';
+  if (learners.includes(id)) return isOld ? 'demoting' : 'learner';
+  return isOld ? 'leaving' : 'outside';
 }
 
 /** A configuration that is in effect, with the index of its log entry and whether that entry is committed. */
