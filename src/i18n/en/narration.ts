@@ -136,13 +136,13 @@ function describeCopies({ copies, voterCount: all, hasNonVoters, needed, leader,
 }
 
 function whyGone({ to, had, voterCount: all, minority, deletedFrom, replacedBy }: FateOf<'gone'>): RichText[] {
-  if (had.length === 0) return [say`${node(to)} crashed before it handled the write, so your client never got OK.`];
+  if (had.length === 0) return [say`${node(to)} went down before it handled the write, so your client never got OK.`];
   const uncommitted = minority
     ? say`Only ${nodes(had)} had it. ${capitalize(spellNumber(had.length))} of ${spellNumber(all)} isn’t a majority, so it was never committed`
     : say`${nodes(had)} had it, but no leader committed it`;
   const removed =
     replacedBy === null
-      ? say`${nodes(had)} crashed before saving it to disk.`
+      ? say`${nodes(had)} went down before saving it to disk.`
       : say`${node(replacedBy.leader)} won ${term(replacedBy.term)} without it, and ${nodes(deletedFrom)} had to delete it.`;
   return [say`${uncommitted}, and your client never got OK.`, removed];
 }
@@ -165,7 +165,7 @@ function writeState(write: WriteFate): string {
     case 'doomed':
       return 'can’t be committed';
     case 'gone':
-      return write.deletedFrom.length === 0 ? 'lost in a crash' : `deleted from ${plainText(nodes(write.deletedFrom))}`;
+      return write.deletedFrom.length === 0 ? 'lost, never saved' : `deleted from ${plainText(nodes(write.deletedFrom))}`;
   }
 }
 
@@ -244,6 +244,6 @@ function question(asked: SuggestedWhyQuestion): string {
     case 'leads':
       return `Why did ${asked.about.node} win?`;
     case 'down':
-      return `What survived ${asked.about.node}’s crash?`;
+      return asked.hasStopped ? `Why did ${asked.about.node} stop?` : `What survived ${asked.about.node}’s crash?`;
   }
 }

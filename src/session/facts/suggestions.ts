@@ -59,7 +59,8 @@ type SelectionOf<K extends ClusterSelection['kind']> = Extract<ClusterSelection,
  */
 export type SuggestedWhyQuestion =
   /** `hopeless` is true if the question is about a candidate that cannot win. */
-  | { readonly kind: 'thinksItLeads' | 'notElected' | 'leads' | 'down'; readonly about: SelectionOf<'node'>; readonly hopeless?: boolean }
+  | { readonly kind: 'thinksItLeads' | 'notElected' | 'leads'; readonly about: SelectionOf<'node'>; readonly hopeless?: boolean }
+  | { readonly kind: 'down'; readonly about: SelectionOf<'node'>; readonly hasStopped: boolean }
   | { readonly kind: 'waits' | 'committed'; readonly about: SelectionOf<'entry'>; readonly write: DictCommand }
   | { readonly kind: 'deleted'; readonly about: SelectionOf<'event'>; readonly write: DictCommand };
 
@@ -81,7 +82,7 @@ export function suggestWhyQuestion({ frame, events }: Pick<ClusterState, 'frame'
   if (candidate !== undefined) return { kind: 'notElected', about: of(candidate), hopeless: !canWinElection(frame, candidate) };
   if (leader?.status !== 'up') {
     const down = frame.nodes.find(({ status }) => status === 'down');
-    return down === undefined ? null : { kind: 'down', about: of(down) };
+    return down === undefined ? null : { kind: 'down', about: of(down), hasStopped: down.error !== null };
   }
   if (old.has(leader.id)) return { kind: 'thinksItLeads', about: of(leader) };
   if (write === undefined || write.entry === null || logEntryAt(leader, write.entry.index)?.term !== write.entry.term)

@@ -129,3 +129,16 @@ it.each(['restart', 'heal'] as const)('says that a node has caught up after a %s
   await player.wait(600);
   expect(player.text.title).toBe('S1 has caught up.');
 });
+
+it('doesn’t speak of a crash when a node stops on a full disk', async () => {
+  const player = await start();
+  await player.give({ type: 'partition', groups: [['S2'], ['S1', 'S3']] });
+  await player.give({ type: 'nodeDisk', node: 'S2', mode: 'full' });
+  await player.press(WRITE, 20);
+  expect(player.text).toMatchObject({
+    title: 'x = apple is gone.',
+    question: 'Why did S2 stop?',
+    writes: ['x = apple: lost, never saved'],
+  });
+  expect(player.text.body).toContain('S2 went down before saving it to disk.');
+});

@@ -39,7 +39,7 @@ export type WriteFate = Pick<TrackedWrite, 'number' | 'to' | 'reply'> & {
     | { readonly kind: 'committed'; readonly copies: number; readonly hadNoEffect: boolean }
     /**
      * No log, disk or message has it. `minority` is true if the nodes that `had` it were too few to commit it. `replacedBy` is the
-     * last leader that made a node delete it, or null if it was lost only in crashes.
+     * last leader that made a node delete it, or null if it was lost only with nodes that went down.
      */
     | {
         readonly kind: 'gone';

@@ -122,7 +122,7 @@ export const outcomeClaims: Readonly<Record<string, Check>> = {
     count(had) === latest(run).had.size && count(of) === run.nodes.length && count(had) < run.majority && run.replyTo(latest(run)) !== 'ok',
   '@ had it, but no leader committed it, and your client never got OK.': (run, list) =>
     same(list, latest(run).had) && run.replyTo(latest(run)) !== 'ok',
-  '@ crashed before saving it to disk.': (run, list) => same(list, latest(run).crashedWithIt) && latest(run).saved.size === 0,
+  '@ went down before saving it to disk.': (run, list) => same(list, latest(run).crashedWithIt) && latest(run).saved.size === 0,
   '@ won term # without it, and @ had to delete it.': (run, id, term, list) =>
     same(list, latest(run).deleted) &&
     run.elections.some(
@@ -233,7 +233,7 @@ const menuClaims: Readonly<Record<string, Check>> = {
   '$ was refused.': aboutLatest(isRefused),
   '@ didn’t add it to its log: .+.': (run) => isRefused(run, latest(run)),
   '@ hasn’t handled it yet.': (run) => isUnhandled(run, latest(run)),
-  '@ crashed before it handled the write, so your client never got OK.': (run) =>
+  '@ went down before it handled the write, so your client never got OK.': (run) =>
     latest(run).had.size === 0 && run.replyTo(latest(run)) === 'unknown',
   '# of # voters? ha(?:s|ve) it(?:, but no leader has committed it yet)?.': (run, have, of) =>
     !latest(run).committed && votersHaveCopies(run, latest(run), have, of),
@@ -341,7 +341,7 @@ const rowClaims: Readonly<Record<string, (run: Witness, write: SeenWrite, ...par
   'waiting for @': isUnhandled,
   'refused by @': isRefused,
   'can’t be committed': isDoomed,
-  'lost in a crash': (run, write) => isGone(run, write) && write.deleted.size === 0,
+  'lost, never saved': (run, write) => isGone(run, write) && write.deleted.size === 0 && write.saved.size === 0,
   'deleted from @': (run, write, list) => isGone(run, write) && same(list, write.deleted),
 };
 

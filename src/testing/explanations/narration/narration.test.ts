@@ -183,7 +183,7 @@ it.each(['in flight', 'held', 'in an inbox'])('doesn’t call a write gone while
   expect(player.text.title).toBe('x = apple is waiting.');
   expect(player.text.body).toContain('a message or a disk still has a copy');
   await player.give(where === 'in an inbox' ? { type: 'crash', node: 'S3' } : { type: 'drop', message: id });
-  expect(player.text).toMatchObject({ title: 'x = apple is gone.', writes: ['x = apple: lost in a crash'] });
+  expect(player.text).toMatchObject({ title: 'x = apple is gone.', writes: ['x = apple: lost, never saved'] });
 });
 
 it.each(['a disk', 'an unfinished disk write'])('doesn’t call a write gone while %s has it', async (where) => {
@@ -217,7 +217,7 @@ it('explains writes that never reach a log', async () => {
   await player.press(WRITE);
   expect(player.text.body).toContain('S2 hasn’t handled it yet.');
   await player.press(CRASH);
-  expect(player.text.body).toContain('S2 crashed before it handled the write');
+  expect(player.text.body).toContain('S2 went down before it handled the write');
 });
 
 it('follows a write that is compacted as soon as it is committed, and ignores automatic clients', async () => {
@@ -252,7 +252,7 @@ it('doesn’t blame a minority if a majority had the write but none of them save
   for (const { id } of player.page.state.frame.nodes) await player.give({ type: 'crash', node: id });
   await player.wait(100);
   expect(player.text.title).toBe('x = apple is gone.');
-  expect(player.text.body).toMatch(/^S1, S2, S3, S4 and S5 had it, but no leader committed it, .* crashed before saving it to disk\./);
+  expect(player.text.body).toMatch(/^S1, S2, S3, S4 and S5 had it, but no leader committed it, .* went down before saving it to disk\./);
 });
 
 it('suggests the key that the user last wrote, and offers no partition for a single node', async () => {
