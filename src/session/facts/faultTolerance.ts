@@ -2,8 +2,9 @@
 import type { NodeId } from '../../raft/types.ts';
 import { isAvailable } from '../../trace/whoLeads.ts';
 import type { Frame, NodeFrame } from '../contract/frame.ts';
-import { canSend, currentLeader, lastLogIndex } from './clusterFacts.ts';
+import { canSend, currentLeader } from './clusterFacts.ts';
 import { displayedClusterMembership, voterSetsOf } from './members/memberFacts.ts';
+import { isStuckOnLostEntries } from './why/commitProspects.ts';
 
 /**
  * Returns how many more nodes may fail, whichever they are, while still leaving a connected majority that can elect a leader and
@@ -15,11 +16,9 @@ import { displayedClusterMembership, voterSetsOf } from './members/memberFacts.t
 export function tolerableNodeFailures(frame: Frame): number | null {
   const { config } = displayedClusterMembership(frame);
   const voters = new Set<NodeId>([...config.voters, ...config.votersOutgoing]);
-  const progress = currentLeader(frame)?.progress;
-  // A leader doesn't send entries again that a node has confirmed, so one that lost them can't help it to commit.
-  const hasLostEntries = (node: NodeFrame) =>
-    node.lastDiskChange !== undefined && lastLogIndex(node) < (progress?.[node.id]?.matchIndex ?? 0);
-  const up = frame.nodes.filter((node) => isAvailable(node) && voters.has(node.id) && !hasLostEntries(node)).map(({ id }) => id);
+  const leader = currentLeader(frame);
+  const isStuck = (node: NodeFrame) => leader !== null && isStuckOnLostEntries(frame, leader, node);
+  const up = frame.nodes.filter((node) => isAvailable(node) && voters.has(node.id) && !isStuck(node)).map(({ id }) => id);
   const reach = up.map((id) => up.filter((other) => other === id || (canSend(frame, id, other) && canSend(frame, other, id))));
   const groups = new Set(reach.map((group) => group.join(' ')));
   // The groups must be disjoint: all nodes in a group must reach the same nodes.

@@ -142,3 +142,12 @@ it('doesn’t speak of a crash when a node stops on a full disk', async () => {
   });
   expect(player.text.body).toContain('S2 went down before saving it to disk.');
 });
+
+it('doesn’t count on a node that a bug restarted with an empty log', async () => {
+  const player = await start({}, ['returns-with-empty-disk']);
+  await player.press(WRITE, 300);
+  for (const type of ['crash', 'restart'] as const) await player.give({ type, node: 'S1' });
+  await player.wait(1000);
+  expect(player.page.node('S1').entries).toEqual([]);
+  expect(tolerableNodeFailures(player.page.state.frame)).toBe(0);
+});

@@ -1,6 +1,4 @@
 /** Works out which messages in flight will still arrive, and how far they can advance a leader's commit index. */
-import { rulesWithBugs } from '../../../bugs/registry.ts';
-import { paperRules } from '../../../raft/rules.ts';
 import type { Message } from '../../../raft/messages.ts';
 import type { LogIndex, NodeId, Term } from '../../../raft/types.ts';
 import type { Envelope } from '../../../trace/event.ts';
@@ -48,7 +46,8 @@ export function messagesInInbox(frame: Frame, events: EventWindow, node: NodeId)
  */
 export function isStuckOnLostEntries(frame: Frame, leader: NodeFrame, peer: NodeFrame): boolean {
   const match = leader.progress[peer.id]?.matchIndex ?? 0;
-  const mayHaveLost = peer.lastDiskChange !== undefined || rulesWithBugs(peer.bugs ?? frame.bugs ?? []).recover !== paperRules.recover;
+  // The bug is named here, because looking at its rules would load the core's rules with the Logs panel.
+  const mayHaveLost = peer.lastDiskChange !== undefined || (peer.bugs ?? frame.bugs ?? []).includes('returns-with-empty-disk');
   if (!mayHaveLost || frame.hasCode || peer.currentTerm > leader.currentTerm) return false;
   // A snapshot would repair the log.
   if (match < lastDiscardedIndex(leader)) return false;
