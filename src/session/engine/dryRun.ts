@@ -225,7 +225,8 @@ function predictLeadership(copy: Simulation, rules: Rules): Pick<CrashImpact, 'l
 
 /**
  * Returns the cluster after `leader` has learnt of a later term and stepped down (paper §5.1). It can learn of one from a message
- * in flight, or from the reply of a reachable node that is already in that term. Null if it would not step down.
+ * that is in flight or waits for a disk write, or from the reply of a reachable node that is already in that term. Null if it would
+ * not step down.
  */
 function afterStepDown(copy: Simulation, leader: NodeId, rules: Rules): Simulation | null {
   const {
@@ -250,10 +251,23 @@ function afterStepDown(copy: Simulation, leader: NodeId, rules: Rules): Simulati
       isOpen(id, leader);
     return refuses ? [laterTermReply(id, node.currentTerm, subject)] : [];
   });
+  const unsent = copy
+    .checkpoint()
+    .slots.filter(({ id, status }) => status === 'up' && isOpen(id, leader))
+    .flatMap(({ writes }) => writes.flatMap(({ gated }) => gated))
+    .filter(({ to, term }) => to === leader && term > subject.currentTerm);
   const coming = copy.inFlight().filter(({ message: { to, term } }) => to === leader && term > subject.currentTerm);
   for (const envelope of [
     ...coming,
-    ...refusals.map((message) => ({ id: 0, message, sentBy: eventCount, sentAt: now, deliverAt: now, lost: null, copyOf: null })),
+    ...[...unsent, ...refusals].map((message) => ({
+      id: 0,
+      message,
+      sentBy: eventCount,
+      sentAt: now,
+      deliverAt: now,
+      lost: null,
+      copyOf: null,
+    })),
   ]) {
     const { copy: then } = dryRunEvent(copy, { kind: 'message', envelope, from: 'network' }, now, rulesOfNode(subject, rules));
     if (then.observed.find(({ id }) => id === leader)?.node?.role !== 'leader') return then;

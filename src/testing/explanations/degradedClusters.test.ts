@@ -151,3 +151,18 @@ it('doesn’t count on a node that a bug restarted with an empty log', async () 
   expect(player.page.node('S1').entries).toEqual([]);
   expect(tolerableNodeFailures(player.page.state.frame)).toBe(0);
 });
+
+it('expects a leader to step down on the reply to a heartbeat that it sent before total loss began', async () => {
+  const player = await start({ preVote: false });
+  await player.give({ type: 'partition', groups: [['S1'], ['S2', 'S3']] });
+  await player.give({ type: 'campaign', node: 'S1' });
+  await player.wait(50);
+  await player.give({ type: 'heal', links: null });
+  await player.give({ type: 'heartbeat', node: 'S2' });
+  await player.give({ type: 'network', link: { from: 'S2', to: 'S1' }, settings: { loss: 1 } });
+  const crash = { type: 'crash', node: 'S3' } as const;
+  expect(player.page.dryRun([{ kind: 'command', command: crash }], player.time)[0]?.loss?.leader).toBeNull();
+  await player.give(crash);
+  await player.wait(80);
+  expect(player.page.node('S2').role).toBe('follower');
+});

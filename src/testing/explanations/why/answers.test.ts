@@ -80,7 +80,7 @@ it.each([
   expect(await falseClaimsInFreePlay(seed, 'stalls')).toEqual([]);
 });
 
-// In run 101, a heartbeat that was sent before the loss began makes the leader step down.
+// In run 101, a vote request that still waits for a disk write will make the leader step down.
 it.each([101, ...chooseByTestTier([], [1, 2, 3, 4])])(
   'the "Why?" explanations are true in run %i with total loss on single links',
   async (seed) => {
