@@ -336,7 +336,9 @@ function simulateElection({ slots, network }: SimulationState, candidate: NodeId
       if (message.term > (subject?.node?.currentTerm ?? 0)) ahead.add(from);
     }
   };
-  send(stepNodeInstantly(subject, { kind: 'campaign' }, at, rules));
+  // A node that is being removed ignores `campaign`, but its timer still starts an election (thesis §4.2.2).
+  const isByTimer = network.settings.mode === 'timed' && subject?.node?.config.voters.includes(candidate) === false;
+  send(stepNodeInstantly(subject, { kind: isByTimer ? 'election' : 'campaign' }, at, rules));
   // Process every reply, even after a majority: one from a later term still makes the candidate step down.
   for (let message = queue.shift(); message !== undefined; message = queue.shift()) {
     if (message.from === candidate) asked.add(message.to);
@@ -354,7 +356,7 @@ function simulateElection({ slots, network }: SimulationState, candidate: NodeId
   };
 }
 
-type ElectionInput = { readonly kind: 'campaign' } | { readonly kind: 'message'; readonly message: Message };
+type ElectionInput = { readonly kind: 'campaign' | 'election' } | { readonly kind: 'message'; readonly message: Message };
 
 /**
  * Feeds one input to a node, completes its disk writes immediately, and returns all the messages that it sends. A node that

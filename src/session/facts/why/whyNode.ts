@@ -9,6 +9,7 @@ import type { TraceEvent } from '../../../trace/event.ts';
 import type { Frame, NodeFrame, LeaderTransferDisplayData } from '../../contract/frame.ts';
 import {
   highestCommittedIndex,
+  firstConflictIndex,
   firstDoomedIndex,
   highestTerm,
   canSend,
@@ -210,7 +211,14 @@ function explainNonMember(frame: Frame, events: EventWindow, node: NodeFrame): E
   const checks = [buildRaftRuleEvidence('mayCampaign', 'decides'), members];
   const isNew = node.configIndex === 0 && node.entries.length === 0 && node.snapshotIndex === 0;
   if (isNew || index === 'never') return makeExplanation(frame, { kind: 'new', node: id }, checks);
-  return makeExplanation(frame, { kind: 'removed', node: id, index, campaigns }, checks, inForceSince(frame, events, id, node.configIndex));
+  // It may have been added and removed again without hearing of either.
+  const isKnown = index !== null && index <= node.configIndex && index < firstConflictIndex(frame, node);
+  return makeExplanation(
+    frame,
+    { kind: 'removed', node: id, index: isKnown ? index : null, campaigns },
+    checks,
+    inForceSince(frame, events, id, node.configIndex),
+  );
 }
 
 /**

@@ -24,6 +24,15 @@ const MAX_ELECTIONS = 4;
 /** For each copy, the links that deliver no message sent after event `since`. This stands in for total loss, which manual mode ignores. */
 const losses = new WeakMap<Simulation, { since: number; links: readonly LinkEnd[] }>();
 
+const copiesOfTimedRuns = new WeakSet<Simulation>();
+
+/** Takes `campaign` for the expiry of a running election timer. A node that is being removed ignores the command, but not its timer. */
+class TimeoutProgram extends BuiltInRaftProgram {
+  override step(...[node, input]: Parameters<BuiltInRaftProgram['step']>): ReturnType<BuiltInRaftProgram['step']> {
+    return super.step(node, input.kind === 'campaign' && node.electionDeadline !== null ? { ...input, kind: 'election' } : input);
+  }
+}
+
 /** The result of an election that a test held on a copy of the simulation. */
 export interface HypotheticalElectionResult {
   readonly wins: boolean;
@@ -38,8 +47,10 @@ export class HandSteppedSimulationCopy {
   readonly events: TraceEvent[] = [];
 
   constructor(of: Simulation, rules: Rules = rulesWithBugs(of.setup.cluster.bugs)) {
-    this.#host = new SameThreadHost(new BuiltInRaftProgram(rules));
+    const hasTimers = of.setup.network.mode === 'timed' || copiesOfTimedRuns.has(of);
+    this.#host = new SameThreadHost(hasTimers ? new TimeoutProgram(rules) : new BuiltInRaftProgram(rules));
     this.simulation = restoreSameThreadRun(toManualMode(of.checkpoint()), this.#host, []);
+    if (hasTimers) copiesOfTimedRuns.add(this.simulation);
     losses.set(this.simulation, losses.get(of) ?? { since: of.eventCount, links: of.conditions.deadLinks });
     this.simulation.onEvent((event) => this.events.push(event));
   }

@@ -2,7 +2,9 @@
 import type { Configuration, LogIndex, NodeId } from '../../../raft/types.ts';
 import type { MembershipWhyQuestions } from '../../../session/facts/why/whyQuestions.ts';
 import type { ExplanationTruthChecks } from './claims.ts';
+import { HandSteppedSimulationCopy } from './handSteppedSimulationCopy.ts';
 import type { SimulationGroundTruth } from './simulationGroundTruth.ts';
+import { isSameJson } from './whatIfChecks.ts';
 
 export const membershipExplanationChecks: ExplanationTruthChecks<MembershipWhyQuestions> = {
   joint: ({ node, index, config, tally }, now) => {
@@ -43,16 +45,12 @@ export const membershipExplanationChecks: ExplanationTruthChecks<MembershipWhyQu
     is: {
       'that entry took it out': index === null || wasRemovedAt(now, node, index),
       'it knows': !isMember(now.memory(node).config, node),
-      'it campaigns': campaigns === (now.simulation.timersOf(node).electionAt !== null),
+      'its own log has that entry': index === null || hasRemovalInLog(now, node, index),
+      'it campaigns': campaigns === startsElection(now, node),
       'it doesn’t know yet that this is committed': !campaigns || (now.memory(node).commitIndex ?? 0) < (now.memory(node).configIndex ?? 0),
-      'no leader with its configuration counts it':
-        campaigns ||
-        now.slots.every(
-          ({ node: each }) =>
-            each?.role !== 'leader' ||
-            each.configIndex !== now.memory(node).configIndex ||
-            ![...each.config.voters, ...each.config.votersOutgoing].includes(node),
-        ),
+    },
+    underPaperRules: {
+      'no leader with its configuration counts it': campaigns || now.slots.every(({ id }) => !completesMajority(now, id, node)),
     },
   }),
   mistaken: ({ node, index, leader }, now) => ({
@@ -78,6 +76,30 @@ export const membershipExplanationChecks: ExplanationTruthChecks<MembershipWhyQu
     },
   }),
 };
+
+function hasRemovalInLog(now: SimulationGroundTruth, node: NodeId, index: LogIndex): boolean {
+  const { entries, snapshotIndex } = now.log(node);
+  const command = entries.find((entry) => entry.index === index)?.command ?? null;
+  return index <= snapshotIndex || (command !== null && 'config' in command && !isMember(command.config, node));
+}
+
+/** Fires the node's election timer on a copy of the run. */
+function startsElection(now: SimulationGroundTruth, node: NodeId): boolean {
+  const event = new HandSteppedSimulationCopy(now.simulation).apply({ type: 'campaign', node });
+  return event?.notes.some(({ what }) => what === 'electionStarted' || what === 'preVoteStarted') === true;
+}
+
+/** Checks on a copy of the run whether `leader`, if it has the members that `node` has, commits with it and one voter too few. */
+function completesMajority(now: SimulationGroundTruth, leader: NodeId, node: NodeId): boolean {
+  const { role, config, transfer, change } = now.memory(leader);
+  if (role !== 'leader' || config === undefined || !isSameJson(config, now.memory(node).config)) return false;
+  // These leaders accept no entry, are about to have other members, or need nobody's help.
+  if (!now.isUp(leader) || transfer !== null || change?.catchUp || config.voters.length === 1) return false;
+  const voters = config.voters.toSorted((a, b) => Number(b === leader) - Number(a === leader));
+  const fork = new HandSteppedSimulationCopy(now.simulation);
+  fork.apply({ type: 'partition', groups: [[...new Set([leader, node, ...voters.slice(0, voters.length >> 1)])]] });
+  return fork.canCommitMore(leader);
+}
 
 /** Returns the last index that `leader` knows to be stored on `id`: the match index, or its own durable index. */
 export function knownMatchIndex(now: SimulationGroundTruth, leader: NodeId, id: NodeId): LogIndex {
