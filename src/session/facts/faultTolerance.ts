@@ -4,7 +4,7 @@ import { isAvailable } from '../../trace/whoLeads.ts';
 import type { Frame, NodeFrame } from '../contract/frame.ts';
 import { canSend, currentLeader } from './clusterFacts.ts';
 import { displayedClusterMembership, voterSetsOf } from './members/memberFacts.ts';
-import { isStuckOnLostEntries } from './why/commitProspects.ts';
+import { isStuckOnLostEntries } from './deliveryProspects.ts';
 
 /**
  * Returns how many more nodes may fail, whichever they are, while still leaving a connected majority that can elect a leader and

@@ -31,7 +31,8 @@ import { findEventForward, findLastDecisionEvent, findEventDecisionNote } from '
 import { displayedClusterMembership } from '../members/memberFacts.ts';
 import { buildCauseChain, eventCauseLink } from './causeChain.ts';
 import { buildExpectedArrivalSteps } from './commitProspects.ts';
-import { acknowledgesEntry, deliverableMessages, isStuckOnLostEntries, lostEntriesRemarks, messagesInInbox } from './commitProspects.ts';
+import { deliverableMessages, isStuckOnLostEntries } from '../deliveryProspects.ts';
+import { acknowledgesEntry, lostEntriesRemarks, messagesInInbox } from './commitProspects.ts';
 import { buildSupportingFactEvidence, buildNumberComparison, buildRaftRuleEvidence } from './check.ts';
 import { makeExplanation } from './makeExplanation.ts';
 import type {

@@ -24,13 +24,8 @@ import { firstToTimeOut } from '../headline/electionFacts.ts';
 import { displayedClusterMembership } from '../members/memberFacts.ts';
 import { isUp } from '../../../trace/whoLeads.ts';
 import { buildCauseChain } from './causeChain.ts';
-import {
-  buildExpectedArrivalSteps,
-  deliverableMessages,
-  isStuckOnLostEntries,
-  canCommunicate,
-  lostEntriesRemarks,
-} from './commitProspects.ts';
+import { deliverableMessages, isStuckOnLostEntries } from '../deliveryProspects.ts';
+import { buildExpectedArrivalSteps, canCommunicate, lostEntriesRemarks } from './commitProspects.ts';
 import { type ExplanationEvidenceLine, buildSupportingFactEvidence, buildNumberComparison, buildRaftRuleEvidence } from './check.ts';
 import { makeExplanation } from './makeExplanation.ts';
 import { messageCarriesEntry } from './whyEntry.ts';

@@ -26,7 +26,8 @@ import { displayedClusterMembership, membershipStatus } from '../members/memberF
 import { quorumReachabilityOf } from '../../../trace/whoLeads.ts';
 import { buildCauseChain, explainEvent } from './causeChain.ts';
 import { buildExpectedArrivalSteps } from './commitProspects.ts';
-import { deliverableMessages, canCommunicate, highestCommittableIndex, lostEntriesRemarks, messagesInInbox } from './commitProspects.ts';
+import { deliverableMessages } from '../deliveryProspects.ts';
+import { canCommunicate, highestCommittableIndex, lostEntriesRemarks, messagesInInbox } from './commitProspects.ts';
 import { buildSupportingFactEvidence, buildNumberComparison, buildRaftRuleEvidence } from './check.ts';
 import { makeExplanation } from './makeExplanation.ts';
 import { entryReplicationByVoter, entryWorthExplaining, explainEntry } from './whyEntry.ts';
