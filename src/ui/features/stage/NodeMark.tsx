@@ -153,15 +153,16 @@ export const NodeMark = memo(function NodeMark({ view, place, geometry, unreacha
 
 const badgePaths = { joining: 'M-3.6 0H3.6M0 -3.6V3.6', leaving: 'M-3.6 0H3.6' };
 
-/** Draws a badge during a membership change: a plus on a joining node, and a minus on a leaving one. */
+/** Draws a badge during a membership change: a plus on a joining node, and a minus on one that loses its vote. */
 function MemberBadge({ membership, radius }: { membership: MembershipStatus; radius: number }) {
   const words = useWords().stage.node;
-  if (membership !== 'joining' && membership !== 'leaving') return null;
+  const change = membership === 'demoting' ? 'leaving' : membership;
+  if (change !== 'joining' && change !== 'leaving') return null;
   return (
     <g transform={`translate(${-radius * 0.86} ${radius * 0.86})`}>
-      <title>{words.half[membership]}</title>
+      <title>{words.half[change]}</title>
       <circle r={8} className={styles.memberDisc} />
-      <path d={badgePaths[membership]} className={styles.memberSign} />
+      <path d={badgePaths[change]} className={styles.memberSign} />
     </g>
   );
 }
