@@ -149,3 +149,26 @@ test.describe('with everything shown', { tag: '@full' }, () => {
     expect(await accessibilityViolationsInBothThemes(page, '[role=dialog]')).toEqual([]);
   });
 });
+
+test('the suggested write reaches both leaders, and both values stay in view', { tag: '@full' }, async ({ page }) => {
+  const playground = await openAtEnd(page, 'failed-node');
+  await side(page, 'A')
+    .getByRole('button', { name: /^S1, down/ })
+    .press('Enter');
+  await page
+    .locator('[data-region=inspector]')
+    .getByRole('button', { name: /^Restart/ })
+    .first()
+    .press('Enter');
+  await page.getByRole('button', { name: /Comparison$/ }).click();
+  await column(page).getByRole('button', { name: 'Write x = apple at S2, S3' }).press('Enter');
+  // Playback pauses at each of A's violations.
+  const values = page
+    .getByRole('region', { name: /^Verdict for/ })
+    .getByText(/^x\s=\sapple on/)
+    .filter({ visible: true });
+  await expect(async () => {
+    if (await playground.playButton('Play').isVisible()) await playground.playButton('Play').click();
+    expect(await values.count()).toBe(2);
+  }).toPass();
+});

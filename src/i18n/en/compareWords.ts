@@ -31,6 +31,7 @@ export const clusterComparisonWords = {
     heading: (subject: string) => `What differs: ${subject}`,
     note: 'Both clusters have the same seed and the same nodes. Whatever you do happens in both.',
     change: 'Change the comparison…',
+    atLeaders: (write: string, leaders: readonly string[]) => `${write} at ${leaders.join(', ')}`,
     downloadB: 'Download B',
     onlyInA: 'Only in A',
     command: (command: RunCommand) => describeRunCommand(command),

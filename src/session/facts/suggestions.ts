@@ -7,6 +7,7 @@ import { firstConflictIndex, highestCommittedIndex, leadershipInFrame, currentLe
 import { eventAt } from './eventWindow.ts';
 import { narrationFacts } from './headline/narrationFacts.ts';
 import { candidatesAboveTerm, canWinElection } from './headline/electionFacts.ts';
+import { displayedClusterMembership, membershipStatus } from './members/memberFacts.ts';
 import { planPartition } from './partitionShapes.ts';
 
 /** An action that the page suggests to the user. `command` is null if the action needs a leader and there is none. */
@@ -22,11 +23,11 @@ export type SuggestedAction = {
 
 /**
  * Returns the suggested actions in a fixed order: write a value, crash the leader, partition the network. While a fault is
- * active, its repair (restart or heal) takes its place.
+ * active, its repair (restart or heal) takes its place. Restarting a removed node repairs nothing.
  */
-export function suggestActions(frame: Frame): SuggestedAction[] {
-  const leader = currentLeader(frame)?.id ?? null;
-  const stopped = frame.nodes.filter(({ status }) => status === 'down');
+export function suggestActions(frame: Frame, leader = currentLeader(frame)?.id ?? null): SuggestedAction[] {
+  const { config } = displayedClusterMembership(frame);
+  const stopped = frame.nodes.filter(({ id, status }) => status === 'down' && membershipStatus(config, id) !== 'outside');
   // A node whose disk is full would stop again.
   const down = (stopped.find(({ diskMode }) => diskMode !== 'full') ?? stopped[0])?.id;
   const [key, value] = nextWrite(frame);

@@ -16,7 +16,7 @@ import { useLayoutState } from '../../state/layoutStore.ts';
 import { ClusterProvider, useClusterState, useGivenClusterState, usePage, usePageState } from '../../state/PageProvider.tsx';
 import { openDialog } from '../../state/uiStore.ts';
 import { TextColumn } from '../frame/TextColumn.tsx';
-import { SuggestedActions } from '../freePlay/SuggestedActions.tsx';
+import { ComparisonActions } from './ComparisonActions.tsx';
 import { ClusterHeading } from './ComparisonStages.tsx';
 import styles from './ComparisonMode.module.css';
 
@@ -51,7 +51,7 @@ export function ComparisonColumn({ second, story, hasPlayButton, onDownloadB }: 
           ) : (
             <Story second={second} story={story} hasPlayButton={hasPlayButton} />
           )}
-          {story === null && <SuggestedActions away={false} />}
+          {story === null && <ComparisonActions second={second} away={false} />}
         </ClusterProvider>
       </TextColumn>
     </ClusterProvider>
@@ -67,7 +67,7 @@ function Story({ second, story, hasPlayButton }: { second: ClusterHandle; story:
       {phone && hasOwnSteps && story.ended && <ComparisonVerdicts second={second} />}
       <RefusedCommands second={second} />
       <div className={styles.actions} aria-live="off">
-        <SuggestedActions away={!story.isUnscripted} />
+        <ComparisonActions second={second} away={!story.isUnscripted} />
       </div>
     </StoryPage>
   );
