@@ -1,12 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import { courseLessons } from '../../scenarios/course.ts';
+import figure8 from '../../scenarios/library/figure-8-overwritten.json' with { type: 'json' };
 import type { RunStory } from '../../session/contract/runStory.ts';
 import { makeFrame } from '../../session/facts/frame.testkit.ts';
 import { lessonStepToSavedRun, simulateLessonSegment } from '../../session/lessons/lessonRun.ts';
 import { createPlaygroundPage } from '../../session/page/playgroundPage.ts';
 import { FakeBrowser, waitForEngines } from '../../session/page/fakeBrowser.testkit.ts';
 import { filterValidMapEntries } from './persistentStore.ts';
-import { type StoryBookmark, createStoryBookmark, skipLessonAnswerPlayback, isBookmark } from './storyNavigation.ts';
+import { type StoryBookmark, createStoryBookmark, skipLessonAnswerPlayback, isBookmark, isStoryFinished } from './storyNavigation.ts';
 
 it('jumps to the end of an outcome right after Again, before the engine has gone back', async () => {
   const lesson = courseLessons.find(({ id }) => id === 'first-election');
@@ -65,4 +66,15 @@ describe('saved progress', () => {
       'scenario/a': good,
     });
   });
+});
+
+it('Play restarts a finished manual story, unless the user has continued its run', async () => {
+  const page = createPlaygroundPage(new FakeBrowser());
+  await page.openScenario(JSON.stringify(figure8), '');
+  page.seekEnd();
+  await waitForEngines();
+  expect(isStoryFinished(page.first.store.getState())).toBe(true);
+  await page.first.command({ type: 'crash', node: 'S5' });
+  await waitForEngines();
+  expect(isStoryFinished(page.first.store.getState())).toBe(false);
 });

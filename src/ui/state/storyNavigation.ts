@@ -45,10 +45,12 @@ export function isAtLastStoryStop(state: Pick<ClusterState, 'story' | 'frame'>):
 
 /**
  * Returns true if a story (a narrated run) has played to its end, so that Play should restart it. False for homework, which
- * doesn't begin at the start of its run.
+ * doesn't begin at the start of its run, and for a run that the user has continued past the end.
  */
 export function isStoryFinished(state: ClusterState): boolean {
-  return state.story !== null && !canPlaybackAdvance(state) && isRunFollowingStory(state.story, state.frame) && !isHomeworkRun(state);
+  const { story, frame } = state;
+  if (story === null || frame.eventCount > story.end.event) return false;
+  return !canPlaybackAdvance(state) && isRunFollowingStory(story, frame) && !isHomeworkRun(state);
 }
 
 /** Toggles playback, or restarts the story (a narrated run) if it has finished. */

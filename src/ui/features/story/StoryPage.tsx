@@ -33,6 +33,8 @@ export function StoryPage({ view, clusterName, playButton, children }: StoryPage
   const isAhead = useClusterState(({ frame }) => chapterProgress(story, frame) !== null);
   const playing = usePageState((state) => state.playing);
   const words = useAllWords().story;
+  // Below a story's closing text, the hint would be out of view.
+  const hint = view.isUnscripted && isManual && <p>{words.manualRun}</p>;
   const onPointerUp = ({ clientX, pointerType }: PointerEvent): void => {
     if (pointerType !== 'touch') return;
     if (clientX < pressed.current - MIN_SWIPE_PX) goToNextChapter(page);
@@ -46,8 +48,9 @@ export function StoryPage({ view, clusterName, playButton, children }: StoryPage
       >
         <div className={styles.text} aria-live="polite" data-ahead={isAhead}>
           {isAhead && !playing && <p>{words.textIsAhead}</p>}
+          {!view.hasLeft && hint}
           <PageText view={view} />
-          {view.isUnscripted && isManual && <p>{words.manualRun}</p>}
+          {view.hasLeft && hint}
           <ChapterViolations view={view} clusterName={clusterName} />
           {children}
         </div>

@@ -14,7 +14,7 @@ const AUTO_DISMISS_MS = 4000;
 /**
  * Tells the user that stepping the playback found no event of the chosen kind, and closes after a few seconds. If the cluster has
  * a healthy leader, the notice gives that as the reason and may offer to crash the leader. Otherwise it shows `searched`, which
- * says how far the search went.
+ * says how far the search went, or at the end of a manual run how to go on.
  */
 export function NoNextEventNotice({ notice, stepUnit, searched }: { notice: number; stepUnit: StepUnit; searched: string }) {
   const page = usePage();
@@ -26,6 +26,8 @@ export function NoNextEventNotice({ notice, stepUnit, searched }: { notice: numb
     const allFollowLeader = cuts.length === 0 && nodes.every((node) => isUp(node) && (node.id === id || node.leaderId === id));
     return allFollowLeader && network.mode === 'timed' && hidesConclusions !== true ? id : null;
   });
+  const isManual = useClusterState(({ frame }) => frame.network.mode === 'manual' && frame.eventCount === frame.endEvents);
+  const reason = isManual ? words.story.manualRun : searched;
   const free = useClusterState(({ story }) => story === null);
   useEffect(() => {
     if (hovered) return;
@@ -46,7 +48,7 @@ export function NoNextEventNotice({ notice, stepUnit, searched }: { notice: numb
       onPointerEnter={() => setHovered(true)}
       onPointerLeave={() => setHovered(false)}
     >
-      <p>{leader === null || stepUnit === 'violation' ? searched : words.transport.grain.noneAhead(stepUnit, leader)}</p>
+      <p>{leader === null || stepUnit === 'violation' ? reason : words.transport.grain.noneAhead(stepUnit, leader)}</p>
       {leader !== null && free && stepUnit !== 'commit' && <Button onClick={crash}>{words.faults.crashLeader(leader)}</Button>}
     </AnchoredPopover>
   );
