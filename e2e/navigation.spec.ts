@@ -238,4 +238,12 @@ test('after a reload, Leave and Back return to the user’s run', { tag: '@full'
   await modes.enter('recorder', 'freePlay');
   await modes.arriveAt({ mode: 'recorder' });
   await reloadIn('story', 'recorder', leave);
+
+  await modes.setHash('#scenario=figure-8-overwritten&at=c');
+  await modes.arriveAt({ mode: 'story' });
+  await modes.playground.chooseFromNodeMenu('S1', 'Crash');
+  const intervention = page.getByRole('heading', { name: 'You’ve left the story' });
+  await expect(intervention).toBeVisible();
+  await reloadIn('lesson', 'story', back);
+  await expect(intervention).toBeVisible();
 });

@@ -2,7 +2,7 @@
 //
 // Each opened run gets a history entry, and so does each screen that replaces it (library, course, presentation). The entry's URL
 // names the run if it has a short address; otherwise the URL has no hash until the run is shared. Runs that the user has left are
-// cached in memory, so Back restores them with their changes. After a reload, a run opens from its address, or else from autosave.
+// cached in memory, so Back restores them with their changes. After a reload, they come from autosave or from their address.
 //
 // Closing a screen goes back in the history instead of adding an entry. For example, run A → library → course makes three
 // entries, the last with `above: 2`, and closing the course calls `history.go(-2)`.
@@ -84,7 +84,7 @@ export class BrowserHistorySync {
   #cacheCurrentRun(): void {
     const left = captureUserRun(this.#page);
     if (left === null) return;
-    rememberLeftRun(this.#entry.run, left.run);
+    rememberLeftRun(this.#entry.run, this.#hash === '' || mayHaveUserActions(left.run) ? left.run : null);
     this.#cachedRuns.delete(this.#entry.run);
     this.#cachedRuns.set(this.#entry.run, { ...left, panel: uiStore.getState().panel });
     const [oldest] = this.#cachedRuns.keys();
@@ -246,10 +246,11 @@ export class BrowserHistorySync {
   async #open(entry: BrowserHistoryEntry | null, hash: string, isCurrent: () => boolean): Promise<boolean> {
     const left = entry === null ? undefined : this.#cachedRuns.get(entry.run);
     if (left === undefined) {
-      if (hash.length > 1) return openUrlHash(this.#page, hash, isCurrent);
-      const isOpen = entry !== null && (await openLeftRun(this.#page, entry.run));
-      if (!isOpen) this.#page.notify('info', (await loadWords('asked')).share.gone);
-      return isOpen;
+      // An experiment is named by its address, not by the run behind it.
+      if (entry !== null && entry.shows !== 'numbers' && (await openLeftRun(this.#page, entry.run))) return true;
+      const isNamed = hash.length > 1;
+      if (!isNamed) this.#page.notify('info', (await loadWords('asked')).share.gone);
+      return isNamed && openUrlHash(this.#page, hash, isCurrent);
     }
     browserHistoryWriter.restoringHash = hash;
     const failure = await openRunWithView(this.#page, left).finally(() => (browserHistoryWriter.restoringHash = null));
@@ -257,6 +258,17 @@ export class BrowserHistorySync {
     else this.#page.notify('bad', (await loadWords('asked')).share.notOpened(failure));
     return failure === null;
   }
+}
+
+/** Returns false for a run that its address restores: an unchanged story or lesson, or a run of the editor's code. */
+function mayHaveUserActions({ setup, story, branches }: SavedRun): boolean {
+  if (setup.cluster.code !== undefined) return false;
+  return (
+    story === null ||
+    story.changed ||
+    story.recording !== undefined ||
+    branches.some(({ id, endEvents }) => id > 0 || endEvents > story.end.event)
+  );
 }
 
 function isTrialShown(): boolean {
