@@ -54,7 +54,7 @@ export function OpenRunTitle({ kind, name, progress, more = [], onLeave, stop }:
     more ?? [],
     hasRunButtons ? [] : menu('run').filter(({ action }) => !(stop && action.id === 'record')),
     menu('export'),
-    ...(phone ? [menu('faults'), menu('cluster'), menu('page')] : []),
+    ...(phone ? [menu('faults'), menu('cluster'), menu('page')] : hasRunButtons ? [menu('cluster')] : []),
   ];
   return (
     <>
