@@ -47,7 +47,7 @@ function noticeText(fact: UserNoticeContent): string {
     case 'noLeaderToCrash':
       return `No node leads ${fact.inB ? 'in B ' : ''}right now, so there is no leader to crash.`;
     case 'branched':
-      return 'You changed the past, so this is a new branch. The old future is still there.';
+      return 'You acted before the run’s end, so this is a new branch. The old future is still there.';
     case 'undone':
     case 'redone':
     case 'nothingToUndo':

@@ -72,7 +72,7 @@ function PlacedNotice({ notice }: { notice: Notice }) {
 const SPECIAL_PLACES = {
   toolbar: '[data-below-actions=false]',
   actions: '[data-below-actions=true]',
-  suggestions: '#your-turn',
+  suggestions: '#your-turn:not([inert] *)',
   embed: '[data-embed]',
   over: '[data-over=true][tabindex], [data-over][role=dialog]',
 };
