@@ -130,3 +130,12 @@ test.describe('with everything shown', { tag: '@full' }, () => {
     await expect(column(page)).toContainText(storyWords.asks);
   });
 });
+
+test('on a phone, an action after the end of a manual story shows how to go on', { tag: '@full' }, async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 667 });
+  const playground = await Playground.openDefault(page, './#scenario=figure-8-overwritten&at=e');
+  await playground.chooseFromNodeMenu('S5', 'Crash');
+  await playground.idle();
+  await expect(column(page).getByText(storyWords.manualRun)).toBeInViewport({ ratio: 1 });
+  await expect(page.getByRole('button', { name: 'Write or read' })).toBeVisible();
+});

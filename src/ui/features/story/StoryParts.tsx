@@ -1,7 +1,7 @@
 // The parts of a story (a narrated run): its header, a chapter's text, its ending, and the reader's position in it.
 
 import { Crosshair } from 'lucide-react';
-import { useEffect, useMemo, useRef } from 'react';
+import { useMemo } from 'react';
 import { useStore } from 'zustand';
 import { bugZoo, findKnownBug } from '../../../bugs/zoo.ts';
 import { ruleDescriptions, type RuleId } from '../../../raft/ruleDescriptions.ts';
@@ -77,12 +77,8 @@ export function ChapterText({ chapter: { text, look, until } }: { chapter: Chapt
 export function StoryEnding({ ending }: { ending: NonNullable<StoryDocument['ending']> }) {
   const page = usePage();
   const words = useAllWords();
-  const start = useRef<HTMLDivElement>(null);
-  useEffect(() => {
-    start.current?.scrollIntoView({ block: 'nearest' });
-  }, []);
   return (
-    <div ref={start}>
+    <div>
       {ending.saw !== null && (
         <section className={styles.saw}>
           <h3>{words.story.saw}</h3>
