@@ -278,6 +278,8 @@ for (const [width, height] of [
     const [box, views] = [await notice.boundingBox(), await page.locator('[data-part=views]').boundingBox()];
     expect(box?.width).toBeGreaterThan(300);
     expect(box?.x).toBeGreaterThan(views?.x ?? NaN);
+    await page.setViewportSize({ width: 360, height: 800 });
+    await expect(notice.getByRole('button').last()).toBeInViewport({ ratio: 1 });
   });
 }
 

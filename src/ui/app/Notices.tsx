@@ -92,10 +92,17 @@ function usePlacement(count: number): RefObject<HTMLUListElement | null> {
       if (element.dataset['place'] !== place.join(' ')) element.dataset['place'] = place.join(' ');
     };
     look();
-    element.style.setProperty('--left', `${document.querySelector<HTMLElement>('[data-part=views]')?.offsetLeft ?? 0}px`);
+    const findViews = () => document.querySelector<HTMLElement>('[data-part=views]');
+    const align = (): void => element.style.setProperty('--left', `${findViews()?.offsetLeft ?? 0}px`);
+    align();
+    const resizeObserver = new ResizeObserver(align);
+    resizeObserver.observe(findViews() ?? document.body);
     const observer = new MutationObserver(look);
     observer.observe(document.body, { childList: true, subtree: true, attributeFilter: ['data-over'] });
-    return () => observer.disconnect();
+    return () => {
+      observer.disconnect();
+      resizeObserver.disconnect();
+    };
   }, [count]);
   return list;
 }
