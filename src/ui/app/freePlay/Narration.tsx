@@ -140,10 +140,9 @@ const YourWrites = memo(function Writes() {
   const words = useNarrationWords().writes;
   const heading = useId();
   const writes = JSON.parse(useClusterState(({ frame }) => JSON.stringify(writeFates(frame)))) as WriteFate[];
-  const hasForm = usePageState((state) => state.tool === 'client');
   if (writes.length === 0) return null;
   return (
-    <div className={styles.writes} data-above-form={hasForm}>
+    <div className={styles.writes}>
       <h3 id={heading}>{words.label}</h3>
       <ul aria-labelledby={heading}>
         {writes.map((write) => {
