@@ -93,6 +93,11 @@ describe('driver.leader', () => {
 
   it.each<[StepDocument[], ...string[]]>([
     [[{ crash: 'S1' }, { crash: 'S2' }], 'none can reach a majority', 'S1, S2 are down'],
+    [
+      [{ crash: 'S3' }, { link: { from: 'S1', to: 'S2', loss: 1 } }],
+      'none can reach a majority',
+      'The link from S1 to S2 loses every message',
+    ],
     [[...ELECT_S1_SCENARIO_STEPS, { partition: [] }], 'S1 thinks it leads term 1', 'S2 is cut off from S3'],
     [[{ network: { loss: 1 } }], 'loses 100 %'],
     [[{ network: { latencyMs: [400, 400] } }], 'round trip takes up to 800 ms'],

@@ -58,7 +58,7 @@ export function describePendingRequests(frame: Frame, pending: readonly RequestR
 
 /** Returns one line for each fault or unusual setting of the nodes, the network and the disks. */
 export function describeFaults(frame: Frame, { cluster }: RunSetup, { stops, isDiskManual }: UndisplayedProgressObstacles): string[] {
-  const { nodes, network, inFlight, inFlightCount } = frame;
+  const { nodes, network, inFlight, inFlightCount, deadLinks = [] } = frame;
   const are = (what: string, ids: readonly NodeId[]): string | false => ids.length > 0 && `${subject(ids)} ${what}.`;
   const idsOf = (is: (node: (typeof nodes)[number]) => boolean): NodeId[] => nodes.filter(is).map(({ id }) => id);
   const held = inFlight.filter(({ deliverAt }) => deliverAt === null).length;
@@ -80,6 +80,7 @@ export function describeFaults(frame: Frame, { cluster }: RunSetup, { stops, isD
       idsOf(({ slow }) => slow !== undefined && Object.keys(slow.settings).length > 0),
     ),
     ...describeCuts(frame),
+    ...(network.loss < 1 ? deadLinks : []).map(({ from, to }) => `The link from ${from} to ${to} loses every message.`),
     isManual &&
       `The network is manual, with ${inFlightCount} in flight: step({ settle: true }) delivers messages, timeout(node) fires a timer.`,
     !isManual && held > 0 && `Messages that are held: ${held}. step({ deliver: {} }) delivers them.`,
