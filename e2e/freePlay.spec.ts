@@ -307,3 +307,12 @@ test('the actions in Find work without Show everything', { tag: '@full' }, async
   await expect(now).toBeHidden();
   await expect(playground.page.getByTestId('node-S1').filter({ visible: true })).toBeVisible();
 });
+
+test('the More menu adds a node and opens the members', { tag: '@full' }, async ({ page }) => {
+  const playground = await Playground.openDefault(page);
+  await playground.cluster.write('x', '1');
+  await playground.chooseFromMore('Add node');
+  await expect(playground.node('S6')).toBeVisible();
+  await playground.chooseFromMore('Members…');
+  await expect(page.getByRole('dialog')).toContainText('S6');
+});
