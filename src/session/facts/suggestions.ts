@@ -23,7 +23,7 @@ export type SuggestedAction = {
 
 /**
  * Returns the suggested actions in a fixed order: write a value, crash the leader, partition the network. While a fault is
- * active, its repair (restart or heal) takes its place. Restarting a removed node repairs nothing.
+ * active, its repair (restart or heal) takes its place. Only members are offered for a restart.
  */
 export function suggestActions(frame: Frame, leader = currentLeader(frame)?.id ?? null): SuggestedAction[] {
   const { config } = displayedClusterMembership(frame);

@@ -84,7 +84,7 @@ export class BrowserHistorySync {
   #cacheCurrentRun(): void {
     const left = captureUserRun(this.#page);
     if (left === null) return;
-    rememberLeftRun(this.#entry.run, this.#hash === '' || mayHaveUserActions(left.run) ? left.run : null);
+    rememberLeftRun(this.#entry.run, this.#hash === '' || mayDifferFromItsAddress(left.run) ? left.run : null);
     this.#cachedRuns.delete(this.#entry.run);
     this.#cachedRuns.set(this.#entry.run, { ...left, panel: uiStore.getState().panel });
     const [oldest] = this.#cachedRuns.keys();
@@ -261,7 +261,7 @@ export class BrowserHistorySync {
 }
 
 /** Returns false for a run that its address restores: an unchanged story or lesson, or a run of the editor's code. */
-function mayHaveUserActions({ setup, story, branches }: SavedRun): boolean {
+function mayDifferFromItsAddress({ setup, story, branches }: SavedRun): boolean {
   if (setup.cluster.code !== undefined) return false;
   return (
     story === null ||
