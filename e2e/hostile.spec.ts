@@ -1,6 +1,6 @@
 import { expect, test } from './support/test.ts';
 import { Playground } from './support/playground.ts';
-import { formValidationWords } from '../src/i18n/en/appWords.ts';
+import { formValidationWords } from '../src/i18n/en/formWords.ts';
 import { newRunWords } from '../src/i18n/en/runWords.ts';
 
 test.use({ everything: true });

@@ -14,3 +14,13 @@ export function formatMsAsSeconds(ms: number, decimals = 3): string {
 export function roundToSignificantDigits(value: number): number {
   return Number(value.toPrecision(value >= 100 ? 3 : 2));
 }
+
+/** Formats a range of milliseconds as `10–20 ms`, or as `10 ms` if both ends are equal. */
+export function formatMsRange([low, high]: readonly [number, number]): string {
+  return low === high ? `${low} ms` : `${low}–${high} ms`;
+}
+
+/** Formats a probability as a percentage with up to two decimals: 0.025 becomes `2.5 %`. */
+export function formatPercent(probability: number): string {
+  return `${Math.round(probability * 10_000) / 100} %`;
+}

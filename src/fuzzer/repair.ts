@@ -94,13 +94,12 @@ function healthyDelayMs({ simulation }: CheckedRun): number {
 }
 
 /**
- * Returns whether every link is known to deliver each message exactly once. False if the last `network` command gave one link its
+ * Returns whether every link is known to deliver each message exactly once. False if a link has its
  * own settings, which may lose or duplicate messages.
  */
 export function isNetworkReliable({ simulation }: CheckedRun): boolean {
   const { loss, duplicate } = simulation.conditions.network;
-  const last = simulation.toRun().commands.findLast(({ command }) => command.type === 'network')?.command;
-  return loss === 0 && duplicate === 0 && (last?.type !== 'network' || last.link === null);
+  return loss === 0 && duplicate === 0 && simulation.customLinks.length === 0;
 }
 
 /**

@@ -5,7 +5,7 @@
 import { nextDurationMs, nextFloat, type Prng } from '../base/prng.ts';
 import type { Message } from '../raft/messages.ts';
 import type { NodeId } from '../raft/types.ts';
-import type { LinkEnd, LinkSettings, NetworkSettings } from '../trace/command.ts';
+import type { CustomLink, LinkEnd, LinkSettings, NetworkSettings } from '../trace/command.ts';
 import type { Envelope } from '../trace/event.ts';
 import type { EventId, MessageId, VirtualMs } from '../trace/ids.ts';
 import { roundToMicros } from './clock.ts';
@@ -82,6 +82,13 @@ export function isNetworkLinkCut(network: Network, from: NodeId, to: NodeId): bo
 export function listLinks(network: Network, test: typeof isNetworkLinkCut): LinkEnd[] {
   const { ids } = network;
   return ids.flatMap((from) => ids.filter((to) => test(network, from, to)).map((to) => ({ from, to })));
+}
+
+/** Returns the links that have their own settings, in cluster order. */
+export function listCustomLinks(network: Network): CustomLink[] {
+  return listLinks(network, (_, from, to) => network.linkOverrides[linkIndex(network, from, to)] !== null).map((link) =>
+    Object.assign(link, settingsOf(network, linkIndex(network, link.from, link.to))),
+  );
 }
 
 /** Returns whether a link's settings let no new message through. Loss affects neither duplicates nor manual mode. */

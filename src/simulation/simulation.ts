@@ -18,7 +18,7 @@ import type { NodeStepEffects } from '../raft/contract.ts';
 import type { RaftNode } from '../raft/state.ts';
 import type { LocalMs, LogIndex, NodeId, Term } from '../raft/types.ts';
 import type { AutoClientState, ClientOperation } from '../trace/client.ts';
-import type { CommandRefusal, InFlightLimitReached, LinkEnd, RecordedCommand, RunCommand } from '../trace/command.ts';
+import type { CommandRefusal, InFlightLimitReached, CustomLink, LinkEnd, RecordedCommand, RunCommand } from '../trace/command.ts';
 import type { Envelope, EventKind, ReadonlyNodeView, RequestRecord, TraceEvent } from '../trace/event.ts';
 import type { EventId, MessageId, VirtualMs } from '../trace/ids.ts';
 import { RUN_VERSION, type Run, type RunSetup } from '../trace/run.ts';
@@ -32,7 +32,7 @@ import { createEventDraft, type TraceEventDraft } from './eventDraft.ts';
 import { LimitReached, checkRunLimits, checkInFlightLimit } from './limits.ts';
 import { NO_NODE_OPERATION, type NodeProcessOperation } from './nodeWork.ts';
 import { findPrecomputableNodeSteps, type PrecomputableNodeSteps } from './lookahead.ts';
-import { isNetworkLinkCut, listLinks, losesAllMessages } from './network.ts';
+import { isNetworkLinkCut, listCustomLinks, listLinks, losesAllMessages } from './network.ts';
 import { earliestDueTime, findMessageInFlight, listMessagesInFlight } from './queue.ts';
 import { requestToNodeInput, resolveClientRequests } from './requests.ts';
 import { nodeStartParamsOf, type SimulatedNode } from './slots.ts';
@@ -125,6 +125,10 @@ export class Simulation {
   get conditions(): Pick<SimulationState, 'disk'> & { network: RunSetup['network']; cuts: LinkEnd[]; deadLinks: LinkEnd[] } {
     const { network, disk } = this.#state;
     return { network: network.settings, disk, cuts: listLinks(network, isNetworkLinkCut), deadLinks: listLinks(network, losesAllMessages) };
+  }
+
+  get customLinks(): CustomLink[] {
+    return listCustomLinks(this.#state.network);
   }
 
   /** The observable state of each node, in cluster order. The array is live: every event updates it in place. */

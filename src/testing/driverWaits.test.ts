@@ -100,6 +100,11 @@ describe('driver.leader', () => {
     ],
     [[...ELECT_S1_SCENARIO_STEPS, { partition: [] }], 'S1 thinks it leads term 1', 'S2 is cut off from S3'],
     [[{ network: { loss: 1 } }], 'loses 100 %'],
+    [
+      [{ crash: 'S3' }, { link: { from: 'S1', to: 'S2', loss: 0.5, latencyMs: [900, 900] } }],
+      'The link from S1 to S2 loses 50 %',
+      'A message from S1 to S2 takes up to 900 ms',
+    ],
     [[{ network: { latencyMs: [400, 400] } }], 'round trip takes up to 800 ms'],
   ])('explains why there is no leader after %j', async (steps, ...parts) => {
     await play(...steps);

@@ -32,6 +32,9 @@ export interface NetworkSettings {
 /** The network settings that can be changed during a run. Omitted ones stay unchanged. */
 export type LinkSettings = Partial<Omit<NetworkSettings, 'mode'>>;
 
+/** One direction of a link that was given its own settings, with all settings that apply to it. */
+export type CustomLink = LinkEnd & NetworkSettings;
+
 /** The behaviour of the nodes' disks. Each write takes a random time in the range `fsyncMs` to become durable. */
 export interface DiskSettings {
   readonly fsyncMs: readonly [low: number, high: number];

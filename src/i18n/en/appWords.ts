@@ -1,4 +1,4 @@
-// Defines the messages of the application shell: top bar, menus, panel names, engine failures, progress, form validation and file handling.
+// Defines the messages of the application shell: top bar, menus, panel names, engine failures, progress and file handling.
 
 import { formatWithCommas } from '../../base/numberFormat.ts';
 import type { NodeId } from '../../raft/types.ts';
@@ -158,35 +158,6 @@ export const commonWords = {
   /** Marks the currently selected choice in a menu. */
   inForce: 'selected',
   forbiddenByTask: 'not allowed in this task',
-  messages: {
-    label: 'Messages on the timeline',
-    filters: {
-      causes: { label: 'Causes', title: 'Highlight the messages that led to what you selected' },
-      all: { label: 'All messages', title: 'Every message' },
-      noHeartbeats: { label: 'No heartbeats', title: 'Without heartbeats and their replies' },
-    },
-  },
-  markKey: 'Key of the timeline',
-  /** Legend labels for the timeline's marks. */
-  marks: {
-    follower: 'follower',
-    learner: 'learner',
-    preCandidate: 'pre-candidate',
-    candidate: 'candidate',
-    leader: 'leader',
-    oldLeader: 'old leader',
-    paused: 'frozen',
-    election: 'election timeout',
-    commit: 'entry committed',
-    preVote: 'pre-vote',
-    snapshot: 'snapshot',
-    members: 'members',
-    handover: 'TimeoutNow',
-    restart: 'restart',
-    crash: 'crash',
-    lost: 'lost',
-    violation: 'violation',
-  },
 };
 
 // Messages and recovery buttons shown when the simulation worker stops or doesn't respond.
@@ -253,34 +224,6 @@ export const howToContinueWords = {
     without: (bugs: number) => (bugs === 1 ? 'Without the bug' : 'Without the bugs'),
     sideBySide: 'Compare both',
   },
-};
-
-/** Describes an invalid number field of a form: the allowed range and what the user typed. `where` is the field's label. */
-export interface NumberFieldError {
-  readonly where: string;
-  readonly low: number;
-  /** The upper limit, or null if there is none. */
-  readonly high: number | null;
-  readonly whole: boolean;
-  /** The unit to print after the numbers, including its leading space. */
-  readonly unit: string;
-  /** The text that the user typed, or null if the field is empty. */
-  readonly found: string | null;
-}
-
-export const formValidationWords = {
-  number: ({ where, low, high, whole, unit, found }: NumberFieldError) => {
-    const upTo = high === null ? `of at least ${low}` : `from ${low} to ${high}`;
-    return `${where}: expected ${whole ? 'a whole number' : 'a number'} ${upTo}${unit}, found ${found === null ? 'nothing' : `“${found}”`}.`;
-  },
-  /** The error for a range whose lower end is above its upper end. Both are in milliseconds. */
-  lowAboveHigh: (where: string, low: number, high: number) =>
-    `${where}: the lowest (${low} ms) is above the highest (${high} ms). Swap them, or raise the highest.`,
-  orNothing: (meaning: string) => ` (or nothing for ${meaning})`,
-  /** Labels of a range's two fields or slider handles. `to` is shown between the fields. */
-  lowest: (where: string) => `${where}, lowest`,
-  highest: (where: string) => `${where}, highest`,
-  to: 'to',
 };
 
 // Messages about opening scenario files and exporting the run as one.

@@ -1,6 +1,7 @@
 /** Formats the run commands with which the user crashes nodes, cuts links and so on. */
+import { formatMsRange, formatPercent } from '../../base/numberFormat.ts';
 import { unreachable } from '../../base/assert.ts';
-import type { DiskSettings, LinkEnd, LinkSettings, RunCommand } from '../../trace/command.ts';
+import type { LinkEnd, LinkSettings, RunCommand } from '../../trace/command.ts';
 import { joinTexts, plainText, say, type RichText } from '../text.ts';
 import { formatLogEntryCommand, formatVotersAndLearners } from './entryCommandWords.ts';
 import { countWithNoun, truncateText, formatConfigMembers, formatNodeGroups, formatMs, node, readModeWord } from './nouns.ts';
@@ -32,19 +33,10 @@ export function formatNetworkLinkSettings(settings: LinkSettings): string {
   const words: string[] = [];
   const { latencyMs, loss, duplicate, reorder } = settings;
   if (latencyMs !== undefined) words.push(`latency ${formatMsRange(latencyMs)}`);
-  if (loss !== undefined) words.push(`loss ${percent(loss)}`);
-  if (duplicate !== undefined) words.push(`duplicates ${percent(duplicate)}`);
+  if (loss !== undefined) words.push(`loss ${formatPercent(loss)}`);
+  if (duplicate !== undefined) words.push(`duplicates ${formatPercent(duplicate)}`);
   if (reorder !== undefined) words.push(reorder ? 'reordering on' : 'first in, first out');
   return words.join(', ');
-}
-
-/** Formats a range of milliseconds: `26–44 ms`, or `5 ms` if both ends are equal. */
-export function formatMsRange([low, high]: DiskSettings['fsyncMs']): string {
-  return low === high ? `${low} ms` : `${low}–${high} ms`;
-}
-
-function percent(share: number): string {
-  return `${Math.round(share * 1000) / 10} %`;
 }
 
 /** Describes a run command briefly enough for a timeline flag: `crash S1`, `set x=9 at S3`. */

@@ -34,6 +34,7 @@ export const faultInjectionWords = {
     latency: 'latency',
     loss: 'loss',
     links: 'Every link, from now on',
+    customLinks: 'Some links have their own settings. Select a link to see them. Any change to the links here removes them.',
     disks: 'Every disk, from now on',
     oneDisk: 'To fill or wipe one disk, select its node and open its Disk menu.',
     /** The label and description of each setting. */

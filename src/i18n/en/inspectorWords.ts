@@ -7,10 +7,10 @@ import type { ClientId, LogIndex, NodeId, RequestId, Term } from '../../raft/typ
 import type { Frame, NodeFrame } from '../../session/contract/frame.ts';
 import { isStaleLeader, lastLogIndex } from '../../session/facts/clusterFacts.ts';
 import { voterSetsOf } from '../../session/facts/members/memberFacts.ts';
-import type { NodeSlownessSettings } from '../../trace/command.ts';
+import type { NetworkSettings, NodeSlownessSettings } from '../../trace/command.ts';
 import type { MessageId } from '../../trace/ids.ts';
-import { formatMsAsSeconds, formatWithCommas } from '../../base/numberFormat.ts';
-import { formatMsRange, describeNodeOverrides } from './commandWords.ts';
+import { formatMsAsSeconds, formatMsRange, formatPercent, formatWithCommas } from '../../base/numberFormat.ts';
+import { describeNodeOverrides } from './commandWords.ts';
 import { formatLogEntryCommand } from './entryCommandWords.ts';
 import { describeNodeSlowness } from './events/commandEvents.ts';
 import { formatConfigMembers, countWithNoun, formatIndexRange, formatCountdown, readModeWord } from './nouns.ts';
@@ -132,9 +132,11 @@ export const inspectorWords = {
     state: 'state',
     states: { cut: 'cut', open: 'open' },
     onTheWay: 'on the way',
-    latency: 'latency',
-    range: formatMsRange,
-    latencyHint: 'This is the whole network’s latency. A single link may differ.',
+    settings: (directions: readonly NetworkSettings[]) => [
+      { label: 'latency', values: directions.map(({ latencyMs }) => formatMsRange(latencyMs)) },
+      { label: 'loss', values: directions.map(({ loss }) => formatPercent(loss)) },
+      { label: 'duplication', values: directions.map(({ duplicate }) => formatPercent(duplicate)) },
+    ],
     lostInCut: 'A message on a cut link is lost, and its sender isn’t told.',
     cutBoth: 'Cut both ways',
     healBoth: 'Heal both ways',

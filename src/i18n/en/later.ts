@@ -10,6 +10,8 @@ import { keyValuePanelWords, printedHandoutWords, frameWords, suggestedActionWor
 import { describeEventBriefly, listEventSideEffects, describeEvent, describeRuleDecision } from './events/describeEvent.ts';
 import { timelineWords } from './timelineWords.ts';
 import { explainViolationInRun } from './violations.ts';
+import { formValidationWords } from './formWords.ts';
+import { timelineLegendWords } from './timelineLegendWords.ts';
 
 /**
  * The UI text that is loaded after the first render. `happened` describes an event in full and `briefly` in short, `followed`
@@ -25,6 +27,8 @@ export const afterFirstRenderWords = {
   happened: describeEvent,
   ruled: describeRuleDecision,
   timeline: timelineWords,
+  timelineLegend: timelineLegendWords,
+  forms: formValidationWords,
   frame: frameWords,
   breach: explainViolationInRun,
   client: clientRequestFormWords,

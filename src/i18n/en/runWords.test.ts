@@ -2,7 +2,7 @@ import { describe, expect, it, test } from 'vitest';
 import { clusterOptionDescriptors } from '../../session/facts/optionTable.ts';
 import { defaultRaftOptions } from '../../trace/run.ts';
 import { plainText } from '../text.ts';
-import { formValidationWords } from './appWords.ts';
+import { formValidationWords } from './formWords.ts';
 import { autoClientWords } from './autoClientWords.ts';
 import { membershipEditorWords, newRunWords, raftOptionWords } from './runWords.ts';
 

@@ -11,7 +11,7 @@ import type {
 } from '../../raft/state.ts';
 import type { ClientId, Configuration, DictValue, Entry, LogIndex, NodeId, Role, Term } from '../../raft/types.ts';
 import type { AutoClientState } from '../../trace/client.ts';
-import type { LinkEnd, NetworkSettings, RunCommand } from '../../trace/command.ts';
+import type { CustomLink, LinkEnd, NetworkSettings, RunCommand } from '../../trace/command.ts';
 import type { Envelope, ReadonlyNodeView, RequestRecord } from '../../trace/event.ts';
 import type { EventId, VirtualMs } from '../../trace/ids.ts';
 import type { FiringStatsByRule } from '../../trace/noteRanking.ts';
@@ -175,7 +175,10 @@ export interface Frame {
   readonly deadLinks?: readonly LinkEnd[];
   /** The current cluster-wide network settings. */
   readonly network: NetworkSettings;
+  readonly customLinks?: readonly CustomLink[];
   readonly fsyncMs: readonly [low: number, high: number];
+  /** The mode of the disks that don't have their own. */
+  readonly diskMode?: 'manual';
   /** The newest 200 client requests, oldest first. */
   readonly requests: readonly RequestRecord[];
   /** What has become of the user's latest writes and latest command. Absent until a run is open. */

@@ -72,5 +72,4 @@ export interface SafetyVerdictEvidence extends Pick<ScenarioState, 'violations' 
 export interface UndisplayedProgressObstacles {
   /** Nodes that are currently down because they threw an error. */
   readonly stops: readonly NodeException[];
-  readonly isDiskManual: boolean;
 }

@@ -231,7 +231,7 @@ export class EngineUpdateBuilder {
     if (world.tally.userActions !== this.#userActions) frame.userActions = this.#userActions = world.tally.userActions;
     if (this.#conditionsChanged) {
       const { network, disk, cuts, deadLinks } = simulation.conditions;
-      Object.assign(frame, { network, cuts, deadLinks, fsyncMs: disk.fsyncMs });
+      Object.assign(frame, { network, cuts, deadLinks, customLinks: simulation.customLinks, fsyncMs: disk.fsyncMs, diskMode: disk.mode });
       this.#conditionsChanged = false;
     }
     if (this.#requestsChanged) {

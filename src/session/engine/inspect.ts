@@ -62,7 +62,6 @@ function findHiddenFaults({ simulation }: Engine): UndisplayedProgressObstacles 
     stops: simulation.observed.flatMap(({ id, error, slip }) =>
       error === null ? [] : [{ node: id, reason: error, ...(slip && { slip }) }],
     ),
-    isDiskManual: simulation.conditions.disk.mode === 'manual',
   };
 }
 

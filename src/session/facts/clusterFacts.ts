@@ -44,6 +44,11 @@ export function isLinkCut(frame: Frame, from: NodeId, to: NodeId): boolean {
   return frame.cuts.some((cut) => cut.from === from && cut.to === to);
 }
 
+/** Returns the settings that apply to messages from `from` to `to`. */
+export function settingsOfLink(frame: Frame, from: NodeId, to: NodeId): Frame['network'] {
+  return frame.customLinks?.find((link) => link.from === from && link.to === to) ?? frame.network;
+}
+
 /** Returns whether a message that is sent now can arrive. For one that is already in flight, only `isLinkCut` matters. */
 export function canSend(frame: Frame, from: NodeId, to: NodeId): boolean {
   return !frame.deadLinks?.some((link) => link.from === from && link.to === to) && !isLinkCut(frame, from, to);

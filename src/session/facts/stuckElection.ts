@@ -6,7 +6,7 @@ import type { NodeId, RaftOptions } from '../../raft/types.ts';
 import { isLogUpToDate } from '../../raft/upToDate.ts';
 import type { Frame, NodeFrame } from '../contract/frame.ts';
 import { displayedClusterMembership } from './members/memberFacts.ts';
-import { lastLogIndex, termAt } from './clusterFacts.ts';
+import { canSend, lastLogIndex, termAt } from './clusterFacts.ts';
 import { quorumReachabilityOf, isUp } from '../../trace/whoLeads.ts';
 import { countVotes } from './entryCopies.ts';
 import { optionsOfNode } from '../../trace/nodeOverrides.ts';
@@ -24,19 +24,33 @@ export interface StuckElection {
 
 /**
  * Detects that the cluster should have elected a leader by now. Returns null if it has a leader, has not had enough time, or has
- * no node that could win, and also if the network is lossy or too slow, or messages are delivered by hand.
+ * no node that could win, and also if links, disks or processes are too slow or unreliable for an election.
  */
 export function detectStuckElection(frame: Frame, options: RaftOptions): StuckElection | null {
-  const limits = frame.nodes.flatMap((node) => optionsOfNode({ options }, node).electionTimeoutMs);
-  const [shortest, longest] = [Math.min(...limits), Math.max(...limits)];
   const since = frame.leaderlessSince ?? null;
-  const { mode, loss, latencyMs } = frame.network;
-  // An election needs a reliable round trip within the shortest timeout. Without one, even a correct Raft may fail to elect a leader.
-  if (since === null || mode === 'manual' || loss > 0 || 2 * latencyMs[1] >= shortest) return null;
+  if (since === null) return null;
+  const limits = frame.nodes.flatMap((node) => optionsOfNode({ options }, node).electionTimeoutMs.map((ms) => ms / node.clockRate));
+  const [shortest, longest] = [Math.min(...limits), Math.max(...limits)];
+  // Even a correct Raft may fail to elect a leader if a timeout can come before the votes.
+  if (longestVoteMs(frame) >= shortest) return null;
   const timeouts = Math.floor((frame.time - since) / longest);
   if (timeouts < MIN_LEADERLESS_TIMEOUTS) return null;
   const possibleWinners = frame.nodes.filter((node) => couldWin(frame, node)).map(({ id }) => id);
   return possibleWinners.length === 0 ? null : { timeouts, could: possibleWinners };
+}
+
+/** Returns the longest time for a vote, which takes two messages and two disk writes. Infinity if there is no limit. */
+function longestVoteMs(frame: Frame): number {
+  const links = [frame.network, ...(frame.customLinks ?? []).filter(({ from, to }) => canSend(frame, from, to))];
+  const messageMs = links.map(({ mode, loss, latencyMs }) => (mode === 'manual' || loss > 0 ? Infinity : latencyMs[1]));
+  const writeMs = frame.nodes
+    .filter(({ status }) => status !== 'down')
+    .map(({ diskMode, slow }) =>
+      (diskMode ?? frame.diskMode) === 'manual' || slow?.settings.pauses || slow?.settings.busy
+        ? Infinity
+        : (slow?.settings.fsyncMs ?? frame.fsyncMs)[1],
+    );
+  return 2 * (Math.max(...messageMs) + Math.max(0, ...writeMs));
 }
 
 function couldWin(frame: Frame, node: NodeFrame): boolean {

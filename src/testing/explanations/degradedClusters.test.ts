@@ -6,8 +6,10 @@ import type { RaftOptions } from '../../raft/types.ts';
 import { tolerableNodeFailures } from '../../session/facts/faultTolerance.ts';
 import { predictFirstTimeout } from '../../session/facts/headline/electionFacts.ts';
 import { displayedClusterMembership } from '../../session/facts/members/memberFacts.ts';
+import { detectStuckElection } from '../../session/facts/stuckElection.ts';
 import { explainNode } from '../../session/facts/why/whyNode.ts';
 import { firstVisitSetup } from '../../session/page/initialRun.ts';
+import type { LinkSettings, RunCommand } from '../../trace/command.ts';
 import { emptyClusterSetup } from '../../trace/run.ts';
 import { Player, WRITE } from './narration/player.testkit.ts';
 
@@ -42,6 +44,40 @@ it('doesn’t predict who times out first once a node can stall', async () => {
   expect(predictFirstTimeout(player.page.state.frame)).not.toBeNull();
   await player.give({ type: 'slow', node: 'S1', settings: { pauses: { everyMs: [20, 20], forMs: [500, 500] } } });
   expect(predictFirstTimeout(player.page.state.frame)).toBeNull();
+});
+
+it.each<LinkSettings>([{ loss: 0.9 }, { latencyMs: [900, 900] }])('doesn’t rely on heartbeats over a link with %j', async (settings) => {
+  const player = await start();
+  await player.give({ type: 'cut', links: [{ from: 'S2', to: 'S1' }] });
+  expect(predictFirstTimeout(player.page.state.frame)?.id).toBe('S1');
+  await player.give({ type: 'network', link: { from: 'S2', to: 'S3' }, settings });
+  expect(predictFirstTimeout(player.page.state.frame)).toBeNull();
+});
+
+it('doesn’t blame Raft for an election that one slow link prevents', async () => {
+  const player = await start();
+  await player.give({ type: 'network', link: { from: 'S1', to: 'S3' }, settings: { latencyMs: [900, 900] } });
+  await player.give({ type: 'crash', node: 'S2' });
+  await player.wait(4000);
+  const { frame, setup } = player.page.state;
+  expect(frame.time - (frame.leaderlessSince ?? NaN)).toBeGreaterThan(3900);
+  expect(detectStuckElection(frame, setup.cluster.options)).toBeNull();
+});
+
+it.each<RunCommand>([
+  { type: 'disk', settings: { fsyncMs: [400, 400] } },
+  { type: 'slow', node: 'S1', settings: { fsyncMs: [900, 900] } },
+  { type: 'nodeDisk', node: 'S1', mode: 'manual' },
+  { type: 'disk', settings: { fsyncMs: [1, 1], mode: 'manual' } },
+  { type: 'clockRate', node: 'S1', rate: 20 },
+])('doesn’t blame Raft for an election that $type prevents', async (command) => {
+  const player = await start();
+  await player.give({ type: 'crash', node: 'S2' });
+  await player.give(command);
+  await player.wait(4000);
+  const { frame, setup } = player.page.state;
+  expect(frame.time - (frame.leaderlessSince ?? NaN)).toBeGreaterThan(3900);
+  expect(detectStuckElection(frame, setup.cluster.options)).toBeNull();
 });
 
 it('counts the entries that a node missed, although the others have compacted theirs', async () => {

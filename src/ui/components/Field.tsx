@@ -4,7 +4,7 @@ import { Switch as Radix } from 'radix-ui';
 import { type ComponentProps, type ReactNode, useId } from 'react';
 import type { ClusterOptionDescriptor } from '../../session/facts/optionTable.ts';
 import type { FormFieldError, NumberRangeDraft } from '../state/formDrafts.ts';
-import { useLazyDialogWords, useWords } from '../state/language.tsx';
+import { useLazyDialogWords, useAllWords } from '../state/language.tsx';
 import { SegmentedControl } from './Controls.tsx';
 import { PaperSectionTag } from './InlineMarks.tsx';
 import styles from './Field.module.css';
@@ -152,7 +152,7 @@ export function RangeField({
   value: NumberRangeDraft;
   onChange: (value: NumberRangeDraft) => void;
 }) {
-  const words = useWords().forms;
+  const words = useAllWords().forms;
   const id = useId();
   const shared = { remarks: frame.remarks, remarksId: `${id}-remarks` };
   return (

@@ -1,6 +1,6 @@
 /** The Radix implementation behind `Slider`. It is a separate file so that it can be loaded lazily. */
 import { Slider as Radix } from 'radix-ui';
-import { useWords } from '../state/language.tsx';
+import { useAllWords } from '../state/language.tsx';
 import styles from './Slider.module.css';
 
 export interface SliderProps {
@@ -19,7 +19,7 @@ export interface SliderProps {
 }
 
 export function SliderTrack({ label, format, ...slider }: SliderProps) {
-  const words = useWords().forms;
+  const words = useAllWords().forms;
   const names = slider.value.length === 1 ? [label] : [words.lowest(label), words.highest(label)];
   return (
     <Radix.Root className={styles.root} aria-label={label} {...slider}>

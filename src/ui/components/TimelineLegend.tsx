@@ -1,7 +1,7 @@
 // The legend that explains the timeline's symbols, and the menu that filters which messages the timeline shows.
 
 import type { ReactNode } from 'react';
-import { useWords } from '../state/language.tsx';
+import { useAllWords } from '../state/language.tsx';
 import { type TimelineMarkKind, messageFilters, setMessageFilter, useTimelineState } from '../state/timelineStore.ts';
 import { lightningBoltIconPath } from '../viz/glyphPaths.ts';
 import { TextMenu } from './Controls.tsx';
@@ -156,7 +156,7 @@ export function timelineLegendIcon(kind: string): ReactNode {
 
 /** Renders the timeline's legend. Lists only the kinds of mark that are currently visible, the most common first, and as many as fit. */
 export function TimelineLegend() {
-  const { ui: words } = useWords();
+  const { timelineLegend: words } = useAllWords();
   const marks = useTimelineState((state) => state.marks);
   const seen = new Set(marks);
   return (
@@ -181,7 +181,7 @@ export function TimelineLegend() {
 
 /** Renders the menu that chooses which messages the timeline draws. */
 export function MessageFilterMenu() {
-  const { messages: words } = useWords().ui;
+  const { messages: words } = useAllWords().timelineLegend;
   const filter = useTimelineState((state) => state.filter);
   return (
     <TextMenu

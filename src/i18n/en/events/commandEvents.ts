@@ -1,11 +1,12 @@
 /** Describes the events caused by the commands of a user or scenario, such as a crash, a partition or a client's request. */
+import { formatMsRange } from '../../../base/numberFormat.ts';
 import { unreachable } from '../../../base/assert.ts';
 import type { NodeId } from '../../../raft/types.ts';
 import type { RunCommand, NodeSlownessSettings, NodeStallPeriod } from '../../../trace/command.ts';
 import type { VirtualMs } from '../../../trace/ids.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
 import { type RichText, plainText, say } from '../../text.ts';
-import { describeRunCommand, formatNetworkLinkSettings, formatMsRange, describeNetworkLinks, withOverrides } from '../commandWords.ts';
+import { describeRunCommand, formatNetworkLinkSettings, describeNetworkLinks, withOverrides } from '../commandWords.ts';
 import { formatLogEntryCommand } from '../entryCommandWords.ts';
 import { messageWithRoute } from '../messageWords.ts';
 import {

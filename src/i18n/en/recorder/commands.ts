@@ -1,8 +1,9 @@
 // Words a command as an instruction in the list of steps.
 
+import { formatMsRange } from '../../../base/numberFormat.ts';
 import type { Command } from '../../../raft/types.ts';
 import type { RunCommand } from '../../../trace/command.ts';
-import { describeRunCommand, formatMsRange, formatNetworkLinks, formatNetworkLinkSettings } from '../commandWords.ts';
+import { describeRunCommand, formatNetworkLinks, formatNetworkLinkSettings } from '../commandWords.ts';
 import { formatClientAndSequence, formatLogEntryCommand } from '../entryCommandWords.ts';
 import { describeNodeSlowness } from '../events/commandEvents.ts';
 import { capitalize, countWithNoun, formatMs, truncateText } from '../nouns.ts';

@@ -4,7 +4,7 @@
 import { allVoters } from '../../../raft/members.ts';
 import type { NodeId, Term } from '../../../raft/types.ts';
 import type { Frame, NodeFrame } from '../../contract/frame.ts';
-import { canSend, mayShowPredictions, isLinkCut, votesForMajority } from '../clusterFacts.ts';
+import { canSend, settingsOfLink, mayShowPredictions, isLinkCut, votesForMajority } from '../clusterFacts.ts';
 import { countVotes, type VoteCount } from '../entryCopies.ts';
 import { membershipStatus } from '../members/memberFacts.ts';
 import { isMajority, isUp, reachablePeers } from '../../../trace/whoLeads.ts';
@@ -28,7 +28,6 @@ export function firstToTimeOut(frame: Pick<Frame, 'nodes'>): NodeFrame | null {
 export function predictFirstTimeout(frame: Frame): NodeFrame | null {
   // A stall can end, or begin, before any timer fires.
   if (frame.nodes.some(({ slow }) => slow?.stall || slow?.settings.pauses || slow?.settings.busy)) return null;
-  const { loss, latencyMs } = frame.network;
   const running = frame.nodes.filter(isUp);
   const waiting: NodeFrame[] = [];
   for (const node of running.filter(({ role }) => role !== 'leader')) {
@@ -40,8 +39,12 @@ export function predictFirstTimeout(frame: Frame): NodeFrame | null {
         each.currentTerm >= currentTerm &&
         canSend(frame, each.id, id),
     );
-    if (leader === undefined) waiting.push(node);
-    else if (loss > 0 || node.clockRate > leader.clockRate || (node.electionAt ?? Infinity) < (leader.heartbeatAt ?? 0) + latencyMs[1])
+    if (leader === undefined) {
+      waiting.push(node);
+      continue;
+    }
+    const { loss, latencyMs } = settingsOfLink(frame, leader.id, id);
+    if (loss > 0 || node.clockRate > leader.clockRate || (node.electionAt ?? Infinity) < (leader.heartbeatAt ?? 0) + latencyMs[1])
       return null;
   }
   // A candidate's requests are still to come if it hasn't saved its own vote.

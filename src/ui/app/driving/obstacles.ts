@@ -2,11 +2,12 @@
  * Describes what may be keeping a cluster from making progress. The API that browser tests use to drive the page puts these
  * descriptions into the error when a wait fails.
  */
+import { formatPercent } from '../../../base/numberFormat.ts';
 import { escapeAndTruncate } from '../../../base/escapeText.ts';
 import type { NodeId } from '../../../raft/types.ts';
 import type { Frame } from '../../../session/contract/frame.ts';
 import type { UndisplayedProgressObstacles } from '../../../session/contract/inspection.ts';
-import { isLinkCut, leadershipInFrame, findNode, displayedClusterTerm } from '../../../session/facts/clusterFacts.ts';
+import { canSend, isLinkCut, leadershipInFrame, findNode, displayedClusterTerm } from '../../../session/facts/clusterFacts.ts';
 import { quorumReachabilityOf, type LeaderCannotCommitReason } from '../../../trace/whoLeads.ts';
 import type { RequestRecord } from '../../../trace/event.ts';
 import type { RunSetup } from '../../../trace/run.ts';
@@ -56,8 +57,21 @@ export function describePendingRequests(frame: Frame, pending: readonly RequestR
   return pending.length > MAX_LISTED_REQUESTS ? [...lines, `${pending.length - MAX_LISTED_REQUESTS} more requests are pending.`] : lines;
 }
 
+/** Names the links that lose more than the rest of the network, or are slow enough to delay an election. */
+function describeCustomLinks(frame: Frame, shortestTimeout: number): string[] {
+  const { network, customLinks = [] } = frame;
+  return customLinks
+    .filter(({ from, to }) => canSend(frame, from, to))
+    .flatMap(({ from, to, loss, latencyMs: [, longest] }) => [
+      ...(loss > network.loss ? [`The link from ${from} to ${to} loses ${formatPercent(loss)} of the messages.`] : []),
+      ...(longest > Math.max(network.latencyMs[1], shortestTimeout / 2)
+        ? [`A message from ${from} to ${to} takes up to ${longest} ms.`]
+        : []),
+    ]);
+}
+
 /** Returns one line for each fault or unusual setting of the nodes, the network and the disks. */
-export function describeFaults(frame: Frame, { cluster }: RunSetup, { stops, isDiskManual }: UndisplayedProgressObstacles): string[] {
+export function describeFaults(frame: Frame, { cluster }: RunSetup, { stops }: UndisplayedProgressObstacles): string[] {
   const { nodes, network, inFlight, inFlightCount, deadLinks = [] } = frame;
   const are = (what: string, ids: readonly NodeId[]): string | false => ids.length > 0 && `${subject(ids)} ${what}.`;
   const idsOf = (is: (node: (typeof nodes)[number]) => boolean): NodeId[] => nodes.filter(is).map(({ id }) => id);
@@ -65,6 +79,7 @@ export function describeFaults(frame: Frame, { cluster }: RunSetup, { stops, isD
   const shortestTimeout = Math.min(...nodes.map((node) => optionsOfNode(cluster, node).electionTimeoutMs[0]));
   const bugs = bugsOfNodes(cluster, nodes);
   const isManual = network.mode === 'manual';
+  const isDiskManual = frame.diskMode === 'manual';
   const lines = [
     ...stops.map(formatNodeError),
     are(
@@ -81,10 +96,11 @@ export function describeFaults(frame: Frame, { cluster }: RunSetup, { stops, isD
     ),
     ...describeCuts(frame),
     ...(network.loss < 1 ? deadLinks : []).map(({ from, to }) => `The link from ${from} to ${to} loses every message.`),
+    ...(isManual ? [] : describeCustomLinks(frame, shortestTimeout)),
     isManual &&
       `The network is manual, with ${inFlightCount} in flight: step({ settle: true }) delivers messages, timeout(node) fires a timer.`,
     !isManual && held > 0 && `Messages that are held: ${held}. step({ deliver: {} }) delivers them.`,
-    !isManual && network.loss > 0 && `The network loses ${Number((network.loss * 100).toPrecision(3))} % of the messages.`,
+    !isManual && network.loss > 0 && `The network loses ${formatPercent(network.loss)} of the messages.`,
     !isManual &&
       2 * network.latencyMs[1] > shortestTimeout &&
       `A round trip takes up to ${2 * network.latencyMs[1]} ms, and the shortest election timeout is ${shortestTimeout} ms.`,

@@ -15,7 +15,7 @@ import {
   type EditableRaftOptionKey,
   draftToRaftOptions,
 } from '../../state/formDrafts.ts';
-import { translateToPageLanguage, useLazyDialogWords, useWords } from '../../state/language.tsx';
+import { translateToPageLanguage, useLazyDialogWords, useAllWords } from '../../state/language.tsx';
 import { navigateToBuiltInRun } from '../../state/builtInRuns.ts';
 import { usePage } from '../../state/PageProvider.tsx';
 import styles from './CompareDialog.module.css';
@@ -23,7 +23,7 @@ import styles from './CompareDialog.module.css';
 /** Lists the built-in comparisons. */
 function BuiltInComparisons({ onChosen }: { onChosen: () => void }) {
   const page = usePage();
-  const words = useWords();
+  const words = useAllWords();
   const show = (comparison: string): void => {
     onChosen();
     void navigateToBuiltInRun(page, words, { comparison });
@@ -46,7 +46,7 @@ function BuiltInComparisons({ onChosen }: { onChosen: () => void }) {
 export function CompareDialog({ onClose }: { onClose: () => void }) {
   const page = usePage();
   const { compare, options: optionWords } = useLazyDialogWords();
-  const { forms } = useWords();
+  const { forms } = useAllWords();
   const words = compare.dialog;
   const { setup } = page.first.store.getState();
   const derived = page.store.getState().second?.store.getState().derived;

@@ -2,6 +2,7 @@
 // and stop the automatic injection of random faults.
 
 import { Gauge, Split, Zap } from 'lucide-react';
+import { formatMsRange, formatPercent } from '../../../base/numberFormat.ts';
 import { currentLeader } from '../../../session/facts/clusterFacts.ts';
 import { partitionPresets, planPartition } from '../../../session/facts/partitionShapes.ts';
 import { crashLeader } from '../../../session/page/faultActions.ts';
@@ -13,16 +14,6 @@ import { useAllWords } from '../../state/language.tsx';
 import { useCluster, useClusterState, usePage, usePageState } from '../../state/PageProvider.tsx';
 import { openDialog } from '../../state/uiStore.ts';
 import styles from './FaultButtons.module.css';
-
-/** Formats a range of milliseconds as `10–20 ms`, or as `10 ms` if both ends are equal. */
-export function formatMsRange([low, high]: readonly [number, number]): string {
-  return low === high ? `${low} ms` : `${low}–${high} ms`;
-}
-
-/** Formats a probability as a percentage with up to two decimals: 0.025 becomes `2.5 %`. */
-export function formatPercent(probability: number): string {
-  return `${Math.round(probability * 10_000) / 100} %`;
-}
 
 /**
  * Returns the maximum for a slider: `defaultMax`, doubled until it is at least `value`. This keeps a large value from a preset or

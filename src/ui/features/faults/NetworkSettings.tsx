@@ -1,5 +1,6 @@
 /** The content of the network popover: controls for latency, message loss, duplication, reordering and fsync time. */
 import { useState } from 'react';
+import { formatMsRange, formatPercent } from '../../../base/numberFormat.ts';
 import type { LinkSettings } from '../../../trace/command.ts';
 import { Slider } from '../../components/Slider.tsx';
 import type { SliderProps } from '../../components/SliderTrack.tsx';
@@ -7,7 +8,7 @@ import { Switch } from '../../components/Field.tsx';
 import { useCommandForbiddenReason } from '../../components/forbiddenCommands.ts';
 import { useCluster, useClusterState } from '../../state/PageProvider.tsx';
 import { useAllWords } from '../../state/language.tsx';
-import { formatMsRange, formatPercent, sliderMax } from './FaultButtons.tsx';
+import { sliderMax } from './FaultButtons.tsx';
 import styles from './NetworkSettings.module.css';
 
 interface SettingProps extends Pick<SliderProps, 'label' | 'max' | 'format' | 'value'> {
@@ -72,6 +73,7 @@ export function NetworkSettings() {
   const cluster = useCluster();
   const words = useAllWords().faults.network;
   const network = useClusterState((state) => state.frame.network);
+  const hasCustomLinks = useClusterState(({ frame }) => Boolean(frame.customLinks?.length));
   const fsyncMs = useClusterState((state) => state.frame.fsyncMs);
   const set = (settings: LinkSettings) => void cluster.command({ type: 'network', link: null, settings });
   // A homework task allows or forbids the settings of links and disks together.
@@ -81,6 +83,7 @@ export function NetworkSettings() {
     <div className={styles.dials}>
       {disabled && <p className={styles.forbidden}>{forbidden}</p>}
       <h2>{words.links}</h2>
+      {hasCustomLinks && <p className={styles.sentence}>{words.customLinks}</p>}
       <Setting {...words.dials.latency} {...durationRange(network.latencyMs, 200, (latencyMs) => set({ latencyMs }))} />
       <Setting {...words.dials.loss} {...probability(network.loss, (loss) => set({ loss }))} />
       <Setting {...words.dials.duplicate} {...probability(network.duplicate, (duplicate) => set({ duplicate }))} />

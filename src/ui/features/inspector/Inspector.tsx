@@ -5,7 +5,7 @@ import { useEffect, useLayoutEffect, useMemo, useRef } from 'react';
 import type { LogIndex, NodeId } from '../../../raft/types.ts';
 import type { ClusterSelection } from '../../../session/contract/cluster.ts';
 import type { Frame } from '../../../session/contract/frame.ts';
-import { storedEntryAt, entryCommitStatus, isLinkCut } from '../../../session/facts/clusterFacts.ts';
+import { storedEntryAt, entryCommitStatus, isLinkCut, settingsOfLink } from '../../../session/facts/clusterFacts.ts';
 import { eventAt } from '../../../session/facts/eventWindow.ts';
 import { findEventBackward } from '../../../session/facts/findEvents.ts';
 import { predictClientReply, requestsWaitingForEntry } from '../../../session/facts/requestAttempts.ts';
@@ -87,12 +87,13 @@ function EntryInspector({ id, index }: { id: NodeId; index: LogIndex }) {
   );
 }
 
-/** Shows both directions of a link: whether each is cut, and which messages are in flight on it. */
+/** Shows both directions of a link: whether each is cut, its settings, and which messages are in flight on it. */
 function LinkInspector({ a, b }: { a: NodeId; b: NodeId }) {
   const { link: labels } = useInspectionWords().inspector;
   const frame = useClusterState((state) => state.frame);
   const there = isLinkCut(frame, a, b);
   const back = isLinkCut(frame, b, a);
+  const settings = [settingsOfLink(frame, a, b), settingsOfLink(frame, b, a)];
   const state = there && back ? 'cut' : there || back ? 'half' : 'open';
   return (
     <>
@@ -108,11 +109,7 @@ function LinkInspector({ a, b }: { a: NodeId; b: NodeId }) {
           rows={[
             { label: labels.state, values: [labels.states[there ? 'cut' : 'open'], labels.states[back ? 'cut' : 'open']] },
             { label: labels.onTheWay, values: [messagesInFlight(frame, a, b).length, messagesInFlight(frame, b, a).length] },
-            {
-              label: labels.latency,
-              values: [labels.range(frame.network.latencyMs), labels.range(frame.network.latencyMs)],
-              hint: labels.latencyHint,
-            },
+            ...(frame.network.mode === 'manual' ? [] : labels.settings(settings)),
           ]}
         />
         {(there || back) && <p className={styles.meta}>{labels.lostInCut}</p>}

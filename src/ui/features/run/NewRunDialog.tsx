@@ -10,7 +10,7 @@ import { TopBarPopover } from '../../components/AnchoredPopover.tsx';
 import { Button } from '../../components/Button.tsx';
 import { IconButton, SegmentedControl } from '../../components/Controls.tsx';
 import { ChoiceField, InputField, ClusterOptionField, RangeField, Switch } from '../../components/Field.tsx';
-import { useLazyDialogWords, useWords } from '../../state/language.tsx';
+import { useLazyDialogWords, useAllWords } from '../../state/language.tsx';
 import { useCluster, usePage } from '../../state/PageProvider.tsx';
 import { showPanelBesideStage } from '../../state/uiStore.ts';
 import { pickFieldValidationMessages, bindFields } from '../../state/formDrafts.ts';
@@ -140,7 +140,7 @@ export function EditRunSettingsDialog({ onClose }: { onClose: () => void }) {
 export function NewRunDialog({ onClose, basis }: { onClose: () => void; basis?: RunFormPrefillSource }) {
   const page = usePage();
   const cluster = useCluster();
-  const words = useWords();
+  const words = useAllWords();
   const asked = useLazyDialogWords();
   const { run } = asked;
   const { newRun } = words.moments;

@@ -3,7 +3,7 @@
 
 import { firstVisitSetup } from '../../../session/page/initialRun.ts';
 import { emptyClusterSetup, type RunSetup } from '../../../trace/run.ts';
-import type { LazyDialogWords, FirstRenderWords } from '../../../i18n/catalogue.ts';
+import type { LazyDialogWords, CoreUiWords } from '../../../i18n/catalogue.ts';
 import {
   raftOptionsToDraft,
   type FormFieldError as Remark,
@@ -152,7 +152,7 @@ export const msFrom = (low: number): NumberBounds => ({ low, high: MAX_TIMING_FI
 const percentBounds: NumberBounds = { low: 0, high: 100, whole: false, unit: ' %' };
 
 /** Validates every field of the form for a new run and, if there are no errors, returns the run's starting configuration. */
-export function validateRunForm(form: RunForm, words: FirstRenderWords & LazyDialogWords): RunFormValidation {
+export function validateRunForm(form: RunForm, words: CoreUiWords & LazyDialogWords): RunFormValidation {
   const remarks = new FormValidator<RunFormFieldName>(words.forms);
   const { fields } = words.run;
   const size = remarks.number('size', fields.size.label, form.size, count(MAX_CLUSTER_SIZE));
