@@ -139,3 +139,14 @@ test('on a phone, an action after the end of a manual story shows how to go on',
   await expect(column(page).getByText(storyWords.manualRun)).toBeInViewport({ ratio: 1 });
   await expect(page.getByRole('button', { name: 'Write or read' })).toBeVisible();
 });
+
+test('a projector shows all entries of Figure 7, and no note that is cut off', { tag: '@full' }, async ({ page }) => {
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await page.goto('./#scenario=figure-7&at=b');
+  await expect(page.locator('[data-node=S5][data-index="12"]')).toBeInViewport({ ratio: 1 });
+  const notes = page.getByRole('grid').locator('p', { hasText: 'has other entries' });
+  await expect(notes.first()).toHaveCSS('opacity', '0');
+  await expect(notes.nth(2)).toHaveCSS('opacity', '1');
+  await notes.first().scrollIntoViewIfNeeded();
+  await expect(notes.first()).toHaveCSS('opacity', '1');
+});

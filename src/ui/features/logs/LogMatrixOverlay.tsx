@@ -38,6 +38,18 @@ const CommitLine = memo(function CommitLine({
   );
 });
 
+const READABLE_SHARE = 0.8;
+
+/** Makes a text transparent while too little of it is scrolled into view to read it. Screen readers still get it. */
+function hideWhileCutOff(text: HTMLParagraphElement): () => void {
+  const observer = new IntersectionObserver(
+    (changes) => text.toggleAttribute('data-cut-off', (changes.at(-1)?.intersectionRatio ?? 1) < READABLE_SHARE),
+    { root: text.closest('[role=grid]'), threshold: READABLE_SHARE },
+  );
+  observer.observe(text);
+  return () => observer.disconnect();
+}
+
 /** Renders a bracket next to rows whose last entries conflict with other logs, with a note on what will happen to those entries. */
 function DoomedEntriesNote({
   run,
@@ -62,7 +74,7 @@ function DoomedEntriesNote({
   return (
     <div className={styles.note} style={{ ...termColorVars(term), left: x, top, height }}>
       <i className={styles.bracket} aria-hidden />
-      <p style={{ marginTop: place.top, height: place.height }}>
+      <p ref={hideWhileCutOff} style={{ marginTop: place.top, height: place.height }}>
         <strong>{words.doomCopies(run)}</strong>
         <span>{words.doom(run)}</span>
       </p>
@@ -155,13 +167,13 @@ const ColumnHeader = memo(function ColumnHead({
       title={title}
     >
       {label}
-      {copies !== '' && <CopyIndicators copies={copies} />}
+      {copies !== '' && <CopyIndicators copies={copies} room={Math.min(width, COPY_INDICATORS_WIDTH)} />}
     </div>
   );
 });
 
-function CopyIndicators({ copies }: { copies: string }) {
-  const pitch = Math.min(7, COPY_INDICATORS_WIDTH / copies.length);
+function CopyIndicators({ copies, room }: { copies: string; room: number }) {
+  const pitch = Math.min(7, room / copies.length);
   const width = Math.max(2.5, pitch - 1.5);
   return (
     <svg className={styles.pips} width={pitch * copies.length} height="8" aria-hidden>

@@ -53,7 +53,7 @@ const LogCell = memo(function LogCell(props: LogCellProps) {
       aria-label={description}
       title={description}
       className={logCellStyles.cell}
-      data-slim={width === TERM_ONLY_CELL_WIDTH || undefined}
+      data-slim={width <= TERM_ONLY_CELL_WIDTH || undefined}
       data-down={down || undefined}
       data-selected={selected || undefined}
       data-broken={broken || undefined}

@@ -43,7 +43,8 @@ export function LogsPanel() {
   const width = useElementSize(panel)?.width ?? 0;
   // If no entry has a command, allow narrow cells that show only the term, so that more entries fit.
   const termsSuffice = frame.nodes.every(({ entries }) => entries.every(({ command }) => command === null));
-  const cell = chooseCellWidth(width - 2 * PADDING, last - base + (hasSnapshot ? 1 : 0), narrow, termsSuffice);
+  const highestTerm = Math.max(...frame.nodes.map(({ entries }) => entries.at(-1)?.term ?? 0));
+  const cell = chooseCellWidth(width - 2 * PADDING, last - base + (hasSnapshot ? 1 : 0), narrow, termsSuffice ? highestTerm : undefined);
   const height = tall ? 'tall' : low ? 'low' : 'usual';
   const plain = !usePartShown('knows');
   const sizes = useMemo(() => matrixSizesFor(count, cell, height), [count, cell, height]);

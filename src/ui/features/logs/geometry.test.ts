@@ -24,6 +24,12 @@ describe('cells', () => {
     expect(widths).toEqual([96, 96, 96, 96, 96, 66, 66, 50, 50, 41, 41, 41]);
     expect(chooseCellWidth(290, 9, true)).toBe(38);
   });
+
+  it('shrink to one digit for the twelve entries of Figure 7, but not for a term with two', () => {
+    expect([chooseCellWidth(411, 13, false, 8), chooseCellWidth(411, 13, false, 10), chooseCellWidth(500, 13, false, 8)]).toEqual([
+      22, 27, 27,
+    ]);
+  });
 });
 
 describe('the axis', () => {

@@ -3,7 +3,7 @@
  * alone, however long the log is. x coordinates are in px from the start of the index axis, which is to the right of the row
  * headers.
  */
-import type { LogIndex } from '../../../raft/types.ts';
+import type { LogIndex, Term } from '../../../raft/types.ts';
 import type { NodeFrame } from '../../../session/contract/frame.ts';
 import { lastDiscardedIndex, lastLogIndex } from '../../../session/facts/clusterFacts.ts';
 
@@ -51,14 +51,16 @@ export function rowTop(sizes: MatrixSizes, extraHeights: readonly number[], row:
 
 /** The width in px of a log cell that shows only its term, as in the paper's Figure 7. */
 export const TERM_ONLY_CELL_WIDTH = 27;
+const ONE_DIGIT_CELL_WIDTH = 22;
 
 /**
  * Returns the cell width for the table of the nodes' logs, which has `width` px for its row headers and `columns` columns. Cells
- * have a minimum width, so the result may need scrolling. `termsSuffice` allows narrow cells that show only the entry's term.
+ * have a minimum width, so the result may need scrolling. Pass `highestTerm` to allow narrow cells that show only the term.
  */
-export function chooseCellWidth(width: number, columns: number, narrow: boolean, termsSuffice = false): number {
+export function chooseCellWidth(width: number, columns: number, narrow: boolean, highestTerm?: Term): number {
   const each = (width - ROW_HEADER_WIDTH - MARGIN) / Math.max(MIN_COLUMNS, columns) - GAP;
-  if (termsSuffice && each < 41) return TERM_ONLY_CELL_WIDTH;
+  if (highestTerm !== undefined && each < 41)
+    return highestTerm < 10 && each < TERM_ONLY_CELL_WIDTH ? ONE_DIGIT_CELL_WIDTH : TERM_ONLY_CELL_WIDTH;
   return WIDE_CELL_WIDTHS.find((wide) => wide <= each) ?? (narrow ? 38 : 41);
 }
 
