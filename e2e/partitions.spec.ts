@@ -132,6 +132,9 @@ test.describe('with everything shown', { tag: '@full' }, () => {
     await onIt();
     await page.getByRole('menuitem', { name: 'Inspect' }).click();
     await expect(playground.inspector.getByRole('heading', { name: 'S1 – S2, cut' })).toBeVisible();
+    await playground.cluster.step({ link: { from: 'S2', to: 'S1', latencyMs: [90, 90], loss: 0.25 } });
+    await expect(playground.inspector.getByRole('row', { name: /^latency/ })).toHaveText(/20–40 ms\s*90 ms/);
+    await expect(playground.inspector.getByRole('row', { name: /^loss/ })).toHaveText(/0 %\s*25 %/);
     await playground.clickInInspector('Heal S2 → S1');
     await expect(link).toHaveAttribute('data-cut', 'ab');
     await onIt();
