@@ -1,5 +1,6 @@
 // Describes the outcomes of client requests, and defines the labels of the form for sending a request manually (paper §8).
 
+import { truncateText } from '../../base/truncateText.ts';
 import { unreachable } from '../../base/assert.ts';
 import type { ClientId, DictCommand, LogIndex, NodeId } from '../../raft/types.ts';
 import type { PredictedClientReply } from '../../session/facts/requestAttempts.ts';
@@ -7,7 +8,7 @@ import type { InvalidDictWriteRefusal } from '../../trace/command.ts';
 import type { RequestRecord } from '../../trace/event.ts';
 import { formatMsAsSeconds } from '../../base/numberFormat.ts';
 import { plainText } from '../text.ts';
-import { truncateText, formatMs } from './nouns.ts';
+import { formatMs } from './nouns.ts';
 import { formatClientRequest } from './requestLabels.ts';
 import { describeCommandRefusal, describeRequestFailure } from './refusals.ts';
 

@@ -1,10 +1,11 @@
 /** Formats the run commands with which the user crashes nodes, cuts links and so on. */
+import { truncateText } from '../../base/truncateText.ts';
 import { formatMsRange, formatPercent } from '../../base/numberFormat.ts';
 import { unreachable } from '../../base/assert.ts';
 import type { LinkEnd, LinkSettings, RunCommand } from '../../trace/command.ts';
 import { joinTexts, plainText, say, type RichText } from '../text.ts';
 import { formatLogEntryCommand, formatVotersAndLearners } from './entryCommandWords.ts';
-import { countWithNoun, truncateText, formatConfigMembers, formatNodeGroups, formatMs, node, readModeWord } from './nouns.ts';
+import { countWithNoun, formatConfigMembers, formatNodeGroups, formatMs, node, readModeWord } from './nouns.ts';
 import type { NodeOverrides } from '../../trace/nodeOverrides.ts';
 import { isDiskCommand, type DiskCommand } from '../../trace/diskCommand.ts';
 

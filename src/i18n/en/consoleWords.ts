@@ -1,5 +1,6 @@
 // Defines the text of each node's console, which prints a log line for everything that the node does, and the labels of the event list.
 
+import { truncateText } from '../../base/truncateText.ts';
 import type { Note } from '../../raft/notes.ts';
 import type { Command, LogIndex, NodeId, Term } from '../../raft/types.ts';
 import type { NodeFrame } from '../../session/contract/frame.ts';
@@ -11,7 +12,6 @@ import { say, type RichText } from '../text.ts';
 import { formatLogEntryCommand } from './entryCommandWords.ts';
 import {
   formatCharRange,
-  truncateText,
   describeClusterConfig,
   describeConfigMembers,
   countWithNoun,

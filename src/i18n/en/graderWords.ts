@@ -2,6 +2,7 @@
  * Puts the results of grading user code into words, for the page and the command line: what each failed test expected and
  * observed, how severe that is, and the overall score.
  */
+import { truncateText } from '../../base/truncateText.ts';
 import { formatWithCommas } from '../../base/numberFormat.ts';
 import type { FailureKind } from '../../fuzzer/fuzzTypes.ts';
 import { isSpecTest, type CoursePart, type GraderTestId } from '../../grader/testList.ts';
@@ -21,7 +22,7 @@ import type { NodeId, Role } from '../../raft/types.ts';
 import type { Violation } from '../../trace/verdict.ts';
 import { joinTexts, say, type RichText } from '../text.ts';
 import { describeFuzzFailure, describeNoCounterexample } from './fuzzWords.ts';
-import { pluralize, capitalize, truncateText, countWithNoun, spellNumber, joinWithAnd, node, nodes, roleWord, term } from './nouns.ts';
+import { pluralize, capitalize, countWithNoun, spellNumber, joinWithAnd, node, nodes, roleWord, term } from './nouns.ts';
 import { explainGeneralFailure, propertyWords } from './graderReasons.ts';
 import { explainToleratedDeviation } from './graderRemarks.ts';
 import { longRunningTestWords, specTestWords } from './graderTestTitles.ts';

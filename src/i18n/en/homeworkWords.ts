@@ -2,6 +2,7 @@
  * Defines the messages for homework: the teacher's task form, the student's panel, the verdict on an answer, and the table of
  * graded answers.
  */
+import { truncateText } from '../../base/truncateText.ts';
 import { formatWithCommas, formatMsAsSeconds } from '../../base/numberFormat.ts';
 import type { EventId, VirtualMs } from '../../trace/ids.ts';
 import type { GradedSubmissionRow, UngradableAnswer } from '../../session/homework/batch.ts';
@@ -9,7 +10,7 @@ import { type DuplicateSubmissionRef, isCountedSubmission } from '../../session/
 import type { StudentActionKind, TaskGoal } from '../../session/homework/task.ts';
 import type { GoalProgress, TaskProgress, TaskVerdict } from '../../session/homework/gradeRunAnswer.ts';
 import { plainText, say, type SentenceBuildersByKind, type RichText, buildSentenceForKind } from '../text.ts';
-import { truncateText, countWithNoun, entry, spellNumber, node, term, capitalize } from './nouns.ts';
+import { countWithNoun, entry, spellNumber, node, term, capitalize } from './nouns.ts';
 import { describeShareLinkError } from './shareWords.ts';
 
 const actionNames: Readonly<Record<StudentActionKind | 'nodeSettings', string>> = {

@@ -1,11 +1,12 @@
 /** Describes Raft messages (RPCs and their replies), using the field names of the paper's Figure 2. */
+import { truncateText } from '../../base/truncateText.ts';
 import { unreachable } from '../../base/assert.ts';
 import type { InstallSnapshot, InstallSnapshotReply, Message } from '../../raft/messages.ts';
 import { formatLogEntryCommand } from './entryCommandWords.ts';
 import type { Entry, LogIndex } from '../../raft/types.ts';
 import type { Envelope } from '../../trace/event.ts';
 import { say, type RichText } from '../text.ts';
-import { truncateText, countWithNoun, formatIndexRange, node } from './nouns.ts';
+import { countWithNoun, formatIndexRange, node } from './nouns.ts';
 
 export const messageWords = { title: messageTitle, fields: messageFields };
 

@@ -1,5 +1,6 @@
 // Builds the text column of free play: the headline with its explanation, the suggested question, and the list of the user's writes.
 
+import { truncateText } from '../../base/truncateText.ts';
 import type { DictCommand, NodeId } from '../../raft/types.ts';
 import type { FaultResult } from '../../session/facts/headline/faultResults.ts';
 import type { ClusterHeadlineFacts } from '../../session/facts/headline/headlineFacts.ts';
@@ -8,7 +9,7 @@ import type { WriteFate } from '../../session/facts/headline/writeFates.ts';
 import type { SuggestedWhyQuestion } from '../../session/facts/suggestions.ts';
 import { joinTexts, plainText, type RichText, say } from '../text.ts';
 import type { ClusterStatusHeadline, HeadlineTitleSentence } from './headline.ts';
-import { capitalize, formatKeyValueWrite, index, node, nodes, pluralize, spellNumber, term, truncateText } from './nouns.ts';
+import { capitalize, formatKeyValueWrite, index, node, nodes, pluralize, spellNumber, term } from './nouns.ts';
 import { describeRequestFailure } from './refusals.ts';
 
 export const narrationWords = {

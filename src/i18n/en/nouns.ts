@@ -1,6 +1,7 @@
 // Provides the building blocks of English sentences: clickable references to nodes, terms and entries, plurals, lists and
 // durations.
 
+import { truncateText } from '../../base/truncateText.ts';
 import { formatMsAsSeconds } from '../../base/numberFormat.ts';
 import type { Configuration, LogIndex, NodeId, ReadMode, ClientRequestKind, Role, Term } from '../../raft/types.ts';
 import type { VoteCount } from '../../session/facts/entryCopies.ts';
@@ -110,11 +111,6 @@ export function describeConfigMembers({ voters, votersOutgoing, learners }: Conf
 /** Returns the result of `describeConfigMembers` as a plain string. */
 export function formatConfigMembers(config: Configuration): string {
   return plainText(describeConfigMembers(config));
-}
-
-/** Truncates user-supplied text to at most `length` characters, including the ellipsis. */
-export function truncateText(text: string, length = 48): string {
-  return text.length <= length ? text : `${text.slice(0, length - 1)}…`;
 }
 
 /** Formats a write as `x = 1`, with non-breaking spaces. The key and the value are truncated to 12 characters. */

@@ -1,12 +1,13 @@
 // Formats client requests and their results as short labels, for the stage and the timeline.
 
+import { truncateText } from '../../base/truncateText.ts';
 import { unreachable } from '../../base/assert.ts';
 import type { ClientReply } from '../../raft/contract.ts';
 import type { ClientRequest } from '../../raft/types.ts';
 import type { ClientOperation } from '../../trace/client.ts';
 import { hasFailedCondition } from '../../trace/writeEffect.ts';
 import { formatLogEntryCommand, formatVotersAndLearners } from './entryCommandWords.ts';
-import { truncateText, readModeWord } from './nouns.ts';
+import { readModeWord } from './nouns.ts';
 
 /** Formats a request on one line: `set x=7`, `read x (lease)`, `members S1 S2 +S3`, `hand over to S3`. */
 export function formatClientRequest(request: ClientRequest): string {

@@ -1,11 +1,12 @@
 // Defines the texts of the panels beside the cluster diagram: the nodes' key-value data, the controls of the step-by-step
 // (guided) layout, and the suggested actions. It also holds the text of the printed handout.
 
+import { truncateText } from '../../base/truncateText.ts';
 import type { DictValue, LogIndex, NodeId, Role } from '../../raft/types.ts';
 import { type NodeKeyValueColumn, type KeyValueAgreement, formatDictValue } from '../../session/facts/dictTable.ts';
 import type { SuggestedAction } from '../../session/facts/suggestions.ts';
 import { say, type RichText } from '../text.ts';
-import { pluralize, formatKeyValueWrite, truncateText, nodes, formatTimelinePosition, roleWord } from './nouns.ts';
+import { pluralize, formatKeyValueWrite, nodes, formatTimelinePosition, roleWord } from './nouns.ts';
 
 // Labels of the table that shows every node's key-value data side by side.
 

@@ -1,5 +1,6 @@
 // Defines the text on the stage, the picture of the cluster: the labels of nodes, messages and clients, the toolbar, and the context menus.
 
+import { truncateText } from '../../base/truncateText.ts';
 import { hasFailedCondition } from '../../trace/writeEffect.ts';
 import { formatMsAsSeconds } from '../../base/numberFormat.ts';
 import type { InstallSnapshot, Message } from '../../raft/messages.ts';
@@ -333,6 +334,9 @@ export const stageWords = {
   /** Labels a manually sent request, beside the node that received it. */
   request: {
     asked: formatClientRequest,
+    /** Returns a short label for a request whose first few characters say too little. */
+    briefly: (request: RequestRecord) =>
+      request.op === 'change' ? 'reconfigure' : request.op === 'transfer' ? `hand to ${truncateText(request.target, 5)}` : null,
     outcome,
     spoken: (to: NodeId, requests: readonly { readonly fullCommand: string; readonly outcome: string }[]) =>
       `Client of ${to}: ${requests.map((request) => `${request.fullCommand}, ${request.outcome}`).join('; ')}`,

@@ -1,5 +1,6 @@
 // Defines the timeline's texts: its labels, its tooltips, the flags that mark commands such as crashes, and its summary for screen readers.
 
+import { truncateText } from '../../base/truncateText.ts';
 import type { DictCommand, NodeId, Term } from '../../raft/types.ts';
 import type { NodeFrame } from '../../session/contract/frame.ts';
 import type { TimelineNodeState, TimelineSummary, TimelineTooltipFacts } from '../../session/facts/timeline/timelineDescriptions.ts';
@@ -10,7 +11,7 @@ import { describeRunCommand } from './commandWords.ts';
 import { formatLogEntryCommand } from './entryCommandWords.ts';
 import { describeEventBriefly, describeEvent, messageLossReason } from './events/describeEvent.ts';
 import { messageWithRoute } from './messageWords.ts';
-import { truncateText, joinWithAnd, formatTimelinePosition, roleWord } from './nouns.ts';
+import { joinWithAnd, formatTimelinePosition, roleWord } from './nouns.ts';
 import { explainViolationInRun } from './violations.ts';
 
 export const timelineWords = {

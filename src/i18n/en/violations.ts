@@ -4,6 +4,7 @@
  * There are two wordings. `describeViolationExactly` is exact and prints entries and data as JSON, and scenario results use
  * it. `explainInvariantViolation` is for the page, the grader and the fuzzer, and replaces the most common of those sentences with plainer ones.
  */
+import { truncateText } from '../../base/truncateText.ts';
 import { unreachable } from '../../base/assert.ts';
 import type { Command, Configuration, DictCommand, DictValue, Entry, NodeId } from '../../raft/types.ts';
 import type {
@@ -19,7 +20,7 @@ import type {
 } from '../../trace/verdict.ts';
 import { joinTexts, say, type SentenceBuildersByKind, type RichText, buildSentenceForKind } from '../text.ts';
 import { formatLogEntryCommand } from './entryCommandWords.ts';
-import { entry, node, nodes, nodeCommaList, term, truncateText } from './nouns.ts';
+import { entry, node, nodes, nodeCommaList, term } from './nouns.ts';
 import { describeBrokenAssumptions } from './brokenAssumptions.ts';
 
 const sentences: SentenceBuildersByKind<ViolationDetail> = {

@@ -2,6 +2,7 @@
  * Defines the UI texts of the course "Write Raft": its navigation and test list, the verdict on a single-rule exercise, and
  * homework in which students submit code.
  */
+import { truncateText } from '../../base/truncateText.ts';
 import { formatWithCommas } from '../../base/numberFormat.ts';
 import { type CourseStep, homeworkStepsOfCoursePart, positionOfStep } from '../../grader/course/courseSteps.ts';
 import type { WrongRuleFuzzProgress, RuleExampleRun } from '../../grader/rules/gradeRule.ts';
@@ -20,7 +21,7 @@ import { coursePartSummaries, courseStepInstructions } from './courseTasks.ts';
 import { describeFuzzFailure } from './fuzzWords.ts';
 import { describeShareLinkError } from './shareWords.ts';
 import { describeDuplicateHomework, DUPLICATE_HOMEWORK_LABEL } from './homeworkWords.ts';
-import { capitalize, truncateText, countWithNoun, spellNumber, node, requestNouns } from './nouns.ts';
+import { capitalize, countWithNoun, spellNumber, node, requestNouns } from './nouns.ts';
 import { graderWords } from './graderWords.ts';
 import { ruleExerciseTexts } from './ruleTasks.ts';
 import { labelBlamedLine } from './blameWords.ts';

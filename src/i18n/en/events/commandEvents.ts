@@ -1,4 +1,5 @@
 /** Describes the events caused by the commands of a user or scenario, such as a crash, a partition or a client's request. */
+import { truncateText } from '../../../base/truncateText.ts';
 import { formatMsRange } from '../../../base/numberFormat.ts';
 import { unreachable } from '../../../base/assert.ts';
 import type { NodeId } from '../../../raft/types.ts';
@@ -9,18 +10,7 @@ import { type RichText, plainText, say } from '../../text.ts';
 import { describeRunCommand, formatNetworkLinkSettings, describeNetworkLinks, withOverrides } from '../commandWords.ts';
 import { formatLogEntryCommand } from '../entryCommandWords.ts';
 import { messageWithRoute } from '../messageWords.ts';
-import {
-  countWithNoun,
-  truncateText,
-  describeConfigMembers,
-  entry,
-  formatNodeGroups,
-  formatMs,
-  node,
-  nodes,
-  pluralize,
-  readModeWord,
-} from '../nouns.ts';
+import { countWithNoun, describeConfigMembers, entry, formatNodeGroups, formatMs, node, nodes, pluralize, readModeWord } from '../nouns.ts';
 import { describeCommandRefusal as refusal } from '../refusals.ts';
 import { sentenceWithReason, type EventSentence, eventSentence } from './eventSentences.ts';
 import { isDiskCommand, type DiskCommand } from '../../../trace/diskCommand.ts';

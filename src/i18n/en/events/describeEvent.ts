@@ -9,6 +9,7 @@
  * Every kind of note has a sentence builder. Those for elections are in electionNotes.ts, those for logs, snapshots and requests
  * are in logNotes.ts, and the rest are here.
  */
+import { truncateText } from '../../../base/truncateText.ts';
 import { unreachable } from '../../../base/assert.ts';
 import type { Note, NoteValuesByKind } from '../../../raft/notes.ts';
 import type { RuleId } from '../../../raft/ruleDescriptions.ts';
@@ -22,7 +23,6 @@ import { formatClientRequestShort } from '../requestLabels.ts';
 import { messageNoun, messageWithRoute, messageWithSender } from '../messageWords.ts';
 import {
   pluralize,
-  truncateText,
   describeClusterConfig,
   formatConfigMembers,
   countWithNoun,

@@ -1,12 +1,12 @@
 // Describes a node's decisions about log replication, snapshots and client requests.
 
+import { truncateText } from '../../../base/truncateText.ts';
 import type { NoteValuesByKind } from '../../../raft/notes.ts';
 import { say } from '../../text.ts';
 import { formatLogEntryCommand } from '../entryCommandWords.ts';
 import {
   pluralize,
   formatCharRange,
-  truncateText,
   countWithNoun,
   entries,
   entry,

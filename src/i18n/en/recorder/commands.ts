@@ -1,12 +1,13 @@
 // Words a command as an instruction in the list of steps.
 
+import { truncateText } from '../../../base/truncateText.ts';
 import { formatMsRange } from '../../../base/numberFormat.ts';
 import type { Command } from '../../../raft/types.ts';
 import type { RunCommand } from '../../../trace/command.ts';
 import { describeRunCommand, formatNetworkLinks, formatNetworkLinkSettings } from '../commandWords.ts';
 import { formatClientAndSequence, formatLogEntryCommand } from '../entryCommandWords.ts';
 import { describeNodeSlowness } from '../events/commandEvents.ts';
-import { capitalize, countWithNoun, formatMs, truncateText } from '../nouns.ts';
+import { capitalize, countWithNoun, formatMs } from '../nouns.ts';
 
 type CommandSentences = { readonly [Type in RunCommand['type']]?: (command: RunCommand & { readonly type: Type }) => string };
 

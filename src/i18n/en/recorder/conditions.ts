@@ -1,5 +1,6 @@
 // Puts an expectation into words, such as "x is apple on every node that is up", and says how the state differs from it.
 
+import { truncateText } from '../../../base/truncateText.ts';
 import { isJsonObject } from '../../../scenarios/decode/reader.ts';
 import { hasMatcherKey } from '../../../scenarios/decode/readExpectation.ts';
 import type { ExpectationMismatch } from '../../../scenarios/expectation.ts';
@@ -7,7 +8,6 @@ import type { ValuePath } from '../../../scenarios/recording/editSteps.ts';
 import type { NodeReference } from '../../../trace/scenario.ts';
 import { type EditableText, editableToPlainText, type EditableValue, joinPhrases, phrase } from '../../editableText.ts';
 import { describeEach, describeExpected, fieldsOf } from '../expectedValues.ts';
-import { truncateText } from '../nouns.ts';
 
 export function formatStepNode(node: string | NodeReference): string {
   if (typeof node === 'string') return node;

@@ -2,6 +2,7 @@
 // checked, and the chain of causes. The answers about entries and membership are here, and those about nodes and events are in
 // whyNodes.ts.
 
+import { truncateText } from '../../../base/truncateText.ts';
 import type { NoteKind } from '../../../raft/notes.ts';
 import { ruleDescriptions, type RuleDescription } from '../../../raft/ruleDescriptions.ts';
 import type { Command } from '../../../raft/types.ts';
@@ -38,7 +39,6 @@ import { messageNoun, messageWithSender } from '../messageWords.ts';
 import {
   pluralize,
   capitalize,
-  truncateText,
   describeClusterConfig,
   formatConfigMembers,
   countWithNoun,

@@ -1,6 +1,7 @@
 // Draws the automatic clients in the cluster diagram. These are simulated clients that keep sending requests without the user's help.
 
 import { memo, useRef } from 'react';
+import { truncateText } from '../../../base/truncateText.ts';
 import type { Frame } from '../../../session/contract/frame.ts';
 import { type AutoClientDisplayData, buildAutoClientDisplays } from '../../../session/facts/clientFacts.ts';
 import { useWords } from '../../state/language.tsx';
@@ -11,7 +12,6 @@ import { AUTO_CLIENT_MAX_CHARS, AUTO_CLIENT_LINE_OFFSETS, type AutoClientPlaceme
 import { clientMessageTrack, clientToNodeSegment } from '../../viz/labels/clientTracks.ts';
 import type { PlacedNode, StageGeometry } from '../../viz/ring.ts';
 import { LOST_MESSAGE_STOP_FRACTION, messageSpeedOnTrack, messageProgressAt } from '../../viz/messageTracks.ts';
-import { truncateText } from './requestLabels.ts';
 import styles from './AutoClientsLayer.module.css';
 
 export interface AutoClientMarkProps {

@@ -1,13 +1,8 @@
 import { expect, it } from 'vitest';
 import { makeFrame } from '../../../session/facts/frame.testkit.ts';
 import type { RequestRecord } from '../../../trace/event.ts';
-import { truncateText, findRecentUserRequests } from './requestLabels.ts';
-
-it('truncateText doesn’t split a surrogate pair', () => {
-  expect(truncateText('set a key=of some length', 13)).toBe('set a key=of…');
-  expect(truncateText('💚💚💚', 3)).toBe('💚💚💚');
-  expect(truncateText('💚💚💚💚', 3)).toBe('💚💚…');
-});
+import { stageWords } from '../../../i18n/en/stageWords.ts';
+import { buildClientRequestLabel, findRecentUserRequests } from './requestLabels.ts';
 
 const request = (id: number, is: Partial<Extract<RequestRecord, { op: 'propose' }>> = {}): RequestRecord => ({
   id,
@@ -45,4 +40,12 @@ it('omits the requests of automatic clients', () => {
   } as const;
   const lines = findRecentUserRequests(makeFrame([], { requests: [request(1), request(2)], operations: { first: 0, list: [operation] } }));
   expect(lines.get('S5')?.map(({ id }) => id)).toEqual([2]);
+});
+
+it('labels a membership change and a handover without cutting them off', () => {
+  const requests: RequestRecord[] = [
+    { ...request(1), op: 'change', voters: ['S1', 'S4', 'S5'], learners: [] },
+    { ...request(2), op: 'transfer', target: 'S3' },
+  ];
+  expect(requests.map((each) => buildClientRequestLabel(each, stageWords.request).command)).toEqual(['reconfigure', 'hand to S3']);
 });

@@ -1,4 +1,5 @@
 /** Chooses which of the client requests that the user sent by hand are shown in the cluster diagram, and builds their labels. */
+import { truncateText } from '../../../base/truncateText.ts';
 import type { NodeId, RequestId } from '../../../raft/types.ts';
 import type { Frame } from '../../../session/contract/frame.ts';
 import { autoClientRequestIds } from '../../../session/contract/clientOperations.ts';
@@ -30,12 +31,6 @@ export function requestLabelsWidth(lines: readonly UserSentRequestLabel[]): numb
   return Math.max(MIN_WIDTH, Math.ceil(widest / WIDTH_STEP) * WIDTH_STEP);
 }
 
-/** Shortens a text to at most `maxLength` characters, ending in an ellipsis if anything was cut. */
-export function truncateText(text: string, maxLength: number): string {
-  const letters = Array.from(text);
-  return letters.length <= maxLength ? text : `${letters.slice(0, maxLength - 1).join('')}…`;
-}
-
 const MAX_COMMAND_CHARS = 13;
 /** The most characters to show of a value that was read, since it is only part of the outcome's text. */
 const MAX_VALUE_CHARS = 7;
@@ -44,11 +39,12 @@ const MAX_OUTCOME_CHARS = 22;
 /** Builds the label of one client request in the cluster diagram. */
 export function buildClientRequestLabel(request: RequestRecord, words: CoreUiWords['stage']['request']): UserSentRequestLabel {
   const fullCommand = words.asked(request);
+  const command = words.briefly(request) ?? truncateText(fullCommand, MAX_COMMAND_CHARS);
   const outcome = truncateText(
     words.outcome(request, (value) => truncateText(value, MAX_VALUE_CHARS)),
     MAX_OUTCOME_CHARS,
   );
-  return { id: request.id, command: truncateText(fullCommand, MAX_COMMAND_CHARS), fullCommand, outcome, status: request.status };
+  return { id: request.id, command, fullCommand, outcome, status: request.status };
 }
 
 /** The most requests to show per node. */
