@@ -26,6 +26,7 @@ import type {
   ComparedOutputField,
 } from './fuzzTypes.ts';
 import { type FuzzTarget, createFuzzTarget } from './fuzzTarget.ts';
+import { findProgressAssertions } from './progressAssertions.ts';
 import { playCounterexampleSteps, replayCounterexampleReturningRun } from './replayCounterexample.ts';
 import { createReproductionRun } from './shrink.ts';
 import type { CheckedRun } from './checkedRun.ts';
@@ -85,7 +86,10 @@ export function* explainCounterexample(
     steps.wait === null
       ? { ...steps.scenario, cluster: setupToScenarioFields(setup).cluster }
       : runToScenarioDocument(captureRunForExport(simulation, null));
-  return { property, harm, run, event, time, scenario, kept: saved, moments, blame: blameOf(located, moments, code?.rule), similarBug };
+  const failsByItself = harm.kind === 'violated' || harm.kind === 'stopped';
+  const assertions = failsByItself ? [] : steps.wait && (yield* findProgressAssertions(target, checkedRun, scenario, harm, steps.wait));
+  const blame = blameOf(located, moments, code?.rule);
+  return { property, harm, run, event, time, scenario, assertions, kept: saved, moments, blame, similarBug };
 }
 
 /**

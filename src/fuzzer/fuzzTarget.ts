@@ -82,9 +82,7 @@ export function createFuzzTarget(spec: FuzzTargetSpec): FuzzTarget {
   const code = spec.code ?? setup?.cluster.code;
   const bugs = [...new Set([...(setup?.cluster.bugs ?? []), ...(spec.bugs ?? [])])];
   const completeRaft = code?.rule === undefined ? code : undefined;
-  const unsupportedFaults: readonly FaultCategory[] =
-    completeRaft === undefined ? [] : supportsSnapshots(completeRaft) ? ['members'] : ['members', 'snapshots'];
-  const faults = (spec.faults ?? FAULT_CATEGORIES).filter((fault) => !unsupportedFaults.includes(fault));
+  const faults = (spec.faults ?? FAULT_CATEGORIES).filter((fault) => !unsupportedFaultsOf(code).includes(fault));
   return {
     rules: rulesWithBugs(bugs),
     adaptSetup(generated) {
@@ -115,6 +113,12 @@ export function createFuzzTarget(spec: FuzzTargetSpec): FuzzTarget {
     hasFixedSetup: setup !== undefined,
     usesOperations: code === undefined && bugs.length === 0,
   };
+}
+
+/** Returns the faults that can't be injected into a cluster that runs `code`. */
+export function unsupportedFaultsOf(code: ClusterUserCode | undefined): FaultCategory[] {
+  if (code === undefined || code.rule !== undefined) return [];
+  return supportsSnapshots(code) ? ['members'] : ['members', 'snapshots'];
 }
 
 function withTimedNetwork({ cluster, network, disk }: Omit<RunSetup, 'seed'>, seed: number): RunSetup {

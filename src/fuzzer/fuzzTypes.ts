@@ -7,7 +7,7 @@ import type { Diagnostic } from '../trace/userCodeReport.ts';
 import type { TraceEvent } from '../trace/event.ts';
 import type { EventId, VirtualMs } from '../trace/ids.ts';
 import type { ClusterUserCode, Run, RunSetup } from '../trace/run.ts';
-import type { ScenarioDocument } from '../trace/scenario.ts';
+import type { ScenarioDocument, StepDocument } from '../trace/scenario.ts';
 import type { Violation } from '../trace/verdict.ts';
 
 /** Describes what the fuzzer should test. An empty object means the built-in Raft, in random clusters of every kind. */
@@ -137,6 +137,8 @@ export interface FuzzCounterexample {
   readonly time: VirtualMs;
   /** The same run as a scenario file, including the code and the wait for the liveness goal. */
   readonly scenario: ScenarioDocument;
+  /** The steps to append to `scenario` so that it fails. Empty if it does already, and null if no such steps were found. */
+  readonly assertions: readonly StepDocument[] | null;
   /** The form in which the counterexample is saved and replayed with other code. */
   readonly kept: SavedCounterexample;
   /** Up to three events that explain the failure, oldest first. */

@@ -56,6 +56,8 @@ export interface UserCodeInspector {
   takesSnapshots(source: string): boolean;
   /** Returns whether the code persists fields of its own, which the prepared disks of spec tests lack. */
   keepsMore?(source: string): boolean;
+  /** Runs a regression test's scenario, and describes its first failed step. The editor's regression tests have no assertions. */
+  checkScenarioSteps?(scenario: ScenarioDocument, code: ClusterUserCode): { problem: string; run: Run; event: EventId } | null;
   /** Set if the code is an external program. */
   readonly traits?: ExternalProgramTraits;
   /** Creates the means to trace the code and blame a line, for one grading. Null if that is impossible, as for an external program. */
@@ -193,6 +195,8 @@ class CodeGrader {
     if (this.#lens === undefined || status === 'waiting' || status === 'skipped') return null;
     // The fuzzer has already tried to locate its counterexample, and a limit of the lab is exceeded by the whole design.
     if (test === 'randomFaults' || mismatch.kind === 'overLimit') return null;
+    // The mistake may be in the scenario.
+    if (mismatch.kind === 'scenarioStep') return null;
     const slip = mismatch.kind === 'stopped' ? mismatch.slip : null;
     const failed = this.verdicts.filter((each) => each.status === 'failed');
     // A long run can't be repeated to confirm a suspicion, so a failed spec test is better evidence.
@@ -262,6 +266,13 @@ class CodeGrader {
         continue;
       }
       const { harm, isUndecided, run, event } = replayCounterexample(find, this.#code);
+      const failedStep = harm === null ? this.#inspector.checkScenarioSteps?.(find.scenario, this.#code) : null;
+      if (failedStep) {
+        const { problem, ...place } = failedStep;
+        const mismatch = { kind: 'scenarioStep', problem } as const;
+        yield* this.#record({ ...verdictOf('kept', { mismatch, scene: 0, harm: 'noProgress', ...place, node: null, line: null }), name });
+        continue;
+      }
       const verdict =
         harm === null && isUndecided
           ? inconclusiveVerdict('kept', { runs: 1, incomplete: 1, unreproduced: 0 }, this.#code)
@@ -276,7 +287,7 @@ class CodeGrader {
     let endless = this.verdicts.find(({ finding }) => finding?.mismatch.kind === 'endless')?.finding ?? null;
     for (const test of [...tests.filter((each) => !SLOW_LAB_TESTS.includes(each)), ...SLOW_LAB_TESTS]) {
       if (labTests[test].setup.snapshots === true && !this.#takesSnapshots) yield* this.#record({ test, status: 'skipped', finding: null });
-      else if (endless !== null) yield* this.#record({ test, status: 'waiting', finding: { ...endless, isEarly: true } });
+      else if (endless !== null) yield* this.#record({ test, status: 'waiting', finding: endless });
       else {
         const verdict = yield* this.#runWithFormatFallback((subject) => gradeLabTest(test, subject));
         if (verdict.finding?.mismatch.kind === 'endless') endless = verdict.finding;

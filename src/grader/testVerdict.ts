@@ -145,6 +145,8 @@ interface MismatchValues extends SpecMismatches, LabMismatches {
   endless: { events: number };
   /** The fuzzer or a regression test found a failure. */
   hunted: { found: FailureKind };
+  /** A step of a regression test failed, such as an assertion. */
+  scenarioStep: { problem: string };
   /** The test fails in a cluster with built-in nodes, but passes when all nodes run the user code. */
   otherFormat: MessageFormatDifference;
   /** The fuzzer found no counterexample, but has too little evidence for a pass. */

@@ -4,6 +4,7 @@ import type { FuzzProgress } from '../../fuzzer/fuzzTypes.ts';
 import { formatWithCommas } from '../../base/numberFormat.ts';
 import { escapeAndTruncate } from '../../base/escapeText.ts';
 import { bugZoo, findKnownBug } from '../../bugs/zoo.ts';
+import { unsupportedFaultsOf } from '../../fuzzer/fuzzTarget.ts';
 import { runFuzzer } from '../../fuzzer/fuzzer.ts';
 import {
   DEFAULT_FUZZ_EVENT_BUDGET,
@@ -19,8 +20,7 @@ import { countWithNoun } from '../../i18n/en/nouns.ts';
 import { plainText } from '../../i18n/text.ts';
 import { paperRules } from '../../raft/rules.ts';
 import { decodeScenario } from '../../scenarios/decode/decode.ts';
-import { formatScenarioJson } from '../../scenarios/export/export.ts';
-import { counterexampleToPlaywrightTest } from '../../session/driving/playwrightExport.ts';
+import { counterexampleToPlaywrightTest, counterexampleToScenarioJson } from '../../session/driving/counterexampleExport.ts';
 import { counterexampleToLink } from '../../session/links/counterexampleLink.ts';
 import { createLineBlameContext } from '../../grader/blame/locateMistake.ts';
 import type { ClusterUserCode } from '../../trace/run.ts';
@@ -41,9 +41,8 @@ import { formatListJson } from '../reports/listReport.ts';
 import { codeNotAllowedError, ALLOW_USER_CODE_OPTION } from '../userCode/codeOptions.ts';
 
 const FORMATS = {
-  scenario: (counterexample: FuzzCounterexample, name: string) =>
-    formatScenarioJson({ ...counterexample.scenario, name, description: plainText(fuzzWords.harm(counterexample)) }),
-  link: (counterexample: FuzzCounterexample, title: string) => `${counterexampleToLink(counterexample, title)}\n`,
+  scenario: counterexampleToScenarioJson,
+  link: (counterexample: FuzzCounterexample, { name }: { name: string }) => `${counterexampleToLink(counterexample, name)}\n`,
   test: counterexampleToPlaywrightTest,
 };
 
@@ -108,10 +107,19 @@ export const findCounterexampleCommand = defineCommand(
     }
     if (json && as !== 'scenario') throw new ArgumentError(`Choose one of --json and --as ${as}.`);
     const target = targetOf(parsed);
+    if (target !== null) noteUnsupportedFaults(target, terminal);
     const seeds = seedRange(parsed, { first: 1, last: target === null ? 5 : 1 });
     return target === null ? printZooTable([...seedsIn(seeds)], terminal) : huntSeeds(target, seeds, parsed.options, terminal);
   },
 );
+
+function noteUnsupportedFaults({ code, faults = [] }: FuzzTargetSpec, { printError }: Terminal): void {
+  const unsupported = unsupportedFaultsOf(code).filter((fault) => faults.includes(fault));
+  if (unsupported.length === 0) return;
+  const message = `Your Raft can’t be tested with these faults: ${unsupported.join(', ')}.`;
+  if (unsupported.length === faults.length) throw new UsageError(message);
+  printError(`note: ${message}`);
+}
 
 function huntSeeds(
   target: FuzzTargetSpec,
@@ -134,7 +142,9 @@ function huntSeeds(
         print(joinLines([formatPassFailLine('failed', report[0] ?? '', style), ...report.slice(1), '', style.dim(hint)]));
       } else {
         for (const line of report) printError(line);
-        print(FORMATS[as ?? 'scenario'](counterexample, fuzzWords.runTitle(counterexample)));
+        const texts = fuzzWords.exported(counterexample);
+        if (texts.warning !== null && as !== 'link') printError(`note: ${texts.warning}`);
+        print(FORMATS[as ?? 'scenario'](counterexample, texts));
       }
       return isZoo ? EXIT_CODES.ok : EXIT_CODES.failed;
     }

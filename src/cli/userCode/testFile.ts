@@ -4,7 +4,7 @@
  */
 import { escapeAndTruncate } from '../../base/escapeText.ts';
 import { allowUserCode } from '../../hosts/nodeProgram.ts';
-import { gradeUserCode } from '../../grader/gradeCode.ts';
+import { gradeUserCode, javaScriptInspector } from '../../grader/gradeCode.ts';
 import type { GradeRequest } from '../../grader/testVerdict.ts';
 import { UserCodeError } from '../../userCode/runtimeChecks.ts';
 import { checkUserCode, createUserCodeProgram } from '../../userCode/userCodeProgram.ts';
@@ -20,6 +20,7 @@ import {
   formatFailureAsScenario,
   TestReportPrinter,
 } from '../reports/testReportPrinter.ts';
+import { checkScenarioSteps } from './checkScenarioSteps.ts';
 
 export interface SourceFileTestRequest {
   readonly file: UserSourceFile;
@@ -69,7 +70,7 @@ export async function testUserSourceFile(
   if (!isJson) for (const diagnostic of problems) print(`${formatCodeProblem(file, diagnostic)}\n`);
   const memory = watchMemory();
   const report = new TestReportPrinter(file, reportOptions, print);
-  const grading = gradeUserCode(request);
+  const grading = gradeUserCode(request, { ...javaScriptInspector, checkScenarioSteps });
   for (let pausedAt = -Infinity; ;) {
     if (performance.now() - pausedAt > SLICE_MS) {
       await heartbeat();

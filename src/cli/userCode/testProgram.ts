@@ -18,6 +18,7 @@ import { yieldToEventLoop } from '../io/terminal.ts';
 import { EXIT_CODES } from '../parser/command.ts';
 import { ArgumentError } from '../parser/usageError.ts';
 import { didAllTestsPass, buildGradeResultJson, TestReportPrinter } from '../reports/testReportPrinter.ts';
+import { checkScenarioSteps } from './checkScenarioSteps.ts';
 import { startExternalNodePrograms } from './execPrograms.ts';
 import { buildFailureFiles, type FailedTest, failureFileNames, formatIoLine } from './failureReport.ts';
 import { saveFailedTestRuns, testProgressLine, type TestRunnerEnvironment, type TestCommandSettings } from './testRun.ts';
@@ -88,7 +89,10 @@ async function runTests(
     throw new ArgumentError('--among-ours doesn’t work with opaque messages, which the built-in Raft can’t read.');
   allowUserCode(runner.createProgram);
   const code = { text: command, ...(nodes && { nodes }) };
-  const grading = gradeUserCode({ ...selection, code }, { takesSnapshots: () => runner.takesSnapshots, lens: null, traits });
+  const grading = gradeUserCode(
+    { ...selection, code },
+    { takesSnapshots: () => runner.takesSnapshots, lens: null, traits, checkScenarioSteps },
+  );
   for (let finished = 0; ;) {
     const next = grading.next();
     if (runner.fatalError !== null) throw new UserCodeError(runner.fatalError);

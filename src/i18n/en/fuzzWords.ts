@@ -2,6 +2,7 @@
  * Defines the fuzzer's messages for the page and the command line: descriptions of failures and counterexamples, progress, and
  * the labels of its panel.
  */
+import type { CounterexampleExportTexts } from '../../session/driving/counterexampleExport.ts';
 import { formatWithCommas } from '../../base/numberFormat.ts';
 import {
   type NonConvergenceReason,
@@ -221,6 +222,14 @@ export const fuzzWords = {
   noFind: describeNoCounterexample,
   testName: (counterexample: FuzzCounterexample) => `Regression: ${plainText(buildSentenceForKind(failureTitles, counterexample.harm))}`,
   runTitle: (counterexample: FuzzCounterexample) => `Found: ${label(counterexample)}`,
+  exported: (counterexample: FuzzCounterexample): CounterexampleExportTexts => ({
+    name: fuzzWords.runTitle(counterexample),
+    description: plainText(fuzzWords.harm(counterexample)),
+    warning:
+      counterexample.assertions === null
+        ? 'These steps replay the failure, but no assertion detects it. To check a fix, run the fuzzer again.'
+        : null,
+  }),
   find: {
     moments: 'How it happens',
     line: (line: number) => `Line ${line}`,

@@ -48,6 +48,8 @@ export function explainGeneralFailure({ mismatch, harm }: TestFailureDetail): st
   switch (found.kind) {
     case 'stopped':
       return 'An error takes a node down, and the same error can hit every node that runs this code.';
+    case 'scenarioStep':
+      return 'Either the code is wrong, or the scenario needs something that your Raft doesn’t have, such as no-op entries.';
     case 'unsteady':
       return 'A failure that can’t be replayed can’t be debugged, and going back in time would show another run.';
     case 'endless':

@@ -211,6 +211,7 @@ const mismatchSentences: {
     joinTexts([say`The test fails among built-in nodes, but passes when all nodes run your code.`, ...formatReasons(of)]),
   ],
   hunted: ({ found }) => [expectedOfFuzzRun(found), describeFuzzFailure(found)],
+  scenarioStep: ({ problem }) => [say`Every step of the scenario should succeed.`, [problem]],
   inconclusive: (of) => [[], [describeNoCounterexample(of.evidence)]],
   unsteady: (of) => [
     say`The same messages should always get the same replies.`,
@@ -251,6 +252,7 @@ function severityLabel({ status }: TestVerdict, finding: TestFailureDetail): str
   if (kind === 'inconclusive') return 'Skipped: inconclusive';
   if (status === 'skipped') return 'Skipped: doesn’t apply to this Raft';
   if (status === 'passed') return kind === 'overLimit' ? 'Remark: over the lab’s limit' : 'Remark: differs from the paper';
+  if (kind === 'scenarioStep') return 'A step fails';
   if (kind === 'unsteady') return 'Not deterministic';
   return isNodeStop(finding) ? 'A node stops' : severityLabels[finding.harm];
 }
@@ -279,6 +281,11 @@ function findingReason({ test, status }: TestVerdict, finding: TestFailureDetail
 function findingText(verdict: TestVerdict): TestFailureText | null {
   const { test, finding } = verdict;
   if (finding === null) return null;
+  // A lab test waits only if it wasn't run, and then has the finding of the test that blocks it.
+  if (verdict.status === 'waiting' && !isSpecTest(test)) {
+    const did = say`This test wasn’t run, because the nodes never stopped exchanging messages in another test.`;
+    return { should: [], did, why: [findingReason(verdict, finding)], harm: severityLabel(verdict, finding) };
+  }
   const { mismatch, scene, broke } = finding;
   const [should, did] = (mismatchSentences[mismatch.kind] as (of: TestExpectationMismatch) => ExpectedAndActual)(mismatch);
   const [, , ...scenes] = isSpecTest(test) ? specTestWords[test] : [];
@@ -301,6 +308,11 @@ const severitySummaries: Readonly<Record<TestFailureSeverity, string>> = {
   unsafe: 'A safety property breaks, which can lead to lost or wrong data.',
   losesData: 'This Raft loses data.',
 };
+
+function summarizeSeverity(finding: TestFailureDetail): string {
+  if (finding.mismatch.kind === 'scenarioStep') return 'A step of a regression test fails.';
+  return isNodeStop(finding) ? 'A node stops.' : severitySummaries[finding.harm];
+}
 
 /** Lists what the number of passed tests doesn't show: `2 remarks`, `5 skipped`. */
 function caveats({ remarks, skipped }: TestStatusCounts): string[] {
@@ -341,7 +353,7 @@ function summary({ verdicts, worst }: Pick<CodeGradeResult, 'verdicts' | 'worst'
   const ungraded = verdicts.filter((each) => each.finding?.mismatch.kind === 'otherFormat').length;
   return [
     failed + waiting === 0 ? score(verdicts) : `Of ${countWithNoun(applying.length, 'test')}, ${counts(applying)}.`,
-    ...(finding === null ? [] : [isNodeStop(finding) ? 'A node stops.' : severitySummaries[finding.harm]]),
+    ...(finding === null ? [] : [summarizeSeverity(finding)]),
     ...(ungraded === 0
       ? []
       : [`${countWithNoun(ungraded, 'test')} can’t be judged among built-in nodes, since your messages differ from theirs.`]),

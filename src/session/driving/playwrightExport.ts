@@ -1,5 +1,4 @@
 /** Generates the source of a Playwright test that does and checks what a scenario does (see docs/implement/playwright.md). */
-import type { FuzzCounterexample } from '../../fuzzer/fuzzTypes.ts';
 import { allWrittenSteps, expectationOf } from '../../scenarios/writtenSteps.ts';
 import type { ExpectationDocument, ScenarioDocument, StepDocument } from '../../trace/scenario.ts';
 import { isAssertionStep } from '../facts/recorder/recordingFacts.ts';
@@ -11,26 +10,12 @@ interface PlaywrightTestOptions {
   readonly hasRefusals?: boolean;
   /** Words the comments, and the title of a scenario that has no name. */
   readonly describe?: ExpectationFormatter;
-  /** Calls of the fixture to add after the steps. */
-  readonly calls?: readonly string[];
-}
-
-/**
- * Generates a regression test from a fuzzer's counterexample. The test replays its steps and, for a liveness failure, then waits
- * for the progress that was missing. It fails until the bug is fixed.
- */
-export function counterexampleToPlaywrightTest(
-  { scenario: { cluster }, kept: { scenario, wait } }: FuzzCounterexample,
-  name: string,
-): string {
-  const calls = wait === null ? [] : wait.for === 'leader' ? ['leader()'] : ['leader()', `write('x', 'last')`, 'agreement()'];
-  return scenarioToPlaywrightTest({ ...scenario, cluster, name }, { calls });
 }
 
 /** Generates a test from a valid scenario. */
 export function scenarioToPlaywrightTest(
   document: ScenarioDocument,
-  { hasRefusals = false, calls = [], describe }: PlaywrightTestOptions = {},
+  { hasRefusals = false, describe }: PlaywrightTestOptions = {},
 ): string {
   const expectations = allWrittenSteps(document.steps ?? []).flatMap((step) => expectationOf(step) ?? []);
   const name = document.name || titleOf(document, describe);
@@ -40,7 +25,6 @@ export function scenarioToPlaywrightTest(
     `test(${formatLiteral(name)}, async ({ cluster }) => {`,
     ...indent([
       ...(hasRefusals || needsScenarioRunner(document) ? formatAsScenario(document) : formatAsCalls(document, describe)),
-      ...calls.map((call) => `await cluster.${call};`),
       formatPropertyCheck(expectations),
     ]),
     '});',

@@ -195,6 +195,7 @@ describe('the hunt command', () => {
     [['--core', '--faults', 'crash'], 'crashes'],
     [['--core', '--shard', '3/4'], 'no seed'],
     [['--runs', '5'], 'What should be tested?'],
+    [[file('whole.js', WHOLE_RAFT), '--faults', 'members', '--runs', '1'], 'can’t be tested with these faults: members'],
     [['missing.js'], 'There is no file'],
   ])('rejects %j with an error message', async (args, part) => {
     expect(await call(...args)).toMatchObject({ code: 2, out: '', said: expect.stringContaining(part) as string });

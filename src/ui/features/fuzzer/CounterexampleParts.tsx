@@ -6,8 +6,7 @@ import { Play } from 'lucide-react';
 import { use } from 'react';
 import { findKnownBug } from '../../../bugs/zoo.ts';
 import type { CounterexampleKeyEvent, FuzzCounterexample } from '../../../fuzzer/fuzzTypes.ts';
-import { formatScenarioJson } from '../../../scenarios/export/export.ts';
-import { counterexampleToPlaywrightTest } from '../../../session/driving/playwrightExport.ts';
+import { counterexampleToPlaywrightTest, counterexampleToScenarioJson } from '../../../session/driving/counterexampleExport.ts';
 import { counterexampleToLink } from '../../../session/links/counterexampleLink.ts';
 import { plainText } from '../../../i18n/text.ts';
 import { Button } from '../../components/Button.tsx';
@@ -165,18 +164,18 @@ export function CorrectRaftComparisonButtons({ counterexample }: { counterexampl
 export function ExportCounterexampleMenu({ counterexample, label }: { counterexample: FuzzCounterexample; label: string }) {
   const page = usePage();
   const words = useFuzzerUiTexts();
-  const name = words.runTitle(counterexample);
+  const texts = words.exported(counterexample);
+  const { name } = texts;
   const copy = (text: string): void =>
     void copyToClipboard(text).then(
       () => page.notify('good', words.find.copied),
       () => page.notify('bad', words.find.notCopied),
     );
-  const scenario = (): string =>
-    formatScenarioJson({ ...counterexample.scenario, name, description: plainText(words.harm(counterexample)) });
+  const scenario = (): string => counterexampleToScenarioJson(counterexample, texts);
   const entries: MenuAction[] = [
     { label: words.find.copyLink, run: () => copy(new URL(counterexampleToLink(counterexample, name), location.href).href) },
     { label: words.find.download, run: () => downloadScenario(scenario(), scenarioFileName(name, counterexample.run.seed)) },
-    { label: words.find.copyTest, run: () => copy(counterexampleToPlaywrightTest(counterexample, name)) },
+    { label: words.find.copyTest, run: () => copy(counterexampleToPlaywrightTest(counterexample, texts)) },
   ];
   return (
     <TextMenu look="plain" label={label} entries={entries}>
