@@ -1,6 +1,6 @@
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { existsSync, linkSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { devNull, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { WHOLE_RAFT } from '../../userCode/sources/wholeRaft.ts';
@@ -285,5 +285,34 @@ describe('a scenario with code', () => {
     const ran = await scenario([fileOf(document), '--run-code']);
     expect(ran.status).toBe(1);
     expect(ran.stderr).toContain('Leader Completeness');
+  });
+});
+
+describe('an output file', () => {
+  const at = (name: string): string => `${folder}/${name}`;
+
+  it('can’t be the input, under any name', async () => {
+    const text = JSON.stringify({ ...head, steps: election });
+    const file = fileOf(text);
+    symlinkSync(file, at('soft'));
+    linkSync(file, at('hard'));
+    for (const option of ['--trace', '--schedule']) {
+      for (const name of [file, at('./scenario.json'), at('soft'), at('hard')]) {
+        const { status, stderr } = await scenario([file, option, name]);
+        expect([status, readFileSync(file, 'utf8')]).toEqual([2, text]);
+        expect(stderr).toContain('would overwrite the input');
+      }
+    }
+  });
+
+  it('can’t be the other output, unless it is a device', async () => {
+    symlinkSync('both', at('dangling'));
+    symlinkSync(folder, at('here'));
+    for (const name of ['both', 'dangling', 'here/both']) {
+      const { status } = await run(election, '--trace', at('both'), '--schedule', at(name));
+      expect([status, existsSync(at('both'))]).toEqual([2, false]);
+    }
+    expect((await run(election, '--trace', devNull, '--schedule', devNull)).status).toBe(0);
+    expect((await run(election, '--trace', at('one'), '--schedule', at('two'))).status).toBe(0);
   });
 });

@@ -19,6 +19,7 @@ import type { EventId } from '../../trace/ids.ts';
 import type { WorkProgress } from '../../trace/workProgress.ts';
 import { bundledScenarios, readFileOrExample } from '../io/bundled.ts';
 import { decodeJsonFile, runFileOperation } from '../io/files.ts';
+import { checkOutputFiles } from '../io/outputFiles.ts';
 import { type Terminal, yieldToEventLoop } from '../io/terminal.ts';
 import { openTraceFileWriter, formatJsonInNodeOrder } from '../io/traceFile.ts';
 import { defineCommand, EXIT_CODES } from '../parser/command.ts';
@@ -63,6 +64,7 @@ export const runScenarioFileCommand = defineCommand(
     if (options.event !== undefined && options.schedule === undefined) throw new ArgumentError('--event needs --schedule.');
     const source = await readFileOrExample(file, 'scenario', bundledScenarios);
     const scenario = decodeJsonFile(file, () => decodeScenario(typeof source === 'string' ? source : source.text));
+    checkOutputFiles(typeof source === 'string' ? file : null, { trace: options.trace, schedule: options.schedule });
     if (holdsCode(scenario)) {
       if (!options['run-code']) throw codeNotAllowedError(file);
       allowUserCode((await import('../../userCode/userCodeProgram.ts')).createUserCodeProgram);
