@@ -8,7 +8,7 @@ import type { Expectation } from './decodedScenario.ts';
 
 /** The maximum lengths, in characters, of each side of a reported difference and of its path. */
 const SIDE_MAX = 400;
-const PATH_MAX = 120;
+export const PATH_MAX = 120;
 /** Stop collecting differences after this many. */
 const DIFFERENCES_MAX = 100;
 

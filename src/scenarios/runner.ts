@@ -25,6 +25,7 @@ import {
   type UntilAction,
 } from './decodedScenario.ts';
 import { type ExpectationMismatch, findVacuousExpectations } from './expectation.ts';
+import { type ExpectationMistake, findExpectationMistakes } from './expectationMistakes.ts';
 import { type NodeNames, resolveStep } from './nodeReferences.ts';
 import {
   EventBudget,
@@ -63,6 +64,8 @@ export interface NodeException {
 export interface VacuousExpectation {
   readonly step: number;
   readonly path: string;
+  /** Absent if the part is merely empty. */
+  readonly mistake?: ExpectationMistake['mistake'];
 }
 
 /** The result of running a scenario: what went wrong in its steps, the final state, and the recorded run. */
@@ -192,7 +195,9 @@ class ScenarioExecution {
       step.kind === 'until'
         ? yield* runUntil(step, this.#exact, world, stateNow, this.#budget)
         : toProblem(checkExpectation(step, simulation, stateNow()));
-    for (const path of findVacuousExpectations(step, stateNow())) this.#unchecked.set(`${number} ${path}`, { step: number, path });
+    const state = stateNow();
+    const vacuous = [...findVacuousExpectations(step, state).map((path) => ({ path })), ...findExpectationMistakes(step, state)];
+    for (const each of vacuous) this.#unchecked.set(`${number} ${each.path}`, { step: number, ...each });
     if (Array.isArray(step.partial['refusals'])) this.#skipped.clear();
     if (step.partial['linearizable'] === null) this.#expectsUndecided = true;
     if (problem === null) for (const property of step.violated ?? []) this.#expectedViolations.add(property);

@@ -240,3 +240,43 @@ describe('an invalid step', () => {
     expect(() => decode([{ until: {} }], { network: { mode: 'manual' } })).toThrow('steps[0].until: expected network.mode "timed"');
   });
 });
+
+describe('an expectation that passes by mistake', () => {
+  const append: StepDocument = { propose: { to: 'S1', append: ['l', 'a'] } };
+  const after = (...steps: object[]) => play([...elect, write, append, { settle: true }, ...(steps as StepDocument[])]);
+  const lacks = (command: object) => ({ log: { not: { contains: { command } } } });
+
+  it.each<[object, string]>([
+    [lacks({ set: ['x'] }), 'log.not.contains.command: no command'],
+    [lacks({ cas: ['x', '1'] }), 'no command'],
+    [lacks({ append: ['l', null] }), 'no command'],
+    [lacks({ set: ['x', '1'], delete: 'x' }), 'no command'],
+    [{ state: { x: { not: { contains: '1' } } } }, 'state.x: "not" holds only'],
+    [{ state: { x: { not: { length: 1 } } } }, 'another type'],
+    [{ state: { l: { not: { oneOf: ['a', 'b'] } } } }, 'another type'],
+    [{ state: { 'k{i}': { absent: true } } }, 'outside any repeat'],
+    [lacks({ set: ['x', '{i}'] }), 'outside any repeat'],
+  ])('gets one note: %j', (part, note) => {
+    for (const step of [
+      { expect: { nodes: { S1: part } } },
+      { expect: { node: { id: leader, ...part } } },
+      { until: { everyNode: part } },
+    ]) {
+      expect(after(step)).toMatchObject({ ok: true, lines: [expect.stringContaining(note)] });
+    }
+  });
+
+  it('gets a note about a request’s result', () => {
+    expect(after({ expect: { requests: { last: { result: { not: '1' } } } } }).unchecked).toMatchObject([{ mistake: 'otherType' }]);
+  });
+
+  it('isn’t confused with one that could fail', () => {
+    const steps = [
+      lacks({ cas: ['x', null, '1'], set: { absent: true } }),
+      lacks({ set: ['y', { not: null }] }),
+      { log: { last: { not: 7 } }, leader: { not: null } },
+      { state: { x: { not: '2' }, l: { not: { contains: 'b' } }, 'k{i}': { not: { contains: 'a' } } } },
+    ].map((everyNode) => ({ expect: { everyNode } }));
+    expect(after({ repeat: 2, steps }).lines).toEqual([]);
+  });
+});

@@ -5,7 +5,7 @@ import { escapeAndTruncate } from '../../base/escapeText.ts';
 import {
   MAX_REPORT_LINE_LENGTH,
   formatScenarioStepProblem,
-  formatEmptyExpectWarning,
+  formatVacuousExpectation,
   LINEARIZABILITY_UNDECIDED_MESSAGE,
   formatViolationLine,
 } from '../../i18n/en/scenarioReport.ts';
@@ -47,7 +47,7 @@ function describeExpectedViolations({ expectedViolations, state }: ScenarioOutco
 
 function stepProblems({ steps }: Scenario, { reports, unchecked }: ScenarioOutcome): string[] {
   return [
-    ...unchecked.map((each) => formatEmptyExpectWarning(each, steps.length)),
+    ...unchecked.map((each) => formatVacuousExpectation(each, steps.length)),
     ...reports.flatMap((report) => formatScenarioStepProblem(report, steps.length)),
   ];
 }

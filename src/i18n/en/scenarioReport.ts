@@ -48,8 +48,16 @@ export function formatScenarioStepProblem(report: ScenarioStepProblem, steps: nu
   }
 }
 
-/** Formats the warning for an expectation that is empty and therefore checks nothing. */
-export function formatEmptyExpectWarning({ step, path }: VacuousExpectation, steps: number): string {
+const EXPECTATION_MISTAKES = {
+  impossibleCommand: 'no command can match this. A command has one operation: set and append take [key, value], and cas [key, old, new]',
+  otherType:
+    '"not" holds only because the value has another type. A text is compared whole, and "contains", "last" and "length" need a list',
+  roundOutsideRepeat: '{i} is outside any repeat, so it isn’t replaced',
+};
+
+/** Formats the warning for a part of an expectation that checks nothing. */
+export function formatVacuousExpectation({ step, path, mistake }: VacuousExpectation, steps: number): string {
+  if (mistake !== undefined) return `note: ${formatScenarioStepPosition(step, steps)}: ${path}: ${EXPECTATION_MISTAKES[mistake]}`;
   const what = path === '' ? 'names no value, so it checks nothing' : `has {} for ${path}, which checks nothing: that is not empty`;
   return `note: ${formatScenarioStepPosition(step, steps)} ${what}`;
 }

@@ -1,0 +1,79 @@
+// Finds valid parts of an expectation that can't match what their author meant. Under `not` or `absent`, they would pass silently.
+
+import { escapeAndTruncate } from '../base/escapeText.ts';
+import type { Json, MatcherDocument, ScenarioState } from '../trace/scenario.ts';
+import { childJsonPath, isJsonObject } from './decode/reader.ts';
+import { hasMatcherKey } from './decode/readExpectation.ts';
+import type { Expectation } from './decodedScenario.ts';
+import { PATH_MAX } from './expectation.ts';
+
+export interface ExpectationMistake {
+  readonly path: string;
+  readonly mistake: 'impossibleCommand' | 'otherType' | 'roundOutsideRepeat';
+}
+
+export function* findExpectationMistakes({ partial, node, everyNode }: Expectation, state: ScenarioState): Generator<ExpectationMistake> {
+  yield* mistakesIn(partial, state, '');
+  if (node !== undefined) yield* mistakesIn(node.partial, state.nodes[node.id], 'node');
+  if (everyNode === undefined) return;
+  for (const each of Object.values(state.nodes)) if (each.up) yield* mistakesIn(everyNode, each, 'everyNode');
+}
+
+function mistakeAt(path: string, mistake: ExpectationMistake['mistake']): ExpectationMistake {
+  return { path: escapeAndTruncate(path, PATH_MAX), mistake };
+}
+
+/** `actual` is undefined if there is no single value to compare with, as under `contains`. */
+function* mistakesIn(expected: Json, actual: unknown, path: string): Generator<ExpectationMistake> {
+  // Inside a `repeat`, every `{i}` has been replaced by now.
+  if (typeof expected === 'string' && expected.includes('{i}') && expected !== actual) yield mistakeAt(path, 'roundOutsideRepeat');
+  if (Array.isArray(expected)) {
+    // Lists of different lengths aren't compared by element, and reading an element may compute it.
+    const list = Array.isArray(actual) && actual.length === expected.length ? actual : undefined;
+    for (const [i, each] of (expected as readonly Json[]).entries()) yield* mistakesIn(each, elementAt(list, i), `${path}[${i}]`);
+  } else if (!isJsonObject(expected)) return;
+  else if (hasMatcherKey(expected) && !isJsonObject(actual)) yield* mistakesInMatcher(expected, actual, path);
+  else for (const [key, each] of Object.entries(expected)) yield* mistakesInField(key, each, actual, childJsonPath(path, key));
+}
+
+function* mistakesInField(key: string, expected: Json, parent: unknown, path: string): Generator<ExpectationMistake> {
+  const actual = isJsonObject(parent) && Object.hasOwn(parent, key) ? parent[key] : undefined;
+  if (key.includes('{i}') && actual === undefined) yield mistakeAt(path, 'roundOutsideRepeat');
+  if (key === 'command' && isImpossibleCommand(expected)) yield mistakeAt(path, 'impossibleCommand');
+  yield* mistakesIn(expected, actual, path);
+}
+
+function* mistakesInMatcher(matcher: MatcherDocument, actual: unknown, path: string): Generator<ExpectationMistake> {
+  const { not, oneOf, last, contains } = matcher;
+  if (not !== undefined && needsOtherType(not, actual)) yield mistakeAt(path, 'otherType');
+  if (not !== undefined) yield* mistakesIn(not, actual, `${path}.not`);
+  if (Array.isArray(oneOf)) for (const each of oneOf as readonly Json[]) yield* mistakesIn(each, actual, `${path}.oneOf`);
+  if (last !== undefined) yield* mistakesIn(last, elementAt(actual, -1), `${path}.last`);
+  if (contains !== undefined) yield* mistakesIn(contains, undefined, `${path}.contains`);
+}
+
+function elementAt(list: unknown, index: number): unknown {
+  return Array.isArray(list) ? list.at(index) : undefined;
+}
+
+/** Validation can't tell the type of a stored value or a request's result, which only the run shows. */
+function needsOtherType(expected: Json, actual: unknown): boolean {
+  if (expected === null || actual === null || actual === undefined) return false;
+  if (!isJsonObject(expected)) return typeof expected !== typeof actual;
+  const { atLeast, atMost, oneOf, length, last, contains }: MatcherDocument = expected;
+  if ((length ?? last ?? contains) !== undefined && !Array.isArray(actual)) return true;
+  if ((atLeast ?? atMost) !== undefined && typeof actual !== 'number') return true;
+  return oneOf?.every((each) => needsOtherType(each, actual)) ?? false;
+}
+
+/** A command has one operation, with all its operands. Only the old value of a `cas` may be null. */
+function isImpossibleCommand(command: Json): boolean {
+  if (!isJsonObject(command)) return false;
+  const operations = Object.entries(command).filter(
+    ([name, operands]) => ['set', 'append', 'cas', 'delete', 'read', 'config'].includes(name) && !hasMatcherKey(operands),
+  );
+  if (operations.length > 1) return true;
+  const [name, operands] = operations[0] ?? [];
+  if (!Array.isArray(operands)) return false;
+  return operands.length !== (name === 'cas' ? 3 : 2) || operands[0] === null || operands.at(-1) === null;
+}
