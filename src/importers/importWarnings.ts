@@ -17,6 +17,8 @@ export type ImportWarningKind =
   | 'otherCluster'
   /** A client history starts in the middle. */
   | 'noBeginning'
+  /** A client history has a key or value both with and without quotes, such as `1` and `"1"`. They count as equal. */
+  | 'mixedTypes'
   | 'empty'
   /** No line of the file is in the selected range. */
   | 'outside'

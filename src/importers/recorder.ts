@@ -277,6 +277,10 @@ export class ParsedEventCollector {
     this.#warnings.add('halfLine', { file: this.file, line });
   }
 
+  warnMixedTypes(line: number): void {
+    this.#warnings.add('mixedTypes', { file: this.file, line });
+  }
+
   /** Warns that information in or before the current line is missing or unusable. */
   warnMissing(kind: 'badField' | 'eventsMissing' | 'onlyMessages' | 'writerUnknown' | 'writerInferred', field?: string): void {
     this.#warnings.add(kind, this, field === undefined ? {} : { field });

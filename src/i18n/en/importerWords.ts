@@ -158,6 +158,8 @@ function describeWarning(trace: Files, { kind, count, format, ms, archive, field
       return `${where} is from another cluster. Each cluster is judged on its own.`;
     case 'noBeginning':
       return `${file}: the beginning of this history is missing, so the first value is unknown.`;
+    case 'mixedTypes':
+      return `${where} has a key or value that differs from another only in its type, as 1 does from "1"${more}. They count as equal here.`;
     case 'empty':
       return `${where}: the file is empty.`;
     case 'outside':

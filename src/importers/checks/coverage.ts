@@ -32,6 +32,7 @@ const WARNING_EFFECTS: Readonly<Record<ImportWarningKind, 'gap' | 'aside' | null
   repeated: null,
   otherCluster: null,
   noBeginning: null,
+  mixedTypes: null,
   empty: null,
   outside: null,
   clockBack: null,

@@ -157,3 +157,27 @@ describe('an operation that can’t be read', () => {
     ).toBe('holds');
   });
 });
+
+describe('a :key field', () => {
+  const written = [...done('write', '1 :key "a"'), ...done('write', '2 :key "b"')];
+
+  it('names the register, in the request, the response or both', () => {
+    expect(result(written, done('read', 'nil :key "a"', '1 :key "a"'))).toBe('holds');
+    expect(result(written, done('read', 'nil :key "a"', '2 :key "a"'))).toBe('violated');
+    expect(result(written, done('cas', '[1 3]', '[1 3] :key "a"'), done('read', 'nil :key "a"', '3'))).toBe('holds');
+  });
+
+  it('leaves no verdict if an operation lacks it, or its response has another', () => {
+    expect(result(written, done('read', 'nil', '2'))).toBe('unasked');
+    expect(result(written, done('read', 'nil :key "a"', '2 :key "b"'))).toBe('unasked');
+  });
+});
+
+it('warns about keys and values that differ only in their type', () => {
+  const warnings = (...entries: Entry[][]) =>
+    importTexts(maps(entries.flat()).join('\n')).warnings.map(({ kind, line }) => `${kind} ${line}`);
+  expect(warnings(done('write', '1'), done('read', 'nil', '"1"'))).toEqual(['mixedTypes 4']);
+  expect(warnings(done('write', '{:a [true]}'), done('cas', '[{:a ["true"]} 2]'))).toEqual(['mixedTypes 3']);
+  expect(warnings(done('write', '[1 5]'), done('read', '["1" nil]', '["1" 5]'))).toEqual(['mixedTypes 3']);
+  expect(warnings(done('write', '["1" 1]'), done('write', '["2" "1"]'), done('read', '["1" nil]', '["1" 1]'))).toEqual([]);
+});

@@ -5,7 +5,7 @@ import type { ClientHistoryPosition } from '../importedTrace.ts';
 import type { LogLineParser, DetectableFormat, ParsedEventCollector } from '../recorder.ts';
 import { type Timestamp, parseDateTimeAt } from '../timestamps.ts';
 import { type EdnValue, type EdnMap, EdnReader, formatEdn, isEdnList, isEdnMap, toEdnKeyword } from './edn.ts';
-import { type JepsenEntry, type JepsenInvocationAndCompletion, decodeJepsenOperations } from './jepsenOperations.ts';
+import { type JepsenEntry, type JepsenInvocationAndCompletion, decodeJepsenOperations, findMixedTypes } from './jepsenOperations.ts';
 
 export const jepsenFormat: DetectableFormat = {
   id: 'jepsen',
@@ -32,7 +32,7 @@ const HAS_TYPE = /:type\s+:(?:invoke|ok|fail|info)\b|"type": ?"(?:invoke|ok|fail
 /** Matches the start of the analysis at the end of a test's log, which quotes operations. */
 const ANALYSIS = /:valid\?|Analy[sz]/;
 const TYPES: ReadonlySet<string> = new Set([':invoke', ':ok', ':fail', ':info']);
-const OPERATION_KEYS: ReadonlySet<string> = new Set([':process', ':type', ':f', ':index', ':time', ':value']);
+const OPERATION_KEYS: ReadonlySet<string> = new Set([':process', ':type', ':f', ':index', ':time', ':value', ':key']);
 
 function stampOf(line: string): Timestamp | null {
   const ns = /:time (\d+)/.exec(line)?.[1];
@@ -87,6 +87,7 @@ class JepsenReader implements LogLineParser {
   end(): void {
     this.#dropOpenMap();
     for (const operation of decodeJepsenOperations(this.#pairs)) this.#record.addOperation(operation);
+    for (const line of findMixedTypes(this.#pairs)) this.#record.warnMixedTypes(line);
   }
 
   #readTextLine(text: string, { 0: head, 1: process = '', 2: type = '', 3: f = '', index }: RegExpExecArray): void {
@@ -99,7 +100,7 @@ class JepsenReader implements LogLineParser {
     if (process !== ':nemesis' && (typeof read === 'string' || /\d\s+:(?:invoke|ok|fail|info)\s+:/.test(rest)))
       return this.#record.warnMalformed();
     const value = typeof read === 'string' ? null : read.value;
-    this.#add({ process, type, f, value, hasError: rest !== '' }, this.#record.line, this.#record.stamp, undefined);
+    this.#add({ process, type, f, value, key: null, hasError: rest !== '' }, this.#record.line, this.#record.stamp, undefined);
   }
 
   /** Parses the maps in a line. Text between maps is skipped, so a history may be a vector, a list or a plain sequence of maps. */
@@ -150,6 +151,7 @@ class JepsenReader implements LogLineParser {
       type: toEdnKeyword(type).slice(1),
       f: toEdnKeyword(f).slice(1),
       value: fields.get(':value') ?? null,
+      key: fields.get(':key') ?? null,
       hasError: (fields.get(':error') ?? fields.get(':exception') ?? null) !== null,
     };
     this.#add(entry, this.#mapLine, typeof time === 'number' ? { ms: time / 1e6, resolution: 1e-6 } : this.#record.stamp, index);

@@ -2,16 +2,18 @@
 //
 // A test of a single register logs `value`, or `[old new]` for a compare-and-set. A test of many keys wraps that in `[key …]`.
 // Jepsen's etcd test adds `[version …]` in between, with nil as the version in requests. The layout of a history is inferred from
-// all its requests together.
+// all its requests together. An entry may also name its register in a `:key` field.
 
 import type { ClientCall, ImportedOperation, ClientHistoryPosition } from '../importedTrace.ts';
-import { type EdnValue, formatEdn, isEdnList } from './edn.ts';
+import { type EdnValue, formatEdn, isEdnList, isEdnMap } from './edn.ts';
 
 /** One entry of a Jepsen history: an invocation or a completion. `f` is Jepsen's name for the operation, such as `read` or `cas`. */
 export interface JepsenEntry {
   readonly type: string;
   readonly f: string;
   readonly value: EdnValue;
+  /** The `:key` field, or null without one. */
+  readonly key: EdnValue;
   /** True if the entry gives an error. A compare-and-set that failed with an error reveals nothing about the register's value. */
   readonly hasError: boolean;
 }
@@ -26,6 +28,7 @@ export interface JepsenInvocationAndCompletion {
 }
 
 interface ValueLayout {
+  readonly hasKeyFields: boolean;
   readonly hasKeys: boolean;
   readonly hasVersions: boolean;
 }
@@ -39,27 +42,68 @@ interface ValueParts {
 
 /** Converts all paired entries of one Jepsen history to client operations. */
 export function decodeJepsenOperations(pairs: readonly JepsenInvocationAndCompletion[]): ImportedOperation[] {
-  const layout = inferLayout(pairs.flatMap(({ request }) => request ?? []));
-  return pairs.flatMap((pair) => decodeOperation(pair, layout) ?? []);
+  const layout = inferLayout(pairs);
+  return pairs.flatMap((pair) => {
+    const operation = decodeOperation(pair, layout);
+    if (operation === null) return [];
+    // Where other operations have a `:key`, one without it could be about any register.
+    const lacksKey = layout.hasKeyFields && operation.key === '' && operation.what.of === 'register' && operation.outcome !== 'refused';
+    if (!lacksKey) return operation;
+    return { ...operation, what: { of: 'unread', words: `${(pair.request ?? pair.completion?.entry)?.f} :key nil` } };
+  });
+}
+
+/** Returns the lines with a key or value that equals an earlier one as text, which is how they are compared, but has another type. */
+export function findMixedTypes(pairs: readonly JepsenInvocationAndCompletion[]): number[] {
+  const layout = inferLayout(pairs);
+  const types = new Map<string, string>();
+  const lines = new Set<number>();
+  const compare = (scope: string, value: EdnValue, line: number): void => {
+    const text = `${scope}\n${formatEdn(value)}`;
+    const known = types.get(text);
+    if (known === undefined) types.set(text, typeOf(value));
+    else if (known !== typeOf(value)) lines.add(line);
+  };
+  const visit = (entry: JepsenEntry, line: number, requestedKey = ''): string => {
+    const { key, value } = splitValue(entry, layout);
+    if (key !== '') compare('key', entry.key ?? (isPair(entry.value) ? entry.value[0] : null), line);
+    if (entry.f === 'read' && entry.type !== 'ok') return key;
+    for (const each of entry.f === 'cas' && isPair(value) ? value : [value]) compare(`value ${key || requestedKey}`, each, line);
+    return key;
+  };
+  for (const { request, asked, completion } of pairs) {
+    const key = request === null ? '' : visit(request, asked.line);
+    if (completion !== null) visit(completion.entry, completion.at.line, key);
+  }
+  return [...lines].toSorted((a, b) => a - b);
+}
+
+function typeOf(value: EdnValue): string {
+  if (isEdnList(value)) return `[${value.map(typeOf).join()}]`;
+  if (!isEdnMap(value)) return typeof value;
+  const fields = Array.from(value.fields, ([key, each]) => `${key} ${typeOf(each)}`);
+  return `{${fields.toSorted().join()}}`;
 }
 
 function isPair(value: EdnValue | undefined): value is readonly [EdnValue, EdnValue] {
   return isEdnList(value) && value.length === 2;
 }
 
-function inferLayout(requests: readonly JepsenEntry[]): ValueLayout {
+function inferLayout(pairs: readonly JepsenInvocationAndCompletion[]): ValueLayout {
+  const requests = pairs.flatMap(({ request }) => request ?? []);
+  const hasKeyFields = pairs.some(({ request, completion }) => (request?.key ?? completion?.entry.key ?? null) !== null);
   const lacksVersion = (f: string, value: EdnValue): boolean => isPair(value) && value[0] === null && (f !== 'cas' || isPair(value[1]));
-  if (requests.some(({ f, value }) => lacksVersion(f, value))) return { hasKeys: false, hasVersions: true };
+  if (requests.some(({ f, value }) => lacksVersion(f, value))) return { hasKeyFields, hasKeys: false, hasVersions: true };
   // In a test of many keys, a read must name its key. If no read does, pairs are just values of the register.
   const namesKey = ({ f, value }: JepsenEntry): boolean =>
     isPair(value) && (f === 'read' || (f === 'cas' && !isEdnList(value[0]) && isPair(value[1])));
-  const hasKeys = requests.some(namesKey) || !requests.some(({ f }) => f === 'read');
-  return { hasKeys, hasVersions: hasKeys && requests.some(({ f, value }) => isPair(value) && lacksVersion(f, value[1])) };
+  const hasKeys = requests.some(namesKey) || (!hasKeyFields && !requests.some(({ f }) => f === 'read'));
+  return { hasKeyFields, hasKeys, hasVersions: hasKeys && requests.some(({ f, value }) => isPair(value) && lacksVersion(f, value[1])) };
 }
 
-function splitValue({ f, value: whole }: JepsenEntry, { hasKeys, hasVersions }: ValueLayout): ValueParts {
+function splitValue({ f, key: field, value: whole }: JepsenEntry, { hasKeys, hasVersions }: ValueLayout): ValueParts {
   const isWrapped = (value: EdnValue): value is readonly [EdnValue, EdnValue] => isPair(value) && (f !== 'cas' || isEdnList(value[1]));
-  const [key, inner] = hasKeys && isWrapped(whole) ? [formatEdn(whole[0]), whole[1]] : ['', whole];
+  const [key, inner] = hasKeys && isWrapped(whole) ? [formatEdn(whole[0]), whole[1]] : [field === null ? '' : formatEdn(field), whole];
   const [version, value] = hasVersions && isWrapped(inner) ? inner : [null, inner];
   return { key, version: typeof version === 'number' ? version : undefined, value };
 }
@@ -77,7 +121,7 @@ function decodeOperation(
   const entry = request ?? completion?.entry;
   if (entry === undefined || (request === null && hasFailureReason(entry))) return null;
   const { f } = entry;
-  const requested = splitValue(entry, layout);
+  const requested = splitValue({ ...entry, key: entry.key ?? completion?.entry.key ?? null }, layout);
   const operation = { client, key: requested.key, what: callOf(f, requested.value), asked, answered: completion?.at ?? null, answer: null };
   if (completion === null || completion.entry.type === 'info') return { ...operation, outcome: 'unknown' };
   const { what } = operation;
