@@ -36,18 +36,52 @@ function findFalseComparisons(node: Node): Diagnostic[] {
 function findMissingHandlers({ topLevel, tree }: LoadedUserCode, { handlers, snapshots }: UserRaftModule): Diagnostic[] {
   const lines = findDeclarationLines(tree);
   const others = Object.keys(topLevel).filter((name) => typeof topLevel[name] === 'function' && !(name in handlers));
+  const syntax = 'onMessage' in handlers ? allSyntaxNodesOf(tree) : [];
+  const dispatched = syntax
+    .flatMap(dispatchedNamesOf)
+    .map((type) => `on${type}`)
+    .filter(isTypedHandler);
+  // Code that does all its own dispatching needn't name every type: it may use `else` or `default`.
+  const dispatchesAll = dispatched.length > 0 && !Object.keys(handlers).some(isTypedHandler);
+  const isUsed = (name: string): boolean => syntax.filter((node) => node.type === 'Identifier' && node.name === name).length > 1;
   return NODE_HANDLER_DOCS.flatMap(({ name }): Diagnostic[] => {
     if (name in handlers) return [];
     const handlerLikeNames = others.filter((other) => /^(on|handle)/i.test(other));
     const near =
       handlerLikeNames.find((other) => other.replace(/^handle/, 'on').replace(/Response$/, 'Reply') === name) ??
       findClosestSpelling(name, handlerLikeNames);
+    const isDispatched = dispatchesAll ? isTypedHandler(name) : dispatched.includes(name);
+    if (isDispatched && (near === null || isUsed(near))) return [];
     // `onMessage` is optional, because each handler may adopt a higher term itself. It is reported only if it looks misspelt.
     const isNeeded = name === 'onMessage' ? false : snapshots || !name.includes('Snapshot');
     return isNeeded || (near !== null && name === 'onMessage')
       ? [{ kind: 'missingHandler', name, near, line: lines.get(near ?? '') ?? null }]
       : [];
   });
+}
+
+/** Returns whether `name` is the handler of one type of message. */
+function isTypedHandler(name: string): boolean {
+  return name !== 'onMessage' && MESSAGE_HANDLER.test(name);
+}
+
+function allSyntaxNodesOf(tree: Node): Node[] {
+  const nodes = [tree];
+  for (const node of nodes) for (const child of childSyntaxNodesOf(node)) nodes.push(child);
+  return nodes;
+}
+
+/** Returns the names by which a `case`, a comparison or an entry of a table could select a type of message. */
+function dispatchedNamesOf(node: Node): string[] {
+  const nameOf = (part: Node | null | undefined): string => {
+    if (part?.type === 'MemberExpression') return nameOf(part.property);
+    return part?.type === 'StringLiteral' ? part.value : part?.type === 'Identifier' ? part.name : '';
+  };
+  if (node.type === 'SwitchCase') return [nameOf(node.test)];
+  if (node.type === 'BinaryExpression') return [node.left, node.right].map(nameOf);
+  if (node.type === 'ArrayExpression') return node.elements.map(nameOf);
+  const isTableEntry = node.type === 'ObjectMethod' || (node.type === 'ObjectProperty' && node.value.type !== 'StringLiteral');
+  return isTableEntry ? [nameOf(node.key)] : [];
 }
 
 /** How the source uses field names. The maps give the line of each name's first use. */

@@ -205,6 +205,28 @@ describe('a warning about user code', () => {
   });
 });
 
+describe('a handler that onMessage replaces', () => {
+  const missing = (source: string, body: string): string[] =>
+    checkUserCode(`${source.replace('function onMessage', 'function adoptTerm')}\nfunction onMessage(node, m) { ${body} }`).slips.flatMap(
+      (slip) => (slip.kind === 'missingHandler' ? slip.name : []),
+    );
+  const renamed = editReferenceRaft('function onRequestVote(', 'function handleRequestVote(');
+
+  it.each([
+    "switch (m.type) { case 'RequestVote': handleRequestVote(node, m); }",
+    "if (m.type === 'RequestVote') handleRequestVote(node, m);",
+    '({ RequestVote: handleRequestVote })[m.type]?.(node, m);',
+  ])('isn’t reported as missing: %s', (body) => {
+    expect(missing(renamed, body)).toEqual([]);
+    expect(missing(renamed.replace('function onAppendEntries(', 'function take('), body)).toEqual(['onAppendEntries']);
+    expect(missing(renamed.replaceAll(/function on(?=Request|Append|Command)/g, 'function take'), body)).toEqual(['onCommand']);
+  });
+
+  it('is still reported if it is misspelt and never called', () => {
+    expect(missing(renamed, "if (m.type === 'RequestVote') adoptTerm(node, m);")).toEqual(['onRequestVote']);
+  });
+});
+
 describe('a user-written rule', () => {
   it.each([
     'function stepsDown(a, b) { return greater(a, b) }\nconst greater = (a, b) => a > b',
