@@ -101,3 +101,10 @@ describe('a run’s story', () => {
     expect(page.state.story).toBeNull();
   });
 });
+
+it('shows one notice for each failed assertion, however many values differ', async () => {
+  const steps = [{ expect: { everyNode: { term: 9, role: 'leader' } } }, { expect: { leader: 'S1' } }];
+  const text = JSON.stringify({ version: 1, cluster: { nodes: ['S1', 'S2', 'S3'] }, steps });
+  const { remarks = [] } = await openScenario(new TestPage().engine, text, minimalFailureReasonFormatter);
+  expect(remarks.map(({ fact }) => fact)).toMatchObject([{ kind: 'opened' }, { step: 1, path: 'nodes.S1.term' }, { step: 2 }]);
+});

@@ -135,7 +135,8 @@ export function decodeOrRefuse(text: string): ReturnType<typeof decodeScenario> 
 function remarksOf(report: ScenarioStepProblem): EngineNotice[] {
   switch (report.kind) {
     case 'mismatch':
-      return report.differences.map(({ path, expected, got }) => ({
+      // One assertion can differ on every node, and that many notices would cover the cluster.
+      return report.differences.slice(0, 1).map(({ path, expected, got }) => ({
         tone: 'bad',
         fact: { kind: 'mismatch', step: report.step, path, expected, got },
       }));
