@@ -43,7 +43,7 @@ const descriptions: Record<keyof typeof ruleOverridesByBug, Pick<KnownRaftBug, '
   },
   'votes-blindly': {
     does: 'votes without comparing the logs',
-    seenIn: 'the paper’s own counterexample, P5.4.1',
+    seenIn: 'the paper’s own counterexample, §5.4.1',
   },
   'truncates-always': {
     does: 'cuts its log after prevLogIndex on every AppendEntries',
@@ -91,10 +91,10 @@ const descriptions: Record<keyof typeof ruleOverridesByBug, Pick<KnownRaftBug, '
     does: 'treats a prevLogIndex inside its snapshot as a conflict, and deletes its log',
     seenIn: 'openraft #511',
   },
-  'no-deduplication': { does: 'applies a retried command again', seenIn: 'T6.3' },
+  'no-deduplication': { does: 'applies a retried command again', seenIn: 'Ongaro’s thesis, §6.3' },
   'counts-stale-votes': { does: 'counts votes that were given to it in earlier terms', seenIn: 'raftos' },
   'half-is-enough': { does: 'counts half of an even cluster as a majority', seenIn: 'raftos (2 of 4)' },
-  'lease-without-drift': { does: 'trusts its clock: its lease leaves no room for drift', seenIn: 'T6.4.1' },
+  'lease-without-drift': { does: 'trusts its clock: its lease leaves no room for drift', seenIn: 'Ongaro’s thesis, §6.4.1' },
   'keeps-members-after-snapshot': {
     does: 'keeps its own configuration when it installs a snapshot',
     seenIn: 'openraft #1808',

@@ -239,8 +239,16 @@ export type FailureKind =
   /** Nodes keep replying to each other without end: after the repair, this many events in a row came far faster than heartbeats explain. */
   | { readonly kind: 'storm'; readonly events: number }
   | { readonly kind: 'restless'; readonly elections: number }
-  /** No leader was elected in time. `core` is the isolated majority that should have elected one, or null if all faults were repaired. */
-  | { readonly kind: 'noLeader'; readonly core: readonly NodeId[] | null; readonly timeouts: number }
+  /**
+   * No working leader emerged in time. `core` is the isolated majority that should have had one, or null if all faults were repaired.
+   * It is a majority without `emptyVoters`, which became voters before they had any entry.
+   */
+  | {
+      readonly kind: 'noLeader';
+      readonly core: readonly NodeId[] | null;
+      readonly timeouts: number;
+      readonly emptyVoters?: readonly NodeId[];
+    }
   | { readonly kind: 'noCommit'; readonly core: readonly NodeId[] }
   | { readonly kind: 'unequal'; readonly lag: NonConvergenceReason }
   /** After this many `writes` under one leader, `node` is still far behind, or still hasn't been promoted to voter. */

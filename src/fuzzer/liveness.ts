@@ -114,8 +114,9 @@ function awaitLeader(run: CheckedRun, majority: readonly NodeId[], keepCondition
   const until = simulation.now + MAX_TIMEOUTS * high;
   while (run.finding === null && run.step(until))
     if (hasLeaderWithQuorum(run, majority)) return run.runsUserCode ? requireCommit(run, majority) : undefined;
+  const emptyVoters = absentVoters(simulation.observed).filter((id) => !majority.includes(id));
   if (run.finding === null && (start === null || referenceElectsLeader(start, majority)))
-    run.report({ kind: 'noLeader', core: majority, timeouts: MAX_TIMEOUTS });
+    run.report({ kind: 'noLeader', core: majority, timeouts: MAX_TIMEOUTS, ...(emptyVoters.length > 0 && { emptyVoters }) });
 }
 
 /**

@@ -68,10 +68,13 @@ const failureSentences: SentenceBuildersByKind<FailureKind> = {
   overlong: (of) => say`After ${formatWithCommas(of.events)} events, the run still hasn’t ended.`,
   storm: () => say`All faults have ended, but the nodes keep exchanging messages without a pause.`,
   restless: (of) => say`No node is down and every message arrives, but there were ${of.elections} new elections in a row.`,
-  noLeader: ({ core, timeouts }) =>
-    core === null
-      ? say`All faults have ended, but after ${timeouts} election timeouts there’s still no leader.`
-      : say`${nodes(core)} ${pluralize(core.length, 'is', 'can reach each other and are')} a majority, but after ${timeouts} election timeouts there’s still no leader.`,
+  noLeader({ core, timeouts, emptyVoters }) {
+    const result = `after ${timeouts} election timeouts there’s still no working leader`;
+    if (core === null) return say`All faults have ended, but ${result}.`;
+    if (emptyVoters === undefined)
+      return say`${nodes(core)} ${pluralize(core.length, 'is', 'can reach each other and are')} a majority, but ${result}.`;
+    return say`${nodes(core)} would be a majority, but ${nodes(emptyVoters)} became ${pluralize(emptyVoters.length, 'a voter', 'voters')} without any entry. So ${result}.`;
+  },
   noCommit: (of) => say`${nodes(of.core)} are a majority and have elected a leader, but a new command is never committed.`,
   unequal: (of) => say`All faults ended long ago, but ${lagText(of.lag)}.`,
   neverCatchesUp: (of) =>
@@ -122,7 +125,7 @@ const failureTitles: SentenceBuildersByKind<FailureKind> = {
   overlong: () => say`The run doesn’t end`,
   storm: () => say`The nodes exchange messages without end`,
   restless: () => say`No leader stays in place`,
-  noLeader: () => say`No leader is elected`,
+  noLeader: () => say`No working leader`,
   noCommit: () => say`A majority commits nothing`,
   unequal({ lag }) {
     if (lag.kind === 'leaderless') return say`No leader stays in place`;
@@ -242,6 +245,7 @@ export const fuzzWords = {
     alike: (bug: string) => `The known bug ${bug} fails in the same way.`,
     seenIn: (systems: string) => `Seen in ${systems}.`,
     show: 'Show it',
+    showBetter: 'Show a better example',
     play: 'Play it',
     back: 'Back to my run',
     without: 'Without the mistake',

@@ -267,7 +267,7 @@ test.each<[ViolationDetail, string]>([
       states: [{ absent: true }],
       open: [],
     },
-    'read (request 1 to S1) answered a list of 1 item, but no order of the only operation on x gives that: x could only be absent.',
+    'read (request 1 to S1) answered a list of 1 item, but x could only be absent.',
   ],
   [
     { kind: 'answeredTwoWays', client: 'c', seq: 1, first: 1, then: 2 },

@@ -223,7 +223,8 @@ function describeNonLinearizable({ key, operation, answer, operations, states, o
   }
   const held = [...new Set(states.map(formatKeyState))].sort().map((text) => [text]);
   const gave = 'found' in answer ? formatKeyState(answer.found) : returned(operation.call, answer.returned);
-  return say`${describeOperation(operation)} answered ${gave}, but no order of ${prefix} gives that: ${key} could only be ${listFew(held, 'or')}${meanwhile}.`;
+  const reason = operations === 1 ? '' : `no order of ${prefix} gives that: `;
+  return say`${describeOperation(operation)} answered ${gave}, but ${reason}${key} could only be ${listFew(held, 'or')}${meanwhile}.`;
 }
 
 /** Formats an operation and its origin: `set “7” (request 3 to S1)`. */

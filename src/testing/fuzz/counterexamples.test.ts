@@ -24,6 +24,8 @@ import { readRunLink } from '../../session/links/link.ts';
 import { raftsByCodingStyle } from '../userRafts/correctRafts.ts';
 import { createLineBlameContext } from '../../grader/blame/locateMistake.ts';
 import { defaultDiskSettings, defaultNetworkSettings, emptyClusterSetup } from '../../trace/run.ts';
+import { fuzzWords } from '../../i18n/en/fuzzWords.ts';
+import { plainText } from '../../i18n/text.ts';
 import { englishScenarioReasonFormatter } from '../../i18n/en/scenarioReasons.ts';
 import { correctRafts } from '../userRafts/correctRafts.ts';
 import { applySourceReplacements } from '../userRafts/sourceEdits.ts';
@@ -87,6 +89,12 @@ describe('fuzzing a known bug', () => {
     expect(
       replayCounterexample({ ...kept, scenario: { ...kept.scenario, cluster: { ...kept.scenario.cluster, bugs: [] } } }).harm,
     ).toBeNull();
+  });
+
+  onlyInFullTier(it)('doesn’t call two of four voters a majority', () => {
+    expect(plainText(fuzzWords.harm(found({ bugs: ['new-voters-count-at-once'] })))).toMatch(
+      /would be a majority, but .* without any entry/,
+    );
   });
 
   it('finds nothing without the faults that the bug needs, and keeps a user-supplied cluster', () => {

@@ -117,7 +117,9 @@ describe('fuzzing with no counterexample', () => {
   function panel(progress: Partial<FuzzProgress>, end: NonNullable<FuzzTestState['end']>['is']): Promise<string> {
     const result = { ...clean, ...progress };
     const choice = { kind: 'core', bug: '', faults: [] } as const;
-    fuzzStore.setState({ test: { text: null, choice, seed: 1, seconds: 1, progress: result, end: { is: end, result, error: 'x' } } });
+    fuzzStore.setState({
+      test: { text: null, choice, seed: 1, found: [], seconds: 1, progress: result, end: { is: end, result, error: 'x' } },
+    });
     return html(<FuzzPanel />);
   }
 

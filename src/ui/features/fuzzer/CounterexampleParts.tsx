@@ -8,7 +8,6 @@ import { findKnownBug } from '../../../bugs/zoo.ts';
 import type { CounterexampleKeyEvent, FuzzCounterexample } from '../../../fuzzer/fuzzTypes.ts';
 import { counterexampleToPlaywrightTest, counterexampleToScenarioJson } from '../../../session/driving/counterexampleExport.ts';
 import { counterexampleToLink } from '../../../session/links/counterexampleLink.ts';
-import { plainText } from '../../../i18n/text.ts';
 import { Button } from '../../components/Button.tsx';
 import type { MenuAction } from '../../components/menuEntry.ts';
 import { RichTextView } from '../../components/RichTextView.tsx';

@@ -32,6 +32,8 @@ import {
 import {
   returnToPreviousRun,
   cancelFuzzTest,
+  describedCounterexample,
+  showCounterexample,
   type FuzzFormValues,
   fuzzStore,
   type FuzzTestState,
@@ -128,7 +130,7 @@ function FuzzTestView({ test }: { test: FuzzTestState }) {
   const words = all.panel;
   const { choice, progress, end, seed } = test;
   const page = usePage();
-  const counterexample = progress?.counterexample ?? null;
+  const counterexample = useFuzzStore(describedCounterexample);
   const runCounts = progress ?? ZERO_FUZZ_RUN_COUNTS;
   const ended = end && {
     done: all.noFind(runCounts),
@@ -192,6 +194,7 @@ function CounterexampleDetails({ counterexample, note }: { counterexample: FuzzC
   const page = usePage();
   const words = useFuzzerUiTexts();
   const staged = useFuzzStore((state) => state.staged);
+  const best = useFuzzStore(({ test }) => test?.found.at(-1) ?? counterexample);
   const blame = words.blame(counterexample);
   return (
     <>
@@ -202,6 +205,9 @@ function CounterexampleDetails({ counterexample, note }: { counterexample: FuzzC
         <PlayCounterexampleButton counterexample={counterexample} />
         <CorrectRaftComparisonButtons counterexample={counterexample} />
         <ExportCounterexampleMenu counterexample={counterexample} label={words.find.keep} />
+        {best !== counterexample && (
+          <Button onClick={() => void showCounterexample(page, best, words.runTitle(best))}>{words.find.showBetter}</Button>
+        )}
         {staged !== null && (
           <Button look="quiet" onClick={() => void returnToPreviousRun(page)}>
             {words.find.back}

@@ -33,6 +33,8 @@ export interface FuzzTestState extends ResultWithGradedCode {
   readonly seed: number;
   /** The latest progress report. Null until the first one arrives. */
   readonly progress: FuzzProgress | null;
+  /** The counterexamples reported so far, each better than the one before. */
+  readonly found: readonly FuzzCounterexample[];
   readonly seconds: number;
   /** How the job ended. Null while it is running. */
   readonly end: JobOutcome<FuzzProgress> | null;
@@ -79,9 +81,11 @@ export async function startFuzzTest(choice: FuzzFormValues, setup: RunSetup): Pr
   lastSeeds.set(JSON.stringify(target), seed);
   const began = performance.now();
   const text = target.setup?.cluster.code?.text ?? null;
-  let test: FuzzTestState = { text, choice, seed, progress: null, seconds: 0, end: null };
+  let test: FuzzTestState = { text, choice, seed, progress: null, found: [], seconds: 0, end: null };
   const update = (change: Partial<FuzzTestState>): void => {
-    test = { ...test, ...change, seconds: (performance.now() - began) / 1000 };
+    const latest = change.progress?.counterexample;
+    const found = latest && !test.found.includes(latest) ? [...test.found, latest] : test.found;
+    test = { ...test, ...change, found, seconds: (performance.now() - began) / 1000 };
     if (signal === controller.signal) fuzzStore.setState({ choice, test });
   };
   const withStableCounterexample = (progress: FuzzProgress): FuzzProgress => ({
@@ -106,6 +110,11 @@ export function reuseIfSameCounterexample(
   reported: FuzzCounterexample | null,
 ): FuzzCounterexample | null {
   return known !== null && known.origin.run === reported?.origin.run ? known : reported;
+}
+
+/** Returns the test's counterexample that is on the stage, so that the panel describes that one, or else its best. */
+export function describedCounterexample({ test, staged }: FuzzStoreState): FuzzCounterexample | null {
+  return test?.found.find((each) => each === staged?.counterexample) ?? test?.found.at(-1) ?? null;
 }
 
 export function cancelFuzzTest(): void {
