@@ -225,7 +225,7 @@ export const homeworkWords = {
     goals: 'Goals',
     of: 'of',
     /** Shown for a goal that was reached but no longer holds. */
-    was: 'This was done, but it has been undone since.',
+    was: 'This was true earlier, but isn’t any more.',
     actions: (count: number, most: number | null) => (most === null ? `your actions ${count}` : `your actions ${count} of ${most}`),
     time: (ms: VirtualMs, most: VirtualMs | null) =>
       most === null ? `${formatMsAsSeconds(ms)} s` : `${formatMsAsSeconds(ms)} of ${formatMsAsSeconds(most)} s`,

@@ -80,7 +80,7 @@ const lessonWords = {
       : `${shown < count ? `${shown} of ${count} entries that ` : ''}were here until ${formatMsAsSeconds(until)}`,
   of: 'of',
   /** Shown for a goal that was reached but no longer holds. */
-  was: 'This was done, but it has been undone since.',
+  was: 'This was true earlier, but isn’t any more.',
   help: { hint: 'Hint', show: 'Show me where', solve: 'Show solution' },
   done: (count: number, fewest: number) =>
     `Done in ${count === 1 ? 'one action' : `${count} actions`}. The best known solution takes ${fewest}.`,
