@@ -378,8 +378,11 @@ function logState(log: ReplicationStatus): RichText {
       return say`Entries from older terms are committed together with the first one from ${term(log.term)}.`;
     case 'copies': {
       if (log.missing === 0) return say`Enough disks have the next entry, but the leader hasn’t heard yet.`;
-      const what = log.waiting === 1 ? say`Entry ${index(log.last)} needs` : say`${countWithNoun(log.waiting, 'entry', 'entries')} need`;
-      return say`${what} ${countWithNoun(log.missing, 'more copy', 'more copies')} to commit.`;
+      const what =
+        log.of || log.waiting === 1
+          ? say`Entry ${index(log.of ?? log.last)} needs`
+          : say`${countWithNoun(log.waiting, 'entry', 'entries')} need`;
+      return say`${what} ${countWithNoun(log.missing, 'more copy', 'more copies')} to commit.${log.of ? ' Entries from older terms wait for it.' : ''}`;
     }
     case 'empty':
       return say`The log is empty until a client writes something.`;

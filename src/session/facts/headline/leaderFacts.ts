@@ -56,8 +56,11 @@ export type StaleLeaderFacts = { readonly node: NodeId; readonly term: Term } & 
 /** Summarises how far the leader's log has been replicated and committed. */
 export type ReplicationStatus =
   | { readonly kind: 'ownTerm'; readonly term: Term }
-  /** `waiting` entries up to index `last` need `missing` more copies. If that is 0, the leader is only waiting for acknowledgements. */
-  | { readonly kind: 'copies'; readonly last: LogIndex; readonly waiting: number; readonly missing: number }
+  /**
+   * `waiting` entries up to index `last` need `missing` more copies. If that is 0, the leader is only waiting for acknowledgements.
+   * `of` is the entry whose copies count, if entries from older terms are waiting for it.
+   */
+  | { readonly kind: 'copies'; readonly last: LogIndex; readonly waiting: number; readonly missing: number; readonly of?: LogIndex }
   | { readonly kind: 'empty' }
   /** Raft's guarantees do not apply to this run, so it is only known that the nodes in `by` consider the log committed up to `commit`. */
   | { readonly kind: 'believed'; readonly commit: LogIndex; readonly by: readonly NodeId[]; readonly everybody: boolean }
@@ -200,7 +203,7 @@ function replicationStatus(frame: Frame, leader: NodeFrame): ReplicationStatus {
   if (need.kind === 'ownTerm') return { kind: 'ownTerm', term: need.term };
   if (need.kind === 'copies') {
     const last = lastLogIndex(leader);
-    return { kind: 'copies', last, waiting: last - commit, missing: need.missing };
+    return { ...need, last, waiting: last - commit };
   }
   if (commit === 0) return { kind: 'empty' };
   const by = nodesAtHighestCommit(frame);
