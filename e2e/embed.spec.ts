@@ -115,3 +115,19 @@ test('frames with the sandbox that the manual advises open a tab that can save f
   await whole.getByRole('menuitem', { name: 'Download the scenario' }).click();
   expect((await saved).suggestedFilename()).toMatch(/\.json$/);
 });
+
+test('every panel of an embed is drawn, and Figure 8 says which entry counts', { tag: '@full' }, async ({ page }) => {
+  await page.setViewportSize({ width: 720, height: 620 });
+  await page.goto('./?embed=1&show=stage,logs,timeline#scenario=figure-8-overwritten&at=c');
+  await expect(page.getByRole('grid')).toBeInViewport();
+  await expect(page.getByRole('region', { name: 'Timeline' }).locator('canvas')).toBeInViewport({ ratio: 0.9 });
+  await expect(page.getByRole('banner')).toContainText('Entry 3 needs 2 more copies to commit. Entries from older terms wait for it.');
+});
+
+test('an embedded bug names its violation at its end, and plays again with one click', { tag: '@full' }, async ({ page }) => {
+  await page.goto('./?embed=1#bug=clears-its-vote&at=d');
+  await expect(page.getByRole('heading', { level: 2 })).toContainText('Election Safety was violated');
+  await page.getByRole('button', { name: 'Play again from the beginning' }).click();
+  await expect(page.getByRole('heading', { level: 2 })).not.toContainText('violated');
+  await expect(page.getByRole('heading', { level: 2 })).toContainText('leads term 1');
+});

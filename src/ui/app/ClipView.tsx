@@ -14,7 +14,7 @@ import { LogsPicture } from './LogsView.tsx';
 
 /** Renders the headline that the page has while it plays. */
 function Headline() {
-  const cluster = useClusterHeadline(true);
+  const cluster = useClusterHeadline({ asIfPlaying: true, standsAlone: true });
   const narration = useNarration(cluster);
   const { title, paragraphs } = useClusterState(isFreePlayRun) ? narration : { title: cluster.title, paragraphs: [cluster.detail] };
   return <ClipHeadline title={<HeadlineTitle title={title} />} detail={<RichTextView text={paragraphs[0] ?? []} />} />;

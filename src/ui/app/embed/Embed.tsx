@@ -26,7 +26,7 @@ import { Logo } from '../frame/TopBar.tsx';
 import { ErrorBoundary, ErrorPanel } from '../ErrorBoundary.tsx';
 import { Notices, WorkProgressBar } from '../lazyParts.ts';
 import { noticeText } from '../noticeText.ts';
-import { reportStateToHost, listenToHost, postToHost } from './embedMessaging.ts';
+import { reportStateToHost, listenToHost, postToHost, toggleEmbedPlayback } from './embedMessaging.ts';
 import styles from './Embed.module.css';
 
 /** Links to the full page, at the moment that is shown when the link is used. */
@@ -67,7 +67,7 @@ function Controls({ strip }: { strip: boolean }) {
     <footer className={styles.controls} role="group" aria-label={app.regions.time}>
       <div className={styles.buttons}>
         <StepBackButton hideShortcuts />
-        <PlayButton variant="icon" className={styles.play} />
+        <PlayButton variant="icon" className={styles.play} onToggle={toggleEmbedPlayback} />
         <StepForwardButton hideShortcuts />
       </div>
       <Chapters />

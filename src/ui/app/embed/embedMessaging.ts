@@ -15,7 +15,7 @@ import {
 import type { ClusterState } from '../../../session/contract/cluster.ts';
 import type { PageController } from '../../../session/contract/page.ts';
 import { MAX_PLAYBACK_SPEED, MIN_PLAYBACK_SPEED } from '../../../session/contract/pageState.ts';
-import { latestViolationBeforeCursor } from '../../../session/facts/brokenInvariants.ts';
+import { latestViolation } from '../../../session/facts/brokenInvariants.ts';
 import { canPlaybackAdvance } from '../../../session/facts/clusterFacts.ts';
 import { clusterHeadlineFacts } from '../../../session/facts/headline/headlineFacts.ts';
 import { storyPosition, storyOutlineRows, type StoryOutlineRow } from '../../../session/facts/story/storyFacts.ts';
@@ -26,6 +26,7 @@ import type { Json } from '../../../trace/scenario.ts';
 import type { FirstRenderWords } from '../../../i18n/catalogue.ts';
 import { plainText } from '../../../i18n/text.ts';
 import { goToStoryMoment, togglePlayOrRestart } from '../../state/storyNavigation.ts';
+import { waitUntilIdle } from '../driving/pageCalls.ts';
 
 /** Minimum interval between two `moment` messages, in real ms. */
 const REPORT_INTERVAL_MS = 100;
@@ -49,7 +50,7 @@ export function listenToHost(host: HostWindow, page: PageController, opening: Pr
   const answer = async (message: unknown): Promise<void> => {
     const openError = await opening;
     if (openError !== null) throw new Error(openError);
-    executeCommand(
+    await executeCommand(
       page,
       parseEmbedCommand(
         message,
@@ -57,11 +58,12 @@ export function listenToHost(host: HostWindow, page: PageController, opening: Pr
       ),
     );
   };
+  let queue = Promise.resolve();
   addEventListener('message', ({ source, data }: MessageEvent<unknown>) => {
     if (source !== host || !isEmbedProtocolMessage(data)) return;
-    answer(data).catch((error: unknown) =>
-      postToHost(host, { type: 'error', error: error instanceof Error ? error.message : String(error) }),
-    );
+    queue = queue
+      .then(() => answer(data))
+      .catch((error: unknown) => postToHost(host, { type: 'error', error: error instanceof Error ? error.message : String(error) }));
   });
 }
 
@@ -89,10 +91,20 @@ export function reportStateToHost(host: HostWindow, page: PageController, words:
   reportMoment();
 }
 
-function executeCommand(page: PageController, command: EmbedCommand): void {
+/** Pauses or plays. A finished story plays again at once, whereas the full page first waits at its introduction. */
+export async function toggleEmbedPlayback(page: PageController): Promise<void> {
+  if (page.store.getState().playing) return page.pause();
+  await waitUntilIdle(page);
+  togglePlayOrRestart(page);
+  if (page.store.getState().playing) return;
+  await waitUntilIdle(page);
+  page.play();
+}
+
+async function executeCommand(page: PageController, command: EmbedCommand): Promise<void> {
   switch (command.type) {
     case 'play':
-      if (!page.store.getState().playing) togglePlayOrRestart(page);
+      if (!page.store.getState().playing) await toggleEmbedPlayback(page);
       return;
     case 'pause':
       page.pause();
@@ -120,7 +132,7 @@ function momentOf({ first, store, clock }: PageController, words: FirstRenderWor
   const { frame, setup, story } = first.store.getState();
   const { playing } = store.getState();
   const place = story === null ? null : storyPosition(story, frame);
-  const { title } = words.headline(clusterHeadlineFacts(frame, setup.cluster.options), latestViolationBeforeCursor(frame), !playing);
+  const { title } = words.headline(clusterHeadlineFacts(frame, setup.cluster.options), latestViolation(frame), !playing);
   return {
     type: 'moment',
     ms: clock.now(),

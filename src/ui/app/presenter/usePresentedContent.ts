@@ -41,7 +41,7 @@ export function usePresentedContent(): PresentedContent {
   const isGuided = useClusterState((state) => hasStoryToShow(state) || isLessonRun(state));
   const name = useClusterState((state) => state.title) ?? words.app.name;
   const hasWrites = useClusterState(({ frame }) => frame.requests.length + frame.clients.length > 0);
-  const headline = useClusterHeadline();
+  const headline = useClusterHeadline({ standsAlone: true });
   if (lesson !== null) return lesson;
   if (story !== null && isGuided) {
     const notes = buildStorySpeakerNotes(story, words);

@@ -1,7 +1,7 @@
 // The headline above the cluster diagram, which summarises the state of the cluster in a sentence or two.
 
 import { type ComponentType, useRef } from 'react';
-import { latestViolationBeforeCursor } from '../../../session/facts/brokenInvariants.ts';
+import { latestViolation, latestViolationBeforeCursor } from '../../../session/facts/brokenInvariants.ts';
 import { clusterHeadlineFacts, type ClusterHeadlineFacts } from '../../../session/facts/headline/headlineFacts.ts';
 import { failureAtPlayhead } from '../../../session/facts/story/storyMoments.ts';
 import type { Violation } from '../../../trace/verdict.ts';
@@ -32,13 +32,19 @@ export function HeadlineTitle({
   ));
 }
 
-/** Returns the headline above the cluster diagram: a title that summarises the cluster's current state, a line of detail, and their facts. */
-export function useClusterHeadline(
-  asIfPlaying = false,
-): ReturnType<FirstRenderWords['headline']> & { readonly facts: ClusterHeadlineFacts } {
+/**
+ * Returns the headline above the cluster diagram: a title that summarises the cluster's current state, a line of detail, and their facts.
+ * With `standsAlone` it also names a violation at the playhead, which the page otherwise shows on a card.
+ */
+export function useClusterHeadline({ asIfPlaying = false, standsAlone = false } = {}): ReturnType<FirstRenderWords['headline']> & {
+  readonly facts: ClusterHeadlineFacts;
+} {
   // Select the facts as a JSON string, so that the many frames with the same headline cause no render.
   const facts = useClusterState((state) =>
-    JSON.stringify([clusterHeadlineFacts(state.frame, state.setup.cluster.options), latestViolationBeforeCursor(state.frame)]),
+    JSON.stringify([
+      clusterHeadlineFacts(state.frame, state.setup.cluster.options),
+      (standsAlone ? latestViolation : latestViolationBeforeCursor)(state.frame),
+    ]),
   );
   const isPaused = usePageState((state) => !state.playing && !asIfPlaying);
   const [now, broken] = JSON.parse(facts) as [ClusterHeadlineFacts, Violation | null];
@@ -53,7 +59,7 @@ const LINE_PX = 36;
  * changes to screen readers.
  */
 export function StageHeadline() {
-  const { title, detail } = useClusterHeadline();
+  const { title, detail } = useClusterHeadline({ standsAlone: true });
   const titleText = title.map(({ text }) => plainText(text)).join(' ');
   const fullText = `${titleText} ${plainText(detail)}`;
   const heading = useRef<HTMLHeadingElement>(null);

@@ -1,6 +1,7 @@
 // The button that plays and pauses the run.
 
 import { Pause, Play, RotateCcw } from 'lucide-react';
+import type { PageController } from '../../../session/contract/page.ts';
 import { canPlaybackAdvance } from '../../../session/facts/clusterFacts.ts';
 import { Button, type ButtonProps } from '../../components/Button.tsx';
 import { useAccidentalClickGuard } from '../../components/useAccidentalClickGuard.ts';
@@ -32,9 +33,10 @@ interface PlayButtonProps {
   readonly isFirst?: boolean;
   /** Replaces the label and the action. The button remains the same element, so it keeps the focus. */
   readonly instead?: ButtonProps | null;
+  readonly onToggle?: (page: PageController) => unknown;
 }
 
-export function PlayButton({ variant, className, isFirst = false, instead = null }: PlayButtonProps) {
+export function PlayButton({ variant, className, isFirst = false, instead = null, onToggle = togglePlayOrRestart }: PlayButtonProps) {
   const page = usePage();
   const { playButton: words, freePlay } = useWords();
   const action = usePlayAction();
@@ -47,7 +49,7 @@ export function PlayButton({ variant, className, isFirst = false, instead = null
   const label = isFirst ? freePlay.start : isAgain ? again : action === 'pause' ? words.pause : words.play;
   const title = isFirst ? freePlay.startTitle : action === 'again' ? words.again : words.playTitle(action === 'pause');
   const Icon = isAgain ? RotateCcw : action === 'pause' ? Pause : Play;
-  const toggle = () => togglePlayOrRestart(page);
+  const toggle = () => void onToggle(page);
   return (
     <Button
       look={variant === 'plain' ? 'plain' : 'strong'}
