@@ -116,9 +116,16 @@ export function findRecommendedVariantIndex({ advice }: ExperimentResult): numbe
 
 /** No advice is given until every column has this many trials (or all of its trials, if the experiment has fewer). */
 const MIN_TRIALS_FOR_ADVICE = 200;
+/** A comparison recommends nothing and rests on medians, which settle sooner than the 95th percentile. */
+const MIN_TRIALS_FOR_COMPARISON = 100;
 /** A time of at most this multiple of the best time counts as equally good. */
 const NEAR_BEST_FACTOR = 1.15;
 const DAY_MS = 86_400_000;
+
+/** Returns the number of trials per column below which an experiment's result needs a warning. */
+export function minReliableTrials({ question }: ExperimentPlan): number {
+  return question.advice === 'compare' ? MIN_TRIALS_FOR_COMPARISON : MIN_TRIALS_FOR_ADVICE;
+}
 
 /** Computes the result of an experiment from its trials, which may be incomplete and in any order. */
 export function summarizeTrials(plan: ExperimentPlan, trials: readonly ExperimentTrial[]): ExperimentResult {

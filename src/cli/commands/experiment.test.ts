@@ -123,6 +123,16 @@ describe('experiment', () => {
     expect(await call(...fields, 'failing=2', '--for', 'etcd')).toMatchObject({ code: 1, out: '' });
   });
 
+  it('warns of too few trials wherever it prints advice', async () => {
+    const args = ['election-timeout', '--trials', '1'];
+    const { code, err } = await call(...args, '--for', 'etcd');
+    expect([code, err]).toEqual([0, expect.stringContaining('trials for each timeout: 1 ')]);
+    for (const text of [err, (await call(...args)).out]) expect(text).toMatch(/^Warning: .* only 1 trial .* at least 200/m);
+    const warned = { warnings: expect.arrayContaining([expect.stringContaining('only 1 trial')]) as string[] };
+    expect(JSON.parse((await call(...args, '--for', 'etcd', '--json')).out)).toMatchObject({ advice: warned, flags: warned });
+    expect((await call('wide-area', '--trials', '100')).out).not.toContain('Warning');
+  });
+
   it('plays a trial with the system’s timers', async () => {
     const scenario = decodeScenario((await call('election-timeout', '--for', 'consul', '--play', '1:3')).out);
     const played = runTrial(planExperiment(assertDefined(builtInExperiment('election-timeout'), 'the question'), {}, 'Consul'), 0, 3);

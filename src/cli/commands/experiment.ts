@@ -26,6 +26,7 @@ import { defineCommand, EXIT_CODES } from '../parser/command.ts';
 import { ArgumentError, UsageError } from '../parser/usageError.ts';
 import { integerParser, throwInvalidOptionValue, choiceParser } from '../parser/values.ts';
 import {
+  adviceLines,
   explainAdvisedSettings,
   formatExperimentResultJson,
   formatExperimentList,
@@ -103,9 +104,8 @@ function printAdvisedSettings(
   typed: PartialExperimentSettings,
   { print, printError }: Terminal,
 ): number {
-  const { headline, detail } = words.advice(plan, result);
   const flags = buildAdvisedConfigSnippet(plan, result);
-  const lines = [headline, detail, ...(flags === null ? [] : explainAdvisedSettings(plan, flags, typed))];
+  const lines = [...adviceLines(plan, result), ...(flags === null ? [] : explainAdvisedSettings(plan, flags, typed))];
   printError(lines.map((line) => escapeAndTruncate(line, 1000)).join('\n'));
   if (flags === null) return EXIT_CODES.failed;
   print(`${flags.text}\n`);

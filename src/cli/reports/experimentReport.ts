@@ -9,7 +9,7 @@ import { type PartialExperimentSettings, resolveClusterTiming } from '../../expe
 import { type AdvisedTimeoutConfigSnippet, buildAdvisedConfigSnippet } from '../../experiments/systemConfig.ts';
 import { etcdHeartbeatMs } from '../../experiments/systems.ts';
 import { experimentWords as words } from '../../i18n/en/experimentWords.ts';
-import { describeTimeoutTuningRules, listRecommendedConfigRisks } from '../../i18n/en/systemWords.ts';
+import { describeTimeoutTuningRules } from '../../i18n/en/systemWords.ts';
 import type { AnsiTextStyles } from '../io/style.ts';
 import { formatListJson } from './listReport.ts';
 
@@ -38,16 +38,22 @@ function inputLines({ question, values }: ExperimentPlan, typed: PartialExperime
   });
 }
 
-/** Returns the lines that accompany a system's advised settings: their risks, their inputs, and how the trials differ from them. */
+/** Returns the advice and its warnings, one to a line. */
+export function adviceLines(plan: ExperimentPlan, result: ExperimentResult): string[] {
+  const { headline, detail } = words.advice(plan, result);
+  return [headline, detail, ...words.warnings(plan, result).map((warning) => `Warning: ${warning}`)];
+}
+
+/** Returns the lines that accompany a system's advised settings: their inputs, and how the trials differ from them. */
 export function explainAdvisedSettings(
   plan: ExperimentPlan,
   flags: AdvisedTimeoutConfigSnippet,
   typed: PartialExperimentSettings,
 ): string[] {
-  const inputs = inputLines(plan, typed);
   return [
-    ...listRecommendedConfigRisks(flags).map((warning) => `Warning: ${warning}`),
-    ...(inputs.length === 0 ? [] : ['This rests on:', ...inputs]),
+    'This rests on:',
+    ...inputLines(plan, typed),
+    `  trials for each timeout: ${formatWithCommas(plan.question.times)} (--trials)`,
     describeTimeoutTuningRules(flags),
     `${words.leavesOut}:`,
     ...[...words.leftOut(plan), ...heartbeatDifference(flags)].map((each) => `  ${each}`),
@@ -75,7 +81,7 @@ export function formatExperimentReport(
 ): string {
   const { name, measure, times } = plan.question;
   const leavesOut = words.leftOut(plan);
-  const { headline, detail } = words.advice(plan, result);
+  const { detail } = words.advice(plan, result);
   const rows = words.summaryTable(plan, result);
   const width = (at: number): number => Math.max(...rows.map((row) => row[at]?.length ?? 0));
   const advised = result.advice.kind === 'compare' || !('column' in result.advice) ? null : result.advice.column;
@@ -88,11 +94,11 @@ export function formatExperimentReport(
       ? [`${words.column(plan, place)}: ${words.whyNever(plan, place, column)}`]
       : [],
   );
-  const { axis, dots } = words.measures[measure];
+  const { axis, dot, dots } = words.measures[measure];
   const parts = [
     [name, ...inputLines(plan, typed)],
-    [headline, detail],
-    [`${axis}, in ${formatWithCommas(times)} ${dots} each:`, ...table],
+    adviceLines(plan, result),
+    [`${axis}, in ${formatWithCommas(times)} ${times === 1 ? dot : dots} each:`, ...table],
     result.advice.kind === 'noMajority' ? [] : hopeless,
     leavesOut.length === 0 ? [] : [`${words.leavesOut}:`, ...leavesOut.map((sentence) => `  ${sentence}`)],
   ];
@@ -117,6 +123,6 @@ export function formatExperimentResultJson(plan: ExperimentPlan, result: Experim
     ...result.columns[place],
     ...(Object.keys(printed).length > 0 && { printed }),
   }));
-  const advice = { ...result.advice, ...words.advice(plan, result) };
+  const advice = { ...result.advice, ...words.advice(plan, result), warnings: words.warnings(plan, result) };
   return `${JSON.stringify({ question: name, measure, fields: plan.values, times, advice, ...exported, columns, leavesOut: words.leftOut(plan) }, null, 2)}\n`;
 }

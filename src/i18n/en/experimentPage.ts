@@ -3,7 +3,6 @@ import type { ExperimentResult, ExperimentVariantStatistics } from '../../experi
 import type { ExperimentPlan, ReplayableTrial } from '../../experiments/trials.ts';
 import type { ExperimentMetricName } from '../../experiments/experimentDefinition.ts';
 import type { ExperimentSettingName, ExperimentSettings } from '../../experiments/experimentSettings.ts';
-import { buildAdvisedConfigSnippet } from '../../experiments/systemConfig.ts';
 import type { ModelledRaftSystem } from '../../experiments/systems.ts';
 import { formatWithCommas } from '../../base/numberFormat.ts';
 import type { LeaderChangeReport } from '../../importers/why/leaderReport.ts';
@@ -12,7 +11,6 @@ import type { ExperimentValueOrigin } from '../../session/experiments/experiment
 import type { TrialId } from '../../session/experiments/trialProtocol.ts';
 import { type ExperimentAdviceText, experimentWords } from './experimentWords.ts';
 import { capitalize, countWithNoun } from './nouns.ts';
-import { listRecommendedConfigRisks } from './systemWords.ts';
 
 const { measures, time } = experimentWords;
 
@@ -87,11 +85,6 @@ export const experimentPageWords = {
     return count === 'stopped' && answer.advice.kind === 'counting'
       ? { headline: 'Stopped before there were enough runs for advice.', detail: 'Continue, or change a number.' }
       : experimentWords.advice(plan, answer);
-  },
-  /** Returns the warnings that must accompany any advice for a real system. */
-  warnings(plan: ExperimentPlan, answer: ExperimentResult): string[] {
-    const flags = buildAdvisedConfigSnippet(plan, answer);
-    return flags === null ? [] : listRecommendedConfigRisks(flags);
   },
   ofLogs: ({ electionTimeout, from, until, isTimed }: LeaderChangeReport): LogBasedExperimentTexts => ({
     timeout: electionTimeout.isLogged ? 'your timeout' : 'the assumed timeout',

@@ -4,7 +4,12 @@
  * An experiment runs many trials for each column of its plot, and a column is one combination of settings. The parameter `place`
  * is always the index of a column.
  */
-import type { ExperimentAdvice, ExperimentResult, ExperimentVariantStatistics } from '../../experiments/experimentResult.ts';
+import {
+  type ExperimentAdvice,
+  type ExperimentResult,
+  type ExperimentVariantStatistics,
+  minReliableTrials,
+} from '../../experiments/experimentResult.ts';
 import { type ExperimentTrial, type ExperimentPlan, baselineIsSystemDefault, type ReplayableTrial } from '../../experiments/trials.ts';
 import {
   settingDefinitions,
@@ -12,7 +17,7 @@ import {
   hasLeaderLease,
   resolveClusterTiming,
 } from '../../experiments/experimentSettings.ts';
-import type { AdvisedTimeoutConfigSnippet } from '../../experiments/systemConfig.ts';
+import { type AdvisedTimeoutConfigSnippet, buildAdvisedConfigSnippet } from '../../experiments/systemConfig.ts';
 import { usesTimeoutMultiplier, minAdvisedTimeout } from '../../experiments/systems.ts';
 import { assertDefined } from '../../base/assert.ts';
 import { formatWithCommas } from '../../base/numberFormat.ts';
@@ -311,6 +316,22 @@ function listLimitations(plan: ExperimentPlan): string[] {
   return [...plan.question.leavesOut, ...listTimerModelAssumptions(plan)];
 }
 
+function warnOfFewTrials(plan: ExperimentPlan): string[] {
+  const [{ times }, needed] = [plan.question, minReliableTrials(plan)];
+  if (times >= needed) return [];
+  return [
+    `This result rests on only ${countWithNoun(times, 'trial')} for each setting, and may be chance. Run at least ${needed} before you rely on it.`,
+  ];
+}
+
+/** Returns the warnings that must accompany the advice: too few trials, and the risks of a real system's settings. */
+function listWarnings(plan: ExperimentPlan, answer: ExperimentResult): string[] {
+  // These results don't depend on the measured times.
+  if (['counting', 'noMajority', 'stallsTooLong'].includes(answer.advice.kind)) return [];
+  const flags = buildAdvisedConfigSnippet(plan, answer);
+  return [...warnOfFewTrials(plan), ...(flags === null ? [] : listRecommendedConfigRisks(flags))];
+}
+
 /**
  * Returns the warnings and notes that accompany an exported system configuration. `assumed` names the fields whose values were
  * neither entered by the user nor presets.
@@ -322,7 +343,7 @@ function systemConfigNotes(plan: ExperimentPlan, flags: AdvisedTimeoutConfigSnip
     return `${label}: ${formatSettingValue(name, is)}${origin}`;
   });
   return {
-    warnings: listRecommendedConfigRisks(flags),
+    warnings: [...warnOfFewTrials(plan), ...listRecommendedConfigRisks(flags)],
     notes: [...(inputs.length === 0 ? [] : [`This rests on ${inputs.join('; ')}.`]), describeTimeoutTuningRules(flags)],
   };
 }
@@ -389,6 +410,7 @@ export const experimentWords = {
   causes: TRIAL_CAUSE_LABELS,
   printed: STATISTIC_LABELS,
   advice,
+  warnings: listWarnings,
   whyNever: explainUnfinished,
   /** Explains why one trial took as long as it did. */
   why: ({ reason, dot }: Pick<ReplayableTrial, 'reason' | 'dot'>): RichText => explainExperimentTrial(reason, dot.ms),
