@@ -15,6 +15,7 @@ import {
   settingDefinitions,
   type ExperimentSettingName,
   hasLeaderLease,
+  longestLeaderSilenceMs,
   resolveClusterTiming,
 } from '../../experiments/experimentSettings.ts';
 import { type AdvisedTimeoutConfigSnippet, buildAdvisedConfigSnippet } from '../../experiments/systemConfig.ts';
@@ -86,7 +87,10 @@ function adviceContext(plan: ExperimentPlan, answer: ExperimentResult) {
   const figures = (place: number): string =>
     `half of the ${dots} are over in ${formatMeasuredTime(at(place).half)}, and 95 of 100 in ${formatMeasuredTime(at(place).p95)}`;
   const withUsual = plan.usual === null ? '' : `With ${baselineLabel(plan)} of ${name(plan.usual)}`;
-  return { plan, answer, measure, dots, at, name, figures, withUsual };
+  const { settings } = assertDefined(plan.columns[0], 'a column');
+  /** What keeps a live leader from sending heartbeats for longest. */
+  const silence = longestLeaderSilenceMs(settings) > resolveClusterTiming(settings).stall[1] ? 'disk write' : 'stall';
+  return { plan, answer, measure, dots, at, name, figures, withUsual, silence };
 }
 
 const ADVICE: {
@@ -104,14 +108,14 @@ const ADVICE: {
     headline: 'None of these settings works reliably.',
     detail: explainUnfinished(plan, plan.columns.length - 1, at(plan.columns.length - 1)),
   }),
-  stallsTooLong(given, { plan }) {
+  stallsTooLong(given, { plan, silence }) {
     const lease = hasLeaderLease(assertDefined(plan.columns[0], 'a column').settings)
       ? 'The leader steps down when its lease, half of the timeout, ends without replies. '
       : '';
     const limit = plan.system !== null && usesTimeoutMultiplier(plan.system) ? ` ${describeMaxElectionTimeout(plan.system)}` : '';
     return {
-      headline: `Every one of these timeouts is too short for a stall of ${formatMeasuredTime(given.stallMs)}.`,
-      detail: `${lease}It would take a timeout of more than ${formatMeasuredTime(given.neededMs)}.${limit} Find the cause of the stalls instead.`,
+      headline: `Every one of these timeouts is too short for a ${silence} of ${formatMeasuredTime(given.stallMs)}.`,
+      detail: `${lease}It would take a timeout of more than ${formatMeasuredTime(given.neededMs)}.${limit} Find the cause of the long ${silence}s instead.`,
     };
   },
   belowMinimum: ({ best, minimum }, { plan, name }) => ({
@@ -119,10 +123,10 @@ const ADVICE: {
     detail:
       `${name(best)} is enough for these runs, which have no sudden delays. But ${describeMinElectionTimeout(plan.system, minimum)}. ${describeMaxElectionTimeout(plan.system)}`.trim(),
   }),
-  timeout(given, { plan, answer, at, name, figures, withUsual }) {
+  timeout(given, { plan, answer, at, name, figures, withUsual, silence }) {
     const shorter = {
       gainsLittle: ' A shorter timeout gains almost nothing.',
-      stalls: ` A ${answer.columns[given.column - 1]?.trippedByStalls ? '' : 'much '}shorter timeout wouldn’t outlast a stall of ${formatMeasuredTime(given.stallMs)}.`,
+      stalls: ` A ${answer.columns[given.column - 1]?.trippedByStalls ? '' : 'much '}shorter timeout wouldn’t outlast a ${silence} of ${formatMeasuredTime(given.stallMs)}.`,
       minimum: ' A shorter timeout leaves too little margin.',
     };
     const other = plan.usual === null || plan.usual === given.column ? null : at(plan.usual);
@@ -130,7 +134,7 @@ const ADVICE: {
       plan.usual !== null &&
       resolveClusterTiming(assertDefined(plan.columns[plan.usual], 'the column').settings).nominalMs < given.minimum.ms;
     const against = other?.trippedByStalls
-      ? ', your longest stall can set off an election.'
+      ? `, your longest ${silence} can set off an election.`
       : other?.p95 === null
         ? ', many failures never end.'
         : isUsualTooShort
@@ -147,13 +151,13 @@ const ADVICE: {
           : `That’s${edge.slice(1)}. `;
     const why =
       (given.shorter === 'gainsLittle' && explainRetries(plan, answer, given.column)) ||
-      ` At ${name(given.column)}, a stall of more than ${formatToleratedStall(settings)} can set off an election.`;
+      ` At ${name(given.column)}, a ${silence} of more than ${formatToleratedStall(settings)} can set off an election.`;
     return {
       headline: `Take ${name(given.column)}${plan.system === null ? '' : ` for ${plan.system}`}.${given.shorter === null ? '' : shorter[given.shorter]}`,
       detail: `${best}Then ${figures(given.column)}.${other === null ? '' : ` ${withUsual}${against}`}${why}`,
     };
   },
-  fewElections(given, { plan, at, name, withUsual }) {
+  fewElections(given, { plan, at, name, withUsual, silence }) {
     const place = plan.usual ?? 0;
     const perDay = at(place).figure ?? 0;
     const count =
@@ -170,7 +174,7 @@ const ADVICE: {
     const before = given.column === best ? best - 1 : -1;
     const risk =
       before >= 0 && at(before).figure === 0 && at(before).trippedByStalls
-        ? ` At ${name(before)} these runs had none, but the longest stall could set one off.`
+        ? ` At ${name(before)} these runs had none, but the longest ${silence} could set one off.`
         : '';
     return {
       headline: `${withUsual || `With ${name(place)}`}, expect ${at(place).never > 0 ? 'long times without a leader' : count}.`,

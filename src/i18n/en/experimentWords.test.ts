@@ -1,0 +1,32 @@
+/** Checks that the sentences of an experiment's advice follow from its measurements. */
+import { expect, it } from 'vitest';
+import { assertDefined } from '../../base/assert.ts';
+import { builtInExperiment } from '../../experiments/builtInExperiments.ts';
+import { summarizeTrials } from '../../experiments/experimentResult.ts';
+import type { ExperimentSettings, PartialExperimentSettings } from '../../experiments/experimentSettings.ts';
+import type { ModelledRaftSystem } from '../../experiments/systems.ts';
+import { type ExperimentTrial, planExperiment } from '../../experiments/trials.ts';
+import { experimentWords } from './experimentWords.ts';
+
+type Outcome = (settings: ExperimentSettings, number: number) => Partial<ExperimentTrial>;
+
+/** Returns the headline and the detail for 200 made-up trials in each column. */
+function adviceFor(id: string, values: PartialExperimentSettings, system: ModelledRaftSystem | null, outcome: Outcome): string {
+  const plan = planExperiment({ ...assertDefined(builtInExperiment(id), id), times: 200 }, values, system);
+  const usual = { ms: 100, cause: 'firstTry', elections: 0, tally: null } as const;
+  const trials = plan.columns.flatMap(({ settings }, column) =>
+    Array.from({ length: 200 }, (_, i) => ({ ...usual, column, number: i + 1, ...outcome(settings, i + 1) })),
+  );
+  const { headline, detail } = experimentWords.advice(plan, summarizeTrials(plan, trials));
+  return `${headline} ${detail}`;
+}
+
+it('blames the disk write or the stall, whichever silences the leader for longer', () => {
+  const text = (stallMs: number, system: ModelledRaftSystem = 'etcd') =>
+    adviceFor('election-timeout', { roundTripMs: 2, writeMs: [0, 2000], stallMs }, system, ({ timeoutMs }) => ({ ms: Number(timeoutMs) }));
+  expect(text(100)).toMatch(/outlast a disk write of 2 s.* your longest disk write/);
+  expect(text(100)).not.toContain('stall');
+  expect(text(3000)).toMatch(/outlast a stall of 3 s.* your longest stall/);
+  // Consul's heartbeats don't wait for the disk.
+  expect(text(1000, 'Consul')).not.toContain('disk');
+});
