@@ -30,3 +30,12 @@ it('blames the disk write or the stall, whichever silences the leader for longer
   // Consul's heartbeats don't wait for the disk.
   expect(text(1000, 'Consul')).not.toContain('disk');
 });
+
+it.each([200, 120])('counts the %i trials that elected no leader', (never) => {
+  const failingAt =
+    (timeout: string): Outcome =>
+    ({ timeoutMs }, number) => ({ ms: String(timeoutMs) === timeout && number <= never ? null : 100 });
+  const counted = `no leader is elected in ${never} of 200 failures`;
+  expect(adviceFor('paper-randomness', {}, null, failingAt('150,150'))).toContain(`With 150–150 ms, ${counted}.`);
+  expect(adviceFor('election-timeout', {}, null, failingAt('1000'))).toContain(`of 1,000 ms, ${counted}.`);
+});

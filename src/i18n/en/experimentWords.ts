@@ -86,11 +86,16 @@ function adviceContext(plan: ExperimentPlan, answer: ExperimentResult) {
   const name = (place: number): string => formatPlotColumnLabel(plan, place);
   const figures = (place: number): string =>
     `half of the ${dots} are over in ${formatMeasuredTime(at(place).half)}, and 95 of 100 in ${formatMeasuredTime(at(place).p95)}`;
+  const unfinished = (place: number): string => {
+    const { never, dots: all } = at(place);
+    const missing = measure === 'write' ? 'nothing is committed' : measure === 'read' ? 'no reply comes' : 'no leader is elected';
+    return `${missing} in ${formatWithCommas(never)} of ${formatWithCommas(all)} ${dots}`;
+  };
   const withUsual = plan.usual === null ? '' : `With ${baselineLabel(plan)} of ${name(plan.usual)}`;
   const { settings } = assertDefined(plan.columns[0], 'a column');
   /** What keeps a live leader from sending heartbeats for longest. */
   const silence = longestLeaderSilenceMs(settings) > resolveClusterTiming(settings).stall[1] ? 'disk write' : 'stall';
-  return { plan, answer, measure, dots, at, name, figures, withUsual, silence };
+  return { plan, answer, measure, dots, at, name, figures, unfinished, withUsual, silence };
 }
 
 const ADVICE: {
@@ -123,7 +128,7 @@ const ADVICE: {
     detail:
       `${name(best)} is enough for these runs, which have no sudden delays. But ${describeMinElectionTimeout(plan.system, minimum)}. ${describeMaxElectionTimeout(plan.system)}`.trim(),
   }),
-  timeout(given, { plan, answer, at, name, figures, withUsual, silence }) {
+  timeout(given, { plan, answer, at, name, figures, unfinished, withUsual, silence }) {
     const shorter = {
       gainsLittle: ' A shorter timeout gains almost nothing.',
       stalls: ` A ${answer.columns[given.column - 1]?.trippedByStalls ? '' : 'much '}shorter timeout wouldn’t outlast a ${silence} of ${formatMeasuredTime(given.stallMs)}.`,
@@ -136,7 +141,7 @@ const ADVICE: {
     const against = other?.trippedByStalls
       ? `, your longest ${silence} can set off an election.`
       : other?.p95 === null
-        ? ', many failures never end.'
+        ? `, ${unfinished(plan.usual ?? 0)}.`
         : isUsualTooShort
           ? ' the margin is too small.'
           : ` it’s ${formatMeasuredTime(other?.half ?? null)} and ${formatMeasuredTime(other?.p95 ?? null)}.`;
@@ -229,7 +234,7 @@ const ADVICE: {
         lease,
     };
   },
-  compare(given, { plan, measure, dots, at, name }) {
+  compare(given, { plan, measure, dots, at, name, unfinished }) {
     const [quick, slow] = [at(given.column), at(given.slowest)];
     const [most, least] = given.factors.toSorted((a, b) => Math.abs(Math.log(b.times)) - Math.abs(Math.log(a.times)));
     const named = (setting: ExperimentSettingName): string =>
@@ -252,9 +257,12 @@ const ADVICE: {
       const agreement =
         percent <= 25 ? `These runs come within ${percent} % of the published figures.` : 'These runs differ from the published figures.';
       if (plan.columns.every(({ values }) => values.timeoutMs === undefined)) return { headline: agreement, detail: published.join(' ') };
-      const worst = slow.half === null ? 'mostly elects no leader' : `takes ${formatMeasuredTime(slow.half)}`;
+      const worst =
+        slow.half === null
+          ? `With ${name(given.slowest)}, ${unfinished(given.slowest)}`
+          : `${name(given.slowest)} takes ${formatMeasuredTime(slow.half)}`;
       return {
-        headline: `Half of the ${dots} are over in ${formatMeasuredTime(quick.half)} with ${name(given.column)}. ${name(given.slowest)} ${worst}.`,
+        headline: `Half of the ${dots} are over in ${formatMeasuredTime(quick.half)} with ${name(given.column)}. ${worst}.`,
         detail: `${agreement} ${published.join(' ')}`,
       };
     }
@@ -265,7 +273,7 @@ const ADVICE: {
       };
     return {
       headline: `${capitalize(describePlotColumn(plan, given.column))} is the quickest: half of the ${dots} are over in ${formatMeasuredTime(quick.half)}.${belowMinimum(plan, given.column)}`,
-      detail: `With ${describePlotColumn(plan, given.slowest)} ${slow.half === null ? 'most never end' : `it’s ${formatMeasuredTime(slow.half)}`}.${growth}`,
+      detail: `With ${describePlotColumn(plan, given.slowest)} ${slow.half === null ? unfinished(given.slowest) : `it’s ${formatMeasuredTime(slow.half)}`}.${growth}`,
     };
   },
 };
