@@ -119,7 +119,7 @@ const MIN_TRIALS_FOR_ADVICE = 200;
 /** A comparison recommends nothing and rests on medians, which settle sooner than the 95th percentile. */
 const MIN_TRIALS_FOR_COMPARISON = 100;
 /** A time of at most this multiple of the best time counts as equally good. */
-const NEAR_BEST_FACTOR = 1.15;
+export const NEAR_BEST_FACTOR = 1.15;
 const DAY_MS = 86_400_000;
 
 /** Returns the number of trials per column below which an experiment's result needs a warning. */

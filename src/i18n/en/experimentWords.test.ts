@@ -39,3 +39,12 @@ it.each([200, 120])('counts the %i trials that elected no leader', (never) => {
   expect(adviceFor('paper-randomness', {}, null, failingAt('150,150'))).toContain(`With 150–150 ms, ${counted}.`);
   expect(adviceFor('election-timeout', {}, null, failingAt('1000'))).toContain(`of 1,000 ms, ${counted}.`);
 });
+
+it('compares slow nodes with none, and calls only a small difference little', () => {
+  const text = (slowMs: number, trials = 200) =>
+    adviceFor('slow-nodes', {}, null, ({ slowNodes }, number) => ({ ms: slowNodes > 1 && number <= trials ? slowMs : 198 }));
+  expect(text(332)).toContain('With 3 slow nodes, the median rises from 198 ms to 332 ms.');
+  expect(text(332, 20)).toContain('the 95th percentile rises from 198 ms to 332 ms.');
+  expect(text(210)).toContain('little difference');
+  for (const slowMs of [210, 332, 900]) expect(text(slowMs)).toContain('With 0 slow nodes it’s 198 ms');
+});

@@ -9,6 +9,7 @@ import {
   type ExperimentResult,
   type ExperimentVariantStatistics,
   minReliableTrials,
+  NEAR_BEST_FACTOR,
 } from '../../experiments/experimentResult.ts';
 import { type ExperimentTrial, type ExperimentPlan, baselineIsSystemDefault, type ReplayableTrial } from '../../experiments/trials.ts';
 import {
@@ -76,6 +77,17 @@ function belowMinimum(plan: ExperimentPlan, place: number): string {
   const minimum = minAdvisedTimeout(settings);
   if (values.timeoutMs === undefined || resolveClusterTiming(settings).nominalMs >= minimum.ms) return '';
   return ` That’s too short for a real cluster: ${describeMinElectionTimeout(null, minimum)}.`;
+}
+
+/** Describes how the median, or else the 95th percentile, rises from one column to another. Null if neither rises notably. */
+function describeRise(before: ExperimentVariantStatistics, after: ExperimentVariantStatistics) {
+  const key = (['half', 'p95'] as const).find((each) => (after[each] ?? 0) > NEAR_BEST_FACTOR * (before[each] ?? Infinity));
+  if (key === undefined) return null;
+  return {
+    statistic: key === 'half' ? 'median' : '95th percentile',
+    from: formatMeasuredTime(before[key]),
+    to: formatMeasuredTime(after[key]),
+  };
 }
 
 /** Builds the values and helpers that all advice sentences share. */
@@ -192,16 +204,24 @@ const ADVICE: {
   slowNodes(given, { plan, at, figures }) {
     const { slowNodes, nodes: all, slowFirst } = assertDefined(plan.columns[given.column], 'the column').settings;
     const none = slowFirst === 'leader' ? 'A slow leader slows down every write.' : 'No node may be slow.';
-    const more =
-      given.next === null
-        ? ''
-        : ` With ${describePlotColumn(plan, given.next)} it’s ${formatMeasuredTime(at(given.next).half)} and ${formatMeasuredTime(at(given.next).p95)}.`;
+    const others = [...(given.column === 0 ? [] : [0]), ...(given.next === null ? [] : [given.next])];
+    const more = others
+      .map(
+        (place) =>
+          ` With ${describePlotColumn(plan, place)} it’s ${formatMeasuredTime(at(place).half)} and ${formatMeasuredTime(at(place).p95)}.`,
+      )
+      .join('');
+    const rise = describeRise(at(0), at(given.column));
+    const allSlow =
+      rise === null
+        ? 'This much slowness makes little difference.'
+        : `With ${describePlotColumn(plan, given.column)}, the ${rise.statistic} rises from ${rise.from} to ${rise.to}.`;
     return {
       headline:
         slowNodes === 0
           ? none
           : given.next === null
-            ? 'This much slowness makes little difference.'
+            ? allSlow
             : `${slowNodes} of ${all} nodes may be slow${slowFirst === 'leader' ? '' : ', as long as the leader isn’t'}.`,
       detail: `With ${describePlotColumn(plan, given.column)}, ${figures(given.column)}.${more}`,
     };
