@@ -8,6 +8,7 @@ import type { ExperimentAdviceMethod } from './experimentDefinition.ts';
 import {
   type ExperimentSettingName,
   type ExperimentSettings,
+  exceedsLeaseDrift,
   longestLeaderSilenceMs,
   minStallSafeTimeoutMs,
   resolveClusterTiming,
@@ -265,10 +266,11 @@ const ADVICE_RULES: Readonly<
 
   freshRead(plan, columns) {
     const answered = [...columns.entries()].filter(([, { figure }]) => figure !== null);
-    // Exclude local reads: even if all of them happened to be fresh, they guarantee nothing.
-    const fresh = answered.filter(
-      ([columnIndex, { aboveZero }]) => aboveZero === 0 && plan.columns[columnIndex]?.settings.read !== 'local',
-    );
+    // Local reads, and leases with too much clock drift, guarantee nothing, even if all of these reads happened to be fresh.
+    const fresh = answered.filter(([columnIndex, { aboveZero }]) => {
+      const settings = settingsAt(plan, columnIndex);
+      return aboveZero === 0 && settings.read !== 'local' && !exceedsLeaseDrift(settings);
+    });
     const [quickest] = fresh.sort(([, a], [, b]) => (a.figure ?? 0) - (b.figure ?? 0));
     const [stalest] = answered.filter(([, { aboveZero }]) => aboveZero > 0).sort(([, a], [, b]) => (b.longest ?? 0) - (a.longest ?? 0));
     return answered.length === 0

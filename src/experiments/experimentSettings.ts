@@ -12,6 +12,7 @@ import {
   readNumber,
   readEnum,
 } from '../scenarios/decode/reader.ts';
+import { defaultRaftOptions } from '../trace/run.ts';
 import type { Json } from '../trace/scenario.ts';
 
 export type MillisecondRange = readonly [low: number, high: number];
@@ -242,4 +243,12 @@ export function maxToleratedStallMs(settings: ExperimentSettings): number {
   if (!hasLeaderLease(settings)) return Math.max(0, timeout[0] - heartbeatMs - (roundTrip[1] - roundTrip[0]) / 2);
   const intervalMs = Math.max(heartbeatMs, Math.min(2 * heartbeatMs, HASHICORP_COMMIT_MS));
   return Math.max(0, timeout[0] / 2 - intervalMs - roundTrip[1]);
+}
+
+/**
+ * Returns whether reads rely on a lease although the clocks differ by more than it allows for. A fast clock counts too, because it
+ * undercuts the lease as soon as another node leads.
+ */
+export function exceedsLeaseDrift({ read, checkQuorum, clockPercent }: ExperimentSettings): boolean {
+  return read === 'lease' && checkQuorum && Math.max(clockPercent / 100, 100 / clockPercent) > 1 + defaultRaftOptions.clockDriftBound;
 }

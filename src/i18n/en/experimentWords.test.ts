@@ -48,3 +48,14 @@ it('compares slow nodes with none, and calls only a small difference little', ()
   expect(text(210)).toContain('little difference');
   for (const slowMs of [210, 332, 900]) expect(text(slowMs)).toContain('With 0 slow nodes it’s 198 ms');
 });
+
+it('advises a lease only within its bound on clock drift, and reports every kind of read that was stale', () => {
+  const text = (clockPercent: number, staleLeases = 0) =>
+    adviceFor('stale-reads', { clockPercent }, null, ({ read }, number) => ({
+      ms: read === 'local' ? 4000 : read === 'lease' && number <= staleLeases ? 50 : 0,
+      tally: [1, read === 'log' ? 24 : read === 'readIndex' ? 20 : 0],
+    }));
+  for (const clock of [91, 100, 110]) expect(text(clock)).toContain('“lease” is the quickest');
+  for (const clock of [80, 90, 111]) expect(text(clock)).toMatch(/“ReadIndex” is the quickest.* aren’t safe.*none was stale/);
+  expect(text(70, 3)).toContain('aren’t safe. With “lease”, 3 of 200 reads were stale, by up to 50 ms.');
+});

@@ -15,6 +15,7 @@ import { type ExperimentTrial, type ExperimentPlan, baselineIsSystemDefault, typ
 import {
   settingDefinitions,
   type ExperimentSettingName,
+  exceedsLeaseDrift,
   hasLeaderLease,
   longestLeaderSilenceMs,
   resolveClusterTiming,
@@ -240,18 +241,26 @@ const ADVICE: {
           detail: `Half of the ${dots} then cost ${formatMeasuredTime(at(given.column).half)} or less, and 95 of 100 cost ${formatMeasuredTime(at(given.column).p95)} or less. With ${describePlotColumn(plan, 0)} it’s ${formatMeasuredTime(at(0).half)} and ${formatMeasuredTime(at(0).p95)}.`,
         },
   freshRead(given, { plan, at }) {
-    const { column: fresh, stalest } = given;
+    const { column: fresh } = given;
+    const stale = [...plan.columns.keys()]
+      .filter((place) => at(place).aboveZero > 0)
+      .map(
+        (place) =>
+          `With ${describePlotColumn(plan, place)}, ${formatWithCommas(at(place).aboveZero)} of ${formatWithCommas(at(place).dots)} reads ${pluralize(at(place).aboveZero, 'was', 'were')} stale, by up to ${formatMeasuredTime(at(place).longest)}.`,
+      );
+    const drifting = plan.columns.findIndex(({ settings }) => exceedsLeaseDrift(settings));
+    const clock = plan.columns[drifting]?.settings.clockPercent;
+    const drift =
+      clock === undefined
+        ? ''
+        : `A clock at ${formatSettingValue('clockPercent', clock)} is further off than a lease allows for, so lease reads aren’t safe${clock > 100 ? ' once another node leads' : ''}${at(drifting).aboveZero === 0 ? ', although none was stale here' : ''}. `;
     const lease = fresh !== null && plan.columns[fresh]?.settings.read === 'lease' ? ' A lease is only as good as your clocks.' : '';
     return {
       headline:
         fresh === null
           ? 'None of these reads can be relied on.'
-          : `Of the reads that are never stale here, ${describePlotColumn(plan, fresh)} is the quickest.`,
-      detail:
-        (stalest === null
-          ? 'No read was stale in these runs, but a local read can be.'
-          : `With ${describePlotColumn(plan, stalest)}, ${formatWithCommas(at(stalest).aboveZero)} of ${formatWithCommas(at(stalest).dots)} reads were stale, by up to ${formatMeasuredTime(at(stalest).longest)}.`) +
-        lease,
+          : `Of the reads that are ${drift === '' ? 'never stale' : 'safe'} here, ${describePlotColumn(plan, fresh)} is the quickest.`,
+      detail: drift + (stale.join(' ') || 'No read was stale in these runs, but a local read can be.') + lease,
     };
   },
   compare(given, { plan, measure, dots, at, name, unfinished }) {
