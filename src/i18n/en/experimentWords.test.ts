@@ -59,3 +59,13 @@ it('advises a lease only within its bound on clock drift, and reports every kind
   for (const clock of [80, 90, 111]) expect(text(clock)).toMatch(/“ReadIndex” is the quickest.* aren’t safe.*none was stale/);
   expect(text(70, 3)).toContain('aren’t safe. With “lease”, 3 of 200 reads were stale, by up to 50 ms.');
 });
+
+it('states the downtime that it costs to avoid elections', () => {
+  const text = (stallMs: number) =>
+    adviceFor('elections-a-day', { stallMs, stallsPerDay: 1 }, 'etcd', ({ timeoutMs }) => {
+      const ms = Math.min(stallMs, 1.3 * Number(timeoutMs));
+      return { ms, elections: ms < stallMs ? 1 : 0, tally: [0, 5000] };
+    });
+  expect(text(30_000)).toContain('median time without a working leader rises from 1.3 s at 1,000 ms to 30 s at 50,000 ms');
+  expect(text(100)).not.toContain('rises');
+});

@@ -189,6 +189,11 @@ const ADVICE: {
       given.column === best
         ? `With ${name(best)} or more, expect none${best === 0 ? '; no shorter timeout was tried' : ''}.`
         : `These runs have none from ${name(best)} on${edgeOfPlot(plan, best)}. But ${describeMinElectionTimeout(plan.system, given.minimum)}, so take ${name(given.column ?? 0)} or more.`;
+    const rise = given.column !== null && given.column > place ? describeRise(at(place), at(given.column)) : null;
+    const cost =
+      rise === null
+        ? ''
+        : ` But waiting out a stall takes longer than replacing the leader: the ${rise.statistic} time without a working leader rises from ${rise.from} at ${name(place)} to ${rise.to} at ${name(given.column ?? 0)}.`;
     const before = given.column === best ? best - 1 : -1;
     const risk =
       before >= 0 && at(before).figure === 0 && at(before).trippedByStalls
@@ -199,7 +204,7 @@ const ADVICE: {
       detail:
         given.column === null
           ? `Even the longest of these timeouts doesn’t prevent them all. ${plan.system !== null && usesTimeoutMultiplier(plan.system) ? describeMaxElectionTimeout(plan.system) : ''}`.trim()
-          : `${calm}${risk} With a longer timeout, the nodes also take longer to notice a real crash.`,
+          : `${calm}${cost}${risk} With a longer timeout, the nodes also take longer to notice a real crash.`,
     };
   },
   slowNodes(given, { plan, at, figures }) {
