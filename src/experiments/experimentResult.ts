@@ -41,6 +41,11 @@ export interface ExperimentVariantStatistics {
    * the mean time to a reply for `read`. Otherwise null.
    */
   readonly figure: number | null;
+  /**
+   * For the `stall` measure, the counts that `figure` is scaled up from: the elections in `quietMs` of simulated time between
+   * stalls, and those that followed a stall.
+   */
+  readonly elections?: { readonly quiet: number; readonly quietMs: number; readonly afterStalls: number };
   /** True if the cluster's own stalls can depose a leader at this column's election timeout. */
   readonly trippedByStalls: boolean;
   /** The number of trials for each cause. */
@@ -121,7 +126,7 @@ const MIN_TRIALS_FOR_ADVICE = 200;
 const MIN_TRIALS_FOR_COMPARISON = 100;
 /** A time of at most this multiple of the best time counts as equally good. */
 export const NEAR_BEST_FACTOR = 1.15;
-const DAY_MS = 86_400_000;
+export const DAY_MS = 86_400_000;
 
 /** Returns the number of trials per column below which an experiment's result needs a warning. */
 export function minReliableTrials({ question }: ExperimentPlan): number {
@@ -154,8 +159,9 @@ function summarizeColumn(plan: ExperimentPlan, column: number, trials: readonly 
   const sum = (of: (trial: ExperimentTrial) => number | null | undefined): number =>
     trials.reduce((all, trial) => all + (of(trial) ?? 0), 0);
   const [count, ms] = [sum(({ tally }) => tally?.[0]), sum(({ tally }) => tally?.[1])];
+  const afterStalls = sum(({ elections }) => elections);
   const figures = {
-    stall: (DAY_MS * count) / ms + (settings.stallsPerDay * sum(({ elections }) => elections)) / trials.length,
+    stall: (DAY_MS * count) / ms + (settings.stallsPerDay * afterStalls) / trials.length,
     write: (1000 * count) / ms,
     read: ms / count,
     failover: NaN,
@@ -174,6 +180,7 @@ function summarizeColumn(plan: ExperimentPlan, column: number, trials: readonly 
     longest: quantile(1),
     mean: ended.length === 0 ? null : sum((trial) => trial.ms) / ended.length,
     figure: Number.isFinite(figures[measure]) ? figures[measure] : null,
+    ...(measure === 'stall' && { elections: { quiet: count, quietMs: Math.round(ms), afterStalls } }),
     trippedByStalls: longestLeaderSilenceMs(settings) > 0 && resolveClusterTiming(settings).nominalMs <= minStallSafeTimeoutMs(settings),
     causes,
   };

@@ -69,3 +69,18 @@ it('states the downtime that it costs to avoid elections', () => {
   expect(text(30_000)).toContain('median time without a working leader rises from 1.3 s at 1,000 ms to 30 s at 50,000 ms');
   expect(text(100)).not.toContain('rises');
 });
+
+it('says how many elections a daily rate is scaled up from, and forecasts nothing from a few', () => {
+  const text = (quiet: number, lossPercent = 20, elections = 0) =>
+    adviceFor('elections-a-day', { lossPercent, stallsPerDay: 1 }, 'Consul', ({ timeoutMs }, number) => ({
+      elections,
+      tally: [Number(timeoutMs) > 3000 && number <= quiet ? 1 : 0, 36_000],
+    }));
+  expect(text(1)).toMatch(/is uncertain.* 12 a day is scaled up from 1 election in 2 simulated hours.* At 3,000 ms .* may be chance/);
+  // The 200 elections after stalls add only one a day, so they don't make the estimate any better.
+  expect(text(1, 20, 1)).toMatch(/is uncertain.* 200 elections in 200 stalls and 1 election in/);
+  expect(text(50)).toContain('expect about 600 elections a day. That’s based on 50 elections in 2 simulated hours');
+  expect(text(0)).toContain('can’t rule out up to 36 elections a day');
+  for (const quiet of [0, 1]) expect(text(quiet)).not.toContain('expect');
+  expect(text(0, 0)).toContain('expect no elections');
+});

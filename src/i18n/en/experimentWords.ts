@@ -27,6 +27,7 @@ import { formatWithCommas } from '../../base/numberFormat.ts';
 import { escapeAndTruncate } from '../../base/escapeText.ts';
 import type { RichText } from '../text.ts';
 import { explainExperimentTrial, formatMeasuredTime } from './trialReasons.ts';
+import { describeElectionRate } from './electionRateWords.ts';
 import { pluralize, capitalize, countWithNoun } from './nouns.ts';
 import {
   listRecommendedConfigRisks,
@@ -175,36 +176,31 @@ const ADVICE: {
       detail: `${best}Then ${figures(given.column)}.${other === null ? '' : ` ${withUsual}${against}`}${why}`,
     };
   },
-  fewElections(given, { plan, at, name, withUsual, silence }) {
+  fewElections(given, context) {
+    const { plan, answer, at, name, withUsual, silence } = context;
     const place = plan.usual ?? 0;
-    const perDay = at(place).figure ?? 0;
-    const count =
-      perDay === 0
-        ? 'no elections'
-        : perDay < 1
-          ? 'less than one election a day'
-          : `about ${formatEstimate(perDay)} ${pluralize(Number(formatEstimate(perDay)), 'election', 'elections')} a day`;
+    const { forecast, evidence } = describeElectionRate(plan, answer, place);
+    const headline = `${withUsual || `With ${name(place)}`}, ${forecast}.`;
+    if (given.column === null) return { headline, detail: `${evidence} ${explainUnavoidableElections(context)}`.trim() };
     const best = given.best ?? 0;
+    const losesMessages = plan.columns.some(({ settings }) => settings.lossPercent > 0);
     const calm =
       given.column === best
-        ? `With ${name(best)} or more, expect none${best === 0 ? '; no shorter timeout was tried' : ''}.`
-        : `These runs have none from ${name(best)} on${edgeOfPlot(plan, best)}. But ${describeMinElectionTimeout(plan.system, given.minimum)}, so take ${name(given.column ?? 0)} or more.`;
-    const rise = given.column !== null && given.column > place ? describeRise(at(place), at(given.column)) : null;
+        ? `With ${name(best)} or more, ${losesMessages ? 'these runs had none, but lost messages can still cause some' : 'expect none'}${best === 0 ? '; no shorter timeout was tried' : ''}.`
+        : `These runs have none from ${name(best)} on${edgeOfPlot(plan, best)}. But ${describeMinElectionTimeout(plan.system, given.minimum)}, so take ${name(given.column)} or more.`;
+    const rise = given.column > place ? describeRise(at(place), at(given.column)) : null;
     const cost =
       rise === null
         ? ''
-        : ` But waiting out a stall takes longer than replacing the leader: the ${rise.statistic} time without a working leader rises from ${rise.from} at ${name(place)} to ${rise.to} at ${name(given.column ?? 0)}.`;
+        : ` But waiting out a stall takes longer than replacing the leader: the ${rise.statistic} time without a working leader rises from ${rise.from} at ${name(place)} to ${rise.to} at ${name(given.column)}.`;
     const before = given.column === best ? best - 1 : -1;
     const risk =
       before >= 0 && at(before).figure === 0 && at(before).trippedByStalls
         ? ` At ${name(before)} these runs had none, but the longest ${silence} could set one off.`
         : '';
     return {
-      headline: `${withUsual || `With ${name(place)}`}, expect ${at(place).never > 0 ? 'long times without a leader' : count}.`,
-      detail:
-        given.column === null
-          ? `Even the longest of these timeouts doesn’t prevent them all. ${plan.system !== null && usesTimeoutMultiplier(plan.system) ? describeMaxElectionTimeout(plan.system) : ''}`.trim()
-          : `${calm}${cost}${risk} With a longer timeout, the nodes also take longer to notice a real crash.`,
+      headline,
+      detail: `${evidence} ${calm}${cost}${risk} With a longer timeout, the nodes also take longer to notice a real crash.`.trim(),
     };
   },
   slowNodes(given, { plan, at, figures }) {
@@ -311,6 +307,18 @@ const ADVICE: {
     };
   },
 };
+
+/** Explains why no timeout is advised against needless elections, although shorter ones may have had none in the trials. */
+function explainUnavoidableElections({ plan, answer, name, silence }: ReturnType<typeof adviceContext>): string {
+  const last = plan.columns.length - 1;
+  const observed = (place: number): string => describeElectionRate(plan, answer, place).observed;
+  const calm = answer.columns.findLastIndex(({ figure, never }) => figure === 0 && never === 0);
+  const limit = plan.system !== null && usesTimeoutMultiplier(plan.system) ? ` ${describeMaxElectionTimeout(plan.system)}` : '';
+  if (calm === last)
+    return `At ${name(last)}, the longest timeout, these runs had none, but the longest ${silence} could set one off.${limit}`;
+  const chance = calm < 0 ? '' : ` At ${name(calm)} there was ${observed(calm)}, which may be chance.`;
+  return `The longest timeout, ${name(last)}, still had ${observed(last)}.${chance}${limit}`;
+}
 
 /**
  * Explains why a shorter timeout gains little, by comparing how often the first election fails. The advised timeout is compared
