@@ -89,6 +89,18 @@ test.describe('a new visitor', () => {
     expect(await frameParts(page)).toEqual(['bar', 'column', 'stage']);
     await expect(page).toHaveURL(address);
   });
+
+  test('a phone has a trial’s actions in the menu above its run', { tag: '@full' }, async ({ page }) => {
+    await page.setViewportSize({ width: 390, height: 844 });
+    const playground = await Playground.openDefault(page, `./${ownAddress}`);
+    for (const name of ['Back', 'Open as your own run']) {
+      await new ExperimentsPageObject(page).waitForResult();
+      await page.getByRole('button', { name: 'Show this run' }).click();
+      await page.getByRole('button').filter({ hasText: 'Timeline' }).click();
+      await page.getByRole('menuitem', { name }).click();
+    }
+    await expect(playground.node('S1')).toHaveAccessibleName(/down/);
+  });
 });
 
 test('four workers give the same trials as one thread, and exported images embed the link', { tag: '@full' }, async ({ page }) => {

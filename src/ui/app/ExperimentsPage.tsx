@@ -87,7 +87,14 @@ function TrialRunPanel() {
       tabs={phone ? [{ id: 'timeline', label: panels.timeline.label }, nodes] : [nodes]}
       selected={tab}
       onSelect={choose}
-      menu={phone ? [{ label: words.whole, run: () => void openTrialInSimulator(page) }] : undefined}
+      menu={
+        phone
+          ? [
+              { label: words.back, run: deselectTrial },
+              { label: words.whole, run: () => void openTrialInSimulator(page) },
+            ]
+          : undefined
+      }
       stageShare={PLOT_SHARE}
       onClose={deselectTrial}
     >
