@@ -1,6 +1,7 @@
 /** Browser tests of experiments. Most use a small custom experiment file, because the built-in experiments simulate thousands of runs. */
 import { readFile } from 'node:fs/promises';
 import { expect, test } from './support/test.ts';
+import { builtInExperimentJson } from '../src/experiments/builtInExperiments.ts';
 import { runTrials } from '../src/experiments/trials.ts';
 import { courseLessons } from '../src/scenarios/course.ts';
 import { extractRunFromImage } from '../src/session/links/runInImage.ts';
@@ -8,7 +9,7 @@ import { experimentHash, createExperimentInput, planExperimentWithinLimit } from
 import { accessibilityViolations, accessibilityViolationsInBothThemes } from './support/axe.ts';
 import { expectWithinBudget, frameParts } from './support/frame.ts';
 import { keyboardInput, answerPrediction, scrollToEndOfText } from './support/lessons.ts';
-import { ExperimentsPageObject, smallExperiment } from './support/experimentsPage.ts';
+import { ExperimentsPageObject, smallExperiment, textsInPlot } from './support/experimentsPage.ts';
 import { Playground } from './support/playground.ts';
 
 test.use({ everything: true });
@@ -203,3 +204,24 @@ test('lesson 3 links to the paperâ€™s experiment, and Esc returns to the lessonâ
   await expect(lesson.getByRole('heading', { name: 'One node has to ask first.' })).toBeVisible();
   await expect(page).toHaveURL(/#lesson=random-timeouts/);
 });
+
+for (const [id, label] of [
+  ['commands-a-second', '7nodes,100ms'],
+  ['stale-reads', 'local,atafollower'],
+  ['rolling-restart', 'PreVoteandhand-over'],
+] as const)
+  test(`no label of ${id} is cut or overprinted on a phone`, { tag: '@full' }, async ({ page }) => {
+    await page.setViewportSize({ width: 390, height: 844 });
+    await Playground.openDefault(
+      page,
+      `./${experimentHash(createExperimentInput({ ...(builtInExperimentJson[id] as object), times: 30 }))}`,
+    );
+    const desk = new ExperimentsPageObject(page);
+    await desk.waitForResult();
+    const texts = await textsInPlot(desk.plot);
+    const { width = 0, height = 0 } = (await desk.plot.boundingBox()) ?? {};
+    expect(texts.map(({ text }) => text.replaceAll(' ', '')).join('')).toContain(label);
+    expect(texts.filter(({ left, right, y }) => left < 0 || right > width || y > height - 5)).toEqual([]);
+    expect(texts.filter((a) => texts.some((b) => a !== b && Math.abs(a.y - b.y) < 11 && a.left < b.right && b.left < a.right))).toEqual([]);
+    await expect(page.getByText('Scroll sideways')).toBeVisible({ visible: id === 'commands-a-second' });
+  });

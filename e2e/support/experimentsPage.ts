@@ -54,3 +54,29 @@ export class ExperimentsPageObject {
     return readFile(await (await download).path());
   }
 }
+
+interface DrawnText {
+  readonly text: string;
+  readonly left: number;
+  readonly right: number;
+  readonly y: number;
+}
+
+/** Makes the plot paint itself again, and returns each text that it draws, with its position on the canvas. */
+export function textsInPlot(plot: Locator): Promise<DrawnText[]> {
+  return plot.locator('canvas').evaluate(async (canvas: HTMLCanvasElement) => {
+    const pen = canvas.getContext('2d');
+    if (pen === null) throw new Error('the plot has no canvas');
+    const texts = new Map<string, DrawnText>();
+    const fillText = pen.fillText.bind(pen);
+    pen.fillText = (text, x, y) => {
+      const { actualBoundingBoxLeft, actualBoundingBoxRight } = pen.measureText(text);
+      if (text !== '') texts.set(`${text} ${x} ${y}`, { text, left: x - actualBoundingBoxLeft, right: x + actualBoundingBoxRight, y });
+      fillText(text, x, y);
+    };
+    const { dataset } = document.documentElement;
+    dataset['theme'] = dataset['theme'] === 'dark' ? 'light' : 'dark';
+    await new Promise(requestAnimationFrame);
+    return [...texts.values()];
+  });
+}

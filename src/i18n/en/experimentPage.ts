@@ -107,11 +107,12 @@ export const experimentPageWords = {
     },
     curvesCaption: (plan: ExperimentPlan) =>
       `${measures[plan.question.measure].axis}, and how many of the ${trialsNoun(plan)} were over by then.`,
+    scrolls: (plan: ExperimentPlan) => `Scroll sideways for all ${plan.columns.length} columns.`,
     half: 'half',
     p95: '95 of 100',
     longer: (count: number) => `${formatWithCommas(count)} longer`,
     never: ({ question }: ExperimentPlan, count: number) =>
-      `${formatWithCommas(count)} ${question.measure === 'read' ? 'unanswered' : 'never'}`,
+      `${formatWithCommas(count)} ${question.measure === 'read' ? 'no reply' : 'never'}`,
     percent: (share: number) => `${Math.round(100 * share)} %`,
     published: (figure: string, ms: number) => `published: ${figure} ${time(ms)}`,
     thisOne: (ms: number | null) => (ms === null ? 'This one never ended.' : `This one: ${time(ms)}.`),

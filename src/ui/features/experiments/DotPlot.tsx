@@ -13,11 +13,10 @@ import { useReducedMotion } from '../../state/layoutStore.ts';
 import { useElementSize } from '../../state/useElementSize.ts';
 import { resizeCanvas } from '../../state/canvas.ts';
 import { onThemeChange, readCanvasPalette } from '../../viz/canvasPalette.ts';
-import { allTrialsTimedOut, paintPlot } from './paintPlot.ts';
+import { allTrialsTimedOut, columnLabelWrapper, paintPlot } from './paintPlot.ts';
 import {
   moveDotSelection,
   nearestTrialDot,
-  minPlotWidth,
   dotForTrial,
   type PositionedTrialDot,
   type PlotChartType,
@@ -34,10 +33,17 @@ export function DotPlot({ form }: { form: PlotChartType }) {
   const selectedColumn = useExperiment(({ played }) => played?.dot.column ?? null);
   const container = useRef<HTMLDivElement>(null);
   const box = useElementSize(container);
+  const [measuring] = useState(() => ({
+    pen: document.createElement('canvas').getContext('2d'),
+    palette: readCanvasPalette(document.documentElement),
+  }));
   const geometry = useMemo(() => {
+    const { pen, palette } = measuring;
+    if (box === null || pen === null) return null;
     const plotted = { plan, columns, answer, selectedColumn };
-    return box && computePlotGeometry(plotted, form, Math.max(box.width, minPlotWidth(plotted, form)), box.height);
-  }, [plan, columns, answer, selectedColumn, form, box]);
+    const room = { width: box.width, height: box.height, canScroll: true };
+    return computePlotGeometry(plotted, form, room, columnLabelWrapper({ pen, palette, words }, plotted));
+  }, [plan, columns, answer, selectedColumn, form, box, measuring, words]);
   const never = answer.columns.findLastIndex(allTrialsTimedOut);
   const summary = answer.columns[never];
   return (
@@ -47,6 +53,7 @@ export function DotPlot({ form }: { form: PlotChartType }) {
       </div>
       <p className={styles.caption}>
         {form === 'curves' ? words.plot.curvesCaption(plan) : words.plot.caption(plan)}
+        {geometry?.scrolls === true && ` ${words.plot.scrolls(plan)}`}
         {summary !== undefined && answer.advice.kind !== 'noMajority' && answer.advice.kind !== 'noAnswer' && (
           <strong> {words.neverAt(plan, never, summary)}</strong>
         )}
@@ -87,6 +94,8 @@ function InteractivePlot({ geometry }: { geometry: PlotGeometry }) {
     else setPointed(next && { ...next.dot, byKey: true });
     event.preventDefault();
   };
+  // In a small plot the chosen dot's label would cover others or be cut off. Its time is also given outside the plot.
+  const hasRoomForLabel = !geometry.isNarrow && !geometry.scrolls;
   const pointedLabel = at === null ? '' : words.plot.pointed(at.dot.ms, words.causes[at.dot.cause]);
   return (
     <div
@@ -107,7 +116,12 @@ function InteractivePlot({ geometry }: { geometry: PlotGeometry }) {
     >
       <canvas ref={canvas} style={{ width, height }} aria-hidden />
       {chosen !== null && (
-        <DotMarker at={chosen} geometry={geometry} text={at === null ? words.plot.thisOne(chosen.dot.ms) : null} isChosen />
+        <DotMarker
+          at={chosen}
+          geometry={geometry}
+          text={at === null && hasRoomForLabel ? words.plot.thisOne(chosen.dot.ms) : null}
+          isChosen
+        />
       )}
       {at !== null && <DotMarker at={at} geometry={geometry} text={pointedLabel} />}
       <p id={keys} className="spoken">

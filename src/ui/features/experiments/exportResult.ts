@@ -12,7 +12,7 @@ import { type ExperimentState, experimentStore } from '../../state/experiments/e
 import { type CanvasPalette, type DrawingContext, readCanvasPalette } from '../../viz/canvasPalette.ts';
 import { createSvgElement } from '../../viz/svgElement.ts';
 import { SvgContext } from '../../viz/svgContext.ts';
-import { paintPlot, type PlotPaintContext, wrapText } from './paintPlot.ts';
+import { columnLabelWrapper, paintPlot, type PlotPaintContext, wrapText } from './paintPlot.ts';
 import { type PlotChartType, computePlotGeometry } from './plotGeometry.ts';
 
 export const RESULT_EXPORT_FORMATS = ['csv', 'svg', 'png', 'json'] as const;
@@ -112,6 +112,8 @@ function layOutSheet(
   y += 6;
   add(`${words.leavesOut}: ${words.leftOut(plan).join(' ') || words.alwaysLeftOut}`, 11);
   const height = y + SHEET.margin;
+  const room = { width: textWidth, height: SHEET.plot, canScroll: false };
+  const geometry = computePlotGeometry(state, form, room, columnLabelWrapper(measuringContext, state));
   const draw = (pen: DrawingContext): void => {
     pen.fillStyle = palette.background;
     pen.fillRect(0, 0, SHEET.width, height);
@@ -120,7 +122,7 @@ function layOutSheet(
       pen.fillText(line.text, SHEET.margin, line.y);
     }
     pen.translate(SHEET.margin, top);
-    paintPlot({ pen, palette, words }, computePlotGeometry(state, form, textWidth, SHEET.plot));
+    paintPlot({ pen, palette, words }, geometry);
   };
   return { height, draw };
 }

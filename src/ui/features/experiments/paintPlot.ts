@@ -5,7 +5,14 @@ import type { CatalogueChunkWords } from '../../../i18n/catalogue.ts';
 import { getRecommendedSettingsIndex } from '../../state/experiments/experimentStore.ts';
 import type { CanvasPalette, DrawingContext } from '../../viz/canvasPalette.ts';
 import type { Point } from '../../viz/geometry.ts';
-import { variesOnlyElectionTimeout, type PlotGeometry, quantileToY } from './plotGeometry.ts';
+import {
+  variesOnlyElectionTimeout,
+  PLOT_LABEL_GAP,
+  PLOT_LINE_HEIGHT,
+  type PlotData,
+  type PlotGeometry,
+  quantileToY,
+} from './plotGeometry.ts';
 
 /** The drawing surface, colours and texts with which a plot is painted. */
 export interface PlotPaintContext {
@@ -15,7 +22,7 @@ export interface PlotPaintContext {
 }
 
 const DOT = { radius: 1.35, alpha: 0.2, among: 1000 };
-const LINE_HEIGHT = 13;
+const MAX_LABEL_LINES = 4;
 const TURN = 2 * Math.PI;
 
 interface TextStyle {
@@ -57,6 +64,26 @@ export function wrapText(pen: DrawingContext, text: string, maxWidth: number): s
     else lines.push(word);
   }
   return lines;
+}
+
+/** Returns the function with which a plot's layout breaks the label of a column into lines. It only measures with the pen. */
+export function columnLabelWrapper({ pen, palette, words }: PlotPaintContext, data: PlotData) {
+  return (column: number, maxWidth: number): string[] => {
+    const label = words.column(data.plan, column);
+    const usual = column === data.plan.usual ? [words.usualLabel(data.plan)] : [];
+    if (variesOnlyElectionTimeout(data)) return [label.replace(/ ms$/, ''), ...usual];
+    // Any column may become the advised one, whose label is bold.
+    pen.font = `${data.plan.question.advice === 'compare' ? '' : '600 '}11px ${palette.fontUi}`;
+    const fits = (text: string): boolean => pen.measureText(text).width <= maxWidth;
+    const shorten = (text: string): string => (text === '' || fits(`${text}…`) ? `${text}…` : shorten(text.replace(/.$/su, '')));
+    const lines = [label, ...usual]
+      .flatMap((text) => wrapText(pen, text, maxWidth))
+      // Break a word that is too wide after a hyphen or a dash, or between its parts, as in CheckQuorum.
+      .flatMap((line) => (fits(line) ? line : line.split(/(?<=[-–])|(?<=[a-z])(?=[A-Z])/)))
+      .flatMap((line) => (fits(line) ? line : line.split(' ')));
+    const cutAt = lines.length > MAX_LABEL_LINES ? MAX_LABEL_LINES - 1 : null;
+    return lines.slice(0, MAX_LABEL_LINES).map((line, i) => (fits(line) && i !== cutAt ? line : shorten(line)));
+  };
 }
 
 /** Draws a line through `points`. A null point leaves a gap. */
@@ -146,7 +173,7 @@ function paintPercentiles(context: PlotPaintContext, geometry: PlotGeometry): vo
     drawLine(pen, strokes, palette.foreground, share === 'half' ? 1.75 : 1.25, share === 'half' ? [] : [4, 3]);
     const last = points.findLast((point) => point !== null);
     if (last !== undefined) {
-      taken = Math.min(last.y - (isNarrow ? 10 : 0), taken - LINE_HEIGHT);
+      taken = Math.min(last.y - (isNarrow ? 10 : 0), taken - PLOT_LINE_HEIGHT);
       const isAtEnd = last === points.at(-1) && !isNarrow;
       const x = isAtEnd ? box.right + 6 : isNarrow ? last.x - spread / 2 : last.x + spread / 2 + 8;
       drawText(context, words.plot[share], x, taken, { align: isNarrow ? 'right' : 'left', isStrong: true, isOver: true });
@@ -162,38 +189,37 @@ function paintPercentiles(context: PlotPaintContext, geometry: PlotGeometry): vo
 
 function paintLabels(context: PlotPaintContext, geometry: PlotGeometry): void {
   const { pen, palette, words } = context;
-  const { visibleColumns, answer, plan, box, pitch, isNarrow, width } = geometry;
+  const { visibleColumns, answer, plan, box, pitch, isNarrow, width, labels, figureY } = geometry;
   const isNumber = variesOnlyElectionTimeout(geometry);
   const measure = words.measures[plan.question.measure];
   for (const { column, x } of visibleColumns) {
     const summary = answer.columns[column];
     if (summary === undefined) continue;
     const isStrong = column === getRecommendedSettingsIndex(answer) && answer.advice.kind !== 'compare';
-    const label = words.column(plan, column);
-    pen.font = `11px ${palette.fontUi}`;
-    const lines = isNumber ? [label.replace(/ ms$/, '')] : wrapText(pen, label, pitch - 8).slice(0, 2);
-    if (column === plan.usual && lines.length === 1) lines.push(words.usualLabel(plan));
-    lines.forEach((text, i) => {
+    labels[column]?.forEach((text, i) => {
       const inside = Math.min(x, width - 2 - pen.measureText(text).width / 2);
-      drawText(context, text, i === 0 ? x : inside, box.bottom + 14 + i * LINE_HEIGHT, {
+      drawText(context, text, i === 0 ? x : inside, box.bottom + 14 + i * PLOT_LINE_HEIGHT, {
         isStrong: isStrong && (i === 0 || !isNumber),
         isData: isNumber && i === 0 && !isNarrow,
       });
     });
-    if (summary.figure !== null) drawText(context, words.about(summary.figure), x, box.bottom + 44, { isStrong: true });
+    if (summary.figure !== null) drawText(context, words.about(summary.figure), x, figureY, { isStrong: true });
     const above = [summary.never > 0 && words.plot.never(plan, summary.never), summary.beyond > 0 && words.plot.longer(summary.beyond)];
     const overflowLabels = above.filter((text) => text !== false);
     // Where columns are narrow, split a label over two lines, and merge the two counts into one.
     const tight = overflowLabels.length === 2 ? words.plot.longer(summary.never + summary.beyond) : (overflowLabels[0] ?? '');
-    (pitch < 58 ? tight.split(' ').reverse() : overflowLabels).forEach((text, i) =>
-      drawText(context, text, x, box.top - 14 - i * (LINE_HEIGHT - 1)),
+    pen.font = `11px ${palette.fontUi}`;
+    const isTight = pitch < 58 || overflowLabels.some((text) => pen.measureText(text).width > pitch - PLOT_LABEL_GAP);
+    (isTight ? tight.split(/(?<=\d) /).reverse() : overflowLabels).forEach((text, i) =>
+      drawText(context, text, x, box.top - 14 - i * (PLOT_LINE_HEIGHT - 1)),
     );
   }
   if (measure.figure === null || answer.columns.every(({ figure }) => figure === null)) return;
+  const style = { align: 'left', isStrong: true } as const;
+  if (isNarrow) return drawText(context, measure.figure, box.left, figureY + PLOT_LINE_HEIGHT, style);
   pen.font = `600 11px ${palette.fontUi}`;
-  const [x, align] = isNarrow ? [0, 'left' as const] : [box.right + 6, 'left' as const];
   wrapText(pen, measure.figure, 60).forEach((text, i, all) =>
-    drawText(context, text, x, box.bottom + 44 - (all.length - 1 - i) * LINE_HEIGHT, { align, isStrong: true }),
+    drawText(context, text, box.right + 6, figureY - (all.length - 1 - i) * PLOT_LINE_HEIGHT, style),
   );
 }
 

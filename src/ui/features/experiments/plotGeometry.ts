@@ -20,10 +20,15 @@ export interface PlotGeometry extends PlotData {
   readonly width: number;
   readonly height: number;
   readonly isNarrow: boolean;
+  readonly scrolls: boolean;
   /** The area inside the axes. */
   readonly box: Box;
   /** The columns that are drawn, each with the x coordinate of its centre. */
   readonly visibleColumns: readonly { readonly column: number; readonly x: number }[];
+  /** The lines of each column's label. */
+  readonly labels: readonly (readonly string[])[];
+  /** The y coordinate of the row of figures below the labels, such as commands a second. */
+  readonly figureY: number;
   /** The smallest distance between two neighbouring columns, in px. */
   readonly pitch: number;
   /** The width over which a column's dots are scattered, in px. */
@@ -41,8 +46,11 @@ export interface PlotGeometry extends PlotData {
 const NARROW_WIDTH = 560;
 const PHONE_COLUMNS = 7;
 /** The minimum distance between columns in px that leaves space for their labels, for numeric and for text labels. */
-const MIN_COLUMN_PITCH = { number: 36, words: 52 };
+const MIN_COLUMN_PITCH = { number: 36, words: 50 };
 const OVERFLOW_OFFSET = 9;
+export const PLOT_LINE_HEIGHT = 13;
+/** The least space between the labels of neighbouring columns, in px. */
+export const PLOT_LABEL_GAP = 4;
 
 /**
  * Returns whether the settings compared in an experiment's plot differ only in their election timeout, and each timeout is a
@@ -52,29 +60,40 @@ export function variesOnlyElectionTimeout({ plan }: PlotData): boolean {
   return plan.question.varies.join() === 'timeoutMs' && plan.columns.every(({ settings }) => typeof settings.timeoutMs === 'number');
 }
 
-/**
- * Returns the width in px below which an experiment's plot has to scroll sideways. Returns 0 for plots that always fit: curves,
- * and plots with one column per election timeout, which show only seven columns when narrow.
- */
-export function minPlotWidth(data: PlotData, form: PlotChartType): number {
-  return form === 'curves' || variesOnlyElectionTimeout(data) ? 0 : 60 + MIN_COLUMN_PITCH.words * data.plan.columns.length;
+/** The space that a plot has, in px. */
+interface PlotRoom {
+  readonly width: number;
+  readonly height: number;
+  /** True if the plot may be wider than `width`, and scroll sideways. */
+  readonly canScroll: boolean;
 }
 
-export function computePlotGeometry(data: PlotData, form: PlotChartType, width: number, height: number): PlotGeometry {
+/** Lays out a plot. `wrapLabel` breaks a column's label into lines of at most `maxWidth` px. */
+export function computePlotGeometry(
+  data: PlotData,
+  form: PlotChartType,
+  room: PlotRoom,
+  wrapLabel: (column: number, maxWidth: number) => string[],
+): PlotGeometry {
   const { plan, columns, answer } = data;
-  const isNarrow = width < NARROW_WIDTH;
-  const hasFigure = answer.columns.some(({ figure }) => figure !== null);
-  const below = form === 'curves' ? 22 : 36 + (hasFigure ? 16 : 0);
-  const box = {
-    left: isNarrow ? 46 : 56,
-    right: width - (isNarrow ? 8 : form === 'curves' ? 24 : 72),
-    top: form === 'curves' ? 14 : 36,
-    bottom: Math.max(80, height - below),
-  };
+  const { height } = room;
+  const isNarrow = room.width < NARROW_WIDTH;
+  const [left, rightMargin] = isNarrow ? [46, 8] : [56, form === 'curves' ? 24 : 72];
+  // Curves always fit, and so do election timeouts, of which a narrow plot shows only seven.
+  const alwaysFits = !room.canScroll || form === 'curves' || variesOnlyElectionTimeout(data);
+  const width = Math.max(room.width, alwaysFits ? 0 : left + rightMargin + MIN_COLUMN_PITCH.words * plan.columns.length);
+  const right = width - rightMargin;
+  const visibleColumns = layOutColumns(data, left, right, form);
+  const pitch = Math.min(right - left, ...visibleColumns.slice(1).map(({ x }, i) => x - (visibleColumns[i]?.x ?? 0)));
+  const labels = plan.columns.map((_, column) => wrapLabel(column, pitch - PLOT_LABEL_GAP));
+  const labelHeight = PLOT_LINE_HEIGHT * Math.max(2, ...labels.map((lines) => lines.length));
+  // A narrow plot has no margin for the unit of its figures, so the unit gets a line below them.
+  const figureHeight = answer.columns.some(({ figure }) => figure !== null) ? 16 + (isNarrow ? PLOT_LINE_HEIGHT : 0) : 0;
+  const below = form === 'curves' ? 22 : 10 + labelHeight + figureHeight;
+  const box = { left, right, top: form === 'curves' ? 14 : 36, bottom: Math.max(80, height - below) };
+  const figureY = box.bottom + 18 + labelHeight;
   const { scale, ticks } = timeScale(data, form === 'curves' ? [box.left, box.right] : [box.bottom, box.top], form);
   const timeToPx = (ms: number): number => scale(ms);
-  const visibleColumns = layOutColumns(data, box, form);
-  const pitch = Math.min(box.right - box.left, ...visibleColumns.slice(1).map(({ x }, i) => x - (visibleColumns[i]?.x ?? 0)));
   const spread = Math.min(variesOnlyElectionTimeout(data) ? 34 : 96, 0.7 * pitch);
   const middles = new Map(visibleColumns.map(({ column, x }) => [column, x]));
   const positionOf = ({ column, number, ms }: ExperimentTrial, rank: number): Point => {
@@ -83,7 +102,25 @@ export function computePlotGeometry(data: PlotData, form: PlotChartType, width: 
       return { x: isBeyond ? box.right + OVERFLOW_OFFSET : timeToPx(ms), y: quantileToY(box, (rank + 1) / (columns[column]?.length ?? 1)) };
     return { x: (middles.get(column) ?? -100) + spread * (jitter(number) - 0.5), y: isBeyond ? box.top - OVERFLOW_OFFSET : timeToPx(ms) };
   };
-  return { plan, columns, answer, form, width, height, isNarrow, box, visibleColumns, pitch, spread, ticks, timeToPx, positionOf };
+  return {
+    plan,
+    columns,
+    answer,
+    form,
+    width,
+    height,
+    isNarrow,
+    scrolls: width > room.width,
+    box,
+    visibleColumns,
+    labels,
+    figureY,
+    pitch,
+    spread,
+    ticks,
+    timeToPx,
+    positionOf,
+  };
 }
 
 /** Returns the y coordinate of a fraction (0 to 1) of the trials for one experiment setting, in a plot of cumulative distributions. */
@@ -116,7 +153,7 @@ function timeScale({ plan, columns, answer: { axisMs } }: PlotData, range: reado
   return { scale: (ms: number) => scale(Math.max(low, ms)), ticks: ticks.filter((ms) => ms >= 0.999 * low && ms <= 1.001 * axisMs) };
 }
 
-function layOutColumns(data: PlotData, { left, right }: Box, form: PlotChartType): PlotGeometry['visibleColumns'] {
+function layOutColumns(data: PlotData, left: number, right: number, form: PlotChartType): PlotGeometry['visibleColumns'] {
   const { plan, answer, selectedColumn = null } = data;
   const all = [...plan.columns.keys()];
   const evenly = (columns: readonly number[]) =>
