@@ -192,7 +192,7 @@ function committed(believers: readonly NodeId[] | null): string {
   if (believers === null) return 'committed';
   const [first] = believers;
   if (first === undefined) return 'was believed committed';
-  return believers.length === 1 ? `${first} believes committed` : `${believers.length} nodes believe committed`;
+  return believers.length === 1 ? `${first} believes committed` : `${believers.length} believe committed`;
 }
 
 /** Says what the next entry still needs to be committed. Shown to the right of the commit line. */

@@ -41,10 +41,13 @@ const CommitLine = memo(function CommitLine({
 const READABLE_SHARE = 0.8;
 
 /** Makes a text transparent while too little of it is scrolled into view to read it. Screen readers still get it. */
-function hideWhileCutOff(text: HTMLParagraphElement): () => void {
+function hideWhileCutOff(text: HTMLParagraphElement | null): (() => void) | undefined {
+  const root = text?.closest('[role=grid]');
+  // An exported picture has no scrolling grid, and is laid out off screen.
+  if (!text || !root) return undefined;
   const observer = new IntersectionObserver(
     (changes) => text.toggleAttribute('data-cut-off', (changes.at(-1)?.intersectionRatio ?? 1) < READABLE_SHARE),
-    { root: text.closest('[role=grid]'), threshold: READABLE_SHARE },
+    { root, threshold: READABLE_SHARE },
   );
   observer.observe(text);
   return () => observer.disconnect();
