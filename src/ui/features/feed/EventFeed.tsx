@@ -15,6 +15,7 @@ import { PaperSectionTag } from '../../components/InlineMarks.tsx';
 import { RichTextView } from '../../components/RichTextView.tsx';
 import { useAllWords, useLazyDialogWords } from '../../state/language.tsx';
 import { COUNTER_ANIMATION_PACE, useClockAnimation } from '../../state/motion.ts';
+import { timelineAxisOf } from '../../../session/facts/timeline/timelineData.ts';
 import { useCluster, useClusterState } from '../../state/PageProvider.tsx';
 import { formatMsAsSeconds } from '../../../base/numberFormat.ts';
 import styles from './EventFeed.module.css';
@@ -150,6 +151,12 @@ function FeedRowView({ row, future, onUnfold }: { row: FeedRow; future: boolean;
   }
 }
 
+/** Shows an event's time, or its number in a run without a clock. */
+function EventPosition({ event }: { event: TraceEvent }) {
+  const hasClock = useClusterState(timelineAxisOf) === 'time';
+  return <span className={styles.time}>{hasClock ? formatMsAsSeconds(event.time) : `#${event.id}`}</span>;
+}
+
 const EventRow = memo(function EventRow({ event, future }: { event: TraceEvent; future: boolean }) {
   const cluster = useCluster();
   const selected = useClusterState(({ selection }) => selection?.kind === 'event' && selection.event === event.id);
@@ -168,7 +175,7 @@ const EventRow = memo(function EventRow({ event, future }: { event: TraceEvent; 
       data-testid={`event-${event.id}`}
       onClick={go}
     >
-      <span className={styles.time}>{formatMsAsSeconds(event.time)}</span>
+      <EventPosition event={event} />
       <Sentence text={happened(event)} node={event.node} />
       <PaperSectionTag sections={ruling === null ? [] : [ruleDescriptions[ruling].section]} />
     </button>
@@ -191,7 +198,7 @@ function FoldRow({ fold, future, onUnfold }: { fold: CollapsedHeartbeatsRow; fut
   const words = useLazyDialogWords().feed;
   return (
     <button type="button" className={`${styles.row} ${styles.fold}`} data-future={future} title={words.unfold} onClick={onUnfold}>
-      <span className={styles.time}>{formatMsAsSeconds(fold.first.time)}</span>
+      <EventPosition event={fold.first} />
       <span className={styles.text}>
         {words.fold(fold)}
         {fold.lost > 0 && <span className={styles.lost}>{words.lost(fold.lost)}</span>}
@@ -202,15 +209,12 @@ function FoldRow({ fold, future, onUnfold }: { fold: CollapsedHeartbeatsRow; fut
 }
 
 function CursorRow() {
+  const event = useClusterState((state) => (timelineAxisOf(state) === 'time' ? null : state.frame.eventCount));
   const ref = useRef<HTMLSpanElement>(null);
   useClockAnimation((now) => {
     if (ref.current !== null) ref.current.textContent = formatMsAsSeconds(now);
   }, COUNTER_ANIMATION_PACE);
-  return (
-    <div className={styles.cursor}>
-      <span ref={ref} />
-    </div>
-  );
+  return <div className={styles.cursor}>{event === null ? <span key="time" ref={ref} /> : <span>#{event}</span>}</div>;
 }
 
 // The user's choice of which events the feed lists.
