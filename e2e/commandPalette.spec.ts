@@ -106,3 +106,22 @@ test.describe('with everything shown', { tag: '@full' }, () => {
     await expect(bar).toBeHidden();
   });
 });
+
+test(
+  'Events numbers the events of a run without a clock, and a comparison says why it has no such view',
+  { tag: '@full' },
+  async ({ page }) => {
+    const openEvents = async (): Promise<void> => {
+      await page.getByRole('button', { name: /^Find/ }).click();
+      await page.getByRole('option', { name: /^Events/ }).click();
+    };
+    await page.goto('./#bug=votes-blindly&at=b');
+    await expect(page.getByRole('main')).toContainText('violated');
+    await openEvents();
+    await expect(page.getByTestId('event-7')).toContainText('#7');
+    await page.goto('./#comparison=failed-node&at=d');
+    await expect(page.getByRole('region', { name: /^Verdict for/ })).toHaveCount(2);
+    await openEvents();
+    await expect(page.locator('body')).toContainText('A comparison has no room for this view');
+  },
+);

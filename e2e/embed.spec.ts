@@ -127,6 +127,7 @@ test('every panel of an embed is drawn, and Figure 8 says which entry counts', {
 test('an embedded bug names its violation at its end, and plays again with one click', { tag: '@full' }, async ({ page }) => {
   await page.goto('./?embed=1#bug=clears-its-vote&at=d');
   await expect(page.getByRole('heading', { level: 2 })).toContainText('Election Safety was violated');
+  await expect(page.getByRole('banner')).toContainText('bug on: clears-its-vote');
   await page.getByRole('button', { name: 'Play again from the beginning' }).click();
   await expect(page.getByRole('heading', { level: 2 })).not.toContainText('violated');
   await expect(page.getByRole('heading', { level: 2 })).toContainText('leads term 1');

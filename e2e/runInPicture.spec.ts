@@ -8,9 +8,10 @@ import { expect, showEverything, test, type Page } from './support/test.ts';
 import { Playground } from './support/playground.ts';
 
 /** Downloads the image from the Share dialog, and returns its bytes as a Latin-1 string. */
-async function savePicture(page: Page, format: 'PNG' | 'SVG'): Promise<string> {
+async function savePicture(page: Page, format: 'PNG' | 'SVG', view?: string): Promise<string> {
   await page.keyboard.press('Shift+S');
   const picture = page.getByRole('dialog', { name: 'Share' }).getByRole('region', { name: 'Picture' });
+  if (view !== undefined) await picture.getByRole('radio', { name: view }).click();
   await picture.getByRole('radio', { name: format }).click();
   const download = page.waitForEvent('download');
   await picture.getByRole('button', { name: 'Save' }).click();
@@ -49,6 +50,17 @@ test('dropping an exported PNG restores its run and position', async ({ page }) 
   await drop(page, 'run.raft.png', 'image/png', png);
   await playground.expectRole(leader, 'down');
   expect(await playground.cluster.now()).toEqual(there);
+});
+
+test('a picture of the logs has their notes, and one of a comparison names its cluster', { tag: '@full' }, async ({ page }) => {
+  await page.goto('./#scenario=figure-7&at=b');
+  await expect(page.getByRole('grid')).toContainText('has other entries');
+  expect(await savePicture(page, 'SVG', 'Logs')).toContain('1 of 7 copies');
+  await page.goto('./#comparison=failed-node&at=d');
+  await expect(page.getByRole('region', { name: /^Verdict for/ })).toHaveCount(2);
+  expect(await savePicture(page, 'SVG')).toContain('Replacing a failed node, cluster A');
+  await page.emulateMedia({ media: 'print' });
+  await expect(page.locator('[data-print]')).toContainText('those of cluster A');
 });
 
 test.describe('with everything shown', { tag: '@full' }, () => {

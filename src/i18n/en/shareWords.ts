@@ -139,7 +139,7 @@ export const imageExportWords = {
 /** Labels of the dialog that shows the HTML for embedding a run in another page. */
 export const embedWords = {
   title: 'Embed',
-  detail: 'for slides, course pages and docs',
+  detail: 'one cluster, without the text column',
   lines: 'Lines for another page',
   shows: 'What it shows',
   panels: { stage: 'Stage', logs: 'Logs', timeline: 'Timeline' },

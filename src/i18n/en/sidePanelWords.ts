@@ -65,12 +65,17 @@ export const printedHandoutWords = {
   numbers: 'The number in an entry is its term.',
   notes: 'Notes',
   from: 'Raft Playground',
+  onlyFirstCluster: 'The logs shown are those of cluster A.',
+  cites: (codes: readonly string[]) => (codes.length === 0 ? '' : `${codes.join(', ')}. P is the Raft paper, and T is Ongaro’s thesis.`),
 };
 
 // Labels of the frame's parts that the first screen doesn't have.
 
 export const frameWords = {
   place: (at: number, of: number) => `${at} of ${of}`,
+  /** Marks what shows only the first cluster of a comparison. */
+  ofFirstCluster: (name: string) => `${name}, cluster A`,
+  noPanelInComparison: 'A comparison has no room for this view. It is available in runs with one cluster.',
   leave: 'Leave',
   newRun: 'New run',
   newRunTitle: 'New run (N)',

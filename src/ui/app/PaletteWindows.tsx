@@ -6,6 +6,7 @@ import { TopBarPopover } from '../components/AnchoredPopover.tsx';
 import { NetworkSettings } from '../features/faults/NetworkSettings.tsx';
 import { InvariantList } from '../features/invariants/InvariantList.tsx';
 import { useAllWords } from '../state/language.tsx';
+import { usePageState } from '../state/PageProvider.tsx';
 
 export function NetworkSettingsWindow({ onClose }: { onClose: () => void }) {
   return (
@@ -16,9 +17,11 @@ export function NetworkSettingsWindow({ onClose }: { onClose: () => void }) {
 }
 
 export function InvariantListPopover({ onClose }: { onClose: () => void }) {
+  const { invariants, frame } = useAllWords();
+  const isCompared = usePageState(({ second }) => second !== null);
   return (
-    <TopBarPopover anchor="palette" title={useAllWords().invariants.label} width={462} onClose={onClose}>
-      <InvariantList onGo={onClose} />
+    <TopBarPopover anchor="palette" title={invariants.label} width={462} onClose={onClose}>
+      <InvariantList onGo={onClose} heading={isCompared ? frame.ofFirstCluster(invariants.label) : null} />
     </TopBarPopover>
   );
 }

@@ -161,7 +161,9 @@ function actionItem(tools: PaletteContext, action: PageAction): PaletteItem {
   };
 }
 
-function panelItems({ cluster, asked: { find } }: PaletteContext): PaletteItem[] {
+function panelItems(tools: PaletteContext): PaletteItem[] {
+  const { cluster } = tools;
+  const { find } = tools.asked;
   return Object.entries(find.parts).flatMap(([id, said]) => {
     const panel = [...sidePanels, timelinePanel].find((each) => each.id === id);
     if (panel === undefined || !isPanelAvailable(panel, cluster.store.getState())) return [];
@@ -171,7 +173,7 @@ function panelItems({ cluster, asked: { find } }: PaletteContext): PaletteItem[]
         id: `show ${id}`,
         ...said,
         also: [find.groups.show],
-        run: () => reveal(panel),
+        run: () => reveal(tools, panel),
         ...(action === undefined ? {} : { printedKeys: shortcutLabel(action) }),
       },
     ];
@@ -183,7 +185,7 @@ function spoilerItems(tools: PaletteContext): PaletteItem[] {
   const { knows, properties } = tools.asked.find;
   const showKnows = (): void => {
     setPartPreference('knows', true);
-    reveal(logsPanel);
+    reveal(tools, logsPanel);
   };
   return [
     { id: 'knows', ...knows, run: showKnows },
@@ -192,7 +194,8 @@ function spoilerItems(tools: PaletteContext): PaletteItem[] {
 }
 
 /** Opens a panel. A panel that is already open stays open. */
-function reveal(panel: PanelDefinition): void {
+function reveal({ page, words }: PaletteContext, panel: PanelDefinition): void {
+  if (page.store.getState().second !== null && panel !== timelinePanel) return void page.notify('info', words.frame.noPanelInComparison);
   showOverlayPage(null);
   const isTab = panel !== timelinePanel || layoutStore.getState().phone;
   setPartPreference(isTab ? 'side' : 'timeline', true);

@@ -16,11 +16,12 @@ import { MiniTimeline } from '../../features/transport/MiniTimeline.tsx';
 import { openUrlHash } from '../routes/routes.ts';
 import { shareUrlHashOf, currentShortUrlHash } from '../../state/address/shareLinks.ts';
 import { type EmbedPanel, parseEmbedOptions } from '../../state/embed/embedOptions.ts';
-import { loadWords, useWords } from '../../state/language.tsx';
+import { loadWords, useAllWords, useWords } from '../../state/language.tsx';
 import { useClusterState, usePage, usePageState } from '../../state/PageProvider.tsx';
 import { goToStoryMoment } from '../../state/storyNavigation.ts';
 import { useFrameIgnoringHeartbeats } from '../../state/timelineStore.ts';
 import { useElementSize } from '../../state/useElementSize.ts';
+import { useEnabledBugs } from '../../state/useEnabledBugs.ts';
 import { App } from '../App.tsx';
 import { Logo } from '../frame/TopBar.tsx';
 import { ErrorBoundary, ErrorPanel } from '../ErrorBoundary.tsx';
@@ -185,6 +186,9 @@ function EmbedContent({ opening, panels }: EmbedProps) {
   return (
     <>
       <header className={styles.caption}>
+        <LazyBoundary>
+          <RunConditions />
+        </LazyBoundary>
         <StageHeadline />
       </header>
       <Panels panels={panels} />
@@ -194,6 +198,21 @@ function EmbedContent({ opening, panels }: EmbedProps) {
       </LazyBoundary>
     </>
   );
+}
+
+/** True if the address names a comparison, of which an embed shows only the first cluster. */
+let isFromComparison = false;
+
+/** Says what a reader needs to know before blaming Raft: that a bug is on, or that this is one side of a comparison. */
+function RunConditions() {
+  const { zoo, frame, app } = useAllWords();
+  const bugs = useEnabledBugs();
+  const title = useClusterState((state) => state.title) ?? app.regions.comparison;
+  const text = [
+    ...(isFromComparison ? [frame.ofFirstCluster(title)] : []),
+    ...(bugs.length > 0 ? [`${zoo.on(bugs.length)}: ${bugs.join(', ')}`] : []),
+  ];
+  return text.length > 0 && <p className={`${styles.conditions} clip`}>{text.join(' · ')}</p>;
 }
 
 function Panels({ panels }: Pick<EmbedProps, 'panels'>) {
@@ -282,7 +301,10 @@ async function openRun(page: PageController): Promise<string | null> {
   }
   if (await openUrlHash(page, hash)) {
     // An embed has space for only one cluster.
+    isFromComparison = page.store.getState().second !== null;
     page.endComparison();
+    // A lesson starts playing by itself.
+    page.pause();
     return null;
   }
   const notice = page.store.getState().notices.at(-1);

@@ -6,7 +6,7 @@ import { termColorsAt, handoutLogsAt, type HandoutNodeLog } from '../../../sessi
 import { isRunFollowingStory } from '../../../session/facts/story/storyMoments.ts';
 import type { EventId } from '../../../trace/ids.ts';
 import { termColorVars } from '../../components/termColors.ts';
-import { useCluster } from '../../state/PageProvider.tsx';
+import { useCluster, usePageState } from '../../state/PageProvider.tsx';
 import { useMediaQuery } from '../../state/layoutStore.ts';
 import { useAllWords } from '../../state/language.tsx';
 import styles from './Handout.module.css';
@@ -22,6 +22,7 @@ export function Handout() {
 
 function HandoutSheet() {
   const { store } = useCluster();
+  const isCompared = usePageState(({ second }) => second !== null);
   const { handout: words, story: storyWords } = useAllWords();
   useLightTheme();
   const state = store.getState();
@@ -41,6 +42,7 @@ function HandoutSheet() {
       <header>
         <h1>{printedStory?.name ?? title ?? words.untitled}</h1>
         {printedStory !== null && printedStory.description !== null && <p>{printedStory.description}</p>}
+        {isCompared && <p>{words.onlyFirstCluster}</p>}
       </header>
       <div className={styles.pictures}>
         {pictures.map(({ event, letter, name, text }) => {
@@ -86,7 +88,7 @@ function HandoutSheet() {
         ))}
       </section>
       <footer>
-        <strong>{words.from}</strong> {printedStory?.cites.join(', ')}
+        <strong>{words.from}</strong> {words.cites(printedStory?.cites ?? [])}
       </footer>
     </article>
   );

@@ -72,7 +72,7 @@ function Group({ title, of, onGo }: { title: string; of: readonly InvariantStatu
  * Lists every invariant with its number, name and paper section. Each shows whether it holds up to the current playback position
  * or, if not, when it was violated.
  */
-export function InvariantList({ onGo }: { onGo: () => void }) {
+export function InvariantList({ onGo, heading = null }: { onGo: () => void; heading?: string | null }) {
   const words = useAllWords().invariants;
   const invariants = useClusterState((state) => state.frame.invariants);
   if (invariants.length === 0) return <p className={styles.empty}>{words.none}</p>;
@@ -80,6 +80,7 @@ export function InvariantList({ onGo }: { onGo: () => void }) {
   const rest = invariants.filter((invariant) => invariant.violation === null);
   return (
     <div className={styles.list} role="region" aria-label={words.list} tabIndex={0}>
+      {heading !== null && <h2 className={styles.head}>{heading}</h2>}
       <Group title={words.groups.violated} of={violated} onGo={onGo} />
       <Group title={words.groups.figure3} of={rest.filter((each) => each.figure3)} onGo={onGo} />
       <Group title={words.groups.others} of={rest.filter((each) => !each.figure3)} onGo={onGo} />

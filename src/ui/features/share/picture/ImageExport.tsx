@@ -189,7 +189,8 @@ function useImageMetadata(held: ShareLinkOptions) {
   return useMemo(() => {
     const state = page.first.store.getState();
     const { title, setup } = state;
-    const name = title ?? words.untitled;
+    const runName = title ?? words.untitled;
+    const name = page.store.getState().second === null ? runName : all.frame.ofFirstCluster(runName);
     const time = all.ui.place(timelineAxisOf(state), cursorAxisPosition(state, page.clock.now()));
     return {
       name,
