@@ -335,3 +335,48 @@ function findLineStarts(element: HTMLElement): string[] {
   }
   return [...starts];
 }
+
+test.describe('at 150 % text size', { tag: '@full' }, () => {
+  test.use({ viewport: { width: 1280, height: 720 } });
+
+  async function openEnlarged(page: Page, address?: string): Promise<Playground> {
+    const playground = await Playground.openDefault(page, address);
+    await playground.find('Text size', '150 %');
+    return playground;
+  }
+  const boxOf = (element: Locator) => element.evaluate((each) => each.getBoundingClientRect().toJSON() as DOMRect);
+
+  test('the help overlay points at what it names', async ({ page }) => {
+    const playground = await openEnlarged(page);
+    const leader = await playground.positionOf(await playground.elect());
+    await playground.key('?');
+    const notes = page.getByRole('dialog').getByRole('listitem');
+    await expect(notes.nth(1)).toContainText('is the leader');
+    const end = await boxOf(page.getByRole('dialog').locator('circle').nth(1));
+    expect(Math.hypot(end.x - leader.x, end.y - leader.y)).toBeLessThan(50);
+    expect((await boxOf(notes.first())).width).toBeGreaterThan(300);
+  });
+
+  test('the help overlay skips log cells that are scrolled out of view', async ({ page }) => {
+    const playground = await openEnlarged(page);
+    await playground.elect();
+    await playground.key('Shift+E');
+    await expect(playground.cell('S1', 1)).toBeVisible();
+    const form = await boxOf(page.getByPlaceholder('key'));
+    await playground.key('?');
+    const help = page.getByRole('dialog');
+    await expect(help).toContainText('A box is an entry');
+    const index = (await help.getByRole('listitem').allTextContents()).findIndex((text) => text.startsWith('A box'));
+    expect((await boxOf(help.locator('circle').nth(index))).top).toBeLessThan(form.top);
+  });
+
+  test('the menu of assertions opens at the picked node', async ({ page }) => {
+    const playground = await openEnlarged(page);
+    await playground.elect();
+    await playground.find('Record', /^Record/);
+    await new RecorderPage(page).press('Add assertion');
+    await playground.node('S1').press('Enter');
+    const { left } = await boxOf(playground.node('S1'));
+    await expect.poll(async () => Math.abs((await boxOf(page.getByRole('menu'))).left - left)).toBeLessThan(12);
+  });
+});

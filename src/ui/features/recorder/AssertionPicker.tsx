@@ -8,7 +8,6 @@ import { Button } from '../../components/Button.tsx';
 import { TextMenu } from '../../components/Controls.tsx';
 import { ContextMenu } from '../../components/Menu.tsx';
 import type { MenuAction, MenuEntry } from '../../components/menuEntry.ts';
-import { pointerPositionIn } from '../../state/highlights.ts';
 import { useClusterState, usePage } from '../../state/PageProvider.tsx';
 import { insertStep, setPicking } from '../../state/recorder/recording.ts';
 import { useRecorderWords, useRecording } from '../../state/recorder/useRecording.ts';
@@ -17,6 +16,7 @@ import styles from './AssertionPicker.module.css';
 
 interface PickedSubject {
   readonly subject: AssertionSubject;
+  /** In window px, like every menu position. */
   readonly at: Point;
 }
 
@@ -88,7 +88,7 @@ function usePicking(pick: (picked: PickedSubject) => void): void {
       if (event.type === 'pointerdown') return;
       event.preventDefault();
       const { left, bottom } = element.getBoundingClientRect();
-      pick({ subject: subjectOf(element.dataset), at: pointerPositionIn(document.body, { clientX: left, clientY: bottom }) });
+      pick({ subject: subjectOf(element.dataset), at: { x: left, y: bottom } });
     };
     const listening = new AbortController();
     for (const type of ['pointerdown', 'click', 'keydown'])

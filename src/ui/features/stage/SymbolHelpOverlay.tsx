@@ -48,7 +48,7 @@ export function SymbolHelpOverlay({ onClose }: { onClose: () => void }) {
       <Dialog.Portal>
         <Dialog.Content
           ref={setSheet}
-          className={styles.sheet}
+          className={`${styles.sheet} scaled`}
           aria-describedby={undefined}
           onCloseAutoFocus={preventAutoFocus}
           onClick={({ target }) => target === sheet && onClose()}
@@ -103,9 +103,21 @@ function useCallouts(sheet: HTMLElement | null): readonly Callout<HelpSymbol>[] 
   return callouts;
 }
 
+/** Returns false if an ancestor clips the element's centre, as the side panel does to log rows that are scrolled away. */
+function isInScrollView(element: Element): boolean {
+  const box = element.getBoundingClientRect();
+  const [x, y] = [box.left + box.width / 2, box.top + box.height / 2];
+  for (let parent = element.parentElement; parent !== null; parent = parent.parentElement) {
+    if (getComputedStyle(parent).overflow === 'visible') continue;
+    const { left, top, right, bottom } = parent.getBoundingClientRect();
+    if (x < left || x > right || y < top || y > bottom) return false;
+  }
+  return true;
+}
+
 function measureCallouts(sheet: HTMLElement): Callout<HelpSymbol>[] {
-  const boxes = (selector: string): Box[] =>
-    [...document.querySelectorAll(selector)].flatMap((element) => {
+  const boxes = (selector: string, keep: (element: Element) => boolean = () => true): Box[] =>
+    [...document.querySelectorAll(selector)].filter(keep).flatMap((element) => {
       const { left, top, right, bottom } = element.getBoundingClientRect();
       const from = pointerPositionIn(sheet, { clientX: left, clientY: top });
       const to = pointerPositionIn(sheet, { clientX: right, clientY: bottom });
@@ -114,7 +126,7 @@ function measureCallouts(sheet: HTMLElement): Callout<HelpSymbol>[] {
   const found = marks
     .map(([mark, selector, across]) => ({
       mark,
-      at: boxes(selector)
+      at: boxes(selector, isInScrollView)
         .slice(-10)
         .map(({ left, top, right, bottom }) => ({ x: left + across * (right - left), y: (top + bottom) / 2 })),
     }))
