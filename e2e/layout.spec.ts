@@ -379,4 +379,30 @@ test.describe('at 150 % text size', { tag: '@full' }, () => {
     const { left } = await boxOf(playground.node('S1'));
     await expect.poll(async () => Math.abs((await boxOf(page.getByRole('menu'))).left - left)).toBeLessThan(12);
   });
+
+  test('a comparison shows its nodes and titles, and its lanes on request', async ({ page }) => {
+    const playground = await openEnlarged(page, './#comparison=failed-node&at=d');
+    const title = page.getByRole('heading', { name: 'The wrong way' });
+    const isTitleCut = () => title.evaluate((each) => each.scrollWidth > each.clientWidth);
+    expect.soft(await isTitleCut()).toBe(false);
+    await expect(playground.node('S3').first()).toBeInViewport({ ratio: 0.99 });
+    await page.getByRole('button', { name: 'Timeline', exact: true }).click();
+    await expect(page.locator('[data-part=time]').getByText('The right way')).toBeInViewport();
+    await page.getByRole('button', { name: 'Back to the clusters' }).click();
+    await playground.key('Shift+E');
+    await expect(page.getByPlaceholder('key')).toBeVisible();
+    await expect(playground.node('S3').first()).toBeInViewport({ ratio: 0.99 });
+    await playground.find('Present', /^Present/);
+    await expect(page.getByRole('button', { name: 'Notes' })).toBeVisible();
+    expect(await isTitleCut()).toBe(false);
+  });
+
+  test('the stage scrolls if the open timeline leaves it too little height', async ({ page }) => {
+    const playground = await openEnlarged(page);
+    await playground.elect();
+    await playground.key('Shift+E');
+    await page.getByRole('button', { name: 'Timeline', exact: true }).click();
+    await page.getByRole('region', { name: 'Cluster' }).evaluate((stage) => stage.scrollBy(0, 90));
+    await expect(playground.node('S3')).toBeInViewport({ ratio: 0.99 });
+  });
 });

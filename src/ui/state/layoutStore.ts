@@ -210,6 +210,11 @@ export function parseLayoutPreferences(all: unknown): LayoutPreferences {
   };
 }
 
+/** Returns true if enlarged text has made the page short. Media queries can't tell, because they measure the window. */
+export function useIsCramped(): boolean {
+  return useLayoutState((state) => state.short && state.scale > 1 && !state.phone);
+}
+
 /** Returns whether a CSS media query matches, and re-renders when that changes. */
 export function useMediaQuery(query: string): boolean {
   const subscribe = useCallback(

@@ -1,8 +1,8 @@
 // Fills the frame for a comparison of two clusters. A built-in comparison is told as a story; one that the user has started is
 // played freely.
 
-import { ArrowLeft, ChevronDown, ChevronUp } from 'lucide-react';
-import { useState } from 'react';
+import { ArrowLeft, ChevronDown, ChevronUp, PanelBottom } from 'lucide-react';
+import { type ReactNode, useState } from 'react';
 import type { ClusterHandle } from '../../../session/contract/cluster.ts';
 import { Button } from '../../components/Button.tsx';
 import type { MenuEntry } from '../../components/menuEntry.ts';
@@ -12,12 +12,13 @@ import { MetricsTable } from '../../features/compare/ComparisonMetrics.tsx';
 import { ComparisonVerdicts } from '../../features/compare/ComparisonVerdicts.tsx';
 import { useComparisonLabels, useHasOwnSteps, useIsBuiltInComparison, useOpenAloneActions } from '../../features/compare/useComparison.ts';
 import { type OpenStoryState, useStory } from '../../features/story/StoryParts.tsx';
+import { MiniTimeline } from '../../features/transport/MiniTimeline.tsx';
 import { BackToNowButton, BranchMenu, VirtualTimeDisplay } from '../../features/transport/TimeBarControls.tsx';
 import { StepBackButton, StepForwardButton } from '../../features/transport/StepButtons.tsx';
 import { SpeedControl } from '../../features/transport/SpeedControl.tsx';
 import { usePartShown, useShowsEverything } from '../../state/frameParts.ts';
 import { useAllWords, useLazyDialogWords, useWords } from '../../state/language.tsx';
-import { useLayoutState } from '../../state/layoutStore.ts';
+import { useIsCramped, useLayoutState } from '../../state/layoutStore.ts';
 import { ClusterProvider, usePage, usePageState } from '../../state/PageProvider.tsx';
 import { navigateToOwnRun } from '../../state/runPreview.ts';
 import { openDialog } from '../../state/uiStore.ts';
@@ -36,7 +37,7 @@ import { ComparisonStages } from './ComparisonStages.tsx';
 import styles from './ComparisonMode.module.css';
 
 /** The number of metrics shown until the user asks for all. */
-const KEY_METRICS = 3;
+const KEY_METRICS = { usual: 3, cramped: 2 } as const;
 
 /** Returns the height of the time bar with its two lanes, in px. Separate steps need a second row of flags. */
 function useTimeBarHeight(second: ClusterHandle): number {
@@ -66,6 +67,8 @@ function WithDownloadOfB({ second }: { second: ClusterHandle }) {
 function ComparisonFrame({ second, onDownloadB }: { second: ClusterHandle; onDownloadB: () => void }) {
   const words = useLazyDialogWords().compare;
   const phone = useLayoutState((state) => state.phone);
+  // Enlarged text can leave too little height for everything. The stages then alternate with the lanes and the full table.
+  const isCramped = useIsCramped();
   const everything = useShowsEverything();
   // *Show everything* keeps the request form open. It is usually in the side panel, which a comparison doesn't have.
   const hasForm = usePartShown('side') && everything;
@@ -75,6 +78,7 @@ function ComparisonFrame({ second, onDownloadB }: { second: ClusterHandle; onDow
   const toggleMetrics = (): void => setShowsAllMetrics(!showsAllMetrics);
   const showsVerdicts = useHasOwnSteps(second) && !showsAllMetrics;
   const timeBarHeight = useTimeBarHeight(second);
+  const hidesLanes = isCramped && !showsAllMetrics;
   const more = [
     ...useOpenAloneActions(second),
     ...(phone ? [{ label: words.metrics.allWithTimeline, run: () => setShowsAllMetrics(true) }] : []),
@@ -99,21 +103,34 @@ function ComparisonFrame({ second, onDownloadB }: { second: ClusterHandle; onDow
       }
       foot={story === null && <PlaybackFooter />}
       stage={
-        <ComparisonStages second={second} detailed={everything}>
-          {showsVerdicts ? (
-            <ComparisonVerdicts second={second} />
-          ) : (
-            <>
-              <MetricsTable second={second} limit={showsAllMetrics ? null : KEY_METRICS} />
-              <Button look="quiet" className={styles.allMetrics} aria-expanded={showsAllMetrics} onClick={toggleMetrics}>
-                {words.metrics.all}
-                <Chevron size={14} aria-hidden />
-              </Button>
-            </>
-          )}
-        </ComparisonStages>
+        isCramped && showsAllMetrics ? (
+          <Details second={second} onClose={toggleMetrics} />
+        ) : (
+          <ComparisonStages second={second} detailed={everything}>
+            {showsVerdicts ? (
+              <ComparisonVerdicts second={second} />
+            ) : (
+              <>
+                <MetricsTable second={second} limit={showsAllMetrics ? null : KEY_METRICS[isCramped ? 'cramped' : 'usual']} />
+                <Button look="quiet" className={styles.allMetrics} aria-expanded={showsAllMetrics} onClick={toggleMetrics}>
+                  {words.metrics.all}
+                  <Chevron size={14} aria-hidden />
+                </Button>
+              </>
+            )}
+          </ComparisonStages>
+        )
       }
-      side={phone && showsAllMetrics && <PhoneDetails second={second} hasPlayButton={story !== null} onClose={toggleMetrics} />}
+      side={
+        phone &&
+        showsAllMetrics && (
+          <Details second={second} onClose={toggleMetrics}>
+            <div className={styles.lanes} style={{ height: timeBarHeight }}>
+              <TwoLaneTimeBar second={second} hasPlayButton={story !== null} />
+            </div>
+          </Details>
+        )
+      }
       status={
         hasForm && (
           <div className={styles.form} data-region="client">
@@ -121,8 +138,14 @@ function ComparisonFrame({ second, onDownloadB }: { second: ClusterHandle; onDow
           </div>
         )
       }
-      time={phone ? phoneTime : <TwoLaneTimeBar second={second} hasPlayButton={story !== null} />}
-      timeHeight={phone ? null : timeBarHeight}
+      time={
+        phone ? (
+          phoneTime
+        ) : (
+          <TwoLaneTimeBar second={second} hasPlayButton={story !== null} isOpen={!hidesLanes} onToggle={isCramped ? toggleMetrics : null} />
+        )
+      }
+      timeHeight={phone || hidesLanes ? null : timeBarHeight}
     />
   );
 }
@@ -159,17 +182,21 @@ interface TwoLaneTimeBarProps {
   readonly second: ClusterHandle;
   /** False if the playback buttons are at the foot of the text column. */
   readonly hasPlayButton: boolean;
+  /** If false, a strip of A's run replaces the lanes. */
+  readonly isOpen?: boolean;
+  /** Adds a button that opens and closes the lanes. */
+  readonly onToggle?: (() => void) | null;
 }
 
 /** The width of the lanes' labels, in px. */
 const GUTTER = { wide: 168, phone: 48 } as const;
 
-function TwoLaneTimeBar({ second, hasPlayButton }: TwoLaneTimeBarProps) {
-  const { parts } = useWords().app;
+function TwoLaneTimeBar({ second, hasPlayButton, isOpen = true, onToggle }: TwoLaneTimeBarProps) {
+  const { parts, panels } = useWords().app;
   const phone = useLayoutState((state) => state.phone);
   const everything = useShowsEverything();
   return (
-    <div className={timeBar.bar} data-open>
+    <div className={timeBar.bar} data-open={isOpen || undefined}>
       <div className={timeBar.row}>
         <ErrorBoundary part={parts.transport}>
           {hasPlayButton && <TimeBarPlayButton />}
@@ -180,34 +207,45 @@ function TwoLaneTimeBar({ second, hasPlayButton }: TwoLaneTimeBarProps) {
             </>
           )}
           {(phone || hasPlayButton) && <SpeedControl />}
-          <VirtualTimeDisplay />
+          {isOpen ? (
+            <VirtualTimeDisplay />
+          ) : (
+            <div className={timeBar.strip} data-mark="time">
+              <MiniTimeline />
+            </div>
+          )}
           {!hasPlayButton && <BackToNowButton />}
           <BranchMenu />
-          <CompareLegend second={second} />
+          {isOpen && <CompareLegend second={second} />}
+          {onToggle && (
+            <Button look="quiet" className={styles.lanesToggle} aria-expanded={isOpen} onClick={onToggle}>
+              {panels.timeline.label}
+              <PanelBottom size={15} aria-hidden />
+            </Button>
+          )}
         </ErrorBoundary>
       </div>
-      <div className={timeBar.lanes}>
-        <ErrorBoundary part={parts.comparison}>
-          <CompareTimeline second={second} gutter={GUTTER[phone ? 'phone' : 'wide']} />
-        </ErrorBoundary>
-      </div>
+      {isOpen && (
+        <div className={timeBar.lanes}>
+          <ErrorBoundary part={parts.comparison}>
+            <CompareTimeline second={second} gutter={GUTTER[phone ? 'phone' : 'wide']} />
+          </ErrorBoundary>
+        </div>
+      )}
     </div>
   );
 }
 
-/** Shows all metrics and the two lanes in place of the stages, because a phone has no room for both. */
-function PhoneDetails({ second, hasPlayButton, onClose }: TwoLaneTimeBarProps & { onClose: () => void }) {
+/** Shows all metrics in place of the stages, where there is no room for both. `children` go below them. */
+function Details({ second, onClose, children }: { second: ClusterHandle; onClose: () => void; children?: ReactNode }) {
   const words = useLazyDialogWords().compare.metrics;
-  const height = useTimeBarHeight(second);
   return (
     <section className={styles.details} aria-label={words.allWithTimeline}>
       <Button look="quiet" icon={<ArrowLeft size={15} aria-hidden />} onClick={onClose}>
         {words.backToClusters}
       </Button>
       <MetricsTable second={second} limit={null} titled />
-      <div className={styles.lanes} style={{ height }}>
-        <TwoLaneTimeBar second={second} hasPlayButton={hasPlayButton} />
-      </div>
+      {children}
     </section>
   );
 }

@@ -29,7 +29,8 @@ export function ComparisonStages({ second, detailed = false, compact = false, ch
   const { regions } = useWords().app;
   const phone = useLayoutState((state) => state.phone);
   const isRoomy = useLayoutState(({ layout }) => layout === 'desktop') && !compact;
-  const isShort = useMediaQuery('(max-height: 800px)');
+  const scale = useLayoutState((state) => state.scale);
+  const isShort = useMediaQuery(`(max-height: ${800 * scale}px)`);
   const titles = useComparisonLabels(second);
   const hasOwnSteps = useHasOwnSteps(second);
   const isSimplified = useIsBuiltInComparison(second) && !detailed;

@@ -2,7 +2,7 @@
 
 import { type CSSProperties, type ReactNode, useLayoutEffect } from 'react';
 import { useWords } from '../../state/language.tsx';
-import { useLayoutState } from '../../state/layoutStore.ts';
+import { useIsCramped, useLayoutState } from '../../state/layoutStore.ts';
 import styles from './Frame.module.css';
 
 /** The stage's default share of the width that it splits with the side panel, by the panel's width. */
@@ -44,6 +44,7 @@ export function Frame({ bar, column, foot, stage, side, status, time, timeHeight
   const layout = useLayoutState((state) => (state.phone ? 'phone' : state.layout));
   const share = useLayoutState((state) => state.stageShare) ?? look.stageShare ?? STAGE_SHARES[sideWidth];
   const chosenWidth = useLayoutState((state) => state.inspector);
+  const isCramped = useIsCramped();
   // Notices are rendered outside the frame, so the height is published on the document.
   useLayoutEffect(() => {
     const { style } = document.documentElement;
@@ -65,6 +66,7 @@ export function Frame({ bar, column, foot, stage, side, status, time, timeHeight
       data-side={side ? sideWidth : undefined}
       data-foot={foot ? '' : undefined}
       data-time={timeHeight ? 'open' : time || foot ? 'closed' : undefined}
+      data-cramped={isCramped || undefined}
       data-bare={bare || undefined}
     >
       {bar}
