@@ -405,4 +405,22 @@ test.describe('at 150 % text size', { tag: '@full' }, () => {
     await page.getByRole('region', { name: 'Cluster' }).evaluate((stage) => stage.scrollBy(0, 90));
     await expect(playground.node('S3')).toBeInViewport({ ratio: 0.99 });
   });
+
+  test('the fuzzer’s form and Figure 2’s header fit the side panel', async ({ page }) => {
+    await openEnlarged(page, './#scenario=figure-8-overwritten&at=d');
+    const playground = new FreePlayPage(page);
+    await playground.showView('Fuzz test');
+    expect.soft((await boxOf(page.getByRole('radio', { name: 'Plain Raft' }))).right).toBeLessThan(1280);
+    await playground.showView('Figure 2');
+    expect((await boxOf(page.getByText(/rules have fired/))).height).toBeLessThan(70);
+  });
+
+  test('the request form and the share dialog fit the side panel', async ({ page }) => {
+    const playground = await openEnlarged(page);
+    await playground.elect();
+    await playground.key('Shift+E');
+    expect.soft((await boxOf(page.getByRole('button', { name: 'Write', exact: true }))).right).toBeLessThan(1280);
+    await page.getByRole('button', { name: 'Share' }).click();
+    expect((await boxOf(page.getByRole('dialog').getByRole('table'))).width).toBeGreaterThan(280);
+  });
 });

@@ -59,7 +59,7 @@ export class FreePlayPage extends Playground {
   }
 
   /** Shows another view in the place of the logs, which have to be open. */
-  async showView(name: 'Logs' | 'Events' | 'Terminals and files' | 'Clients' | 'Figure 2'): Promise<void> {
+  async showView(name: 'Logs' | 'Events' | 'Terminals and files' | 'Clients' | 'Figure 2' | 'Fuzz test'): Promise<void> {
     await this.button('More views').click();
     await this.page.getByRole('menuitem', { name }).click();
   }
