@@ -423,4 +423,10 @@ test.describe('at 150 % text size', { tag: '@full' }, () => {
     await page.getByRole('button', { name: 'Share' }).click();
     expect((await boxOf(page.getByRole('dialog').getByRole('table'))).width).toBeGreaterThan(280);
   });
+
+  test('a narrow log cell shows a value of three letters in full', async ({ page }) => {
+    const playground = await openEnlarged(page, './#scenario=figure-8-overwritten&at=d');
+    const command = playground.cell('S1', 2).getByText('x = two');
+    expect(await command.evaluate((each) => each.scrollWidth - each.clientWidth)).toBe(0);
+  });
 });

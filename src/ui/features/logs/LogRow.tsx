@@ -8,7 +8,15 @@ import { OneShotAnimation, type StyleAnimation } from '../../components/OneShotA
 import { termColorVars } from '../../components/termColors.ts';
 import { useAllWords } from '../../state/language.tsx';
 import type { LogCellAnimationFlag } from '../../state/motion.ts';
-import { columnX, hasRoomForWords, xAfterColumn, type LogColumnRange, type MatrixSizes, TERM_ONLY_CELL_WIDTH } from './geometry.ts';
+import {
+  columnX,
+  hasRoomForWords,
+  xAfterColumn,
+  type LogColumnRange,
+  type MatrixSizes,
+  NARROW_CELL_WIDTH,
+  TERM_ONLY_CELL_WIDTH,
+} from './geometry.ts';
 import { decodeLogCellStatus } from './matrixModel.ts';
 import logCellStyles from './LogCell.module.css';
 import styles from './LogRow.module.css';
@@ -76,13 +84,15 @@ const LogCell = memo(function LogCell(props: LogCellProps) {
 function LogCellContent({ entry, fate, width }: { entry: Entry; fate: LogCellStatus; width: number }) {
   const words = useAllWords().logs;
   const stamp = words.cellStamp(entry.command);
+  const text = words.cellText(entry.command, hasRoomForWords(width));
+  const isTight = width <= NARROW_CELL_WIDTH && text.includes(' = ') && text.length > 'x = 12'.length;
   return (
     <div className={logCellStyles.face} data-fate={fate} data-config={(entry.command !== null && 'config' in entry.command) || undefined}>
       <span className={logCellStyles.term}>
         {words.cellTerm(entry.term, hasRoomForWords(width, stamp !== null))} {stamp}
       </span>
-      <span className={logCellStyles.command} data-noop={entry.command === null || undefined}>
-        {words.cellText(entry.command, hasRoomForWords(width))}
+      <span className={logCellStyles.command} data-noop={entry.command === null || undefined} data-tight={isTight || undefined}>
+        {text}
       </span>
     </div>
   );

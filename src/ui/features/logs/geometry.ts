@@ -51,6 +51,8 @@ export function rowTop(sizes: MatrixSizes, extraHeights: readonly number[], row:
 
 /** The width in px of a log cell that shows only its term, as in the paper's Figure 7. */
 export const TERM_ONLY_CELL_WIDTH = 27;
+/** The width in px of the narrowest log cell that shows a command. */
+export const NARROW_CELL_WIDTH = 38;
 const ONE_DIGIT_CELL_WIDTH = 22;
 
 /**
@@ -61,7 +63,7 @@ export function chooseCellWidth(width: number, columns: number, narrow: boolean,
   const each = (width - ROW_HEADER_WIDTH - MARGIN) / Math.max(MIN_COLUMNS, columns) - GAP;
   if (highestTerm !== undefined && each < 41)
     return highestTerm < 10 && each < TERM_ONLY_CELL_WIDTH ? ONE_DIGIT_CELL_WIDTH : TERM_ONLY_CELL_WIDTH;
-  return WIDE_CELL_WIDTHS.find((wide) => wide <= each) ?? (narrow ? 38 : 41);
+  return WIDE_CELL_WIDTHS.find((wide) => wide <= each) ?? (narrow ? NARROW_CELL_WIDTH : 41);
 }
 
 /**
