@@ -2,19 +2,17 @@
  * Gives the Share dialog the components that it draws into exported images. They are wired up here because features may not
  * import each other.
  */
-import { lazy } from 'react';
 import type { ExportableViews } from '../features/share/picture/OffscreenImageContent.tsx';
 import { ShareDialog } from '../features/share/ShareDialog.tsx';
 import { TimelinePicture } from '../features/timeline/TimelinePicture.tsx';
-
-const Logs = lazy(async () => ({ default: (await import('./LogsView.tsx')).LogsPicture }));
+import { LogsPicture } from './LogsView.tsx';
 
 /**
  * Returns the Share dialog's component. The caller passes in the components of the cluster diagram, which are part of the initial
  * bundle.
  */
 export function createShareDialog(stage: Pick<ExportableViews, 'Headline' | 'Stage'>) {
-  const parts: ExportableViews = { ...stage, Logs, Timeline: TimelinePicture };
+  const parts: ExportableViews = { ...stage, Logs: LogsPicture, Timeline: TimelinePicture };
   return function Share({ onClose }: { onClose: () => void }) {
     return <ShareDialog onClose={onClose} pictured={parts} />;
   };
