@@ -121,7 +121,7 @@ test('every panel of an embed is drawn, and Figure 8 says which entry counts', {
   await page.goto('./?embed=1&show=stage,logs,timeline#scenario=figure-8-overwritten&at=c');
   await expect(page.getByRole('grid')).toBeInViewport();
   await expect(page.getByRole('region', { name: 'Timeline' }).locator('canvas')).toBeInViewport({ ratio: 0.9 });
-  await expect(page.getByRole('banner')).toContainText('Entry 3 needs 2 more copies to commit. Entries from older terms wait for it.');
+  await expect(page.getByRole('banner')).toContainText('Entry 3 needs 2 more copies to commit. Older entries wait.');
 });
 
 test('an embedded bug names its violation at its end, and plays again with one click', { tag: '@full' }, async ({ page }) => {

@@ -382,7 +382,7 @@ function logState(log: ReplicationStatus): RichText {
         log.of || log.waiting === 1
           ? say`Entry ${index(log.of ?? log.last)} needs`
           : say`${countWithNoun(log.waiting, 'entry', 'entries')} need`;
-      return say`${what} ${countWithNoun(log.missing, 'more copy', 'more copies')} to commit.${log.of ? ' Entries from older terms wait for it.' : ''}`;
+      return say`${what} ${countWithNoun(log.missing, 'more copy', 'more copies')} to commit.${log.of ? ' Older entries wait.' : ''}`;
     }
     case 'empty':
       return say`The log is empty until a client writes something.`;

@@ -277,7 +277,7 @@ const menuClaims: Readonly<Record<string, Check>> = {
   '@ (?:is|are) behind.': (run, list) => ids(list).every((id) => !hasCommittedLog(run, id)),
   'Enough disks have the next entry, but the leader hasn’t heard yet.': (run) => missingCopies(run, run.committed.length + 1) === 0,
   'Entry # needs # more cop(?:y|ies) to commit.': (run, index, copies) => missingCopies(run, count(index)) === count(copies),
-  'Entries from older terms wait for it.': (run) =>
+  'Older entries wait.': (run) =>
     (run.logOf(newestLeader(run))[run.committed.length]?.term ?? Infinity) < (run.logOf(newestLeader(run)).at(-1)?.term ?? 0),
   '# entries need # more cop(?:y|ies) to commit.': (run, entries, copies) =>
     missingCopies(run, run.committed.length + count(entries)) >= count(copies),
