@@ -74,12 +74,13 @@ test.each([
   [{ expect: { everyNode: { state: { x: '1' } } } }, 0, 'Regression tests: 1 passes'],
   [{ expect: { everyNode: { state: { x: '2' } } } }, 1, 'expected "2", got "1"'],
   [{ transfer: { from: 'S1', to: 'S2' } }, 1, 'step 5 of 5'],
-  [{ expect: { violated: ['Election Safety'] } }, 0, 'Regression tests: 1 passes'],
+  [{ expect: { violated: ['Election Safety'] } }, 0, 'its assertions aren’t checked'],
+  [{ repeat: 1, steps: [{ transfer: { from: 'S1', to: 'S2' } }, { expect: { violated: ['Election Safety'] } }] }, 1, 'step 5 of 5'],
 ])('a regression test that ends with %j exits with %i', async (last, code, text) => {
   const steps = [{ campaign: 'S1' }, { run: 100 }, { propose: { to: 'S1', set: ['x', '1'] } }, { run: 200 }, last];
   const scenario = file('asserts.json', JSON.stringify({ version: 1, cluster: { nodes: ['S1', 'S2', 'S3'] }, steps }));
   const result = await run([file('whole.js', WHOLE_RAFT), '--stage', 'stand', '--regression', scenario]);
-  expect([result.code, result.out.replace(/\s+/g, ' ')]).toEqual([code, expect.stringContaining(text)]);
+  expect([result.code, (result.out + result.err).replace(/\s+/g, ' ')]).toEqual([code, expect.stringContaining(text)]);
 });
 
 test.each(

@@ -20,6 +20,7 @@ import { commaSeparatedParser, choiceParser } from '../parser/values.ts';
 import type { UserSourceFile } from '../reports/testReportPrinter.ts';
 import { SERVE_PAGE_OPTIONS, servePage, showFailedRun } from '../site/servePage.ts';
 import { WatchedFile } from '../site/siteServer.ts';
+import { expectsViolation } from '../userCode/checkScenarioSteps.ts';
 import { parseGradingSeed } from '../userCode/codeOptions.ts';
 import { testInChildProcess } from '../userCode/testInChildProcess.ts';
 import { testExternalRaftProgram } from '../userCode/testProgram.ts';
@@ -83,7 +84,7 @@ export const testUserRaftCommand = defineCommand(
   async ({ options, operands: [name, other] }, context: TestCommandContext) => {
     if (options.exec !== undefined) {
       checkExecOptions(options.exec, name, options);
-      const { exitCode, files } = await testExternalRaftProgram(options.exec, testSettings(options), context);
+      const { exitCode, files } = await testExternalRaftProgram(options.exec, testSettings(options, context), context);
       if (files.length > 0) await showFailedRun(files, options, context);
       return exitCode;
     }
@@ -94,7 +95,7 @@ export const testUserRaftCommand = defineCommand(
       context.printError(`${displayFileName(name)} now holds a complete Raft. Change it, and then run: ${CALL} ${displayFileName(name)}`);
       if (!options.watch) return EXIT_CODES.ok;
     }
-    const settings = testSettings(options);
+    const settings = testSettings(options, context);
     if (!options.watch) return testInChildProcess(readCode(name), settings, context);
     await watch(name, settings, context.serve ?? ((shown) => serveWatched(shown, options, context)), context);
     return EXIT_CODES.ok;
@@ -108,23 +109,19 @@ function checkExecOptions(command: string, operand: string | undefined, options:
   if (conflict !== undefined) throw new ArgumentError(`--${conflict} works only with a file in JavaScript or TypeScript, not with --exec.`);
 }
 
-function testSettings({
-  stage,
-  quick,
-  regression,
-  seed,
-  verbose,
-  link,
-  json,
-  runs,
-  'among-ours': amongOurs,
-}: TestOptions): TestCommandSettings {
+function testSettings(
+  { stage, quick, regression, seed, verbose, link, json, runs, 'among-ours': amongOurs }: TestOptions,
+  context: CommandContext,
+): TestCommandSettings {
   const selection = {
     quick,
     ...(seed !== undefined && { seed }),
     kept: regression.map(readRegressionTest),
     ...(stage.length > 0 && { stages: stage.flat() }),
   };
+  for (const { name, find } of selection.kept)
+    if (expectsViolation(find.scenario))
+      context.printError(`note: ${displayFileName(name)} expects a violation, so its assertions aren’t checked.`);
   return { selection, nodes: amongOurs ? [TESTED_NODE] : undefined, verbose, links: link, json, runsFolder: runs };
 }
 
