@@ -132,3 +132,14 @@ test('an embedded bug names its violation at its end, and plays again with one c
   await expect(page.getByRole('heading', { level: 2 })).not.toContainText('violated');
   await expect(page.getByRole('heading', { level: 2 })).toContainText('leads term 1');
 });
+
+test('an embedded lesson waits for Play, and an embedded comparison names its cluster', { tag: '@full' }, async ({ page }) => {
+  // With reduced motion, a lesson jumps to the end of its step instead of playing.
+  await page.emulateMedia({ reducedMotion: 'no-preference' });
+  await page.goto('./?embed=1#lesson=first-election');
+  await expect(page.getByRole('banner')).toContainText('Press play and watch.');
+  await expect(page.locator('html')).toHaveAttribute('data-idle', 'true');
+  await expect(page.getByRole('banner')).toContainText('S3’s timer runs out first');
+  await page.goto('./?embed=1&show=stage#comparison=failed-node');
+  await expect(page.getByRole('banner')).toContainText('Replacing a failed node, cluster A');
+});
