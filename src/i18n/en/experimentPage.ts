@@ -9,7 +9,8 @@ import type { LeaderChangeReport } from '../../importers/why/leaderReport.ts';
 import type { LogBasedExperimentTexts } from '../../session/experiments/experimentFromLogs.ts';
 import type { ExperimentValueOrigin } from '../../session/experiments/experimentInput.ts';
 import type { TrialId } from '../../session/experiments/trialProtocol.ts';
-import { type ExperimentAdviceText, experimentWords } from './experimentWords.ts';
+import type { ExperimentAdviceText } from './experimentAdvice.ts';
+import { experimentWords } from './experimentWords.ts';
 import { capitalize, countWithNoun } from './nouns.ts';
 
 const { measures, time } = experimentWords;

@@ -6,7 +6,7 @@ import { summarizeTrials } from '../../experiments/experimentResult.ts';
 import type { ExperimentSettings, PartialExperimentSettings } from '../../experiments/experimentSettings.ts';
 import type { ModelledRaftSystem } from '../../experiments/systems.ts';
 import { type ExperimentTrial, planExperiment } from '../../experiments/trials.ts';
-import { experimentWords } from './experimentWords.ts';
+import { describeExperimentAdvice } from './experimentAdvice.ts';
 
 type Outcome = (settings: ExperimentSettings, number: number) => Partial<ExperimentTrial>;
 
@@ -17,7 +17,7 @@ function adviceFor(id: string, values: PartialExperimentSettings, system: Modell
   const trials = plan.columns.flatMap(({ settings }, column) =>
     Array.from({ length: 200 }, (_, i) => ({ ...usual, column, number: i + 1, ...outcome(settings, i + 1) })),
   );
-  const { headline, detail } = experimentWords.advice(plan, summarizeTrials(plan, trials));
+  const { headline, detail } = describeExperimentAdvice(plan, summarizeTrials(plan, trials));
   return `${headline} ${detail}`;
 }
 
