@@ -1,9 +1,14 @@
 /** Runs generated Playwright tests, and compares their verdicts and traces with those of the scenarios that they were made from. */
 import { readFileSync } from 'node:fs';
+import { assertDefined } from '../src/base/assert.ts';
+import { runToCompletion } from '../src/base/resumable.ts';
 import type { RaftCluster } from '../src/cli/playwright/playwright.ts';
+import { runFuzzer } from '../src/fuzzer/fuzzer.ts';
+import { fuzzWords } from '../src/i18n/en/fuzzWords.ts';
 import { englishScenarioReasonFormatter } from '../src/i18n/en/scenarioReasons.ts';
 import { decodeScenario } from '../src/scenarios/decode/decode.ts';
 import { runScenario } from '../src/scenarios/runner.ts';
+import { counterexampleToPlaywrightTest } from '../src/session/driving/counterexampleExport.ts';
 import { scenarioToPlaywrightTest } from '../src/session/driving/playwrightExport.ts';
 import { createSameThreadSimulation } from '../src/session/engine/inlineWorld.ts';
 import type { ExpectationDocument, ScenarioDocument, StepDocument } from '../src/trace/scenario.ts';
@@ -97,6 +102,16 @@ test.describe('a generated test', { tag: '@full' }, () => {
       await expectBothToFail(cluster, scenarioOf({ expect: { violated } }));
     }
   });
+
+  for (const [bug, error] of Object.entries({ 'votes-blindly': /^Leader Completeness/, 'drops-stale-pre-votes': /expected/i })) {
+    test(`made from a counterexample fails with ${bug}, and passes without it`, async ({ cluster }) => {
+      const { counterexample } = runToCompletion(runFuzzer({ bugs: [bug] }, 1, { events: 200_000, polish: 0 }));
+      const found = assertDefined(counterexample, 'a counterexample');
+      const source = counterexampleToPlaywrightTest(found, fuzzWords.exported(found));
+      await expect(runGeneratedTest(source, cluster), source).rejects.toThrow(error);
+      await runGeneratedTest(source.replace(`['${bug}']`, '[]'), cluster);
+    });
+  }
 
   test('gives nodes their own settings', async ({ cluster }) => {
     const steps: StepDocument[] = [
