@@ -215,10 +215,11 @@ export function firstConflictIndex(frame: Frame, node: NodeFrame): LogIndex {
 }
 
 function firstConflictWithCommitted(frame: Frame, node: NodeFrame): LogIndex {
-  const { witnesses, overruled } = cachedFactsOf(frame);
+  const { witnesses, overruled, committedIndex } = cachedFactsOf(frame);
   const known = overruled.get(node);
   if (known !== undefined) return known;
-  const from = conflictWithCommitted(witnesses, node);
+  const prefix = frame.committedPrefixes?.[frame.nodes.indexOf(node)] ?? Infinity;
+  const from = prefix < Math.min(lastLogIndex(node), committedIndex) ? prefix + 1 : conflictWithCommitted(witnesses, node);
   overruled.set(node, from);
   return from;
 }

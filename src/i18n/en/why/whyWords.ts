@@ -126,10 +126,6 @@ const entryAnswers: WhyAnswerBuilderTable<LogEntryWhyQuestions> = {
       ? { remark: say`A majority has it, but no leader has counted the copies. That alone doesn’t make it safe.` }
       : {}),
   }),
-  outrun: ({ committed, ...of }) => ({
-    question: say`What happens to ${named(of)}?`,
-    answer: say`The log is committed up to ${entry(committed)}, and the nodes that know it have compacted this part. So a leader will replace this entry, with its snapshot or with entries that it has kept.`,
-  }),
   unsure: ({ same, other, ...of }) => {
     const treat = (ids: readonly string[], what: string): RichText =>
       ids.length === 0 ? [] : say`${nodes(ids)} ${pluralize(ids.length, 'treats', 'treat')} ${what} as committed.`;

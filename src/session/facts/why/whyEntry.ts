@@ -94,10 +94,6 @@ function explainUncompactedEntry(frame: Frame, events: EventWindow, node: NodeFr
   if (fate === 'believed' || (!mayShowPredictions(frame) && conflicts)) return explainUncertainEntry(frame, node, entry);
   if (fate === 'committed') return explainCommitted(frame, events, node, entry);
   if (fate === 'doomed') return explainDoomed(frame, events, node, entry);
-  if (index <= highestCommittedIndex(frame))
-    return makeExplanation(frame, { kind: 'outrun', ...entry, committed: highestCommittedIndex(frame) }, [
-      buildRaftRuleEvidence('sendsSnapshot', 'passes'),
-    ]);
   if (leader === null || termAt(leader, index) !== termAt(node, index)) return explainUndecided(frame, node, entry, leader);
   return explainNotCommitted(frame, events, leader, entry);
 }
@@ -233,7 +229,7 @@ function explainDoomed(frame: Frame, events: EventWindow, node: NodeFrame, entry
       last: lastLogIndex(node),
       mine,
       theirs,
-      by: leader !== null && leader !== node && termAt(leader, from) === theirs ? leader.id : null,
+      by: leader !== null && leader !== node && lastLogIndex(leader) >= from && termAt(leader, from) === theirs ? leader.id : null,
     },
     [
       buildRaftRuleEvidence('truncationPoint', 'decides', {

@@ -290,8 +290,6 @@ export interface LogEntryWhyQuestions {
     everyone: boolean;
     leader: Readonly<{ node: NodeId; term: Term; another: boolean }> | null;
   };
-  /** The committed entry at this index has been compacted on every node that knew it, so it cannot be compared with this one. */
-  outrun: EntryBeingExplained & { committed: LogIndex };
   /**
    * No prediction is possible. `same` lists the nodes that consider this entry committed, and `other` those that consider a
    * different one committed.

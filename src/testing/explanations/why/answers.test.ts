@@ -88,6 +88,10 @@ it.each([101, ...chooseByTestTier([], [1, 2, 3, 4])])(
   },
 );
 
+it('an entry is known to be doomed after the other nodes have compacted its index', async () => {
+  expect(await falseClaimsInFreePlay(2292, 'stalls')).toEqual([]);
+});
+
 async function falseClaimsInFreePlay(...play: Parameters<typeof playAnyControls>): Promise<string[]> {
   const { simulation } = await playAnyControls(...play);
   const run = { setup: simulation.setup, commands: simulation.toRun().commands, events: simulation.eventCount };

@@ -87,7 +87,8 @@ export const entryExplanationChecks: ExplanationTruthChecks<LogEntryWhyQuestions
       is: {
         ...entryExistsClaim(of, now),
         'it has that one there': now.termAt(of.node, from) === mine && from <= of.index && now.last(of.node) === last,
-        'another is committed there': now.committed(from)?.term === theirs && theirs !== mine,
+        'another is committed there': (now.committed(from)?.term ?? mine) !== mine,
+        'its term, unless compacted, is right': theirs === null || now.committed(from)?.term === theirs,
         'what is before agrees': Array.from({ length: from - 1 }, (_, i) => i + 1).every((index) =>
           now.has(of.node, index, now.committed(index)?.term ?? null),
         ),
@@ -143,19 +144,6 @@ export const entryExplanationChecks: ExplanationTruthChecks<LogEntryWhyQuestions
         'that is a majority':
           now.slots.every(({ node }) => node === null) ||
           now.slots.some(({ node }) => node !== null && majority === now.isMajority(node.config, (id) => holders.includes(id))),
-      },
-    };
-  },
-  outrun: ({ committed, ...of }, now) => {
-    const snapshots = now.slots.map(({ id }) => now.log(id)).filter(({ snapshotIndex }) => snapshotIndex >= of.index);
-    return {
-      is: {
-        ...entryExistsClaim(of, now),
-        'that much is committed': now.committedTo === committed && committed >= of.index,
-        'others have compacted it': snapshots.length > 0,
-        'this log doesn’t reach into what they have': snapshots.some(
-          ({ snapshotIndex, snapshotTerm }) => now.termAt(of.node, snapshotIndex) !== snapshotTerm,
-        ),
       },
     };
   },
