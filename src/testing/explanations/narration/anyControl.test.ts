@@ -15,8 +15,8 @@ it.each([652, ...seeds])('the narration of run %i is true with other options, ne
 });
 
 // In run 1253, a stalled node has saved a write and its deletion, and has been told of neither.
-// In run 1212, the only node that knows the committed voters is down.
-it.each([1212, 1253, ...seeds.slice(0, 20)])('the narration of run %i is true while nodes wait for slow disks', async (seed) => {
+// In runs 1212 and 3020, the only node that knows the committed voters is down.
+it.each([1212, 1253, 3020, ...seeds.slice(0, 20)])('the narration of run %i is true while nodes wait for slow disks', async (seed) => {
   expect((await playAnyControls(seed, 'stalls')).untrue).toEqual([]);
 });
 

@@ -259,8 +259,9 @@ const menuClaims: Readonly<Record<string, Check>> = {
     (noun !== 'nodes' || run.available.length === count(up)) &&
     run.available.every((id) => timeoutOf(run, id) === Infinity || !run.isQuorum(id, run.available)),
   'An election needs (one(?= vote,)|\\w+(?<!one)) votes?, and nothing more can commit.': (run, needed) =>
-    run.nodes.some(({ id }) => run.voterSetsOf(id).some((voters) => majorityOf(voters) === count(needed))) &&
-    inRole(run, 'leader').every((id) => !canCommit(run, id)),
+    run.nodes.some(({ id }) =>
+      [...run.voterSetsOf(id), run.committedVoters].some((voters) => voters.length > 0 && majorityOf(voters) === count(needed)),
+    ) && inRole(run, 'leader').every((id) => !canCommit(run, id)),
   'No election timer is running.': (run) => inStatus(run, 'up').every((id) => timeoutOf(run, id) === Infinity),
   'Two majorities have to agree.': (run) => run.voterSetsOf(newestLeader(run)).length === 2,
   'Until entry # is committed, a majority of @ and a majority of @ have to agree.': (run, index, ...lists) =>
