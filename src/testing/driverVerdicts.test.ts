@@ -8,6 +8,7 @@ import { knownBugScenarios } from '../scenarios/scenarioZoo.ts';
 import type { PageController } from '../session/contract/page.ts';
 import type { PlaygroundDriver } from '../session/driving/drivingContract.ts';
 import type { ScenarioDocument, ScenarioState, StepDocument } from '../trace/scenario.ts';
+import { exportRunText } from '../ui/app/exportRunText.ts';
 import {
   createPageWithAutomation,
   ELECT_S1_SCENARIO_STEPS,
@@ -245,4 +246,32 @@ describe('a scenario gets an error or a warning', () => {
     const { status, stderr } = await runScenarioCliCommand(manualNetworkScenario(steps));
     expect([status, stderr]).toEqual([0, note === null ? '' : expect.stringContaining(note)]);
   });
+});
+
+describe('settings beside a scenario', () => {
+  const scenario = manualNetworkScenario(ELECT_S1_SCENARIO_STEPS);
+
+  it('replace its own, and leave the rest', async () => {
+    const testCase = { title: 'not a setting', scenario: JSON.stringify({ ...scenario, seed: 4 }), seed: 9, bugs: ['votes-blindly'] };
+    await driver.open(testCase);
+    expect(JSON.parse(await driver.scenario())).toMatchObject({
+      seed: 9,
+      cluster: { bugs: ['votes-blindly'] },
+      network: { mode: 'manual' },
+    });
+    expect((await driver.playToEnd()).leader).toBe('S1');
+  });
+
+  it('run it with the given code', async () => {
+    await driver.open({
+      scenario,
+      code: { text: WHOLE_RAFT.replace('export function onElectionTimeout(node) {', "$& throw new Error('boom');") },
+    });
+    expect(await rejectionMessageOf(driver.playToEnd())).toContain('boom');
+  });
+});
+
+it('the title of a test exported from a run claims only what the test checks', async () => {
+  await driver.open({ scenario: { ...FALSE_EXPECT, name: 'S1 reaches term 42' } });
+  expect(await exportRunText(page.first, 'test')).toContain('replaying “S1 reaches term 42” violates none');
 });

@@ -76,6 +76,7 @@ export const expect = plainExpect.extend({
    * If neither is known, as in a scenario with unplayed steps, both forms fail.
    */
   async toHoldEveryProperty(cluster: RaftCluster) {
+    if (!('checkProperties' in Object(cluster))) throw new Error('toHoldEveryProperty() needs the fixture itself: expect(cluster).');
     const { verdict, reasons } = await cluster.checkProperties();
     const message = verdict === 'holds' ? 'Every property holds, and one was expected not to.' : reasons.join('\n');
     // Playwright fails a matcher whose `pass` equals `isNot`.

@@ -13,6 +13,7 @@ import type {
   WriteOptions,
 } from '../../session/driving/drivingContract.ts';
 import type { ExpectationDocument, StepDocument, NodeOverridesDocument } from '../../trace/scenario.ts';
+import { warnOfCall, warnOfExtraNodes, warnOfUnknownOptions } from './ignoredArguments.ts';
 
 declare global {
   interface Window {
@@ -42,6 +43,7 @@ export class RaftCluster {
 
   /** Opens a new cluster or a scenario before its first event, or a link's run at the moment stored in the link. */
   open(source: RunSource = {}): Promise<ClusterNow> {
+    if ('link' in source) warnOfUnknownOptions('open', source, ['link', 'runCode']);
     this.#hasStaleRun = false;
     return this.#call('open', source);
   }
@@ -74,7 +76,9 @@ export class RaftCluster {
   }
 
   /** Plays event by event until a function or a scenario's expectation holds, for at most `within` ms of virtual time (10,000 by default). */
-  async until(condition: Condition | ExpectationDocument, { within }: WaitOptions = {}): Promise<ClusterNow> {
+  async until(condition: Condition | ExpectationDocument, options: WaitOptions = {}): Promise<ClusterNow> {
+    warnOfUnknownOptions('until', options, ['within']);
+    const { within } = options;
     if (typeof condition === 'object') return this.step({ until: condition, ...(within !== undefined && { within }) });
     // An error in the condition belongs to the test, so it is rethrown unchanged instead of passing through the page.
     const thrown: unknown[] = [];
@@ -96,6 +100,7 @@ export class RaftCluster {
 
   /** Plays until there is a leader that can commit, and returns its name. */
   leader(options: WaitOptions = {}): Promise<string> {
+    warnOfUnknownOptions('leader', options, ['within']);
     return this.#call('leader', options);
   }
 
@@ -103,11 +108,15 @@ export class RaftCluster {
   agreement(...nodes: readonly string[] | readonly [...string[], WaitOptions]): Promise<ClusterNow> {
     const last = nodes.at(-1);
     const hasOptions = typeof last === 'object' && !Array.isArray(last);
-    return this.#call('agreement', (hasOptions ? nodes.slice(0, -1) : nodes) as string[], hasOptions ? last : {});
+    const [named, options] = hasOptions ? [nodes.slice(0, -1), last] : [nodes, {}];
+    warnOfUnknownOptions('agreement', options, ['within']);
+    if (named.length === 1) warnOfCall('agreement', 'compares a single node only with itself. Name another one, or none.');
+    return this.#call('agreement', named as string[], options);
   }
 
   /** Plays until no client request is pending, and returns the latest answer. */
   answer(options: WaitOptions = {}): Promise<Answer> {
+    warnOfUnknownOptions('answer', options, ['within']);
     return this.#call('answer', options);
   }
 
@@ -121,7 +130,8 @@ export class RaftCluster {
     return this.#call('changeCode', text);
   }
 
-  crash(node: string): Promise<ClusterNow> {
+  crash(node: string, ...extra: never[]): Promise<ClusterNow> {
+    warnOfExtraNodes('crash', extra);
     return this.step({ crash: node });
   }
 
@@ -131,12 +141,14 @@ export class RaftCluster {
   }
 
   /** Empties the disk of a node that is down. */
-  wipe(node: string): Promise<ClusterNow> {
+  wipe(node: string, ...extra: never[]): Promise<ClusterNow> {
+    warnOfExtraNodes('wipe', extra);
     return this.step({ wipe: node });
   }
 
   /** Starts a new node, which knows no members, in place of one that is down. */
-  replace(node: string): Promise<ClusterNow> {
+  replace(node: string, ...extra: never[]): Promise<ClusterNow> {
+    warnOfExtraNodes('replace', extra);
     return this.step({ replace: node });
   }
 
@@ -165,20 +177,23 @@ export class RaftCluster {
     return this.step({ disk: { node, mode } });
   }
 
-  pause(node: string): Promise<ClusterNow> {
+  pause(node: string, ...extra: never[]): Promise<ClusterNow> {
+    warnOfExtraNodes('pause', extra);
     return this.step({ pause: node });
   }
 
-  resume(node: string): Promise<ClusterNow> {
+  resume(node: string, ...extra: never[]): Promise<ClusterNow> {
+    warnOfExtraNodes('resume', extra);
     return this.step({ resume: node });
   }
 
   /** Makes a node's election timer fire now. */
-  timeout(node: string): Promise<ClusterNow> {
+  timeout(node: string, ...extra: never[]): Promise<ClusterNow> {
+    warnOfExtraNodes('timeout', extra);
     return this.step({ campaign: node });
   }
 
-  /** Partitions these nodes from all others. They can still reach each other. */
+  /** Partitions these nodes from all others. They can still reach each other. An earlier partition ends. */
   async cutOff(...nodes: readonly string[]): Promise<ClusterNow> {
     const others = Object.keys((await this.now()).nodes).filter((node) => !nodes.includes(node));
     return this.partition(nodes, others);
@@ -196,11 +211,13 @@ export class RaftCluster {
 
   /** Sets a key through the leader, or the node `to`, and waits for the answer. With `within`, the answer may be `pending`. */
   write(key: string, value: string, options: WriteOptions = {}): Promise<Answer> {
+    warnOfUnknownOptions('write', options, ['to', 'within']);
     return this.#call('write', key, value, options);
   }
 
   /** Reads a key from the leader, or the node `from`, and waits for the answer. With `within`, the answer may be `pending`. */
   read(key: string, options: ReadOptions = {}): Promise<Answer> {
+    warnOfUnknownOptions('read', options, ['from', 'mode', 'within']);
     return this.#call('read', key, options);
   }
 

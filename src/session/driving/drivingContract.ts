@@ -33,11 +33,11 @@ export interface NewCluster
 
 /**
  * The run to open: a new cluster, a scenario or a share link. Code that a test passes in runs immediately. A link that contains
- * code is refused unless `runCode` is set.
+ * code is refused unless `runCode` is set. Settings beside a scenario replace its own.
  */
 export type RunSource =
   | NewCluster
-  | { readonly scenario: ScenarioDocument | string }
+  | ({ readonly scenario: ScenarioDocument | string } & NewCluster)
   | { readonly link: string; readonly runCode?: boolean };
 
 /** A client request together with its outcome. */

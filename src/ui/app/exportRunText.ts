@@ -12,5 +12,9 @@ export async function exportRunText(cluster: ClusterHandle, form: 'scenario' | '
   if (form === 'scenario') return findOwnStoryFile(state) ?? cluster.exportScenario();
   const hasRefusals = state.story?.recording !== undefined && hasRefusedStep(state.story.recording);
   const { condition: describe } = await loadWords('recorder');
-  return scenarioToPlaywrightTest(JSON.parse(await cluster.exportScenario()) as ScenarioDocument, { hasRefusals, describe });
+  const document = JSON.parse(await cluster.exportScenario()) as ScenarioDocument;
+  // Only a recording keeps its assertions. The title of another run may state something that the test doesn't check.
+  const isReplay = document.name !== undefined && state.story?.recording === undefined;
+  const name = `replaying “${document.name ?? ''}” violates none of Raft’s properties`;
+  return scenarioToPlaywrightTest(isReplay ? { ...document, name } : document, { hasRefusals, describe });
 }

@@ -2,6 +2,7 @@
 
 import { quoteForMessage } from '../../../base/quote.ts';
 import { decodeScenario } from '../../../scenarios/decode/decode.ts';
+import { parseJson } from '../../../scenarios/decode/json.ts';
 import type { PageController } from '../../../session/contract/page.ts';
 import type { ClusterNow, NewCluster, PlaygroundDriver, RunSource } from '../../../session/driving/drivingContract.ts';
 import { EngineRefusedError } from '../../../session/page/channel/engineClient.ts';
@@ -71,25 +72,55 @@ async function replaceCode(page: PageController, text: string | null): Promise<b
   return end === 'done';
 }
 
-const DEFAULT_NODE_COUNT = 5;
+const DEFAULT_SCENARIO: ScenarioDocument = { version: SCENARIO_VERSION, cluster: { nodes: ['S1', 'S2', 'S3', 'S4', 'S5'] } };
+
+/** Other fields beside a scenario are ignored, because tests pass whole test cases, such as `{ title, scenario }`. */
+const SETTINGS: Record<keyof NewCluster, true> = {
+  nodes: true,
+  seed: true,
+  network: true,
+  disk: true,
+  options: true,
+  bugs: true,
+  code: true,
+  voters: true,
+  learners: true,
+};
 
 function openSource(page: PageController, source: RunSource): Promise<boolean> {
   cancelNavigation();
   if ('link' in source) return openUrlHash(page, source.link.slice(Math.max(0, source.link.indexOf('#'))));
-  const document = 'scenario' in source ? source.scenario : newCluster(source);
-  const text = typeof document === 'string' ? document : JSON.stringify(document);
+  const given = Object.entries<unknown>({ ...source }).filter(([, value]) => value !== undefined);
+  const text =
+    'scenario' in source
+      ? withSettings(
+          source.scenario,
+          given.filter(([key]) => key in SETTINGS),
+        )
+      : withSettings(DEFAULT_SCENARIO, given);
   // Decode the scenario here only to throw the parser's own error, which is more precise than the page's notice.
   decodeScenario(text);
   return page.openScenario(text, 'the run');
 }
 
-function newCluster({ nodes = DEFAULT_NODE_COUNT, seed, network, disk, ...cluster }: NewCluster): ScenarioDocument {
+/** Returns the text of the scenario, in which the given settings replace its own. */
+function withSettings(scenario: ScenarioDocument | string, given: readonly [string, unknown][]): string {
+  const text = typeof scenario === 'string' ? scenario : JSON.stringify(scenario);
+  if (given.length === 0) return text;
+  const document = parseJson(text) as unknown as ScenarioDocument;
+  const {
+    nodes,
+    seed = document.seed,
+    network = document.network,
+    disk = document.disk,
+    ...cluster
+  }: NewCluster = Object.fromEntries(given);
   const ids = typeof nodes === 'number' ? Array.from({ length: nodes }, (_, i) => `S${i + 1}`) : nodes;
-  return {
-    version: SCENARIO_VERSION,
-    ...(seed === undefined ? {} : { seed }),
-    cluster: { nodes: ids, ...cluster },
-    ...(network === undefined ? {} : { network }),
-    ...(disk === undefined ? {} : { disk }),
-  };
+  return JSON.stringify({
+    ...document,
+    seed,
+    cluster: { ...document.cluster, ...(ids !== undefined && { nodes: ids }), ...cluster },
+    network,
+    disk,
+  });
 }

@@ -1,0 +1,25 @@
+/** Checks that the fixture warns of arguments that it ignores, and of no others. */
+import type { Page } from '@playwright/test';
+import { expect, it, vi } from 'vitest';
+import { RaftCluster } from './raftCluster.ts';
+
+const page = { url: () => 'open', evaluate: () => Promise.resolve({ value: null }) } as unknown as Page;
+
+it.each<[method: string, args: unknown[], warnings: string[]]>([
+  ['read', ['x', { to: 'S1' }], ["ignores 'to'. Its options are { from, mode, within }."]],
+  ['write', ['x', '1', { from: 'S1' }], ["ignores 'from'. Its options are { to, within }."]],
+  ['until', [{ agree: [] }, 100], ['ignores 100. Its options are { within }.']],
+  ['open', [{ link: '#', seed: 2 }], ["ignores 'seed'. Its options are { link, runCode }."]],
+  ['crash', ['S1', 'S2'], ["ignores 'S2'. It takes one node."]],
+  ['agreement', ['S1', { within: 5 }], ['compares a single node only with itself. Name another one, or none.']],
+  ['agreement', ['S1', 'S2'], []],
+  ['startRead', ['x', { from: 'S1', mode: 'lease' }], []],
+  ['leader', [], []],
+])('%s with %j warns: %j', async (method, args, warnings) => {
+  const warn = vi.spyOn(console, 'warn').mockReturnValue();
+  const untyped = new RaftCluster(page, '') as unknown as Record<string, (...args: unknown[]) => Promise<unknown>>;
+  await untyped[method]?.(...args);
+  const printed = warn.mock.calls.flat();
+  warn.mockRestore();
+  expect(printed).toEqual(warnings.map((text) => `Warning: cluster.${method}() ${text}`));
+});
