@@ -136,6 +136,25 @@ onlyInFullTier(
   expect(slips[0]?.says).toContain('too much memory');
 });
 
+test('--watch tests a file again when it comes back unchanged', async () => {
+  const name = file('moved.js', WHOLE_RAFT);
+  const lines: string[] = [];
+  await run([name, '--watch', '--stage', 'stand'], {
+    serve: () => Promise.resolve(() => undefined),
+    printError: (line) => void lines.push(line),
+  });
+  rmSync(name);
+  await expect.poll(() => lines.join()).toContain('There is no file');
+  file('moved.js', WHOLE_RAFT);
+  await expect.poll(() => lines.join()).toContain('has changed');
+  unwatchFile(name);
+});
+
+test('the summary doesn’t reassure while tests wait for a leader', async () => {
+  const { out } = await run([file('strict.js', WHOLE_RAFT.replace('>= myLastIndex', '> myLastIndex')), '--quick']);
+  expect(out.replaceAll(/\s+/g, ' ')).toContain('the waiting tests may find more');
+});
+
 test('--watch sends each saved version of the source to the page', async () => {
   const name = file('watched.js', WHOLE_RAFT);
   const shown: string[] = [];

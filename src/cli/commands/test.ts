@@ -172,7 +172,9 @@ async function watch(
   context: TestCommandContext,
 ): Promise<void> {
   if (name === '-') throw new UsageError('--watch needs a file. Standard input can be read only once.');
-  let file = readCode(name);
+  const file = readCode(name);
+  /** The text that was tested last. Null after an error, so that a result follows the error once the file is back. */
+  let lastText: string | null = file.text;
   const show = await serve(basename(name));
   const report = (error: unknown): void => {
     if (!(error instanceof UsageError)) throw error;
@@ -189,11 +191,12 @@ async function watch(
   watchFile(resolveUserPath(name), { interval: POLL_MS }, () => {
     try {
       const saved = { name, text: readSource(name) };
-      if (saved.text === file.text) return;
-      file = saved;
+      if (saved.text === lastText) return;
+      lastText = saved.text;
       context.printError(`\n── ${displayFileName(name)} has changed ──\n`);
-      test(file);
+      test(saved);
     } catch (error) {
+      lastText = null;
       report(error);
     }
   });

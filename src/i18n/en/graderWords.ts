@@ -309,9 +309,11 @@ const severitySummaries: Readonly<Record<TestFailureSeverity, string>> = {
   losesData: 'This Raft loses data.',
 };
 
-function summarizeSeverity(finding: TestFailureDetail): string {
+function summarizeSeverity(finding: TestFailureDetail, waiting: number): string {
   if (finding.mismatch.kind === 'scenarioStep') return 'A step of a regression test fails.';
-  return isNodeStop(finding) ? 'A node stops.' : severitySummaries[finding.harm];
+  if (isNodeStop(finding)) return 'A node stops.';
+  if (finding.harm === 'differs' && waiting > 0) return 'The code differs from the paper, and the waiting tests may find more.';
+  return severitySummaries[finding.harm];
 }
 
 /** Lists what the number of passed tests doesn't show: `2 remarks`, `5 skipped`. */
@@ -353,7 +355,7 @@ function summary({ verdicts, worst }: Pick<CodeGradeResult, 'verdicts' | 'worst'
   const ungraded = verdicts.filter((each) => each.finding?.mismatch.kind === 'otherFormat').length;
   return [
     failed + waiting === 0 ? score(verdicts) : `Of ${countWithNoun(applying.length, 'test')}, ${counts(applying)}.`,
-    ...(finding === null ? [] : [summarizeSeverity(finding)]),
+    ...(finding === null ? [] : [summarizeSeverity(finding, waiting)]),
     ...(ungraded === 0
       ? []
       : [`${countWithNoun(ungraded, 'test')} can’t be judged among built-in nodes, since your messages differ from theirs.`]),
