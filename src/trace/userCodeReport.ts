@@ -14,7 +14,10 @@ type LoadDiagnostic =
   | { readonly kind: 'syntax'; readonly problem: SyntaxErrorKind; readonly column: number; readonly token: string }
   | { readonly kind: 'tooLarge'; readonly length: number; readonly most: number }
   | { readonly kind: 'imports' }
-  | { readonly kind: 'unsupported'; readonly what: 'privateField' | 'namespace' | 'parameterProperty' }
+  | {
+      readonly kind: 'unsupported';
+      readonly what: 'privateField' | 'namespace' | 'parameterProperty' | 'typedArray' | 'collectionSubclass';
+    }
   /** `name` is the asynchronous feature used, such as async, await or Promise. */
   | { readonly kind: 'async'; readonly name: string }
   | { readonly kind: 'changesBuiltIn'; readonly name: string }

@@ -54,7 +54,9 @@ import {
   bindingPatternIdentifiers,
   type VariableBinding,
   type LexicalScope,
+  identifierNameOf,
 } from './scopes.ts';
+import { emitEnum, referencedEnumMembers } from './enums.ts';
 
 const TYPE_ONLY_NODES =
   /^TS(TypeAnnotation|TypeParameter\w+|InterfaceDeclaration|TypeAliasDeclaration|DeclareFunction|DeclareMethod|IndexSignature)$/;
@@ -256,11 +258,9 @@ export class SourceInstrumenter {
       case 'ClassProperty':
         return `${node.static ? 'static ' : ''}${this.#emitKey(node.key, node.computed)}${node.value ? `=${this.emit(node.value)}` : ''}`;
       case 'TSEnumDeclaration': {
-        const members = node.members.map(({ id, initializer }) => {
-          const value = initializer ? this.emit(initializer) : '$$last+1';
-          return `${JSON.stringify(identifierNameOf(id))}:$$last=${value}`;
-        });
-        return `const ${node.id.name}=(($$last)=>({${members.join()}}))(-1)`;
+        const scope: LexicalScope = new Map();
+        for (const id of referencedEnumMembers(node)) declareVariablesInScope(scope, id, 'const', this.depth);
+        return this.#withScope(scope, () => emitEnum(node, (value) => this.emit(value)));
       }
       case 'PrivateName':
         return rejectSource({ kind: 'unsupported', what: 'privateField' }, node);
@@ -469,11 +469,6 @@ export class SourceInstrumenter {
 
 function rejectSource(diagnostic: DiagnosticWithoutLine, node: Node): never {
   throw new UserCodeError({ ...diagnostic, line: syntaxNodeStartLine(node) });
-}
-
-/** Returns the name of an identifier or the value of a string literal, and '' for any other syntax node. */
-export function identifierNameOf(key: Node): string {
-  return key.type === 'Identifier' ? key.name : key.type === 'StringLiteral' ? key.value : '';
 }
 
 /** Returns the variable at the root of a member expression, such as `a` for `a.b[c].d`. Null if the root isn't a variable. */

@@ -8,8 +8,8 @@ import type { Diagnostic } from '../trace/userCodeReport.ts';
 import type { LoadedUserCode, UnvalidatedUserObject } from './loadCode.ts';
 import { findDeclarationLines, type UserRaftModule } from './raftModule.ts';
 import { unpackUserValue } from './packedValue.ts';
-import { identifierNameOf, rootVariableOf } from './instrument.ts';
-import { stripParensAndCasts, childSyntaxNodesOf, isFunctionSyntaxNode, syntaxNodeStartLine } from './scopes.ts';
+import { rootVariableOf } from './instrument.ts';
+import { stripParensAndCasts, childSyntaxNodesOf, isFunctionSyntaxNode, syntaxNodeStartLine, identifierNameOf } from './scopes.ts';
 import { NODE_HANDLER_DOCS, STANDARD_MESSAGE_FIELDS, NODE_API_MEMBERS } from './sources/nodeInterface.ts';
 
 /** Returns warnings about code that runs but probably doesn't do what its author meant. `module` is null for a single rule. */

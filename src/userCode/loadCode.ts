@@ -110,7 +110,9 @@ function runTopLevel(run: TopLevel, tree: Program, instrumenter: SourceInstrumen
   runtimeCheckState.loadTimeObjects = [];
   try {
     const named = callUserCode(load);
-    return { tree, topLevel: named, sites, diagnostics, constants: freezeTopLevel(named, [module, ...runtimeCheckState.loadTimeObjects]) };
+    // Listing a collection's items may run the user's own iterator.
+    const constants = callUserCode(() => freezeTopLevel(named, [module, ...runtimeCheckState.loadTimeObjects]));
+    return { tree, topLevel: named, sites, diagnostics, constants };
   } finally {
     runtimeCheckState.loading = false;
     runtimeCheckState.loadTimeObjects = [];
@@ -121,6 +123,7 @@ function runTopLevel(run: TopLevel, tree: Program, instrumenter: SourceInstrumen
 function freezeTopLevel(named: UnvalidatedUserObject, unnamed: readonly unknown[]): TopLevelConstants {
   const names = new Map<unknown, string>();
   const values = new Map<string, unknown>();
+  const prototypes = new Set<unknown>();
   const queue = [...Object.entries(named), ...unnamed.map((value, at): [string, unknown] => [`#${at}`, value])];
   for (const [name, value] of queue) {
     const isObject = (typeof value === 'object' && value !== null) || typeof value === 'function';
@@ -129,11 +132,15 @@ function freezeTopLevel(named: UnvalidatedUserObject, unnamed: readonly unknown[
     values.set(name, value);
     if (!isObject || isBuiltIn(value)) continue;
     topLevelObjectNames.set(value, name.startsWith('#') ? '' : name);
+    // The prototype of a generator function, or of a subclass of Set, looks like an instance but holds nothing.
+    const isPrototype = prototypes.has(value);
+    if (typeof value === 'function') prototypes.add(value.prototype);
     // Typed arrays and iterators have mutable state that freezing doesn't protect.
-    if (ArrayBuffer.isView(value) || (Symbol.iterator in value && 'next' in value)) throwDiagnostic({ kind: 'stateOutside', name }, null);
+    if (ArrayBuffer.isView(value)) throwDiagnostic({ kind: 'unsupported', what: 'typedArray' }, null);
+    if (!isPrototype && Symbol.iterator in value && 'next' in value) throwDiagnostic({ kind: 'stateOutside', name }, null);
     if (value instanceof RegExp) continue;
     Object.freeze(value);
-    const held = value instanceof Map ? [...value].flat() : value instanceof Set ? [...value] : [];
+    const held = isPrototype ? [] : value instanceof Map ? [...value].flat() : value instanceof Set ? [...value] : [];
     held.forEach((item: unknown, at) => queue.push([`${name}.${at}`, item]));
     for (const [key, field] of Object.entries(Object.getOwnPropertyDescriptors(value))) queue.push([`${name}.${key}`, field.value]);
   }

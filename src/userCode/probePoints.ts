@@ -10,10 +10,10 @@
  *   $$skips(0) || (node.votedFor = $$value(1, from), $$after(0));
  */
 import type { Node, Program } from '@babel/types';
-import { identifierNameOf, SourceInstrumenter } from './instrument.ts';
+import { SourceInstrumenter } from './instrument.ts';
 import { loadUserSource } from './loadCode.ts';
 import { createRaftModule, type UserRaftModule } from './raftModule.ts';
-import { childSyntaxNodesOf, stripParensAndCasts, syntaxNodeStartLine } from './scopes.ts';
+import { childSyntaxNodesOf, stripParensAndCasts, syntaxNodeStartLine, identifierNameOf } from './scopes.ts';
 
 /** An expression or a statement inside a function of user code. */
 export interface ProbePoint {

@@ -5,8 +5,7 @@ import type { SerializedUserCodeValue } from '../raft/state.ts';
 import { callUserCode, UserCodeError, type RuntimeCheckSite } from './runtimeChecks.ts';
 import { formatAsJsLiteral } from './describeValue.ts';
 import { NotSerializableError, packUserValue, type TopLevelConstants } from './packedValue.ts';
-import { identifierNameOf } from './instrument.ts';
-import { stripParensAndCasts, childSyntaxNodesOf, syntaxNodeStartLine } from './scopes.ts';
+import { stripParensAndCasts, childSyntaxNodesOf, syntaxNodeStartLine, identifierNameOf } from './scopes.ts';
 import { NODE_HANDLER_DOCS, NODE_API_MEMBERS } from './sources/nodeInterface.ts';
 import { type UnvalidatedUserObject, type UserFunction, type LoadedUserCode, memoizeBySource, loadUserSourceCached } from './loadCode.ts';
 
@@ -98,7 +97,11 @@ function packInitialState(
   lines: UserRaftModule['lines'],
 ): SerializedUserCodeValue {
   const mutableCopy = (value: unknown, depth: number): unknown => {
-    if (typeof value !== 'object' || value === null || depth > 20) return value;
+    if (typeof value !== 'object' || value === null || depth > 20 || ArrayBuffer.isView(value)) return value;
+    if (isCollectionWithOwnMethods(value)) {
+      const field = Object.keys(state).find((key) => state[key] === value) ?? '';
+      throw new UserCodeError({ kind: 'unsupported', what: 'collectionSubclass', line: lines.get(field) ?? null });
+    }
     if (value instanceof Set) return new Set([...value].map((item) => mutableCopy(item, depth + 1)));
     if (value instanceof Map) return new Map([...value].map(([key, item]) => [key, mutableCopy(item, depth + 1)]));
     const copy = (Array.isArray(value) ? [] : Object.create(Object.getPrototypeOf(value) as object | null)) as UnvalidatedUserObject;
@@ -111,6 +114,11 @@ function packInitialState(
     if (!(error instanceof NotSerializableError)) throw error;
     throw new UserCodeError({ kind: 'notData', path: error.path.join('.'), line: lines.get(error.path[0] ?? '') ?? null });
   }
+}
+
+function isCollectionWithOwnMethods(value: object): boolean {
+  const prototype = Object.getPrototypeOf(value) as object;
+  return [Array, Set, Map].some((base) => prototype instanceof base) && Reflect.ownKeys(prototype).some((key) => key !== 'constructor');
 }
 
 /** Returns the line of each top-level function and variable, and of each field of `persistentState` and `volatileState`. */

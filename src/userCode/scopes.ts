@@ -19,6 +19,11 @@ export type LexicalScope = Map<string, VariableBinding>;
 /** Returns the 1-based line on which a syntax node starts. */
 export const syntaxNodeStartLine = (node: Node): number => node.loc?.start.line ?? 0;
 
+/** Returns the name of an identifier or the value of a string literal, and '' for any other syntax node. */
+export function identifierNameOf(key: Node): string {
+  return key.type === 'Identifier' ? key.name : key.type === 'StringLiteral' ? key.value : '';
+}
+
 /** Returns the direct children of a syntax node, in source order. */
 export function childSyntaxNodesOf(node: Node): Node[] {
   const children: Node[] = [];

@@ -7,8 +7,15 @@
  *   $$branched(point0, $$compared(point1, term, node.currentTerm))
  */
 import type { Function as FunctionNode, Node } from '@babel/types';
-import { identifierNameOf, SourceInstrumenter } from './instrument.ts';
-import { stripParensAndCasts, childSyntaxNodesOf, isFunctionSyntaxNode, syntaxNodeStartLine, bindingPatternIdentifiers } from './scopes.ts';
+import { SourceInstrumenter } from './instrument.ts';
+import {
+  stripParensAndCasts,
+  childSyntaxNodesOf,
+  isFunctionSyntaxNode,
+  syntaxNodeStartLine,
+  bindingPatternIdentifiers,
+  identifierNameOf,
+} from './scopes.ts';
 
 /**
  * Describes a place in user code at which execution is recorded for line-by-line tracing: its line, and what the instrumenter

@@ -44,6 +44,21 @@ describe('user code that can’t be loaded', () => {
       editReferenceRaft('export function onCommand(node, command) {', 'export async function onCommand(node, command) { /*!*/'),
       { kind: 'async' },
     ],
+    [
+      'a subclass of Set in the state',
+      `class Votes extends Set { won() {} }\n${editReferenceRaft('votes: new Set(),', 'votes: new Votes(), /*!*/')}`,
+      { what: 'collectionSubclass' },
+    ],
+    [
+      'a subclass of Array as the log',
+      `class Log extends Array { last() {} }\n${editReferenceRaft('log: [{ term: 0 }],', 'log: Log.of({ term: 0 }), /*!*/')}`,
+      { what: 'collectionSubclass' },
+    ],
+    [
+      'an iterator that throws',
+      electing('', 'const bad = new (class extends Set { [Symbol.iterator]() { throw new Error(); } })(); /*!*/'),
+      { kind: 'threw' },
+    ],
     ['await', electing('await node.save(); /*!*/'), { kind: 'async', name: 'await' }],
     ['a promise', electing('Promise.resolve(); /*!*/'), { kind: 'async', name: 'Promise' }],
     ['an import', electing('sum(1); /*!*/', "import { sum } from 'lodash';"), { kind: 'imports' }],
@@ -283,6 +298,15 @@ describe('instrumented user code', () => {
     expect(loadUserRule(text, 'leaseMs')()).toBe(4 + 1 + 6 + 2 + 1);
   });
 
+  it.each([
+    ['function* range(n) { while (n) yield n-- }', '[...range(3)].length'],
+    ['class Votes extends Set { count() { return this.size } } class Table extends Map {}', 'new Votes([1, 2, 3]).count()'],
+    ['enum K { A = 1, B = A + 1, default = K.B + A }', 'K.default'],
+    ['enum K { One, Text = "t" }', 'K[0] === "One" && Object.keys(K).length'],
+  ])('may declare at the top level: %s', (top, three) => {
+    expect(loadUserRule(`${top}\nfunction leaseMs() { return ${three} }`, 'leaseMs')()).toBe(3);
+  });
+
   it('may have a BOM, CRLF and a Markdown fence, and keeps its line numbers', () => {
     const text = `\uFEFFHere is your Raft:\n\`\`\`js\n${electing('Date.now(); /*!*/')}\`\`\`\nHave fun!`.replaceAll('\n', '\r\n');
     expect(checkUserCode(text)).toMatchObject({ runs: true, slips: [{ kind: 'clock', line: findLineContaining(text) }] });
@@ -291,4 +315,11 @@ describe('instrumented user code', () => {
 
 it('accepts a declared field with a name that every JavaScript object has', () => {
   expect(() => loadUserRaftCached(editReferenceRaft('  lastApplied: 0,', '  lastApplied: 0,\n  valueOf: 0,'))).not.toThrow();
+});
+
+it('accepts a typed array in the state only if a function creates it', () => {
+  const text = editReferenceRaft('export const volatileState = {', 'const fields = {');
+  const state = '({ ...fields, counts: new Uint32Array(5) })';
+  expect(checkUserCode(`${text}const volatileState = () => ${state};`).runs).toBe(true);
+  expect(checkUserCode(`${text}const volatileState = ${state};`).slips).toMatchObject([{ what: 'typedArray' }]);
 });

@@ -1,8 +1,7 @@
 /** Lists the named functions and top-level declarations of a user's source, to tell which one a line belongs to. */
 import type { Node } from '@babel/types';
-import { identifierNameOf } from '../../userCode/instrument.ts';
 import { loadUserSourceCached } from '../../userCode/loadCode.ts';
-import { childSyntaxNodesOf, syntaxNodeStartLine } from '../../userCode/scopes.ts';
+import { childSyntaxNodesOf, syntaxNodeStartLine, identifierNameOf } from '../../userCode/scopes.ts';
 
 /** A function, a method or a top-level variable, with its first and last line, counted from 1. */
 export interface SourceSection {
