@@ -105,6 +105,8 @@ test('Figure 8 is presented to the end, and the notes window follows and control
   await expect(notes.getByRole('main')).toContainText('Hands 0, 0, 0, 17.');
   expect(await accessibilityViolations(page)).toEqual([]);
   await on('Gone, with every disk intact.');
+  await expect(slide).toContainText('Answer D · Yes, with every disk intact.');
+  await expect(notes.getByRole('rowheader', { name: 'right', exact: true })).toBeVisible();
   await on('Now save entry 2.');
   await page.keyboard.press('PageDown');
   await expect(slide.getByRole('checkbox', { name: 'S1 commits entry 2 with it' })).toBeChecked();

@@ -145,6 +145,7 @@ export const presenterWords = {
       .map((number, i) => (labels.length > 1 ? `${labels[i] ?? ''}: ${number}` : number))
       .join(labels.some((label) => label.includes(',')) ? '; ' : ', '),
   reveal: 'Find out',
+  rightAnswer: (letter: string, text: string) => `Answer ${letter} · ${text}`,
   rightHands: (right: number, all: number) => `${right} of ${all} got it right.`,
   ahead: (lesson: string | null) => (lesson === null ? 'That was the last lesson.' : `Next: ${lesson}.`),
   goals: 'Goals',
@@ -157,7 +158,7 @@ export const presenterWords = {
     now: 'now',
     moments: 'moments',
     /** Labels an answer option in the teacher's notes. */
-    answer: (mark: string, right: boolean) => (right ? `${mark}, right` : mark),
+    answer: (mark: string, right: boolean) => (mark === '' ? (right ? 'right' : 'wrong') : right ? `${mark}, right` : mark),
     answers: 'If they say',
     next: (name: string) => `then: ${name}`,
     votes: (counts: readonly string[]) => `Hands ${counts[0] ?? ''}.${counts.length < 2 ? '' : ` Before: ${counts.slice(1).join('; ')}.`}`,

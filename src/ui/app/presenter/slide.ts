@@ -21,7 +21,7 @@ import type { AnticipatedStudentAnswer, SpeakerNotesContent } from '../../state/
 import { answerLetter, isQuestionShown } from '../../state/presenting/presentation.ts';
 
 export interface Slide {
-  /** The situation that a question is about, shown above it. */
+  /** A line above the heading: the situation that a question is about, or its correct answer. */
   readonly context?: string;
   /** The heading, in the largest type. Null if the slide has only text. */
   readonly title: string | null;
@@ -70,10 +70,13 @@ export function buildLessonSlide(
       const question = lesson.steps[at - 1];
       if (question?.kind !== 'predict') return { title: step.title, text: [], extra: null };
       if (phase === 'plays') return questionSlide(question, words);
+      const right = correctOptionIndex(question);
+      const answer = formatChoice(pollOptionsOf(question)[right] ?? null, question, words);
       return {
+        context: words.presenter.rightAnswer(answerLetter(right), answer),
         title: step.title,
         text: [correctAnswerFeedback(question)],
-        extra: { is: 'rules', step, right: correctOptionIndex(question) },
+        extra: { is: 'rules', step, right },
       };
     }
     case 'do':
@@ -168,7 +171,8 @@ export function buildLessonSpeakerNotes(
     };
   if (step.kind === 'reveal') {
     const right = correctOptionIndexes(step.saw, simulateLessonSegment(step.run, step.at, step.until));
-    const answers = step.saw.map(({ text, because }, i) => ({ mark: answerLetter(i), text, heard: because, right: right.includes(i) }));
+    // These answers get no letters, because the class still sees those of the previous question.
+    const answers = step.saw.map(({ text, because }, i) => ({ mark: '', text, heard: because, right: right.includes(i) }));
     return { ...common, say: [step.words, ...(answers.length === 0 ? [] : [words.lesson.whatSeen])], answers };
   }
   if (step.kind === 'do') return { ...common, say: [step.words, step.hint, step.show.text], advice: teacher.advice.solve };
