@@ -178,8 +178,9 @@ export class SourceInstrumenter {
       case 'ImportExpression':
       case 'ExportAllDeclaration':
       case 'TSImportEqualsDeclaration':
-      case 'MetaProperty':
         return rejectSource({ kind: 'imports' }, node);
+      case 'MetaProperty':
+        return node.meta.name === 'new' ? 'new.target' : rejectSource({ kind: 'imports' }, node);
       default:
         return stripParensAndCasts(node) === node || node.type === 'ParenthesizedExpression'
           ? this.#emitStatement(node)

@@ -17,7 +17,22 @@ export function findLintWarnings(loaded: LoadedUserCode, module: UserRaftModule 
   const comparisons = findFalseComparisons(loaded.tree);
   if (module === null) return comparisons;
   const uses = collectFieldUses(loaded.tree);
-  return [...comparisons, ...findMissingHandlers(loaded, module), ...findMisspeltFields(uses, module), ...uses.changedMessages];
+  return [
+    ...comparisons,
+    ...findMissingHandlers(loaded, module),
+    ...findMisspeltFields(uses, module),
+    ...uses.changedMessages,
+    ...findStateGetters(loaded.tree),
+  ];
+}
+
+/** Finds getters in the declared state. A node gets a copy of that state, in which they keep their first value. */
+function findStateGetters(tree: Node): Diagnostic[] {
+  return allSyntaxNodesOf(tree)
+    .filter((node) => node.type === 'VariableDeclarator' && /^(persistent|volatile)State$/.test(identifierNameOf(node.id)))
+    .flatMap(allSyntaxNodesOf)
+    .filter((node) => node.type === 'ObjectMethod' && node.kind === 'get')
+    .map((node) => ({ kind: 'unsupported', what: 'stateGetter', line: syntaxNodeStartLine(node) }));
 }
 
 /** Finds `return a = b` and `a === 'x' || 'y'`. */

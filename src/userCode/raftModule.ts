@@ -56,7 +56,8 @@ export function createRaftModule({ tree, topLevel, sites, constants }: LoadedUse
     if (typeof fields === 'object' && fields !== null) return fields as UnvalidatedUserObject;
     throw new UserCodeError({ kind: 'notData', path: part, line: lineOfField(part) });
   });
-  const state = { ...persistent, ...volatile };
+  // Copying runs the user's getters.
+  const state = callUserCode(() => ({ ...persistent, ...volatile }));
   const snapshots = 'onSnapshot' in handlers || 'onInstallSnapshot' in handlers;
   for (const field of Object.keys(state)) {
     const isInBoth = Object.hasOwn(persistent, field) && Object.hasOwn(volatile, field);
@@ -104,12 +105,14 @@ function packInitialState(
     }
     if (value instanceof Set) return new Set([...value].map((item) => mutableCopy(item, depth + 1)));
     if (value instanceof Map) return new Map([...value].map(([key, item]) => [key, mutableCopy(item, depth + 1)]));
-    const copy = (Array.isArray(value) ? [] : Object.create(Object.getPrototypeOf(value) as object | null)) as UnvalidatedUserObject;
+    const copy = (
+      Array.isArray(value) ? new Array<unknown>(value.length) : Object.create(Object.getPrototypeOf(value) as object | null)
+    ) as UnvalidatedUserObject;
     for (const [key, item] of Object.entries(value)) copy[key] = mutableCopy(item, depth + 1);
     return copy;
   };
   try {
-    return packUserValue(mutableCopy(state, 0), { names, values: new Map() });
+    return packUserValue(callUserCode(mutableCopy, state, 0), { names, values: new Map() });
   } catch (error) {
     if (!(error instanceof NotSerializableError)) throw error;
     throw new UserCodeError({ kind: 'notData', path: error.path.join('.'), line: lines.get(error.path[0] ?? '') ?? null });

@@ -1,6 +1,7 @@
 /** Tests that each kind of mistake in user code is reported with the right diagnostic and line, and stops at most one node. */
 import { describe, expect, it } from 'vitest';
 import type { Diagnostic } from '../trace/userCodeReport.ts';
+import { unpackUserValue } from './packedValue.ts';
 import { loadUserRaftCached } from './raftModule.ts';
 import { checkUserCode, loadUserRule } from './userCodeProgram.ts';
 import { UserCodeRun, findLineContaining, editReferenceRaft } from './code.testkit.ts';
@@ -59,6 +60,7 @@ describe('user code that can’t be loaded', () => {
       electing('', 'const bad = new (class extends Set { [Symbol.iterator]() { throw new Error(); } })(); /*!*/'),
       { kind: 'threw' },
     ],
+    ['a getter that throws', editReferenceRaft('  lastApplied: 0,', '  /*!*/ get lastApplied() { throw 1; },'), { kind: 'threw' }],
     ['await', electing('await node.save(); /*!*/'), { kind: 'async', name: 'await' }],
     ['a promise', electing('Promise.resolve(); /*!*/'), { kind: 'async', name: 'Promise' }],
     ['an import', electing('sum(1); /*!*/', "import { sum } from 'lodash';"), { kind: 'imports' }],
@@ -179,6 +181,11 @@ describe('a node that runs faulty user code', () => {
 
 describe('a warning about user code', () => {
   it.each<Case>([
+    [
+      'a getter in the state',
+      editReferenceRaft('  votedFor: null,', '  /*!*/ get last() { return this.log.length - 1; }, votedFor: null,'),
+      { what: 'stateGetter' },
+    ],
     [
       'a handler left out',
       editReferenceRaft('export function onCommand', 'function takeCommand'),
@@ -302,6 +309,7 @@ describe('instrumented user code', () => {
     ['function* range(n) { while (n) yield n-- }', '[...range(3)].length'],
     ['class Votes extends Set { count() { return this.size } } class Table extends Map {}', 'new Votes([1, 2, 3]).count()'],
     ['enum K { A = 1, B = A + 1, default = K.B + A }', 'K.default'],
+    ['function F() { this.n = new.target ? 3 : 0 }', 'new F().n'],
     ['enum K { One, Text = "t" }', 'K[0] === "One" && Object.keys(K).length'],
   ])('may declare at the top level: %s', (top, three) => {
     expect(loadUserRule(`${top}\nfunction leaseMs() { return ${three} }`, 'leaseMs')()).toBe(3);
@@ -322,4 +330,9 @@ it('accepts a typed array in the state only if a function creates it', () => {
   const state = '({ ...fields, counts: new Uint32Array(5) })';
   expect(checkUserCode(`${text}const volatileState = () => ${state};`).runs).toBe(true);
   expect(checkUserCode(`${text}const volatileState = ${state};`).slips).toMatchObject([{ what: 'typedArray' }]);
+});
+
+it('keeps the length of an empty array in the declared state', () => {
+  const { initialState, constants } = loadUserRaftCached(editReferenceRaft('  lastApplied: 0,', '  lastApplied: 0, acks: new Array(5),'));
+  expect(unpackUserValue(initialState, constants)).toHaveProperty('acks.length', 5);
 });

@@ -52,6 +52,7 @@ const unsupported = {
   privateField: 'A field with # can’t be copied when you go back in time. Leave out the #.',
   namespace: 'Types are only taken out here, so a namespace can’t run. Use plain functions.',
   parameterProperty: 'Types are only taken out here, so this parameter won’t become a field. Assign the field in the constructor.',
+  stateGetter: 'This getter is read only once, when the state is copied, so its value never changes. Use a function that takes the node.',
   typedArray: 'A typed array, such as a Uint32Array, can’t be created at the top level. Use a plain array, or create it in a handler.',
   collectionSubclass: 'A subclass of Array, Set or Map would lose its methods when the state is copied. Use a plain one, and functions.',
 };
