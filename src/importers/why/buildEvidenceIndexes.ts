@@ -20,6 +20,9 @@ import { interpretVaultSeals } from './vaultSeals.ts';
 import { createFaultLookup } from './loggedFaults.ts';
 import { ProgramStates } from './programStates.ts';
 import { type VoterList, VoterLists } from './voterLists.ts';
+import { withoutFailedSecondStarts } from './failedStarts.ts';
+import { groupRotatedLogs, removeDuplicateEvidence } from './rotatedLogs.ts';
+import { narrowWholeSeconds } from './wholeSeconds.ts';
 
 /** The events parsed from imported logs, before the analysis of why the leader changed has been added. */
 export type TraceBeforeLeaderAnalysis = Omit<ImportedTrace, 'why'>;
@@ -108,10 +111,14 @@ export function buildEvidenceIndexes(trace: TraceBeforeLeaderAnalysis, records: 
   const isTimed = hasComparableTimes(trace) && (events.length > 0 || logs.flat().some(({ times }) => !Number.isNaN(times.at(-1))));
   const inLineOrder = isTimed ? undefined : createLineNumbering(trace);
   const hasAnyEvidence = events.length > 0 || records.some(({ collector }) => collector.hasEvidence);
-  for (const [log, own] of eventsOf) {
-    const ofLog = [...own.groupBy(({ lane }) => lane).keys()].flatMap((lane) => authors[lane] ?? []);
-    const all = ofLog.length > 0 ? ofLog : authorWithoutEvents(log, trace, clusters, hasAnyEvidence);
-    addWriterLog(inLineOrder?.(log) ?? log, countedOf.get(log) ?? none, all, authors, trace);
+  for (const rotated of groupRotatedLogs(eventsOf, trace.files)) {
+    if (isTimed) narrowWholeSeconds(rotated.logs);
+    for (const log of rotated.logs) {
+      const ownLanes = rotated.lane === undefined ? [...(eventsOf.get(log) ?? none).groupBy(({ lane }) => lane).keys()] : [rotated.lane];
+      const ofLog = ownLanes.flatMap((lane) => authors[lane] ?? []);
+      const all = ofLog.length > 0 ? ofLog : authorWithoutEvents(log, trace, clusters, hasAnyEvidence);
+      addWriterLog(inLineOrder?.(log) ?? log, countedOf.get(log) ?? none, all, authors, trace);
+    }
   }
   // The clusters have the evidence now, so the collectors' copies can be released.
   for (const { evidence } of eventsOf.keys()) evidence.length = 0;
@@ -125,8 +132,9 @@ export function buildEvidenceIndexes(trace: TraceBeforeLeaderAnalysis, records: 
     for (const id of mentioned) roster.resolveOrAdd(id);
     const { endedAt = Infinity } = trace.clusters[i] ?? {};
     const current = endedAt === Infinity ? items : items.filter(({ at }) => at <= endedAt);
-    const sorted = removeDuplicates(resolvePeers(current, roster, parts.profile).sort((a, b) => a.at - b.at));
-    const interpreted = parts.profile.product === 'vault' ? interpretVaultSeals(sorted, parts.unfiltered) : sorted;
+    const sorted = removeDuplicateEvidence(resolvePeers(current, roster, parts.profile).sort((a, b) => a.at - b.at));
+    const interpreted =
+      parts.profile.product === 'vault' ? interpretVaultSeals(sorted, parts.unfiltered) : withoutFailedSecondStarts(sorted);
     const named = isTimed && parts.logs.length > 0 ? addTermResets(interpreted) : interpreted;
     const observers = parts.profile.hasObservers === true ? findObservers(trace, i, roster) : new Set<string>();
     return new EvidenceIndex({
@@ -254,7 +262,6 @@ function addWriterLog(
   trace: TraceBeforeLeaderAnalysis,
 ): void {
   const { file, lines, times, slacks } = log;
-  narrowSeconds(log);
   // If several members' logs were pasted one after another, each line belongs to the member that the last Raft line named.
   const groups = new Set(all.map(({ cluster }) => cluster)).size;
   const isMixed = groups < all.length;
@@ -328,24 +335,6 @@ function timeAt({ times, slacks, evidence }: LogLinesOfWriter, i: number, kind: 
   return undefined;
 }
 
-/**
- * Narrows whole-second timestamps using the precise ones around them. etcd 3.4 logs Raft's lines in whole seconds, but other
- * lines more precisely.
- */
-function narrowSeconds({ times, slacks }: LogLinesOfWriter): void {
-  for (let i = 1; i < times.length; i += 1) {
-    if (slacks[i] === 0) continue;
-    const time = times[i] ?? 0;
-    const slack = slacks[i] ?? 0;
-    const before = times[i - 1] ?? 0;
-    if (before > time && before < time + slack) [times[i], slacks[i]] = [before, time + slack - before];
-  }
-  for (let i = times.length - 2; i >= 0; i -= 1) {
-    const left = (times[i + 1] ?? 0) + (slacks[i + 1] ?? 0) - (times[i] ?? 0);
-    if (left >= 0 && left < (slacks[i] ?? 0)) slacks[i] = left;
-  }
-}
-
 function timestampedLines(log: LogLinesOfWriter): TimestampedLines {
   const { file, lines, times, slacks } = log;
   if (times.every((time, i) => time >= (times[i - 1] ?? time) && !Number.isNaN(slacks[i]))) return log;
@@ -391,17 +380,6 @@ function evidenceOfEvent(
   }
   for (const peer of reported.voters ?? []) items.push(makeEvidence('naming', peer));
   return items;
-}
-
-/** Removes evidence that is duplicated because the same lines appear in two files. */
-function removeDuplicates(items: readonly LossEvidenceLine[]): LossEvidenceLine[] {
-  const firstOf = new Map<string, LossEvidenceLine>();
-  return items.filter((item) => {
-    const first = firstOf.get(item.by);
-    if (first?.at === item.at) return first.file === item.file || item.term !== undefined || item.latest > item.at;
-    firstOf.set(item.by, item);
-    return true;
-  });
 }
 
 /** Resolves each `peer` to a member's name. Gossip and TLS lines can also name clients, so they don't add members. */

@@ -112,6 +112,7 @@ export interface LeaderLossEvidence {
    * - `anyPeer`: `peer` may be a client rather than a member.
    * - `empty`: the process started without data.
    * - `memory`, `space`: the process crashed for lack of memory or disk space.
+   * - `portInUse`: the process exited because it couldn't listen.
    * - `sealed`: Vault started without Raft, or stopped only Raft.
    * - `simulated`: the crash is in the playground's own trace.
    * - `reasonUnknown`: the process shut down in order, but may have decided that itself.
@@ -128,6 +129,7 @@ export interface LeaderLossEvidence {
     | 'rejoined'
     | 'memory'
     | 'space'
+    | 'portInUse'
     | 'sealed'
     | 'simulated'
     | 'reasonUnknown'
@@ -305,6 +307,7 @@ function parseLateMessage(text: string): LeaderLossEvidence | null {
 }
 
 function parseCrash(text: string): LeaderLossEvidence {
+  if (text.includes('address already in use')) return { kind: 'crash', detail: 'portInUse' };
   return { kind: 'crash', detail: /memory|oom-kill/i.test(text) ? 'memory' : text.includes('no space left') ? 'space' : undefined };
 }
 
@@ -377,6 +380,8 @@ const phrases: Readonly<Record<string, EvidenceParser>> = {
   'leadership transfer failed|failed to transfer leadership|leadership transfer timeout': kindOnly('handOverFailed'),
 
   'etcd Version: |"Running: "|been already initialized|configuring peer listeners|Welcome to TiKV|Welcome to Placement': kindOnly('start'),
+  // This is the only line of etcd's start at level warn.
+  'simple token is not cryptographically': kindOnly('start'),
   'Starting Consul agent|Starting Nomad agent': kindOnly('start'),
   'Vault server configuration|proxy environment: http_proxy|"proxy environment"': () => ({ kind: 'start', detail: 'sealed' }),
   'core: marked as sealed|"marked as sealed"': () => ({ kind: 'signal', detail: 'sealed' }),
