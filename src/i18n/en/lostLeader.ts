@@ -385,13 +385,17 @@ export const lostLeaderWords = {
   inProductTerms,
   headline: (report: LeaderChangeReport, change?: LeaderChange) =>
     inProductTerms(report, twoClustersOf(report, change) + headline(report, change)),
-  summary: (report: LeaderChangeReport) => inProductTerms(report, withDetails(report, summary(report))),
+  summary(report: LeaderChangeReport, change?: LeaderChange) {
+    const main = change === undefined ? report.main : report.changes.indexOf(change);
+    // The details are from the lines around the main change.
+    return inProductTerms(report, main === report.main ? withDetails(report, summary(report)) : summary({ ...report, main }));
+  },
   statement: describeLeaderLossStatement,
   why: describeLeaderChangeCause,
   questions: questionsAbout,
   state: formatMemberState,
   absence: (span: MemberStateSpan) =>
-    `${formatMemberNames([span.member])} was ${formatMemberState(span)} for ${span.end === null ? 'at least ' : ''}${formatDuration(span.until - span.from)}`,
+    `${formatMemberNames([span.member])} was ${formatMemberState(span)} for ${span.end === null || span.state === 'frozen' ? 'at least ' : ''}${formatDuration(span.until - span.from)}`,
   open(report: LeaderChangeReport, change: LeaderChange | undefined) {
     const question = openQuestion(report, change);
     return question && { ...question, text: inProductTerms(report, question.text) };

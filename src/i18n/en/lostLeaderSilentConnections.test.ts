@@ -20,7 +20,7 @@ it('doesn’t blame the timeout for elections that a stop caused', () => {
 
 it('dates a follower’s partition by its first timeout, long before any connection error', () => {
   const { why } = importNamedTexts(recordings.get('partition-follower') ?? []);
-  expect(why.map(lostLeaderWords.summary).join()).toContain('n1 kept running, but was cut off.');
+  expect(why.map((report) => lostLeaderWords.summary(report)).join()).toContain('n1 kept running, but was cut off.');
   const cut = why[0]?.memberStates.filter(({ state }) => state === 'unreachable');
   expect(cut?.map(lostLeaderWords.absence)).toEqual(['n1 was cut off for at least 42 s']);
 });

@@ -227,10 +227,13 @@ function causedOutage(
   // A sealed Vault waits without logging anything.
   if (next === undefined && states.absencesBetween(until, until).some(({ state }) => state === 'sealed')) return true;
   const limit = plain.TOLERATED_LEADERLESS_TIMEOUTS * timeout;
-  if (next !== undefined && (withoutLeaderMs?.[0] ?? 0) > limit) return true;
-  return findLeaderlessEvidence(evidence, noticed.latest + limit, until).some(
+  const waiting = findLeaderlessEvidence(evidence, noticed.latest + limit, until).filter(
     ({ by, at }) => !['stopped', 'sealed'].includes(states.absenceAt(by, at)?.state ?? ''),
   );
+  const all = states.membersAt(noticed.at);
+  const isShutDown = all.length > 1 && all.every((member) => states.absenceAt(member, noticed.latest + limit)?.state === 'stopped');
+  if (isShutDown && next !== undefined) return until - (waiting[0]?.at ?? until) > limit;
+  return waiting.length > 0 || (next !== undefined && (withoutLeaderMs?.[0] ?? 0) > limit);
 }
 
 /** Returns the reasons that the nodes gave during a change whose cause is in doubt. */
@@ -310,7 +313,10 @@ function electionStatements(context: plain.LeaderLossFacts, { went, cause }: Los
   // A Kafka follower logs the same transition whether its timer ran out or the leader resigned.
   const unexplained = evidence.parts.profile.logsSparsely === true ? missed.filter(({ kind }) => kind !== 'timerFired') : [];
   const byTimer = missed.filter(
-    (item) => !unexplained.includes(item) && candidacies.some(({ by, at }) => by === item.by && Math.abs(at - item.at) < 100),
+    (item) =>
+      !unexplained.includes(item) &&
+      evidence.find('takesOver', item.at - 100, item.latest, item.by).length === 0 &&
+      candidacies.some(({ by, at }) => by === item.by && Math.abs(at - item.at) < 100),
   );
   const isCoveredByTimeouts = byTimer.length > 0 && candidacies.length <= byTimer.length + 1;
   // A candidate logs its requests just before it reports the loss.

@@ -13,6 +13,7 @@ import {
 } from './evidenceIndex.ts';
 import type { LeaderLossEvidenceKind } from './evidence.ts';
 import { isElectionLogged, type LeaderTenure, termResetsBetween, twoLeadersShareTerm } from './leaderTenures.ts';
+import { membersToBlockMajority } from './logCoverage.ts';
 import { isNotRunning, type MemberStateIndex } from './stateIndex.ts';
 
 /** The period between one leader's tenure and the next. `old` or `next` is undefined if the logs show no such leader. */
@@ -125,6 +126,15 @@ function inferredLoss(evidence: EvidenceIndex, old: LeaderTenure): LeaderLoss | 
   const late = evidence.all('lateHeartbeat', old.leader).find(({ ms = 0, at }) => ms >= 2 * timeout && at >= old.proof.at);
   if (late === undefined) return undefined;
   if ([...evidence.parts.unfiltered].some((name) => evidence.lineFrom(name, late.latest + timeout) !== undefined)) return undefined;
+  // Followers whose logs span the silence without a timeout were frozen too.
+  const unaware = [...evidence.parts.unfiltered].filter(
+    (name) =>
+      name !== old.leader &&
+      !old.missedBy.has(name) &&
+      evidence.lineBefore(name, loggedActivityStartTime(late)) !== undefined &&
+      evidence.lineFrom(name, late.at) !== undefined,
+  );
+  if (unaware.length >= membersToBlockMajority(evidence)) return undefined;
   const at = evidence.parts.isTimed ? loggedActivityStartTime(late) + timeout : late.at;
   const noticed = { file: late.file, line: late.line, by: late.by, at, latest: at };
   return { old, next: undefined, noticed, missed: [], from: at - lookBackMs(evidence), until: evidence.until, isInferred: true };

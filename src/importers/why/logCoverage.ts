@@ -6,15 +6,17 @@ import type { EvidenceIndex, EvidenceIndexData } from './evidenceIndex.ts';
 import type { MemberLogCoverage } from './leaderReport.ts';
 import { MAX_MEMBERS } from './stateIndex.ts';
 
-/** Finds the hashicorp/raft logs that have no address, and that may therefore belong to a member that only the others name. */
+/** Finds the logs without their writer's address (hashicorp/raft) or id (etcd). They may belong to a member that only the others name. */
 export function findUnidentifiedLogs({
   profile,
   members,
   items,
 }: Pick<EvidenceIndexData, 'profile' | 'members' | 'items'>): EvidenceIndexData['unidentified'] {
-  const known = profile.followerNamesLeader === 'whenLost' ? members.slice(0, MAX_MEMBERS) : [];
+  const isEtcd = profile.product === 'etcd';
+  const ownId = isEtcd ? /^[0-9a-f]+$/ : /:/;
+  const known = isEtcd || profile.followerNamesLeader === 'whenLost' ? members.slice(0, MAX_MEMBERS) : [];
   const pairs = known
-    .filter(({ hasLog, ids, name }) => hasLog && !ids.some((id) => id.includes(':')) && !items.some(({ peer }) => peer === name))
+    .filter(({ hasLog, ids, name }) => hasLog && !ids.some((id) => ownId.test(id)) && !items.some(({ peer }) => peer === name))
     .flatMap(({ name }) => {
       const peers = new Set(items.filter(({ by }) => by === name).map(({ peer }) => peer));
       return known.filter((other) => !other.hasLog && !peers.has(other.name)).map((other) => ({ name, other }));

@@ -156,10 +156,15 @@ export const diagnoseLeaderDown: LeaderLossCauseDetector = (context) => {
   };
 };
 
+/** Returns a freeze of the leader between two times or just before, unless it won its election afterwards. */
+export function findLeaderFreeze({ states, old, timeout }: LeaderLossFacts, from: LogTimeMs, to: LogTimeMs): MemberStateSpan | undefined {
+  const span = old && states.freezeBetween(old.leader, from - 3 * timeout, to);
+  return span !== undefined && old?.proof.kind === 'won' && span.until < old.proof.at ? undefined : span;
+}
+
 /** Cause rule: the leader was frozen when the loss was noticed, or had just woken. */
 export const diagnoseLeaderFrozen: LeaderLossCauseDetector = (context) => {
-  const { states, leader, noticed, timeout } = context;
-  const span = leader === undefined ? undefined : states.freezeBetween(leader, noticed.at - 3 * timeout, noticed.latest);
+  const span = findLeaderFreeze(context, context.noticed.at, context.noticed.latest);
   return span && diagnosisOf(context, span);
 };
 

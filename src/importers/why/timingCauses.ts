@@ -14,6 +14,7 @@ import {
   membersThatLoggedLines,
 } from './evidenceIndex.ts';
 import { type LeaderLossStatement, type MemberStateSpan, UNKNOWN_WRITER } from './leaderReport.ts';
+import { findLeaderFreeze } from './missingMembers.ts';
 import { logIncludesStepDowns } from './logCoverage.ts';
 import { type LeaderLossCauseDetector, connectionErrorsToMember, type LeaderLossFacts } from './explicitCauses.ts';
 import type { LeaderLossEvidenceKind } from './evidence.ts';
@@ -285,11 +286,11 @@ export const diagnoseLeaderStoppedLogging: LeaderLossCauseDetector = (context) =
 
 /** Cause rule: a member with a higher term forced a working leader to step down (Raft's "disruptive server"). */
 export const diagnoseDisruptiveMember: LeaderLossCauseDetector = (context) => {
-  const { evidence, states, leader, old, next, missed, timeout } = context;
+  const { evidence, leader, old, next, missed, timeout } = context;
   const end = old?.end;
   if (end === undefined || end.kind === 'quorumLost' || end.kind === 'start') return undefined;
   // A member that raised its term while the leader was frozen didn't disturb a working leader.
-  if (states.freezeBetween(end.by, end.at - 3 * timeout, end.at) !== undefined) return undefined;
+  if (findLeaderFreeze(context, end.at, end.at) !== undefined) return undefined;
   if (evidence.find('lateHeartbeat', end.at - 3 * timeout, end.latest, UNKNOWN_WRITER).some(({ ms = 0 }) => ms >= timeout))
     return undefined;
   const later = evidence.find(['laterAnswer', 'laterRequest'], end.at - 1000, end.latest, leader)[0];

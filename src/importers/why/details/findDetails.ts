@@ -5,7 +5,7 @@
 import { groupBy } from '../../../base/groupBy.ts';
 import { memoizeByText } from '../../../base/memoizeByText.ts';
 import type { LineRef } from '../../references.ts';
-import type { ConnectionError } from '../evidence.ts';
+import type { ConnectionError, LeaderLossEvidenceKind } from '../evidence.ts';
 import { buildLeaderLossStatement, type EvidenceIndex, type LossEvidenceLine } from '../evidenceIndex.ts';
 import {
   isEveryLogComplete,
@@ -53,7 +53,11 @@ export function findDetails(index: EvidenceIndex, report: LeaderChangeReport, te
     ...patternStatements(atStartup.filter(({ pattern, by }) => !problems.some((each) => each.pattern === pattern && each.by === by))),
     ...patternStatements(problems.filter((match) => !isEffectOfRestart(index, match) && !isUnrelatedTimer(report, match))),
     ...unreportedSymptoms(report, lines),
-    ...groupsOf(connections, ({ peer }) => peer, MAX_PEERS).flatMap(connectionStatement),
+    ...groupsOf(
+      connections.filter((line) => !hadRecovered(index, report, line)),
+      ({ peer }) => peer,
+      MAX_PEERS,
+    ).flatMap(connectionStatement),
     ...unlistedAddress(lines),
     ...(change?.cause === 'moved' ? electionsByTimeout(lines) : []),
     ...staleLog(lines),
@@ -162,9 +166,13 @@ function isEffectOfRestart(index: EvidenceIndex, { pattern, by, peer = '', at }:
 }
 
 /** Every etcd member shortens its first election timeout. That can matter only if it does so just before the loss, or during the outage. */
-function isUnrelatedTimer({ changes, main, electionTimeout, isTimed }: LeaderChangeReport, { pattern, at }: PatternMatch): boolean {
+function isUnrelatedTimer(
+  { changes, main, electionTimeout, isTimed, firstLeader }: LeaderChangeReport,
+  { pattern, at }: PatternMatch,
+): boolean {
   const change = changes[main];
-  if (pattern !== 'fastForwarded' || change === undefined || !isTimed) return false;
+  if (pattern !== 'fastForwarded' || !isTimed) return false;
+  if (change === undefined) return firstLeader !== null;
   return at < change.at - 2 * electionTimeout.ms || at > change.until;
 }
 
@@ -214,6 +222,12 @@ function failedConnections(lines: readonly SearchedLine[]): DetailLine[] {
   const others = found.filter(({ peer, b }) => peer === undefined && !named.some((line) => line.b === b));
   for (const line of others) line.peer = line.b;
   return [...named, ...others];
+}
+
+/** Returns whether a connection that failed worked again well before the loss. */
+function hadRecovered(index: EvidenceIndex, { changes, main, electionTimeout }: LeaderChangeReport, { by, peer, at }: DetailLine): boolean {
+  const until = (changes[main]?.at ?? -Infinity) - 2 * electionTimeout.ms;
+  return at < until && index.find('linkUp', at, until, by).some((line) => line.peer === peer);
 }
 
 function connectionStatement(lines: readonly DetailLine[]): LeaderLossStatement[] {
@@ -297,14 +311,19 @@ function repeatedWins(lines: readonly NearbyLine[]): LeaderLossStatement[] {
 const STORED_TERM = /(?:\(epoch=|at term |term: )(\d+)/;
 const STARTUP = /agent: [Ss]tarted (?:DNS|HTTP|state syncer)|vault is unsealed|etcdserver: (?:re)?starting (?:member|server)/;
 
-function recentStart({ parts }: EvidenceIndex, lines: readonly NearbyLine[]): LeaderLossStatement[] {
-  const start = lines.findLast(({ text, evidence }) => STARTUP.test(text) || evidence.some(({ kind }) => kind === 'start'));
+function recentStart(index: EvidenceIndex, lines: readonly NearbyLine[]): LeaderLossStatement[] {
+  // etcd's warning about tokens also appears at level warn, where no leader is ever logged.
+  const start = lines.findLast(
+    ({ text, evidence }) => STARTUP.test(text) || (evidence.some(({ kind }) => kind === 'start') && !text.includes('simple token')),
+  );
   if (start === undefined) return [];
   const later = lines.slice(lines.indexOf(start)).flatMap(({ by, evidence }) => (by === start.by ? evidence : []));
-  const next = later.find(({ kind }) => kind === 'stands' || kind === 'timerFired' || kind === 'follows' || kind === 'won');
+  const kinds: readonly LeaderLossEvidenceKind[] = ['stands', 'timerFired', 'follows', 'won'];
+  // The nearby lines may end in the middle of the start.
+  const next = later.find(({ kind }) => kinds.includes(kind)) ?? index.find(kinds, start.at + 1, start.at + JUST_STARTED_MS, start.by)[0];
   if (next === undefined) return statement('started', [{ ...start, a: STORED_TERM.exec(start.text)?.[1] }]);
   const isSoon = next.kind !== 'follows' && next.kind !== 'won' && next.at - start.at < JUST_STARTED_MS;
-  return isSoon ? statement('stoodAfterStart', [start], { ms: parts.isTimed ? next.at - start.at : null }) : [];
+  return isSoon ? statement('stoodAfterStart', [start], { ms: index.parts.isTimed ? next.at - start.at : null }) : [];
 }
 
 /** Each captures a line's message, and the error that JSON has in a field of its own. Errors come before warnings. */

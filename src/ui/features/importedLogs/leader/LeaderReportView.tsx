@@ -248,7 +248,7 @@ export function LeaderReportView({ choice }: { choice: LeaderChangeSelection }) 
   const isPhone = useLayoutState((state) => state.phone);
   const { report, change } = choice;
   const { firstLeader, twoLeaders, closeCalls, clocksApartMs } = report;
-  const summary = useMemo(() => words.summary(report), [words, report]);
+  const summary = useMemo(() => words.summary(report, change), [words, report, change]);
   const [headline, ...rest] = words.headline(report, change).split(/(?<=\.) /);
   const section = (title: string, statements: readonly LeaderLossStatement[], answer = ''): ReactNode =>
     (statements.length > 0 || answer !== '') && (
