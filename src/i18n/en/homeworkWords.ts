@@ -6,7 +6,7 @@ import { truncateText } from '../../base/truncateText.ts';
 import { formatWithCommas, formatMsAsSeconds } from '../../base/numberFormat.ts';
 import type { EventId, VirtualMs } from '../../trace/ids.ts';
 import type { GradedSubmissionRow, UngradableAnswer } from '../../session/homework/batch.ts';
-import { type DuplicateSubmissionRef, isCountedSubmission } from '../../session/homework/duplicates.ts';
+import { type HomeworkResultRow, isCountedSubmission } from '../../session/homework/duplicates.ts';
 import type { StudentActionKind, TaskGoal } from '../../session/homework/task.ts';
 import type { GoalProgress, TaskProgress, TaskVerdict } from '../../session/homework/gradeRunAnswer.ts';
 import { plainText, say, type SentenceBuildersByKind, type RichText, buildSentenceForKind } from '../text.ts';
@@ -66,7 +66,7 @@ const verdictNotes: SentenceBuildersByKind<TaskVerdict | UngradableAnswer> = {
   otherCore: ({ core }) => say`made by version ${core} of the core, which plays it differently`,
   tooLong: ({ most }) => say`more than ${formatWithCommas(most)} events`,
   unreadable: ({ trouble }) => [trouble === null ? 'not a link to an answer' : describeShareLinkError(trouble).replace(/\.$/, '')],
-  missing: () => say`no link`,
+  missing: ({ isTaskLink }) => [describeMissingHomework(isTaskLink)],
 };
 
 function copyNote({ same, mayBeCopied, verdict }: GradedSubmissionRow): string | null {
@@ -103,17 +103,27 @@ export const DUPLICATE_HOMEWORK_LABEL = 'not counted';
 const rowVerdict = (row: GradedSubmissionRow): string => (isCountedSubmission(row) ? verdicts[row.verdict.kind] : DUPLICATE_HOMEWORK_LABEL);
 
 /** Explains that a homework submission isn't counted because it duplicates another one. Null if it isn't a duplicate. */
-export function describeDuplicateHomework(duplicateOf: DuplicateSubmissionRef | undefined): string | null {
-  return duplicateOf === undefined
-    ? null
-    : `${DUPLICATE_HOMEWORK_LABEL}: same ${duplicateOf.same === 'answer' ? 'link' : 'name'} as row ${duplicateOf.row}`;
+export function describeDuplicateHomework({ row, duplicateOf }: HomeworkResultRow): string | null {
+  if (duplicateOf === undefined) return null;
+  if (duplicateOf.row === row) return `${DUPLICATE_HOMEWORK_LABEL}: another link in this row counts`;
+  return `${DUPLICATE_HOMEWORK_LABEL}: same ${duplicateOf.same === 'answer' ? 'link' : 'name'} as row ${duplicateOf.row}`;
+}
+
+export function describeMissingHomework(isTaskLink = false): string {
+  return isTaskLink ? 'a link to a task, not to an answer' : 'no link';
+}
+
+/** Points to the link that chose the homework task, since a wrong one fails the whole class. */
+export function describeHomeworkTaskRow(taskRow: number | undefined): string | null {
+  return taskRow === undefined ? null : `row ${taskRow} sets the task`;
 }
 
 /** Lists everything that the teacher should check in one answer. Empty if there is nothing. */
 function note(graded: GradedSubmissionRow): string {
   const { verdict, linkNames } = graded;
   return [
-    describeDuplicateHomework(graded.duplicateOf),
+    describeDuplicateHomework(graded),
+    describeHomeworkTaskRow(graded.taskRow),
     plainText(buildSentenceForKind(verdictNotes, verdict)),
     linkNames === null ? null : `the link is ${shortName(linkNames)}’s`,
     copyNote(graded),
@@ -190,7 +200,7 @@ export const homeworkWords = {
   answers: {
     title: 'Answers',
     detail:
-      'Paste one link per line, or a table with a column of links. Include the task’s link to choose the task. Otherwise the task with the most answers counts.',
+      'Paste one link per line, or a table with a column of links. To choose the task, add its link on a line of its own. Otherwise the task with the most answers counts.',
     judged: (count: number, title: string | null, real: string) =>
       `${countWithNoun(count, 'answer')}${title === null ? '' : ` to “${title}”`}, graded in ${real} s on this device`,
     judging: (done: number, of: number) => `Grading ${done} of ${of}`,

@@ -20,7 +20,7 @@ import { isCountedSubmission } from '../../session/homework/duplicates.ts';
 import { coursePartSummaries, courseStepInstructions } from './courseTasks.ts';
 import { describeFuzzFailure } from './fuzzWords.ts';
 import { describeShareLinkError } from './shareWords.ts';
-import { describeDuplicateHomework, DUPLICATE_HOMEWORK_LABEL } from './homeworkWords.ts';
+import { describeDuplicateHomework, describeHomeworkTaskRow, describeMissingHomework, DUPLICATE_HOMEWORK_LABEL } from './homeworkWords.ts';
 import { capitalize, countWithNoun, spellNumber, node, requestNouns } from './nouns.ts';
 import { graderWords } from './graderWords.ts';
 import { ruleExerciseTexts } from './ruleTasks.ts';
@@ -104,7 +104,7 @@ function verdictNote(verdict: CodeAnswerRow['verdict']): string | null {
     case 'unreadable':
       return verdict.trouble === null ? 'not a link to an answer' : describeShareLinkError(verdict.trouble).replace(/\.$/, '');
     case 'missing':
-      return 'no link';
+      return describeMissingHomework(verdict.isTaskLink);
   }
 }
 
@@ -118,10 +118,12 @@ function untestedNotes(verdict: CodeAnswerRow['verdict']): string[] {
 }
 
 /** Lists everything that the teacher should check in one answer. Empty if there is nothing. */
-function rowNote({ verdict, linkNames, same, duplicateOf }: CodeAnswerRow): string {
+function rowNote(row: CodeAnswerRow): string {
+  const { verdict, linkNames, same } = row;
   const alike = same && `same code as ${same.as === null ? 'the course’s solution' : truncateText(same.as, 40)}`;
   return [
-    describeDuplicateHomework(duplicateOf),
+    describeDuplicateHomework(row),
+    describeHomeworkTaskRow(row.taskRow),
     verdictNote(verdict),
     ...untestedNotes(verdict),
     linkNames && `the link is ${truncateText(linkNames, 40)}’s`,

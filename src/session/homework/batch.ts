@@ -10,7 +10,7 @@ import { type DuplicateSubmissionRef, isCountedSubmission, markDuplicateSubmissi
 import { gradeRunAnswer, type TaskVerdict, taskIdentityKey } from './gradeRunAnswer.ts';
 import type { HomeworkAnswer, HomeworkTask } from './task.ts';
 import { readAnswerLink, readTaskLink } from './taskLinks.ts';
-import { type Submission, findSubmissions } from './submissions.ts';
+import { type FoundSubmissions, type Submission, findSubmissions } from './submissions.ts';
 import { mostCommonTask } from './mostCommonTask.ts';
 
 /** One student's submission with its verdict, as a row of the results table. */
@@ -28,6 +28,8 @@ export interface GradedSubmissionRow {
   readonly same: { readonly as: string; readonly times: boolean } | null;
   /** True if the similarity in `same` is unlikely to be a coincidence. */
   readonly mayBeCopied: boolean;
+  /** The row whose link chose the task, if this row answers another task. */
+  readonly taskRow?: number;
   /** The row that is counted in place of this one. Absent if this row is counted. */
   readonly duplicateOf?: DuplicateSubmissionRef;
 }
@@ -36,8 +38,8 @@ export interface GradedSubmissionRow {
 export type UngradableAnswer =
   /** `trouble` is the link's error, or null if the text is not a link to this kind of answer. */
   | { readonly kind: 'unreadable'; readonly trouble: ShareLinkErrorReason | null }
-  /** The student's cell in the table is empty. */
-  | { readonly kind: 'missing' };
+  /** The student's cell in the table is empty, or has a task's link. */
+  | { readonly kind: 'missing'; readonly isTaskLink?: true };
 
 /** The graded answers of a class. */
 export interface GradedClassSubmissions {
@@ -60,9 +62,10 @@ export function* gradeClassSubmissions(
   const { submissions, tasks } = findSubmissions(text);
   const read = submissions.map(parseSubmission);
   const answers = read.flatMap(({ answer }) => (answer === null ? [] : [answer]));
+  const linked = given === null ? firstReadableTask(tasks) : null;
   const task =
     given ??
-    firstReadableTask(tasks) ??
+    linked?.task ??
     mostCommonTask(
       answers.map((answer) => answer.task),
       taskIdentityKey,
@@ -74,7 +77,8 @@ export function* gradeClassSubmissions(
     if (each.answer === null) rows.push({ ...each, ...NOT_SIMILAR });
     else rows.push(gradeRow(each, each.answer, assertDefined(task, 'the task of some answer'), answers, before));
   }
-  return { task, rows: markDuplicateSubmissions(rows) };
+  const explained = rows.map((row) => (linked !== null && row.verdict.kind === 'otherTask' ? { ...row, taskRow: linked.row } : row));
+  return { task, rows: markDuplicateSubmissions(explained) };
 }
 
 /** Counts a class's results by outcome, for the page and the command line. Each student is counted once. */
@@ -96,8 +100,9 @@ const MIN_ACTIONS_FOR_COPY = 3;
 type ParsedRow = Omit<GradedSubmissionRow, 'verdict' | 'answer' | keyof Similarity> &
   ({ readonly answer: HomeworkAnswer } | { readonly answer: null; readonly verdict: UngradableAnswer });
 
-function parseSubmission({ row, name, link, empty }: Submission): ParsedRow {
+function parseSubmission({ row, name, link, empty, isTaskLink }: Submission): ParsedRow {
   const unread = { row, name, link, linkNames: null, answer: null };
+  if (isTaskLink) return { ...unread, verdict: { kind: 'missing', isTaskLink } };
   if (link === null) return { ...unread, verdict: empty ? { kind: 'missing' } : { kind: 'unreadable', trouble: null } };
   if (detectShareLinkKind(link) === 'c') return { ...unread, verdict: { kind: 'unreadable', trouble: null } };
   try {
@@ -124,10 +129,10 @@ function gradeRow(
   return 'actions' in verdict ? { ...graded, ...findSimilarAnswer(graded, answer, task, before) } : graded;
 }
 
-function firstReadableTask(links: readonly string[]): HomeworkTask | null {
-  for (const link of links) {
+function firstReadableTask(links: FoundSubmissions['tasks']): { readonly row: number; readonly task: HomeworkTask } | null {
+  for (const { row, link } of links) {
     try {
-      return readTaskLink(link);
+      return { row, task: readTaskLink(link) };
     } catch (error) {
       if (!(error instanceof LinkError)) throw error;
     }

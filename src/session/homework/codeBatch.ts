@@ -32,6 +32,8 @@ export interface CodeAnswerRow {
    * course's solution.
    */
   readonly same: { readonly as: string | null } | null;
+  /** The row whose link chose the task, if this row answers another task. */
+  readonly taskRow?: number;
   /** The row that is counted in place of this one. This depends on the grades, so `markDuplicateSubmissions` sets it when the rows are displayed. */
   readonly duplicateOf?: DuplicateSubmissionRef;
 }
@@ -51,19 +53,19 @@ export interface ClassCodeAnswers {
 export function parseClassCodeAnswers(text: string, given: CodeTask | null): ClassCodeAnswers | null {
   const { submissions, tasks } = findSubmissions(text);
   const isCode = (link: string | null): boolean => link !== null && detectShareLinkKind(link) === 'c';
-  const linked = tasks.flatMap((link) =>
+  const [linked] = (given === null ? tasks : []).flatMap(({ row, link }) =>
     catchLinkError(
-      () => [readCodeTaskLink(link)],
+      () => [{ row, task: readCodeTaskLink(link) }],
       () => [],
     ),
   );
   const isMostlyCode = submissions.filter(({ link }) => isCode(link)).length > submissions.filter(({ link }) => link !== null).length / 2;
-  if (given === null && linked.length === 0 && (tasks.length > 0 || !isMostlyCode)) return null;
+  if (given === null && linked === undefined && (tasks.length > 0 || !isMostlyCode)) return null;
   if (submissions.length === 0) return null;
   const rows = submissions.map(parseSubmission);
   const task =
     given ??
-    linked[0] ??
+    linked?.task ??
     mostCommonTask(
       rows.flatMap(({ answer }) => (answer === null ? [] : [answer.task])),
       taskKey,
@@ -73,7 +75,8 @@ export function parseClassCodeAnswers(text: string, given: CodeTask | null): Cla
   const compared = (row: CodeAnswerRow): CodeAnswerRow => {
     const { answer, name } = row;
     if (answer === null) return row;
-    if (taskKey(answer.task) !== taskKey(task)) return { ...row, verdict: { kind: 'otherTask', title: answer.task.title } };
+    if (taskKey(answer.task) !== taskKey(task))
+      return { ...row, verdict: { kind: 'otherTask', title: answer.task.title }, ...(linked && { taskRow: linked.row }) };
     const bare = stripCommentsAndSpace(answer.code);
     const as = first.get(bare);
     if (as === undefined) first.set(bare, name);
@@ -104,8 +107,9 @@ export function classCodeResultTotals(rows: readonly CodeAnswerRow[]): Record<Co
   };
 }
 
-function parseSubmission({ row, name, link, empty }: Submission): CodeAnswerRow {
+function parseSubmission({ row, name, link, empty, isTaskLink }: Submission): CodeAnswerRow {
   const unread = { row, name, link, answer: null, linkNames: null, same: null };
+  if (isTaskLink) return { ...unread, verdict: { kind: 'missing', isTaskLink } };
   if (link === null) return { ...unread, verdict: empty ? { kind: 'missing' } : { kind: 'unreadable', trouble: null } };
   if (detectShareLinkKind(link) !== 'c') return { ...unread, verdict: { kind: 'otherTask', title: null } };
   return catchLinkError<CodeAnswerRow>(

@@ -11,18 +11,22 @@ export interface Submission {
   readonly link: string | null;
   /** True if the answer's cell is blank. */
   readonly empty: boolean;
+  /** Set if the student sent a task's link in place of an answer. */
+  readonly isTaskLink?: true;
 }
 
 export interface FoundSubmissions {
   readonly submissions: readonly Submission[];
-  /** The task links found anywhere in the text. */
-  readonly tasks: readonly string[];
+  /** The task links that the teacher added to choose the task. Those that students sent are left out. */
+  readonly tasks: readonly { readonly row: number; readonly link: string }[];
 }
 
 const LINK = /#v\d{1,6}\.([a-z]+)\.[\w-]*/g;
 const WHOLE_NAME = /^(full |student |display |your )?name( of student)?$|^student$|^who$/i;
 const FIRST_NAME = /^(first|given) ?name$/i;
 const LAST_NAME = /^(last|sur|family) ?name$/i;
+/** Marks a row or a column as the place of the teacher's task link. */
+const TASK_LABEL = /^(the )?(task|homework|hw|assignment|exercise|teacher|lecturer|instructor)(?![\p{L}@])/iu;
 /** The number of characters that are examined to guess a table's separator. */
 const SEPARATOR_SAMPLE_CHARS = 100_000;
 
@@ -36,19 +40,49 @@ export function findSubmissions(text: string): FoundSubmissions {
     .normalize()
     .replace(/^\uFEFF/, '')
     .replaceAll(/%23(?=v\d)/gi, '#');
-  const tasks = linksIn(plain, 't');
   const rows = parseTable(plain);
   const column = findLinkColumn(rows);
-  if (column === null) return { submissions: submissionsFromLines(plain), tasks };
+  if (column !== null) return submissionsFromTable(rows, column);
+  return { submissions: submissionsFromLines(plain), tasks: plain.split(/\r?\n/).flatMap(taskLinksInRow) };
+}
+
+/** Returns a submission for each answer link in a table, and one for each student without any. `column` has the answers. */
+function submissionsFromTable(rows: readonly (readonly string[])[], column: number): FoundSubmissions {
   const head = findHeaderRow(rows, column);
   const nameIn = nameReader(rows[head] ?? null, rows, column);
-  const handed = rows.flatMap((row, i): Submission[] => {
-    const whole = row.join('\n');
-    const [link = null] = linksIn(row[column] ?? '', 'a').concat(linksIn(whole, 'a'));
-    if (i <= head || /^(?:```\w*)?$/.test(whole.trim()) || (link === null && linksIn(whole, 't').length > 0)) return [];
-    return [{ row: i + 1, name: nameIn(row), link, empty: (row[column] ?? '').trim() === '' }];
+  const students = new Set(
+    rows.filter((row, i) => i > head && !/^(?:```\w*)?$/.test(row.join('').trim()) && !isTeachersRow(row, nameIn(row))),
+  );
+  const submissions = rows.flatMap((row, i): Submission[] => {
+    if (!students.has(row)) return [];
+    const cell = row[column] ?? '';
+    const student = { row: i + 1, name: nameIn(row), empty: cell.trim() === '' };
+    const links = [...new Set(linksIn([cell, ...row].join('\n'), 'a'))];
+    if (links.length > 0) return links.map((link) => ({ ...student, link }));
+    return [{ ...student, link: null, ...(hasTaskLink(cell) && { isTaskLink: true }) }];
   });
-  return { submissions: handed, tasks };
+  const studentRows = [...students];
+  const isTaskColumn = Array.from(
+    { length: widthOf(rows) },
+    (_, at) => at !== column && (TASK_LABEL.test(rows[head]?.[at]?.trim() ?? '') || studentRows.every((row) => hasTaskLink(row[at] ?? ''))),
+  );
+  const tasks = rows.flatMap((row, i) => taskLinksInRow(row.filter((_, at) => !students.has(row) || isTaskColumn[at]).join('\n'), i));
+  return { submissions, tasks };
+}
+
+/** Returns whether a row has a task's link, but no answer and nothing that could identify a student. */
+function isTeachersRow(row: readonly string[], name: string | null): boolean {
+  if (!row.some(hasTaskLink) || linksIn(row.join('\n'), 'a').length > 0) return false;
+  const labels = name === null ? row.filter((cell) => cell.trim() !== '' && !hasTaskLink(cell)) : [name];
+  return labels.every((label) => TASK_LABEL.test(label.trim()));
+}
+
+function hasTaskLink(text: string): boolean {
+  return linksIn(text, 't').length > 0;
+}
+
+function taskLinksInRow(text: string, index: number): FoundSubmissions['tasks'] {
+  return linksIn(text, 't').map((link) => ({ row: index + 1, link }));
 }
 
 /** Formats `rows` as CSV. Text that a spreadsheet would interpret as a formula is prefixed with an apostrophe. */
@@ -91,11 +125,16 @@ function findHeaderRow(rows: readonly (readonly string[])[], links: number): num
     0,
     rows.findIndex((row) => linksIn(row.join('\n'), 'a').length > 0),
   );
+  // A header may mention the task's link, but doesn't consist of it.
+  const isTaskOnly = (cell = ''): boolean => hasTaskLink(cell) && !/\s/.test(cell.trim());
   const isFilled = (row: readonly string[]): boolean =>
-    (row[links] ?? '').trim() !== '' && row.filter((cell) => cell.trim() !== '').length > 1;
+    !isTaskOnly(row[links]) && (row[links] ?? '').trim() !== '' && row.filter((cell) => cell.trim() !== '').length > 1;
   const hasNames = (row: readonly string[]): boolean =>
     row.some((cell) => [WHOLE_NAME, FIRST_NAME, LAST_NAME].some((head) => head.test(cell.trim())));
-  return [above.findIndex(hasNames), above.findIndex(isFilled)].find((at) => at >= 0) ?? Math.min(0, above.length - 1);
+  return (
+    [above.findIndex(hasNames), above.findIndex(isFilled)].find((at) => at >= 0) ??
+    (above.length === 0 || isTaskOnly(above[0]?.[links]) ? -1 : 0)
+  );
 }
 
 /** Returns the column with the most answer links, or null if the text is not a table of answers. */
@@ -127,7 +166,7 @@ function nameReader(
   return (row) =>
     from
       .map((column) => row[column] ?? '')
-      .filter((cell) => linksIn(cell, 'a').length === 0)
+      .filter((cell) => linksIn(cell, 'a').length === 0 && !hasTaskLink(cell))
       .join(' ')
       .trim() || null;
 }
@@ -140,7 +179,7 @@ function submissionsFromLines(text: string): Submission[] {
   return text.split(/\r?\n/).flatMap((line, i): Submission[] => {
     const links = linksIn(line, 'a');
     if (links.length > 0) return links.map((link) => ({ row: i + 1, name: null, link, empty: false }));
-    const isOther = /https?:\/\/|#v\d/.test(line) && linksIn(line, 't').length === 0;
+    const isOther = /https?:\/\/|#v\d/.test(line) && !hasTaskLink(line);
     return isOther ? [{ row: i + 1, name: null, link: null, empty: false }] : [];
   });
 }

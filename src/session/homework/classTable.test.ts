@@ -1,0 +1,90 @@
+/** Tests how the rows of a class's table are attributed and counted, for both kinds of homework. No student's code runs here. */
+import { beforeAll, describe, expect, it } from 'vitest';
+import { runToCompletion } from '../../base/resumable.ts';
+import { homeworkWords } from '../../i18n/en/homeworkWords.ts';
+import { writeRaftCourseWords } from '../../i18n/en/writeRaftWords.ts';
+import { classResultTotals, gradeClassSubmissions } from './batch.ts';
+import { answerUrl, HomeworkTestPage, makeAnswer, makeTask } from './class.testkit.ts';
+import { classCodeResultTotals, type CodeAnswerRow, parseClassCodeAnswers } from './codeBatch.ts';
+import { writeCodeAnswerLink, writeCodeTaskLink } from './codeHomework.ts';
+import { markDuplicateSubmissions } from './duplicates.ts';
+import { writeTaskLink } from './taskLinks.ts';
+
+/** `old` is an earlier wording of the task, `bob` and `zoe` pass, and `unfinished` is Bob's too. */
+type Links = Record<'old' | 'bob' | 'zoe' | 'unfinished', string>;
+
+const runs = {
+  kind: 'runs',
+  async makeLinks(): Promise<Links> {
+    const task = await makeTask();
+    return {
+      old: writeTaskLink({ ...task, text: 'Old' }),
+      bob: answerUrl(await makeAnswer(task, 'Bob', 5)),
+      zoe: answerUrl(await makeAnswer(task, 'Zoë Müller', 9)),
+      unfinished: answerUrl({ task, name: 'Bob', run: (await HomeworkTestPage.begin(task, 'Bob')).run }),
+    };
+  },
+  grade: (...lines: string[]) => {
+    const batch = runToCompletion(gradeClassSubmissions(lines.join('\n'), null));
+    return { ...classResultTotals(batch), verdicts: batch.rows.map(homeworkWords.rowVerdict), notes: batch.rows.map(homeworkWords.note) };
+  },
+};
+
+const code = {
+  kind: 'code',
+  makeLinks(): Promise<Links> {
+    const task = { title: 'Votes', text: '', stage: 'vote' } as const;
+    return Promise.resolve({
+      old: writeCodeTaskLink({ ...task, text: 'Old' }),
+      bob: writeCodeAnswerLink({ task, name: 'Bob', code: 'one' }),
+      zoe: writeCodeAnswerLink({ task, name: 'Zoë Müller', code: 'two' }),
+      unfinished: writeCodeAnswerLink({ task, name: 'Bob', code: 'wrong' }),
+    });
+  },
+  grade: (...lines: string[]) => {
+    const withGrade = (row: CodeAnswerRow): CodeAnswerRow =>
+      row.verdict.kind === 'notRun'
+        ? { ...row, verdict: { kind: row.answer?.code === 'wrong' ? 'notYet' : 'passed', passed: 1, of: 1, first: null } }
+        : row;
+    const rows = markDuplicateSubmissions(parseClassCodeAnswers(lines.join('\n'), null)?.rows.map(withGrade) ?? []);
+    const { verdict, note } = writeRaftCourseWords.homework;
+    return { ...classCodeResultTotals(rows), verdicts: rows.map(verdict), notes: rows.map(note) };
+  },
+};
+
+describe.each([runs, code])('a table of $kind', (homework) => {
+  const { grade } = homework;
+  let old: string, bob: string, zoe: string, unfinished: string;
+  beforeAll(async () => {
+    ({ old, bob, zoe, unfinished } = await homework.makeLinks());
+  });
+
+  it('lists a student who sent a task’s link, and doesn’t grade by that task', () => {
+    expect(grade('name,link', `Bob,${bob}`, `Ivy,${old}`)).toMatchObject({
+      passed: 1,
+      students: 2,
+      notes: ['', 'a link to a task, not to an answer'],
+    });
+    expect(grade(`Ivy,${old}`, `Bob,${bob}`).verdicts).toEqual(['missing', 'passed']);
+    expect(grade('sheet,email,link', `HW1,i@u.edu,${old}`, `HW1,b@u.edu,${bob}`).verdicts).toEqual(['missing', 'passed']);
+    expect(grade('name,link', `Bob,${old} ${bob}`).verdicts).toEqual(['passed']);
+    expect(grade('name,link,comment', `Bob,${bob},${old}`, `Zoë,${zoe},`).passed).toBe(2);
+  });
+
+  it('is graded by the task that the teacher linked, and says where that link is', () => {
+    for (const line of [old, `${old},`, `,${old}`, `Task,${old}`, `HW1,${old}`]) {
+      expect(grade(line, 'name,link', `Bob,${bob}`).verdicts).toEqual(['other task']);
+      expect(grade(line, `Bob,${bob}`).verdicts).toEqual(['other task']);
+      expect(grade('name,link', `Bob,${bob}`, line).notes).toEqual([expect.stringContaining('row 3 sets the task')]);
+    }
+    expect(grade(bob, old).notes).toEqual([expect.stringContaining('row 2 sets the task')]);
+    expect(grade('name,task,link', `Bob,${old},${bob}`, 'Hal,,').verdicts).toEqual(['other task', 'missing']);
+    expect(grade('name,Aufgabe,link', `Bob,${old},${bob}`, `Hal,${old},`).verdicts).toEqual(['other task', 'missing']);
+  });
+
+  it('counts the best of several links in a row', () => {
+    for (const cells of [`"${unfinished} sorry, this one: ${bob}."`, `${bob} ${unfinished} ${bob}`, `${bob},${unfinished}`])
+      expect(grade('name,link', `Bob,${cells}`)).toMatchObject({ passed: 1, students: 1, notCounted: 1 });
+    expect(grade('name,link', `Bob,${unfinished} ${bob}`).notes[0]).toContain('another link in this row counts');
+  });
+});
