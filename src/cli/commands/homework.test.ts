@@ -69,6 +69,15 @@ it('numbers rows as the input file does, and doesn’t flag identical one-action
   expect(lines.slice(1).map((line) => line.split(',').at(-1))).toEqual(['2', '3', '4', '5']);
 });
 
+it('passes neither of two students whose shared link could belong to either', async () => {
+  const link = answerUrl(await makeAnswer(await makeTask(), 'Ada'));
+  const file = join(folder, 'shared.csv');
+  writeFileSync(file, `id,link\ns101,${link}\ns102,${link}`);
+  expect(await homework([file])).toMatchObject({ code: 1, printed: expect.stringContaining('0 of 2 passed, 2 to review') });
+  const { printed } = await homework([file, '--json']);
+  expect(JSON.parse(printed)).toMatchObject({ answers: [3, 2].map((sharedWith) => ({ passed: false, sharedWith })) });
+});
+
 it('runs no student’s code without --run-code', async () => {
   const file = answers('vote', { Ann: WHOLE_RAFT });
   expect(await homework([file])).toEqual({ code: 2, printed: '', complaint: expect.stringContaining('--run-code') });

@@ -7,7 +7,7 @@ import { formatCsv } from '../../session/homework/submissions.ts';
 import { parseClassCodeAnswers } from '../../session/homework/codeBatch.ts';
 import { randomSeed, type GradingOptions } from '../../session/homework/codeGrading.ts';
 import { readCodeTaskLink } from '../../session/homework/codeHomework.ts';
-import { isCountedSubmission } from '../../session/homework/duplicates.ts';
+import { isCountedSubmission, submissionOutcome } from '../../session/homework/duplicates.ts';
 import { readTaskLink } from '../../session/homework/taskLinks.ts';
 import { detectShareLinkKind } from '../../session/links/link.ts';
 import { LinkError } from '../../session/links/linkContents.ts';
@@ -72,7 +72,7 @@ export const gradeHomeworkCommand = defineCommand(
           ? formatCsv(words.table(batch.rows))
           : formatHomeworkGradesTable(batch, context.style),
     );
-    return batch.rows.filter(isCountedSubmission).every(({ verdict }) => verdict.kind === 'passed') ? EXIT_CODES.ok : EXIT_CODES.failed;
+    return batch.rows.filter(isCountedSubmission).every((row) => submissionOutcome(row) === 'passed') ? EXIT_CODES.ok : EXIT_CODES.failed;
   },
 );
 

@@ -5,7 +5,7 @@
 import { escapeAndTruncate } from '../../base/escapeText.ts';
 import { homeworkWords as words } from '../../i18n/en/homeworkWords.ts';
 import { type GradedClassSubmissions, classResultTotals } from '../../session/homework/batch.ts';
-import { isCountedSubmission } from '../../session/homework/duplicates.ts';
+import { isCountedSubmission, submissionOutcome } from '../../session/homework/duplicates.ts';
 import type { AnsiTextStyles } from '../io/style.ts';
 
 export const MAX_CELL_LENGTH = 80;
@@ -28,9 +28,13 @@ export function formatHomeworkGradesTable(batch: GradedClassSubmissions, style: 
       .trimEnd(),
   );
   const colored = lines.map((line, i) => (i === 0 ? style.dim(line) : colorByVerdict(line, rows[i - 1], style)));
-  const { passed, students } = classResultTotals(batch);
   const head = task === null ? '' : `${escapeAndTruncate(task.title, MAX_CELL_LENGTH)}: `;
-  return `${head}${words.answers.of(passed, students)} ${words.answers.passed}\n\n${colored.join('\n')}\n`;
+  return `${head}${formatPassedTotal(classResultTotals(batch))}\n\n${colored.join('\n')}\n`;
+}
+
+export function formatPassedTotal({ passed, students, toReview }: Record<'passed' | 'students' | 'toReview', number>): string {
+  const rest = toReview === 0 ? '' : `, ${toReview} ${words.answers.toReview}`;
+  return `${words.answers.of(passed, students)} ${words.answers.passed}${rest}`;
 }
 
 export function formatHomeworkGradesJson({ task, rows }: GradedClassSubmissions): string {
@@ -39,7 +43,7 @@ export function formatHomeworkGradesJson({ task, rows }: GradedClassSubmissions)
     return {
       row,
       name,
-      passed: verdict.kind === 'passed',
+      passed: submissionOutcome(graded) === 'passed',
       verdict: verdict.kind,
       ...verdict,
       kind: undefined,
@@ -47,6 +51,7 @@ export function formatHomeworkGradesJson({ task, rows }: GradedClassSubmissions)
       same,
       mayBeCopied: graded.mayBeCopied,
       duplicateOf: graded.duplicateOf?.row ?? null,
+      sharedWith: graded.sharedWith ?? null,
       note: words.note(graded),
     };
   });
@@ -60,5 +65,5 @@ export function colorByVerdict(
   style: AnsiTextStyles,
 ): string {
   if (row === undefined || !isCountedSubmission(row)) return style.dim(line);
-  return row.verdict.kind === 'passed' ? style.green(line) : line;
+  return submissionOutcome(row) === 'passed' ? style.green(line) : line;
 }

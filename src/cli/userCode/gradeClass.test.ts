@@ -48,6 +48,17 @@ it('has as many “passed” in the CSV as in the total, and names the row that 
   expect(answers.map(({ duplicateOf }) => duplicateOf)).toEqual([null, first, first, first, null]);
 });
 
+it('passes neither of two students whose shared link could belong to either', async () => {
+  const shared: readonly Handed[] = [
+    ['s101', 'right', 'Ann'],
+    ['s102', 'right', 'Ann'],
+  ];
+  const { allPassed, log } = await graded('json', ...shared);
+  expect(allPassed).toBe(false);
+  expect(JSON.parse(log.at(-1) ?? '')).toMatchObject({ answers: [3, 2].map((sharedWith) => ({ passed: false, sharedWith })) });
+  expect((await graded('table', ...shared)).log.at(-1)).toContain('0 of 2 passed, 2 to review');
+});
+
 it('numbers the rows in the table and the CSV, since a duplicate’s note names a row', async () => {
   const twice: readonly Handed[] = withDuplicates.slice(0, 2);
   expect((await graded('table', ...twice)).log.join('')).toMatch(/Ann +passed +1 of 1 +2\nAnn +not counted .* 3 .*row 2/);

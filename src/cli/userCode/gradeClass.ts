@@ -1,15 +1,14 @@
 /** Implements `homework --run-code`. It grades code submissions one at a time, and prints each row as soon as it is final. */
 import { escapeAndTruncate } from '../../base/escapeText.ts';
-import { homeworkWords as words } from '../../i18n/en/homeworkWords.ts';
 import { writeRaftCourseWords } from '../../i18n/en/writeRaftWords.ts';
 import { formatCsv } from '../../session/homework/submissions.ts';
 import { type ClassCodeAnswers, type CodeAnswerRow, classCodeResultTotals } from '../../session/homework/codeBatch.ts';
 import { type GradingSeedAndVersion, INCONCLUSIVE_GRADES } from '../../session/homework/codeGrade.ts';
 import { gradeCodeAnswer, type GradingOptions } from '../../session/homework/codeGrading.ts';
-import { isCountedSubmission, isSameStudent, markDuplicateSubmissions } from '../../session/homework/duplicates.ts';
+import { isCountedSubmission, isSameStudent, markDuplicateSubmissions, submissionOutcome } from '../../session/homework/duplicates.ts';
 import type { AnsiTextStyles } from '../io/style.ts';
 import type { Terminal } from '../io/terminal.ts';
-import { colorByVerdict, MAX_CELL_LENGTH } from '../reports/homeworkReport.ts';
+import { colorByVerdict, formatPassedTotal, MAX_CELL_LENGTH } from '../reports/homeworkReport.ts';
 
 export type GradeOutputFormat = 'table' | 'csv' | 'json';
 
@@ -44,9 +43,9 @@ function tablePrinter({ task, rows: all }: ClassCodeAnswers, conditions: Grading
     row: (row) =>
       `${colorByVerdict(line({ row: `${row.row}`, name: name(row), verdict: verdict(row), tests: tests(row), note: note(row) }), row, style)}\n`,
     foot(marked) {
-      const { passed, students, notJudged } = classCodeResultTotals(marked);
+      const { notJudged, ...totals } = classCodeResultTotals(marked);
       const rest = notJudged === 0 ? '' : `, ${notJudged} ${writeRaftCourseWords.homework.notJudged}`;
-      return `\n${escapeAndTruncate(task.title, MAX_CELL_LENGTH)}: ${words.answers.of(passed, students)} ${words.answers.passed}${rest}\n`;
+      return `\n${escapeAndTruncate(task.title, MAX_CELL_LENGTH)}: ${formatPassedTotal(totals)}${rest}\n`;
     },
   };
 }
@@ -74,13 +73,14 @@ function jsonPrinter({ task }: ClassCodeAnswers, conditions: GradingSeedAndVersi
     return {
       row,
       name,
-      passed: verdict.kind === 'passed',
+      passed: submissionOutcome(each) === 'passed',
       verdict: verdict.kind,
       judged: isGraded(each),
       tests,
       linkNames,
       same,
       duplicateOf: each.duplicateOf?.row ?? null,
+      sharedWith: each.sharedWith ?? null,
       note,
     };
   };
@@ -122,5 +122,5 @@ export async function gradeAllSubmissions(
   }
   const marked = markDuplicateSubmissions(rows);
   print(printer.foot(marked));
-  return marked.filter(isCountedSubmission).every(({ verdict }) => verdict.kind === 'passed');
+  return marked.filter(isCountedSubmission).every((row) => submissionOutcome(row) === 'passed');
 }

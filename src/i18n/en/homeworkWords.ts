@@ -6,7 +6,7 @@ import { truncateText } from '../../base/truncateText.ts';
 import { formatWithCommas, formatMsAsSeconds } from '../../base/numberFormat.ts';
 import type { EventId, VirtualMs } from '../../trace/ids.ts';
 import type { GradedSubmissionRow, UngradableAnswer } from '../../session/homework/batch.ts';
-import { type HomeworkResultRow, isCountedSubmission } from '../../session/homework/duplicates.ts';
+import { type HomeworkResultRow, isCountedSubmission, submissionOutcome } from '../../session/homework/duplicates.ts';
 import type { StudentActionKind, TaskGoal } from '../../session/homework/task.ts';
 import type { GoalProgress, TaskProgress, TaskVerdict } from '../../session/homework/gradeRunAnswer.ts';
 import { plainText, say, type SentenceBuildersByKind, type RichText, buildSentenceForKind } from '../text.ts';
@@ -75,8 +75,9 @@ function copyNote({ same, mayBeCopied, verdict }: GradedSubmissionRow): string |
   return same.times ? `same ${count} at the same times as ${shortName(same.as)}` : `same ${count} as ${shortName(same.as)}`;
 }
 
-const verdicts: Readonly<Record<(TaskVerdict | UngradableAnswer)['kind'], string>> = {
+const verdicts: Readonly<Record<(TaskVerdict | UngradableAnswer)['kind'] | 'toReview', string>> = {
   passed: 'passed',
+  toReview: 'to review',
   notYet: 'not yet',
   overLimit: 'over the limit',
   notAllowed: 'not allowed',
@@ -100,13 +101,18 @@ const nameless = (row: number): string => `row ${row}`;
  */
 export const DUPLICATE_HOMEWORK_LABEL = 'not counted';
 
-const rowVerdict = (row: GradedSubmissionRow): string => (isCountedSubmission(row) ? verdicts[row.verdict.kind] : DUPLICATE_HOMEWORK_LABEL);
+const rowVerdict = (row: GradedSubmissionRow): string =>
+  isCountedSubmission(row) ? verdicts[submissionOutcome(row)] : DUPLICATE_HOMEWORK_LABEL;
 
-/** Explains that a homework submission isn't counted because it duplicates another one. Null if it isn't a duplicate. */
-export function describeDuplicateHomework({ row, duplicateOf }: HomeworkResultRow): string | null {
-  if (duplicateOf === undefined) return null;
+/** Explains that a homework submission duplicates another one. Null if it doesn't. */
+export function describeDuplicateHomework({ row, duplicateOf, sharedWith }: HomeworkResultRow): string | null {
+  if (duplicateOf === undefined) return sharedWith === undefined ? null : `same link as row ${sharedWith}`;
   if (duplicateOf.row === row) return `${DUPLICATE_HOMEWORK_LABEL}: another link in this row counts`;
   return `${DUPLICATE_HOMEWORK_LABEL}: same ${duplicateOf.same === 'answer' ? 'link' : 'name'} as row ${duplicateOf.row}`;
+}
+
+export function describeHomeworkLinkName({ linkNames, hasUnexpectedName }: HomeworkResultRow): string | null {
+  return hasUnexpectedName && linkNames !== null ? `the name in the link is “${shortName(linkNames)}”` : null;
 }
 
 export function describeMissingHomework(isTaskLink = false): string {
@@ -120,12 +126,12 @@ export function describeHomeworkTaskRow(taskRow: number | undefined): string | n
 
 /** Lists everything that the teacher should check in one answer. Empty if there is nothing. */
 function note(graded: GradedSubmissionRow): string {
-  const { verdict, linkNames } = graded;
+  const { verdict } = graded;
   return [
     describeDuplicateHomework(graded),
     describeHomeworkTaskRow(graded.taskRow),
     plainText(buildSentenceForKind(verdictNotes, verdict)),
-    linkNames === null ? null : `the link is ${shortName(linkNames)}’s`,
+    describeHomeworkLinkName(graded),
     copyNote(graded),
   ]
     .filter(Boolean)
@@ -213,6 +219,7 @@ export const homeworkWords = {
     nothing: 'Paste something first.',
     passed: 'passed',
     notYet: 'not yet',
+    toReview: verdicts.toReview,
     invalid: 'without a valid answer',
     of: (part: number, whole: number) => `${part} of ${whole}`,
     notCounted: DUPLICATE_HOMEWORK_LABEL,

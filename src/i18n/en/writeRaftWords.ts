@@ -16,11 +16,17 @@ import type { CodeAnswerRow } from '../../session/homework/codeBatch.ts';
 import type { GradingSeedAndVersion } from '../../session/homework/codeGrade.ts';
 import type { CodeTestResult } from '../../session/homework/codeHomework.ts';
 import { say, type SentenceBuildersByKind, type RichText, buildSentenceForKind } from '../text.ts';
-import { isCountedSubmission } from '../../session/homework/duplicates.ts';
+import { isCountedSubmission, submissionOutcome } from '../../session/homework/duplicates.ts';
 import { coursePartSummaries, courseStepInstructions } from './courseTasks.ts';
 import { describeFuzzFailure } from './fuzzWords.ts';
 import { describeShareLinkError } from './shareWords.ts';
-import { describeDuplicateHomework, describeHomeworkTaskRow, describeMissingHomework, DUPLICATE_HOMEWORK_LABEL } from './homeworkWords.ts';
+import {
+  describeDuplicateHomework,
+  describeHomeworkLinkName,
+  describeHomeworkTaskRow,
+  describeMissingHomework,
+  DUPLICATE_HOMEWORK_LABEL,
+} from './homeworkWords.ts';
 import { capitalize, countWithNoun, spellNumber, node, requestNouns } from './nouns.ts';
 import { graderWords } from './graderWords.ts';
 import { ruleExerciseTexts } from './ruleTasks.ts';
@@ -66,8 +72,9 @@ function groupTally(tally: TestStatusCounts, size: number): string {
 
 const NOT_GRADED_LABEL = 'not judged';
 
-const rowVerdicts: Readonly<Record<CodeAnswerRow['verdict']['kind'], string>> = {
+const rowVerdicts: Readonly<Record<CodeAnswerRow['verdict']['kind'] | 'toReview', string>> = {
   passed: 'passed',
+  toReview: 'to review',
   notYet: 'not yet',
   evades: 'not yet',
   outOfMemory: 'not yet',
@@ -119,21 +126,22 @@ function untestedNotes(verdict: CodeAnswerRow['verdict']): string[] {
 
 /** Lists everything that the teacher should check in one answer. Empty if there is nothing. */
 function rowNote(row: CodeAnswerRow): string {
-  const { verdict, linkNames, same } = row;
+  const { verdict, same } = row;
   const alike = same && `same code as ${same.as === null ? 'the course’s solution' : truncateText(same.as, 40)}`;
   return [
     describeDuplicateHomework(row),
     describeHomeworkTaskRow(row.taskRow),
     verdictNote(verdict),
     ...untestedNotes(verdict),
-    linkNames && `the link is ${truncateText(linkNames, 40)}’s`,
+    describeHomeworkLinkName(row),
     alike,
   ]
     .filter(Boolean)
     .join('; ');
 }
 
-const rowVerdict = (row: CodeAnswerRow): string => (isCountedSubmission(row) ? rowVerdicts[row.verdict.kind] : DUPLICATE_HOMEWORK_LABEL);
+const rowVerdict = (row: CodeAnswerRow): string =>
+  isCountedSubmission(row) ? rowVerdicts[submissionOutcome(row)] : DUPLICATE_HOMEWORK_LABEL;
 const rowName = ({ name, row }: CodeAnswerRow): string => name ?? `row ${row}`;
 const rowTests = ({ verdict }: CodeAnswerRow): string => ('of' in verdict ? `${verdict.passed} of ${verdict.of}` : '');
 const columns = { row: 'row', name: 'name', verdict: 'verdict', tests: 'tests', note: 'to look at' };

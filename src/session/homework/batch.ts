@@ -6,7 +6,8 @@ import type { Resumable } from '../../base/resumable.ts';
 import { detectShareLinkKind } from '../links/link.ts';
 import { LinkError, type ShareLinkErrorReason } from '../links/linkContents.ts';
 import { startingRunWithSeed, isValidStudentSeed, normalizeStudentName } from './taskStart.ts';
-import { type DuplicateSubmissionRef, isCountedSubmission, markDuplicateSubmissions } from './duplicates.ts';
+import { findBorrowedLinks } from './authorship.ts';
+import { type SubmissionMarks, submissionOutcome, isCountedSubmission, markDuplicateSubmissions } from './duplicates.ts';
 import { gradeRunAnswer, type TaskVerdict, taskIdentityKey } from './gradeRunAnswer.ts';
 import type { HomeworkAnswer, HomeworkTask } from './task.ts';
 import { readAnswerLink, readTaskLink } from './taskLinks.ts';
@@ -14,7 +15,7 @@ import { type FoundSubmissions, type Submission, findSubmissions } from './submi
 import { mostCommonTask } from './mostCommonTask.ts';
 
 /** One student's submission with its verdict, as a row of the results table. */
-export interface GradedSubmissionRow {
+export interface GradedSubmissionRow extends SubmissionMarks {
   readonly row: number;
   /** The student's name from the table, or else from the link. Null if neither has one. */
   readonly name: string | null;
@@ -30,8 +31,6 @@ export interface GradedSubmissionRow {
   readonly mayBeCopied: boolean;
   /** The row whose link chose the task, if this row answers another task. */
   readonly taskRow?: number;
-  /** The row that is counted in place of this one. Absent if this row is counted. */
-  readonly duplicateOf?: DuplicateSubmissionRef;
 }
 
 /** Why a student's homework submission cannot be graded: it is unreadable or missing. */
@@ -72,10 +71,11 @@ export function* gradeClassSubmissions(
     );
   const rows: GradedSubmissionRow[] = [];
   const before = new Map<string, GradedSubmissionRow>();
+  const borrowed = findBorrowedLinks(read);
   for (const each of read) {
     yield { done: rows.length, of: read.length };
     if (each.answer === null) rows.push({ ...each, ...NOT_SIMILAR });
-    else rows.push(gradeRow(each, each.answer, assertDefined(task, 'the task of some answer'), answers, before));
+    else rows.push(gradeRow(each, each.answer, assertDefined(task, 'the task of some answer'), answers, before, borrowed.has(each)));
   }
   const explained = rows.map((row) => (linked !== null && row.verdict.kind === 'otherTask' ? { ...row, taskRow: linked.row } : row));
   return { task, rows: markDuplicateSubmissions(explained) };
@@ -84,11 +84,19 @@ export function* gradeClassSubmissions(
 /** Counts a class's results by outcome, for the page and the command line. Each student is counted once. */
 export function classResultTotals({
   rows,
-}: GradedClassSubmissions): Record<'students' | 'passed' | 'notYet' | 'invalid' | 'notCounted', number> {
-  const kinds = rows.filter(isCountedSubmission).map(({ verdict }) => verdict.kind);
+}: GradedClassSubmissions): Record<'students' | 'passed' | 'notYet' | 'toReview' | 'invalid' | 'notCounted', number> {
+  const kinds = rows.filter(isCountedSubmission).map(submissionOutcome);
   const passed = kinds.filter((kind) => kind === 'passed').length;
   const notYet = kinds.filter((kind) => kind === 'notYet' || kind === 'overLimit').length;
-  return { students: kinds.length, passed, notYet, invalid: kinds.length - passed - notYet, notCounted: rows.length - kinds.length };
+  const toReview = kinds.filter((kind) => kind === 'toReview').length;
+  return {
+    students: kinds.length,
+    passed,
+    notYet,
+    toReview,
+    invalid: kinds.length - passed - notYet - toReview,
+    notCounted: rows.length - kinds.length,
+  };
 }
 
 type Similarity = Pick<GradedSubmissionRow, 'same' | 'mayBeCopied'>;
@@ -121,12 +129,13 @@ function gradeRow(
   task: HomeworkTask,
   all: readonly HomeworkAnswer[],
   before: Map<string, GradedSubmissionRow>,
+  isBorrowed: boolean,
 ): GradedSubmissionRow {
   const found = gradeRunAnswer(answer, task);
   const verdict = found.kind === 'otherSeed' ? { ...found, of: findSeedOwner(answer, task, all) } : found;
   const graded = { ...row, verdict, ...NOT_SIMILAR };
   // Invalid answers take no part in the comparison for copying.
-  return 'actions' in verdict ? { ...graded, ...findSimilarAnswer(graded, answer, task, before) } : graded;
+  return 'actions' in verdict ? { ...graded, ...findSimilarAnswer(graded, answer, task, before, isBorrowed) } : graded;
 }
 
 function firstReadableTask(links: FoundSubmissions['tasks']): { readonly row: number; readonly task: HomeworkTask } | null {
@@ -156,6 +165,7 @@ function findSimilarAnswer(
   { run }: HomeworkAnswer,
   task: HomeworkTask,
   before: Map<string, GradedSubmissionRow>,
+  isBorrowed: boolean,
 ): Similarity {
   const begins = startingRunWithSeed(task, run.run.setup.seed);
   const studentCommands = run.run.branches[0]?.commands.slice(begins?.commands.length) ?? [];
@@ -164,7 +174,9 @@ function findSimilarAnswer(
   const alone = JSON.stringify(studentCommands.map(({ command }) => command));
   const atTimes = before.get(withTimes);
   const first = atTimes ?? before.get(alone);
-  for (const key of [withTimes, alone]) if (!before.has(key)) before.set(key, graded);
+  // The order of the rows must not make a link's author look like the copier.
+  for (const key of [withTimes, alone]) if (!isBorrowed && !before.has(key)) before.set(key, graded);
+  if (!isBorrowed && first?.link === graded.link) return NOT_SIMILAR;
   // A student who submits twice has not copied.
   if (first === undefined || first.name === null || normalizeStudentName(first.name) === normalizeStudentName(graded.name ?? ''))
     return NOT_SIMILAR;

@@ -87,4 +87,43 @@ describe.each([runs, code])('a table of $kind', (homework) => {
       expect(grade('name,link', `Bob,${cells}`)).toMatchObject({ passed: 1, students: 1, notCounted: 1 });
     expect(grade('name,link', `Bob,${unfinished} ${bob}`).notes[0]).toContain('another link in this row counts');
   });
+
+  it('credits a shared link to the only student whose name fits, and doesn’t flag that student', () => {
+    for (const [copier, author, link] of [
+      ['Fay Lee', 'Bob Ray', bob],
+      ['fay@bob.edu', 'bob7@uni.edu', bob],
+      ['Bobby', '"Ray, Bob"', bob],
+      ['Al Müller', 'Muller Zoe', zoe],
+    ])
+      expect(grade('name,link', `${copier},${link}`, `${author},${link}`)).toMatchObject({
+        verdicts: ['not counted', 'passed'],
+        notes: [expect.stringMatching(/same link as row 3; the name in the link is/), ''],
+      });
+    expect(grade('name,link', `Fay,${unfinished}`, `Bob,${unfinished}`, `Bob,${bob}`).notes[0]).toContain('same link as row 3');
+  });
+
+  it('credits nobody with a shared link if the names don’t decide', () => {
+    for (const [one, other] of [
+      ['s101', 's102'],
+      ['Bob Lee', 'Bob Ray'],
+    ])
+      expect(grade('name,link', `${one},${bob}`, `${other},${bob}`)).toMatchObject({
+        students: 2,
+        passed: 0,
+        toReview: 2,
+        invalid: 0,
+        verdicts: ['to review', 'to review'],
+        notes: [3, 2].map((row) => `same link as row ${row}; the name in the link is “Bob”`),
+      });
+    expect(grade('name,link', `s101,${bob}`, `s101,${bob}`).verdicts).toEqual(['passed', 'not counted']);
+    expect(grade('name,link', `s101,${bob}`, `s102,${bob}`, `s102,${zoe}`).verdicts).toEqual(['to review', 'not counted', 'passed']);
+  });
+
+  it('mentions the name in a link only if it stands out', () => {
+    const mention = 'the name in the link is “Bob”';
+    expect(grade('name,link', `Bob Ray,${bob}`, `zoemuller@uni.edu,${zoe}`).notes).toEqual(['', '']);
+    expect(grade('id,link', `s101,${bob}`, `s102,${zoe}`).notes).toEqual(['', '']);
+    expect(grade('name,link', `Fay,${bob}`, `Zoë,${zoe}`).notes).toEqual([mention, '']);
+    expect(grade('id,link', `s101,${bob}`, `s102,${unfinished}`).notes).toEqual([mention, expect.stringContaining(mention)]);
+  });
 });

@@ -8,11 +8,12 @@ import { findSubmissions, type Submission } from './submissions.ts';
 import { normalizeStudentName } from './taskStart.ts';
 import { type CodeGrade, type GradingSeedAndVersion, INCONCLUSIVE_GRADES } from './codeGrade.ts';
 import { type CodeAnswer, type CodeTask, readCodeAnswerLink, readCodeTaskLink } from './codeHomework.ts';
-import { type DuplicateSubmissionRef, isCountedSubmission } from './duplicates.ts';
+import { findBorrowedLinks } from './authorship.ts';
+import { type SubmissionMarks, submissionOutcome, isCountedSubmission, isSameStudent } from './duplicates.ts';
 import { mostCommonTask } from './mostCommonTask.ts';
 
 /** One student's code submission with its grade, as a row of the results table. */
-export interface CodeAnswerRow {
+export interface CodeAnswerRow extends SubmissionMarks {
   readonly row: number;
   /** The student's name from the table, or else from the link. Null if neither has one. */
   readonly name: string | null;
@@ -34,8 +35,6 @@ export interface CodeAnswerRow {
   readonly same: { readonly as: string | null } | null;
   /** The row whose link chose the task, if this row answers another task. */
   readonly taskRow?: number;
-  /** The row that is counted in place of this one. This depends on the grades, so `markDuplicateSubmissions` sets it when the rows are displayed. */
-  readonly duplicateOf?: DuplicateSubmissionRef;
 }
 
 /** The answers of a class to one coding task. */
@@ -71,36 +70,39 @@ export function parseClassCodeAnswers(text: string, given: CodeTask | null): Cla
       taskKey,
     );
   if (task === null) return null;
-  const first = new Map<string, string | null>([[stripCommentsAndSpace(coursePartSolutionSource(task.stage)), null]]);
+  const first = new Map<string, CodeAnswerRow | null>([[stripCommentsAndSpace(coursePartSolutionSource(task.stage)), null]]);
+  const borrowed = findBorrowedLinks(rows);
   const compared = (row: CodeAnswerRow): CodeAnswerRow => {
-    const { answer, name } = row;
+    const { answer } = row;
     if (answer === null) return row;
     if (taskKey(answer.task) !== taskKey(task))
       return { ...row, verdict: { kind: 'otherTask', title: answer.task.title }, ...(linked && { taskRow: linked.row }) };
     const bare = stripCommentsAndSpace(answer.code);
-    const as = first.get(bare);
-    if (as === undefined) first.set(bare, name);
+    const earlier = first.get(bare);
+    if (earlier === null) return { ...row, same: { as: null } };
+    // The order of the rows must not make a link's author look like the copier.
+    if (earlier === undefined && !borrowed.has(row)) first.set(bare, row);
+    if (earlier === undefined || (earlier.link === row.link && !borrowed.has(row))) return row;
     // A student who submits twice has not copied.
-    return as === undefined || (as !== null && normalizeStudentName(as) === normalizeStudentName(name ?? ''))
-      ? row
-      : { ...row, same: { as } };
+    return isSameStudent(earlier, row) ? row : { ...row, same: { as: earlier.name } };
   };
   return { task, rows: rows.map(compared) };
 }
 
-type CodeTotal = 'students' | 'passed' | 'notYet' | 'notJudged' | 'invalid' | 'notCounted';
+type CodeTotal = 'students' | 'passed' | 'notYet' | 'notJudged' | 'toReview' | 'invalid' | 'notCounted';
 
 /**
  * Counts a class's results by outcome, for the page and the command line. `rows` must have been through `markDuplicateSubmissions`, so that
  * each student is counted once.
  */
 export function classCodeResultTotals(rows: readonly CodeAnswerRow[]): Record<CodeTotal, number> {
-  const kinds = rows.filter(isCountedSubmission).map(({ verdict }) => verdict.kind);
+  const kinds = rows.filter(isCountedSubmission).map(submissionOutcome);
   const count = (...wanted: readonly string[]): number => kinds.filter((kind) => wanted.includes(kind)).length;
   return {
     students: kinds.length,
     passed: count('passed'),
     notYet: count('notYet', 'evades', 'outOfMemory'),
+    toReview: count('toReview'),
     notJudged: count(...INCONCLUSIVE_GRADES),
     invalid: count('otherTask', 'unreadable', 'missing'),
     notCounted: rows.length - kinds.length,

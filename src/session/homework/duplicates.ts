@@ -2,21 +2,26 @@
  * Finds the rows in a class's homework results that must not be counted, because the same student or the same answer is counted
  * in another row.
  */
+import { findLinkAuthors, findUnexpectedNames, type NamedSubmission, studentKeyOf } from './authorship.ts';
 import { normalizeStudentName } from './taskStart.ts';
 
 /**
  * The fields of a row in a class's homework results that are needed to detect duplicate submissions. Rows have them whether the
  * student handed in a run or code.
  */
-export interface HomeworkResultRow {
+export interface HomeworkResultRow extends NamedSubmission, SubmissionMarks {
   readonly row: number;
-  readonly name: string | null;
-  readonly link: string | null;
-  /** The name in the link, if it differs from the name in the table. */
-  readonly linkNames: string | null;
   readonly verdict: { readonly kind: string };
-  /** The row that is counted in place of this one. Set by `markDuplicateSubmissions`, and absent if this row is counted. */
+}
+
+/** What `markDuplicateSubmissions` adds to a row. It depends on the grades, so rows with code get it when they are displayed. */
+export interface SubmissionMarks {
+  /** The row that is counted in place of this one. Absent if this row is counted. */
   readonly duplicateOf?: DuplicateSubmissionRef;
+  /** Another student's row with the same link, if the names don't tell whose link it is. */
+  readonly sharedWith?: number;
+  /** Set if the teacher should check the name in the link. */
+  readonly hasUnexpectedName?: true;
 }
 
 /**
@@ -30,23 +35,39 @@ export interface DuplicateSubmissionRef {
 
 /**
  * Sets `duplicateOf` on the rows of a class's homework results, so that each submitted link and each student is counted once.
- * Among rows with the same link, the one whose student is named in the link counts. Among a student's rows, a passing one is
- * preferred, then a graded one. Ties go to the first row.
+ * Among rows with the same link, the one whose student is named in the link counts. If that doesn't decide, each gets `sharedWith`.
+ * Among a student's rows, a passing one is preferred, then a graded one. Ties go to the first row.
  */
 export function markDuplicateSubmissions<Row extends HomeworkResultRow>(rows: readonly Row[]): Row[] {
-  const byLink = bestOfEach(
-    rows,
-    ({ link }) => link,
-    ({ linkNames }) => (linkNames === null ? 1 : 0),
+  const authors = findLinkAuthors(rows);
+  const unexpected = findUnexpectedNames(rows);
+  // The student's first row with this link. Undefined if the link is another student's.
+  const ownRow = (row: Row): Row | undefined => (row.link === null ? row : authors.get(row.link)?.get(studentKeyOf(row)));
+  const otherAuthor = (row: Row): Row | undefined => {
+    const [first, second] = authors.get(row.link)?.values() ?? [];
+    return first === ownRow(row) ? second : first;
+  };
+  const byStudent = bestOfEach(
+    rows.filter((row) => ownRow(row) === row),
+    (row) => (row.name === null ? null : studentKeyOf(row)),
+    (row) => 2 * rowPriority(row) + (otherAuthor(row) === undefined ? 1 : 0),
   );
-  const distinct = rows.filter((row) => byLink.get(row) === row);
-  const byStudent = bestOfEach(distinct, ({ name }) => (name === null ? null : normalizeStudentName(name)), rowPriority);
   return rows.map((row) => {
-    const sameAnswer = byLink.get(row) ?? row;
-    const counted = byStudent.get(sameAnswer) ?? sameAnswer;
-    if (counted === row) return row;
-    return { ...row, duplicateOf: { row: counted.row, same: row.link !== null && counted.link === row.link ? 'answer' : 'student' } };
+    const [own, other] = [ownRow(row), otherAuthor(row)];
+    const counted = (own === undefined ? other : byStudent.get(own)) ?? row;
+    const same = row.link !== null && counted.link === row.link ? 'answer' : 'student';
+    return {
+      ...row,
+      ...(counted !== row && { duplicateOf: { row: counted.row, same } }),
+      ...(own !== undefined && other !== undefined && { sharedWith: other.row }),
+      ...((unexpected.has(row) || other !== undefined) && { hasUnexpectedName: true }),
+    };
   });
+}
+
+/** Returns the kind of a row's verdict, or `toReview` if its answer passes but could be another student's. */
+export function submissionOutcome<Row extends HomeworkResultRow>({ verdict, sharedWith }: Row): Row['verdict']['kind'] | 'toReview' {
+  return verdict.kind === 'passed' && sharedWith !== undefined ? 'toReview' : verdict.kind;
 }
 
 /** Returns whether a row from `markDuplicateSubmissions` is counted in the totals. */

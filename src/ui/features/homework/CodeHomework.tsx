@@ -8,7 +8,7 @@ import { useStore } from 'zustand';
 import { courseParts } from '../../../grader/testList.ts';
 import type { PageController } from '../../../session/contract/page.ts';
 import { formatCsv } from '../../../session/homework/submissions.ts';
-import { isCountedSubmission, markDuplicateSubmissions } from '../../../session/homework/duplicates.ts';
+import { isCountedSubmission, markDuplicateSubmissions, submissionOutcome } from '../../../session/homework/duplicates.ts';
 import { type ClassCodeAnswers, type CodeAnswerRow, classCodeResultTotals } from '../../../session/homework/codeBatch.ts';
 import { INCONCLUSIVE_GRADES, parseSeed } from '../../../session/homework/codeGrade.ts';
 import { randomSeed } from '../../../session/homework/codeGrading.ts';
@@ -113,6 +113,7 @@ export function CodeSubmissionsTable({ batch }: { batch: ClassCodeAnswers }) {
   const seed = parseSeed(typed);
   const totals = classCodeResultTotals(rows);
   const rare = [
+    [totals.toReview, answers.toReview],
     [totals.notJudged, words.notJudged],
     [totals.invalid, answers.invalid],
     [totals.notCounted, answers.notCounted],
@@ -209,6 +210,7 @@ function SubmissionRow({ row, retry }: { row: CodeAnswerRow; retry: (() => void)
   const words = useWriteRaftWords().homework;
   const { verdict, answer, link } = row;
   const name = words.name(row);
+  const isPassed = submissionOutcome(row) === 'passed';
   const isOpen = ['notYet', 'outOfMemory', 'notRun'].includes(verdict.kind);
   return (
     <tr>
@@ -216,11 +218,8 @@ function SubmissionRow({ row, retry }: { row: CodeAnswerRow; retry: (() => void)
       <th scope="row" className="clip" title={name}>
         {name}
       </th>
-      <td
-        className={styles.verdict}
-        data-is={!isCountedSubmission(row) ? 'other' : verdict.kind === 'passed' ? 'passed' : isOpen ? 'notYet' : 'other'}
-      >
-        {verdict.kind === 'passed' && isCountedSubmission(row) && <Check size={14} aria-hidden />}
+      <td className={styles.verdict} data-is={!isCountedSubmission(row) ? 'other' : isPassed ? 'passed' : isOpen ? 'notYet' : 'other'}>
+        {isPassed && isCountedSubmission(row) && <Check size={14} aria-hidden />}
         {words.verdict(row)}
       </td>
       <td className={styles.tableNumber}>{words.tests(row)}</td>

@@ -4,7 +4,7 @@ import { Check, X } from 'lucide-react';
 import { type ReactNode, useEffect, useId, useMemo, useRef, useState } from 'react';
 import { type GradedClassSubmissions, type GradedSubmissionRow, classResultTotals } from '../../../session/homework/batch.ts';
 import { formatCsv } from '../../../session/homework/submissions.ts';
-import { isCountedSubmission } from '../../../session/homework/duplicates.ts';
+import { isCountedSubmission, submissionOutcome } from '../../../session/homework/duplicates.ts';
 import { MAX_TASK_START_EVENTS } from '../../../session/homework/taskStart.ts';
 import {
   studentActionKinds,
@@ -268,9 +268,9 @@ function AnswerTable({ batch }: { batch: GradedClassSubmissions }) {
   const counts = [
     [words.of(totals.passed, totals.students), words.passed],
     [totals.notYet, words.notYet],
-    ...(['invalid', 'notCounted'] as const).flatMap((key) => (totals[key] > 0 ? [[totals[key], words[key]] as const] : [])),
+    ...(['toReview', 'invalid', 'notCounted'] as const).flatMap((key) => (totals[key] > 0 ? [[totals[key], words[key]] as const] : [])),
   ] as const;
-  const passed = rows.filter((row) => isCountedSubmission(row) && row.verdict.kind === 'passed');
+  const passed = rows.filter((row) => isCountedSubmission(row) && submissionOutcome(row) === 'passed');
   const actions = passed.flatMap(({ verdict }) => ('actions' in verdict ? [verdict.actions] : []));
   const sorted = actions.sort((a, b) => a - b);
   const [lower, upper] = [sorted[(sorted.length - 1) >> 1], sorted[sorted.length >> 1]];
@@ -313,7 +313,7 @@ function Row({ judged }: { judged: GradedSubmissionRow }) {
   const page = usePage();
   const words = useHomeworkWords();
   const { verdict, answer, link, row } = judged;
-  const { kind } = verdict;
+  const kind = submissionOutcome(judged);
   const name = judged.name ?? words.nameless(row);
   const note = words.note(judged);
   const open = (): void => {
