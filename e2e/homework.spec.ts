@@ -243,6 +243,20 @@ test.describe('a student', () => {
     await expect(sheet).toContainText('your actions 1');
   });
 
+  test('keeps the answer link after going to the start and back to a late action', { tag: '@full' }, async ({ page }) => {
+    const playground = new Playground(page);
+    const { sheet, follower } = await begin(playground, { allowed: studentActionKinds });
+    await playground.chooseFromNodeMenu(follower, 'Trigger timeout');
+    await playground.cluster.run(100);
+    await playground.chooseFromNodeMenu(follower, 'Crash');
+    await expect(sheet).toContainText(homeworkWords.task.doneEarlier);
+    await sheet.getByRole('button', { name: 'Hand in' }).click();
+    await playground.key('Home');
+    await sheet.getByRole('button', { name: homeworkWords.task.toEnd }).click();
+    await expect(sheet).toContainText('your actions 2');
+    await expect(sheet.getByRole('textbox', { name: 'Link' })).toBeVisible();
+  });
+
   test('doesn’t have to type their name again for a coding task', { tag: '@full' }, async ({ page }) => {
     const name = page.getByRole('textbox', { name: 'Your name' });
     await page.goto(`./${writeCodeTaskLink({ title: 'Vote', text: '', stage: 'vote' })}`);

@@ -9,6 +9,7 @@ import { gradeRunAnswer } from './gradeRunAnswer.ts';
 import type { HomeworkAnswer, HomeworkTask } from './task.ts';
 import { makeAnswer, HomeworkTestPage, answerUrl, makeTask } from './class.testkit.ts';
 import { readAnswerLink, readTaskLink, writeAnswerLink, writeTaskLink } from './taskLinks.ts';
+import { truncateRunAtCursor } from './taskStart.ts';
 
 let task: HomeworkTask;
 let ada: HomeworkAnswer;
@@ -76,6 +77,11 @@ describe('a task', () => {
     const verdict = gradeRunAnswer({ task, name: 'Ada Lovelace', run: desk.run });
     expect(verdict).toMatchObject({ kind: 'passed', actions: 1 });
     expect('ms' in verdict && verdict.ms).toBeLessThan(time - task.start.run.time);
+  });
+
+  it('has a readable answer while the page’s clock is still behind the last action', () => {
+    const run = truncateRunAtCursor({ ...ada.run, run: { ...ada.run.run, time: 0 } }, Infinity);
+    expect(gradeRunAnswer(readAnswerLink(writeAnswerLink({ ...ada, run })))).toEqual(gradeRunAnswer(ada));
   });
 
   it('allows as many actions as its limit, and no more', () => {

@@ -188,11 +188,13 @@ export function isRewoundFrom(run: SavedRun, { run: answer }: HomeworkRun): bool
  * number of commands issued up to that position.
  */
 export function truncateRunAtCursor({ run, made }: HomeworkRun, commands: number): HomeworkRun {
-  const { time, events } = run;
   const shown = assertDefined(
     run.branches.find(({ id }) => id === run.branch),
     'the branch on show',
   );
-  const branches = buildSingleBranchFields({ endTime: time, endEvents: events, commands: shown.commands.slice(0, commands) });
-  return { run: { ...run, story: null, ...branches }, made };
+  const issued = shown.commands.slice(0, commands);
+  // After a seek the page's clock follows later than the events. A link that ends before its last command can't be read.
+  const time = Math.max(run.time, issued.at(-1)?.time ?? 0);
+  const branches = buildSingleBranchFields({ endTime: time, endEvents: run.events, commands: issued });
+  return { run: { ...run, story: null, time, ...branches }, made };
 }
