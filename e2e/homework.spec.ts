@@ -257,6 +257,24 @@ test.describe('a student', () => {
     await expect(sheet.getByRole('textbox', { name: 'Link' })).toBeVisible();
   });
 
+  test('sees whose attempt is open, and gets their own back by name', { tag: '@full' }, async ({ page }) => {
+    const playground = new Playground(page);
+    const { sheet, follower } = await begin(playground, { allowed: ['timeout'] });
+    for (const [typed, shown, actions] of [
+      ['Cara', 'Cara', 0],
+      ['ann', 'Ann', 1],
+      ['Cara', 'Cara', 1],
+    ] as const) {
+      await playground.chooseFromNodeMenu(follower, 'Trigger timeout');
+      await playground.idle();
+      await sheet.getByRole('button', { name: 'Change the name' }).click();
+      await sheet.getByRole('textbox', { name: 'Your name' }).fill(typed);
+      await page.keyboard.press('Enter');
+      await expect(sheet).toContainText(`${shown}’s homework`);
+      await expect(sheet).toContainText(`your actions ${actions}`);
+    }
+  });
+
   test('doesn’t have to type their name again for a coding task', { tag: '@full' }, async ({ page }) => {
     const name = page.getByRole('textbox', { name: 'Your name' });
     await page.goto(`./${writeCodeTaskLink({ title: 'Vote', text: '', stage: 'vote' })}`);

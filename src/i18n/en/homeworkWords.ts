@@ -232,6 +232,8 @@ export const homeworkWords = {
   /** Labels of the student's task panel beside the run. */
   task: {
     label: 'Homework',
+    attemptOf: (name: string) => `${name}’s homework`,
+    otherName: 'Change the name',
     reset: 'Restart the task',
     yourName: 'Your name',
     nameWhy: 'Your name goes into your answer’s link, and nowhere else.',
@@ -258,7 +260,7 @@ export const homeworkWords = {
     doneEarlier: 'You reached all goals earlier in this run, and that counts. Hand in your answer.',
     handIn: 'Hand in',
     handInAgain: 'Hand in again',
-    handed: 'Send this link to your teacher. It contains your name and what you did.',
+    handed: (name: string) => `Send this link to your teacher. It contains what you did and the name ${shortName(name)}.`,
     outdated: 'The run has changed since you handed in. Your earlier link doesn’t show that.',
     rewound: 'You’ve rewound. Handing in here leaves out the rest of the run.',
     toEnd: 'Go to the end',

@@ -47,6 +47,8 @@ export interface HomeworkRunInfo {
   readonly answer: string | null;
   /** The command types that the task does not allow. Absent when an answer is being reviewed, and in runs saved by older versions. */
   readonly forbidden?: readonly string[];
+  /** True if the name is part of the saved run's hash. Absent in runs saved by older versions, which must keep their hash. */
+  readonly isSavedByName?: boolean;
   /** The point in the run at which the task begins. */
   readonly begins: LessonRunInfo['begins'];
 }

@@ -9,7 +9,8 @@ import { gradeRunAnswer } from './gradeRunAnswer.ts';
 import type { HomeworkAnswer, HomeworkTask } from './task.ts';
 import { makeAnswer, HomeworkTestPage, answerUrl, makeTask } from './class.testkit.ts';
 import { readAnswerLink, readTaskLink, writeAnswerLink, writeTaskLink } from './taskLinks.ts';
-import { truncateRunAtCursor } from './taskStart.ts';
+import { hashRunContents } from '../page/storage/savedRunRow.ts';
+import { taskToSavedRun, truncateRunAtCursor } from './taskStart.ts';
 
 let task: HomeworkTask;
 let ada: HomeworkAnswer;
@@ -82,6 +83,11 @@ describe('a task', () => {
   it('has a readable answer while the page’s clock is still behind the last action', () => {
     const run = truncateRunAtCursor({ ...ada.run, run: { ...ada.run.run, time: 0 } }, Infinity);
     expect(gradeRunAnswer(readAnswerLink(writeAnswerLink({ ...ada, run })))).toEqual(gradeRunAnswer(ada));
+  });
+
+  it('is saved separately for each student, even with the same seed and actions', () => {
+    const hashOf = (name: string) => hashRunContents(taskToSavedRun({ ...task, ownSeeds: false }, '', name) ?? expect.unreachable());
+    expect(hashOf('Bob')).not.toBe(hashOf('Cara'));
   });
 
   it('allows as many actions as its limit, and no more', () => {

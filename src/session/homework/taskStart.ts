@@ -153,7 +153,7 @@ export function taskToSavedRun(task: HomeworkTask, link: string, name: string | 
   const { setup, commands, time, events } = begins;
   const branches = buildSingleBranchFields({ endTime: time, endEvents: events, commands });
   return {
-    ...homeworkStory(task, begins, { link, name, answer: null, forbidden: forbiddenCommands(task) }),
+    ...homeworkStory(task, begins, { link, name, answer: null, forbidden: forbiddenCommands(task), isSavedByName: name !== null }),
     setup,
     ...branches,
     time,

@@ -185,6 +185,7 @@ function readTask(place: JsonValueWithPath): HomeworkRunInfo {
     link: text(at('link')),
     name: readNullable(at('name'), text),
     answer: readNullable(at('answer'), text),
+    ...(has('isSavedByName') ? { isSavedByName: readBoolean(at('isSavedByName')) } : {}),
     ...(has('forbidden') ? { forbidden: readList(at('forbidden')).map(text) } : {}),
     begins: readBeginning(at('begins')),
   };

@@ -106,6 +106,8 @@ export function hashRunContents(run: SavedRun): string {
   if (run.story?.recording) addTextToHash(hash, run.story.document);
   // A student who opens their own answer's link must not overwrite the attempt that it came from.
   if (run.story?.task?.answer) addTextToHash(hash, 'answer');
+  // Nor must another student at this browser, who may have the same seed and actions.
+  if (run.story?.task?.isSavedByName) addTextToHash(hash, `by ${run.story.task.name}`);
   return hashDigest(hash);
 }
 

@@ -63,11 +63,18 @@ function OpenTask({ view }: { view: TaskView }) {
   return (
     <div className={styles.panel}>
       <header className={styles.head}>
-        <p className={styles.kind}>{answer === null ? words.label : words.answerOf(answer.name)}</p>
+        <p className={styles.kind}>
+          {answer !== null ? words.answerOf(answer.name) : mark.name === null ? words.label : words.attemptOf(mark.name)}
+        </p>
         {answer === null && mark.name !== null && (
-          <IconButton label={words.reset} onClick={() => void openHomeworkTask(page, mark.link, mark.name)}>
-            <RotateCcw size={14} />
-          </IconButton>
+          <>
+            <Button look="quiet" onClick={() => void openHomeworkTask(page, mark.link, null)}>
+              {words.otherName}
+            </Button>
+            <IconButton label={words.reset} onClick={() => void openHomeworkTask(page, mark.link, mark.name)}>
+              <RotateCcw size={14} />
+            </IconButton>
+          </>
         )}
       </header>
       <div className={styles.body}>
@@ -107,19 +114,23 @@ function SavedAttemptOffer({ view: { task, mark } }: { view: TaskView }) {
   );
 }
 
-/** Asks for the student's name, from which the run's seed is derived. */
-function StudentNameForm({ view: { mark } }: { view: TaskView }) {
+/** Asks for the student's name, from which the run's seed is derived. A name with a saved attempt continues that attempt. */
+function StudentNameForm({ view: { task, mark } }: { view: TaskView }) {
   const page = usePage();
   const { task: words } = useHomeworkWords();
   const [name, setName] = useState('');
   const id = useId();
   const isNamed = name.trim() !== '';
+  const start = async (): Promise<void> => {
+    const attempt = await findSavedAttempt(getAutosaver(page).runs, task.title, mark.link, name);
+    await (attempt === null ? openHomeworkTask(page, mark.link, name.trim()) : openSavedAttempt(page, attempt.run));
+  };
   return (
     <form
       className={styles.begin}
       onSubmit={(event) => {
         event.preventDefault();
-        if (isNamed) void openHomeworkTask(page, mark.link, name.trim());
+        if (isNamed) void start();
       }}
     >
       <label htmlFor={id}>{words.yourName}</label>
@@ -296,7 +307,7 @@ function TaskInProgress({ view, name }: { view: TaskView; name: string }) {
             <strong>{summary(submitted.verdict)}</strong>
           </p>
           <CopyableLinkField link={pageUrlWithHash(submitted.link)} />
-          <p className={styles.small}>{words.handed}</p>
+          <p className={styles.small}>{words.handed(name)}</p>
         </div>
       )}
       <div className={styles.foot}>
