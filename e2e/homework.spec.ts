@@ -275,6 +275,19 @@ test.describe('a student', () => {
     }
   });
 
+  test('is warned about acting before Start, and sees on a phone how many goals there are', { tag: '@full' }, async ({ page }) => {
+    const playground = new Playground(page);
+    await page.setViewportSize({ width: 390, height: 844 });
+    await page.goto(`./${writeTaskLink(await makeTask({ text: 'A long text.\n'.repeat(12) }))}`);
+    const name = page.getByRole('textbox', { name: 'Your name' });
+    await name.waitFor();
+    await playground.cluster.crash('S1');
+    await expect(page.getByText('What you do before Start isn’t kept.')).toBeInViewport();
+    await name.fill('Ann');
+    await name.press('Enter');
+    await expect(page.getByText('1 of 2 goals')).toBeInViewport();
+  });
+
   test('doesn’t have to type their name again for a coding task', { tag: '@full' }, async ({ page }) => {
     const name = page.getByRole('textbox', { name: 'Your name' });
     await page.goto(`./${writeCodeTaskLink({ title: 'Vote', text: '', stage: 'vote' })}`);

@@ -241,7 +241,9 @@ export const homeworkWords = {
     savedAttempt: 'An earlier attempt is saved in this browser.',
     continueAs: (name: string) => `Continue as ${shortName(name)}`,
     nameFirst: 'Write your name first.',
+    notStarted: 'Write your name first. What you do before Start isn’t kept.',
     goals: 'Goals',
+    goalCount: (holding: number, all: number) => `${holding} of ${countWithNoun(all, 'goal')} now`,
     of: 'of',
     /** Shown for a goal that was reached but no longer holds. */
     was: 'This was true earlier, but isn’t any more.',

@@ -121,18 +121,30 @@ function StudentNameForm({ view: { task, mark } }: { view: TaskView }) {
   const [name, setName] = useState('');
   const id = useId();
   const isNamed = name.trim() !== '';
+  // The work can't be carried over, because the name may select another seed.
+  const hasActed = useClusterState(({ frame }) => frame.moment.commands > mark.begins.commands);
+  const form = useRef<HTMLFormElement>(null);
+  useEffect(() => {
+    if (hasActed) form.current?.scrollIntoView({ block: 'nearest' });
+  }, [hasActed]);
   const start = async (): Promise<void> => {
     const attempt = await findSavedAttempt(getAutosaver(page).runs, task.title, mark.link, name);
     await (attempt === null ? openHomeworkTask(page, mark.link, name.trim()) : openSavedAttempt(page, attempt.run));
   };
   return (
     <form
+      ref={form}
       className={styles.begin}
       onSubmit={(event) => {
         event.preventDefault();
         if (isNamed) void start();
       }}
     >
+      {hasActed && (
+        <p className={styles.warning} role="alert">
+          {words.notStarted}
+        </p>
+      )}
       <label htmlFor={id}>{words.yourName}</label>
       <input
         id={id}
@@ -319,13 +331,17 @@ function TaskInProgress({ view, name }: { view: TaskView; name: string }) {
             <Button onClick={() => page.seekEnd()}>{words.toEnd}</Button>
           </div>
         )}
-        <Button
-          look={isPassed ? 'strong' : 'plain'}
-          disabledReason={isBefore ? words.before : rejection}
-          onClick={() => setLast(buildSubmission(page, task, name))}
-        >
-          {last === null ? words.handIn : words.handInAgain}
-        </Button>
+        <div className={styles.handIn}>
+          {/* On a small screen, some goals are scrolled out of view. */}
+          <p>{words.goalCount(goals.filter(({ reached }) => reached).length, goals.length)}</p>
+          <Button
+            look={isPassed ? 'strong' : 'plain'}
+            disabledReason={isBefore ? words.before : rejection}
+            onClick={() => setLast(buildSubmission(page, task, name))}
+          >
+            {last === null ? words.handIn : words.handInAgain}
+          </Button>
+        </div>
       </div>
     </>
   );
