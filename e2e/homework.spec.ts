@@ -288,6 +288,23 @@ test.describe('a student', () => {
     await expect(page.getByText('1 of 2 goals')).toBeInViewport();
   });
 
+  test('isn’t told that the answer is copied after Share has replaced it', { tag: '@full' }, async ({ page, context }) => {
+    await context.grantPermissions(['clipboard-read', 'clipboard-write']);
+    const handInAndShare = async (): Promise<void> => {
+      await page.getByRole('button', { name: 'Hand in' }).click();
+      await expect(page.getByRole('button', { name: 'Copied' })).toBeVisible();
+      await page.keyboard.press('Shift+S');
+      await expect(page.getByRole('dialog').getByRole('button', { name: 'Copied' })).toBeVisible();
+      await page.keyboard.press('Escape');
+      await expect(page.getByText('Copied', { exact: true })).toHaveCount(0);
+    };
+    await begin(new Playground(page), {});
+    await handInAndShare();
+    await page.goto(`./${writeCodeTaskLink({ title: 'Vote', text: '', stage: 'vote' })}`);
+    await page.getByRole('textbox', { name: 'Your name' }).fill('Ann');
+    await handInAndShare();
+  });
+
   test('doesn’t have to type their name again for a coding task', { tag: '@full' }, async ({ page }) => {
     const name = page.getByRole('textbox', { name: 'Your name' });
     await page.goto(`./${writeCodeTaskLink({ title: 'Vote', text: '', stage: 'vote' })}`);

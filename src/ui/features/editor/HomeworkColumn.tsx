@@ -14,6 +14,7 @@ import { CopyableLinkField } from '../../components/CopyableLinkField.tsx';
 import { useEditorState } from '../../state/editor/editorStore.ts';
 import { findEarlierCode } from '../../state/homework/earlierCode.ts';
 import { returnToAnswers, usePastedAnswers, pageUrlWithHash } from '../../state/homework/openHomework.ts';
+import { useCopiedLinkState } from '../../state/homework/useCopiedLinkState.ts';
 import { useWriteRaftWords } from '../../state/language.tsx';
 import { usePage } from '../../state/PageProvider.tsx';
 import { codeHomeworkOf } from '../../state/editor/testResults.ts';
@@ -90,7 +91,7 @@ function SubmitForm({ task }: { task: CodeTask }) {
   const words = useWriteRaftWords().homework;
   const code = useEditorState((state) => state.text);
   const [name, setName] = useState(() => savedName.read() ?? '');
-  const [submitted, setSubmitted] = useState<CodeAnswer | null>(null);
+  const [submitted, setSubmitted] = useCopiedLinkState<CodeAnswer>();
   const reason = name.trim() === '' ? words.nameFirst : code.length > CODE_MAX ? words.tooLong : null;
   // Show the link only while it matches the code, so that the student doesn't send an outdated one.
   if (submitted?.code === code) {

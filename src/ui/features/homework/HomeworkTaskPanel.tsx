@@ -39,6 +39,7 @@ import {
   usePastedAnswers,
   pageUrlWithHash,
 } from '../../state/homework/openHomework.ts';
+import { useCopiedLinkState } from '../../state/homework/useCopiedLinkState.ts';
 import { useHomeworkWords } from '../../state/language.tsx';
 import { useUnmetGoalOverlays } from '../../state/lessons/lessonNavigation.ts';
 import { useClusterState, usePage, usePageState } from '../../state/PageProvider.tsx';
@@ -261,7 +262,7 @@ function TaskInProgress({ view, name }: { view: TaskView; name: string }) {
   const { task } = view;
   const page = usePage();
   const { task: words, goal, summary } = useHomeworkWords();
-  const [last, setLast] = useState<GradedSubmission | 'outdated' | null>(null);
+  const [last, setLast] = useCopiedLinkState<GradedSubmission | 'outdated'>();
   // Select as JSON, so that frames with unchanged goals cause no re-render.
   const goals = JSON.parse(
     useClusterState((state) =>
