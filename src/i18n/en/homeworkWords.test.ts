@@ -1,14 +1,14 @@
 /** Tests how the rows of a class's table are attributed and counted, for both kinds of homework. No student's code runs here. */
 import { beforeAll, describe, expect, it } from 'vitest';
 import { runToCompletion } from '../../base/resumable.ts';
-import { homeworkWords } from '../../i18n/en/homeworkWords.ts';
-import { writeRaftCourseWords } from '../../i18n/en/writeRaftWords.ts';
-import { classResultTotals, gradeClassSubmissions } from './batch.ts';
-import { answerUrl, HomeworkTestPage, makeAnswer, makeTask } from './class.testkit.ts';
-import { classCodeResultTotals, type CodeAnswerRow, parseClassCodeAnswers } from './codeBatch.ts';
-import { writeCodeAnswerLink, writeCodeTaskLink } from './codeHomework.ts';
-import { markDuplicateSubmissions } from './duplicates.ts';
-import { writeTaskLink } from './taskLinks.ts';
+import { homeworkWords } from './homeworkWords.ts';
+import { writeRaftCourseWords } from './writeRaftWords.ts';
+import { classResultTotals, gradeClassSubmissions } from '../../session/homework/batch.ts';
+import { answerUrl, HomeworkTestPage, makeAnswer, makeTask } from '../../session/homework/class.testkit.ts';
+import { classCodeResultTotals, type CodeAnswerRow, parseClassCodeAnswers } from '../../session/homework/codeBatch.ts';
+import { writeCodeAnswerLink, writeCodeTaskLink } from '../../session/homework/codeHomework.ts';
+import { markDuplicateSubmissions } from '../../session/homework/duplicates.ts';
+import { writeTaskLink } from '../../session/homework/taskLinks.ts';
 
 /** `old` is an earlier wording of the task, `bob` and `zoe` pass, and `unfinished` is Bob's too. */
 type Links = Record<'old' | 'bob' | 'zoe' | 'unfinished', string>;
