@@ -78,6 +78,13 @@ it('passes neither of two students whose shared link could belong to either', as
   expect(JSON.parse(printed)).toMatchObject({ answers: [3, 2].map((sharedWith) => ({ passed: false, sharedWith })) });
 });
 
+it('prints a note with several parts in full', async () => {
+  const task = await makeTask();
+  const file = join(folder, 'long.csv');
+  writeFileSync(file, `name,link\nFay,${answerUrl(await makeAnswer(task, 'Ada'))}\n${writeTaskLink({ ...task, text: '' })}`);
+  expect((await homework([file])).printed).toMatch(/row 3 sets the task; .*; the name in the link is “Ada”\n/);
+});
+
 it('runs no student’s code without --run-code', async () => {
   const file = answers('vote', { Ann: WHOLE_RAFT });
   expect(await homework([file])).toEqual({ code: 2, printed: '', complaint: expect.stringContaining('--run-code') });

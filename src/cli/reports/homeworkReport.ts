@@ -18,7 +18,9 @@ export function formatHomeworkGradesTable(batch: GradedClassSubmissions, style: 
   // The CSV ends with the row's number. Here the long note comes last.
   const all = words.table(rows).map((row) => [...row.slice(0, -2), ...row.slice(-2).reverse()]);
   const cells = all.map((row) =>
-    row.map((cell) => (typeof cell === 'number' ? String(cell) : escapeAndTruncate(cell ?? '', MAX_CELL_LENGTH))),
+    row.map((cell, i) =>
+      typeof cell === 'number' ? String(cell) : escapeAndTruncate(cell ?? '', (i === row.length - 1 ? 3 : 1) * MAX_CELL_LENGTH),
+    ),
   );
   const widths = (cells[0] ?? []).map((_, column) => Math.max(...cells.map((row) => (row[column] ?? '').length)));
   const lines = cells.map((row) =>
