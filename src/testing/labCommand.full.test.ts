@@ -176,6 +176,15 @@ describe('the lab command', { timeout }, () => {
     });
   });
 
+  it('doesn’t pass a test that calls t.Skip', async () => {
+    const dir = checkOut('2022');
+    edit(join(dir, 'src/raft/raft_test.go'), 'c := newCluster(t)', 't.Skip(); c := newCluster(t)');
+    expect(await lab(dir, ['Snapshots'])).toMatchObject({
+      code: 3,
+      stdout: expect.stringContaining('TestSnapshots was skipped') as string,
+    });
+  });
+
   it('reads a log that is a map', async () => {
     const dir = checkOut('2022');
     const source = join(dir, 'src/raft/raft.go');

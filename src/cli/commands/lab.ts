@@ -61,7 +61,7 @@ export const labCommand = defineCommand(
       ['Figure8Unreliable --runs 200', 'In src/raft or src/raft1: repeat a test until it fails'],
       ['3B --field commit=committed', 'Run the tests of part 3B, and name the commit index'],
     ],
-    exitCodes: '0: all runs passed. 1: a run failed. 2: the tests couldn’t be run. 3: all runs passed, but some state couldn’t be read.',
+    exitCodes: '0: the tests passed. 1: a run failed. 2: the tests couldn’t be run. 3: all were skipped, or some state couldn’t be read.',
   },
   async (parsed, context) => {
     const { options } = parsed;
@@ -142,8 +142,9 @@ async function runLab(
     },
     onStart: (test, number) => progress.start(test, number),
     onRun(run) {
-      progress.finish(run.test, run.number);
+      progress.finish(run.test, run.number, run.testSkipped);
       tally.add(run);
+      if (run.testSkipped && tally.skipped.get(run.test) === 1) say(terminal.style.yellow(`– ${run.test} was skipped`));
       if (tally.passed.get(run.test) === runs)
         say(formatPassFailLine('passed', runs === 1 ? run.test : `${run.test}, ${runs} runs`, terminal.style));
     },

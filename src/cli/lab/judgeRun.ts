@@ -21,11 +21,12 @@ export interface JudgedRun {
   /** The run as `@raft` lines. */
   readonly trace: string;
   readonly testPassed: boolean;
+  readonly testSkipped: boolean;
   /** When the test ended, or else the time of the last line. */
   readonly endMs: number;
   /** The test's own message, if it failed. */
   readonly testMessage: string | undefined;
-  /** Undefined if the test passed and no property was violated. `invariant` is the name of the violated one. */
+  /** Undefined if the test didn't fail and no property was violated. `invariant` is the name of the violated one. */
   readonly finding: (Finding & { readonly invariant?: string }) | undefined;
 }
 
@@ -35,10 +36,12 @@ export function judgeRun(test: string, raw: Recording, output: TestOutput): Judg
   const reading = confirmReading(recording, rpcs);
   const history = new History(toTraceLines(recording, rpcs, reading));
   const testPassed = recording.end?.result === 'passed';
+  const testSkipped = recording.end?.result === 'skipped';
   const trace = formatTrace(test, history.lines, testPassed);
-  const finding = firstViolation(trace, history) ?? (testPassed ? undefined : explainFailure(history, recording.end, reading, output));
+  const finding =
+    firstViolation(trace, history) ?? (testPassed || testSkipped ? undefined : explainFailure(history, recording.end, reading, output));
   const endMs = recording.end?.t ?? history.lines.at(-1)?.t ?? 0;
-  return { reading, trace, testPassed, endMs, testMessage: testPassed ? undefined : output.message, finding };
+  return { reading, trace, testPassed, testSkipped, endMs, testMessage: testPassed ? undefined : output.message, finding };
 }
 
 function firstViolation(text: string, history: History): JudgedRun['finding'] {

@@ -76,7 +76,7 @@ export interface EndRecord {
    * `flood`: the recording grew too long, and ends here. If the test passes all the same, a second record says so.
    * `frozen`: virtual time stood still.
    */
-  readonly result: 'passed' | 'failed' | 'timeout' | 'flood' | 'frozen';
+  readonly result: 'passed' | 'skipped' | 'failed' | 'timeout' | 'flood' | 'frozen';
   readonly locks: readonly HeldLock[];
 }
 

@@ -16,9 +16,9 @@ export class LabProgressLine {
     this.#running.push({ test, number, since: this.#now() });
   }
 
-  finish(test: string, number: number): void {
+  finish(test: string, number: number, isSkipped = false): void {
     this.#running = this.#running.filter((run) => run.test !== test || run.number !== number);
-    this.#finished += 1;
+    if (!isSkipped) this.#finished += 1;
   }
 
   describe(): string {

@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import { createAnsiTextStyles } from '../io/style.ts';
-import { describeDoubts, formatLabFields, formatLabResult, LabTally } from './labReport.ts';
+import { RunScript } from '../lab/recording.testkit.ts';
+import { buildLabJson, describeDoubts, formatLabFields, formatLabResult, LabTally } from './labReport.ts';
 
 const style = createAnsiTextStyles(false);
 
@@ -16,4 +17,15 @@ it.for([
 ] as const)('lists the unconfirmed fields %j', ([fields, text]) => {
   const result = { goVersion: '', isVirtualTime: true, fields, tally: new LabTally(), failure: undefined };
   expect(formatLabResult(result, style).join()).toContain(text);
+});
+
+it('counts no skipped test as passed, and has no verdict if all were skipped', () => {
+  const fields = { term: 'a', vote: 'b', role: 'c', log: 'd', commit: 'e' };
+  const result = { goVersion: '', isVirtualTime: true, fields, tally: new LabTally(), failure: undefined };
+  result.tally.add({ ...new RunScript().judge(undefined, { result: 'skipped' }), test: 'TestA', number: 1, outputFile: '' });
+  expect(buildLabJson(result)).toMatchObject({ outcome: 'undecided', skipped: { TestA: 1 } });
+  expect(formatLabResult(result, style).join()).toContain('? Every test was skipped');
+  result.tally.add({ ...new RunScript().judge(), test: 'TestB', number: 1, outputFile: '' });
+  expect(buildLabJson(result)).toEqual(expect.objectContaining({ outcome: 'passed', passed: { TestB: 1 } }));
+  expect(formatLabResult(result, style).join()).toMatch(/1 of 2 runs passed.*Skipped: TestA/);
 });

@@ -17,14 +17,21 @@ const CHECKED_FIELDS: readonly CheckedField[] = ['term', 'vote', 'role', 'log', 
 export class LabTally {
   /** The number of runs that passed, by test. */
   readonly passed = new Map<string, number>();
+  /** The number of runs that called `t.Skip`, by test. */
+  readonly skipped = new Map<string, number>();
   readonly confirmed = new Set<CheckedField>();
   /** For each field, the first observation that contradicted its reading. */
   readonly conflicts = new Map<CheckedField, string>();
   runs = 0;
 
-  add({ test, reading, finding }: FinishedRun): void {
+  get isAllSkipped(): boolean {
+    return this.passed.size === 0 && this.skipped.size > 0;
+  }
+
+  add({ test, reading, finding, testSkipped }: FinishedRun): void {
     this.runs += 1;
-    if (finding === undefined) this.passed.set(test, (this.passed.get(test) ?? 0) + 1);
+    const counts = testSkipped ? this.skipped : this.passed;
+    if (finding === undefined) counts.set(test, (counts.get(test) ?? 0) + 1);
     for (const name of CHECKED_FIELDS) {
       const { meaning, conflict } = reading[name];
       if (meaning !== undefined) this.confirmed.add(name);
@@ -50,9 +57,10 @@ export interface SavedFailure {
   readonly outputFile: string;
 }
 
-/** `undecided` means that all tests passed, but that a field wasn't found or was contradicted, so some invariants weren't checked. */
+/** `undecided` means that no test failed, but that all were skipped, or that a field wasn't found or was contradicted. */
 export function labOutcome({ failure, fields, tally }: LabResult): 'passed' | 'failed' | 'undecided' {
   if (failure !== undefined) return 'failed';
+  if (tally.isAllSkipped) return 'undecided';
   return tally.conflicts.size > 0 || CHECKED_FIELDS.some((name) => fields[name] === undefined) ? 'undecided' : 'passed';
 }
 
@@ -92,12 +100,20 @@ export function formatLabResult(result: LabResult, style: AnsiTextStyles): strin
   const doubts = describeDoubts(result).map((text) => formatPassFailLine('undecided', text, style));
   if (failure !== undefined)
     return [...formatExplanation(failure.report, style, failure.finding.failedCheck), ...formatSavedFiles(failure), ...doubts];
+  if (tally.isAllSkipped) return ['', formatPassFailLine('undecided', 'Every test was skipped, so there is no result.', style)];
   const unused = CHECKED_FIELDS.filter((name) => fields[name] !== undefined && !tally.confirmed.has(name) && !tally.conflicts.has(name));
   const [noun, pronoun] = unused.length === 1 ? ['field', 'it'] : ['fields', 'them'];
-  const passed = tally.runs === 1 ? 'The test passed' : `All ${tally.runs} runs passed`;
+  const skips = [...tally.skipped.values()].reduce((sum, count) => sum + count, 0);
+  const passed =
+    skips > 0
+      ? `${tally.runs - skips} of ${tally.runs} runs passed`
+      : tally.runs === 1
+        ? 'The test passed'
+        : `All ${tally.runs} runs passed`;
   return [
     '',
     formatPassFailLine('passed', `${passed}${doubts.length === 0 ? ', and no property was violated' : ''}.`, style),
+    ...(skips === 0 ? [] : [`Skipped: ${listed([...tally.skipped.keys()])}.`]),
     ...(unused.length === 0 ? [] : [`No run confirmed the ${listed(unused)} ${noun}, so rules that need ${pronoun} weren’t checked.`]),
     ...doubts,
   ];
@@ -167,6 +183,7 @@ export function buildLabJson(result: LabResult): object {
     conflicts: Object.fromEntries(tally.conflicts),
     runs: tally.runs,
     passed: Object.fromEntries(tally.passed),
+    skipped: Object.fromEntries(tally.skipped),
     failure: failure === undefined ? null : buildFailureJson(failure),
   };
 }

@@ -93,7 +93,9 @@ func WatchTest(t interface {
 	defer func() {
 		if t.Failed() {
 			watchExit("failed")
-		} else if returned || t.Skipped() {
+		} else if t.Skipped() {
+			watchExit("skipped")
+		} else if returned {
 			watchExit("passed")
 		}
 		atomic.StoreInt32(&isPanicking, 1) // Go prints the panic, and ends the process.
@@ -112,7 +114,7 @@ func WatchFatal() {
 
 func watchExit(result string) {
 	watch.Lock()
-	if watch.lines > watchMaxLines && result == "passed" {
+	if watch.lines > watchMaxLines && (result == "passed" || result == "skipped") {
 		watchWriteLine(watchRecord{"is": "end", "t": watchMs(time.Now()), "result": result, "locks": []watchRecord{}})
 	} else if watch.ended { // The tester may be about to print why it failed.
 		watch.Unlock()
