@@ -4,19 +4,20 @@ import { earlyCommit, firstCommitOf, forgottenTerm, lostEntry } from './causes.t
 import { explainStall } from './explainStall.ts';
 import { type Finding, hasEntry, type History, inParentheses, step } from './history.ts';
 import type { Reading } from './reading.ts';
-import type { EndRecord } from './recording.ts';
+import { type EndRecord, serverName } from './recording.ts';
 import { explainTestMessage } from './testMessages.ts';
 import type { TestOutput } from './testOutput.ts';
 
 /** The messages of the lab's tests that mean that something didn't happen in time. */
 const WAITED_IN_VAIN = /failed to reach agreement|expected one leader|only \d+ decided|took longer|term changed too often/;
+const APPLY_RULE = 'Entries are sent on applyCh once each and in order, starting at index 1 or after a snapshot.';
 
 export function explainFailure(history: History, end: EndRecord | undefined, reading: Reading, output: TestOutput): Finding {
   if (end === undefined) return processDied(history, output);
   const hasWaited = end.result === 'timeout' || (end.result === 'failed' && WAITED_IN_VAIN.test(output.message ?? ''));
   const hasCommits = reading.log.meaning !== undefined && reading.commit.meaning !== undefined;
   const found =
-    (/out of order/.test(output.message ?? '') ? appliedOutOfOrder(history) : undefined) ??
+    (/out of order/.test(output.message ?? '') ? (appliedOutOfOrder(history) ?? refusedApply(history, output.message ?? '')) : undefined) ??
     (hasCommits ? commitWithoutMajority(history) : undefined) ??
     (hasWaited ? explainStall(history, end, reading) : undefined) ??
     lostInRestart(history, hasCommits);
@@ -84,7 +85,7 @@ function appliedOutOfOrder(history: History): Finding | undefined {
     return {
       kind: 'applyOrder',
       title: `${n} applied entry ${apply} when entry ${expected} was due.`,
-      expected: 'Entries are sent on applyCh once each and in order, starting at index 1 or after a snapshot.',
+      expected: APPLY_RULE,
       happened: [
         ...(before === undefined ? [] : [step`${n} applied ${what} ${expected - 1}${history.when(before, 'apply')}.`]),
         step`${n} applied entry ${apply}${history.when(moment, 'apply')}.`,
@@ -96,6 +97,36 @@ function appliedOutOfOrder(history: History): Finding | undefined {
     };
   }
   return undefined;
+}
+
+/**
+ * Finds the send that the test's message names, if it is the first after a restart or a snapshot. The test then takes the index that is
+ * due from the snapshot's bytes, which aren't recorded. Either those or the send may be wrong, so no line is blamed.
+ */
+function refusedApply(history: History, message: string): Finding | undefined {
+  const [, server, due, index] = /server (\d+) apply out of order(?:, expected index (\d+), got)? (\d+)/.exec(message) ?? [];
+  const node = serverName(Number(server));
+  const moment = history.lines.findLastIndex(({ n, apply, isSnapshot }) => n === node && apply === Number(index) && !isSnapshot);
+  const before = history.all(({ n, start, apply }) => n === node && (start === true || apply !== undefined), moment - 1).at(-1);
+  const { start, isSnapshot, apply } = history.lines[before ?? -1] ?? {};
+  if (!start && !isSnapshot) return undefined;
+  return {
+    kind: 'applyOrder',
+    title: `${node} applied entry ${index} ${due === undefined ? 'out of order' : `when entry ${due} was due`}.`,
+    expected: APPLY_RULE,
+    happened: [
+      start
+        ? step`${node} restarted${history.when(before)}.`
+        : step`${node} applied a snapshot up to entry ${apply}${history.when(before, 'apply')}.`,
+      step`Its next send on applyCh was entry ${index}${history.when(moment, 'apply')}.`,
+    ],
+    cause: [],
+    moment,
+    entry: { index: Number(due ?? index), node },
+    matters: start
+      ? 'The service restarts from the persister’s snapshot, or empty if there is none. Check that every save keeps the snapshot, also after a restart, and that lastApplied starts at its index.'
+      : 'The service continues from the snapshot’s bytes. Check that they belong to the index that is sent with them.',
+  };
 }
 
 function commitWithoutMajority(history: History): Finding | undefined {

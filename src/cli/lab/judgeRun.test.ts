@@ -274,3 +274,17 @@ it.for([
 ])('titles the finding after the test’s error %j if no cause is found', ([message, title]) => {
   expect(stored().judge(message).finding).toMatchObject({ kind: 'testFailed', title });
 });
+
+describe('"apply out of order" after a restart', () => {
+  const reapplied = () => restart(stored(), 1, 1, [0, 1]).add({ is: 'apply', n: 1, index: 10, at: 'raft.go:7 apply' });
+
+  it.for([', expected index 1, got 10', ' 10'])('names the send that the test refused with %j, but doesn’t blame it', (ending) => {
+    const run = reapplied().judge(`apply error: server 1 apply out of order${ending}`);
+    expect(summary(run)).toEqual(['applyOrder', undefined]);
+    expect(text(run)).toMatch(/S1 restarted.*\n.*entry 10 .*\(raft.go:7\)/);
+  });
+
+  it('names no other server’s send', () => {
+    expect(reapplied().judge('apply error: server 2 apply out of order 10').finding?.kind).toBe('testFailed');
+  });
+});
