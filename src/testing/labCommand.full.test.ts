@@ -185,6 +185,13 @@ describe('the lab command', { timeout }, () => {
     });
   });
 
+  it('marks no line if a vote was saved, but not read back', async () => {
+    const dir = checkOut('2022');
+    edit(join(dir, 'src/raft/raft.go'), 'persister.vote', '-1');
+    const { stdout } = await lab(dir, ['Rival', '--json', '--out', join(dir, 'out')]);
+    expect(JSON.parse(stdout)).toMatchObject({ failure: { kind: 'twoVotes', cause: [] } });
+  });
+
   it('reads a log that is a map', async () => {
     const dir = checkOut('2022');
     const source = join(dir, 'src/raft/raft.go');

@@ -2,7 +2,7 @@
 // truncation or a restart. Each function returns undefined if the run doesn't show its cause.
 
 import { acknowledgedDespiteMismatch } from './consistencyCheck.ts';
-import { type Cause, hasEntry, type History, listed, step } from './history.ts';
+import { type Cause, hasEntry, type History, listed, type Step, step } from './history.ts';
 
 /** The first moment at which a server's commit index covered an entry, and the entry's term in that server's log. */
 export interface Commit {
@@ -39,6 +39,18 @@ export function earlyCommit(history: History, { moment, server, index, term }: C
   };
 }
 
+/**
+ * Explains a restart that lost the change of `field` at the moment `changed`. That line is blamed only if no save followed it. Otherwise
+ * the mistake may as well be in how the state is encoded or read back.
+ */
+export function lostChange(history: History, [changed, field]: readonly [number | undefined, string], restarted: Step): Cause {
+  const { n, at } = history.lines[changed ?? -1] ?? {};
+  const crash = history.lines.slice(changed, restarted.moment).findLast((line) => line.n === n && line.stop);
+  if (crash?.unsaved?.some((stack) => stack === at?.[field]))
+    return { happened: [step`${restarted}: no save followed the change.`], cause: history.cause(changed, field) };
+  return { happened: [step`${restarted}: the change wasn’t saved, or wasn’t read back. Check persist and readPersist.`], cause: [] };
+}
+
 /** A server that had stored and acknowledged a committed entry no longer had it, after a restart or a truncation. */
 export function lostEntry(history: History, { index, term }: Commit, until: number): Cause | undefined {
   const storedAt = new Map<string, number>();
@@ -56,8 +68,8 @@ export function lostEntry(history: History, { index, term }: Commit, until: numb
       const entry = { index, node: line.n };
       if (!line.start)
         return { happened: [had, step`It removed the entry${history.when(moment, 'log')}.`], cause: history.cause(moment, 'log'), entry };
-      const lost = step`It restarted without the entry${history.when(moment)}: the change wasn’t persisted, or wasn’t read back.`;
-      return { happened: [had, lost], cause: history.cause(stored, 'log'), entry };
+      const lost = lostChange(history, [stored, 'log'], step`It restarted without the entry${history.when(moment)}`);
+      return { happened: [had, ...lost.happened], cause: lost.cause, entry };
     }
   }
   return undefined;
@@ -69,14 +81,13 @@ export function forgottenTerm(history: History, until: number): Cause | undefine
   const shared = new Map<string, { readonly term: number; readonly set: number | undefined }>();
   for (const [moment, { n, term, send, start }, state] of history.replay(until)) {
     const before = shared.get(n);
-    if (start && term !== undefined && before !== undefined && term < before.term)
+    if (start && term !== undefined && before !== undefined && term < before.term) {
+      const lost = lostChange(history, [before.set, 'term'], step`It restarted in term ${term}${history.when(moment)}`);
       return {
-        happened: [
-          step`${n} moved to term ${before.term}${history.when(before.set, 'term')}.`,
-          step`It restarted in term ${term}${history.when(moment)}: the term wasn’t persisted, or wasn’t read back.`,
-        ],
-        cause: history.cause(before.set, 'term'),
+        happened: [step`${n} moved to term ${before.term}${history.when(before.set, 'term')}.`, ...lost.happened],
+        cause: lost.cause,
       };
+    }
     if (term !== undefined) setAt.set(n, moment);
     if (send?.term === state.term && (send.type === 'AppendEntries' || (send.type === 'RequestVoteReply' && send.ok === true)))
       shared.set(n, { term: state.term, set: setAt.get(n) });
@@ -169,8 +180,8 @@ export function doubleVote(
   const votedAgain = step`It voted for ${name(second)} in the same term${history.when(...two)}.`;
   if (forgot === undefined) return { happened: [voted, votedAgain], cause: history.cause(...two), misjudged: ['vote'] };
   if (history.lines[forgot]?.start) {
-    const restarted = step`It restarted without that vote${history.when(forgot)}: the vote wasn’t persisted, or wasn’t read back.`;
-    return { happened: [voted, restarted, votedAgain], cause: history.cause(...one) };
+    const lost = lostChange(history, one, step`It restarted without that vote${history.when(forgot)}`);
+    return { happened: [voted, ...lost.happened, votedAgain], cause: lost.cause };
   }
   const cleared = step`It cleared that vote${history.when(forgot, 'vote')}, although the term hadn’t changed.`;
   return { happened: [voted, cleared, votedAgain], cause: history.cause(forgot, 'vote') };

@@ -5,6 +5,7 @@ import {
   earlyCommit,
   firstCommitOf,
   forgottenTerm,
+  lostChange,
   lostEntry,
   requestFromNonLeader,
   unelectedLeader,
@@ -125,16 +126,14 @@ function twoLeaders({ term, leaders: [first, second] }: Of<'twoLeaders'>, { hist
 
 function termFell({ kind, from, to }: TermViolation, { history, moments: [set, fell] }: Scene, server: string): Explanation {
   const isRestart = kind === 'termForgotten';
+  const { happened, cause } = isRestart
+    ? lostChange(history, [set, 'term'], step`It restarted in term ${to}${history.when(fell)}`)
+    : { happened: [step`It went back to term ${to}${history.when(fell, 'term')}.`], cause: history.cause(fell, 'term') };
   return {
     title: isRestart ? `${server} forgot its term in a restart.` : `The term of ${server} went backwards.`,
     expected: 'A server’s term never decreases, and is persisted before any other server learns of it (Figure 2).',
-    happened: [
-      step`${server} moved to term ${from}${history.when(set, 'term')}.`,
-      isRestart
-        ? step`It restarted in term ${to}${history.when(fell)}: the term wasn’t persisted, or wasn’t read back.`
-        : step`It went back to term ${to}${history.when(fell, 'term')}.`,
-    ],
-    cause: history.cause(isRestart ? set : fell, 'term'),
+    happened: [step`${server} moved to term ${from}${history.when(set, 'term')}.`, ...happened],
+    cause,
     matters: 'The server can vote again in a term in which it has voted, and can follow a leader that has been replaced.',
   };
 }

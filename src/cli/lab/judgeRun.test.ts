@@ -8,8 +8,8 @@ const elected = () => new RunScript().elect(0, 1, 1);
 /** S0 leads term 1, and S0 and S1 have stored its entry 1. */
 const stored = () => elected().accept(0, 1, 1).replicate(0, 1, 1, 1);
 const log = (kept: number, terms: readonly number[], lastIndex: number | null = null) => ({ kept, terms, lastIndex });
-const restart = (run: RunScript, n: number, term: number, terms: readonly number[]) =>
-  run.add({ is: 'crash', n }).add({ is: 'state', n, start: true, term, vote: -1, role: FOLLOWER, commit: 0, log: log(0, terms) });
+const restart = (run: RunScript, n: number, term: number, terms: readonly number[], unsaved: readonly string[] = []) =>
+  run.add({ is: 'crash', n, unsaved }).add({ is: 'state', n, start: true, term, vote: -1, role: FOLLOWER, commit: 0, log: log(0, terms) });
 
 describe('the cause of a violation', () => {
   it('is the vote for a candidate with an older log', () => {
@@ -41,14 +41,17 @@ describe('the cause of a violation', () => {
     expect(summary(run.campaign(2, 1).vote(1, 2, 1, 60).judge())).toEqual(['twoVotes', 60]);
   });
 
-  it('is the change of term that a restart has lost', () => {
-    const run = new RunScript().campaign(0, 1).vote(1, 0, 1).campaign(0, 2).vote(1, 0, 2, 55);
-    expect(summary(restart(run, 1, 1, [0]).judge())).toEqual(['termForgotten', 55]);
-  });
-
-  it('is the change of term, if nothing was persisted at all', () => {
-    const run = restart(new RunScript().campaign(0, 1).vote(1, 0, 1, 55).lead(0, 1), 1, 0, [0]);
-    expect(summary(run.judge('only 0 decided'))).toEqual(['stateLost', 55]);
+  const voted = () => new RunScript().campaign(0, 1).vote(1, 0, 1, 55).lead(0, 1);
+  const losses: [string, number, (unsaved: string[]) => JudgedRun][] = [
+    ['termForgotten', 56, (unsaved) => restart(voted().campaign(0, 2).vote(1, 0, 2, 56), 1, 1, [0], unsaved).judge()],
+    ['stateLost', 55, (unsaved) => restart(voted(), 1, 0, [0], unsaved).judge('only 0 decided')],
+    ['twoVotes', 55, (unsaved) => restart(voted(), 1, 1, [0], unsaved).campaign(2, 1).vote(1, 2, 1).judge()],
+    ['leaderLacks', 1, (unsaved) => restart(stored().commit(0, 1), 1, 1, [0], unsaved).elect(2, 2, 1).judge()],
+  ];
+  it.for(losses)('in %s is the change that a restart has lost only if no save followed it', ([kind, line, run]) => {
+    expect(summary(run([`raft.go:${line} f`]))).toEqual([kind, line]);
+    expect(summary(run(['raft.go:999 f']))).toEqual([kind, undefined]);
+    expect(text(run([]))).toContain('readPersist');
   });
 
   it('is a follower’s commit of an entry that the leader doesn’t have', () => {

@@ -34,8 +34,10 @@ export type StateRecord = Readonly<RawScalars> & {
 /** `at` is a call stack, as in an `@raft` line. `slot` is the position in the slice of the entry with that `index`, if it is certain. */
 export type ServerRecord = { readonly t: number; readonly n: number } & (
   | StateRecord
+  /** `unsaved` has the call stacks of the assignments after the server's last save, if those are known. */
+  | { readonly is: 'crash'; readonly unsaved?: readonly string[] }
   /** `unread` means that the server's state has changed, but couldn't be read any more. */
-  | { readonly is: 'crash' | 'snapshot' | 'unread' }
+  | { readonly is: 'snapshot' | 'unread' }
   /** The log is a map that is written without the lock, so it isn't read from here on. */
   | { readonly is: 'unguardedMap' }
   | {

@@ -24,6 +24,8 @@ export interface LabTraceLine {
   readonly n: string;
   readonly start?: true;
   readonly stop?: true;
+  /** With `stop`: the call stacks of the assignments after the last save. The importer ignores it. */
+  readonly unsaved?: readonly string[];
   readonly voters?: readonly string[];
   readonly cut?: readonly string[];
   readonly term?: number;
@@ -109,7 +111,8 @@ class LineWriter {
 
   fieldsOf(record: ServerRecord): LineFields {
     if (record.is === 'state') return this.#state(record.n, record);
-    if (record.is === 'crash') return this.#servers.delete(record.n) ? { stop: true } : {};
+    if (record.is === 'crash')
+      return this.#servers.delete(record.n) ? { stop: true, ...(record.unsaved?.length && { unsaved: record.unsaved }) } : {};
     if (record.is === 'apply') return { apply: record.index, ...(record.isSnapshot && { isSnapshot: true }), at: { apply: record.at } };
     const rpc = 'id' in record ? this.#rpcs.get(record.id) : undefined;
     if (rpc === undefined || !('id' in record)) return {};

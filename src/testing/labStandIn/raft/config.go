@@ -95,3 +95,5 @@ func (c *cluster) write(i int, commands ...int) {
 	c.rafts[i].replicate()
 	c.drain()
 }
+
+func (p *Persister) Save(state Persister) { *p = state }

@@ -63,7 +63,7 @@ func Make(peers []*labrpc.ClientEnd, me int, persister *Persister, applyCh chan 
 }
 
 func (rf *Raft) persist() {
-	*rf.persister = Persister{rf.epoch, rf.choice, rf.journal.from(rf.journal.base), rf.journal.base}
+	rf.persister.Save(Persister{rf.epoch, rf.choice, rf.journal.from(rf.journal.base), rf.journal.base})
 }
 
 func (rf *Raft) GetState() (int, bool) {

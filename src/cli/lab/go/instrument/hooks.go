@@ -90,10 +90,36 @@ func (r *fileRewriter) hookStudent(node ast.Node) {
 		if send, ok := s.(*ast.SendStmt); ok && r.isApplyChannel(send.Chan) && !hasCall(send.Chan) {
 			r.insert(s.Pos(), "labwatch.WatchApplying(%s, %d);", types.ExprString(send.Chan), line)
 		}
+		if persister := r.savedTo(s); persister != nil {
+			r.insert(s.Pos(), "labwatch.WatchSaving(%s);", types.ExprString(persister))
+		}
 		for _, target := range r.writtenBy(s) {
 			r.insert(s.End(), ";labwatch.WatchWrote(&%s, %d)", types.ExprString(target), line)
 		}
 	}
+}
+
+// savedTo returns the persister on which a statement calls Save, SaveRaftState or SaveStateAndSnapshot, or nil.
+func (r *fileRewriter) savedTo(s ast.Stmt) ast.Expr {
+	var call *ast.CallExpr
+	switch s := s.(type) {
+	case *ast.ExprStmt:
+		call, _ = s.X.(*ast.CallExpr)
+	case *ast.DeferStmt:
+		call = s.Call
+	case *ast.GoStmt:
+		call = s.Call
+	}
+	if call == nil {
+		return nil
+	}
+	method, ok := call.Fun.(*ast.SelectorExpr)
+	if ok && strings.HasPrefix(method.Sel.Name, "Save") && r.info.TypeOf(method.X) != nil && !hasCall(method.X) {
+		if _, name := typeName(r.info.TypeOf(method.X)); name == "Persister" {
+			return method.X
+		}
+	}
+	return nil
 }
 
 // hookLoop makes `for {` and `for condition {` count their iterations, because virtual time stands still while a goroutine spins.

@@ -43,7 +43,7 @@ func watchCrash(me int) {
 	for i, n := range watchNodes {
 		if n.me == me {
 			n.abandonPending()
-			watchWrite(watchRecord{"is": "crash", "n": me})
+			watchWrite(watchRecord{"is": "crash", "n": me, "unsaved": n.unsavedPositions()})
 			n.isDown, watchNodes = true, append(watchNodes[:i:i], watchNodes[i+1:]...)
 			return
 		}

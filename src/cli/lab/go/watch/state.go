@@ -38,6 +38,9 @@ type watchNode struct {
 	// applying is the position of the latest send on applyCh, and unreceived counts the sends that the tester hasn't received.
 	applying   watchStack
 	unreceived int
+	// unsaved has the position of each assignment to the term, the vote or the log since the last save to persister.
+	unsaved   map[watchStack]bool
+	persister interface{}
 }
 
 var (
@@ -67,6 +70,7 @@ func WatchMake(pointer interface{}, fields map[string]string, studentFiles map[s
 			watchResolvePaths(n.raft.Type(), fields)
 		}
 		n.assigned, n.written = map[string]interface{}{}, map[string]watchStack{}
+		n.unsaved, n.persister = map[watchStack]bool{}, args[2].Interface()
 		watchAddNode(n, args[0].Interface().([]*ClientEnd))
 		if lock := watchDeref(n.field("lock")); lock.IsValid() && lock.CanAddr() && lock.Type().PkgPath() == reflect.TypeOf(n).Elem().PkgPath() {
 			n.lock = (*watchLock)(unsafe.Pointer(lock.UnsafeAddr()))
@@ -130,6 +134,9 @@ func WatchWrote(pointer interface{}, line int) {
 
 func (n *watchNode) wrote(name string, at watchStack) {
 	n.written[name], n.isDirty, n.lastWrite = at, true, time.Now()
+	if name == "term" || name == "vote" || name == "log" || name == "cut" {
+		n.unsaved[at] = true
+	}
 	n.isLoose = n.isLoose || (watch.isVirtual && !n.isLocked())
 	if (n.isLoose || !n.isLocked()) && !n.isSettling {
 		n.isSettling = true
