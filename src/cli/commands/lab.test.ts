@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
 import { afterAll, afterEach, expect, it, vi } from 'vitest';
 import { findCheckout } from '../lab/checkout.ts';
+import { readLabgobMessages } from '../lab/labgob.ts';
 import { parseRecording } from '../lab/recording.ts';
 import { scheduleRuns, selectTests } from '../lab/runTests.ts';
 import { parseTestOutput } from '../lab/testOutput.ts';
@@ -77,6 +78,12 @@ it('finds the student’s frames in a panic', () => {
     text: 'panic: index out of range [-1]',
     stack: [{ file: 'raft.go', line: 42, function: 'ticker' }],
   });
+});
+
+it('finds labgob’s messages anywhere in a long output, also across two chunks', async () => {
+  const file = join(root, 'output');
+  writeFileSync(file, `${'.'.repeat(65_520)}labgob error: lower-case field\n${'.'.repeat(2_000_000)}labgob warning: x\n`);
+  expect(await readLabgobMessages(file)).toEqual(['labgob error: lower-case field', 'labgob warning: x']);
 });
 
 it('ships its Go files in the package', () => {

@@ -291,3 +291,12 @@ describe('"apply out of order" after a restart', () => {
     expect(reapplied().judge('apply error: server 2 apply out of order 10').finding?.kind).toBe('testFailed');
   });
 });
+
+it.for([
+  ['labgob error: lower-case field entries of Args', undefined],
+  ['labgob warning: Decoding into a non-default variable', 300],
+] as const)('quotes %j, and marks line %s', ([said, line]) => {
+  const run = elected().accept(0, 1, 1).commit(0, 1, 300).judge('failed', {}, [said]);
+  expect(summary(run)).toEqual(['commitsWithoutMajority', line]);
+  expect(text(run)).toContain(said);
+});

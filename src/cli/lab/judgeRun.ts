@@ -9,6 +9,7 @@ import { grantsFor } from './causes.ts';
 import { explainFailure } from './explainFailure.ts';
 import { explainViolation, isLabViolation } from './explainViolation.ts';
 import { type Finding, History } from './history.ts';
+import { withLabgobMessages } from './labgob.ts';
 import { readRpcs } from './messages.ts';
 import { confirmReading, type Reading } from './reading.ts';
 import type { Recording } from './recording.ts';
@@ -26,6 +27,7 @@ export interface JudgedRun {
   readonly endMs: number;
   /** The test's own message, if it failed. */
   readonly testMessage: string | undefined;
+  readonly labgob: readonly string[];
   /** Undefined if the test didn't fail and no property was violated. `invariant` is the name of the violated one. */
   readonly finding: (Finding & { readonly invariant?: string }) | undefined;
 }
@@ -38,10 +40,12 @@ export function judgeRun(test: string, raw: Recording, output: TestOutput): Judg
   const testPassed = recording.end?.result === 'passed';
   const testSkipped = recording.end?.result === 'skipped';
   const trace = formatTrace(test, history.lines, testPassed);
-  const finding =
+  const found =
     firstViolation(trace, history) ?? (testPassed || testSkipped ? undefined : explainFailure(history, recording.end, reading, output));
+  const { labgob = [] } = output;
+  const finding = found && withLabgobMessages(found, labgob);
   const endMs = recording.end?.t ?? history.lines.at(-1)?.t ?? 0;
-  return { reading, trace, testPassed, testSkipped, endMs, testMessage: testPassed ? undefined : output.message, finding };
+  return { reading, trace, testPassed, testSkipped, endMs, testMessage: testPassed ? undefined : output.message, labgob, finding };
 }
 
 function firstViolation(text: string, history: History): JudgedRun['finding'] {

@@ -80,9 +80,9 @@ export class RunScript {
   }
 
   /** Ends the run: as passed, or as failed with the test's message. */
-  judge(message?: string, end: Partial<EndRecord> = {}): JudgedRun {
+  judge(message?: string, end: Partial<EndRecord> = {}, labgob: readonly string[] = []): JudgedRun {
     const result = message === undefined ? 'passed' : 'failed';
     const recording = { records: this.#records, end: { is: 'end', t: this.#now, result, locks: [], ...end } } as const;
-    return judgeRun('Test', recording, message === undefined ? {} : { message });
+    return judgeRun('Test', recording, message === undefined ? { labgob } : { message, labgob });
   }
 }

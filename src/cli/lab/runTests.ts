@@ -6,6 +6,7 @@ import { didYouMean } from '../../base/spelling.ts';
 import { UsageError } from '../parser/usageError.ts';
 import type { Checkout } from './checkout.ts';
 import { type JudgedRun, judgeRun } from './judgeRun.ts';
+import { readLabgobMessages } from './labgob.ts';
 import { parseRecording } from './recording.ts';
 import { parseTestOutput } from './testOutput.ts';
 import type { Workspace } from './workspace.ts';
@@ -111,7 +112,8 @@ async function runOnce(plan: RunPlan, program: string, test: string, number: num
   const output = parseTestOutput(readTail(outputFile), plan.checkout);
   // Go also gives up on virtual time if the code uses a channel or a timer that was made before the test.
   if (recording.end?.result === 'frozen' || /synctest/.test(output.panic?.text ?? '')) return 'frozen';
-  return { ...judgeRun(test, recording, output), test, number, outputFile };
+  const labgob = await readLabgobMessages(outputFile);
+  return { ...judgeRun(test, recording, { ...output, labgob }), test, number, outputFile };
 }
 
 function readTail(path: string): string {

@@ -7,6 +7,8 @@ import type { Checkout } from './checkout.ts';
 export interface TestOutput {
   /** The test's own message, such as `one(100) failed to reach agreement`. */
   readonly message?: string;
+  /** The errors and warnings of the lab's encoder. */
+  readonly labgob?: readonly string[];
   /** `stack` has the frames in the student's files. */
   readonly panic?: { readonly text: string; readonly stack: readonly SourcePosition[] };
 }

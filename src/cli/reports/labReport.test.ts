@@ -29,3 +29,10 @@ it('counts no skipped test as passed, and has no verdict if all were skipped', (
   expect(buildLabJson(result)).toEqual(expect.objectContaining({ outcome: 'passed', passed: { TestB: 1 } }));
   expect(formatLabResult(result, style).join()).toMatch(/1 of 2 runs passed.*Skipped: TestA/);
 });
+
+it('quotes labgob even if the tests pass', () => {
+  const result = { goVersion: '', isVirtualTime: true, fields: {}, tally: new LabTally(), failure: undefined };
+  result.tally.add({ ...new RunScript().judge(undefined, {}, ['labgob warning: x']), test: 'Test', number: 1, outputFile: '' });
+  expect(formatLabResult(result, style)).toContain('labgob warning: x');
+  expect(buildLabJson(result)).toMatchObject({ labgob: ['labgob warning: x'] });
+});

@@ -22,14 +22,16 @@ export class LabTally {
   readonly confirmed = new Set<CheckedField>();
   /** For each field, the first observation that contradicted its reading. */
   readonly conflicts = new Map<CheckedField, string>();
+  readonly labgob = new Set<string>();
   runs = 0;
 
   get isAllSkipped(): boolean {
     return this.passed.size === 0 && this.skipped.size > 0;
   }
 
-  add({ test, reading, finding, testSkipped }: FinishedRun): void {
+  add({ test, reading, finding, testSkipped, labgob }: FinishedRun): void {
     this.runs += 1;
+    for (const message of labgob) this.labgob.add(message);
     const counts = testSkipped ? this.skipped : this.passed;
     if (finding === undefined) counts.set(test, (counts.get(test) ?? 0) + 1);
     for (const name of CHECKED_FIELDS) {
@@ -116,6 +118,7 @@ export function formatLabResult(result: LabResult, style: AnsiTextStyles): strin
     ...(skips === 0 ? [] : [`Skipped: ${listed([...tally.skipped.keys()])}.`]),
     ...(unused.length === 0 ? [] : [`No run confirmed the ${listed(unused)} ${noun}, so rules that need ${pronoun} weren’t checked.`]),
     ...doubts,
+    ...[...tally.labgob].map(style.yellow),
   ];
 }
 
@@ -184,6 +187,7 @@ export function buildLabJson(result: LabResult): object {
     runs: tally.runs,
     passed: Object.fromEntries(tally.passed),
     skipped: Object.fromEntries(tally.skipped),
+    labgob: [...tally.labgob],
     failure: failure === undefined ? null : buildFailureJson(failure),
   };
 }
