@@ -60,6 +60,8 @@ export interface UserCodeInspector {
   checkScenarioSteps?(scenario: ScenarioDocument, code: ClusterUserCode): { problem: string; run: Run; event: EventId } | null;
   /** Set if the code is an external program. */
   readonly traits?: ExternalProgramTraits;
+  /** Returns whether an external program has exited so often that the long tests should wait for a fix. */
+  keepsExiting?(): boolean;
   /** Creates the means to trace the code and blame a line, for one grading. Null if that is impossible, as for an external program. */
   readonly lens: (() => LineBlameTools) | null;
 }
@@ -281,6 +283,13 @@ class CodeGrader {
     }
   }
 
+  /** Returns a waiting verdict in place of a long test that would mostly restart the program. */
+  #waitingForExit(test: GraderTestId): TestVerdict | null {
+    if (this.#inspector.keepsExiting?.() !== true) return null;
+    const stopped = this.verdicts.find(({ status, finding }) => status !== 'skipped' && finding?.mismatch.kind === 'stopped');
+    return stopped === undefined ? null : { test, status: 'waiting', finding: stopped.finding };
+  }
+
   *runLabTests(): Resumable<TestVerdict | null, void> {
     const tests = Object.values(labTestsByPart).flat();
     // Once the nodes have exchanged messages without end, don't run further tests: each would use up its whole event budget.
@@ -289,7 +298,7 @@ class CodeGrader {
       if (labTests[test].setup.snapshots === true && !this.#takesSnapshots) yield* this.#record({ test, status: 'skipped', finding: null });
       else if (endless !== null) yield* this.#record({ test, status: 'waiting', finding: endless });
       else {
-        const verdict = yield* this.#runWithFormatFallback((subject) => gradeLabTest(test, subject));
+        const verdict = this.#waitingForExit(test) ?? (yield* this.#runWithFormatFallback((subject) => gradeLabTest(test, subject)));
         if (verdict.finding?.mismatch.kind === 'endless') endless = verdict.finding;
         yield* this.#record(verdict);
       }
@@ -297,11 +306,11 @@ class CodeGrader {
   }
 
   *runDeterminismTest(): Resumable<TestVerdict | null, void> {
-    yield* this.#record(verdictOf('sameAgain', yield* checkDeterminism(this.#subject)));
+    yield* this.#record(this.#waitingForExit('sameAgain') ?? verdictOf('sameAgain', yield* checkDeterminism(this.#subject)));
   }
 
   *runFuzzTest(): Resumable<TestVerdict | null, void> {
-    const verdict = yield* this.#runWithFormatFallback((subject) => this.#fuzz(subject));
+    const verdict = this.#waitingForExit('randomFaults') ?? (yield* this.#runWithFormatFallback((subject) => this.#fuzz(subject)));
     if (verdict.status === 'passed') this.cleanRuns = this.#checkedRuns;
     yield* this.#record(verdict);
   }

@@ -203,3 +203,13 @@ describe('save.extra', () => {
     expect(replying({}, { save: { extra: 'x'.repeat(1_000_000) } }).diagnostic).toMatchObject({ field: 'save.extra', wanted: 'small' });
   });
 });
+
+it('a program that keeps exiting only stops its nodes', () => {
+  const cluster = new ScriptedCluster(({ input }) => {
+    if (input === 'start') return {};
+    throw new UserCodeError({ kind: 'exited', status: 'exit code 1', says: '', line: null });
+  });
+  for (let i = 0; i < 12; i += 1) cluster.give(TIME_OUT, { type: 'restart', node: 'S1' });
+  expect(cluster.read('electionTimeout')).toHaveLength(12);
+  expect([cluster.adapter.fatalError, cluster.adapter.keepsExiting]).toEqual([null, true]);
+});

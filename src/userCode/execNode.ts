@@ -79,7 +79,7 @@ export interface ExternalProgramIoLine {
 
 const PERSISTENT_STATE = { currentTerm: 0, votedFor: null, log: [], snapshot: null };
 const INITIAL_STATE = packUserValue({ ...PERSISTENT_STATE, role: 'follower', commitIndex: 0 }, NO_TOP_LEVEL_CONSTANTS);
-/** The runner gives up after the program has exited this many times, because every exit costs a new process. */
+/** After this many exits the long tests aren't worth running, because every exit costs a new process. */
 const MAX_EXITS = 10;
 /** Two timers of a program may be due within this time, but one that keeps waking so soon would keep virtual time from passing. */
 const MIN_SLEEP_MS = 1;
@@ -96,8 +96,10 @@ function initialProgramState({ prng, options }: RaftNode): ProgramState {
 export class ExternalProgramAdapter {
   readonly takesSnapshots: boolean;
   readonly traits: ExternalProgramTraits;
-  /** The error after which further tests are pointless, such as a program that hangs or keeps exiting. Null while the program is usable. */
+  /** The error after which further tests are pointless, such as a program that hangs. Null while the program is usable. */
   fatalError: Diagnostic | null = null;
+  /** The line that was last written to any node's program. */
+  lastInput: { readonly node: NodeId; readonly text: string } | null = null;
   readonly #transport: ExternalProgramTransport;
   readonly #module: UserRaftModule;
   /** True if the reply to `start` may ask for a wake-up call, so that `start` can't wait for the node's first input. */
@@ -117,7 +119,10 @@ export class ExternalProgramAdapter {
    * @throws UserCodeError
    */
   constructor(transport: ExternalProgramTransport) {
-    this.#transport = transport;
+    this.#transport = (node, text, input) => {
+      this.lastInput = { node, text };
+      return transport(node, text, input);
+    };
     const answer = parseReply(
       transport('S1', JSON.stringify(this.#startInput({ id: 'S1', peers: ['S2', 'S3'], ...PERSISTENT_STATE, commitIndex: 0 })), 'start'),
     );
@@ -151,6 +156,10 @@ export class ExternalProgramAdapter {
       opaqueMessages,
       ...sourceless,
     };
+  }
+
+  get keepsExiting(): boolean {
+    return this.#exits >= MAX_EXITS;
   }
 
   /** Creates the node program; pass this function to `allowUserCode`. The source in `code` is ignored. */
@@ -236,10 +245,8 @@ export class ExternalProgramAdapter {
     } catch (error) {
       this.#historyByProcess.delete(node.id);
       const diagnostic = error instanceof UserCodeError ? error.slip : null;
-      const isBroken =
-        diagnostic?.kind === 'exited'
-          ? (this.#exits += 1) >= MAX_EXITS
-          : /^(silent|garbage|differs|restless|tooMuchData)$/.test(diagnostic?.kind ?? '');
+      if (diagnostic?.kind === 'exited') this.#exits += 1;
+      const isBroken = /^(silent|garbage|differs|restless|tooMuchData)$/.test(diagnostic?.kind ?? '');
       if (isBroken) this.fatalError = diagnostic;
       throw error;
     }

@@ -25,6 +25,8 @@ export interface TestReportOptions {
   readonly verbose: boolean;
   /** Whether to print links to failed runs. Null if links aren't possible, as with `--exec`. */
   readonly links: boolean | null;
+  /** True with `--exec`. */
+  readonly isProgram?: boolean;
   readonly hasColor?: boolean;
 }
 
@@ -84,7 +86,7 @@ function findingLine(part: keyof typeof graderWords.headings, text: string): str
 function verdictLines(
   verdict: TestVerdict,
   file: UserSourceFile,
-  { links, hasColor = false }: TestReportOptions,
+  { links, isProgram, hasColor = false }: TestReportOptions,
   isShort: boolean,
 ): string[] {
   const { status, finding } = verdict;
@@ -98,9 +100,12 @@ function verdictLines(
   if (finding === null || explanation === null) return [head];
   const labelled = `${head} [${explanation.harm}]`;
   if (isShort) return [labelled];
+  // A program's standard error keeps its lines, so that a traceback is readable.
+  const [did = '', ...errorOutput] = isProgram ? plainText(explanation.did).split('\n') : [plainText(explanation.did)];
   const lines = [
     ...findingLine('should', plainText(explanation.should)),
-    ...findingLine('did', plainText(explanation.did)),
+    ...findingLine('did', did),
+    ...errorOutput.map((line) => ' '.repeat(HEADING_WIDTH) + escapeAndTruncate(line, MAX_DETAIL_LENGTH)),
     ...findingLine('why', plainText(explanation.why)),
   ];
   lines.push(...blameLines(file, finding));

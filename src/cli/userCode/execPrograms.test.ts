@@ -44,10 +44,7 @@ function program(then: string): string {
 
 it.each([
   ['console.log("electing")', 'one JSON object, and wrote this: electing'],
-  [
-    'console.error("out of luck"); process.exit(3)',
-    'ended (exit code 3) while it still had to answer. On standard error it said:\nout of luck',
-  ],
+  ['console.log("electing")', 'Testing was aborted. The last line that S2 read:\n  → {"input":"electionTimeout"'],
   ['console.log(\'{"sends":[]}\')', 'sends is []'],
 ])('reports a program that does %s', { timeout: 60_000 }, async (then, sentence) => {
   const { code, said } = await tested(program(then), ['--stage', 'stand']);
@@ -64,4 +61,15 @@ it('prints and saves the input that a failing program received', { timeout: 60_0
   expect([code, said]).toEqual([1, expect.stringMatching(/→ \{"input":"electionTimeout".*\n {2}← \{\}/)]);
   const saved = /< (.*\.jsonl)/.exec(said)?.[1] ?? '';
   expect(readFileSync(saved, 'utf8')).toMatch(/^\{"input":"start".*\n\{"input":"electionTimeout"/);
+});
+
+// A shell starts much faster than Node.js, and this program is started for every case.
+it.skipIf(process.platform === 'win32')('shows the test, node, error output and input of an exit', { timeout: 60_000 }, async () => {
+  const command = `while read -r line; do case $line in *'"start"'*) echo {};; *) printf 'out\\nof luck' >&2; exit 3;; esac; done`;
+  const { code, said } = await tested(command, ['--stage', 'stand', '--stage', 'holdOut', '--runs', folder]);
+  expect(code).toBe(1);
+  expect(said).toMatch(
+    /Failed test: .*S2 stopped. The program ended \(exit code 3\).*said:\n +out\n +of luck\n.*→ \{"input":"electionTimeout"/s,
+  );
+  expect(said).toMatch(/Determinism: 1 waits\nThe MIT lab: \d+ wait.*\nRandom faults: 1 waits/);
 });

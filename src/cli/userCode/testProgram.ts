@@ -45,11 +45,12 @@ export async function testExternalRaftProgram(
 ): Promise<ProgramTestResult> {
   const { verbose, json, runsFolder } = settings;
   const { print, printError, patienceMs } = context;
-  const reportOptions = { verbose, links: null, hasColor: context.style.hasColor };
+  const reportOptions = { verbose, links: null, isProgram: true, hasColor: context.style.hasColor };
   const printDocument = (document: object): void => print(`${JSON.stringify({ command, ...document }, null, 2)}\n`);
   const programs = startExternalNodePrograms(command, resolveUserPath('.'), patienceMs);
+  let runner: ExternalProgramAdapter | undefined;
   try {
-    const runner = new ExternalProgramAdapter(programs.ask);
+    runner = new ExternalProgramAdapter(programs.ask);
     const report = json ? null : new TestReportPrinter({ name: command, text: '' }, reportOptions, print);
     const result = await runTests(command, runner, settings, context, report);
     const failed = result.verdicts.filter((each): each is FailedTest => each.status === 'failed' && each.finding !== null);
@@ -68,8 +69,11 @@ export async function testExternalRaftProgram(
   } catch (error) {
     if (!(error instanceof UserCodeError)) throw error;
     const says = formatCodeDiagnostic(error.slip);
-    if (json) printDocument({ passed: false, summary: says, slips: [{ line: null, says }], tests: [] });
+    const lastInput = runner?.lastInput ?? null;
+    if (json) printDocument({ passed: false, summary: says, slips: [{ line: null, says }], tests: [], lastInput });
     else print(`${says}\n`);
+    if (!json && lastInput !== null)
+      print(`Testing was aborted. The last line that ${lastInput.node} read:\n  ${formatIoLine({ is: 'read', text: lastInput.text })}\n`);
     return { exitCode: EXIT_CODES.failed, files: [] };
   } finally {
     programs.end();
@@ -91,7 +95,7 @@ async function runTests(
   const code = { text: command, ...(nodes && { nodes }) };
   const grading = gradeUserCode(
     { ...selection, code },
-    { takesSnapshots: () => runner.takesSnapshots, lens: null, traits, checkScenarioSteps },
+    { takesSnapshots: () => runner.takesSnapshots, keepsExiting: () => runner.keepsExiting, lens: null, traits, checkScenarioSteps },
   );
   for (let finished = 0; ;) {
     const next = grading.next();
