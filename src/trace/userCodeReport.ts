@@ -111,7 +111,7 @@ type ProcessDiagnostic =
   | { readonly kind: 'tooMuchData'; readonly megabytes: number };
 
 /** What a field in an external program's reply should have held. */
-export type ExpectedReplyValue = 'boolean' | 'time' | 'firstWake' | 'small' | 'name' | 'inBody' | 'standardType';
+export type ExpectedReplyValue = 'boolean' | 'time' | 'firstWake' | 'small' | 'name' | 'inBody' | 'standardType' | 'role';
 
 /** The result of checking user source code, before any node runs it. */
 export interface UserSourceCheckResult {

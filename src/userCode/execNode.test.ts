@@ -60,6 +60,10 @@ class ScriptedCluster {
     return this.#read.filter((line) => line.node === node && line.input === input);
   }
 
+  get commitIndex(): number {
+    return this.#host.memory('S1').commitIndex;
+  }
+
   get diagnostic(): TraceEvent['slip'] {
     return this.events.find(({ slip }) => slip !== undefined)?.slip;
   }
@@ -212,4 +216,34 @@ it('a program that keeps exiting only stops its nodes', () => {
   for (let i = 0; i < 12; i += 1) cluster.give(TIME_OUT, { type: 'restart', node: 'S1' });
   expect(cluster.read('electionTimeout')).toHaveLength(12);
   expect([cluster.adapter.fatalError, cluster.adapter.keepsExiting]).toEqual([null, true]);
+});
+
+describe('omitted fields', () => {
+  const x = '{"append":["list","x"]}';
+  const save = {
+    currentTerm: 2,
+    logFrom: 1,
+    entries: [
+      { term: 1, command: null },
+      { term: 1, command: x },
+      { term: 2, command: null },
+    ],
+  };
+
+  it.each([
+    [{}, 0],
+    [{ apply: [null, x] }, 2],
+    [{ apply: [x] }, 2],
+    [{ apply: [x], role: 'leader' }, 3],
+    [{ apply: ['{"append":["list","y"]}'] }, 0],
+    [{ apply: [x], commitIndex: 0 }, 0],
+  ])('after %j, the commit index is %d', (reply, index) => {
+    expect(replying({}, { save, ...reply }).commitIndex).toBe(index);
+  });
+
+  it('a candidate is asked for its role', () => {
+    const vote = { currentTerm: 1, votedFor: 'S1' };
+    expect(replying({}, { save: vote }).diagnostic).toMatchObject({ wanted: 'role' });
+    expect(replying({}, { save: vote, role: 'follower' }).diagnostic).toBeUndefined();
+  });
 });

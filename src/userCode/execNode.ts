@@ -29,6 +29,7 @@ import {
   type HandlerNode,
   nextWakeAt,
   parseReply,
+  type ReportedReplyFields,
 } from './execReply.ts';
 import type { UnvalidatedUserObject } from './loadCode.ts';
 import type { UserRaftModule } from './raftModule.ts';
@@ -53,7 +54,7 @@ interface Exchange {
 }
 
 /** What the adapter knows about one state of a node. */
-interface ProgramState {
+interface ProgramState extends ReportedReplyFields {
   /** The latest exchange. Null until the program has read `start`. */
   history: Exchange | null;
   wakeAt: LocalMs | null;
@@ -87,9 +88,11 @@ const MAX_SHORT_SLEEPS = 100;
 /** Every exchange is kept for replays, so large opaque values in each would exhaust the memory. */
 const MAX_OPAQUE_HISTORY_LENGTH = 200_000_000;
 
+const UNSTARTED = { history: null, wakeAt: null, shortSleeps: 0, hasRole: false, hasCommitIndex: false };
+
 function initialProgramState({ prng, options }: RaftNode): ProgramState {
   // The seed has 31 bits, so that it fits every language's integers.
-  return { history: null, wakeAt: null, shortSleeps: 0, seed: nextUint32(clonePrng(prng)) >>> 1, options };
+  return { ...UNSTARTED, seed: nextUint32(clonePrng(prng)) >>> 1, options };
 }
 
 /** Adapts an external program to the handlers of a user Raft, so that it can be simulated and graded like JavaScript code. */
@@ -109,7 +112,7 @@ export class ExternalProgramAdapter {
   /** The latest exchange of each node's operating system process. */
   readonly #historyByProcess = new Map<NodeId, Exchange>();
   /** The state of the node that is being stepped. */
-  #state: ProgramState = { history: null, wakeAt: null, shortSleeps: 0, seed: 1, options: defaultRaftOptions };
+  #state: ProgramState = { ...UNSTARTED, seed: 1, options: defaultRaftOptions };
   #now: LocalMs = 0;
   #exits = 0;
   #transcript: { readonly node: NodeId; readonly lines: ExternalProgramIoLine[] } | null = null;
@@ -235,7 +238,9 @@ export class ExternalProgramAdapter {
     const { opaqueMessages } = this.traits;
     if ((opaqueMessages || node.extra !== undefined) && (state.history?.length ?? 0) > MAX_OPAQUE_HISTORY_LENGTH)
       fail({ kind: 'tooMuchData', megabytes: MAX_OPAQUE_HISTORY_LENGTH / 1e6 });
-    applyReply(node, answer, opaqueMessages);
+    state.hasRole ||= (answer['role'] ?? null) !== null;
+    state.hasCommitIndex ||= (answer['commitIndex'] ?? null) !== null;
+    applyReply(node, answer, opaqueMessages, state);
   }
 
   #handle(node: HandlerNode, input: string, given: object, name = input): void {

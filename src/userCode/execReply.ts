@@ -3,6 +3,7 @@ import { isRecord, isWholeNumber } from '../base/typeGuards.ts';
 import type { Command, LocalMs, NodeId, Snapshot } from '../raft/types.ts';
 import type { ExpectedReplyValue } from '../trace/userCodeReport.ts';
 import { truncateText, formatAsJsLiteral } from './describeValue.ts';
+import { inferCommitIndex } from './execCommitIndex.ts';
 import type { UnvalidatedUserObject } from './loadCode.ts';
 import { UserCodeError, type DiagnosticWithoutLine } from './runtimeChecks.ts';
 import { extractClientCommand } from './userEntries.ts';
@@ -136,14 +137,25 @@ function decodeStandardMessage(message: UnvalidatedUserObject): object {
   return type === 'AppendEntries' ? { ...message, entries: listOf('entries', entries).map(decodeEntry) } : message;
 }
 
+/** Whether any reply since the node's start, including the latest, has had these fields. */
+export interface ReportedReplyFields {
+  hasRole: boolean;
+  hasCommitIndex: boolean;
+}
+
 /** Carries out a reply from `parseReply`, apart from its `wakeAt`. */
-export function applyReply(node: HandlerNode, answer: UnvalidatedUserObject, opaqueMessages: boolean): void {
+export function applyReply(node: HandlerNode, answer: UnvalidatedUserObject, opaqueMessages: boolean, reported: ReportedReplyFields): void {
   const { role, commitIndex, save, restore, apply, send, resetElectionTimer } = answer;
+  const termBefore = node.currentTerm;
   applySave(node, save);
+  // The role can't be inferred: no other field shows when a node steps down.
+  if (!reported.hasRole && node.currentTerm !== termBefore && isRecord(save) && save['votedFor'] === node.id)
+    badReply('role', role, 'role');
+  const applied = listOf('apply', apply).map(decodeCommand);
   node.role = role ?? node.role;
-  node.commitIndex = commitIndex ?? node.commitIndex;
+  node.commitIndex = commitIndex ?? (reported.hasCommitIndex ? node.commitIndex : inferCommitIndex(node, applied));
   if (restore === true) node.restore(node.snapshot);
-  for (const command of listOf('apply', apply)) node.apply(decodeCommand(command));
+  for (const command of applied) node.apply(command);
   if (resetElectionTimer === true) node.resetElectionTimer();
   for (const { to, ...message } of send as UnvalidatedUserObject[]) {
     node.send(to, opaqueMessages ? decodeOpaqueMessage(message) : decodeStandardMessage(message));

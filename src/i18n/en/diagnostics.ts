@@ -32,6 +32,7 @@ const replyAdvice: Readonly<Record<ExpectedReplyValue, string>> = {
   small: 'It has to be at most 1 MB of JSON, and not deeply nested.',
   name: 'It has to be a name of 1 to 64 characters.',
   inBody: 'An opaque message has only to, type and body.',
+  role: 'The node has voted for itself, and has to report its role whenever that changes.',
   standardType: 'To use your own types, reply to start with "opaqueMessages": true.',
 };
 
