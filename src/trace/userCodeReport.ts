@@ -105,6 +105,8 @@ type ProcessDiagnostic =
   | { readonly kind: 'silent'; readonly input: string; readonly seconds: number; readonly says: string }
   | { readonly kind: 'garbage'; readonly text: string }
   | { readonly kind: 'badReply'; readonly field: string; readonly value: string; readonly wanted?: ExpectedReplyValue }
+  | { readonly kind: 'unknownReplyField'; readonly field: string; readonly near: string | null }
+  | { readonly kind: 'undeclaredSnapshots' }
   | { readonly kind: 'differs'; readonly input: string }
   /** The program keeps asking to be woken at once. */
   | { readonly kind: 'restless'; readonly wakes: number }

@@ -247,3 +247,28 @@ describe('omitted fields', () => {
     expect(replying({}, { save: vote, role: 'follower' }).diagnostic).toBeUndefined();
   });
 });
+
+const EMPTY_DATA = JSON.stringify({
+  config: { voters: ['S1', 'S2'], votersOutgoing: [], learners: [] },
+  configIndex: 0,
+  dict: [],
+  sessions: [],
+});
+
+it.each([
+  [{ reset_election_timer: true }, { kind: 'unknownReplyField', near: 'resetElectionTimer' }],
+  [{ save: { voted_for: 'S2' } }, { kind: 'unknownReplyField', field: 'save.voted_for', near: 'save.votedFor' }],
+  [{ votedFor: 'S2' }, { kind: 'unknownReplyField', near: 'save.votedFor' }],
+  [{ resetElectionTimer: 1 }, { wanted: 'boolean' }],
+  [{ restore: {} }, { wanted: 'boolean' }],
+  [
+    { send: [{ to: 'S2', type: 'InstallSnapshot', term: 0, lastIncludedIndex: 1, lastIncludedTerm: 0, data: EMPTY_DATA }] },
+    { kind: 'undeclaredSnapshots' },
+  ],
+])('says what is wrong with the reply %j', (reply, diagnostic) => {
+  expect(replying({}, reply).wait(50).diagnostic).toMatchObject(diagnostic);
+});
+
+it('ignores a field of save that replaces no standard one', () => {
+  expect(replying({}, { save: { note: 1, votedFor: null, voted_for: null } }).diagnostic).toBeUndefined();
+});

@@ -177,9 +177,14 @@ export class ExternalProgramAdapter {
       step: (node, input) => {
         this.#state = { ...((node.own && this.#states.get(node.own)) ?? initialProgramState(node)) };
         this.#now = input.now;
-        const outcome = program.step(node, input);
-        this.#storeState(node, this.#state);
-        return { ...outcome, deadline: nextDeadline(node) };
+        try {
+          const outcome = program.step(node, input);
+          this.#storeState(node, this.#state);
+          return { ...outcome, deadline: nextDeadline(node) };
+        } catch (error) {
+          if (error instanceof UserCodeError && error.slip.kind === 'noSnapshots') fail({ kind: 'undeclaredSnapshots' });
+          throw error;
+        }
       },
     };
   };

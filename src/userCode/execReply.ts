@@ -1,4 +1,6 @@
 /** Validates the replies of an external program (`--exec`), and applies them to its node. */
+import { escapeAndTruncate } from '../base/escapeText.ts';
+import { findClosestSpelling } from '../base/spelling.ts';
 import { isRecord, isWholeNumber } from '../base/typeGuards.ts';
 import type { Command, LocalMs, NodeId, Snapshot } from '../raft/types.ts';
 import type { ExpectedReplyValue } from '../trace/userCodeReport.ts';
@@ -30,6 +32,7 @@ export interface HandlerNode {
 const REPLY_FIELDS = ['role', 'commitIndex', 'save', 'restore', 'apply', 'send', 'resetElectionTimer', 'wakeAt'];
 /** The fields with which a reply to `start` declares the program's features. */
 const FEATURE_FIELDS = ['snapshots', 'opaqueMessages', 'ownTimers'];
+const SAVE_FIELDS = ['currentTerm', 'votedFor', 'snapshot', 'logFrom', 'entries', 'extra'];
 /** The longest JSON text of a message's body, or of `save.extra`. */
 const MAX_OPAQUE_LENGTH = 1_000_000;
 const MAX_SLEEP_MS = 24 * 60 * 60 * 1000;
@@ -40,6 +43,28 @@ export function fail(diagnostic: DiagnosticWithoutLine): never {
 
 export function badReply(field: string, value: unknown, wanted?: ExpectedReplyValue): never {
   return fail({ kind: 'badReply', field, value: formatAsJsLiteral(value), ...(wanted && { wanted }) });
+}
+
+function unknownField(field: string, near: string | null): never {
+  return fail({
+    kind: 'unknownReplyField',
+    field: escapeAndTruncate(field, 60),
+    near: SAVE_FIELDS.includes(near ?? '') ? `save.${near}` : near,
+  });
+}
+
+/** Refuses `voted_for` or `VotedFor` in place of `votedFor`, which would look like a Raft that doesn't save. Other fields are ignored. */
+function checkSaveNames(save: object): void {
+  for (const field in save) {
+    if (SAVE_FIELDS.includes(field)) continue;
+    const meant = SAVE_FIELDS.find((name) => name.toLowerCase() === field.replaceAll(/[_-]/g, '').toLowerCase());
+    if (meant !== undefined && !(meant in save)) unknownField(`save.${field}`, meant);
+  }
+}
+
+/** Reads a flag. A value such as 1 is refused, because ignoring it would look like a mistake in the Raft. */
+function isSet(field: string, value: unknown): boolean {
+  return value === true || (Boolean(value) && badReply(field, value, 'boolean'));
 }
 
 /** Reads an array from a reply. Null counts as empty, because Go encodes a nil slice as null. */
@@ -73,7 +98,9 @@ export function parseReply(line: string): UnvalidatedUserObject {
     answer = null;
   }
   if (!isRecord(answer) || Array.isArray(answer)) fail({ kind: 'garbage', text: truncateText(line, 200) });
-  for (const field in answer) if (!REPLY_FIELDS.includes(field) && !FEATURE_FIELDS.includes(field)) badReply(field, answer[field]);
+  for (const field in answer)
+    if (!REPLY_FIELDS.includes(field) && !FEATURE_FIELDS.includes(field))
+      unknownField(field, findClosestSpelling(field, [...REPLY_FIELDS, ...FEATURE_FIELDS, ...SAVE_FIELDS]));
   const send = listOf('send', answer['send']).map((message) => (isRecord(message) ? message : badReply('send', answer['send'])));
   return { ...answer, send: send.sort((a, b) => Number(String(a['to']) > String(b['to'])) - Number(String(a['to']) < String(b['to']))) };
 }
@@ -108,6 +135,7 @@ function encodeOpaque(field: string, value: unknown): string {
 function applySave(node: HandlerNode, save: unknown): void {
   if (save === undefined || save === null) return;
   if (!isRecord(save)) badReply('save', save);
+  checkSaveNames(save);
   const { currentTerm, votedFor, snapshot, logFrom, entries, extra } = save as UnvalidatedUserObject;
   if (currentTerm !== undefined) node.currentTerm = currentTerm;
   if (votedFor !== undefined) node.votedFor = votedFor;
@@ -154,9 +182,9 @@ export function applyReply(node: HandlerNode, answer: UnvalidatedUserObject, opa
   const applied = listOf('apply', apply).map(decodeCommand);
   node.role = role ?? node.role;
   node.commitIndex = commitIndex ?? (reported.hasCommitIndex ? node.commitIndex : inferCommitIndex(node, applied));
-  if (restore === true) node.restore(node.snapshot);
+  if (isSet('restore', restore)) node.restore(node.snapshot);
   for (const command of applied) node.apply(command);
-  if (resetElectionTimer === true) node.resetElectionTimer();
+  if (isSet('resetElectionTimer', resetElectionTimer)) node.resetElectionTimer();
   for (const { to, ...message } of send as UnvalidatedUserObject[]) {
     node.send(to, opaqueMessages ? decodeOpaqueMessage(message) : decodeStandardMessage(message));
   }

@@ -75,6 +75,7 @@ function blameLines(file: UserSourceFile, { line, blame }: TestFailureDetail): s
 
 const marks = { passed: '✓', failed: '✗', waiting: '…', skipped: '–' };
 const REMARK = '!';
+const UNDECLARED_SNAPSHOTS = 'left out, since the program’s reply to start has no "snapshots": true';
 
 const HEADING_WIDTH = Math.max(...Object.values(graderWords.headings).map(({ length }) => length)) + ': '.length;
 
@@ -150,7 +151,8 @@ export class TestReportPrinter {
     const group = this.#group.splice(0);
     const executed = group.filter(({ status, finding }) => status !== 'skipped' || finding !== null);
     if (group[0] === undefined) return;
-    if (executed.length === 0) return this.#print(`${groupOf(group[0])}: ${graderWords.noSnapshots}\n`);
+    if (executed.length === 0)
+      return this.#print(`${groupOf(group[0])}: ${this.#options.isProgram ? UNDECLARED_SNAPSHOTS : graderWords.noSnapshots}\n`);
     const { verbose, links } = this.#options;
     const counts = graderWords.counts(group);
     const failed = executed.filter(({ status }) => status === 'failed');

@@ -45,7 +45,7 @@ function program(then: string): string {
 it.each([
   ['console.log("electing")', 'one JSON object, and wrote this: electing'],
   ['console.log("electing")', 'Testing was aborted. The last line that S2 read:\n  → {"input":"electionTimeout"'],
-  ['console.log(\'{"sends":[]}\')', 'sends is []'],
+  ['console.log(\'{"sends":[]}\')', 'unknown field, sends. Did you mean send?'],
 ])('reports a program that does %s', { timeout: 60_000 }, async (then, sentence) => {
   const { code, said } = await tested(program(then), ['--stage', 'stand']);
   expect([code, said]).toEqual([1, expect.stringContaining(sentence)]);
@@ -72,4 +72,8 @@ it.skipIf(process.platform === 'win32')('shows the test, node, error output and 
     /Failed test: .*S2 stopped. The program ended \(exit code 3\).*said:\n +out\n +of luck\n.*→ \{"input":"electionTimeout"/s,
   );
   expect(said).toMatch(/Determinism: 1 waits\nThe MIT lab: \d+ wait.*\nRandom faults: 1 waits/);
+});
+
+it('says how a program declares snapshots', { timeout: 60_000 }, async () => {
+  expect((await tested(program(''), ['--stage', 'snapshots'])).said).toContain('reply to start has no "snapshots": true');
 });

@@ -157,6 +157,9 @@ const sentences: { readonly [Kind in Diagnostic['kind']]: (slip: Diagnostic & { 
     `The program has to answer each line with one JSON object, and wrote this: ${text}\nPrint your own notes to standard error.`,
   badReply: ({ field, value, wanted: kind }) =>
     `In the program’s reply, ${field} is ${value}. ${kind ? replyAdvice[kind] : 'docs/implement/node-interface.md says what it has to be.'}`,
+  unknownReplyField: ({ field, near }) =>
+    `The program’s reply has an unknown field, ${field}.${didYouMean(near) || ' docs/implement/node-interface.md lists the fields.'}`,
+  undeclaredSnapshots: () => 'This node needs a snapshot, but the program’s reply to start has no "snapshots": true.',
   restless: ({ wakes }) => `The program asked ${wakes} times in a row to be woken within 1 ms. Set wakeAt to the time of its next timer.`,
   tooMuchData: ({ megabytes }) => `One node read and wrote more than ${megabytes} MB in one test. Make its messages or save.extra smaller.`,
   differs: ({ input }) =>
