@@ -10,7 +10,7 @@ interface LogState {
   readonly snapshot: { readonly lastIncludedIndex: LogIndex } | null;
 }
 
-/** Returns the commit index that a node's snapshot and its newly `applied` commands imply. The program needn't apply no-ops. */
+/** Returns the commit index that a node's snapshot and its newly `applied` commands imply. A skipped no-op counts once a command follows it. */
 export function inferCommitIndex(node: LogState, applied: readonly Command[]): LogIndex {
   const base = node.snapshot?.lastIncludedIndex ?? 0;
   const entryAt = (index: LogIndex) => node.log[index - base - 1] as { term?: unknown; command?: unknown } | undefined;

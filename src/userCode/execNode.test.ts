@@ -241,6 +241,11 @@ describe('omitted fields', () => {
     expect(replying({}, { save, ...reply }).commitIndex).toBe(index);
   });
 
+  it('the adapter knows whether it has relied on an inferred commit index', () => {
+    const replies = [{}, { apply: [x] }, { apply: [x], commitIndex: 2 }];
+    expect(replies.map((reply) => replying({}, { save, ...reply }).adapter.hasInferredCommits)).toEqual([false, true, false]);
+  });
+
   it('a candidate is asked for its role', () => {
     const vote = { currentTerm: 1, votedFor: 'S1' };
     expect(replying({}, { save: vote }).diagnostic).toMatchObject({ wanted: 'role' });

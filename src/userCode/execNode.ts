@@ -103,6 +103,8 @@ export class ExternalProgramAdapter {
   fatalError: Diagnostic | null = null;
   /** The line that was last written to any node's program. */
   lastInput: { readonly node: NodeId; readonly text: string } | null = null;
+  /** True once a node's commit index has advanced without being reported. */
+  hasInferredCommits = false;
   readonly #transport: ExternalProgramTransport;
   readonly #module: UserRaftModule;
   /** True if the reply to `start` may ask for a wake-up call, so that `start` can't wait for the node's first input. */
@@ -245,7 +247,9 @@ export class ExternalProgramAdapter {
       fail({ kind: 'tooMuchData', megabytes: MAX_OPAQUE_HISTORY_LENGTH / 1e6 });
     state.hasRole ||= (answer['role'] ?? null) !== null;
     state.hasCommitIndex ||= (answer['commitIndex'] ?? null) !== null;
+    const { commitIndex } = node;
     applyReply(node, answer, opaqueMessages, state);
+    this.hasInferredCommits ||= !state.hasCommitIndex && node.commitIndex !== commitIndex;
   }
 
   #handle(node: HandlerNode, input: string, given: object, name = input): void {

@@ -30,6 +30,8 @@ const MESSAGE_INVARIANTS = ['Match Index', 'Persist Before Send', 'Won Elections
 const OPAQUE_SUMMARY =
   'The messages are opaque, so the invariants were checked on the nodes’ state alone, after every event.\n' +
   `Not checked: ${MESSAGE_INVARIANTS.join(', ')}, and whether a pre-vote changes a term or a vote.\n`;
+const INFERRED_COMMITS =
+  'commitIndex was inferred from apply. If apply leaves out no-ops, that alone can fail a test: report commitIndex.\n';
 
 export interface ProgramTestResult {
   readonly exitCode: number;
@@ -58,6 +60,7 @@ export async function testExternalRaftProgram(
     const { opaqueMessages } = runner.traits;
     report?.end(result);
     if (!json && opaqueMessages) print(OPAQUE_SUMMARY);
+    if (!json && first !== undefined && runner.hasInferredCommits) print(INFERRED_COMMITS);
     if (!json && first !== undefined) print(formatLastLines(runner, first));
     if (runsFolder !== undefined) printError(saveAllRuns(command, runner, failed, runsFolder));
     const files = first === undefined ? [] : saveFirstFailure(runner, first, runsFolder);
