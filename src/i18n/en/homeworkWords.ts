@@ -236,7 +236,7 @@ export const homeworkWords = {
     otherName: 'Change the name',
     reset: 'Restart the task',
     yourName: 'Your name',
-    nameWhy: 'Your name goes into your answer’s link, and nowhere else.',
+    nameWhy: 'Only your answer’s link and this browser keep your name.',
     begin: 'Start',
     savedAttempt: 'An earlier attempt is saved in this browser.',
     continueAs: (name: string) => `Continue as ${shortName(name)}`,
