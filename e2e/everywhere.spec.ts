@@ -8,6 +8,8 @@ import { expect, test, type Page } from './support/test.ts';
 import { ClipDialogDriver } from '../src/cli/bench/clipDialogDriver.ts';
 import { courseLessons } from '../src/scenarios/course.ts';
 import { experimentHash, createExperimentInput } from '../src/session/experiments/experimentInput.ts';
+import { makeTask } from '../src/session/homework/class.testkit.ts';
+import { writeTaskLink } from '../src/session/homework/taskLinks.ts';
 import { FrameClock } from './support/frameClock.ts';
 import { keyboardInput, mouseInput, answerPrediction } from './support/lessons.ts';
 import { ExperimentsPageObject, smallExperiment } from './support/experimentsPage.ts';
@@ -334,4 +336,20 @@ test('a teacher saves a GIF of the first election, and a video if the browser ca
   if ((await clip.saveButton.innerText()).includes('GIF')) return;
   await clip.saveButton.click();
   await expect(clip.dialog.getByRole('status')).toContainText(/^Saved .*\.(mp4|webm)/);
+});
+
+test('homework is handed in, and its panel stays in place', { tag: '@full' }, async ({ page }) => {
+  await page.goto(`./${writeTaskLink(await makeTask())}`);
+  const panel = page.getByRole('region', { name: 'Homework' });
+  await panel.getByRole('textbox', { name: 'Your name' }).fill('Ada');
+  await panel.getByRole('button', { name: 'Start', exact: true }).click();
+  await panel.getByRole('button', { name: 'Hand in' }).click();
+  await expect(panel.getByRole('textbox', { name: 'Link' })).toHaveValue(/#v1\.a\./);
+  await panel.getByRole('textbox', { name: 'Link' }).focus();
+  const scrolled = await panel.evaluate(async (element) => {
+    // WebKit reveals a selection when it next draws.
+    for (let frame = 0; frame < 2; frame += 1) await new Promise(requestAnimationFrame);
+    return Math.max(...Array.from(element.querySelectorAll('div'), ({ scrollLeft }) => scrollLeft));
+  });
+  expect(scrolled).toBe(0);
 });
