@@ -31,7 +31,7 @@ export function groupRotatedLogs(eventsOf: EventsByLog, files: readonly { readon
   const laneOf = new Map<LogLinesOfWriter, number | undefined>();
   for (const [log, events] of eventsOf) {
     const lane = events.get(0)?.lane;
-    if (lane !== undefined) laneOf.set(log, events.every((event) => event.lane === lane) ? lane : undefined);
+    if (lane !== undefined) laneOf.set(log, events.rows.every((_, i) => events.laneOf(i) === lane) ? lane : undefined);
   }
   const all = [...eventsOf.keys()];
   const nameOf = ({ file }: LogLinesOfWriter): string => files[file]?.name ?? '';
@@ -55,7 +55,10 @@ export function groupRotatedLogs(eventsOf: EventsByLog, files: readonly { readon
 }
 
 /** Removes evidence that is duplicated because the same lines appear in two files. `items` is in time order. */
-export function removeDuplicateEvidence(items: readonly LossEvidenceLine[]): LossEvidenceLine[] {
+export function removeDuplicateEvidence(items: LossEvidenceLine[]): LossEvidenceLine[] {
+  const lastFiles = new Map<string, number>();
+  for (const { by, file } of items) lastFiles.set(by, file);
+  if (items.every(({ by, file }) => lastFiles.get(by) === file)) return items;
   const fileOf = new Map<string, number>();
   return items.filter(({ at, latest, term, by, kind, peer, file }, i) => {
     const isFirstAtItsTime = at !== items[i - 1]?.at;
