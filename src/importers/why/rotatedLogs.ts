@@ -13,7 +13,7 @@ export interface RotatedLogs {
   readonly logs: readonly LogLinesOfWriter[];
 }
 
-/** Another ending may name the member, as in `etcd.n1`. */
+/** Only files with these extensions are joined by name. Another extension may name the member, as in `etcd.n1`. */
 const LOG_EXTENSION = /\.(?:log|txt|json|out)(?:[.-]\d|\.gz$|$)/;
 /** Timestamps in whole seconds make consecutive files seem to overlap by up to this much. */
 const OVERLAP_MS = 1000;
@@ -27,6 +27,7 @@ function oldestFirst(logs: readonly LogLinesOfWriter[]): LogLinesOfWriter[] {
   return logs.toSorted((a, b) => second(a) - second(b) || newest(a) - newest(b) || 0);
 }
 
+/** Groups the logs by the member that wrote them. */
 export function groupRotatedLogs(eventsOf: EventsByLog, files: readonly { readonly name: string }[]): RotatedLogs[] {
   const laneOf = new Map<LogLinesOfWriter, number | undefined>();
   for (const [log, events] of eventsOf) {

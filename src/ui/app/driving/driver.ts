@@ -74,7 +74,7 @@ async function replaceCode(page: PageController, text: string | null): Promise<b
 
 const DEFAULT_SCENARIO: ScenarioDocument = { version: SCENARIO_VERSION, cluster: { nodes: ['S1', 'S2', 'S3', 'S4', 'S5'] } };
 
-/** Other fields beside a scenario are ignored, because tests pass whole test cases, such as `{ title, scenario }`. */
+/** The fields that override a scenario's own. Others are ignored, because tests pass whole test cases, such as `{ title, scenario }`. */
 const SETTINGS: Record<keyof NewCluster, true> = {
   nodes: true,
   seed: true,
