@@ -17,8 +17,16 @@ describe('a second copy of the leader that finds its port taken', () => {
     expect(causesOf(filesOf('secondCopy'))).toEqual(['moved']);
   });
 
-  it('is a restart if it exits for another reason', () => {
-    expect(causesOf(edited('secondCopy', (text) => text.replace('address already in use', 'permission denied')))).toEqual(['ended']);
+  const withOtherError = (text: string) => text.replace('address already in use', 'permission denied');
+  const beforeTransfer = (text: string) => text.replaceAll(/.*T06:56:[2-5].*\n/g, '');
+
+  it('needs no later line of the leader', () => {
+    expect(causesOf(edited('secondCopy', beforeTransfer))).toEqual([]);
+  });
+
+  it('is recognised with another error only if the first process logs again', () => {
+    expect(causesOf(edited('secondCopy', withOtherError))).toEqual(['moved']);
+    expect(causesOf(edited('secondCopy', (text) => beforeTransfer(withOtherError(text))))).toEqual(['ended']);
   });
 });
 
