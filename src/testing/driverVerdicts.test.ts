@@ -19,7 +19,7 @@ import {
   TIMEOUT_HANDLER_SOURCE_LINE,
   UNDECIDED_LINEARIZABILITY_STEPS,
 } from './driverFixtures.ts';
-import { sampleForTestTier } from './sweep.ts';
+import { onlyInFullTier, sampleForTestTier } from './sweep.ts';
 
 let page: PageController;
 let driver: PlaygroundDriver;
@@ -171,7 +171,7 @@ describe('checkProperties reports "unknown"', () => {
     expect(await driver.checkProperties()).toEqual(unknownBecause(`in event ${event}`));
   });
 
-  it('when linearizability is undecided, and the command exits with 3 unless an expect says so', async () => {
+  onlyInFullTier(it)('when linearizability is undecided, and the command exits with 3 unless an expect says so', async () => {
     const scenario = manualNetworkScenario(UNDECIDED_LINEARIZABILITY_STEPS);
     await driver.open({ scenario });
     await driver.playToEnd();

@@ -57,7 +57,7 @@ const electing = (code: string): string => editReferenceRaft('  node.currentTerm
 /** Threads that die at once, so that no process is needed. */
 const dying: GradingOptions['start'] = (_role, listener) => ({ send: () => listener.onDeath({ is: 'stuck' }), terminate: () => undefined });
 
-it('numbers rows as the input file does, and doesn’t flag identical one-action answers as copies', async () => {
+onlyInFullTier(it)('numbers rows as the input file does, and doesn’t flag identical one-action answers as copies', async () => {
   const task = await makeTask();
   const [ada = '', bob = ''] = [await makeAnswer(task, 'Ada'), await makeAnswer(task, 'Bob')].map(answerUrl);
   const file = join(folder, 'runs.txt');

@@ -3,8 +3,9 @@ import { currentLeader } from '../facts/clusterFacts.ts';
 import { mergeTermColorSlots } from '../facts/termColorSlots.ts';
 import { initialTermColorSlots, colorTermsInOrder } from '../facts/assignTermColors.ts';
 import { TestPage } from './page.testkit.ts';
+import { onlyInFullTier } from '../../testing/sweep.ts';
 
-it('through 30 elections, the newest seven terms with a leader have a colour each, and keep it', async () => {
+onlyInFullTier(it)('through 30 elections, the newest seven terms with a leader have a colour each, and keep it', async () => {
   const page = new TestPage();
   await page.open();
   const coloured = () => page.state.frame.termsByColor ?? [];

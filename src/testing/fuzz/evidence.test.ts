@@ -20,6 +20,7 @@ import { gradeUserCode } from '../../grader/gradeCode.ts';
 import { createUserCodeProgram } from '../../userCode/userCodeProgram.ts';
 import { WHOLE_RAFT } from '../../userCode/sources/wholeRaft.ts';
 import { createLineBlameContext } from '../../grader/blame/locateMistake.ts';
+import { onlyInFullTier } from '../sweep.ts';
 
 afterEach(() => vi.restoreAllMocks());
 
@@ -60,7 +61,7 @@ it('hunt has no verdict when a failure can’t be reproduced as a scenario', asy
   expect(await huntedIn({ cluster: { nodes: ['S1', 'S2'], bugs: ['half-is-enough'] } }, '--runs', '3')).toEqual(NO_VERDICT);
 });
 
-it('rechecking a counterexample gives "unknown" if its steps don’t end or can’t be checked', () => {
+onlyInFullTier(it)('rechecking a counterexample gives "unknown" if its steps don’t end or can’t be checked', () => {
   allowUserCode(createUserCodeProgram);
   const steps = [{ campaign: 'S1' }, { settle: true } as const];
   const scenario = { version: 1, network: { mode: 'manual' }, cluster: { nodes: ['S1', 'S2'] }, steps } as const;

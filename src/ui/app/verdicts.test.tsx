@@ -43,6 +43,7 @@ import {
 } from '../state/editor/exercises.ts';
 import { ExercisePresentationView, PresentedExerciseCode } from './editor/CourseParts.tsx';
 import { createRenderedPage, stubBrowserGlobals } from './renderedPage.testkit.tsx';
+import { onlyInFullTier } from '../../testing/sweep.ts';
 
 // The editor's stores keep their subscribers for good, so this file shares its modules with no other.
 vi.hoisted(() => vi.resetModules());
@@ -207,7 +208,7 @@ describe('Write Raft', () => {
     expect([await presented(), await doneParts()]).toEqual([expect.not.stringMatching(GOOD), 0]);
   });
 
-  it('a solved rule says that every property holds only while that is so on the stage', async () => {
+  onlyInFullTier(it)('a solved rule says that every property holds only while that is so on the stage', async () => {
     const place = findCourseExercise('rule/quorumSize') as RuleExerciseRef;
     const ruling = (): Promise<string> => html(<RuleVerdictView place={place} />);
     for (const id of ruleExerciseIds) saveExerciseProgress(id, { done: id !== place.id });

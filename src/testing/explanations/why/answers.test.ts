@@ -88,7 +88,7 @@ it.each([101, ...chooseByTestTier([], [1, 2, 3, 4])])(
   },
 );
 
-it('an entry is known to be doomed after the other nodes have compacted its index', async () => {
+onlyInFullTier(it)('an entry is known to be doomed after the other nodes have compacted its index', async () => {
   expect(await falseClaimsInFreePlay(2292, 'stalls')).toEqual([]);
 });
 

@@ -19,6 +19,7 @@ import type { RunCommand } from '../../../trace/command.ts';
 import { shareUrlHashOf } from '../address/shareLinks.ts';
 import { actInLab, slowDownWhileRebuilding } from './labPlayback.ts';
 import { openLab } from './openLab.ts';
+import { onlyInFullTier } from '../../../testing/sweep.ts';
 
 class Student {
   readonly page = createPlaygroundPage(new FakeBrowser());
@@ -139,7 +140,7 @@ describe('the raftos lab', () => {
     }
   });
 
-  it('shows the search also if the engine is still advancing when the restart is chosen', async () => {
+  onlyInFullTier(it)('shows the search also if the engine is still advancing when the restart is chosen', async () => {
     for (let ms = 0; ms < 1500; ms += 100) {
       const student = await Student.at('restart');
       await student.wait(ms);
@@ -167,7 +168,7 @@ describe('the raftos lab', () => {
     }
   });
 
-  it('remembers steps whose events the page no longer holds, also in a shared link', async () => {
+  onlyInFullTier(it)('remembers steps whose events the page no longer holds, also in a shared link', async () => {
     const student = await Student.at('restart');
     await student.wait(900_000);
     expect(student.page.first.store.getState().events[0]?.time).toBeGreaterThan(60_000);

@@ -20,6 +20,7 @@ import { captureRunWithView } from '../../../session/page/savedView.ts';
 import { parseSavedRun } from '../../../session/page/storage/parseSavedRun.ts';
 import type { ScenarioDocument } from '../../../trace/scenario.ts';
 import { editRecording, insertStep, moveInUndoHistory, parseRecording, recorderStore, startRecording } from './recording.ts';
+import { onlyInFullTier } from '../../../testing/sweep.ts';
 
 const ids = ['S1', 'S2', 'S3', 'S4', 'S5'];
 
@@ -217,7 +218,7 @@ describe('recording', () => {
     expect(JSON.stringify(page.store.getState()).includes('assertionsLeftOut')).toBe(command.type === 'addNode');
   });
 
-  it('blames an edit only for assertions that passed before it, and a step only if nothing else has changed', async () => {
+  onlyInFullTier(it)('blames an edit only for assertions that passed before it, and a step only if nothing else has changed', async () => {
     const { page } = await open({ steps: [{ run: 200 }, { expect: { time: 200 } }, { expect: { time: 1 } }] });
     const blameAfter = async (change: (document: ScenarioDocument) => ScenarioDocument) => {
       await editRecording(page, change, 0);
