@@ -70,6 +70,14 @@ test('a failed run is exported as a link, and as a scenario that --kept replays 
   expect((await run([file('right.js', WHOLE_RAFT), '--stage', 'stand', '--kept', kept])).code).toBe(0);
 });
 
+test('--runs doesn’t replace a file that is given as a regression test', async () => {
+  const text = JSON.stringify({ version: 1, cluster: { nodes: ['S1', 'S2', 'S3'] }, steps: [{ run: 10 }] });
+  const regression = file('secondGetsNone.json', text);
+  const { err } = await run([twoVotes, '--stage', 'vote', '--regression', regression, '--runs', `${folder}/.`]);
+  expect(readFileSync(regression, 'utf8')).toBe(text);
+  expect(err).toContain('secondGetsNone.json is a regression test, so it wasn’t replaced.');
+});
+
 test.each([
   [{ expect: { everyNode: { state: { x: '1' } } } }, 0, 'Regression tests: 1 passes'],
   [{ expect: { everyNode: { state: { x: '2' } } } }, 1, 'expected "2", got "1"'],

@@ -122,7 +122,15 @@ function testSettings(
   for (const { name, find } of selection.kept)
     if (expectsViolation(find.scenario))
       context.printError(`note: ${displayFileName(name)} expects a violation, so its assertions aren’t checked.`);
-  return { selection, nodes: amongOurs ? [TESTED_NODE] : undefined, verbose, links: link, json, runsFolder: runs };
+  return {
+    selection,
+    nodes: amongOurs ? [TESTED_NODE] : undefined,
+    verbose,
+    links: link,
+    json,
+    runsFolder: runs,
+    regressionFiles: regression,
+  };
 }
 
 /** Larger files aren't read. The limit is far above what a node accepts, so that `checkUserCode` reports ordinary oversized sources. */

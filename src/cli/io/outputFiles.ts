@@ -12,8 +12,7 @@ import { displayFileName, runFileOperation } from './files.ts';
  */
 export function checkOutputFiles(input: string | null, outputs: Readonly<Record<string, string | undefined>>): void {
   const uses = new Map<string | null, string>();
-  if (input === '-') uses.set(identityOf(fstatSync(0, { bigint: true })), 'the input');
-  else if (input !== null) uses.set(runFileOperation(input, 'read', identityAt), 'the input');
+  if (input !== null) uses.set(identityOfInput(input), 'the input');
   for (const [option, name] of Object.entries(outputs)) {
     if (name === undefined) continue;
     const identity = runFileOperation(name, 'write', identityAt);
@@ -36,4 +35,14 @@ function identityAt(path: string): string | null {
   const folder = realpathSync(dirname(path));
   const isLink = lstatSync(path, { throwIfNoEntry: false })?.isSymbolicLink() === true;
   return isLink ? identityAt(resolve(folder, readlinkSync(path))) : join(folder, basename(path));
+}
+
+/** Whether writing to `output` would replace `input`, however their paths are spelt or linked. */
+export function wouldOverwrite(output: string, input: string): boolean {
+  const identity = runFileOperation(output, 'write', identityAt);
+  return identity !== null && identity === identityOfInput(input);
+}
+
+function identityOfInput(input: string): string | null {
+  return input === '-' ? identityOf(fstatSync(0, { bigint: true })) : runFileOperation(input, 'read', identityAt);
 }

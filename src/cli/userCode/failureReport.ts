@@ -21,16 +21,19 @@ export function formatIoLine({ is, text }: ExternalProgramIoLine): string {
 }
 
 /** Returns the names of a failed test's trace and report. */
-export const failureFileNames = ({ test }: FailedTest): [string, string] => [`${test}.log`, reportFileName(test)];
+export const failureFileNames = (test: string): [string, string] => [`${test}.log`, reportFileName(test)];
 
 function violationOf({ mismatch }: TestFailureDetail): Violation | null {
   if (mismatch.kind === 'property') return mismatch.violation;
   return mismatch.kind === 'hunted' && mismatch.found.kind === 'violated' ? mismatch.found.violation : null;
 }
 
-/** Returns the trace and the report. In place of source code, the report has the last lines that the node read and wrote. */
-export function buildFailureFiles(runner: ExternalProgramAdapter, failed: FailedTest): { name: string; text: string }[] {
-  const { test, finding } = failed;
+/**
+ * Returns the trace and the report. In place of source code, the report has the last lines that the node read and wrote.
+ * @param test the name under which the test is saved
+ */
+export function buildFailureFiles(runner: ExternalProgramAdapter, failed: FailedTest, test: string): { name: string; text: string }[] {
+  const { finding } = failed;
   const lines = replayAsTraceLines(finding);
   const trace = formatTrace(test, lines, false);
   const traceLine = FIRST_MOMENT_LINE + Math.max(0, lines.length - 1);
@@ -57,7 +60,7 @@ export function buildFailureFiles(runner: ExternalProgramAdapter, failed: Failed
     sources: [{ name: file, text: transcript.join('\n') }],
   };
   const text = formatExplanation(report, createAnsiTextStyles(false)).join('\n');
-  const [traceName, reportName] = failureFileNames(failed);
+  const [traceName, reportName] = failureFileNames(test);
   return [
     { name: traceName, text: trace },
     { name: reportName, text: formatLabReportFile({ ...report, text }) },

@@ -10,7 +10,7 @@ import { saveFailedTestRuns, testProgressLine, type TestRunnerEnvironment, type 
 /** Runs the grader's tests on a user's Raft source file in a child process, and returns the exit code. `signal` cancels the tests. */
 export async function testInChildProcess(
   file: UserSourceFile,
-  { selection, nodes, verbose, links, json: isJson, runsFolder }: TestCommandSettings,
+  { selection, nodes, verbose, links, json: isJson, runsFolder, regressionFiles }: TestCommandSettings,
   {
     print,
     printError,
@@ -63,7 +63,8 @@ export async function testInChildProcess(
     return EXIT_CODES.failed;
   }
   if (last?.is !== 'done') return EXIT_CODES.interrupted;
-  if (runsFolder !== undefined) printError(saveFailedTestRuns(last.runs, runsFolder, (path) => `To watch one: ${LAUNCH_COMMAND} ${path}`));
+  if (runsFolder !== undefined)
+    printError(saveFailedTestRuns(last.runs, runsFolder, (path) => `To watch one: ${LAUNCH_COMMAND} ${path}`, regressionFiles));
   return last.passed ? EXIT_CODES.ok : EXIT_CODES.failed;
 }
 

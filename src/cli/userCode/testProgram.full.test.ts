@@ -39,6 +39,23 @@ async function printedBy(command: string, args: readonly string[], context: Part
 }
 
 describe('a failed run', { timeout: 120_000 }, () => {
+  it('has its own files for each regression test', async () => {
+    const regressions = ['S1', 'S2'].flatMap((node) => {
+      const file = join(folder, `${node}.json`);
+      const steps = [{ campaign: node }, { run: 10 }];
+      writeFileSync(file, JSON.stringify({ version: 1, cluster: { nodes: ['S1', 'S2', 'S3'] }, steps }));
+      return ['--regression', file];
+    });
+    const exitsAtTimeout = program(`line.input === 'start' ? {} : process.exit(1)`);
+    await printedBy(exitsAtTimeout, ['--runs', folder, ...regressions]);
+    const read = (name: string): string => readFileSync(join(folder, name), 'utf8');
+    for (const [name, node] of Object.entries({ kept: 'S1', 'kept-2': 'S2' })) {
+      expect(read(`${name}.jsonl`)).toContain(`"id":"${node}"`);
+      expect(read(`${name}.report.json`)).toContain(`${node} input and output`);
+      expect(read(`${name}.log`)).toContain(`"report":"${name}.report.json"`);
+    }
+  });
+
   it('is saved up to the failure, in a temporary folder by default', async () => {
     const files = JSON.parse(await printedBy(IDLE, ['--json'])) as { trace: string; report: string };
     const [trace, report] = [readFileSync(files.trace, 'utf8'), readFileSync(files.report, 'utf8')];

@@ -126,8 +126,8 @@ function formatLastLines(runner: ExternalProgramAdapter, { finding }: FailedTest
 
 /** Returns the paths of a failed test's trace and report. Without `--runs`, it first saves them in a new temporary folder. */
 function saveFirstFailure(runner: ExternalProgramAdapter, failed: FailedTest, runsFolder: string | undefined): string[] {
-  if (runsFolder !== undefined) return failureFileNames(failed).map((name) => resolveUserPath(join(runsFolder, name)));
-  const files = buildFailureFiles(runner, failed);
+  if (runsFolder !== undefined) return failureFileNames(failed.test).map((name) => resolveUserPath(join(runsFolder, name)));
+  const files = buildFailureFiles(runner, failed, failed.test);
   return runFileOperation(tmpdir(), 'write', (parent) => {
     const folder = mkdtempSync(join(parent, 'raft-failure-'));
     for (const { name, text } of files) writeFileSync(join(folder, name), text);
@@ -137,16 +137,20 @@ function saveFirstFailure(runner: ExternalProgramAdapter, failed: FailedTest, ru
 
 /** Saves the input, the trace and the report of each failed test, and returns a sentence that says so. */
 function saveAllRuns(command: string, runner: ExternalProgramAdapter, failed: readonly FailedTest[], folder: string): string {
-  const inputs = failed
+  // Regression tests share an id, so those after the first are numbered.
+  const named = failed.map((verdict, i) => {
+    const earlier = failed.slice(0, i).filter(({ test }) => test === verdict.test).length;
+    return { ...verdict, savedAs: earlier === 0 ? verdict.test : `${verdict.test}-${earlier + 1}` };
+  });
+  const inputs = named
     .filter(({ finding }) => finding.node !== null)
-    .map(({ test, finding }) => ({
-      name: `${test}.jsonl`,
+    .map(({ savedAs, finding }) => ({
+      name: `${savedAs}.jsonl`,
       text: transcriptOf(runner, finding)
         .map(({ is, text }) => (is === 'read' ? `${text}\n` : ''))
         .join(''),
     }));
-  // Regression tests share a name, and the first one's files must be written last.
-  const traces = failed.toReversed().flatMap((each) => buildFailureFiles(runner, each));
+  const traces = named.flatMap((each) => buildFailureFiles(runner, each, each.savedAs));
   return saveFailedTestRuns([...inputs, ...traces], folder, (path) =>
     inputs.length === 0
       ? 'The page opens each trace with its report.'
