@@ -16,6 +16,7 @@ import { type LogInputFile, LogFileReader, parseRotatedName } from './logFile.ts
 import { mergeEventStreams, pairSendsWithReceives, type EventStream, orderNodeEvents } from './merge.ts';
 import { buildNodeTimelines } from './lanes.ts';
 import { CrossFileImportState, type KeyedSendOrReceive, ParsedEventCollector } from './recorder.ts';
+import { withFormatsOfRotatedFiles } from './rotatedFormats.ts';
 import { findTermResets, findTermResetTimes } from './termResets.ts';
 import { inferMissingTimeZones } from './timeZones.ts';
 import { WarningCollector } from './importWarnings.ts';
@@ -46,7 +47,7 @@ export interface ImportProgress {
 export function* importLogs(sources: readonly LogInputFile[], decode: TextDecodeFunction): Resumable<ImportProgress, ImportedTrace> {
   const warnings = new WarningCollector();
   const shared = new CrossFileImportState();
-  const logs = sources.map((source, file) => {
+  const logs = withFormatsOfRotatedFiles(sources, decode).map((source, file) => {
     // Files with the same name come from different folders, so they get distinct paths.
     const sameNameCount = sources.slice(0, file).filter(({ name }) => name === source.name).length;
     const path = parseRotatedName(source.name).path + (sameNameCount > 0 ? ` (${sameNameCount + 1})` : '');
@@ -183,6 +184,9 @@ function warnOfClockSkew(
   }
 }
 
+/** Matches the paths that say nothing about a node: a pipe from the shell's `<(…)`, and Docker's file for a container. */
+const GENERATED_PATH = /^\/(?:dev|proc\/self)\/fd\/\d+$|(?:[\da-f]{64}[\\/])?[\da-f]{64}-json$/;
+
 /**
  * Chooses each lane's label: the writer in front of its lines, else the name of its file, else that of an enclosing folder, else
  * the name that the node logs for itself. A name is used only if no other node has it. A member and its replacement share all of
@@ -207,6 +211,7 @@ function labelLanes(
             isSeveral ? own : [],
             (file) =>
               logs[file]?.record.path
+                .replace(GENERATED_PATH, '')
                 .split(/[\\/]/)
                 .at(at)
                 ?.replace(/\.(?:zip|tar|tgz)$/, '') ?? '',

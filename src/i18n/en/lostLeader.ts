@@ -394,8 +394,11 @@ export const lostLeaderWords = {
   why: describeLeaderChangeCause,
   questions: questionsAbout,
   state: formatMemberState,
-  absence: (span: MemberStateSpan) =>
-    `${formatMemberNames([span.member])} was ${formatMemberState(span)} for ${span.end === null || span.state === 'frozen' ? 'at least ' : ''}${formatDuration(span.until - span.from)}`,
+  absence: (span: MemberStateSpan) => {
+    const [state, ms] = [`${formatMemberNames([span.member])} was ${formatMemberState(span)}`, span.until - span.from];
+    if (span.end === null && (span.state === 'removed' || ms < 1)) return state;
+    return `${state} for ${span.end === null || span.state === 'frozen' ? 'at least ' : ''}${formatDuration(ms)}`;
+  },
   open(report: LeaderChangeReport, change: LeaderChange | undefined) {
     const question = openQuestion(report, change);
     return question && { ...question, text: inProductTerms(report, question.text) };

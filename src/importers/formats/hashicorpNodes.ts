@@ -2,6 +2,7 @@
 import { groupBy } from '../../base/groupBy.ts';
 import type { NodeId } from '../../raft/types.ts';
 import type { ParsedEventCollector } from '../recorder.ts';
+import { MIN_CLUSTER_SIZE } from '../why/stateIndex.ts';
 import type { HashicorpLineStore } from './hashicorpLines.ts';
 import { type HashicorpLogMessage, valueOfKey } from './hashicorpMessages.ts';
 import { hasPort, identifyWriters, type WriterIdentity } from './hashicorpWriters.ts';
@@ -42,13 +43,18 @@ export class NodeResolver {
     this.#identities = identifyUnaddressed(origins, records);
     this.#assignNames(origins);
     const users = new Map<string, Set<string>>();
+    const loopbackByLogger = new Map<string, Set<string>>();
     const idsAt = new Map<string, Set<string>>();
     const ownIds = new Map<HashicorpLoggerLines, string>();
     for (const [origin, name] of this.#names) {
       const { node = '' } = this.identityOf(origin) ?? {};
-      if (hasPort(node)) addTo(users, node, name);
+      const addUser = (address: string): void => {
+        addTo(users, address, name);
+        if (LOOPBACK.test(address)) addTo(loopbackByLogger, origin.logger, address);
+      };
+      if (hasPort(node)) addUser(node);
       for (const line of origin.lines.texts) {
-        if (line.address !== undefined) addTo(users, line.address, name);
+        if (line.address !== undefined) addUser(line.address);
         if (!NAMES_SERVERS.test(line.message)) continue;
         for (const { id, address } of serversIn(line)) addTo(idsAt, address, id);
       }
@@ -57,11 +63,18 @@ export class NodeResolver {
         if (id !== undefined) ownIds.set(origin, id);
       }
     }
+    // Servers on different hosts can share a loopback address. If each has its own, the cluster is on one host.
+    const onOneHost = new Set([...loopbackByLogger.values()].flatMap((all) => (all.size >= MIN_CLUSTER_SIZE ? [...all] : [])));
     const isAmbiguousAddress = (address: string): boolean =>
-      ANY_ADDRESS.test(address) || (LOOPBACK.test(address) && (users.get(address)?.size ?? 0) > 1);
+      ANY_ADDRESS.test(address) || (LOOPBACK.test(address) && !onOneHost.has(address) && (users.get(address)?.size ?? 0) > 1);
     for (const [address, names] of users) if (!isAmbiguousAddress(address)) for (const name of names) addTo(this.#addresses, name, address);
-    for (const [address, [id = '', other]] of idsAt)
-      if (other === undefined && !isAmbiguousAddress(address)) this.#nodeOfId.set(id, address);
+    const addressesOf = new Map<string, Set<string>>();
+    for (const [address, ids] of idsAt) for (const id of ids) addTo(addressesOf, id, address);
+    for (const [address, ids] of idsAt) {
+      // A server that returns without its data has a new id. Servers that took over each other's addresses can't be told apart.
+      const isOneServer = ids.size === 1 || [...ids].every((id) => addressesOf.get(id)?.size === 1);
+      if (isOneServer && !isAmbiguousAddress(address)) for (const id of ids) this.#nodeOfId.set(id, address);
+    }
     for (const [origin, id] of ownIds) {
       const name = this.#names.get(origin) ?? '';
       const [address, other] = this.#addresses.get(name) ?? [];

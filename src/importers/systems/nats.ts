@@ -2,7 +2,7 @@
  * Describes the log of NATS JetStream, which has one Raft group for metadata and one for each stream and consumer. The lines name leaders, but
  * no terms or votes.
  */
-import { connectionErrorEvidence } from '../why/evidence.ts';
+import { connectionErrorEvidence, parseCrash } from '../why/evidence.ts';
 import {
   type LineFacts,
   type LinePattern,
@@ -163,6 +163,7 @@ export const nats: SystemDefinition = {
   reviseGroup: mergeUneventfulConsumer,
   parse(text) {
     const level = LEVEL.exec(text);
+    if (level?.[0].startsWith('[FTL]') === true) return { evidence: parseCrash(text) };
     return level && matchLine(patterns, text.slice(level.index + level[0].length));
   },
 };

@@ -158,6 +158,8 @@ function asDeclared(evidence: EvidenceIndex, { declared, member, refused, until,
  */
 function asDown(evidence: EvidenceIndex, absence: EndedAbsence): Finding | undefined {
   const { member, since, closed, refused, errors, hadLeader, overdueSince, until, back, lastOwn } = absence;
+  // Members that start together refuse each other for a moment.
+  if (!hadLeader && closed.length === 0 && refused.length > 0 && back !== undefined && until - since.at < MARGIN_MS) return undefined;
   const isReplaced = evidence.parts.replaced.has(member) && evidence.lineFrom(member, since.latest + MARGIN_MS) === undefined;
   const isRestarted = back?.kind === 'start' || isReplaced;
   const last = evidence.parts.unfiltered.has(member)

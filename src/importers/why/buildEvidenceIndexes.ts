@@ -22,6 +22,7 @@ import { ProgramStates } from './programStates.ts';
 import { type VoterList, VoterLists } from './voterLists.ts';
 import { withoutFailedSecondStarts } from './failedStarts.ts';
 import { groupRotatedLogs, removeDuplicateEvidence } from './rotatedLogs.ts';
+import { timeOfLine } from './unstampedLines.ts';
 import { narrowWholeSeconds } from './wholeSeconds.ts';
 
 /** The events parsed from imported logs, before the analysis of why the leader changed has been added. */
@@ -133,8 +134,8 @@ export function buildEvidenceIndexes(trace: TraceBeforeLeaderAnalysis, records: 
     const { endedAt = Infinity } = trace.clusters[i] ?? {};
     const current = endedAt === Infinity ? items : items.filter(({ at }) => at <= endedAt);
     const sorted = removeDuplicateEvidence(resolvePeers(current, roster, parts.profile).sort((a, b) => a.at - b.at));
-    const interpreted =
-      parts.profile.product === 'vault' ? interpretVaultSeals(sorted, parts.unfiltered) : withoutFailedSecondStarts(sorted);
+    const ofMembers = withoutFailedSecondStarts(sorted);
+    const interpreted = parts.profile.product === 'vault' ? interpretVaultSeals(ofMembers, parts.unfiltered) : ofMembers;
     const named = isTimed && parts.logs.length > 0 ? addTermResets(interpreted) : interpreted;
     const observers = parts.profile.hasObservers === true ? findObservers(trace, i, roster) : new Set<string>();
     return new EvidenceIndex({
@@ -284,7 +285,7 @@ function addWriterLog(
     while (next < ordered.length && step * (ordered.lineOf(next) - line) <= 0) next += 1;
     const item = log.evidence[i];
     if (item === undefined && from === next) return;
-    const at = timeAt(log, i, item?.kind) ?? ordered.get(from)?.time ?? times[i] ?? NaN;
+    const at = timeOfLine(log, i) ?? ordered.get(from)?.time ?? times[i] ?? NaN;
     const author = ordered.length === 0 ? undefined : authors[ordered.laneOf(Math.max(0, next - 1))];
     if (Number.isNaN(at)) return;
     if (item !== undefined && author !== undefined && from === next && isMixed && (isWriterUnknown || item.writer !== undefined)) {
@@ -320,19 +321,6 @@ function addEvidence(
     cluster.items.push(
       new LossEvidenceLine(cluster.recent.share({ kind, peer, ms, error, detail, file, slack, by: name }), term, line, at),
     );
-}
-
-/**
- * Returns the time of line `i`. Without a timestamp, a startup banner or a stop signal takes the time of the lines below it, since
- * an idle server's previous line can be days older. Anything else, such as a panic, takes that of the lines above.
- */
-function timeAt({ times, slacks, evidence }: LogLinesOfWriter, i: number, kind: LeaderLossEvidenceKind | undefined): number | undefined {
-  if (kind !== 'start' && kind !== 'signal' && !Number.isNaN(times[i])) return times[i];
-  for (let below = i; below < i + 60; below += 1) {
-    if (kind === 'signal' && evidence[below]?.kind === 'start') return times[i];
-    if (!Number.isNaN(slacks[below])) return times[below];
-  }
-  return undefined;
 }
 
 function timestampedLines(log: LogLinesOfWriter): TimestampedLines {

@@ -29,6 +29,8 @@ export type LeaderLossEvidenceKind =
   | 'announced'
   /** The member rejected `peer`'s vote request because it still has a leader. */
   | 'content'
+  /** The member received its first entries, but doesn't say from which leader. */
+  | 'reachedByLeader'
   | 'quorumLost'
   /** The member reports that it has no leader. */
   | 'leaderless'
@@ -112,7 +114,7 @@ export interface LeaderLossEvidence {
    * - `anyPeer`: `peer` may be a client rather than a member.
    * - `empty`: the process started without data.
    * - `memory`, `space`: the process crashed for lack of memory or disk space.
-   * - `portInUse`: the process exited because it couldn't listen.
+   * - `inUse`, `atStart`: the process couldn't start, because another one had its port or its data, or for another reason.
    * - `sealed`: Vault started without Raft, or stopped only Raft.
    * - `simulated`: the crash is in the playground's own trace.
    * - `reasonUnknown`: the process shut down in order, but may have decided that itself.
@@ -129,7 +131,8 @@ export interface LeaderLossEvidence {
     | 'rejoined'
     | 'memory'
     | 'space'
-    | 'portInUse'
+    | 'inUse'
+    | 'atStart'
     | 'sealed'
     | 'simulated'
     | 'reasonUnknown'
@@ -306,8 +309,9 @@ function parseLateMessage(text: string): LeaderLossEvidence | null {
   return peer === undefined ? null : { kind: 'stated', peer, detail: reply === undefined ? 'heardFormerLeader' : 'answeredAsFormerLeader' };
 }
 
-function parseCrash(text: string): LeaderLossEvidence {
-  if (text.includes('address already in use')) return { kind: 'crash', detail: 'portInUse' };
+/** Returns the evidence in the text of a fatal error. */
+export function parseCrash(text: string): LeaderLossEvidence {
+  if (/address already in use|open bolt file: timeout/.test(text)) return { kind: 'crash', detail: 'inUse' };
   return { kind: 'crash', detail: /memory|oom-kill/i.test(text) ? 'memory' : text.includes('no space left') ? 'space' : undefined };
 }
 
@@ -349,6 +353,7 @@ const phrases: Readonly<Record<string, EvidenceParser>> = {
     text.includes('not part of') ? { kind: 'leaderless', detail: 'cannotStand' } : withRequiredPeer('missed', LAST_LEADER)(text),
   'not part of stable configuration': () => ({ kind: 'leaderless', detail: 'cannotStand' }),
   'no known peers': () => ({ kind: 'leaderless', detail: 'noPeers' }),
+  'ailed to get previous log': (text) => (/last-index"?[=:]0\b/.test(text) ? { kind: 'reachedByLeader' } : null),
   'is unpromotable and|still pending configuration changes': stated('notElectable'),
   'equestVote for same term': stated('askedAfterVoting'),
   'publish error: etcdserver: request timed out|failed to publish local member': stated('notPublished'),
@@ -398,6 +403,10 @@ const phrases: Readonly<Record<string, EvidenceParser>> = {
   'received signal "|Caught signal|Caught: signal|"@message":"Caught"': (text) =>
     /terminated|interrupt/.test(text) ? { kind: 'signal' } : null,
   '"level":"fatal"|"level":"panic"|[FATAL]|fatal error: |panic: |raft save state and entries error': parseCrash,
+  'rror starting agent|Error initializing storage|Error initializing listener': (text) => ({
+    kind: 'crash',
+    detail: parseCrash(text).detail === 'inUse' ? 'inUse' : 'atStart',
+  }),
   "ain process exited|Killed process|result 'oom-kill'": onlyForServers(parseCrash),
 
   'send out heartbeat on time': parseLateHeartbeat,

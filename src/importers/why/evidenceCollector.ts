@@ -104,6 +104,7 @@ export class EvidenceCollector {
     const id = evidence === null ? undefined : OWN_ID.exec(head)?.[1];
     log.self ??= id;
     if (evidence !== null) this.#readNames(head, evidence, log);
+    if (head.includes('emoved ourself')) this.#markOwnRemoval(log);
     const at = log.evidence.length;
     if (at === log.lines.length) resizeLog(log, nextCapacity(at));
     log.evidence.push(evidence === null || evidence.kind === 'naming' ? undefined : this.#normalize(evidence, id));
@@ -147,6 +148,12 @@ export class EvidenceCollector {
       detail,
       writer: id === undefined ? id : this.#intern(id),
     });
+  }
+
+  /** A leader that removes itself first logs its server id, which no other line of its log links to it. */
+  #markOwnRemoval({ evidence }: LogLinesOfWriter): void {
+    const at = evidence.findLastIndex((item) => item?.kind === 'removed' || item?.kind === 'start');
+    if (evidence[at]?.kind === 'removed') evidence[at] = this.#normalize({ kind: 'removed' }, undefined);
   }
 
   #addWriter(writer: string | null): LogLinesOfWriter {

@@ -46,7 +46,10 @@ export function findLeaderLosses(evidence: EvidenceIndex, states: MemberStateInd
  * such line.
  */
 export function findLeaderlessEvidence(evidence: EvidenceIndex, from: LogTimeMs, to: LogTimeMs, by?: string): LossEvidenceLine[] {
-  const items = evidence.find(['stands', 'timerFired', 'leaderless', 'tooFewReplies'], from, to, by);
+  // A new server knows no peers until a leader reaches it.
+  const wasJoining = (item: LossEvidenceLine): boolean =>
+    item.detail === 'noPeers' && evidence.firstFrom('reachedByLeader', item.at, item.by) !== undefined;
+  const items = evidence.find(['stands', 'timerFired', 'leaderless', 'tooFewReplies'], from, to, by).filter((item) => !wasJoining(item));
   // A vote request can fail long after its election was won, so it counts only if there is no other evidence.
   return items.length > 0
     ? items

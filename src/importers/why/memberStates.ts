@@ -161,7 +161,8 @@ class MemberStateTracker {
   #onStart(member: TrackedMember, item: LossEvidenceLine): void {
     if (member.absence?.declared?.kind === 'removed') return;
     // One start logs several lines.
-    const hadRun = member.follows !== undefined || member.leaderless !== undefined;
+    const isQuietFollower = this.#evidence.parts.profile.followerNamesLeader === 'whenLost' && (member.lastSign ?? item).kind !== 'start';
+    const hadRun = member.follows !== undefined || member.leaderless !== undefined || isQuietFollower;
     if (member.absence === undefined && hadRun)
       member.absence = { ...newAbsence(member.lastSign ?? item), overdueSince: this.#campaignEnd(member, item) };
     this.#end(member, item);

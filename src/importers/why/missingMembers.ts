@@ -124,6 +124,18 @@ export const diagnoseMajorityMissing: LeaderLossCauseDetector = (context) => {
   return found.cause !== 'stalled' && (found.isEnough || old === undefined) ? found : undefined;
 };
 
+/** A request on a connection that is already closed fails within this time of the candidacy. */
+const FAILS_AT_ONCE_MS = 100;
+
+/** hashicorp/raft finds an idle connection closed only when it next uses it. Returns whether the error at `time` is of that kind. */
+function wasClosedBeforeUse({ evidence }: LeaderLossFacts, time: LogTimeMs): boolean {
+  return evidence
+    .find('link', time, time)
+    .some(
+      ({ by, detail }) => detail === 'asCandidate' && evidence.find(['stands', 'timerFired'], time - FAILS_AT_ONCE_MS, time, by).length > 0,
+    );
+}
+
 /** Cause rule: the leader's process ended, or it couldn't be reached because of a wrong address or certificate. */
 export const diagnoseLeaderDown: LeaderLossCauseDetector = (context) => {
   const { evidence, states, leader, noticed, from, timeout } = context;
@@ -136,7 +148,9 @@ export const diagnoseLeaderDown: LeaderLossCauseDetector = (context) => {
     // A leader that stepped down was still running then.
     if (each.from >= (context.quorumLost?.at ?? Infinity)) return false;
     // Connections that closed only after the loss were open during it, so the process was still running.
-    const wasOpen = each.evidence.some(({ kind, at }) => (kind === 'closed' || kind === 'crashed') && at > noticed.latest);
+    const wasOpen = each.evidence.some(
+      ({ kind, at }) => at > noticed.latest && (kind === 'crashed' || (kind === 'closed' && !wasClosedBeforeUse(context, at))),
+    );
     return !wasOpen && each.until >= noticed.at - 2 * timeout;
   });
   if (span === undefined) return diagnoseMisconfigured(context, leader);
@@ -242,8 +256,10 @@ export function explainElectionDelay(context: LeaderLossFacts, missing: readonly
   }
   // If the new leader is the first sign of the loss, the wait may have had any length.
   if (evidence.parts.profile.logsSparsely === true && noticed === next?.proof) return null;
+  // If the leader's restart is the first sign of the loss, no line shows what happened before it.
+  const isUnwitnessed = context.old?.end?.kind === 'start' && context.old.end.at <= until && context.missed.length === 0;
   if (until - noticed.at <= TOLERATED_LEADERLESS_TIMEOUTS * timeout)
-    return next === undefined || skipped.length > 0 ? null : { cause: 'none', ...base, certain: true };
+    return next === undefined || skipped.length > 0 ? null : { cause: 'none', ...base, certain: !isUnwitnessed };
   const rounds = electionAttempts(evidence.find('stands', noticed.at, until));
   const isAnswered = rounds.length >= 3 && evidence.find('refuses', noticed.at, until).length >= rounds.length / 2;
   return lines.length === 0 && next === undefined ? null : { cause: isAnswered ? 'votesRefused' : 'unknown', ...base };

@@ -235,6 +235,13 @@ const diagnosePeersUnheard: LeaderLossCauseDetector = ({ links, quorumLost, old,
   return { cause: 'network', certain: false, rivals: ['stalled', 'ended'], isTie: true, who, went };
 };
 
+/** Cause rule: the leader's restart is the first sign of the loss, and its successor restarted too, as after a power failure. */
+const diagnoseUnnoticedRestart: LeaderLossCauseDetector = ({ evidence, old, next, noticed, until }) => {
+  if (old?.end?.kind !== 'start' || old.end !== noticed || !evidence.parts.unfiltered.has(old.leader)) return undefined;
+  if (next?.proof.kind !== 'won' || evidence.find('start', old.proof.at, until, next.leader).length === 0) return undefined;
+  return { cause: 'ended', certain: false, rivals: ['stopped'], who: [old.leader], went: buildLeaderLossStatement('restarted', [old.end]) };
+};
+
 /** The cause rules by priority. The first that matches decides. */
 const rules = [
   diagnoseLeaderStopped,
@@ -249,6 +256,7 @@ const rules = [
   diagnoseLeaderCutOff,
   diagnoseLeaderUnheard,
   diagnosePeersUnheard,
+  diagnoseUnnoticedRestart,
 ];
 
 /** Returns whether the logs would show it if another member had replaced the old leader before the loss. */

@@ -9,6 +9,7 @@ import {
   formatLogTime,
   findFullLogRange,
 } from './fileRanges.ts';
+import { inspectLogFile } from './sources.ts';
 
 /** Records the largest slice, because a file of gigabytes must never be loaded whole. */
 class Watched extends Blob {
@@ -105,4 +106,21 @@ it('parseLogRange accepts timestamps, times of day or line numbers to match the 
     null,
     null,
   ]);
+});
+
+it.each([
+  [['panic: oops'], 2],
+  [['==> Caught signal: terminated'], 1],
+  [['==> Starting Nomad agent...', 'Server: true'], 1],
+  [['==> Caught signal: terminated', '==> Starting Nomad agent...'], 2],
+])('with %j between two timestamps, the earlier range has %i lines and the later one the rest', async (between, count) => {
+  const log = file([`${second(1)} before`, ...between, `${second(9)} after`].join('\n'));
+  const time = Date.parse(`${second(5)}Z`);
+  expect(await selectFileByteRanges([log], { of: 'time', from: 0, to: time })).toMatchObject([{ lines: count }]);
+  expect(await selectFileByteRanges([log], { of: 'time', from: time, to: 2 * time })).toMatchObject([{ firstLine: count + 1 }]);
+});
+
+it('a range of times applies to a rotated file that has no Raft line', async () => {
+  const quiet = await inspectLogFile('n1.log', new Blob(['2026-12-31T09:40:00.000Z [INFO]  agent: requesting shutdown\n']), {});
+  expect(await findFullLogRange([quiet])).toMatchObject({ of: 'time' });
 });

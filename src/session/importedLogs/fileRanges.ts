@@ -9,6 +9,7 @@
 import { MAX_IMPORTED_LINES, bytesPerCodeUnit } from '../../importers/lines.ts';
 import { timestampCompletenessOf, type LogTimeMs, type Timestamp, parseTimestamp } from '../../importers/timestamps.ts';
 import type { TextEncoding } from '../../importers/importedTrace.ts';
+import { firstLineOfNextTime } from '../../importers/why/unstampedLines.ts';
 import { decodeBytes } from './decodeBytes.ts';
 
 /** The maximum number of bytes and lines to read, for all files of an import together. */
@@ -213,7 +214,14 @@ async function offsetOfTime(file: SeekableLogFile, ms: LogTimeMs): Promise<numbe
     if (line === null || (file.isNewestFirst === true ? line.ms < ms : line.ms >= ms)) high = middle;
     else low = line.at + 1;
   }
-  return (await lineWithTime(file, low))?.at ?? file.blob.size;
+  const next = await lineWithTime(file, low);
+  if (next === null || file.isNewestFirst === true) return next?.at ?? file.blob.size;
+  const unstamped = [];
+  for await (const line of linesFrom(file, Math.max(low, next.at - PROBE_BYTES))) {
+    if (line.at >= next.at) break;
+    unstamped.push(line);
+  }
+  return (firstLineOfNextTime(unstamped) ?? next).at;
 }
 
 /** The maximum number of lines to search for a timestamp. */

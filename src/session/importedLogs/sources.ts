@@ -1,6 +1,8 @@
 // Prepares files for `importLogs`: detects each file's format and loads the selected range of its bytes. The page and the command
 // line share this code. It also previews a user's regular expression.
 
+import { etcdFormat } from '../../importers/formats/etcd.ts';
+import { hashicorpFormat } from '../../importers/formats/hashicorp.ts';
 import { runToCompletion } from '../../base/resumable.ts';
 import { detectArchiveKind } from '../../importers/archiveKind.ts';
 import { LogLineRegex } from '../../importers/formats/expression.ts';
@@ -50,8 +52,12 @@ export async function inspectLogFile(name: string, file: SliceableFile, choice: 
   for (let seen = INITIAL_READ_BYTES; detected === null && seen < maxBytes; seen *= 32)
     detected = detectFormat(await readBytes(blob, 0, 32 * seen), decodeBytes);
   const expression = choice.expression === undefined ? undefined : new LogLineRegex(choice.expression);
-  const format = expression?.format('') ?? logFormats.find(({ id }) => id === (choice.format ?? detected?.format));
   const head = firstLinesOfFile(bytes, decodeBytes);
+  const format =
+    expression?.format('') ??
+    logFormats.find(({ id }) => id === (choice.format ?? detected?.format)) ??
+    // A rotated file without a Raft line has no known format yet, but a range of times applies to it too.
+    [hashicorpFormat, etcdFormat].find(({ stampOf }) => head.some((line) => stampOf(line) !== null));
   const layout = format === undefined ? undefined : new LogFileLayout(head, format);
   return {
     name,
