@@ -205,6 +205,11 @@ describe('the headline with a leader', () => {
 });
 
 describe('the headline without a leader', () => {
+  it('doesn’t await a leader in a term that has had one', () => {
+    const frame = five({ S5: { role: 'candidate', votes: { S5: true } }, S1: { status: 'down' } }, { ledTerm: 4 });
+    expect(text(frame)).toContain('No node leads term 4 now.');
+  });
+
   it('counts the candidate’s votes', () => {
     // S3 led term 2, another one term 3.
     const frame = five(

@@ -123,7 +123,10 @@ function describeMoment(facts: ClusterHeadlineFacts, waits: boolean): ClusterSta
       return { title: leaderTitle(facts), detail: leaderDetail(facts) };
     case 'election':
       return {
-        title: [sentence(say`No node leads ${term(facts.term)} yet.`, facts.term), sentence(election(facts), facts.term, 'plain')],
+        title: [
+          sentence(say`No node leads ${term(facts.term)} ${facts.wasLed ? 'now' : 'yet'}.`, facts.term),
+          sentence(election(facts), facts.term, 'plain'),
+        ],
         detail: electionDetail(facts.detail, facts.split ? facts.needed : null),
       };
     case 'tooFewUp':

@@ -211,11 +211,11 @@ function describeCommitBlocker(fact: CommitBlocker): string {
   }
 }
 
-/** Says why a block of entries will be overwritten, which is usually `never a majority`. */
+/** Says why a block of entries will be overwritten, which is usually `can never commit`. */
 function describeDoomedEntries({ why, leader, believers }: Pick<DoomedEntryBlock, 'why' | 'leader' | 'believers'>): string {
   switch (why) {
     case 'never':
-      return 'never a majority';
+      return 'can never commit';
     case 'many':
       return 'but not committed';
     case 'believed':

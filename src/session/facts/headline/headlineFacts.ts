@@ -63,7 +63,8 @@ export type ClusterHeadlineFacts =
       readonly detail: LeaderHeadlineDetail;
       readonly hasOneWayCut: boolean;
     }
-  | ({ readonly kind: 'election'; readonly detail: ElectionHeadlineDetail } & ElectionTally)
+  /** `wasLed` is true if a leader was already elected in this term or a later one. */
+  | ({ readonly kind: 'election'; readonly wasLed: boolean; readonly detail: ElectionHeadlineDetail } & ElectionTally)
   | {
       readonly kind: 'tooFewUp';
       readonly up: number;
@@ -197,6 +198,7 @@ function electionHeadline(frame: Frame, candidates: readonly NodeFrame[], term: 
   const only = candidates.length === 1 ? candidates[0] : undefined;
   return {
     kind: 'election',
+    wasLed: (frame.ledTerm ?? 0) >= term,
     ...vote,
     detail: {
       next: vote.split ? (predictFirstTimeout(frame)?.id ?? null) : null,
