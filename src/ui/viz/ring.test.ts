@@ -121,3 +121,17 @@ describe('a dragged message', () => {
     expect(messageDragOutcome({ sentAt: 0, deliverAt: null }, track, { x: 50, y: 0 }, 20)).toEqual({ kind: 'none' });
   });
 });
+
+it.each([
+  [214, 3, 50],
+  [277, 9, 18],
+  [320, 9, 18],
+])('a stage of %i px keeps the discs of %i nodes at least %i px apart', (width, count, gap) => {
+  const { nodes, disc } = layoutStage(
+    width,
+    360,
+    Array.from({ length: count }, (_, i) => `S${i + 1}`),
+  );
+  const distances = nodes.flatMap((a, i) => nodes.slice(i + 1).map((b) => Math.hypot(a.x - b.x, a.y - b.y)));
+  expect(Math.min(...distances) - 2 * disc).toBeGreaterThanOrEqual(gap);
+});

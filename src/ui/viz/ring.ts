@@ -116,7 +116,7 @@ function layoutRing(
       : ids.length > 9 || beside
         ? disc + (beside ? 144 : 136)
         : narrow
-          ? 68
+          ? Math.min(68, Math.max(disc + 16, 0.19 * width))
           : 88;
   // With many nodes or little height, stretch the ring to use the available width.
   const stretch = ids.length > 9 ? 1.7 : ids.length > 7 || ry < preferredRadius * 0.85 ? 1.3 : ids.length > 5 ? 1.15 : 1;
@@ -133,10 +133,15 @@ function layoutRing(
     const label = places[i];
     return label === undefined ? [] : [{ ...node, label }];
   });
-  const apart = ring.every((node, i) => i === 0 || distance(node, ring[i - 1] ?? node) > 2 * disc + 18);
+  // If even the least detail leaves the nodes too close, their discs shrink.
+  const spacing = Math.min(...ring.slice(1).map((node, i) => distance(node, ring[i] ?? node)));
+  const apart = spacing > 2 * disc + 18;
   // Drop the log row first if it would flatten the ring too much.
   const roomy = rows < 3 || alone || ry >= preferredRadius * 0.6;
-  return { geometry: { ...area, centre, rx, ry, disc, rows, narrow, nodes }, clear: clear && apart && roomy };
+  return {
+    geometry: { ...area, centre, rx, ry, disc: Math.max(11, Math.min(disc, Math.floor(spacing / 2) - 9)), rows, narrow, nodes },
+    clear: clear && apart && roomy,
+  };
 }
 
 /** Returns the boxes covered by the nodes and their labels, which other text should avoid. */
