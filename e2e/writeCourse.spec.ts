@@ -53,7 +53,14 @@ test('a rule exercise shows a wrong answer’s violation and real-world bug, and
   await expect(room).toContainText('LogCabin');
   await page.keyboard.press('PageUp');
   await expect(room).toContainText(writeRaftCourseWords.rule.headlines.unwritten);
+  // A rehearsal leaves neither the solution nor a passed exercise behind.
+  for (let presses = 0; presses < 3; presses += 1) {
+    await page.keyboard.press('PageDown');
+    await desk.playground.idle();
+  }
+  await expect(room).toContainText('That’s right.');
   await room.getByRole('button', { name: /End|Leave/ }).click();
+  await expect(verdict).toContainText(writeRaftCourseWords.rule.headlines.unwritten);
 
   // A single Back returns to the previous exercise, however many runs this one has shown.
   await expect(column).toBeVisible();
@@ -260,4 +267,15 @@ test('the task appears even if playback leaves React no idle time', { tag: '@ful
   });
   release();
   await expect(column).toContainText('Who gets a node’s vote?');
+});
+
+test('a whole Raft is presented beside its code, and L shows the logs instead', { tag: '@full' }, async ({ page }) => {
+  const { playground, text } = await EditorPageObject.prepare(page);
+  await page.goto('./#write');
+  await expect(text).toBeVisible();
+  await playground.chooseFromMore('Present to a room');
+  const presenter = page.locator('[data-presenter]');
+  await expect(presenter.locator(text)).toBeVisible();
+  await page.keyboard.press('l');
+  await expect(presenter.getByRole('region', { name: 'Logs' })).toBeVisible();
 });

@@ -2,13 +2,14 @@
  * Views of the programming course "Write Raft" that combine several features: the Code tab for an exercise on one Raft rule,
  * and an exercise or course step in presentation mode.
  */
-import { useEffect, useState } from 'react';
+import { useEffect, useRef, useState } from 'react';
 import { declarationLineRanges } from '../../../grader/course/declarations.ts';
 import { UserCodeEditor } from '../../features/editor/UserCodeEditor.tsx';
 import { TextWithInlineCode, useOpenCourseExercise } from '../../features/editor/TaskColumn.tsx';
 import { SystemsWithSameMistake, RuleVerdictView } from '../../features/editor/RuleColumn.tsx';
 import { FailureDetails, useTestSummary, useTestResults } from '../../features/editor/TestList.tsx';
 import { editorStore, goToLine } from '../../state/editor/editorStore.ts';
+import type { SavedCodeDocument } from '../../state/editor/savedSources.ts';
 import { useWriteRaftWords } from '../../state/language.tsx';
 import { usePage } from '../../state/PageProvider.tsx';
 import { overrideSlideNavigation } from '../../state/presenting/presentation.ts';
@@ -66,10 +67,37 @@ function useClickerSteps(place: CourseExercise): readonly ClickerStep[] {
   ];
 }
 
+/**
+ * Brings back the teacher's own source when the exercise is no longer presented, so that a rehearsal doesn't leave the solution there.
+ * Returns the function through which every press must act. What was typed after the last press stays.
+ */
+function useTemporaryReveals(): <T>(act: () => T) => T {
+  const last = useRef<{ readonly document: SavedCodeDocument; readonly own: string; readonly revealed: string } | null>(null);
+  useEffect(() => {
+    const restore = (): void => {
+      const reveal = last.current;
+      if (reveal !== null && reveal.document.store.getState().text === reveal.revealed) reveal.document.replace(reveal.own, 'version');
+    };
+    addEventListener('pagehide', restore);
+    return () => {
+      removeEventListener('pagehide', restore);
+      restore();
+    };
+  }, []);
+  return (act) => {
+    const { open, text } = editorStore.getState();
+    const result = act();
+    const revealed = editorStore.getState().text;
+    if (open !== null && revealed !== text) last.current = { document: open.kept, own: last.current?.own ?? text, revealed };
+    return result;
+  };
+}
+
 function PresentedPlace({ place }: { place: CourseExercise }) {
   const page = usePage();
   const words = useWriteRaftWords();
   const beats = useClickerSteps(place);
+  const reveal = useTemporaryReveals();
   const [undos, setUndos] = useState<readonly ((() => void) | void)[]>([]);
   useEffect(() => {
     const go = async (by: 1 | -1): Promise<void> => {
@@ -77,10 +105,10 @@ function PresentedPlace({ place }: { place: CourseExercise }) {
       if (id !== null) await openExercise(page, id);
     };
     return overrideSlideNavigation({
-      next: () => (undos.length < beats.length ? setUndos([...undos, beats[undos.length]?.act?.()]) : go(1)),
+      next: () => (undos.length < beats.length ? setUndos([...undos, reveal(() => beats[undos.length]?.act?.())]) : go(1)),
       previous: () => {
         if (undos.length === 0) return go(-1);
-        undos.at(-1)?.();
+        reveal(() => undos.at(-1)?.());
         return setUndos(undos.slice(0, -1));
       },
     });
@@ -111,7 +139,7 @@ function PresentedPlace({ place }: { place: CourseExercise }) {
   );
 }
 
-/** Renders the code of the open exercise as the presenter's side panel. */
+/** Renders the code of the open exercise, or the user's own Raft, as the presenter's side panel. */
 export function PresentedExerciseCode() {
   const place = useOpenCourseExercise();
   return (

@@ -104,8 +104,9 @@ function useFrameParts({ source, slide, panel: needed }: PresentedContent): Fram
   const phone = useLayoutState((state) => state.phone);
   const hasCode = useClusterState(({ setup }) => setup.cluster.code !== undefined);
   const isExercise = useEditorState(({ column }) => column === 'rule' || column === 'course' || column === 'holdOut') && hasCode;
+  const isOwnRaft = useEditorState(({ open }) => open !== null) && hasCode && source === 'freeRun' && !phone;
   // On a phone the panel would replace the stage, so the nodes show their logs instead.
-  const panel = usePanelChoice(phone ? null : needed);
+  const panel = usePanelChoice(phone || isOwnRaft ? null : needed);
   const slideView = <SlideView slide={slide} announces={source !== 'freeRun'} />;
   if (second !== null) {
     const settings = (
@@ -120,8 +121,12 @@ function useFrameParts({ source, slide, panel: needed }: PresentedContent): Fram
     );
     return { kind: 'comparison', text: source === 'freeRun' ? settings : slideView, stage, side: null };
   }
+  const code = (
+    <LazyBoundary fallback={<section aria-busy="true" />}>
+      <ExerciseCode />
+    </LazyBoundary>
+  );
   if (isExercise) {
-    const loading = <section aria-busy="true" />;
     return {
       kind: 'exercise',
       text: (
@@ -130,18 +135,14 @@ function useFrameParts({ source, slide, panel: needed }: PresentedContent): Fram
         </LazyBoundary>
       ),
       stage: <StageArea miniLogs />,
-      side: (
-        <LazyBoundary fallback={loading}>
-          <ExerciseCode />
-        </LazyBoundary>
-      ),
+      side: code,
     };
   }
   return {
     kind: 'run',
     text: slideView,
     stage: <StageArea miniLogs={needed !== null && panel !== 'logs'} />,
-    side: panel === null ? null : <PresentedPanel id={panel} />,
+    side: panel !== null ? <PresentedPanel id={panel} /> : isOwnRaft ? code : null,
   };
 }
 

@@ -8,6 +8,7 @@ import type { LearnerCodeByStep } from '../../../grader/course/stepSources.ts';
 import type { DeclarationsByName } from '../../../grader/course/declarations.ts';
 import { type ExerciseRuleName, findRuleExercise, type RuleExercise, ruleExercises } from '../../../grader/rules/ruleExercises.ts';
 import { createLocalStorageItem } from '../../../session/page/storage/deviceStorage.ts';
+import { screenStore } from '../mode.ts';
 import { type ReadonlyStringMap, asRecord, PersistentMap } from '../persistentStore.ts';
 
 export interface RuleExerciseRef {
@@ -73,6 +74,11 @@ export function exerciseProgressOf(id: string): ExerciseProgress | undefined {
 
 export function saveExerciseProgress(id: string, change: Partial<ExerciseProgress>): void {
   savedProgress.put(id, (before = { done: false, hints: 0, at: 0 }) => ({ ...before, ...change }));
+}
+
+/** Records that an exercise has passed. One that passes in a presentation doesn't count, since the presenter reveals its solution. */
+export function saveExercisePassed(id: string, written?: DeclarationsByName): void {
+  if (screenStore.getState() !== 'room') saveExerciseProgress(id, { done: true, ...(written && { written }) });
 }
 
 export function getSavedLearnerCode(): LearnerCodeByStep {

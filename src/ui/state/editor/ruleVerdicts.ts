@@ -13,7 +13,7 @@ import { editorStore, registerFailedTestPlayback } from './editorStore.ts';
 import { type ResultWithGradedCode, useIsResultStale } from './staleness.ts';
 import { loadWords } from '../language.tsx';
 import { isCodePreviewShown, playCodePreviewRun, showCodePreviewRun, type CodePreviewRun } from './previewRuns.ts';
-import { findCourseExercise, saveExerciseProgress, type RuleExerciseRef } from './exercises.ts';
+import { findCourseExercise, saveExercisePassed, type RuleExerciseRef } from './exercises.ts';
 
 /** The delay after a keystroke: longer than the gap between two keys, and shorter than the pause between two words. */
 const DEBOUNCE_MS = 140;
@@ -83,7 +83,7 @@ class LiveRuleGrader {
       let shown: string | null | undefined;
       const onVerdict = (verdict: NonNullable<RuleState['verdict']>): void => {
         ruleStore.setState({ verdict, text });
-        if (verdict.is === 'right') saveExerciseProgress(place.id, { done: true });
+        if (verdict.is === 'right') saveExercisePassed(place.id);
         registerFailedTestPlayback(verdict.is === 'wrong' ? () => void this.play() : null);
         if (!('scene' in verdict)) return resolve(false);
         if (verdict.scene.name !== shown) resolve(runAsPendingOperation(this.#page.store, () => this.#show(verdict.scene, signal)));

@@ -42,7 +42,7 @@ import {
   showCodePreviewRun,
   type CodePreviewRun,
 } from './previewRuns.ts';
-import { findCourseExercise, saveExerciseProgress } from './exercises.ts';
+import { findCourseExercise, saveExercisePassed } from './exercises.ts';
 
 /** The node that runs the student's code while the others run the built-in Raft. */
 export const STUDENT_CODE_NODE_ID = 'S2';
@@ -277,7 +277,7 @@ class LiveTestRunner {
     registerFailedTestPlayback(result.kind === 'notYet' ? () => void this.play() : null);
     const place = findCourseExercise(open.place);
     if (result.kind === 'passed' && place?.is === 'step')
-      saveExerciseProgress(place.id, { done: true, written: extractLearnerDeclarations(place.step, open.start, text) });
+      saveExercisePassed(place.id, extractLearnerDeclarations(place.step, open.start, text));
     await this.#updateStage();
     this.#markFailingLine();
   }
