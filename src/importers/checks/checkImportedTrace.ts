@@ -10,15 +10,16 @@ import type { LogIndex, NodeId, Term } from '../../raft/types.ts';
 import type { ImportedEvent, ImportedMessage, ImportedTrace, TermReset } from '../importedTrace.ts';
 import { NodeStateTracker } from '../knownState.ts';
 import { leaderProvenByEvent } from '../leaderTerms.ts';
-import { type LogTimeMs, MAX_CLOCK_SKEW_MS } from '../timestamps.ts';
+import { MAX_CLOCK_SKEW_MS } from '../timestamps.ts';
 import type { LogCheckVerdict } from './checkVerdict.ts';
-import { firstUnreadLines, limitVerdictsByTermResets, weakenVerdictsIfIncomplete } from './coverage.ts';
+import { limitVerdictsByTermResets, weakenVerdictsIfIncomplete } from './coverage.ts';
 import { LogCheckAccumulator } from './findings.ts';
 import { checkClientHistories } from './histories.ts';
 import { type RaftLogCheckResults, createLogCheckResults, RaftLogSafetyChecker } from './logRules.ts';
 import { checkMajorities } from './majorities/checkMajorities.ts';
 import { LeaderDecisionCollector } from './majorities/leaderDecisions.ts';
 import { NodeLogTracker } from './nodeLogs.ts';
+import { SendCoverage } from './sendCoverage.ts';
 import type { TraceStateCheckResult } from './traceStates.ts';
 
 /** A vote, as logged either by the voter or by the candidate that received it. */
@@ -142,7 +143,7 @@ class EventChecker {
   readonly #monotoneCommit: LogCheckAccumulator;
   readonly #commitWithinLog: LogCheckAccumulator;
   readonly #receiveHasSend: LogCheckAccumulator;
-  readonly #hasUnreadLines: boolean;
+  #sendCoverage: SendCoverage | undefined;
   readonly #nodeLogs: NodeLogTracker;
   readonly #logFindings: RaftLogCheckResults;
   /** By cluster. Each generation gets a new checker. */
@@ -181,7 +182,6 @@ class EventChecker {
     this.#monotoneCommit = new LogCheckAccumulator('monotoneCommit', trace, { needsPair: true });
     this.#commitWithinLog = new LogCheckAccumulator('commitWithinLog', trace);
     this.#receiveHasSend = new LogCheckAccumulator('receiveHasSend', trace);
-    this.#hasUnreadLines = firstUnreadLines(trace).some((line) => line < Infinity);
     this.decisions = new LeaderDecisionCollector(trace);
     this.#nodeLogs = new NodeLogTracker(trace);
     this.#logFindings = createLogCheckResults(trace);
@@ -366,25 +366,13 @@ class EventChecker {
     }
     const sender = this.#laneOf.get(`${cluster} ${message.from}`);
     if (!message.isTraced || sender === undefined) return;
-    const coversBefore = this.#lanes[sender]?.start !== null || this.#links.has(link);
-    const last = this.#trace.lanes[sender]?.lives.at(-1)?.until;
-    const isServerLog = this.#trace.files[file]?.isServerLog === true;
-    const coversAfter = (last?.file === file && !isServerLog) || (last?.time ?? -Infinity) > (time ?? Infinity);
-    // The send may be in a line that wasn't read, or wasn't written.
-    if (!isServerLog && (this.#hasUnreadLines || this.#mayHaveLostOutput(sender, time))) return;
-    if (!coversBefore || !coversAfter || (isServerLog && !this.#isSendImpossible(sender, message, cluster))) return;
+    if (this.#trace.files[file]?.isServerLog === true) {
+      const coversBefore = this.#lanes[sender]?.start !== null || this.#links.has(link);
+      const coversAfter = (this.#trace.lanes[sender]?.lives.at(-1)?.until.time ?? -Infinity) > (time ?? Infinity);
+      if (!coversBefore || !coversAfter || !this.#isSendImpossible(sender, message, cluster)) return;
+    } else if (!(this.#sendCoverage ??= new SendCoverage(this.#trace)).covers(sender, message, { file, time })) return;
     this.#receiveHasSend.asked += 1;
     this.#receiveHasSend.add(String(at), { kind: 'noSend', message: receives, events: [at] });
-  }
-
-  /** Returns whether a process of the node was killed around that time, which loses the lines in its buffer. */
-  #mayHaveLostOutput(lane: number, time: LogTimeMs | null): boolean {
-    const { lanes, events } = this.#trace;
-    return (lanes[lane]?.lives ?? []).some(({ end, until }, i, lives) => {
-      if (end !== 'restart') return false;
-      const [from, to] = [until.time ?? -Infinity, events.get(lives[i + 1]?.from ?? -1)?.time ?? Infinity];
-      return time === null || (from - MAX_CLOCK_SKEW_MS <= time && time <= to + MAX_CLOCK_SKEW_MS);
-    });
   }
 
   /**

@@ -44,14 +44,15 @@ describe('live log lines', () => {
     const input = logs.open('a');
     const send = (t: number): string => `@raft {"t":${t},"n":"a","send":{"id":${t},"to":"b","type":"AppendEntries","term":1}}\n`;
     const receive = (t: number): string => `@raft {"t":${t},"n":"b","recv":{"id":${t},"from":"a","type":"AppendEntries","term":1}}\n`;
-    input.write(encode(send(1) + receive(1) + send(2).slice(0, 20)));
+    const start = '@raft {"t":0,"n":"a","term":0}\n';
+    input.write(encode(start + send(1) + receive(1) + send(2).slice(0, 20)));
     input.restart();
     input.write(encode(receive(2) + send(9000)));
     input.end();
     expect(violationKinds(logs.check())).toEqual([]);
     const whole = newLiveLogs();
     const uncut = whole.open('a');
-    uncut.write(encode(send(1) + receive(1) + receive(2) + send(9000)));
+    uncut.write(encode(start + send(1) + receive(1) + receive(2) + send(9000)));
     uncut.end();
     expect(violationKinds(whole.check())).toEqual(['noSend']);
   });
