@@ -57,3 +57,10 @@ describe('a custom regular expression', () => {
     expect([validateLogRegex('term (.)'), validateLogRegex('(?<node>.)')]).toEqual([{ fault: 'noGroup' }, { fault: 'noGroup' }]);
   });
 });
+
+const FIELDS = String.raw`^(?<time>\S+)|\[(?<node>\w+)\]|became (?<role>\w+)|term (?<term>\S+)|vote=(?<vote>\S+)|commit=(?<commit>\S+)`;
+
+it.for(['-1', 'null', '""', 'None', '<nil>', 'nil,'])('takes vote=%s for no vote', (none) => {
+  const { events } = readWith(FIELDS, `1 [a] term 1 vote=${none}\n2 [a] vote=node-1\n`);
+  expect(events.map(({ reported }) => reported.vote)).toEqual([null, 'node-1']);
+});

@@ -8,7 +8,7 @@ import type { LoggedSendOrReceive, LogFormatDefinition, LogLineParser, ParsedEve
 import { asWholeNumber, omitUndefined } from '../jsonFields.ts';
 import { parseTimestamp } from '../timestamps.ts';
 import type { LoggedNodeState } from '../importedTrace.ts';
-import { chooseLineEventKind, parseRole, parseMessageType } from './raftLine.ts';
+import { chooseLineEventKind, parseRole, parseMessageType, parseVote } from './raftLine.ts';
 
 /** The capture group names that are allowed in a user's regular expression for parsing log lines. */
 export const LOG_REGEX_GROUP_NAMES = ['time', 'node', 'role', 'term', 'vote', 'commit', 'to', 'from', 'message'] as const;
@@ -111,7 +111,7 @@ function recordMatch(record: ParsedEventCollector, found: MatchedGroups, file: s
   const reported = omitUndefined<LoggedNodeState>({
     role: parseRole(found.role),
     term,
-    vote: found.vote,
+    vote: parseVote(found.vote),
     commit: parseWholeNumber(found.commit),
   });
   const endpoint = (sender: string, receiver: string): LoggedSendOrReceive => ({

@@ -71,7 +71,7 @@ class RaftLineReader implements LogLineParser {
     const reported = omitUndefined<LoggedNodeState>({
       role: parseRole(line['role']),
       term: asWholeNumber(line['term']),
-      vote: NO_VOTE.has(line['vote']) ? null : asNonEmptyString(line['vote']),
+      vote: parseVote(line['vote']),
       commit: asWholeNumber(line['commit']),
       log: terms === undefined ? undefined : this.#readLog(node, terms, line['logFrom']),
       voters: this.#readVoters(line['voters']),
@@ -137,7 +137,14 @@ class RaftLineReader implements LogLineParser {
 
 const STATE_FIELDS = ['role', 'term', 'vote', 'commit', 'log'] as const;
 /** The values that programs use for "not voted". */
-const NO_VOTE: ReadonlySet<unknown> = new Set([null, -1, '']);
+const NO_VOTE = /^["'<]?(?:-1?|null|nil|none|undefined)?["'>]?[,;]?$/i;
+
+/** Parses the candidate that a node voted for. Returns null for "not voted", and undefined if `value` is neither. */
+export function parseVote(value: unknown): NodeId | null | undefined {
+  if (value === null || value === '') return null;
+  const name = asNonEmptyString(value);
+  return name !== undefined && NO_VOTE.test(name) ? null : name;
+}
 
 function isGiven(value: unknown): boolean {
   return value !== undefined && value !== null;
