@@ -64,3 +64,14 @@ it.for(['-1', 'null', '""', 'None', '<nil>', 'nil,'])('takes vote=%s for no vote
   const { events } = readWith(FIELDS, `1 [a] term 1 vote=${none}\n2 [a] vote=node-1\n`);
   expect(events.map(({ reported }) => reported.vote)).toEqual([null, 'node-1']);
 });
+
+it.for([
+  ['[b] became primary term 1', 'badField', 'role', 'undecided'],
+  ['[b] became leader term 0x2', 'badField', 'term', 'undecided'],
+  ['[b] commit=many', 'badField', 'commit', 'undecided'],
+  ['[n-2] became leader term 1', 'writerUnknown', 'node', 1],
+])('warns about %s', ([line, kind, field, result]) => {
+  const trace = readWith(FIELDS, `1 [a] became leader term 1 commit=-1\n2 [b] became follower term 1\n3 ${line}\n4 unrelated\n`);
+  expect(trace.warnings).toMatchObject([{ kind, field, line: 3, count: 1 }]);
+  expect(checkResults(trace)['electionSafety']).toBe(result);
+});

@@ -58,7 +58,7 @@ export interface ImportWarning extends LineRef {
   readonly archive?: ArchiveKind;
   /** For `unknownFormat`: the system that wrote the file, if it was recognised. */
   readonly system?: UnsupportedSystem;
-  /** For `badField`: the name of the first invalid field. */
+  /** For `badField`: the name of the first invalid field. For `writerUnknown`: the group of an expression that didn't match. */
   readonly field?: string;
   /** For `mixed`: the format of the other lines. */
   readonly format?: LogFormatId;

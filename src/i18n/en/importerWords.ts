@@ -175,6 +175,8 @@ function describeWarning(trace: Files, { kind, count, format, ms, archive, field
     case 'onlyMessages':
       return `${file} was written without --full. It has only messages, so Raft’s safety rules can’t be checked. Write the trace again with --full.`;
     case 'writerUnknown':
+      if (field !== undefined)
+        return `${where} matches the expression, but not its group ${quoteForMessage(field)}${more}. Such lines aren’t checked.`;
       return `${where} could be from any of several nodes${more}, so such lines aren’t checked. Save a file for each node, or export with the host or pod.`;
     case 'writerInferred':
       return `${where}: no line names the node that wrote this log, so it was inferred from the other logs. Include the lines of its start, or name the file after its host.`;

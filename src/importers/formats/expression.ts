@@ -65,6 +65,12 @@ export class LogLineRegex {
    * and a time.
    */
   matchGroups(line: string): readonly LogRegexGroupMatch[] {
+    const matches = this.#matchContent(line);
+    return !this.#namesNodes || matches.some(({ group }) => group === 'node') ? matches : [];
+  }
+
+  /** Like `matchGroups`, but doesn't require the node. */
+  #matchContent(line: string): readonly LogRegexGroupMatch[] {
     const matches = new Map<string, LogRegexGroupMatch>();
     this.#pattern.lastIndex = 0;
     while (matches.size < this.#groups) {
@@ -78,9 +84,8 @@ export class LogLineRegex {
       // Advance past an empty match, which would otherwise repeat forever.
       if (match[0] === '') this.#pattern.lastIndex += 1;
     }
-    const hasNode = !this.#namesNodes || matches.has('node');
     const hasContent = matches.size > Number(matches.has('node')) + Number(matches.has('time'));
-    return hasNode && hasContent ? [...matches.values()] : [];
+    return hasContent ? [...matches.values()] : [];
   }
 
   /**
@@ -88,14 +93,19 @@ export class LogLineRegex {
    * @param file the file's name, which is used as the node's name if the expression has no `node` group
    */
   format(file: string): LogFormatDefinition {
+    const defaultNode = this.#namesNodes ? undefined : file.replace(/^.*[\\/]/, '').replace(/\.\w+$/, '');
     const groupsOf = (line: string): MatchedGroups =>
-      Object.fromEntries(this.matchGroups(line).map(({ group, from, to }) => [group, line.slice(from, to)]));
+      Object.fromEntries(this.#matchContent(line).map(({ group, from, to }) => [group, line.slice(from, to)]));
     return {
       id: 'expression',
       reader: (record): LogLineParser => ({
         line: (text) => {
           this.linesStarted += 1;
-          recordMatch(record, groupsOf(text), file.replace(/^.*[\\/]/, '').replace(/\.\w+$/, ''));
+          const found = groupsOf(text);
+          if (Object.keys(found).length === 0) return;
+          const { node = defaultNode } = found;
+          if (node === undefined) return record.warnMissing('writerUnknown', 'node');
+          recordMatch(record, found, node);
         },
       }),
       stampOf: (line) => parseTimestamp(groupsOf(line).time ?? ''),
@@ -103,17 +113,22 @@ export class LogLineRegex {
   }
 }
 
-function recordMatch(record: ParsedEventCollector, found: MatchedGroups, file: string): void {
-  if (Object.keys(found).length === 0) return;
-  const { node = file, from, to, message = '' } = found;
+function recordMatch(record: ParsedEventCollector, found: MatchedGroups, node: string): void {
+  const { from, to, message = '' } = found;
   if (found.time !== undefined) record.setTime(parseTimestamp(found.time));
   const term = parseWholeNumber(found.term);
   const reported = omitUndefined<LoggedNodeState>({
     role: parseRole(found.role),
-    term,
+    // After an unreadable term, the previous one no longer applies.
+    term: found.term === undefined ? undefined : (term ?? null),
     vote: parseVote(found.vote),
     commit: parseWholeNumber(found.commit),
   });
+  // Programs that count from 0 print -1 until there is a value.
+  const bad = (['role', 'term', 'commit'] as const).find(
+    (group) => found[group] !== undefined && found[group] !== '-1' && (reported[group] ?? null) === null,
+  );
+  if (bad !== undefined) record.warnMissing('badField', bad);
   const endpoint = (sender: string, receiver: string): LoggedSendOrReceive => ({
     type: parseMessageType(message),
     from: sender,
