@@ -75,3 +75,11 @@ it.for([
   expect(trace.warnings).toMatchObject([{ kind, field, line: 3, count: 1 }]);
   expect(checkResults(trace)['electionSafety']).toBe(result);
 });
+
+it('reports a falling commit index only if the expression would show a restart', () => {
+  const result = (source: string, word: string) =>
+    checkResults(readWith(source, `1 [a] commit=5\n2 [a] ${word}\n3 [a] commit=0\n4 [a] commit=1\n`))['monotoneCommit'];
+  expect(result(FIELDS, 'booting')).toBe('undecided');
+  expect(result(`${FIELDS}|(?<start>booting)`, 'booting')).toBe(3);
+  expect(result(`${FIELDS}|(?<start>booting)`, 'running')).toMatchObject([{ kind: 'commitFell' }]);
+});

@@ -107,6 +107,8 @@ export interface ImportedNodeTimeline {
   readonly label: string;
   /** True if no line identifies the node, so that it is named after its file. Such a file may mix the lines of several nodes. */
   readonly isOnlyFile: boolean;
+  /** True if the node's lines were read with an expression that can't show a restart. */
+  readonly hidesStarts?: boolean | undefined;
   readonly spans: readonly RoleAndTermPeriod[];
   readonly lives: readonly ProcessLifetime[];
   readonly faults: readonly FaultPeriod[];

@@ -52,11 +52,12 @@ export function buildNodeTimelines(
   });
   for (const lane of lanes) if (lane.last !== null) endLifetime(lane, 'file', endOf(lane.last, null));
   const faults = findFaultPeriods(named, events);
-  return named.map(({ cluster, node, label, isOnlyFile }, i) => ({
+  return named.map(({ cluster, node, label, isOnlyFile, hidesStarts }, i) => ({
     cluster,
     node,
     label,
     isOnlyFile,
+    hidesStarts,
     spans: lanes[i]?.spans ?? [],
     lives: lanes[i]?.lives ?? [],
     faults: faults[i] ?? [],

@@ -246,5 +246,6 @@ function labelLanes(
     node,
     label: labels[i] ?? node,
     isOnlyFile: shared.nodeInfo(node).isOnlyFile === true,
+    hidesStarts: shared.nodeInfo(node).hidesStarts,
   }));
 }

@@ -55,6 +55,8 @@ export interface NodeInfo {
   name?: string;
   /** True if only the name of its file identifies the node. */
   isOnlyFile?: boolean;
+  /** True if the node's lines were read with an expression that can't show a restart. */
+  hidesStarts?: boolean;
   /** The number of files that have `@raft` lines from this node. */
   files?: number;
 }

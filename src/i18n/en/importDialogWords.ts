@@ -12,6 +12,7 @@ const groups: Readonly<Record<LogRegexGroupName, string>> = {
   term: 'its term',
   vote: 'for whom it votes in that term',
   commit: 'its commit index',
+  start: 'any text that shows that its process starts',
   to: 'to whom it sends a message',
   from: 'from whom a message came',
   message: 'the type of that message, such as RequestVote',

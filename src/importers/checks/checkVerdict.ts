@@ -105,7 +105,9 @@ export type CheckUndecidedReason =
   /** Followed logs would violate the rule, but a line that is late could explain that. */
   | 'linesMayBeLate'
   /** The last line of a file would violate the rule, but that line may be truncated. */
-  | 'lastLineOpen';
+  | 'lastLineOpen'
+  /** A commit index falls, and the user's expression has no group that would show a restart. */
+  | 'mayHaveRestarted';
 
 /** The reason why the logs don't allow a check to run. */
 export type CheckSkippedReason =

@@ -63,6 +63,10 @@ export class LogCheckAccumulator {
       this.#undecidedReason = 'linesOutOfOrder';
       return;
     }
+    if (violation.kind === 'commitFell' && this.#trace.lanes[violation.lane]?.hidesStarts === true) {
+      this.#undecidedReason = 'mayHaveRestarted';
+      return;
+    }
     this.#reportedKeys.add(key);
     this.#count += 1;
     if (this.#found.length < MAX_STORED_VIOLATIONS) this.#found.push(violation);

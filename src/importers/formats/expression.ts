@@ -11,7 +11,7 @@ import type { LoggedNodeState } from '../importedTrace.ts';
 import { chooseLineEventKind, parseRole, parseMessageType, parseVote } from './raftLine.ts';
 
 /** The capture group names that are allowed in a user's regular expression for parsing log lines. */
-export const LOG_REGEX_GROUP_NAMES = ['time', 'node', 'role', 'term', 'vote', 'commit', 'to', 'from', 'message'] as const;
+export const LOG_REGEX_GROUP_NAMES = ['time', 'node', 'role', 'term', 'vote', 'commit', 'start', 'to', 'from', 'message'] as const;
 export type LogRegexGroupName = (typeof LOG_REGEX_GROUP_NAMES)[number];
 
 /** The reason why a user's regular expression can't be used. */
@@ -52,12 +52,14 @@ export class LogLineRegex {
   readonly #pattern: RegExp;
   readonly #groups: number;
   readonly #namesNodes: boolean;
+  readonly #marksStarts: boolean;
 
   /** @throws SyntaxError if `source` isn't a valid regular expression; call `validateLogRegex` first */
   constructor(source: string) {
     this.#pattern = new RegExp(toJavaScriptSyntax(source), 'dg');
     this.#groups = LOG_REGEX_GROUP_NAMES.filter((group) => source.includes(`<${group}>`)).length;
     this.#namesNodes = source.includes('<node>');
+    this.#marksStarts = source.includes('<start>');
   }
 
   /**
@@ -105,6 +107,7 @@ export class LogLineRegex {
           if (Object.keys(found).length === 0) return;
           const { node = defaultNode } = found;
           if (node === undefined) return record.warnMissing('writerUnknown', 'node');
+          if (!this.#marksStarts) record.shared.nodeInfo(node).hidesStarts = true;
           recordMatch(record, found, node);
         },
       }),
@@ -140,7 +143,7 @@ function recordMatch(record: ParsedEventCollector, found: MatchedGroups, node: s
   });
   const sends = to === undefined || to === node ? [] : [endpoint(node, to)];
   const arrived = from === undefined || from === node ? null : endpoint(from, node);
-  record.addEvent(node, chooseLineEventKind(reported, sends, arrived), reported, {
+  record.addEvent(node, found.start === undefined ? chooseLineEventKind(reported, sends, arrived) : 'start', reported, {
     sends,
     ...(arrived === null ? {} : { receives: arrived }),
   });
