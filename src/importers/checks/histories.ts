@@ -82,7 +82,7 @@ const isPlainWrite = (what: ImportedOperation['what']): boolean =>
  *
  * A candidate must be observed by an operation that was invoked before the first successful operation completed. Unless the start
  * of the history is missing, no operation may have tried to write the value by then. If the start is certainly present, no
- * operation may write it later either, or else a read of a future value would pass. The value 0 is exempt from that last rule,
+ * operation may write it later either, or else a read of a future value would pass. The value 0 is exempt from both rules,
  * because tests start registers at 0 and write small numbers.
  */
 function* inferInitialValue(
@@ -102,7 +102,8 @@ function* inferInitialValue(
     const isDone = isAnswer && operation.outcome === 'ok' && operation.answer !== false;
     if (isDone) settled = Math.min(settled, place);
     const seen = call.op === 'cas' ? call.expected : operation.answer;
-    if (typeof seen === 'string' && seen !== 'nil' && (beginning === 'missing' || (isDone && !written.has(seen)))) values.add(seen);
+    if (typeof seen === 'string' && seen !== 'nil' && (beginning === 'missing' || (isDone && (seen === '0' || !written.has(seen)))))
+      values.add(seen);
   }
   if (beginning === 'there') for (const value of written) if (value !== '0') values.delete(value);
   let best = { start: null as string | null, explained: -1 };

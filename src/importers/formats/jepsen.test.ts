@@ -13,6 +13,13 @@ function done(f: string, asked: string, answered = asked, process = 0): Entry[] 
   ];
 }
 
+function failed(f: string, value: string, error = 'nil'): Entry[] {
+  return [
+    [0, 'invoke', f, value],
+    [0, 'fail', f, `${value} :error ${error}`],
+  ];
+}
+
 function maps(entries: readonly Entry[], between = ', '): string[] {
   return entries.map(
     ([process, type, f, value], index) =>
@@ -118,6 +125,12 @@ describe('an initial value', () => {
     const history = [...reads('0'), ...done('cas', '[0 1]'), ...done('write', '0'), ...reads('0')];
     expect(verdict(maps(history).join('\n'))).toMatchObject({ result: 'holds', initial: [{ key: '', value: '0' }] });
     expect(result(done('cas', '[7 1]'), reads('1'))).toBe('holds');
+  });
+
+  it('may be 0 after a failed attempt to write 0', () => {
+    expect(result(failed('cas', '[3 0]'), reads('0'))).toBe('holds');
+    expect(result(failed('write', '0'), reads('0'))).toBe('holds');
+    expect(result(failed('write', '3'), reads('3'))).toBe('violated');
   });
 
   it('doesn’t hide a read of a stale, never written or not yet written value', () => {
