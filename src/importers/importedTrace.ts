@@ -189,6 +189,8 @@ export interface ImportedOperation {
   readonly client: string;
   /** The key that the operation acts on. Empty if the history has a single register. */
   readonly key: string;
+  /** The number of earlier tests in the same file. Each test has its own registers. Absent in the first. */
+  readonly test?: number;
   readonly what: ClientCall;
   /** The position of the invocation. */
   readonly asked: ClientHistoryPosition;

@@ -70,8 +70,8 @@ const history = {
   otherKey: 'The wrong reply is about another key.',
   falseDetail: 'No order of the operations explains that reply.',
   key: 'About which key',
-  named: (key: string, isFalse: boolean) =>
-    `${key === '' ? 'the register' : escapeAndTruncate(key, MAX_VALUE_LENGTH)}${isFalse ? ', not linearizable' : ''}`,
+  named: (key: string, isFalse: boolean, earlierTests = 0) =>
+    `${key === '' ? 'the register' : escapeAndTruncate(key, MAX_VALUE_LENGTH)}${earlierTests > 0 ? ` in test ${earlierTests + 1}` : ''}${isFalse ? ', not linearizable' : ''}`,
   places: 'The axis shows line numbers.',
   outcomes,
   client,

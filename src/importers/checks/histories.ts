@@ -1,6 +1,6 @@
 // Checks whether imported client histories are linearizable, and shrinks a history that isn't to a minimal set of operations.
 //
-// Each key of each file is checked separately, against the model of a register or a dictionary. Invocations and responses are fed
+// Each key of each test is checked separately, against the model of a register or a dictionary. Invocations and responses are fed
 // to the linearizability checker in file order, until a response fits no order of the operations. For example, if `write 1`
 // completes, then `write 2` completes, and then a read returns 1, the read is that response. The shrinker then removes the
 // operations that the violation doesn't need.
@@ -34,7 +34,7 @@ export function* checkClientHistories(trace: ImportedTrace): Resumable<number, L
   for (const [id, operation] of operations.entries()) {
     const { what } = operation;
     if (what.of === 'unread') return { check, result: 'unasked', why: 'unreadOperations' };
-    const key = `${operation.asked.file} ${operation.key}`;
+    const key = `${operation.asked.file} ${operation.test} ${operation.key}`;
     const history = histories.get(key) ?? { register: [], dict: [] };
     histories.set(key, history);
     if (what.of === 'register') history.register.push({ id, call: what.call, operation });
@@ -45,8 +45,9 @@ export function* checkClientHistories(trace: ImportedTrace): Resumable<number, L
   const firstUnread = firstUnreadLines(trace);
   let why: CheckUndecidedReason | null = null;
   for (const { register, dict } of histories.values()) {
-    const { key = '', asked } = (register[0] ?? dict[0])?.operation ?? {};
-    const beginning = files[asked?.file ?? -1]?.beginning ?? 'there';
+    const { key = '', asked, test } = (register[0] ?? dict[0])?.operation ?? {};
+    const ofFile = files[asked?.file ?? -1]?.beginning ?? 'there';
+    const beginning = ofFile === 'missing' && test !== undefined ? 'unknown' : ofFile;
     const hasVersions = register.some(({ call }) => call.version !== undefined);
     const modelOf = (value: string | null): SequentialSpecification<VersionedRegisterCall> =>
       jepsenRegisterModel(value, hasVersions && value === null && beginning === 'there' ? 0 : null);

@@ -194,3 +194,14 @@ it('warns about keys and values that differ only in their type', () => {
   expect(warnings(done('write', '[1 5]'), done('read', '["1" nil]', '["1" 5]'))).toEqual(['mixedTypes 3']);
   expect(warnings(done('write', '["1" 1]'), done('write', '["2" "1"]'), done('read', '["1" nil]', '["1" 1]'))).toEqual([]);
 });
+
+it.for([
+  (entries: Entry[]) => `${maps(entries).join('\n')}\n`,
+  (entries: Entry[]) =>
+    `INFO jepsen.core Running test:\n${entries.map(([n, type, f, value]) => `${n} :${type} :${f} ${value}\n`).join('')}`,
+])('checks each test in a file separately (%#)', (write) => {
+  const test = (read: string): string => write([...done('read', 'nil'), ...done('write', '1'), ...done('read', 'nil', read)]);
+  expect(importTexts(test('1') + test('1')).warnings).toEqual([]);
+  expect(verdict(test('1') + test('1'))).toMatchObject({ result: 'holds', asked: 6 });
+  expect(verdict(test('1') + test('nil'))).toMatchObject({ found: [{ history: { operation: 5, of: 3 } }] });
+});

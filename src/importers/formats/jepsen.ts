@@ -31,6 +31,7 @@ const NEXT_MAP = /\{ {0,8}(?:[:"]|$)/g;
 const HAS_TYPE = /:type\s+:(?:invoke|ok|fail|info)\b|"type": ?"(?:invoke|ok|fail|info)"/;
 /** Matches the start of the analysis at the end of a test's log, which quotes operations. */
 const ANALYSIS = /:valid\?|Analy[sz]/;
+const TEST_START = /\bjepsen\.core\b[ :-]+Running test\b/;
 const TYPES: ReadonlySet<string> = new Set([':invoke', ':ok', ':fail', ':info']);
 const OPERATION_KEYS: ReadonlySet<string> = new Set([':process', ':type', ':f', ':index', ':time', ':value', ':key']);
 
@@ -69,6 +70,8 @@ class JepsenReader implements LogLineParser {
   #last: ClientHistoryPosition | null = null;
   #isText = false;
   #isAnalysis = false;
+  #finishedTests = 0;
+  #lastIndex = 0;
 
   constructor(record: ParsedEventCollector) {
     this.#record = record;
@@ -77,6 +80,7 @@ class JepsenReader implements LogLineParser {
   line(text: string): void {
     const plain = TEXT_OPERATION.exec(text);
     if (plain !== null && text.lastIndexOf('{:', plain.index) < 0) return this.#readTextLine(text, plain);
+    if (TEST_START.test(text)) return this.#finishTest();
     if (!this.#isText) return this.#readMaps(text);
     this.#isAnalysis ||= ANALYSIS.test(text);
     // Warnings also quote operations, but not at the start of a line.
@@ -86,8 +90,20 @@ class JepsenReader implements LogLineParser {
 
   end(): void {
     this.#dropOpenMap();
-    for (const operation of decodeJepsenOperations(this.#pairs)) this.#record.addOperation(operation);
+    this.#finishTest();
+  }
+
+  /** Records the operations so far. Any later ones belong to another test. */
+  #finishTest(): void {
+    if (this.#pairs.length === 0) return;
+    const test = this.#finishedTests;
+    for (const operation of decodeJepsenOperations(this.#pairs)) this.#record.addOperation(test === 0 ? operation : { ...operation, test });
     for (const line of findMixedTypes(this.#pairs)) this.#record.warnMixedTypes(line);
+    this.#finishedTests += 1;
+    this.#pairs.length = 0;
+    this.#open.clear();
+    this.#isAnalysis = false;
+    this.#record.restartClock();
   }
 
   #readTextLine(text: string, { 0: head, 1: process = '', 2: type = '', 3: f = '', index }: RegExpExecArray): void {
@@ -160,6 +176,8 @@ class JepsenReader implements LogLineParser {
   #add(entry: JepsenEntry & { readonly process: string }, line: number, stamp: Timestamp | null, index: EdnValue | undefined): void {
     const record = this.#record;
     const { process, type, f } = entry;
+    if (index === 0 && this.#lastIndex > 0) this.#finishTest();
+    if (typeof index === 'number') this.#lastIndex = index;
     if (this.#seen.size === 0) record.beginning = typeof index !== 'number' ? 'unknown' : index === 0 ? 'there' : 'missing';
     const isNew = !this.#seen.has(process);
     this.#seen.add(process);
@@ -177,7 +195,7 @@ class JepsenReader implements LogLineParser {
       const pair = { client: process, request: entry, asked: now, completion: null };
       this.#open.set(process, pair);
       this.#pairs.push(pair);
-    } else if (isNew && record.beginning !== 'there') {
+    } else if (isNew && this.#finishedTests === 0 && record.beginning !== 'there') {
       // The operation was invoked before the file's first line.
       record.beginning = 'missing';
       this.#pairs.push({ client: process, request: null, asked: this.#first, completion: { entry, at: now } });

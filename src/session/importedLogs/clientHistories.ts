@@ -1,4 +1,4 @@
-/** Groups the client operations of imported logs into one history per file and key, and prepares those histories for display. */
+/** Groups the client operations of imported logs into one history per file, test and key, and prepares those histories for display. */
 import type { NonLinearizableHistory } from '../../importers/checks/checkVerdict.ts';
 import type { ImportedOperation } from '../../importers/importedTrace.ts';
 import type { LineRef } from '../../importers/references.ts';
@@ -22,11 +22,12 @@ export interface ImportedClientHistory {
   readonly lastLine: number;
 }
 
-/** Groups the trace's client operations by file and key. Histories that aren't linearizable come first. */
+/** Groups the trace's client operations by file, test and key. Histories that aren't linearizable come first. */
 export function groupClientHistories({ trace, verdicts }: Pick<LogImportData, 'trace' | 'verdicts'>): ImportedClientHistory[] {
+  const nameOf = (operation?: ImportedOperation): string => `${operation?.asked.file} ${operation?.test} ${operation?.key}`;
   const groups = new Map<string, ClientHistoryOperation[]>();
   trace.operations.forEach((operation, id) => {
-    const name = `${operation.asked.file} ${operation.key}`;
+    const name = nameOf(operation);
     const group = groups.get(name);
     if (group === undefined) groups.set(name, [{ ...operation, id }]);
     else group.push({ ...operation, id });
@@ -35,8 +36,7 @@ export function groupClientHistories({ trace, verdicts }: Pick<LogImportData, 't
   for (const verdict of verdicts) {
     if (verdict.result !== 'violated') continue;
     for (const each of verdict.found)
-      if (each.kind === 'notLinearizable')
-        found.set(`${trace.operations[each.history.operation]?.asked.file} ${each.history.key}`, each.history);
+      if (each.kind === 'notLinearizable') found.set(nameOf(trace.operations[each.history.operation]), each.history);
   }
   const histories = [...groups].map(([name, operations]): ImportedClientHistory => ({
     file: operations[0]?.asked.file ?? 0,

@@ -204,7 +204,7 @@ export function ClientHistoryChartSection({ all, history, corner }: SelectedClie
           >
             {all.map((each, i) => (
               <option key={i} value={i}>
-                {words.history.named(each.key, each.found !== null)}
+                {words.history.named(each.key, each.found !== null, each.operations[0]?.test)}
               </option>
             ))}
           </select>
