@@ -205,3 +205,18 @@ it.for([
   expect(verdict(test('1') + test('1'))).toMatchObject({ result: 'holds', asked: 6 });
   expect(verdict(test('1') + test('nil'))).toMatchObject({ found: [{ history: { operation: 5, of: 3 } }] });
 });
+
+it.for([
+  ['read', '[0 nil]', '[:key-does-not-exist "not found"]', 'violated'],
+  ['read', '[1 nil]', '[:key-does-not-exist "not found"]', 'holds'],
+  ['read', '[0 nil]', '[:timeout "key-does-not-exist"]', 'holds'],
+  ['cas', '[0 [1 2]]', '[:key-does-not-exist nil]', 'violated'],
+  ['cas', '[1 [nil 2]]', '[:key-does-not-exist nil]', 'holds'],
+  ['cas', '[0 [1 2]]', '[:precondition-failed "had 3"]', 'violated'],
+  ['cas', '[0 [3 2]]', '[:precondition-failed "had 1"]', 'holds'],
+] as const)('after a write of [0 1], %s %s fails with %s: %s', ([f, value, error, expected]) => {
+  const before = [...done('write', '[0 1]'), ...done('read', '[0 nil]', '[0 1]')];
+  expect(result(before, failed(f, value, error))).toBe(expected);
+  const lines = [...before, ...failed(f, value, error)].map((entry) => `0 :${entry[1]} :${entry[2]} ${entry[3].replace(':error ', '')}\n`);
+  expect(verdict(lines.join(''))?.result).toBe(expected);
+});

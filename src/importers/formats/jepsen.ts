@@ -116,7 +116,7 @@ class JepsenReader implements LogLineParser {
     if (process !== ':nemesis' && (typeof read === 'string' || /\d\s+:(?:invoke|ok|fail|info)\s+:/.test(rest)))
       return this.#record.warnMalformed();
     const value = typeof read === 'string' ? null : read.value;
-    this.#add({ process, type, f, value, key: null, hasError: rest !== '' }, this.#record.line, this.#record.stamp, undefined);
+    this.#add({ process, type, f, value, key: null, error: parseError(rest) }, this.#record.line, this.#record.stamp, undefined);
   }
 
   /** Parses the maps in a line. Text between maps is skipped, so a history may be a vector, a list or a plain sequence of maps. */
@@ -168,7 +168,7 @@ class JepsenReader implements LogLineParser {
       f: toEdnKeyword(f).slice(1),
       value: fields.get(':value') ?? null,
       key: fields.get(':key') ?? null,
-      hasError: (fields.get(':error') ?? fields.get(':exception') ?? null) !== null,
+      error: fields.get(':error') ?? fields.get(':exception') ?? null,
     };
     this.#add(entry, this.#mapLine, typeof time === 'number' ? { ms: time / 1e6, resolution: 1e-6 } : this.#record.stamp, index);
   }
@@ -202,6 +202,13 @@ class JepsenReader implements LogLineParser {
     } else if (pending?.request?.f === f) pending.completion = { entry, at: now };
     else record.warnMalformed(line);
   }
+}
+
+/** Parses the text after an operation's value, which is a vector or free text. Returns null if there is none. */
+function parseError(text: string): EdnValue {
+  if (!text.startsWith('[')) return text === '' ? null : text;
+  const read = new EdnReader().read(text, 0);
+  return typeof read === 'string' ? text : read.value;
 }
 
 function containsInvocation(value: EdnValue): boolean {

@@ -5,7 +5,7 @@
 // all its requests together. An entry may also name its register in a `:key` field.
 
 import type { ClientCall, ImportedOperation, ClientHistoryPosition } from '../importedTrace.ts';
-import { type EdnValue, formatEdn, isEdnList, isEdnMap } from './edn.ts';
+import { type EdnValue, formatEdn, isEdnList, isEdnMap, toEdnKeyword } from './edn.ts';
 
 /** One entry of a Jepsen history: an invocation or a completion. `f` is Jepsen's name for the operation, such as `read` or `cas`. */
 export interface JepsenEntry {
@@ -14,8 +14,8 @@ export interface JepsenEntry {
   readonly value: EdnValue;
   /** The `:key` field, or null without one. */
   readonly key: EdnValue;
-  /** True if the entry gives an error. A compare-and-set that failed with an error reveals nothing about the register's value. */
-  readonly hasError: boolean;
+  /** Null if the entry gives no error. */
+  readonly error: EdnValue;
 }
 
 /** An invocation from a Jepsen history, paired with its completion. */
@@ -126,8 +126,8 @@ function decodeOperation(
   if (completion === null || completion.entry.type === 'info') return { ...operation, outcome: 'unknown' };
   const { what } = operation;
   if (completion.entry.type === 'fail') {
-    const hasCompared = f === 'cas' && what.of === 'register' && !completion.entry.hasError && !hasFailureReason(completion.entry);
-    return hasCompared ? { ...operation, outcome: 'ok', answer: false } : { ...operation, outcome: 'refused' };
+    const answer = answerOfFailure(what, completion.entry);
+    return answer === undefined ? { ...operation, outcome: 'refused' } : { ...operation, outcome: 'ok', answer };
   }
   if (what.of !== 'register') return { ...operation, outcome: 'ok' };
   const { key, version, value } = splitValue(completion.entry, layout);
@@ -143,6 +143,19 @@ function decodeOperation(
     outcome: 'ok',
     answer: f === 'cas' ? true : f === 'read' && value !== null ? formatEdn(value) : null,
   };
+}
+
+/**
+ * Returns what a `:fail` reveals: null if a read found no value, false if a compare-and-set found another, and otherwise undefined.
+ * Only two errors say anything about the register. They are Maelstrom's, which have the form `[name text]`.
+ */
+function answerOfFailure(what: ClientCall, entry: JepsenEntry): null | false | undefined {
+  if (what.of !== 'register' || what.call.op === 'write') return undefined;
+  const name = isEdnList(entry.error) ? toEdnKeyword(entry.error[0]) : '';
+  const isAbsent = name === ':key-does-not-exist';
+  if (what.call.op === 'read') return isAbsent ? null : undefined;
+  if (entry.error === null) return hasFailureReason(entry) ? undefined : false;
+  return (isAbsent || name === ':precondition-failed') && what.call.expected !== 'nil' ? false : undefined;
 }
 
 function callOf(f: string, value: EdnValue): ClientCall {
