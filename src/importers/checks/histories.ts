@@ -54,8 +54,8 @@ export function* checkClientHistories(trace: ImportedTrace): Resumable<number, L
     const start = yield* inferInitialValue(register, beginning, modelOf);
     if (start !== null && beginning !== 'missing') initial.push({ key, value: start });
     const model = modelOf(start);
-    const held = (steps: readonly InvocationOrResponse<VersionedRegisterCall>[], from: number): NonLinearizableHistory['held'] =>
-      possibleValuesByLine(model, start, steps, from);
+    const held: PossibleValuesFinder<VersionedRegisterCall> = (steps, from, failing) =>
+      possibleValuesByLine(model, start, withoutFailedSwap(model, steps, failing), from);
     const result =
       register.length > 0 ? yield* checkHistory(model, register, held) : yield* checkHistory(dictSequentialSpec, dict, () => []);
     if (result === null) continue;
@@ -118,11 +118,17 @@ function* inferInitialValue(
   return best.start;
 }
 
+type PossibleValuesFinder<Call> = (
+  steps: readonly InvocationOrResponse<Call>[],
+  fromLine: number,
+  failing: IndexedOperation<Call>,
+) => NonLinearizableHistory['held'];
+
 /** Checks the history of one key. Returns null if it is linearizable. */
 function* checkHistory<Call>(
   model: SequentialSpecification<Call>,
   numbered: readonly IndexedOperation<Call>[],
-  held: (steps: readonly InvocationOrResponse<Call>[], fromLine: number) => NonLinearizableHistory['held'],
+  held: PossibleValuesFinder<Call>,
 ): Resumable<number, NonLinearizableHistory | 'undecided' | null> {
   const steps = stepsOf(numbered);
   const check = createLinearizabilityChecker(model);
@@ -139,10 +145,23 @@ function* checkHistory<Call>(
       of: before.length,
       part: part.map((each) => each.id),
       isSmallest,
-      held: held(steps.slice(0, i), part[0]?.operation.asked.line ?? 0),
+      held: held(steps.slice(0, i), part[0]?.operation.asked.line ?? 0, step.of),
     };
   }
   return check.verdict() === 'unknown' ? 'undecided' : null;
+}
+
+/** Turns `failing` into a read if it is a compare-and-set that didn't swap, unless another response shows that it did. */
+function withoutFailedSwap(
+  model: SequentialSpecification<VersionedRegisterCall>,
+  steps: readonly InvocationOrResponse<VersionedRegisterCall>[],
+  failing: IndexedOperation<VersionedRegisterCall>,
+): readonly InvocationOrResponse<VersionedRegisterCall>[] {
+  if (failing.operation.answer !== false) return steps;
+  const read = { ...failing, call: { op: 'read' } } as const;
+  const changed = steps.map((step) => (step.of === failing ? { ...step, of: read } : step));
+  const check = createLinearizabilityChecker(model);
+  return changed.some((step) => feedStep(check, step)) ? steps : changed;
 }
 
 /** Limits on the number of lines and values that `possibleValuesByLine` works out. */

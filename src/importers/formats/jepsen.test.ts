@@ -220,3 +220,8 @@ it.for([
   const lines = [...before, ...failed(f, value, error)].map((entry) => `0 :${entry[1]} :${entry[2]} ${entry[3].replace(':error ', '')}\n`);
   expect(verdict(lines.join(''))?.result).toBe(expected);
 });
+
+it('doesn’t list the new value of a failed compare-and-set as possible', () => {
+  const held = expect.arrayContaining([{ line: 3, values: ['1'] }]) as unknown;
+  expect(verdict(maps([...done('write', '1'), ...failed('cas', '[1 2]')]).join('\n'))).toMatchObject({ found: [{ history: { held } }] });
+});
