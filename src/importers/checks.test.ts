@@ -32,6 +32,19 @@ describe('the checks', () => {
     ]);
   });
 
+  it('detect a second vote after a restart, if the first was received', () => {
+    const restartAndVote = (vote: string) => [
+      { n: 'S3', start: true, term: 4 },
+      { n: 'S3', vote },
+    ];
+    const [first, second] = [restartAndVote('S1'), restartAndVote('S2')];
+    const receipt = { n: 'S1', recv: { type: 'RequestVoteReply', from: 'S3', term: 4, ok: true } };
+    expect(found('oneVote', told(...first, receipt, ...second))).toMatchObject([{ candidates: ['S1', 'S2'], events: [2, 4] }]);
+    // Crashes may have undone all votes but the last, wherever the candidate's clock puts the receipt.
+    expect(found('oneVote', told(receipt, ...second, ...first))).toBe(1);
+    expect(found('oneVote', told(...first, receipt, ...second, ...first))).toBe(1);
+  });
+
   it('detect a decreasing term or commit index, except across a restart', () => {
     expect(found('monotoneTerm', told({ n: 'S1', term: 4 }, { n: 'S1', term: 3 }))).toMatchObject([{ kind: 'termFell', from: 4, to: 3 }]);
     // It may have crashed before the term was on its disk.

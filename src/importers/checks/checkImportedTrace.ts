@@ -24,6 +24,8 @@ import type { TraceStateCheckResult } from './traceStates.ts';
 
 /** A vote, as logged either by the voter or by the candidate that received it. */
 export interface ReportedVote {
+  readonly voter: NodeId;
+  readonly term: Term;
   readonly candidate: NodeId;
   /** The number of the voter's process lifetime in which it logged the vote. Null if the candidate logged receiving it. */
   readonly life: number | null;
@@ -35,7 +37,8 @@ export interface ReportedVote {
  * Detects two votes by one node in one term.
  *
  * A vote is written to disk before it is sent, but it is logged as soon as it is decided, so a crash in between can undo it. Two
- * votes therefore conflict only if the voter logged both in the same process lifetime, or if candidates received both.
+ * votes therefore conflict only if the voter logged both in the same process lifetime, if candidates received both, or if one
+ * was received before the voter cast the other.
  */
 class VoteRegistry {
   readonly #votes = new Map<string, ReportedVote[]>();
@@ -52,6 +55,20 @@ class VoteRegistry {
     if (!isKnown) known.push(vote);
     return known.find(({ candidate, life }) => candidate !== vote.candidate && life === vote.life) ?? null;
   }
+
+  /**
+   * Yields each received vote that its voter replaced after a restart. Clocks may differ, so the voter's own lines must confirm the
+   * order: it logged the received vote before that restart, and never after it.
+   */
+  *forgottenVotes(): Generator<readonly [key: string, received: ReportedVote, next: ReportedVote]> {
+    for (const [key, votes] of this.#votes) {
+      const received = votes.find(({ life }) => life === null);
+      if (received === undefined) continue;
+      const lastLife = votes.findLast(({ candidate, life }) => life !== null && candidate === received.candidate)?.life ?? Infinity;
+      const next = votes.find(({ life, at }) => life !== null && life > lastLife && at > received.at);
+      if (next !== undefined) yield [key, received, next];
+    }
+  }
 }
 
 /** The number of events between two yields. */
@@ -66,7 +83,7 @@ export function* checkImportedTrace(trace: ImportedTrace): Resumable<number, rea
     if (i % EVENTS_PER_YIELD === 0) yield i / trace.events.length;
   }
   const histories = yield* checkClientHistories(trace);
-  const verdicts = [...checker.verdicts, histories, ...checker.logVerdicts(), ...checkMajorities(trace, checker.decisions)];
+  const verdicts = [...checker.verdicts(), histories, ...checker.logVerdicts(), ...checkMajorities(trace, checker.decisions)];
   return weakenVerdictsIfIncomplete(trace, limitVerdictsByTermResets(trace, trace.stateFindings.reduce(withStateFindings, verdicts)));
 }
 
@@ -187,7 +204,9 @@ class EventChecker {
     this.#logFindings = createLogCheckResults(trace);
   }
 
-  get verdicts(): LogCheckVerdict[] {
+  /** Returns the verdicts on leaders, votes, terms, commit indexes and messages. Call it after the last event. */
+  verdicts(): LogCheckVerdict[] {
+    for (const conflict of this.#votes.forgottenVotes()) this.#reportTwoVotes(...conflict);
     return [this.#electionSafety, this.#oneVote, this.#monotoneTerm, this.#monotoneCommit, this.#commitWithinLog, this.#receiveHasSend].map(
       ({ verdict }) => verdict,
     );
@@ -305,20 +324,25 @@ class EventChecker {
   #checkVotes({ reported, lane, receives }: ImportedEvent, { node, life }: CheckedLane, cluster: number, at: number): void {
     const voter = this.#trace.lanes[lane]?.node ?? '';
     if (typeof reported.vote === 'string' && node.term !== null)
-      this.#addVote(cluster, voter, node.term, { candidate: reported.vote, life, at });
+      this.#addVote(cluster, { voter, term: node.term, candidate: reported.vote, life, at });
     const message = receives === null ? undefined : this.#trace.messages[receives];
     if (message?.type !== 'RequestVoteReply' || message.granted !== true || message.term === null) return;
-    this.#addVote(cluster, message.from, message.term, { candidate: message.to, life: null, at });
+    this.#addVote(cluster, { voter: message.from, term: message.term, candidate: message.to, life: null, at });
   }
 
-  #addVote(cluster: number, voter: NodeId, term: Term, vote: ReportedVote): void {
+  #addVote(cluster: number, vote: ReportedVote): void {
+    const { voter, term } = vote;
     const key = `${cluster} ${this.#generations[cluster] ?? 0} ${term} ${voter}`;
     if (this.#votes.isNew(key)) this.#oneVote.asked += 1;
     const first = this.#firstVotes.get(`${cluster} ${voter}`);
     if (first === undefined) this.#firstVotes.set(`${cluster} ${voter}`, vote.at);
     else this.#oneVote.hasPair ||= first !== vote.at;
     const other = this.#votes.add(key, vote);
-    if (other === null) return;
+    if (other !== null) this.#reportTwoVotes(key, other, vote);
+  }
+
+  #reportTwoVotes(key: string, other: ReportedVote, vote: ReportedVote): void {
+    const { voter, term } = vote;
     this.#oneVote.add(`${key} ${vote.candidate}`, {
       kind: 'twoVotes',
       voter,
