@@ -201,7 +201,9 @@ function labelLanes(
   const filesOf = lanes.map(() => new Set<number>());
   for (const { file, lane } of events) filesOf[lane]?.add(file);
   const writersOf = lanes.map(() => new Set<string>());
-  for (const { record } of logs) for (const [writer, own] of record.lanesByWriter) for (const lane of own) writersOf[lane]?.add(writer);
+  // An `@raft` line names its node, and the text before it may be a log level or a thread.
+  for (const { record } of logs.filter(({ format }) => format?.id !== 'raftLine'))
+    for (const [writer, own] of record.lanesByWriter) for (const lane of own) writersOf[lane]?.add(writer);
   const isSeveral = new Set(logs.map(({ record }) => record.path)).size > 1;
   const partOfPath = (at: number): Set<string>[] =>
     filesOf.map(

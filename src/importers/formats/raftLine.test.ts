@@ -74,3 +74,8 @@ it('reads source positions for a whole line or for each field, and ignores any o
   ]);
   expect(warnings).toEqual([]);
 });
+
+it('names a node by `n`, whatever precedes the line', () => {
+  const { lanes } = importTexts('[Thread-1] @raft {"n":"a"}\nWARN @raft {"n":"b"}\nDEBUG | @raft {"n":"c"}\n');
+  expect(lanes.map(({ label }) => label)).toEqual(['a', 'b', 'c']);
+});
