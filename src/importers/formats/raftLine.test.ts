@@ -79,3 +79,24 @@ it('names a node by `n`, whatever precedes the line', () => {
   const { lanes } = importTexts('[Thread-1] @raft {"n":"a"}\nWARN @raft {"n":"b"}\nDEBUG | @raft {"n":"c"}\n');
   expect(lanes.map(({ label }) => label)).toEqual(['a', 'b', 'c']);
 });
+
+describe('a logger', () => {
+  const message = '@raft {"n": "a\\"}", "send": {"to": "b"}, "term": 1}';
+
+  it.for([
+    `level=INFO msg=${JSON.stringify(message)} app="kv"`,
+    JSON.stringify({ level: 'info', ts: 1.5, msg: `${message}\n`, app: 'kv' }),
+    `${message} (raft.go:12)`,
+    `${message}\t{"app": "kv"}`,
+  ])('may quote the message or add to it: %s', (line) => {
+    const { events, warnings } = importTexts(`${line}\n`);
+    expect([events.get(0)?.reported, warnings]).toEqual([{ term: 1 }, []]);
+  });
+
+  it.for([message + message, `${message}, "commit": 2}`, `msg=${JSON.stringify(message).slice(0, -3)}`])(
+    'can’t hide damage: %s',
+    (line) => {
+      expect(importTexts(`${line}\n${message}\n`).warnings).toMatchObject([{ kind: 'halfLine', line: 1 }]);
+    },
+  );
+});

@@ -1,6 +1,6 @@
 /**
- * Parses `@raft {…}` lines, the JSON log format that the playground defines for use by any Raft implementation. Text before
- * `@raft` is ignored. See docs/operate/log-formats.md.
+ * Parses `@raft {…}` lines, the JSON log format that the playground defines for use by any Raft implementation. A logger may
+ * quote them, or put text around them. See docs/operate/log-formats.md.
  */
 import type { NodeId, Role, Term } from '../../raft/types.ts';
 import type { LoggedSendOrReceive, LogLineParser, DetectableFormat, ParsedEventCollector } from '../recorder.ts';
@@ -41,7 +41,35 @@ export const genericRaftLogFormat: DetectableFormat = {
 export function parseRaftLine(text: string): UnvalidatedJsonObject | null | undefined {
   const marker = MARKER.exec(text);
   if (marker === null) return /@raft\s*$/.test(text.slice(-10)) ? null : undefined;
-  return parseJsonObject(text.slice(marker.index + marker[0].length));
+  const rest = text.slice(marker.index + marker[0].length);
+  const isQuoted = /^\{\s*\\"/.test(rest);
+  const plain = !isQuoted && rest.endsWith('}') ? parseJsonObject(rest) : null;
+  // A second marker means that two lines ran together.
+  if (plain !== null || MARKER.test(rest)) return plain;
+  return parseLeadingObject(isQuoted ? unescapeString(rest.slice(0, closingQuote(rest, 0))) : rest);
+}
+
+/** Returns the offset of the first unescaped quote from `from` on, or the end of the text. */
+function closingQuote(text: string, from: number): number {
+  let at = from;
+  while (at < text.length && text[at] !== '"') at += text[at] === '\\' ? 2 : 1;
+  return at;
+}
+
+/** Decodes the contents of a JSON string. Returns an empty string if they are invalid. */
+function unescapeString(contents: string): string {
+  return asNonEmptyString(parseJsonObject(`{"text":"${contents}"}`)?.['text']) ?? '';
+}
+
+/** Parses the JSON object at the start of `text`. Returns null if it is malformed, or if more of its fields follow a stray brace. */
+function parseLeadingObject(text: string): UnvalidatedJsonObject | null {
+  for (let at = 0, depth = 0; at < text.length; at += 1) {
+    if (text[at] === '"') at = closingQuote(text, at + 1);
+    else if (text[at] === '{') depth += 1;
+    else if (text[at] === '}') depth -= 1;
+    if (depth === 0) return /^[\s,}]*"\w+"\s*:/.test(text.slice(at + 1)) ? null : parseJsonObject(text.slice(0, at + 1));
+  }
+  return null;
 }
 
 class RaftLineReader implements LogLineParser {
