@@ -83,3 +83,24 @@ it('reports a falling commit index only if the expression would show a restart',
   expect(result(`${FIELDS}|(?<start>booting)`, 'booting')).toBe(3);
   expect(result(`${FIELDS}|(?<start>booting)`, 'running')).toMatchObject([{ kind: 'commitFell' }]);
 });
+
+it.for([
+  [['23:59:58 00:00:02'], [0, 4]],
+  [
+    ['23:59:58 00:00:02', '00:00:01'],
+    [0, 3, 4],
+  ],
+  [
+    ['00:00:01', '23:59:58 00:00:02'],
+    [0, 3, 4],
+  ],
+  [['00:00:00 23:59:59 00:00:01'], [0, -1, 1]],
+  [
+    ['22:00:00', '01:00:00 23:00:00'],
+    [0, 21 * 3600, 22 * 3600],
+  ],
+] as const)('puts the times of day in the files %j on the right days', ([texts, seconds]) => {
+  const { events, files } = readWith(FIELDS, ...texts.map((text, i) => text.replaceAll(/(\S+) ?/g, `$1 [n${i}] term 1\n`)));
+  expect(events.map(({ time }) => ((time ?? NaN) - (events.get(0)?.time ?? NaN)) / 1000)).toEqual(seconds);
+  expect(files.map(({ clock }) => clock)).toEqual(texts.map(() => 'day'));
+});

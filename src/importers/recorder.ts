@@ -17,6 +17,7 @@ import type {
   SourcePositions,
 } from './importedTrace.ts';
 import type { LogTimeMs, Timestamp } from './timestamps.ts';
+import { DayResolver } from './timesOfDay.ts';
 import type { LogFormatId } from './references.ts';
 import type { WarningCollector } from './importWarnings.ts';
 import { EvidenceCollector } from './why/evidenceCollector.ts';
@@ -73,6 +74,7 @@ export class CrossFileImportState {
   readonly endpoints: KeyedSendOrReceive[] = [];
   readonly operations: ImportedOperation[] = [];
   readonly stateFindings: TraceStateCheckResult[] = [];
+  readonly days = new DayResolver();
   readonly #laneOf: Map<NodeId, number>[] = [];
   readonly #nodeInfos = new Map<NodeId, NodeInfo>();
   readonly #clusterOf = new Map<string, number>();

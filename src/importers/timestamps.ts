@@ -51,7 +51,9 @@ function digitsAt(text: string, at: number, count: number): number {
 const PLACEHOLDER_DATE = '2000-01-01';
 /** The placeholder year for dates that have no year, as in syslog. It is a leap year, and no real log is from it. */
 const PLACEHOLDER_YEAR = 1996;
-const DAY_MS = 86_400_000;
+export const DAY_MS = 86_400_000;
+/** Times of day that cross midnight move to the days around the placeholder date. This many on each side still count as undated. */
+const PLACEHOLDER_DAYS = 31;
 
 /**
  * Returns how complete a parsed log timestamp was: a full date, a date without a year, only a time of day, or the time since a
@@ -62,7 +64,7 @@ export function timestampCompletenessOf(ms: LogTimeMs): TimestampCompleteness {
   if (ms < 1e11) return 'run';
   if (ms < daysSince1970(PLACEHOLDER_YEAR + 1, 1, 1) * DAY_MS) return 'year';
   const begin = daysSince1970(2000, 1, 1) * DAY_MS;
-  return ms >= begin && ms < begin + DAY_MS ? 'day' : 'date';
+  return Math.abs(ms - begin) < PLACEHOLDER_DAYS * DAY_MS ? 'day' : 'date';
 }
 
 /**

@@ -6,7 +6,7 @@
 import { findClosestSpelling } from '../../base/spelling.ts';
 import type { LoggedSendOrReceive, LogFormatDefinition, LogLineParser, ParsedEventCollector } from '../recorder.ts';
 import { asWholeNumber, omitUndefined } from '../jsonFields.ts';
-import { parseTimestamp } from '../timestamps.ts';
+import { parseTimestamp, type Timestamp } from '../timestamps.ts';
 import type { LoggedNodeState } from '../importedTrace.ts';
 import { chooseLineEventKind, parseRole, parseMessageType, parseVote } from './raftLine.ts';
 
@@ -98,6 +98,8 @@ export class LogLineRegex {
     const defaultNode = this.#namesNodes ? undefined : file.replace(/^.*[\\/]/, '').replace(/\.\w+$/, '');
     const groupsOf = (line: string): MatchedGroups =>
       Object.fromEntries(this.#matchContent(line).map(({ group, from, to }) => [group, line.slice(from, to)]));
+    // `stampOf` sees lines out of context. It assumes the earliest day, so that it never makes a process live a day longer.
+    let earliestShift = 0;
     return {
       id: 'expression',
       reader: (record): LogLineParser => ({
@@ -108,17 +110,24 @@ export class LogLineRegex {
           const { node = defaultNode } = found;
           if (node === undefined) return record.warnMissing('writerUnknown', 'node');
           if (!this.#marksStarts) record.shared.nodeInfo(node).hidesStarts = true;
+          const stamp = parseTimestamp(found.time ?? '');
+          const shift = stamp === null ? 0 : record.shared.days.shiftOf(stamp.ms, `${record.file} ${node}`);
+          earliestShift = Math.min(earliestShift, shift);
+          record.setTime(shifted(stamp, shift));
           recordMatch(record, found, node);
         },
       }),
-      stampOf: (line) => parseTimestamp(groupsOf(line).time ?? ''),
+      stampOf: (line) => shifted(parseTimestamp(groupsOf(line).time ?? ''), earliestShift),
     };
   }
 }
 
+function shifted(stamp: Timestamp | null, ms: number): Timestamp | null {
+  return stamp && { ...stamp, ms: stamp.ms + ms };
+}
+
 function recordMatch(record: ParsedEventCollector, found: MatchedGroups, node: string): void {
   const { from, to, message = '' } = found;
-  if (found.time !== undefined) record.setTime(parseTimestamp(found.time));
   const term = parseWholeNumber(found.term);
   const reported = omitUndefined<LoggedNodeState>({
     role: parseRole(found.role),
