@@ -8,6 +8,7 @@ import { playbackWords } from './transportWords.ts';
 import { logMatrixWords } from './logWords.ts';
 import { keyValuePanelWords, printedHandoutWords, frameWords, suggestedActionWords } from './sidePanelWords.ts';
 import { describeEventBriefly, listEventSideEffects, describeEvent, describeRuleDecision } from './events/describeEvent.ts';
+import { stageMenuWords } from './stageMenuWords.ts';
 import { timelineWords } from './timelineWords.ts';
 import { explainViolationInRun } from './violations.ts';
 import { formValidationWords } from './formWords.ts';
@@ -26,6 +27,7 @@ export const afterFirstRenderWords = {
   handout: printedHandoutWords,
   happened: describeEvent,
   ruled: describeRuleDecision,
+  stageMenus: stageMenuWords,
   timeline: timelineWords,
   timelineLegend: timelineLegendWords,
   forms: formValidationWords,

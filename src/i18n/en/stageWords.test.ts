@@ -15,6 +15,7 @@ import {
   timeoutNow,
 } from '../../trace/event.testkit.ts';
 import { stageWords } from './stageWords.ts';
+import { stageMenuWords } from './stageMenuWords.ts';
 
 describe('a node’s label', () => {
   const config = makeVoterConfig(5);
@@ -305,7 +306,7 @@ it('a network cut’s label shows its time and the number of cut links', () => {
 });
 
 it('labels clock rates in menus', () => {
-  expect([0.5, 1, 2].map(stageWords.menu.clock)).toMatchInlineSnapshot(`
+  expect([0.5, 1, 2].map(stageMenuWords.menu.clock)).toMatchInlineSnapshot(`
     [
       "Clock at ½×",
       "Clock at normal speed",

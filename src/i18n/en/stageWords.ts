@@ -1,10 +1,10 @@
-// Defines the text on the stage, the picture of the cluster: the labels of nodes, messages and clients, the toolbar, and the context menus.
+// Defines the text on the stage, the picture of the cluster: the labels of nodes, messages and clients, and the toolbar.
 
 import { truncateText } from '../../base/truncateText.ts';
 import { hasFailedCondition } from '../../trace/writeEffect.ts';
 import { formatMsAsSeconds } from '../../base/numberFormat.ts';
 import type { InstallSnapshot, Message } from '../../raft/messages.ts';
-import type { ClientId, NodeId } from '../../raft/types.ts';
+import type { NodeId } from '../../raft/types.ts';
 import type { AutoClientActivity, AutoClientDisplayData } from '../../session/facts/clientFacts.ts';
 import type { VoteCount } from '../../session/facts/entryCopies.ts';
 import { type MessageLegendSymbol, messageKind } from '../../session/facts/messageKind.ts';
@@ -60,11 +60,11 @@ function role({ form, membership, paused, stopped, clockRate, slow }: NodeDispla
 }
 
 function clock(rate: number): string {
-  return `clock ${rateText(rate)}`;
+  return `clock ${formatClockRate(rate)}`;
 }
 
 /** Formats a clock rate: `½×`, `2×`. */
-function rateText(rate: number): string {
+export function formatClockRate(rate: number): string {
   return `${rate === 0.5 ? '½' : rate}×`;
 }
 
@@ -342,77 +342,6 @@ export const stageWords = {
       `Client of ${to}: ${requests.map((request) => `${request.fullCommand}, ${request.outcome}`).join('; ')}`,
   },
   client: { label: clientLabel, asks: currentRequestLabel, doing: describeClientActivity },
-  menu: {
-    ofNode: (id: NodeId) => `Actions on ${id}`,
-    ofClient: (id: ClientId) => `Actions on ${id}`,
-    ofMessage: 'Actions on this message',
-    ofLink: (a: NodeId, b: NodeId) => `Link ${a}–${b}`,
-    ofCut: 'This cut',
-    crash: 'Crash',
-    restart: 'Restart',
-    pause: 'Freeze',
-    resume: 'Resume',
-    heartbeat: 'Send heartbeats now',
-    campaign: 'Trigger timeout',
-    isolate: 'Isolate',
-    reconnect: 'Reconnect',
-    send: 'Write or read…',
-    clock: (rate: number) => (rate === 1 ? 'Clock at normal speed' : `Clock at ${rateText(rate)}`),
-    slow: 'Make it slow…',
-    slowOf: (id: NodeId) => `How slow ${id} is`,
-    settings: 'Options and bugs…',
-    disk: {
-      open: 'Disk…',
-      of: (id: NodeId) => `${id}’s disk`,
-      fill: 'Fill the disk',
-      free: 'Free up space',
-      hold: 'Hold writes',
-      release: 'Release writes',
-      complete: 'Complete one write',
-      fail: 'Fail one write',
-      backUp: 'Make a backup',
-      restore: 'Restore the backup',
-      loseWrite: 'Lose the last write',
-      wipe: 'Wipe the disk',
-      replace: 'Replace the node',
-      recover: 'Recover as the only voter',
-      alsoCrashes: 'crashes it first',
-      crashFirst: 'crash it first',
-    },
-    slowKinds: {
-      none: 'Normal speed',
-      disk: 'Slow disk',
-      pauses: 'Process that freezes',
-      busy: 'Busy machine',
-      apply: 'Slow to apply entries',
-    },
-    handOver: 'Hand over leadership…',
-    deliver: 'Deliver now',
-    hold: 'Hold',
-    delay: (byMs: number) => `Delay by ${byMs} ms`,
-    duplicate: 'Duplicate',
-    drop: 'Drop',
-    altClick: 'Alt click',
-    cutBoth: 'Cut both ways',
-    cutOnly: (from: NodeId, to: NodeId) => `Cut ${from} → ${to} only`,
-    heal: 'Heal',
-    healThese: 'Heal these links',
-    inspect: 'Inspect',
-    history: 'Show its history',
-    stop: 'Stop',
-  },
-  /** Reasons why a menu item is disabled. */
-  reasons: {
-    down: 'it’s down',
-    paused: 'it’s frozen',
-    noVote: 'it has no vote',
-    alone: 'it’s the only node',
-    noSuccessor: 'no other voter',
-    waits: 'it’s already held',
-    cut: 'cut',
-    whole: 'it isn’t cut',
-    stopped: 'it has stopped',
-  },
 };
 
 /**

@@ -240,7 +240,7 @@ function nodeItems(tools: PaletteContext, frame: Frame, node: NodeFrame): Palett
 }
 
 function diskItems({ cluster, words, asked }: PaletteContext, node: NodeFrame): PaletteItem[] {
-  const { disk } = words.stage.menu;
+  const { disk } = words.stageMenus.menu;
   const forbidden = cluster.store.getState().story?.task?.forbidden ?? [];
   return buildDiskMenu(cluster, node, disk)
     .filter((entry) => entry !== 'separator')

@@ -9,7 +9,7 @@ test('every synonym leads to a run, a lesson or an action that exists', () => {
     texts: [label, also?.[0] ?? ''],
   }));
   const names = [...Object.values(englishWords.actions.names), englishWords.find.properties.label, englishWords.find.teach.label];
-  const diskActions = Object.values(englishWords.stage.menu.disk).filter((each) => typeof each === 'string');
+  const diskActions = Object.values(englishWords.stageMenus.menu.disk).filter((each) => typeof each === 'string');
   const all = [...named, ...[...names, ...diskActions].map((name) => ({ texts: [name] }))];
   const isLost = (meant: string) => createSearch(all, { fillers: [], synonyms: [{ typed: ['qq'], means: [meant] }] })('qq').guessed;
   expect(englishWords.find.vocabulary.synonyms.flatMap(({ means }) => means).filter(isLost)).toEqual([]);

@@ -9,7 +9,7 @@ import type { MenuEntry } from './menuEntry.ts';
 export function buildDiskMenu(
   cluster: ClusterHandle,
   { id: node, status, diskMode }: NodeFrame,
-  words: CoreUiWords['stage']['menu']['disk'],
+  words: CoreUiWords['stageMenus']['menu']['disk'],
 ): MenuEntry[] {
   const entry = (label: string, command: RunCommand): MenuEntry => ({
     label,

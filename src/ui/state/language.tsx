@@ -112,7 +112,7 @@ export function useLibraryWords(): ScenarioLibraryWords {
   return use(loadLibraryWords(useWords()));
 }
 
-const loadAllWords = memoizeLoad(async (first): Promise<CoreUiWords> => ({ ...first, ...(await loadWords('later')) }));
+export const loadAllWords = memoizeLoad(async (first): Promise<CoreUiWords> => ({ ...first, ...(await loadWords('later')) }));
 const loadInspectionWords = memoizeLoad((first) => loadAllWordsWith(first, 'inspection'));
 const loadLibraryWords = memoizeLoad((first) => loadAllWordsWith(first, 'library'));
 

@@ -38,8 +38,8 @@ export function SelectionActions() {
       ? buildNodeMenu(page, cluster, node, tools)
       : message === undefined
         ? []
-        : buildMessageMenu(cluster, words.stage, message);
-  const shown = pickQuickActions(entries(), words.stage.menu, useContext(ForbiddenCommandsContext)?.types ?? []);
+        : buildMessageMenu(cluster, words.stageMenus, message);
+  const shown = pickQuickActions(entries(), words.stageMenus.menu, useContext(ForbiddenCommandsContext)?.types ?? []);
   const isChosen = node !== null || message !== undefined;
   return (
     <div ref={row} className={styles.acts} role="group" aria-label={acts.label}>

@@ -15,7 +15,7 @@ const MAX_BUTTONS = 2;
  */
 export function pickQuickActions(
   entries: readonly MenuEntry[],
-  menu: CoreUiWords['stage']['menu'],
+  menu: CoreUiWords['stageMenus']['menu'],
   forbidden: readonly string[],
 ): MenuAction[] {
   const actions = entries.filter((entry) => entry !== 'separator');

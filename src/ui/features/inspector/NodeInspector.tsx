@@ -240,7 +240,7 @@ function IncomingMessages({ frame, node }: { frame: Frame; node: NodeId }) {
 /** Renders the buttons that act on a node's process, timers, disk and membership. */
 function NodeActions({ node }: { node: NodeFrame }) {
   const { node: words } = useInspectionWords().inspector;
-  const { disk } = useInspectionWords().stage.menu;
+  const { disk } = useInspectionWords().stageMenus.menu;
   const { more } = useInspectionWords().yourTurn;
   // Collapse the rarer actions only in free play, because a lesson may ask the user for any of them.
   const free = useClusterState(isFreePlayRun);
@@ -308,17 +308,17 @@ function NodeActions({ node }: { node: NodeFrame }) {
 
 function DiskMenu({ node }: { node: NodeFrame }) {
   const cluster = useCluster();
-  const { stage, inspector } = useInspectionWords();
+  const { stageMenus, inspector } = useInspectionWords();
   return (
     <Menu
-      label={stage.menu.disk.of(node.id)}
+      label={stageMenus.menu.disk.of(node.id)}
       align="start"
       trigger={
         <Button>
           {inspector.node.diskMenu} <ChevronDown size={13} aria-hidden />
         </Button>
       }
-      entries={buildDiskMenu(cluster, node, stage.menu.disk)}
+      entries={buildDiskMenu(cluster, node, stageMenus.menu.disk)}
     />
   );
 }

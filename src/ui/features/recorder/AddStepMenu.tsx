@@ -9,7 +9,7 @@ import { Button } from '../../components/Button.tsx';
 import { buildDiskMenu } from '../../components/diskMenu.ts';
 import { ContextMenu, Menu } from '../../components/Menu.tsx';
 import type { MenuEntry } from '../../components/menuEntry.ts';
-import { useWords } from '../../state/language.tsx';
+import { useAllWords } from '../../state/language.tsx';
 import { useClusterState, usePage } from '../../state/PageProvider.tsx';
 import { insertStep } from '../../state/recorder/recording.ts';
 import { useRecorderWords } from '../../state/recorder/useRecording.ts';
@@ -17,7 +17,7 @@ import { useRecorderWords } from '../../state/recorder/useRecording.ts';
 export function AddStepMenu() {
   const page = usePage();
   const words = useRecorderWords();
-  const { disk } = useWords().stage.menu;
+  const { disk } = useAllWords().stageMenus.menu;
   const [anchor, setAnchor] = useState<HTMLElement | null>(null);
   const [chosen, choose] = useState<NodeFrame | null>(null);
   const useEntries = (): MenuEntry[] => {

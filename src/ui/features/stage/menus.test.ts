@@ -32,8 +32,8 @@ const menus = {
         openNext: (_, entries) => clickAll(entries),
       }),
     ),
-  linkMenu: (cluster: ClusterHandle) => buildLinkMenu(cluster, englishWords.stage, { a: 'S1', b: 'S2' } as LinkedNodePair, 'ab'),
-  messageMenu: (cluster: ClusterHandle) => buildMessageMenu(cluster, englishWords.stage, testEnvelope(appendEntries())),
+  linkMenu: (cluster: ClusterHandle) => buildLinkMenu(cluster, englishWords.stageMenus, { a: 'S1', b: 'S2' } as LinkedNodePair, 'ab'),
+  messageMenu: (cluster: ClusterHandle) => buildMessageMenu(cluster, englishWords.stageMenus, testEnvelope(appendEntries())),
 };
 
 describe('the menus of the stage', () => {

@@ -75,7 +75,7 @@ const DELAY_MS = 50;
  * `openNext` replaces the menu with a second one.
  */
 export interface NodeMenuContext {
-  readonly words: Pick<CoreUiWords, 'stage' | 'memberActions'>;
+  readonly words: Pick<CoreUiWords, 'stageMenus' | 'memberActions'>;
   sendTo(node: NodeId): void;
   openNext(label: string, entries: readonly MenuEntry[]): void;
 }
@@ -87,7 +87,7 @@ function commandAction(cluster: ClusterHandle, command: RunCommand): Pick<MenuAc
 
 export function buildNodeMenu(page: PageController, cluster: ClusterHandle, node: NodeFrame, tools: NodeMenuContext): MenuEntry[] {
   const { id, status, role } = node;
-  const { menu, reasons } = tools.words.stage;
+  const { menu, reasons } = tools.words.stageMenus;
   const give = (type: 'crash' | 'restart' | 'pause' | 'resume' | 'campaign' | 'heartbeat') => commandAction(cluster, { type, node: id });
   const notUpReason = status === 'up' ? null : reasons[status];
   const { nodes, cuts } = cluster.store.getState().frame;
@@ -148,7 +148,7 @@ function openNodeSettings(page: PageController, node: NodeId): void {
 function slownessEntries(
   cluster: ClusterHandle,
   { id, slow, options }: NodeFrame,
-  labels: CoreUiWords['stage']['menu']['slowKinds'],
+  labels: CoreUiWords['stageMenus']['menu']['slowKinds'],
 ): MenuEntry[] {
   const [low, high] = options?.electionTimeoutMs ?? cluster.store.getState().setup.cluster.options.electionTimeoutMs;
   const kinds: [string, NodeSlownessSettings][] = [
@@ -169,7 +169,7 @@ function slownessEntries(
 function memberEntries(page: PageController, cluster: ClusterHandle, node: NodeFrame, tools: NodeMenuContext): MenuEntry[] {
   const { frame } = cluster.store.getState();
   const {
-    stage: { menu, reasons },
+    stageMenus: { menu, reasons },
     memberActions,
   } = tools.words;
   const give = (command: RunCommand) => () => void sendCommandAndNotify(page, cluster, command);
@@ -200,7 +200,7 @@ function memberEntries(page: PageController, cluster: ClusterHandle, node: NodeF
 
 export function buildMessageMenu(
   cluster: ClusterHandle,
-  { menu, reasons }: CoreUiWords['stage'],
+  { menu, reasons }: CoreUiWords['stageMenus'],
   { id: message, deliverAt }: Envelope,
 ): MenuEntry[] {
   const waits = deliverAt === null ? reasons.waits : null;
@@ -216,7 +216,7 @@ export function buildMessageMenu(
 
 export function buildLinkMenu(
   cluster: ClusterHandle,
-  { menu, reasons }: CoreUiWords['stage'],
+  { menu, reasons }: CoreUiWords['stageMenus'],
   { a, b }: LinkedNodePair,
   state: LinkCutDirection | null,
 ): MenuEntry[] {

@@ -45,8 +45,8 @@ function menuFor(
   tools: NodeMenuContext,
 ): Omit<StageMenu, 'at'> | null {
   const { frame } = cluster.store.getState();
-  const { stage } = tools.words;
-  const { menu, reasons } = stage;
+  const { stageMenus } = tools.words;
+  const { menu, reasons } = stageMenus;
   switch (target.kind) {
     case 'node': {
       const node = frame.nodes.find(({ id }) => id === target.node);
@@ -67,13 +67,13 @@ function menuFor(
     }
     case 'message': {
       const envelope = frame.inFlight.find(({ id }) => id === target.message);
-      return envelope === undefined ? null : { label: menu.ofMessage, entries: buildMessageMenu(cluster, stage, envelope) };
+      return envelope === undefined ? null : { label: menu.ofMessage, entries: buildMessageMenu(cluster, stageMenus, envelope) };
     }
     case 'link': {
       const link = cuts.links.find(({ key }) => key === target.key);
       return link === undefined
         ? null
-        : { label: menu.ofLink(link.a, link.b), entries: buildLinkMenu(cluster, stage, link, cuts.cut.get(link.key) ?? null) };
+        : { label: menu.ofLink(link.a, link.b), entries: buildLinkMenu(cluster, stageMenus, link, cuts.cut.get(link.key) ?? null) };
     }
     case 'handle':
       return {

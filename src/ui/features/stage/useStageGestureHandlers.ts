@@ -6,7 +6,7 @@ import type { StagePointerTool } from '../../../session/contract/pageState.ts';
 import type { LinkEnd, RunCommand } from '../../../trace/command.ts';
 import type { MessageId } from '../../../trace/ids.ts';
 import { showClientHistory } from '../../state/clusterActions.ts';
-import { useWords } from '../../state/language.tsx';
+import { loadAllWords, useWords } from '../../state/language.tsx';
 import { useCluster, usePage } from '../../state/PageProvider.tsx';
 import { pointerPositionIn } from '../../state/highlights.ts';
 import { skipLessonAnswerPlayback } from '../../state/storyNavigation.ts';
@@ -67,7 +67,9 @@ export function useStageGestureHandlers(scene: StageGestureContext): StageGestur
   };
 
   const menu = (target: StagePointerTarget, at: Point) =>
-    void import('./targetMenu.ts').then(({ openStageContextMenu }) => openStageContextMenu({ page, cluster, words, scene }, target, at));
+    void Promise.all([import('./targetMenu.ts'), loadAllWords(words)]).then(([{ openStageContextMenu }, all]) =>
+      openStageContextMenu({ page, cluster, words: all, scene }, target, at),
+    );
 
   const slice = (drawn: CutLineDrag) => {
     const before = drawn.line === null ? null : (cuts.picture.lines[drawn.line] ?? null);
