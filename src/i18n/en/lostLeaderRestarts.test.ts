@@ -1,4 +1,4 @@
-/** Compares the answers for real logs of Nomad, Consul, Vault and NATS with what was done, where processes start and end. */
+/** Compares the answers for real logs of Nomad, Consul, Vault and NATS with what was done, where processes start, freeze and end. */
 import { describe, expect, it } from 'vitest';
 import { assertDefined } from '../../base/assert.ts';
 import { importNamedTexts, leadersAndViolations, loadExcerpts, type NamedText } from '../../importers/read.testkit.ts';
@@ -79,4 +79,8 @@ it.each([
     [name, '2026-12-31T09:40:00.000Z [INFO]  agent: requesting shutdown\n'],
   ]);
   expect(files[1]?.format).toBe(format);
+});
+
+it.each(['leaderFrozen', 'followersFrozen'])('in %s, one side reacts too late for the network to be the likelier cause', (name) => {
+  expect(words.headline(explain(filesOf(name)))).toContain('a network failure or a frozen machine');
 });

@@ -209,11 +209,22 @@ export const diagnosePartitionedLeader: LeaderLossCauseDetector = (context) => {
     cause: 'network',
     certain,
     rivals: ['stalled'],
+    ...(!certain && isOneSideLate(context) && { isTie: true }),
     who: [leader, ...cutOffWithLeader(context)],
     went,
     wasnt: buildLeaderLossStatement('notStalled', certain ? [quorumLost, candidacies[0]] : []),
   };
 };
+
+/**
+ * In a partition, a leader's lease ends before any follower's timer fires, and those fire soon after. Returns whether either side was
+ * later than that, as it would be after a freeze.
+ */
+function isOneSideLate({ evidence, quorumLost, missed: [first], timeout }: LeaderLossFacts): boolean {
+  const { hasLeaderLease, reactions } = evidence.parts.profile;
+  if (hasLeaderLease !== true || quorumLost === undefined || first === undefined) return false;
+  return quorumLost.at > first.latest || first.at > quorumLost.latest + reactions.followerAfterLeader * timeout;
+}
 
 /**
  * Checks one possible cause of a lost leader: connections between members failed. This diagnosis is never certain, because a
@@ -253,7 +264,7 @@ export const diagnoseUnreachableMembers: LeaderLossCauseDetector = (context) => 
   );
   if (went.length === 0) return undefined;
   // Both sides were running: the leader stepped down, and the others reported losing it.
-  if (leader !== undefined && quorumLost !== undefined && missed.length > 0 && absent.length === 0)
+  if (leader !== undefined && quorumLost !== undefined && missed.length > 0 && absent.length === 0 && !isOneSideLate(context))
     return { cause: 'network', certain: false, rivals: ['stalled'], who: [leader, ...cutOffWithLeader(context)], went };
   const who = [...new Set(lines.flatMap(({ peer }) => peer ?? []))];
   const heard =
