@@ -120,6 +120,17 @@ describe('recording', () => {
     expect(results().steps.filter(({ problem }) => problem !== null)).toEqual([]);
   });
 
+  it.each<[string, (document: ScenarioDocument) => ScenarioDocument, number]>([
+    ['deletion', (document) => spliceSteps(document, 1, 1, []), 1],
+    ['change', (document) => spliceSteps(document, 1, 1, [{ run: 9 }]), 1],
+    ['move', (document) => moveStep(document, 1, 2), 2],
+  ])('selects a step when its %s is undone', async (_, edit, shown) => {
+    const { page } = await open({ steps: [1, 2, 3, 4].map((run) => ({ run })) });
+    await editRecording(page, edit, 1, shown);
+    await moveInUndoHistory(page, -1);
+    expect(recorderStore.getState().selected).toBe(1);
+  });
+
   it('refuses an invalid edit, undoes and redoes valid ones, and survives being saved', async () => {
     const { page, sentences, results } = await open({ steps: [{ run: 100 }] });
     for (const run of [200, -1]) await editRecording(page, (document) => spliceSteps(document, 0, 1, [{ run }]), 0);

@@ -8,7 +8,7 @@ import type { PageController } from '../../../session/contract/page.ts';
 import type { RecordingChange } from '../../../session/contract/recording.ts';
 import type { RefusalOrErrorMessage } from '../../../session/contract/refusalReason.ts';
 import type { RunStory } from '../../../session/contract/runStory.ts';
-import { compareRecordings, type RecordingEdit } from '../../../session/facts/recorder/recordingEdit.ts';
+import { compareRecordings, findEditedStep, type RecordingEdit } from '../../../session/facts/recorder/recordingEdit.ts';
 import { isAssertionStep } from '../../../session/facts/recorder/recordingFacts.ts';
 import { runAsPendingOperation } from '../../../session/page/busy.ts';
 import { createSessionStorageItem, tryOr } from '../../../session/page/storage/deviceStorage.ts';
@@ -172,15 +172,16 @@ export function insertStep(page: PageController, step: StepDocument): Promise<bo
 
 /** Undoes (-1) or redoes (1) a change of the document. */
 export function moveInUndoHistory(page: PageController, by: -1 | 1): Promise<boolean> {
-  return enqueue(page, async () => {
-    const { versions, version } = recorderStore.getState();
+  return enqueue(page, async (current) => {
+    const { versions, version, selected } = recorderStore.getState();
     const text = versions[version + by];
     if (text === undefined) {
       page.notify('info', { kind: by < 0 ? 'nothingToUndo' : 'nothingToRedo' });
       return false;
     }
+    const show = tryOr(() => findEditedStep(parseRecording(current), parseRecording(text), selected), null) ?? Infinity;
     setHistory({ versions, version: version + by });
-    const isDone = await send(page, { kind: 'edit', text, show: Infinity });
+    const isDone = await send(page, { kind: 'edit', text, show });
     if (!isDone) setHistory({ versions, version });
     return isDone;
   });
