@@ -115,6 +115,35 @@ test('a story opens in the recorder, and plays with a new chapter', { tag: '@ful
   await expect(page.getByRole('region', { name: 'Story' })).toContainText('Watch S1.');
 });
 
+test('unsaved forms survive other tabs, edits and a reload, and stopping saves them', { tag: '@full' }, async ({ page }) => {
+  const recorder = new RecorderPage(page);
+  await recorder.recordWrite();
+  const text = page.getByLabel('What the reader sees');
+  await recorder.press('Change step 1', 'Edit as JSON');
+  await page.getByRole('textbox', { name: 'Edit as JSON' }).fill('{"run": 777}');
+  await recorder.press('Change step 3', 'Add a chapter text');
+  await page.getByLabel('Chapter title').fill('x'.repeat(41));
+  await text.fill('Watch S1.');
+  await page.getByLabel('Chapter title').press('Enter');
+  const error = page.getByRole('listitem').getByRole('alert');
+  await expect(error).toBeInViewport({ ratio: 0.9 });
+  for (const name of ['JSON', 'Steps']) await page.getByRole('tab', { name }).click();
+  await expect(text).toHaveValue('Watch S1.');
+  await recorder.press('Change step 2', 'Delete');
+  await page.reload();
+  await expect(page.getByRole('listitem').filter({ has: text })).toContainText('Run for 500 ms');
+
+  await page.getByRole('tab', { name: 'JSON' }).click();
+  await recorder.press('Stop recording');
+  await expect(error).toContainText('at most 40 characters');
+  await expect(error).toBeInViewport({ ratio: 0.9 });
+  await page.getByLabel('Chapter title').fill('Short');
+  await recorder.press('Stop recording');
+  await recorder.playground.key('PageDown');
+  await expect(page.getByRole('region', { name: 'Story' })).toContainText('Watch S1.');
+  expect((await recorder.playground.cluster.now()).time).toBe(1277);
+});
+
 test('Back leaves a recording in one step, and Forward brings it back', { tag: '@full' }, async ({ page }) => {
   const playground = await Playground.openDefault(page);
   const recorder = new RecorderPage(page);

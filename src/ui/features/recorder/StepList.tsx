@@ -1,7 +1,7 @@
 // The recording's steps in plain words, and the buttons that add to them.
 
 import { CircleCheck, Redo2, Undo2 } from 'lucide-react';
-import { useMemo } from 'react';
+import { useEffect, useMemo, useRef } from 'react';
 import { useStore } from 'zustand';
 import { findChapterStep, withValueAt } from '../../../scenarios/recording/editSteps.ts';
 import { countStepsDone } from '../../../session/facts/recorder/recordingFacts.ts';
@@ -31,9 +31,18 @@ export function StepList() {
     const endTimes = results.steps.map(({ at }) => at.time);
     return { scenario, ids: results.nodes, chapterSteps: (scenario.chapters ?? []).map((chapter) => findChapterStep(chapter, endTimes)) };
   }, [scenario, results]);
+  const list = useRef<HTMLDivElement>(null);
+  const refused = useStore(recorderStore, (state) => state.refused);
+  // These run after the selected row has scrolled into view, and take precedence.
+  useEffect(() => {
+    list.current?.querySelector('form')?.scrollIntoView({ block: 'nearest' });
+  }, []);
+  useEffect(() => {
+    if (refused !== null) list.current?.querySelector('[role=alert]')?.scrollIntoView({ block: 'nearest' });
+  }, [refused]);
   return (
     <>
-      <div className={styles.list} data-recorded-steps>
+      <div ref={list} className={styles.list} data-recorded-steps>
         <StartRow />
         {first > 0 && (
           <Button look="quiet" onClick={() => selectStep(page, first - 1)}>

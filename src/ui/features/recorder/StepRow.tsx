@@ -3,6 +3,7 @@
 import { BookOpen, Check, Ellipsis, GripVertical, Minus, Trash2, X } from 'lucide-react';
 import { type KeyboardEvent, memo, useEffect, useRef, useState } from 'react';
 import { useStore } from 'zustand';
+import { useShallow } from 'zustand/react/shallow';
 import { addWaits, moveStep, spliceSteps, withValueAt } from '../../../scenarios/recording/editSteps.ts';
 import type { PageController } from '../../../session/contract/page.ts';
 import type { RecordedStepResult } from '../../../session/contract/recording.ts';
@@ -12,8 +13,9 @@ import { Button } from '../../components/Button.tsx';
 import { IconMenu } from '../../components/Controls.tsx';
 import { usePage } from '../../state/PageProvider.tsx';
 import { editRecording, recorderStore, selectStep } from '../../state/recorder/recording.ts';
+import { openDraft, type StepDraft, stepDraftStore } from '../../state/recorder/stepDrafts.ts';
 import { useRecorderWords } from '../../state/recorder/useRecording.ts';
-import { ChapterForm, StepJsonForm } from './StepForms.tsx';
+import { StepForm } from './StepForms.tsx';
 import { StepSentence } from './StepSentence.tsx';
 import styles from './Steps.module.css';
 
@@ -42,7 +44,7 @@ export const StepRow = memo(function Row({ scenario, step, index, result, ids, c
   const words = useRecorderWords();
   const isSelected = useStore(recorderStore, ({ selected }) => selected === index);
   const earlierValue = useStore(recorderStore, ({ edit }) => (edit?.replaced?.index === index ? words.earlierValue(edit) : null));
-  const [form, setForm] = useState<'json' | { chapter: number | null } | null>(null);
+  const { drafts, opened, openForm } = useStepForms(scenario, index);
   const [isDropTarget, setDropTarget] = useState(false);
   const row = useRef<HTMLLIElement>(null);
   useEffect(() => {
@@ -54,12 +56,11 @@ export const StepRow = memo(function Row({ scenario, step, index, result, ids, c
   const Icon = statusIcons[status];
   const names = result?.names ?? [];
   const count = scenario.steps?.length ?? 0;
-  const place = { index, onClose: () => setForm(null) };
   const entries = [
     ...(index > 0 ? [{ ...words.moveUp, run: () => move(page, index, index - 1) }] : []),
     ...(index < count - 1 ? [{ ...words.moveDown, run: () => move(page, index, index + 1) }] : []),
-    { label: words.editJson, run: () => setForm('json') },
-    ...(chapterSteps.includes(index) ? [] : [{ label: words.chapter.add, run: () => setForm({ chapter: null }) }]),
+    { label: words.editJson, run: () => openForm('json') },
+    ...(chapterSteps.includes(index) ? [] : [{ label: words.chapter.add, run: () => openForm('newChapter') }]),
     { ...words.remove, bad: true, run: () => void replace(page, index) },
   ];
   return (
@@ -99,20 +100,15 @@ export const StepRow = memo(function Row({ scenario, step, index, result, ids, c
       <span className={styles.time}>{result && words.moment(result.at, scenario.network?.mode === 'manual')}</span>
       <IconMenu label={words.stepMenu(index + 1)} icon={<Ellipsis size={15} aria-hidden />} entries={entries} />
       {result && <StepProblem index={index} result={result} />}
-      {form === 'json' && <StepJsonForm key={JSON.stringify(step)} {...place} step={step} />}
-      {form !== null && form !== 'json' && <ChapterForm {...place} {...form} />}
+      {drafts.map((draft) => (
+        <StepForm key={draft.id} draft={draft} autoFocus={draft.subject === opened && !draft.isEdited} />
+      ))}
       <RefusedEdit index={index} />
-      {form === null &&
+      {drafts.length === 0 &&
         scenario.chapters?.map(
           ({ name, text }, chapter) =>
             chapterSteps[chapter] === index && (
-              <button
-                key={chapter}
-                type="button"
-                className={styles.chapter}
-                title={words.chapter.edit}
-                onClick={() => setForm({ chapter })}
-              >
+              <button key={chapter} type="button" className={styles.chapter} title={words.chapter.edit} onClick={() => openForm(chapter)}>
                 <BookOpen size={14} aria-hidden /> <strong>{name}</strong> {[text].flat().join(' ')}
               </button>
             ),
@@ -120,6 +116,20 @@ export const StepRow = memo(function Row({ scenario, step, index, result, ids, c
     </li>
   );
 });
+
+/** `opened` is the form that was opened from this row. One that comes back with the list must not take the focus. */
+function useStepForms(scenario: ScenarioDocument, index: number) {
+  const drafts = useStore(
+    stepDraftStore,
+    useShallow((all) => all.filter(({ step }) => step === index)),
+  );
+  const [opened, setOpened] = useState<StepDraft['subject'] | null>(null);
+  const openForm = (subject: StepDraft['subject']) => {
+    setOpened(subject);
+    openDraft(scenario, index, subject);
+  };
+  return { drafts, opened, openForm };
+}
 
 /** The step's number, which selects it, drags it, and takes the keys. */
 function StepHandle({ index, count }: { index: number; count: number }) {

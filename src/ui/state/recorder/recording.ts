@@ -2,6 +2,7 @@
 
 import { createStore } from 'zustand/vanilla';
 import { parseJson } from '../../../scenarios/decode/json.ts';
+import { ScenarioError } from '../../../scenarios/decode/reader.ts';
 import { formatScenarioJson } from '../../../scenarios/export/export.ts';
 import { setupToScenarioFields } from '../../../scenarios/export/writeRun.ts';
 import type { PageController } from '../../../session/contract/page.ts';
@@ -19,6 +20,8 @@ import { modeOfRun } from '../mode.ts';
 import { asRecord } from '../persistentStore.ts';
 import { forgetRecording, returnToFreePlay } from '../runPreview.ts';
 import { revealOpenedRun } from '../navigation.ts';
+import { showPanel } from '../uiStore.ts';
+import { applyDraft, closeDraft, moveDraftsWithSteps, setDrafts, stepDraftStore } from './stepDrafts.ts';
 
 /** The texts that the document has had, oldest first, and the index of the current one. */
 interface UndoHistory {
@@ -63,6 +66,7 @@ function setHistory(history: UndoHistory): void {
 function addVersion(text: string, isSameRecording: boolean): void {
   const { versions, version } = recorderStore.getState();
   if (versions[version] === text) return;
+  if (!isSameRecording) setDrafts([]);
   const earlier = isSameRecording ? versions.slice(0, version + 1).slice(-Math.ceil(MAX_HISTORY_CHARACTERS / text.length)) : [];
   setHistory({ versions: [...earlier, text], version: earlier.length });
 }
@@ -83,10 +87,12 @@ export function watchRecordings(page: PageController): void {
     const { story, setup } = store.getState();
     if (story?.recording === undefined) return;
     addVersion(story.document, isSameRecording);
-    const edit =
-      isSameRecording && before?.recording
-        ? compareRecordings(parseRecording(before.document), before.recording, parseRecording(story.document))
-        : null;
+    let edit: RecordingEdit | null = null;
+    if (isSameRecording && before?.recording) {
+      const [earlier, later] = [parseRecording(before.document), parseRecording(story.document)];
+      edit = compareRecordings(earlier, before.recording, later);
+      moveDraftsWithSteps(earlier, later);
+    }
     recorderStore.setState({ selected: story.recording.changedStep, edit, refused: null, isPicking: false });
     // The user has run it again without its bug, which bypasses the document.
     if (story.changed) void changeRecordingSetup(page, setup);
@@ -121,10 +127,17 @@ function countAssertions(story: RunStory | null): number {
   return story?.document ? (parseRecording(story.document).steps ?? []).filter(isAssertionStep).length : 0;
 }
 
-/** Opens the document as any other scenario: a story from its start, and otherwise at the same time. */
+/** Saves the open forms, and opens the document as any other scenario: a story from its start, and otherwise at the same time. */
 export async function stopRecording(page: PageController): Promise<void> {
   const time = page.clock.now();
   const { store } = page.first;
+  for (const { id, step, isEdited, name, text } of stepDraftStore.getState()) {
+    if (!isEdited || name + text === '') closeDraft(id);
+    else if (!(await saveDraft(page, id))) {
+      selectStep(page, step);
+      return showPanel('steps');
+    }
+  }
   if (!(await page.openScenario(store.getState().story?.document ?? '', ''))) return;
   forgetRecording();
   if (modeOfRun(store.getState()) === 'story') return;
@@ -158,6 +171,26 @@ export function editRecording(
   show = step,
 ): Promise<boolean> {
   return enqueue(page, (text) => send(page, { kind: 'edit', text: formatScenarioJson(edit(parseRecording(text))), show }, step));
+}
+
+/** Applies a form's text and closes the form. If the text is invalid, the form stays, and its step gets the message. */
+export function saveDraft(page: PageController, id: number): Promise<boolean> {
+  return enqueue(page, async (current) => {
+    const draft = stepDraftStore.getState().find((each) => each.id === id);
+    if (draft === undefined) return true;
+    const { step } = draft;
+    const endTimes = page.first.store.getState().story?.recording?.steps.map(({ at }) => at.time) ?? [];
+    try {
+      const text = formatScenarioJson(applyDraft(parseRecording(current), draft, endTimes));
+      const isSaved = await send(page, { kind: 'edit', text, show: step }, step);
+      if (isSaved) closeDraft(id);
+      return isSaved;
+    } catch (error) {
+      if (!(error instanceof ScenarioError)) throw error;
+      recorderStore.setState({ refused: { step, reason: { kind: 'document', defect: error.message } } });
+      return false;
+    }
+  });
 }
 
 /** Runs the same steps with other settings. */
