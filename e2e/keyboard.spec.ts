@@ -35,6 +35,28 @@ test('keyboard shortcuts write, select, crash, freeze, trigger a timeout and ope
   await expect(page.getByRole('dialog', { name: 'What the marks mean' })).toContainText(termMark);
 });
 
+for (const [view, keys] of Object.entries({
+  'the request form': ['s'],
+  'the request form in the side panel': ['Shift+E', 's'],
+  'the presenter': ['Shift+P'],
+  'the experiments': ['Shift+N'],
+  'the clip dialog': ['Enter'],
+})) {
+  test(`Esc returns the focus from ${view}`, { tag: '@full' }, async ({ page }) => {
+    const playground = await FreePlayPage.open(page);
+    await playground.leader();
+    const share = page.getByRole('button', { name: 'Share' });
+    for (const key of keys) await share.press(key);
+    if (view === 'the clip dialog') {
+      await page.getByRole('button', { name: 'Make a clip' }).press('Enter');
+      await page.getByRole('dialog', { name: 'Clip for slides' }).waitFor();
+    }
+    await page.locator(':focus:not(button)').waitFor();
+    await page.keyboard.press('Escape');
+    await expect(share).toBeFocused();
+  });
+}
+
 test.describe('with everything shown', { tag: '@full' }, () => {
   test.use({ everything: true });
 

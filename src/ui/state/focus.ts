@@ -72,12 +72,12 @@ function onFocusIn(target: EventTarget | null): void {
 }
 
 /**
- * Handles the focus leaving an element that still exists, after a click on the background or Escape in a field. There is then
- * nothing to restore.
+ * Handles the focus leaving an element that is still visible, as after a click on the background. There is then nothing to restore.
+ * An element that was hidden, by another mode or while a dialog loads, stays in the history.
  */
 function onFocusOut(target: EventTarget | null): void {
   queueMicrotask(() => {
-    if (isFocusable(target) && target.isConnected && isNothingFocused() && current?.element === target) {
+    if (isFocusable(target) && target.checkVisibility() && isNothingFocused() && current?.element === target) {
       current = null;
       remember(null);
     }
@@ -89,12 +89,16 @@ function remember(place: FocusTarget | null): void {
 }
 
 function restore(): void {
-  if (current === null || current.element.isConnected || !isNothingFocused()) return;
+  if (current?.element.isConnected === false && isNothingFocused()) returnFocus();
+}
+
+/** Focuses the latest element in the history that is visible, and outside `leaving`. */
+export function returnFocus(leaving?: Element): void {
   current = null;
   for (let last = focusHistory.at(-1); last !== undefined && last !== null; last = focusHistory.at(-1)) {
     const { element, byKey } = last;
     // Skip text fields that were focused by pointer: they would bring up a phone's keyboard and swallow the page's shortcuts.
-    if (element.isConnected && element.checkVisibility() && (byKey || !element.matches(FIELD_SELECTOR))) {
+    if (!leaving?.contains(element) && element.checkVisibility() && (byKey || !element.matches(FIELD_SELECTOR))) {
       if (byKey) element.focus({ preventScroll: true });
       else focusWithoutRing(element);
       return;

@@ -12,6 +12,7 @@ import { ruleByReadMode } from '../../../session/facts/readModeRules.ts';
 import { Button } from '../../components/Button.tsx';
 import { PaperSectionTag } from '../../components/InlineMarks.tsx';
 import { Popover } from '../../components/Menu.tsx';
+import { returnFocus } from '../../state/focus.ts';
 import { translateToPageLanguage, useAllWords } from '../../state/language.tsx';
 import { useCluster, useClusterState, usePage, usePageState } from '../../state/PageProvider.tsx';
 import { stampWithSession, nextClientSequenceNumber } from './useClientBarState.ts';
@@ -184,6 +185,7 @@ export function ClientForm({ onSend }: { onSend: (to: NodeId, asked: ClientReque
     if (event.key !== 'Escape' || !(event.target instanceof HTMLElement)) return;
     event.stopPropagation();
     event.target.blur();
+    returnFocus(event.currentTarget);
     if (page.store.getState().tool === 'client') page.setTool('select');
   };
   const submitLabel = draft.operation === 'read' ? words.read : words.write;
