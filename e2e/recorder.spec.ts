@@ -23,7 +23,7 @@ test('a reload keeps a recording and its undo history, and so does stopping it',
   await page.reload();
   await expect(recorder.steps).toHaveText(steps);
   await recorder.press('Undo');
-  await expect(recorder.steps.last()).toContainText('Assert that x = apple is gone');
+  await expect(recorder.steps.last()).toContainText('Assert that x = apple is absent');
   expect(await accessibilityViolationsInBothThemes(page)).toEqual([]);
   await page.keyboard.press('ControlOrMeta+Shift+z');
   await expect(recorder.steps).toHaveText(steps);

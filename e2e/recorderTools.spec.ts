@@ -21,7 +21,7 @@ test('the Playwright test generated from a recorded lost write passes', { tag: '
   await expect(page.getByRole('region', { name: /^Step \d+ in Playwright$/ })).toContainText('cluster.until');
   await openTab(page, 'Playwright');
   const source = (await page.getByRole('region', { name: 'The generated test' }).textContent()) ?? '';
-  expect(source).toContain("test('x = apple is gone from the log of every node that is up',");
+  expect(source).toContain("test('x = apple is absent from the log of every node that is up',");
   expect(source).toContain('const old = await cluster.leader();');
   expect(await accessibilityViolationsInBothThemes(page)).toEqual([]);
   await runGeneratedTest(source, recorder.playground.cluster);

@@ -42,7 +42,7 @@ export class RecorderPage {
     await playground.takeSuggestedAction(/to old leader$/);
     await playground.takeSuggestedAction('Heal the network');
     await this.press('Add assertion');
-    await this.press(/^x = apple is gone/);
+    await this.press(/^x = apple is absent/);
     await expect(page.getByRole('heading', { name: 'The assertion fails.' })).toBeVisible();
     await this.press('Wait until it passes');
     await expect(page.getByText('The assertion passes in this run.')).toBeVisible();

@@ -75,9 +75,9 @@ function containedWrite(log: unknown, path: ValuePath): EditableText | null {
 
 function describeNodeField(node: EditableText, field: string, value: unknown, path: ValuePath): EditableText {
   const described = describeValue(value, path);
-  const [held, gone] = [containedWrite(value, path), containedWrite(only(value, 'not'), [...path, 'not'])];
+  const [held, absent] = [containedWrite(value, path), containedWrite(only(value, 'not'), [...path, 'not'])];
   if (held !== null) return phrase`${held} is in the log of ${node}`;
-  if (gone !== null) return phrase`${gone} is gone from the log of ${node}`;
+  if (absent !== null) return phrase`${absent} is absent from the log of ${node}`;
   if (field === 'up' && typeof value === 'boolean') return phrase`${node} is ${value ? 'up' : 'down'}`;
   if (field === 'role' && typeof value === 'string') return phrase`${node} is a ${described}`;
   if (field === 'term' && typeof value === 'number') return phrase`${node} is in term ${described}`;
@@ -167,9 +167,9 @@ const plain = (value: unknown): string => truncateText(editableToPlainText(descr
 /** Says in a few words, which follow a node's name on the stage, what that node has instead of the expected value. */
 export function labelDifference({ data: { path, expected, actual } }: ExpectationMismatch): string {
   const [, , field = '', ...rest] = path;
-  const [held, gone] = [containedWrite(expected, []), containedWrite(only(expected, 'not'), [])];
+  const [held, absent] = [containedWrite(expected, []), containedWrite(only(expected, 'not'), [])];
   if (held !== null) return `lacks ${editableToPlainText(held)}`;
-  if (gone !== null) return `has ${editableToPlainText(gone)}`;
+  if (absent !== null) return `has ${editableToPlainText(absent)}`;
   if (field === 'state' && rest.length === 1) return actual === undefined ? `has no ${rest[0]}` : `has ${rest[0]} = ${plain(actual)}`;
   if (field === 'up') return actual === true ? 'is up' : 'is down';
   const name = field === 'logTerms' ? 'log' : nameOf(String(field));
@@ -179,9 +179,9 @@ export function labelDifference({ data: { path, expected, actual } }: Expectatio
 /** Says what was expected and what is there instead. */
 export function describeDifference({ path: place, data: { path, expected, actual } }: ExpectationMismatch): string {
   const [part, node, field, ...rest] = path;
-  const [held, gone] = [containedWrite(expected, []), containedWrite(only(expected, 'not'), [])];
+  const [held, absent] = [containedWrite(expected, []), containedWrite(only(expected, 'not'), [])];
   if (held !== null) return `Expected ${editableToPlainText(held)} in ${node}’s log, but it isn’t there.`;
-  if (gone !== null) return `Expected ${editableToPlainText(gone)} to be gone, but ${node}’s log has it.`;
+  if (absent !== null) return `Expected ${editableToPlainText(absent)} to be absent from ${node}’s log, but it is there.`;
   if (field === undefined && path.at(-1) === 'leader' && only(expected, 'not') === null)
     return 'Expected a leader that can commit, but there is none.';
   const ofNode = field === 'state' ? `${rest.join('.')} on ${node}` : `${node}’s ${[field, ...rest].join('.')}`;

@@ -52,13 +52,13 @@ describe('recording', () => {
     await startRecording(page);
     await loseWrite();
     const gone = assertDefined(
-      offerAssertions(state().frame, [], { kind: 'cluster' }).find((each) => words.condition(each.expect).includes('gone')),
+      offerAssertions(state().frame, [], { kind: 'cluster' }).find((each) => words.condition(each.expect).includes('absent')),
       'the element',
     );
     await insertStep(page, { expect: gone.expect });
     expect(verdict()).toBe('The assertion fails.');
     expect(words.problem(assertDefined(results().steps[8]?.problem, 'the problem'))).toMatch(
-      /^Expected x = apple to be gone, but S\d’s log has it/,
+      /^Expected x = apple to be absent from S\d’s log/,
     );
     expect(results().steps[8]?.passesAfterMs).toBeGreaterThan(0);
     await editRecording(page, (document) => addWaits(document, 8), 8);
@@ -69,7 +69,7 @@ describe('recording', () => {
       'Write x = apple to “old”',
       'Wait until a leader exists that can commit',
       'Heal the network',
-      'Wait until x = apple is gone from the log of every node that is up',
+      'Wait until x = apple is absent from the log of every node that is up',
     ]);
     for (let seed = 1; seed <= 10; seed += 1) {
       const other = decodeScenario(JSON.stringify({ ...scenario(), seed }));
@@ -203,7 +203,7 @@ describe('recording', () => {
     const { page, state } = await open({ steps: [{ run: 600 }, { propose: { to: { who: 'leader' }, set: ['x', '1'] } }] });
     await page.playTo(800);
     const unmet = offerAssertions(state().frame, [], { kind: 'cluster' }).filter(({ kind }) => kind === 'unmet');
-    expect(unmet.map((each) => words.condition(each.expect))).toEqual(['x = 1 is gone from the log of every node that is up']);
+    expect(unmet.map((each) => words.condition(each.expect))).toEqual(['x = 1 is absent from the log of every node that is up']);
   });
 
   it('crashes whoever leads, even if that node has a name from earlier', async () => {
