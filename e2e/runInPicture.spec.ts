@@ -114,3 +114,11 @@ test.describe('with everything shown', { tag: '@full' }, () => {
     expect(texts).toMatch(new RegExp(`${await playground.leader()} ?leader`));
   });
 });
+
+test('a dropped clip is said to contain no run', { tag: '@full' }, async ({ page }) => {
+  for (const type of ['image/gif', 'video/mp4']) {
+    const playground = await Playground.openDefault(page);
+    await drop(page, type.replace('/', '.'), type, 'frames');
+    await expect(playground.messages).toContainText('A GIF or a video doesn’t contain a run.');
+  }
+});

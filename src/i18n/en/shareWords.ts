@@ -134,6 +134,7 @@ export const imageExportWords = {
     return [...earlier, ...later].join('   ');
   },
   noRun: 'This picture contains no run. Some programs remove the run when they send pictures. Ask for the file or the link.',
+  noRunInClip: 'A GIF or a video doesn’t contain a run. Ask for the link, or for a PNG or SVG saved from Share.',
 };
 
 /** Labels of the dialog that shows the HTML for embedding a run in another page. */

@@ -34,6 +34,7 @@ export async function findNonScenarioOpener(page: PageController, files: readonl
     return () => openCodeFile(page, first);
   }
   return (
+    (await clipOpener(page, first)) ??
     (await imageOpener(page, first)) ??
     (await savedRunOpener(page, first, name)) ??
     (await experimentOpener(page, first, name)) ??
@@ -53,6 +54,12 @@ async function savedRunOpener(page: PageController, file: File, name: string): P
     const reason = typeof failure === 'string' ? { kind: 'notMade' as const, error: failure } : failure;
     page.notify('bad', { kind: 'documentRefused', document: name, reason });
   };
+}
+
+async function clipOpener(page: PageController, file: File): Promise<FileOpener | null> {
+  if (!['image/gif', 'video/mp4', 'video/webm'].includes(file.type)) return null;
+  const { pictures } = await loadWords('asked');
+  return () => page.notify('info', pictures.noRunInClip);
 }
 
 /** Number of bytes read to recognise an image. */
