@@ -1,5 +1,6 @@
 /** Gives the clip dialog the views that it draws. They are wired up here because features may not import each other. */
 import { useMemo } from 'react';
+import { plainText } from '../../i18n/text.ts';
 import type { ClusterHandle } from '../../session/contract/cluster.ts';
 import { isFreePlayRun } from '../../session/facts/story/storyMoments.ts';
 import { RichTextView } from '../components/RichTextView.tsx';
@@ -8,16 +9,21 @@ import { ClipDialog } from '../features/share/clip/ClipDialog.tsx';
 import { ClipHeadline, type ClipViews } from '../features/share/clip/ClipSheet.tsx';
 import { MiniLogsContext, Stage } from '../features/stage/Stage.tsx';
 import { HeadlineTitle, useClusterHeadline } from '../features/stage/StageHeadline.tsx';
+import { useWords } from '../state/language.tsx';
 import { useClusterState, usePageState } from '../state/PageProvider.tsx';
 import { useNarration } from './freePlay/Narration.tsx';
 import { LogsPicture } from './LogsView.tsx';
 
-/** Renders the headline that the page has while it plays. */
+/** Renders the headline that the page has while it plays, without the hints on operating a run that has no clock. */
 function Headline() {
   const cluster = useClusterHeadline({ asIfPlaying: true, standsAlone: true });
   const narration = useNarration(cluster);
   const { title, paragraphs } = useClusterState(isFreePlayRun) ? narration : { title: cluster.title, paragraphs: [cluster.detail] };
-  return <ClipHeadline title={<HeadlineTitle title={title} />} detail={<RichTextView text={paragraphs[0] ?? []} />} />;
+  const words = useWords();
+  const { facts } = cluster;
+  const [detail = []] = paragraphs;
+  const isHint = facts.kind === 'quiet' && facts.detail.kind === 'manual' && plainText(detail) === plainText(words.headline(facts).detail);
+  return <ClipHeadline title={<HeadlineTitle title={title} />} detail={<RichTextView text={isHint ? [] : detail} />} />;
 }
 
 const views: ClipViews = {
