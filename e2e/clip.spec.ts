@@ -173,6 +173,23 @@ test.describe('a clip', { tag: '@full' }, () => {
     await expect(new ClipDialogDriver(page).dialog).toContainText('Imported logs can’t be saved as a clip');
   });
 
+  test('of a story can be one chapter, and has no hint about the page', async ({ page }) => {
+    await Playground.openDefault(page, './#scenario=figure-8-overwritten');
+    const { dialog } = await ClipDialogDriver.open(page);
+    const [from, to] = [dialog.getByLabel('From event'), dialog.getByLabel('To event')];
+    await from.fill('00');
+    await expect(page.locator('[data-layer]').last()).toContainText('event 0');
+    await expect(page.locator('[data-layer] h2 + p')).toBeEmpty();
+    const chapter = dialog.getByRole('combobox', { name: 'Chapter' });
+    await expect(chapter.locator(':checked')).toHaveText('The whole story');
+    await chapter.selectOption('(a) S1’s entry reaches only S2');
+    const end = Number(await to.inputValue());
+    await chapter.selectOption('(b) S5 leads term 3 and writes too');
+    await expect(from).toHaveValue(String(end + 1));
+    await from.fill('3');
+    await expect(chapter.locator(':checked')).toHaveText('Custom stretch');
+  });
+
   test('is made by encoders whose licences come with the site', async ({ request }) => {
     const licences = await (await request.get('./licenses.txt')).text();
     expect(licences).toMatch(/## mediabunny .*\s+Mozilla Public License Version 2\.0/);

@@ -11,6 +11,7 @@ export const clipWords = {
   preview: 'Preview',
   stop: 'Stop',
   stretch: 'Stretch of the run',
+  chapter: { label: 'Chapter', all: 'The whole story', custom: 'Custom stretch' },
   edges: { time: { from: 'From (s)', to: 'To (s)' }, events: { from: 'From event', to: 'To event' } },
   speed: 'Speed',
   speedName: playbackWords.speedWords,

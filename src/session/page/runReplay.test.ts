@@ -29,6 +29,12 @@ it('updates the views before each seek resolves, even past the end, and leaves t
   expect(line.closed).toBe(true);
 });
 
+it('stops between two events of one instant', async () => {
+  const { run, replay } = await replayCrash();
+  await replay.seek(400, run.events - 1);
+  expect(replay.page.first.store.getState().frame).toMatchObject({ time: 400, eventCount: run.events - 1 });
+});
+
 it('fails instead of repeating a frame when its engine has died', async () => {
   const { line, replay } = await replayCrash();
   await replay.seek(100);

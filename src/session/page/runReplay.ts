@@ -32,10 +32,11 @@ export class RunReplay {
   }
 
   /**
-   * Goes to a position on the run's timeline, simulating further if the run hasn't been played that far.
+   * Goes to a position on the run's timeline, simulating further if the run hasn't been played that far. It stops after
+   * `lastEvent` if that instant has more events.
    * @throws if the engine can't replay the run
    */
-  async seek(position: number): Promise<void> {
+  async seek(position: number, lastEvent = Infinity): Promise<void> {
     const { page } = this;
     if ((await this.#opening) !== null) throw new Error('the run could not be opened again');
     const state = page.first.store.getState();
@@ -45,6 +46,11 @@ export class RunReplay {
     else if (position <= state.frame.endTime) page.seekTime(position);
     else if (!(await page.playTo(position))) throw new Error('the run stops before the end of the clip');
     await sent;
+    await this.settle();
+    if (page.first.store.getState().frame.eventCount <= lastEvent) return;
+    const sentAgain = this.#nextChange();
+    page.first.seekEvent(lastEvent, position);
+    await sentAgain;
     await this.settle();
   }
 

@@ -20,6 +20,7 @@ import {
   clipSpeeds,
   findClipPlanProblem,
   GIF_TARGET_BYTES,
+  listClipChapters,
   MAX_CLIP_SECONDS,
   secondsWithinGifTarget,
   suggestClipPlan,
@@ -102,6 +103,7 @@ export function ClipDialog({ onClose, views }: { onClose: () => void; views: Cli
       <fieldset className={styles.settings} disabled={isSaving}>
         <ClipRange
           plan={plan}
+          chapters={listClipChapters(run, suggested)}
           disabled={isSaving}
           onChange={(next, moved) => {
             change({ plan: next });

@@ -33,7 +33,7 @@ export function ClipPreview({ renderer, plan, theme, mode, onError }: ClipPrevie
     const { signal } = controller;
     const show = async (position: number): Promise<void> => {
       if (!(position >= 0 && position <= plan.end)) return;
-      await renderer.draw(context, { position, speed: plan.speed, theme }, signal);
+      await renderer.draw(context, { position, lastEvent: plan.lastEvent, speed: plan.speed, theme }, signal);
       setDrawn(true);
     };
     const play = async (): Promise<void> => {

@@ -17,6 +17,7 @@ import { FramePainter } from './framePainter.ts';
 
 interface ClipFrame {
   readonly position: number;
+  readonly lastEvent: number | undefined;
   readonly speed: number;
   readonly theme: Theme;
 }
@@ -45,7 +46,7 @@ export class ClipRenderer {
       signal.throwIfAborted();
       await this.#ready;
       this.#host.dataset['theme'] = frame.theme;
-      await this.#replay.seek(frame.position);
+      await this.#replay.seek(frame.position, frame.lastEvent);
       flushSync(() => this.#replay.page.setSpeed(frame.speed));
       await this.#replay.settle();
       await this.#paint(context, frame.theme);

@@ -87,10 +87,12 @@ function Caption({ comparedCluster }: { comparedCluster: string | undefined }) {
   const { title, story, frame } = state;
   const axis = timelineAxisOf(state);
   const chapters = story !== null && isRunFollowingStory(story, frame) ? story.chapters : [];
+  const remaining = chapters.filter(({ until }) => frame.eventCount <= until.event);
+  const chapter = remaining.find(({ until }) => frame.time <= until.time) ?? remaining[0];
   return (
     <>
       <span className="clip">
-        <strong>{title ?? app.name}</strong> {comparedCluster ?? chapters.find(({ until }) => frame.eventCount <= until.event)?.name}
+        <strong>{title ?? app.name}</strong> {comparedCluster ?? chapter?.name}
       </span>
       {axis === 'time' && <span>{words.speedName(speed)}</span>}
       <span className={styles.time}>{ui.place(axis, cursorAxisPosition(state, frame.time))}</span>

@@ -14,6 +14,13 @@ export interface ClipPlan {
   readonly speed: number;
   /** The latest position that can be chosen. */
   readonly end: number;
+  /** Later events are left out, because a chapter often begins in the instant in which the one before it ends. */
+  readonly lastEvent?: number | undefined;
+}
+
+export interface ClipChapter extends Pick<ClipPlan, 'from' | 'to' | 'lastEvent'> {
+  readonly letter: string;
+  readonly name: string;
 }
 
 export type ClipPlanProblem = 'empty' | 'range' | 'tooLong';
@@ -62,6 +69,18 @@ export function findClipPlanProblem(plan: ClipPlan): ClipPlanProblem | null {
   if (plan.end === 0) return 'empty';
   if (!(plan.from >= 0 && plan.from < plan.to && plan.to <= plan.end)) return 'range';
   return Math.round(clipSeconds(plan)) > MAX_CLIP_SECONDS ? 'tooLong' : null;
+}
+
+/** Returns the stretch of each chapter, if the run follows a story. A chapter without duration gets the second that leads up to it. */
+export function listClipChapters(run: SavedRun, plan: ClipPlan): ClipChapter[] {
+  const chapters = run.story !== null && isRunFollowingStory(run.story, run) ? run.story.chapters : [];
+  const unit = plan.axis === 'time' ? 'time' : 'event';
+  return chapters.flatMap(({ name, until }, i) => {
+    const to = until[unit];
+    const start = Math.floor(chapters[i - 1]?.until[unit] ?? -1) + 1;
+    const from = start < to ? start : Math.max(0, Math.floor(to - positionsPerSecond(plan)));
+    return from < to && to <= plan.end ? [{ letter: String.fromCharCode(97 + i), name, from, to, lastEvent: until.event }] : [];
+  });
 }
 
 /** Suggests the whole of a story or scenario, and otherwise the latest commands before the playhead with their consequences. */

@@ -27,7 +27,7 @@ export async function encodeClip(renderer: ClipRenderer, { plan, theme, format, 
   const positions = clipFramePositions(plan, framesPerSecond);
   try {
     for (const [i, position] of positions.entries()) {
-      await renderer.draw(context, { position, speed: plan.speed, theme }, signal);
+      await renderer.draw(context, { position, lastEvent: plan.lastEvent, speed: plan.speed, theme }, signal);
       await encoder.addFrame();
       onProgress(Math.floor((100 * (i + 1)) / positions.length));
     }
