@@ -1,9 +1,10 @@
-/** Compares the answers for real logs of Nomad, Consul, Vault and NATS with what was done, where processes start, freeze and end. */
+/** Compares the answers for real logs of six systems with what was done, where processes start, freeze and end. */
 import { describe, expect, it } from 'vitest';
 import { assertDefined } from '../../base/assert.ts';
 import { importNamedTexts, leadersAndViolations, loadExcerpts, type NamedText } from '../../importers/read.testkit.ts';
 import { isMissing } from '../../importers/why/leaderReport.ts';
 import { lostLeaderWords as words } from './lostLeader.ts';
+import { describeTermResets } from './termResetWords.ts';
 
 const recordings = loadExcerpts('restarts.txt');
 const filesOf = (name: string) => assertDefined(recordings.get(name), name);
@@ -16,7 +17,7 @@ const absencesOf = (files: readonly NamedText[]) =>
     .map((span) => words.absence(span));
 
 describe('a second copy of a running server', () => {
-  it.each(['nomadCopy', 'consulCopy', 'vaultCopy', 'natsCopy'])('doesn’t end the leadership in %s', (name) => {
+  it.each(['nomadCopy', 'consulCopy', 'vaultCopy', 'natsCopy', 'mongoCopy'])('doesn’t end the leadership in %s', (name) => {
     expect(words.headline(explain(filesOf(name)))).toMatch(/^\S+ led /);
     expect(absencesOf(filesOf(name))).toEqual([]);
   });
@@ -83,4 +84,27 @@ it.each([
 
 it.each(['leaderFrozen', 'followersFrozen'])('in %s, one side reacts too late for the network to be the likelier cause', (name) => {
   expect(words.headline(explain(filesOf(name)))).toContain('a network failure or a frozen machine');
+});
+
+it('a wiped RabbitMQ node is reported once, however many groups it has', () => {
+  expect(describeTermResets(importNamedTexts(filesOf('rabbitWiped').slice(0, 1)))).toMatchObject([
+    { says: expect.stringMatching(/^r1@localhost restarted without data.* that restart /) as string, lines: [{ file: 0 }] },
+  ]);
+});
+
+it('a queue that is left without a majority comes before its earlier short loss', () => {
+  expect(words.headline(explain(filesOf('rabbitStillDown')))).toMatch(/^r2@localhost /);
+});
+
+it('both members whose absence cost a NATS leader its majority are named', () => {
+  expect(words.headline(explain(filesOf('natsMajority')))).toMatch(/n1 was .*stopped.* n3/);
+});
+
+it('MongoDB’s election of term 2 isn’t taken for the first of a new cluster', () => {
+  expect(causesOf(filesOf('mongoExcerpt'))).toHaveLength(1);
+});
+
+it('a killed Nomad server doesn’t live on into the banner of its next start', () => {
+  const [first] = importNamedTexts(filesOf('jsonRestart')).lanes[0]?.lives ?? [];
+  expect(first?.until.time).toBeLessThan(Date.parse('2026-12-31T09:36:40Z'));
 });

@@ -17,6 +17,7 @@ export const hashicorpFormat: DetectableFormat = {
   signature: HASHICORP_SIGNATURE,
   reader: (record) => new HashicorpReader(record),
   stampOf: hashicorpLineTimestamp,
+  startupPattern: /Loaded configuration from|Starting (?:Consul|Nomad) agent|Vault server configuration|proxy environment/,
   isServerLog: true,
   profiles: hashicorpProfiles,
 };

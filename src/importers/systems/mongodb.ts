@@ -1,7 +1,8 @@
 /** Describes the log of a MongoDB replica set. The primary is the leader, and a dry run is a pre-vote. */
 import { asObject, parseJsonObject } from '../jsonFields.ts';
+import { isFailedStart } from '../why/failedStarts.ts';
 import { NO_CONFIGURATION, parsersById, textPatterns } from './mongodbMessages.ts';
-import { matchLine, msBetween, type SystemDefinition, type SystemLogLine } from './systemDefinition.ts';
+import { matchLine, msBetween, START_WITHOUT_DATA, type SystemDefinition, type SystemLogLine } from './systemDefinition.ts';
 import { reactionTimes } from './systemProfile.ts';
 
 /** The time, severity, component and thread of a line before version 4.4. */
@@ -41,8 +42,7 @@ function markRecoveries(lines: readonly SystemLogLine[]): void {
   for (const line of lines) {
     const { kind, configVersion } = line.facts;
     if (kind === 'start') restart = wasMember ? line : undefined;
-    if (line.facts === NO_CONFIGURATION && restart !== undefined)
-      restart.facts = { kind: 'start', state: { log: { last: 0, from: 1, terms: [] } } };
+    if (line.facts === NO_CONFIGURATION && restart !== undefined) restart.facts = START_WITHOUT_DATA;
     wasMember ||= kind === 'members' || kind === 'leader' || kind === 'role';
     if (configVersion === undefined) continue;
     if (
@@ -56,6 +56,13 @@ function markRecoveries(lines: readonly SystemLogLine[]): void {
     voters = line.facts.state?.voters?.join() ?? voters;
     request = kind === 'members' ? undefined : line;
   }
+}
+
+/** A process that fails to start goes through the steps of an orderly shutdown. */
+function dropShutdownsOfFailedStarts(lines: readonly SystemLogLine[]): void {
+  lines.forEach((line, i) => {
+    if (line.facts.evidence?.detail === 'reasonUnknown' && isFailedStart(lines[i - 1]?.facts.evidence)) line.facts = {};
+  });
 }
 
 export const mongodb: SystemDefinition = {
@@ -79,6 +86,7 @@ export const mongodb: SystemDefinition = {
   reviseLog(lines) {
     dropReplacedPrimaries(lines);
     markRecoveries(lines);
+    dropShutdownsOfFailedStarts(lines);
   },
   parse(text) {
     const prefix = TEXT_PREFIX.exec(text);

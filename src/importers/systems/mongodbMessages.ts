@@ -138,6 +138,8 @@ export const parsersById: Readonly<Record<number, MessageParser>> = {
   // Aborting after a failed invariant() or fassert()
   23080: () => ({ evidence: { kind: 'crash' } }),
   23092: () => ({ evidence: { kind: 'crash' } }),
+  // DBException in initAndListen, terminating
+  20557: ({ error }) => ({ evidence: { kind: 'crash', detail: errorText(error).startsWith('DBPathInUse') ? 'inUse' : 'atStart' } }),
   21392: parseConfiguration,
   // replSetReconfig admin command received from client
   21352: ({ newConfig }) => ({ configVersion: asWholeNumber(asObject(newConfig)?.['version']) }),

@@ -11,6 +11,7 @@ import {
   type LinePattern,
   matchLine,
   msBetween,
+  START_WITHOUT_DATA,
   stated,
   type SystemDefinition,
   type SystemLogLine,
@@ -89,10 +90,12 @@ const queuePatterns: readonly LinePattern[] = [
 
 const STORE_STARTS: LineFacts = {};
 const JOINS: LineFacts = {};
+const HAS_NO_DATA: LineFacts = {};
 
 const nodePatterns: readonly LinePattern[] = [
   [/ra: starting system coordination/, STORE_STARTS],
   [/(?:^|> +|"msg":"\\n )Starting RabbitMQ \d/, { kind: 'start' }],
+  [/DB: virgin node/, HAS_NO_DATA],
   [/DB: joining cluster using remote nodes/, JOINS],
   [/(?:^|> +|"msg":"\\n )node {2,}: ([\w.-]+@[\w.:-]+)/, (self) => ({ self })],
   [/Cluster minority(?:\/secondary)? status detected/, { evidence: stated('noMajority').evidence }],
@@ -222,6 +225,9 @@ function findTransfers(lines: readonly SystemLogLine[]): void {
   }
 }
 
+const showsMembership = ({ facts: { state, group = STORE } }: SystemLogLine): boolean =>
+  group !== STORE || (state?.leader ?? state?.vote) !== undefined;
+
 /** `join_cluster` stops and starts the new node, which isn't a member until then. */
 function dropRestartsBeforeJoining(lines: readonly SystemLogLine[]): void {
   const before = lines.slice(
@@ -231,8 +237,19 @@ function dropRestartsBeforeJoining(lines: readonly SystemLogLine[]): void {
       lines.findIndex(({ facts }) => facts === JOINS),
     ),
   );
-  if (before.some(({ facts: { state, group = STORE } }) => group !== STORE || (state?.leader ?? state?.vote) !== undefined)) return;
+  if (before.some(showsMembership)) return;
   for (const line of before) if (line.facts.evidence?.kind === 'signal') line.facts = {};
+}
+
+/** Marks the starts of a node that had been in a cluster, and has since lost its data. */
+function markStartsWithoutData(lines: readonly SystemLogLine[]): void {
+  let restart: SystemLogLine | undefined;
+  let wasMember = false;
+  for (const line of lines) {
+    if (line.facts.kind === 'start') restart = wasMember ? line : undefined;
+    if (line.facts === HAS_NO_DATA && restart !== undefined) restart.facts = START_WITHOUT_DATA;
+    wasMember ||= showsMembership(line);
+  }
 }
 
 /** Drops the elections of a node's own metadata store. It has one until it joins a cluster, and for good if that uses Mnesia. */
@@ -288,6 +305,7 @@ export const rabbitmq: SystemDefinition = {
     dropRememberedLeaders(lines);
     moveStartsBeforeStore(lines);
     dropRestartsBeforeJoining(lines);
+    markStartsWithoutData(lines);
   },
   reviseGroup(lines) {
     if (lines[0]?.facts.group === STORE) dropUnclusteredStores(lines);

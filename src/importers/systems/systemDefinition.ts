@@ -83,3 +83,5 @@ export const msBetween = (a: SystemLogLine, b: SystemLogLine): number => Math.ab
 export function discardFacts(line: SystemLogLine): void {
   line.facts = { group: line.facts.group, kind: 'note' };
 }
+
+export const START_WITHOUT_DATA: LineFacts = { kind: 'start', state: { log: { last: 0, from: 1, terms: [] } } };

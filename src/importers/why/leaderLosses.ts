@@ -113,7 +113,9 @@ function lossAtStart(evidence: EvidenceIndex, next: LeaderTenure | undefined, is
   const items = findLeaderlessEvidence(evidence, -Infinity, until);
   const noticed = startOfLastSequence(evidence, items) ?? (isOnly && next?.proof.kind === 'won' ? next.proof : undefined);
   if (noticed === undefined) return undefined;
-  const isFirst = (next?.term ?? Infinity) <= 2 || evidence.find('start', -Infinity, noticed.latest).length > 0;
+  // etcd and hashicorp/raft write their first configuration in term 1, and MongoDB elects its first primary in it.
+  const firstTerm = evidence.parts.profile.product === 'mongodb' ? 1 : 2;
+  const isFirst = (next?.term ?? Infinity) <= firstTerm || evidence.find('start', -Infinity, noticed.latest).length > 0;
   if (next !== undefined && isFirst && until - noticed.at < STARTING_TIMEOUTS * evidence.electionTimeout.ms) return undefined;
   // Earlier problems belong to this period without a leader, unless members answered each other in between.
   const first = evidence.find('heard', -Infinity, noticed.at - 1).length > 0 ? noticed : (items[0] ?? noticed);

@@ -433,7 +433,9 @@ function severityOf(change: LeaderChange): number {
   if (wanted) return to === null ? 1e-9 : 1e-6;
   // Cap the upper bound, since a wide range only means that little is known.
   const [min, max] = withoutLeaderMs ?? [0, 0];
-  return 1 + Math.min(max, Math.max(min, to === null ? (change.leaderless?.ms ?? 0) : 0) + 1000);
+  const shown = Math.min(max, Math.max(min, to === null ? (change.leaderless?.ms ?? 0) : 0) + 1000);
+  // A cluster without a majority may log nothing more, so its outage can seem to last no time.
+  return 1 + (to === null && change.delay?.cause === 'noMajority' ? Math.max(shown, 1000) : shown);
 }
 
 const totalSeverity = (changes: readonly LeaderChange[]): number => changes.reduce((sum, change) => sum + severityOf(change), 0);

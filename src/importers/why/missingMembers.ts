@@ -271,14 +271,17 @@ export function explainElectionDelay(context: LeaderLossFacts, missing: readonly
  */
 export function missingMemberStatements(
   { states, noticed, until, quorumLost, leader, absent }: LeaderLossFacts,
-  { who }: LossDiagnosis,
+  { who, cause }: LossDiagnosis,
   missing: readonly MemberStateSpan[],
   delay: ElectionDelay | null,
 ): LeaderLossStatement[] {
   // Followers notice a dead leader only after a timeout.
   const lostAt = Math.min(noticed.at, missing.find(({ member, state }) => member === leader && state === 'down')?.from ?? Infinity);
+  // A NATS leader doesn't log that it lost its majority, so only the diagnosis shows that.
+  const isByOthers = (cause === 'ended' || cause === 'stopped') && noticed.by === leader && !who.includes(leader);
+  const stepDown = quorumLost ?? (isByOthers ? noticed : undefined);
   const named = missing.flatMap((span, i): LeaderLossStatement[] => {
-    const isOfLoss = quorumLost !== undefined && span.from <= quorumLost.latest && span.member !== quorumLost.by;
+    const isOfLoss = stepDown !== undefined && span.from <= stepDown.latest && span.member !== stepDown.by;
     const isDiagnosed = who.includes(span.member) && missing.findIndex(({ member }) => member === span.member) === i;
     // Every fault of the leader makes some connections fail. That alone is no second fault.
     if (span.state === 'unreachable' && !absent.includes(span) && delay?.cause !== 'noMajority') return [];

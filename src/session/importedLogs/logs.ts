@@ -102,6 +102,13 @@ export class ImportedLogs {
     return this.read.eventsByLine[file]?.[this.#firstFrom(file, line + 1) - 1] ?? -1;
   }
 
+  /** Like `momentAt`, but prefers the event of `cluster` if the line has one in several, as the start of a process with many groups does. */
+  momentInCluster(place: LineRef, cluster: number): number {
+    const { trace, eventsByLine } = this.read;
+    const own = eventsByLine[place.file]?.subarray(this.#firstFrom(place.file, place.line), this.#firstFrom(place.file, place.line + 1));
+    return own?.findLast((event) => trace.lanes[trace.events.laneOf(event)]?.cluster === cluster) ?? this.momentAt(place);
+  }
+
   /** Like `momentAt`, for a line whose time is known: returns a cluster's last event in any file by then. */
   momentAtTime(place: LineRef, time: number, cluster: number): number {
     const { trace, axis, eventsByLine } = this.read;

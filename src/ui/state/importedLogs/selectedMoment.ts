@@ -29,5 +29,6 @@ export function selectedMoment(state: LineSelection): number {
   const { logs, selectedLine, leaderSelection } = state;
   const time = timeOfCitedLine(state);
   if (logs === null) return -1;
-  return time === undefined ? logs.momentAt(selectedLine) : logs.momentAtTime(selectedLine, time, leaderSelection?.report.cluster ?? 0);
+  const cluster = leaderSelection?.report.cluster ?? 0;
+  return time === undefined ? logs.momentInCluster(selectedLine, cluster) : logs.momentAtTime(selectedLine, time, cluster);
 }
