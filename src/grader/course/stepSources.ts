@@ -146,7 +146,20 @@ function functionsWithoutOffsets(written: LearnerCodeByStep): DeclarationsByName
   return filterDeclarations(writtenIn(stepsBefore(offsetsStep), written), (name) => names.includes(name) && !(name in adapted));
 }
 
-/** Returns the names of such functions in the source of a step that needs them adapted, because the learner skipped that work. */
+/**
+ * Updates the functions that passed the step about offsets without an edit, so that their copies there hide no change to an earlier step.
+ * @param start the starter source with which that step passed
+ */
+export function withUneditedOffsetsUpdated(written: LearnerCodeByStep, start: string): LearnerCodeByStep {
+  const adapted = written[offsetsStep.id];
+  if (adapted === undefined) return written;
+  const given = splitDeclarations(start);
+  const names: readonly string[] = offsetsStep.functions;
+  const isUnedited = (name: string): boolean => names.includes(name) && name in adapted && adapted[name] === given[name];
+  return { ...written, [offsetsStep.id]: { ...adapted, ...filterDeclarations(writtenIn(stepsBefore(offsetsStep), written), isUnedited) } };
+}
+
+/** Returns the names of unadapted functions in the source of a step that needs them adapted, because the learner skipped that work. */
 export function unadaptedFunctionsIn(step: CourseStep, source: string, written: LearnerCodeByStep): string[] {
   if (step.part !== 'snapshots' || step.id === offsetsStep.id) return [];
   return Object.keys(filterDeclarations(functionsWithoutOffsets(written), (_, declaration) => source.includes(declaration)));

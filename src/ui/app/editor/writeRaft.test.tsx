@@ -147,6 +147,17 @@ describe('with functions that aren’t adapted to snapshots', () => {
   });
 });
 
+it.each([
+  ['first', 'second'],
+  ['adapted', 'adapted'],
+])('after a second version in an early step, the %s one in the step about offsets leads to the %s', async (inOffsets, expected) => {
+  const version = (mark: string): string => `${splitDeclarations(WHOLE_RAFT)['commit']}`.replace('+= 1', `+= 1 /* ${mark} */`);
+  saveExerciseProgress('offsets', { done: true, start: version('first'), written: { commit: version(inOffsets) } });
+  saveExerciseProgress('apply', { done: true, written: { commit: version('second') } });
+  await open('install');
+  expect(editorStore.getState().text).toContain(version(expected));
+});
+
 describe('the ending', () => {
   const words = writeRaftCourseWords.ending;
   const claims = async (): Promise<string[]> => {

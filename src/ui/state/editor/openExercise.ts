@@ -3,13 +3,14 @@
  * matching column, and opens a run in the cluster diagram.
  */
 import { createHash, hashDigest, addTextToHash } from '../../../base/hash.ts';
-import { homeworkStepsOfCoursePart } from '../../../grader/course/courseSteps.ts';
+import { homeworkStepsOfCoursePart, offsetsStep } from '../../../grader/course/courseSteps.ts';
 import {
   mergeUpdatedStarterCode,
   unadaptedFunctionsIn,
   solutionSourceOfStep,
   coursePartStarterSource,
   starterSourceOfStep,
+  withUneditedOffsetsUpdated,
 } from '../../../grader/course/stepSources.ts';
 import { declarationLineRanges } from '../../../grader/course/declarations.ts';
 import { wrapInRuleSignature } from '../../../grader/rules/ruleExercises.ts';
@@ -75,7 +76,7 @@ async function openRule(page: PageController, { id, exercise }: RuleExerciseRef)
 
 async function openStep(page: PageController, { id, step }: Extract<CourseExercise, { is: 'step' }>): Promise<boolean> {
   const file = (await loadWords('editor')).stepFile(step);
-  const written = getSavedLearnerCode();
+  const written = withUneditedOffsetsUpdated(getSavedLearnerCode(), exerciseProgressOf(offsetsStep.id)?.start ?? '');
   const newest = starterSourceOfStep(step, written);
   const before = exerciseProgressOf(id)?.start ?? newest;
   const name = `step/${id}`;
