@@ -68,6 +68,15 @@ test('a rule exercise shows a wrong answer’s violation and real-world bug, and
   await page.goBack();
   await expect(desk.text).toContainText('lastNew < leaderCommit');
   await expect(verdict).toContainText('That’s right.');
+
+  // A passed exercise is presented unsolved, and only the notes have its solution.
+  await desk.playground.chooseFromMore('Present to a room');
+  await expect(room).toContainText(writeRaftCourseWords.rule.headlines.unwritten);
+  const [notes] = await Promise.all([page.context().waitForEvent('page'), room.getByRole('button', { name: 'Notes' }).click()]);
+  await expect(notes.getByRole('main')).toContainText('Math.min(');
+  await notes.close();
+  await room.getByRole('button', { name: 'Leave' }).click();
+  await expect(desk.text).toContainText('lastNew < leaderCommit');
   await page.getByTitle('Parts').click();
   await page.getByRole('menuitem', { name: 'All parts' }).click();
   await expect(page.getByRole('region', { name: 'Start with one rule' })).toContainText('1 of 20');

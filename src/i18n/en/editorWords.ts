@@ -22,6 +22,7 @@ const versionLabels = {
   reset: 'Before the reset',
   file: 'Before a file replaced it',
   version: 'Before you went back',
+  presented: 'Typed while presenting',
   solution: 'Before you took the solution',
   link: 'Before another text replaced it',
   tab: 'From another tab',

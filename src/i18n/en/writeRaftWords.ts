@@ -149,6 +149,8 @@ const assignmentTitle = (stage: CoursePart): string =>
   stage === 'holdOut' ? 'A whole Raft' : `Part ${courseParts.indexOf(stage) + 1}: ${graderWords.stages[stage]}`;
 
 export const writeRaftCourseWords = {
+  /** What each press of the clicker reveals in a presented exercise. */
+  reveals: { mistake: 'A tempting wrong answer', run: 'The run that fails', hint: 'A hint', solution: 'The solution' },
   title: 'Write Raft',
   rules: ruleExerciseTexts,
   steps: courseStepInstructions,

@@ -186,7 +186,7 @@ describe('Write Raft', () => {
   it('a step is passed, in the menu of parts and in the presenter, only while the editor has the text that passed', async () => {
     const place = findCourseExercise('terms') ?? expect.unreachable();
     const presented = async (): Promise<string> =>
-      /<div[^>]*test_.*/.exec(await html(<ExercisePresentationView />))?.[0] ?? expect.unreachable();
+      /<div[^>]*test_.*/.exec(await html(<ExercisePresentationView onNotes={() => undefined} />))?.[0] ?? expect.unreachable();
     const expectFailure = () => until(async () => expect(await presented()).toContain('data-is="notYet"'));
     const GOOD = /data-is="passed"|All \d+ tests pass/;
     saveExerciseProgress('vote', { done: true });

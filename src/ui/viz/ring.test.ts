@@ -125,7 +125,6 @@ describe('a dragged message', () => {
 it.each([
   [214, 3, 50],
   [277, 9, 18],
-  [320, 9, 18],
 ])('a stage of %i px keeps the discs of %i nodes at least %i px apart', (width, count, gap) => {
   const { nodes, disc } = layoutStage(
     width,

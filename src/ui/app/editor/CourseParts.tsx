@@ -2,21 +2,21 @@
  * Views of the programming course "Write Raft" that combine several features: the Code tab for an exercise on one Raft rule,
  * and an exercise or course step in presentation mode.
  */
-import { useEffect, useRef, useState } from 'react';
+import { useEffect, useLayoutEffect, useState } from 'react';
 import { declarationLineRanges } from '../../../grader/course/declarations.ts';
 import { UserCodeEditor } from '../../features/editor/UserCodeEditor.tsx';
 import { TextWithInlineCode, useOpenCourseExercise } from '../../features/editor/TaskColumn.tsx';
 import { SystemsWithSameMistake, RuleVerdictView } from '../../features/editor/RuleColumn.tsx';
 import { FailureDetails, useTestSummary, useTestResults } from '../../features/editor/TestList.tsx';
 import { editorStore, goToLine } from '../../state/editor/editorStore.ts';
-import type { SavedCodeDocument } from '../../state/editor/savedSources.ts';
 import { useWriteRaftWords } from '../../state/language.tsx';
 import { usePage } from '../../state/PageProvider.tsx';
 import { overrideSlideNavigation } from '../../state/presenting/presentation.ts';
 import { openExercise, showRuleExerciseSolution, showExerciseSolution } from '../../state/editor/openExercise.ts';
 import { getTestRunner, displayedTestOf } from '../../state/editor/testResults.ts';
 import { getRuleGrader } from '../../state/editor/ruleVerdicts.ts';
-import { type CourseExercise, adjacentExerciseId } from '../../state/editor/exercises.ts';
+import { type CourseExercise, adjacentExerciseId, exerciseProgressOf } from '../../state/editor/exercises.ts';
+import type { ExerciseNotes } from '../presenter/slide.ts';
 import styles from './CourseParts.module.css';
 
 /** The first and last line of a rule, its signature and closing brace, are read-only. */
@@ -34,17 +34,24 @@ export function RuleExerciseCode() {
   );
 }
 
+interface NotesReceiver {
+  /** Receives the speaker notes whenever they change, and null at the end. */
+  readonly onNotes: (notes: ExerciseNotes | null) => void;
+}
+
 /**
  * Shows the open coding exercise (a single rule or a course step) in the presenter's text column.
  * Each press of the presenter's clicker reveals one more thing.
  */
-export function ExercisePresentationView() {
+export function ExercisePresentationView({ onNotes }: NotesReceiver) {
   const place = useOpenCourseExercise();
-  return place === null ? null : <PresentedPlace key={place.id} place={place} />;
+  return place === null ? null : <PresentedPlace key={place.id} place={place} onNotes={onNotes} />;
 }
 
 /** One press of the clicker. If `act` changes the source, it returns a function that undoes the change. */
 interface ClickerStep {
+  /** What the speaker notes call it. */
+  readonly name: string;
   readonly hint?: string;
   readonly act?: () => (() => void) | void;
 }
@@ -56,64 +63,59 @@ interface ClickerStep {
 function useClickerSteps(place: CourseExercise): readonly ClickerStep[] {
   const page = usePage();
   const words = useWriteRaftWords();
-  const solution = { act: () => showExerciseSolution(place) };
+  const solution = { name: words.reveals.solution, act: () => showExerciseSolution(place) };
   if (place.is === 'step') {
-    return [{ act: () => void getTestRunner(page).play() }, ...words.steps[place.step.id].hints.map((hint) => ({ hint })), solution];
+    return [
+      { name: words.reveals.run, act: () => void getTestRunner(page).play() },
+      ...words.steps[place.step.id].hints.map((hint) => ({ name: words.reveals.hint, hint })),
+      solution,
+    ];
   }
   return [
-    { act: () => showRuleExerciseSolution(place, place.exercise.temptingMistake) },
-    { act: () => void getRuleGrader(page).play() },
+    { name: words.reveals.mistake, act: () => showRuleExerciseSolution(place, place.exercise.temptingMistake) },
+    { name: words.reveals.run, act: () => void getRuleGrader(page).play() },
     solution,
   ];
 }
 
-/**
- * Brings back the teacher's own source when the exercise is no longer presented, so that a rehearsal doesn't leave the solution there.
- * Returns the function through which every press must act. What was typed after the last press stays.
- */
-function useTemporaryReveals(): <T>(act: () => T) => T {
-  const last = useRef<{ readonly document: SavedCodeDocument; readonly own: string; readonly revealed: string } | null>(null);
-  useEffect(() => {
-    const restore = (): void => {
-      const reveal = last.current;
-      if (reveal !== null && reveal.document.store.getState().text === reveal.revealed) reveal.document.replace(reveal.own, 'version');
-    };
-    addEventListener('pagehide', restore);
-    return () => {
-      removeEventListener('pagehide', restore);
-      restore();
-    };
-  }, []);
-  return (act) => {
-    const { open, text } = editorStore.getState();
-    const result = act();
-    const revealed = editorStore.getState().text;
-    if (open !== null && revealed !== text) last.current = { document: open.kept, own: last.current?.own ?? text, revealed };
-    return result;
-  };
-}
-
-function PresentedPlace({ place }: { place: CourseExercise }) {
+function PresentedPlace({ place, onNotes }: NotesReceiver & { place: CourseExercise }) {
   const page = usePage();
   const words = useWriteRaftWords();
   const beats = useClickerSteps(place);
-  const reveal = useTemporaryReveals();
   const [undos, setUndos] = useState<readonly ((() => void) | void)[]>([]);
+  // The teacher's own answer would give the exercise away, and the class's suggestions mustn't replace it.
+  useLayoutEffect(() => {
+    const { open, text } = editorStore.getState();
+    return open?.kept.editTemporarily(exerciseProgressOf(place.id)?.done === true ? open.start : text);
+  }, [place.id]);
   useEffect(() => {
     const go = async (by: 1 | -1): Promise<void> => {
       const id = adjacentExerciseId(place.id, by);
       if (id !== null) await openExercise(page, id);
     };
     return overrideSlideNavigation({
-      next: () => (undos.length < beats.length ? setUndos([...undos, reveal(() => beats[undos.length]?.act?.())]) : go(1)),
+      next: () => (undos.length < beats.length ? setUndos([...undos, beats[undos.length]?.act?.()]) : go(1)),
       previous: () => {
         if (undos.length === 0) return go(-1);
-        reveal(() => undos.at(-1)?.());
+        undos.at(-1)?.();
         return setUndos(undos.slice(0, -1));
       },
     });
   });
   const task = place.is === 'rule' ? words.rules[place.exercise.rule] : words.steps[place.step.id];
+  const say = [task.text, ...(place.is === 'rule' ? [place.exercise.solution] : beats.flatMap(({ hint }) => hint ?? []))];
+  // As text, the notes stay equal between renders.
+  const notes = JSON.stringify({
+    title: task.question,
+    say: say.map((text) => text.replaceAll('`', '')),
+    moments: beats.map(({ name }) => name),
+    at: undos.length - 1,
+    next: beats[undos.length]?.name ?? null,
+  } satisfies ExerciseNotes);
+  useEffect(() => {
+    onNotes(JSON.parse(notes) as ExerciseNotes);
+    return () => onNotes(null);
+  }, [notes, onNotes]);
   const writes = place.is === 'step' ? place.step.functions : null;
   // After each press, scroll the step's function into view, then take the focus back from the editor so that the presenter's keys
   // keep working.
@@ -134,7 +136,7 @@ function PresentedPlace({ place }: { place: CourseExercise }) {
       <p>
         <TextWithInlineCode text={beats[undos.length - 1]?.hint ?? task.text} />
       </p>
-      {place.is === 'step' && <PresentedTest />}
+      {place.is === 'step' && <PresentedTest isBrief={beats[undos.length - 1]?.hint !== undefined} />}
     </div>
   );
 }
@@ -149,7 +151,8 @@ export function PresentedExerciseCode() {
   );
 }
 
-function PresentedTest() {
+/** `isBrief` leaves out the failure's details, which don't fit on the slide beside a hint. */
+function PresentedTest({ isBrief }: { isBrief: boolean }) {
   const words = useWriteRaftWords();
   const state = useTestResults();
   const { says } = useTestSummary();
@@ -158,7 +161,7 @@ function PresentedTest() {
     <div className={styles.test} data-is={state.result?.kind}>
       <p>{says}</p>
       {open !== null && <h3>{words.tests.titleOf(open)}</h3>}
-      {open !== null && <FailureDetails verdict={open} isStale={state.isStale} />}
+      {open !== null && !isBrief && <FailureDetails verdict={open} isStale={state.isStale} />}
     </div>
   );
 }

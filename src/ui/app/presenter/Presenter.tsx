@@ -1,7 +1,7 @@
 // Fills the frame for a presentation to a class: a slide in the text column and a large stage, controlled with a clicker.
 
 import { CircleHelp, NotebookText } from 'lucide-react';
-import { Fragment, type ReactNode, useEffect, useRef } from 'react';
+import { Fragment, type ReactNode, useEffect, useRef, useState } from 'react';
 import { Button, Kbd } from '../../components/Button.tsx';
 import { LazyBoundary, lazyComponent } from '../../components/lazyComponent.tsx';
 import { Popover } from '../../components/Menu.tsx';
@@ -31,6 +31,7 @@ import { TimeBarPlayButton } from '../frame/TimeBar.tsx';
 import timeBar from '../frame/TimeBar.module.css';
 import { TopBar } from '../frame/TopBar.tsx';
 import { PresentedPanel } from './PresentedPanel.tsx';
+import type { ExerciseNotes } from './slide.ts';
 import { FittedSlide, SlideView } from './SlideView.tsx';
 import { type PresentedContent, usePresentedContent } from './usePresentedContent.ts';
 import { usePresenterControls } from './usePresenterControls.ts';
@@ -51,8 +52,9 @@ export function Presenter() {
   const content = usePresentedContent();
   const { source, title, slide, notes } = content;
   const spotlight = useSpotlight(slide, words);
-  const openNotes = usePresenterControls(slide, notes);
-  const { text, stage, side, kind } = useFrameParts(content);
+  const [exercise, setExercise] = useState<ExerciseNotes | null>(null);
+  const openNotes = usePresenterControls({ ...slide, title: exercise?.title ?? slide.title }, { ...notes, ...exercise });
+  const { text, stage, side, kind } = useFrameParts(content, setExercise);
   const isPollOpen = useClusterState(({ story }) => story?.lesson?.asks === true) && slide.extra?.is === 'answers';
   useEffect(() => {
     beginPresentation(page);
@@ -99,7 +101,10 @@ interface FrameParts {
   readonly side: ReactNode;
 }
 
-function useFrameParts({ source, slide, panel: needed }: PresentedContent): FrameParts {
+function useFrameParts(
+  { source, slide, panel: needed }: PresentedContent,
+  onExerciseNotes: (notes: ExerciseNotes | null) => void,
+): FrameParts {
   const second = usePageState((state) => state.second);
   const phone = useLayoutState((state) => state.phone);
   const hasCode = useClusterState(({ setup }) => setup.cluster.code !== undefined);
@@ -131,7 +136,7 @@ function useFrameParts({ source, slide, panel: needed }: PresentedContent): Fram
       kind: 'exercise',
       text: (
         <LazyBoundary>
-          <ExerciseSlide />
+          <ExerciseSlide onNotes={onExerciseNotes} />
         </LazyBoundary>
       ),
       stage: <StageArea miniLogs />,

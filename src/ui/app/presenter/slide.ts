@@ -243,3 +243,6 @@ export function buildStorySpeakerNotes(
     plan: null,
   };
 }
+
+/** The speaker notes of a coding exercise, which replace those of its run. */
+export type ExerciseNotes = Pick<StepSpeakerNotes, 'say' | 'moments' | 'at' | 'next'> & Pick<Slide, 'title'>;

@@ -122,7 +122,7 @@ function Answer({ answer: { mark, text, heard, right }, words }: { answer: Antic
 function NotesSidebar({ notes: { moments, at }, words }: { notes: SpeakerNotesContent; words: TeacherWords }) {
   return (
     <aside className={styles.beside}>
-      <h3>{words.moments}</h3>
+      {moments.length > 0 && <h3>{words.moments}</h3>}
       <ol>
         {moments.map((moment, i) => (
           <li key={i} aria-current={i === at ? 'step' : undefined}>

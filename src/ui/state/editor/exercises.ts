@@ -10,6 +10,7 @@ import { type ExerciseRuleName, findRuleExercise, type RuleExercise, ruleExercis
 import { createLocalStorageItem } from '../../../session/page/storage/deviceStorage.ts';
 import { screenStore } from '../mode.ts';
 import { type ReadonlyStringMap, asRecord, PersistentMap } from '../persistentStore.ts';
+import { editorStore } from './editorStore.ts';
 
 export interface RuleExerciseRef {
   readonly is: 'rule';
@@ -76,9 +77,10 @@ export function saveExerciseProgress(id: string, change: Partial<ExerciseProgres
   savedProgress.put(id, (before = { done: false, hints: 0, at: 0 }) => ({ ...before, ...change }));
 }
 
-/** Records that an exercise has passed. One that passes in a presentation doesn't count, since the presenter reveals its solution. */
-export function saveExercisePassed(id: string, written?: DeclarationsByName): void {
-  if (screenStore.getState() !== 'room') saveExerciseProgress(id, { done: true, ...(written && { written }) });
+/** Records that `source` has passed an exercise. A presentation's code doesn't count, even if its verdict arrives afterwards. */
+export function saveExercisePassed(id: string, source: string, written?: DeclarationsByName): void {
+  if (screenStore.getState() !== 'room' && source === editorStore.getState().text)
+    saveExerciseProgress(id, { done: true, ...(written && { written }) });
 }
 
 export function getSavedLearnerCode(): LearnerCodeByStep {

@@ -83,7 +83,7 @@ class LiveRuleGrader {
       let shown: string | null | undefined;
       const onVerdict = (verdict: NonNullable<RuleState['verdict']>): void => {
         ruleStore.setState({ verdict, text });
-        if (verdict.is === 'right') saveExercisePassed(place.id);
+        if (verdict.is === 'right') saveExercisePassed(place.id, text);
         registerFailedTestPlayback(verdict.is === 'wrong' ? () => void this.play() : null);
         if (!('scene' in verdict)) return resolve(false);
         if (verdict.scene.name !== shown) resolve(runAsPendingOperation(this.#page.store, () => this.#show(verdict.scene, signal)));

@@ -166,3 +166,27 @@ it('changedLineNumbers lists added and edited lines, and the position of deleted
   expect(changedLineNumbers(START, `new\n${edit(START, 15)}`)).toEqual([1, 16]);
   expect(changedLineNumbers(START, START.replace('line 7\n', ''))).toEqual([7]);
 });
+
+describe('temporary edits', () => {
+  it('aren’t saved, but the last typed one becomes a version', () => {
+    const device = new Device();
+    const saved = device.open();
+    saved.recordEdit('mine');
+    const end = saved.editTemporarily('');
+    saved.recordEdit('suggestion');
+    saved.replace('solution', 'solution');
+    expect([textOf(saved), textOf(device.open())]).toEqual(['solution', 'mine']);
+    end();
+    expect([textOf(saved), ...versionsOf(saved)]).toEqual(['mine', 'suggestion', START]);
+  });
+
+  it('hold back another tab’s edit until they end', () => {
+    const device = new Device();
+    const saved = device.open();
+    const end = saved.editTemporarily('presented');
+    device.open().recordEdit('other tab');
+    expect(textOf(saved)).toBe('presented');
+    end();
+    expect(textOf(saved)).toBe('other tab');
+  });
+});

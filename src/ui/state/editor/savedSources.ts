@@ -22,7 +22,7 @@ import { firstChangedLine } from '../../../base/lineDiff.ts';
 /** The name under which the editor saves the user's own Raft implementation, as opposed to the code for an exercise. */
 export const MY_RAFT_DOCUMENT_NAME = 'mine';
 
-const replacements = ['reset', 'file', 'version', 'solution', 'link', 'tab'] as const;
+const replacements = ['reset', 'file', 'version', 'solution', 'link', 'tab', 'presented'] as const;
 /** The reason why the whole source of a document in the code editor was replaced. */
 export type CodeReplacementReason = (typeof replacements)[number];
 
@@ -74,6 +74,8 @@ export class SavedCodeDocument {
   #typing: { readonly line: number; readonly at: number } | null = null;
   /** An in-memory copy of the hashes in `CodeDocumentStorageSlots.ran`, in case storage refuses them. */
   #ran: readonly string[] = [];
+  /** During temporary edits: the saved source, and the last one that was typed since. */
+  #temporary: { saved: string; typed: string | null } | null = null;
 
   constructor(start: string, places: CodeDocumentStorageSlots, now: () => number = Date.now) {
     this.#storages = places;
@@ -94,10 +96,29 @@ export class SavedCodeDocument {
     if (this.#seen === null && this.store.getState().saved === 'device') this.store.setState({ text: start });
   }
 
+  /**
+   * Shows `start` in place of the source, and saves no change until the returned function is called. That restores the source, and keeps
+   * what was last typed as a version.
+   */
+  editTemporarily(start: string): () => void {
+    this.#temporary = { saved: this.store.getState().text, typed: null };
+    const temporary = this.#temporary;
+    this.store.setState({ text: start });
+    return () => {
+      [this.#temporary, this.#typing] = [null, null];
+      if (temporary.typed !== null) this.#addVersion(temporary.typed, 'presented');
+      this.store.setState({ text: temporary.saved });
+    };
+  }
+
   /** Records the source after a keystroke, a paste or the editor's own undo. */
   recordEdit(text: string): void {
     const before = this.store.getState().text;
     if (text === before) return;
+    if (this.#temporary !== null) {
+      this.#temporary.typed = text;
+      return this.store.setState({ text });
+    }
     const typing = { line: firstChangedLine(before, text), at: this.#now() };
     const last = this.#typing;
     const continuesEdit =
@@ -112,6 +133,7 @@ export class SavedCodeDocument {
   replace(text: string, why: CodeReplacementReason): void {
     const before = this.store.getState().text;
     if (text === before) return;
+    if (this.#temporary !== null) return this.store.setState({ text });
     this.#addVersion(before, why);
     this.#typing = null;
     this.#write(text);
@@ -182,11 +204,12 @@ export class SavedCodeDocument {
     const { text: own, saved } = this.store.getState();
     if (saved === 'device') this.store.setState({ versions: parseVersions(this.#storages.versions.read()) });
     else {
-      this.#addVersion(own, 'tab');
+      this.#addVersion(this.#temporary?.saved ?? own, 'tab');
       this.#storages.spare.write('');
     }
     this.#typing = null;
-    this.store.setState({ text, saved: 'device' });
+    if (this.#temporary !== null) this.#temporary.saved = text;
+    this.store.setState({ text: this.#temporary === null ? text : own, saved: 'device' });
   }
 }
 

@@ -277,7 +277,7 @@ class LiveTestRunner {
     registerFailedTestPlayback(result.kind === 'notYet' ? () => void this.play() : null);
     const place = findCourseExercise(open.place);
     if (result.kind === 'passed' && place?.is === 'step')
-      saveExercisePassed(place.id, extractLearnerDeclarations(place.step, open.start, text));
+      saveExercisePassed(place.id, text, extractLearnerDeclarations(place.step, open.start, text));
     await this.#updateStage();
     this.#markFailingLine();
   }
