@@ -29,7 +29,8 @@ const nodeNamed = (page: Page, name: RegExp) => page.getByRole('group', { name: 
 const cellsOf = (page: Page, node: string, name: RegExp) =>
   page.getByRole('row', { name: new RegExp(`^${node}, `) }).getByRole('gridcell', { name });
 
-test('the first minute: write, crash the leader, partition and heal', async ({ page }) => {
+/** Plays the first screen up to a committed write, checking what is announced. Returns the means to go on. */
+async function startAndWrite(page: Page) {
   test.slow();
   // Disable delayed announcements, so that each one below must be made as soon as playback has stopped.
   await disableLongTimers(page, 400);
@@ -71,6 +72,16 @@ test('the first minute: write, crash the leader, partition and heal', async ({ p
     await expect(announced(/apple is committed/)).toHaveCount(1);
     await expect(cellsOf(page, 'S2', /entry 2, term 1: .*apple committed/)).toHaveCount(1);
   });
+  return { announced, headline, playUntil, take };
+}
+
+test('a first election and write are announced', async ({ page }) => {
+  await startAndWrite(page);
+  expect(await accessibilityViolations(page)).toEqual([]);
+});
+
+test('the first minute: write, crash the leader, partition and heal', { tag: '@full' }, async ({ page }) => {
+  const { announced, headline, playUntil, take } = await startAndWrite(page);
 
   await test.step('partition, and write in the minority', async () => {
     await take(/^Partition/);
