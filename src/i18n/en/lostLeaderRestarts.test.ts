@@ -108,3 +108,17 @@ it('a killed Nomad server doesn’t live on into the banner of its next start', 
   const [first] = importNamedTexts(filesOf('jsonRestart')).lanes[0]?.lives ?? [];
   expect(first?.until.time).toBeLessThan(Date.parse('2026-12-31T09:36:40Z'));
 });
+
+it('a second Nomad that prints another error twice is ignored once the first process campaigns', () => {
+  const later =
+    '2026-12-31T09:37:30.000Z [INFO]  nomad.raft: entering candidate state: node="Node at 127.0.0.1:21011 [Candidate]" term=3\n';
+  expect(absencesOf([['n1.log', textOf('nomadCopy').replaceAll('address already in use', 'permission denied') + later]])).toEqual([]);
+});
+
+it('an earlier removal of a peer isn’t taken for the leader’s own, whose line was filtered out', () => {
+  const text = textOf('left')
+    .replace(/server-id=9cd1\S+/, 'server-id=n4')
+    .replace(/removed ourself[^]*/, 'x\n');
+  const own = '2026-12-31T09:45:00.000Z [INFO]  nomad.raft: removed ourself, transitioning to follower\n';
+  expect(absencesOf([['n1.log', text + own]])).toContain('n4 was removed');
+});

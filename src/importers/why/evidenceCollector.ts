@@ -75,6 +75,8 @@ const DIALED_HOST = /dial tcp ([\d.]+):\d+: /;
 
 /** The number of a writer's lines that are searched for a product's signature. */
 const FIRST_LINES = 200;
+/** A leader commits its own removal within this time. An older line about a removal may be about a peer. */
+const OWN_REMOVAL_MS = 1000;
 
 /** Collects the evidence about lost leaders from one server log file, separately for each host, pod or container that wrote to it. */
 export class EvidenceCollector {
@@ -104,7 +106,7 @@ export class EvidenceCollector {
     const id = evidence === null ? undefined : OWN_ID.exec(head)?.[1];
     log.self ??= id;
     if (evidence !== null) this.#readNames(head, evidence, log);
-    if (head.includes('emoved ourself')) this.#markOwnRemoval(log);
+    if (head.includes('emoved ourself')) this.#markOwnRemoval(log, stamp);
     const at = log.evidence.length;
     if (at === log.lines.length) resizeLog(log, nextCapacity(at));
     log.evidence.push(evidence === null || evidence.kind === 'naming' ? undefined : this.#normalize(evidence, id));
@@ -151,9 +153,10 @@ export class EvidenceCollector {
   }
 
   /** A leader that removes itself first logs its server id, which no other line of its log links to it. */
-  #markOwnRemoval({ evidence }: LogLinesOfWriter): void {
-    const at = evidence.findLastIndex((item) => item?.kind === 'removed' || item?.kind === 'start');
-    if (evidence[at]?.kind === 'removed') evidence[at] = this.#normalize({ kind: 'removed' }, undefined);
+  #markOwnRemoval({ evidence, times }: LogLinesOfWriter, stamp: Timestamp | null): void {
+    const at = evidence.findLastIndex((item) => item?.kind === 'removed');
+    const isJustBefore = stamp !== null && stamp.ms - (times[at] ?? -Infinity) <= OWN_REMOVAL_MS;
+    if (isJustBefore) evidence[at] = this.#normalize({ kind: 'removed' }, undefined);
   }
 
   #addWriter(writer: string | null): LogLinesOfWriter {

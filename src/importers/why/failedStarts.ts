@@ -10,7 +10,7 @@ export const isFailedStart = (item: LeaderLossEvidence | null | undefined): bool
 
 /**
  * Returns the evidence without the start and the crash of second copies. A failed start counts as one if its port or its data was in
- * use, or if the member later logs a term without another start. `evidence` is in time order.
+ * use, or if the member later logs a term or a pre-vote without another start. `evidence` is in time order.
  */
 export function withoutFailedSecondStarts(evidence: LossEvidenceLine[]): LossEvidenceLine[] {
   if (!evidence.some(({ kind }) => kind === 'crash')) return evidence;
@@ -21,7 +21,7 @@ export function withoutFailedSecondStarts(evidence: LossEvidenceLine[]): LossEvi
   const running = new Map<string, LossEvidenceLine[]>();
   /** For each member: the lines of its last failed start, until it starts again. */
   const failed = new Map<string, LossEvidenceLine[]>();
-  /** A hashicorp/raft follower logs only that it has become one, and so may a process just before it fails. */
+  /** For each member: when it last became a follower. That shows it running only after `EXIT_MS`, since a failing start can log it too. */
   const followerSince = new Map<string, number>();
   for (const item of items) {
     const { kind, by, peer = '', at } = item;
@@ -31,7 +31,9 @@ export function withoutFailedSecondStarts(evidence: LossEvidenceLine[]): LossEvi
     const starts = running.get(by);
     if (kind === 'start') failed.delete(by);
     else if (kind === 'crash' && at - (starts?.[0]?.at ?? -Infinity) <= EXIT_MS) failed.set(by, [...(starts ?? []), item]);
-    else if (item.term !== undefined && at - (failed.get(by)?.at(-1)?.at ?? at) > EXIT_MS)
+    // Nomad prints its error twice.
+    else if (isFailedStart(item)) failed.get(by)?.push(item);
+    else if ((item.term !== undefined || kind === 'stands') && at - (failed.get(by)?.at(-1)?.at ?? at) > EXIT_MS)
       for (const line of failed.get(by)?.splice(0) ?? []) dropped.add(line);
 
     if (kind === 'won' || kind === 'follows') running.set(by, []);
