@@ -75,6 +75,9 @@ test('a rule exercise shows a wrong answer’s violation and real-world bug, and
   const [notes] = await Promise.all([page.context().waitForEvent('page'), room.getByRole('button', { name: 'Notes' }).click()]);
   await expect(notes.getByRole('main')).toContainText('Math.min(');
   await notes.close();
+  await page.setViewportSize({ width: 390, height: 844 });
+  await expect(room.locator('[data-frame=phone]').getByText(writeRaftCourseWords.rules.followerCommit.question)).toBeVisible();
+  await page.setViewportSize({ width: 1440, height: 900 });
   await room.getByRole('button', { name: 'Leave' }).click();
   await expect(desk.text).toContainText('lastNew < leaderCommit');
   await page.getByTitle('Parts').click();

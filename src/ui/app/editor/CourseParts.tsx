@@ -104,7 +104,7 @@ function PresentedPlace({ place, onNotes }: NotesReceiver & { place: CourseExerc
   });
   const task = place.is === 'rule' ? words.rules[place.exercise.rule] : words.steps[place.step.id];
   const say = [task.text, ...(place.is === 'rule' ? [place.exercise.solution] : beats.flatMap(({ hint }) => hint ?? []))];
-  // As text, the notes stay equal between renders.
+  // The notes are serialised so that the effect below runs only when their content changes.
   const notes = JSON.stringify({
     title: task.question,
     say: say.map((text) => text.replaceAll('`', '')),

@@ -55,6 +55,8 @@ export function Presenter() {
   const [exercise, setExercise] = useState<ExerciseNotes | null>(null);
   const openNotes = usePresenterControls({ ...slide, title: exercise?.title ?? slide.title }, { ...notes, ...exercise });
   const { text, stage, side, kind } = useFrameParts(content, setExercise);
+  // On a phone, a wide panel would hide the slide's question.
+  const isSideWide = useLayoutState((state) => !state.phone) && kind === 'exercise';
   const isPollOpen = useClusterState(({ story }) => story?.lesson?.asks === true) && slide.extra?.is === 'answers';
   useEffect(() => {
     beginPresentation(page);
@@ -73,7 +75,7 @@ export function Presenter() {
     >
       {spotlight !== null && <style>{spotlight}</style>}
       <Frame
-        sideWidth={kind === 'exercise' ? 'wide' : 'normal'}
+        sideWidth={isSideWide ? 'wide' : 'normal'}
         bar={
           <TopBar actions={<TopBarActions onNotes={openNotes} />}>
             <OpenRunTitle {...title} more={null} onLeave={() => endPresentation(page)} />
