@@ -317,7 +317,7 @@ export interface LogFormatDefinition {
   readonly isServerLog?: boolean;
   /** The systems that write this format. The first whose signature matches applies, or else the one without a signature. */
   readonly profiles?: readonly SystemProfile[];
-  /** True if the reader reports the evidence about lost leaders, so that lines aren't searched for the phrases in why/evidence.ts. */
+  /** True if the reader reports the evidence about lost leaders, so that lines aren't searched for the phrases in why/parseEvidence.ts. */
   readonly findsEvidence?: boolean;
 }
 

@@ -12,7 +12,8 @@ import { logFormats } from '../sniff.ts';
 import { systemDefinitions } from '../systems/definitions.ts';
 import type { SystemDefinition } from '../systems/systemDefinition.ts';
 import { parseSystemLine } from '../systems/systemReader.ts';
-import { type LeaderLossEvidence, parseLeaderLossEvidence } from '../why/evidence.ts';
+import type { LeaderLossEvidence } from '../why/evidence.ts';
+import { parseLeaderLossEvidence } from '../why/parseEvidence.ts';
 import { LogFileLayout } from '../wrappers/fileLayout.ts';
 import type { GrowingFile, RetainedLine } from './growingFile.ts';
 

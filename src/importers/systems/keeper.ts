@@ -1,5 +1,6 @@
 /** Describes the log of ClickHouse Keeper, whose Raft lines come from the NuRaft library. */
-import { type ConnectionError, connectionErrorEvidence, type LeaderLossEvidence } from '../why/evidence.ts';
+import type { ConnectionError, LeaderLossEvidence } from '../why/evidence.ts';
+import { connectionErrorEvidence } from '../why/parseEvidence.ts';
 import { type LineFacts, type LinePattern, matchLine, stated, type SystemDefinition, type SystemLogLine } from './systemDefinition.ts';
 import { reactionTimes } from './systemProfile.ts';
 

@@ -1,6 +1,6 @@
 /** The meaning of MongoDB's messages. From version 4.4, each is a JSON object with a fixed id. Before that, they are plain text. */
 import { asArray, asNonEmptyString, asObject, asWholeNumber, type UnvalidatedJsonObject } from '../jsonFields.ts';
-import { connectionErrorEvidence } from '../why/evidence.ts';
+import { connectionErrorEvidence } from '../why/parseEvidence.ts';
 import { type LineFacts, type LinePattern, stated } from './systemDefinition.ts';
 
 type MessageParser = (attributes: UnvalidatedJsonObject) => LineFacts | 'malformed' | null;

@@ -2,7 +2,7 @@
  * Describes the log of NATS JetStream, which has one Raft group for metadata and one for each stream and consumer. The lines name leaders, but
  * no terms or votes.
  */
-import { connectionErrorEvidence, parseCrash } from '../why/evidence.ts';
+import { connectionErrorEvidence, parseCrash } from '../why/parseEvidence.ts';
 import {
   type LineFacts,
   type LinePattern,

@@ -5,7 +5,8 @@
 import { nextCapacity, resized } from '../numberColumn.ts';
 import type { Timestamp } from '../timestamps.ts';
 import type { SystemProfile } from '../systems/systemProfile.ts';
-import { type LeaderLossEvidence, MAX_EVIDENCE_LINE_LENGTH, parseLeaderLossEvidence } from './evidence.ts';
+import type { LeaderLossEvidence } from './evidence.ts';
+import { MAX_EVIDENCE_LINE_LENGTH, parseLeaderLossEvidence } from './parseEvidence.ts';
 import { RecentEvidence } from './recentEvidence.ts';
 
 /**

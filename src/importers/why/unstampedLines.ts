@@ -2,7 +2,8 @@
  * Dates the lines that a server prints without a timestamp. A startup banner, a failed start or a stop signal takes the time of the lines
  * below it, since an idle server's previous line can be days older. Anything else, such as a panic, takes that of the lines above.
  */
-import { type LeaderLossEvidence, parseLeaderLossEvidence } from './evidence.ts';
+import type { LeaderLossEvidence } from './evidence.ts';
+import { parseLeaderLossEvidence } from './parseEvidence.ts';
 import type { LogLinesOfWriter } from './evidenceCollector.ts';
 import { isFailedStart } from './failedStarts.ts';
 
