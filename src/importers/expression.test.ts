@@ -104,3 +104,11 @@ it.for([
   expect(events.map(({ time }) => ((time ?? NaN) - (events.get(0)?.time ?? NaN)) / 1000)).toEqual(seconds);
   expect(files.map(({ clock }) => clock)).toEqual(texts.map(() => 'day'));
 });
+
+it.for([
+  ['electionSafety', '1 [a] became leader term 1\n2 [b] became follower term 1\n3 [b] became leader', 'twoLeaders'],
+  ['oneVote', '1 [a] term 1 vote=a\n2 [a] vote=b', 'twoVotes'],
+] as const)('reports a violation of %s only if both lines have their term', ([check, lines, kind]) => {
+  expect(checkResults(readWith(FIELDS, `${lines}\n`))[check]).toBe('undecided');
+  expect(checkResults(readWith(FIELDS, `${lines} term 1\n`))[check]).toMatchObject([{ kind }]);
+});

@@ -106,6 +106,8 @@ export type CheckUndecidedReason =
   | 'linesMayBeLate'
   /** The last line of a file would violate the rule, but that line may be truncated. */
   | 'lastLineOpen'
+  /** The rule would be violated if a line in which the user's expression finds no term is in the node's previous term. */
+  | 'termAssumed'
   /** A commit index falls, and the user's expression has no group that would show a restart. */
   | 'mayHaveRestarted';
 

@@ -14,6 +14,8 @@ import {
   type CheckSkippedReason,
 } from './checkVerdict.ts';
 
+type EventViolation = Extract<LogViolation, { readonly events: unknown }>;
+
 /**
  * The running result of one check on imported logs. A checker counts its comparisons in `asked`, calls `add` for each violation,
  * and reads `verdict` at the end.
@@ -45,26 +47,15 @@ export class LogCheckAccumulator {
   }
 
   /**
-   * Records a violation once per `key`, since a problem such as two leaders shows up on many lines. A violation that depends on a
-   * possibly truncated line only makes the check undecided, because a truncated number reads as a different number.
+   * Records a violation once per `key`, since a problem such as two leaders shows up on many lines. A violation that may have
+   * another explanation only makes the check undecided.
    */
-  add(key: string, violation: Extract<LogViolation, { readonly events: unknown }>): void {
+  add(key: string, violation: EventViolation): void {
     if (this.#reportedKeys.has(key)) return;
     if (violation.events.some((event) => this.#appliesTo[this.#trace.events.get(event)?.file ?? -1] === false)) return;
-    if (violation.events.some((event) => this.#mayBeTruncated(event))) {
-      this.#undecidedReason = 'lastLineOpen';
-      return;
-    }
-    if (this.#restores.maySeparateEvents(violation.events)) {
-      this.#undecidedReason = 'maySpanRestore';
-      return;
-    }
-    if (this.#mayBeMisplaced(violation)) {
-      this.#undecidedReason = 'linesOutOfOrder';
-      return;
-    }
-    if (violation.kind === 'commitFell' && this.#trace.lanes[violation.lane]?.hidesStarts === true) {
-      this.#undecidedReason = 'mayHaveRestarted';
+    const doubt = this.#reasonToDoubt(violation);
+    if (doubt !== null) {
+      this.#undecidedReason = doubt;
       return;
     }
     this.#reportedKeys.add(key);
@@ -82,6 +73,23 @@ export class LogCheckAccumulator {
     return this.hasPair ? { check, result: 'holds', asked } : { check, result: 'unasked', why: 'noPair' };
   }
 
+  #reasonToDoubt(violation: EventViolation): CheckUndecidedReason | null {
+    const { kind, events } = violation;
+    if (events.some((event) => this.#mayBeTruncated(event))) return 'lastLineOpen';
+    if (this.#restores.maySeparateEvents(events)) return 'maySpanRestore';
+    if (this.#mayBeMisplaced(violation)) return 'linesOutOfOrder';
+    if (kind === 'commitFell' && this.#trace.lanes[violation.lane]?.hidesStarts === true) return 'mayHaveRestarted';
+    if ((kind === 'twoLeaders' || kind === 'twoVotes') && events.some((event) => this.#isTermAssumed(event))) return 'termAssumed';
+    return null;
+  }
+
+  /** Unlike `@raft` lines, the lines that a user's expression matches needn't show every change of term. */
+  #isTermAssumed(at: number): boolean {
+    const event = this.#trace.events.get(at);
+    return event !== undefined && event.reported.term === undefined && this.#trace.files[event.file]?.format === 'expression';
+  }
+
+  /** A truncated number reads as a different number. */
   #mayBeTruncated(event: number): boolean {
     const { file = 0, line = 0 } = this.#trace.events.get(event) ?? {};
     const read = this.#trace.files[file];
