@@ -52,7 +52,7 @@ async function start(container: HTMLElement): Promise<void> {
   const root = createRoot(container);
   try {
     await loadTranslation();
-    if (isEmbedded) return await (await import('./ui/app/embed/Embed.tsx')).startEmbed(root);
+    if (isEmbedded) return await (await import('./ui/app/embed/startEmbed.tsx')).startEmbed(root);
     const notes = new URLSearchParams(location.search).get('notes');
     if (notes !== null) return await (await import('./ui/features/notes/NotesPage.tsx')).startSpeakerNotes(root, notes);
     // Create the page first, so that its workers start while the texts are loading.

@@ -1,10 +1,7 @@
-// Starts and renders the embedded page (`?embed=1`), which shows one run in an iframe with the requested panels and a row of controls.
+// Renders the embedded page (`?embed=1`), which shows one run in an iframe with the requested panels and a row of controls.
 
 import { lazy, type MouseEvent, type SyntheticEvent, use, useMemo, useRef } from 'react';
-import type { Root } from 'react-dom/client';
 import type { PageController } from '../../../session/contract/page.ts';
-import { createBrowserPage } from '../../../session/page/browserPage.ts';
-import { firstVisitSetup } from '../../../session/page/initialRun.ts';
 import { LoadingFallback, LazyBoundary, lazyComponent } from '../../components/lazyComponent.tsx';
 import { RetryingSuspense } from '../../components/RetryingSuspense.tsx';
 import { StageHeadline } from '../../features/stage/StageHeadline.tsx';
@@ -13,21 +10,18 @@ import { useStory } from '../../features/story/StoryParts.tsx';
 import { PlayButton } from '../../features/transport/PlayButton.tsx';
 import { StepBackButton, StepForwardButton } from '../../features/transport/StepButtons.tsx';
 import { MiniTimeline } from '../../features/transport/MiniTimeline.tsx';
-import { openUrlHash } from '../routes/routes.ts';
 import { shareUrlHashOf, currentShortUrlHash } from '../../state/address/shareLinks.ts';
-import { type EmbedPanel, parseEmbedOptions } from '../../state/embed/embedOptions.ts';
-import { loadWords, useAllWords, useWords } from '../../state/language.tsx';
+import type { EmbedPanel } from '../../state/embed/embedOptions.ts';
+import { useAllWords, useWords } from '../../state/language.tsx';
 import { useClusterState, usePage, usePageState } from '../../state/PageProvider.tsx';
 import { goToStoryMoment } from '../../state/storyNavigation.ts';
 import { useFrameIgnoringHeartbeats } from '../../state/timelineStore.ts';
 import { useElementSize } from '../../state/useElementSize.ts';
 import { useEnabledBugs } from '../../state/useEnabledBugs.ts';
-import { App } from '../App.tsx';
 import { Logo } from '../frame/TopBar.tsx';
 import { ErrorBoundary, ErrorPanel } from '../ErrorBoundary.tsx';
 import { Notices, WorkProgressBar } from '../lazyParts.ts';
-import { noticeText } from '../noticeText.ts';
-import { reportStateToHost, listenToHost, postToHost, toggleEmbedPlayback } from './embedMessaging.ts';
+import { toggleEmbedPlayback } from './embedMessaging.ts';
 import styles from './Embed.module.css';
 
 /** Links to the full page, at the moment that is shown when the link is used. */
@@ -136,14 +130,20 @@ const Logs = lazy(async () => {
 
 const Timeline = lazyComponent(async () => (await import('../../features/timeline/Timeline.tsx')).Timeline);
 
+export interface EmbedOpenResult {
+  /** The reason why the run couldn't be opened, or null if it is open. */
+  readonly error: string | null;
+  /** True if the address names a comparison, of which an embed shows only the first cluster. */
+  readonly isFromComparison: boolean;
+}
+
 interface EmbedProps {
-  /** Resolves to null once the run is open, or to the reason why it couldn't be opened. */
-  readonly opening: Promise<string | null>;
+  readonly opening: Promise<EmbedOpenResult>;
   readonly panels: readonly EmbedPanel[];
 }
 
 /** Renders the embedded run: a caption, the requested panels and one row of controls. */
-function Embed({ opening, panels }: EmbedProps) {
+export function Embed({ opening, panels }: EmbedProps) {
   return (
     <div className={styles.page} data-embed onClick={giveFocusBack}>
       <RetryingSuspense fallback={<main aria-busy="true" />}>
@@ -166,7 +166,7 @@ function giveFocusBack({ detail }: MouseEvent): void {
 }
 
 function EmbedContent({ opening, panels }: EmbedProps) {
-  const openError = use(opening);
+  const { error: openError, isFromComparison } = use(opening);
   const page = usePage();
   const { failure } = useWords();
   const engine = usePageState((state) => state.trouble);
@@ -187,7 +187,7 @@ function EmbedContent({ opening, panels }: EmbedProps) {
     <>
       <header className={styles.caption}>
         <LazyBoundary>
-          <RunConditions />
+          <RunConditions isFromComparison={isFromComparison} />
         </LazyBoundary>
         <StageHeadline />
       </header>
@@ -200,11 +200,8 @@ function EmbedContent({ opening, panels }: EmbedProps) {
   );
 }
 
-/** True if the address names a comparison, of which an embed shows only the first cluster. */
-let isFromComparison = false;
-
 /** Says what a reader needs to know before blaming Raft: that a bug is on, or that this is one side of a comparison. */
-function RunConditions() {
+function RunConditions({ isFromComparison }: Pick<EmbedOpenResult, 'isFromComparison'>) {
   const { zoo, frame, app } = useAllWords();
   const bugs = useEnabledBugs();
   const title = useClusterState((state) => state.title) ?? app.regions.comparison;
@@ -250,65 +247,4 @@ function OpenError({ why }: { why: string }) {
       <OpenLink />
     </main>
   );
-}
-
-/**
- * Starts the embedded page. It saves nothing and has no global keyboard shortcuts. The cluster starts only when the iframe
- * scrolls into view, so a host page can have many embeds. See docs/teach/embedding.md.
- */
-export async function startEmbed(root: Root): Promise<void> {
-  const page = createBrowserPage();
-  const words = await loadWords('first');
-  const { options, error } = parseEmbedOptions(location.search);
-  page.setTheme(options.theme);
-  const opening = whenVisible().then(() => openRun(page));
-  root.render(
-    <App page={page} words={words}>
-      <Embed opening={opening} panels={options.panels} />
-    </App>,
-  );
-  // When opened outside an iframe, there is no host page to talk to.
-  const host = parent === window ? null : parent;
-  if (host !== null) listenToHost(host, page, opening);
-  const openError = await opening;
-  if (openError !== null) {
-    if (host !== null) postToHost(host, { type: 'error', error: openError });
-    return;
-  }
-  if (error !== null) page.notify('bad', error);
-  if (host !== null) reportStateToHost(host, page, words);
-  if (options.autoplay && !matchMedia('(prefers-reduced-motion: reduce)').matches) page.play();
-}
-
-/** Resolves when any part of this iframe becomes visible. */
-function whenVisible(): Promise<void> {
-  return new Promise((resolve) => {
-    const observer = new IntersectionObserver((entries) => {
-      if (!entries.some(({ isIntersecting }) => isIntersecting)) return;
-      observer.disconnect();
-      resolve();
-    });
-    observer.observe(document.documentElement);
-  });
-}
-
-/** Opens the run named in the URL, or the default run if the URL has no hash. Returns null on success, or else an error message. */
-async function openRun(page: PageController): Promise<string | null> {
-  const { hash } = location;
-  if (hash.length <= 1) {
-    await page.newRun(firstVisitSetup);
-    return null;
-  }
-  if (await openUrlHash(page, hash)) {
-    // An embed has space for only one cluster.
-    isFromComparison = page.store.getState().second !== null;
-    page.endComparison();
-    // A lesson starts playing by itself.
-    page.pause();
-    return null;
-  }
-  const notice = page.store.getState().notices.at(-1);
-  return notice === undefined
-    ? (await loadWords('asked')).share.trouble({ kind: 'noRun' })
-    : noticeText(notice, await loadWords('notices'));
 }
