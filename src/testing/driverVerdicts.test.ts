@@ -2,11 +2,12 @@
  * Checks that the Playwright fixture and the `scenario` command reach the same verdict, and that neither reports success for
  * something it hasn't checked.
  */
-import { beforeEach, describe, expect, it } from 'vitest';
+import { beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { WHOLE_RAFT } from '../userCode/sources/wholeRaft.ts';
 import { knownBugScenarios } from '../scenarios/scenarioZoo.ts';
 import type { PageController } from '../session/contract/page.ts';
 import type { PlaygroundDriver } from '../session/driving/drivingContract.ts';
+import { codeConsent } from '../session/page/code/consent.ts';
 import type { ScenarioDocument, ScenarioState, StepDocument } from '../trace/scenario.ts';
 import { exportRunText } from '../ui/app/exportRunText.ts';
 import {
@@ -129,6 +130,19 @@ describe('playToEnd', () => {
     await driver.playToEnd();
     expect(await verdict()).toBe('holds');
   });
+});
+
+it('runs the code of a stranger’s link only with runCode, and names that option', async () => {
+  await driver.open({ nodes: 3, code: { text: WHOLE_RAFT } });
+  const link = await driver.link();
+  ({ page, driver } = await createPageWithAutomation());
+  const holdReason = vi.spyOn(codeConsent, 'holdReason').mockReturnValue('foreign');
+  onTestFinished(() => holdReason.mockRestore());
+  const code = (): string | undefined => page.first.store.getState().setup.cluster.code?.text;
+  await expect(driver.open({ link })).rejects.toThrow('chose not to run that. To run it, use open({ link, runCode: true }).');
+  expect(code()).toBeUndefined();
+  await driver.open({ link, runCode: true });
+  expect(code()).toBe(WHOLE_RAFT);
 });
 
 describe('checkProperties reports "unknown"', () => {

@@ -40,7 +40,7 @@ export function createAutomationDriver(page: PageController): PlaygroundDriver {
       act(async () => {
         const runsCode = !('link' in source) || source.runCode === true;
         const otherwise = 'link' in source ? `${quoteForMessage(source.link)} is no link to a run.` : undefined;
-        await runThrowingIfRefused(page, () => withConsentPromptAnswered(page, runsCode, () => openSource(page, source)), otherwise);
+        await withConsentPromptAnswered(page, runsCode, () => runThrowingIfRefused(page, () => openSource(page, source), otherwise));
         steps = new ScenarioStepPlayer(page);
       }),
     now: () => act(() => undefined),

@@ -43,9 +43,17 @@ export async function runThrowingIfRefused(
 
 /** Runs `act` and answers any prompt for consent to run user code: accepts it if `runs` is true, and declines it otherwise. */
 export async function withConsentPromptAnswered<T>({ store }: PageController, runs: boolean, act: () => Promise<T>): Promise<T> {
-  const stop = store.subscribe(({ codeAwaitingConsent }) => (runs ? codeAwaitingConsent?.run() : codeAwaitingConsent?.drop()));
+  let declined = 0;
+  const stop = store.subscribe(({ codeAwaitingConsent }) => {
+    if (runs || codeAwaitingConsent === null) return codeAwaitingConsent?.run();
+    declined += 1;
+    codeAwaitingConsent.drop();
+  });
   try {
     return await act();
+  } catch (error) {
+    if (declined === 0 || !(error instanceof Error)) throw error;
+    throw new Error(`${error.message} To run it, use open({ link, runCode: true }).`, { cause: error });
   } finally {
     stop();
   }
