@@ -62,6 +62,8 @@ test.describe('a newcomer', () => {
     await expect(page.getByText('Step 4 passed until you changed step 3 from 500 ms to 5 ms.')).toBeVisible();
     await expect(page.getByText('S1 doesn’t know who leads.')).toBeVisible();
     await expect(recorder.playground.node('S1')).toContainText('has no x');
+    // The labels of the entries have no room between the messages around S2.
+    await expect(page.getByText(/^(granted|entry \d)$/)).toHaveText(['granted', 'granted']);
     await recorder.press('Wait until it passes');
     await expect(recorder.playground.node('S1')).not.toContainText('has no x');
     await recorder.playground.takeSuggestedAction('Crash S2');

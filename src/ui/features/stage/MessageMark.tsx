@@ -18,7 +18,7 @@ import {
   messageGlyphRadius,
   layoutEntryIconSquares,
 } from '../../viz/glyphPaths.ts';
-import { chooseMessageLabelSides, messageLabelOffset } from '../../viz/labels/messageSides.ts';
+import { chooseMessageLabelSides, resolveMessageLabelOverlaps, messageLabelOffset } from '../../viz/labels/messageSides.ts';
 import { estimateTextWidth } from '../../viz/labels/textWidth.ts';
 import type { Box } from '../../viz/geometry.ts';
 import { pointOnTrack, messageProgressAt, type MessageTrack } from '../../viz/messageTracks.ts';
@@ -200,15 +200,24 @@ function useFocusHandoff(root: React.RefObject<SVGGElement | null>, receiver: st
 
 type Sides = ReadonlyMap<number, 1 | -1>;
 
+interface MessageLabelContext {
+  /** The areas that labels should avoid. */
+  readonly taken: readonly Box[];
+  /** The `fixedProgress` of the messages that don't move, by id. */
+  readonly stationary: ReadonlyMap<number, number>;
+  readonly pausedAt: VirtualMs | null;
+  readonly selected: number | null;
+}
+
 /**
  * Chooses on which side of its path in the cluster diagram each message's label is drawn, by message id. A label keeps its side
- * until the layout of the nodes changes.
+ * until the layout of the nodes changes. While playback is paused, overlapping labels move or are left out.
  */
 export function useMessageLabelSides(
   messages: readonly Envelope[],
   labels: ReadonlyMap<number, MessageLabel>,
   ways: LinkMessageTracks,
-  taken: readonly Box[],
+  { taken, stationary, pausedAt, selected }: MessageLabelContext,
 ): Sides {
   const known = useRef<{ readonly ways: LinkMessageTracks; readonly sides: Sides }>({ ways, sides: new Map() });
   const labelled = messages.flatMap(({ id, message, sentAt, deliverAt }) => {
@@ -217,11 +226,25 @@ export function useMessageLabelSides(
     if (label === undefined || way === null) return [];
     const wide = Math.max(estimateTextWidth(label.text, { size: 12, strong: true }), estimateTextWidth(label.detail ?? '', { size: 11 }));
     return [
-      { id, track: way.track, sentAt, deliverAt, outward: way.outward, wide, lines: label.detail === null ? (1 as const) : (2 as const) },
+      {
+        id,
+        track: way.track,
+        sentAt,
+        deliverAt,
+        fixedProgress: stationary.get(id),
+        outward: way.outward,
+        wide,
+        lines: label.detail === null ? (1 as const) : (2 as const),
+      },
     ];
   });
   const decided: Sides = known.current.ways === ways ? known.current.sides : new Map();
   const sides = chooseMessageLabelSides(labelled, taken, decided);
   known.current = { ways, sides };
-  return sides;
+  if (pausedAt === null) return sides;
+  const symbols = messages.flatMap((envelope) => {
+    const track = linkMessageTrackOf(ways, envelope.message)?.track;
+    return track === undefined ? [] : [pointOnTrack(track, stationary.get(envelope.id) ?? messageProgressAt(envelope, pausedAt, track))];
+  });
+  return resolveMessageLabelOverlaps(labelled, sides, { now: pausedAt, selected, symbols, taken });
 }

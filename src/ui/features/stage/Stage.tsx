@@ -223,7 +223,7 @@ export function Stage({ widthPx, heightPx, inClip = false }: { widthPx: number; 
           tracks={tracks}
           stationary={stationary}
           selection={selection}
-          paused={!playing}
+          paused={!playing && !inClip}
           taken={places.taken}
         />
         {marks !== null && !inClip && (

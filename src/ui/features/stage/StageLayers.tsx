@@ -213,7 +213,8 @@ export function MessagesLayer({
         : [[id, { text: words.message.name(label.message), detail: label.detail === null ? null : words.message.detail(label.detail) }]];
     }),
   );
-  const sides = useMessageLabelSides(messages, labels, tracks, taken);
+  const pausedAt = paused ? frame.time : null;
+  const sides = useMessageLabelSides(messages, labels, tracks, { taken, stationary, pausedAt, selected });
   return (
     <g role="group" aria-label={words.messages}>
       {[...groupMessagesIntoTrails(messages, tracks)].map(([key, trail]) => (
@@ -232,8 +233,8 @@ export function MessagesLayer({
             held={timed && envelope.deliverAt === null}
             selected={envelope.id === selected}
             tabbable={envelope.id === tabbed}
-            label={labels.get(envelope.id) ?? null}
-            pausedAt={paused ? frame.time : null}
+            label={sides.has(envelope.id) ? (labels.get(envelope.id) ?? null) : null}
+            pausedAt={pausedAt}
           />
         );
       })}

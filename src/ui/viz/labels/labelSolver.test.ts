@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { boxesOverlap } from '../geometry.ts';
 import { pointOnTrack, messageTrackBetween } from '../messageTracks.ts';
-import { chooseMessageLabelSides, messageLabelOffset, type LabelledMessage } from './messageSides.ts';
+import { chooseMessageLabelSides, resolveMessageLabelOverlaps, messageLabelOffset, type LabelledMessage } from './messageSides.ts';
 import { type LabelCandidate, type LabelObstacles, solveLabelPlacement } from './labelSolver.ts';
 import { truncateMiddleToWidth, estimateTextWidth } from './textWidth.ts';
 
@@ -57,6 +57,28 @@ describe('message labels', () => {
   it('keep their side when another message disappears', () => {
     const sides = chooseMessageLabelSides([refusal(1), refusal(2)], [], new Map());
     expect(chooseMessageLabelSides([refusal(2)], [], sides).get(2)).toBe(-1);
+  });
+
+  it('are left out where they would overlap, except for that of the selected message', () => {
+    const messages = [refusal(1), refusal(2), refusal(3), { ...refusal(4), fixedProgress: 0.9 }];
+    const sides = chooseMessageLabelSides(messages, [], new Map());
+    const shown = (selected: number | null) => [
+      ...resolveMessageLabelOverlaps(messages, sides, { now: 5, selected, symbols: [], taken: [] }).keys(),
+    ];
+    expect(shown(null)).toEqual([1, 2, 4]);
+    expect(shown(3)).toEqual([3, 1, 4]);
+  });
+
+  it('avoid another message’s symbol while paused, but not their own', () => {
+    const own = pointOnTrack(track, 0.5);
+    const paused = { now: 5, selected: null, symbols: [own, { x: own.x, y: own.y + 30 }], taken: [] };
+    const side = (changes: object) => resolveMessageLabelOverlaps([refusal(1)], new Map(), { ...paused, ...changes }).get(1);
+    expect([side({ symbols: [own] }), side({}), side({ taken: [boxOf(-1)] }), side({ taken: [boxOf(-1)], selected: 1 })]).toEqual([
+      1,
+      -1,
+      undefined,
+      1,
+    ]);
   });
 
   it('use the inner side if the outer side is occupied', () => {

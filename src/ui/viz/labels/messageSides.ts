@@ -1,6 +1,6 @@
 // Positions the label that travels beside a message in the cluster diagram.
 
-import { type Box, type Point, overlapArea } from '../geometry.ts';
+import { type Box, type Point, boxAround, overlapArea } from '../geometry.ts';
 import { pointOnTrack, messageProgressAt, type MessageTrack } from '../messageTracks.ts';
 
 /** A message in flight that has a label, with what is needed to choose on which side of the message's path to draw the label. */
@@ -10,6 +10,8 @@ export interface LabelledMessage {
   readonly sentAt: number;
   /** The virtual time of delivery. Null if the message awaits manual delivery, half-way along its track. */
   readonly deliverAt: number | null;
+  /** The message's position as a fraction of its track, if it doesn't move. */
+  readonly fixedProgress?: number | undefined;
   /** The side of the track that faces away from the ring's centre: 1 is right of the direction of travel, and -1 is left. */
   readonly outward: 1 | -1;
   /** The label's width, in px. */
@@ -19,6 +21,9 @@ export interface LabelledMessage {
 
 const SAMPLES = 8;
 const INNER_SIDE_PENALTY = 400;
+/** In px². A label's box is a little larger than its letters. */
+const TOLERATED_OVERLAP = 50;
+const SYMBOL_RADIUS = 6;
 const LABEL_DISTANCE = 19;
 const LINE_HEIGHT = 13.5;
 
@@ -62,6 +67,30 @@ export function chooseMessageLabelSides(
   return sides;
 }
 
+/**
+ * Adjusts `sides` for a diagram that is paused at `now`. A label that overlaps a symbol or an earlier label moves to its other side if
+ * that is free, and is otherwise left out of the result. The selected message's label comes first, and is never left out.
+ */
+export function resolveMessageLabelOverlaps(
+  messages: readonly LabelledMessage[],
+  sides: ReadonlyMap<number, 1 | -1>,
+  { now, selected, symbols, taken }: { now: number; selected: number | null; symbols: readonly Point[]; taken: readonly Box[] },
+): ReadonlyMap<number, 1 | -1> {
+  const drawn = symbols.map((at) => boxAround(at, SYMBOL_RADIUS));
+  const resolved = new Map<number, 1 | -1>();
+  for (const message of messages.toSorted((a, b) => Number(b.id === selected) - Number(a.id === selected))) {
+    const isFree = (side: 1 | -1, of: readonly Box[]): boolean =>
+      of.every((box) => overlapArea(labelBoxAt(message, side, now), box) <= TOLERATED_OVERLAP);
+    const usual = sides.get(message.id) ?? message.outward;
+    const other = usual === 1 ? -1 : 1;
+    const side = !isFree(usual, drawn) && isFree(other, [...drawn, ...taken]) ? other : usual;
+    if (message.id !== selected && !isFree(side, drawn)) continue;
+    resolved.set(message.id, side);
+    drawn.push(labelBoxAt(message, side, now));
+  }
+  return resolved;
+}
+
 /** Sums the area that a message's label would cover on this side, sampled along its flight. */
 function coveredAreaInFlight(
   message: LabelledMessage,
@@ -83,7 +112,7 @@ function coveredAreaInFlight(
 }
 
 function labelBoxAt(message: LabelledMessage, side: 1 | -1, now: number): Box {
-  const at: Point = pointOnTrack(message.track, messageProgressAt(message, now, message.track));
+  const at: Point = pointOnTrack(message.track, message.fixedProgress ?? messageProgressAt(message, now, message.track));
   const { x, y, anchor } = messageLabelOffset(message.track, side, message.lines);
   const left = at.x + x - (anchor === 'start' ? 0 : anchor === 'end' ? message.wide : message.wide / 2);
   const top = at.y + y - 11;
