@@ -5,6 +5,7 @@ import type { ClientId, NodeId } from '../../raft/types.ts';
 import type { ClusterHandle } from '../../session/contract/cluster.ts';
 import type { CommandResultIds } from '../../session/contract/engineProtocol.ts';
 import type { PageController } from '../../session/contract/page.ts';
+import { currentLeader } from '../../session/facts/clusterFacts.ts';
 import {
   memberChangeCommand,
   displayedClusterMembership,
@@ -50,11 +51,25 @@ export function waitForRequestReply(cluster: ClusterHandle, { event, request }: 
 }
 
 /**
+ * Sends a command. Both clusters of a comparison get the same commands, and only a leader accepts a membership change or a leadership
+ * transfer. If the other cluster has a different leader, the request is therefore sent to that node too.
+ */
+export function sendToBothLeaders(page: PageController, cluster: ClusterHandle, command: RunCommand): Promise<CommandResultIds | null> {
+  const other = cluster === page.first ? page.store.getState().second : page.first;
+  const leader = other === null ? undefined : currentLeader(other.store.getState().frame)?.id;
+  if (leader !== undefined) {
+    if (command.type === 'change' && leader !== command.via) void cluster.command({ ...command, via: leader });
+    if (command.type === 'transfer' && leader !== command.from && leader !== command.to) void cluster.command({ ...command, from: leader });
+  }
+  return cluster.command(command);
+}
+
+/**
  * Sends a command. For a membership change or leadership transfer, also waits for the reply and shows a notice if it is refused
  * or its outcome is unknown.
  */
 export async function sendCommandAndNotify(page: PageController, cluster: ClusterHandle, command: RunCommand): Promise<void> {
-  const result = await cluster.command(command);
+  const result = await sendToBothLeaders(page, cluster, command);
   if (result === null || (command.type !== 'change' && command.type !== 'transfer')) return;
   const answer = await waitForRequestReply(cluster, result);
   if (answer?.status === 'refused') {

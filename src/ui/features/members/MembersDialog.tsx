@@ -17,7 +17,7 @@ import { Button } from '../../components/Button.tsx';
 import { Dialog } from '../../components/Dialog.tsx';
 import { RichTextView } from '../../components/RichTextView.tsx';
 import { SegmentedControl } from '../../components/Controls.tsx';
-import { addNode, waitForRequestReply } from '../../state/clusterActions.ts';
+import { addNode, sendToBothLeaders, waitForRequestReply } from '../../state/clusterActions.ts';
 import { useLazyDialogWords, useWords } from '../../state/language.tsx';
 import { useCluster, useClusterState, usePage } from '../../state/PageProvider.tsx';
 import { useUiState } from '../../state/uiStore.ts';
@@ -53,7 +53,7 @@ export function MembersDialog({ onClose }: { onClose: () => void }) {
   const propose = async () => {
     if (leader === null) return;
     setRefused(null);
-    const result = await cluster.command({ type: 'change', via: leader.id, ...target });
+    const result = await sendToBothLeaders(page, cluster, { type: 'change', via: leader.id, ...target });
     if (result === null) return;
     const request = cluster.store.getState().frame.requests.find(({ id }) => id === result.request);
     if (request?.status !== 'refused') onClose();
