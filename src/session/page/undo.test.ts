@@ -134,3 +134,13 @@ it('undo reopens a run that a new run replaced, and redo reopens the new run', a
   await press('redo');
   expect(said()).toEqual({ kind: 'nothingToRedo' });
 });
+
+it.each<[RunCommand, string[]]>([
+  [{ type: 'wipe', node: 'S1' }, []],
+  [{ type: 'restart', node: 'S1', options: { preVote: true } }, []],
+  [{ type: 'restart', node: 'S1' }, ['S1']],
+])('undoing %j right after a crash leaves %j down', async (command, left) => {
+  await Promise.all([give({ type: 'crash', node: 'S1' }), give(command)]);
+  await press('undo');
+  expect(down()).toEqual(left);
+});

@@ -136,7 +136,7 @@ interface BranchMoment {
   readonly time: VirtualMs;
 }
 
-/** One undoable step: a recorded command, or a partition together with the heal that preceded it. */
+/** One undoable step: a recorded command, or two that one click sends. */
 interface UserAction {
   readonly commands: readonly RecordedCommand[];
   /** The moment just before the action. If the action started a branch, this is in the parent branch, whose original events lie ahead. */
@@ -157,8 +157,8 @@ function lastUserAction({
   const done = shown?.commands.filter((each) => each.afterEvents < events && !storyCommands.has(commandKey(each))) ?? [];
   const last = done.at(-1);
   if (shown === undefined || last === undefined) return null;
-  const healed = done.at(-2);
-  const first = healed !== undefined && isHealThenCut(healed, last) ? healed : last;
+  const previous = done.at(-2);
+  const first = previous !== undefined && areOneAction(previous, last) ? previous : last;
   const commands = first === last ? [last] : [first, last];
   const began = shown.begunBy !== null && first.afterEvents === shown.partedAfter;
   const parentBranch = began ? (branches.find((other) => couldBeParent(other, shown)) ?? shown) : shown;
@@ -167,10 +167,12 @@ function lastUserAction({
 
 const commandKey = (recorded: RecordedCommand): string => JSON.stringify(recorded);
 
-/** Returns whether two commands form a one-click partition, which first heals all links and then cuts the new ones. */
-function isHealThenCut(healed: RecordedCommand, { command, time, afterEvents }: RecordedCommand): boolean {
-  const all = healed.command.type === 'heal' && healed.command.links === null;
-  return all && command.type === 'cut' && healed.time === time && healed.afterEvents + 1 === afterEvents;
+/** A partition first heals all links, and a wipe or a restart with other settings first crashes its node. */
+function areOneAction({ command: first, ...at }: RecordedCommand, { command, time, afterEvents }: RecordedCommand): boolean {
+  if (at.time !== time || at.afterEvents + 1 !== afterEvents) return false;
+  if (first.type === 'heal') return first.links === null && command.type === 'cut';
+  const needsCrash = command.type === 'wipe' || (command.type === 'restart' && (command.options ?? command.bugs) !== undefined);
+  return needsCrash && first.type === 'crash' && first.node === command.node;
 }
 
 /** Returns whether `other` could be the parent of `branch`: it is older, continues past the fork, and has the same commands before it. */

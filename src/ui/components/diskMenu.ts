@@ -18,8 +18,8 @@ export function buildDiskMenu(
     ...(isDiskRewrite(command) && { bad: true, disabledReason: status === 'down' ? null : words.crashFirst }),
   });
   // Only a wipe includes the crash. The other changes can be refused, which would leave the node down for nothing.
-  const crashAndWipe = async (): Promise<void> => {
-    if ((await cluster.command({ type: 'crash', node })) !== null) await cluster.command({ type: 'wipe', node });
+  const crashAndWipe = (): void => {
+    for (const type of ['crash', 'wipe'] as const) void cluster.command({ type, node });
   };
   const backup = `${node}.bak`;
   const isFull = diskMode === 'full';
@@ -34,7 +34,7 @@ export function buildDiskMenu(
     entry(words.loseWrite, { type: 'loseWrites', node, last: 1 }),
     status === 'down'
       ? entry(words.wipe, { type: 'wipe', node })
-      : { label: words.wipe, detail: words.alsoCrashes, gives: 'wipe', bad: true, run: () => void crashAndWipe() },
+      : { label: words.wipe, detail: words.alsoCrashes, gives: 'wipe', bad: true, run: crashAndWipe },
     entry(words.replace, { type: 'replace', node }),
     entry(words.recover, { type: 'recover', node, voters: [node], learners: [] }),
   ];

@@ -58,7 +58,8 @@ function NodeSettingsForm({ node, onClose }: { node: NodeFrame; onClose: () => v
   const hasOtherBugs = form.bugs.join() !== bugs.join();
   const restart = async () => {
     onClose();
-    if (node.status !== 'down') await cluster.command({ type: 'crash', node: id });
+    // Sent together, the two commands happen at the same moment, and are undone as one.
+    if (node.status !== 'down') void cluster.command({ type: 'crash', node: id });
     await cluster.command({
       type: 'restart',
       node: id,
