@@ -14,6 +14,7 @@ test('the request form reads by ReadIndex, and locally at a follower', async ({ 
   await expect(playground.newestRequest).toContainText('read x (ReadIndex) is 7');
   await submitRead(playground, 'x', 'local, may be stale', follower);
   await expect(playground.newestRequest).toContainText('is 7, perhaps stale');
+  await expect(page.locator('[aria-live]', { hasText: 'is 7, perhaps stale' })).toBeAttached();
 });
 
 test.describe('with everything shown', { tag: '@full' }, () => {
@@ -40,6 +41,7 @@ test.describe('with everything shown', { tag: '@full' }, () => {
 
     // Without CheckQuorum there is no lease, so the read falls back to ReadIndex.
     await sendRead(playground, 'x', 'by lease');
+    await expect(page.getByText('A lease needs CheckQuorum')).toBeVisible();
     await expect(playground.newestRequest).toContainText('waiting');
     await playground.cluster.answer();
     await expect(playground.newestRequest).toContainText('read x (lease) is 7');

@@ -10,6 +10,7 @@ import { requestFromRecord } from '../../../trace/request.ts';
 import { IconButton } from '../../components/Controls.tsx';
 import { LazyBoundary, lazyComponent } from '../../components/lazyComponent.tsx';
 import { Menu, Popover } from '../../components/Menu.tsx';
+import { RunAnnouncement } from '../../components/RichTextView.tsx';
 import { useAllWords } from '../../state/language.tsx';
 import { useClusterState } from '../../state/PageProvider.tsx';
 import { openDialog } from '../../state/uiStore.ts';
@@ -124,6 +125,8 @@ function RequestHistory({ client }: { client: ClientBarState }) {
           <RetryMenu request={newest} client={client} />
         </>
       )}
+      {/* The narration reports writes, but not reads. */}
+      <RunAnnouncement text={newest?.op === 'read' ? `${words.asked(newest)} ${words.outcome(newest, null)}` : ''} />
     </div>
   );
 }

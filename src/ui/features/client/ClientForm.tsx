@@ -29,6 +29,14 @@ import styles from './ClientBar.module.css';
 function ModeField({ mode, onChange }: { mode: ReadMode; onChange: (mode: ReadMode) => void }) {
   const words = useAllWords().client;
   const rule = ruleDescriptions[ruleByReadMode[mode]];
+  const page = usePage();
+  const hasLeases = useClusterState(({ frame, setup }) =>
+    frame.nodes.some(({ options }) => (options ?? setup.cluster.options).checkQuorum),
+  );
+  const choose = (chosen: ReadMode) => {
+    if (chosen === 'lease' && !hasLeases) page.notify('info', words.noLeases);
+    onChange(chosen);
+  };
   return (
     <select
       aria-label={words.read}
@@ -36,7 +44,7 @@ function ModeField({ mode, onChange }: { mode: ReadMode; onChange: (mode: ReadMo
       data-mode
       title={translateToPageLanguage(rule.sentence)}
       value={mode}
-      onChange={(event) => onChange(event.target.value as ReadMode)}
+      onChange={(event) => choose(event.target.value as ReadMode)}
     >
       {(Object.keys(ruleByReadMode) as ReadMode[]).map((each) => (
         <option key={each} value={each}>
