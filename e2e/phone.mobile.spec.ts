@@ -2,6 +2,7 @@ import { expect, test, type Page } from './support/test.ts';
 import { experimentHash, createExperimentInput } from '../src/session/experiments/experimentInput.ts';
 import { accessibilityViolationsInBothThemes } from './support/axe.ts';
 import { ExperimentsPageObject, smallExperiment } from './support/experimentsPage.ts';
+import { FreePlayPage } from './support/freePlayPage.ts';
 import { Playground } from './support/playground.ts';
 
 /** Shows a tab of the side panel in place of the stage, or the stage again. */
@@ -131,4 +132,13 @@ test('an experiment’s inputs collapse to a summary, and tapping a trial shows 
   await desk.plot.tap({ position: { x: 0.83 * width, y: 0.5 * height } });
   await expect(desk.run.getByText('of 60 at 1,000 ms')).toBeInViewport();
   expect(await accessibilityViolationsInBothThemes(page)).toEqual([]);
+});
+
+test('a notice stays above the prompt of the tool that cuts links', { tag: '@full' }, async ({ page }) => {
+  const playground = await FreePlayPage.open(page, { nodes: 3, seed: 7 });
+  await playground.cluster.leader();
+  for (const key of ['a', 'x']) await playground.key(key);
+  const notice = await page.getByRole('listitem').filter({ hasText: 'is outside the configuration' }).boundingBox();
+  const cancel = await page.getByRole('button', { name: 'Cancel' }).boundingBox();
+  expect((notice?.y ?? NaN) + (notice?.height ?? NaN)).toBeLessThanOrEqual(cancel?.y ?? NaN);
 });

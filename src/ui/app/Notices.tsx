@@ -11,6 +11,7 @@ import { Button } from '../components/Button.tsx';
 import { IconButton } from '../components/Controls.tsx';
 import { NoNextEventNotice } from '../features/transport/NoNextEventNotice.tsx';
 import { useNoticeWords } from '../state/language.tsx';
+import { useLayoutState } from '../state/layoutStore.ts';
 import { isOverlayPageName } from '../state/address/historyEntry.ts';
 import { screenStore } from '../state/mode.ts';
 import { usePage, usePageState } from '../state/PageProvider.tsx';
@@ -84,12 +85,15 @@ const SPECIAL_PLACES = {
  */
 function usePlacement(count: number): RefObject<HTMLUListElement | null> {
   const list = useRef<HTMLUListElement>(null);
+  const phone = useLayoutState((state) => state.phone);
   useLayoutEffect(() => {
     const element = list.current;
     if (count === 0 || element === null) return undefined;
+    const findActions = () => document.querySelector(SPECIAL_PLACES.suggestions)?.parentElement;
     const look = (): void => {
       const place = Object.entries(SPECIAL_PLACES).flatMap(([name, selector]) => (document.querySelector(selector) === null ? [] : [name]));
       if (element.dataset['place'] !== place.join(' ')) element.dataset['place'] = place.join(' ');
+      if (phone) element.style.setProperty('--actions-height', `${findActions()?.offsetHeight ?? 0}px`);
     };
     look();
     const findViews = () => document.querySelector<HTMLElement>('[data-part=views]');
@@ -103,7 +107,7 @@ function usePlacement(count: number): RefObject<HTMLUListElement | null> {
       observer.disconnect();
       resizeObserver.disconnect();
     };
-  }, [count]);
+  }, [count, phone]);
   return list;
 }
 
