@@ -108,9 +108,9 @@ export const membershipActionWords = {
     snapshot: 'Take snapshot now',
   } satisfies Record<NodeMembershipAction['id'], string>,
   transferHere: 'Transfer here',
-  transferTitle: (id: NodeId) => `${id} takes over once it has everything (T3.10) (L)`,
+  transferTitle: (id: NodeId) => `${id} takes over once it has everything (dissertation §3.10) (L)`,
   handOver: 'Hand over',
-  handOverTitle: 'Leadership transfer (T3.10)',
+  handOverTitle: 'Leadership transfer (dissertation §3.10)',
   handOverFrom: (id: NodeId) => `Hand over from ${id}`,
   /** `behind` is the number of entries that the target node lacks. */
   handOverTo: (id: NodeId, behind: number) => `To ${id}${behind > 0 ? `, ${behind} behind` : ''}`,

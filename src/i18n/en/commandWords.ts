@@ -126,7 +126,7 @@ function describeDiskCommand(command: DiskCommand): string {
     case 'recover':
       return `recover ${command.node} with members ${formatConfigMembers({ ...command, votersOutgoing: [] })}`;
     case 'nodeDisk':
-      return `${command.node}’s disk is ${command.mode === 'timed' ? 'normal' : command.mode}`;
+      return `${command.node}’s disk ${{ timed: 'is normal', full: 'is full', manual: 'holds writes' }[command.mode]}`;
   }
 }
 

@@ -12,21 +12,21 @@ describe('the description of a membership change', () => {
   it('names who catches up, and the leader that steps down', () => {
     const consequences = { catchUp: ['S4', 'S5'], stepsDown: 'S1' };
     expect(said({ kind: 'joint', consequences, steps: [] })).toMatchInlineSnapshot(
-      `"The leader writes two entries. The first needs a majority of the old voters and a majority of the new ones. The second has only the new list (P6). S4 and S5 catch up first (T4.2.1). S1 leads, but won’t be a voter. It will step down when the change is committed (T4.2.2)."`,
+      `"The leader writes two entries. The first needs a majority of the old voters and a majority of the new ones. The second has only the new list (paper §6). S4 and S5 catch up first (dissertation §4.2.1). S1 leads, but won’t be a voter. It will step down when the change is committed (dissertation §4.2.2)."`,
     );
     expect(said({ kind: 'single', consequences: { catchUp: ['S4'], stepsDown: null }, steps: [] })).toMatch(
-      /\(T4\.1\)\. S4 catches up first \(T4\.2\.1\)\.$/,
+      /\(dissertation §4\.1\)\. S4 catches up first \(dissertation §4\.2\.1\)\.$/,
     );
     expect(said({ kind: 'single', consequences: { catchUp: [], stepsDown: null }, steps: [] })).toMatch(
-      /overlaps every old one \(T4\.1\)\.$/,
+      /overlaps every old one \(dissertation §4\.1\)\.$/,
     );
   });
 
   it('says why a leader would refuse the change', () => {
     expect(said({ kind: 'refused', because: { is: 'severalVoters', moved: ['S2', 'S4'] }, steps: [] })).toMatchInlineSnapshot(
-      `"A leader refuses this. Without joint consensus only one voter can change at a time, and this changes 2: S2 and S4 (T4.1)."`,
+      `"A leader refuses this. Without joint consensus only one voter can change at a time, and this changes 2: S2 and S4 (dissertation §4.1)."`,
     );
-    expect(said({ kind: 'refused', because: { is: 'noVoter' }, steps: [] })).toContain('at least one voter (P6)');
+    expect(said({ kind: 'refused', because: { is: 'noVoter' }, steps: [] })).toContain('at least one voter (paper §6)');
   });
 
   it('says which configuration is in force', () => {

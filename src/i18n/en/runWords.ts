@@ -197,7 +197,7 @@ export const membershipEditorWords = {
   placeOf: (id: NodeId) => `Place of ${id}`,
   seats: {
     voter: { label: 'Voter', title: 'Votes, and counts for majorities' },
-    learner: { label: 'Learner', title: 'Gets every entry, but has no vote (T4.2.1)' },
+    learner: { label: 'Learner', title: 'Gets every entry, but has no vote (dissertation §4.2.1)' },
     out: { label: 'Out', title: 'Isn’t a member' },
   },
   leader: 'leader',
@@ -232,29 +232,31 @@ function describePlan(fact: ConfigChangePlan): RichText {
     case 'none':
       return say`Nothing changes yet. Make a node a voter or a learner, or take it out.`;
     case 'learners':
-      return say`The leader writes one entry. No node gains or loses a vote, so the majorities stay as they are (T4.2.1).`;
+      return say`The leader writes one entry. No node gains or loses a vote, so the majorities stay as they are (dissertation §4.2.1).`;
     case 'single':
       return joinTexts([
-        say`The leader writes one entry, and uses the new list at once. Every new majority overlaps every old one (T4.1).`,
+        say`The leader writes one entry, and uses the new list at once. Every new majority overlaps every old one (dissertation §4.1).`,
         ...consequences(fact.consequences),
       ]);
     case 'joint':
       return joinTexts([
-        say`The leader writes two entries. The first needs a majority of the old voters and a majority of the new ones. The second has only the new list (P6).`,
+        say`The leader writes two entries. The first needs a majority of the old voters and a majority of the new ones. The second has only the new list (paper §6).`,
         ...consequences(fact.consequences),
       ]);
     case 'refused': {
       const { because } = fact;
-      if (because.is === 'noVoter') return say`A leader refuses this: a cluster needs at least one voter (P6).`;
+      if (because.is === 'noVoter') return say`A leader refuses this: a cluster needs at least one voter (paper §6).`;
       const { moved } = because;
-      return say`A leader refuses this. Without joint consensus only one voter can change at a time, and this changes ${moved.length}: ${nodes(moved)} (T4.1).`;
+      return say`A leader refuses this. Without joint consensus only one voter can change at a time, and this changes ${moved.length}: ${nodes(moved)} (dissertation §4.1).`;
     }
   }
 }
 
 function consequences({ catchUp, stepsDown }: ConfigChangeEffects): RichText[] {
   return [
-    catchUp.length === 0 ? [] : say`${nodes(catchUp)} ${pluralize(catchUp.length, 'catches', 'catch')} up first (T4.2.1).`,
-    stepsDown === null ? [] : say`${node(stepsDown)} leads, but won’t be a voter. It will step down when the change is committed (T4.2.2).`,
+    catchUp.length === 0 ? [] : say`${nodes(catchUp)} ${pluralize(catchUp.length, 'catches', 'catch')} up first (dissertation §4.2.1).`,
+    stepsDown === null
+      ? []
+      : say`${node(stepsDown)} leads, but won’t be a voter. It will step down when the change is committed (dissertation §4.2.2).`,
   ];
 }
