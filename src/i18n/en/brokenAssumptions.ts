@@ -14,12 +14,13 @@ export function describeBrokenAssumptions(steps: readonly BrokenAssumption[] = [
 }
 
 function describeStep({ command, event, restarted }: BrokenAssumption): string {
-  const step = `${describeAction(command)} (event ${event})`;
+  const step = `${describeDiskRewrite(command)} (event ${event})`;
   if (restarted === undefined) return step;
   return `${step} and then starting ${plainText(nodes(restarted))} from ${pluralize(restarted.length, 'its old disk', 'their old disks')}`;
 }
 
-function describeAction(command: BrokenAssumption['command']): string {
+/** Returns a phrase such as "wiping S1’s disk". */
+export function describeDiskRewrite(command: BrokenAssumption['command']): string {
   switch (command.type) {
     case 'wipe':
       return `wiping ${command.node}’s disk`;

@@ -8,6 +8,7 @@ import type { NarrationFacts } from '../../session/facts/headline/narrationFacts
 import type { WriteFate } from '../../session/facts/headline/writeFates.ts';
 import type { SuggestedWhyQuestion } from '../../session/facts/suggestions.ts';
 import { joinTexts, plainText, type RichText, say } from '../text.ts';
+import { describeDiskRewrite } from './brokenAssumptions.ts';
 import type { ClusterStatusHeadline, HeadlineTitleSentence } from './headline.ts';
 import { capitalize, formatKeyValueWrite, index, node, nodes, pluralize, spellNumber, term } from './nouns.ts';
 import { describeRequestFailure } from './refusals.ts';
@@ -58,7 +59,9 @@ function narrate(facts: NarrationFacts, clusterFacts: ClusterHeadlineFacts, clus
         allWell && facts.elected !== null
           ? say`A majority voted for ${node(facts.elected)}. As long as the others hear its heartbeats, none of them asks for votes.`
           : cluster.detail;
-      return { title: cluster.title, paragraphs: [detail], status: null };
+      const rewrite = facts.brokenAssumption && capitalize(describeDiskRewrite(facts.brokenAssumption));
+      const warning = rewrite === undefined ? [] : [say`${rewrite} broke an assumption of Raft, so its guarantees no longer apply.`];
+      return { title: cluster.title, paragraphs: [detail, ...warning], status: null };
     }
   }
 }
@@ -101,7 +104,9 @@ function describeWrite(write: WriteFate): Outcome {
       ];
     case 'waiting': {
       const noOk = write.reply === 'unknown' ? say`Your client got no OK, but it may still be committed.` : [];
-      return [say`${name} is waiting.`, joinTexts([describeCopies(write), noOk])];
+      const disks = pluralize(write.heldOn.length, 'its disk holds', 'their disks hold');
+      const held = write.heldOn.length === 0 ? [] : say`${nodes(write.heldOn)} can’t save it while ${disks} writes.`;
+      return [say`${name} is waiting.`, joinTexts([describeCopies(write), held, noOk])];
     }
     case 'doomed': {
       const { holders } = write;

@@ -130,6 +130,8 @@ export const suggestedActionWords = {
     write: 'Ask the leader to store this value',
     crash: 'Switch the leader off. It keeps what’s on its disk',
     restart: 'Switch this node on again',
+    resume: 'Let this frozen node run again',
+    freeSpace: 'Make room on this node’s full disk, so that it can be restarted',
     cut: 'Divide the nodes into two groups that can’t reach each other',
     heal: 'Let all nodes reach each other again',
   } satisfies Record<SuggestedAction['kind'], string>,
@@ -147,6 +149,10 @@ function suggestionLabel(what: SuggestedAction): string {
   switch (what.kind) {
     case 'write':
       return `Write ${formatKeyValueWrite(what)}`;
+    case 'resume':
+      return `Resume ${what.node}`;
+    case 'freeSpace':
+      return `Free up space on ${what.node}`;
     case 'crash':
     case 'restart':
       return `${what.kind === 'crash' ? 'Crash' : 'Restart'} ${what.node ?? 'the leader'}`;

@@ -18,28 +18,37 @@ export type SuggestedAction = {
 } & (
   | { readonly kind: 'write'; readonly key: string; readonly value: string }
   | { readonly kind: 'crash' | 'restart'; readonly node: NodeId | null }
+  | { readonly kind: 'resume' | 'freeSpace'; readonly node: NodeId }
   | { readonly kind: 'cut' | 'heal' }
 );
 
 /**
  * Returns the suggested actions in a fixed order: write a value, crash the leader, partition the network. While a fault is
- * active, its repair (restart or heal) takes its place. Only members are offered for a restart.
+ * active, its repair takes its place.
  */
 export function suggestActions(frame: Frame, leader = currentLeader(frame)?.id ?? null): SuggestedAction[] {
-  const { config } = displayedClusterMembership(frame);
-  const stopped = frame.nodes.filter(({ id, status }) => status === 'down' && membershipStatus(config, id) !== 'outside');
-  // A node whose disk is full would stop again.
-  const down = (stopped.find(({ diskMode }) => diskMode !== 'full') ?? stopped[0])?.id;
   const [key, value] = nextWrite(frame);
   const actions: SuggestedAction[] = [
     { kind: 'write', key, value, command: leader === null ? null : { type: 'propose', to: leader, command: { set: [key, value] } } },
-    down === undefined
-      ? { kind: 'crash', node: leader, command: leader === null ? null : { type: 'crash', node: leader } }
-      : { kind: 'restart', node: down, command: { type: 'restart', node: down } },
+    suggestNodeRepair(frame) ?? { kind: 'crash', node: leader, command: leader === null ? null : { type: 'crash', node: leader } },
   ];
   if (frame.cuts.length > 0) return [...actions, { kind: 'heal', command: { type: 'heal', links: null } }];
   const halves = planPartition(frame, 'halves');
   return typeof halves === 'string' ? actions : [...actions, { kind: 'cut', command: halves.commands[0] ?? null }];
+}
+
+/** Returns the next step towards running for a member that is down or frozen, or null if there is none. */
+function suggestNodeRepair(frame: Frame): SuggestedAction | null {
+  const { config } = displayedClusterMembership(frame);
+  const members = frame.nodes.filter(({ id }) => membershipStatus(config, id) !== 'outside');
+  const down = members.find(({ status, diskMode }) => status === 'down' && diskMode !== 'full')?.id;
+  if (down !== undefined) return { kind: 'restart', node: down, command: { type: 'restart', node: down } };
+  // A node whose disk is full would stop again.
+  const full = members.find(({ status }) => status === 'down')?.id;
+  if (full !== undefined) return { kind: 'freeSpace', node: full, command: { type: 'nodeDisk', node: full, mode: 'timed' } };
+  // A slow node's stall ends by itself.
+  const frozen = members.find(({ status, slow }) => status === 'paused' && !slow?.stall)?.id;
+  return frozen === undefined ? null : { kind: 'resume', node: frozen, command: { type: 'resume', node: frozen } };
 }
 
 /** The values of the suggested writes. They are words, so that nobody mistakes them for terms or indexes. */

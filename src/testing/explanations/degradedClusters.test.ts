@@ -202,3 +202,27 @@ it('expects a leader to step down on the reply to a heartbeat that it sent befor
   await player.wait(80);
   expect(player.page.node('S2').role).toBe('follower');
 });
+
+it('names the held disks that a write is waiting for', async () => {
+  const player = await start();
+  await player.wait(200);
+  for (const node of ['S1', 'S3']) await player.give({ type: 'nodeDisk', node, mode: 'manual' });
+  await player.press(WRITE, 100);
+  expect(player.text.body).toContain('S1 and S3 can’t save it while their disks hold writes.');
+});
+
+it('says why it stops promising anything after a wipe', async () => {
+  const player = await start();
+  await player.press(WRITE, 200);
+  for (const type of ['crash', 'wipe', 'restart'] as const) await player.give({ type, node: 'S1' });
+  expect(player.text.body).toContain('Wiping S1’s disk broke an assumption of Raft, so its guarantees no longer apply.');
+});
+
+it('doesn’t say who will time out first under a frozen leader once a node has', async () => {
+  const player = await start();
+  for (const node of ['S2', 'S1']) await player.give({ type: 'pause', node });
+  await player.wait(400);
+  await player.wait(20);
+  expect(player.page.node('S3').role).toBe('candidate');
+  expect(player.text.body).not.toContain('time out first');
+});

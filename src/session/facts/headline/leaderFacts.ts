@@ -105,10 +105,10 @@ export type LeaderHeadlineDetail =
 export function leaderHeadlineDetail(frame: Frame, leader: NodeFrame, checkQuorum: boolean): LeaderHeadlineDetail {
   const { blockedBy, replaced } = leadershipInFrame(frame);
   const { peers } = quorumReachabilityOf(frame, leader);
-  if (blockedBy === 'paused') return { kind: 'paused', leader: leader.id, next: predictFirstTimeout(frame)?.id ?? null };
-  if (blockedBy === 'reach') {
+  if (blockedBy === 'paused' || blockedBy === 'reach') {
     const hasCandidate = candidatesAboveTerm(frame, leader.currentTerm).length > 0;
     const next = hasCandidate ? null : (predictFirstTimeout(frame)?.id ?? null);
+    if (blockedBy === 'paused') return { kind: 'paused', leader: leader.id, next };
     return {
       kind: 'noMajority',
       leader: leader.id,

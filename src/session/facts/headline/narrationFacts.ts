@@ -25,7 +25,7 @@ export type NarrationFacts =
   | { readonly kind: 'survived'; readonly write: WriteFate; readonly node: NodeId; readonly successor: NodeId }
   | { readonly kind: 'fault'; readonly fault: FaultResult }
   /** `elected` is the leader if other nodes voted for it and nothing has been written yet. */
-  | { readonly kind: 'cluster'; readonly elected: NodeId | null };
+  | { readonly kind: 'cluster'; readonly elected: NodeId | null; readonly brokenAssumption: Frame['brokenAssumption'] };
 
 export function narrationFacts(frame: Frame): NarrationFacts {
   if (latestViolationBeforeCursor(frame) !== null) return { kind: 'broken' };
@@ -34,7 +34,12 @@ export function narrationFacts(frame: Frame): NarrationFacts {
   if (write !== undefined && isLatestWriteCurrent(frame))
     return { kind: 'write', write, fault, noOp: fault === null ? noOpBeforeFirstWrite(frame) : null };
   if (write?.kind === 'committed' && !write.hadNoEffect && fault?.kind === 'tookOver') return { ...fault, kind: 'survived', write };
-  return fault === null ? { kind: 'cluster', elected: leaderWithoutWrites(frame) } : { kind: 'fault', fault };
+  if (fault !== null) return { kind: 'fault', fault };
+  return {
+    kind: 'cluster',
+    elected: leaderWithoutWrites(frame),
+    brokenAssumption: frame.hidesConclusions ? undefined : frame.brokenAssumption,
+  };
 }
 
 /** Returns whether the latest write was undecided when the user last acted, or was the last action before the network healed. */

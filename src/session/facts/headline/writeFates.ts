@@ -32,6 +32,8 @@ export type WriteFate = Pick<TrackedWrite, 'number' | 'to' | 'reply'> & {
         readonly isJoint: boolean;
         /** True if only a message or a disk still has a copy. */
         readonly isInNoLog: boolean;
+        /** The voters that have it only in memory, and whose disks the user has told to hold their writes. */
+        readonly heldOn: readonly NodeId[];
       }
     /** A copy still exists, but a conflicting entry has been committed. */
     | { readonly kind: 'doomed'; readonly holders: readonly NodeId[] }
@@ -94,6 +96,9 @@ function writeFate(
     kind: 'waiting',
     copies: voters.filter(({ id }) => holders.includes(id)).length,
     isInNoLog: holders.length === 0,
+    heldOn: voters
+      .filter((node) => node.diskMode === 'manual' && holders.includes(node.id) && index > (node.savedIndex ?? node.durableIndex))
+      .map(({ id }) => id),
     isJoint: config.votersOutgoing.length > 0,
     needed,
     leader: leader?.currentTerm === term ? leader.id : null,

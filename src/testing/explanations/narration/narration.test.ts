@@ -216,7 +216,7 @@ it('explains writes that never reach a log', async () => {
   expect(player.text.title).toBe('S2 is frozen.');
   await player.press(WRITE);
   expect(player.text.body).toContain('S2 hasn’t handled it yet.');
-  await player.press(CRASH);
+  await player.give({ type: 'crash', node: 'S2' });
   expect(player.text.body).toContain('S2 went down before it handled the write');
 });
 

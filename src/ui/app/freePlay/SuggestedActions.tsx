@@ -1,7 +1,7 @@
 // The bottom of the text column in free play, which offers actions. It grows upwards, so that its three
 // buttons never move.
 
-import { ChevronDown, ChevronUp, Link, Pencil, Power, Split, X, Zap } from 'lucide-react';
+import { ChevronDown, ChevronUp, HardDrive, Link, Pencil, Play, Power, Split, X, Zap } from 'lucide-react';
 import { memo, useEffect, useState } from 'react';
 import { flushSync } from 'react-dom';
 import type { Frame } from '../../../session/contract/frame.ts';
@@ -27,7 +27,7 @@ export function closeRequestForm(page: PageController): void {
 
 const ACTIONS_ID = 'your-turn';
 
-const icons = { write: Pencil, crash: Zap, restart: Power, cut: Split, heal: Link };
+const icons = { write: Pencil, crash: Zap, restart: Power, resume: Play, freeSpace: HardDrive, cut: Split, heal: Link };
 
 /** Lets a guided mode, such as the raftos lab, choose the actions and carry them out. */
 export interface ActionScript {
@@ -44,7 +44,8 @@ export interface ActionScript {
 export const SuggestedActions = memo(function YourTurn({ away, script }: { away: boolean; script?: ActionScript }) {
   const words = useNarrationWords();
   const led = useHadLeader();
-  const canWrite = useClusterState(({ frame }) => currentLeader(frame) !== null);
+  // A leader that is handing over refuses writes.
+  const canWrite = useClusterState(({ frame }) => currentLeader(frame)?.transfer === null);
   return (
     <>
       <div className={styles.turn}>
