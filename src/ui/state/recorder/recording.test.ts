@@ -19,7 +19,7 @@ import { createPlaygroundPage } from '../../../session/page/playgroundPage.ts';
 import { captureRunWithView } from '../../../session/page/savedView.ts';
 import { parseSavedRun } from '../../../session/page/storage/parseSavedRun.ts';
 import type { ScenarioDocument } from '../../../trace/scenario.ts';
-import { editRecording, insertStep, moveInUndoHistory, parseRecording, recorderStore, startRecording } from './recording.ts';
+import { editRecording, insertStep, moveInUndoHistory, parseRecording, recorderStore, setPicking, startRecording } from './recording.ts';
 import { onlyInFullTier } from '../../../testing/sweep.ts';
 
 const ids = ['S1', 'S2', 'S3', 'S4', 'S5'];
@@ -47,6 +47,16 @@ async function open(fields?: Partial<ScenarioDocument>) {
 }
 
 describe('recording', () => {
+  it('keeps the list of assertions open when an earlier action is recorded late', async () => {
+    const { page } = await open({});
+    const crashed = page.first.command({ type: 'crash', node: 'S1' });
+    setPicking(page, true);
+    await crashed;
+    expect(recorderStore.getState().isPicking).toBe(true);
+    await insertStep(page, { expect: { nodes: { S2: { term: 0 } } } });
+    expect(recorderStore.getState().isPicking).toBe(false);
+  });
+
   it('records a lost write so that it is lost with other seeds too', async () => {
     const { page, state, scenario, results, sentences, loseWrite, verdict } = await open();
     await startRecording(page);

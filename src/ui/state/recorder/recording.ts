@@ -93,7 +93,7 @@ export function watchRecordings(page: PageController): void {
       edit = compareRecordings(earlier, before.recording, later);
       moveDraftsWithSteps(earlier, later);
     }
-    recorderStore.setState({ selected: story.recording.changedStep, edit, refused: null, isPicking: false });
+    recorderStore.setState({ selected: story.recording.changedStep, edit, refused: null, ...(!isSameRecording && { isPicking: false }) });
     // The user has run it again without its bug, which bypasses the document.
     if (story.changed) void changeRecordingSetup(page, setup);
   };
@@ -198,9 +198,14 @@ export function changeRecordingSetup(page: PageController, setup: RunSetup): Pro
   return editRecording(page, ({ network: _network, disk: _disk, ...rest }) => ({ ...rest, ...setupToScenarioFields(setup) }), -1, Infinity);
 }
 
-/** Adds a step at the moment that is shown. */
+/** Adds a step at the moment that is shown, and closes the list of assertions if the step was chosen there. */
 export function insertStep(page: PageController, step: StepDocument): Promise<boolean> {
-  return enqueue(page, () => send(page, { kind: 'insert', step, time: page.clock.now() }));
+  const { isPicking } = recorderStore.getState();
+  return enqueue(page, async () => {
+    const isInserted = await send(page, { kind: 'insert', step, time: page.clock.now() });
+    if (isPicking) recorderStore.setState({ isPicking: false });
+    return isInserted;
+  });
 }
 
 /** Undoes (-1) or redoes (1) a change of the document. */
