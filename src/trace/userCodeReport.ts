@@ -113,7 +113,17 @@ type ProcessDiagnostic =
   | { readonly kind: 'tooMuchData'; readonly megabytes: number };
 
 /** What a field in an external program's reply should have held. */
-export type ExpectedReplyValue = 'boolean' | 'time' | 'firstWake' | 'small' | 'name' | 'inBody' | 'standardType' | 'role';
+export type ExpectedReplyValue =
+  | 'boolean'
+  | 'time'
+  | 'firstWake'
+  | 'nextWake'
+  | 'logIndex'
+  | 'small'
+  | 'name'
+  | 'inBody'
+  | 'standardType'
+  | 'role';
 
 /** The result of checking user source code, before any node runs it. */
 export interface UserSourceCheckResult {

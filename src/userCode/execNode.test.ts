@@ -64,6 +64,10 @@ class ScriptedCluster {
     return this.#host.memory('S1').commitIndex;
   }
 
+  get lastApplied(): number {
+    return this.#host.memory('S1').lastApplied;
+  }
+
   get diagnostic(): TraceEvent['slip'] {
     return this.events.find(({ slip }) => slip !== undefined)?.slip;
   }
@@ -120,6 +124,11 @@ describe('wake-up calls', () => {
     ['are cancelled by null', { wakeAt: null }, []],
   ])('%s', (_, reply, times) => {
     expect(timesOf(replying({ ownTimers: true, wakeAt: 100 }, reply).wait(500).read('wake'))).toEqual(times);
+  });
+
+  it('must be renewed by a program with its own timers', () => {
+    expect(replying({ ownTimers: true, wakeAt: 100 }, {}).wait(100).diagnostic).toMatchObject({ field: 'wakeAt', wanted: 'nextWake' });
+    expect(replying({ wakeAt: 100 }, {}).wait(100).diagnostic).toBeUndefined();
   });
 
   it('may be repeated by a frozen node after their time', () => {
@@ -276,4 +285,36 @@ it.each([
 
 it('ignores a field of save that replaces no standard one', () => {
   expect(replying({}, { save: { note: 1, votedFor: null, voted_for: null } }).diagnostic).toBeUndefined();
+});
+
+describe('a program that applies entries later than it commits them', () => {
+  const write = JSON.stringify({ set: ['x', '1'], client: 'c', seq: 1 });
+  const committing = (commands: (string | null)[]) => ({
+    save: { currentTerm: 1, logFrom: 1, entries: commands.map((command) => ({ term: 1, command })) },
+    commitIndex: commands.length,
+  });
+
+  it.each([
+    ['a no-op', [null], [[], [null]], 1],
+    ['a retry', [write, null, write], [[write], [write]], 3],
+    ['a no-op twice', [null], [[], [null], [null]], 2],
+    ['a command twice', [write, null], [[write], [write]], 3],
+  ])('and lists %s has each application counted once', (_, log, applies, counted) => {
+    const replies = applies.map((apply, i) => ({ ...(i === 0 && committing(log)), apply }));
+    const cluster = new ScriptedCluster(({ input }) => (input === 'electionTimeout' ? (replies.shift() ?? {}) : {}));
+    while (replies.length > 0) cluster.give(TIME_OUT).wait(10);
+    expect(cluster.lastApplied).toBe(counted);
+  });
+
+  it('may apply them again in its reply to start', () => {
+    const cluster = new ScriptedCluster(({ input, now }) =>
+      input === 'start' ? { wakeAt: 1000, ...(now > 0 && { commitIndex: 1, apply: [write] }) } : committing([write]),
+    );
+    cluster
+      .wait(1)
+      .give(TIME_OUT)
+      .wait(10)
+      .give(...RESTART);
+    expect([cluster.commitIndex, cluster.lastApplied]).toEqual([1, 1]);
+  });
 });

@@ -21,6 +21,7 @@ import { type ClusterUserCode, defaultRaftOptions, type Run } from '../trace/run
 import { UserCodeError } from './runtimeChecks.ts';
 import {
   applyReply,
+  applyStartReply,
   badReply,
   declaresFeature,
   encodeCommand,
@@ -234,12 +235,16 @@ export class ExternalProgramAdapter {
     const now = this.#now;
     if (state.history !== null) this.#replayHistory(node.id, state.history);
     else {
-      state.wakeAt = nextWakeAt(this.#exchange(node.id, 'start', this.#startInput(node)), now, null);
+      const started = this.#exchange(node.id, 'start', this.#startInput(node));
+      state.wakeAt = nextWakeAt(started, now, null);
+      applyStartReply(node, started);
       // This wake-up call is the adapter's own, which only starts the program.
       if (input === 'wake') return;
     }
     const answer = this.#exchange(node.id, name, { input, now, ...given });
     state.wakeAt = nextWakeAt(answer, now, input === 'wake' ? null : state.wakeAt);
+    if (input === 'wake' && this.traits.ownTimers && node.peers.length > 0 && answer['wakeAt'] === undefined)
+      badReply('wakeAt', undefined, 'nextWake');
     if (input === 'wake') state.shortSleeps = (state.wakeAt ?? Infinity) < now + MIN_SLEEP_MS ? state.shortSleeps + 1 : 0;
     if (state.shortSleeps > MAX_SHORT_SLEEPS) fail({ kind: 'restless', wakes: MAX_SHORT_SLEEPS });
     const { opaqueMessages } = this.traits;

@@ -148,7 +148,7 @@ function applySave(node: HandlerNode, save: unknown): void {
   const added = listOf('save.entries', entries);
   if (!logFrom && added.length === 0) return;
   const kept = isWholeNumber(logFrom) ? logFrom - 1 - (node.snapshot?.lastIncludedIndex ?? 0) : -1;
-  if (kept < 0 || kept > node.log.length) badReply('save.logFrom', logFrom);
+  if (kept < 0 || kept > node.log.length) badReply('save.logFrom', logFrom, 'logIndex');
   node.log.length = kept;
   for (const entry of added) node.log.push(decodeEntry(entry));
 }
@@ -169,6 +169,14 @@ function decodeStandardMessage(message: UnvalidatedUserObject): object {
 export interface ReportedReplyFields {
   hasRole: boolean;
   hasCommitIndex: boolean;
+}
+
+/** Applies the entries that a program replays when it starts. Those that a test has prepared as committed are applied already. */
+export function applyStartReply(node: HandlerNode, { commitIndex, apply }: UnvalidatedUserObject): void {
+  const applied = listOf('apply', apply).map(decodeCommand);
+  if (applied.length === 0 || node.commitIndex !== (node.snapshot?.lastIncludedIndex ?? 0)) return;
+  node.commitIndex = commitIndex ?? inferCommitIndex(node, applied);
+  for (const command of applied) node.apply(command);
 }
 
 /** Carries out a reply from `parseReply`, apart from its `wakeAt`. */

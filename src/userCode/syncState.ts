@@ -300,7 +300,8 @@ function executeOperations(step: UserStepEffectCollector, upTo: LogIndex): void 
       Object.assign(memory, { dict, sessions });
       process.applied = operation.restore.lastIncludedIndex;
       process.changes += 1;
-    } else {
+      process.skipped = [];
+    } else if (!takeSkippedEntry(process, operation.apply)) {
       if (!isSameCommand(entryAt(memory.log, process.applied + 1)?.command, operation.apply))
         applySkippedEntries(step, Math.min(upTo, memory.commitIndex), operation.apply);
       if (process.applied >= upTo) break;
@@ -310,21 +311,33 @@ function executeOperations(step: UserStepEffectCollector, upTo: LogIndex): void 
   }
   if (done > 0) process.orders = orders.slice(done);
   const { lastApplied } = process.node;
-  applySkippedEntries(step, Math.min(upTo, isWholeNumber(lastApplied) ? lastApplied : memory.commitIndex));
+  const skipped = applySkippedEntries(step, Math.min(upTo, isWholeNumber(lastApplied) ? lastApplied : memory.commitIndex));
+  if (skipped.length > 0 && !isWholeNumber(lastApplied)) process.skipped = [...process.skipped, ...skipped];
   memory.lastApplied = isWholeNumber(lastApplied) ? Math.min(lastApplied, upTo) : process.applied;
 }
 
+/** Returns true if the code applies an entry that has been applied for it already. Forgets the entries that the code has passed. */
+function takeSkippedEntry(process: UserProcess, command: Command): boolean {
+  if (process.skipped.length === 0) return false;
+  const at = process.skipped.findIndex((skipped) => isSameCommand(skipped, command));
+  process.skipped = at < 0 ? [] : process.skipped.slice(at + 1);
+  return at >= 0;
+}
+
 /**
- * Applies the entries that user code may skip because they have no effect: no-ops and retried commands. Stops at an entry whose
+ * Applies and returns the entries that user code may skip because they have no effect: no-ops and retried commands. Stops at an entry whose
  * command is `applied`, the one that the code applies next, since the code evidently hasn't skipped it.
  */
-function applySkippedEntries(step: UserStepEffectCollector, upTo: LogIndex, applied?: Command): void {
+function applySkippedEntries(step: UserStepEffectCollector, upTo: LogIndex, applied?: Command): Command[] {
   const { process } = step;
+  const skipped: Command[] = [];
   while (process.applied < upTo) {
     const command = entryAt(process.memory.log, process.applied + 1)?.command;
-    if (command === undefined || isSameCommand(command, applied) || (command !== null && !isRepeated(process.memory, command))) return;
+    if (command === undefined || isSameCommand(command, applied) || (command !== null && !isRepeated(process.memory, command))) break;
     applyNext(step, command);
+    skipped.push(command);
   }
+  return skipped;
 }
 
 function isRepeated({ sessions }: RaftNode, command: Command): boolean {

@@ -53,6 +53,8 @@ export interface StoredProcess {
   saved: SavedState;
   /** The index of the last entry that was applied to the state machine. */
   applied: LogIndex;
+  /** The last of those entries, if they have no effect and were applied without the code. The code may still apply them itself. */
+  skipped: readonly Command[];
   /** State machine operations that user code has requested and that haven't been executed yet. */
   orders: readonly StateMachineOperation[];
   /** Client commands that the leader has accepted but not yet appended to its log. */
@@ -113,7 +115,16 @@ export function startUserNodeProcess(
   const { currentTerm, votedFor, log, snapshot } = memory;
   const fields = start?.disk.fields ?? null;
   const saved = { currentTerm, votedFor, lastIndex: lastIndex(log), snapshotIndex: log.snapshotIndex, changedFrom: null, fields };
-  const stored = { fields: [], changes: 0, saved, applied: memory.lastApplied, orders: [], unplaced: [], burst: [0, 0] } as const;
+  const stored = {
+    fields: [],
+    changes: 0,
+    saved,
+    applied: memory.lastApplied,
+    skipped: [],
+    orders: [],
+    unplaced: [],
+    burst: [0, 0],
+  } as const;
   const process = createProcess(memory, module, node, stored);
   const isRestored = (field: string): boolean => start?.restarted !== true || module.persistentFields.includes(field);
   if (isRestored('currentTerm')) node['currentTerm'] = currentTerm;
@@ -158,8 +169,8 @@ function createProcess(memory: RaftNode, module: UserRaftModule, node: Unvalidat
   if (memory.snapshot !== null && !module.snapshots) throwDiagnostic({ kind: 'noSnapshots' }, null);
   const peers = memory.config.voters.filter((id) => id !== memory.id);
   const userEntries = memory.log.entries.map((entry) => entryForUserCode(entry, module.constants));
-  const { fields, changes, saved, applied, orders, unplaced, burst } = stored;
-  return { memory, module, peers, node, userEntries, fields, changes, saved, applied, orders, unplaced, burst };
+  const { fields, changes, saved, applied, skipped, orders, unplaced, burst } = stored;
+  return { memory, module, peers, node, userEntries, fields, changes, saved, applied, skipped, orders, unplaced, burst };
 }
 
 /**
@@ -184,18 +195,29 @@ export function storeUserNodeProcess(process: UserProcess): void {
     packUserValue(node, module.constants, before, { list: log, keep: module.placeholderCount }),
   );
   if (process.fields !== before && isStateTooLarge(process.fields)) throwOutOfMemory(null);
-  const { fields, changes, saved, applied, orders, unplaced, burst } = process;
+  const { fields, changes, saved, applied, skipped, orders, unplaced, burst } = process;
   const previous = memory.own as (UserCodeState & StoredProcess) | undefined;
   const isSame = previous?.fields === fields && previous.changes === changes && previous.saved === saved && previous.applied === applied;
   if (
     isSame &&
+    previous.skipped === skipped &&
     previous.orders === orders &&
     previous.unplaced === unplaced &&
     previous.burst === burst &&
     previous.snapshots === module.snapshots
   )
     return;
-  const stored: UserCodeState & StoredProcess = { fields, changes, saved, applied, orders, unplaced, burst, snapshots: module.snapshots };
+  const stored: UserCodeState & StoredProcess = {
+    fields,
+    changes,
+    saved,
+    applied,
+    skipped,
+    orders,
+    unplaced,
+    burst,
+    snapshots: module.snapshots,
+  };
   memory.own = stored;
 }
 

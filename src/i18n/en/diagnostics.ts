@@ -29,6 +29,8 @@ const replyAdvice: Readonly<Record<ExpectedReplyValue, string>> = {
   boolean: 'It has to be true or false.',
   time: 'It has to be a time in ms from now to a day later, or null for no wake-up call.',
   firstWake: 'With ownTimers, the reply to start has to ask for the first wake-up call.',
+  nextWake: 'With ownTimers, the reply to wake has to ask for the next wake-up call. Otherwise the node’s timers stop.',
+  logIndex: 'Indexes start at 1. It has to be after the snapshot, and at most one after the last saved entry.',
   small: 'It has to be at most 1 MB of JSON, and not deeply nested.',
   name: 'It has to be a name of 1 to 64 characters.',
   inBody: 'An opaque message has only to, type and body.',
