@@ -21,17 +21,10 @@ import { didAllTestsPass, buildGradeResultJson, TestReportPrinter } from '../rep
 import { checkScenarioSteps } from './checkScenarioSteps.ts';
 import { startExternalNodePrograms } from './execPrograms.ts';
 import { buildFailureFiles, type FailedTest, failureFileNames, formatIoLine } from './failureReport.ts';
+import { MESSAGE_INVARIANTS, programAdvice } from './programAdvice.ts';
 import { saveFailedTestRuns, testProgressLine, type TestRunnerEnvironment, type TestCommandSettings } from './testRun.ts';
 
 const LINES_SHOWN = 6;
-
-/** The invariants that are checked by reading messages. All others need only the nodes' state. */
-const MESSAGE_INVARIANTS = ['Match Index', 'Persist Before Send', 'Won Elections'];
-const OPAQUE_SUMMARY =
-  'The messages are opaque, so the invariants were checked on the nodes’ state alone, after every event.\n' +
-  `Not checked: ${MESSAGE_INVARIANTS.join(', ')}, and whether a pre-vote changes a term or a vote.\n`;
-const INFERRED_COMMITS =
-  'commitIndex was inferred from apply. If apply leaves out no-ops, that alone can fail a test: report commitIndex.\n';
 
 export interface ProgramTestResult {
   readonly exitCode: number;
@@ -59,8 +52,8 @@ export async function testExternalRaftProgram(
     const [first] = failed;
     const { opaqueMessages } = runner.traits;
     report?.end(result);
-    if (!json && opaqueMessages) print(OPAQUE_SUMMARY);
-    if (!json && first !== undefined && runner.hasInferredCommits) print(INFERRED_COMMITS);
+    const mismatches = failed.map(({ finding }) => finding.mismatch);
+    if (!json) print(programAdvice(runner, mismatches));
     if (!json && first !== undefined) print(formatLastLines(runner, first));
     if (runsFolder !== undefined) printError(saveAllRuns(command, runner, failed, runsFolder));
     const files = first === undefined ? [] : saveFirstFailure(runner, first, runsFolder);

@@ -250,7 +250,7 @@ function severityLabel({ status }: TestVerdict, finding: TestFailureDetail): str
   if (status === 'waiting') return 'Blocked by another test';
   if (kind === 'otherFormat') return 'Skipped: different message format';
   if (kind === 'inconclusive') return 'Skipped: inconclusive';
-  if (status === 'skipped') return 'Skipped: doesn’t apply to this Raft';
+  if (status === 'skipped') return 'Skipped: can’t be judged for this Raft';
   if (status === 'passed') return kind === 'overLimit' ? 'Remark: over the lab’s limit' : 'Remark: differs from the paper';
   if (kind === 'scenarioStep') return 'A step fails';
   if (kind === 'unsteady') return 'Not deterministic';

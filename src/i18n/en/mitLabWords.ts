@@ -35,7 +35,8 @@ export const mitLabWords = {
     testPassed: 'The lab’s test passed this run all the same.',
     testSays: 'The lab’s test says:',
   },
-  kind: 'MIT lab',
+  /** Go's tests begin with "Test". Other names are the playground's own tests of an external program. */
+  kind: (test: string): string => (test.startsWith('Test') ? 'MIT lab' : 'Test'),
   title: (test: string, run: number) => `${escapeAndTruncate(test.replace(/^Test/, ''), 60)}, run ${run}`,
   column: 'Why the run failed',
   firstBroken: 'first broken property',

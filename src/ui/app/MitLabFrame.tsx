@@ -50,7 +50,11 @@ export function MitLabFrame({ report }: { report: LabReport }) {
     <Frame
       bar={
         <TopBar>
-          <PageTitle kind={words.kind} name={words.title(report.test.name, report.test.run)} onLeave={() => showOverlayPage(null)} />
+          <PageTitle
+            kind={words.kind(report.test.name)}
+            name={words.title(report.test.name, report.test.run)}
+            onLeave={() => showOverlayPage(null)}
+          />
         </TopBar>
       }
       columnWidth="medium"

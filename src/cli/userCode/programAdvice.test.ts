@@ -1,0 +1,19 @@
+import { expect, it } from 'vitest';
+import type { TestExpectationMismatch } from '../../grader/testVerdict.ts';
+import { programAdvice } from './programAdvice.ts';
+
+const adviceFor = (ownTimers: boolean, ...failures: TestExpectationMismatch[]): string =>
+  programAdvice({ traits: { ownTimers, opaqueMessages: false }, hasInferredCommits: false }, failures);
+
+it('says that the timer rules are unchecked, also when no test fails', () => {
+  expect(adviceFor(true)).toContain('wasn’t checked which events restart the election timer');
+  expect(adviceFor(false)).toBe('');
+});
+
+it.each<[TestExpectationMismatch, string]>([
+  [{ kind: 'term', node: 'S2', wanted: 1, got: 0 }, 'preCandidate'],
+  [{ kind: 'unsent', node: 'S2', to: ['S1'] }, 'later wake-up call'],
+])('points to the adapter after the failure %j', (failure, advice) => {
+  expect(adviceFor(true, failure)).toContain(advice);
+  expect(adviceFor(true) + adviceFor(false, failure)).not.toContain(advice);
+});
