@@ -267,7 +267,9 @@ describe('the text of a leader change report', () => {
     const change = assertDefined(report.changes[1], 'a change');
     expect(change).toMatchObject({ isDated: false, withoutLeaderMs: [0, 16_499_000], wasnt: [] });
     expect(change.went.map(({ kind }) => kind)).toEqual(['led', 'termsSkipped', 'elected']);
-    expect(`${words.headline(report, change)} ${words.summary(report)}`).toMatch(/don’t show for how long.*at least once.*12255 to 12275/);
+    expect(`${words.headline(report, change)} ${words.summary(report)}`).toMatch(
+      /exact time without a leader isn’t logged.*at least once.*12255 to 12275/,
+    );
   });
 
   it('doesn’t call missing lines “no evidence” for a cause that is inferred from them', () => {

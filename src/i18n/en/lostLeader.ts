@@ -92,7 +92,7 @@ function withoutLeader(report: LeaderChangeReport, change: LeaderChange): string
   if (to !== null && withoutLeaderMs !== null)
     return change.isDated && !isSkipping && (least > 0 || !leaderChangeHasStatement(change, 'handOverBegun'))
       ? `No node led for ${formatDurationRange(withoutLeaderMs)}.`
-      : `The lines don’t show for how long no node led (${formatDurationRange(withoutLeaderMs)}).`;
+      : `The exact time without a leader isn’t logged (${formatDurationRange(withoutLeaderMs)}).`;
   if (leaderlessUntil !== null && leaderlessUntil >= until)
     return `No node leads as of the last line${withoutLeaderMs === null || isSkipping || until - at < 1 ? '' : `, ${formatDuration(until - at)} later`}.`;
   if (least >= report.electionTimeout.ms) return `No node led for at least ${formatDuration(least)}, and no line shows a new leader.`;

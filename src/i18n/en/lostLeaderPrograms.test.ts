@@ -30,7 +30,7 @@ it.each([
 
 it('doesn’t take the last campaign for the whole time without a leader', () => {
   const report = reportOf(withoutFaults(scriptedLog(`A stop; ${B_WINS}`)));
-  expect(words.headline(report)).toMatch(/The lines don’t show for how long no node led .* No line says why\.$/);
+  expect(words.headline(report)).toMatch(/The exact time without a leader isn’t logged .* No line says why\.$/);
   expect(report.changes[0]?.withoutLeaderMs).toEqual([20, 360]);
 });
 

@@ -212,12 +212,15 @@ function maxNoticeDelay({ evidence, noticed, timeout }: LeaderLossFacts): number
 }
 
 /** Returns the time by which the leader was certainly lost, judging only by the members' reactions. */
-function latestLoss({ evidence, noticed, old, timeout, missed, voters }: LeaderLossFacts, { cause, certain }: LossDiagnosis): LogTimeMs {
+function latestLoss({ evidence, noticed, old, timeout, missed, voters, until }: LeaderLossFacts, { cause, certain }: LossDiagnosis): LogTimeMs {
   // The first member to lose the leader may have been the only one that was disconnected.
   if (noticed.kind === 'missed' && (cause === 'unknown' || (evidence.parts.profile.followerNamesLeader === 'whenLost' && !certain))) {
     const enough = missed[membersToBlockMajority(evidence, voters) - 1] ?? missed.at(-1) ?? noticed;
     return Math.min(enough.latest, Math.max(old?.end?.latest ?? Infinity, noticed.latest));
   }
+  // Without a known fault, the leader may have kept its majority until it, or enough followers, said otherwise.
+  if (noticed.kind === 'leaderless' && noticed === missed[0] && cause === 'unknown')
+    return Math.min(missed[membersToBlockMajority(evidence, voters) - 1]?.latest ?? until, old?.end?.latest ?? until);
   const isByTimer =
     evidence.find('timerFired', noticed.at - 10, noticed.at, noticed.by).length > 0 &&
     evidence.electionTimeout.isLogged &&
