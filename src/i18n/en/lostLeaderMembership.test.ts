@@ -12,3 +12,12 @@ const explain = (files: readonly NamedText[]) => assertDefined(mostSevereLeaderR
 it('a NATS follower that is cut off doesn’t show that its stream had no leader', () => {
   expect(words.headline(explain(filesOf('natsFollowerCut')))).toContain('The exact time without a leader isn’t logged (up to 55 s).');
 });
+
+it.each([
+  '2026-12-31T12:56:23.450Z [ERROR] core.raft: failed to activate TLS key: error="context canceled"',
+  '2026-12-31T12:56:23.450Z [INFO]  backup.raft: uploading snapshot',
+  '{"@level":"error","@message":"failed to activate TLS key","@module":"core.raft","@timestamp":"2026-12-31T12:56:23.450Z"}',
+])('a program’s own logger is no second Raft group: %s', (line) => {
+  const { lanes } = importNamedTexts(filesOf('vaultRecovered').map(([name, text], i) => [name, i === 1 ? `${text}${line}\n` : text]));
+  expect(lanes.map(({ label, cluster }) => `${label} in ${cluster}`).toSorted()).toEqual(['n1 in 0', 'n2 in 0', 'n3 in 0']);
+});

@@ -9,7 +9,7 @@ import type { NodeId, Term } from '../../raft/types.ts';
 import type { ImportedEventKind } from '../importedTrace.ts';
 import type { CrossFileImportState, LogLineParser, DetectableFormat, ParsedEventCollector } from '../recorder.ts';
 import { type HashicorpLogLine, HashicorpLineStore } from './hashicorpLines.ts';
-import { extractMessage, type HashicorpLogMessage, HASHICORP_SIGNATURE, hashicorpLineTimestamp, valueOfKey } from './hashicorpMessages.ts';
+import { extractMessage, type HashicorpLogMessage, HASHICORP_SIGNATURE, hashicorpLineTimestamp, hasLibraryWording, valueOfKey } from './hashicorpMessages.ts';
 import { type HashicorpLoggerLines, NodeResolver, ownAddress, serversIn } from './hashicorpNodes.ts';
 
 export const hashicorpFormat: DetectableFormat = {
@@ -28,6 +28,7 @@ interface SharedSources {
   readonly records: ParsedEventCollector[];
   /** The terms for which some server won a pre-vote. */
   readonly preVoteTerms: Set<Term>;
+  libraryOrigins?: ReadonlySet<HashicorpLoggerLines>;
   names?: NodeResolver;
 }
 const sourcesByImport = new WeakMap<CrossFileImportState, SharedSources>();
@@ -73,12 +74,17 @@ class HashicorpReader implements LogLineParser {
   }
 
   get #names(): NodeResolver {
-    return (this.#all.names ??= new NodeResolver(this.#all.origins, this.#all.records));
+    return (this.#all.names ??= new NodeResolver([...this.#libraryOrigins], this.#all.records));
+  }
+
+  get #libraryOrigins(): ReadonlySet<HashicorpLoggerLines> {
+    return (this.#all.libraryOrigins ??= new Set(withoutProgramLoggers(this.#all.origins)));
   }
 
   end(): void {
     const record = this.#record;
     for (const origin of this.#origins.values()) {
+      if (!this.#libraryOrigins.has(origin)) continue;
       record.writer = origin.writer;
       const only = this.#names.nodeOf(origin);
       const all = origin.lines.take();
@@ -275,13 +281,26 @@ function byNearestAddress(lines: readonly HashicorpLogLine[], path: string): Rea
   return nodes;
 }
 
-/** Guesses the product from the name of the logger, or else from the product's default port. */
-function productOf(logger: string, address: string): string | undefined {
+/** Each product's name for the library's logger, and its default port. */
   const products = [
     ['Consul', /(?:server|consul)\.raft$/, ':8300'],
     ['Nomad', /nomad\.raft$/, ':4647'],
     ['Vault', /(?:storage|ha)\.raft$/, ':8201'],
   ] as const;
+
+/**
+ * A program can have a logger of its own whose name ends in `raft`, such as Vault's `core.raft`. Beside the library's logger, an unknown one
+ * counts only if it has one of the library's messages.
+ */
+function withoutProgramLoggers(origins: readonly HashicorpLoggerLines[]): readonly HashicorpLoggerLines[] {
+  const isOfLibrary = ({ logger, lines }: HashicorpLoggerLines): boolean =>
+    logger === 'raft' || products.some(([, pattern]) => pattern.test(logger)) || lines.texts.some(hasLibraryWording);
+  const loggers = new Set(origins.filter(isOfLibrary).map(({ logger }) => logger));
+  return loggers.size === 0 ? origins : origins.filter(({ logger }) => loggers.has(logger));
+}
+
+/** Guesses the product from the name of the logger, or else from the product's default port. */
+function productOf(logger: string, address: string): string | undefined {
   const known = (products.find(([, pattern]) => pattern.test(logger)) ?? products.find(([, , port]) => address.endsWith(port)))?.[0];
   // A logger name with a digit identifies a node, as in tests, and not a product.
   return known ?? (/^\D+\.raft$/.test(logger) ? logger : undefined);

@@ -75,6 +75,9 @@ function fromJsonLine(text: string): ExtractedMessage {
   return { logger: asNonEmptyString(fields['@module']) ?? 'raft', message, keys: fields };
 }
 
+/** Returns whether a message is known to be the library's. The quotes mark its end, as they do in JSON. */
+export const hasLibraryWording = ({ message }: HashicorpLogMessage): boolean => MESSAGE_START.test(`"${message}"`);
+
 export function valueOfKey({ keys: text }: HashicorpLogMessage, key: string): string | undefined {
   if (typeof text !== 'string') return asNonEmptyString(text[key]);
   const at = text.indexOf(` ${key}=`);
