@@ -21,3 +21,9 @@ it.each([
   const { lanes } = importNamedTexts(filesOf('vaultRecovered').map(([name, text], i) => [name, i === 1 ? `${text}${line}\n` : text]));
   expect(lanes.map(({ label, cluster }) => `${label} in ${cluster}`).toSorted()).toEqual(['n1 in 0', 'n2 in 0', 'n3 in 0']);
 });
+
+it('a vote request that finds its connection closed doesn’t date a kill, which came 9 s before the next leader', () => {
+  const [least, most] = explain(filesOf('nomadRecovered')).changes[0]?.withoutLeaderMs ?? [];
+  expect(least).toBeLessThan(9000);
+  expect(most).toBeGreaterThan(9000);
+});

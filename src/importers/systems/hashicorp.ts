@@ -13,6 +13,7 @@ const library: SystemProfile = {
     leaderSilence: 1,
   },
   followerNamesLeader: 'whenLost',
+  noticesClose: 'onNextRequest',
   hasLeaderLease: true,
   transferOmits: 'start',
 };
