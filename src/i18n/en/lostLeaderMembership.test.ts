@@ -27,3 +27,11 @@ it('a vote request that finds its connection closed doesn’t date a kill, which
   expect(least).toBeLessThan(9000);
   expect(most).toBeGreaterThan(9000);
 });
+
+it('servers that join after an outage are no voters during it', () => {
+  expect(explain(filesOf('nomadGrownLater')).changes[0]?.delay).toMatchObject({ cause: 'noMajority', voters: 3, unheard: [] });
+});
+
+it('a cluster of three has three voters before a recovery, and after two new servers have replaced the lost ones', () => {
+  expect(explain(filesOf('nomadRecovered')).changes.map(({ delay }) => delay?.voters)).toEqual([3, 3]);
+});

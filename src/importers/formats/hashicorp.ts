@@ -9,7 +9,14 @@ import type { NodeId, Term } from '../../raft/types.ts';
 import type { ImportedEventKind } from '../importedTrace.ts';
 import type { CrossFileImportState, LogLineParser, DetectableFormat, ParsedEventCollector } from '../recorder.ts';
 import { type HashicorpLogLine, HashicorpLineStore } from './hashicorpLines.ts';
-import { extractMessage, type HashicorpLogMessage, HASHICORP_SIGNATURE, hashicorpLineTimestamp, hasLibraryWording, valueOfKey } from './hashicorpMessages.ts';
+import {
+  extractMessage,
+  type HashicorpLogMessage,
+  HASHICORP_SIGNATURE,
+  hashicorpLineTimestamp,
+  hasLibraryWording,
+  valueOfKey,
+} from './hashicorpMessages.ts';
 import { type HashicorpLoggerLines, NodeResolver, ownAddress, serversIn } from './hashicorpNodes.ts';
 
 export const hashicorpFormat: DetectableFormat = {
@@ -282,11 +289,11 @@ function byNearestAddress(lines: readonly HashicorpLogLine[], path: string): Rea
 }
 
 /** Each product's name for the library's logger, and its default port. */
-  const products = [
-    ['Consul', /(?:server|consul)\.raft$/, ':8300'],
-    ['Nomad', /nomad\.raft$/, ':4647'],
-    ['Vault', /(?:storage|ha)\.raft$/, ':8201'],
-  ] as const;
+const products = [
+  ['Consul', /(?:server|consul)\.raft$/, ':8300'],
+  ['Nomad', /nomad\.raft$/, ':4647'],
+  ['Vault', /(?:storage|ha)\.raft$/, ':8201'],
+] as const;
 
 /**
  * A program can have a logger of its own whose name ends in `raft`, such as Vault's `core.raft`. Beside the library's logger, an unknown one

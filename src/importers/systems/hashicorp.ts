@@ -14,6 +14,7 @@ const library: SystemProfile = {
   },
   followerNamesLeader: 'whenLost',
   noticesClose: 'onNextRequest',
+  leaderLogsMembers: true,
   hasLeaderLease: true,
   transferOmits: 'start',
 };

@@ -26,6 +26,8 @@ export interface SystemProfile {
   readonly heartbeatShare?: number;
   /** When a member notices that a peer has closed its connection. Absent if that varies. */
   readonly noticesClose?: 'atOnce' | 'onNextRequest';
+  /** True if only the leader logs a change of members, and only when it makes it. */
+  readonly leaderLogsMembers?: boolean;
   /** When a follower logs who its leader is. */
   readonly followerNamesLeader: 'always' | 'sometimes' | 'whenLost';
   /** The leader has a lease of half an election timeout. When that expires, it names each voter that it can't reach. */

@@ -20,6 +20,7 @@ import { interpretVaultSeals } from './vaultSeals.ts';
 import { createFaultLookup } from './loggedFaults.ts';
 import { ProgramStates } from './programStates.ts';
 import { type VoterList, VoterLists } from './voterLists.ts';
+import { withJoinTimes } from './votersAtLoss.ts';
 import { withoutFailedSecondStarts } from './failedStarts.ts';
 import { groupRotatedLogs, removeDuplicateEvidence } from './rotatedLogs.ts';
 import { timeOfLine } from './unstampedLines.ts';
@@ -46,6 +47,7 @@ interface ClusterEvidence {
   readonly logs: MemberLog[];
   /** Each voter is still named by its id. */
   readonly voterLists: VoterList[];
+  readonly leaderLists: VoterList[];
   /** The members that lines merely mention. */
   readonly mentioned: Set<string>;
   /** The members whose logs have routine lines, and so don't look filtered. */
@@ -81,6 +83,7 @@ function newClusterEvidence(addresses: ReadonlyMap<string, string>): ClusterEvid
     linesByMember: new Map(),
     logs: [],
     voterLists: [],
+    leaderLists: [],
     mentioned: new Set(),
     unfiltered: new Set(),
     replaced: new Set(),
@@ -148,14 +151,16 @@ export function buildEvidenceIndexes(trace: TraceBeforeLeaderAnalysis, records: 
       faultAt: createFaultLookup(trace, i, isTimed, (id) => roster.resolve(id)),
       unidentified: findUnidentifiedLogs({ profile: parts.profile, members: roster.members, items: named }),
       listedVoters: listed[i] ?? 0,
-      voterLists: new VoterLists(
-        parts.voterLists.map(({ by, at, voters }) => ({ by, at, voters: voters.map((id) => roster.resolveOrAdd(id)) })),
-      ),
-      members: roster.members.filter(({ name }) => !observers.has(name)),
+      voterLists: new VoterLists(resolveVoters(parts.voterLists, roster)),
+      leaderLists: resolveVoters(parts.leaderLists, roster).sort((a, b) => a.at - b.at),
+      members: withJoinTimes({ ...parts, isTimed, items: named, members: roster.members.filter(({ name }) => !observers.has(name)) }),
       items: observers.size === 0 ? named : named.filter((item) => !observers.has(item.by) || isAboutVoters(item)),
     });
   });
 }
+
+const resolveVoters = (lists: readonly VoterList[], roster: MemberNameResolver): VoterList[] =>
+  lists.map(({ by, at, voters }) => ({ by, at, voters: voters.map((id) => roster.resolveOrAdd(id)) }));
 
 /** Adds the evidence of the events that aren't from a server's log. */
 function addProgramEvidence(
@@ -304,6 +309,8 @@ function addWriterLog(
       // The list in `newRaft` may be out of date, because etcd 3.3 logs no later one.
       if (voters !== undefined && event.kind !== 'log' && log.profile?.product === 'etcd')
         own.cluster.voterLists.push({ by: own.name, at, voters });
+      if (voters !== undefined && event.kind === 'members' && log.profile?.leaderLogsMembers === true)
+        own.cluster.leaderLists.push({ by: own.name, at, voters });
     }
   });
 }

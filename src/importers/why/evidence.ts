@@ -78,6 +78,7 @@ export type LeaderLossEvidenceKind =
   /** The member dropped a message to `peer`, because too many were waiting. */
   | 'bufferFull'
   | 'added'
+  | 'addedNonVoter'
   | 'removed'
   | 'clockApart'
   | 'clockJump'

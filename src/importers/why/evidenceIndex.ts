@@ -16,7 +16,7 @@ import type { LeaderLossEvidence, LeaderLossEvidenceKind } from './evidence.ts';
 import type { LossEvidenceLine } from './evidenceLine.ts';
 import type { RestoreBoundaries } from '../restoreBoundaries.ts';
 import type { FaultLookup } from './loggedFaults.ts';
-import type { VoterLists } from './voterLists.ts';
+import type { VoterList, VoterLists } from './voterLists.ts';
 import { groupBy } from '../../base/groupBy.ts';
 import { partitionPoint } from '../../base/partitionPoint.ts';
 
@@ -56,6 +56,8 @@ export interface EvidenceIndexData {
   /** The number of voters in the last logged configuration, or 0 if none was logged. */
   readonly listedVoters: number;
   readonly voterLists: VoterLists;
+  /** The changes of voters that only the leader of the time logged, sorted by time. */
+  readonly leaderLists: readonly VoterList[];
   readonly restores: RestoreBoundaries;
   /** The members whose logs don't look filtered. Only for these is the absence of a line evidence. */
   readonly unfiltered: ReadonlySet<string>;

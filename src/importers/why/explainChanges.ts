@@ -10,7 +10,7 @@ import { summarizeElections } from './failedElections.ts';
 import { type ClusterHistory, allowForSecondCluster } from './forcedClusters.ts';
 import { estimateLeaderlessPeriod, isLeaderChangeUnlogged, type LeaderlessPeriod, findVotesForLeader } from './leaderGap.ts';
 import { isAboutVotes, isSlow, type LeaderChange, type LeaderLossStatement, type LossDiagnosis } from './leaderReport.ts';
-import { type LeaderLoss, findLeaderlessEvidence, findLeaderLosses, findVotersAtLoss, electionAttempts } from './leaderLosses.ts';
+import { type LeaderLoss, findLeaderlessEvidence, findLeaderLosses, electionAttempts } from './leaderLosses.ts';
 import { isElectionLogged, type LeaderTenure } from './leaderTenures.ts';
 import { isNoticedAfterSkippedTerms, isStepDownLogged } from './lossEvidence.ts';
 import * as members from './missingMembers.ts';
@@ -22,6 +22,7 @@ import { diagnoseFromSparseLogs } from './sparseLogCauses.ts';
 import { findStatedReasons } from './statedReasons.ts';
 import * as timing from './timingCauses.ts';
 import { diagnoseFromLineOrder } from './untimedCauses.ts';
+import { findVotersAtLoss } from './votersAtLoss.ts';
 
 /** The cause rules by priority. The first rule that is certain decides. If none is certain, the first that matches does. */
 const rules: readonly plain.LeaderLossCauseDetector[] = [
@@ -74,7 +75,7 @@ function buildLossContext(
   following: LeaderLoss | undefined,
 ): plain.LeaderLossFacts {
   const { old, next, noticed, from, until } = loss;
-  const voters = findVotersAtLoss(evidence, loss);
+  const voters = findVotersAtLoss(evidence, allStates, loss);
   const states = voters === undefined ? allStates : allStates.limitedTo(voters);
   const timeout = evidence.electionTimeout.ms;
   const to =

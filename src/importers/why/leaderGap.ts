@@ -212,7 +212,10 @@ function maxNoticeDelay({ evidence, noticed, timeout }: LeaderLossFacts): number
 }
 
 /** Returns the time by which the leader was certainly lost, judging only by the members' reactions. */
-function latestLoss({ evidence, noticed, old, timeout, missed, voters, until }: LeaderLossFacts, { cause, certain }: LossDiagnosis): LogTimeMs {
+function latestLoss(
+  { evidence, noticed, old, timeout, missed, voters, until }: LeaderLossFacts,
+  { cause, certain }: LossDiagnosis,
+): LogTimeMs {
   // The first member to lose the leader may have been the only one that was disconnected.
   if (noticed.kind === 'missed' && (cause === 'unknown' || (evidence.parts.profile.followerNamesLeader === 'whenLost' && !certain))) {
     const enough = missed[membersToBlockMajority(evidence, voters) - 1] ?? missed.at(-1) ?? noticed;

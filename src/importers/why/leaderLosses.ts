@@ -56,17 +56,6 @@ export function findLeaderlessEvidence(evidence: EvidenceIndex, from: LogTimeMs,
     : evidence.find(['asks', 'link'], from, to, by).filter(({ kind, detail }) => kind === 'asks' || detail === 'asCandidate');
 }
 
-/** Returns the voters at a loss, as the member that noticed it knew them. Returns undefined if its log doesn't list them. */
-export function findVotersAtLoss(evidence: EvidenceIndex, { noticed: { by, at, kind }, until }: LeaderLoss): readonly string[] | undefined {
-  const [request] = evidence.find('asks', at, until, by);
-  // A restarted member may have forgotten that the last change of members was committed.
-  const time = kind === 'start' ? (request?.at ?? at - 1) : at;
-  const voters = evidence.parts.voterLists.knownTo(by, time);
-  // A candidate asks only voters, so any other request shows that an excerpt lacks the latest list.
-  const asked = request === undefined ? [] : evidence.find('asks', request.at, request.latest, by);
-  return asked.every(({ peer = by }) => voters?.includes(peer)) ? voters : undefined;
-}
-
 /** Returns one candidacy per election attempt, counting a pre-vote and the real vote that follows it as one. */
 export function electionAttempts(candidacies: readonly LossEvidenceLine[]): LossEvidenceLine[] {
   const attempts: LossEvidenceLine[] = [];

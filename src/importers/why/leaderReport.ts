@@ -346,6 +346,8 @@ export interface MemberInLeaderReport {
   /** All ids and addresses by which lines refer to the member. */
   readonly ids: readonly string[];
   readonly hasLog: boolean;
+  /** The time before which it was no member, if the logs show it joining a running cluster. */
+  readonly joinedAt?: LogTimeMs;
 }
 
 /** Describes which members' log files a report on leader changes is based on, and which are missing or filtered. */

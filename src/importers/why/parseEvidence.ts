@@ -204,6 +204,7 @@ function parseClockOffset(text: string): LeaderLossEvidence | null {
 
 /** In JSON, the command is a number. */
 function parseConfigurationChange(text: string): LeaderLossEvidence | null {
+  if (/AddNonvoter|"command":1/.test(text)) return withOptionalPeer('addedNonVoter')(text);
   return withOptionalPeer(
     /RemoveServer|"command":3/.test(text) ? 'removed' : /AddVoter|AddStaging|"command":0/.test(text) ? 'added' : 'naming',
   )(text);
