@@ -138,7 +138,7 @@ const statements: Readonly<Record<Exclude<LeaderLossStatementKind, StatedReason 
   laterTermOfNonVoter: ({ who, whom }) =>
     `${whom} isn’t a voter, but it answered ${who} with a later term. A leader has to step down then.`,
   added: ({ whom }) => `The cluster added ${whom} as a voter, and got no reply from there.`,
-  removed: ({ who }) => `${who} was removed from the cluster.`,
+  removed: ({ who, was }) => `${who} ${was} removed from the cluster.`,
   twoVoters: () => 'The lines show only two voters at that time, and one of two can’t lead alone. Three nodes can lose one.',
   signal: ({ who, was }) => `${who} ${was} told to stop.`,
   sealed: ({ who, was }) => `${who} ${was} sealed. A sealed Vault takes no part in Raft.`,
@@ -348,7 +348,9 @@ const clauses: Readonly<Record<LeaderLossCause, (who: string, change: LeaderChan
   stopped: (who, change) => `${who} ${pluralize(change.who.length, 'was', 'were')} ${stoppedOrSealed(change)}${handOver(change)}`,
   moved: describeMove,
   members: (who, change) =>
-    leaderChangeHasStatement(change, 'removed') ? `${who} was removed from the cluster` : `the new voter ${who} didn’t answer`,
+    leaderChangeHasStatement(change, 'removed')
+      ? `${who} ${pluralize(change.who.length, 'was', 'were')} removed from the cluster`
+      : `the new voter ${who} didn’t answer`,
   disturbed: (who, change) =>
     `${who} ${leaderChangeHasStatement(change, 'campaignOfNonVoter') ? 'wasn’t a voter, but began' : 'came back with'} a later term, so ${escapeAndTruncate(change.from ?? '', 40)} stepped down`,
   address: (who, change) =>

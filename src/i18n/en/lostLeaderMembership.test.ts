@@ -35,3 +35,13 @@ it('servers that join after an outage are no voters during it', () => {
 it('a cluster of three has three voters before a recovery, and after two new servers have replaced the lost ones', () => {
   expect(explain(filesOf('nomadRecovered')).changes.map(({ delay }) => delay?.voters)).toEqual([3, 3]);
 });
+
+it('a server that has left takes no part in a later outage', () => {
+  const report = explain(filesOf('consulShrunk'));
+  expect(report.changes).toMatchObject([{ cause: 'ended', delay: { voters: 3, waiting: ['n3'] } }]);
+  expect(report.changes[0]?.went.flatMap(({ who }) => who)).not.toContain('n5');
+});
+
+it('two removed servers get a plural', () => {
+  expect(words.summary(explain(filesOf('consulShrunk').slice(1, 2)))).toContain('were removed');
+});

@@ -149,7 +149,10 @@ function lossOf(
   const end = old.end !== undefined && old.end.at <= until ? old.end : undefined;
   const [signal] = evidence.find('signal', old.proof.at, end?.at ?? until, old.leader);
   const gaveUp = end?.kind === 'start' ? undefined : end;
-  const all = [...old.missedBy.values()].filter(({ at }) => at <= until).toSorted((a, b) => a.at - b.at);
+  const reports = [...old.missedBy.values()].filter(({ at }) => at <= until).toSorted((a, b) => a.at - b.at);
+  // A healthy leader stops sending to a server that it has removed, so that server's report counts only if there is no other.
+  const ofMembers = reports.filter(({ by, at }) => states.absenceAt(by, at)?.state !== 'removed');
+  const all = ofMembers.length > 0 || gaveUp !== undefined ? ofMembers : reports;
   if (next === undefined && end === undefined && signal === undefined && !isLostByFollowers(evidence, old, all))
     return inferredLoss(evidence, old);
   // A member that lost contact long before, while the others kept their leader, doesn't determine the time of the loss.
