@@ -45,3 +45,11 @@ it('a server that has left takes no part in a later outage', () => {
 it('two removed servers get a plural', () => {
   expect(words.summary(explain(filesOf('consulShrunk').slice(1, 2)))).toContain('were removed');
 });
+
+it('a removed NATS server is no voter, until it starts again', () => {
+  const votersOf = (files: readonly NamedText[]) => explain(files).changes[0]?.delay?.voters;
+  const start = '[7000] 2026/12/31 13:00:20.000000 [INF] Starting nats-server\n';
+  expect(votersOf(filesOf('natsShrunk'))).toBe(3);
+  expect(votersOf(filesOf('natsShrunk').map(([name, text], i) => [name, i === 3 ? text + start : text]))).toBe(4);
+  expect(votersOf(filesOf('natsShrunk').slice(1))).toBe(3);
+});

@@ -102,6 +102,7 @@ const patterns: readonly LinePattern[] = [
   ],
   [/^RAFT \[\w+ - ([\w-]+)[^\]]*\] (.*)/, parseRaftLine],
   [/^JetStream out of (?:\w+ )?resources, will be DISABLED/, { evidence: stated('storageFailed').evidence }],
+  [/^JetStream being DISABLED, our server was removed/, { group: METADATA, kind: 'note', evidence: { kind: 'removed' } }],
   [/^Waiting for routing to be established/, { ...stated('noConnections'), group: METADATA }],
   [
     /^\S+ - [rc]id:\d+ - .{0,200}?Readloop processing time: (?:(\d{1,4})m)?(\d{1,2}(?:\.\d+)?)s/,

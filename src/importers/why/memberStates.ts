@@ -159,7 +159,8 @@ class MemberStateTracker {
   }
 
   #onStart(member: TrackedMember, item: LossEvidenceLine): void {
-    if (member.absence?.declared?.kind === 'removed') return;
+    // In a sparse log, no line would show that a removed member was added again.
+    if (member.absence?.declared?.kind === 'removed' && this.#evidence.parts.profile.logsSparsely !== true) return;
     // One start logs several lines.
     const isQuietFollower = this.#evidence.parts.profile.followerNamesLeader === 'whenLost' && (member.lastSign ?? item).kind !== 'start';
     const hadRun = member.follows !== undefined || member.leaderless !== undefined || isQuietFollower;

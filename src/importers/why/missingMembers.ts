@@ -21,7 +21,7 @@ import {
   type MemberStateSpan,
 } from './leaderReport.ts';
 import { estimateClusterSize, logIncludesStepDowns, membersToBlockMajority } from './logCoverage.ts';
-import { isNotRunning, REPORT_DELAY_MS } from './stateIndex.ts';
+import { isNotRunning, MIN_CLUSTER_SIZE, REPORT_DELAY_MS } from './stateIndex.ts';
 
 const CAUSES: Partial<Record<MemberState, LeaderLossCause>> = {
   stopped: 'stopped',
@@ -76,8 +76,13 @@ function diagnosisOf(context: LeaderLossFacts, { member, state, from, certain, a
 }
 
 /** Returns the number of voters at the loss. */
-const votersAt = ({ evidence, states, noticed, voters }: LeaderLossFacts): number =>
-  voters?.length ?? estimateClusterSize(evidence) - (evidence.parts.members.length - states.membersAt(noticed.at).length);
+function votersAt({ evidence, states, noticed, voters }: LeaderLossFacts): number {
+  if (voters !== undefined) return voters.length;
+  const size = estimateClusterSize(evidence);
+  const left = size - (evidence.parts.members.length - states.membersAt(noticed.at).length);
+  // Sparse logs may not name all the members that remain.
+  return evidence.parts.profile.logsSparsely === true ? Math.max(left, Math.min(size, MIN_CLUSTER_SIZE)) : left;
+}
 
 /** Diagnoses a lost majority by the newest fault among the missing members. `isEnough` is whether they account for the whole loss. */
 function diagnoseMissing(context: LeaderLossFacts): (LossDiagnosis & { readonly isEnough: boolean }) | undefined {
