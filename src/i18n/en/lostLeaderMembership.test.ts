@@ -53,3 +53,7 @@ it('a removed NATS server is no voter, until it starts again', () => {
   expect(votersOf(filesOf('natsShrunk').map(([name, text], i) => [name, i === 3 ? text + start : text]))).toBe(4);
   expect(votersOf(filesOf('natsShrunk').slice(1))).toBe(3);
 });
+
+it('a lost majority that took a recovery is reported, however soon that came', () => {
+  expect(words.headline(explain(filesOf('vaultRecovered')))).toMatch(/n3 was .*down.* too few nodes were left/);
+});

@@ -242,7 +242,10 @@ export function explainElectionDelay(context: LeaderLossFacts, missing: readonly
       (name) => !waiting.includes(name) && !heard.has(name) && name !== next?.leader && !missing.some(({ member }) => member === name),
     );
   const base = { voters, ms: until - noticed.at, waiting, unheard, certain: false };
-  if (last !== null && (ms >= Math.min(2 * timeout, LONG_WAIT_MS) || (next === undefined && last >= until))) {
+  // However short the wait, it wouldn't have ended by itself if the majority was still missing at the last line, or at a forced recovery.
+  const isUnresolved =
+    last !== null && last >= (next === undefined ? until : (evidence.find('forcedMembers', noticed.at, until)[0]?.at ?? Infinity));
+  if (last !== null && (ms >= Math.min(2 * timeout, LONG_WAIT_MS) || isUnresolved)) {
     // In a larger cluster, members that were cut off from some may have been in touch with enough others.
     const proved = missing.filter((span) => span.certain && (isNotRunning(span) || span.state === 'frozen' || voters <= 3));
     const sure = overlapOf(proved, blocking, noticed.at, until);
