@@ -175,7 +175,11 @@ export class ClusterLogs {
 
   /** @param until the event at which the next election starts */
   voterEvidence(report: TermWithVoters, until: number, isFirst: boolean): VoterEvidence {
-    return this.#configurations.evidence(report, until, { isFirst, wasForced: this.#report?.hasForcedRecoveryBy(report.at) === true });
+    return this.#configurations.evidence(report, until, {
+      isFirst,
+      wasForced: this.#report?.hasForcedRecoveryBy(report.at) === true,
+      joinedLater: this.#report?.nodesJoinedAfter(report.at) ?? [],
+    });
   }
 
   election(report: TermWithVoters, members: ElectionVoters): Omit<LoggedElection, keyof ElectionAbsences> {

@@ -87,7 +87,11 @@ export class LoggedConfigurations {
   }
 
   /** @param until the event at which the next election starts */
-  evidence(report: TermWithVoters, until: number, { isFirst, wasForced }: { isFirst: boolean; wasForced: boolean }): VoterEvidence {
+  evidence(
+    report: TermWithVoters,
+    until: number,
+    { isFirst, wasForced, joinedLater }: { isFirst: boolean; wasForced: boolean; joinedLater: readonly LoggedNodeIndex[] },
+  ): VoterEvidence {
     const nodes = this.#nodes;
     const candidates = candidatesOf(report);
     const [first = -1] = candidates;
@@ -104,7 +108,7 @@ export class LoggedConfigurations {
     // A candidate that loses may have missed a change.
     const known = report.wins.size > 0 ? own : (report.inherited ?? own);
     const logged = isEtcd || isFirst || wasForced ? indexesOf(known) : undefined;
-    const before = logged ?? (isFirst && !isEtcd ? [...nodes.ids.keys()] : undefined);
+    const before = logged ?? (isFirst && !isEtcd ? [...nodes.ids.keys()].filter((node) => !joinedLater.includes(node)) : undefined);
     return { candidates, hasWinner: report.wins.size > 0, before, after: indexesOf(report.final?.voters), asked };
   }
 

@@ -279,3 +279,8 @@ it('cuts a leader off once, although RabbitMQ reports the partition a minute aft
   const trace = importNamedTexts(loadExcerpts('mongodbAndRabbitmq.txt').get('rabbitmq-leader-partitioned') ?? []);
   expect(actions(replayElections(told(trace)))).toBe('campaign n1; partition [[n2,n3],[n1]]; campaign n2; heal');
 });
+
+it('leaves the servers that joined later out of the first election', () => {
+  const result = replayElections(told(importNamedTexts(loadExcerpts('membership.txt').get('nomadRecovered') ?? [])));
+  expect([leadersHere(result), result.stopped]).toEqual([['n3 in 2', 'n1 in 3', 'n5 in 4'], null]);
+});

@@ -37,6 +37,12 @@ export class ReportLookup {
     return this.#report.remarks.some(({ kind, at }) => kind === 'forcedMembers' && at <= this.#clock.timeOf(event));
   }
 
+  /** Returns the nodes that joined the cluster only after an event. */
+  nodesJoinedAfter(event: number): LoggedNodeIndex[] {
+    const later = this.#report.members.filter(({ joinedAt = -Infinity }) => joinedAt > this.#clock.timeOf(event));
+    return [...this.#memberNames].flatMap(([node, member]) => (later.some(({ name }) => name === member) ? node : []));
+  }
+
   isCutOff(node: LoggedNodeIndex, event: number): boolean {
     return this.#missingStates(node, event, event).includes('unreachable');
   }
