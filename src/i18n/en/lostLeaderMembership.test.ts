@@ -57,3 +57,16 @@ it('a removed NATS server is no voter, until it starts again', () => {
 it('a lost majority that took a recovery is reported, however soon that came', () => {
   expect(words.headline(explain(filesOf('vaultRecovered')))).toMatch(/n3 was .*down.* too few nodes were left/);
 });
+
+it('a requested step-down in NATS is offered as a cause, and the refusals at start-up aren’t', () => {
+  const report = explain(filesOf('natsSteppedDown'));
+  expect.soft(words.summary(report)).not.toContain('refused');
+  expect(words.open(report, report.changes[0])?.text).toContain('step-down');
+});
+
+it('a new server’s wait for its cluster is reported only until a leader has reached it', () => {
+  const waiting = filesOf('consulFollower').map(([name, text]): NamedText => [name, text.replace(/.*previous log.*\n/, '')]);
+  expect(words.summary(explain(waiting))).toContain('list of members');
+  for (const name of ['consulFollower', 'nomadGrownLater'])
+    expect.soft(words.summary(explain(filesOf(name)))).not.toMatch(/list of members|bootstrap/);
+});

@@ -41,15 +41,18 @@ export function findLeaderLosses(evidence: EvidenceIndex, states: MemberStateInd
   return first === undefined ? later : [first, ...later];
 }
 
+/** A new server knows no peers until a leader reaches it. Returns whether a line reports such a wait, which then ended. */
+export const wasJoining = (evidence: EvidenceIndex, { detail, at, by }: LossEvidenceLine): boolean =>
+  detail === 'noPeers' && evidence.firstFrom('reachedByLeader', at, by) !== undefined;
+
 /**
  * Returns the imported log lines that show members without a leader. At log level warn, a failed vote request may be the only
  * such line.
  */
 export function findLeaderlessEvidence(evidence: EvidenceIndex, from: LogTimeMs, to: LogTimeMs, by?: string): LossEvidenceLine[] {
-  // A new server knows no peers until a leader reaches it.
-  const wasJoining = (item: LossEvidenceLine): boolean =>
-    item.detail === 'noPeers' && evidence.firstFrom('reachedByLeader', item.at, item.by) !== undefined;
-  const items = evidence.find(['stands', 'timerFired', 'leaderless', 'tooFewReplies'], from, to, by).filter((item) => !wasJoining(item));
+  const items = evidence
+    .find(['stands', 'timerFired', 'leaderless', 'tooFewReplies'], from, to, by)
+    .filter((item) => !wasJoining(evidence, item));
   // A vote request can fail long after its election was won, so it counts only if there is no other evidence.
   return items.length > 0
     ? items

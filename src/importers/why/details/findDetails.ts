@@ -43,7 +43,7 @@ export function findDetails(index: EvidenceIndex, report: LeaderChangeReport, te
   const period = incidentPeriod(index, report);
   const atStartup = startupProblems(index, { ...period, at: change?.until ?? period.at }, textAt);
   if ((isExplained && isEveryLogComplete(report)) || isPlanned || report.forcedClusters.length > 0) return patternStatements(atStartup);
-  const lines = readNearbyLines(index, period, textAt);
+  const lines = withoutFinishedStarts(index, report, readNearbyLines(index, period, textAt));
   const searched = lines.map((line) => ({ line, matches: matchesIn(line) }));
   const [problems, context] = [matchPatterns(index, searched, 'problems'), matchPatterns(index, searched, 'context')];
   const connections = failedConnections(searched);
@@ -70,6 +70,27 @@ export function findDetails(index: EvidenceIndex, report: LeaderChangeReport, te
   ];
 }
 
+/** Drops the lines of each member's first start, if that start ended with a leader before any incident. */
+function withoutFinishedStarts(
+  index: EvidenceIndex,
+  { changes, main, firstLeader }: LeaderChangeReport,
+  lines: NearbyLine[],
+): NearbyLine[] {
+  if (firstLeader === null) return lines;
+  const finished = new Set(
+    [...groupBy(lines, ({ by }) => by)].flatMap(([member, own]) => {
+      const startedAt = index.all('start', member)[0]?.at ?? Infinity;
+      const signs = [
+        ...(['reachedByLeader', 'follows', 'won'] as const).map((kind) => index.all(kind, member)[0]),
+        index.all('linkUp').find(({ peer, detail }) => peer === member && detail === 'asLeader'),
+      ];
+      const joinedAt = Math.min(...signs.map((sign) => sign?.at ?? Infinity));
+      return joinedAt < (changes[main]?.at ?? Infinity) ? own.filter(({ at }) => at >= startedAt && at <= joinedAt) : [];
+    }),
+  );
+  return lines.filter((line) => !finished.has(line));
+}
+
 /** Searches the lines around each member's last start or crash up to `period.at`, which may be many lines away from the loss. */
 function startupProblems(index: EvidenceIndex, period: IncidentPeriod, textAt: (line: LineRef) => string): PatternMatch[] {
   const starts = index.parts.members.flatMap(({ name }) => index.lastUpTo(['start', 'crash'], period.at, name) ?? []);
@@ -87,8 +108,10 @@ function incidentPeriod(index: EvidenceIndex, report: LeaderChangeReport): Incid
   const change = changes[main];
   if (change === undefined || !isTimed) return { from: -Infinity, at: change?.at ?? until, until: Infinity };
   const previous = changes[main - 1];
-  // An excerpt may have been cut to show the previous election too. Logs that reach back to the creation of the cluster weren't.
-  const isUncut = isEveryLogComplete(report) || index.all('follower')[0]?.term === 0;
+  // An excerpt may have been cut to show the previous election too. Logs that reach back to the creation of the cluster, or to
+  // the start of that leader, weren't.
+  const hasLeaderStart = change.from !== null && index.lastUpTo(['start'], change.at - 1, change.from) !== undefined;
+  const isUncut = hasLeaderStart || isEveryLogComplete(report) || index.all('follower')[0]?.term === 0;
   const won =
     change.from !== null && isUncut
       ? (index.lastUpTo(['won'], change.at - 1, change.from) ?? index.mentioning(change.from, 'follows', change.at - 1).at(-1))
