@@ -70,3 +70,7 @@ it('a new server’s wait for its cluster is reported only until a leader has re
   for (const name of ['consulFollower', 'nomadGrownLater'])
     expect.soft(words.summary(explain(filesOf(name)))).not.toMatch(/list of members|bootstrap/);
 });
+
+it('the removal of a NATS leader is the cause of the change, which took 6.7 s', () => {
+  expect(words.headline(explain(filesOf('natsLeaderRemoved')))).toBe('n2 was removed from the cluster. No node led for 6.7 s.');
+});

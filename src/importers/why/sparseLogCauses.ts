@@ -79,8 +79,8 @@ const isUnseated = ({ old, next }: LeaderLossFacts): boolean =>
 /** Cause rule: the leader stepped down because a change of members left it out. */
 const diagnoseLeaderRemoved: LeaderLossCauseDetector = ({ evidence, leader, noticed }) => {
   const lines = evidence
-    .find('deposed', noticed.at - SAME_EVENT_MS, noticed.latest + SAME_EVENT_MS)
-    .filter(({ by, detail }) => by === leader && detail === 'notMember');
+    .find(['deposed', 'removed'], noticed.at - SAME_EVENT_MS, noticed.latest + SAME_EVENT_MS)
+    .filter(({ kind, by, detail }) => by === leader && (kind === 'removed' || detail === 'notMember'));
   const went = buildLeaderLossStatement('removed', lines);
   return went[0] && { cause: 'members', certain: true, who: went[0].who, went };
 };
