@@ -197,8 +197,15 @@ function describeOutcome(report: LeaderChangeReport): string {
   return `${formatMemberNames([to])} ${to === from ? 'was elected again' : 'took over'}${term === null ? '' : ` in term ${term}`}${when}.`;
 }
 
-const twoLeadersOf = ({ twoLeaders: [first] }: LeaderChangeReport): string =>
-  first === undefined ? '' : `${describeLeaderLossStatement(first)} Raft allows only one leader in a term.`;
+function twoLeadersOf({ twoLeaders: [first], remarks }: LeaderChangeReport): string {
+  if (first === undefined) return '';
+  const forced = remarks.find(({ kind, at }) => kind === 'forcedMembers' && first.lines.some((line) => at <= line.at))?.who[0];
+  const link =
+    forced !== undefined && first.who.includes(forced)
+      ? ` The earlier forced recovery of ${formatMemberNames([forced])} can explain that, as it lets a node win without the old majority.`
+      : '';
+  return `${describeLeaderLossStatement(first)} Raft allows only one leader in a term.${link}`;
+}
 
 /** Answers "Why did the leader go?" in one sentence. */
 function whyLeaderWent(change: LeaderChange): string {

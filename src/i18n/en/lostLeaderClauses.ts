@@ -158,7 +158,7 @@ const statements: Readonly<Record<Exclude<LeaderLossStatementKind, StatedReason 
   discardedEntries: ({ who }) =>
     `${who} discarded entries that it didn’t know to be committed. Clients may have seen those writes succeed.`,
   mayStillLead: ({ who, whom }) =>
-    `There may have been two clusters. ${whom} began to lead one without ${who}, and no line shows that ${who} had stopped leading.`,
+    `There may have been two clusters. ${whom} began to lead one without ${who}, and no line shows that ${who} had stopped leading by then.`,
   bothForced: ({ who, whom }) =>
     `There were probably several clusters. ${whom} and ${who} each started their own, so both could accept writes.`,
   twoClusters: ({ who, whom }) =>

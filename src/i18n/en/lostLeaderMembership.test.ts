@@ -4,6 +4,7 @@ import { assertDefined } from '../../base/assert.ts';
 import { importNamedTexts, loadExcerpts, type NamedText } from '../../importers/read.testkit.ts';
 import { mostSevereLeaderReport } from '../../importers/why/leaderReport.ts';
 import { lostLeaderWords as words } from './lostLeader.ts';
+import { otherGroupWords } from './otherGroups.ts';
 
 const recordings = loadExcerpts('membership.txt');
 const filesOf = (name: string) => assertDefined(recordings.get(name), name);
@@ -73,4 +74,24 @@ it('a new server’s wait for its cluster is reported only until a leader has re
 
 it('the removal of a NATS leader is the cause of the change, which took 6.7 s', () => {
   expect(words.headline(explain(filesOf('natsLeaderRemoved')))).toBe('n2 was removed from the cluster. No node led for 6.7 s.');
+});
+
+it('two leaders in a term are linked to the forced recovery of one of them', () => {
+  const report = explain(filesOf('vaultSplit'));
+  expect.soft(words.headline(report)).toContain('had stopped leading by then');
+  expect(words.summary(report)).toContain('The earlier forced recovery of n2 can explain that');
+});
+
+it('wiped followers are named although they logged no term, unless no leader had reached them', () => {
+  const resetsOf = (files: readonly NamedText[]) => explain(files).remarks.find(({ kind }) => kind === 'termReset')?.who;
+  expect(resetsOf(filesOf('nomadAllWiped'))).toEqual(['n3', 'n2', 'n1']);
+  expect(
+    resetsOf(filesOf('nomadAllWiped').map(([name, text]) => [name, text.replaceAll(/.*(?:pipelining|previous log).*\n/g, '')])),
+  ).toEqual(['n3']);
+});
+
+it('the leader of new consumers counts in the summary of other groups', () => {
+  expect(otherGroupWords.summary(importNamedTexts(filesOf('natsHealthy')).why)).toBe(
+    'Of 3 other Raft groups, n2 led in 2 and n3 led in 1.',
+  );
 });

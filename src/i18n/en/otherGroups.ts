@@ -8,9 +8,10 @@ import { countWithNoun, joinWithAnd } from './nouns.ts';
 
 const MAX_OUTCOMES = 4;
 
-function lastOutcome({ changes, firstLeader }: LeaderChangeReport): string {
+function lastOutcome({ changes, firstLeader, remarks }: LeaderChangeReport): string {
   const last = changes.at(-1);
-  if (last === undefined) return firstLeader === null ? 'no line names a leader' : `${formatMemberNames(firstLeader.who)} led`;
+  const led = firstLeader ?? remarks.find(({ kind }) => kind === 'led' || kind === 'newConsumers');
+  if (last === undefined) return led === undefined ? 'no line names a leader' : `${formatMemberNames(led.who)} led`;
   return last.to === null ? 'a node was left without a leader' : `${formatMemberNames([last.to])} became leader`;
 }
 
