@@ -95,3 +95,7 @@ it('the leader of new consumers counts in the summary of other groups', () => {
     'Of 3 other Raft groups, n2 led in 2 and n3 led in 1.',
   );
 });
+
+it('the successor that a removed NATS leader names hasn’t been elected yet', () => {
+  expect(explain(filesOf('natsLeaderRemoved').slice(1, 2)).changes).toMatchObject([{ cause: 'members', to: null }]);
+});

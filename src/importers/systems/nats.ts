@@ -141,6 +141,18 @@ function ignoreDuplicateRoutes(lines: readonly SystemLogLine[]): void {
   }
 }
 
+/** A removed leader names the successor that it has chosen at once, although the election may take seconds. */
+function ignoreLeadersAfterRemoval(lines: readonly SystemLogLine[]): void {
+  let isRemoved = false;
+  for (const line of lines) {
+    const { kind, evidence, state } = line.facts;
+    isRemoved = evidence?.kind === 'removed' || (isRemoved && kind !== 'start');
+    if (!isRemoved || typeof state?.leader !== 'string') continue;
+    line.facts = { ...line.facts, state: { ...state, leader: null } };
+    isRemoved = false;
+  }
+}
+
 export const nats: SystemDefinition = {
   id: 'nats',
   name: 'NATS JetStream',
@@ -160,7 +172,10 @@ export const nats: SystemDefinition = {
     /\[(?:DBG|INF|WRN|ERR)\] (?:(?:Self is new |Healthcheck failed: ")?JetStream |Starting nats-server|Error trying to connect to route \(attempt|Waiting for routing|Catchup for stream '|RAFT \[\w+ - )/,
   lineStart: /\[\d+\] \d{4}\/\d\d\/\d\d [\d:.]{8,15} \[[A-Z]{3}\] /,
   startupPattern: /Starting nats-server/,
-  reviseLog: ignoreDuplicateRoutes,
+  reviseLog(lines) {
+    ignoreDuplicateRoutes(lines);
+    ignoreLeadersAfterRemoval(lines);
+  },
   reviseGroup: mergeUneventfulConsumer,
   parse(text) {
     const level = LEVEL.exec(text);
