@@ -377,3 +377,17 @@ test('a challenge ticks goals already met, and selecting a node closes “Select
   await playground.key('2');
   await expect(notice).toBeHidden();
 });
+
+test('“What did you see?” keeps its options and their numbers, and arrow keys submit nothing', { tag: '@full' }, async ({ page }) => {
+  await Playground.openDefault(page, './#lesson=snapshots&at=2');
+  await panel(page).getByRole('button', { name: 'Next' }).click();
+  await expect(question(page)).toBeFocused();
+  const options = panel(page).getByRole('radio');
+  await press(page, 'Tab', 'ArrowDown', 'ArrowDown', 'ArrowUp');
+  await expect(options.nth(1)).toBeFocused();
+  await expect(panel(page).getByRole('radio', { checked: true })).toHaveCount(0);
+  await press(page, 'Enter');
+  await expect(panel(page)).toContainText('Right.');
+  await press(page, '1', '2', '3');
+  await expect(options.nth(2)).toBeChecked();
+});

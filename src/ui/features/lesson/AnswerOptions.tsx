@@ -1,5 +1,5 @@
 /** Renders the radio group for the answers to a lesson's multiple-choice question. */
-import { useId } from 'react';
+import { type KeyboardEvent, useId } from 'react';
 import styles from './AnswerOptions.module.css';
 
 /** One option of a multiple-choice question. */
@@ -18,16 +18,46 @@ interface AnswerOptionsProps {
   readonly small?: boolean;
   /** Includes the marks in the options' accessible names, because the feedback refers to them. */
   readonly namesMarks?: boolean;
+  /** Set if choosing an option submits it. Arrow keys then only move the focus, and Space or Enter chooses. */
+  readonly submits?: boolean;
+}
+
+const ARROW_STEPS: Readonly<Record<string, number>> = { ArrowDown: 1, ArrowRight: 1, ArrowUp: -1, ArrowLeft: -1 };
+
+function moveFocusOrChoose(event: KeyboardEvent<HTMLElement>): void {
+  const { target, currentTarget, key } = event;
+  if (event.ctrlKey || event.metaKey || event.altKey || !(target instanceof HTMLInputElement)) return;
+  const radios = [...currentTarget.querySelectorAll('input')];
+  const step = ARROW_STEPS[key];
+  if (step !== undefined) radios.at((radios.indexOf(target) + step) % radios.length)?.focus();
+  else if (key === 'Enter' && !target.checked) target.click();
+  else return;
+  event.stopPropagation();
+  event.preventDefault();
 }
 
 /**
  * Renders the options of a multiple-choice question as radio buttons. The lesson panel also selects one when its letter or number
  * is pressed.
  */
-export function AnswerOptions({ label, options, chosen, onChoose, small = false, namesMarks = false }: AnswerOptionsProps) {
+export function AnswerOptions({
+  label,
+  options,
+  chosen,
+  onChoose,
+  small = false,
+  namesMarks = false,
+  submits = false,
+}: AnswerOptionsProps) {
   const name = useId();
   return (
-    <div role="radiogroup" aria-labelledby={label} className={styles.options} data-small={small || undefined}>
+    <div
+      role="radiogroup"
+      aria-labelledby={label}
+      className={styles.options}
+      data-small={small || undefined}
+      onKeyDown={submits ? moveFocusOrChoose : undefined}
+    >
       {options.map(({ mark, text }, i) => (
         <label key={mark} className={styles.option}>
           <input type="radio" name={name} className={styles.radio} checked={chosen === i} onChange={() => onChoose(i)} data-option />

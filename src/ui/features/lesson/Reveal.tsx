@@ -165,10 +165,7 @@ function ObservationQuestion({ lesson, at, step }: { lesson: string; at: number;
   const { followUpTries } = useLessonAttempt(lesson, at);
   const right = useMemo(() => correctOptionIndexes(step.saw, simulateLessonSegment(step.run, step.at, step.until))[0], [step]);
   const last = followUpTries.at(-1) ?? null;
-  // Remove the wrong options that were tried before the last one.
-  const open = step.saw.flatMap((_, i) => (i === last || !followUpTries.includes(i) ? [i] : []));
-  const choose = (row: number): void => {
-    const option = open[row] ?? 0;
+  const choose = (option: number): void => {
     updateLessonAttempt(lesson, at, { followUpTries: [...followUpTries.filter((each) => each !== option), option] });
     if (option !== right) replayLessonStep(page);
   };
@@ -179,8 +176,9 @@ function ObservationQuestion({ lesson, at, step }: { lesson: string; at: number;
       </h2>
       <AnswerOptions
         label={label}
-        options={open.map((option, i) => ({ mark: String(i + 1), text: step.saw[option]?.text ?? '' }))}
-        chosen={last === null ? null : open.indexOf(last)}
+        options={step.saw.map(({ text }, i) => ({ mark: String(i + 1), text }))}
+        chosen={last}
+        submits
         onChoose={choose}
       />
       {last !== null && (
