@@ -391,3 +391,13 @@ test('“What did you see?” keeps its options and their numbers, and arrow key
   await press(page, '1', '2', '3');
   await expect(options.nth(2)).toBeChecked();
 });
+
+test('a task that can’t be solved any more says why, until that is undone', { tag: '@full' }, async ({ page }) => {
+  const playground = await Playground.openDefault(page, './#lesson=handing-over&at=3');
+  await expect(question(page)).toContainText('Make S3 the leader');
+  await playground.cluster.crash('S2');
+  await expect(panel(page)).toContainText('Goal not met: “No node was crashed, frozen or cut off”. It’s too late');
+  await expect(panel(page)).not.toContainText('Press Play');
+  await playground.key('ControlOrMeta+z');
+  await expect(panel(page)).not.toContainText('too late');
+});

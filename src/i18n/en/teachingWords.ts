@@ -87,6 +87,12 @@ const lessonWords = {
   /** Shown while an unfinished task is paused. The page doesn't know whether `unmetGoal` can still be reached. */
   paused: (unmetGoal: string | null) =>
     `${unmetGoal === null ? '' : `Goal not met: “${unmetGoal}”. `}Press Play to let time run, try another action, or restart the step.`,
+  ruledOut: (goal: string, hasActed: boolean) =>
+    `Goal not met: “${goal}”. It’s too late for that now. ${hasActed ? 'Undo your actions, or restart' : 'Restart'} the step.`,
+  tampered: {
+    disk: 'Rewriting a disk doesn’t count in this task: Raft relies on what its nodes have saved. Undo that, or restart the step.',
+    bug: 'Switching on a bug doesn’t count in this task: the node no longer follows Raft’s rules. Undo that, or restart the step.',
+  },
   afterLast: { title: 'That was the last lesson', challenges: 'Try the challenges', write: 'Write Raft yourself' },
   solved: 'Done. This is one way to do it.',
   card: { start: 'Start', end: 'End', rule: 'Rule', without: 'Without this rule', course: 'All lessons' },

@@ -18,6 +18,7 @@ import {
   type LessonConditionContext,
   nodeFieldsForConditions,
 } from './conditions.ts';
+import { findTampering } from './taskObstacles.ts';
 
 // The current status of one goal that the learner must reach, as shown in the checklist of a lesson or a homework task.
 
@@ -38,8 +39,10 @@ export function goalStatus({ text, when, figures }: LessonGoal, context: LessonC
   };
 }
 
-/** Returns whether a lesson's hands-on step is complete: its `done` condition holds or, if it has none, all its goals do. */
-export function isPracticeStepDone({ goals, done }: TaskLessonStep, context: LessonConditionContext): boolean {
+/** Returns whether a task's `done` condition holds or, if it has none, all its goals do. Tampering with a node doesn't count. */
+export function isPracticeStepDone(step: TaskLessonStep, context: LessonConditionContext): boolean {
+  const { goals, done } = step;
+  if (findTampering(step, context) !== null) return false;
   return done === null ? goals.every(({ when }) => conditionHolds(when, context)) : conditionHolds(done, context);
 }
 

@@ -8,6 +8,7 @@ import { buildLessonConditionContext } from '../../../session/lessons/conditions
 import { correctOptionIndexes } from '../../../session/lessons/lessonAnswers.ts';
 import { simulateLessonSegment } from '../../../session/lessons/lessonRun.ts';
 import { fewestActionsToSolve, type GoalStatus, goalStatus, isPracticeStepDone } from '../../../session/lessons/practice.ts';
+import { findRuledOutGoal, findTampering } from '../../../session/lessons/taskObstacles.ts';
 import { Button } from '../../components/Button.tsx';
 import { GlossaryText } from '../../components/GlossaryText.tsx';
 import { GoalList } from '../../components/GoalList.tsx';
@@ -223,7 +224,6 @@ function PracticeStep({ view: { lesson, at }, step }: { view: OpenLessonState; s
   ) as GoalStatus[];
   const done = useClusterState((state) => isPracticeStepDone(step, buildLessonConditionContext(state)));
   const actions = useClusterState(({ frame, story }) => frame.moment.commands - (story?.lesson?.begins.commands ?? 0));
-  const playing = usePageState((state) => state.playing);
   const inProgress = useIsTaskInProgress(step);
   const unmetGoal = goals.find(({ reached }) => !reached)?.text ?? null;
   useUnmetGoalOverlays(wanted, done);
@@ -260,7 +260,7 @@ function PracticeStep({ view: { lesson, at }, step }: { view: OpenLessonState; s
           </>
         )}
       </p>
-      {inProgress && !playing && <AnswerFeedbackText className={body.words}>{words.paused(unmetGoal)}</AnswerFeedbackText>}
+      {inProgress && <TaskAdvice step={step} unmetGoal={unmetGoal} hasActed={actions > 0} />}
       {!done && (
         <div className={styles.help}>
           {(['hint', 'show', 'solve'] as const).map((kind) => (
@@ -275,6 +275,21 @@ function PracticeStep({ view: { lesson, at }, step }: { view: OpenLessonState; s
       {done && step.after !== null && <AnswerFeedbackText className={body.after}>{step.after}</AnswerFeedbackText>}
     </>
   );
+}
+
+/** Says why an unfinished task can no longer be solved or else, while the run is paused, how to go on. */
+function TaskAdvice({ step, unmetGoal, hasActed }: { step: TaskLessonStep; unmetGoal: string | null; hasActed: boolean }) {
+  const words = useLessonWords();
+  const playing = usePageState((state) => state.playing);
+  const obstacle = useClusterState((state) => {
+    const context = buildLessonConditionContext(state);
+    const tampering = findTampering(step, context);
+    if (tampering !== null) return words.tampered[tampering];
+    const goal = findRuledOutGoal(step, context);
+    return goal === null ? null : words.ruledOut(goal, hasActed);
+  });
+  if (obstacle === null && playing) return null;
+  return <AnswerFeedbackText className={body.words}>{obstacle ?? words.paused(unmetGoal)}</AnswerFeedbackText>;
 }
 
 /** Says what happened in a step that only plays, once its last event is on screen. */

@@ -1,0 +1,50 @@
+// Finds out why a lesson's task can no longer be solved in the current run.
+
+import { unrolled } from '../../scenarios/decodedScenario.ts';
+import type { LessonCondition, LessonConditionClause, TaskLessonStep } from '../../scenarios/lesson/lessonDocument.ts';
+import type { RunCommand } from '../../trace/command.ts';
+import { isDiskRewrite } from '../../trace/diskCommand.ts';
+import { conditionHolds, type LessonConditionContext } from './conditions.ts';
+
+/** An action that voids Raft's guarantees, and so can reach almost any goal: rewriting a disk, or switching on a bug. */
+export type Tampering = 'disk' | 'bug';
+
+/** Returns how the student has tampered with a node, or null. A kind of tampering that the task's own solutions use is allowed. */
+export function findTampering({ run, solve, ways }: TaskLessonStep, { events }: LessonConditionContext): Tampering | null {
+  const { cluster } = run.setup;
+  const kindOf = (command: RunCommand): Tampering | null => {
+    if (isDiskRewrite(command)) return 'disk';
+    if (!('bugs' in command)) return null;
+    const given = cluster.nodes.find(({ id }) => id === command.node)?.bugs ?? cluster.bugs;
+    return command.bugs?.some((bug) => !given.includes(bug)) === true ? 'bug' : null;
+  };
+  const isAllowed = (kind: Tampering): boolean =>
+    [solve, ...ways]
+      .flat()
+      .flatMap(unrolled)
+      .some((step) => step.kind === 'command' && kindOf(step.command) === kind);
+  for (const { command, refused } of events) {
+    const kind = command === null || refused !== undefined ? null : kindOf(command);
+    if (kind !== null && !isAllowed(kind)) return kind;
+  }
+  return null;
+}
+
+/** Returns the text of the first goal that the task needs and that a past event has ruled out, or null. */
+export function findRuledOutGoal({ goals, done }: TaskLessonStep, context: LessonConditionContext): string | null {
+  if (done !== null && !isRuledOut(done, context)) return null;
+  return goals.find(({ when }) => isRuledOut(when, context))?.text ?? null;
+}
+
+function isRuledOut(condition: LessonCondition, context: LessonConditionContext): boolean {
+  return condition.some((clause) => {
+    if (clause.is === 'any') return clause.of.every((each) => isRuledOut(each, context));
+    const staysFalse = clause.is === 'not' ? clause.of.every(staysTrue) : clause.is === 'did' && clause.times === 0;
+    return staysFalse && !conditionHolds([clause], context);
+  });
+}
+
+/** Returns whether the clause only asks for a minimum number of events, so that no later event can make it false. */
+function staysTrue(clause: LessonConditionClause): boolean {
+  return clause.is === 'did' && Object.keys(clause.times ?? {}).join() === 'least';
+}
