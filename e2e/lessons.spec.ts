@@ -401,3 +401,19 @@ test('a task that can’t be solved any more says why, until that is undone', { 
   await playground.key('ControlOrMeta+z');
   await expect(panel(page)).not.toContainText('too late');
 });
+
+test('a solved task stays solved as the run goes on, but not in a run without the solution', { tag: '@full' }, async ({ page }) => {
+  const playground = await Playground.openDefault(page, './#lesson=why-agree-at-all&at=4');
+  await expect(question(page)).toContainText('Get the second client');
+  await playground.cluster.restart('S3');
+  await playground.cluster.run(200);
+  await expect(panel(page)).toContainText('Done in one action');
+  await playground.cluster.crash('S3');
+  await expect(page.getByTestId('node-S3')).toContainText('down');
+  await expect(panel(page)).toContainText('Done in one action');
+  await expect(panel(page).getByRole('checkbox', { checked: false })).toHaveCount(0);
+  for (let i = 0; i < 2; i += 1) await playground.key('ControlOrMeta+z');
+  await playground.cluster.crash('S2');
+  await playground.cluster.run(3000);
+  await expect(panel(page)).toContainText('Goal not met');
+});

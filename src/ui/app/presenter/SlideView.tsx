@@ -3,14 +3,11 @@
 import { Check, Minus } from 'lucide-react';
 import { type CSSProperties, type ReactNode, useLayoutEffect, useMemo, useRef } from 'react';
 import type { TaskLessonStep, RevealAnswerLessonStep } from '../../../scenarios/lesson/lessonDocument.ts';
-import { buildLessonConditionContext } from '../../../session/lessons/conditions.ts';
 import { findRulesBehindAnswer, findTruncatedLogEntries } from '../../../session/lessons/lessonAnswers.ts';
-import { type GoalStatus, goalStatus } from '../../../session/lessons/practice.ts';
 import { PaperSectionTag } from '../../components/InlineMarks.tsx';
-import { useLesson } from '../../features/lesson/useLesson.ts';
+import { useLesson, useTaskGoals, useTaskSolution } from '../../features/lesson/useLesson.ts';
 import { usePresenterWords } from '../../state/language.tsx';
 import { useUnmetGoalOverlays, useAnswerRevealAnnotations } from '../../state/lessons/lessonNavigation.ts';
-import { useClusterState } from '../../state/PageProvider.tsx';
 import { setPollHandCount, pollKeyOf, usePolls, currentPoll } from '../../state/presenting/classPolls.ts';
 import { answerLetter, presentationStore, usePresentationState } from '../../state/presenting/presentation.ts';
 import { useElementSize } from '../../state/useElementSize.ts';
@@ -173,10 +170,7 @@ function Rules({ step }: { step: RevealAnswerLessonStep }) {
 
 function Goals({ step }: { step: TaskLessonStep }) {
   const words = usePresenterWords();
-  // Select a JSON string, so that frames with the same goal states don't cause a re-render.
-  const goals = JSON.parse(
-    useClusterState((state) => JSON.stringify(step.goals.map((goal) => goalStatus(goal, buildLessonConditionContext(state))))),
-  ) as GoalStatus[];
+  const goals = useTaskGoals(step, useTaskSolution(step));
   const wanted = useMemo(() => step.goals.map(({ when }) => when), [step]);
   useUnmetGoalOverlays(
     wanted,

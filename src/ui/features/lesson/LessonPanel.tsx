@@ -7,7 +7,7 @@ import { storyPointerToSelection } from '../../../session/facts/story/storyPoint
 import { buildLessonConditionContext } from '../../../session/lessons/conditions.ts';
 import { correctOptionIndexes } from '../../../session/lessons/lessonAnswers.ts';
 import { simulateLessonSegment } from '../../../session/lessons/lessonRun.ts';
-import { fewestActionsToSolve, type GoalStatus, goalStatus, isPracticeStepDone } from '../../../session/lessons/practice.ts';
+import { fewestActionsToSolve } from '../../../session/lessons/practice.ts';
 import { findRuledOutGoal, findTampering } from '../../../session/lessons/taskObstacles.ts';
 import { Button } from '../../components/Button.tsx';
 import { GlossaryText } from '../../components/GlossaryText.tsx';
@@ -46,6 +46,8 @@ import {
   useHasStepPlayed,
   useIsTaskInProgress,
   usePredictedLogOverlay,
+  useTaskGoals,
+  useTaskSolution,
 } from './useLesson.ts';
 import { navigateAfter } from '../../state/navigation.ts';
 import styles from './LessonPanel.module.css';
@@ -111,7 +113,7 @@ function LessonFoot({ view }: { view: OpenLessonState }) {
 function useDone({ lesson, at, step }: OpenLessonState): boolean {
   const { followUpTries } = useLessonAttempt(lesson.id, at);
   const before = useCourseProgress()[lesson.id]?.done.includes(at) === true;
-  const reached = useClusterState((state) => step.kind === 'do' && isPracticeStepDone(step, buildLessonConditionContext(state)));
+  const reached = useTaskSolution(step) !== null;
   const seen = useMemo(
     () => (step.kind === 'reveal' ? correctOptionIndexes(step.saw, simulateLessonSegment(step.run, step.at, step.until))[0] : undefined),
     [step],
@@ -218,21 +220,17 @@ function PracticeStep({ view: { lesson, at }, step }: { view: OpenLessonState; s
   const { help } = useLessonAttempt(lesson.id, at);
   const fewest = useMemo(() => fewestActionsToSolve(step), [step]);
   const wanted = useMemo(() => step.goals.map(({ when }) => when), [step]);
-  // Select as JSON, so that frames with unchanged goals cause no re-render.
-  const goals = JSON.parse(
-    useClusterState((state) => JSON.stringify(step.goals.map((goal) => goalStatus(goal, buildLessonConditionContext(state))))),
-  ) as GoalStatus[];
-  const done = useClusterState((state) => isPracticeStepDone(step, buildLessonConditionContext(state)));
-  const actions = useClusterState(({ frame, story }) => frame.moment.commands - (story?.lesson?.begins.commands ?? 0));
+  const solution = useTaskSolution(step);
+  const goals = useTaskGoals(step, solution);
+  const done = solution !== null;
+  const actions = useClusterState(({ frame, story }) => solution?.actions ?? frame.moment.commands - (story?.lesson?.begins.commands ?? 0));
   const inProgress = useIsTaskInProgress(step);
   const unmetGoal = goals.find(({ reached }) => !reached)?.text ?? null;
   useUnmetGoalOverlays(wanted, done);
   const solvedByUser = done && !help.includes('solve');
   useEffect(() => {
     if (solvedByUser) saveLessonProgress(lesson.id, { done: at, actions });
-    // `actions` is left out on purpose: actions taken after reaching the goal don't count.
-    // oxlint-disable-next-line react/exhaustive-deps
-  }, [solvedByUser, lesson, at]);
+  }, [solvedByUser, lesson, at, actions]);
   const ask = (kind: LessonHelpLevel): void => {
     if (kind === 'solve') void playStepSolution(page, lesson, at);
     else updateLessonAttempt(lesson.id, at, { help: [...help.filter((each) => each !== kind), kind] });

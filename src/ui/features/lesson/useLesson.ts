@@ -1,13 +1,14 @@
 // Provides hooks for the open lesson: its current step, and the Raft log that the user draws to answer a question.
 
-import { useEffect, useMemo } from 'react';
+import { useEffect, useLayoutEffect, useMemo } from 'react';
 import type { CourseLesson } from '../../../scenarios/course.ts';
-import type { LessonStep } from '../../../scenarios/lesson/lessonDocument.ts';
+import type { LessonStep, TaskLessonStep } from '../../../scenarios/lesson/lessonDocument.ts';
 import { isRunFollowingStory } from '../../../session/facts/story/storyMoments.ts';
 import { buildLessonConditionContext } from '../../../session/lessons/conditions.ts';
 import { simulateLessonSegment } from '../../../session/lessons/lessonRun.ts';
-import { isPracticeStepDone } from '../../../session/lessons/practice.ts';
-import { findLesson, useLessonAttempt, useLessonQuestionPhase } from '../../state/lessons/lessonNavigation.ts';
+import { type GoalStatus, goalStatus } from '../../../session/lessons/practice.ts';
+import { findTaskSolution, type TaskSolution } from '../../../session/lessons/taskSolution.ts';
+import { findLesson, updateLessonAttempt, useLessonAttempt, useLessonQuestionPhase } from '../../state/lessons/lessonNavigation.ts';
 import { useCluster, useClusterState } from '../../state/PageProvider.tsx';
 import { setPredictedLog } from '../../state/highlights.ts';
 
@@ -60,13 +61,35 @@ export function useHasChangedRun(step: LessonStep): boolean {
   });
 }
 
-/** Returns whether `step` is a task in which the user has acted or let time run, and whose goals aren't met. */
+/** Returns the solution of the open task if playback has reached one, or null. Records it in the student's attempt. */
+export function useTaskSolution(step: LessonStep): TaskSolution | null {
+  const view = useLesson();
+  const [lesson, at] = [view?.lesson.id ?? '', view?.at ?? 0];
+  const known = useLessonAttempt(lesson, at).solution;
+  // Select as JSON, so that frames with the same solution cause no re-render.
+  const json = useClusterState((state) => JSON.stringify(step.kind === 'do' ? findTaskSolution(step, state, known) : null));
+  const solution = useMemo(() => JSON.parse(json) as TaskSolution | null, [json]);
+  useLayoutEffect(() => {
+    if (solution !== null) updateLessonAttempt(lesson, at, { solution });
+  }, [solution, lesson, at]);
+  return solution;
+}
+
+/** Returns the checklist of the open task. The goals that `solution` met stay ticked. */
+export function useTaskGoals(step: TaskLessonStep, solution: TaskSolution | null): GoalStatus[] {
+  // Select as JSON, so that frames with unchanged goals cause no re-render.
+  const goals = JSON.parse(
+    useClusterState((state) => JSON.stringify(step.goals.map((goal) => goalStatus(goal, buildLessonConditionContext(state))))),
+  ) as GoalStatus[];
+  return goals.map((goal, i) => (!goal.reached && solution?.goals.includes(i) === true ? { ...goal, reached: true, figures: null } : goal));
+}
+
+/** Returns whether `step` is an unsolved task in which the user has acted or let time run. */
 export function useIsTaskInProgress(step: LessonStep): boolean {
-  return useClusterState((state) => {
-    const { story, frame } = state;
-    if (step.kind !== 'do' || story?.lesson === undefined) return false;
-    const hasBegun = frame.eventCount > story.lesson.begins.event || frame.time > step.at;
-    return hasBegun && !isPracticeStepDone(step, buildLessonConditionContext(state));
+  const isSolved = useTaskSolution(step) !== null;
+  return useClusterState(({ story, frame }) => {
+    if (isSolved || step.kind !== 'do' || story?.lesson === undefined) return false;
+    return frame.eventCount > story.lesson.begins.event || frame.time > step.at;
   });
 }
 

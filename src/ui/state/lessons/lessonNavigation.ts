@@ -18,6 +18,7 @@ import {
   type OpenLessonStepOptions,
 } from '../../../session/lessons/lessonRun.ts';
 import { buildUnmetGoalPlaceholders, type UnmetGoalPlaceholder } from '../../../session/lessons/practice.ts';
+import type { TaskSolution } from '../../../session/lessons/taskSolution.ts';
 import { createLocalStorageItem } from '../../../session/page/storage/deviceStorage.ts';
 import { translateToPageLanguage } from '../language.tsx';
 import { useClusterState } from '../PageProvider.tsx';
@@ -104,6 +105,8 @@ export interface LessonAttempt {
   /** The options tried for that follow-up question, newest last. */
   readonly followUpTries: readonly number[];
   readonly help: readonly LessonHelpLevel[];
+  /** The latest solution of the step's task, or null. */
+  readonly solution: TaskSolution | null;
 }
 
 const emptyAttempt: LessonAttempt = {
@@ -113,6 +116,7 @@ const emptyAttempt: LessonAttempt = {
   showsFollowUp: false,
   followUpTries: [],
   help: [],
+  solution: null,
 };
 
 interface AttemptsState {

@@ -7,8 +7,7 @@ import { type CourseLesson, type LecturePlan, lecturePlans } from '../../../scen
 import type { LessonStep, PredictionLessonStep } from '../../../scenarios/lesson/lessonDocument.ts';
 import type { PageController } from '../../../session/contract/page.ts';
 import { isPlayingPredictionResult, hasStoryToShow } from '../../../session/facts/story/storyMoments.ts';
-import { buildLessonConditionContext } from '../../../session/lessons/conditions.ts';
-import { isPracticeStepDone } from '../../../session/lessons/practice.ts';
+import { findTaskSolution } from '../../../session/lessons/taskSolution.ts';
 import { createSessionStorageItem } from '../../../session/page/storage/deviceStorage.ts';
 import { initialHistoryEntry } from '../address/historyEntry.ts';
 import { loadWords } from '../language.tsx';
@@ -358,7 +357,7 @@ async function nextInLesson(page: PageController, shown: ShownStep): Promise<voi
     if (ahead !== null) await beginLesson(page, ahead.id);
     return;
   }
-  const { isRevealed, help } = lessonAttemptOf(lesson.id, at);
+  const { isRevealed, help, solution } = lessonAttemptOf(lesson.id, at);
   if (step.kind === 'predict' && !isRevealed) {
     if (isPollOpen(shown)) return revealPredictionOutcome(page, lesson, at);
     presentationStore.setState({ asked: pollKeyOf(lesson.id, at) });
@@ -370,8 +369,7 @@ async function nextInLesson(page: PageController, shown: ShownStep): Promise<voi
     page.seekEnd();
     return;
   }
-  const solved =
-    step.kind !== 'do' || help.includes('solve') || isPracticeStepDone(step, buildLessonConditionContext(page.first.store.getState()));
+  const solved = step.kind !== 'do' || help.includes('solve') || findTaskSolution(step, page.first.store.getState(), solution) !== null;
   return solved ? goToNextLessonStep(page, lesson, at, true) : playStepSolution(page, lesson, at);
 }
 
