@@ -261,6 +261,19 @@ test('every kind of task can be solved by mouse, with the controls of its step',
 test.describe('with motion', { tag: '@full' }, () => {
   test.use({ reducedMotion: 'no-preference' });
 
+  test('a reload keeps the answer, and plays the rest of the outcome', async ({ page }) => {
+    const playground = await Playground.openDefault(page, './#lesson=snapshots&at=1');
+    await expect(question(page)).toBeFocused();
+    await press(page, 'a', 'Enter');
+    await expect(playground.playButton('Pause')).toBeVisible();
+    // The first reload is during the playback, and the second after it.
+    for (let i = 0; i < 2; i += 1) {
+      await page.reload();
+      await expect(question(page)).toContainText('The answer is C.', { timeout: 20_000 });
+      await expect(panel(page)).toContainText('The snapshot does replace everything up to 5.');
+    }
+  });
+
   test('submitting a prediction plays the outcome, and the verdict appears when it ends', async ({ page }) => {
     const playground = new Playground(page);
     const clock = page.getByRole('region', { name: 'Time' }).getByRole('slider');

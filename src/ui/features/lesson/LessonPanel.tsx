@@ -32,6 +32,7 @@ import {
   useUnmetGoalOverlays,
   useLessonQuestionPhase,
   useCourseProgress,
+  useResumeOutcomePlayback,
 } from '../../state/lessons/lessonNavigation.ts';
 import { navigateToBuiltInRun } from '../../state/builtInRuns.ts';
 import { useClusterState, usePage, usePageState } from '../../state/PageProvider.tsx';
@@ -353,6 +354,7 @@ export function LessonContent({ view }: { view: OpenLessonState }) {
   const hasChangedRun = useHasChangedRun(view.step);
   usePredictedLogOverlay(view);
   useDeselectOnAnswer();
+  useResumeOutcomePlayback(lesson.id, at);
   const { showsFollowUp } = useLessonAttempt(lesson.id, at);
   const words = useLessonWords();
   return (

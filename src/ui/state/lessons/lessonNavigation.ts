@@ -19,12 +19,12 @@ import {
 } from '../../../session/lessons/lessonRun.ts';
 import { buildUnmetGoalPlaceholders, type UnmetGoalPlaceholder } from '../../../session/lessons/practice.ts';
 import type { TaskSolution } from '../../../session/lessons/taskSolution.ts';
-import { createLocalStorageItem } from '../../../session/page/storage/deviceStorage.ts';
+import { createLocalStorageItem, createSessionStorageItem } from '../../../session/page/storage/deviceStorage.ts';
 import { translateToPageLanguage } from '../language.tsx';
-import { useClusterState } from '../PageProvider.tsx';
+import { useClusterState, usePage } from '../PageProvider.tsx';
 import { setLessonAnnotations } from '../highlights.ts';
 import { layoutStore } from '../layoutStore.ts';
-import { type ReadonlyStringMap, PersistentMap } from '../persistentStore.ts';
+import { asRecord, filterValidMapEntries, parseJsonOrNull, type ReadonlyStringMap, PersistentMap } from '../persistentStore.ts';
 import { goToStoryMoment } from '../storyNavigation.ts';
 import { uiStore, showPanelBesideStage } from '../uiStore.ts';
 import { navigate, revealOpenedRun } from '../navigation.ts';
@@ -47,18 +47,18 @@ export type CourseProgress = ReadonlyStringMap<LessonProgress>;
 
 const lessons = new PersistentMap<LessonProgress>(createLocalStorageItem('lessons'), isLessonProgress);
 
+function isCount(value: unknown): boolean {
+  return Number.isInteger(value) && Number(value) >= 0;
+}
+
+function isCountList(value: unknown): boolean {
+  return Array.isArray(value) && value.every(isCount);
+}
+
 export function isLessonProgress(value: unknown): value is LessonProgress {
   if (typeof value !== 'object' || value === null) return false;
   const { done, step, finished, at, actions = 0 } = value as Partial<Record<keyof LessonProgress, unknown>>;
-  const isCount = (each: unknown): boolean => Number.isInteger(each) && Number(each) >= 0;
-  return (
-    Array.isArray(done) &&
-    done.every(isCount) &&
-    isCount(step) &&
-    isCount(actions) &&
-    typeof finished === 'boolean' &&
-    typeof at === 'number'
-  );
+  return isCountList(done) && isCount(step) && isCount(actions) && typeof finished === 'boolean' && typeof at === 'number';
 }
 
 export function useCourseProgress(): CourseProgress {
@@ -87,12 +87,13 @@ export function saveLessonProgress(
 
 export function clearCourseProgress(): void {
   lessons.clear();
+  store.setState({ tries: {} });
 }
 
 /** A level of help that a student can ask for in a lesson's hands-on step. */
 export type LessonHelpLevel = 'hint' | 'show' | 'solve';
 
-/** The student's answers and requests for help in one lesson step. They last until the page is reloaded. */
+/** The student's answers and requests for help in one lesson step. They last until the tab is closed. */
 export interface LessonAttempt {
   /** The selected answer, which may not have been checked yet. Null if none is selected. */
   readonly answer: LessonAnswer | null;
@@ -126,7 +127,31 @@ interface AttemptsState {
   readonly card: string | null;
 }
 
-const store = createStore<AttemptsState>(() => ({ tries: {}, card: null }));
+const savedAttempts = createSessionStorageItem('lessonAttempts');
+const store = createStore<AttemptsState>(() => ({
+  tries: filterValidMapEntries(parseJsonOrNull(savedAttempts.read()), isAttempt),
+  card: null,
+}));
+store.subscribe(({ tries }) => savedAttempts.write(JSON.stringify(tries)));
+
+function isAttempt(value: unknown): value is LessonAttempt {
+  const { answer, isRevealed, isExplained, showsFollowUp, followUpTries, help, solution } = asRecord(value);
+  const { event, commands, actions, goals } = asRecord(solution);
+  return (
+    (answer === null || isAnswer(answer)) &&
+    [isRevealed, isExplained, showsFollowUp].every((flag) => typeof flag === 'boolean') &&
+    isCountList(followUpTries) &&
+    Array.isArray(help) &&
+    (solution === null || (isCount(event) && typeof commands === 'string' && isCount(actions) && isCountList(goals)))
+  );
+}
+
+function isAnswer(value: unknown): boolean {
+  const { by, option, node, numbers } = asRecord(value);
+  if (by === 'choice') return isCount(option);
+  if (by === 'node') return node === null || typeof node === 'string';
+  return (by === 'numbers' || by === 'drawing') && isCountList(numbers);
+}
 
 const keyOf = (lesson: string, step: number): string => `${lesson} ${step}`;
 
@@ -280,6 +305,22 @@ export async function playStepSolution(page: PageController, lesson: CourseLesso
 export async function resetLessonStep(page: PageController, lesson: CourseLesson, at: number): Promise<void> {
   clearLessonAttempts(lesson.id, at);
   await goToLessonStep(page, lesson, at);
+}
+
+/** Plays the rest of a question's outcome if its run opens paused, as after a reload or the browser's Back. */
+export function useResumeOutcomePlayback(lesson: string, at: number): void {
+  const page = usePage();
+  useEffect(() => {
+    const resumeOnceOpen = (): void => {
+      const { playing, pending } = page.store.getState();
+      if (!playing && pending > 0) return;
+      unsubscribe();
+      if (!playing && phaseNow(page.first.store.getState()) === 'plays') playSegment(page);
+    };
+    const unsubscribe = page.store.subscribe(resumeOnceOpen);
+    resumeOnceOpen();
+    return unsubscribe;
+  }, [page, lesson, at]);
 }
 
 function playSegment(page: PageController): void {
