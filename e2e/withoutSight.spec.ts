@@ -147,6 +147,7 @@ test('lesson 1 can be completed with the keyboard and accessible names', { tag: 
     await expect(heading).toHaveAccessibleName('What did you see?');
     await moveTo(lesson.getByRole('radio').first());
     await page.keyboard.press('ArrowDown');
+    await page.keyboard.press('Space');
     await expect(lesson.getByRole('radio', { checked: true })).toHaveAccessibleName(/^S1 and S2 have the second write/);
     await proceed('Next');
   });
