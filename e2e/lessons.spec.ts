@@ -266,6 +266,9 @@ test.describe('with motion', { tag: '@full' }, () => {
     await expect(question(page)).toBeFocused();
     await press(page, 'a', 'Enter');
     await expect(playground.playButton('Pause')).toBeVisible();
+    // Autosave needs a moment to switch to a newly opened step, which plays from 425 to 435 ms.
+    const clock = page.getByRole('region', { name: 'Time' }).getByRole('slider');
+    await expect.poll(async () => Number(await clock.getAttribute('aria-valuenow')), { intervals: [100] }).toBeGreaterThan(428);
     // The first reload is during the playback, and the second after it.
     for (let i = 0; i < 2; i += 1) {
       await page.reload();
