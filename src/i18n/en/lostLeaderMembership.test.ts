@@ -99,3 +99,14 @@ it('the leader of new consumers counts in the summary of other groups', () => {
 it('the successor that a removed NATS leader names hasn’t been elected yet', () => {
   expect(explain(filesOf('natsLeaderRemoved').slice(1, 2)).changes).toMatchObject([{ cause: 'members', to: null }]);
 });
+
+it('a NATS server that shares its host doesn’t lose a connection to itself', () => {
+  const text = [
+    '00.000000 [INF]   Name:     n2',
+    '00.100000 [INF] Listening for route connections on 127.0.0.1:6222',
+    '01.000000 [INF] JetStream cluster new metadata leader: n3/C',
+    '20.000000 [INF] 127.0.0.1:33994 - rid:7 - Router connection closed: Client Closed',
+    '26.000000 [INF] Self is new JetStream cluster metadata leader',
+  ].map((line) => `[1] 2026/12/31 13:00:${line}\n`);
+  expect(words.headline(explain([['n2.log', text.join('')]]))).toContain('n2 lost a connection to a server on its own host.');
+});
