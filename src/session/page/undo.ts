@@ -5,6 +5,7 @@
  * after an undo, the page starts a new branch without the undone command. When a run has no commands left to undo, its opening is
  * undone instead: the previous run is reopened.
  */
+import { isSameJson } from '../../base/sameJson.ts';
 import type { RecordedCommand } from '../../trace/command.ts';
 import type { EventId, VirtualMs } from '../../trace/ids.ts';
 import type { SavedBranch, SavedRun } from '../contract/engineProtocol.ts';
@@ -39,7 +40,7 @@ export class UndoManager implements RunSwitchListener {
   undo(): void {
     this.#page.pause();
     const run = this.#page.toSavedRun();
-    const action = run === null ? null : lastUserAction(run);
+    const action = run === null ? null : lastUserAction(run, this.#page.store.getState().second !== null);
     if (run === null || action === null) {
       if (this.#previousRuns.length > 0) void this.#switchRun(this.#previousRuns, this.#nextRuns);
       else this.#page.notify('info', { kind: 'nothingToUndo' });
@@ -144,12 +145,10 @@ interface UserAction {
 }
 
 /** Returns the user's last action before the cursor, or null if there is none. Commands that belong to a story's scenario don't count. */
-function lastUserAction({
-  branches,
-  branch,
-  events,
-  story,
-}: Pick<SavedRun, 'branches' | 'branch' | 'events' | 'story'>): UserAction | null {
+function lastUserAction(
+  { branches, branch, events, story }: Pick<SavedRun, 'branches' | 'branch' | 'events' | 'story'>,
+  isComparing: boolean,
+): UserAction | null {
   const shown = branches.find(({ id }) => id === branch);
   const storyCommands = new Set(
     story === null ? [] : (branches[0]?.commands ?? []).filter(({ afterEvents }) => afterEvents < story.end.event).map(commandKey),
@@ -158,7 +157,7 @@ function lastUserAction({
   const last = done.at(-1);
   if (shown === undefined || last === undefined) return null;
   const previous = done.at(-2);
-  const first = previous !== undefined && areOneAction(previous, last) ? previous : last;
+  const first = previous !== undefined && areOneAction(previous, last, isComparing) ? previous : last;
   const commands = first === last ? [last] : [first, last];
   const began = shown.begunBy !== null && first.afterEvents === shown.partedAfter;
   const parentBranch = began ? (branches.find((other) => couldBeParent(other, shown)) ?? shown) : shown;
@@ -167,9 +166,21 @@ function lastUserAction({
 
 const commandKey = (recorded: RecordedCommand): string => JSON.stringify(recorded);
 
-/** A partition first heals all links, and a wipe or a restart with other settings first crashes its node. */
-function areOneAction({ command: first, ...at }: RecordedCommand, { command, time, afterEvents }: RecordedCommand): boolean {
+/** The field with the node that receives each kind of request. */
+const RECEIVER_FIELDS: Readonly<Record<string, string>> = { propose: 'to', change: 'via', transfer: 'from' };
+
+/**
+ * A partition first heals all links, and a wipe or a restart with other settings first crashes its node. In a comparison, a request
+ * goes to both leaders.
+ */
+function areOneAction(
+  { command: first, ...at }: RecordedCommand,
+  { command, time, afterEvents }: RecordedCommand,
+  isComparing: boolean,
+): boolean {
   if (at.time !== time || at.afterEvents + 1 !== afterEvents) return false;
+  const receiver = RECEIVER_FIELDS[first.type];
+  if (receiver !== undefined) return isComparing && isSameJson({ ...first, [receiver]: '' }, { ...command, [receiver]: '' });
   if (first.type === 'heal') return first.links === null && command.type === 'cut';
   const needsCrash = command.type === 'wipe' || (command.type === 'restart' && (command.options ?? command.bugs) !== undefined);
   return needsCrash && first.type === 'crash' && first.node === command.node;

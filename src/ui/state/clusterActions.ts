@@ -57,11 +57,18 @@ export function waitForRequestReply(cluster: ClusterHandle, { event, request }: 
 export function sendToBothLeaders(page: PageController, cluster: ClusterHandle, command: RunCommand): Promise<CommandResultIds | null> {
   const other = cluster === page.first ? page.store.getState().second : page.first;
   const leader = other === null ? undefined : currentLeader(other.store.getState().frame)?.id;
-  if (leader !== undefined) {
-    if (command.type === 'change' && leader !== command.via) void cluster.command({ ...command, via: leader });
-    if (command.type === 'transfer' && leader !== command.from && leader !== command.to) void cluster.command({ ...command, from: leader });
-  }
-  return cluster.command(command);
+  const copy = leader === undefined ? null : addressedTo(leader, command);
+  // The request form shows the first cluster's last reply, so that cluster's leader is asked last.
+  if (copy !== null && cluster === page.first) void cluster.command(copy);
+  const result = cluster.command(command);
+  if (copy !== null && cluster !== page.first) void cluster.command(copy);
+  return result;
+}
+
+/** Returns a membership change or a transfer as a request to `leader`, or null if that node needs no request of its own. */
+function addressedTo(leader: NodeId, command: RunCommand): RunCommand | null {
+  if (command.type === 'change' && leader !== command.via) return { ...command, via: leader };
+  return command.type === 'transfer' && leader !== command.from && leader !== command.to ? { ...command, from: leader } : null;
 }
 
 /**

@@ -21,7 +21,9 @@ export function ComparisonActions({ second, away }: { second: ClusterHandle; awa
       suggest: (frame) => suggestActions(frame, leaders[0]),
       label: (offer) => (offer.kind === 'write' && inA !== inB ? atLeaders(labelOf(offer), leaders) : null),
       act: (command) => {
-        for (const each of command.type === 'propose' ? leaders.map((to) => ({ ...command, to })) : [command]) void first.command(each);
+        // The request form shows A's last reply, so A's leader is asked last.
+        for (const each of command.type === 'propose' ? leaders.toReversed().map((to) => ({ ...command, to })) : [command])
+          void first.command(each);
       },
     };
   }, [first, inA, inB, labelOf, atLeaders]);
