@@ -183,7 +183,7 @@ function hint({ situation }: LabFacts, playback: { playing: boolean; isSlowed: b
     case 'finished':
       return '';
     case 'down':
-      return `First restart ${situation.node}.`;
+      return situation.isDiskFull ? `First free up space on ${situation.node}.` : `First restart ${situation.node}.`;
     case 'frozen':
       return `First resume ${situation.node}.`;
     case 'partitioned':

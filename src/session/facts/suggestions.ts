@@ -2,7 +2,7 @@
 import type { DictCommand, NodeId } from '../../raft/types.ts';
 import type { RunCommand } from '../../trace/command.ts';
 import type { ClusterSelection, ClusterState } from '../contract/cluster.ts';
-import type { Frame } from '../contract/frame.ts';
+import type { Frame, NodeFrame } from '../contract/frame.ts';
 import { firstConflictIndex, highestCommittedIndex, leadershipInFrame, currentLeader, logEntryAt } from './clusterFacts.ts';
 import { eventAt } from './eventWindow.ts';
 import { narrationFacts } from './headline/narrationFacts.ts';
@@ -37,18 +37,24 @@ export function suggestActions(frame: Frame, leader = currentLeader(frame)?.id ?
   return typeof halves === 'string' ? actions : [...actions, { kind: 'cut', command: halves.commands[0] ?? null }];
 }
 
-/** Returns the next step towards running for a member that is down or frozen, or null if there is none. */
+/** Returns the repair of a member that is down or frozen, or null if there is none. */
 function suggestNodeRepair(frame: Frame): SuggestedAction | null {
   const { config } = displayedClusterMembership(frame);
   const members = frame.nodes.filter(({ id }) => membershipStatus(config, id) !== 'outside');
-  const down = members.find(({ status, diskMode }) => status === 'down' && diskMode !== 'full')?.id;
-  if (down !== undefined) return { kind: 'restart', node: down, command: { type: 'restart', node: down } };
-  // A node whose disk is full would stop again.
-  const full = members.find(({ status }) => status === 'down')?.id;
-  if (full !== undefined) return { kind: 'freeSpace', node: full, command: { type: 'nodeDisk', node: full, mode: 'timed' } };
-  // A slow node's stall ends by itself.
-  const frozen = members.find(({ status, slow }) => status === 'paused' && !slow?.stall)?.id;
-  return frozen === undefined ? null : { kind: 'resume', node: frozen, command: { type: 'resume', node: frozen } };
+  const node =
+    members.find(({ status, diskMode }) => status === 'down' && diskMode !== 'full') ??
+    members.find(({ status }) => status === 'down') ??
+    // A slow node's stall ends by itself.
+    members.find(({ status, slow }) => status === 'paused' && !slow?.stall);
+  return node === undefined ? null : repairOfNode(node);
+}
+
+/** Returns the next step towards running for a node that is down or frozen. With a full disk, it would stop again after a restart. */
+export function repairOfNode({ id: node, status, diskMode }: NodeFrame): SuggestedAction {
+  if (status === 'paused') return { kind: 'resume', node, command: { type: 'resume', node } };
+  return diskMode === 'full'
+    ? { kind: 'freeSpace', node, command: { type: 'nodeDisk', node, mode: 'timed' } }
+    : { kind: 'restart', node, command: { type: 'restart', node } };
 }
 
 /** The values of the suggested writes. They are words, so that nobody mistakes them for terms or indexes. */

@@ -5,7 +5,7 @@ import type { VirtualMs } from '../../../trace/ids.ts';
 import type { ClusterState } from '../../contract/cluster.ts';
 import type { Frame } from '../../contract/frame.ts';
 import { currentLeader } from '../clusterFacts.ts';
-import { type SuggestedAction, suggestActions } from '../suggestions.ts';
+import { repairOfNode, type SuggestedAction, suggestActions } from '../suggestions.ts';
 import { labFacts, type LabSituation, type LabStep } from './labFacts.ts';
 
 /** The key and the two values of the original lab. */
@@ -15,13 +15,13 @@ const VALUES: Partial<Record<LabStep, string>> = { write: 'HashCode', secondWrit
 const nextActions: Partial<Record<LabSituation['kind'], SuggestedAction['kind']>> = {
   mayWrite: 'write',
   mayCrash: 'crash',
-  mayRestart: 'restart',
-  down: 'restart',
   partitioned: 'heal',
 };
 
 export function suggestLabActions(frame: Frame): SuggestedAction[] {
   const { step, situation } = labFacts(frame);
+  const needsRepair = situation.kind === 'down' || situation.kind === 'mayRestart' || situation.kind === 'frozen';
+  const absent = frame.nodes.find(({ id, status, slow }) => needsRepair && id === situation.node && (status === 'down' || !slow?.stall));
   return suggestActions(frame).map((action): SuggestedAction => {
     const isNext = action.kind === nextActions[situation.kind];
     if (action.kind === 'write') {
@@ -30,8 +30,7 @@ export function suggestLabActions(frame: Frame): SuggestedAction[] {
       return { kind: 'write', key: KEY, value, command, isNext };
     }
     // With two nodes down, it matters which of them comes back.
-    if (isNext && (situation.kind === 'down' || situation.kind === 'mayRestart'))
-      return { kind: 'restart', node: situation.node, command: { type: 'restart', node: situation.node }, isNext };
+    if (absent !== undefined && 'node' in action) return { ...repairOfNode(absent), isNext: true };
     return { ...action, isNext };
   });
 }

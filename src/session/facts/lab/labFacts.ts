@@ -11,7 +11,7 @@ export type LabStep = (typeof labSteps)[number];
 
 /** Something that the user has to repair before the lab can go on. */
 export type LabObstacle =
-  | { readonly kind: 'down'; readonly node: NodeId; readonly hasMajority: boolean }
+  | { readonly kind: 'down'; readonly node: NodeId; readonly hasMajority: boolean; readonly isDiskFull: boolean }
   | { readonly kind: 'frozen'; readonly node: NodeId }
   | { readonly kind: 'partitioned' }
   | { readonly kind: 'membersChanged' };
@@ -92,7 +92,9 @@ function situationOf(frame: Frame, { crash, search, rebuilt }: LabProgress, step
 function findObstacle({ nodes, cuts }: Frame, staysDown: NodeFrame | null, hasMajority: boolean): LabObstacle | null {
   const absent = nodes.find((node) => !isUp(node) && node !== staysDown);
   if (absent === undefined) return cuts.length > 0 ? { kind: 'partitioned' } : null;
-  return absent.status === 'down' ? { kind: 'down', node: absent.id, hasMajority } : { kind: 'frozen', node: absent.id };
+  return absent.status === 'down'
+    ? { kind: 'down', node: absent.id, hasMajority, isDiskFull: absent.diskMode === 'full' }
+    : { kind: 'frozen', node: absent.id };
 }
 
 function countMissing(node: NodeFrame, leader: NodeFrame): number {

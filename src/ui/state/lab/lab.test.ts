@@ -67,10 +67,8 @@ class Student {
   async followHints(isDone = () => this.facts.step === null): Promise<void> {
     for (const giveUp = this.frame.time + 60_000; !isDone();) {
       expect(this.frame.time, this.text).toBeLessThan(giveUp);
-      const { situation } = this.facts;
       const command = suggestLabActions(this.frame).find(({ isNext }) => isNext)?.command ?? null;
-      if (situation.kind === 'frozen') await this.act({ type: 'resume', node: situation.node });
-      else if (command !== null) await actInLab(this.page, command);
+      if (command !== null) await actInLab(this.page, command);
       else await this.page.playTo(assertDefined(this.frame.nextEventAt, 'a next event') + 0.001);
       this.page.pause();
     }
@@ -214,6 +212,13 @@ describe('a user who strays from the lab', () => {
   const isolate = (node: string): RunCommand => ({ type: 'partition', groups: [['S1', 'S2', 'S3'].filter((id) => id !== node), [node]] });
   const cases: [does: string, at: LabStep, commands: RunCommand[], step: LabStep, says: RegExp][] = [
     ['crashes a follower', 'crash', [crash('S2')], 'crash', /^S2 is down\..* both other nodes .* First restart S2\.$/],
+    [
+      'fills a disk',
+      'crash',
+      [{ type: 'nodeDisk', node: 'S2', mode: 'full' }, crash('S1'), crash('S2')],
+      'secondWrite',
+      /First free up space on S2\.$/,
+    ],
     ['crashes two nodes', 'crash', [crash('S1'), crash('S3')], 'secondWrite', /^There is no majority\..* First restart S3\.$/],
     ['crashes the leader before writing', 'write', [crash('S1')], 'write', /^There is no leader\./],
     ['isolates the leader', 'write', [isolate('S1'), write('S1')], 'write', /^The network is partitioned\..* First heal/],
