@@ -11,13 +11,14 @@ import { isStuckOnLostEntries } from './deliveryProspects.ts';
  * commit. Learners do not count, and a joint configuration needs both of its majorities (paper §5.1, §6).
  *
  * The result is negative if there is no such majority now. It is null if the cut links do not divide the nodes into disjoint
- * groups, because the answer then depends on which nodes fail.
+ * groups, because the answer then depends on which nodes fail. It is also null while a running voter's disk is full or holds writes.
  */
 export function tolerableNodeFailures(frame: Frame): number | null {
   const { config } = displayedClusterMembership(frame);
   const voters = new Set<NodeId>([...config.voters, ...config.votersOutgoing]);
   const leader = currentLeader(frame);
   const isStuck = (node: NodeFrame) => leader !== null && isStuckOnLostEntries(frame, leader, node);
+  if (frame.nodes.some((node) => voters.has(node.id) && isAvailable(node) && (node.diskMode ?? 'timed') !== 'timed')) return null;
   const up = frame.nodes.filter((node) => isAvailable(node) && voters.has(node.id) && !isStuck(node)).map(({ id }) => id);
   const reach = up.map((id) => up.filter((other) => other === id || (canSend(frame, id, other) && canSend(frame, other, id))));
   const groups = new Set(reach.map((group) => group.join(' ')));

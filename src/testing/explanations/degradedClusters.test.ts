@@ -209,6 +209,7 @@ it('names the held disks that a write is waiting for', async () => {
   for (const node of ['S1', 'S3']) await player.give({ type: 'nodeDisk', node, mode: 'manual' });
   await player.press(WRITE, 100);
   expect(player.text.body).toContain('S1 and S3 can’t save it while their disks hold writes.');
+  expect(tolerableNodeFailures(player.page.state.frame)).toBeNull();
 });
 
 it('says why it stops promising anything after a wipe', async () => {
