@@ -234,7 +234,8 @@ export const ruleDescriptions = {
   },
   leaseMs: {
     section: 'T6.4.1',
-    sentence: 'A leader answers reads on its own while no other node can be elected. It stops early, because clocks drift.',
+    sentence:
+      'A leader answers reads on its own while no other node can be elected. It stops early, because clocks drift. If they drift more than it allows for, a read can be stale.',
   },
   readsAtFollower: {
     section: 'T6.4',

@@ -322,7 +322,7 @@ export const requestSentences = {
     const [since, lasts] = [formatMs(sinceMs), formatMs(leaseMs)];
     return sentenceWithReason(
       done,
-      `the last round that a majority confirmed began ${since} ago, and a lease lasts ${lasts}${asks}`,
+      `the last round that a majority confirmed began ${since} ago by its own clock, and a lease lasts ${lasts}${asks}`,
       `${since} ≥ ${lasts}`,
     );
   },
@@ -392,7 +392,7 @@ function readServed(
     const [since, lasts] = [formatMs(sinceMs), formatMs(leaseMs)];
     return sentenceWithReason(
       say`${done} by its lease`,
-      `the last round that a majority confirmed began ${since} ago, and the lease lasts ${lasts}`,
+      `the last round that a majority confirmed began ${since} ago by its own clock, and the lease lasts ${lasts}`,
       `${since} < ${lasts}`,
     );
   }

@@ -76,7 +76,7 @@ export const readNoteCases = {
   leaseMissing: [
     [
       note('leaseMissing', 'leaseMs', { request: 3, leaseMs: 136.4, sinceMs: 140 }),
-      'S2 holds no lease: the last round that a majority confirmed began 140 ms ago, and a lease lasts 136 ms. It asks a majority instead.',
+      'S2 holds no lease: the last round that a majority confirmed began 140 ms ago by its own clock, and a lease lasts 136 ms. It asks a majority instead.',
       '140 ms ≥ 136 ms',
     ],
     [
@@ -93,7 +93,7 @@ export const readNoteCases = {
     ],
     [
       note('readServed', 'leaseMs', { ...served, mode: 'lease', sinceMs: 20, leaseMs: 136 }),
-      'S2 reads x from its data by its lease: the last round that a majority confirmed began 20 ms ago, and the lease lasts 136 ms.',
+      'S2 reads x from its data by its lease: the last round that a majority confirmed began 20 ms ago by its own clock, and the lease lasts 136 ms.',
       '20 ms < 136 ms',
     ],
     [
