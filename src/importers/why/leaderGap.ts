@@ -48,7 +48,8 @@ export function estimateLeaderlessPeriod(context: LeaderLossFacts, diagnosis: Lo
       ? 0
       : Math.max(0, Math.min(blocked, coveredUntil, notYetElectedUntil(context)) - latest);
   // Without a next leader, the range has no real upper bound anyway, and only counts up to the end of the logs.
-  const since = next === undefined && earliest === -Infinity ? noticed.at - maxNoticeDelay(context) : earliest;
+  const shownSince = next === undefined && earliest === -Infinity ? noticed.at - maxNoticeDelay(context) : earliest;
+  const since = Math.min(shownSince, (context.possibleStart?.at ?? Infinity) - maxNoticeDelay(context));
   const timerMs = shortestTimerWait(context, diagnosis);
   // A wait that doesn't fit between the lines shows that the timer had begun before the loss.
   const minMs = timerMs <= until - since ? Math.max(loggedMs, timerMs) : loggedMs;

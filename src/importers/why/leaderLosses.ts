@@ -29,6 +29,8 @@ export interface LeaderLoss {
   readonly until: LogTimeMs;
   /** True if no line shows the loss, but a very late heartbeat (`noticed`) makes it likely. */
   readonly isInferred?: boolean;
+  /** An earlier report, whose writer was either cut off or the only member that wasn't frozen. */
+  readonly possibleStart?: LossEvidenceLine | undefined;
 }
 
 /** Returns every loss of a leader in order, including a period without a leader at the start of the logs. */
@@ -141,6 +143,26 @@ function lookBackMs({ electionTimeout }: EvidenceIndex): number {
   return Math.max(10_000, 4 * electionTimeout.ms);
 }
 
+/**
+ * Returns the first report before `time` whose writer was still campaigning then, while the leader and the members that reported later
+ * logged nothing. They may have been frozen, and have noticed the loss only on waking.
+ */
+function uncontradictedReport(
+  evidence: EvidenceIndex,
+  { leader }: LeaderTenure,
+  reports: readonly LossEvidenceLine[],
+  time: LogTimeMs,
+): LossEvidenceLine | undefined {
+  const others = [leader, ...membersThatLoggedLines(reports.filter(({ at }) => at >= time))];
+  return reports.find(
+    ({ by, at }) =>
+      at < time &&
+      evidence.find(['stands', 'timerFired'], time, time + 3 * evidence.electionTimeout.ms, by).length > 0 &&
+      evidence.find('content', at, time).length === 0 &&
+      others.every((name) => (evidence.lineFrom(name, at)?.at ?? Infinity) >= time),
+  );
+}
+
 function lossOf(
   evidence: EvidenceIndex,
   states: MemberStateIndex,
@@ -163,7 +185,10 @@ function lossOf(
   // A frozen member, whether leader or follower, notices the loss only after it wakes.
   const gone = states.spansOf(old.leader, anchor - 3 * timeout, anchor).find((span) => span.state === 'frozen' || isNotRunning(span));
   const lostAt = Math.min(anchor, Math.max(old.proof.at, gone?.from ?? anchor));
-  const missed = all.filter(({ at }) => at >= lostAt - 3 * timeout);
+  const early = uncontradictedReport(evidence, old, all, lostAt - 3 * timeout);
+  // A running leader with a lease would have logged at once that it couldn't reach that member.
+  const wasFrozenThen = early !== undefined && gone?.state === 'frozen' && evidence.parts.profile.hasLeaderLease === true;
+  const missed = all.filter(({ at }) => at >= (wasFrozenThen ? early.at : lostAt - 3 * timeout));
   const shown = [gaveUp, missed[0], gaveUp === undefined ? signal : undefined].filter((item) => item !== undefined);
   const [first] = shown.toSorted((a, b) => a.at - b.at);
   const restart = end?.kind === 'start' && end.at < (first?.at ?? Infinity) ? end : undefined;
@@ -174,6 +199,7 @@ function lossOf(
     next,
     noticed,
     missed,
+    possibleStart: wasFrozenThen ? undefined : early,
     from: Math.max(Math.min(since, noticed.at), noticed.at - lookBackMs(evidence)),
     until: Math.max(until, noticed.at),
   };

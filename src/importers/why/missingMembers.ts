@@ -267,7 +267,7 @@ export function explainElectionDelay(context: LeaderLossFacts, missing: readonly
   // If the leader's restart is the first sign of the loss, no line shows what happened before it.
   const isUnwitnessed = context.old?.end?.kind === 'start' && context.old.end.at <= until && context.missed.length === 0;
   if (until - noticed.at <= TOLERATED_LEADERLESS_TIMEOUTS * timeout)
-    return next === undefined || skipped.length > 0 ? null : { cause: 'none', ...base, certain: !isUnwitnessed };
+    return next === undefined || skipped.length > 0 ? null : { cause: 'none', ...base, certain: !isUnwitnessed && context.possibleStart === undefined };
   const rounds = electionAttempts(evidence.find('stands', noticed.at, until));
   const isAnswered = rounds.length >= 3 && evidence.find('refuses', noticed.at, until).length >= rounds.length / 2;
   return lines.length === 0 && next === undefined ? null : { cause: isAnswered ? 'votesRefused' : 'unknown', ...base };

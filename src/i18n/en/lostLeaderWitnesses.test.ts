@@ -1,0 +1,22 @@
+/** Compares the answers for real logs with what was done, where a member's lines mislead because it was frozen, leaving or no voter. */
+import { expect, it } from 'vitest';
+import { assertDefined } from '../../base/assert.ts';
+import { importNamedTexts, loadExcerpts } from '../../importers/read.testkit.ts';
+import { lostLeaderWords as words } from './lostLeader.ts';
+
+const recordings = loadExcerpts('witnesses.txt');
+
+function explain(name: string, without?: string) {
+  const files = assertDefined(recordings.get(name), name).filter(([file]) => file !== `${name}/${without}.log`);
+  const report = assertDefined(importNamedTexts(files).why[0], 'a report');
+  const change = assertDefined(report.changes.at(-1), 'a change');
+  return { report, change, questions: words.questions(report, change) };
+}
+
+it('a follower that froze with its leader for 20 s doesn’t date the loss, and wasn’t cut off', () => {
+const { report } = explain('nomadTwoFrozen');expect(words.headline(report)).toContain('No node led for 18 to 21 s.');expect(words.headline(report)).toContain('n2 was not answering');
+});
+
+it('without the frozen leader’s log, the range allows for both a freeze and a partition', () => {
+const { change } = explain('nomadTwoFrozen', 'n1');expect(words.gap(change)).toBe('up to 21 s');expect(change.delay?.certain).toBe(false);
+});
