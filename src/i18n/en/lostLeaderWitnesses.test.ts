@@ -20,3 +20,11 @@ const { report } = explain('nomadTwoFrozen');expect(words.headline(report)).toCo
 it('without the frozen leader’s log, the range allows for both a freeze and a partition', () => {
 const { change } = explain('nomadTwoFrozen', 'n1');expect(words.gap(change)).toBe('up to 21 s');expect(change.delay?.certain).toBe(false);
 });
+
+it('gossip names the successor of a killed leader', () => {
+expect(explain('consulKilled').change).toMatchObject({ from: 'n1', to: 'n3' });
+});
+
+it('a leader that hears of its successor on waking after 7.7 s doesn’t show a short outage', () => {
+const { change } = explain('consulLeaderFrozen');expect(change.to).toBe('n3');expect(change.withoutLeaderMs?.[1]).toBeGreaterThan(7700);
+});

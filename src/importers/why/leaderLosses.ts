@@ -14,7 +14,7 @@ import {
 import type { LeaderLossEvidenceKind } from './evidence.ts';
 import { isElectionLogged, type LeaderTenure, termResetsBetween, twoLeadersShareTerm } from './leaderTenures.ts';
 import { membersToBlockMajority } from './logCoverage.ts';
-import { isNotRunning, type MemberStateIndex } from './stateIndex.ts';
+import { isNotRunning, type MemberStateIndex, WAKING_MS } from './stateIndex.ts';
 
 /** The period between one leader's tenure and the next. `old` or `next` is undefined if the logs show no such leader. */
 export interface LeaderLoss {
@@ -29,8 +29,8 @@ export interface LeaderLoss {
   readonly until: LogTimeMs;
   /** True if no line shows the loss, but a very late heartbeat (`noticed`) makes it likely. */
   readonly isInferred?: boolean;
-  /** An earlier report, whose writer was either cut off or the only member that wasn't frozen. */
-  readonly possibleStart?: LossEvidenceLine | undefined;
+  /** An earlier line to which the outage may reach back, if the members that noticed it had been frozen. */
+  readonly possibleStart?: MemberLogLine | undefined;
 }
 
 /** Returns every loss of a leader in order, including a period without a leader at the start of the logs. */
@@ -163,6 +163,12 @@ function uncontradictedReport(
   );
 }
 
+/** A member that wakes up reports the loss and hears of the next leader almost at once. If it did, returns its last line before that. */
+function lineBeforeWaking(evidence: EvidenceIndex, { by, at }: MemberLogLine, next: LeaderTenure | undefined): MemberLogLine | undefined {
+  const isAtOnce = next?.proof.kind === 'announced' && next.proof.by === by && next.proof.at - at < WAKING_MS;
+  return isAtOnce ? evidence.lineBefore(by, at - WAKING_MS) : undefined;
+}
+
 function lossOf(
   evidence: EvidenceIndex,
   states: MemberStateIndex,
@@ -199,7 +205,7 @@ function lossOf(
     next,
     noticed,
     missed,
-    possibleStart: wasFrozenThen ? undefined : early,
+    possibleStart: wasFrozenThen ? undefined : (early ?? lineBeforeWaking(evidence, noticed, next)),
     from: Math.max(Math.min(since, noticed.at), noticed.at - lookBackMs(evidence)),
     until: Math.max(until, noticed.at),
   };

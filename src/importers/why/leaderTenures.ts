@@ -214,7 +214,10 @@ class TenureBuilder {
     if (this.#evidence.all('won', leader).length >= Math.max(1, announcements.length)) return;
     const isOver = last !== undefined && (last.end !== undefined || last.missedBy.has(item.by));
     const wins = this.#evidence.find(['won', 'acquired'], isOver ? last.proof.latest + 1 : item.at - GOSSIP_MS, item.latest + 1000);
-    if (wins.length > 0 || (last?.leader === leader && !isOver)) return;
+    // The application repeats the old leader's win a moment later, which is no second election.
+    const isRepeat = ({ kind, by }: LossEvidenceLine): boolean =>
+      isOver && kind === 'acquired' && by !== leader && by === last.leader && last.proof.kind === 'won';
+    if (!wins.every(isRepeat) || (last?.leader === leader && !isOver)) return;
     // Gossip uses the leader's node name, which the logs may never link to its id or address.
     const isJustElected = last?.proof.kind === 'follows' && !isOver && item.at - last.proof.at < GOSSIP_MS;
     if (isJustElected && !this.#evidence.parts.members.some(({ name }) => name === leader)) return;

@@ -11,7 +11,7 @@ import type { LeaderLossEvidenceKind } from './evidence.ts';
 import { buildLeaderLossStatement, type EvidenceIndex, type LossEvidenceLine, type MemberLogLine } from './evidenceIndex.ts';
 import type { MemberStateSpan } from './leaderReport.ts';
 import { estimateClusterSize } from './logCoverage.ts';
-import { MAX_MEMBERS } from './stateIndex.ts';
+import { MAX_MEMBERS, WAKING_MS } from './stateIndex.ts';
 
 interface TrackedMember {
   readonly name: string;
@@ -45,8 +45,6 @@ const CONTACT_KINDS = kinds('heard', 'linkUp', 'follows', 'votes');
 const SHUTDOWN_MS = 15_000;
 /** etcd's prober repeats its last error for this long after the fault is over, and old connections time out within it. */
 const STALE_ERROR_MS = 6000;
-/** A member that wakes up has worked off what was waiting for it within this time. */
-const WAKING_MS = 1000;
 /** Lines of different members that are closer than this may be in the wrong order. */
 const ORDER_MS = 200;
 /** Errors about a member that stays unreachable are repeated within this time. */

@@ -6,6 +6,8 @@ import { isMissing, type MemberInLeaderReport, type MemberStateSpan } from './le
 
 /** A hanging connection may be reported this much later. hashicorp/raft waits 10 s. etcd 3.4 waits 5 s, and probes every 5 s. */
 export const REPORT_DELAY_MS = 12_000;
+/** A member that wakes up has worked off what was waiting for it within this time. */
+export const WAKING_MS = 1000;
 /** No real cluster has more members than this. */
 export const MAX_MEMBERS = 50;
 /** A cluster is assumed to have this many members, unless a line shows fewer. */
