@@ -28,3 +28,7 @@ expect(explain('consulKilled').change).toMatchObject({ from: 'n1', to: 'n3' });
 it('a leader that hears of its successor on waking after 7.7 s doesn’t show a short outage', () => {
 const { change } = explain('consulLeaderFrozen');expect(change.to).toBe('n3');expect(change.withoutLeaderMs?.[1]).toBeGreaterThan(7700);
 });
+
+it('the timeout of a leaving server doesn’t date a later outage of 25 s', () => {
+const { change } = explain('consulLeftThenFrozen');expect(change.withoutLeaderMs?.[0]).toBeLessThan(25_000);expect(change.withoutLeaderMs?.[1]).toBeGreaterThan(25_000);expect(change.to).toBe('n2');
+});

@@ -181,8 +181,8 @@ function lossOf(
   const [signal] = evidence.find('signal', old.proof.at, end?.at ?? until, old.leader);
   const gaveUp = end?.kind === 'start' ? undefined : end;
   const reports = [...old.missedBy.values()].filter(({ at }) => at <= until).toSorted((a, b) => a.at - b.at);
-  // A healthy leader stops sending to a server that it has removed, so that server's report counts only if there is no other.
-  const ofMembers = reports.filter(({ by, at }) => states.absenceAt(by, at)?.state !== 'removed');
+  // A healthy leader stops sending to a server that was removed or is leaving, so that server's report counts only if there is no other.
+  const ofMembers = reports.filter(({ by, at }) => !['removed', 'stopped'].includes(states.absenceAt(by, at)?.state ?? ''));
   const all = ofMembers.length > 0 || gaveUp !== undefined ? ofMembers : reports;
   if (next === undefined && end === undefined && signal === undefined && !isLostByFollowers(evidence, old, all))
     return inferredLoss(evidence, old);

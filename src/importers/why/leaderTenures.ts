@@ -212,6 +212,7 @@ class TenureBuilder {
     // Ignore gossip if the leader's own log reports these elections, since that uses the leader's own clock.
     const announcements = this.#evidence.find('announced', -Infinity, Infinity, item.by).filter(({ peer }) => peer === leader);
     if (this.#evidence.all('won', leader).length >= Math.max(1, announcements.length)) return;
+    if (last?.leader === leader) this.#restoreLossBeforeReelection(last, item);
     const isOver = last !== undefined && (last.end !== undefined || last.missedBy.has(item.by));
     const wins = this.#evidence.find(['won', 'acquired'], isOver ? last.proof.latest + 1 : item.at - GOSSIP_MS, item.latest + 1000);
     // The application repeats the old leader's win a moment later, which is no second election.
@@ -224,6 +225,15 @@ class TenureBuilder {
     // Gossip also announces old elections to a member that joins or wakes up.
     if (last !== undefined && last.end === undefined && this.#logCovers(last.leader, item.at + GOSSIP_MS)) return;
     this.#addTenure(leader, undefined, item);
+  }
+
+  /** A process hears each announcement once. A second one shows that the leader that it has just found again had to win a new election. */
+  #restoreLossBeforeReelection(last: LeaderTenure, { by, at }: LossEvidenceLine): void {
+    const before = this.#evidence.lastUpTo(['announced', 'start'], at - 1, by);
+    if (before?.peer !== last.leader || last.proof.at > before.latest) return;
+    const missed = this.#evidence.find('missed', before.latest, at, by).at(-1);
+    const found = missed && this.#evidence.firstFrom('follows', missed.at, by);
+    if (missed !== undefined && found !== undefined && at - found.at < GOSSIP_MS) last.missedBy.set(by, missed);
   }
 
   #onLeaderLost(leader: string, item: LossEvidenceLine): void {
