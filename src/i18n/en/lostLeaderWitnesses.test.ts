@@ -32,3 +32,7 @@ const { change } = explain('consulLeaderFrozen');expect(change.to).toBe('n3');ex
 it('the timeout of a leaving server doesn’t date a later outage of 25 s', () => {
 const { change } = explain('consulLeftThenFrozen');expect(change.withoutLeaderMs?.[0]).toBeLessThan(25_000);expect(change.withoutLeaderMs?.[1]).toBeGreaterThan(25_000);expect(change.to).toBe('n2');
 });
+
+it('a non-voter isn’t among the nodes that were left for an election', () => {
+expect(explain('nomadNonVoter').questions[1]?.answer).toContain('two of three nodes. n2 was alone');
+});

@@ -259,7 +259,7 @@ export interface ElectionDelay {
   readonly voters: number;
   /** For `noMajority`: for how long too many members were missing. Otherwise the time from the loss to the next leader. */
   readonly ms: number;
-  /** The members that asked for votes, and weren't missing themselves. */
+  /** The voters that asked for votes, and weren't missing themselves. */
   readonly waiting: readonly string[];
   /** The members that no line shows either as missing or as taking part in an election. */
   readonly unheard: readonly string[];

@@ -234,7 +234,7 @@ export function explainElectionDelay(context: LeaderLossFacts, missing: readonly
   const { ms, last } = overlapOf(missing, blocking, noticed.at, until);
   const isMissing = (name: string): boolean =>
     missing.some((span) => span.member === name && span.from <= (last ?? 0) && span.until >= (last ?? 0));
-  const waiting = membersThatLoggedLines(lines).filter((name) => states.absenceAt(name, noticed.at)?.state !== 'removed');
+  const waiting = membersThatLoggedLines(lines).filter((name) => context.voters?.includes(name) !== false && states.absenceAt(name, noticed.at)?.state !== 'removed');
   const heard = new Set(evidence.find(['heard', 'votes'], noticed.at, until).flatMap(({ by, peer }) => [by, peer]));
   const unheard = states
     .membersAt(noticed.at)
