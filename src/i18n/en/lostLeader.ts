@@ -40,6 +40,7 @@ import {
 } from './lostLeaderClauses.ts';
 import { describeMissingLogs } from './lostLeaderCoverage.ts';
 import {
+  assumptionAboutVoters,
   cutOffFollowers,
   leaderWithoutMajority,
   otherMissingMembers,
@@ -221,7 +222,7 @@ function whyElectionTookLong(report: LeaderChangeReport, change: LeaderChange, d
     return joinSentences('No line says why.', unheard.length === 0 ? '' : `None shows what ${formatMemberNames(unheard)} did meanwhile.`);
   if (cause === 'votesRefused') return 'The nodes reached each other, but refused their votes.';
   if (voters === 1) return `The only voter was ${certain ? '' : 'probably '}missing.`;
-  const needed = `An election needs ${voters === 2 ? 'both' : `${spellNumber(Math.floor(voters / 2) + 1)} of ${spellNumber(voters)}`} nodes.`;
+  const needed = `An election needs ${voters === 2 ? 'both' : `${spellNumber(Math.floor(voters / 2) + 1)} of ${spellNumber(voters)}`} nodes${assumptionAboutVoters(delay)}.`;
   const [probably, time] = [certain ? '' : 'probably ', ms < report.electionTimeout.ms ? '' : ` for ${formatDuration(ms)}`];
   const left =
     waiting.length === 0

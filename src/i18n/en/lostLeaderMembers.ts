@@ -1,9 +1,9 @@
 /** Writes the sentences of a lost leader's headline that are about the other members: who was missing, and who had formed another cluster. */
-import { isAboutSecondCluster, type LeaderChange, type LeaderChangeReport } from '../../importers/why/leaderReport.ts';
+import { type ElectionDelay, isAboutSecondCluster, type LeaderChange, type LeaderChangeReport } from '../../importers/why/leaderReport.ts';
 import { isNotRunning, MemberStateIndex, MIN_CLUSTER_SIZE } from '../../importers/why/stateIndex.ts';
 import { plainText } from '../text.ts';
 import { describeLeaderLossStatement, formatMemberNames, formatMemberState, isCausedBySeal, RECENT_MS } from './lostLeaderClauses.ts';
-import { joinWithAnd, pluralize } from './nouns.ts';
+import { joinWithAnd, pluralize, spellNumber } from './nouns.ts';
 
 /** Returns the start of every headline if there were two clusters, which matters more than any change of leader. */
 export function twoClustersOf({ remarks: [first], changes, main }: LeaderChangeReport, change = changes[main]): string {
@@ -66,4 +66,12 @@ export function leaderWithoutMajority({ program, members, memberStates, changes 
     return `${formatMemberNames(down.map(({ member }) => member))} were probably down at the same time, so the leader had no majority for writes.`;
   }
   return '';
+}
+
+/** Returns the clause that says what the number of voters assumes. Empty if a line gives them. */
+export function assumptionAboutVoters({ voters, assumedVoters }: ElectionDelay): string {
+  if (assumedVoters === undefined) return '';
+  return assumedVoters.length === voters
+    ? `, if the voters were ${formatMemberNames(assumedVoters)}`
+    : `, if there were ${spellNumber(voters)} voters`;
 }

@@ -36,3 +36,7 @@ const { change } = explain('consulLeftThenFrozen');expect(change.withoutLeaderMs
 it('a non-voter isn’t among the nodes that were left for an election', () => {
 expect(explain('nomadNonVoter').questions[1]?.answer).toContain('two of three nodes. n2 was alone');
 });
+
+it('the count of voters is an assumption in NATS, where n2 was removed without a line', () => {
+expect(explain('natsReplaced').questions[1]?.answer).toContain('if the voters were n1, n2, n3 and n4. n4 was probably alone');
+});

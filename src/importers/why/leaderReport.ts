@@ -257,6 +257,8 @@ export interface ElectionDelay {
   readonly cause: 'none' | 'noMajority' | 'votesRefused' | 'unknown';
   readonly certain: boolean;
   readonly voters: number;
+  /** For `noMajority`, if no line gives the voters: the named members that were taken for them. */
+  readonly assumedVoters?: readonly string[] | undefined;
   /** For `noMajority`: for how long too many members were missing. Otherwise the time from the loss to the next leader. */
   readonly ms: number;
   /** The voters that asked for votes, and weren't missing themselves. */

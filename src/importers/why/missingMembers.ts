@@ -22,6 +22,7 @@ import {
 } from './leaderReport.ts';
 import { estimateClusterSize, logIncludesStepDowns, membersToBlockMajority } from './logCoverage.ts';
 import { isNotRunning, MIN_CLUSTER_SIZE, REPORT_DELAY_MS } from './stateIndex.ts';
+import { findListedVoters } from './votersAtLoss.ts';
 
 const CAUSES: Partial<Record<MemberState, LeaderLossCause>> = {
   stopped: 'stopped',
@@ -249,7 +250,11 @@ export function explainElectionDelay(context: LeaderLossFacts, missing: readonly
     // In a larger cluster, members that were cut off from some may have been in touch with enough others.
     const proved = missing.filter((span) => span.certain && (isNotRunning(span) || span.state === 'frozen' || voters <= 3));
     const sure = overlapOf(proved, blocking, noticed.at, until);
-    const certain = sure.last !== null && sure.ms >= ms - timeout;
+    const isListed = evidence.isProgramLog || evidence.parts.listedVoters === voters || findListedVoters(evidence, context) !== undefined;
+    const assumedVoters = isListed ? undefined : states.membersAt(noticed.at);
+    // A win while too many members stay away shows that some of them were no voters.
+    const isMiscounted = !isListed && !isUnresolved && missing.filter((span) => span.until > until + timeout).length >= blocking;
+    const certain = sure.last !== null && sure.ms >= ms - timeout && !isMiscounted;
     const left = waiting.filter((name) => !isMissing(name));
     // The first member to start after a shutdown of the whole cluster hasn't been waiting all the time.
     const wasAway = missing.some(
@@ -260,7 +265,7 @@ export function explainElectionDelay(context: LeaderLossFacts, missing: readonly
       const first = lines.find(({ by }) => by === name);
       return evidence.find('start', last - ms + timeout, first?.latest ?? until, name).length > 0;
     });
-    return { cause: 'noMajority', ...base, ms, waiting: wasAway || startedLate ? [] : left, certain };
+    return { cause: 'noMajority', ...base, ms, waiting: wasAway || startedLate ? [] : left, certain, assumedVoters };
   }
   // If the new leader is the first sign of the loss, the wait may have had any length.
   if (evidence.parts.profile.logsSparsely === true && noticed === next?.proof) return null;

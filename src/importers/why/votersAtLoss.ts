@@ -7,7 +7,11 @@ import { type MemberStateIndex, MIN_CLUSTER_SIZE } from './stateIndex.ts';
 
 /** Returns the voters at a loss, or undefined if every member that hasn't been removed must be taken for one. */
 export const findVotersAtLoss = (evidence: EvidenceIndex, states: MemberStateIndex, loss: LeaderLoss): readonly string[] | undefined =>
-  listedByWitness(evidence, loss) ?? listedByLeader(evidence, loss) ?? withoutLaterMembers(evidence, states, loss);
+  findListedVoters(evidence, loss) ?? withoutLaterMembers(evidence, states, loss);
+
+/** Returns the voters at a loss, if a line lists them. */
+export const findListedVoters = (evidence: EvidenceIndex, loss: LeaderLoss): readonly string[] | undefined =>
+  listedByWitness(evidence, loss) ?? listedByLeader(evidence, loss);
 
 /** Returns the voters at a loss, as the member that noticed it knew them. Returns undefined if its log doesn't list them. */
 function listedByWitness(evidence: EvidenceIndex, { noticed: { by, at, kind }, until }: LeaderLoss): readonly string[] | undefined {
