@@ -45,7 +45,7 @@ import {
   leaderWithoutMajority,
   otherMissingMembers,
   otherRestarts,
-  possibleSecondCluster,
+  possibleSecondLeader,
   sealedMembers,
   twoClustersOf,
 } from './lostLeaderMembers.ts';
@@ -188,7 +188,7 @@ function describeClues(report: LeaderChangeReport): string {
 function describeOutcome(report: LeaderChangeReport): string {
   const change = report.changes[report.main];
   if (change === undefined || change.from === null || (change.certain && isEveryLogComplete(report))) return '';
-  if (leaderChangeHasStatement(change, 'mayStillLead')) return '';
+  if (possibleSecondLeader(change) !== '') return '';
   const { from, to, term, went } = change;
   if (to === null)
     return joinSentences(...went.filter(isAboutCandidates).slice(-1).map(describeLeaderLossStatement), describeVotes(change));
@@ -258,7 +258,7 @@ function headline(report: LeaderChangeReport, change = report.changes[report.mai
   if (change === undefined) return twoLeadersOf(report) || joinSentences(noChangeHeadline(report), leaderWithoutMajority(report));
   const { from, certain, loss, went } = change;
   if (from === null) return openingHeadline(report, change);
-  if (leaderChangeHasStatement(change, 'mayStillLead')) return possibleSecondCluster(change);
+  if (possibleSecondLeader(change) !== '') return possibleSecondLeader(change);
   const leader = escapeAndTruncate(from, 40);
   if (loss === 'inferred') {
     const delays = (['slowSync', 'lateHeartbeat'] as const).flatMap((kind) => went.find((each) => each.kind === kind) ?? []);
@@ -359,12 +359,12 @@ function summary(report: LeaderChangeReport): string {
   if (changes.every(isInitialElection)) return joinSentences(noChangeSummary(report), twoLeadersOf(report));
   const overlong = changes.filter(({ isOverlong }) => isOverlong).length;
   const lost = changes
-    .filter((change) => !leaderChangeHasStatement(change, 'mayStillLead'))
+    .filter((change) => possibleSecondLeader(change) === '')
     .filter(({ from, loss, wanted, isOverlong }) => from !== null && loss === 'shown' && !wanted && !isOverlong).length;
   const planned = overlong === 1 ? 'A planned change' : `${capitalize(spellNumber(overlong))} planned changes`;
   const skips = changes.flatMap(({ went }) => went.filter(({ kind }) => kind === 'termsSkipped'));
   return joinSentences(
-    ...changes.flatMap((change, i) => (i === report.main ? [] : possibleSecondCluster(change) || [])),
+    ...changes.flatMap((change, i) => (i === report.main ? [] : possibleSecondLeader(change) || [])),
     describeClues(report),
     describeOutcome(report),
     describeSuccession(report),

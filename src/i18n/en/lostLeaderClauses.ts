@@ -130,6 +130,7 @@ const statements: Readonly<Record<Exclude<LeaderLossStatementKind, StatedReason 
     terms.startsWith('terms')
       ? `${who} went through ${terms}${within}, and no line shows who won them.`
       : `${who} saw an election in ${terms}, and no line shows who won it.`,
+  rivalLeaders: ({ who, whom, took }) => `${who} probably both acted as the leader for about ${took}: ${whom} kept switching between them.`,
   twoLeaders: ({ who, term }) => `${who} both led${term}.`,
   stoodUnprompted: ({ who }) => `${who} asked for votes before its timer ran out, as it does in a hand-over.`,
   turnedDown: ({ who, whom }) => refusals.hasLeader(who, whom),
@@ -314,6 +315,7 @@ export function statedReasonQuestion(change: LeaderChange): string | undefined {
 
 function describeUnknownCause(change: LeaderChange): string {
   if (leaderChangeHasStatement(change, 'mayStillLead')) return 'a forced recovery or a second cluster';
+  if (leaderChangeHasStatement(change, 'rivalLeaders')) return 'probably two leaders at once';
   const reasons = mainStatedReasons(change)
     .toSorted((a, b) => a.at - b.at)
     .map(describeLeaderLossStatement)

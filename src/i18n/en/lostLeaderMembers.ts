@@ -12,9 +12,9 @@ export function twoClustersOf({ remarks: [first], changes, main }: LeaderChangeR
   return `${describeLeaderLossStatement(first)} In ${side} cluster: `;
 }
 
-/** Says that a change of leader may really be a second cluster. Empty if nothing suggests that. */
-export const possibleSecondCluster = ({ went }: LeaderChange): string =>
-  went.flatMap((each) => (each.kind === 'mayStillLead' ? describeLeaderLossStatement(each) : [])).join('');
+/** Says that a change of leader may really be a second cluster or a second leader. Empty if nothing suggests that. */
+export const possibleSecondLeader = ({ went }: LeaderChange): string =>
+  went.flatMap((each) => (each.kind === 'mayStillLead' || each.kind === 'rivalLeaders' ? describeLeaderLossStatement(each) : [])).join('');
 
 /** Names the missing members that the cause doesn't: `n1 was already down.` */
 export function otherMissingMembers({ went, cause, who, from, to, delay, leaderlessUntil }: LeaderChange): string {

@@ -184,6 +184,8 @@ export function openQuestion(
     };
   }
   if (leaderChangeHasStatement(change, 'simulatedCrash') || leaderChangeHasStatement(change, 'loggedCut')) return null;
+  if (leaderChangeHasStatement(change, 'rivalLeaders'))
+    return { text: 'Whether both leaders accepted writes, and whether they had the same list of members.', ...memberList(program) };
   if (leaderChangeHasStatement(change, 'campaignOfNonVoter'))
     return {
       text: 'Whether your nodes ignore requests for votes while they have a leader. That keeps a removed node from doing this (paper §6).',

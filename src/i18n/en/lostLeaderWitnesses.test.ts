@@ -40,3 +40,7 @@ expect(explain('nomadNonVoter').questions[1]?.answer).toContain('two of three no
 it('the count of voters is an assumption in NATS, where n2 was removed without a line', () => {
 expect(explain('natsReplaced').questions[1]?.answer).toContain('if the voters were n1, n2, n3 and n4. n4 was probably alone');
 });
+
+it('a follower that keeps switching between two leaders shows that both led', () => {
+const { report } = explain('natsTwoLeaders');expect(words.headline(report, report.changes[0])).toBe('n2 and n4 probably both acted as the leader for about 3.1 s: n3 kept switching between them.');expect(words.summary(report)).toContain('lost once');expect(words.summary(explain('natsTwoLeaders', 'n3').report)).not.toContain('both acted');
+});

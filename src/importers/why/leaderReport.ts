@@ -105,6 +105,8 @@ export type LeaderLossStatementKind =
   | 'handOverBegun'
   | 'handOverFailed'
   | 'twoLeaders'
+  /** `whom` switched back and forth between the two leaders in `who`. */
+  | 'rivalLeaders'
   | 'laterElection'
   | 'stoodUnprompted'
   | 'turnedDown'

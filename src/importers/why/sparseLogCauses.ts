@@ -2,7 +2,7 @@
  * Diagnoses a lost leader in systems whose members can lose their leader or their majority without logging it. There, silence proves
  * little, so these rules rest on lines that are present, and name every cause that fits them.
  */
-import { buildLeaderLossStatement, type EvidenceIndex, type LossEvidenceLine } from './evidenceIndex.ts';
+import { buildLeaderLossStatement, type EvidenceIndex, type LossEvidenceLine, membersThatLoggedLines } from './evidenceIndex.ts';
 import { diagnoseLeaderStopped, type LeaderLossCauseDetector, type LeaderLossFacts } from './explicitCauses.ts';
 import type { StatedReason } from './leaderReport.ts';
 import { memberLogCoverageOf, membersToBlockMajority } from './logCoverage.ts';
@@ -242,8 +242,28 @@ const diagnoseUnnoticedRestart: LeaderLossCauseDetector = ({ evidence, old, next
   return { cause: 'ended', certain: false, rivals: ['stopped'], who: [old.leader], went: buildLeaderLossStatement('restarted', [old.end]) };
 };
 
+/**
+ * Cause rule: the old leader went on beside the new one, since a follower kept returning to it without another win in its log. A single
+ * return, or one during the election, may come from a delayed message.
+ */
+const diagnoseRivalLeaders: LeaderLossCauseDetector = ({ evidence, old, next, until }) => {
+  if (old?.proof.kind !== 'won' || next === undefined || old.leader === next.leader) return undefined;
+  const wonAgainAt = evidence.firstFrom('won', until, old.leader)?.at ?? Infinity;
+  const lines = evidence.find('follows', until, Math.min(old.end?.at ?? Infinity, wonAgainAt - SAME_EVENT_MS));
+  // The old leader's log may end early, so only a return that is too quick for an election timer counts.
+  const returns = lines.filter(({ by, peer, at }) => {
+    const before = evidence.lastUpTo(['follows', 'leaderless'], at - 1, by);
+    return peer === old.leader && at > until + SAME_EVENT_MS && before?.peer === next.leader && at - before.at < evidence.electionTimeout.ms;
+  });
+  const whom = membersThatLoggedLines(returns);
+  if (returns.length === whom.length) return undefined;
+  const [who, ms] = [[old.leader, next.leader], (returns.at(-1)?.at ?? until) - until];
+  return { cause: 'unknown', certain: false, who: [], went: buildLeaderLossStatement('rivalLeaders', returns, { who, whom, ms }) };
+};
+
 /** The cause rules by priority. The first that matches decides. */
 const rules = [
+  diagnoseRivalLeaders,
   diagnoseLeaderStopped,
   diagnoseReportedShutdown,
   diagnoseHandOver,
