@@ -44,3 +44,15 @@ expect(explain('natsReplaced').questions[1]?.answer).toContain('if the voters we
 it('a follower that keeps switching between two leaders shows that both led', () => {
 const { report } = explain('natsTwoLeaders');expect(words.headline(report, report.changes[0])).toBe('n2 and n4 probably both acted as the leader for about 3.1 s: n3 kept switching between them.');expect(words.summary(report)).toContain('lost once');expect(words.summary(explain('natsTwoLeaders', 'n3').report)).not.toContain('both acted');
 });
+
+it('a server that has rejoined is no longer leaving', () => {
+expect(explain('consulRejoined').report.details.map(words.statement).join(' ')).not.toMatch(/leaving|two voters|had left/);
+});
+
+it('the lines of a later restart don’t say why the leader went', () => {
+const { questions } = explain('natsReplaced');expect(questions.map(({ statements }) => statements.some(({ kind }) => kind === 'noConnections'))).toEqual([false, true]);
+});
+
+it('a server that died before the leader won isn’t blamed for its loss', () => {
+expect(explain('natsReplaced', 'n3').change.who).not.toContain('n1');
+});

@@ -152,7 +152,7 @@ function explainChange(given: plain.LeaderLossFacts): LeaderChange {
   const went = [
     ...named,
     ...diagnosis.went.filter(({ kind, at }) => !named.some((each) => each.kind === kind && each.at === at)),
-    ...statedReasonsFor(context, diagnosis),
+    ...statedReasonsFor(context, diagnosis).map((each) => (isSlow(delay) && isFromLaterProcess(context, each) ? { isAboutDelay: true, ...each } : each)),
     ...buildLeaderLossStatement(
       'termReset',
       given.evidence.find('termReset', Math.max(given.from, old?.proof.latest ?? -Infinity) + 1, until),
@@ -235,6 +235,11 @@ function causedOutage(
   const isShutDown = all.length > 1 && all.every((member) => states.absenceAt(member, noticed.latest + limit)?.state === 'stopped');
   if (isShutDown && next !== undefined) return until - (waiting[0]?.at ?? until) > limit;
   return waiting.length > 0 || (next !== undefined && (withoutLeaderMs?.[0] ?? 0) > limit);
+}
+
+/** Returns whether a statement begins with a line of a process that started after a known leader was lost. */
+function isFromLaterProcess({ evidence, old, noticed }: plain.LeaderLossFacts, { who: [first], at }: LeaderLossStatement): boolean {
+  return old !== undefined && evidence.find('start', noticed.latest + 1, at, first).length > 0;
 }
 
 /** Returns the reasons that the nodes gave during a change whose cause is in doubt. */

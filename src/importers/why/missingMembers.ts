@@ -90,6 +90,8 @@ function diagnoseMissing(context: LeaderLossFacts): (LossDiagnosis & { readonly 
   const { evidence, quorumLost, old, next, until } = context;
   if (quorumLost === undefined && old !== undefined) return undefined;
   const spans = missingAtLoss(context);
+  // The leader won without the members that were down by then, so another fault must have cost it its majority.
+  if (old?.proof.kind === 'won' && spans.every((span) => isNotRunning(span) && span.from < old.proof.at - context.timeout / 2)) return undefined;
   const found = spans.map((span) => diagnosisOf(context, span));
   // Without a known leader, the order of the faults is unknown, so the best explained one comes first.
   const newest = (old === undefined ? found.find(({ cause }) => cause !== 'network') : undefined) ?? found[0];

@@ -47,11 +47,12 @@ export function findDetails(index: EvidenceIndex, report: LeaderChangeReport, te
   const searched = lines.map((line) => ({ line, matches: matchesIn(line) }));
   const [problems, context] = [matchPatterns(index, searched, 'problems'), matchPatterns(index, searched, 'context')];
   const connections = failedConnections(searched);
+  const isCurrent = (match: PatternMatch): boolean => !isOutdated(index, match, period.at);
   const understood = new Set([...problems, ...context, ...connections].map(({ text }) => text));
   const errors = otherErrors(lines.filter(({ text, evidence }) => evidence.every(omitsError) && !understood.has(text)));
   return [
     ...patternStatements(atStartup.filter(({ pattern, by }) => !problems.some((each) => each.pattern === pattern && each.by === by))),
-    ...patternStatements(problems.filter((match) => !isEffectOfRestart(index, match) && !isUnrelatedTimer(report, match))),
+    ...patternStatements(problems.filter((match) => isCurrent(match) && !isEffectOfRestart(index, match) && !isUnrelatedTimer(report, match))),
     ...unreportedSymptoms(report, lines),
     ...groupsOf(
       connections.filter((line) => !hadRecovered(index, report, line)),
@@ -65,7 +66,7 @@ export function findDetails(index: EvidenceIndex, report: LeaderChangeReport, te
     ...(typeof change?.to === 'string' ? [] : [...lastElection(index, lines), ...voterStates(lines)]),
     ...recentStart(index, lines),
     ...errors.slice(0, 1),
-    ...patternStatements(context),
+    ...patternStatements(context.filter(isCurrent)),
     ...errors.slice(1),
   ];
 }
@@ -186,6 +187,16 @@ function matchPatterns({ parts }: EvidenceIndex, lines: readonly SearchedLine[],
 function isEffectOfRestart(index: EvidenceIndex, { pattern, by, peer = '', at }: PatternMatch): boolean {
   const last = pattern === 'unknownSender' ? index.lastUpTo(['signal', 'start'], at, by) : undefined;
   return last !== undefined && (last.kind === 'signal' || index.parts.voterLists.knownTo(by, at + 1000)?.includes(peer) === true);
+}
+
+/** Returns whether a detail about the membership had ceased to hold by `time`. */
+function isOutdated(index: EvidenceIndex, { pattern, by, peer, at }: PatternMatch, time: number): boolean {
+  if (!['leaving', 'peerLeft', 'peerRemoved', 'twoVoters'].includes(pattern)) return false;
+  if (pattern === 'leaving' && index.find('start', at + 1, time, by).length > 0) return true;
+  // A new leader also logs its existing peers as added.
+  if (pattern === 'twoVoters')
+    return index.parts.leaderLists.some((list) => list.at > at && list.at <= time && list.voters.length !== 2);
+  return index.find('added', at + 1, time).some((line) => line.peer === (peer ?? by));
 }
 
 /** Every etcd member shortens its first election timeout. That can matter only if it does so just before the loss, or during the outage. */
