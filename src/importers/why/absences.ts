@@ -269,7 +269,8 @@ function asUnreachable(evidence: EvidenceIndex, absence: EndedAbsence): Finding 
     return undefined;
   // A member that was silent at first may have been frozen, and have timed out on waking.
   const wasSilent = (evidence.lineFrom(member, since.at)?.at ?? until) - since.latest > limit;
-  const ran = evidence.parts.profile.logsSparsely !== true && !wasSilent && lastOwn !== undefined && until - lastOwn.at < limit ? lastOwn : undefined;
+  const ran =
+    evidence.parts.profile.logsSparsely !== true && !wasSilent && lastOwn !== undefined && until - lastOwn.at < limit ? lastOwn : undefined;
   // A dead process doesn't make connections time out, because its machine closes them.
   const others: MemberState[] = errors.some(({ error }) => error === 'timeout') ? ['frozen'] : ['frozen', 'down'];
   return {

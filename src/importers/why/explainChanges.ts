@@ -152,7 +152,9 @@ function explainChange(given: plain.LeaderLossFacts): LeaderChange {
   const went = [
     ...named,
     ...diagnosis.went.filter(({ kind, at }) => !named.some((each) => each.kind === kind && each.at === at)),
-    ...statedReasonsFor(context, diagnosis).map((each) => (isSlow(delay) && isFromLaterProcess(context, each) ? { isAboutDelay: true, ...each } : each)),
+    ...statedReasonsFor(context, diagnosis).map((each) =>
+      isSlow(delay) && isFromLaterProcess(context, each) ? { isAboutDelay: true, ...each } : each,
+    ),
     ...buildLeaderLossStatement(
       'termReset',
       given.evidence.find('termReset', Math.max(given.from, old?.proof.latest ?? -Infinity) + 1, until),

@@ -91,7 +91,8 @@ function diagnoseMissing(context: LeaderLossFacts): (LossDiagnosis & { readonly 
   if (quorumLost === undefined && old !== undefined) return undefined;
   const spans = missingAtLoss(context);
   // The leader won without the members that were down by then, so another fault must have cost it its majority.
-  if (old?.proof.kind === 'won' && spans.every((span) => isNotRunning(span) && span.from < old.proof.at - context.timeout / 2)) return undefined;
+  if (old?.proof.kind === 'won' && spans.every((span) => isNotRunning(span) && span.from < old.proof.at - context.timeout / 2))
+    return undefined;
   const found = spans.map((span) => diagnosisOf(context, span));
   // Without a known leader, the order of the faults is unknown, so the best explained one comes first.
   const newest = (old === undefined ? found.find(({ cause }) => cause !== 'network') : undefined) ?? found[0];
@@ -237,7 +238,9 @@ export function explainElectionDelay(context: LeaderLossFacts, missing: readonly
   const { ms, last } = overlapOf(missing, blocking, noticed.at, until);
   const isMissing = (name: string): boolean =>
     missing.some((span) => span.member === name && span.from <= (last ?? 0) && span.until >= (last ?? 0));
-  const waiting = membersThatLoggedLines(lines).filter((name) => context.voters?.includes(name) !== false && states.absenceAt(name, noticed.at)?.state !== 'removed');
+  const waiting = membersThatLoggedLines(lines).filter(
+    (name) => context.voters?.includes(name) !== false && states.absenceAt(name, noticed.at)?.state !== 'removed',
+  );
   const heard = new Set(evidence.find(['heard', 'votes'], noticed.at, until).flatMap(({ by, peer }) => [by, peer]));
   const unheard = states
     .membersAt(noticed.at)
@@ -274,7 +277,9 @@ export function explainElectionDelay(context: LeaderLossFacts, missing: readonly
   // If the leader's restart is the first sign of the loss, no line shows what happened before it.
   const isUnwitnessed = context.old?.end?.kind === 'start' && context.old.end.at <= until && context.missed.length === 0;
   if (until - noticed.at <= TOLERATED_LEADERLESS_TIMEOUTS * timeout)
-    return next === undefined || skipped.length > 0 ? null : { cause: 'none', ...base, certain: !isUnwitnessed && context.possibleStart === undefined };
+    return next === undefined || skipped.length > 0
+      ? null
+      : { cause: 'none', ...base, certain: !isUnwitnessed && context.possibleStart === undefined };
   const rounds = electionAttempts(evidence.find('stands', noticed.at, until));
   const isAnswered = rounds.length >= 3 && evidence.find('refuses', noticed.at, until).length >= rounds.length / 2;
   return lines.length === 0 && next === undefined ? null : { cause: isAnswered ? 'votesRefused' : 'unknown', ...base };

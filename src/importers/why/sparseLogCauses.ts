@@ -253,7 +253,9 @@ const diagnoseRivalLeaders: LeaderLossCauseDetector = ({ evidence, old, next, un
   // The old leader's log may end early, so only a return that is too quick for an election timer counts.
   const returns = lines.filter(({ by, peer, at }) => {
     const before = evidence.lastUpTo(['follows', 'leaderless'], at - 1, by);
-    return peer === old.leader && at > until + SAME_EVENT_MS && before?.peer === next.leader && at - before.at < evidence.electionTimeout.ms;
+    return (
+      peer === old.leader && at > until + SAME_EVENT_MS && before?.peer === next.leader && at - before.at < evidence.electionTimeout.ms
+    );
   });
   const whom = membersThatLoggedLines(returns);
   if (returns.length === whom.length) return undefined;

@@ -52,7 +52,9 @@ export function findDetails(index: EvidenceIndex, report: LeaderChangeReport, te
   const errors = otherErrors(lines.filter(({ text, evidence }) => evidence.every(omitsError) && !understood.has(text)));
   return [
     ...patternStatements(atStartup.filter(({ pattern, by }) => !problems.some((each) => each.pattern === pattern && each.by === by))),
-    ...patternStatements(problems.filter((match) => isCurrent(match) && !isEffectOfRestart(index, match) && !isUnrelatedTimer(report, match))),
+    ...patternStatements(
+      problems.filter((match) => isCurrent(match) && !isEffectOfRestart(index, match) && !isUnrelatedTimer(report, match)),
+    ),
     ...unreportedSymptoms(report, lines),
     ...groupsOf(
       connections.filter((line) => !hadRecovered(index, report, line)),
@@ -194,8 +196,7 @@ function isOutdated(index: EvidenceIndex, { pattern, by, peer, at }: PatternMatc
   if (!['leaving', 'peerLeft', 'peerRemoved', 'twoVoters'].includes(pattern)) return false;
   if (pattern === 'leaving' && index.find('start', at + 1, time, by).length > 0) return true;
   // A new leader also logs its existing peers as added.
-  if (pattern === 'twoVoters')
-    return index.parts.leaderLists.some((list) => list.at > at && list.at <= time && list.voters.length !== 2);
+  if (pattern === 'twoVoters') return index.parts.leaderLists.some((list) => list.at > at && list.at <= time && list.voters.length !== 2);
   return index.find('added', at + 1, time).some((line) => line.peer === (peer ?? by));
 }
 
