@@ -71,3 +71,9 @@ it('the lines of a later restart don’t say why the leader went', () => {
 it('a server that died before the leader won isn’t blamed for its loss', () => {
   expect(explain('natsReplaced', 'n3').change.who).not.toContain('n1');
 });
+
+it('the timeouts that an etcd follower finds on waking aren’t the fault of the only member that ran', () => {
+  const { report } = explain('etcdTwoFrozen');
+  const absent = report.memberStates.filter(({ state }) => state !== 'up' && state !== 'unknown');
+  expect(absent.map(({ member }) => member).toSorted()).toEqual(['n1', 'n2']);
+});

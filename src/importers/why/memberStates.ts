@@ -69,6 +69,15 @@ function isWriterCutOff(evidence: EvidenceIndex, { by, peer = by, at, error }: L
   return lost > lostBy(peer) && witnesses.some((line) => lostBy(line.by) < lost);
 }
 
+/** Both ends of a silent etcd connection time out together. Returns whether this end logs that much later, and nothing in between. */
+function isTimeoutOnWaking(evidence: EvidenceIndex, { errors }: Absence, { by, at, error }: LossEvidenceLine): boolean {
+  if (evidence.parts.profile.product !== 'etcd' || error !== 'timeout') return false;
+  const first = errors.find((line) => line.error === 'timeout');
+  if (first === undefined || at - first.latest <= STALE_ERROR_MS) return false;
+  const isMutual = evidence.find('link', at, at + ORDER_MS, by).some((line) => line.peer === first.by && line.error === 'timeout');
+  return isMutual && (evidence.lineBefore(by, at - ORDER_MS)?.at ?? Infinity) < first.at - WAKING_MS;
+}
+
 /** Returns the spans of all members, member by member and in time order. Empty unless the logs are server logs with times. */
 export function trackMemberStates(evidence: EvidenceIndex): MemberStateSpan[] {
   const { isTimed, items } = evidence.parts;
@@ -191,6 +200,7 @@ class MemberStateTracker {
       absence.errors.push(...absence.refused.splice(0));
       absence.closed.length = 0;
     }
+    if (isTimeoutOnWaking(this.#evidence, absence, item)) absence.overdueSince ??= since.at;
     if (member.leaderless !== undefined && absence.errors.length > 0) absence.lastOwn = item;
     else if (absence.overdueSince !== undefined && item.at - absence.overdueSince > silenceLimitMs(this.#evidence, absence.wasLeader))
       this.#end(member, item);
