@@ -108,5 +108,5 @@ it('a NATS server that shares its host doesn’t lose a connection to itself', (
     '20.000000 [INF] 127.0.0.1:33994 - rid:7 - Router connection closed: Client Closed',
     '26.000000 [INF] Self is new JetStream cluster metadata leader',
   ].map((line) => `[1] 2026/12/31 13:00:${line}\n`);
-  expect(words.headline(explain([['n2.log', text.join('')]]))).toContain('n2 lost a connection to a server on its own host.');
+  expect(words.headline(explain([['n2.log', text.join('')]]))).toContain('n2 lost a connection to a node on its own host.');
 });

@@ -26,7 +26,7 @@ function clickAll(entries: readonly MenuEntry[]): void {
 const menus = {
   nodeMenu: (cluster: ClusterHandle) =>
     nodes.flatMap((node) =>
-      buildNodeMenu({ first: cluster } as PageController, cluster, node, {
+      buildNodeMenu({ first: cluster, store: { getState: () => ({ second: null }) } } as PageController, cluster, node, {
         words: englishWords,
         sendTo: () => undefined,
         openNext: (_, entries) => clickAll(entries),
