@@ -15,6 +15,7 @@ interface Input {
   readonly seed?: number;
   readonly extra?: unknown;
   readonly message?: unknown;
+  readonly snapshot?: object;
 }
 
 const FSYNC_MS = 5;
@@ -317,4 +318,21 @@ describe('a program that applies entries later than it commits them', () => {
       .give(...RESTART);
     expect([cluster.commitIndex, cluster.lastApplied]).toEqual([1, 1]);
   });
+});
+
+it('a snapshot that a node stores late isn’t taken for the stale one that it is ignoring', () => {
+  const entries = [1, 1].map((term) => ({ term, command: null }));
+  let offered: object | undefined;
+  const cluster = new ScriptedCluster(({ input, snapshot }, node) => {
+    offered ??= snapshot;
+    if (input === 'start') return { snapshots: true };
+    if (input === 'message') return { save: { snapshot: offered } };
+    if (input !== 'electionTimeout') return {};
+    return node === 'S1'
+      ? { save: { currentTerm: 1, logFrom: 1, entries }, commitIndex: 2 }
+      : { send: [{ ...offered, to: 'S1', type: 'InstallSnapshot', term: 1, lastIncludedIndex: 1 }] };
+  });
+  cluster.give(TIME_OUT).wait(10).give({ type: 'compact', node: 'S1', upTo: null }, { type: 'campaign', node: 'S2' }).wait(50);
+  const notes = cluster.events.findLast(({ kind }) => kind === 'deliver')?.notes.map(({ what }) => what);
+  expect(notes?.filter((what) => what.startsWith('snapshot'))).toEqual(['snapshotStale', 'snapshotTaken']);
 });

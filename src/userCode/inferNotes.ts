@@ -79,7 +79,7 @@ export function inferDecisionNotes(step: UserStepEffectCollector, before: StateB
   if (role === 'leader') noteLeaderActions(context, input);
   if (memory.commitIndex > before.commitIndex) noteCommit(context);
   const isOpaque = step.process.module.opaqueMessages === true;
-  const installs = (isOpaque ? step.restored : inbound?.type === 'InstallSnapshot') && log.snapshotIndex !== before.snapshotIndex;
+  const installs = installsSnapshot(context);
   if (installs && isOpaque) noteSnapshotInstalled(context, log.snapshotIndex, log.snapshotTerm);
   const from = (installs ? log.snapshotIndex : before.lastApplied) + 1;
   if (step.notes !== null) notes.push(...step.notes);
@@ -89,6 +89,16 @@ export function inferDecisionNotes(step: UserStepEffectCollector, before: StateB
     notes.push(note('snapshotTaken', 'mayCompact', { from: before.snapshotIndex, to: log.snapshotIndex, term: log.snapshotTerm, bytes }));
   }
   return notes;
+}
+
+/** Returns whether the node's new snapshot is a leader's. It may instead store one of its own, which it was offered earlier. */
+function installsSnapshot({ step: { inbound, restored, process }, memory: { log }, before }: NoteContext): boolean {
+  if (log.snapshotIndex === before.snapshotIndex) return false;
+  if (process.module.opaqueMessages === true) return restored;
+  return (
+    inbound?.type === 'InstallSnapshot' &&
+    (restored || log.snapshotIndex === inbound.lastIncludedIndex || log.snapshotIndex > before.lastApplied)
+  );
 }
 
 const quorumOf = ({ config }: RaftNode): number => paperRules.quorumSize(config.voters.length);
@@ -214,9 +224,9 @@ function noteSnapshotInstalled({ memory, before, notes }: NoteContext, lastInclu
 }
 
 function noteInstallSnapshot(context: NoteContext, { lastIncludedIndex, lastIncludedTerm, done }: InstallSnapshot): void {
-  const { memory, before, notes } = context;
-  const { log, commitIndex } = memory;
-  if (log.snapshotIndex !== before.snapshotIndex) noteSnapshotInstalled(context, lastIncludedIndex, lastIncludedTerm);
+  const { memory, notes } = context;
+  const { commitIndex } = memory;
+  if (installsSnapshot(context)) noteSnapshotInstalled(context, lastIncludedIndex, lastIncludedTerm);
   else if (done && lastIncludedIndex <= commitIndex)
     notes.push(note('snapshotStale', 'installsSnapshot', { lastIncludedIndex, commitIndex }));
 }

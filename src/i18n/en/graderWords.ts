@@ -73,7 +73,7 @@ const skipReasons: Readonly<Record<TestSkipReason, string>> = {
   skipsTerms: 'skips terms when it starts an election, so the nodes aren’t in the terms that this test needs',
   stepsDown: 'steps down when no majority replies, and this test needs it to stay leader',
   holdsCommands: 'delays a command until its messages get replies, and this test needs it in the log before that',
-  postponesSnapshots: 'takes a snapshot only when its log is longer than in this test',
+  postponesSnapshots: 'doesn’t store the snapshot when this test offers it',
   needsOwnEntries: 'needs its own fields in log entries, and this test starts with entries that have only a term and a command',
   opaqueMessages: 'sends opaque messages, and this test has to read messages or exchange them with built-in nodes',
   ownTimers: 'runs its own timers, and this test has to read the election timer',
