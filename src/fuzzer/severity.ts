@@ -8,7 +8,9 @@ export function isAllowedByPaper({ detail }: Violation): boolean {
   if (detail.kind === 'nextNotAfterMatch') return true;
   // Figure 2's own min(leaderCommit, index of last new entry) lowers commitIndex when a message ends before it.
   if (detail.kind === 'fell' && detail.what === 'commitIndex') return true;
-  return detail.kind === 'indexesOutOfOrder' && Math.max(detail.commitIndex, detail.lastApplied) <= detail.lastIndex;
+  return (
+    detail.kind === 'indexesOutOfOrder' && !detail.isUncommitted && Math.max(detail.commitIndex, detail.lastApplied) <= detail.lastIndex
+  );
 }
 
 /**

@@ -190,6 +190,8 @@ interface DiskViolations {
     readonly node: NodeId;
     readonly snapshotIndex: LogIndex;
     readonly lastApplied: LogIndex;
+    /** True if the entry at `lastApplied` isn't committed anywhere. */
+    readonly isUncommitted?: true;
     readonly commitIndex: LogIndex;
     readonly lastIndex: LogIndex;
   };

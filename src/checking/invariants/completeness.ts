@@ -152,3 +152,11 @@ function holdersOf(context: InvariantCheckContext, index: number, term: Term): N
   }
   return holders;
 }
+
+/** Returns whether no node has committed the entry that `node` has at `index`, and too few have saved it for that. */
+export function isCertainlyUncommitted(context: InvariantCheckContext, node: ObservedNodeMemory, index: LogIndex): boolean {
+  const term = termAt(node.log, index);
+  if (term === null || context.ghost.committed.get(index)?.entry.term === term) return false;
+  const holders = holdersOf(context, index, term);
+  return !hasQuorum(node.config, (id) => holders.includes(id));
+}

@@ -5,6 +5,7 @@ import type { LogIndex, NodeId } from '../../raft/types.ts';
 import type { MonotonicField } from '../../trace/verdict.ts';
 import { lastEntryOf, lastIndexOf, type ObservedDisk, type ObservedNodeMemory, termAt } from '../logView.ts';
 import type { InvariantCheckContext, PreviousNodeState } from '../checkContext.ts';
+import { isCertainlyUncommitted } from './completeness.ts';
 
 // Invariants 7 and 8: Monotone State and State Order (paper §5.1, Figure 2).
 
@@ -69,9 +70,18 @@ export function checkIndexOrdering(context: InvariantCheckContext, node: Observe
   const { id, log, lastApplied, commitIndex } = node;
   const last = lastIndexOf(log);
   if (log.snapshotIndex > lastApplied || lastApplied > commitIndex || commitIndex > last) {
+    const isUncommitted = lastApplied > commitIndex && isCertainlyUncommitted(context, node, lastApplied);
     context.report(
       'State Order',
-      { kind: 'indexesOutOfOrder', node: id, snapshotIndex: log.snapshotIndex, lastApplied, commitIndex, lastIndex: last },
+      {
+        kind: 'indexesOutOfOrder',
+        node: id,
+        snapshotIndex: log.snapshotIndex,
+        lastApplied,
+        commitIndex,
+        lastIndex: last,
+        ...(isUncommitted && { isUncommitted }),
+      },
       [id],
       commitIndex,
     );

@@ -311,6 +311,9 @@ export function explainInvariantViolation(of: ViolationDetail): RichText {
 
 function explainReplicationViolation(of: ViolationDetail): RichText {
   switch (of.kind) {
+    case 'indexesOutOfOrder':
+      if (!of.isUncommitted) break;
+      return say`${node(of.node)} applied ${entry(of.lastApplied)}, which isn’t committed: its commitIndex is ${of.commitIndex}.`;
     case 'commitsWithoutQuorum': {
       if (of.votersOutgoing.length > 0) break;
       const copies = of.voters.filter((id) => of.holders.includes(id));

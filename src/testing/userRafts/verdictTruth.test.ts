@@ -21,7 +21,7 @@ import { plainText } from '../../i18n/text.ts';
 import { sampleForTestTier, chooseByTestTier } from '../sweep.ts';
 import { legalRaftVariants } from './legalVariants.ts';
 import { heldOutRaftsByStyle, raftsByCodingStyle } from './correctRafts.ts';
-import { insertBeforeEdit, applySourceReplacements, type SourceReplacement } from './sourceEdits.ts';
+import { insertBeforeEdit, applySourceReplacements, editBuiltInRaft, noOpOnElectionEdit, type SourceReplacement } from './sourceEdits.ts';
 import { raftsWithCommonMistakes, raftsWithSubtleMistakes } from './buggyRafts.ts';
 
 allowUserCode(createUserCodeProgram);
@@ -287,4 +287,12 @@ describe('a failure’s severity matches what happened in its run', () => {
     expect(plainText(graderWords.finding(failure)?.why ?? [])).toContain(harmOfBreaking);
     expect(plainText(graderWords.finding(remark)?.why ?? [])).not.toContain(harmOfBreaking);
   });
+});
+
+test('a Raft that applies a no-op before it is committed fails', () => {
+  const text = editBuiltInRaft(noOpOnElectionEdit('{ term: node.currentTerm, command: null }'), [
+    'while (node.lastApplied < node.commitIndex) {',
+    'while (node.lastApplied < node.commitIndex || node.log[node.lastApplied + 1]?.command === null) {',
+  ]);
+  expect(printed(judged(text, 'copy'))).toMatch(/applied entry.\d, which isn’t committed/);
 });
