@@ -51,7 +51,7 @@ export function waitForRequestReply(cluster: ClusterHandle, { event, request }: 
 }
 
 /**
- * Sends a command. Both clusters of a comparison get the same commands, and only a leader accepts a membership change or a leadership
+ * Sends a command. Both clusters of a comparison get the same commands, and only a leader accepts a write, a membership change or a
  * transfer. If the other cluster has a different leader, the request is therefore sent to that node too.
  */
 export function sendToBothLeaders(page: PageController, cluster: ClusterHandle, command: RunCommand): Promise<CommandResultIds | null> {
@@ -65,8 +65,9 @@ export function sendToBothLeaders(page: PageController, cluster: ClusterHandle, 
   return result;
 }
 
-/** Returns a membership change or a transfer as a request to `leader`, or null if that node needs no request of its own. */
+/** Returns a write, a membership change or a transfer as a request to `leader`, or null if that node needs no request of its own. */
 function addressedTo(leader: NodeId, command: RunCommand): RunCommand | null {
+  if (command.type === 'propose' && leader !== command.to) return { ...command, to: leader };
   if (command.type === 'change' && leader !== command.via) return { ...command, via: leader };
   return command.type === 'transfer' && leader !== command.from && leader !== command.to ? { ...command, from: leader } : null;
 }
@@ -76,8 +77,12 @@ function addressedTo(leader: NodeId, command: RunCommand): RunCommand | null {
  * or its outcome is unknown.
  */
 export async function sendCommandAndNotify(page: PageController, cluster: ClusterHandle, command: RunCommand): Promise<void> {
+  if (command.type !== 'change' && command.type !== 'transfer') {
+    await cluster.command(command);
+    return;
+  }
   const result = await sendToBothLeaders(page, cluster, command);
-  if (result === null || (command.type !== 'change' && command.type !== 'transfer')) return;
+  if (result === null) return;
   const answer = await waitForRequestReply(cluster, result);
   if (answer?.status === 'refused') {
     const { describeClientRequestRefusal } = await import('../../session/facts/members/requestRefusal.ts');
