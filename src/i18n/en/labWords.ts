@@ -177,13 +177,13 @@ function hint({ situation }: LabFacts, playback: { playing: boolean; isSlowed: b
     case 'mayCrash':
       return `Crash ${situation.leader}, and watch the terminals.`;
     case 'mayRestart':
-      return `Restart ${situation.node}, and watch ${situation.node}.log.`;
+    case 'down':
+      if (situation.isDiskFull) return `First free up space on ${situation.node}.`;
+      return situation.kind === 'down' ? `First restart ${situation.node}.` : `Restart ${situation.node}, and watch ${situation.node}.log.`;
     case 'rebuilding':
       return wait(playback.isSlowed ? 'Slowed down, so that you can follow it.' : 'It takes less than a second.');
     case 'finished':
       return '';
-    case 'down':
-      return situation.isDiskFull ? `First free up space on ${situation.node}.` : `First restart ${situation.node}.`;
     case 'frozen':
       return `First resume ${situation.node}.`;
     case 'partitioned':

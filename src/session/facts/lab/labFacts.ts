@@ -21,7 +21,7 @@ export type LabSituation =
   | { readonly kind: 'introduction' }
   | { readonly kind: 'electing'; readonly candidates: readonly NodeId[] }
   | { readonly kind: 'mayWrite' | 'writing' | 'mayCrash'; readonly leader: NodeId }
-  | { readonly kind: 'mayRestart'; readonly node: NodeId }
+  | { readonly kind: 'mayRestart'; readonly node: NodeId; readonly isDiskFull: boolean }
   /** `node` lacks `missing` of the leader's entries. `search` is null until this leader has sent it something. */
   | {
       readonly kind: 'rebuilding';
@@ -68,7 +68,7 @@ function situationOf(frame: Frame, { crash, search, rebuilt }: LabProgress, step
   if (old !== null && rebuilt !== undefined) return { kind: 'finished', node: old.id, rebuilt };
   if (frame.eventCount === 0) return { kind: 'introduction' };
   if (frame.nodes.length !== 3 || frame.nodes.some(({ config }) => config.voters.length !== 3)) return { kind: 'membersChanged' };
-  if (old !== null && step === 'restart') return { kind: 'mayRestart', node: old.id };
+  if (old !== null && step === 'restart') return { kind: 'mayRestart', node: old.id, isDiskFull: old.diskMode === 'full' };
 
   const { leader, blockedBy } = leadershipInFrame(frame);
   const hasMajority = frame.nodes.some((node) => isUp(node) && quorumReachabilityOf(frame, node).majority);

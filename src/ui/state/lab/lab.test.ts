@@ -219,6 +219,7 @@ describe('a user who strays from the lab', () => {
       'secondWrite',
       /First free up space on S2\.$/,
     ],
+    ['fills the old leader’s disk', 'restart', [{ type: 'nodeDisk', node: 'S1', mode: 'full' }], 'restart', /First free up space on S1\.$/],
     ['crashes two nodes', 'crash', [crash('S1'), crash('S3')], 'secondWrite', /^There is no majority\..* First restart S3\.$/],
     ['crashes the leader before writing', 'write', [crash('S1')], 'write', /^There is no leader\./],
     ['isolates the leader', 'write', [isolate('S1'), write('S1')], 'write', /^The network is partitioned\..* First heal/],
