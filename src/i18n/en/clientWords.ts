@@ -93,7 +93,7 @@ export const clientRequestFormWords = {
   fields: { key: 'key', expected: 'expected', absent: 'absent', value: 'value', newValue: 'new value' },
   expectAbsent: 'Expect the key to be absent',
   read: 'Read',
-  noLeases: 'A lease needs CheckQuorum, which is off in this run. The leader will use ReadIndex instead.',
+  noLeases: 'A lease needs CheckQuorum. Without it, the built-in Raft answers by ReadIndex instead.',
   modes: { log: 'through the log', readIndex: 'ReadIndex', lease: 'by lease', follower: 'at a follower', local: 'local, may be stale' },
   sendTo: 'Target node',
   nobodyLeads: 'There’s no leader right now',
