@@ -82,3 +82,26 @@ test.describe('with everything shown', { tag: '@full' }, () => {
     await playground.expectDicts(all, 'list', '[a, b, b]');
   });
 });
+
+test('a handover ends the invitation to write', { tag: '@full' }, async ({ page }) => {
+  const playground = await FreePlayPage.open(page, { nodes: 3, seed: 7 });
+  await playground.cluster.write('x', '7');
+  const from = await playground.leader();
+  const [to = ''] = await playground.others(from);
+  const invitation = page.locator('[aria-live]', { hasText: 'You can write now.' });
+  await expect(invitation).toHaveCount(1);
+  await playground.cluster.step({ transfer: { from, to } });
+  await expect(invitation).toHaveCount(0);
+});
+
+test('a narrow form has room for a reply', { tag: '@full' }, async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  const playground = await FreePlayPage.open(page, { nodes: 3, seed: 7 });
+  await playground.cluster.leader();
+  await playground.openRequestForm();
+  await submitRead(playground, 'x', 'ReadIndex');
+  for (const width of [390, 410, 430, 460]) {
+    await page.setViewportSize({ width, height: 844 });
+    expect((await playground.newestRequest.boundingBox())?.width, `at ${width} px`).toBeGreaterThan(160);
+  }
+});
