@@ -13,7 +13,6 @@ import {
 } from './appWords.ts';
 import { fatalErrorWords } from './failure.ts';
 import { buildClusterStatusHeadline } from './headline.ts';
-import { messageWords } from './messageWords.ts';
 import { formatPaperCitations } from './citations.ts';
 import { playButtonWords } from './playButtonWords.ts';
 import { stageWords } from './stageWords.ts';
@@ -29,7 +28,6 @@ export const firstRenderWords = {
   failure: fatalErrorWords,
   files: fileOpeningWords,
   headline: buildClusterStatusHeadline,
-  messages: messageWords,
   moments: howToContinueWords,
   schedule: eventScheduleExportWords,
   sections: formatPaperCitations,

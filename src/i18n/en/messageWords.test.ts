@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { messageFields, messageNoun, messageTitle } from './messageWords.ts';
+import { messageFields, messageTitle } from './messageDetails.ts';
+import { messageNoun } from './messageWords.ts';
 import {
   appendEntries,
   appendEntriesReply,
