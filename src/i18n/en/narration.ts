@@ -61,9 +61,16 @@ function narrate(facts: NarrationFacts, clusterFacts: ClusterHeadlineFacts, clus
           : cluster.detail;
       const rewrite = facts.brokenAssumption && capitalize(describeDiskRewrite(facts.brokenAssumption));
       const warning = rewrite === undefined ? [] : [say`${rewrite} broke an assumption of Raft, so its guarantees no longer apply.`];
-      return { title: cluster.title, paragraphs: [detail, ...warning], status: null };
+      return { title: cluster.title, paragraphs: [detail, ...describeRemoved(facts.removed), ...warning], status: null };
     }
   }
+}
+
+function describeRemoved(removed: readonly NodeId[]): RichText[] {
+  if (removed.length === 0) return [];
+  return removed.length === 1
+    ? [say`${nodes(removed)} was removed but doesn’t know it, so it still asks for votes when it times out.`]
+    : [say`${nodes(removed)} were removed but don’t know it, so they still ask for votes when they time out.`];
 }
 
 /** A title, followed by the paragraphs that explain it. */
@@ -125,7 +132,8 @@ function describeWrite(write: WriteFate): Outcome {
   }
 }
 
-function whyNoEffect({ command, reason }: WriteFate): RichText {
+function whyNoEffect({ command, reason, isRetry }: FateOf<'committed'>): RichText {
+  if (isRetry) return say`it counts as a retry: its client’s command with this number had already been applied`;
   if (reason?.kind === 'sequencePassed') return say`its client’s later command ${reason.lastSeq} was applied first`;
   if (reason !== null) return describeRequestFailure(reason);
   return ['cas' in command ? 'the comparison failed when it was applied' : 'the key’s value isn’t a list'];
@@ -188,6 +196,18 @@ function describeFault(fault: FaultResult): Outcome {
       return fault.hasStopped
         ? [say`${node(fault.node)} has stopped, because its disk is full.`, say`Free up space before you restart it.`]
         : [say`${node(fault.node)}’s disk is full.`, say`Its next write will fail, and that stops the node.`];
+    case 'diskHeld':
+      return [
+        say`${node(fault.node)}’s disk holds its writes.`,
+        say`The node can’t save a vote or an entry until you release them in its Disk menu.`,
+      ];
+    case 'backedUp':
+      return [
+        say`${node(fault.node)}’s disk has been backed up.`,
+        say`To restore the backup later, crash the node and open its Disk menu.`,
+      ];
+    case 'nothingToHeal':
+      return [say`No link was cut, so there was nothing to heal.`];
     case 'loss':
       return [
         say`The network loses ${fault.probability === 1 ? 'every new message' : `about ${Number((100 * fault.probability).toPrecision(3))}\u00a0% of messages`}.`,

@@ -33,6 +33,8 @@ export interface TrackedWrite {
   /** The reply's result and its reason for a failure. Both are absent until the reply. */
   readonly result?: RequestRecord['result'];
   readonly reason?: RequestRecord['reason'];
+  /** True once a node has skipped its entry at this index as a retry. Meaningful only if the write is committed. */
+  readonly isRetry?: boolean;
   /** Null until a leader has appended the write. */
   readonly entry: EntryPosition | null;
   /**
@@ -69,4 +71,5 @@ export interface TrackedCommand {
   readonly committed: EntryPosition | null;
   /** The nodes that lacked `committed` at that time. */
   readonly behind: readonly NodeId[];
+  readonly hadCuts: boolean;
 }

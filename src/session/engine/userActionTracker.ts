@@ -14,9 +14,11 @@ export interface UserActionTracking extends UserActions {
   readonly leader: NodeId | null;
   /** The term of the latest election that had a winner. */
   readonly ledTerm: Term;
+  /** Whether a link was cut after the latest command. */
+  readonly hasCuts: boolean;
 }
 
-export const noUserActions: UserActionTracking = { writes: [], latest: null, leader: null, ledTerm: 0 };
+export const noUserActions: UserActionTracking = { writes: [], latest: null, leader: null, ledTerm: 0, hasCuts: false };
 
 /**
  * Returns the state after `event`, which is `before` itself if nothing has changed.
@@ -28,13 +30,14 @@ export function trackUserActions(
   simulation: Simulation,
   committed: EntryPosition | null,
 ): UserActionTracking {
-  let { writes, latest, leader, ledTerm } = before;
+  let { writes, latest, leader, ledTerm, hasCuts } = before;
   const { commandsDone: number, observed } = simulation;
   const { command } = event;
   // Stalls and the requests of automatic clients are command events too, but the simulation doesn't count them.
   if (command !== null && number > (latest?.number ?? 0)) {
     const behind = observed.filter((node) => committed !== null && !holds(node, committed, true)).map(({ id }) => id);
-    latest = { number, command, leader, successor: null, committed, behind };
+    latest = { number, command, leader, successor: null, committed, behind, hadCuts: hasCuts };
+    hasCuts = simulation.conditions.cuts.length > 0;
     if (command.type === 'propose' && command.command !== null && event.refused === undefined) {
       const sent = { number, request: simulation.requests.length, to: command.to, command: command.command };
       writes = [...writes, { ...sent, ...unhandledWrite }].slice(-MAX_WRITES);
@@ -55,7 +58,7 @@ export function trackUserActions(
   }
   return writes === before.writes && latest === before.latest && leader === before.leader && ledTerm === before.ledTerm
     ? before
-    : { ...before, writes, latest, leader, ledTerm };
+    : { ...before, writes, latest, leader, ledTerm, hasCuts };
 }
 
 const unhandledWrite = { reply: 'pending', entry: null, fate: 'open', settledAfter: null, holders: [], had: [], deletions: [] } as const;
@@ -70,10 +73,12 @@ function trackWrite(
 ): TrackedWrite {
   const { status: reply = before.reply, result = null, reason = null } = simulation.requests[before.request - 1] ?? {};
   let write = reply === before.reply ? before : { ...before, reply, result, reason };
-  if (write.settledAfter !== null) return write;
   const settle = (fate: 'committed' | 'gone') => ({ ...write, fate, settledAfter: simulation.commandsDone });
-  for (const { what, values } of event.notes)
+  for (const { what, values } of event.notes) {
     if (what === 'proposed' && values.request === write.request) write = { ...write, entry: { index: values.index, term: values.term } };
+    if (what === 'commandRepeated' && values.index === write.entry?.index) write = { ...write, isRetry: true };
+  }
+  if (write.settledAfter !== null) return write;
   const { entry, holders, had, deletions } = write;
   if (entry === null) return reply === 'pending' ? write : settle('gone');
 

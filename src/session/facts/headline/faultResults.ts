@@ -11,11 +11,12 @@ import { reachablePeers } from '../../../trace/whoLeads.ts';
 
 export type FaultResult =
   /** `down` is for a node that wasn't the leader, and `leaderDown` for a leader that has no successor yet. */
-  | { readonly kind: 'down' | 'leaderDown' | 'frozen'; readonly node: NodeId }
+  | { readonly kind: 'down' | 'leaderDown' | 'frozen' | 'diskHeld' | 'backedUp'; readonly node: NodeId }
   | { readonly kind: 'diskFull'; readonly node: NodeId; readonly hasStopped: boolean }
   | { readonly kind: 'loss'; readonly probability: number; readonly hasDuplicates: boolean }
   /** Some links, but not all, lose every new message. */
   | { readonly kind: 'deadLinks' }
+  | { readonly kind: 'nothingToHeal' }
   | { readonly kind: 'tookOver'; readonly node: NodeId; readonly successor: NodeId }
   /** `side` is the smaller side if the cuts split the cluster cleanly in two, and otherwise null. */
   | { readonly kind: 'partitioned'; readonly side: readonly NodeId[] | null }
@@ -39,9 +40,8 @@ export function latestFaultResult(frame: Frame): FaultResult | null {
   }
   const node = 'node' in command && command.node !== null ? findNode(frame, command.node) : null;
   if (node === null) return null;
-  const hasStopped = node.error === WRITE_FAILED;
-  if (node.diskMode === 'full' && (hasStopped || (command.type === 'nodeDisk' && node.status !== 'down')))
-    return { kind: 'diskFull', node: node.id, hasStopped };
+  const disk = diskResult(node, latest);
+  if (disk !== null) return disk;
   if (command.type === 'crash' && node.status === 'down') {
     if (leader !== node.id) return { kind: 'down', node: node.id };
     return successor === null ? { kind: 'leaderDown', node: node.id } : { kind: 'tookOver', node: node.id, successor };
@@ -49,6 +49,14 @@ export function latestFaultResult(frame: Frame): FaultResult | null {
   if (command.type === 'pause' && node.status === 'paused') return { kind: 'frozen', node: node.id };
   const isBack = (command.type === 'restart' || command.type === 'resume') && isRunningMember(frame, node);
   return isBack ? returnResult(frame, node, latest) : null;
+}
+
+function diskResult({ id: node, error, diskMode, status }: NodeFrame, { command }: TrackedCommand): FaultResult | null {
+  if (command.type === 'keepDisk') return { kind: 'backedUp', node };
+  const hasStopped = error === WRITE_FAILED;
+  const isNewMode = command.type === 'nodeDisk' && status !== 'down';
+  if (diskMode === 'full' && (hasStopped || isNewMode)) return { kind: 'diskFull', node, hasStopped };
+  return diskMode === 'manual' && isNewMode ? { kind: 'diskHeld', node } : null;
 }
 
 function lossResult({ network, nodes, deadLinks = [] }: Frame, { command }: TrackedCommand): FaultResult | null {
@@ -75,7 +83,8 @@ function returnResult(frame: Frame, node: NodeFrame, { committed, behind }: Trac
   return { kind: 'catchingUp', node: node.id, missing: committed.index - matched, from: canSend ? leader.id : null };
 }
 
-function healResult(frame: Frame, { committed, behind }: TrackedCommand): FaultResult {
+function healResult(frame: Frame, { committed, behind, hadCuts }: TrackedCommand): FaultResult {
+  if (!hadCuts) return { kind: 'nothingToHeal' };
   const missed = frame.nodes.filter((node) => behind.includes(node.id) && isRunningMember(frame, node));
   return {
     kind: 'healed',

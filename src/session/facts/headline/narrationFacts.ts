@@ -10,10 +10,12 @@
  *
  * An outcome under 2 or 3 stays until the user acts again. A write that is still undecided then keeps the headline.
  */
+import { allVoters } from '../../../raft/members.ts';
 import type { LogIndex, NodeId } from '../../../raft/types.ts';
 import type { Frame } from '../../contract/frame.ts';
 import { latestViolationBeforeCursor } from '../brokenInvariants.ts';
-import { currentLeader, logEntryAt, mayShowPredictions } from '../clusterFacts.ts';
+import { currentLeader, entryCommitStatus, logEntryAt, mayShowPredictions } from '../clusterFacts.ts';
+import { displayedClusterMembership, membershipStatus } from '../members/memberFacts.ts';
 import { type FaultResult, latestFaultResult } from './faultResults.ts';
 import { type WriteFate, writeFates } from './writeFates.ts';
 
@@ -24,8 +26,13 @@ export type NarrationFacts =
   /** The write was committed before the leader `node` crashed, and `successor` has been elected since. */
   | { readonly kind: 'survived'; readonly write: WriteFate; readonly node: NodeId; readonly successor: NodeId }
   | { readonly kind: 'fault'; readonly fault: FaultResult }
-  /** `elected` is the leader if other nodes voted for it and nothing has been written yet. */
-  | { readonly kind: 'cluster'; readonly elected: NodeId | null; readonly brokenAssumption: Frame['brokenAssumption'] };
+  /** `elected` is the leader if other nodes voted for it and nothing has been written yet. The `removed` nodes still act as voters. */
+  | {
+      readonly kind: 'cluster';
+      readonly elected: NodeId | null;
+      readonly removed: readonly NodeId[];
+      readonly brokenAssumption: Frame['brokenAssumption'];
+    };
 
 export function narrationFacts(frame: Frame): NarrationFacts {
   if (latestViolationBeforeCursor(frame) !== null) return { kind: 'broken' };
@@ -38,6 +45,7 @@ export function narrationFacts(frame: Frame): NarrationFacts {
   return {
     kind: 'cluster',
     elected: leaderWithoutWrites(frame),
+    removed: unawareOfRemoval(frame),
     brokenAssumption: frame.hidesConclusions ? undefined : frame.brokenAssumption,
   };
 }
@@ -63,4 +71,16 @@ function leaderWithoutWrites(frame: Frame): NodeId | null {
   const leader = currentLeader(frame);
   if (leader === null || !mayShowPredictions(frame) || leader.config.voters.length < 2 || leader.snapshotIndex > 0) return null;
   return leader.entries.every(({ command }) => command === null) ? leader.id : null;
+}
+
+/** Returns the running followers and candidates that lack the committed entry that removed them (thesis §4.2.3). */
+function unawareOfRemoval(frame: Frame): NodeId[] {
+  const { config, index } = displayedClusterMembership(frame);
+  const unaware = frame.nodes.filter(
+    ({ id, status, role, config: own }) =>
+      status === 'up' && role !== 'leader' && membershipStatus(config, id) === 'outside' && allVoters(own).includes(id),
+  );
+  if (unaware.length === 0 || !mayShowPredictions(frame)) return [];
+  const isCommitted = frame.nodes.some((node) => node.config === config && entryCommitStatus(frame, node, index) === 'committed');
+  return isCommitted ? unaware.filter(({ configIndex }) => configIndex < index).map(({ id }) => id) : [];
 }

@@ -37,8 +37,8 @@ export type WriteFate = Pick<TrackedWrite, 'number' | 'to' | 'reply'> & {
       }
     /** A copy still exists, but a conflicting entry has been committed. */
     | { readonly kind: 'doomed'; readonly holders: readonly NodeId[] }
-    /** `hadNoEffect` is true if the reply shows that a condition failed, or that the client's session rejected the command. */
-    | { readonly kind: 'committed'; readonly copies: number; readonly hadNoEffect: boolean }
+    /** `hadNoEffect` is true if the reply shows that a condition failed, or that the client's session rejected or skipped the command. */
+    | { readonly kind: 'committed'; readonly copies: number; readonly hadNoEffect: boolean; readonly isRetry: boolean }
     /**
      * No log, disk or message has it. `minority` is true if the nodes that `had` it were too few to commit it. `replacedBy` is the
      * last leader that made a node delete it, or null if it was lost only with nodes that went down.
@@ -59,7 +59,7 @@ export function writeFates(frame: Frame): WriteFate[] {
 
 function writeFate(
   frame: Frame,
-  { number, to, reply, result = null, reason = null, command, entry, fate, holders, had, deletions }: TrackedWrite,
+  { number, to, reply, result = null, reason = null, isRetry = false, command, entry, fate, holders, had, deletions }: TrackedWrite,
 ): WriteFate {
   const { config } = displayedClusterMembership(frame);
   const voters = frame.nodes.filter(({ id }) => allVoters(config).includes(id));
@@ -84,7 +84,8 @@ function writeFate(
     return {
       ...write,
       kind: 'committed',
-      hadNoEffect: reply === 'refused' || (reply === 'ok' && hasFailedCondition(command, result)),
+      isRetry,
+      hadNoEffect: isRetry || reply === 'refused' || (reply === 'ok' && hasFailedCondition(command, result)),
       copies: voters.filter((node) => index <= node.snapshotIndex || termAt(node, index) === term).length,
     };
   // Terms never decrease along a log, so the entry can't follow a committed entry of a later term either.

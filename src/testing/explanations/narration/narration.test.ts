@@ -17,6 +17,7 @@ import { defaultAutoClientSettings } from '../../../trace/client.ts';
 import { defaultDiskSettings, defaultNetworkSettings, emptyClusterSetup } from '../../../trace/run.ts';
 import type { Violation } from '../../../trace/verdict.ts';
 import { chooseByTestTier } from '../../sweep.ts';
+import type { RunCommand } from '../../../trace/command.ts';
 import { CRASH, PARTITION, Player, WRITE } from './player.testkit.ts';
 
 const quickRun = (size = 5, seed = 1) =>
@@ -235,7 +236,7 @@ it('omits write outcomes if a lesson hides conclusions or a bug is on, and puts 
     { ...frame, hidesConclusions: true },
     { ...frame, bugs: ['half-is-enough'] },
   ]) {
-    expect(narrationFacts(unsure)).toEqual({ kind: 'cluster', elected: null });
+    expect(narrationFacts(unsure)).toEqual({ kind: 'cluster', elected: null, removed: [] });
     expect(writeFates(unsure)).toEqual([]);
   }
   const violation = { property: 'Election Safety', event: 7 } as Violation;
@@ -352,6 +353,7 @@ it.each<[DictCommand, string]>([
   [{ cas: ['x', 'pear', 'plum'] }, 'the comparison failed'],
   [{ append: ['x', 'pie'] }, 'the key’s value isn’t a list'],
   [{ set: ['x', 'old'], client: 'A', seq: 1 }, 'its client’s later command 2 was applied first'],
+  [{ set: ['x', 'again'], client: 'A', seq: 2 }, 'it counts as a retry'],
 ])('%j is committed, but changes nothing', async (command, reason) => {
   const player = await Player.start();
   await player.give({ type: 'propose', to: 'S2', command: { set: ['x', 'apple'], client: 'A', seq: 2 } });
@@ -383,4 +385,27 @@ it('a voter that becomes a learner isn’t said to listen while it still votes',
   const player = await Player.start();
   await player.give({ type: 'change', via: 'S2', voters: ['S2', 'S3', 'S4', 'S5'], learners: ['S1'] });
   expect(player.text.body).toMatch(/have to agree\.$/);
+});
+
+it('a node that missed its removal is named throughout the elections that it causes', async () => {
+  const player = await Player.start();
+  await player.give({ type: 'crash', node: 'S1' });
+  await player.give({ type: 'change', via: 'S2', voters: ['S2', 'S3', 'S4'], learners: [] });
+  await player.wait(1500);
+  expect(player.text.body).not.toContain('removed');
+  await player.give({ type: 'restart', node: 'S1' });
+  for (let looks = 0; looks < 20; looks += 1) {
+    await player.wait(50);
+    expect(player.text.body).toContain('S1 was removed but doesn’t know it');
+  }
+});
+
+it.each<[RunCommand, string]>([
+  [{ type: 'heal', links: null }, 'No link was cut, so there was nothing to heal.'],
+  [{ type: 'keepDisk', node: 'S1', as: 'S1.bak' }, 'S1’s disk has been backed up.'],
+  [{ type: 'nodeDisk', node: 'S1', mode: 'manual' }, 'S1’s disk holds its writes.'],
+])('%j is acknowledged, although it changes no node', async (command, title) => {
+  const player = await Player.start();
+  await player.give(command);
+  expect(player.text.title).toBe(title);
 });
