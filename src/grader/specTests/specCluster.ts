@@ -6,19 +6,13 @@
  */
 import { assertDefined } from '../../base/assert.ts';
 import type { NodeId, Role, Term } from '../../raft/types.ts';
-import type { Envelope, TraceEvent } from '../../trace/event.ts';
+import type { TraceEvent } from '../../trace/event.ts';
 import type { EventId, MessageId } from '../../trace/ids.ts';
 import { asOpaqueMessage } from '../../trace/opaqueMessage.ts';
-import { valueAppendedByEntry, type ProgramUnderTest, GraderTestRun, TEST_APPEND_KEY } from '../testRun.ts';
+import { valueAppendedByEntry, type ProgramUnderTest, type GraderTestRun, TEST_APPEND_KEY } from '../testRun.ts';
 import type { TestFailureSeverity, TestFailureDetail, TestExpectationMismatch, TestSkipReason } from '../testVerdict.ts';
-import {
-  commandsForLogTerms,
-  SPEC_TEST_LATENCY_MS,
-  buildSpecRunSetup,
-  withShorterTimers,
-  TESTED_NODE,
-  type SpecClusterOptions,
-} from './specSetup.ts';
+import { SpecTestNetwork } from './specNetwork.ts';
+import { commandsForLogTerms, buildSpecRunSetup, withShorterTimers, TESTED_NODE, type SpecClusterOptions } from './specSetup.ts';
 import { type SpecTestNodeState, SpecTestStateHistory } from './stateHistory.ts';
 import { isSameJson } from '../../base/sameJson.ts';
 
@@ -36,13 +30,11 @@ const termDependentMismatches: readonly TestExpectationMismatch['kind'][] = [
 ];
 
 /** A simulated cluster that a spec test drives step by step, with assertions on the nodes' state. */
-export class SpecTestCluster extends GraderTestRun {
-  readonly ids: readonly NodeId[];
+export class SpecTestCluster extends SpecTestNetwork {
   readonly #testsAllNodes: boolean;
   readonly #history = new SpecTestStateHistory();
   /** The last event before the behaviour under test. Only later state changes are blamed for a mismatch. */
   #setupEnd: EventId = 0;
-  #connectedGroup: string;
   /** The number of times that any node has asked for pre-votes. */
   #preVotes = 0;
   /**
@@ -57,12 +49,9 @@ export class SpecTestCluster extends GraderTestRun {
    */
   readonly #starved = new Set<NodeId>();
   #steppedDown: NodeId | null = null;
-  #intercept: ((envelope: Envelope) => void) | null = null;
 
   constructor({ setup, is }: SpecClusterOptions, subject: ProgramUnderTest) {
     super(buildSpecRunSetup(setup), subject, MAX_EVENTS);
-    this.ids = this.simulation.setup.cluster.voters;
-    this.#connectedGroup = this.ids.join();
     this.#termsSet = setup.terms === undefined ? 0 : 1;
     this.#testsAllNodes = is === 'whole' && subject.code?.nodes === undefined;
   }
@@ -115,96 +104,7 @@ export class SpecTestCluster extends GraderTestRun {
     return log.entries.some((entry) => entry.index <= commitIndex && valueAppendedByEntry(entry) === command);
   }
 
-  inFlight(from?: NodeId, to?: NodeId): Envelope[] {
-    return this.simulation
-      .inFlight()
-      .filter(
-        ({ message, deliverAt }) => deliverAt !== null && message.from === (from ?? message.from) && message.to === (to ?? message.to),
-      );
-  }
-
-  othersThan(...ids: NodeId[]): NodeId[] {
-    return this.ids.filter((id) => !ids.includes(id));
-  }
-
-  /** Returns the other nodes that this node's messages can currently reach. */
-  #reachedBy(id: NodeId): NodeId[] {
-    const { cuts } = this.simulation.conditions;
-    return this.othersThan(id).filter((other) => !cuts.some(({ from, to }) => from === id && to === other));
-  }
-
-  #reachesMajority(id: NodeId): boolean {
-    return 2 * (this.#reachedBy(id).length + 1) > this.ids.length;
-  }
-
-  // Network control
-
-  /** Connects the given nodes to each other, and isolates all others. */
-  connectOnly(...group: NodeId[]): void {
-    const together = group.toSorted().join();
-    if (together === this.#connectedGroup) return;
-    this.#connectedGroup = together;
-    this.tryCommand(
-      group.length === this.ids.length ? { type: 'heal', links: null } : { type: 'partition', groups: group.length > 1 ? [group] : [] },
-    );
-  }
-
-  partition(...groups: NodeId[][]): void {
-    this.#connectedGroup = '|';
-    this.tryCommand({ type: 'partition', groups });
-  }
-
-  /**
-   * Heals the network and stops holding back messages. A test uses this just before it ends, to see what the code would do in
-   * good conditions.
-   */
-  healAll(): void {
-    this.#intercept = null;
-    this.connectOnly(...this.ids);
-  }
-
-  drop(from: NodeId, to?: NodeId): void {
-    for (const { id } of this.inFlight(from, to)) this.tryCommand({ type: 'drop', message: id });
-  }
-
-  wait(ms: number): void {
-    const until = this.now + ms;
-    while (this.step(until));
-  }
-
-  /** Advances time by one network latency per round, so that the messages in flight arrive. */
-  deliverInFlight(times = 1): void {
-    for (let i = 0; i < times; i += 1) {
-      if (this.#intercept !== null) this.inFlight().forEach(this.#intercept);
-      this.wait(SPEC_TEST_LATENCY_MS);
-    }
-  }
-
-  /** Delivers messages until none is in flight, `isDone` returns true, or `maxRounds` rounds have passed. */
-  exchangeMessages(isDone: () => boolean = () => false, maxRounds = 12): void {
-    for (let hops = 0; hops < maxRounds && !isDone() && this.inFlight().length > 0; hops += 1) this.deliverInFlight();
-  }
-
-  /**
-   * Holds back the messages from one node to another while `meanwhile` runs, and returns their ids for `release`. With 'copies',
-   * the originals are delivered and duplicates are held.
-   */
-  holdBack(what: 'messages' | 'copies', from: NodeId, to: NodeId, meanwhile: () => void): MessageId[] {
-    const heldIds: MessageId[] = [];
-    const seenIds = new Set<MessageId>();
-    const intercept = ({ id, message }: Envelope): void => {
-      if (message.from !== from || message.to !== to || seenIds.has(id)) return;
-      seenIds.add(id);
-      if (what === 'copies') this.tryCommand({ type: 'duplicate', message: id });
-      const held = what === 'copies' ? this.inFlight(from, to).findLast(({ copyOf }) => copyOf === id)?.id : id;
-      if (held !== undefined && this.tryCommand({ type: 'hold', message: held })) heldIds.push(held);
-    };
-    this.#intercept = intercept;
-    meanwhile();
-    this.inFlight().forEach(intercept);
-    this.#intercept = null;
-    return heldIds;
-  }
+  // Actions
 
   /** Delivers held-back messages in order, and calls `check` after each. */
   release(heldIds: readonly MessageId[], check?: () => void): void {
@@ -215,8 +115,6 @@ export class SpecTestCluster extends GraderTestRun {
       check?.();
     }
   }
-
-  // Node control
 
   timeOut(node: NodeId): void {
     this.tryCommand({ type: 'campaign', node });
@@ -243,7 +141,7 @@ export class SpecTestCluster extends GraderTestRun {
    */
   #preVote(id: NodeId): void {
     const { currentTerm } = this.node(id);
-    if (this.#reachesMajority(id)) this.deliverInFlight(2);
+    if (this.reachesMajority(id)) this.deliverInFlight(2);
     const cut = this.simulation.conditions.cuts.filter(({ from, to }) => from === id || to === id);
     if (cut.length === 0 || this.node(id).currentTerm !== currentTerm) return;
     const dropOnCutLinks = (): void => {
@@ -290,8 +188,8 @@ export class SpecTestCluster extends GraderTestRun {
    * implementations skip a peer that they have just sent something.
    */
   heartbeat(node: NodeId): void {
-    const reached = this.#reachedBy(node);
-    if (this.#intercept !== null || !this.#reachesMajority(node)) this.#starved.add(node);
+    const reached = this.reachedBy(node);
+    if (this.isHoldingBack || !this.reachesMajority(node)) this.#starved.add(node);
     for (let i = 0; i < 3 && this.isLeader(node); i += 1) {
       this.tryCommand({ type: 'heartbeat', node });
       this.wait(0);
@@ -317,7 +215,7 @@ export class SpecTestCluster extends GraderTestRun {
     if (!isTaken()) this.heartbeat(leader);
     if (!isTaken() && this.isLeader(leader)) {
       const finding = this.#blame({ kind: 'log', node: leader, wanted, got: this.log(leader) }, 'differs');
-      if (this.#intercept === null) this.heartbeatUntil(leader, isTaken);
+      if (!this.isHoldingBack) this.heartbeatUntil(leader, isTaken);
       if (!isTaken() && this.isLeader(leader)) {
         this.healAll();
         this.heartbeatUntil(leader, isTaken);
