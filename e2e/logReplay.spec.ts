@@ -80,3 +80,11 @@ test('on a phone, the notice about a new branch leaves the way back to the repla
     expect((await button(page, 'Return to the replay').boundingBox())?.y).toBeGreaterThan(bottom);
   }).toPass();
 });
+
+test('a replay whose code can’t be fetched says what to do, and works once it can', { tag: '@full' }, async ({ page, context }) => {
+  await context.route('**/replayElections-*.js', (route) => route.abort(), { times: 1 });
+  await simulate(page, [LOG]);
+  await expect(page.getByText('restart the command that served the page').first()).toBeVisible();
+  await button(page, 'Simulate these elections').click();
+  await expect(button(page, 'Term 1: A wins').first()).toBeVisible();
+});

@@ -10,7 +10,7 @@ export const fatalErrorWords = {
   part: (part: string) => `${part} failed`,
   inPage: (error: string) => `Something in this page failed: ${error}`,
   missing:
-    'A part of this page couldn’t be fetched: there is no connection, or the site was updated. Reload the page once you’re connected.',
+    'A part of this page couldn’t be fetched: there is no connection, the command that served it has stopped, or the site was updated. Reload the page once you’re connected.',
   title: (what: string) => `${what}.`,
   retry: 'Try again',
   reload: 'Reload',

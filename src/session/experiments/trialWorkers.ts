@@ -1,4 +1,5 @@
 /** Runs an experiment's trials on a pool of Web Workers, and loads the recorded run of a single trial for playback. */
+import { describeWorkerError } from '../../base/workerError.ts';
 import {
   type ExperimentTrial,
   type ExperimentPlan,
@@ -23,7 +24,7 @@ const startWorker: StartTrialWorker = (onResponse, fail) => {
   worker.onerror = (event) => {
     // The error is shown in place of the result, so stop it from also being reported as an uncaught error of the page.
     event.preventDefault();
-    fail(event.message || 'the worker that makes them could not be loaded');
+    fail(describeWorkerError(event));
   };
   const end = (): void => {
     worker.onmessage = null;

@@ -4,6 +4,7 @@
 // expression is in use, the worker reports progress after every block of lines, and a watchdog terminates it after 2 s without a
 // report. A second worker then repeats the unfinished block line by line, to find the line to name in the error.
 
+import { describeWorkerError } from '../../base/workerError.ts';
 import { WATCHDOG_TICK_INTERVAL_MS, WatchdogTimer } from '../../hosts/worker/watchdogTimer.ts';
 import type { LogSelectionRange, OversizedLogs } from './fileRanges.ts';
 import type { LoggedElectionHistory } from './replay/electionsFromLogs.ts';
@@ -168,7 +169,7 @@ function startWorker<A, T>(
       // The error is reported through the promise, so it shouldn't also surface as an uncaught error on the page.
       event.preventDefault();
       end();
-      reject(new Error(event.message || 'the worker that reads logs could not be loaded'));
+      reject(new Error(describeWorkerError(event)));
     };
   });
   worker.postMessage(request);

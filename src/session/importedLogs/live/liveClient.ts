@@ -1,4 +1,5 @@
 /** Fetches followed logs from the command line's server, and has a worker import each version. */
+import { describeWorkerError } from '../../../base/workerError.ts';
 import { restoreEventList } from '../transfer.ts';
 import { createLogWorker } from '../logReader.ts';
 import type { CheckedLiveUpdate, LogWorkerRequest } from '../workerProtocol.ts';
@@ -20,7 +21,7 @@ export async function* fetchLiveUpdates(): AsyncGenerator<CheckedLiveUpdate | nu
   let rejectCheck: ((error: Error) => void) | undefined;
   worker.onerror = (event) => {
     event.preventDefault();
-    failure = new Error(event.message || 'the worker that reads logs could not be loaded');
+    failure = new Error(describeWorkerError(event));
     rejectCheck?.(failure);
   };
   const check = (body: ArrayBuffer): Promise<CheckedLiveUpdate> =>
