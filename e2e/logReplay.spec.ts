@@ -86,5 +86,5 @@ test('a replay whose code can’t be fetched says what to do, and works once it 
   await simulate(page, [LOG]);
   await expect(page.getByText('restart the command that served the page').first()).toBeVisible();
   await button(page, 'Simulate these elections').click();
-  await expect(button(page, 'Term 1: A wins').first()).toBeVisible();
+  await expect(button(page, 'Start the replay')).toBeVisible();
 });
