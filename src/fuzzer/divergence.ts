@@ -160,10 +160,11 @@ export function compareStepsWithFigure2(
     create: (start) => program.create(start),
     step(node, input) {
       if (input.kind === 'persisted' || userSide?.includes(node.id) === false) return program.step(node, input);
-      const { electionDeadline } = node;
+      const { electionDeadline, currentTerm, votedFor } = node;
       const paper = expectedByFigure2(node, input, ballots);
       const outcome = program.step(node, input);
-      const divergence = firstDivergence(resultOf(node, input, outcome, electionDeadline), paper);
+      const expected = expectedOfPreVote(input, outcome, currentTerm, votedFor) ?? paper;
+      const divergence = firstDivergence(resultOf(node, input, outcome, electionDeadline), expected);
       if (divergence !== null) onDivergence(divergence);
       return outcome;
     },
@@ -188,6 +189,11 @@ export function expectedByFigure2(node: RaftNode, input: NodeInput, ballots: Map
   const appends = role === 'leader' && input.kind === 'propose' ? { lastIndex: lastIndex(node.log) + 1, lastTerm: currentTerm } : {};
   const refuses = role !== 'leader' && input.kind === 'propose' ? { lastIndex: lastIndex(node.log) } : {};
   return { term: currentTerm, vote: votedFor, role, ...appends, ...refuses };
+}
+
+/** A timeout may start a pre-vote instead of an election, and must then keep the term and the vote (thesis §9.6). Null for other steps. */
+export function expectedOfPreVote(input: NodeInput, outcome: NodeStepEffects, term: Term, vote: NodeId | null): StepResult | null {
+  return input.kind !== 'message' && (outcome.sendAfterPersist[0] ?? outcome.sendNow[0])?.type === 'PreVote' ? { term, vote } : null;
 }
 
 function onMessage(node: RaftNode, message: Message, ballots: Map<NodeId, VoteTally>): StepResult {

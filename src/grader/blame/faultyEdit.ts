@@ -29,20 +29,36 @@ export function diffWithClosest(code: string, correctSources: readonly string[])
   return diffs.filter(({ length }) => length > 0).sort((a, b) => sizeOf(a) - sizeOf(b))[0] ?? [];
 }
 
-/** Returns the one small change whose reversal makes `isCorrect` true, with the source in which it is reverted. Null if there is none. */
+/**
+ * Returns a small change whose reversal makes `isCorrect` true, with the source in which it is reverted. Null if there is none.
+ * If the failure needs several changes together, `together` lists the small ones. Any of them may be a legal variation, such as
+ * pipelining, that only exposes the mistake.
+ */
 export function findFaultyEdit(
   code: string,
-  changes: readonly DiffHunk[],
+  differences: readonly DiffHunk[],
   isCorrect: (source: string) => boolean,
-): { readonly change: DiffHunk; readonly fixed: string } | null {
+  mayBlame: (change: DiffHunk) => boolean = () => true,
+): { readonly change: DiffHunk; readonly fixed: string; readonly together?: readonly DiffHunk[] } | null {
+  const changes = differences.filter(mayBlame);
   if (changes.length > MAX_CHANGES) return null;
   const revert = (reverted: readonly DiffHunk[]): string =>
     reverted.reduceRight((all, { from, to, original }) => all.toSpliced(from, to - from, ...original), code.split('\n')).join('\n');
   const small = changes.filter(({ from, to }) => to - from <= MAX_CHANGE_LINES);
-  const single = small.find((change) => isCorrect(revert([change])));
-  if (single !== undefined) return { change: single, fixed: revert([single]) };
+  const together: DiffHunk[] = [];
+  for (const change of small) {
+    if (!isCorrect(revert([change]))) continue;
+    const others = differences.filter((each) => each !== change);
+    if (others.length === 0 || !isCorrect(revert(others))) return { change, fixed: revert([change]) };
+    together.push(change);
+  }
+  const last = together.at(-1);
+  if (last !== undefined) return { change: last, fixed: revert([last]), together };
   // A moved line appears as two changes, which must be reverted together. Its new position is the one to blame.
   const moved = small.length > 1 && small.length === changes.length && sizeOf(small) <= 2 * MAX_CHANGE_LINES;
   const change = moved && isCorrect(revert(small)) ? small.find(({ from, to }) => to > from) : undefined;
-  return change === undefined ? null : { change, fixed: revert(small) };
+  if (change === undefined) return null;
+  const removed = small.flatMap(({ original }) => original.map(codeOfLine));
+  const isMove = removed.includes(codeOfLine(code.split('\n')[change.from] ?? ''));
+  return { change, fixed: revert(small), ...(!isMove && { together: small }) };
 }

@@ -2,6 +2,7 @@
  * Locates the mistake behind a failure of user code, for the tests, the fuzzer and the command line alike. A line counts as wrong
  * only if an experiment shows that changing it makes the failure disappear. README.md lists the experiments.
  */
+import type { DiffHunk } from '../../base/lineDiff.ts';
 import type { Resumable } from '../../base/resumable.ts';
 import type { FailureToLocate, LineBlameTools } from '../../fuzzer/blame.ts';
 import type { BlamedCode } from '../../fuzzer/fuzzTypes.ts';
@@ -48,6 +49,9 @@ class MistakeLocator {
   readonly #correctSources: readonly string[];
   readonly #origin: SourceOrigin;
   readonly #isOwn = (line: number): boolean => !this.#origin.isGiven(line);
+  /** The edits that cause a failure only together with others. Repairing one would only hide the mistake. */
+  readonly #maybeLegal: DiffHunk[] = [];
+  readonly #mayRepair = (line: number): boolean => this.#isOwn(line) && !this.#maybeLegal.some(({ from, to }) => from < line && line <= to);
   readonly #proven: Explanation[] = [];
   /** The signatures of the faulty steps for which no repair was found. */
   readonly #unexplained = new Set<string>();
@@ -81,7 +85,7 @@ class MistakeLocator {
     const edit = this.#findFaultyEdit(isFixed) ?? (isFixed && this.#findMisdeclaredField(isFixed));
     if (edit !== null && edit.by !== 'trace') return edit;
     yield null;
-    this.#search ??= new RepairSearch(this.#code, this.#isOwn);
+    this.#search ??= new RepairSearch(this.#code, this.#mayRepair);
     const steps = this.#search.findFaultySteps(historiesOfRun(run, Math.min(event, MAX_REPLAYED_EVENTS)));
     const repaired = isFixed && (yield* this.#findRepair(this.#search, steps, isFixed));
     return repaired ?? edit ?? hintAtError ?? (yield* this.#findFunction(steps, isFixed)) ?? this.#findHandler(run, event);
@@ -90,16 +94,21 @@ class MistakeLocator {
   /** Without a test to repeat, a source counts as fixed only if it equals a correct one. */
   #findFaultyEdit(isFixed: FixTest | null): Explanation | null {
     const { text } = this.#code;
-    const changes = diffWithClosest(text, this.#correctSources).filter((change) => this.#origin.isEdit(change));
+    const changes = diffWithClosest(text, this.#correctSources);
     const codeOf = (source: string): string => source.split('\n').map(codeOfLine).join('');
     const isCorrect = (source: string): boolean =>
       isFixed === null ? this.#correctSources.map(codeOf).includes(codeOf(source)) : isFixed(withText(source));
-    const edit = findFaultyEdit(text, changes, isCorrect);
+    const edit = findFaultyEdit(text, changes, isCorrect, (change) => this.#origin.isEdit(change));
     if (edit === null) return null;
     const { from, to, original } = edit.change;
     // The search for a repair finds the line that should have been saved.
     if (from === to && isFixed !== null && original.map(codeOfLine).join() === 'node.save();') return null;
     const fix = withText(edit.fixed);
+    if (edit.together !== undefined) {
+      this.#maybeLegal.push(...edit.together);
+      // If the other part is in a rewritten function, that is the likelier place.
+      return edit.together.length > 1 ? { line: from + 1, by: 'trace', fix } : null;
+    }
     if (from === to) return { line: Math.max(1, from), by: 'gap', fix };
     // If several lines were replaced, the mistake may be in any of them, or in one that was left out.
     return { line: from + 1, by: original.length === 0 || (original.length === 1 && to === from + 1) ? 'change' : 'trace', fix };

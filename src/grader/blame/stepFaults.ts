@@ -5,7 +5,7 @@
  * A correct Raft in another style has faults too, such as appending a no-op. They therefore never fail a test, and only show where
  * to look once a test has failed.
  */
-import { expectedByFigure2, resultOf, type StepResult, type VoteTally } from '../../fuzzer/divergence.ts';
+import { expectedByFigure2, expectedOfPreVote, resultOf, type StepResult, type VoteTally } from '../../fuzzer/divergence.ts';
 import type { ComparedOutputField } from '../../fuzzer/fuzzTypes.ts';
 import type { NodeProgram } from '../../hosts/nodeProgram.ts';
 import { cloneNode } from '../../raft/clone.ts';
@@ -109,6 +109,11 @@ function isSilent({ was, node, input, message, sent }: Step): boolean {
   return mustTellAll && node.config.voters.some((id) => id !== node.id && !sent.some(({ to }) => to === id));
 }
 
+function resetsTimerOnRefusedPreVote({ was, node, sent }: Step): boolean {
+  const refuses = sent.some((each) => each.type === 'PreVoteReply' && !each.voteGranted);
+  return refuses && node.currentTerm === was.currentTerm && node.electionDeadline !== was.electionDeadline;
+}
+
 function hasWrongEntries({ was, node, input, message, sent }: Step): boolean {
   const accepts = sent.some((each) => each.type === 'AppendEntriesReply' && each.success);
   if (message?.type === 'AppendEntries' && accepts) return !message.entries.every((entry) => holds(node, entry));
@@ -168,6 +173,8 @@ const furtherChecks: readonly (readonly [StepFault, (step: Step) => boolean])[] 
           (each.type === 'AppendEntries' && !agreesWithLog(each, step)),
       ),
   ],
+  ['role', ({ was, node, message }) => message?.type === 'PreVoteReply' && was.role !== 'leader' && node.role === 'leader'],
+  ['timer', resetsTimerOnRefusedPreVote],
   ['commitIndex', commitsTooSoon],
   ['entries', hasWrongEntries],
   ['nextIndex', hasWrongNextIndex],
@@ -189,7 +196,7 @@ export function findStepFaults(
   const { node } = replayed;
   const message = input.kind === 'message' ? input.message : null;
   const was = captureState(node, message);
-  const expected = expectedOf(replayed, input);
+  const byFigure2 = expectedOf(replayed, input);
   let outcome: NodeStepEffects;
   try {
     outcome = program.step(node, input);
@@ -198,6 +205,7 @@ export function findStepFaults(
     return ['error'];
   }
   if (input.kind === 'persisted') return [];
+  const expected = expectedOfPreVote(input, outcome, was.currentTerm, was.votedFor) ?? byFigure2;
   const actual = resultOf(node, input, outcome, was.electionDeadline);
   const faults: StepFault[] = (Object.keys(expected) as ComparedOutputField[]).filter(
     (field) => expected[field] !== undefined && actual[field] !== undefined && expected[field] !== actual[field],

@@ -97,6 +97,21 @@ function candidateLogCase(candidate: Term[], voter: Term[], wanted: boolean): Sp
   );
 }
 
+/** A pre-candidate is still in the term of its lost election, so it could add a late vote from that term to its pre-votes. */
+function expectLateVoteKeptApart(c: SpecTestCluster): void {
+  collectVotes(c, ['S1']);
+  const late = c.holdBack('messages', 'S1', TESTED_NODE, () => c.deliverInFlight());
+  c.connectOnly(TESTED_NODE, 'S3');
+  c.timeOut(TESTED_NODE);
+  c.deliverInFlight(2);
+  c.connectOnly(TESTED_NODE, 'S1');
+  c.release(late);
+  // A candidate may also ask again in the same term, and so win.
+  const { currentTerm } = c.node(TESTED_NODE);
+  const votes = c.ids.filter((id) => c.node(id).currentTerm === currentTerm && c.node(id).votedFor === TESTED_NODE).length;
+  if (votes < 3) expectElected(c, false, votes);
+}
+
 /** Returns the terms of a log with `count` entries from the same term. */
 export function repeatLogTerm(count: number, term: Term): Term[] {
   return Array.from({ length: count }, () => term);
@@ -203,6 +218,7 @@ export const candidateCases: Record<SpecTestIdOfPart<'stand'>, readonly SpecTest
       c.deliverInFlight();
       expectElected(c, true, 2);
     }),
+    defineSpecTestCase(withS2Ahead(5), expectLateVoteKeptApart),
   ],
   tellsItsLog: [
     defineSpecTestCase({ logs: [[1], [1, 1, 2]] }, (c) => {
@@ -330,6 +346,11 @@ export const voterCases: Record<SpecTestIdOfPart<'vote'>, readonly SpecTestCase[
     defineSpecTestCase({ ...s2Behind, terms: { S2: 5 } }, expectRefusalKeepsTimer),
     defineSpecTestCase({ logs: [[], [1]], terms: { S2: 2 } }, expectRefusalKeepsTimer),
     defineSpecTestCase({ logs: [[], [1]] }, expectRefusalKeepsTimer, 'remark'),
+    defineSpecTestCase({ logs: [[], [1]], terms: { S2: 2 } }, (c) => {
+      c.connectOnly('S1', TESTED_NODE);
+      c.timeOut('S1');
+      if (c.node('S1').currentTerm === 1) c.expectTimer(TESTED_NODE, false, () => c.deliverInFlight());
+    }),
   ],
   voterKeepsLog: [[1, 2], [1]].map((candidate) =>
     defineSpecTestCase({ logs: [candidate, [1, 1, 1]] }, (c) => {

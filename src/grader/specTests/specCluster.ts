@@ -368,7 +368,7 @@ export class SpecTestCluster extends SpecTestNetwork {
 
   /** Runs the leader without new commands, and asserts that it and the given nodes end up having applied exactly `wanted`. */
   expectAllApply(leader: NodeId, wanted: readonly string[], nodes = this.ids): void {
-    this.heartbeatUntil(leader, () => nodes.every((id) => this.appliedValues(id).length >= wanted.length));
+    this.heartbeatUntil(leader, () => [leader, ...nodes].every((id) => this.appliedValues(id).length >= wanted.length));
     for (const id of [leader, ...nodes])
       this.expectApplied(id, wanted, this.appliedValues(id).length < wanted.length ? 'noProgress' : 'differs');
   }

@@ -12,17 +12,19 @@ function defineClusterCase(setup: SpecTestCase['setup'], play: SpecTestCase['pla
 
 /** The test cases of the final stress tests, such as larger clusters, many commands and partitions, by spec test. */
 export const stressCases: Record<SpecTestIdOfPart<'holdOut'>, readonly SpecTestCase[]> = {
-  leaderStays: [
+  // With a node down, a leader that checks its quorum has to count itself.
+  leaderStays: [[], ['S3']].map((down) =>
     defineClusterCase({ options: { electionTimeoutMs: [150, 300], heartbeatMs: 50 } }, (c) => {
+      for (const node of down) c.tryCommand({ type: 'crash', node });
       const leader = (): NodeId | undefined => c.ids.find((id) => c.isLeader(id));
       for (let i = 0; i < 60 && leader() === undefined; i += 1) c.wait(50);
       const first = leader() ?? c.fail({ kind: 'noLeader', ms: c.now }, 'noProgress');
       const { currentTerm } = c.node(first);
       c.wait(1000);
-      for (const id of c.ids) c.expectTerm(id, currentTerm);
+      for (const id of c.othersThan(...down)) c.expectTerm(id, currentTerm);
       c.expectRole(first, 'leader');
     }),
-  ],
+  ),
   everySize: [4, 6, 7].map((size) =>
     defineClusterCase({ size }, (c) => {
       // Use the last nodes by name, and just enough of them for a majority.

@@ -274,7 +274,7 @@ function findingReason({ test, status }: TestVerdict, finding: TestFailureDetail
   if (status === 'passed') return explainToleratedDeviation(test, finding.mismatch) ?? '';
   if (status === 'waiting') return 'This test can’t be judged until another failure is fixed.';
   if (status === 'skipped') return '';
-  const isOfRule = isSpecTest(test) && finding.isEarly !== true && finding.mismatch.kind !== 'stopped';
+  const isOfRule = isSpecTest(test) && finding.isEarly !== true && !['stopped', 'property'].includes(finding.mismatch.kind);
   return isOfRule ? specTestWords[test][1] : explainGeneralFailure(finding);
 }
 

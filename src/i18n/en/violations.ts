@@ -317,7 +317,7 @@ function explainReplicationViolation(of: ViolationDetail): RichText {
     case 'commitsWithoutQuorum': {
       if (of.votersOutgoing.length > 0) break;
       const copies = of.voters.filter((id) => of.holders.includes(id));
-      return say`${node(of.node)} committed ${entry(of.index)} without a majority: ${copies.length === 0 ? 'no node' : say`only ${nodes(copies)}`} had it on disk.`;
+      return say`${node(of.node)} committed ${entry(of.index)} without a majority: ${copies.length === 0 ? 'no node' : say`only ${nodes(copies)}`} had it on disk at that moment.`;
     }
     case 'entriesBeforeDiffer':
       if (of.other === of.node) break;

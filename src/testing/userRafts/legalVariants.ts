@@ -133,6 +133,13 @@ const elections: Readonly<Record<string, string>> = {
 };
 
 const replication: Readonly<Record<string, string>> = {
+  // In a cluster of three, the follower and the leader are a majority.
+  'commits on a follower before the leader': editBuiltInRaft(
+    insertBeforeEdit(
+      '  reply({ success: true',
+      '  if (isMajority(node, 2) && node.log[matchIndex].term === term) commit(node, matchIndex);\n',
+    ),
+  ),
   'closures, and lengths in place of indexes': raftsByCodingStyle.closures,
   'leaves out a heartbeat to a peer that has just had entries': editBuiltInRaft(
     addVolatileFieldEdit('served: {}'),

@@ -35,9 +35,10 @@ export const electionTestWords: SpecTestWordsOfParts<'stand' | 'vote'> = {
   ],
   countsAfresh: [
     'Each election counts its votes from zero.',
-    'Votes from two terms don’t add up to a majority in either.',
+    'Votes for two terms don’t add up to a majority in either.',
     'S1 votes for S2 in one term, and S3 in the next.',
     'S2’s first election gets no reply. In its second, S1 votes for it.',
+    'S2 times out again, and gets S3’s pre-vote or vote. Then S1’s vote from the first election arrives.',
   ],
   tellsItsLog: [
     'A candidate keeps its log, and sends its last index and term.',
@@ -107,6 +108,7 @@ export const electionTestWords: SpecTestWordsOfParts<'stand' | 'vote'> = {
     'S2 refuses S1, which asks in an earlier term.',
     'S2 refuses S1, whose log is shorter.',
     'S2 switches to S1’s term, and refuses S1, whose log is shorter.',
+    'S1, whose log is shorter, asks S2 for a pre-vote.',
   ],
   voterKeepsLog: [
     'A voter keeps its log.',

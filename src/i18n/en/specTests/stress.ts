@@ -3,9 +3,10 @@ import type { SpecTestWordsOfParts } from './specTestWords.ts';
 
 export const stressTestWords: SpecTestWordsOfParts<'holdOut'> = {
   leaderStays: [
-    'Without faults, the nodes elect a leader and keep it.',
+    'A connected majority elects a leader and keeps it.',
     'The cluster can’t commit anything during an election.',
     'The timers run, and nothing fails.',
+    'The timers run. S3 is down from the start, and nothing else fails.',
   ],
   everySize: [
     'Clusters of four, six and seven work with a bare majority.',
