@@ -51,3 +51,8 @@ test('a story’s text is below the stage, and Next appears after scrolling to t
     .tap();
   await expect(page.getByRole('banner')).toContainText('1 of 4');
 });
+
+test('the lesson on Figure 7 shows the logs that its text describes', { tag: '@full' }, async ({ page }) => {
+  await page.goto('./#lesson=figure-7');
+  await expect(page.getByRole('tabpanel', { name: 'Logs' })).toBeVisible();
+});

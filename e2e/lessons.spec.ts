@@ -433,3 +433,30 @@ test('a solved task stays solved as the run goes on, but not in a run without th
   await playground.cluster.run(3000);
   await expect(panel(page)).toContainText('Goal not met');
 });
+
+test('Continue returns to the work in a task', { tag: '@full' }, async ({ page }) => {
+  const playground = await Playground.openDefault(page, './#lesson=why-agree-at-all&at=4');
+  await expect(question(page)).toContainText('Get the second client');
+  await playground.cluster.crash('S2');
+  await page.getByRole('button', { name: 'Explore' }).click();
+  await page
+    .getByRole('button', { name: /step 4 of/ })
+    .first()
+    .click();
+  await playground.idle();
+  await expect(panel(page)).toContainText('Your actions: 1');
+  await playground.cluster.restart('S4');
+  await playground.cluster.run(200);
+  await expect(panel(page)).toContainText(teachingWords.lesson.otherWay);
+});
+
+test('an action before the start of a task leaves the task', { tag: '@full' }, async ({ page }) => {
+  const playground = await Playground.openDefault(page, './#lesson=why-agree-at-all&at=4');
+  await expect(question(page)).toBeFocused();
+  await press(page, 'Escape', 'Home');
+  await expect(playground.node('S4')).not.toHaveAccessibleName(/down/);
+  await expect(panel(page)).toContainText('Your actions: 0');
+  await playground.cluster.crash('S2');
+  await panel(page).getByRole('button', { name: 'Return to the lesson' }).click();
+  await expect(playground.node('S4')).toHaveAccessibleName(/down/);
+});

@@ -94,6 +94,7 @@ const lessonWords = {
     bug: 'Switching on a bug doesn’t count in this task: the node no longer follows Raft’s rules. Undo that, or restart the step.',
   },
   afterLast: { title: 'That was the last lesson', challenges: 'Try the challenges', write: 'Write Raft yourself' },
+  otherWay: 'Your way didn’t need every item on the list.',
   solved: 'Done. This is one way to do it.',
   card: { start: 'Start', end: 'End', rule: 'Rule', without: 'Without this rule', course: 'All lessons' },
   course: {

@@ -275,9 +275,9 @@ export function explainInvariantViolation(of: ViolationDetail): RichText {
   switch (of.kind) {
     case 'commitsOther':
     case 'appliesOther':
-      return say`${capitalEntry(of.entry.index)} is ${plainCommand(of.entry.command)} on ${node(of.node)} and ${plainCommand(of.otherEntry.command)} on ${node(of.other)}, and both have committed it.`;
+      return say`${capitalEntry(of.entry.index)} is ${contrast(of.entry, of.otherEntry)} on ${node(of.node)} and ${contrast(of.otherEntry, of.entry)} on ${node(of.other)}, and both have committed it.`;
     case 'committedTwoWays':
-      return say`The run begins with ${entry(of.entry.index)} committed as ${plainCommand(of.entry.command)} on ${node(of.node)} and as ${plainCommand(of.otherEntry.command)} on ${node(of.other)}.`;
+      return say`The run begins with ${entry(of.entry.index)} committed as ${contrast(of.entry, of.otherEntry)} on ${node(of.node)} and as ${contrast(of.otherEntry, of.entry)} on ${node(of.other)}.`;
     case 'entriesDiffer':
       return say`${capitalEntry(of.entry.index)} from ${term(of.entry.term)} is ${plainCommand(of.entry.command)} on ${node(of.node)} and ${plainCommand(of.otherEntry.command)} on ${node(of.other)}.`;
     case 'dictsDiffer':
@@ -359,6 +359,12 @@ function capitalEntry(index: number): ReturnType<typeof entry> {
 }
 
 /** Formats a command plainly: `x = 1`, `“delete x”`, `an empty entry`. */
+/** Describes an entry by its command, or by its term if the other entry's command reads the same. */
+function contrast(own: Entry, other: Entry): RichText {
+  const command = plainCommand(own.command);
+  return command === plainCommand(other.command) && own.term !== other.term ? say`from ${term(own.term)}` : [command];
+}
+
 function plainCommand(command: Command): string {
   if (command === null) return 'an empty entry';
   return 'set' in command ? formatLogEntryCommand({ set: command.set }) : `“${truncateText(formatLogEntryCommand(command))}”`;

@@ -16,6 +16,8 @@ export interface Lesson {
   /** The one-line question that the lesson answers, shown in the list of lessons. */
   readonly question: string;
   readonly minutes: number;
+  /** True if a phone, which has room for only one of them, shows the logs instead of the stage until the student has to act. */
+  readonly logsFirst?: boolean;
   readonly steps: readonly LessonStep[];
   /** The summary shown after the last step. */
   readonly card: LessonSummaryCard;
@@ -170,6 +172,8 @@ export interface TaskLessonStep extends StepBase {
   readonly goals: readonly LessonGoal[];
   /** The condition that completes the task, however it is reached. If null, all goals must hold at once. */
   readonly done: LessonCondition | null;
+  /** Holds once the cluster is in a state from which the task can't be solved. */
+  readonly tooLate: LessonCondition | null;
   readonly hint: string;
   readonly show: { readonly text: string; readonly look: StoryPointer | null };
   /** A reference solution that completes the task and reaches all goals. */
@@ -265,6 +269,8 @@ export interface NodeStateForConditions {
   readonly lastTerm: Term;
   readonly commitIndex: LogIndex;
   readonly lastApplied: LogIndex;
+  /** The index of the last applied entry with a client's write, or the snapshot's index if the log has none. */
+  readonly lastAppliedWrite: LogIndex;
   readonly durableIndex: LogIndex;
   readonly snapshotIndex: LogIndex;
   /** The node's key-value dictionary. */

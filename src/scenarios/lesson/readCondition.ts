@@ -286,6 +286,7 @@ const factNames = listUnionMembers<keyof NodeStateForConditions>({
   lastTerm: true,
   commitIndex: true,
   lastApplied: true,
+  lastAppliedWrite: true,
   durableIndex: true,
   snapshotIndex: true,
   state: true,

@@ -41,7 +41,7 @@ it('words each kind of error as a sentence', () => {
     steps[1].reasons.S2: expected what this choice hears (text), found nothing
     steps[1].run: expected one of "first", "two ask" or "split", found "two asks" (did you mean "two ask"?)
     steps[2].saw[0].when.S9: expected no other keys than "some", "every", "none", "count", "did", "never", "request", "broken", "any", "not", "S1", "S2" and "S3", found "S9"
-    steps[2].saw[0].when.S1.rol: expected no other keys than "up", "paused", "role", "term", "votedFor", "leader", "votes", "log", "entries", "lastIndex", "lastTerm" and 10 more, found "rol" (did you mean "role"?)
+    steps[2].saw[0].when.S1.rol: expected no other keys than "up", "paused", "role", "term", "votedFor", "leader", "votes", "log", "entries", "lastIndex", "lastTerm" and 11 more, found "rol" (did you mean "role"?)
     steps[2].saw[0].when.never.note: expected one of "electionStarted", "campaignIgnored", "becameLeader", "steppedDown", "voteVoid", "leaderKnown" or 72 more, found "voteGrantet" (did you mean "voteGranted"?)
     steps[4].solve[0]: expected one of the actions "campaign", "heartbeat", "crash", "restart", "pause", "resume", "timer", "write", "take", "advance" or 36 more, found "campain" (did you mean "campaign"?)
     runs.first: expected a timed run (a manual one has nothing to play), found an object with "cluster" and "network""

@@ -12,6 +12,7 @@ import {
   readNonBlankText,
   readInteger,
   readList,
+  readBoolean,
   readEnum,
   readWordLimitedText,
   throwUnexpectedValue,
@@ -49,7 +50,7 @@ export function readLessons(documents: Readonly<Record<string, Json>>): LessonWi
 export function readLesson(document: Json): Lesson {
   const fields = readObjectFields(
     { path: ROOT_JSON_PATH, value: document },
-    ['number', 'name', 'question', 'minutes', 'runs', 'steps', 'card'],
+    ['number', 'name', 'question', 'minutes', 'logsFirst', 'runs', 'steps', 'card'],
     'a lesson (an object)',
   );
   const runs = readRuns(fields.at('runs'));
@@ -61,6 +62,7 @@ export function readLesson(document: Json): Lesson {
     name: readNonBlankText(fields.at('name'), 'a name', NAME_MAX),
     question: readNonBlankText(fields.at('question'), 'what it asks, in a line', QUESTION_MAX),
     minutes: readInteger(fields.at('minutes'), 'how long it takes, in minutes', MINUTES),
+    logsFirst: readOptional(fields.at('logsFirst'), false, readBoolean),
     steps,
     card: readCard(fields.at('card')),
   };

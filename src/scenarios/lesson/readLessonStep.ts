@@ -124,7 +124,7 @@ const KEYS_BY_KIND = {
   show: ['until', 'speed', 'after'],
   predict: ['until', 'speed', 'question', 'after', ...QUESTION_KEYS],
   reveal: ['until', 'speed', 'title', 'rules', 'saw'],
-  do: ['title', 'goals', 'done', 'hint', 'show', 'solve', 'ways', 'misses', 'after'],
+  do: ['title', 'goals', 'done', 'tooLate', 'hint', 'show', 'solve', 'ways', 'misses', 'after'],
   play: [],
 } as const satisfies Record<LessonStep['kind'], readonly string[]>;
 
@@ -239,6 +239,7 @@ function readTask(
     title: readWordLimitedText(fields.at('title'), 'what is to be reached', TITLE_WORDS),
     goals: readList(fields.at('goals'), 'a list of goals', 5).map((each) => readGoal(each, ids)),
     done: readOptional<TaskLessonStep['done']>(fields.at('done'), null, (at) => readLessonCondition(at, ids)),
+    tooLate: readOptional<TaskLessonStep['tooLate']>(fields.at('tooLate'), null, (at) => readLessonCondition(at, ids)),
     hint: readWordLimitedText(fields.at('hint'), 'a hint', RULE_WORDS),
     show: {
       text: readWordLimitedText(show.at('text'), 'what is shown', RULE_WORDS),

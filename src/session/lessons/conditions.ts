@@ -162,6 +162,10 @@ function buildConditionFields(node: NodeFrame): NodeStateForConditions {
     lastTerm: entries.at(-1)?.term ?? snapshotTerm,
     commitIndex: node.commitIndex,
     lastApplied: node.lastApplied,
+    lastAppliedWrite:
+      entries.findLast(
+        ({ index, command }) => index <= node.lastApplied && command !== null && !('config' in command) && !('read' in command),
+      )?.index ?? snapshotIndex,
     durableIndex: node.durableIndex,
     snapshotIndex,
     state: Object.fromEntries(node.dict),

@@ -7,6 +7,8 @@ import { simulateLessonActions, simulateLessonSegment } from './lessonRun.ts';
 export interface LessonStepUiNeeds {
   /** The panel to open beside the diagram, if any. */
   readonly side: LessonSidePanel | null;
+  /** True if a phone opens that panel too, in place of the diagram. */
+  readonly isSideFirst?: boolean;
   /** Whether to show each node's key-value data under the logs. */
   readonly data: boolean;
   /** Whether the user can act on nodes and messages, and let time run. */
@@ -21,7 +23,7 @@ const CLIENT_COMMANDS: readonly CommandType[] = ['propose', 'read', 'startClient
 const TOOL_COMMANDS: readonly CommandType[] = ['partition', 'cut', 'heal', 'network', 'disk', 'addNode', 'change'];
 
 /** Infers which UI elements the lesson step at index `at` needs, from keywords in its text and from the commands in its solution. */
-export function lessonStepUiNeeds({ steps }: Lesson, at: number): LessonStepUiNeeds {
+export function lessonStepUiNeeds({ steps, logsFirst }: Lesson, at: number): LessonStepUiNeeds {
   const step = steps[at];
   if (step === undefined) throw new RangeError(`the lesson has no step ${at + 1}`);
   if (step.kind === 'play') return { side: step.panel, data: true, acts: true, client: true, tools: true };
@@ -33,6 +35,7 @@ export function lessonStepUiNeeds({ steps }: Lesson, at: number): LessonStepUiNe
   const logs = (data || /\b(logs?|entry|entries)\b/i.test(text)) && scene.some(hasEntries);
   return {
     side: logs || client || step.panel !== 'logs' ? step.panel : null,
+    ...(logsFirst === true && step.kind !== 'do' && { isSideFirst: true }),
     data,
     acts: step.kind === 'do',
     client,

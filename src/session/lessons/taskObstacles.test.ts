@@ -39,3 +39,10 @@ it.each([
   const { task, seen } = attempt('nobody-lasts', { type: 'crash', node: 'S1' }, { type: 'restart', node: 'S1', bugs: [bug] });
   expect(findTampering(task, seen)).toBe(found);
 });
+
+it.each(['what-the-client-sees', 'figure-7'])('%s is a dead end after each miss, and after no solution', (lesson) => {
+  const { task } = attempt(lesson);
+  const isDeadEnd = (steps: readonly ScenarioStep[]) => findRuledOutGoal(task, simulateLessonActions(task.run, task.at, steps)) !== null;
+  expect([[], task.solve, ...task.ways].map(isDeadEnd)).not.toContain(true);
+  expect(task.misses.map(isDeadEnd)).not.toContain(false);
+});

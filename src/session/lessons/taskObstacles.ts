@@ -30,8 +30,9 @@ export function findTampering({ run, solve, ways }: TaskLessonStep, { events }: 
   return null;
 }
 
-/** Returns the text of the first goal that the task needs and that a past event has ruled out, or null. */
-export function findRuledOutGoal({ goals, done }: TaskLessonStep, context: LessonConditionContext): string | null {
+/** Returns the text of a goal that the task needs and that a past event, or the task's `tooLate` condition, has ruled out. Otherwise null. */
+export function findRuledOutGoal({ goals, done, tooLate }: TaskLessonStep, context: LessonConditionContext): string | null {
+  if (tooLate !== null && conditionHolds(tooLate, context)) return goals.at(-1)?.text ?? null;
   if (done !== null && !isRuledOut(done, context)) return null;
   return goals.find(({ when }) => isRuledOut(when, context))?.text ?? null;
 }

@@ -116,7 +116,8 @@ export function findNextStoryPause({ story, frame }: Pick<ClusterState, 'story' 
 export function findPassedPausePoint(before: Pick<ClusterState, 'story' | 'frame'>, frame: Frame): StoryPlaybackPosition | null {
   const stop = findNextStoryPause(before);
   const storyStop = stop !== null && hasPlaybackReachedMoment(frame, stop) ? stop : null;
-  if (isPlayingPredictionResult(before) || !shouldPauseForViolation(before.frame, frame)) return storyStop;
+  // The text of a lesson's step describes its whole segment.
+  if ((stop !== null && isLessonRun(before)) || !shouldPauseForViolation(before.frame, frame)) return storyStop;
   const latest = latestViolation(frame);
   if (stop !== null && latest !== null && playsPastViolation(before.story, latest)) return storyStop;
   const violation = { event: latest?.event ?? frame.eventCount, time: 0 };

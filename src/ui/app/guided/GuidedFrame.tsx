@@ -15,7 +15,7 @@ import {
 import { useAllWords } from '../../state/language.tsx';
 import { useLayoutState } from '../../state/layoutStore.ts';
 import { showOverlayPage } from '../../state/mode.ts';
-import { usePage, usePageState } from '../../state/PageProvider.tsx';
+import { useClusterState, usePage, usePageState } from '../../state/PageProvider.tsx';
 import { navigateToOwnRun } from '../../state/runPreview.ts';
 import { selectPanel, uiStore } from '../../state/uiStore.ts';
 import { Frame } from '../frame/Frame.tsx';
@@ -54,6 +54,7 @@ export function GuidedFrame({ label, scene, title, more = [], leavesTo, needs, k
   const { frame: words } = useAllWords();
   const everything = useShowsEverything();
   const isDesktop = useLayoutState(({ layout }) => layout === 'desktop');
+  const hasManyNodes = useClusterState(({ frame }) => frame.nodes.length > 5);
   const [allToolsIn, setAllToolsIn] = useState<string | null>(null);
   const hasAllTools = allToolsIn === scene;
   const { acts, tools, client, data } = hasAllTools ? allNeeds : needs;
@@ -62,7 +63,7 @@ export function GuidedFrame({ label, scene, title, more = [], leavesTo, needs, k
     [data, everything],
   );
   const { selected } = useSidePanelTabs(panels);
-  const writes = useScene(scene, needs.side);
+  const writes = useScene(scene, needs);
   useTemporaryPart('knows', knows, title.name);
   useTemporaryPart('timeline', false, title.name);
   const showsSide = usePartShown('side');
@@ -74,7 +75,7 @@ export function GuidedFrame({ label, scene, title, more = [], leavesTo, needs, k
   return (
     <Frame
       columnWidth="wide"
-      phoneTextShare={acts ? 36 : title.progress?.menu === undefined ? 48 : 42}
+      phoneTextShare={acts || (needs.isSideFirst === true && hasManyNodes) ? 36 : title.progress?.menu === undefined ? 48 : 42}
       bar={
         <TopBar>
           <OpenRunTitle {...title} more={needs.client && needs.tools ? more : [...more, allTools]} onLeave={() => void leave()} />
@@ -107,7 +108,7 @@ function useTemporaryPart(part: FramePart, shown: boolean, name: string): void {
 }
 
 /** Resets the tool and the side panel whenever `scene` changes. Returns true while the user is writing a request. */
-function useScene(scene: string, side: LessonStepUiNeeds['side']): boolean {
+function useScene(scene: string, { side, isSideFirst = false }: LessonStepUiNeeds): boolean {
   const page = usePage();
   const phone = useLayoutState((state) => state.phone);
   const writes = usePageState((state) => state.tool === 'client');
@@ -117,13 +118,13 @@ function useScene(scene: string, side: LessonStepUiNeeds['side']): boolean {
     page.setTool('select');
     if (special) selectPanel(side);
     // A link may have asked for a particular panel.
-    showPart('side', !phone && (side !== null || (uiStore.getState().panel ?? 'logs') !== 'logs'));
+    showPart('side', (!phone || isSideFirst) && (side !== null || (uiStore.getState().panel ?? 'logs') !== 'logs'));
     return () => {
       // Don't leave a special panel, such as the raftos lab's terminals, selected for the next run.
       if (special && page.first.store.getState().title !== title) selectPanel('logs');
       showPart('side', false);
     };
-  }, [page, scene, side, phone]);
+  }, [page, scene, side, isSideFirst, phone]);
   useLayoutEffect(() => {
     if (writes) showPart('side');
   }, [writes]);

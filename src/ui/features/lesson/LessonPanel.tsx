@@ -224,9 +224,12 @@ function PracticeStep({ view: { lesson, at }, step }: { view: OpenLessonState; s
   const solution = useTaskSolution(step);
   const goals = useTaskGoals(step, solution);
   const done = solution !== null;
-  const actions = useClusterState(({ frame, story }) => solution?.actions ?? frame.moment.commands - (story?.lesson?.begins.commands ?? 0));
+  const actions = useClusterState(
+    ({ frame, story }) => solution?.actions ?? Math.max(0, frame.moment.commands - (story?.lesson?.begins.commands ?? 0)),
+  );
   const inProgress = useIsTaskInProgress(step);
-  const unmetGoal = goals.find(({ reached }) => !reached)?.text ?? null;
+  // With a `done` condition, the earlier goals describe only one of the ways.
+  const unmetGoal = goals.filter(({ reached }) => !reached).at(step.done === null ? 0 : -1)?.text ?? null;
   useUnmetGoalOverlays(wanted, done);
   const solvedByUser = done && !help.includes('solve');
   useEffect(() => {
@@ -271,6 +274,7 @@ function PracticeStep({ view: { lesson, at }, step }: { view: OpenLessonState; s
       )}
       {!done && help.includes('hint') && <AnswerFeedbackText className={body.words}>{step.hint}</AnswerFeedbackText>}
       {!done && help.includes('show') && <AnswerFeedbackText className={body.words}>{step.show.text}</AnswerFeedbackText>}
+      {done && unmetGoal !== null && <p className={body.words}>{words.otherWay}</p>}
       {done && step.after !== null && <AnswerFeedbackText className={body.after}>{step.after}</AnswerFeedbackText>}
     </>
   );

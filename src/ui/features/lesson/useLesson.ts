@@ -3,11 +3,13 @@
 import { useEffect, useLayoutEffect, useMemo } from 'react';
 import type { CourseLesson } from '../../../scenarios/course.ts';
 import type { LessonStep, TaskLessonStep } from '../../../scenarios/lesson/lessonDocument.ts';
+import { eventAt } from '../../../session/facts/eventWindow.ts';
 import { isRunFollowingStory } from '../../../session/facts/story/storyMoments.ts';
 import { buildLessonConditionContext } from '../../../session/lessons/conditions.ts';
 import { simulateLessonSegment } from '../../../session/lessons/lessonRun.ts';
 import { type GoalStatus, goalStatus } from '../../../session/lessons/practice.ts';
 import { findTaskSolution, type TaskSolution } from '../../../session/lessons/taskSolution.ts';
+import type { TraceEvent } from '../../../trace/event.ts';
 import { findLesson, updateLessonAttempt, useLessonAttempt, useLessonQuestionPhase } from '../../state/lessons/lessonNavigation.ts';
 import { useCluster, useClusterState } from '../../state/PageProvider.tsx';
 import { setPredictedLog } from '../../state/highlights.ts';
@@ -52,13 +54,19 @@ export function useHasStepPlayed(step: LessonStep | null): boolean {
   return useClusterState(({ frame }) => frame.eventCount >= lastEvent);
 }
 
-/** Returns whether `step` describes one particular run, unlike a task or free play, and the user has changed that run. */
+/** Returns whether the user has changed the run that `step` describes. A task describes only the part before its start. */
 export function useHasChangedRun(step: LessonStep): boolean {
+  const beforeTask = useMemo(() => (step.kind === 'do' ? simulateLessonSegment(step.run, 0, step.at).events : []), [step]);
   return useClusterState(({ story, frame, events }) => {
-    if (story === null || step.kind === 'do' || step.kind === 'play') return false;
+    if (story === null || step.kind === 'play') return false;
+    if (step.kind === 'do') return frame.branch !== 0 && beforeTask.some((original) => isReplaced(original, eventAt(events, original.id)));
     // A command at the step's end starts no branch, because there are no later events to keep.
     return !isRunFollowingStory(story, frame) || events.some(({ id, kind }) => id > story.end.event && kind === 'command');
   });
+}
+
+function isReplaced({ time, node, command }: TraceEvent, now: TraceEvent | null): boolean {
+  return now !== null && (now.time !== time || now.node !== node || now.command?.type !== command?.type);
 }
 
 /** Returns the solution of the open task if playback has reached one, or null. Records it in the student's attempt. */

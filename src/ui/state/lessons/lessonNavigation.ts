@@ -230,8 +230,15 @@ export async function openLesson(page: PageController, id: string, at?: number):
   return true;
 }
 
+/** Opens a lesson or, if the student is at work in one of its steps, returns to that run. */
 export function navigateToLesson(page: PageController, id: string): Promise<boolean> {
-  return navigate(page, () => openLesson(page, id));
+  return navigate(page, async () => {
+    const current = page.first.store.getState().story?.lesson;
+    const kind = current?.id === id && !isLessonSummaryShown(id) ? findLesson(id)?.steps[current.step]?.kind : undefined;
+    if (lessonProgressOf(id) === null || (kind !== 'do' && kind !== 'play')) return openLesson(page, id);
+    revealOpenedRun();
+    return true;
+  });
 }
 
 /** Opens a step of a lesson, in the state in which the student left it. */
