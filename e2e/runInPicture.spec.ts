@@ -63,6 +63,18 @@ test('a picture of the logs has their notes, and one of a comparison names its c
   await expect(page.locator('[data-print]')).toContainText('those of cluster A');
 });
 
+test('a handout has all its pages, and a column for each index', { tag: '@full' }, async ({ page }) => {
+  await Playground.openDefault(page, './#scenario=figure-7');
+  await page.emulateMedia({ media: 'print' });
+  await expect(page.locator('[data-print] table').first().getByRole('columnheader')).toHaveCount(12);
+  const countPages = async () => (await page.pdf({ width: '210mm', height: '100mm' })).toString('latin1').match(/\/Type \/Page\b/g)?.length;
+  const pages = await countPages();
+  expect(pages).toBeGreaterThan(2);
+  await page.emulateMedia({ media: null });
+  await expect(page.locator('[data-print]')).toHaveCount(0);
+  expect(await countPages()).toBe(pages);
+});
+
 test.describe('with everything shown', { tag: '@full' }, () => {
   test.use({ everything: true });
 

@@ -1,14 +1,13 @@
 /** Renders the handout that is printed in place of the interactive page. */
-import { useLayoutEffect } from 'react';
-import { createPortal } from 'react-dom';
-import type { Term } from '../../../raft/types.ts';
-import { termColorsAt, handoutLogsAt, type HandoutNodeLog } from '../../../session/facts/handout.ts';
+import { useEffect, useLayoutEffect, useState } from 'react';
+import { createPortal, flushSync } from 'react-dom';
+import { termColorsAt, handoutLogsAt } from '../../../session/facts/handout.ts';
 import { isRunFollowingStory } from '../../../session/facts/story/storyMoments.ts';
 import type { EventId } from '../../../trace/ids.ts';
-import { termColorVars } from '../../components/termColors.ts';
 import { useCluster, usePageState } from '../../state/PageProvider.tsx';
 import { useMediaQuery } from '../../state/layoutStore.ts';
 import { useAllWords } from '../../state/language.tsx';
+import { HandoutKey, HandoutLogs, picturesPerRow } from './HandoutLogs.tsx';
 import styles from './Handout.module.css';
 
 /**
@@ -16,8 +15,7 @@ import styles from './Handout.module.css';
  * text and the logs at the chapter's end; otherwise it shows the current logs.
  */
 export function Handout() {
-  const printing = useMediaQuery('print');
-  return printing ? createPortal(<HandoutSheet />, document.body) : null;
+  return useIsPrinting() ? createPortal(<HandoutSheet />, document.body) : null;
 }
 
 function HandoutSheet() {
@@ -37,6 +35,9 @@ function HandoutSheet() {
           name,
           text,
         }));
+  const allLogs = pictures.map(({ event }) => handoutLogsAt(state, event) ?? []);
+  // A term has the same colour in every picture.
+  const colors = termColorsAt(state, pictures.at(-1)?.event ?? 0);
   return (
     <article className={styles.sheet} data-print>
       <header>
@@ -44,39 +45,19 @@ function HandoutSheet() {
         {printedStory !== null && printedStory.description !== null && <p>{printedStory.description}</p>}
         {isCompared && <p>{words.onlyFirstCluster}</p>}
       </header>
-      <div className={styles.pictures}>
-        {pictures.map(({ event, letter, name, text }) => {
-          const logs = handoutLogsAt(state, event);
-          return (
-            <section key={`${letter} ${event}`}>
-              {logs !== null && <Logs logs={logs} coloured={termColorsAt(state, event)} />}
-              <h2>
-                {letter} {name}
-              </h2>
-              {text.map((paragraph, i) => (
-                <p key={i}>{paragraph}</p>
-              ))}
-            </section>
-          );
-        })}
-        <section>
-          <h2>{words.marks}</h2>
-          <ul className={styles.marks}>
-            <li>
-              <i className={styles.cell} data-committed style={termColorVars(2, [1, 2])}>
-                2
-              </i>{' '}
-              {words.committed}
-            </li>
-            <li>
-              <i className={styles.cell} style={termColorVars(2, [1, 2])}>
-                2
-              </i>{' '}
-              {words.onDisk}
-            </li>
-          </ul>
-          <p>{words.numbers}</p>
-        </section>
+      <div className={styles.pictures} style={{ gridTemplateColumns: `repeat(${picturesPerRow(allLogs)}, 1fr)` }}>
+        {pictures.map(({ event, letter, name, text }, at) => (
+          <section key={`${letter} ${event}`}>
+            <HandoutLogs logs={allLogs[at] ?? []} colors={colors} />
+            <h2>
+              {letter} {name}
+            </h2>
+            {text.map((paragraph, i) => (
+              <p key={i}>{paragraph}</p>
+            ))}
+          </section>
+        ))}
+        <HandoutKey hasSnapshots={allLogs.some((logs) => logs.some(({ compacted }) => compacted > 0))} />
       </div>
       {printedStory !== null && printedStory.ending !== null && printedStory.ending.saw !== null && (
         <p className={styles.saw}>{printedStory.ending.saw}</p>
@@ -106,27 +87,14 @@ function useLightTheme(): void {
   }, []);
 }
 
-function Logs({ logs, coloured }: { logs: readonly HandoutNodeLog[]; coloured: readonly Term[] }) {
-  const { handout: words } = useAllWords();
-  return (
-    <table className={styles.logs}>
-      <tbody>
-        {logs.map(({ node, status, role, old, compacted, entries }) => (
-          <tr key={node} data-down={status === 'down' || undefined}>
-            <th scope="row">
-              {node} <span>{status === 'up' ? words.role(role, old) : words.status[status]}</span>
-            </th>
-            <td>
-              {compacted > 0 && <span>≤{compacted} </span>}
-              {entries.map(({ index, term, committed }) => (
-                <i key={index} className={styles.cell} data-committed={committed || undefined} style={termColorVars(term, coloured)}>
-                  {term}
-                </i>
-              ))}
-            </td>
-          </tr>
-        ))}
-      </tbody>
-    </table>
-  );
+/** Returns whether the page is being printed. Browsers count the pages before the media query changes, so that alone is too late. */
+function useIsPrinting(): boolean {
+  const [isPrinting, setPrinting] = useState(false);
+  useEffect(() => {
+    const listening = new AbortController();
+    window.addEventListener('beforeprint', () => flushSync(() => setPrinting(true)), { signal: listening.signal });
+    window.addEventListener('afterprint', () => setPrinting(false), { signal: listening.signal });
+    return () => listening.abort();
+  }, []);
+  return useMediaQuery('print') || isPrinting;
 }
