@@ -7,58 +7,13 @@ import { assert, describe, expect, it } from 'vitest';
 import { bugNames } from '../bugs/registry.ts';
 import { challengeLessons, courseLessons, findTheBugLessons } from '../scenarios/course.ts';
 import type { Scenario } from '../scenarios/decodedScenario.ts';
-import type {
-  TaskLessonStep,
-  MultipleChoiceOption,
-  PredictionLessonStep,
-  RevealAnswerLessonStep,
-} from '../scenarios/lesson/lessonDocument.ts';
-import { correctAnswerOf, findRulesBehindAnswer, feedbackForAnswer, correctOptionIndexes } from '../session/lessons/lessonAnswers.ts';
-import { conditionHolds, type LessonConditionContext } from '../session/lessons/conditions.ts';
-import { simulateLessonActions, type LessonRunSegment, simulateLessonSegment } from '../session/lessons/lessonRun.ts';
-import { isPracticeStepDone } from '../session/lessons/practice.ts';
+import { findLessonStepProblems } from '../cli/reports/lessonProblems.ts';
+import { correctAnswerOf, findRulesBehindAnswer } from '../session/lessons/lessonAnswers.ts';
+import { conditionHolds } from '../session/lessons/conditions.ts';
+import { simulateLessonActions, simulateLessonSegment } from '../session/lessons/lessonRun.ts';
 import { readLesson } from '../scenarios/lesson/readLesson.ts';
 import cutInTwo from '../scenarios/lessons/06-cut-in-two.json' with { type: 'json' };
 import { sampleForTestTier } from './sweep.ts';
-
-/** The texts of the correct options. */
-const right = (options: readonly MultipleChoiceOption[], seen: LessonConditionContext): string[] =>
-  correctOptionIndexes(options, seen).map((i) => options[i]?.text ?? '');
-
-function checkPrediction(step: PredictionLessonStep): void {
-  const { run, at, until, asks } = step;
-  if (asks.by === 'choice') expect(right(asks.options, simulateLessonSegment(run, at, until)), step.question).toHaveLength(1);
-  const answer = correctAnswerOf(step);
-  expect(feedbackForAnswer(step, answer, answer), step.question).not.toBe('');
-  if (asks.by !== 'numbers' && asks.by !== 'drawing') return;
-  // The correct answer must not get the feedback for an anticipated mistake.
-  expect(
-    asks.slips.map(({ because }) => because),
-    step.question,
-  ).not.toContain(feedbackForAnswer(step, answer, answer));
-}
-
-function checkReveal(step: RevealAnswerLessonStep): void {
-  expect(() => findRulesBehindAnswer(step)).not.toThrow();
-  if (step.saw.length > 0) expect(right(step.saw, simulateLessonSegment(step.run, step.at, step.until)), step.title).toHaveLength(1);
-}
-
-function checkGoals(step: TaskLessonStep): void {
-  const { run, at, goals, title, solve, ways, misses } = step;
-  const after = (steps: TaskLessonStep['solve']): LessonRunSegment => {
-    const seen = simulateLessonActions(run, at, steps);
-    expect(seen.ineffectiveSteps, `${title}: steps that had nothing to do`).toBe(0);
-    return seen;
-  };
-  expect(isPracticeStepDone(step, after([])), `${title}: done before anybody acts`).toBe(false);
-  expect(
-    goals.filter(({ when }) => !conditionHolds(when, after(solve))).map(({ text }) => text),
-    `${title}: not reached by solve`,
-  ).toEqual([]);
-  for (const steps of [solve, ...ways]) expect(isPracticeStepDone(step, after(steps)), `${title}: ${JSON.stringify(steps)}`).toBe(true);
-  for (const steps of misses) expect(isPracticeStepDone(step, after(steps)), `${title}: done by ${JSON.stringify(steps)}`).toBe(false);
-  expect([ways.length, misses.length], `${title}: another way, and a miss`).not.toContain(0);
-}
 
 it.each([
   ['lesson', courseLessons],
@@ -88,9 +43,9 @@ describe.each(
   ),
 )('%s', (_name, { id, steps }) => {
   it.each(steps.map((step, i) => [i + 1, step.kind, step] as const))('step %d (%s)', (_number, _kind, step) => {
-    if (step.kind === 'predict') checkPrediction(step);
-    if (step.kind === 'reveal') checkReveal(step);
-    if (step.kind === 'do') checkGoals(step);
+    expect(findLessonStepProblems(step)).toEqual([]);
+    if (step.kind === 'reveal') expect(() => findRulesBehindAnswer(step)).not.toThrow();
+    if (step.kind === 'do') expect([step.ways.length, step.misses.length], 'another way, and a miss').not.toContain(0);
   });
 
   it('has a task step, and a prediction step unless it is a challenge', () => {
@@ -139,7 +94,7 @@ describe.each(sampleForTestTier(findTheBugLessons, 6).map((hunt) => [hunt.bug.na
     const broken = (run: Scenario): readonly string[] => simulateLessonSegment(run, show.at, show.until).broken;
 
     it('has exactly one correct answer', () => {
-      checkPrediction(question);
+      expect(findLessonStepProblems(question)).toEqual([]);
     });
 
     // bugZoo.test.ts checks the liveness bugs on these same runs.

@@ -6,6 +6,7 @@ import { decodeJsonFile } from '../io/files.ts';
 import { joinLines } from '../io/terminal.ts';
 import { defineCommand, EXIT_CODES } from '../parser/command.ts';
 import { ArgumentError } from '../parser/usageError.ts';
+import { findLessonStepProblems } from '../reports/lessonProblems.ts';
 import { formatLessonLines } from '../reports/lessonReport.ts';
 import { formatBundledList } from '../reports/listReport.ts';
 
@@ -18,7 +19,8 @@ export const printLessonCommand = defineCommand(
     operands: { FILE: 'A lesson file; - is standard input', NAME: 'A bundled lesson or challenge' },
     maxOperands: 1,
     options: { list: { help: 'List the bundled lessons and challenges' }, json: { help: 'With --list: print JSON' } },
-    examples: [['first-election', 'Print the first lesson of the course']],
+    examples: [['first-election', 'Print the lesson on the first election']],
+    exitCodes: '0: no problem was found. 1: a question or a task doesn’t work as written. 2: invalid input.',
   },
   async ({ options, operands: [file] }, terminal) => {
     if (options.list) {
@@ -30,6 +32,8 @@ export const printLessonCommand = defineCommand(
     const source = await readFileOrExample(file, 'lesson', bundledLessons);
     const lesson = typeof source === 'string' ? readLesson(decodeJsonFile(file, () => parseJson(source))) : source;
     terminal.print(joinLines(formatLessonLines(lesson, terminal.isInteractive)));
-    return EXIT_CODES.ok;
+    const problems = lesson.steps.flatMap((step, i) => findLessonStepProblems(step).map((problem) => `Step ${i + 1}: ${problem}`));
+    for (const problem of problems) terminal.printError(problem);
+    return problems.length === 0 ? EXIT_CODES.ok : EXIT_CODES.failed;
   },
 );

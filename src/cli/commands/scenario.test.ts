@@ -316,3 +316,22 @@ describe('an output file', () => {
     expect((await run(election, '--trace', at('one'), '--schedule', at('two'))).status).toBe(0);
   });
 });
+
+it.each([
+  [{ time: 150 }, 'figure-7', ''],
+  [{ time: 900 }, 'figure-7', 'warning: the chapter “B” ends at 900 ms, after the run (200 ms)'],
+  [{ step: 1 }, 'figure-7', 'warning: the chapter “B” ends at 50 ms, before the previous chapter (100 ms)'],
+  [{ step: 2 }, 'figure-9', 'warning: "try" names “figure-9”, which isn’t in --list'],
+])('checks a story whose second chapter ends at %j, and which links to %s', async (until, name, warning) => {
+  const chapters = [
+    { name: 'A', text: 'One.', until: { time: 100 } },
+    { name: 'B', text: 'Two.', until },
+  ];
+  const ending = { try: [{ text: 'More', scenario: name }] };
+  const { status, stderr } = await scenario([fileOf({ ...head, network: {}, steps: [{ run: 50 }, { run: 150 }], chapters, ending })]);
+  expect([status, stderr.trim()]).toEqual([0, warning]);
+});
+
+it('says that a lesson file isn’t a scenario', async () => {
+  expect((await scenario([join(root, 'src/scenarios/lessons/04-a-write.json')])).stderr).toContain('found a lesson');
+});

@@ -15,6 +15,7 @@ import {
   buildExplicitEventSchedule,
 } from '../../scenarios/schedule/schedule.ts';
 import { createSameThreadSimulation } from '../../session/engine/inlineWorld.ts';
+import { ChapterEndTracker } from '../../session/engine/scenarioDocuments.ts';
 import type { EventId } from '../../trace/ids.ts';
 import type { WorkProgress } from '../../trace/workProgress.ts';
 import { bundledScenarios, readFileOrExample } from '../io/bundled.ts';
@@ -28,6 +29,7 @@ import { ArgumentError, UsageError } from '../parser/usageError.ts';
 import { integerParser } from '../parser/values.ts';
 import { formatBundledList } from '../reports/listReport.ts';
 import { formatScenarioProblems, formatScenarioSummary } from '../reports/scenarioReport.ts';
+import { findStoryWarnings } from '../reports/storyWarnings.ts';
 import { codeNotAllowedError, ALLOW_USER_CODE_OPTION } from '../userCode/codeOptions.ts';
 
 const OPTIONS = {
@@ -79,10 +81,14 @@ async function runAndReport(scenario: Scenario, options: OptionValues<typeof OPT
   const traceFile = trace === undefined ? null : runFileOperation(trace, 'write', (path) => openTraceFileWriter(path, full));
   const world = createSameThreadSimulation(scenario.setup, { listener: (event) => traceFile?.add(event) });
   traceFile?.begin(world.simulation, () => world.violations());
+  const ends = new ChapterEndTracker(world.simulation, scenario.story.chapters);
+  const stepEnds: number[] = [];
+  const work = runScenarioResumable(scenario, world, englishScenarioReasonFormatter, (step) => {
+    ends.afterStep(step);
+    stepEnds[step] = ends.now().time;
+  });
   // The trace ends with a whole line, also after Ctrl+C.
-  const outcome = await runInterruptibly(runScenarioResumable(scenario, world, englishScenarioReasonFormatter), terminal).finally(() =>
-    traceFile?.close(),
-  );
+  const outcome = await runInterruptibly(work, terminal).finally(() => traceFile?.close());
   if (outcome === null) return EXIT_CODES.interrupted;
   const { eventCount, observed } = world.simulation;
   if (schedule !== undefined) {
@@ -98,6 +104,7 @@ async function runAndReport(scenario: Scenario, options: OptionValues<typeof OPT
   );
   if (full && trace === undefined) printError('note: --full says what the lines of --trace carry; without --trace it changes nothing');
   if (isJson) for (const line of formatScenarioProblems(scenario, outcome)) printError(line);
+  for (const warning of await findStoryWarnings(scenario.story, ends.chapters(), stepEnds)) printError(`warning: ${warning}`);
   if (!outcome.ok) return EXIT_CODES.failed;
   return outcome.undecided ? EXIT_CODES.undecided : EXIT_CODES.ok;
 }

@@ -62,7 +62,9 @@ export function decodeScenario(text: string): Scenario {
  * @throws ScenarioError
  */
 export function readScenario(input: JsonValueWithPath): Scenario {
-  const version = readObjectFields(input, null, 'a scenario (an object)').at('version');
+  const all = readObjectFields(input, null, 'a scenario (an object)');
+  if (all.has('runs') && all.has('card')) throwUnexpectedValue(input, 'a scenario', 'a lesson, which has to be built into the site');
+  const version = all.at('version');
   if (version.value !== SCENARIO_VERSION) throwUnexpectedValue(version, `the version ${SCENARIO_VERSION}`);
   const fields = readObjectFields(input, [
     'version',

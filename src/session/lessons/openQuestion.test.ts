@@ -3,7 +3,7 @@
  * Figure 8 question in seven places.
  */
 import { beforeEach, describe, expect, it } from 'vitest';
-import { courseLessons } from '../../scenarios/course.ts';
+import { courseLessons, findTheBugLessons } from '../../scenarios/course.ts';
 import { sampleForTestTier } from '../../testing/sweep.ts';
 import { clusterHeadlineFacts } from '../facts/headline/headlineFacts.ts';
 import type { PageController } from '../contract/page.ts';
@@ -92,4 +92,13 @@ it('stepping forward from a question shows conclusions, and stepping back hides 
   page.stepBack();
   await waitForEngines();
   expect(state().frame.hidesConclusions).toBe(true);
+});
+
+it.each(sampleForTestTier(findTheBugLessons, 1))('$id plays past its violations, to the end that its text describes', async (lesson) => {
+  const [{ run, at, until }] = lesson.steps;
+  const segment = simulateLessonSegment(run, at, until);
+  await page.openSavedRun(lessonStepToSavedRun({ lesson, at: 0, segment, shown: 'plain' }));
+  page.play();
+  while (page.store.getState().playing) await bench.frame(FRAME_MS);
+  expect(state().frame.eventCount).toBe(segment.to);
 });
