@@ -1,6 +1,6 @@
 /** Decides what a member's absence was, and how certain that is, from the lines that memberStates.ts collected during it. */
 import type { LogTimeMs } from '../timestamps.ts';
-import { buildLeaderLossStatement, type EvidenceIndex, type LossEvidenceLine } from './evidenceIndex.ts';
+import { buildLeaderLossStatement, type EvidenceIndex, loggedActivityStartTime, type LossEvidenceLine } from './evidenceIndex.ts';
 import type { LeaderLossStatement, MemberState, MemberStateSpan } from './leaderReport.ts';
 import { logIncludesStepDowns } from './logCoverage.ts';
 
@@ -82,7 +82,7 @@ const REFUSAL_DELAY_MS = 12_000;
 /** A line this close to the start of a silence may have been logged before it. */
 const MARGIN_MS = 200;
 
-type Finding = Pick<MemberStateSpan, 'state' | 'certain' | 'alternatives' | 'evidence'> & { readonly until?: LogTimeMs };
+type Finding = Pick<MemberStateSpan, 'state' | 'certain' | 'alternatives' | 'evidence'> & Partial<Pick<MemberStateSpan, 'from' | 'until'>>;
 
 /** An absence, together with its end so far. `back` is the line that shows the member's return, if it has returned. */
 interface EndedAbsence extends Absence {
@@ -247,7 +247,11 @@ function asFrozen(evidence: EvidenceIndex, absence: EndedAbsence): Finding | und
   const statements = [...errorStatements(absence), ...silence];
   if (!isSameProcess) return { state: 'unreachable', certain: false, alternatives: ['frozen', 'down'], evidence: statements };
   const certain = wasLeader && isUnfiltered && logIncludesStepDowns(evidence, member) && errors.length > 0 && !isDiskSlow;
-  return { state: 'frozen', certain, alternatives: certain ? [] : ['unreachable'], evidence: statements, until: woke.at };
+  // If no successor could be elected, the first sign of the freeze came late, and the leader's own report dates it better.
+  const [late] = evidence.find('lateHeartbeat', woke.at, woke.latest + MARGIN_MS, member);
+  const stalledAt = late === undefined ? Infinity : Math.max(last.at, loggedActivityStartTime(late));
+  const from = absence.since.at - stalledAt > silenceLimitMs(evidence) ? stalledAt : absence.since.at;
+  return { state: 'frozen', certain, alternatives: certain ? [] : ['unreachable'], evidence: statements, from, until: woke.at };
 }
 
 /** The member is certain to have been cut off only if it kept logging. Otherwise the lines just show that it didn't answer. */

@@ -7,10 +7,20 @@
  */
 import type { LogTimeMs } from '../timestamps.ts';
 import { type Absence, classifyAbsence, isDown, keepEnds, newAbsence, reportsLeaderLoss, showsStarts, silenceLimitMs } from './absences.ts';
+import {
+  hasLapsed,
+  isTimeoutHealedAtOnce,
+  isTimeoutOnWaking,
+  isWriterCutOff,
+  ORDER_MS,
+  REPEAT_MS,
+  STALE_ERROR_MS,
+} from './connectionErrors.ts';
 import type { LeaderLossEvidenceKind } from './evidence.ts';
 import { buildLeaderLossStatement, type EvidenceIndex, type LossEvidenceLine, type MemberLogLine } from './evidenceIndex.ts';
 import type { MemberStateSpan } from './leaderReport.ts';
 import { estimateClusterSize } from './logCoverage.ts';
+import { findUnnoticedStall } from './silentMembers.ts';
 import { MAX_MEMBERS, WAKING_MS } from './stateIndex.ts';
 
 interface TrackedMember {
@@ -43,40 +53,6 @@ const CONTACT_KINDS = kinds('heard', 'linkUp', 'follows', 'votes');
 
 /** An upper bound on the length of a shutdown. etcd tries for 7 s to transfer leadership before it exits. */
 const SHUTDOWN_MS = 15_000;
-/** etcd's prober repeats its last error for this long after the fault is over, and old connections time out within it. */
-const STALE_ERROR_MS = 6000;
-/** Lines of different members that are closer than this may be in the wrong order. */
-const ORDER_MS = 200;
-/** Errors about a member that stays unreachable are repeated within this time. */
-const REPEAT_MS = 35_000;
-
-/** Returns whether an absence rests only on errors that are no longer repeated, and so say nothing about `time`. */
-function hasLapsed(evidence: EvidenceIndex, absence: Absence, time: LogTimeMs): boolean {
-  if (evidence.parts.profile.reportsErrorsOnce === true) return false;
-  const { errors, shownAt, isOverdueByRaft, declared } = absence;
-  return errors.length > 0 && time - shownAt > REPEAT_MS && !isOverdueByRaft && declared === undefined && !isDown(absence);
-}
-
-/** Returns whether the writer of a timeout lost more connections at that time than its peer did, so that the fault is at its own end. */
-function isWriterCutOff(evidence: EvidenceIndex, { by, peer = by, at, error }: LossEvidenceLine): boolean {
-  if (evidence.parts.profile.reportsErrorsOnce !== true || error !== 'timeout') return false;
-  const lostBy = (member: string): number => {
-    const timeouts = evidence.find('link', at - REPEAT_MS, at + REPEAT_MS, member).filter((line) => line.error === 'timeout');
-    return new Set(timeouts.map((line) => line.peer)).size;
-  };
-  const lost = lostBy(by);
-  const witnesses = evidence.find('link', at - REPEAT_MS, at + REPEAT_MS).filter((line) => line.peer === by && line.error === 'timeout');
-  return lost > lostBy(peer) && witnesses.some((line) => lostBy(line.by) < lost);
-}
-
-/** Both ends of a silent etcd connection time out together. Returns whether this end logs that much later, and nothing in between. */
-function isTimeoutOnWaking(evidence: EvidenceIndex, { errors }: Absence, { by, at, error }: LossEvidenceLine): boolean {
-  if (evidence.parts.profile.product !== 'etcd' || error !== 'timeout') return false;
-  const first = errors.find((line) => line.error === 'timeout');
-  if (first === undefined || at - first.latest <= STALE_ERROR_MS) return false;
-  const isMutual = evidence.find('link', at, at + ORDER_MS, by).some((line) => line.peer === first.by && line.error === 'timeout');
-  return isMutual && (evidence.lineBefore(by, at - ORDER_MS)?.at ?? Infinity) < first.at - WAKING_MS;
-}
 
 /** Returns the spans of all members, member by member and in time order. Empty unless the logs are server logs with times. */
 export function trackMemberStates(evidence: EvidenceIndex): MemberStateSpan[] {
@@ -143,6 +119,7 @@ class MemberStateTracker {
     if (kind === 'termReset') [this.#ledTerm, member.lastLedTerm] = [Math.min(this.#ledTerm, 0), undefined];
     if (!PROCESS_KINDS.has(kind)) return;
     const wasCandidate = member.leaderless !== undefined && member.leaderless.at < item.at - ORDER_MS;
+    this.#noteUnnoticedStall(member, item);
     if (member.absence !== undefined) this.#onLineWhileAbsent(member, member.absence, item);
     if (kind === 'lateHeartbeat' || kind === 'pause') this.#onStallReported(member, item);
     if (kind === 'won' || kind === 'follows' || kind === 'quorumLost') this.#ledTerm = Math.max(this.#ledTerm, item.term ?? 0);
@@ -154,6 +131,17 @@ class MemberStateTracker {
     if (kind === 'won') member.lastLedTerm = item.term;
     if (kind === 'won' || (kind === 'follower' && wasCandidate && member.leaderless === undefined)) this.#onReached(member, item);
     if (member.absence === undefined) this.#sign(member, item);
+  }
+
+  /** A follower that didn't time out while its leader sent no heartbeats was held up too. `item` shows that it is running again. */
+  #noteUnnoticedStall(member: TrackedMember, item: LossEvidenceLine): void {
+    const { follows, absence: known } = member;
+    if (follows === undefined || (known !== undefined && (known.declared !== undefined || isDown(known)))) return;
+    const stall = findUnnoticedStall(this.#evidence, follows, item.at);
+    if (stall === undefined || member.resumedAt > stall.from) return;
+    const absence = (member.absence ??= newAbsence(item));
+    if (stall.dueAt < absence.since.at) absence.since = item.with({ at: stall.dueAt });
+    absence.overdueSince = Math.min(absence.overdueSince ?? Infinity, stall.from);
   }
 
   /** A leader of up to three voters that loses its quorum hears none of the others. */
@@ -255,7 +243,9 @@ class MemberStateTracker {
     // A member that wakes up first reads the messages that have been waiting for it.
     const woke = writer?.resumedAt ?? -Infinity;
     const mayBeOld = item.at - woke < WAKING_MS && (peer.absence?.since.at ?? woke) < woke - WAKING_MS;
-    if (!mayBeOld) this.#onReached(peer, item);
+    if (mayBeOld) return;
+    this.#noteUnnoticedStall(peer, item);
+    this.#onReached(peer, item);
   }
 
   #onReached(member: TrackedMember, item: LossEvidenceLine): void {
@@ -304,6 +294,7 @@ class MemberStateTracker {
     if (reporter.absence?.isConfirmed === true && reporter.leaderless !== undefined) return;
     // A follower that hasn't noticed that its leader stepped down may just have woken, to find that its connections timed out.
     if (reporter.follows?.peer === target.name && target.leaderless !== undefined && this.#isOverdue(reporter, at)) return;
+    if (target.leaderless !== undefined && isTimeoutHealedAtOnce(this.#evidence, item)) return;
     const isWorking = target.follows !== undefined && target.absence === undefined && !this.#isOverdue(target, at);
     const isSeenSince =
       reportsLeaderLoss(this.#evidence, target.name, at) && (target.lastSign?.at ?? -Infinity) > (reporter.leaderless?.latest ?? Infinity);

@@ -1,0 +1,27 @@
+/** Checks the reports on etcd clusters in which most members were frozen or killed together. */
+import { expect, it } from 'vitest';
+import { importNamedTexts, loadExcerpts } from '../../importers/read.testkit.ts';
+import { isMissing, type LeaderChange, type LeaderChangeReport } from '../../importers/why/leaderReport.ts';
+import { lostLeaderWords as words } from './lostLeader.ts';
+
+const recordings = loadExcerpts('etcdLostMajority.txt');
+const filesOf = (name: string) => recordings.get(name) ?? [];
+const reportOf = (name: string, without = 'none') =>
+  importNamedTexts(filesOf(name).filter(([file]) => !file.endsWith(`${without}.log`))).why[0] as LeaderChangeReport;
+const lastChange = ({ changes }: LeaderChangeReport) => changes.at(-1) as LeaderChange;
+const whySoLong = (report: LeaderChangeReport) => words.questions(report, lastChange(report))[1]?.answer;
+const absencesOf = ({ memberStates }: LeaderChangeReport) => memberStates.filter(isMissing).map(words.absence).join('; ');
+
+it.each([
+  ['two-frozen-pre-vote', 'n2', 'n3'],
+  ['two-frozen', 'n3', 'n1'],
+])('names the follower that froze with the leader in %s', (name, frozen, healthy) => {
+  const report = reportOf(name);
+  expect(words.headline(report)).toContain(`${frozen} was probably frozen, so too few nodes were left`);
+  expect(whySoLong(report)).toContain(`${healthy} was probably alone for 8`);
+  expect(absencesOf(report)).not.toContain(healthy);
+});
+
+it('doesn’t blame the healthy node if the frozen leader’s log is missing', () => {
+  expect(absencesOf(reportOf('two-frozen-pre-vote', 'n1'))).not.toContain('n3');
+});

@@ -1,0 +1,48 @@
+/** Decides what a connection error shows: whether it is still current, and which end it is about. */
+import type { LogTimeMs } from '../timestamps.ts';
+import { type Absence, isDown } from './absences.ts';
+import type { EvidenceIndex, LossEvidenceLine } from './evidenceIndex.ts';
+import { WAKING_MS } from './stateIndex.ts';
+
+/** etcd's prober repeats its last error for this long after the fault is over, and old connections time out within it. */
+export const STALE_ERROR_MS = 6000;
+/** Lines of different members that are closer than this may be in the wrong order. */
+export const ORDER_MS = 200;
+/** Errors about a member that stays unreachable are repeated within this time. */
+export const REPEAT_MS = 35_000;
+
+/** Returns whether an absence rests only on errors that are no longer repeated, and so say nothing about `time`. */
+export function hasLapsed(evidence: EvidenceIndex, absence: Absence, time: LogTimeMs): boolean {
+  if (evidence.parts.profile.reportsErrorsOnce === true) return false;
+  const { errors, shownAt, isOverdueByRaft, declared } = absence;
+  return errors.length > 0 && time - shownAt > REPEAT_MS && !isOverdueByRaft && declared === undefined && !isDown(absence);
+}
+
+/** Returns whether the writer of a timeout lost more connections at that time than its peer did, so that the fault is at its own end. */
+export function isWriterCutOff(evidence: EvidenceIndex, { by, peer = by, at, error }: LossEvidenceLine): boolean {
+  if (evidence.parts.profile.reportsErrorsOnce !== true || error !== 'timeout') return false;
+  const lostBy = (member: string): number => {
+    const timeouts = evidence.find('link', at - REPEAT_MS, at + REPEAT_MS, member).filter((line) => line.error === 'timeout');
+    return new Set(timeouts.map((line) => line.peer)).size;
+  };
+  const lost = lostBy(by);
+  const witnesses = evidence.find('link', at - REPEAT_MS, at + REPEAT_MS).filter((line) => line.peer === by && line.error === 'timeout');
+  return lost > lostBy(peer) && witnesses.some((line) => lostBy(line.by) < lost);
+}
+
+/** Both ends of a silent etcd connection time out together. Returns whether this end logs that much later, and nothing in between. */
+export function isTimeoutOnWaking(evidence: EvidenceIndex, { errors }: Absence, item: LossEvidenceLine): boolean {
+  const { by, at, error } = item;
+  if (evidence.parts.profile.product !== 'etcd' || error !== 'timeout') return false;
+  const first = errors.find((line) => line.error === 'timeout');
+  const margin = isTimeoutHealedAtOnce(evidence, item) ? STALE_ERROR_MS / 2 : STALE_ERROR_MS;
+  if (first === undefined || at - first.latest <= margin) return false;
+  const isMutual = evidence.find('link', at, at + ORDER_MS, by).some((line) => line.peer === first.by && line.error === 'timeout');
+  return isMutual && (evidence.lineBefore(by, at - ORDER_MS)?.at ?? Infinity) < first.at - WAKING_MS;
+}
+
+/** Returns whether an etcd connection timed out but worked again at once, as it does when the writer wakes from a freeze. */
+export function isTimeoutHealedAtOnce(evidence: EvidenceIndex, { by, peer, at, latest, error }: LossEvidenceLine): boolean {
+  if (evidence.parts.profile.product !== 'etcd' || error !== 'timeout') return false;
+  return evidence.find('linkUp', at, latest + ORDER_MS, by).some((line) => line.peer === peer);
+}
