@@ -405,7 +405,9 @@ export const lostLeaderWords = {
   absence: (span: MemberStateSpan) => {
     const [state, ms] = [`${formatMemberNames([span.member])} was ${formatMemberState(span)}`, span.until - span.from];
     if (span.end === null && (span.state === 'removed' || ms < 1)) return state;
-    return `${state} for ${span.end === null || span.state === 'frozen' ? 'at least ' : ''}${formatDuration(ms)}`;
+    // A connection is refused only when someone tries it, which may be long after the process ended.
+    const isSeenLate = span.state === 'down' && span.evidence.some(({ kind, at }) => kind === 'refused' && at <= span.from);
+    return `${state} for ${span.end === null || span.state === 'frozen' || isSeenLate ? 'at least ' : ''}${formatDuration(ms)}`;
   },
   open(report: LeaderChangeReport, change: LeaderChange | undefined) {
     const question = openQuestion(report, change);

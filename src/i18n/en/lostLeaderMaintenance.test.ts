@@ -52,7 +52,7 @@ const recorded = (name: string, count = Infinity) =>
 
 it.each([
   ['voterNeverStarted', 'n1’s process ended, so n2 lost its majority. 371e… hadn’t answered since it was added as a voter.'],
-  ['allKilled', 'n3 restarted during the outage.'],
+  ['allKilled', 'n1 was down and n3 was probably down, so too few nodes were left'],
   ['forcedThenKilled', 'In the old cluster: n1’s process ended. n2 was already in another cluster'],
   ['forcedRestarted', 'In n1’s new cluster: n1’s process ended.'],
 ])('tells what the other members did in %s', (name, sentence) => {

@@ -25,3 +25,19 @@ it.each([
 it('doesn’t blame the healthy node if the frozen leader’s log is missing', () => {
   expect(absencesOf(reportOf('two-frozen-pre-vote', 'n1'))).not.toContain('n3');
 });
+
+it('explains a wait by the nodes that were killed during it, and not by the refusals before', () => {
+  const report = reportOf('killed-without-leader');
+  expect(whySoLong(report)).toContain('Too few were probably up and in touch with each other for 16 s.');
+  expect(words.headline(report, lastChange(report))).toMatch(/n1 was down, n2 was down and n3 was probably down, so too few/);
+  expect(absencesOf(report)).toContain('n3 was probably down for 16 s');
+});
+
+it('counts only the campaigns after a loss, although others have the same second', () => {
+  const campaigns = lastChange(reportOf('killed-without-leader')).went.filter(({ kind }) => kind === 'stood');
+  expect(campaigns).toMatchObject([{ term: 17, lastTerm: 24 }]);
+});
+
+it('gives a lower bound for a node whose end only a refused connection shows', () => {
+  expect(absencesOf(reportOf('killed-without-leader', 'n3'))).toMatch(/3016… was (probably )?down for at least [12](\.\d)? s/);
+});

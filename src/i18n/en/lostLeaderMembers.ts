@@ -1,5 +1,11 @@
 /** Writes the sentences of a lost leader's headline that are about the other members: who was missing, and who had formed another cluster. */
-import { type ElectionDelay, isAboutSecondCluster, type LeaderChange, type LeaderChangeReport } from '../../importers/why/leaderReport.ts';
+import {
+  type ElectionDelay,
+  isAboutSecondCluster,
+  type LeaderChange,
+  type LeaderChangeReport,
+  type MemberStateSpan,
+} from '../../importers/why/leaderReport.ts';
 import { isNotRunning, MemberStateIndex, MIN_CLUSTER_SIZE } from '../../importers/why/stateIndex.ts';
 import { plainText } from '../text.ts';
 import { describeLeaderLossStatement, formatMemberNames, formatMemberState, isCausedBySeal, RECENT_MS } from './lostLeaderClauses.ts';
@@ -17,15 +23,19 @@ export const possibleSecondLeader = ({ went }: LeaderChange): string =>
   went.flatMap((each) => (each.kind === 'mayStillLead' || each.kind === 'rivalLeaders' ? describeLeaderLossStatement(each) : [])).join('');
 
 /** Names the missing members that the cause doesn't: `n1 was already down.` */
-export function otherMissingMembers({ went, cause, who, from, to, delay, leaderlessUntil }: LeaderChange): string {
+export function otherMissingMembers({ went, cause, who, from, to, delay, leaderlessUntil, at }: LeaderChange): string {
+  // These causes are about members that were running, so going down afterwards is a second fault.
+  const isSecondFault = (span: MemberStateSpan | undefined): boolean =>
+    span !== undefined && isNotRunning(span) && span.from > at && ['disturbed', 'stalled', 'disk', 'cpu', 'blocked'].includes(cause);
   const clauses = went.flatMap(({ span, ms }) => {
-    if (span === undefined || who.includes(span.member) || span.member === from) return [];
+    if (span === undefined || ((who.includes(span.member) || span.member === from) && !isSecondFault(span))) return [];
     // The member at the other end of a partition isn't a second fault.
     if (cause === 'network' && span.state === 'unreachable' && (ms ?? 0) < RECENT_MS) return [];
     if (span.evidence[0]?.kind === 'added') return `${formatMemberNames([span.member])} hadn’t answered since it was added as a voter`;
     return `${formatMemberNames([span.member])} was ${formatMemberState(span).replace(/^(probably )?/, (ms ?? 0) < RECENT_MS ? '$1' : '$1already ')}`;
   });
-  const isTooFew = delay?.cause === 'noMajority' && who.includes(from ?? '') && (to !== null || leaderlessUntil !== null);
+  const isAboutWait = who.includes(from ?? '') || went.some(({ span }) => isSecondFault(span));
+  const isTooFew = delay?.cause === 'noMajority' && isAboutWait && (to !== null || leaderlessUntil !== null);
   const listed = plainText(joinWithAnd([...new Set(clauses)].slice(0, 4)));
   return clauses.length === 0 ? '' : `${listed}${isTooFew ? ', so too few nodes were left for an election' : ''}.`;
 }

@@ -75,5 +75,6 @@ it('a server that died before the leader won isn’t blamed for its loss', () =>
 it('the timeouts that an etcd follower finds on waking aren’t the fault of the only member that ran', () => {
   const { report } = explain('etcdTwoFrozen');
   const absent = report.memberStates.filter(({ state }) => state !== 'up' && state !== 'unknown');
-  expect(absent.map(({ member }) => member).toSorted()).toEqual(['n1', 'n2']);
+  // The recording ends with the kill of n1.
+  expect(absent.map(({ member, state }) => `${member} ${state}`).toSorted()).toEqual(['n1 down', 'n1 frozen', 'n2 frozen']);
 });

@@ -26,6 +26,8 @@ export interface Absence {
   /** True if that follows from the other members' roles, and not only from connection errors. */
   isOverdueByRaft: boolean;
   wasLeader: boolean;
+  /** If the member had no witness when it went down: the time, well before `since`, from which it should have logged and didn't. */
+  silentSince?: LogTimeMs | undefined;
   /** The member's own latest line, if it kept logging without a leader. */
   lastOwn?: LossEvidenceLine | undefined;
   /** The member's own report of how long it made no progress. */
@@ -183,12 +185,16 @@ function asDown(evidence: EvidenceIndex, absence: EndedAbsence): Finding | undef
   // In a sparse log, a member may have run on for long between losing its connections and its restart.
   const isCloseProof = closed.length > 0 && evidence.parts.profile.logsSparsely !== true;
   const mayHaveRun = evidence.parts.profile.logsSparsely === true && mayHaveRunUnnoticed(evidence, absence);
+  const from = Math.min(since.at, Math.max(absence.silentSince ?? Infinity, last?.at ?? -Infinity));
   const certain =
-    !mayHaveRun && (isRefusalProof || (isRestarted && (isCloseProof || (refused.length > 0 && logIncludesStepDowns(evidence, member)))));
+    from === since.at &&
+    !mayHaveRun &&
+    (isRefusalProof || (isRestarted && (isCloseProof || (refused.length > 0 && logIncludesStepDowns(evidence, member)))));
   return {
     state: 'down',
+    from,
     certain,
-    alternatives: certain ? [] : isDown(absence) ? ['unreachable'] : ['frozen', 'unreachable'],
+    alternatives: certain ? [] : from < since.at ? ['frozen'] : isDown(absence) ? ['unreachable'] : ['frozen', 'unreachable'],
     evidence: [
       ...buildLeaderLossStatement('added', [unansweredAddition(evidence, absence)]),
       ...logStops,

@@ -46,3 +46,11 @@ export function isTimeoutHealedAtOnce(evidence: EvidenceIndex, { by, peer, at, l
   if (evidence.parts.profile.product !== 'etcd' || error !== 'timeout') return false;
   return evidence.find('linkUp', at, latest + ORDER_MS, by).some((line) => line.peer === peer);
 }
+
+/** etcd reopens a connection to a running member at once. Returns whether this one was closed and stayed so. */
+export function staysClosed(evidence: EvidenceIndex, { by, peer = by, at, latest, error }: LossEvidenceLine): boolean {
+  if (evidence.parts.profile.product !== 'etcd' || error !== 'closed' || !evidence.parts.unfiltered.has(by)) return false;
+  const next = evidence.lineFrom(peer, latest + ORDER_MS);
+  if (next !== undefined) return evidence.find('start', next.at, next.latest + WAKING_MS, peer).length > 0;
+  return !evidence.find('linkUp', at - ORDER_MS, latest + WAKING_MS, by).some((line) => line.peer === peer);
+}

@@ -332,7 +332,7 @@ function electionStatements(context: plain.LeaderLossFacts, { went, cause }: Los
   const elections =
     next !== undefined && (isCoveredByTimeouts || candidacies.length === 0)
       ? []
-      : summarizeElections(evidence, start, until, next !== undefined);
+      : summarizeElections(evidence, start, until, next !== undefined, next?.isResumed === true ? undefined : old?.term);
   // NuRaft's leader reports a lost majority when it wakes from a freeze, long after it was replaced.
   const isAfterElection = evidence.parts.profile.logsSparsely === true && end?.kind === 'quorumLost' && end.at > until;
   const isGivingUp = isAfterElection || end?.kind === 'follower' || end?.kind === 'missed' || end?.kind === 'deposed';

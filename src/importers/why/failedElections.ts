@@ -24,14 +24,25 @@ const candidatesOf = (all: readonly Candidacy[]): string[] => distinct(all.map((
 /**
  * Returns the statements about the elections between two times. The first is about the candidacies, if the lines show any.
  * @param hasWinner true if a leader followed, so that single votes and missing replies don't matter
+ * @param ledTerm the old leader's term. In whole seconds, the lines of its own election can have the same time as its loss
  */
-export function summarizeElections(evidence: EvidenceIndex, from: LogTimeMs, to: LogTimeMs, hasWinner = false): LeaderLossStatement[] {
-  const candidacies = findCandidacies(evidence, from, to);
+export function summarizeElections(
+  evidence: EvidenceIndex,
+  from: LogTimeMs,
+  to: LogTimeMs,
+  hasWinner = false,
+  ledTerm?: number,
+): LeaderLossStatement[] {
+  const elected = evidence.find(['won', 'follows'], from - 1000, from + 1000).filter(({ term = NaN }) => term === ledTerm);
+  const isCurrent = ({ line }: Candidacy): boolean =>
+    line.latest === line.at ||
+    !elected.some((each) => each.by === line.by && each.file === line.file && each.line > line.line && each.at >= line.at);
+  const candidacies = findCandidacies(evidence, from, to).filter(isCurrent);
   const lines = linesOf(candidacies);
   const split = splitVoteStatement(evidence, candidacies);
-  const refusals = findRefusals(evidence, from, to).filter(
-    ({ voter, reason = 'alreadyVoted' }) => reason !== 'alreadyVoted' || split[0]?.who.includes(voter) !== true,
-  );
+  const refusals = findRefusals(evidence, from, to)
+    .filter(isCurrent)
+    .filter(({ voter, reason = 'alreadyVoted' }) => reason !== 'alreadyVoted' || split[0]?.who.includes(voter) !== true);
   // Rivals in one term take part in the same election.
   const count = Math.max(
     ...Array.from(groupBy(candidacies, ({ candidate }) => candidate).values(), (own) => own.length),

@@ -15,13 +15,14 @@ import {
   ORDER_MS,
   REPEAT_MS,
   STALE_ERROR_MS,
+  staysClosed,
 } from './connectionErrors.ts';
 import type { LeaderLossEvidenceKind } from './evidence.ts';
 import { buildLeaderLossStatement, type EvidenceIndex, type LossEvidenceLine, type MemberLogLine } from './evidenceIndex.ts';
 import type { MemberStateSpan } from './leaderReport.ts';
 import { estimateClusterSize } from './logCoverage.ts';
 import { findUnnoticedStall } from './silentMembers.ts';
-import { MAX_MEMBERS, WAKING_MS } from './stateIndex.ts';
+import { isNotRunning, MAX_MEMBERS, WAKING_MS } from './stateIndex.ts';
 
 interface TrackedMember {
   readonly name: string;
@@ -160,19 +161,35 @@ class MemberStateTracker {
     const isQuietFollower = this.#evidence.parts.profile.followerNamesLeader === 'whenLost' && (member.lastSign ?? item).kind !== 'start';
     const hadRun = member.follows !== undefined || member.leaderless !== undefined || isQuietFollower;
     if (member.absence === undefined && hadRun)
-      member.absence = { ...newAbsence(member.lastSign ?? item), overdueSince: this.#campaignEnd(member, item) };
+      member.absence = { ...newAbsence(member.lastSign ?? item), overdueSince: this.#signBeforeSilence(member, item.at)?.at };
+    else if (member.absence !== undefined && member.firstSign !== undefined && member.absence.closed.length === 0)
+      member.absence.silentSince = this.#signBeforeSilence(member, member.absence.since.at)?.at;
     this.#end(member, item);
     [member.follows, member.leaderless, member.startedAt] = [undefined, undefined, item.at];
     this.#sign(member, item);
   }
 
-  /** A candidate logs every attempt. Returns the time of its last sign if it then fell silent well before this restart. */
-  #campaignEnd({ name, leaderless, lastSign }: TrackedMember, start: LossEvidenceLine): LogTimeMs | undefined {
+  /**
+   * A member without a leader or a majority logs every attempt to get one. Returns the last sign of such a member, if it then fell
+   * silent well before `time`.
+   */
+  #signBeforeSilence({ name, leaderless, lastSign }: TrackedMember, time: LogTimeMs): LossEvidenceLine | undefined {
     const { unfiltered, profile } = this.#evidence.parts;
-    if (leaderless === undefined || lastSign === undefined || !unfiltered.has(name) || profile.followerNamesLeader !== 'always')
-      return undefined;
-    const isOverdue = reportsLeaderLoss(this.#evidence, name, lastSign.at) && start.at - lastSign.latest > silenceLimitMs(this.#evidence);
-    return isOverdue ? lastSign.at : undefined;
+    if (lastSign === undefined || !unfiltered.has(name) || profile.followerNamesLeader !== 'always') return undefined;
+    const isOverdue = reportsLeaderLoss(this.#evidence, name, lastSign.at) && time - lastSign.latest > silenceLimitMs(this.#evidence);
+    return isOverdue && (leaderless !== undefined || this.#lacksMajority(name, lastSign.latest)) ? lastSign : undefined;
+  }
+
+  /** Returns whether too many of the others were down from `time` on, for so long that the member had to notice. */
+  #lacksMajority(member: string, time: LogTimeMs): boolean {
+    const voters = this.#evidence.parts.voterLists.knownTo(member, time);
+    const down = [...this.#members.values()].filter(({ name, absence, spans }) => {
+      if (name === member || voters?.includes(name) === false) return false;
+      if (absence !== undefined && absence.since.at <= time + ORDER_MS) return isDown(absence);
+      const span = spans.findLast(({ from }) => from <= time + ORDER_MS);
+      return span !== undefined && isNotRunning(span) && span.until - time > silenceLimitMs(this.#evidence);
+    });
+    return down.length >= (voters?.length ?? this.#size) / 2;
   }
 
   #onLineWhileAbsent(member: TrackedMember, absence: Absence, item: LossEvidenceLine): void {
@@ -280,7 +297,7 @@ class MemberStateTracker {
   #onError(reporter: TrackedMember | undefined, target: TrackedMember, item: LossEvidenceLine): void {
     const { error, at } = item;
     if (reporter?.absence?.declared !== undefined || (item.detail === 'anyPeer' && error !== 'certificate')) return;
-    if (at - (reporter?.resumedAt ?? -Infinity) < (error === 'refused' ? WAKING_MS : STALE_ERROR_MS) && item.kind !== 'quorumLost') return;
+    if (reporter !== undefined && item.kind !== 'quorumLost' && this.#isEffectOfHanging(reporter, item)) return;
     if (error === 'closed' || error === 'refused') return this.#onClosed(target, item);
     if (at - target.resumedAt < STALE_ERROR_MS && item.kind !== 'quorumLost') return;
     // An unknown writer may itself have been the one that was cut off or frozen.
@@ -303,12 +320,18 @@ class MemberStateTracker {
     else this.#blame(target, item, reporter.leaderless === undefined);
   }
 
+  /** Returns whether an error may be left over from the time in which the member at one of its ends hung. */
+  #isEffectOfHanging({ resumedAt }: TrackedMember, item: LossEvidenceLine): boolean {
+    const ms = item.at - resumedAt;
+    return ms < WAKING_MS || (ms < STALE_ERROR_MS && item.error !== 'refused' && !staysClosed(this.#evidence, item));
+  }
+
   #onClosed(member: TrackedMember, item: LossEvidenceLine): void {
     const isRefused = item.error === 'refused';
     const { absence } = member;
     if (isRefused && (absence?.closed.length ?? 0) === 0 && item.at - member.startedAt < STALE_ERROR_MS) return;
     // A member that is back closes the connections that timed out meanwhile.
-    if (!isRefused && item.at - member.resumedAt < STALE_ERROR_MS) return;
+    if (!isRefused && this.#isEffectOfHanging(member, item)) return;
     if (absence !== undefined && absence.declared === undefined && !isDown(absence)) {
       // A member that is cut off closes the connections on which it hears nothing.
       if (!isRefused && absence.errors.some(({ kind }) => kind !== 'quorumLost')) return;

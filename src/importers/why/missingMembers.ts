@@ -3,7 +3,8 @@
  * majority, and why no new leader followed sooner.
  */
 import type { LogTimeMs } from '../timestamps.ts';
-import { buildLeaderLossStatement, membersThatLoggedLines } from './evidenceIndex.ts';
+import { silenceLimitMs } from './absences.ts';
+import { buildLeaderLossStatement, MAX_EVIDENCE_PER_KIND, membersThatLoggedLines } from './evidenceIndex.ts';
 import {
   diagnoseMisconfigured,
   type LeaderLossCauseDetector,
@@ -281,7 +282,11 @@ export function explainElectionDelay(context: LeaderLossFacts, missing: readonly
       ? null
       : { cause: 'none', ...base, certain: !isUnwitnessed && context.possibleStart === undefined };
   const rounds = electionAttempts(evidence.find('stands', noticed.at, until));
-  const isAnswered = rounds.length >= 3 && evidence.find('refuses', noticed.at, until).length >= rounds.length / 2;
+  const refusals = evidence.find('refuses', noticed.at, until);
+  // A refusal explains the wait only up to the next attempt. Of a flood, only the two ends are known.
+  const refusedMs = refusals.reduce((sum, { at }, i) => sum + Math.min((refusals[i + 1]?.at ?? until) - at, silenceLimitMs(evidence)), 0);
+  const isMostOfWait = refusedMs >= base.ms / 2 || refusals.length >= MAX_EVIDENCE_PER_KIND / 2;
+  const isAnswered = rounds.length >= 3 && refusals.length >= rounds.length / 2 && isMostOfWait;
   return lines.length === 0 && next === undefined ? null : { cause: isAnswered ? 'votesRefused' : 'unknown', ...base };
 }
 

@@ -13,6 +13,7 @@ import {
   buildLeaderLossStatement,
   membersThatLoggedLines,
 } from './evidenceIndex.ts';
+import { extentOf } from './failedElections.ts';
 import { type LeaderLossStatement, type MemberStateSpan, UNKNOWN_WRITER } from './leaderReport.ts';
 import { findLeaderFreeze } from './missingMembers.ts';
 import { logIncludesStepDowns } from './logCoverage.ts';
@@ -328,7 +329,10 @@ export const diagnoseDisruptiveMember: LeaderLossCauseDetector = (context) => {
     0;
   if (isWon || isOwnFault || missed.some(({ by, latest }) => by !== peer && latest < end.at)) return undefined;
   const turnedDown = evidence.find('content', end.at - 60_000, end.latest).filter((item) => item.peer === peer);
-  const alone = evidence.find('stands', Math.max(old?.proof.at ?? 0, end.at - 60_000), end.latest, peer);
+  // In whole seconds, later campaigns can have the same time as the loss.
+  const alone = evidence
+    .find('stands', Math.max(old?.proof.at ?? 0, end.at - 60_000), end.latest, peer)
+    .filter(({ term = 0 }) => term <= (later.term ?? Infinity));
   const usesPreVote = evidence.find('stands', end.at - 60_000, context.until).some(({ detail }) => detail === 'preVote');
   // A frozen leader logs the same lines when it wakes up, so something must show that it was still leading.
   const wasLeading =
@@ -342,7 +346,7 @@ export const diagnoseDisruptiveMember: LeaderLossCauseDetector = (context) => {
   const isLost =
     next !== undefined && (later.term === undefined ? next.leader !== peer && next.proof.kind === 'won' : (next.term ?? 0) > later.term);
   const went = [
-    ...buildLeaderLossStatement('stood', alone),
+    ...buildLeaderLossStatement('stood', alone, extentOf(evidence, alone)),
     ...buildLeaderLossStatement('turnedDown', turnedDown),
     ...buildLeaderLossStatement('laterTerm', [later]),
   ];
