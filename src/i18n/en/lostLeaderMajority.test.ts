@@ -41,3 +41,9 @@ it('counts only the campaigns after a loss, although others have the same second
 it('gives a lower bound for a node whose end only a refused connection shows', () => {
   expect(absencesOf(reportOf('killed-without-leader', 'n3'))).toMatch(/3016… was (probably )?down for at least [12](\.\d)? s/);
 });
+
+it('names all nodes and dates the loss if the leader was the last to be killed', () => {
+  const report = reportOf('all-killed');
+  expect(words.headline(report)).toMatch(/n3 was down and n1 was down, so too few .* No node led for 11 s/);
+  expect(new Date(lastChange(report).at).toJSON()).toContain('17:18:07.2');
+});

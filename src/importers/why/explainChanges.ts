@@ -143,9 +143,11 @@ function explainChange(given: plain.LeaderLossFacts): LeaderChange {
   const isReported =
     next === undefined && old?.end === undefined && !certain && !isIntended && gap.leaderlessUntil === null && !hasOldLeaderStood(context);
   const wasnt = (diagnosis.wasnt ?? []).filter(({ kind }) => wanted || kind !== 'notFailure');
-  // If all members go down together, none notices the loss, and its first sign is a restart.
+  // If all members go down together, none notices the loss, and its first sign is a restart or a timeout after one.
   const { file, line, by } = given.noticed;
-  const outage = given.noticed.kind === 'start' ? { ...context, noticed: { file, line, by, at: gap.at, latest: gap.at } } : context;
+  const isUnnoticed =
+    given.noticed.kind === 'start' || (cause === 'ended' && given.evidence.find('start', gap.at, given.noticed.at, by).length > 0);
+  const outage = isUnnoticed ? { ...context, noticed: { file, line, by, at: gap.at, latest: gap.at } } : context;
   const missing = members.missingDuringOutage(outage);
   const delay = members.explainElectionDelay(outage, missing);
   const named = members.missingMemberStatements(outage, diagnosis, missing, delay);

@@ -186,6 +186,8 @@ function lossTimeRange(context: LeaderLossFacts, diagnosis: LossDiagnosis): [num
   const isSeenLate =
     gone?.kind === 'closed' && (profile.noticesClose === 'onNextRequest' || (context.next !== undefined && until - gone.at < timeout / 2));
   if (gone !== undefined && !isSeenLate) return [gone.at, gone.at + (gone.at % 1000 === 0 ? slack : 0)];
+  const lastWords = isOfLeader && cause === 'ended' ? findStatement('logStops') : undefined;
+  if (lastWords !== undefined && wentDownLast(context, lastWords.at)) return [lastWords.at, lastWords.at];
   // A leader that is stopped hands over, but the followers of one that is removed wait for their timers.
   const isNoticedAtOnce = cause === 'stopped' || cause === 'moved' || (cause === 'members' && noticed.by === leader);
   if (isOfLeader && isNoticedAtOnce && noticed.kind !== 'quorumLost') return [noticed.at, noticed.latest];
@@ -204,6 +206,12 @@ function lossTimeRange(context: LeaderLossFacts, diagnosis: LossDiagnosis): [num
     return isOfLeader && lastLine !== undefined ? [Math.min(alive, noticed.at), noticed.latest] : undefined;
   const earliest = Math.min(noticed.at, Math.max(alive, noticed.at - maxNoticeDelay(context)));
   return [earliest, Math.max(earliest, latestLoss(context, diagnosis))];
+}
+
+/** Returns whether the leader was down from its last line on, and had lost its majority by then. No witness is left in that case. */
+function wentDownLast({ evidence, states, leader, voters, noticed }: LeaderLossFacts, lastLineAt: LogTimeMs): boolean {
+  const down = states.absencesBetween(lastLineAt, lastLineAt).filter(isNotRunning);
+  return lastLineAt < noticed.at && down.some(({ member }) => member === leader) && down.length > membersToBlockMajority(evidence, voters);
 }
 
 /** Returns the longest time that a member takes to notice a loss. */
