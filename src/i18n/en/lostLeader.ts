@@ -361,6 +361,7 @@ function summary(report: LeaderChangeReport): string {
   const lost = changes
     .filter((change) => possibleSecondLeader(change) === '')
     .filter(({ from, loss, wanted, isOverlong }) => from !== null && loss === 'shown' && !wanted && !isOverlong).length;
+  const unproved = changes.some(({ from, loss }) => from !== null && loss !== 'shown') ? ', and possibly once more at their end' : '';
   const planned = overlong === 1 ? 'A planned change' : `${capitalize(spellNumber(overlong))} planned changes`;
   const skips = changes.flatMap(({ went }) => went.filter(({ kind }) => kind === 'termsSkipped'));
   return joinSentences(
@@ -368,7 +369,7 @@ function summary(report: LeaderChangeReport): string {
     describeClues(report),
     describeOutcome(report),
     describeSuccession(report),
-    lost === 0 ? '' : `The leader was lost ${skips.length > 0 ? 'at least ' : ''}${formatOccurrences(lost)} in these logs.`,
+    lost === 0 ? '' : `The leader was lost ${skips.length > 0 ? 'at least ' : ''}${formatOccurrences(lost)} in these logs${unproved}.`,
     skips.length > 1
       ? 'The lines skip several runs of terms, in which other nodes may have led.'
       : skips.map(describeLeaderLossStatement).join(''),

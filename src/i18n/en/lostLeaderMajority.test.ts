@@ -47,3 +47,13 @@ it('names all nodes and dates the loss if the leader was the last to be killed',
   expect(words.headline(report)).toMatch(/n3 was down and n1 was down, so too few .* No node led for 11 s/);
   expect(new Date(lastChange(report).at).toJSON()).toContain('17:18:07.2');
 });
+
+it('notices the end of a node that had just woken from a freeze', () => {
+  expect(whySoLong(reportOf('two-killed-after-freeze'))).toContain('n2 was probably alone');
+});
+
+it('counts an ongoing loss, and leaves out the details of the previous one', () => {
+  const summary = words.summary(reportOf('two-killed-after-freeze'));
+  expect.soft(summary).toContain('lost twice in these logs, and possibly once more at their end.');
+  expect(summary).not.toMatch(/heartbeat|lease|still in term 4/);
+});

@@ -14,6 +14,7 @@ import {
   type LoggedDetailKind,
   SYMPTOM_KINDS,
 } from '../leaderReport.ts';
+import { WAKING_MS } from '../stateIndex.ts';
 import { CONTEXT_PATTERNS, type LineDetailKind, PROBLEM_PATTERNS } from './detailPatterns.ts';
 import { type IncidentPeriod, MAX_LINE_LENGTH, type NearbyLine, readNearbyLines } from './nearbyLines.ts';
 
@@ -119,8 +120,13 @@ function incidentPeriod(index: EvidenceIndex, report: LeaderChangeReport): Incid
     change.from !== null && isUncut
       ? (index.lastUpTo(['won'], change.at - 1, change.from) ?? index.mentioning(change.from, 'follows', change.at - 1).at(-1))
       : undefined;
+  // A member that hung during the previous change reports that change only when it is back.
+  const caughtUp = (previous?.missing ?? [])
+    .flatMap((span) => (span.end?.kind === 'returned' ? span.until + WAKING_MS : []))
+    .filter((time) => time < change.at - report.electionTimeout.ms);
   return {
     from: Math.max(
+      ...caughtUp,
       change.at - 600_000,
       Math.min(change.at, (won?.latest ?? -Infinity) + 1),
       previous === undefined || previous.from === null ? -Infinity : previous.until + 1,
