@@ -57,3 +57,12 @@ it('counts an ongoing loss, and leaves out the details of the previous one', () 
   expect.soft(summary).toContain('lost twice in these logs, and possibly once more at their end.');
   expect(summary).not.toMatch(/heartbeat|lease|still in term 4/);
 });
+
+it('measures no round trip from a candidacy in whole seconds', () => {
+  const log = `raft2026/12/31 17:12:12 INFO: a276b26b93dde400 became candidate at term 3
+2026-12-31 17:12:12.660000 I | rafthttp: peer a6328f4c8ea6650f became active
+raft2026/12/31 17:12:12 INFO: a276b26b93dde400 became leader at term 3
+2026-12-31 17:12:12.666000 I | rafthttp: peer 30167845879b00c6 became active
+`;
+  expect(importNamedTexts([['n1.log', log]]).why[0]?.timing.quickestVoteMs).toBeNull();
+});

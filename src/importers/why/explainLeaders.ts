@@ -127,7 +127,9 @@ function measureTiming(evidence: EvidenceIndex): LeaderChangeReport['timing'] {
   const stalls = (['slowSync', 'lateHeartbeat', 'pause'] as const).flatMap((kind) => evidence.all(kind).flatMap(({ ms }) => ms ?? []));
   const votes = (evidence.parts.isTimed ? evidence.all('won') : []).flatMap((won) => {
     const candidacy = evidence.find('stands', won.at - evidence.electionTimeout.ms, won.at, won.by).at(-1);
-    return candidacy === undefined || won.latest - won.at > FINE_STAMP_MS ? [] : Math.max(1, won.latest - candidacy.at);
+    return candidacy === undefined || [candidacy, won].some(({ at, latest }) => latest - at > FINE_STAMP_MS)
+      ? []
+      : Math.max(1, won.latest - candidacy.at);
   });
   return {
     longestStallMs: stalls.length === 0 ? null : stalls.reduce((a, b) => Math.max(a, b)),
