@@ -16,6 +16,7 @@ import type { ImportedEvent, ImportedFile, ProcessLifetime } from './importedTra
 import type { FileTimeZoneInfo } from './timeZones.ts';
 import type { WarningCollector } from './importWarnings.ts';
 import { detectUnsupportedSystem } from './unsupportedSystems.ts';
+import type { KnownMember } from './why/memberNameResolver.ts';
 import type { UnwrappedLine } from './wrappers/storeRecords.ts';
 import { LogFileLayout } from './wrappers/fileLayout.ts';
 
@@ -31,6 +32,8 @@ export interface LogInputFile {
   readonly firstLine?: number | undefined;
   /** If `bytes` are only a part of the file: the first lines of the whole file. */
   readonly head?: readonly string[] | undefined;
+  /** If `bytes` are only a part of the file: the members that wrote the logs. All files of an import have the same list. */
+  readonly knownMembers?: readonly KnownMember[] | undefined;
 }
 
 /** The number of lines per writer to search for a timestamp or a startup message. */

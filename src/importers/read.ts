@@ -92,7 +92,12 @@ export function* importLogs(sources: readonly LogInputFile[], decode: TextDecode
   };
   yield done;
   const records = logs.map(({ record }) => record);
-  const explaining = explainLeaderChanges(trace, records, ({ file, line }) => logs[file]?.textAt(line) ?? '');
+  const explaining = explainLeaderChanges(
+    trace,
+    records,
+    ({ file, line }) => logs[file]?.textAt(line) ?? '',
+    sources[0]?.knownMembers ?? [],
+  );
   for (let next = explaining.next(); ; next = explaining.next()) {
     if (next.done === true) return { ...trace, why: next.value };
     yield done;

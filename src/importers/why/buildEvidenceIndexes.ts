@@ -12,7 +12,7 @@ import type { LeaderLossEvidence, LeaderLossEvidenceKind } from './evidence.ts';
 import type { EvidenceCollector, LogLinesOfWriter } from './evidenceCollector.ts';
 import { createLineNumbering } from './lineNumbering.ts';
 import { findUnidentifiedLogs } from './logCoverage.ts';
-import { MemberNameResolver } from './memberNameResolver.ts';
+import { type KnownMember, MemberNameResolver } from './memberNameResolver.ts';
 import { isInterleaved, splitConcatenatedLog } from './mixedLogs.ts';
 import { RestoreBoundaries } from '../restoreBoundaries.ts';
 import { termResetInserter } from './termResetEvidence.ts';
@@ -75,9 +75,9 @@ const ANY_WRITER_KINDS: ReadonlySet<LeaderLossEvidenceKind> = new Set([
   'full',
 ]);
 
-function newClusterEvidence(addresses: ReadonlyMap<string, string>): ClusterEvidence {
+function newClusterEvidence(addresses: ReadonlyMap<string, string>, known: readonly KnownMember[]): ClusterEvidence {
   return {
-    roster: new MemberNameResolver(addresses),
+    roster: new MemberNameResolver(addresses, known),
     items: [],
     recent: new RecentEvidence((a, b) => a.by === b.by && a.file === b.file && a.slack === b.slack),
     linesByMember: new Map(),
@@ -92,22 +92,21 @@ function newClusterEvidence(addresses: ReadonlyMap<string, string>): ClusterEvid
 }
 
 /** Returns one `EvidenceIndex` for each cluster of the trace, in the order of the clusters. Takes the evidence out of `records`. */
-export function buildEvidenceIndexes(trace: TraceBeforeLeaderAnalysis, records: readonly FileLeaderLossEvidence[]): EvidenceIndex[] {
+export function buildEvidenceIndexes(
+  trace: TraceBeforeLeaderAnalysis,
+  records: readonly FileLeaderLossEvidence[],
+  known: readonly KnownMember[],
+): EvidenceIndex[] {
   const { lanes, events } = trace;
   const addresses = new Map(records.flatMap(({ collector }) => [...collector.addresses]));
-  const clusters = Array.from({ length: Math.max(1, trace.clusters.length) }, () => newClusterEvidence(addresses));
+  const clusters = Array.from({ length: Math.max(1, trace.clusters.length) }, () => newClusterEvidence(addresses, known));
   const logs = records.map((record) =>
     [...record.collector.logs.values()].flatMap((log) => splitConcatenatedLog(log, record.events, lanes)),
   );
   const [none, byFile] = [events.slice(0, 0), events.groupBy(({ file }) => file)];
   const eventsOf = eventsByLog(logs, (file) => records[file]?.events ?? none);
   const countedOf = eventsByLog(logs, (file) => byFile.get(file) ?? none);
-  const called = new Map<number, string>();
-  for (const [log, own] of eventsOf) {
-    const [name, lane] = [nameOf(log, trace), own.get(0)?.lane ?? -1];
-    // A name like `etcd-2.log` identifies a member, but `etcd.log` doesn't.
-    if (/^\D.{0,30}$/.test(name) && /\d/.test(name) && own.every((event) => event.lane === lane)) called.set(lane, name);
-  }
+  const called = namesOfLanes(eventsOf, trace);
   const authors = lanes.map(({ cluster: at, node, label }, lane): EvidenceAuthor => {
     const cluster = clusters[at] as ClusterEvidence;
     return { cluster, name: cluster.roster.addWriter(node, label, called.get(lane)) };
@@ -137,6 +136,7 @@ export function buildEvidenceIndexes(trace: TraceBeforeLeaderAnalysis, records: 
     const { endedAt = Infinity } = trace.clusters[i] ?? {};
     const current = endedAt === Infinity ? items : items.filter(({ at }) => at <= endedAt);
     const sorted = removeDuplicateEvidence(resolvePeers(current, roster, parts.profile).sort((a, b) => a.at - b.at));
+    for (const name of roster.knownUnfiltered) parts.unfiltered.add(name);
     const ofMembers = withoutFailedSecondStarts(sorted);
     const interpreted = parts.profile.product === 'vault' ? interpretVaultSeals(ofMembers, parts.unfiltered) : ofMembers;
     const named = isTimed && parts.logs.length > 0 ? addTermResets(interpreted) : interpreted;
@@ -157,6 +157,17 @@ export function buildEvidenceIndexes(trace: TraceBeforeLeaderAnalysis, records: 
       items: observers.size === 0 ? named : named.filter((item) => !observers.has(item.by) || isAboutVoters(item)),
     });
   });
+}
+
+/** Returns the name of each lane's log, if that name can stand for its member. */
+function namesOfLanes(eventsOf: ReadonlyMap<LogLinesOfWriter, EventList>, trace: TraceBeforeLeaderAnalysis): Map<number, string> {
+  const called = new Map<number, string>();
+  for (const [log, own] of eventsOf) {
+    const [name, lane] = [nameOf(log, trace), own.get(0)?.lane ?? -1];
+    // A name like `etcd-2.log` identifies a member, but `etcd.log` doesn't.
+    if (/^\D.{0,30}$/.test(name) && /\d/.test(name) && own.every((event) => event.lane === lane)) called.set(lane, name);
+  }
+  return called;
 }
 
 const resolveVoters = (lists: readonly VoterList[], roster: MemberNameResolver): VoterList[] =>

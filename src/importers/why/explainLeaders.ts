@@ -21,6 +21,7 @@ import { clockDifferences, explainChanges, tenureStatement } from './explainChan
 import { mergeMemberStates, separateForcedClusters } from './forcedClusters.ts';
 import { groupChangesByCause, isInitialElection, type LeaderChangeReport, mostSevereLeaderReport } from './leaderReport.ts';
 import { memberLogCoverageOf } from './logCoverage.ts';
+import type { KnownMember } from './memberNameResolver.ts';
 import { isSingleServer } from './leaderLosses.ts';
 import { isElectionLogged, type LeaderTenure, twoLeadersShareTerm } from './leaderTenures.ts';
 import {
@@ -39,6 +40,7 @@ export function* explainLeaderChanges(
   trace: TraceBeforeLeaderAnalysis,
   records: readonly FileLeaderLossEvidence[],
   textAt: (line: LineRef) => string,
+  known: readonly KnownMember[],
 ): Resumable<null, LeaderChangeReport[]> {
   // These files show one moment, and no history.
   if (trace.files.every(({ format }) => format === 'raftos' || format === null)) return [];
@@ -47,7 +49,7 @@ export function* explainLeaderChanges(
     return [];
   const skew = trace.warnings.reduce((max, { kind, ms }) => (kind === 'clocksDiffer' ? Math.max(max, ms ?? 0) : max), 0);
   const reports: LeaderChangeReport[] = [];
-  const indexes = buildEvidenceIndexes(trace, records);
+  const indexes = buildEvidenceIndexes(trace, records, known);
   for (const [cluster, evidence] of indexes.entries()) {
     yield null;
     if (evidence.parts.items.length > 0 || (indexes.length === 1 && Number.isFinite(evidence.from)))

@@ -7,6 +7,11 @@ interface ListedMember extends MemberInLeaderReport {
   hasLog: boolean;
 }
 
+/** A member whose log was given, as lines outside the selected range show it. */
+export interface KnownMember extends Pick<MemberInLeaderReport, 'name' | 'ids'> {
+  readonly isFiltered: boolean;
+}
+
 const IS_ID = /^[0-9a-f-]{12,}$|:\d+$/;
 const hostOf = (address: string): string => address.replace(/:\d+$/, '');
 
@@ -16,9 +21,13 @@ export class MemberNameResolver {
   readonly #byId = new Map<string, ListedMember>();
   readonly #taken = new Set<string>();
   readonly #addresses: ReadonlyMap<string, string>;
+  readonly #known: readonly KnownMember[];
+  /** The members whose logs have routine lines outside the selected range. */
+  readonly knownUnfiltered: string[] = [];
 
   /** @param addresses the address of each id or name; some are hosts without a port */
-  constructor(addresses: ReadonlyMap<string, string>) {
+  constructor(addresses: ReadonlyMap<string, string>, known: readonly KnownMember[]) {
+    this.#known = known;
     this.#addresses = addresses;
   }
 
@@ -69,17 +78,26 @@ export class MemberNameResolver {
 
   /** Chooses a display name: a name that an operator gave the member, else its address, else the start of its id. */
   #nameOf(id: string): string {
+    const known = this.#findKnown(id);
+    if (known !== undefined) return known.name;
     if (!id.includes(':')) return IS_ID.test(id) ? `${id.slice(0, 4)}…` : id;
     const names = [...this.#addresses].filter(([name, address]) => !IS_ID.test(name) && (address === id || address === hostOf(id)));
     const stems = [...new Set(names.map(([name]) => /^\d+(?:\.\d+){3}/.exec(name)?.[0] ?? name.split('.')[0]))];
     return (stems.length === 1 ? stems[0] : undefined) ?? /^(?!.*\.\d+:)[a-z][\w-]*(?=\.)/i.exec(id)?.[0] ?? id;
   }
 
+  #findKnown(id: string): KnownMember | undefined {
+    const [first, ...others] = this.#known.filter(({ ids }) => ids.includes(id));
+    return others.every(({ name }) => name === first?.name) ? first : undefined;
+  }
+
   #add(id: string, label: string, preferredName: string): ListedMember {
-    const member = { name: this.#taken.has(preferredName) ? id : preferredName, label, ids: [], hasLog: false };
+    const known = this.#findKnown(id) ?? (IS_ID.test(id) ? undefined : this.#findKnown(label));
+    const member = { name: this.#taken.has(preferredName) ? id : preferredName, label, ids: [], hasLog: known !== undefined };
+    if (known?.isFiltered === false) this.knownUnfiltered.push(member.name);
     this.members.push(member);
     this.#taken.add(member.name);
-    for (const each of [id, label, member.name]) this.#addAlias(member, each);
+    for (const each of [id, label, member.name, ...(known?.ids ?? [])]) this.#addAlias(member, each);
     return member;
   }
 

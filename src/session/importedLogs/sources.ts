@@ -21,6 +21,7 @@ import {
   type SliceableFile,
   type OversizedLogs,
 } from './fileRanges.ts';
+import { findKnownMembers } from './knownMembers.ts';
 import type { LogRegexPreview, LogFormatChoice } from './workerProtocol.ts';
 
 /** A log file whose format, encoding and layout have been detected, but which hasn't been loaded yet. */
@@ -90,6 +91,11 @@ export async function loadLogSources(
 ): Promise<LoadedLogSources | OversizedLogs> {
   const parts = await selectFileByteRanges(files, range);
   if (parts !== null && 'offered' in parts) return parts;
+  const chosen = files.map((file) => ({
+    ...file,
+    format: file.expression === undefined ? (file.choice.format ?? file.detected?.format) : undefined,
+  }));
+  const knownMembers = parts === null ? undefined : await findKnownMembers(chosen, parts);
   const sources = files.map(async ({ name, blob, head, expression, choice, detected, archive }, i): Promise<LogInputFile> => ({
     name,
     bytes: archive ?? (await readBytes(blob, parts?.[i]?.from, parts?.[i]?.to)),
@@ -98,6 +104,7 @@ export async function loadLogSources(
     // Pass on the detected format, since a part of the file may have no line that identifies it.
     format: parts === null ? choice.format : (choice.format ?? detected?.format),
     firstLine: parts?.[i]?.firstLine,
+    knownMembers,
   }));
   return { sources: await Promise.all(sources), parts };
 }
