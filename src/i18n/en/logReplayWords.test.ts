@@ -121,3 +121,8 @@ it('shows the removal of an etcd member that had been campaigning alone', () => 
   );
   expect(chapters(importTexts(...files))).toEqual([expect.stringContaining('n3 is removed from the voters. n3 campaigns too')]);
 });
+
+it('gives the logged refusals as the reason why a candidate doesn’t win', () => {
+  const all = chapters(importNamedTexts(loadExcerpts('etcdLostMajority.txt').get('killed-without-leader') ?? []));
+  expect(all.find((text) => text.startsWith('Term 18'))).toContain('In the logs, n1 and n3 refuse n2, whose log is behind.');
+});

@@ -98,12 +98,19 @@ function describeElection(story: LoggedElectionHistory, { term, candidates, hasW
   return `${all} ${pluralize(candidates.length, 'campaigns', 'campaign')} in term ${term}, and no line shows a winner.`;
 }
 
-function describeFailure(story: LoggedElectionHistory, { kind, nodes }: ElectionFailure): string {
+function describeFailure(story: LoggedElectionHistory, { refusals }: LoggedElection, { kind, nodes }: ElectionFailure): string {
+  const logged = refusals.map(
+    ({ candidate, voters, isBehind }) =>
+      `${namesOf(story, voters)} ${pluralize(voters.length, 'refuses', 'refuse')} ${namesOf(story, [candidate])}${isBehind ? ', whose log is behind' : ''}`,
+  );
   return {
     tooFewReachable: 'In this run, no candidate can reach a majority.',
     logBehind: `In this run, ${namesOf(story, nodes)} ${pluralize(nodes.length, 'has a more up-to-date log, and refuses its vote', 'have more up-to-date logs, and refuse their votes')}.`,
     splitVote: 'In this run, the votes are split.',
-    droppedReplies: 'A node would win here, so this run drops the replies. The real reason may be another.',
+    droppedReplies:
+      logged.length > 0
+        ? `In the logs, ${logged.join('; ')}. This run doesn’t reproduce that, and drops the replies instead.`
+        : 'A node would win here, so this run drops the replies. The real reason may be another.',
   }[kind];
 }
 
@@ -116,7 +123,7 @@ function describeWrites(logged: number, replayed: number): string {
 function describeAfter(story: LoggedElectionHistory, election: LoggedElection, details: ReplayDetails | undefined): string[] {
   const { written, hasWinner, omittedAbsences, removedCandidates } = election;
   return [
-    ...(details?.failure ? [describeFailure(story, details.failure)] : []),
+    ...(details?.failure ? [describeFailure(story, election, details.failure)] : []),
     ...(omittedAbsences > 0 ? [`This run leaves out ${countWithNoun(omittedAbsences, 'fault')} of this term.`] : []),
     ...describeChanges(story, election.beforeWrites),
     ...(hasWinner && written > 0 ? [describeWrites(written, details?.writes ?? 0)] : []),

@@ -11,6 +11,7 @@ import { ClusterNodes, type LoggedNodeIndex } from './clusterNodes.ts';
 import { EventClock } from './eventClock.ts';
 import { LoggedConfigurations } from './loggedConfigurations.ts';
 import { LoggedEntries, type TermWrites } from './loggedEntries.ts';
+import { type LoggedRefusal, LoggedRefusals } from './loggedRefusals.ts';
 import type { ElectionVoters, VoterEvidence } from './loggedVoters.ts';
 import { loggedAbsences } from './reportedAbsences.ts';
 import { ReportLookup } from './reportLookup.ts';
@@ -25,6 +26,7 @@ export interface LoggedElection extends ElectionVoters, ElectionAbsences, TermWr
   /** The winner, if there is one, comes first. */
   readonly candidates: readonly LoggedNodeIndex[];
   readonly hasWinner: boolean;
+  readonly refusals: readonly LoggedRefusal[];
   /** The index of the event that shows the win, or else the first candidacy. */
   readonly at: number;
   /** True if the previous leader transferred leadership to the winner. */
@@ -56,6 +58,7 @@ export class ClusterLogs {
   readonly #clock: EventClock;
   readonly #isInCluster: readonly boolean[];
   readonly #entries = new LoggedEntries();
+  readonly #refusals: LoggedRefusals;
   readonly #inference: AbsenceInference;
   /** Exists if the report on the leaders has the members' states, which takes a server's logs with times. */
   readonly #report: ReportLookup | undefined;
@@ -67,6 +70,7 @@ export class ClusterLogs {
     this.#terms = terms;
     this.#isInCluster = trace.lanes.map((lane) => lane.cluster === cluster);
     this.nodes = new ClusterNodes(trace.lanes.filter((lane) => lane.cluster === cluster));
+    this.#refusals = new LoggedRefusals(trace.events, this.nodes);
     const firstFile = trace.files[trace.events.get(this.nodes.lanes[0]?.lives[0]?.from ?? -1)?.file ?? -1];
     this.#isEtcd = firstFile?.format === 'etcd';
     this.isServerLog = firstFile?.isServerLog === true;
@@ -92,6 +96,7 @@ export class ClusterLogs {
       if (this.#isInCluster[events.laneOf(sent ?? received ?? 0)] !== true) return;
       const sender = this.nodes.add(from);
       this.nodes.add(to);
+      this.#refusals.add(messages[i] as ImportedMessage);
       if (received !== null) this.#inference.addReceipt(sender, received);
     });
     yield* this.#forEachEvent(({ lane, reported }, i) => {
@@ -202,6 +207,7 @@ export class ClusterLogs {
       term,
       candidates,
       hasWinner: wins.size > 0,
+      refusals: this.#refusals.of(term, candidates),
       at,
       isHandedOver,
       removedCandidates: [...report.removedCandidates],
