@@ -16,7 +16,9 @@ function indexesOf(logs: readonly HandoutNodeLog[]): LogIndex[] {
 }
 
 export function picturesPerRow(pictures: readonly (readonly HandoutNodeLog[])[]): number {
-  const longest = Math.max(...pictures.map((logs) => indexesOf(logs).length));
+  // Three letters of a name are about as wide as an entry.
+  const forNames = Math.max(0, ...pictures.flat().map(({ node }) => Math.floor(node.length / 3)));
+  const longest = forNames + Math.max(...pictures.map((logs) => indexesOf(logs).length));
   return longest <= ENTRIES_IN.third ? 3 : longest <= ENTRIES_IN.half ? 2 : 1;
 }
 
