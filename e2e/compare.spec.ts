@@ -31,7 +31,7 @@ async function compareWith(page: Page, playground: Playground, option: string): 
   await playground.idle();
 }
 
-test('a built-in comparison shows its chapter, both clusters and the metrics that differ', async ({ page }) => {
+test('a built-in comparison shows its chapter, both clusters and the metrics that differ; the user starts another', async ({ page }) => {
   const playground = await openAtEnd(page, 'backtracking');
   await expect(column(page)).toContainText('One goes back 2 steps, the other 24');
   await expect(side(page, 'A').getByRole('heading', { name: 'Fast backtracking off' })).toBeVisible();
@@ -48,6 +48,9 @@ test('a built-in comparison shows its chapter, both clusters and the metrics tha
   await page.getByRole('button', { name: 'Leave' }).click();
   await expect(side(page, 'A')).toBeHidden();
   await expect(page.getByRole('region', { name: 'Cluster' })).toBeVisible();
+
+  await compareWith(page, playground, 'PreVote');
+  await expect(side(page, 'B').getByRole('heading', { name: 'PreVote on' })).toBeVisible();
 });
 
 test('a comparison that the user starts acts on both clusters, and explains either', { tag: '@full' }, async ({ page }) => {

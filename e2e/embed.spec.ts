@@ -64,6 +64,13 @@ test('the host page controls an embedded run by postMessage, and receives its he
   await expect(told).toHaveText('message.type: expected one of "play", "pause", "seek", "chapter" or "speed", found "crash"');
 });
 
+test('an embed with autoplay plays without a click', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'no-preference' });
+  // The default run has no end, so it can't stop before the assertion.
+  await page.goto('./?embed=1&show=stage&autoplay=1');
+  await expect(page.getByRole('button', { name: 'Pause' })).toBeVisible();
+});
+
 test(
   'embedded runs open at their linked positions, use no storage, and leave keys and focus to the host page',
   { tag: '@full' },

@@ -1,4 +1,5 @@
 /** Browser tests of shared links: opening one restores the run with its branches, cursor position and selection. */
+import { ClipDialogDriver } from '../src/cli/bench/clipDialogDriver.ts';
 import { FreePlayPage } from './support/freePlayPage.ts';
 import { expect, showEverything, test, type Page } from './support/test.ts';
 import { Playground } from './support/playground.ts';
@@ -40,6 +41,18 @@ test('a shared link restores the run and its position; a truncated link changes 
   await playground.button('Share').click();
   const link = await page.getByRole('dialog', { name: 'Share' }).getByRole('textbox', { name: 'Link' }).inputValue();
   await expect(page.getByRole('dialog', { name: 'Share' })).toContainText('This address works only on this device.');
+  await test.step('a part can be left out of the link', async () => {
+    await page.getByRole('checkbox', { name: /^Moment/ }).uncheck();
+    await expect(page.getByRole('textbox', { name: 'Link' })).not.toHaveValue(link);
+  });
+  await test.step('the speed of a clip sets its duration', async () => {
+    await page.getByRole('button', { name: 'Make a clip' }).click();
+    const { dialog } = new ClipDialogDriver(page);
+    await dialog.getByRole('textbox', { name: 'From' }).fill('0');
+    await dialog.getByRole('textbox', { name: 'To' }).fill('0.1');
+    await dialog.getByRole('combobox', { name: 'Speed' }).selectOption({ label: '1/200 speed' });
+    await expect(dialog.getByRole('status')).toHaveText(/^20\.0 seconds/);
+  });
   await page.keyboard.press('Escape');
   await playground.cluster.open({ nodes: 1 });
 

@@ -4,7 +4,7 @@ import { expect, test } from './support/test.ts';
 import { addNode, chooseMembership, expectRoleLabel, assignMemberRoles } from './support/members.ts';
 import { Playground } from './support/playground.ts';
 
-test('an added node becomes a learner and then a voter by its menu, and the Members dialog demotes it', async ({ page }) => {
+test('an added node becomes a learner and then a voter by its menu, and the Members dialog demotes two nodes', async ({ page }) => {
   const playground = await FreePlayPage.open(page, { nodes: 3, seed: 7 });
   await playground.cluster.write('x', '1');
   await playground.choose('Add a node');
@@ -15,13 +15,19 @@ test('an added node becomes a learner and then a voter by its menu, and the Memb
   expect((await playground.cluster.answer()).status).toBe('ok');
   await playground.expectRole('S4', 'follower');
 
+  const follower = await playground.cluster.who('follower');
   await playground.choose('Members');
   const dialog = page.getByRole('dialog', { name: 'Members' });
-  await dialog.getByRole('radiogroup', { name: 'Place of S4' }).getByRole('radio', { name: 'Learner' }).click();
+  for (const node of ['S4', follower])
+    await dialog
+      .getByRole('radiogroup', { name: `Place of ${node}` })
+      .getByRole('radio', { name: 'Learner' })
+      .click();
   await dialog.getByRole('button', { name: 'Propose' }).click();
   await expect(dialog).toBeHidden();
   await playground.cluster.agreement();
   await expect(playground.node('S4')).toHaveAccessibleName(/^S4, learner/);
+  await expect(playground.node(follower)).toHaveAccessibleName(/^S[123], learner/);
 });
 
 test.describe('with everything shown', { tag: '@full' }, () => {

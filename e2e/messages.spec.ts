@@ -56,6 +56,14 @@ test('a message in flight is clicked, read, and dropped; the leader sends it aga
   await expect(playground.cell(other, 3)).toHaveCount(0);
   await playground.clickInInspector('Deliver now');
   await expect(playground.cell(other, 3)).toHaveText(/x = 2/);
+
+  await test.step('the sliders for loss and duplication each change their own setting', async () => {
+    await playground.choose('Network and disks');
+    await page.getByRole('slider', { name: 'Loss' }).press('ArrowRight');
+    await page.getByRole('slider', { name: 'Duplication' }).press('End');
+    await playground.idle();
+    expect(await playground.cluster.scenario()).toMatch(/"loss": ?0\.01\b.*"duplicate": ?1\b/s);
+  });
 });
 
 test.describe('with everything shown', { tag: '@full' }, () => {

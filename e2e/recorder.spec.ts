@@ -4,7 +4,7 @@ import { Playground } from './support/playground.ts';
 import { RecorderPage } from './support/recorder.ts';
 import { expect, test } from './support/test.ts';
 
-test('an action becomes a step, and an assertion about it passes', async ({ page }) => {
+test('an action becomes a step, an assertion about it passes, and a step can be moved', async ({ page }) => {
   const playground = await Playground.openDefault(page);
   const recorder = new RecorderPage(page);
   await playground.leader();
@@ -14,6 +14,12 @@ test('an action becomes a step, and an assertion about it passes', async ({ page
   await recorder.press('no leader can commit');
   await expect(recorder.steps).toContainText(['Call the leader “old”', 'Crash “old”', 'Assert that no leader can commit']);
   await expect(page.getByText('The assertion passes in this run.')).toBeVisible();
+
+  await recorder.press('Add a step', 'Run for 500 ms');
+  await expect(recorder.steps.last()).toContainText('Run for 500 ms');
+  const count = await recorder.steps.count();
+  await recorder.press(`Change step ${count - 2}`, 'Move down');
+  await expect(recorder.steps).toContainText(['Assert that no leader can commit', 'Crash “old”', 'Run for 500 ms']);
 });
 
 test('a reload keeps a recording and its undo history, and so does stopping it', { tag: '@full' }, async ({ page }) => {

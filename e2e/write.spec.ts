@@ -10,12 +10,17 @@ test.use({ everything: true });
 test.describe('a new visitor', () => {
   test.use({ everything: false });
 
-  test('changes one line, and sees the rule and the tests that this breaks', async ({ page }) => {
+  test('changes one line, sees the rule and the tests that this breaks, and gets the edit back after a reset', async ({ page }) => {
     const desk = await EditorPageObject.open(page);
     await desk.toFirstLeader();
     await desk.change('term <= node', 'term < node');
     await expect(desk.strip).toContainText('One Vote');
     await expect(page.locator('[data-tests]')).toHaveAttribute('data-tests', 'failed');
+
+    await desk.choose(/^Reset/);
+    await desk.choose('Earlier versions…');
+    await page.getByRole('button', { name: 'Go back to this version' }).click();
+    expect(await desk.downloadSource()).toBe(WHOLE_RAFT.replace('term <= node', 'term < node'));
   });
 
   test('is told when a link would lack the latest edit', { tag: '@full' }, async ({ page }) => {

@@ -11,6 +11,13 @@ const log = (kept: number, terms: readonly number[], lastIndex: number | null = 
 const restart = (run: RunScript, n: number, term: number, terms: readonly number[], unsaved: readonly string[] = []) =>
   run.add({ is: 'crash', n, unsaved }).add({ is: 'state', n, start: true, term, vote: -1, role: FOLLOWER, commit: 0, log: log(0, terms) });
 
+it('the earliest of several violations is reported', () => {
+  const withTwoLeaders = () => elected().campaign(2, 1).lead(2, 1, 77);
+  const withLostEntry = (run: RunScript) => run.accept(0, 1, 1).commit(0, 1, 300).elect(2, 2, 1);
+  expect(summary(withLostEntry(withTwoLeaders()).judge())).toEqual(['twoLeaders', 77]);
+  expect(summary(withLostEntry(elected()).campaign(0, 2).lead(0, 2, 77).judge())).toEqual(['leaderLacks', 300]);
+});
+
 describe('the cause of a violation', () => {
   it('is the vote for a candidate with an older log', () => {
     const run = stored().commit(0, 1).campaign(2, 2).vote(1, 2, 2, 158).lead(2, 2).judge();
