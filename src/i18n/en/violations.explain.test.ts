@@ -19,6 +19,12 @@ test('commitsOther', () => {
   ).toMatchInlineSnapshot(`"Entry 1 is x = 1 on S1 and x = 2 on S3, and both have committed it."`);
 });
 
+test('two entries with the same command are told apart by their terms', () => {
+  expect(
+    sentenceOf({ kind: 'commitsOther', node: 'S1', entry: set(1, 1, '1'), other: 'S3', otherEntry: set(1, 2, '1'), commitTerm: 2 }),
+  ).toMatch(/^Entry.1 is from term.1 on S1 and from term.2 on S3,/);
+});
+
 test('appliesOther', () => {
   expect(
     sentenceOf({ kind: 'appliesOther', node: 'S2', entry: set(3, 1, '7'), other: 'S1', otherEntry: { index: 3, term: 2, command: null } }),

@@ -43,7 +43,11 @@ onlyInFullTier(
     [
       'frees its vote when it asks for pre-votes',
       'votesForItself',
-      preVote,
+      // Making this shortcut unconditional would hide the mistake.
+      applySourceReplacements(preVote, [
+        "campaign(r, 'preCandidate');",
+        "campaign(r, r.peers.length === 0 ? 'candidate' : 'preCandidate');",
+      ]),
       insertBeforeEdit('  const [type, term] =', "  if (role === 'preCandidate') r.votedFor = null;\n"),
     ],
     ['leaves itself out of its quorum', 'leaderStays', checkQuorum, ['1 + node.peers.filter', 'node.peers.filter']],
