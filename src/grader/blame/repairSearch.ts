@@ -34,6 +34,7 @@ interface JudgedStep {
   readonly facts: StepFacts;
   readonly values: ProbeValues;
   readonly faults: readonly StepFault[];
+  readonly startsPreVote: boolean;
 }
 
 /** A history, replayed with the unchanged code. It ends early at an error. */
@@ -96,7 +97,7 @@ export class RepairSearch {
       const facts = factsOfStep(replayed.node, input);
       const values: ProbeValues = new Map();
       const faults = this.raft.step(this.#unchanged, replayed, input, values);
-      steps.push({ input, order, facts, values, faults });
+      steps.push({ input, order, facts, values, faults, startsPreVote: input.kind !== 'message' && replayed.node.role === 'preCandidate' });
       if (faults.includes('error')) break;
     }
     return { start, steps };
@@ -158,11 +159,13 @@ export class RepairSearch {
     const program = this.raft.programWith(this.#code, placed);
     const replayed = copyReplayedNode(start);
     const found: StepFault[][] = [];
-    for (const { input, faults } of steps) {
+    for (const { input, faults, startsPreVote } of steps) {
       this.#spent += 1;
       const now = this.raft.step(program, replayed, input);
       // An error hides a step's other faults, so those that appear in its place aren't new.
       if (!faults.includes('error') && now.some((fault) => !faults.includes(fault))) return null;
+      // Switching pre-vote off would hide any mistake in it.
+      if (startsPreVote && replayed.node.role !== 'preCandidate') return null;
       found.push(now);
       if (now.includes('error')) break;
     }
