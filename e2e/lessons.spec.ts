@@ -135,7 +135,11 @@ test(
     await press(page, 'Tab', '4', 'Enter', 'Escape');
     await playground.idle();
     const space = () => press(page, 'Space');
-    await playground.playUntil(() => panel(page).getByRole('checkbox', { name: 'S1 commits entry 2 with it' }).isChecked(), space, space);
+    await playground.playUntil(
+      () => panel(page).getByRole('checkbox', { name: 'The leader commits entry 2 with it' }).isChecked(),
+      space,
+      space,
+    );
     for (const key of ['1', 'c', 'h', '2', 't']) await playground.key(key);
     await playground.playUntil(() => panel(page).getByText('Done in').first().isVisible(), space, space);
     await expect(panel(page)).toContainText(teachingWords.lesson.done(4, 3));
@@ -172,7 +176,7 @@ test('with everything shown, a lesson’s markers appear in the panels and are c
   await panel(page).getByRole('button', { name: 'Skip' }).click();
   await expect(question(page)).toHaveText(headingOf(figure8, 3));
   await expect(moments).toHaveCount(0);
-  await expect(page.getByTestId('goal')).toHaveText(['t4goal', 'goal: committed']);
+  await expect(page.getByTestId('goal')).toHaveText(['goal', 'goal: committed']);
   await panel(page).getByRole('button', { name: 'Show solution' }).click();
   await expect(panel(page)).toContainText(teachingWords.lesson.solved);
   await expect(page.getByTestId('goal')).toHaveCount(0);
@@ -414,7 +418,8 @@ test('a task that can’t be solved any more says why, until that is undone', { 
   await playground.cluster.crash('S2');
   await expect(panel(page)).toContainText('Goal not met: “No node was crashed, frozen or cut off”. It’s too late');
   await expect(panel(page)).not.toContainText('Press Play');
-  await playground.key('ControlOrMeta+z');
+  await page.getByRole('banner').getByRole('button', { name: 'More' }).click();
+  await page.getByRole('menuitem', { name: 'Undo your last action' }).click();
   await expect(panel(page)).not.toContainText('too late');
 });
 

@@ -78,7 +78,12 @@ async function compare(page: Page, look: string, names: readonly Moment[]): Prom
   for (const name of names) {
     await page.goto('about:blank');
     await page.goto(`./${moments[name]}`, { waitUntil: 'networkidle' });
-    await expect(page.getByTestId(/^node-S1$/).first()).toBeVisible();
+    await expect(
+      page
+        .getByTestId(/^node-S1$/)
+        .or(page.getByRole('grid'))
+        .first(),
+    ).toBeVisible();
     await new Playground(page).idle();
     await expect(page.locator('[data-fresh]')).toHaveCount(0);
     // Retry, because toHaveScreenshot fails once the page is stable, even if a part is still loading.

@@ -106,3 +106,12 @@ describe.each(sampleForTestTier(findTheBugLessons, 6).map((hunt) => [hunt.bug.na
     });
   },
 );
+
+it('every known way to save entry 2 of Figure 8 ticks all goals, in whichever term', () => {
+  const step = courseLessons.find(({ id }) => id === 'figure-8')?.steps.find((each) => each.kind === 'do');
+  assert(step);
+  for (const way of step.ways) {
+    const seen = simulateLessonActions(step.run, step.at, way);
+    expect(step.goals.filter(({ when }) => !conditionHolds(when, seen))).toEqual([]);
+  }
+});

@@ -25,6 +25,11 @@ test('two entries with the same command are told apart by their terms', () => {
   ).toMatch(/^Entry.1 is from term.1 on S1 and from term.2 on S3,/);
 });
 
+test('a copy on a node that doesn’t vote isn’t denied', () => {
+  const detail = { kind: 'commitsWithoutQuorum', node: 'S1', index: 2, term: 1, voters: ['S2', 'S3'], votersOutgoing: [] } as const;
+  expect(sentenceOf({ ...detail, holders: ['S1', 'S2'] })).toContain('of the voters, only S2 had it');
+});
+
 test('appliesOther', () => {
   expect(
     sentenceOf({ kind: 'appliesOther', node: 'S2', entry: set(3, 1, '7'), other: 'S1', otherEntry: { index: 3, term: 2, command: null } }),

@@ -317,14 +317,15 @@ function explainReplicationViolation(of: ViolationDetail): RichText {
     case 'commitsWithoutQuorum': {
       if (of.votersOutgoing.length > 0) break;
       const copies = of.voters.filter((id) => of.holders.includes(id));
-      return say`${node(of.node)} committed ${entry(of.index)} without a majority: ${copies.length === 0 ? 'no node' : say`only ${nodes(copies)}`} had it on disk at that moment.`;
+      const among = copies.length < of.holders.length ? 'of the voters, ' : '';
+      return say`${node(of.node)} committed ${entry(of.index)} without a majority: ${among}${copies.length === 0 ? 'no node' : say`only ${nodes(copies)}`} had it on disk at that moment.`;
     }
     case 'entriesBeforeDiffer':
       if (of.other === of.node) break;
       return say`${node(of.node)} and ${node(of.other)} share ${entry(of.index)} from ${term(of.term)}, but the entry before it is from ${term(of.prevTerm)} on ${node(of.node)} and from ${term(of.otherPrevTerm)} on ${node(of.other)}.`;
     case 'matchBeyondDisk':
     case 'matchOfOtherTerm':
-      return say`${node(of.node)}’s matchIndex for ${node(of.peer)} is ${of.matchIndex}, but ${lacksEntry(of)}.`;
+      return say`${node(of.node)}’s matchIndex for ${node(of.peer)} reached ${of.matchIndex}, but ${lacksEntry(of)}.`;
     case 'voteNotDurable':
       return of.did === 'grants'
         ? say`${node(of.node)} voted for ${node(of.peer)} in ${term(of.term)} without having saved that vote.`

@@ -288,12 +288,14 @@ function everCommittedIn(frame: Frame, node: NodeFrame): LogIndex {
 
 function isCommittedEntry(frame: Frame, node: NodeFrame, entry: Entry): boolean {
   if (entry.index > highestCommittedIndex(frame)) return false;
+  // After a violation, nodes can consider different entries at one index committed.
+  if (entry.index <= node.commitIndex) return true;
   const term = committedTermAt(frame, entry.index);
   if (term !== null) return term === entry.term;
   // Every node that knows of the commit has compacted this entry. If this log contains the last entry of such a snapshot, all
   // earlier entries match as well (Log Matching, paper §5.3).
   const witness = cachedFactsOf(frame).witnesses[0]?.node;
-  if (node.commitIndex >= entry.index || witness === undefined) return true;
+  if (witness === undefined) return true;
   return termAt(node, witness.snapshotIndex) === witness.snapshotTerm;
 }
 

@@ -14,7 +14,7 @@ import { createSameThreadSimulation } from '../engine/inlineWorld.ts';
 import { buildNodeFrame } from '../engine/nodeFrame.ts';
 import { emptyStory } from '../facts/story/emptyStory.ts';
 import { buildSingleBranchFields } from '../contract/singleBranch.ts';
-import { roundSpeed } from '../facts/story/playbackSpeed.ts';
+import { NOMINAL_EVENT_MS, roundSpeed } from '../facts/story/playbackSpeed.ts';
 import type { LessonConditionContext } from './conditions.ts';
 
 /** A stretch of a lesson's simulated run: its events, the state at its end, and all commands needed to replay it. */
@@ -115,8 +115,8 @@ export function lessonStepToSavedRun({ lesson: { id, name, steps }, at, segment,
   const step = steps[at];
   if (step === undefined) throw new RangeError(`lesson ${id} has no step ${at + 1}`);
   const { commands, from, to, time, commandsBeforeStart } = segment;
-  const speed =
-    ('speed' in step ? step.speed : null) ?? speedFor(time - step.at, shown === 'outcome' ? OUTCOME_PLAYBACK_MS : STEP_PLAYBACK_MS);
+  const lengthMs = step.run.setup.network.mode === 'manual' ? (to - from) * NOMINAL_EVENT_MS : time - step.at;
+  const speed = ('speed' in step ? step.speed : null) ?? speedFor(lengthMs, shown === 'outcome' ? OUTCOME_PLAYBACK_MS : STEP_PLAYBACK_MS);
   const begins = { event: from, commands: commandsBeforeStart, time: step.at };
   const outcome = shown === 'outcome' ? { outcome: true } : {};
   return {

@@ -9,6 +9,7 @@ import { clusterHeadlineFacts } from '../facts/headline/headlineFacts.ts';
 import type { PageController } from '../contract/page.ts';
 import { createPlaygroundPage } from '../page/playgroundPage.ts';
 import { FakeBrowser, waitForEngines } from '../page/fakeBrowser.testkit.ts';
+import { entryCommitStatus } from '../facts/clusterFacts.ts';
 import { findCommitBlocker } from '../facts/entryCopies.ts';
 import { findDoomedEntryBlocks } from '../facts/logFacts.ts';
 import { lessonStepToSavedRun, simulateLessonSegment } from './lessonRun.ts';
@@ -94,11 +95,19 @@ it('stepping forward from a question shows conclusions, and stepping back hides 
   expect(state().frame.hidesConclusions).toBe(true);
 });
 
-it.each(sampleForTestTier(findTheBugLessons, 1))('$id plays past its violations, to the end that its text describes', async (lesson) => {
+it.each(sampleForTestTier(findTheBugLessons, 1))('$id plays past its violations, to its end within a minute', async (lesson) => {
   const [{ run, at, until }] = lesson.steps;
   const segment = simulateLessonSegment(run, at, until);
   await page.openSavedRun(lessonStepToSavedRun({ lesson, at: 0, segment, shown: 'plain' }));
   page.play();
-  while (page.store.getState().playing) await bench.frame(FRAME_MS);
+  for (let ms = 0; ms < 60_000 && page.store.getState().playing; ms += FRAME_MS) await bench.frame(FRAME_MS);
   expect(state().frame.eventCount).toBe(segment.to);
+});
+
+it('two different entries that nodes consider committed at one index are both shown as such', async () => {
+  const lesson = findTheBugLessons.find(({ bug }) => bug.name === 'commits-log-at-restart') ?? expect.unreachable();
+  const [, { run, at }] = lesson.steps;
+  await page.openSavedRun(lessonStepToSavedRun({ lesson, at: 1, segment: simulateLessonSegment(run, at, at), shown: 'plain' }));
+  const { frame } = state();
+  expect(frame.nodes.map((node) => entryCommitStatus(frame, node, 1))).toEqual(['believed', 'believed', 'believed']);
 });

@@ -24,7 +24,7 @@ describe('placeholders for the unmet goals of Figure 8', () => {
       'a current-term entry and the commit of entry 2, at the start',
       0,
       [
-        { is: 'entry', node: 'S1', index: 3, term: 4 },
+        { is: 'entry', node: 'S1', index: 3, term: null },
         { is: 'committed', index: 2 },
       ],
     ],

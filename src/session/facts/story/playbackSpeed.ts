@@ -7,7 +7,7 @@ const REAL_MS_PER_ELECTION_TIMEOUT = 4000;
 /** The default speed in manual mode, slow enough to see each event. */
 const MANUAL_MODE_SPEED = 1 / 10;
 /** In manual mode, where virtual time does not advance, each event is displayed as if it took this many virtual ms (a typical latency). */
-const NOMINAL_EVENT_MS = 30;
+export const NOMINAL_EVENT_MS = 30;
 /** The limits, in real ms, for how long one event is displayed in manual mode. */
 const EVENT_DISPLAY_MS = { min: 200, max: 2000 };
 

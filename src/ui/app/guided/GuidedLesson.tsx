@@ -30,7 +30,7 @@ export function GuidedLesson() {
 function Step({ view }: { view: OpenLessonState }) {
   const page = usePage();
   const words = useLessonWords();
-  const { label } = useWords().app.panels.lesson;
+  const { app, actions } = useWords();
   const { lesson, at, step } = view;
   const card = useLessonSummaryShown(lesson.id);
   const hasChangedRun = useHasChangedRun(step);
@@ -38,16 +38,18 @@ function Step({ view }: { view: OpenLessonState }) {
   const needs = useMemo(() => lessonStepUiNeeds(lesson, at), [lesson, at]);
   // In a challenge or a find-the-bug exercise, showing only some panels would hint at where to look.
   const free = kind === 'challenge' && needs.acts;
+  const hasActed = useClusterState(({ frame, story }) => frame.moment.commands > (story?.lesson?.begins.commands ?? 0));
+  const undo = needs.acts && hasActed ? [{ label: actions.names.undo, run: () => page.undo() }] : [];
   return (
     <GuidedFrame
-      label={label}
+      label={app.panels.lesson.label}
       scene={`${lesson.id} ${step.kind === 'reveal' ? at - 1 : at}`}
       title={{
         kind: words.number[kind](lesson.number),
         name: lesson.name,
         progress: { at: card ? lesson.steps.length : at, of: lesson.steps.length },
       }}
-      more={card ? [] : [{ label: words.reset, run: () => void resetLessonStep(page, lesson, at) }]}
+      more={card ? [] : [...undo, { label: words.reset, run: () => void resetLessonStep(page, lesson, at) }]}
       leavesTo="course"
       needs={free ? { ...needs, data: true, client: true, tools: true } : kind === 'bug' ? { ...needs, side: 'logs', data: true } : needs}
       knows={kind === 'bug'}
