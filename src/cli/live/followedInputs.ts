@@ -8,6 +8,7 @@ import { detectArchiveKind } from '../../importers/archiveKind.ts';
 import { isRaftosMessagePack } from '../../importers/formats/raftosFiles.ts';
 import { bytesPerCodeUnit, detectEncoding } from '../../importers/lines.ts';
 import type { LiveLogInput, LiveLogs } from '../../importers/live/liveLogs.ts';
+import { mayBePaddedText } from '../../importers/truncationPadding.ts';
 import { readBytes } from '../../session/importedLogs/fileRanges.ts';
 import { listFilesRecursively, openSliceableFile } from '../io/fileSlices.ts';
 import { displayFileName, emptyFileError, runFileOperation, toFileUsageError } from '../io/files.ts';
@@ -21,7 +22,9 @@ const HEAD_BYTES = 1024;
 
 /** Returns whether input that starts with these bytes can be split into lines as it arrives. */
 export const isFollowable = (head: Uint8Array): boolean =>
-  detectArchiveKind(head) === null && !isRaftosMessagePack('', head) && bytesPerCodeUnit(detectEncoding(head)) === 1;
+  detectArchiveKind(head) === null &&
+  !isRaftosMessagePack('', head) &&
+  (mayBePaddedText(head) || bytesPerCodeUnit(detectEncoding(head)) === 1);
 
 const cantFollow = (name: string): string =>
   `${displayFileName(name)} is an archive, MessagePack or UTF-16 text, which can be read only without --follow.`;

@@ -1,4 +1,5 @@
 /** Assembles the bytes of one followed file into complete lines, and holds those that are retained. */
+import { skipZeros } from '../truncationPadding.ts';
 import type { RetainedLogFile } from './snapshot.ts';
 
 export const LINE_FEED = 10;
@@ -43,6 +44,8 @@ export class GrowingFile {
   /** Adds bytes, which the caller must not change afterwards. */
   write(bytes: Uint8Array): void {
     for (let from = 0; from < bytes.length;) {
+      if (this.#unfinishedSize === 0) from = skipZeros(bytes, from);
+      if (from === bytes.length) return;
       const to = bytes.indexOf(LINE_FEED, from) + 1 || bytes.length;
       this.#unfinishedSize += to - from;
       if (this.#unfinishedSize <= MAX_LIVE_LINE_BYTES) this.#unfinished.push(bytes.subarray(from, to));

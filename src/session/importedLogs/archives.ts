@@ -12,6 +12,7 @@ import { looksLikeLogExport, splitExportIntoRecords } from '../../importers/wrap
 import { decodeFileBytes } from './decodeBytes.ts';
 import { readBytes, type SliceableFile } from './fileRanges.ts';
 import { looksLikeLabReport } from './lab/labReport.ts';
+import { withoutLeadingZeros } from './leadingZeros.ts';
 
 export interface NamedFile<Content extends SliceableFile = SliceableFile> {
   readonly name: string;
@@ -45,7 +46,8 @@ export function isJunkFile(path: string): boolean {
 
 /**
  * Replaces each archive with the files inside it, which are named by their paths. Other files are returned as they are, except
- * that CR-only line breaks become LF, and JSON exports and raftos's MessagePack become one record per line.
+ * that NULs before a text are dropped, CR-only line breaks become LF, and JSON exports and raftos's MessagePack become
+ * one record per line.
  *
  * An archive that couldn't be fully unpacked stays in the list after its extracted files, so that the importer warns about it.
  * One that exceeds the byte limit gives no files at all: the part before the limit would be too large to read, and would end at
@@ -64,7 +66,8 @@ async function unpackWithin<Content extends SliceableFile>(
   depth: number,
 ): Promise<NamedFile<Content | Blob>[]> {
   const all: NamedFile<Content | Blob>[] = [];
-  for (const file of files) {
+  for (const { name, blob } of files) {
+    const file = { name, blob: await withoutLeadingZeros(blob) };
     const head = await readBytes(file.blob, 0, FORMAT_DETECTION_BYTES);
     if (isRaftosMessagePack(file.name, head) && file.blob.size <= MAX_MESSAGE_PACK_BYTES) {
       const { messagePackToJsonLines } = await import('./raftos/messagePack.ts');

@@ -20,6 +20,12 @@ import {
 const routineLine = (ms: number): string => etcdLine(ms, `served request ${ms}`, 'v3rpc/interceptor.go:1');
 
 describe('live log lines', () => {
+  it('lose the NUL bytes that a truncation left before them', () => {
+    const logs = newLiveLogs();
+    logs.open('stdin').write(encode(`==> a <==\none\n${'\0'.repeat(2 * MAX_LIVE_LINE_BYTES)}two\n`));
+    expect(retainedTexts(logs)).toEqual([['a', 'one\ntwo\n']]);
+  });
+
   it('are reassembled across tail’s file headers when fed byte by byte', () => {
     const logs = newLiveLogs();
     const input = logs.open('stdin');
