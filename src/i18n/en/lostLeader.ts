@@ -20,7 +20,6 @@ import {
   type LeaderChange,
   type LeaderChangeReport,
   type LeaderLossStatement,
-  type MemberStateSpan,
   SYMPTOM_KINDS,
 } from '../../importers/why/leaderReport.ts';
 import {
@@ -42,6 +41,8 @@ import { describeMissingLogs } from './lostLeaderCoverage.ts';
 import {
   assumptionAboutVoters,
   cutOffFollowers,
+  describeAbsence,
+  frozenMembers,
   leaderWithoutMajority,
   otherMissingMembers,
   otherRestarts,
@@ -125,7 +126,7 @@ function noChangeHeadline(report: LeaderChangeReport): string {
     const limit = hadLeader ? 'No line shows a change of leader.' : 'No line says which node was elected.';
     const heard = report.details.find(({ detail }) => detail?.kind === 'heardLeader');
     const end = heard === undefined ? limit : `${formatMemberNames(heard.whom)} acted as the leader.`;
-    return joinSentences(...led, describeElections(report), describeWorstProblems(report), end);
+    return joinSentences(...led, frozenMembers(report), describeElections(report), describeWorstProblems(report), end);
   }
   const [leader, { at, term }] = [formatMemberNames(firstLeader.who), firstLeader];
   const [led, since] = [`${leader} led${term === null ? '' : ` term ${term}`}`, clock(report, at)];
@@ -307,6 +308,7 @@ function noChangeSummary(report: LeaderChangeReport): string {
   return joinSentences(
     'No line shows a later change of leader.',
     hasLimit ? limit : '',
+    frozenMembers(report),
     cutOffFollowers(report),
     describeElections(report),
     describeWorstProblems(report),
@@ -403,13 +405,7 @@ export const lostLeaderWords = {
   why: describeLeaderChangeCause,
   questions: questionsAbout,
   state: formatMemberState,
-  absence: (span: MemberStateSpan) => {
-    const [state, ms] = [`${formatMemberNames([span.member])} was ${formatMemberState(span)}`, span.until - span.from];
-    if (span.end === null && (span.state === 'removed' || ms < 1)) return state;
-    // A connection is refused only when someone tries it, which may be long after the process ended.
-    const isSeenLate = span.state === 'down' && span.evidence.some(({ kind, at }) => kind === 'refused' && at <= span.from);
-    return `${state} for ${span.end === null || span.state === 'frozen' || isSeenLate ? 'at least ' : ''}${formatDuration(ms)}`;
-  },
+  absence: describeAbsence,
   open(report: LeaderChangeReport, change: LeaderChange | undefined) {
     const question = openQuestion(report, change);
     return question && { ...question, text: inProductTerms(report, question.text) };

@@ -66,3 +66,15 @@ raft2026/12/31 17:12:12 INFO: a276b26b93dde400 became leader at term 3
 `;
   expect(importNamedTexts([['n1.log', log]]).why[0]?.timing.quickestVoteMs).toBeNull();
 });
+
+it.each(['none', 'n2', 'n3'])('names a frozen follower, and not the nodes that it missed on waking (missing log: %s)', (without) => {
+  const report = reportOf('follower-frozen', without);
+  expect(words.summary(report)).toContain('n1 was probably frozen for at least 1');
+  expect(words.summary(report)).not.toMatch(/n1 couldn’t reach|from n1|closed from/);
+  expect(words.open(report, undefined)?.text).toMatch(/^What held n1 up\.[^.]*\.$/);
+});
+
+it('suspects a node itself if only it reports failed connections, to several others', () => {
+  const report = importNamedTexts(filesOf('follower-frozen').slice(0, 1)).why[0] as LeaderChangeReport;
+  expect(words.open(report, undefined)?.text).toContain('n1 may itself have been frozen or cut off');
+});

@@ -1,4 +1,5 @@
 /** Writes the sentences of a lost leader's headline that are about the other members: who was missing, and who had formed another cluster. */
+import { groupBy } from '../../base/groupBy.ts';
 import {
   type ElectionDelay,
   isAboutSecondCluster,
@@ -8,7 +9,14 @@ import {
 } from '../../importers/why/leaderReport.ts';
 import { isNotRunning, MemberStateIndex, MIN_CLUSTER_SIZE } from '../../importers/why/stateIndex.ts';
 import { plainText } from '../text.ts';
-import { describeLeaderLossStatement, formatMemberNames, formatMemberState, isCausedBySeal, RECENT_MS } from './lostLeaderClauses.ts';
+import {
+  describeLeaderLossStatement,
+  formatDuration,
+  formatMemberNames,
+  formatMemberState,
+  isCausedBySeal,
+  RECENT_MS,
+} from './lostLeaderClauses.ts';
 import { joinWithAnd, pluralize, spellNumber } from './nouns.ts';
 
 /** Returns the start of every headline if there were two clusters, which matters more than any change of leader. */
@@ -52,6 +60,22 @@ export function sealedMembers(change: LeaderChange): string {
   if (spans.length === 0 || isCausedBySeal(change)) return '';
   const names = formatMemberNames([...new Set(spans.map(({ member }) => member))]);
   return `${names} started again, but ${spans.every(({ certain }) => certain) ? '' : 'probably '}had to wait to be unsealed.`;
+}
+
+/** Says what state a member was in, and for how long: `n1 was down for 12 s`. */
+export function describeAbsence(span: MemberStateSpan): string {
+  const [state, ms] = [`${formatMemberNames([span.member])} was ${formatMemberState(span)}`, span.until - span.from];
+  if (span.end === null && (span.state === 'removed' || ms < 1)) return state;
+  // A connection is refused only when someone tries it, which may be long after the process ended.
+  const isSeenLate = span.state === 'down' && span.evidence.some(({ kind, at }) => kind === 'refused' && at <= span.from);
+  return `${state} for ${span.end === null || span.state === 'frozen' || isSeenLate ? 'at least ' : ''}${formatDuration(ms)}`;
+}
+
+/** Gives the longest freeze of each member. */
+export function frozenMembers({ memberStates }: LeaderChangeReport): string {
+  const freezes = memberStates.filter(({ state }) => state === 'frozen').sort((a, b) => b.until - b.from - (a.until - a.from));
+  const longest = [...groupBy(freezes, ({ member }) => member).values()].flatMap((spans) => spans.slice(0, 1));
+  return longest.map((span) => `${describeAbsence(span)}.`).join(' ');
 }
 
 /** Names the members that were cut off while the leader went on. */

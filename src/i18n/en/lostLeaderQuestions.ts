@@ -15,6 +15,7 @@ import {
   formatLeaderLossCauses,
   formatMemberNames,
   isCausedBySeal,
+  joinSentences,
   statedReasonQuestion,
   leaderChangeHasStatement,
   leaderLossCauseNouns,
@@ -41,6 +42,11 @@ const timeoutQuestion = (program: ServerProduct): OpenQuestion => ({
   command: 'ping -c 100 -i 0.2 OTHER',
 });
 
+const freezeQuestion = (who: string): OpenQuestion => ({
+  text: `What held ${who} up. Look for swapping, and ask the hypervisor about a backup, a migration or a snapshot.`,
+  command: 'vmstat 1',
+});
+
 const CERTIFICATE_QUESTION: OpenQuestion = {
   text: 'Which dates and names each node’s certificate has.',
   command: 'openssl x509 -in peer.crt -noout -dates -ext subjectAltName',
@@ -55,10 +61,7 @@ const questions: Readonly<Record<LeaderLossCause, (who: string, program: ServerP
     text: `What kept ${who} busy. Look for steal time, and for nr_throttled in a container’s cpu.stat.`,
     command: 'vmstat 1',
   }),
-  stalled: (who) => ({
-    text: `What held ${who} up. Look for swapping, and ask the hypervisor about a backup, a migration or a snapshot.`,
-    command: 'vmstat 1',
-  }),
+  stalled: freezeQuestion,
   network: networkQuestion,
   clock: () => ({
     text: 'Why the clock jumped. Raft’s timers ignore it, but a frozen machine sets its clock afterwards.',
@@ -150,15 +153,17 @@ function connectionQuestion(
   if (remarks.some(({ kind }) => kind === 'badCertificate')) return CERTIFICATE_QUESTION;
   const failed = remarks.filter(({ kind }) => ['refused', 'unreachable', 'badAddress', 'noContact', 'bufferFull'].includes(kind));
   const byMember = groupBy(missing, ({ member }) => member);
-  const wasOnlyRestarted = (name: string): boolean =>
-    byMember.get(name)?.every(({ state, end }) => state === 'stopped' && end !== null) === true;
+  const isExplained = (name: string): boolean =>
+    byMember.get(name)?.every(({ state, end }) => state === 'frozen' || (state === 'stopped' && end !== null)) === true;
   const peers = formatMemberNames(
-    [...new Set(failed.flatMap(({ whom }) => whom))].filter((name) => !wasOnlyRestarted(name)),
+    [...new Set(failed.flatMap(({ whom }) => whom))].filter((name) => !isExplained(name)),
     '',
   );
-  return peers === ''
-    ? null
-    : { text: `What happened to ${peers}: check that each member runs at its listed address.`, ...memberList(program) };
+  if (peers === '') return null;
+  const reporters = [...new Set(failed.flatMap(({ who }) => who))];
+  const isOneSided = reporters.length === 1 && failed.length > 1 && failed.every(({ kind }) => kind === 'unreachable');
+  const doubt = isOneSided ? ` ${formatMemberNames(reporters)} may itself have been frozen or cut off.` : '';
+  return { text: `What happened to ${peers}: check that each member runs at its listed address.${doubt}`, ...memberList(program) };
 }
 
 export function openQuestion(
@@ -177,7 +182,14 @@ export function openQuestion(
     // To a member that is cut off, it is the others that don't answer.
     if (call === undefined && missing.length > 0 && missing.every(({ member, state }) => member === candidate && state === 'unreachable'))
       return networkQuestion(formatMemberNames([candidate]), program);
-    if (call === undefined) return electionQuestion(program, remarks) ?? connectionQuestion(program, remarks, missing);
+    const aboutOthers = electionQuestion(program, remarks) ?? connectionQuestion(program, remarks, missing);
+    const frozen = [...new Set(missing.flatMap(({ member, state }) => (state === 'frozen' ? member : [])))];
+    // The question about a late heartbeat covers the leader's own freeze.
+    if (frozen.some((name) => call?.who.includes(name) !== true)) {
+      const question = freezeQuestion(formatMemberNames(frozen));
+      return { ...question, text: joinSentences(question.text, aboutOthers?.text ?? '') };
+    }
+    if (call === undefined) return aboutOthers;
     return {
       text: `Why ${formatMemberNames(call.who)} was silent. etcd blames the disk or the load, but it also does that when the machine freezes.`,
       command: syncTimes(program),

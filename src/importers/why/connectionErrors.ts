@@ -2,7 +2,7 @@
 import type { LogTimeMs } from '../timestamps.ts';
 import { type Absence, isDown } from './absences.ts';
 import type { EvidenceIndex, LossEvidenceLine } from './evidenceIndex.ts';
-import { WAKING_MS } from './stateIndex.ts';
+import { type MemberStateIndex, WAKING_MS } from './stateIndex.ts';
 
 /** etcd's prober repeats its last error for this long after the fault is over, and old connections time out within it. */
 export const STALE_ERROR_MS = 6000;
@@ -53,4 +53,19 @@ export function staysClosed(evidence: EvidenceIndex, { by, peer = by, at, latest
   const next = evidence.lineFrom(peer, latest + ORDER_MS);
   if (next !== undefined) return evidence.find('start', next.at, next.latest + WAKING_MS, peer).length > 0;
   return !evidence.find('linkUp', at - ORDER_MS, latest + WAKING_MS, by).some((line) => line.peer === peer);
+}
+
+/** Returns whether a connection failed only because one of its ends had hung, and has just come back. */
+export function isErrorOnReturn(states: MemberStateIndex, { kind, by, peer = by, at, error }: LossEvidenceLine): boolean {
+  if (kind !== 'link' || (error !== 'timeout' && error !== 'closed' && error !== 'other')) return false;
+  const hasReturned = (member: string, ms: number): boolean =>
+    states
+      .spansOf(member, at - ms, at)
+      .some(
+        ({ state, end, until }) =>
+          (state === 'frozen' || (state === 'unreachable' && member === peer)) && end?.kind === 'returned' && until <= at + ORDER_MS,
+      );
+  // The peer may have a fault of its own.
+  if (states.absenceAt(peer, at + WAKING_MS) !== undefined) return false;
+  return hasReturned(by, error === 'closed' ? WAKING_MS : STALE_ERROR_MS) || (error === 'closed' && hasReturned(peer, WAKING_MS));
 }

@@ -76,7 +76,9 @@ function buildReport(whole: EvidenceIndex, cluster: number, skew: number): Leade
   const apart = clockDifferences(states, evidence.all('clockApart')).reduce((max, { ms = 0 }) => Math.max(max, ms), skew);
   const isQuiet = changes.every(isInitialElection);
   const first = isQuiet ? tenures.find(isElectionLogged) : tenures[0];
-  const problems = isQuiet ? findGeneralHealthProblems(evidence, tenures[0]) : findProblemsBesideChanges(evidence, changes, tenures[0]);
+  const problems = isQuiet
+    ? findGeneralHealthProblems(evidence, states, tenures[0])
+    : findProblemsBesideChanges(evidence, states, changes, tenures[0]);
   return {
     cluster,
     program: parts.profile.product,

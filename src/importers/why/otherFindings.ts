@@ -1,11 +1,13 @@
 /** Finds what is worth reporting in logs that show no lost leader: the longest heartbeat delays, and other problems. */
 import { groupBy } from '../../base/groupBy.ts';
+import { isErrorOnReturn } from './connectionErrors.ts';
 import { loggedActivityStartTime, type EvidenceIndex, type LossEvidenceLine, buildLeaderLossStatement } from './evidenceIndex.ts';
 import { isAboutElections, type LeaderChange, type LeaderLossStatement } from './leaderReport.ts';
 import { stopStatements } from './explicitCauses.ts';
 import { extentOf, summarizeElections } from './failedElections.ts';
 import { isElectionLogged, type LeaderTenure } from './leaderTenures.ts';
 import { findStatedReasons } from './statedReasons.ts';
+import type { MemberStateIndex } from './stateIndex.ts';
 
 const MAX_HEARTBEAT_DELAYS = 5;
 /** For this long after a start, a member may be replaying the membership changes in its log. */
@@ -63,11 +65,17 @@ function termsWithoutWinner(evidence: EvidenceIndex, tenure: LeaderTenure | unde
  * Returns statements about other problems in the logs, such as a full disk or a crash. The worst comes first, because the summary
  * repeats it.
  */
-export function findGeneralHealthProblems(evidence: EvidenceIndex, tenure: LeaderTenure | undefined): LeaderLossStatement[] {
+export function findGeneralHealthProblems(
+  evidence: EvidenceIndex,
+  states: MemberStateIndex,
+  tenure: LeaderTenure | undefined,
+): LeaderLossStatement[] {
   const { profile, members, unfiltered } = evidence.parts;
   const since = tenure !== undefined && isElectionLogged(tenure) && tenure.proof.kind !== 'announced' ? tenure.proof.latest : -Infinity;
   const later = (kind: LossEvidenceLine['kind']): LossEvidenceLine[] => evidence.all(kind).filter(({ at }) => at > since);
-  const links = later('link').filter(({ peer, error }) => peer !== undefined && error !== 'removed' && error !== 'certificate');
+  const links = later('link')
+    .filter(({ peer, error }) => peer !== undefined && error !== 'removed' && error !== 'certificate')
+    .filter((link) => !isErrorOnReturn(states, link));
   const failed = (error: LossEvidenceLine['error']): LossEvidenceLine[] => evidence.all('link').filter((link) => link.error === error);
   const removed = later('removed').filter(
     ({ by, at, peer }) => peer === undefined || evidence.find('start', at - REPLAY_MS, at, by).length === 0,
@@ -135,6 +143,7 @@ export const findRisksToData = (evidence: EvidenceIndex): LeaderLossStatement[] 
 /** Returns the problems to report beside leader changes. If the only change is unexplained, any problem may be a clue. */
 export function findProblemsBesideChanges(
   evidence: EvidenceIndex,
+  states: MemberStateIndex,
   [change, other]: readonly LeaderChange[],
   tenure: LeaderTenure | undefined,
 ): LeaderLossStatement[] {
@@ -144,7 +153,7 @@ export function findProblemsBesideChanges(
     (kind === 'noMajority' && change.went.some((each) => each.kind === 'quorumLost')) ||
     (kind === 'unreachable' && change.went.some((each) => each.kind === 'noReply')) ||
     (kind === 'lostLeader' && (change.from !== null || count === 1));
-  return findGeneralHealthProblems(evidence, tenure).filter(
+  return findGeneralHealthProblems(evidence, states, tenure).filter(
     (each) => isRiskToData(each) || (each.count > 0 && each.at <= change.until && !isAboutElections(each) && !isToldAlready(each)),
   );
 }

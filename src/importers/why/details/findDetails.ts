@@ -5,6 +5,7 @@
 import { groupBy } from '../../../base/groupBy.ts';
 import { memoizeByText } from '../../../base/memoizeByText.ts';
 import type { LineRef } from '../../references.ts';
+import { isErrorOnReturn } from '../connectionErrors.ts';
 import type { ConnectionError, LeaderLossEvidenceKind } from '../evidence.ts';
 import { buildLeaderLossStatement, type EvidenceIndex, type LossEvidenceLine } from '../evidenceIndex.ts';
 import {
@@ -14,7 +15,7 @@ import {
   type LoggedDetailKind,
   SYMPTOM_KINDS,
 } from '../leaderReport.ts';
-import { WAKING_MS } from '../stateIndex.ts';
+import { MemberStateIndex, WAKING_MS } from '../stateIndex.ts';
 import { CONTEXT_PATTERNS, type LineDetailKind, PROBLEM_PATTERNS } from './detailPatterns.ts';
 import { type IncidentPeriod, MAX_LINE_LENGTH, type NearbyLine, readNearbyLines } from './nearbyLines.ts';
 
@@ -48,6 +49,7 @@ export function findDetails(index: EvidenceIndex, report: LeaderChangeReport, te
   const searched = lines.map((line) => ({ line, matches: matchesIn(line) }));
   const [problems, context] = [matchPatterns(index, searched, 'problems'), matchPatterns(index, searched, 'context')];
   const connections = failedConnections(searched);
+  const states = MemberStateIndex.of(report.members, report.memberStates);
   const isCurrent = (match: PatternMatch): boolean => !isOutdated(index, match, period.at);
   const understood = new Set([...problems, ...context, ...connections].map(({ text }) => text));
   const errors = otherErrors(lines.filter(({ text, evidence }) => evidence.every(omitsError) && !understood.has(text)));
@@ -58,7 +60,7 @@ export function findDetails(index: EvidenceIndex, report: LeaderChangeReport, te
     ),
     ...unreportedSymptoms(report, lines),
     ...groupsOf(
-      connections.filter((line) => !hadRecovered(index, report, line)),
+      connections.filter((line) => !hadRecovered(index, report, line) && !line.evidence.some((item) => isErrorOnReturn(states, item))),
       ({ peer }) => peer,
       MAX_PEERS,
     ).flatMap(connectionStatement),
