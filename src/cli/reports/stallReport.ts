@@ -1,8 +1,9 @@
 /** Names the longest stall in a cluster's logs, and the experiment that finds an election timeout to outlast it. */
 import { experimentPageWords } from '../../i18n/en/experimentPage.ts';
 import { formatDuration } from '../../i18n/en/lostLeaderClauses.ts';
+import { describeAbsence } from '../../i18n/en/lostLeaderMembers.ts';
 import type { LeaderChangeReport } from '../../importers/why/leaderReport.ts';
-import { experimentFromLogs } from '../../session/experiments/experimentFromLogs.ts';
+import { experimentFromLogs, longestUnreportedFreeze } from '../../session/experiments/experimentFromLogs.ts';
 import { DEFAULT_EXPERIMENT_ID } from '../../session/experiments/experimentInput.ts';
 import { subcommandLaunchPrefix } from '../io/invocation.ts';
 import { formatFieldArguments } from './experimentReport.ts';
@@ -13,19 +14,25 @@ import { formatFieldArguments } from './experimentReport.ts';
  */
 export function formatStallAdvice(report: LeaderChangeReport): string[] {
   const { question, values, origins, system } = experimentFromLogs(report, experimentPageWords.ofLogs(report));
-  const measuredMs = report.timing.longestStallMs ?? 0;
+  const freeze = longestUnreportedFreeze(report);
+  const measuredMs = freeze === undefined ? (report.timing.longestStallMs ?? 0) : freeze.until - freeze.from;
   const { ms: timeoutMs, isLogged } = report.electionTimeout;
   if (origins?.stallMs !== 'logs' || Number(values.stallMs) < timeoutMs / 2) return [];
   const isMeasured = Math.ceil(measuredMs) >= Number(values.stallMs);
   const names = question.fields.map(({ name }) => name).filter((name) => name in values);
   const assumed = names.filter((name) => origins[name] === 'assumed');
   const fields = formatFieldArguments(Object.fromEntries(names.map((name) => [name, values[name]])));
+  const measured =
+    freeze === undefined
+      ? `The longest stall took ${formatDuration(measuredMs)}. That is the longest slow write, late heartbeat or freeze that a line reports.`
+      : `${describeAbsence(freeze)}. That is the longest stall that the logs show.`;
+  const target = measuredMs > Number(values.stallMs) ? `${formatDuration(Number(values.stallMs))}, the experiment’s limit` : 'the stall';
   return [
     isMeasured
-      ? `The longest stall took ${formatDuration(measuredMs)}. That is the longest slow write, late heartbeat or freeze that a line reports.`
+      ? measured
       : `No line reports the whole stall. It cost the leader its lead, so it counts as one election timeout: ${isLogged ? '' : 'probably '}${formatDuration(timeoutMs)}.`,
-    'A gap between log lines doesn’t count, because an idle node writes none either.',
-    `To find an election timeout that outlasts the stall (${assumed.join(' and ')} ${assumed.length === 1 ? 'is' : 'are'} assumed), run:`,
+    'A gap between log lines doesn’t count by itself, because an idle node writes none either.',
+    `To find an election timeout that outlasts ${target} (${assumed.join(' and ')} ${assumed.length === 1 ? 'is' : 'are'} assumed), run:`,
     `  ${subcommandLaunchPrefix('experiment')} ${DEFAULT_EXPERIMENT_ID} ${fields}${system ? ` --for ${system}` : ''}`,
   ];
 }

@@ -5,7 +5,7 @@
 import { builtInExperimentJson } from '../../experiments/builtInExperiments.ts';
 import type { ExperimentSettingName } from '../../experiments/experimentSettings.ts';
 import type { ModelledRaftSystem } from '../../experiments/systems.ts';
-import type { LeaderChangeReport, ServerProduct, LeaderLossCause } from '../../importers/why/leaderReport.ts';
+import type { LeaderChangeReport, ServerProduct, LeaderLossCause, MemberStateSpan } from '../../importers/why/leaderReport.ts';
 import type { Json } from '../../trace/scenario.ts';
 import { type ExperimentInput, createExperimentInput, DEFAULT_EXPERIMENT_ID, type ExperimentValueOrigin } from './experimentInput.ts';
 
@@ -28,14 +28,19 @@ const STALL_CAUSES: ReadonlySet<LeaderLossCause> = new Set(['disk', 'cpu', 'stal
 /** The values used where the logs say nothing: a single data centre with healthy disks. */
 const ASSUMED_VALUES = { roundTripMs: 2, writeMs: [1, 10], stallMs: 100 } as const;
 
+/** Returns the longest freeze of any member, unless a line reports a stall of about that length or more. */
+export function longestUnreportedFreeze({ memberStates, timing }: LeaderChangeReport): MemberStateSpan | undefined {
+  return memberStates
+    .filter(({ state, from, until }) => state === 'frozen' && until - from > (timing.longestStallMs ?? 0) + ASSUMED_VALUES.stallMs)
+    .sort((a, b) => b.until - b.from - (a.until - a.from))[0];
+}
+
 /**
  * Returns the experiment that compares election timeouts, with its input fields filled in from a report on a real cluster's logs.
  * That cluster's own timeout becomes the baseline for the comparison.
  */
-export function experimentFromLogs(
-  { members, electionTimeout, changes, timing, program }: LeaderChangeReport,
-  words: LogBasedExperimentTexts,
-): ExperimentInput {
+export function experimentFromLogs(report: LeaderChangeReport, words: LogBasedExperimentTexts): ExperimentInput {
+  const { members, electionTimeout, changes, timing, program } = report;
   const builtIn = builtInExperimentJson[DEFAULT_EXPERIMENT_ID] as {
     readonly vary: { readonly timeoutMs: number[] };
     readonly leavesOut: string[];
@@ -54,7 +59,8 @@ export function experimentFromLogs(
     ({ cause, wanted, isTie, rivals = [] }) =>
       !wanted && [cause, ...(isTie === true ? rivals : [])].every((each) => STALL_CAUSES.has(each)),
   );
-  const stallMs = Math.max(timing.longestStallMs ?? 0, hasStalled ? timeoutMs : 0);
+  const freeze = longestUnreportedFreeze(report);
+  const stallMs = Math.max(freeze === undefined ? (timing.longestStallMs ?? 0) : freeze.until - freeze.from, hasStalled ? timeoutMs : 0);
   const logged: Partial<Record<ExperimentSettingName, number | null>> = {
     // If the logs name fewer than three members, they most likely cover only part of the cluster.
     nodes: members.length >= 3 ? members.length : null,
