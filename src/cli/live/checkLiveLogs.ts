@@ -11,6 +11,8 @@ import { FollowedInputs } from './followedInputs.ts';
 
 /** After a check, the next waits this many times as long as it took, which leaves most of the time for reading. */
 const PAUSE_FACTOR = 3;
+/** Nothing is printed during a pause, and on a busy machine even a small check can take a second. */
+const MAX_PAUSE_MS = 500;
 
 /** Returns the outcome for all lines, or null if none was recognised. */
 export async function checkLiveLogs(
@@ -48,7 +50,11 @@ export async function checkLiveLogs(
     const begun = now();
     if (latest.version !== logs.version) {
       if (begun < latest.nextCheckAt) return;
-      latest = { checked: logs.check(), version: logs.version, nextCheckAt: now() + PAUSE_FACTOR * (now() - begun) };
+      latest = {
+        checked: logs.check(),
+        version: logs.version,
+        nextCheckAt: now() + Math.min(MAX_PAUSE_MS, PAUSE_FACTOR * (now() - begun)),
+      };
     }
     report(latest.checked, tracker.confirmed(latest.checked, begun));
   };

@@ -36,8 +36,7 @@ export class LiveFindingTracker {
     const unreported = this.#unreported(checked);
     this.#pendingSince = new Map(unreported.map(({ key }) => [key, this.#pendingSince.get(key) ?? now]));
     const isDue = ({ key, finding }: KeyedFinding): boolean =>
-      now - (this.#pendingSince.get(key) ?? now) >=
-      ('change' in finding && finding.change.to === null ? NO_LEADER_CONFIRMATION_MS : CONFIRMATION_MS);
+      now - (this.#pendingSince.get(key) ?? now) >= (mayBeOrdinaryElection(finding) ? NO_LEADER_CONFIRMATION_MS : CONFIRMATION_MS);
     return unreported.filter(isDue).map((each) => this.#report(each));
   }
 
@@ -64,6 +63,12 @@ export class LiveFindingTracker {
     this.#pendingSince.delete(key);
     return isKnown && finding.kind === 'change' ? { ...finding, kind: 'update' } : finding;
   }
+}
+
+/** Returns whether a finding is a loss without a successor, and the lines don't yet show that it has lasted. */
+function mayBeOrdinaryElection(finding: LiveFinding): boolean {
+  // One member's own lines measure this, since clocks may differ.
+  return 'change' in finding && finding.change.to === null && (finding.change.leaderless?.ms ?? 0) < NO_LEADER_CONFIRMATION_MS;
 }
 
 function leaderFindings(report: LeaderChangeReport): KeyedFinding[] {
