@@ -78,3 +78,10 @@ it('suspects a node itself if only it reports failed connections, to several oth
   const report = importNamedTexts(filesOf('follower-frozen').slice(0, 1)).why[0] as LeaderChangeReport;
   expect(words.open(report, undefined)?.text).toContain('n1 may itself have been frozen or cut off');
 });
+
+it('explains the wait of the first node to restart after all were killed', () => {
+  const report = reportOf('all-killed-unwitnessed');
+  expect(whySoLong(report)).toMatch(/needs two of three nodes.* n1 was probably alone for 5\.\d s/);
+  expect(words.headline(report)).toContain('n1 restarted during the outage.');
+  expect(absencesOf(report)).toContain('n2 was probably down for at least 13 s');
+});

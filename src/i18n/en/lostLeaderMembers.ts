@@ -67,7 +67,8 @@ export function describeAbsence(span: MemberStateSpan): string {
   const [state, ms] = [`${formatMemberNames([span.member])} was ${formatMemberState(span)}`, span.until - span.from];
   if (span.end === null && (span.state === 'removed' || ms < 1)) return state;
   // A connection is refused only when someone tries it, which may be long after the process ended.
-  const isSeenLate = span.state === 'down' && span.evidence.some(({ kind, at }) => kind === 'refused' && at <= span.from);
+  const isDated = span.evidence.some(({ kind, at }) => kind !== 'refused' && at === span.from);
+  const isSeenLate = span.state === 'down' && span.evidence.some(({ kind, at }) => kind === 'refused' && (at <= span.from || !isDated));
   return `${state} for ${span.end === null || span.state === 'frozen' || isSeenLate ? 'at least ' : ''}${formatDuration(ms)}`;
 }
 

@@ -185,7 +185,7 @@ function asDown(evidence: EvidenceIndex, absence: EndedAbsence): Finding | undef
   // In a sparse log, a member may have run on for long between losing its connections and its restart.
   const isCloseProof = closed.length > 0 && evidence.parts.profile.logsSparsely !== true;
   const mayHaveRun = evidence.parts.profile.logsSparsely === true && mayHaveRunUnnoticed(evidence, absence);
-  const from = Math.min(since.at, Math.max(absence.silentSince ?? Infinity, last?.at ?? -Infinity));
+  const from = Math.min(since.at, Math.max(absence.silentSince ?? unansweredRestart(evidence, absence) ?? Infinity, last?.at ?? -Infinity));
   const certain =
     from === since.at &&
     !mayHaveRun &&
@@ -203,6 +203,22 @@ function asDown(evidence: EvidenceIndex, absence: EndedAbsence): Finding | undef
       ...buildLeaderLossStatement('refused', refused),
     ],
   };
+}
+
+/**
+ * etcd connects to its peers as soon as it starts, but reports a refusal only 5 s later. If an absence begins with such a report, and
+ * nobody reached the member in between, returns the time of the reporter's restart.
+ */
+function unansweredRestart(evidence: EvidenceIndex, { member, since, refused: [first], closed }: EndedAbsence): LogTimeMs | undefined {
+  const { profile, unfiltered } = evidence.parts;
+  if (profile.product !== 'etcd' || first === undefined || closed.length > 0 || !unfiltered.has(first.by)) return undefined;
+  const start = evidence.find('start', first.at - REFUSAL_DELAY_MS, since.at, first.by).at(-1);
+  if (start === undefined || evidence.lastUpTo(['follows', 'won'], start.at, first.by) === undefined) return undefined;
+  const contacts = evidence.find(['linkUp', 'heard', 'follows', 'votes'], start.at, first.at);
+  // Once the reporter has a leader, there is no wait to explain.
+  return contacts.some(({ kind, by, peer }) => by === member || peer === member || (kind === 'follows' && by === first.by))
+    ? undefined
+    : start.latest;
 }
 
 /** Returns the line that added a voter to a running cluster, if no line shows that voter running before this absence. */

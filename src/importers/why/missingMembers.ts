@@ -295,7 +295,7 @@ export function explainElectionDelay(context: LeaderLossFacts, missing: readonly
  * A member that was missing when the leader lost its majority is part of the loss. Any other only delayed the election.
  */
 export function missingMemberStatements(
-  { states, noticed, until, quorumLost, leader, absent }: LeaderLossFacts,
+  { evidence, states, noticed, from, until, quorumLost, leader, absent }: LeaderLossFacts,
   { who, cause }: LossDiagnosis,
   missing: readonly MemberStateSpan[],
   delay: ElectionDelay | null,
@@ -329,11 +329,17 @@ export function missingMemberStatements(
   const returns = isSlow(delay)
     ? missing.flatMap(({ end }) => (end !== null && end.at <= until ? { isAboutDelay: true, ...end } : []))
     : [];
+  // A member that restarts without finding a leader reports that only after an election timeout.
+  const restartsSince = (member: string): LogTimeMs => {
+    const last = evidence.lastUpTo(['start', 'follows', 'won'], noticed.at, member);
+    const isWaiting = last?.kind === 'start' && evidence.parts.profile.followerNamesLeader === 'always';
+    return (isWaiting && last.at >= from ? last.at : noticed.at) - 1000;
+  };
   // If members die together, none of them logs it, and only their restarts show it.
   const restarts = states
     .membersAt(noticed.at)
     .filter((member) => leader !== undefined && member !== leader && !who.includes(member))
-    .flatMap((member) => states.spansOf(member, noticed.at - 1000, until))
+    .flatMap((member) => states.spansOf(member, restartsSince(member), until))
     .flatMap(({ state, end }): LeaderLossStatement[] =>
       state === 'unknown' && end?.kind === 'restarted' && end.at <= until
         ? [{ ...end, kind: 'alsoRestarted', isAboutDelay: isSlow(delay) }]
