@@ -256,7 +256,10 @@ export const RECENT_MS = 2000;
 function describeMissingMember(span: MemberStateSpan, earlierMs: number): string {
   const state = formatMemberState(span);
   const since = state === 'not answering' ? 'hadn’t answered' : `had ${state.replace(/^(probably )?/, '$1been ')}`;
-  const when = earlierMs < RECENT_MS ? `was ${state}` : `${since} for ${formatDuration(earlierMs)} when the leader was lost`;
+  const when =
+    earlierMs < RECENT_MS
+      ? `was ${state}`
+      : `${since} for ${span.state === 'frozen' ? 'at least ' : ''}${formatDuration(earlierMs)} when the leader was lost`;
   return `${formatMemberNames([span.member])} ${when}. ${reasonForState(span)}`;
 }
 

@@ -85,3 +85,9 @@ it('explains the wait of the first node to restart after all were killed', () =>
   expect(words.headline(report)).toContain('n1 restarted during the outage.');
   expect(absencesOf(report)).toContain('n2 was probably down for at least 13 s');
 });
+
+it('blames the kill that cost the majority, although an earlier freeze was reported after it', () => {
+  const report = reportOf('two-frozen-then-killed');
+  expect(lastChange(report)).toMatchObject({ cause: 'ended', who: ['n4'] });
+  expect(words.headline(report)).toMatch(/n1 was probably already frozen and n3 was probably (already )?frozen/);
+});

@@ -4,7 +4,7 @@
  */
 import type { LogTimeMs } from '../timestamps.ts';
 import { silenceLimitMs } from './absences.ts';
-import { buildLeaderLossStatement, MAX_EVIDENCE_PER_KIND, membersThatLoggedLines } from './evidenceIndex.ts';
+import { buildLeaderLossStatement, type EvidenceIndex, MAX_EVIDENCE_PER_KIND, membersThatLoggedLines } from './evidenceIndex.ts';
 import {
   diagnoseMisconfigured,
   type LeaderLossCauseDetector,
@@ -44,8 +44,24 @@ function onsetOf({ from, evidence: [first] }: MemberStateSpan, timeout: number):
   return first?.kind === 'silent' ? from - 2.5 * timeout : from;
 }
 
+/** An etcd stream times out after 5 s of silence, and an idle one carries a heartbeat three times in that period. */
+const MIN_STREAM_TIMEOUT_MS = 3300;
+
+/** Orders faults by their onset, the newest first. */
+function newestFirst(spans: readonly MemberStateSpan[], evidence: EvidenceIndex, timeout: number): MemberStateSpan[] {
+  const sorted = spans.toSorted((a, b) => onsetOf(b, timeout) - onsetOf(a, timeout));
+  const ended = sorted.find(isNotRunning);
+  if (ended === undefined || evidence.parts.profile.product !== 'etcd') return sorted;
+  // The end of a process is logged at once, and a member that hangs only when a connection times out.
+  const hungEarlier = ({ evidence: [first] }: MemberStateSpan): boolean =>
+    first?.kind === 'unreachable' &&
+    first.at - MIN_STREAM_TIMEOUT_MS < onsetOf(ended, timeout) &&
+    evidence.find('link', first.at, first.at, first.who[0]).some(({ error }) => error === 'timeout');
+  return sorted.slice(0, sorted.indexOf(ended)).every(hungEarlier) ? [ended, ...sorted.filter((span) => span !== ended)] : sorted;
+}
+
 /** Returns the spans of the other members that the leader, or else the first member without one, couldn't count on at the loss. */
-function missingAtLoss({ states, noticed, leader, until, timeout }: LeaderLossFacts): MemberStateSpan[] {
+function missingAtLoss({ evidence, states, noticed, leader, until, timeout }: LeaderLossFacts): MemberStateSpan[] {
   // Only connection errors are reported late. A signal or a closed connection after the loss can't have caused it.
   const mayPrecede = ({ from, evidence }: MemberStateSpan): boolean =>
     from <= noticed.latest ||
@@ -57,7 +73,8 @@ function missingAtLoss({ states, noticed, leader, until, timeout }: LeaderLossFa
   // Of a member's spans, the first counts for the loss of a leader, and the last for a wait. The newest fault comes first, since it
   // cost the majority.
   const step = leader === undefined ? 1 : -1;
-  return spans.filter((span, i) => spans[i + step]?.member !== span.member).toSorted((a, b) => onsetOf(b, timeout) - onsetOf(a, timeout));
+  const counted = spans.filter((span, i) => spans[i + step]?.member !== span.member);
+  return newestFirst(counted, evidence, timeout);
 }
 
 function diagnosisOf(context: LeaderLossFacts, { member, state, from, certain, alternatives, evidence }: MemberStateSpan): LossDiagnosis {
