@@ -49,6 +49,7 @@ import {
   possibleSecondLeader,
   sealedMembers,
   twoClustersOf,
+  unexplainedWait,
 } from './lostLeaderMembers.ts';
 import { openQuestion } from './lostLeaderQuestions.ts';
 import { pluralize, capitalize, spellNumber } from './nouns.ts';
@@ -220,7 +221,10 @@ function whyLeaderWent(change: LeaderChange): string {
 function whyElectionTookLong(report: LeaderChangeReport, change: LeaderChange, delay: ElectionDelay): string {
   const { cause, certain, voters, waiting, unheard, ms } = delay;
   if (cause === 'unknown')
-    return joinSentences('No line says why.', unheard.length === 0 ? '' : `None shows what ${formatMemberNames(unheard)} did meanwhile.`);
+    return joinSentences(
+      unexplainedWait(change, delay),
+      unheard.length === 0 ? '' : `None shows what ${formatMemberNames(unheard)} did meanwhile.`,
+    );
   if (cause === 'votesRefused') return 'The nodes reached each other, but refused their votes.';
   if (voters === 1) return `The only voter was ${certain ? '' : 'probably '}missing.`;
   const needed = `An election needs ${voters === 2 ? 'both' : `${spellNumber(Math.floor(voters / 2) + 1)} of ${spellNumber(voters)}`} nodes${assumptionAboutVoters(delay)}.`;

@@ -91,3 +91,12 @@ it('blames the kill that cost the majority, although an earlier freeze was repor
   expect(lastChange(report)).toMatchObject({ cause: 'ended', who: ['n4'] });
   expect(words.headline(report)).toMatch(/n1 was probably already frozen and n3 was probably (already )?frozen/);
 });
+
+it('doesn’t deny any reason for a wait in part of which a majority was missing', () => {
+  const report = reportOf('all-killed-unwitnessed');
+  const change = lastChange(report);
+  const delay = change.delay && { ...change.delay, cause: 'unknown' as const };
+  expect(whySoLong({ ...report, changes: [{ ...change, delay }] })).toBe(
+    'n2 and n3 were probably missing for some of that time, but no line explains the whole wait.',
+  );
+});

@@ -110,3 +110,12 @@ export function assumptionAboutVoters({ voters, assumedVoters }: ElectionDelay):
     ? `, if the voters were ${formatMemberNames(assumedVoters)}`
     : `, if there were ${spellNumber(voters)} voters`;
 }
+
+/** Says that a wait has no known cause. If enough members to block an election are listed as missing, they may be a part of it. */
+export function unexplainedWait({ went }: LeaderChange, { voters }: ElectionDelay): string {
+  const spans = went.flatMap(({ span }) => span ?? []);
+  const names = [...new Set(spans.map(({ member }) => member))];
+  if (names.length < Math.max(2, voters / 2)) return 'No line says why.';
+  const probably = spans.every(({ certain }) => certain) ? '' : 'probably ';
+  return `${formatMemberNames(names)} were ${probably}missing for some of that time, but no line explains the whole wait.`;
+}
