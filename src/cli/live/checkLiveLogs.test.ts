@@ -10,7 +10,7 @@ import { FollowedInputs } from './followedInputs.ts';
 
 /** The leader and a follower fail at this time, and the survivor's lines arrive on a virtual clock. */
 const FAULT_AT = Date.parse('2026-12-31T17:49:32.264Z');
-const survivor = loadExcerpts('etcdLostMajority.txt').get('frozen-and-killed')?.[2]?.[1] ?? '';
+const survivor = loadExcerpts('etcdLateEvidence.txt').get('frozen-and-killed')?.[2]?.[1] ?? '';
 const timeOf = (line = ''): number => Date.parse(/"ts":"(.*?)"/.exec(line)?.[1] ?? '') - FAULT_AT;
 let now = 0;
 

@@ -3,7 +3,7 @@ import { importNamedTexts, loadExcerpts } from '../../importers/read.testkit.ts'
 import type { LeaderChangeReport } from '../../importers/why/leaderReport.ts';
 import { formatStallAdvice } from './stallReport.ts';
 
-const reportOf = (name: string) => importNamedTexts(loadExcerpts('etcdLostMajority.txt').get(name) ?? []).why[0] as LeaderChangeReport;
+const reportOf = (name: string) => importNamedTexts(loadExcerpts('etcdLateEvidence.txt').get(name) ?? []).why[0] as LeaderChangeReport;
 
 it.each([
   ['frozen-and-killed', /n1 was frozen for at least 18 s.*stallMs=18\d{3} /],

@@ -4,7 +4,7 @@ import { importNamedTexts, loadExcerpts } from '../../importers/read.testkit.ts'
 import { isMissing, type LeaderChange, type LeaderChangeReport } from '../../importers/why/leaderReport.ts';
 import { lostLeaderWords as words } from './lostLeader.ts';
 
-const recordings = loadExcerpts('etcdLostMajority.txt');
+const recordings = new Map([...loadExcerpts('etcdLostMajority.txt'), ...loadExcerpts('etcdLateEvidence.txt')]);
 const filesOf = (name: string) => recordings.get(name) ?? [];
 const reportOf = (name: string, without = 'none') =>
   importNamedTexts(filesOf(name).filter(([file]) => !file.endsWith(`${without}.log`))).why[0] as LeaderChangeReport;
