@@ -113,7 +113,8 @@ export function assumptionAboutVoters({ voters, assumedVoters }: ElectionDelay):
 
 /** Says that a wait has no known cause. If enough members to block an election are listed as missing, they may be a part of it. */
 export function unexplainedWait({ went }: LeaderChange, { voters }: ElectionDelay): string {
-  const spans = went.flatMap(({ span }) => span ?? []);
+  // Connections also close for a moment when a partition heals.
+  const spans = went.flatMap(({ span }) => span ?? []).filter(({ from, until }) => until - from >= 1000);
   const names = [...new Set(spans.map(({ member }) => member))];
   if (names.length < Math.max(2, voters / 2)) return 'No line says why.';
   const probably = spans.every(({ certain }) => certain) ? '' : 'probably ';
