@@ -207,7 +207,7 @@ function asDown(evidence: EvidenceIndex, absence: EndedAbsence): Finding | undef
 
 /**
  * etcd connects to its peers as soon as it starts, but reports a refusal only 5 s later. If an absence begins with such a report, and
- * nobody reached the member in between, returns the time of the reporter's restart.
+ * no other member reached the member in between, returns the time of the reporter's restart.
  */
 function unansweredRestart(evidence: EvidenceIndex, { member, since, refused: [first], closed }: EndedAbsence): LogTimeMs | undefined {
   const { profile, unfiltered } = evidence.parts;

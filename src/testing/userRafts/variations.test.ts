@@ -65,7 +65,7 @@ onlyInFullTier(
   expect(scoreBlame(text, [correct], failure?.finding)).toMatchObject({ isFunctionRight: true, isCorrectCodeRed: false });
 });
 
-onlyInFullTier(test)('a violation in the test of another rule is explained by the violated property', () => {
+test('a violation in the test of another rule is explained by the violated property', () => {
   const text = editBuiltInRaft(
     insertBeforeEdit('  const isFree', '  if (!isUpToDate && term === node.currentTerm) node.votedFor = null;\n'),
   );
