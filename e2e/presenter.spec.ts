@@ -109,7 +109,7 @@ test('Figure 8 is presented to the end, and the notes window follows and control
   await expect(notes.getByRole('rowheader', { name: 'right', exact: true })).toBeVisible();
   await on('Now save entry 2.');
   await page.keyboard.press('PageDown');
-  await expect(slide.getByRole('checkbox', { name: 'S1 commits entry 2 with it' })).toBeChecked();
+  await expect(slide.getByRole('checkbox', { name: 'The leader commits entry 2 with it' })).toBeChecked();
   await on('This time S1, S2 and S3 also have an entry 3');
 
   // Control the presentation from the notes window.
