@@ -202,10 +202,7 @@ function describeFault(fault: FaultResult): Outcome {
         say`The node can’t save a vote or an entry until you release them in its Disk menu.`,
       ];
     case 'backedUp':
-      return [
-        say`${node(fault.node)}’s disk has been backed up.`,
-        say`To restore the backup later, crash the node and open its Disk menu.`,
-      ];
+      return [say`${node(fault.node)}’s disk has been backed up.`, say`A backup can be restored only while its node is down.`];
     case 'nothingToHeal':
       return [say`No link was cut, so there was nothing to heal.`];
     case 'loss':
