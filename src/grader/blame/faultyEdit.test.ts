@@ -33,6 +33,16 @@ describe('findFaultyEdit', () => {
     expect(faultyLines(code, required)).toBeNull();
   });
 
+  it.each<[string, string, (source: string) => boolean, number[] | undefined]>([
+    ['two edits that fail only in combination', 'a X c d Y f g h', (source) => !/X.*Y/s.test(source), [1, 4]],
+    ['two edits that both have to be reverted', 'a X c d Y f g h', (source) => !/[XY]/.test(source), [1, 4]],
+    ['an edit that fails by itself', 'a X c d Y f g h', (source) => !source.includes('Y'), undefined],
+    ['a moved line', 'a c d e b f g h', (source) => source === sourceOf(CORRECT), undefined],
+  ])('says whether the blame is shared for %s', (_what, code, isCorrect, expected) => {
+    const edit = findFaultyEdit(sourceOf(code), diffWithClosest(sourceOf(code), [sourceOf(CORRECT)]), isCorrect) ?? expect.unreachable();
+    expect(edit.together?.map(({ from }) => from)).toEqual(expected);
+  });
+
   it('compares with the closest correct source', () => {
     expect(faultyLines('a b X d e f g h', 'c', ['P b Q d R f g h', CORRECT])).toEqual([2, 3]);
   });

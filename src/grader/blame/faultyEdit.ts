@@ -55,8 +55,8 @@ export function findFaultyEdit(
   const last = together.at(-1);
   if (last !== undefined) return { change: last, fixed: revert([last]), together };
   // A moved line appears as two changes, which must be reverted together. Its new position is the one to blame.
-  const moved = small.length > 1 && small.length === changes.length && sizeOf(small) <= 2 * MAX_CHANGE_LINES;
-  const change = moved && isCorrect(revert(small)) ? small.find(({ from, to }) => to > from) : undefined;
+  const areAllSmall = small.length > 1 && small.length === changes.length && sizeOf(small) <= 2 * MAX_CHANGE_LINES;
+  const change = areAllSmall && isCorrect(revert(small)) ? small.find(({ from, to }) => to > from) : undefined;
   if (change === undefined) return null;
   const removed = small.flatMap(({ original }) => original.map(codeOfLine));
   const isMove = removed.includes(codeOfLine(code.split('\n')[change.from] ?? ''));
