@@ -17,6 +17,7 @@ import {
   computeLeadership,
   majoritySize,
 } from '../../trace/whoLeads.ts';
+import { isLogUpToDate } from '../../raft/upToDate.ts';
 
 /**
  * The status of one log entry on one node, as an outside observer sees it (paper §5.3).
@@ -380,4 +381,10 @@ export function documentTitleFacts({
   const leaders = currentLeaders(frame).map(({ id }) => id);
   const term = displayedClusterTerm(frame);
   return leaders.length === 0 ? { is: 'leaderless', term } : { is: 'leads', leaders, term, hindered: isLeaderBlocked(frame) };
+}
+
+/** Returns whether the paper's log comparison allows `voter` to vote for `candidate` (§5.4.1). */
+export function hasNoNewerLog(voter: NodeFrame, candidate: NodeFrame): boolean {
+  const [mine, theirs] = [lastLogIndex(candidate), lastLogIndex(voter)];
+  return isLogUpToDate(termAt(candidate, mine) ?? 0, mine, termAt(voter, theirs) ?? 0, theirs);
 }

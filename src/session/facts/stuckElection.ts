@@ -3,10 +3,9 @@
  * liveness bug, which no safety invariant catches (paper §5.2).
  */
 import type { NodeId, RaftOptions } from '../../raft/types.ts';
-import { isLogUpToDate } from '../../raft/upToDate.ts';
 import type { Frame, NodeFrame } from '../contract/frame.ts';
 import { displayedClusterMembership } from './members/memberFacts.ts';
-import { canSend, lastLogIndex, termAt } from './clusterFacts.ts';
+import { canSend, hasNoNewerLog } from './clusterFacts.ts';
 import { quorumReachabilityOf, isUp } from '../../trace/whoLeads.ts';
 import { countVotes } from './entryCopies.ts';
 import { optionsOfNode } from '../../trace/nodeOverrides.ts';
@@ -57,12 +56,8 @@ function couldWin(frame: Frame, node: NodeFrame): boolean {
   const { config } = displayedClusterMembership(frame);
   if (!isUp(node) || !(config.voters.includes(node.id) || config.votersOutgoing.includes(node.id))) return false;
   const { peers } = quorumReachabilityOf(frame, node);
-  const votes = frame.nodes.filter((other) => other === node || (peers.includes(other.id) && isNoNewer(other, node))).map(({ id }) => id);
+  const votes = frame.nodes
+    .filter((other) => other === node || (peers.includes(other.id) && hasNoNewerLog(other, node)))
+    .map(({ id }) => id);
   return countVotes(config, (voter) => votes.includes(voter), frame).reached;
-}
-
-/** Returns whether the paper's log comparison allows `voter` to vote for `candidate` (§5.4.1). */
-function isNoNewer(voter: NodeFrame, candidate: NodeFrame): boolean {
-  const [mine, theirs] = [lastLogIndex(candidate), lastLogIndex(voter)];
-  return isLogUpToDate(termAt(candidate, mine) ?? 0, mine, termAt(voter, theirs) ?? 0, theirs);
 }

@@ -39,7 +39,7 @@ describe('the explanation of a pre-candidate', () => {
     const why = ask(frame, 'S2');
     expect(why.question).toMatchInlineSnapshot(`"Why isn’t S2 a candidate yet?"`);
     expect(why.answer).toMatchInlineSnapshot(
-      `"It first asks whether it could win term 5. So far it’s promised 1 of the 3 votes it needs. S1 has just replied, S3 said no and S4 is down."`,
+      `"It first asks whether it could win term 5. So far it’s promised 1 of the 3 votes it needs. S1 has just replied. S3 said no. S4 is down."`,
     );
     expect(decided(why)).toEqual([['T9.6', '1 < 3']]);
     expect(why.remark).toMatch(/^It stays in term 4/);

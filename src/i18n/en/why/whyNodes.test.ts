@@ -70,7 +70,7 @@ describe('the explanation of a candidate', () => {
     const answer = ask(frame, 'S1');
     expect(answer.question).toMatchInlineSnapshot(`"Why isn’t S1 leader yet?"`);
     expect(answer.answer).toMatchInlineSnapshot(
-      `"It has 1 of the 3 votes it needs in term 5. S2 said no, S3 and S4 can’t be reached and S5 is down."`,
+      `"It has 1 of the 3 votes it needs in term 5. S2 said no. S3 and S4 can’t be reached. S5 is down."`,
     );
     expect(answer.checks.map((check) => check.value)).toEqual(['1 < 3']);
   });

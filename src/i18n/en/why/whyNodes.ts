@@ -8,19 +8,8 @@ import type {
   NodeWhyQuestions,
   CannotWinReason,
 } from '../../../session/facts/why/whyQuestions.ts';
-import { type RichTextTemplateArgument, say, type RichText } from '../../text.ts';
-import {
-  pluralize,
-  countWithNoun,
-  entries,
-  entry,
-  joinWithAnd,
-  node,
-  nodes,
-  describeQuorumTally,
-  term,
-  formatTimelinePosition,
-} from '../nouns.ts';
+import { type RichTextTemplateArgument, joinTexts, say, type RichText } from '../../text.ts';
+import { pluralize, countWithNoun, entries, entry, node, nodes, describeQuorumTally, term, formatTimelinePosition } from '../nouns.ts';
 import { type WhyAnswerBuilderTable, BUG_LOSES_DISK_REMARK } from './answerTable.ts';
 import { describeDiskContents, describeFailedWrite } from './whyStorage.ts';
 import { WRITE_FAILED } from '../../../trace/diskCommand.ts';
@@ -211,6 +200,9 @@ const sending: Record<Extract<FollowerLag, { of: 'entries' }>['state'], (leader:
 
 const reasons: Record<MissingVotes['because'], readonly [one: string, many: string]> = {
   no: ['said no', 'said no'],
+  newerLog: ['said no, because its log was newer', 'said no, because their logs were newer'],
+  votedElsewhere: ['said no, because it had already voted', 'said no, because they had already voted'],
+  knowsLeader: ['said no, because it knew of a leader', 'said no, because they knew of a leader'],
   asked: ['is being asked', 'are being asked'],
   writing: ['is still writing to its disk', 'are still writing to their disks'],
   unnoticed: ['has finished writing but hasn’t replied yet', 'have finished writing but haven’t replied yet'],
@@ -226,6 +218,5 @@ const reasons: Record<MissingVotes['because'], readonly [one: string, many: stri
 
 /** Says which nodes' votes are missing, and why. */
 function describeMissingVotes(missing: readonly MissingVotes[]): RichText {
-  if (missing.length === 0) return [];
-  return say`${joinWithAnd(missing.map((each) => say`${nodes(each.nodes)} ${pluralize(each.nodes.length, ...reasons[each.because])}`))}.`;
+  return joinTexts(missing.map((each) => say`${nodes(each.nodes)} ${pluralize(each.nodes.length, ...reasons[each.because])}.`));
 }

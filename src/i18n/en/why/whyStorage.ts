@@ -50,14 +50,27 @@ export const storageExplanationSentences: WhyAnswerBuilderTable<StorageWhyQuesti
     question: say`Why hasn’t ${node(id)} applied ${entries(applied + 1, committed)} yet?`,
     answer: say`${node(id)} knows that ${pluralize(committed - applied, 'it’s', 'they’re')} committed, but its state machine is slow, and applies one entry at a time.`,
   }),
+  leaderReadWaits: ({ node: id, readIndex, applied, unconfirmed }) => ({
+    question: say`Why hasn’t ${node(id)} answered the read yet?`,
+    answer:
+      readIndex === null
+        ? say`It has to commit an entry of its own term first. Until then it doesn’t know how much of its log is committed.`
+        : unconfirmed.length > 0
+          ? say`A newer leader may have changed the data, so a majority has to confirm that ${node(id)} still leads. It has no such reply from ${nodes(unconfirmed)}.`
+          : say`The read has to see ${entry(readIndex)}, and ${node(id)} has applied ${describeApplied(applied)}.`,
+  }),
   readWaits: ({ node: id, leader, readIndex, applied }) => ({
     question: say`Why hasn’t ${node(id)} answered the read yet?`,
     answer:
       readIndex === null
         ? say`Its data may be out of date, so it has asked ${node(leader)} how far the log is committed. No reply has arrived yet.`
-        : say`${node(leader)} said that the read has to see ${entry(readIndex)}, and ${node(id)} has applied ${applied === 0 ? 'nothing yet' : say`its log only up to ${entry(applied)}`}.`,
+        : say`${node(leader)} said that the read has to see ${entry(readIndex)}, and ${node(id)} has applied ${describeApplied(applied)}.`,
   }),
 };
+
+function describeApplied(applied: number): RichText {
+  return applied === 0 ? ['nothing yet'] : say`its log only up to ${entry(applied)}`;
+}
 
 function describeDiskCommand(command: DiskRewriteCommand): RichText {
   switch (command.type) {

@@ -1,11 +1,8 @@
 // Turns an explanation, which is plain data, into the text of the Why panel: the question, the answer, the rules that were
-// checked, and the chain of causes. The answers about entries and membership are here, and those about nodes and events are in
-// whyNodes.ts.
+// checked, and the chain of causes. The answers about membership are here, and the others in the files beside this one.
 
-import { truncateText } from '../../../base/truncateText.ts';
 import type { NoteKind } from '../../../raft/notes.ts';
 import { ruleDescriptions, type RuleDescription } from '../../../raft/ruleDescriptions.ts';
-import type { Command } from '../../../raft/types.ts';
 import type { DryRunResult } from '../../../session/contract/dryRun.ts';
 import type {
   ExplanationEvidenceLine,
@@ -16,11 +13,7 @@ import type {
 } from '../../../session/facts/why/check.ts';
 import type {
   CauseChainStep,
-  EntryReplicationByVoter,
-  EntryReplicationState,
-  LogEntryWhyQuestions,
   MembershipWhyQuestions,
-  EntryBeingExplained,
   ExplanationRemark,
   NoRaftGuaranteeReason,
   Explanation,
@@ -40,11 +33,9 @@ import {
   pluralize,
   capitalize,
   describeClusterConfig,
-  formatConfigMembers,
   countWithNoun,
-  entries,
+  formatMs,
   entry,
-  index,
   joinWithAnd,
   node,
   nodes,
@@ -56,132 +47,7 @@ import { eventExplanationSentences } from './whyEvents.ts';
 import type { WhyQuestionAndAnswer, WhyAnswerBuilderTable } from './answerTable.ts';
 import { formatRuleCheckValue } from './checkValues.ts';
 import { describeBlockedDisks, describeBrokenAssumption, describeRemedy, storageExplanationSentences } from './whyStorage.ts';
-
-// Answers about why an entry is committed, isn't committed yet, or never will be.
-
-/** Names a command for use inside a sentence: `x←7`, `the no-op`. */
-function commandLabel(command: Command): string {
-  if (command === null) return 'the no-op';
-  const short = (text: string): string => truncateText(text, 16);
-  if ('config' in command) return `the configuration ${formatConfigMembers(command.config)}`;
-  if ('read' in command) return `the read of ${short(command.read)}`;
-  if ('set' in command) return `${short(command.set[0])} = ${short(command.set[1])}`;
-  if ('delete' in command) return `delete ${short(command.delete)}`;
-  return 'cas' in command ? `cas ${short(command.cas[0])}` : `append to ${short(command.append[0])}`;
-}
-
-const named = ({ command, index: at }: EntryBeingExplained): RichText => say`${commandLabel(command)} (${entry(at)})`;
-
-const entryAnswers: WhyAnswerBuilderTable<LogEntryWhyQuestions> = {
-  compacted: ({ node: id, index: at, through, isKept }) => ({
-    question: isKept ? say`Why does ${node(id)} still have ${entry(at)}?` : say`Where is ${entry(at)}?`,
-    answer: isKept
-      ? say`Its snapshot goes up to ${entry(through)}, but it keeps the last entries. As leader, it can send those to a follower that is a little behind, instead of the whole snapshot.`
-      : say`${node(id)} has compacted its log up to ${entry(through)}. ${capitalize(entry(at).text)} was committed, and its effect is in the snapshot.`,
-  }),
-  waits: ({ command, leader, copies, older, paused, stuck }) => ({
-    question: say`Why isn’t ${commandLabel(command)} committed yet?`,
-    answer:
-      older !== null && copies.tally.reached
-        ? say`${describeKnownCopies(leader, copies)} But it is from ${term(older.term)}, and ${node(leader)} leads ${term(older.leaderTerm)}: it can only be committed together with ${older.later ? 'a later entry' : 'an entry'} from ${term(older.leaderTerm)}.`
-        : joinTexts([describeKnownCopies(leader, copies), describeMissingCopies(copies)]),
-    promise: paused
-      ? say`${node(leader)} is frozen, so nothing is committed until it resumes.`
-      : stuck === null
-        ? []
-        : say`Only ${stuck.left} of ${stuck.voters} ${stuck.half === 'voters' ? '' : 'voters of the '}${stuck.half} can reply, so ${node(leader)} can’t commit it now.`,
-  }),
-  committed: ({ node: id, holders, majority, commitIndex, together, ...of }) => ({
-    question: say`Why is ${named({ node: id, ...of })} committed?`,
-    answer: say`${
-      together?.terms
-        ? say`It is from ${term(together.terms.term)}, so its own copies weren’t enough for ${node(together.by)}, the leader of ${term(together.terms.leaderTerm)}. But a majority saved ${entry(together.to)}, from the leader’s own term, and that commits every entry before it.`
-        : majority === null
-          ? say`A majority had it on disk when it was committed.`
-          : say`${nodes(holders)} ${pluralize(holders.length, 'has', 'have')} it on disk, and ${majority} ${pluralize(majority, 'is', 'are')} enough for a majority. So no node can be elected leader without it, unless someone rewrites a disk.`
-    }${commitIndex === null ? '' : say` ${node(id)} itself doesn’t know yet: its commitIndex is ${commitIndex}.`}`,
-    ...(together?.terms !== null
-      ? {}
-      : { remark: say`${node(together.by)} committed it in one step with the entries up to ${index(together.to)}.` }),
-  }),
-  doomed: ({ node: id, command, from, last, mine, theirs, by }) => ({
-    question: say`Why will ${commandLabel(command)} be overwritten?`,
-    answer: say`At index ${index(from)} ${theirs === null ? 'another entry' : say`an entry from ${term(theirs)}`} is committed, but ${node(id)} has one from ${term(mine)} there. ${
-      by === null ? 'The next leader' : node(by)
-    } will make ${node(id)} replace ${entries(from, last)}, unless someone rewrites a disk first.`,
-    remark: say`No client got OK for it, so no promise is broken.`,
-  }),
-  undecided: ({ holders, leader, majority, everyone, ...of }) => ({
-    question: say`What happens to ${named(of)}?`,
-    answer: say`${holders.length === 1 ? 'Only ' : ''}${nodes(holders)} ${pluralize(holders.length, 'has', 'have')} it. ${
-      leader === null
-        ? everyone
-          ? 'So the next leader has it too, and commits it with its own first entry.'
-          : say`It can stay if ${holders.length === 1 ? nodes(holders) : 'one of them'} wins the next election. If another node wins, it can be overwritten.`
-        : say`${node(leader.node)}, the leader of ${term(leader.term)}, ${leader.another ? 'has another entry there' : 'doesn’t'}. If ${node(leader.node)} gets to send ${
-            leader.another ? 'that one' : 'an entry of its own for that place'
-          }, this one is overwritten.`
-    }`,
-    ...(majority && !everyone && leader === null
-      ? { remark: say`A majority has it, but no leader has counted the copies. That alone doesn’t make it safe.` }
-      : {}),
-  }),
-  unsure: ({ same, other, ...of }) => {
-    const treat = (ids: readonly string[], what: string): RichText =>
-      ids.length === 0 ? [] : say`${nodes(ids)} ${pluralize(ids.length, 'treats', 'treat')} ${what} as committed.`;
-    const beliefs = joinTexts([treat(same, 'it'), treat(other, `another entry at ${of.index}`)]);
-    return {
-      question: say`What happens to ${named(of)}?`,
-      answer: say`${beliefs.length === 0 ? `No node treats any entry at ${of.index} as committed yet.` : beliefs}`,
-      promise: [],
-    };
-  },
-};
-
-/**
- * Describes the copies that the leader knows of, which may be fewer than exist:
- * `S5 knows of its own copy only: 1 of the 3 copies it needs.`
- */
-function describeKnownCopies(leader: string, copies: EntryReplicationByVoter): RichText {
-  const have = nodesInState(copies, 'counted');
-  if (copies.tally.reached) return say`${node(leader)} knows of copies on ${nodes(have)}, a majority.`;
-  const of = describeQuorumTally(copies.tally, 'copies');
-  if (have.length === 0) return say`${node(leader)} knows of no copy on a disk yet: ${of}.`;
-  if (have.length === 1 && have[0] === leader) return say`${node(leader)} knows of its own copy only: ${of}.`;
-  return say`${node(leader)} knows of copies on ${nodes(have)}: ${of}.`;
-}
-
-/** Reasons why a node's copy of an entry doesn't count yet, in singular and plural. */
-const waiting: Record<Exclude<EntryReplicationState, 'counted'>, readonly [one: string, many: string]> = {
-  answering: ['has it on disk and has replied', 'have it on disk and have replied'],
-  forgotten: ['has replied, but its disk has lost it since', 'have replied, but their disks have lost it since'],
-  unheard: ['has it on disk but hasn’t said so yet', 'have it on disk but haven’t said so yet'],
-  writing: ['is still writing it to disk', 'are still writing it to disk'],
-  unnoticed: ['has it on disk but hasn’t noticed that yet', 'have it on disk but haven’t noticed that yet'],
-  refuses: ['refuses it, because it has lost earlier entries', 'refuse it, because they have lost earlier entries'],
-  inFlight: ['has a copy on its way', 'have copies on their way'],
-  missing: ['doesn’t have it yet', 'don’t have it yet'],
-  beyond: ['is in a later term and refuses it', 'are in a later term and refuse it'],
-  cut: ['can’t be reached', 'can’t be reached'],
-  repliesCut: ['can’t reply, because its link back is cut', 'can’t reply, because their links back are cut'],
-  repliesLost: ['can’t reply, because its link back loses every message', 'can’t reply, because their links back lose every message'],
-  down: ['is down', 'are down'],
-  paused: ['is frozen', 'are frozen'],
-};
-
-/** Describes the copies that don't count yet, with one short sentence for each reason. */
-function describeMissingCopies(copies: EntryReplicationByVoter): RichText {
-  return joinTexts(
-    Object.entries(waiting).map(([state, [one, many]]) => {
-      const ids = nodesInState(copies, state as EntryReplicationState);
-      return ids.length === 0 ? [] : say`${nodes(ids)} ${pluralize(ids.length, one, many)}.`;
-    }),
-  );
-}
-
-function nodesInState({ states }: EntryReplicationByVoter, wanted: EntryReplicationState): string[] {
-  return [...states].filter(([, state]) => state === wanted).map(([id]) => id);
-}
+import { commandLabel, entryAnswers } from './whyEntries.ts';
 
 // Answers about why a node has no vote, and why a joint configuration needs two majorities (paper §6, dissertation chapter 4).
 
@@ -294,7 +160,7 @@ const factLabels: Record<SupportingEvidenceKind, string | ((of: number | string)
   commitIndex: 'commitIndex',
   reached: (node) => `voters that ${node} can get replies from, itself included`,
   notBeyond: 'voters that aren’t in a later term',
-  wouldVote: (node) => `votes that ${node} would get`,
+  wouldVote: (node) => `those of them whose log is no newer than ${node}’s`,
   commitIndexes: 'commitIndex here, at the leader',
   nextIndex: (node) => `nextIndex[${node}]`,
   matchIndex: (node) => `matchIndex[${node}]`,
@@ -391,6 +257,16 @@ function remarkText(remark: ExplanationRemark): RichText {
       return say`${nodes(remark.nodes)} ${pluralize(remark.nodes.length, 'uses', 'use')} this list of members: it counts as soon as it’s in the log, even before it’s committed.`;
     case 'read':
       return say`A read changes nothing. Its place in the log says which writes it has to see.`;
+    case 'splitVote':
+      return say`The vote is split between ${nodes(remark.nodes)}: the nodes that are up have too few votes left to elect a leader in ${term(remark.term)}.`;
+    case 'slowDisks':
+      return say`A disk write on ${nodes(remark.nodes)} takes longer than this election’s timeout of ${formatMs(remark.timeoutMs)}, and only a saved vote counts.`;
+    case 'followOldLeader':
+      return say`${nodes(remark.nodes)} still ${pluralize(remark.nodes.length, 'follows', 'follow')} ${node(remark.leader)}, the old leader of ${term(remark.term)}, and won’t start an election while its heartbeats arrive in time.`;
+    case 'earlierVoters':
+      return describeEarlierVoters(remark);
+    case 'uncountedCopies':
+      return say`${nodes(remark.nodes)} ${pluralize(remark.nodes.length, 'has', 'have')} it, but only the copies of voters count.`;
     case 'stalled':
       return say`${nodes(remark.nodes)} ${pluralize(remark.nodes.length, 'is', 'are')} slow and frozen only for a while, so this may change without your help.`;
     case 'changedRule':
@@ -413,10 +289,18 @@ function remarkText(remark: ExplanationRemark): RichText {
   }
 }
 
+function describeEarlierVoters({ decision, config }: Extract<ExplanationRemark, { kind: 'earlierVoters' }>): RichText {
+  const what = decision === 'becameLeader' ? 'election' : 'commit';
+  return config.votersOutgoing.length === 0
+    ? say`The ${what} took a majority of the voters at that time: ${nodes(config.voters)}.`
+    : say`The ${what} took two majorities: one of ${nodes(config.votersOutgoing)}, and one of ${nodes(config.voters)}.`;
+}
+
 /** Describes one step in the chain of causes. */
 function describeCauseLink(of: CauseChainStep): RichText {
   switch (of.kind) {
     case 'event':
+      return describeEventBriefly({ ...of.event, notes: of.notes ?? of.event.notes });
     case 'foreseen':
       return describeEventBriefly(of.event);
     case 'sent': {

@@ -47,7 +47,14 @@ export function buildCauseChain(events: EventWindow, event: TraceEvent | null, l
     if (at.message !== null && cause?.id === at.message.sentBy) links.unshift(messageSentCauseLink(at.message));
     at = cause;
   }
-  return links.slice(-lines);
+  return links.map((link, i) => withoutOtherPeers(link, links[i + 1])).slice(-lines);
+}
+
+/** A leader's timer serves every follower, but what it does for the others isn't the cause of the `next` message. */
+function withoutOtherPeers(link: CauseChainStep, next: CauseChainStep | undefined): CauseChainStep {
+  if (link.kind !== 'event' || link.event.kind !== 'timer' || next?.kind !== 'sent') return link;
+  const notes = link.event.notes.filter(({ values }) => !('peer' in values) || [null, next.envelope.message.to].includes(values.peer));
+  return notes.length === link.event.notes.length ? link : { ...link, notes };
 }
 
 /** Returns the event that caused `event`, or null if there is none among the events that the page holds in memory. */

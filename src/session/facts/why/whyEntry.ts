@@ -16,6 +16,7 @@ import {
   entryCommitStatus,
   mayShowPredictions,
   canSend,
+  hasNoNewerLog,
   isLinkCut,
   lastDiscardedIndex,
   lastLogIndex,
@@ -27,7 +28,7 @@ import {
 } from '../clusterFacts.ts';
 import { countVotes } from '../entryCopies.ts';
 import type { EventWindow } from '../eventWindow.ts';
-import { findEventForward, findLastDecisionEvent, findEventDecisionNote } from '../findEvents.ts';
+import { findEventBackward, findEventForward, findLastDecisionEvent, findEventDecisionNote } from '../findEvents.ts';
 import { displayedClusterMembership } from '../members/memberFacts.ts';
 import { buildCauseChain, eventCauseLink } from './causeChain.ts';
 import { buildExpectedArrivalSteps } from './commitProspects.ts';
@@ -42,7 +43,9 @@ import type {
   EntryBeingExplained,
   VoterSetWithoutQuorum,
   Explanation,
+  ExplanationRemark,
 } from './whyQuestions.ts';
+import { votersAtDecision } from './earlierVoters.ts';
 
 /** Describes what one node holds at the index of a given log entry. */
 export interface EntryOnNode {
@@ -138,8 +141,22 @@ function explainNotCommitted(frame: Frame, events: EventWindow, leader: NodeFram
       buildSupportingFactEvidence('entryTerm', { left: term, is: ownTerm ? '=' : '≠', right: leaderTerm }, index),
     ],
     commitChain(frame, events, leader, index),
-    [...lostEntriesRemarks(frame, inState('refuses')), ...(full.length === 0 ? [] : [{ kind: 'needsSpace', nodes: full } as const])],
+    [
+      ...lostEntriesRemarks(frame, inState('refuses')),
+      ...(full.length === 0 ? [] : [{ kind: 'needsSpace', nodes: full } as const]),
+      ...uncountedCopyRemarks(frame, leader, index),
+    ],
   );
+}
+
+/** Returns the nodes whose log has the entry that `node` holds at `index`, on disk or in memory. */
+function holdersOf(frame: Frame, node: NodeFrame, index: LogIndex): NodeId[] {
+  return locateEntryOnNodes(frame, node, index).flatMap(({ node: id, holds }) => (holds === 'disk' || holds === 'memory' ? [id] : []));
+}
+
+function uncountedCopyRemarks(frame: Frame, leader: NodeFrame, index: LogIndex): ExplanationRemark[] {
+  const nodes = holdersOf(frame, leader, index).filter((id) => !allVoters(leader.config).includes(id));
+  return nodes.length === 0 ? [] : [{ kind: 'uncountedCopies', nodes }];
 }
 
 /** Builds the chain from the client's request to the expected commit. */
@@ -191,13 +208,17 @@ function explainCommitted(frame: Frame, events: EventWindow, node: NodeFrame, en
   const then = event === null ? null : (findEventDecisionNote(event, 'commitAdvanced')?.values ?? null);
   const term = termAt(node, index) ?? 0;
   const leaderTerm = committedTermAt(frame, then?.to ?? index) ?? term;
+  const { wasJoint, remarks } = votersAtDecision(frame, events, event, 'commitAdvanced', config);
+  const majority = config.votersOutgoing.length > 0 ? 'joint' : votesForMajority(config);
+  const knewIt = (each: TraceEvent) => each.node === node.id && commitsIndex(each, index);
   return makeExplanation(
     frame,
     {
       kind: 'committed',
       ...entry,
       holders,
-      majority: countVotes(config, (voter) => holders.includes(voter)).reached ? votesForMajority(config) : null,
+      majority: countVotes(config, (voter) => holders.includes(voter)).reached ? majority : null,
+      forgot: node.commitIndex < index && findEventBackward(events, frame.eventCount, knewIt) !== null,
       commitIndex: node.commitIndex >= index ? null : node.commitIndex,
       together:
         then !== null && then.to > index && event !== null && event.node !== null
@@ -206,9 +227,15 @@ function explainCommitted(frame: Frame, events: EventWindow, node: NodeFrame, en
     },
     [
       buildRaftRuleEvidence('mayCommit', 'decides'),
-      ...(then === null ? [] : [buildSupportingFactEvidence('copiesThen', { left: then.copies, is: '≥', right: then.needed })]),
+      ...(then === null || wasJoint ? [] : [buildSupportingFactEvidence('copiesThen', { left: then.copies, is: '≥', right: then.needed })]),
     ],
-    buildCauseChain(events, event),
+    // The same event may go on to change the configuration, which would otherwise be its summary.
+    buildCauseChain(events, event).map((link) =>
+      link.kind === 'event' && link.event === event
+        ? { ...link, notes: event.notes.filter(({ what }) => what === 'commitAdvanced') }
+        : link,
+    ),
+    remarks,
   );
 }
 
@@ -219,7 +246,8 @@ function explainDoomed(frame: Frame, events: EventWindow, node: NodeFrame, entry
   const mine = termAt(node, from) ?? 0;
   const theirs = committedTermAt(frame, from);
   const leader = currentLeader(frame);
-  const copies = locateEntryOnNodes(frame, node, index).filter(({ holds }) => holds === 'disk' || holds === 'memory').length;
+  const holders = holdersOf(frame, node, index);
+  const copies = countVotes(node.config, (voter) => holders.includes(voter));
   return makeExplanation(
     frame,
     {
@@ -237,7 +265,7 @@ function explainDoomed(frame: Frame, events: EventWindow, node: NodeFrame, entry
         is: '≠',
         right: theirs === null ? null : { term: theirs },
       }),
-      buildSupportingFactEvidence('copies', buildNumberComparison(copies, votesForMajority(node.config)), index),
+      buildSupportingFactEvidence('copies', copies, index),
     ],
     buildCauseChain(events, findProposalEvent(frame, events, node, index)),
   );
@@ -246,9 +274,7 @@ function explainDoomed(frame: Frame, events: EventWindow, node: NodeFrame, entry
 /** Explains an uncommitted entry when there is no leader, or the leader does not have the entry. */
 function explainUndecided(frame: Frame, node: NodeFrame, entry: EntryBeingExplained, leader: NodeFrame | null): Explanation {
   const { index } = entry;
-  const holders = locateEntryOnNodes(frame, node, index).flatMap(({ node: id, holds }) =>
-    holds === 'disk' || holds === 'memory' ? [id] : [],
-  );
+  const holders = holdersOf(frame, node, index);
   const led = leader === null ? null : { node: leader.id, term: leader.currentTerm, another: lastLogIndex(leader) >= index };
   const { config } = displayedClusterMembership(frame);
   const copies = countVotes(config, (voter) => holders.includes(voter));
@@ -259,11 +285,19 @@ function explainUndecided(frame: Frame, node: NodeFrame, entry: EntryBeingExplai
       ...entry,
       holders,
       leader: led,
+      rivals: frame.nodes.filter((each) => !holders.includes(each.id) && hasElectableLog(frame, each)).map(({ id }) => id),
       majority: copies.reached,
       everyone: allVoters(config).every((voter) => holders.includes(voter)),
     },
     [buildRaftRuleEvidence('logIsUpToDate', 'passes'), buildSupportingFactEvidence('copies', copies, index)],
   );
+}
+
+/** Returns whether the node may start an election, and a majority would accept its log if every node ran and every link worked. */
+function hasElectableLog(frame: Frame, node: NodeFrame): boolean {
+  const willing = frame.nodes.filter((voter) => hasNoNewerLog(voter, node)).map(({ id }) => id);
+  const mayCampaign = node.electionAt !== null || paperRules.mayCampaign(node.config, node.id);
+  return mayCampaign && countVotes(node.config, (voter) => willing.includes(voter)).reached;
 }
 
 /**

@@ -10,6 +10,7 @@ import {
   highestCommittedIndex,
   highestTerm,
   canSend,
+  hasNoNewerLog,
   isLinkCut,
   lastDiscardedIndex,
   lastLogIndex,
@@ -30,6 +31,7 @@ import { type ExplanationEvidenceLine, buildSupportingFactEvidence, buildNumberC
 import { makeExplanation } from './makeExplanation.ts';
 import { messageCarriesEntry } from './whyEntry.ts';
 import type { CauseChainStep, NotFollowingReason, FollowerLag, NodeWhyQuestions, CannotWinReason, Explanation } from './whyQuestions.ts';
+import { oldLeaderRemarks, splitVoteRemarks } from './electionRemarks.ts';
 
 /** Explains a follower's or learner's relation to the leader: it follows, does not hear the leader, is behind, or there is no leader. */
 export function explainFollower(frame: Frame, events: EventWindow, node: NodeFrame): Explanation {
@@ -98,6 +100,7 @@ function explainNotFollowing(frame: Frame, node: NodeFrame, leader: NodeFrame, b
       ...electionChanceChecks(frame, node),
     ],
     expectedCampaignLinks(node, true),
+    oldLeaderRemarks(frame, [node]),
   );
 }
 
@@ -199,13 +202,10 @@ export function explainSnapshotTransfer(frame: Frame, events: EventWindow, node:
  */
 function wouldVoteFor(frame: Frame, node: NodeFrame): { readonly reached: readonly NodeId[]; readonly willing: readonly NodeId[] } {
   const { voters, votersOutgoing } = node.config;
-  const lastTerm = (of: NodeFrame) => termAt(of, lastLogIndex(of)) ?? 0;
   const reached = frame.nodes.filter(
     (each) => (voters.includes(each.id) || votersOutgoing.includes(each.id)) && (each === node || canCommunicate(frame, node.id, each.id)),
   );
-  const willing = reached.filter((each) =>
-    paperRules.logIsUpToDate(lastTerm(node), lastLogIndex(node), lastTerm(each), lastLogIndex(each)),
-  );
+  const willing = reached.filter((each) => hasNoNewerLog(each, node));
   return { reached: reached.map(({ id }) => id), willing: willing.map(({ id }) => id) };
 }
 
@@ -240,7 +240,8 @@ function expectedCampaignLinks({ id, electionAt, timerRunsFreely }: NodeFrame, u
 function explainNoLeader(frame: Frame, events: EventWindow, node: NodeFrame): Explanation {
   const { id } = node;
   const short = cannotWinReason(frame, node);
-  const due = firstToTimeOut(frame);
+  const following = oldLeaderRemarks(frame, frame.nodes);
+  const due = firstToTimeOut({ nodes: frame.nodes.filter((each) => !following.some(({ nodes }) => nodes.includes(each.id))) });
   const asks = frame.nodes
     .filter((each) => isUp(each) && each.role === 'candidate' && each.currentTerm === highestTerm(frame))
     .map((each) => each.id);
@@ -260,6 +261,7 @@ function explainNoLeader(frame: Frame, events: EventWindow, node: NodeFrame): Ex
       ...electionChanceChecks(frame, node),
     ],
     due === null || asks.length > 0 ? [] : expectedCampaignLinks(due, false),
+    [...following, ...splitVoteRemarks(frame)],
   );
 }
 

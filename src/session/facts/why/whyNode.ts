@@ -1,7 +1,6 @@
 // Chooses the "why?" questions that the user can ask about a node at the current playback position, and builds the explanations
-// for leaders, candidates and membership changes.
+// for leaders and membership changes.
 
-import type { Message } from '../../../raft/messages.ts';
 import type { Note, NoteKind } from '../../../raft/notes.ts';
 import { allVoters } from '../../../raft/members.ts';
 import type { LogIndex, NodeId } from '../../../raft/types.ts';
@@ -13,27 +12,27 @@ import {
   firstDoomedIndex,
   highestTerm,
   canSend,
-  isLinkCut,
   isStaleLeader,
   lastLogIndex,
   currentLeader,
   findNode,
 } from '../clusterFacts.ts';
-import { countVotes, type VoteCount } from '../entryCopies.ts';
+import { countVotes } from '../entryCopies.ts';
 import type { EventWindow } from '../eventWindow.ts';
 import { findEventBackward, findLastDecisionEvent, findEventDecisionNote } from '../findEvents.ts';
 import { displayedClusterMembership, membershipStatus } from '../members/memberFacts.ts';
 import { quorumReachabilityOf } from '../../../trace/whoLeads.ts';
 import { buildCauseChain, explainEvent } from './causeChain.ts';
 import { buildExpectedArrivalSteps } from './commitProspects.ts';
-import { deliverableMessages } from '../deliveryProspects.ts';
-import { canCommunicate, highestCommittableIndex, lostEntriesRemarks, messagesInInbox } from './commitProspects.ts';
+import { canCommunicate, highestCommittableIndex, lostEntriesRemarks } from './commitProspects.ts';
 import { buildSupportingFactEvidence, buildNumberComparison, buildRaftRuleEvidence } from './check.ts';
 import { makeExplanation } from './makeExplanation.ts';
 import { entryReplicationByVoter, entryWorthExplaining, explainEntry } from './whyEntry.ts';
 import { explainFollower, explainUnavailableNode, explainSnapshotTransfer } from './whyFollower.ts';
-import type { CauseChainStep, MissingVotes, NodeWhyQuestions, Explanation } from './whyQuestions.ts';
+import type { CauseChainStep, Explanation } from './whyQuestions.ts';
 import { explainReplacement, explainStorage } from './whyStorage.ts';
+import { explainCandidate, explainPreCandidate } from './whyCandidate.ts';
+import { votersAtDecision } from './earlierVoters.ts';
 
 /** For this many virtual ms, a rejection or a step-down remains a prominent question about a node. */
 const RECENT_DECISION_MS = 250;
@@ -70,9 +69,9 @@ function explainByRole(frame: Frame, events: EventWindow, node: NodeFrame): read
       ];
     }
     case 'candidate':
-      return [explainCandidate(frame, events, node), entry];
+      return [explainCandidate(frame, events, node), explainUnnoticedRemoval(frame, events, node), entry];
     case 'preCandidate':
-      return [explainPreCandidate(frame, events, node), entry];
+      return [explainPreCandidate(frame, events, node), explainUnnoticedRemoval(frame, events, node), entry];
     case 'follower':
     case 'learner': {
       const doomed = firstDoomedIndex(frame, node) !== Infinity;
@@ -192,7 +191,7 @@ function explainNonMember(frame: Frame, events: EventWindow, node: NodeFrame): E
   const { config } = displayedClusterMembership(frame);
   if (membershipStatus(config, id) !== 'outside') return null;
   const members = buildSupportingFactEvidence('members', { config });
-  const index = removalIndex(frame, events, leader ?? node, id);
+  const index = removalIndex(frame, events, leader ?? frame.nodes.find((each) => each.config === config) ?? node, id);
   const campaigns = node.electionAt !== null;
   if (membershipStatus(node.config, id) !== 'outside') {
     const checks = [
@@ -220,6 +219,12 @@ function explainNonMember(frame: Frame, events: EventWindow, node: NodeFrame): E
     checks,
     inForceSince(frame, events, id, node.configIndex),
   );
+}
+
+/** Explains a node that asks for votes because it hasn't heard of its removal. Null for any other node. */
+function explainUnnoticedRemoval(frame: Frame, events: EventWindow, node: NodeFrame): Explanation | null {
+  const why = explainNonMember(frame, events, node);
+  return why?.about.kind === 'notTold' ? why : null;
 }
 
 /**
@@ -255,109 +260,14 @@ function inForceSince(frame: Frame, events: EventWindow, node: NodeId, index: Lo
   );
 }
 
-// Explanations for candidates and pre-candidates (paper §5.2, dissertation §9.6).
-
-/** Explains why a candidate has not won yet, and which votes are missing. */
-function explainCandidate(frame: Frame, events: EventWindow, node: NodeFrame): Explanation {
-  const { id, currentTerm: term } = node;
-  const tally = votesOf(node);
-  const began = findLastDecisionEvent(events, frame.eventCount, id, 'electionStarted', (values) => values.term === term);
-  return makeExplanation(
-    frame,
-    { kind: 'notElected', node: id, term, tally, missing: missingVotes(frame, events, node), ownVote: ownVoteOf(frame, events, node) },
-    [buildRaftRuleEvidence('quorumSize', 'decides', tally)],
-    [...buildCauseChain(events, began, 3), ...buildExpectedArrivalSteps(frame, (message) => isVoteReply(message, node, message.from))],
-  );
-}
-
-function ownVoteOf(frame: Frame, events: EventWindow, { id, votes, currentTerm }: NodeFrame): NodeWhyQuestions['notElected']['ownVote'] {
-  if (votes[id] === true) return 'counts';
-  return findLastDecisionEvent(events, frame.eventCount, id, 'ownVoteWaits', ({ term }) => term === currentTerm) === null
-    ? 'isWritten'
-    : 'isPromised';
-}
-
-/** Explains why a node is holding a pre-vote and has not started an election yet (dissertation §9.6). */
-function explainPreCandidate(frame: Frame, events: EventWindow, node: NodeFrame): Explanation {
-  const { id, currentTerm: term } = node;
-  const tally = votesOf(node);
-  const began = findLastDecisionEvent(events, frame.eventCount, id, 'preVoteStarted', (values) => values.term === term);
-  return makeExplanation(
-    frame,
-    { kind: 'asks', node: id, term: term + 1, tally, missing: missingVotes(frame, events, node) },
-    [buildRaftRuleEvidence('preVote', 'decides', tally)],
-    [...buildCauseChain(events, began, 3), ...buildExpectedArrivalSteps(frame, (message) => isVoteReply(message, node, message.from))],
-  );
-}
-
-function votesOf({ config, votes }: NodeFrame): VoteCount {
-  return countVotes(config, (voter) => votes[voter] === true);
-}
-
-/** Returns whether the message is the RequestVote or PreVote that `requester` sent to `voter` in its current round. */
-function isVoteRequest(message: Message, { id, role, currentTerm, preVoteRound }: NodeFrame, voter: NodeId): boolean {
-  if (message.from !== id || message.to !== voter) return false;
-  if (role === 'candidate') return message.type === 'RequestVote' && message.term === currentTerm;
-  return message.type === 'PreVote' && message.term === currentTerm + 1 && message.round === preVoteRound;
-}
-
-function isVoteReply(message: Message, { id, role, currentTerm, preVoteRound }: NodeFrame, voter: NodeId): boolean {
-  if (message.to !== id || message.from !== voter) return false;
-  if (role === 'candidate') return message.type === 'RequestVoteReply' && message.forTerm === currentTerm;
-  return message.type === 'PreVoteReply' && message.forTerm === currentTerm + 1 && message.round === preVoteRound;
-}
-
-/**
- * Groups the voters that have not granted their vote by the reason. Voters that have not been asked yet are left out; requests
- * are sent only once the candidate's own vote is on disk.
- */
-function missingVotes(frame: Frame, events: EventWindow, requester: NodeFrame): MissingVotes[] {
-  const groups = new Map<MissingVotes['because'], NodeId[]>();
-  for (const voter of allVoters(requester.config)) {
-    if (voter === requester.id || requester.votes[voter] === true) continue;
-    const because = requester.votes[voter] === false ? 'no' : missingReplyReason(frame, events, requester, voter);
-    if (because !== null) groups.set(because, [...(groups.get(because) ?? []), voter]);
-  }
-  return [...groups].map(([because, nodes]) => ({ because, nodes }));
-}
-
-/** Returns why no reply from `voter` has been received, or null if the request has not been sent yet. */
-function missingReplyReason(frame: Frame, events: EventWindow, requester: NodeFrame, voter: NodeId): MissingVotes['because'] | null {
-  const { status } = findNode(frame, voter) ?? { status: 'down' };
-  const last = (fits: (event: EventWindow[number]) => boolean) => findEventBackward(events, frame.eventCount, fits);
-  const isVotersReply = (message: Message) => isVoteReply(message, requester, voter);
-  if (deliverableMessages(frame, isVotersReply).length > 0 || messagesInInbox(frame, events, requester.id).some(isVotersReply))
-    return 'answering';
-  if (status !== 'up') return status;
-  if (!canSend(frame, requester.id, voter)) return 'cut';
-  if (isLinkCut(frame, voter, requester.id)) return 'repliesCut';
-  if (!canSend(frame, voter, requester.id)) return 'repliesLost';
-  if (deliverableMessages(frame, (message) => isVoteRequest(message, requester, voter)).length > 0) return 'asked';
-  const came = last(
-    ({ kind, message }) => (kind === 'deliver' || kind === 'inbox') && message !== null && isVoteRequest(message.message, requester, voter),
-  );
-  if (came === null)
-    return last(({ sent }) => sent.some(({ message }) => isVoteRequest(message, requester, voter))) === null ? null : 'lost';
-  if (findEventDecisionNote(came, 'voteIgnored') !== null || findEventDecisionNote(came, 'preVoteDropped') !== null) return 'ignores';
-  const gone = last(
-    ({ id, node, command, sent }) =>
-      id >= came.id &&
-      ((node === voter && command?.type === 'crash') || sent.some(({ message }) => isVoteReply(message, requester, voter))),
-  );
-  if (gone !== null) return 'lost';
-  // The request was queued while the voter was paused, and is about to be handled.
-  if (came.kind === 'inbox') return 'asked';
-  // The reply waits for the voter's latest write, which may have completed while the voter was paused.
-  const wrote = last(({ id, node, persist }) => id <= came.id && node === voter && persist.length > 0);
-  return wrote !== null && last(({ kind, cause }) => kind === 'disk' && cause === wrote.id) !== null ? 'unnoticed' : 'writing';
-}
-
 // Explanations for leaders: current, stale, or transferring leadership (paper §5.2, dissertation §3.10).
 
 function explainLeader(frame: Frame, events: EventWindow, node: NodeFrame): Explanation {
   const { id, currentTerm: term } = node;
   const event = findLastDecisionEvent(events, frame.eventCount, id, 'becameLeader', (values) => values.term === term);
   const won = event === null ? null : findEventDecisionNote(event, 'becameLeader');
+  const { wasJoint, remarks } = votersAtDecision(frame, events, event, 'becameLeader', node.config);
+  const count = wasJoint ? null : won?.values;
   const committed = lastLogIndex(node) > 0 && lastLogIndex(node) === highestCommittedIndex(frame) ? highestCommittedIndex(frame) : null;
   const followers = frame.nodes.filter(
     (each) =>
@@ -374,7 +284,7 @@ function explainLeader(frame: Frame, events: EventWindow, node: NodeFrame): Expl
       kind: 'leads',
       node: id,
       term,
-      votes: won?.values.votes ?? null,
+      votes: count?.votes ?? null,
       followers: followers.map((each) => each.id),
       timed: frame.network.mode === 'timed',
       ...(node.timerRunsFreely && { timerRunsFreely: true }),
@@ -383,10 +293,11 @@ function explainLeader(frame: Frame, events: EventWindow, node: NodeFrame): Expl
       committed,
     },
     [
-      buildRaftRuleEvidence('quorumSize', 'decides', won === null ? null : { left: won.values.votes, is: '≥', right: won.values.needed }),
+      buildRaftRuleEvidence('quorumSize', 'decides', count ? { left: count.votes, is: '≥', right: count.needed } : null),
       buildRaftRuleEvidence('sendsHeartbeats', 'passes'),
     ],
     buildCauseChain(events, event),
+    remarks,
   );
 }
 

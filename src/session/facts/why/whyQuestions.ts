@@ -97,7 +97,7 @@ export interface NodeWhyQuestions {
   };
   /**
    * Why is there no leader? `last` is the previous leader, if its election is in the event window. `asks` lists the current
-   * candidates, and `next` is the election timer that fires first.
+   * candidates, and `next` is the first election timer of a node that doesn't follow a replaced leader.
    */
   nobodyLeads: {
     node: NodeId;
@@ -150,6 +150,11 @@ export interface StorageWhyQuestions {
   appliesSlowly: { node: NodeId; applied: LogIndex; committed: LogIndex };
   /** Why has this follower not answered its oldest read? `readIndex` is null until the leader has replied (dissertation §6.4). */
   readWaits: { node: NodeId; leader: NodeId; readIndex: LogIndex | null; applied: LogIndex };
+  /**
+   * Why has this leader not answered its oldest read? `readIndex` is null until it has committed an entry of its own term.
+   * `unconfirmed` lists the voters that haven't answered the read's heartbeat, and is empty once a majority has.
+   */
+  leaderReadWaits: { node: NodeId; readIndex: LogIndex | null; applied: LogIndex; unconfirmed: readonly NodeId[] };
 }
 
 /**
@@ -188,7 +193,8 @@ export type FollowerLag =
 
 /**
  * A group of voters whose votes a candidate is missing for the same reason.
- * - `no`: they refused.
+ * - `newerLog`, `votedElsewhere`, `knowsLeader`: they refused, for that reason.
+ * - `no`: they refused for another or an unknown reason.
  * - `asked`: the request is in flight.
  * - `writing`: they are still writing to disk.
  * - `unnoticed`: that write completed while they were paused, and they haven't noticed yet.
@@ -202,6 +208,9 @@ export type FollowerLag =
 export interface MissingVotes {
   readonly because:
     | 'no'
+    | 'newerLog'
+    | 'votedElsewhere'
+    | 'knowsLeader'
     | 'asked'
     | 'writing'
     | 'unnoticed'
@@ -264,13 +273,15 @@ export interface LogEntryWhyQuestions {
   /**
    * Why is the entry committed?
    * - `majority`: the size of a majority, or null if `holders` are no longer one because the membership has changed.
-   * - `commitIndex`: this node's commitIndex, if it does not know of the commit yet.
+   *   `joint` stands for the two majorities of a joint configuration.
+   * - `commitIndex`: this node's commitIndex, if it does not know of the commit. `forgot` is true if it knew before a crash.
    * - `together`: set if leader `by` committed the entry in one step with later entries, up to index `to`. `terms` is set if
    *   the entry is from an earlier term, so that its own copies didn't decide (paper §5.4.2).
    */
   committed: EntryBeingExplained & {
     holders: readonly NodeId[];
-    majority: number | null;
+    majority: number | 'joint' | null;
+    forgot: boolean;
     commitIndex: LogIndex | null;
     together: Readonly<{ by: NodeId; to: LogIndex; terms: Readonly<{ term: Term; leaderTerm: Term }> | null }> | null;
   };
@@ -282,12 +293,13 @@ export interface LogEntryWhyQuestions {
   /**
    * The entry may still be committed or removed, because no current leader has it. `holders` have it on disk or in memory, and
    * `everyone` is true if all voters do. `another` is true if the leader has a different entry there, and false if its log is
-   * shorter.
+   * shorter. `rivals` lack the entry, and have a log that a majority would vote for (paper §5.4.1).
    */
   undecided: EntryBeingExplained & {
     holders: readonly NodeId[];
     majority: boolean;
     everyone: boolean;
+    rivals: readonly NodeId[];
     leader: Readonly<{ node: NodeId; term: Term; another: boolean }> | null;
   };
   /**
@@ -380,6 +392,15 @@ export type NoRaftGuaranteeReason = 'bug' | DiskRewriteCommand | 'broken' | 'cod
 export type ExplanationRemark =
   | { readonly kind: 'inForce'; readonly nodes: readonly NodeId[] }
   | { readonly kind: 'read' }
+  /** None of these candidates can get a majority in `term`, unless a node restarts. */
+  | { readonly kind: 'splitVote'; readonly term: Term; readonly nodes: readonly NodeId[] }
+  /** Every write of these nodes takes longer than the candidate's election timeout. */
+  | { readonly kind: 'slowDisks'; readonly nodes: readonly NodeId[]; readonly timeoutMs: number }
+  | { readonly kind: 'followOldLeader'; readonly nodes: readonly NodeId[]; readonly leader: NodeId; readonly term: Term }
+  /** The election or commit was decided in this configuration. */
+  | { readonly kind: 'earlierVoters'; readonly decision: 'becameLeader' | 'commitAdvanced'; readonly config: Configuration }
+  /** These nodes have the entry, but aren't among the leader's voters. */
+  | { readonly kind: 'uncountedCopies'; readonly nodes: readonly NodeId[] }
   /** These nodes have lost entries that they had confirmed to `leader`. */
   | { readonly kind: 'lostEntries'; readonly leader: NodeId; readonly nodes: readonly NodeId[] }
   /** These nodes are down, and their disks are full. */
@@ -406,14 +427,16 @@ export type ExplanationRemark =
   | { readonly kind: 'foreseen'; readonly dryRun: DryRunResult; readonly spared: number };
 
 /** One step in an explanation's chain of causes. An `expected` step hasn't happened yet at the current playback position. */
-export type CauseChainStep = { readonly state: 'past' | 'now' | 'expected'; readonly time: VirtualMs | null } & (
-  | { readonly kind: 'event'; readonly event: TraceEvent }
-  | { readonly kind: 'sent'; readonly envelope: Envelope }
-  /** `brings` is the message's term, where it matters that this is higher than the receiver's. */
-  | { readonly kind: 'arrives'; readonly envelope: Envelope; readonly brings?: Term }
-  /** An event predicted by a dry run, which is not part of the run. */
-  | { readonly kind: 'foreseen'; readonly event: TraceEvent }
-  | { readonly kind: 'lostOnItsWay' }
-  /** The node will start an election. `unlessHeard` means that a message from the leader would prevent this. */
-  | { readonly kind: 'campaigns'; readonly node: NodeId; readonly unlessHeard: boolean }
-);
+export type CauseChainStep = { readonly state: 'past' | 'now' | 'expected'; readonly time: VirtualMs | null } &
+  /** `notes` are the event's decisions that belong to this chain, if not all do. */
+  (
+    | { readonly kind: 'event'; readonly event: TraceEvent; readonly notes?: readonly Note[] }
+    | { readonly kind: 'sent'; readonly envelope: Envelope }
+    /** `brings` is the message's term, where it matters that this is higher than the receiver's. */
+    | { readonly kind: 'arrives'; readonly envelope: Envelope; readonly brings?: Term }
+    /** An event predicted by a dry run, which is not part of the run. */
+    | { readonly kind: 'foreseen'; readonly event: TraceEvent }
+    | { readonly kind: 'lostOnItsWay' }
+    /** The node will start an election. `unlessHeard` means that a message from the leader would prevent this. */
+    | { readonly kind: 'campaigns'; readonly node: NodeId; readonly unlessHeard: boolean }
+  );

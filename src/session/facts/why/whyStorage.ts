@@ -8,6 +8,9 @@ import { buildCauseChain, eventCauseLink } from './causeChain.ts';
 import { buildRaftRuleEvidence } from './check.ts';
 import { makeExplanation } from './makeExplanation.ts';
 import type { Explanation } from './whyQuestions.ts';
+import { allVoters } from '../../../raft/members.ts';
+import type { NodeId } from '../../../raft/types.ts';
+import { countVotes } from '../entryCopies.ts';
 
 /** Returns the answers that go before those about the node's role, and those that go after them. */
 export function explainStorage(frame: Frame, events: EventWindow, node: NodeFrame): Record<'before' | 'after', (Explanation | null)[]> {
@@ -21,7 +24,7 @@ export function explainStorage(frame: Frame, events: EventWindow, node: NodeFram
       isCurrent ? changed : null,
       ...(node.status === 'up' ? [explainBlockedDisk(frame, node), explainWaitingRead(frame, node), explainSlowApply(frame, node)] : []),
     ],
-    after: [hasLostIt ? null : lost, isCurrent ? null : changed],
+    after: [explainLeadersRead(frame, node), hasLostIt ? null : lost, isCurrent ? null : changed],
   };
 }
 
@@ -64,6 +67,20 @@ function explainBlockedDisk(frame: Frame, { id, diskMode: mode = 'timed' }: Node
 function explainWaitingRead(frame: Frame, { id, followerReads: [read] = [], lastApplied }: NodeFrame): Explanation | null {
   if (read === undefined) return null;
   return makeExplanation(frame, { kind: 'readWaits', node: id, leader: read.leader, readIndex: read.readIndex, applied: lastApplied }, []);
+}
+
+function explainLeadersRead(frame: Frame, { id, status, reads: [read], lastApplied, config, progress }: NodeFrame): Explanation | null {
+  if (read === undefined || status !== 'up') return null;
+  const { readIndex, round } = read;
+  const hasConfirmed = (voter: NodeId) => voter === id || (progress[voter]?.ackedRound ?? 0) >= round;
+  const tally = countVotes(config, hasConfirmed, frame);
+  const unconfirmed = readIndex === null || tally.reached ? [] : allVoters(config).filter((voter) => !hasConfirmed(voter));
+  const checks = unconfirmed.length === 0 ? [] : [buildRaftRuleEvidence('confirmsLeadership', 'decides', tally)];
+  return makeExplanation(
+    frame,
+    { kind: 'leaderReadWaits', node: id, readIndex, applied: lastApplied, unconfirmed },
+    readIndex === null ? [buildRaftRuleEvidence('mayServeReads', 'decides')] : checks,
+  );
 }
 
 function explainSlowApply(frame: Frame, { id, lastApplied, commitIndex, slow }: NodeFrame): Explanation | null {

@@ -73,8 +73,8 @@ const facts: { readonly [F in SupportingEvidenceKind]: FactVerifier } = {
     const held = (id: NodeId): boolean => index > now.log(id).snapshotIndex && now.termAt(id, index) === term;
     if (about.kind === 'waits' || about.kind === 'joint')
       return isTallyCorrect(fact, (id) => knownMatchIndex(now, ofLeader(about), id) >= index);
-    if (about.kind === 'undecided') return isTallyCorrect(fact, held);
-    const holders = now.slots.filter(({ id }) => (about.kind === 'unsure' ? now.hasOnDisk(id, index, term) : held(id)));
+    if (about.kind !== 'unsure') return isTallyCorrect(fact, held);
+    const holders = now.slots.filter(({ id }) => now.hasOnDisk(id, index, term));
     return leftOperand(fact) === holders.length;
   },
   copiesThen: (fact, now, about) =>
@@ -161,6 +161,20 @@ const remarks: {
   ) => boolean;
 } = {
   inForce: ({ nodes }, now, about) => nodes.every((id) => 'index' in about && now.memory(id).configIndex === about.index),
+  splitVote: ({ term, nodes }, now) =>
+    nodes.every((id) => now.memory(id).role === 'candidate' && now.term(id) === term) &&
+    now.run.after(0, (_, state) => state?.role === 'leader' && state.term === term, now.run.lastEventBeforeRepair(now.at)) === null,
+  slowDisks: ({ nodes, timeoutMs }, now) =>
+    nodes.every((id) => (now.slot(id).slow?.settings.fsyncMs ?? now.simulation.conditions.disk.fsyncMs)[0] > timeoutMs),
+  followOldLeader: ({ nodes, leader, term }, now) =>
+    now.leads(leader, term) && nodes.every((id) => now.memory(id).leaderId === leader && now.canSend(leader, id)),
+  earlierVoters: ({ decision, config }, now) =>
+    now.run.before(now.at, ({ notes }) =>
+      notes.some(({ what, values }) => what === decision && values.needed === Math.floor(config.voters.length / 2) + 1),
+    ) !== null,
+  uncountedCopies: ({ nodes }, now, about) =>
+    about.kind === 'waits' &&
+    nodes.every((id) => !about.copies.states.has(id) && now.termAt(id, about.index) === now.termAt(about.leader, about.index)),
   stalled: ({ nodes }, now) => nodes.every((id) => now.slot(id).status === 'paused' && now.slot(id).slow?.stall),
   changedRule: (_, now) => now.slots.some(({ bugs = now.simulation.setup.cluster.bugs }) => bugs.length > 0),
   blockedDisks: ({ mode, nodes }, now) => nodes.every((id) => now.slot(id).diskMode === mode),

@@ -44,7 +44,7 @@ export const entryExplanationChecks: ExplanationTruthChecks<LogEntryWhyQuestions
       },
     };
   },
-  committed: ({ holders, majority, commitIndex, together, ...of }, now) => {
+  committed: ({ holders, majority, commitIndex, forgot, together, ...of }, now) => {
     const first = now.committed(of.index);
     const term = now.termAt(of.node, of.index);
     return {
@@ -60,6 +60,8 @@ export const entryExplanationChecks: ExplanationTruthChecks<LogEntryWhyQuestions
           commitIndex === null
             ? (now.memory(of.node).commitIndex ?? Infinity) >= of.index
             : now.memory(of.node).commitIndex === commitIndex || !now.isUp(of.node),
+        'it knew before':
+          !forgot || now.run.before(now.at, (_, state) => state?.node === of.node && state.commitIndex >= of.index) !== null,
         'that entry is from a later term':
           !together?.terms || (together.terms.term === term && together.terms.leaderTerm === now.committed(together.to)?.term),
         'with those up to there':
@@ -119,7 +121,7 @@ export const entryExplanationChecks: ExplanationTruthChecks<LogEntryWhyQuestions
       },
     };
   },
-  undecided: ({ holders, majority, everyone, leader, ...of }, now) => {
+  undecided: ({ holders, majority, everyone, rivals, leader, ...of }, now) => {
     const term = now.termAt(of.node, of.index);
     return {
       is: {
@@ -136,6 +138,8 @@ export const entryExplanationChecks: ExplanationTruthChecks<LogEntryWhyQuestions
             : now.leads(leader.node, leader.term),
         'the leader hasn’t got it': leader === null || !now.has(leader.node, of.index, term),
         'the leader has another': leader === null || leader.another === now.last(leader.node) >= of.index,
+        'no other node without it would win':
+          leader !== null || now.slots.every(({ id }) => [...holders, ...rivals].includes(id) || !now.isUp(id) || !now.wouldWin(id)),
         'every voter has it':
           !everyone ||
           now.slots.some(

@@ -5,6 +5,7 @@ import type { MissingVotes, NodeWhyQuestions } from '../../../session/facts/why/
 import type { VoteCount } from '../../../session/facts/entryCopies.ts';
 import type { ExplanationTruthChecks, TruthByClaim } from './claims.ts';
 import type { SimulationGroundTruth } from './simulationGroundTruth.ts';
+import type { Note, NoteValuesByKind } from '../../../raft/notes.ts';
 
 export const nodeExplanationChecks: ExplanationTruthChecks<NodeWhyQuestions> = {
   leads: ({ node, term, votes, followers, timed, latest, enough, committed }, now) => {
@@ -189,7 +190,20 @@ export const nodeExplanationChecks: ExplanationTruthChecks<NodeWhyQuestions> = {
     };
   },
   nobodyLeads: ({ node, last, asks, next, short }, now) => {
-    const timers = now.slots.filter(({ status }) => status === 'up').flatMap(({ id }) => now.simulation.timersOf(id).electionAt ?? []);
+    const hearsLeader = (id: NodeId) => {
+      const { role, leaderId } = now.memory(id);
+      return (
+        role === 'follower' &&
+        leaderId &&
+        now.isUp(leaderId) &&
+        now.leads(leaderId, now.term(id)) &&
+        now.memory(leaderId).progress?.[id] &&
+        now.canSend(leaderId, id)
+      );
+    };
+    const timers = now.slots
+      .filter(({ id }) => now.isUp(id) && !hearsLeader(id))
+      .flatMap(({ id }) => now.simulation.timersOf(id).electionAt ?? []);
     const latest = now.run.before(now.at, ({ notes }) => notes.some(({ what }) => what === 'becameLeader'));
     return {
       is: {
@@ -295,8 +309,14 @@ function voteClaims(
         state.term <= term,
       now.run.lastEventBeforeRepair(now.at),
     ) !== null;
+  const refusedWith = (fits: RefusalTest) => (voter: NodeId) => given[voter] === false && wasRefused(now, asks(voter), fits);
   const because: Record<MissingVotes['because'], (voter: NodeId) => boolean> = {
     no: (voter) => given[voter] === false,
+    newerLog: refusedWith((it) => (it.lastLogTerm - it.candidateLastTerm || it.lastLogIndex - it.candidateLastIndex) > 0),
+    votedElsewhere: refusedWith((it) =>
+      'votedFor' in it ? it.votedFor !== null && it.votedFor !== node : it.proposedTerm === it.currentTerm,
+    ),
+    knowsLeader: refusedWith(() => type === 'PreVote'),
     asked: (voter) => now.isInFlight(asks(voter)) || now.isInInbox(voter, asks(voter)),
     writing: (voter) => now.isHeldBack(voter, answers(voter)),
     unnoticed: (voter) => now.unnoticedWrites(voter).some(({ gated }) => gated.some(answers(voter))),
@@ -326,4 +346,11 @@ function voteClaims(
     'each of the others is named': given[node] !== true || others.every((id) => named.includes(id)),
     ...Object.fromEntries(missing.map(({ because: why, nodes }) => [`${why}: it is so`, nodes.every(because[why])])),
   };
+}
+
+type RefusalTest = (values: NoteValuesByKind['voteRefused' | 'preVoteRefused']) => boolean;
+
+function wasRefused(now: SimulationGroundTruth, isRequest: (message: Message) => boolean, fits: RefusalTest): boolean {
+  const isRefusal = ({ what, values }: Note) => (what === 'voteRefused' || what === 'preVoteRefused') && fits(values);
+  return now.run.before(now.at, ({ message, notes }) => message !== null && isRequest(message.message) && notes.some(isRefusal)) !== null;
 }

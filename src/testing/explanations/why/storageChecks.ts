@@ -46,6 +46,17 @@ export const storageExplanationChecks: ExplanationTruthChecks<StorageWhyQuestion
     const own = now.memory(node);
     return { is: { 'it is applying': own.applyDeadline !== null && own.lastApplied === applied && own.commitIndex === committed } };
   },
+  leaderReadWaits: ({ node, readIndex, applied, unconfirmed }, now) => {
+    const { reads: [read] = [], lastApplied, commitIndex = 0, progress } = now.memory(node);
+    return {
+      is: {
+        'a read waits for that': read?.readIndex === readIndex,
+        'nothing of its term is committed': readIndex !== null || now.termAt(node, commitIndex) !== now.term(node),
+        'they haven’t confirmed it': unconfirmed.every((id) => (progress?.[id]?.ackedRound ?? 0) < (read?.round ?? 0)),
+        'it has applied less': readIndex === null || unconfirmed.length > 0 || (lastApplied === applied && applied < readIndex),
+      },
+    };
+  },
   readWaits: ({ node, leader, readIndex, applied }, now) => {
     const { followerReads = [], lastApplied } = now.memory(node);
     return {
