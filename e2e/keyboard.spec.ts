@@ -217,3 +217,44 @@ test.describe('with everything shown', { tag: '@full' }, () => {
     await playground.expectRole(other, 'follower');
   });
 });
+
+test('a node’s menu cuts and heals one direction of a link', { tag: '@full' }, async ({ page }) => {
+  await FreePlayPage.open(page, { nodes: 3 });
+  const node = page.getByRole('group', { name: /^Nodes/ }).getByRole('button', { name: /^S3, / });
+  const choose = async (action: RegExp) => {
+    await node.press('Shift+F10');
+    for (const name of ['Cut or heal one link…', 'Link S1–S3', action]) await page.getByRole('menuitem', { name }).press('Enter');
+    await expect(node).toBeFocused();
+  };
+  await choose(/S3 → S1/);
+  await expect(node).toHaveAccessibleName(/no link to S1$/);
+  await choose(/^Heal/);
+  await expect(node).not.toHaveAccessibleName(/S1/);
+});
+
+test('the playhead keeps the focus when it steps back', { tag: '@full' }, async ({ page }) => {
+  const playground = await FreePlayPage.open(page);
+  await playground.leader();
+  const playhead = page.getByRole('slider', { name: 'Playhead' });
+  await playhead.press('ArrowLeft');
+  await page.getByRole('button', { name: 'Back to now' }).waitFor();
+  await expect(playhead).toBeFocused();
+});
+
+test('the text gets the focus when a story or the recorder replaces the page', { tag: '@full' }, async ({ page }) => {
+  const playground = await FreePlayPage.open(page);
+  await playground.leader();
+  const focusedHeading = page.locator('[data-part=column] h2:focus');
+  await page.getByRole('button', { name: 'Share' }).press('Control+k');
+  await page.keyboard.type('vote once');
+  await page.getByRole('option', { name: /vote/i }).first().waitFor();
+  await page.keyboard.press('Enter');
+  await expect(focusedHeading).toContainText(/vote/i);
+  const leave = page.getByRole('button', { name: /^Leave/ });
+  await leave.press('Enter');
+  await expect(leave).toBeHidden();
+  await expect(focusedHeading).toBeVisible();
+  await page.keyboard.press('r');
+  await page.getByRole('button', { name: 'Stop recording' }).waitFor();
+  await expect(focusedHeading).toBeVisible();
+});

@@ -77,6 +77,9 @@ async function startAndWrite(page: Page) {
 
 test('a first election and write are announced', async ({ page }) => {
   await startAndWrite(page);
+  await page.keyboard.press('3');
+  await expect(page.locator('[aria-live]', { hasText: 'S3 is selected.' })).toHaveCount(1);
+  await page.keyboard.press('Escape');
   expect(await accessibilityViolations(page)).toEqual([]);
 });
 
@@ -112,6 +115,10 @@ test('the first minute: write, crash the leader, partition and heal', { tag: '@f
     await take(/^Crash/);
     await expect(announced('The leader is down.')).toHaveCount(1);
     await expect(announced('You can write now.')).toHaveCount(0);
+    const beginning = await announced('The leader is down.').evaluateHandle((region) => region.firstChild);
+    await playUntil(nodeNamed(page, /^S\d, candidate/));
+    // A text node that stays as it is isn't announced again.
+    expect(await beginning.evaluate((text) => text?.isConnected && text.textContent)).toBe('The leader is down.');
     await playUntil(nodeNamed(page, /^S\d, leader/));
     await expect(announced('took over from')).toHaveCount(1);
   });
@@ -131,6 +138,7 @@ test('lesson 1 can be completed with the keyboard and accessible names', { tag: 
     await expect(button(name)).toBeEnabled();
     await activate(button(name));
   };
+  await expect(heading).toHaveAccessibleDescription(/\w/);
   await proceed('Next');
 
   await test.step('a question has its premise as its accessible description', async () => {
@@ -143,6 +151,7 @@ test('lesson 1 can be completed with the keyboard and accessible names', { tag: 
     }
     await activate(button('Find out'));
     await expect(lesson.getByRole('status')).toContainText('1, 1 and 2 is right.');
+    await expect(heading).toHaveAccessibleDescription(/\w/);
     await proceed('Next');
     await expect(heading).toHaveAccessibleName('What did you see?');
     await moveTo(lesson.getByRole('radio').first());
@@ -154,6 +163,7 @@ test('lesson 1 can be completed with the keyboard and accessible names', { tag: 
 
   await test.step('the task’s button names its node', async () => {
     await expect(lesson.getByRole('checkbox', { checked: false })).toHaveCount(3);
+    await expect(heading).toHaveAccessibleDescription(/\w/);
     await playground.idle();
     await moveTo(nodeNamed(page, /^S1, /));
     await activate(nodeNamed(page, /^S3, down/), 'ArrowRight', 2);

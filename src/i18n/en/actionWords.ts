@@ -80,7 +80,7 @@ export const userActionWords = {
     clear: 'Close what’s open: a tool, the selection, or the bar above the timeline',
     palette: 'Find anything',
     marks: 'Show the legend',
-    help: 'Show keys and help',
+    help: 'Show keyboard shortcuts and help',
     themeSystem: 'Theme: follow the system',
     themeLight: 'Theme: light',
     themeDark: 'Theme: dark',

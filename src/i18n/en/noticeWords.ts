@@ -18,6 +18,8 @@ import { playbackWords } from './transportWords.ts';
 
 export const noticeWords = {
   label: 'Messages',
+  nodeSelected: (node: string) => `${node} is selected.`,
+  entrySelected: (node: string, index: number) => `Entry ${index} of ${node} is selected.`,
   close: 'Close this message',
   text: noticeText,
   actionLabel,

@@ -16,6 +16,8 @@ export const stageMenuWords = {
     heartbeat: 'Send heartbeats now',
     campaign: 'Trigger timeout',
     isolate: 'Isolate',
+    links: 'Cut or heal one link…',
+    linksOf: (id: NodeId) => `Links of ${id}`,
     reconnect: 'Reconnect',
     send: 'Write or read…',
     clock: (rate: number) => (rate === 1 ? 'Clock at normal speed' : `Clock at ${formatClockRate(rate)}`),

@@ -161,6 +161,7 @@ export function CommandPalette({ onClose }: { onClose: () => void }) {
         />
       </label>
       <div aria-live="polite">
+        {groups[0]?.title === words.nearest && <p className="spoken">{words.nearest}</p>}
         {explained !== null && (
           <div className={`${explainedStyles.meaning} ${styles.meaning}`}>
             <GlossaryDefinition what={explained} now={null} />

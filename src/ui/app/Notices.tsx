@@ -17,6 +17,7 @@ import { screenStore } from '../state/mode.ts';
 import { usePage, usePageState } from '../state/PageProvider.tsx';
 import { noticeText } from './noticeText.ts';
 import styles from './Notices.module.css';
+import { SelectionAnnouncement } from './SelectionAnnouncement.tsx';
 
 /**
  * Returns how long a notice stays visible, in ms: long enough to read `text`, and at least 10 s if it has a button. Null for
@@ -129,14 +130,17 @@ export function Notices() {
   useDismissRestoredRunNotice(notices);
   const list = usePlacement(notices.length);
   return (
-    <div role="status" aria-label={words.label}>
-      <ul ref={list} className={styles.list} data-raised={working || undefined}>
-        <AnimatePresence>
-          {notices.map((notice) => (
-            <PlacedNotice key={notice.id} notice={notice} />
-          ))}
-        </AnimatePresence>
-      </ul>
-    </div>
+    <>
+      <SelectionAnnouncement />
+      <div role="status" aria-label={words.label}>
+        <ul ref={list} className={styles.list} data-raised={working || undefined}>
+          <AnimatePresence>
+            {notices.map((notice) => (
+              <PlacedNotice key={notice.id} notice={notice} />
+            ))}
+          </AnimatePresence>
+        </ul>
+      </div>
+    </>
   );
 }

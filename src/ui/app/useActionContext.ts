@@ -48,7 +48,11 @@ export function useActionContext(): PageActionContext {
         if (!(layoutStore.getState().everything && isPartShown('side'))) page.setTool('client');
         focusIn('client', 'input, textarea');
       },
-      focusLesson: () => focusIn('left', '[data-heading]'),
+      focusLesson: () => {
+        // The inspector covers the lesson.
+        if (document.querySelector('[data-region=left][inert]')) page.first.select(null);
+        focusIn('left', '[data-heading]');
+      },
       showWhy: () => {
         const cluster = selectedCluster(page);
         const state = cluster.store.getState();

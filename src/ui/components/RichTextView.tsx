@@ -1,6 +1,6 @@
 // Renders the page's generated sentences: as text with coloured terms and links, or as announcements for screen readers.
 
-import { type ReactNode, useEffect, useRef, useState } from 'react';
+import { Fragment, type ReactNode, useEffect, useRef, useState } from 'react';
 import type { RichTextLinkTarget, RichTextLink, RichText, RichTextPart } from '../../i18n/text.ts';
 import { useCluster, usePageState } from '../state/PageProvider.tsx';
 import { resolveTextLinkSelection, useTextLinkSelector, useHighlightOnHover } from '../state/highlights.ts';
@@ -72,7 +72,10 @@ export function LiveAnnouncement({ text, minIntervalMs, initialText = '' }: { te
   }, [text, minIntervalMs]);
   return (
     <p className="spoken" aria-live="polite">
-      {announced}
+      {/* Only added nodes are announced, so a beginning that hasn't changed isn't repeated. */}
+      {announced.split(/(?<=\.)(?= )/).map((sentence, i, all) => (
+        <Fragment key={all.slice(0, i + 1).join('')}>{sentence}</Fragment>
+      ))}
     </p>
   );
 }

@@ -28,7 +28,8 @@ export function PlayheadSlider({ onScrub, ...rest }: ComponentProps<'div'> & { o
     if (event.currentTarget.hasPointerCapture(event.pointerId)) onScrub(pointerPositionIn(event.currentTarget, event).x);
   };
   const onKey = (event: KeyboardEvent): void => {
-    if (event.key === 'ArrowLeft' || event.key === 'ArrowDown') stepBack(page);
+    // The timeline would replace this slider, which has the focus.
+    if (event.key === 'ArrowLeft' || event.key === 'ArrowDown') stepBack(page, { opensTimeline: false });
     else if (event.key === 'ArrowRight' || event.key === 'ArrowUp') stepForward(page);
     else if (event.key === 'Home') page.seekStart();
     else if (event.key === 'End') page.seekEnd();

@@ -89,7 +89,15 @@ function remember(place: FocusTarget | null): void {
 }
 
 function restore(): void {
-  if (current?.element.isConnected === false && isNothingFocused()) returnFocus();
+  const lost = current;
+  if (lost?.element.isConnected !== false || !isNothingFocused()) return;
+  returnFocus();
+  if (!lost.byKey || !isNothingFocused()) return;
+  // Another mode has replaced every earlier element. Its text is the place to go on from, and may still be loading.
+  current = lost;
+  const heading = [...document.querySelectorAll<HTMLElement>('[data-part=column] h2')].find((each) => each.checkVisibility());
+  heading?.setAttribute('tabindex', '-1');
+  heading?.focus({ preventScroll: true });
 }
 
 /** Focuses the latest element in the history that is visible, and outside `leaving`. */

@@ -36,9 +36,10 @@ export function stepForward(page: PageController): void {
   else void page.stepTo(grain);
 }
 
-export function stepBack(page: PageController): void {
+/** Steps back. The first such step in free play also opens the timeline, unless `opensTimeline` is false. */
+export function stepBack(page: PageController, { opensTimeline = true } = {}): void {
   const state = page.first.store.getState();
-  if (isFreePlayRun(state) && state.frame.eventCount > 0) autoOpenPart('timeline');
+  if (opensTimeline && isFreePlayRun(state) && state.frame.eventCount > 0) autoOpenPart('timeline');
   const { grain } = stepStore.getState();
   if (grain === 'event') page.stepBack();
   else page.stepBackTo(grain);

@@ -51,7 +51,10 @@ export function allLinks(geometry: StageGeometry): LinkedNodePair[] {
 }
 
 /** Returns the cut directions of each cut link, by link key. Intact links are omitted. */
-export function cutDirectionsByLink(links: readonly LinkedNodePair[], cuts: readonly LinkEnd[]): Map<string, LinkCutDirection> {
+export function cutDirectionsByLink(
+  links: readonly Omit<LinkedNodePair, 'line'>[],
+  cuts: readonly LinkEnd[],
+): Map<string, LinkCutDirection> {
   const ends = new Set(cuts.map(({ from, to }) => linkKey(from, to)));
   const states = new Map<string, LinkCutDirection>();
   for (const { key, a, b } of links) {

@@ -1,6 +1,6 @@
 // Renders a lesson in the text column: the current step, the navigation buttons, and the summary card at the end.
 
-import { type KeyboardEvent, type MouseEvent, useEffect, useMemo } from 'react';
+import { type KeyboardEvent, type MouseEvent, useEffect, useId, useMemo } from 'react';
 import type { CourseLesson } from '../../../scenarios/course.ts';
 import type { PlaybackLessonStep, TaskLessonStep } from '../../../scenarios/lesson/lessonDocument.ts';
 import { storyPointerToSelection } from '../../../session/facts/story/storyPointer.ts';
@@ -231,6 +231,7 @@ function PracticeStep({ view: { lesson, at }, step }: { view: OpenLessonState; s
   // With a `done` condition, the earlier goals describe only one of the ways.
   const unmetGoal = goals.filter(({ reached }) => !reached).at(step.done === null ? 0 : -1)?.text ?? null;
   useUnmetGoalOverlays(wanted, done);
+  const description = useId();
   const solvedByUser = done && !help.includes('solve');
   useEffect(() => {
     if (solvedByUser) saveLessonProgress(lesson.id, { done: at, actions });
@@ -243,11 +244,11 @@ function PracticeStep({ view: { lesson, at }, step }: { view: OpenLessonState; s
   return (
     <>
       <div>
-        <h2 className={body.question} data-heading tabIndex={-1}>
+        <h2 className={body.question} data-heading tabIndex={-1} aria-describedby={step.words === '' ? undefined : description}>
           {step.title}
         </h2>
         {step.words !== '' && (
-          <p className={body.words}>
+          <p id={description} className={body.words}>
             <GlossaryText text={step.words} />
           </p>
         )}
@@ -303,6 +304,7 @@ function TextAfterPlayback({ step }: { step: PlaybackLessonStep }) {
 /** Renders a step's text and question according to its kind. */
 function StepBody({ view }: { view: OpenLessonState }) {
   const words = useLessonWords();
+  const description = useId();
   const { step } = view;
   switch (step.kind) {
     case 'predict':
@@ -315,10 +317,10 @@ function StepBody({ view }: { view: OpenLessonState }) {
     case 'play':
       return (
         <>
-          <h2 className="spoken" data-heading tabIndex={-1}>
+          <h2 className="spoken" data-heading tabIndex={-1} aria-describedby={description}>
             {words.kind[step.kind]}
           </h2>
-          <p className={body.words}>
+          <p id={description} className={body.words}>
             <GlossaryText text={step.words} />
           </p>
           {step.kind === 'show' && <TextAfterPlayback step={step} />}

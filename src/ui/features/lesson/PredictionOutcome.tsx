@@ -1,6 +1,6 @@
 // Renders the result after the user has answered a lesson's "predict what happens" question.
 
-import { type ReactNode, useMemo } from 'react';
+import { type ReactNode, useId, useMemo } from 'react';
 import type { PredictionLessonStep } from '../../../scenarios/lesson/lessonDocument.ts';
 import { correctAnswerOf, feedbackForAnswer, type LessonAnswer, isSameAnswer } from '../../../session/lessons/lessonAnswers.ts';
 import type { LessonWords } from '../../../i18n/catalogue.ts';
@@ -21,6 +21,7 @@ interface PredictionOutcomeProps {
 /** Shows a question with the user's answer and, once the run has played to the result, whether the answer was right and why. */
 export function PredictionOutcome({ asked, answer, plays, title, children }: PredictionOutcomeProps) {
   const words = useLessonWords();
+  const feedback = useId();
   const right = useMemo(() => correctAnswerOf(asked), [asked]);
   const given = answer === null ? null : formatAnswer(answer, asked, words);
   const rightAnswer = formatAnswer(right, asked, words);
@@ -46,11 +47,13 @@ export function PredictionOutcome({ asked, answer, plays, title, children }: Pre
       ) : (
         <>
           <div role="status">
-            <h2 className={stepBodyStyles.question} data-heading tabIndex={-1}>
+            <h2 className={stepBodyStyles.question} data-heading tabIndex={-1} aria-describedby={feedback}>
               {title === undefined ? verdict : `${verdict} ${title}`}
             </h2>
           </div>
-          <p className={stepBodyStyles.words}>{feedbackForAnswer(asked, answer ?? right, right)}</p>
+          <p id={feedback} className={stepBodyStyles.words}>
+            {feedbackForAnswer(asked, answer ?? right, right)}
+          </p>
           {children}
           {asked.after !== null && <p className={stepBodyStyles.after}>{asked.after}</p>}
         </>

@@ -7,7 +7,6 @@ import { emptyClusterSetup } from '../../../trace/run.ts';
 import { appendEntries, testEnvelope } from '../../../trace/event.testkit.ts';
 import { englishWords } from '../../../i18n/en/en.ts';
 import type { MenuEntry } from '../../components/menuEntry.ts';
-import type { LinkedNodePair } from '../../viz/cutLines.ts';
 import { buildLinkMenu, buildMessageMenu, buildNodeMenu, uiLocationsByCommand } from './menus.ts';
 
 const log = { entries: makeEntries([1, 1]), commitIndex: 2, leaderId: 'S1' };
@@ -32,7 +31,7 @@ const menus = {
         openNext: (_, entries) => clickAll(entries),
       }),
     ),
-  linkMenu: (cluster: ClusterHandle) => buildLinkMenu(cluster, englishWords.stageMenus, { a: 'S1', b: 'S2' } as LinkedNodePair, 'ab'),
+  linkMenu: (cluster: ClusterHandle) => buildLinkMenu(cluster, englishWords.stageMenus, { a: 'S1', b: 'S2' }, 'ab'),
   messageMenu: (cluster: ClusterHandle) => buildMessageMenu(cluster, englishWords.stageMenus, testEnvelope(appendEntries())),
 };
 

@@ -10,7 +10,7 @@ import type { Envelope } from '../../../trace/event.ts';
 import { buildDiskMenu } from '../../components/diskMenu.ts';
 import type { MenuAction, MenuEntry } from '../../components/menuEntry.ts';
 import { sendCommandAndNotify } from '../../state/clusterActions.ts';
-import { bothLinkDirections, type LinkCutDirection, type LinkedNodePair } from '../../viz/cutLines.ts';
+import { bothLinkDirections, cutDirectionsByLink, linkKey, type LinkCutDirection, type LinkedNodePair } from '../../viz/cutLines.ts';
 import type { Point } from '../../viz/geometry.ts';
 import { openDialog } from '../../state/uiStore.ts';
 
@@ -116,6 +116,12 @@ export function buildNodeMenu(page: PageController, cluster: ClusterHandle, node
           ...commandAction(cluster, { type: 'cut', links: links.filter((link) => !isCut(cuts, link)) }),
           disabledReason: links.length === 0 ? reasons.alone : null,
         },
+    {
+      label: menu.links,
+      gives: 'cut',
+      run: () => tools.openNext(menu.linksOf(id), linkEntries(cluster, id, tools)),
+      disabledReason: links.length === 0 ? reasons.alone : null,
+    },
     { label: menu.send, gives: 'propose', run: () => tools.sendTo(id), shortcut: 'S' },
     'separator',
     ...memberEntries(page, cluster, node, tools),
@@ -134,6 +140,20 @@ export function buildNodeMenu(page: PageController, cluster: ClusterHandle, node
       ...commandAction(cluster, { type: 'clockRate', node: id, rate }),
     })),
   ];
+}
+
+/** Returns one entry for each of the node's links, which opens that link's menu. A keyboard can't reach the links in the diagram. */
+function linkEntries(cluster: ClusterHandle, id: NodeId, tools: NodeMenuContext): MenuEntry[] {
+  const { stageMenus } = tools.words;
+  const { nodes, cuts } = cluster.store.getState().frame;
+  const links = nodes
+    .flatMap(({ id: a }, i) => nodes.slice(i + 1).map(({ id: b }) => ({ key: linkKey(a, b), a, b })))
+    .filter(({ a, b }) => a === id || b === id);
+  const cut = cutDirectionsByLink(links, cuts);
+  return links.map((link) => {
+    const label = stageMenus.menu.ofLink(link.a, link.b);
+    return { label, run: () => tools.openNext(label, buildLinkMenu(cluster, stageMenus, link, cut.get(link.key) ?? null)) };
+  });
 }
 
 function openNodeSettings(page: PageController, node: NodeId): void {
@@ -217,7 +237,7 @@ export function buildMessageMenu(
 export function buildLinkMenu(
   cluster: ClusterHandle,
   { menu, reasons }: CoreUiWords['stageMenus'],
-  { a, b }: LinkedNodePair,
+  { a, b }: Pick<LinkedNodePair, 'a' | 'b'>,
   state: LinkCutDirection | null,
 ): MenuEntry[] {
   const cut = (links: readonly LinkEnd[]) => () => void cluster.command({ type: 'cut', links });
