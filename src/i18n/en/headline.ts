@@ -274,7 +274,7 @@ function taskTitle(task: OngoingLeaderOperation): RichText {
       return say`Two majorities have to agree.`;
     case 'catchUp': {
       const joining = task.joining.map((each) => each.node);
-      return say`${nodes(joining)} ${pluralize(joining.length, 'catches', 'catch')} up to become ${pluralize(joining.length, 'a voter', 'voters')}.`;
+      return say`${nodes(joining)} ${pluralize(joining.length, 'has', 'have')} to catch up to become ${pluralize(joining.length, 'a voter', 'voters')}.`;
     }
     case 'asked':
       return say`${nodes(task.askers)} ${pluralize(task.askers.length, 'asks', 'ask')} whether ${pluralize(task.askers.length, 'it', 'they')} could win.`;

@@ -271,7 +271,8 @@ const menuClaims: Readonly<Record<string, Check>> = {
   '@ has (.*) the old half, (.*) the new.': hasTallies,
   '@ (?:was|were) removed but (?:doesn’t|don’t) know it, so (?:it|they) still asks? for votes when (?:it|they) times? out.': (run, list) =>
     run.committedVoters.length > 0 && ids(list).every((id) => !run.committedVoters.includes(id) && votersOf(run, id).includes(id)),
-  '@ catch(?:es)? up to become (?:a voter|voters).': (run, list) => ids(list).every((id) => !votersOf(run, newestLeader(run)).includes(id)),
+  '@ (?:has|have) to catch up to become (?:a voter|voters).': (run, list) =>
+    ids(list).every((id) => !votersOf(run, newestLeader(run)).includes(id)),
   'New voters get the log before they count: @ has # of #.': (run, id, have) =>
     run.node(newestLeader(run)).node?.progress[id]?.matchIndex === count(have),
   'All (nodes|members) that are up have the committed log, up to entry #.': (run, noun, index) =>
