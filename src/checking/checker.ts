@@ -398,7 +398,8 @@ function checkLog(
   const cut = Math.min(replaced, lowestTruncated(persist));
   if (cut <= previous.lastIndex) {
     checkAppendOnly(context, previous, node, cut);
-    checkTruncationKeepsCommitted(context, id, previous, cut, Math.max(previous.currentTerm, node.currentTerm), 'log');
+    const term = Math.max(previous.currentTerm, node.currentTerm);
+    checkTruncationKeepsCommitted(context, id, previous, cut, term, 'log', cut > log.snapshotIndex ? replaced : cut);
   }
   return checkLogMatching(context, id, log, thorough ? 1 : Math.min(cut, appended)) || cut <= previous.configIndex;
 }

@@ -88,7 +88,13 @@ interface LogViolations {
   termFallsInLog: { readonly node: NodeId; readonly index: LogIndex; readonly term: Term; readonly prevTerm: Term };
   leaderOverwrites: { readonly node: NodeId; readonly term: Term; readonly index: LogIndex; readonly lastIndex: LogIndex };
   cutIntoSnapshot: Truncation & { readonly snapshotIndex: LogIndex };
-  cutCommitted: Truncation & { readonly term: Term; readonly other: NodeId; readonly commitTerm: Term };
+  cutCommitted: Truncation & {
+    readonly term: Term;
+    readonly other: NodeId;
+    readonly commitTerm: Term;
+    /** Present if the same event wrote entry `index` again. `lost` is the first committed entry that it didn't, if there is one. */
+    readonly rewrite?: { readonly lost: { readonly index: LogIndex; readonly other: NodeId; readonly commitTerm: Term } | null };
+  };
   cutBelowCommitIndex: Truncation & { readonly commitIndex: LogIndex };
   nextNotAfterMatch: { readonly node: NodeId; readonly peer: NodeId; readonly nextIndex: LogIndex; readonly matchIndex: LogIndex };
   matchBeyondDisk: {

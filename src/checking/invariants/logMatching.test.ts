@@ -227,6 +227,12 @@ describe('Truncation Safety', () => {
     const watch = clusterWithCommit();
     const found = watch.event('S2', () => undefined, { persist: makeDiskWrite([makeEntry(3, 2)], 3) });
     expect(violatedProperties(found)).toEqual(['Truncation Safety']);
+    expect(found[0]).toMatchObject({ index: 3, detail: { rewrite: { lost: null } } });
+  });
+
+  it('points at the entry that is lost, not at one that was written again', () => {
+    const found = clusterWithCommit().event('S2', (node) => void node.log.entries.pop(), { persist: makeDiskWrite([makeEntry(2, 1)], 2) });
+    expect(found[0]).toMatchObject({ index: 3, detail: { index: 2, rewrite: { lost: { index: 3 } } } });
   });
 
   it('is broken by a disk that loses a committed entry', () => {

@@ -130,6 +130,8 @@ export function checkAppendOnly(
  *
  * `term` is the term in which the truncation happened. Entries committed only in a later term don't count: a node outside that
  * quorum may still follow the older leader and legitimately drop its copy (paper §5.4.2).
+ *
+ * The entries from `cut` to just before `firstChanged` were written again as they were.
  */
 export function checkTruncationKeepsCommitted(
   context: InvariantCheckContext,
@@ -138,20 +140,33 @@ export function checkTruncationKeepsCommitted(
   cut: LogIndex,
   term: Term,
   where: 'log' | 'disk',
+  firstChanged = cut,
 ): void {
   const truncation = { node: id, where, index: cut, lastIndex: old.lastIndex };
   if (cut <= old.snapshotIndex) {
     context.report('Truncation Safety', { kind: 'cutIntoSnapshot', ...truncation, snapshotIndex: old.snapshotIndex }, [id], cut);
     return;
   }
-  const committed = context.ghost.committed.get(cut);
-  const oldTerm = context.ghost.termInLog(old, cut);
-  if (committed !== undefined && committed.entry.term === oldTerm && committed.commitTerm <= term) {
+  const commitOf = (index: LogIndex) => {
+    const found = context.ghost.committed.get(index);
+    return found?.entry.term === context.ghost.termInLog(old, index) && found.commitTerm <= term ? found : null;
+  };
+  const committed = commitOf(cut);
+  if (committed !== null) {
+    const changed = firstChanged <= old.lastIndex ? commitOf(firstChanged) : null;
+    const lost = changed && { index: firstChanged, other: changed.node, commitTerm: changed.commitTerm };
     context.report(
       'Truncation Safety',
-      { kind: 'cutCommitted', ...truncation, term: oldTerm, other: committed.node, commitTerm: committed.commitTerm },
+      {
+        kind: 'cutCommitted',
+        ...truncation,
+        term: committed.entry.term,
+        other: committed.node,
+        commitTerm: committed.commitTerm,
+        ...(firstChanged > cut && { rewrite: { lost } }),
+      },
       [id],
-      cut,
+      lost?.index ?? cut,
     );
   } else if (cut <= old.commitIndex) {
     context.report('Truncation Safety', { kind: 'cutBelowCommitIndex', ...truncation, commitIndex: old.commitIndex }, [id], cut);

@@ -80,7 +80,7 @@ test('effectTwice', () => {
 });
 
 test('secondVote', () => {
-  expect(sentenceOf({ kind: 'secondVote', node: 'S3', term: 2, first: 'S1', second: 'S2', shown: 'disk' })).toMatchInlineSnapshot(
+  expect(sentenceOf({ kind: 'secondVote', node: 'S3', term: 2, first: 'S1', second: 'S2', shown: 'reply' })).toMatchInlineSnapshot(
     `"S3 voted twice in term 2: first for S1, and now for S2."`,
   );
 });
@@ -103,13 +103,26 @@ test('secondLeader', () => {
   );
 });
 
+function explainViolationsOf({ text }: { text: string }): string[] {
+  const scenario = decodeScenario(text);
+  const world = createSameThreadSimulation(scenario.setup);
+  runToCompletion(runScenarioResumable(scenario, world, minimalFailureReasonFormatter));
+  return world.violations().map(({ detail }) => plainText(explainInvariantViolation(detail)));
+}
+
+it.each([
+  ['truncates-always', 'S2 deleted entry 2 from its log, but S1 had committed that entry in term 1.'],
+  ['truncates-always', 'S2’s commitIndex is 2, but its log ends with entry 1.'],
+  ['writes-term-and-vote-apart', 'S3 voted for S1 in term 1, but its disk now records a vote for S2 in that term.'],
+  ['keeps-members-after-snapshot', 'S3 uses the voters S1, S2, S3 from the start of the run, but should use S1, S2, S3, S4 from entry 2.'],
+  ['keeps-old-keys', 'S3 loaded its snapshot up to entry 3, but its data differs from the snapshot in the key x.'],
+  ['reads-before-no-op', 'A read of x from S2 (request 2) returned no value, but should have returned “1”.'],
+])('%s: %s', (bug, sentence) => {
+  expect(knownBugScenarios.filter(({ id }) => id === bug).flatMap(explainViolationsOf)).toContain(sentence);
+});
+
 it('explains the violations of all known bugs without raw JSON', () => {
-  const said = knownBugScenarios.flatMap(({ text }) => {
-    const scenario = decodeScenario(text);
-    const world = createSameThreadSimulation(scenario.setup);
-    runToCompletion(runScenarioResumable(scenario, world, minimalFailureReasonFormatter));
-    return world.violations().map(({ detail }) => plainText(explainInvariantViolation(detail)));
-  });
+  const said = knownBugScenarios.flatMap(explainViolationsOf);
   expect(said.length).toBeGreaterThanOrEqual(knownBugScenarios.length - 4);
   expect(said.filter((sentence) => /[{}[\]"]/.test(sentence))).toEqual([]);
 });

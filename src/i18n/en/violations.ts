@@ -293,13 +293,15 @@ export function explainInvariantViolation(of: ViolationDetail): RichText {
     case 'secondLeader':
       return say`${node(of.first)} and ${node(of.node)} were both elected leader of ${term(of.term)}.`;
     case 'secondVote':
+      if (of.shown === 'disk')
+        return say`${node(of.node)} voted for ${node(of.first)} in ${term(of.term)}, but its disk now records a vote for ${node(of.second)} in that term.`;
       return say`${node(of.node)} voted twice in ${term(of.term)}: first for ${node(of.first)}, and now for ${node(of.second)}.`;
     case 'commitsOfOldTerm':
       return say`${node(of.node)} leads ${term(of.currentTerm)}, but committed ${entry(of.index)} from ${term(of.term)} by counting its copies.`;
     case 'leaderLacks':
       return say`${node(of.node)} ${of.past ? 'led' : 'leads'} ${term(of.term)} without ${entry(of.index)} from ${term(of.entryTerm)}, which ${node(of.committedBy)} committed in ${term(of.commitTerm)}.`;
     case 'cutCommitted':
-      return say`${node(of.node)} deleted ${entry(of.index)} from its ${of.where}, but ${node(of.other)} had committed that entry in ${term(of.commitTerm)}.`;
+      return explainDeletedCommit(of);
     case 'cutBelowCommitIndex':
       return say`${node(of.node)} deleted ${entry(of.index)} from its ${of.where}, though it had committed entries up to ${of.commitIndex}.`;
     case 'changedTooSoon':
@@ -311,9 +313,6 @@ export function explainInvariantViolation(of: ViolationDetail): RichText {
 
 function explainReplicationViolation(of: ViolationDetail): RichText {
   switch (of.kind) {
-    case 'indexesOutOfOrder':
-      if (!of.isUncommitted) break;
-      return say`${node(of.node)} applied ${entry(of.lastApplied)}, which isn’t committed: its commitIndex is ${of.commitIndex}.`;
     case 'commitsWithoutQuorum': {
       if (of.votersOutgoing.length > 0) break;
       const copies = of.voters.filter((id) => of.holders.includes(id));
@@ -342,7 +341,55 @@ function explainReplicationViolation(of: ViolationDetail): RichText {
       return say`${node(of.node)} got the votes of a majority in ${term(of.term)}, but didn’t become leader.`;
     default:
   }
-  return describeViolationExactly(of);
+  return explainStateViolation(of);
+}
+
+function explainStateViolation(of: ViolationDetail): RichText {
+  switch (of.kind) {
+    case 'indexesOutOfOrder':
+      return explainIndexOrder(of);
+    case 'goesByOther':
+      return say`${node(of.node)} uses the voters ${members(of.goesBy.config)} from ${configOrigin(of.goesBy.index)}, but should use ${members(of.latest.config)} from ${configOrigin(of.latest.index)}.`;
+    case 'restoredOther':
+      return say`${node(of.node)} loaded its snapshot up to ${entry(of.index)}, but its data differs from the snapshot in the key ${of.key}.`;
+    case 'noOrder':
+      return explainWrongRead(of) ?? describeViolationExactly(of);
+    default:
+      return describeViolationExactly(of);
+  }
+}
+
+function explainDeletedCommit(of: Extract<ViolationDetail, { kind: 'cutCommitted' }>): RichText {
+  const { index, other, commitTerm } = of.rewrite?.lost ?? of;
+  const again = of.rewrite?.lost === null ? ' before writing it again' : '';
+  return say`${node(of.node)} deleted ${entry(index)} from its ${of.where}${again}, but ${node(other)} had committed that entry in ${term(commitTerm)}.`;
+}
+
+function explainIndexOrder(of: Extract<ViolationDetail, { kind: 'indexesOutOfOrder' }>): RichText {
+  const who = node(of.node);
+  if (of.isUncommitted) return say`${who} applied ${entry(of.lastApplied)}, which isn’t committed: its commitIndex is ${of.commitIndex}.`;
+  if (of.commitIndex > of.lastIndex)
+    return say`${who}’s commitIndex is ${of.commitIndex}, but its log ${of.lastIndex === 0 ? 'is empty' : say`ends with ${entry(of.lastIndex)}`}.`;
+  if (of.lastApplied > of.commitIndex)
+    return say`${who}’s lastApplied is ${of.lastApplied}, but its commitIndex is only ${of.commitIndex}.`;
+  return say`${who}’s snapshot ends at index ${of.snapshotIndex}, but its lastApplied is only ${of.lastApplied}.`;
+}
+
+function configOrigin(index: number): RichText {
+  return [index === 0 ? 'the start of the run' : entry(index)];
+}
+
+/** Returns null unless the operation is a read with no other operation open, and its result can be told from the possible ones. */
+function explainWrongRead({ key, operation: { by }, answer, states, open }: LinearizabilityEvidence): RichText | null {
+  if (answer === null || !('found' in answer) || !('request' in by) || open.length > 0) return null;
+  const format = (state: KeyContentSummary) => ('absent' in state ? 'no value' : formatKeyState(state));
+  const possible = [...new Set(states.map(format))].sort();
+  if (possible.includes(format(answer.found))) return null;
+  const wanted = listFew(
+    possible.map((text) => [text]),
+    'or',
+  );
+  return say`A read of ${key} from ${node(by.to)} (request ${by.request}) returned ${format(answer.found)}, but should have returned ${wanted}.`;
 }
 
 function lacksEntry(of: Extract<ViolationDetail, { kind: 'matchBeyondDisk' | 'matchOfOtherTerm' }>): RichText {
