@@ -227,7 +227,8 @@ function leaseOf(simulation: Simulation, node: Memory): Pick<NodeFrame, 'leaseSi
   if (since === null || !simulation.isLeaseSafe(node.id)) return { ...none, quorumDeadline: quorumAt };
   return {
     leaseSince: simulation.virtualTimeOf(node.id, since),
-    leaseUntil: deadlineInVirtualTime(simulation, node, since + rules.leaseMs(electionTimeoutMs[0], clockDriftBound)),
+    // Also in manual mode, because null would mean that there is no lease.
+    leaseUntil: simulation.virtualTimeOf(node.id, since + rules.leaseMs(electionTimeoutMs[0], clockDriftBound)),
     quorumDeadline: quorumAt,
   };
 }
