@@ -5,6 +5,8 @@ export interface PaperCitationLabel {
   readonly label: string;
   /** The citation with the publication's full title, for a tooltip. */
   readonly title: string;
+  /** The publication's short name, unless it is the paper. */
+  readonly source?: string;
 }
 
 const publications = {
@@ -21,7 +23,7 @@ export function formatPaperCitation(section: string): PaperCitationLabel {
   if (found === null) return { label: section, title: section };
   const [, text, figure, number] = found;
   const label = figure === undefined ? `§${number}` : `Figure ${figure}`;
-  return { label, title: `${label} in ${publications[text as 'P' | 'T']}` };
+  return { label, title: `${label} in ${publications[text as 'P' | 'T']}`, ...(text === 'T' && { source: 'dissertation' }) };
 }
 
 /**

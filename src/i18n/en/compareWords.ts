@@ -22,7 +22,7 @@ export const clusterComparisonWords = {
     nothingDiffers: 'Switch an option first.',
     differs,
     bug: (name: string) => `Bug: ${name}`,
-    bugDetail: 'When it’s off, the second cluster follows the paper’s rule instead.',
+    bugDetail: 'When it’s off, the second cluster follows the correct rule instead.',
     here: (value: string) => `This cluster: ${value}.`,
     leave: 'Leave it as it is',
     ready: 'Or open a built-in comparison',

@@ -109,9 +109,9 @@ export const knownBugWords = {
     property === 'Liveness'
       ? 'Breaks liveness: no property is violated, but the cluster stalls, although a majority could go on.'
       : `Breaks ${property}.`,
-  titleWithout: (title: string) => `${title}, by the paper’s rule`,
+  titleWithout: (title: string) => `${title}, by the correct rule`,
   isWithout: (names: readonly string[]) =>
-    `The same run without ${names.join(', ')}: the same seed and the same commands, by the paper’s rules.`,
+    `The same run without ${names.join(', ')}: the same seed and the same commands, by the correct rules.`,
   putBack: (count: number) => pluralize(count, 'Put the bug back', 'Put the bugs back'),
 };
 

@@ -9,7 +9,7 @@ export const storyWords = {
   doLab: 'Do the lab yourself',
   zoo: (number: number, of: number) => `Known bug ${number} of ${of}`,
   untitled: 'A run without a name',
-  asks: 'The paper’s rule',
+  asks: 'The correct rule',
   chapters: 'Chapters',
   letter: (letter: string) => `(${letter})`,
   chapter: (letter: string, name: string) => `(${letter}) ${name}`,

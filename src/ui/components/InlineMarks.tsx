@@ -91,17 +91,19 @@ export function TermNumber({ term }: { term: Term }) {
 
 /**
  * Renders references to the Raft paper or thesis, such as `§5.3`, with the document's name as a tooltip. `sections` use the
- * notation of the rule descriptions.
+ * notation of the rule descriptions. With `namesSource`, the thesis's sections come last and after its name.
  */
-export function PaperSectionTag({ sections }: { sections: readonly string[] }) {
+export function PaperSectionTag({ sections, namesSource }: { sections: readonly string[]; namesSource?: true }) {
   const words = useWords();
   const labels = [...new Map(sections.flatMap((section) => words.sections(section)).map((each) => [each.label, each])).values()];
   if (labels.length === 0) return null;
+  if (namesSource) labels.sort((a, b) => Number('source' in a) - Number('source' in b));
   return (
-    <span className={styles.tag}>
-      {labels.map(({ label, title }, i) => (
+    <span className={styles.tag} data-wraps={namesSource}>
+      {labels.map(({ label, title, source }, i) => (
         <span key={label} title={title}>
           {i > 0 ? ', ' : ''}
+          {namesSource && source !== labels[i - 1]?.source && `${source} `}
           {label}
         </span>
       ))}

@@ -38,7 +38,7 @@ export const electionSentences = {
   unlikePaper: ({ did, peer }, { who }) =>
     eventSentence(
       say`${who} ${peer === null ? '' : say`hears ${node(peer)} and `}${deviationVerbs[did]}`,
-      '. The paper’s rule says otherwise',
+      '. The correct rule says otherwise',
     ),
   electionStarted: ({ term: of }, context) => {
     const message = context.event.message?.message;

@@ -142,7 +142,7 @@ const told: Record<Exclude<NoteKind, BasicNoteKind>, readonly NoteTestCase[]> = 
   unlikePaper: [
     [
       note('unlikePaper', 'logIsUpToDate', { did: 'votes', peer: 'S3' }),
-      'S2 hears S3 and gives its vote. The paper’s rule says otherwise.',
+      'S2 hears S3 and gives its vote. The correct rule says otherwise.',
       null,
     ],
   ],

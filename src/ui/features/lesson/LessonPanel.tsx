@@ -142,7 +142,7 @@ function LessonSummary({ lesson: { id, card } }: { lesson: CourseLesson }) {
         <dd>{card.end}</dd>
         <dt>{words.rule}</dt>
         <dd>
-          <GlossaryText text={card.rule} /> <PaperSectionTag sections={card.cites} />
+          <GlossaryText text={card.rule} /> <PaperSectionTag sections={card.cites} namesSource />
         </dd>
       </dl>
       {ask !== null && (
