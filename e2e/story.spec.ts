@@ -150,3 +150,45 @@ test('a projector shows all entries of Figure 7, and no note that is cut off', {
   await notes.first().scrollIntoViewIfNeeded();
   await expect(notes.first()).toHaveCSS('opacity', '1');
 });
+
+for (const [device, viewport] of Object.entries({ projector: { width: 1280, height: 720 }, phone: { width: 390, height: 844 } })) {
+  test(`a ${device} shows the logs or the data that a story is about`, { tag: '@full' }, async ({ page }) => {
+    await page.setViewportSize(viewport);
+    await page.goto('./#scenario=figure-7&at=a');
+    await expect(page.locator('[data-node=S7][data-index="11"]')).toBeInViewport();
+    await page.goto('./#bug=keeps-old-keys&at=b');
+    await expect(page.getByTestId('dict-S3-x')).toBeInViewport();
+    await page.goto('./#scenario=clients-retry-blindly&at=d');
+    const list = page.getByTestId('dict-S1-list');
+    await expect(list).toContainText('Ben.4]');
+    await expect(list).toBeInViewport();
+    expect(await list.evaluate((cell) => [cell, ...cell.children].some((each) => each.scrollWidth > each.clientWidth))).toBe(false);
+  });
+
+  test(`on a ${device}, a link that names a node’s state shows that state`, { tag: '@full' }, async ({ page }) => {
+    await page.setViewportSize(viewport);
+    for (const [story, link, topic] of [
+      ['scenario=lease-read', /the lease/, 'lease'],
+      ['scenario=vote-once', /its vote/, 'disk'],
+      ['scenario=expired-session', /sessions/, 'sessions'],
+      ['bug=writes-term-and-vote-apart', /disk/, 'disk'],
+      ['bug=keeps-members-after-snapshot', /three voters/, 'voters'],
+    ] as const) {
+      await page.goto(`./#${story}&at=b`);
+      await foot(page, link).click();
+      await expect(page.locator(`[data-topic=${topic}]`)).toBeInViewport({ ratio: 0.9 });
+      if (topic === 'lease') await expect(page.locator('[data-topic=lease]')).toContainText('ends');
+    }
+  });
+}
+
+test('a story’s header names the dissertation, and a known bug only in that bug’s story', { tag: '@full' }, async ({ page }) => {
+  await page.goto('./#scenario=refused');
+  await expect(column(page)).toContainText('§6, §8, dissertation §3.10');
+  await page.goto('./#scenario=upgrade-prevote');
+  await expect(column(page)).toContainText('Story · dissertation §9.6');
+  await page.goto('./#bug=drops-stale-pre-votes');
+  await expect(column(page)).toContainText('Known bug 14');
+  await page.goto('./#comparison=rolling-upgrade');
+  await expect(page.getByRole('region', { name: 'Comparison' })).toContainText('Story · ');
+});

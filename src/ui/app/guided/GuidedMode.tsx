@@ -9,6 +9,7 @@ import { useClusterState, usePage } from '../../state/PageProvider.tsx';
 import { triedTaskLink } from '../../state/homework/draftStore.ts';
 import { useAllWords } from '../../state/language.tsx';
 import { useLayoutState } from '../../state/layoutStore.ts';
+import { offStageSubject } from '../storySubject.ts';
 import { GuidedFrame } from './GuidedFrame.tsx';
 import { sidePanelFor, storyProgress } from './storyFrame.ts';
 
@@ -26,6 +27,7 @@ export function GuidedMode() {
 function GuidedStory() {
   const page = usePage();
   const view = useStory();
+  const isSideFirst = useClusterState(offStageSubject) !== null;
   const all = useAllWords();
   const phone = useLayoutState((state) => state.phone);
   const { story: words, app } = all;
@@ -41,7 +43,14 @@ function GuidedStory() {
         name,
         progress: storyProgress(page, view, all),
       }}
-      needs={{ side: sidePanelFor(story), data: true, acts: false, client: isUnscripted, tools: isUnscripted && !phone }}
+      needs={{
+        side: sidePanelFor(story),
+        isSideFirst,
+        data: true,
+        acts: false,
+        client: isUnscripted,
+        tools: isUnscripted && !phone,
+      }}
       knows={story.chapters.some(({ text }) => /nextIndex|matchIndex/.test(text.join()))}
     >
       <StoryPage view={view} />

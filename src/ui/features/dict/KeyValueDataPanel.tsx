@@ -2,6 +2,7 @@
 
 import { useVirtualizer } from '@tanstack/react-virtual';
 import { type CSSProperties, memo, type RefObject, useRef, useState } from 'react';
+import { truncateText } from '../../../base/truncateText.ts';
 import type { LogIndex, NodeId } from '../../../raft/types.ts';
 import type { ClusterState } from '../../../session/contract/cluster.ts';
 import type { Frame, NodeFrame } from '../../../session/contract/frame.ts';
@@ -13,6 +14,7 @@ import {
   type KeyValueTable,
   formatDictValue,
 } from '../../../session/facts/dictTable.ts';
+import { hasStoryToShow } from '../../../session/facts/story/storyMoments.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
 import { OneShotAnimation, type StyleAnimation } from '../../components/OneShotAnimation.tsx';
 import { NodeName } from '../../components/InlineMarks.tsx';
@@ -39,6 +41,8 @@ export function KeyValueDataPanel() {
   const scroller = useRef<HTMLDivElement>(null);
   const shared = mobile || table.columns.length > 5;
   const restored = useClusterState(restoredSnapshotIndexes, 'shallow');
+  // A story with one key is about that value. In free play, a growing list would keep changing the panel's height.
+  const wraps = useClusterState(hasStoryToShow) && table.keys.length === 1;
   const summary = summarizeKeyValueAgreement(table);
   return (
     <section className={styles.panel} aria-labelledby="dict-title">
@@ -57,6 +61,7 @@ export function KeyValueDataPanel() {
         aria-rowcount={table.keys.length + 1}
         tabIndex={0}
         style={{ '--columns': table.columns.length } as CSSProperties}
+        data-wraps={wraps || undefined}
         data-shared={shared || undefined}
       >
         <HeaderRow table={table} shared={shared} />
@@ -177,7 +182,7 @@ function sameDicts(before: readonly NodeFrame[], now: readonly NodeFrame[]): boo
 }
 
 // Longer texts don't fit in a cell, so they are cut to save layout work. The tooltip has the full text.
-const MAX_CELL_CHARS = 60;
+const MAX_CELL_CHARS = 120;
 const FLASH: StyleAnimation = { styles: { opacity: ['1', '0'] }, seconds: 0.6, linear: true };
 
 interface DictCellValue {
@@ -256,7 +261,7 @@ function DictCell({ name, cell, shared, gate }: { name: string; cell: DictCellVa
           {name.slice(0, MAX_CELL_CHARS)}
         </span>
       )}
-      <span className={styles.value}>{cell.value.slice(0, MAX_CELL_CHARS)}</span>
+      <span className={styles.value}>{truncateText(cell.value, MAX_CELL_CHARS)}</span>
     </span>
   );
 }

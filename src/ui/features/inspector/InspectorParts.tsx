@@ -16,6 +16,7 @@ import { termColorVars } from '../../components/termColors.ts';
 import { useInspectionWords } from '../../state/language.tsx';
 import { COUNTER_ANIMATION_PACE, useClockAnimation } from '../../state/motion.ts';
 import { useCluster, useClusterState, usePage } from '../../state/PageProvider.tsx';
+import type { NodeStateTopic } from '../../state/pointedNodeState.ts';
 import { showPanel, uiStore, useUiState } from '../../state/uiStore.ts';
 import inspectorStyles from './Inspector.module.css';
 import factTableStyles from './FactTable.module.css';
@@ -78,13 +79,20 @@ export function FieldValueTable({
   title,
   columns,
   rows,
+  topic,
 }: {
   title: string;
   columns: readonly ReactNode[];
   rows: readonly FieldValueRow[];
+  /** Lets a story's link scroll to this table. */
+  topic?: NodeStateTopic;
 }) {
   return (
-    <table aria-label={title} className={columns.length > 3 ? `${factTableStyles.table} ${factTableStyles.narrow}` : factTableStyles.table}>
+    <table
+      aria-label={title}
+      data-topic={topic}
+      className={columns.length > 3 ? `${factTableStyles.table} ${factTableStyles.narrow}` : factTableStyles.table}
+    >
       <thead>
         <tr>
           <th scope="col" className={factTableStyles.title}>

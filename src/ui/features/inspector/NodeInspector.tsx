@@ -2,6 +2,7 @@
 
 import { ChevronDown } from 'lucide-react';
 import { type ReactNode, useEffect, useMemo, useRef, useState } from 'react';
+import { useStore } from 'zustand';
 import type { NodeId } from '../../../raft/types.ts';
 import type { Frame, NodeFrame } from '../../../session/contract/frame.ts';
 import { memberActionsOf, leaderTransferTargets } from '../../../session/facts/members/memberFacts.ts';
@@ -20,6 +21,7 @@ import { useShowsEverything } from '../../state/frameParts.ts';
 import { sendCommandAndNotify } from '../../state/clusterActions.ts';
 import { useInspectionWords } from '../../state/language.tsx';
 import { useCluster, useClusterState, usePage, usePageState } from '../../state/PageProvider.tsx';
+import { pointedNodeStateStore } from '../../state/pointedNodeState.ts';
 import { useFrameIgnoringHeartbeats } from '../../state/timelineStore.ts';
 import { selectAndAskWhy, openDialog, useUiState } from '../../state/uiStore.ts';
 import { useDryRun } from '../../state/useDryRun.ts';
@@ -150,12 +152,18 @@ export function NodeInspector({ id }: { id: NodeId }) {
   );
 }
 
-/** Wraps the node's state tables. They are collapsed, unless *Show everything* is on. */
+/** Wraps the node's state tables. They are collapsed, unless *Show everything* is on or a story's link names one of them. */
 function CollapsibleFields({ of, children }: { of: NodeId; children: ReactNode }) {
   const { allFields } = useInspectionWords().yourTurn;
   const everything = useShowsEverything();
+  const pointed = useStore(pointedNodeStateStore);
+  const topic = useClusterState(({ selection }) => (selection === pointed.about ? pointed.topic : null));
+  const details = useRef<HTMLDetailsElement>(null);
+  useEffect(() => {
+    if (topic !== null) details.current?.querySelector(`[data-topic=${topic}]`)?.scrollIntoView({ block: 'nearest' });
+  }, [topic]);
   return (
-    <details className={inspectorStyles.fields} open={everything}>
+    <details ref={details} className={inspectorStyles.fields} open={everything || topic !== null}>
       <summary>{allFields(of)}</summary>
       {children}
     </details>

@@ -29,7 +29,7 @@ function DutiesTable({ node, time }: { node: NodeFrame; time: VirtualMs }) {
     node.role === 'leader'
       ? leaderRows(words, node, time, checkQuorum)
       : followerRows(words, node, time, checkQuorum ? electionTimeoutMs[0] : null);
-  return rows.length === 0 ? null : <FieldValueTable title={words.title} columns={['']} rows={rows} />;
+  return rows.length === 0 ? null : <FieldValueTable title={words.title} topic="lease" columns={['']} rows={rows} />;
 }
 
 type Duties = InspectionWords['inspector']['duties'];
@@ -108,6 +108,7 @@ export function NodeStateTables({ node, time }: { node: NodeFrame; time: Virtual
     <>
       <FieldValueTable
         title={words.persistent}
+        topic="disk"
         columns={[words.onDisk, up ? words.notFsynced : '']}
         rows={[
           {
@@ -245,6 +246,7 @@ function SessionsTable({ node: { sessions } }: { node: NodeFrame }) {
   return (
     <FieldValueTable
       title={words.title}
+      topic="sessions"
       columns={[words.last, words.returned, words.entry]}
       rows={[
         ...newest.slice(0, MAX_LISTED_SESSIONS).map(([client, { seq, result, usedAt, expired }]) => ({
@@ -267,6 +269,7 @@ function ConfigTable({ node }: { node: NodeFrame }) {
   return (
     <FieldValueTable
       title={words.title}
+      topic="voters"
       columns={[<span key="s">{words.since(index, committed)}</span>]}
       rows={[
         ...voterSetsOf(config, quorumSizes).map(({ name, voters, majority }) => ({

@@ -25,6 +25,7 @@ import { navigateToBuiltInRun, rerunWithoutBugs } from '../../state/builtInRuns.
 import { useClusterState, usePage } from '../../state/PageProvider.tsx';
 import { useHighlightOnHover } from '../../state/highlights.ts';
 import { navigateToLab } from '../../state/lab/openLab.ts';
+import { pointAtNodeState } from '../../state/pointedNodeState.ts';
 import { currentStoryKey, goToStoryMoment, isAtLastStoryStop, storyEndingStore } from '../../state/storyNavigation.ts';
 import styles from './StoryParts.module.css';
 import { bugsOfNodes } from '../../../trace/nodeOverrides.ts';
@@ -54,6 +55,7 @@ export function ChapterText({ chapter: { text, look, until } }: { chapter: Chapt
     // The text describes the end of the chapter, so seek there first.
     if (page.first.store.getState().frame.eventCount !== until.event) goToStoryMoment(page, until);
     page.first.select(storyPointerToSelection(each));
+    pointAtNodeState(page.first.store.getState().selection, each);
   };
   return (
     <div className={styles.text}>
@@ -160,14 +162,16 @@ export function useStory(): OpenStoryState | null {
 
 /**
  * Renders the header of a story (a narrated run): its source, its name and its description. If the
- * run demonstrates a known bug, the header also quotes the rule that the Raft paper prescribes.
+ * run demonstrates a known bug, the header also quotes the correct rule.
  */
 export function StoryHeader({ view }: { view: OpenStoryState }) {
   const words = useAllWords().story;
   const name = useClusterState((state) => bugsOfNodes(state.setup.cluster, state.frame.nodes)[0] ?? null);
-  const bug = name === null ? null : findKnownBug(name);
+  const key = useClusterState(currentStoryKey);
+  // A library story or comparison may have a bug switched on without being that bug's demonstration.
+  const bug = name === null || key?.startsWith('bug/') === false ? null : findKnownBug(name);
   const page = usePage();
-  const isLabStory = useClusterState(currentStoryKey) === 'scenario/raftos-lab';
+  const isLabStory = key === 'scenario/raftos-lab';
   const { story, place } = view;
   const rule = bug !== null && bug.rule in ruleDescriptions ? ruleDescriptions[bug.rule as RuleId] : null;
   const cites = story.cites.length > 0 || rule === null ? story.cites : [rule.section];
@@ -180,7 +184,7 @@ export function StoryHeader({ view }: { view: OpenStoryState }) {
         {cites.length > 0 && (
           <>
             {' · '}
-            <PaperSectionTag sections={cites} />
+            <PaperSectionTag sections={cites} namesSource />
           </>
         )}
       </p>
@@ -191,12 +195,12 @@ export function StoryHeader({ view }: { view: OpenStoryState }) {
           {words.doLab}
         </Button>
       )}
-      {bug !== null && rule !== null && intro && <PaperRule rule={translateToPageLanguage(rule.sentence)} seenIn={bug.seenIn} />}
+      {bug !== null && rule !== null && intro && <CorrectRule rule={translateToPageLanguage(rule.sentence)} seenIn={bug.seenIn} />}
     </div>
   );
 }
 
-function PaperRule({ rule, seenIn }: { rule: string; seenIn: string }) {
+function CorrectRule({ rule, seenIn }: { rule: string; seenIn: string }) {
   const { story: words, zoo } = useAllWords();
   return (
     <div className={styles.asked}>
