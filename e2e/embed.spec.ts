@@ -150,3 +150,26 @@ test('an embedded lesson waits for Play, and an embedded comparison names its cl
   await page.goto('./?embed=1&show=stage#comparison=failed-node');
   await expect(page.getByRole('banner')).toContainText('Replacing a failed node, cluster A');
 });
+
+test('the host page seeks by time and by event, and hears of a run that can’t be opened', { tag: '@full' }, async ({ page }) => {
+  await page.goto(course);
+  const frame = await frameOf(page, 'An old leader returns');
+  const figure = page.locator('#figure');
+  const heard = await figure.evaluateHandle((iframe: HTMLIFrameElement) => {
+    const messages: unknown[] = [];
+    addEventListener('message', ({ source, data }) => source === iframe.contentWindow && messages.push(data));
+    return messages;
+  });
+  const latest = () => heard.evaluate((messages) => messages.at(-1));
+  const show = (address: string) => figure.evaluate((iframe: HTMLIFrameElement, src) => (iframe.src = src), address);
+  await show('./?embed=1&show=stage#scenario=clients-retry');
+  await expect.poll(() => heard.jsonValue()).toContainEqual(expect.objectContaining({ type: 'ready' }));
+  for (const position of [{ ms: 300 }, { event: 7 }]) {
+    const message = { raftPlayground: 1, type: 'seek', ...position };
+    await figure.evaluate((iframe: HTMLIFrameElement, sent) => iframe.contentWindow?.postMessage(sent, '*'), message);
+    await expect.poll(latest).toMatchObject({ type: 'moment', playing: false, ...position });
+  }
+  await show('./?embed=1&show=logs#scenario=no-such-story');
+  await expect(frame.getByRole('alert')).toContainText('no-such-story');
+  await expect.poll(latest).toMatchObject({ type: 'error' });
+});

@@ -31,6 +31,10 @@ test('keyboard shortcuts write, select, crash, freeze, trigger a timeout and ope
   }
   await playground.key('Escape');
   await expect(playground.inspector).toBeHidden();
+  await playground.key('Shift+L');
+  await expect(playground.row(leader)).toBeHidden();
+  await playground.key('Shift+T');
+  await expect(playground.button('Timeline')).toHaveAttribute('aria-expanded', 'true');
   await playground.key('?');
   await expect(page.getByRole('dialog', { name: 'What the marks mean' })).toContainText(termMark);
 });

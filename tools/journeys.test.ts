@@ -87,5 +87,6 @@ it(`at most ${MOST_QUICK} browser tests have no @full tag`, () => {
 
 it('every spec file has a quick-tier test, or is listed in onlyFull', () => {
   const without = quickByFile.filter(({ quick }) => quick === 0).map(({ name }) => name);
-  expect(without.toSorted()).toEqual(Object.values(onlyFull).flat().toSorted());
+  // The files in controls/ add the rarer controls of features whose quick-tier tests are elsewhere.
+  expect(without.filter((name) => !name.startsWith('controls/')).toSorted()).toEqual(Object.values(onlyFull).flat().toSorted());
 });

@@ -1,0 +1,84 @@
+/** Browser tests of the shortcuts and Find results that no feature's own journey uses. */
+import { FreePlayPage } from '../support/freePlayPage.ts';
+import { expect, test } from '../support/test.ts';
+
+test('keys and Find move through time', { tag: '@full' }, async ({ page }) => {
+  const playground = await FreePlayPage.open(page, { nodes: 3 });
+  const { cluster } = playground;
+  await cluster.step({ campaign: 'S1' });
+  await cluster.run(500);
+  await playground.find('0.25 s', 'Go to 0.25 s');
+  expect((await cluster.now()).time).toBe(250);
+  await playground.find('event 1', 'Go to event 1');
+  expect((await cluster.now()).event).toBe(1);
+  await playground.key('j');
+  expect((await cluster.now()).event).toBe(2);
+
+  await test.step('Shift and an arrow go by the selected node’s events', async () => {
+    await playground.find('event 1', 'Go to event 1');
+    await playground.choose('Select S3');
+    await playground.key('Shift+ArrowRight');
+    // The node's second event is the write of its vote.
+    await playground.key('Shift+ArrowRight');
+    const voted = await cluster.now();
+    expect(voted.nodes['S3']).toMatchObject({ votedFor: 'S1', log: [] });
+    await playground.key('Shift+ArrowRight');
+    expect((await cluster.now()).nodes['S3']?.log).toHaveLength(1);
+    await playground.key('Shift+ArrowLeft');
+    expect((await cluster.now()).event).toBe(voted.event);
+  });
+
+  await playground.find('5x');
+  await playground.key('[');
+  await expect(playground.button(/^Speed, /)).toHaveAccessibleName(/, 2×/);
+});
+
+test('keys and Find act on the selected node and on the network', { tag: '@full' }, async ({ page }) => {
+  const playground = await FreePlayPage.open(page, { nodes: 3 });
+  const { cluster } = playground;
+  await cluster.step({ campaign: 'S1' });
+  await cluster.run(200);
+  await playground.key('3');
+  await playground.key('l');
+  expect((await cluster.run(200)).leader).toBe('S3');
+  await playground.key('l');
+  expect((await cluster.run(200)).leader).toBe('S1');
+  await playground.choose('Take a snapshot on the selected node');
+  expect((await cluster.now()).nodes['S3']).toMatchObject({ snapshotIndex: 3 });
+  for (const [action, role] of [
+    ['learner', 'learner'],
+    ['voter', 'follower'],
+  ] as const) {
+    await playground.choose(`Make the selected node a ${action}`);
+    await cluster.run(300);
+    await playground.expectRole('S3', role);
+  }
+  await playground.choose('Partition: Leader alone');
+  await expect(playground.node('S1')).toHaveAccessibleName(/no link to S2 and S3$/);
+  await playground.key('h');
+  await playground.choose('Remove the selected node');
+  expect((await cluster.run(300)).nodes['S1']).toMatchObject({ config: { voters: ['S1', 'S2'] } });
+});
+
+test('Find changes the page’s look, and opens other modes', { tag: '@full' }, async ({ page }) => {
+  const playground = await FreePlayPage.open(page, { nodes: 3 });
+  await playground.leader();
+  await playground.choose('What the leader knows');
+  await expect(page.getByText('nextIndex').first()).toBeVisible();
+  await playground.choose('Text size: 125');
+  await expect(page.locator('#root')).toHaveCSS('zoom', '1.25');
+  await playground.find('raftos by hand', /by hand/);
+  await expect(page).toHaveURL(/#lab/);
+  await playground.find('first election', /^Lesson/);
+  await expect(page).toHaveURL(/#lesson=/);
+
+  await test.step('Q returns from the inspector to the lesson', async () => {
+    await playground.find('Select S2', 'Select S2');
+    await expect(playground.inspector).toBeVisible();
+    await playground.key('q');
+    await expect(page.getByRole('region', { name: 'Lesson' }).getByRole('heading', { level: 2 })).toBeFocused();
+  });
+
+  await page.keyboard.press('Shift+W');
+  await expect(page.locator('.cm-content')).toBeVisible();
+});
