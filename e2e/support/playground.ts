@@ -31,7 +31,7 @@ export interface Point {
   readonly y: number;
 }
 
-export type RoleLabel = 'leader' | 'old leader' | 'follower' | 'candidate' | 'down' | 'frozen';
+export type RoleLabel = 'leader' | 'old leader' | 'follower' | 'candidate' | 'learner' | 'down' | 'frozen';
 
 export class Playground {
   /** The area for notices, above the timeline. */

@@ -105,6 +105,8 @@ export interface NodeFrame extends NodeOverrides {
   readonly lastDiskChange?: ReadonlyNodeView['lastDiskChange'];
   /** Set on a replacement that has no configuration yet, or only one from its predecessor's time. */
   readonly awaitsOwnConfig?: true;
+  /** Set on a former voter that doesn't know that its removal is committed, and so still has an election timer (dissertation §4.2.2). */
+  readonly isBeingRemoved?: true;
   readonly diskMode?: ReadonlyNodeView['diskMode'];
   /** The node's slowness settings and its current stall, if any. Absent if the node was never made slow. */
   readonly slow?: NonNullable<ReadonlyNodeView['slow']>;

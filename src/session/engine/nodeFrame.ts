@@ -2,7 +2,7 @@
 // readings into virtual time.
 
 import { rulesWithBugs } from '../../bugs/registry.ts';
-import { configAt } from '../../raft/configAt.ts';
+import { configAt, needsElectionTimer } from '../../raft/configAt.ts';
 import { leaseStartedAt } from '../../raft/leadership.ts';
 import { lastIndex, termAt } from '../../raft/log.ts';
 import { decodeSnapshotState } from '../../raft/snapshotState.ts';
@@ -21,6 +21,7 @@ import type {
 } from '../contract/frame.ts';
 import { overridesOf } from '../../trace/nodeOverrides.ts';
 import { bootConfigOfNode } from '../../simulation/slots.ts';
+import { paperRules } from '../../raft/rules.ts';
 
 /**
  * Builds the display state of a node, reusing the unchanged parts of its previous display state `before`. A node that is down
@@ -59,6 +60,9 @@ export function buildNodeFrame(simulation: Simulation, observed: ReadonlyNodeVie
     ...(observed.isDiskChanged && { isDiskChanged: true }),
     ...(observed.lastDiskChange && { lastDiskChange: observed.lastDiskChange }),
     ...(observed.isReplacement && awaitsOwnConfig(node) && { awaitsOwnConfig: true }),
+    ...(node !== null &&
+      !paperRules.mayCampaign(node.config, id) &&
+      needsElectionTimer(node as RaftNode, paperRules) && { isBeingRemoved: true }),
     ...(observed.diskMode && { diskMode: observed.diskMode }),
     ...(node !== null && node.followerReads.length > 0 && { followerReads: node.followerReads }),
     ...(slow && { slow: { settings: slow.settings, stall: slow.stall } }),

@@ -77,7 +77,7 @@ export const electionSentences = {
     sentenceWithReason(
       say`${who} votes for ${node(values.candidate)} in ${term(values.messageTerm)}`,
       describeVoteLogComparison(values),
-      formatLogEndComparison(values, '≥'),
+      formatLogEndComparison(values),
     ),
   voteRefused,
   voteCounted: ({ voter, granted, votes, needed }, { event, who }) => {
@@ -114,7 +114,7 @@ export const electionSentences = {
     sentenceWithReason(
       say`${who} would vote for ${node(values.candidate)} in ${term(values.proposedTerm)}`,
       describeVoteLogComparison(values),
-      formatLogEndComparison(values, '≥'),
+      formatLogEndComparison(values),
     ),
   preVoteRefused: (values, context) =>
     sentenceWithReason(
@@ -218,7 +218,7 @@ function voteRefused(values: NoteValuesByKind['voteRefused'], { event, rule, who
   }
   return rule === 'mayGrantVotes'
     ? sentenceWithReason(done, LEARNER_REASON)
-    : sentenceWithReason(done, describeVoteLogComparison(values), formatLogEndComparison(values, '<'));
+    : sentenceWithReason(done, describeVoteLogComparison(values), formatLogEndComparison(values));
 }
 
 const KEEPS_LEADER_REASON = 'its own timer hasn’t given up its leader yet';
@@ -231,7 +231,7 @@ function whyNoPreVote(values: PreVoteDecisionInputs, { rule, who }: NoteSentence
   if (rule === 'keepsKnownLeader') return [[KEEPS_LEADER_REASON], null];
   if (rule === 'ignoresVoteRequest') return [[`it heard a leader ${describeLeaderContact(values)}`], formatLeaderContact(values)];
   if (rule === 'mayVoteFor') return [['in that term it has already voted for another node'], null];
-  return rule === 'mayGrantVotes' ? [[LEARNER_REASON], null] : [describeVoteLogComparison(values), formatLogEndComparison(values, '<')];
+  return rule === 'mayGrantVotes' ? [[LEARNER_REASON], null] : [describeVoteLogComparison(values), formatLogEndComparison(values)];
 }
 
 function whyIgnored({ peer, askedTerm, currentTerm, role, why }: NoteValuesByKind['replyIgnored'], { who }: NoteSentenceContext): RichText {

@@ -5,6 +5,7 @@ import type { LogIndex, NodeId, Term } from '../../../raft/types.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
 import { say, type RichTextTemplateArgument, type RichText } from '../../text.ts';
 import { entry, node, term } from '../nouns.ts';
+import { isLogUpToDate } from '../../../raft/upToDate.ts';
 
 /** The description of an event, or of the reason for a node's decision (`Note`), in a brief form and a full form. */
 export interface EventSentence {
@@ -104,6 +105,12 @@ export function describeVoteLogComparison({
 }
 
 /** Formats the comparison of two logs' last terms and indexes, the candidate's first: `t3@17 ≥ t3@16`. */
-export function formatLogEndComparison(values: ComparedLogEnds, sign: '≥' | '<'): string {
+export function formatLogEndComparison(values: ComparedLogEnds): string {
+  const sign = isCandidateUpToDate(values) ? '≥' : '<';
   return `t${values.candidateLastTerm}@${values.candidateLastIndex} ${sign} t${values.lastLogTerm}@${values.lastLogIndex}`;
+}
+
+/** Applies the paper's comparison, which a node with a bug may not have followed. */
+export function isCandidateUpToDate(values: ComparedLogEnds): boolean {
+  return isLogUpToDate(values.candidateLastTerm, values.candidateLastIndex, values.lastLogTerm, values.lastLogIndex);
 }

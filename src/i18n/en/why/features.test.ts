@@ -57,7 +57,7 @@ describe('the explanation of a leader during a transfer or membership change', (
     expect(why.checks.map(({ value }) => value)).toContain('12.530 s');
     const order = testEnvelope(timeoutNow({ from: 'S5', to: 'S1', term: 4 }), { id: 9, deliverAt: 12_490 });
     const told = ask(exampleFrame({ S5: { transfer: { ...transfer, told: true } } }, { inFlight: [order] }), 'S5');
-    expect(told.answer).toMatch(/was told to start an election at once/);
+    expect(told.answer).toMatch(/has sent it a request to start an election at once/);
     expect(told.chain).toMatchObject([{ text: 'S5’s TimeoutNow reaches S1', message: 9 }]);
   });
 
@@ -109,7 +109,7 @@ describe('the explanation of a non-member', () => {
     );
     const silent = ask(exampleFrame({ S5: { ...removed, progress: {} } }), 'S1');
     expect(silent.answer).toMatch(/No leader sends it anything any more\.$/);
-    expect(silent.remark).toMatch(/With CheckQuorum/);
+    expect(silent.remark).toMatch(/can depose the leader/);
   });
 });
 

@@ -161,7 +161,7 @@ describe('the what-if prediction for a timeout or restart', () => {
       ['votedFor', 'S5 → S2'],
     ]);
     expect(renderPlainExplanation(stage.whatIf('S3', 'campaign')).remark).toMatchInlineSnapshot(
-      `"S4 would vote for it, S1, S2 and S5 would name a later term: S3 couldn’t win."`,
+      `"S4 would vote for it, S1, S2 and S5 would name a later term: S3 would lose, or step down as soon as it heard of that term."`,
     );
     await stage.command({
       type: 'cut',

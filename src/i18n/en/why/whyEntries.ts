@@ -37,21 +37,27 @@ export const entryAnswers: WhyAnswerBuilderTable<LogEntryWhyQuestions> = {
     answer:
       older !== null && copies.tally.reached
         ? say`${describeKnownCopies(leader, copies)} But it is from ${term(older.term)}, and ${node(leader)} leads ${term(older.leaderTerm)}: it can only be committed together with ${older.later ? 'a later entry' : 'an entry'} from ${term(older.leaderTerm)}.`
-        : joinTexts([describeKnownCopies(leader, copies), describeMissingCopies(copies)]),
+        : joinTexts([
+            describeKnownCopies(leader, copies),
+            describeMissingCopies(copies),
+            older === null
+              ? []
+              : say`Copies alone won’t commit it: it is from ${term(older.term)}, so it needs a later entry from ${term(older.leaderTerm)} on a majority.`,
+          ]),
     promise: paused
       ? say`${node(leader)} is frozen, so it commits nothing until it resumes.`
       : stuck === null
         ? []
         : say`Only ${stuck.left} of ${stuck.voters} ${stuck.half === 'voters' ? '' : 'voters of the '}${stuck.half} can reply, so ${node(leader)} can’t commit it now.`,
   }),
-  committed: ({ node: id, holders, majority, commitIndex, forgot, together, ...of }) => ({
+  committed: ({ node: id, holders, majority, commitIndex, forgot, inOwnTerm, together, ...of }) => ({
     question: say`Why is ${named({ node: id, ...of })} committed?`,
     answer: say`${
       together?.terms
         ? say`It is from ${term(together.terms.term)}, so its own copies weren’t enough for ${node(together.by)}, the leader of ${term(together.terms.leaderTerm)}. But a majority saved ${entry(together.to)}, from the leader’s own term, and that commits every entry before it.`
         : majority === null
           ? say`A majority had it on disk when it was committed.`
-          : say`${nodes(holders)} ${pluralize(holders.length, 'has', 'have')} it on disk, and ${describeMajority(majority)}. So no node can be elected leader without it, unless someone rewrites a disk.`
+          : say`${nodes(holders)} ${pluralize(holders.length, 'has', 'have')} it on disk, and ${describeMajority(majority)}. ${inOwnTerm === null ? 'A leader has committed it' : say`${node(inOwnTerm.by)} committed it in ${term(inOwnTerm.term)}, the entry’s own term`}. So no node can be elected leader without it, unless someone rewrites a disk.`
     }${commitIndex === null ? '' : say` ${node(id)} ${forgot ? 'knew that before its crash, but doesn’t keep it on disk' : 'itself doesn’t know yet'}: its commitIndex is ${commitIndex}.`}`,
     ...(together?.terms !== null
       ? {}
@@ -64,7 +70,7 @@ export const entryAnswers: WhyAnswerBuilderTable<LogEntryWhyQuestions> = {
     } will make ${node(id)} replace ${entries(from, last)}, unless someone rewrites a disk first.`,
     remark: say`No client got OK for it, so no promise is broken.`,
   }),
-  undecided: ({ holders, leader, majority, everyone, rivals, ...of }) => ({
+  undecided: ({ holders, leader, majority, everyone, rivals, canHolderWin, ...of }) => ({
     question: say`What happens to ${named(of)}?`,
     answer: say`${holders.length === 1 ? 'Only ' : ''}${nodes(holders)} ${pluralize(holders.length, 'has', 'have')} it. ${
       leader === null
@@ -72,7 +78,9 @@ export const entryAnswers: WhyAnswerBuilderTable<LogEntryWhyQuestions> = {
           ? 'So the next leader has it too, and commits it with its own first entry.'
           : rivals.length === 0
             ? 'With the logs as they are now, no node without it can win an election: too many voters have a newer log.'
-            : say`It can stay if ${holders.length === 1 ? nodes(holders) : 'one of them'} wins the next election. But ${nodes(rivals)} could win without it, and overwrite it.`
+            : !canHolderWin
+              ? 'With the logs as they are now, only a node without it can win an election, and that leader will overwrite it.'
+              : say`It can stay if ${holders.length === 1 ? nodes(holders) : 'one of them'} wins the next election. But ${nodes(rivals)} could win without it, and overwrite it.`
         : say`${node(leader.node)}, the leader of ${term(leader.term)}, ${leader.another ? 'has another entry there' : 'doesn’t'}. If ${node(leader.node)} gets to send ${
             leader.another ? 'that one' : 'an entry of its own for that place'
           }, this one is overwritten.`
@@ -109,7 +117,7 @@ function describeKnownCopies(leader: string, copies: EntryReplicationByVoter): R
   const have = nodesInState(copies, 'counted');
   if (copies.tally.reached) return say`${node(leader)} knows of copies on ${nodes(have)}, a majority.`;
   const of = describeQuorumTally(copies.tally, 'copies');
-  if (have.length === 0) return say`${node(leader)} knows of no copy on a disk yet: ${of}.`;
+  if (have.length === 0) return say`${node(leader)} knows of no copy on a voter’s disk yet: ${of}.`;
   if (have.length === 1 && have[0] === leader) return say`${node(leader)} knows of its own copy only: ${of}.`;
   return say`${node(leader)} knows of copies on ${nodes(have)}: ${of}.`;
 }
@@ -118,7 +126,7 @@ function describeKnownCopies(leader: string, copies: EntryReplicationByVoter): R
 const waiting: Record<Exclude<EntryReplicationState, 'counted'>, readonly [one: string, many: string]> = {
   answering: ['has it on disk and has replied', 'have it on disk and have replied'],
   forgotten: ['has replied, but its disk has lost it since', 'have replied, but their disks have lost it since'],
-  unheard: ['has it on disk but hasn’t said so yet', 'have it on disk but haven’t said so yet'],
+  unheard: ['has it on disk but no reply has said so yet', 'have it on disk but no reply has said so yet'],
   writing: ['is still writing it to disk', 'are still writing it to disk'],
   unnoticed: ['has it on disk but hasn’t noticed that yet', 'have it on disk but haven’t noticed that yet'],
   refuses: ['refuses it, because it has lost earlier entries', 'refuse it, because they have lost earlier entries'],

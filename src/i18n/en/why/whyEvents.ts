@@ -8,12 +8,17 @@ import { describeEvent, messageLossReason } from '../events/describeEvent.ts';
 import { getEntryIndexRange, messageWithSender } from '../messageWords.ts';
 import { entries as entryRange, index, node, nodes, term } from '../nouns.ts';
 import { type WhyQuestionAndAnswer, type WhyAnswerBuilderTable, BUG_LOSES_DISK_REMARK } from './answerTable.ts';
+import type { Note } from '../../../raft/notes.ts';
+import { isCandidateUpToDate } from '../events/eventSentences.ts';
 
 /** The question and answer for each kind of explanation about an event, a lost message or a dry run. */
 export const eventExplanationSentences: WhyAnswerBuilderTable<EventWhyQuestions> = {
   event: ({ asks, event, only }) => ({
     question: eventQuestion(asks, event),
     answer: describeEvent(only === undefined ? event : { ...event, notes: [only] }),
+    ...((only ? [only] : event.notes).some(isVoteForOlderLog) && {
+      remark: ['The candidate’s log is older, so a correct node would refuse.'],
+    }),
   }),
   lost: ({ envelope, event, wasInInbox, lacks }) => {
     const { from, to } = envelope.message;
@@ -30,6 +35,10 @@ export const eventExplanationSentences: WhyAnswerBuilderTable<EventWhyQuestions>
   arrives: ({ dryRun }) => ({ question: say`What if it arrived now?`, answer: describeEvent(dryRun.event) }),
   whatIf: ({ step, dryRun }) => whatIfs[step](dryRun),
 };
+
+function isVoteForOlderLog({ what, values }: Note): boolean {
+  return (what === 'voteGranted' || what === 'preVoteGranted') && !isCandidateUpToDate(values);
+}
 
 function eventQuestion(asks: EventWhyQuestions['event']['asks'], event: TraceEvent): RichText {
   const who = event.node === null ? 'it' : node(event.node);
@@ -147,5 +156,7 @@ function describePredictedElection({ candidate, wins, yes, no, ahead, silent, un
     ...clause(silent, 'wouldn’t reply'),
     ...clause(unreached, 'can’t exchange messages with it'),
   ];
-  return say`${joinTexts(clauses, ', ')}${clauses.length === 0 ? '' : ': '}${node(candidate)} ${wins ? 'would win' : 'couldn’t win'}.`;
+  // The votes may arrive before the later term does.
+  const defeat = ahead.length > 0 && yes.length > 0 ? 'would lose, or step down as soon as it heard of that term' : 'couldn’t win';
+  return say`${joinTexts(clauses, ', ')}${clauses.length === 0 ? '' : ': '}${node(candidate)} ${wins ? 'would win' : defeat}.`;
 }

@@ -60,9 +60,9 @@ export const nodeExplanationSentences: WhyAnswerBuilderTable<NodeWhyQuestions> =
   handsOver: ({ node: id, target, told, match, last }) => ({
     question: say`Why does ${node(id)} take no commands?`,
     answer: told
-      ? say`${node(id)} is handing over to ${node(target)}, which was told to start an election at once. As far as ${node(id)} knows, ${node(target)} has ${match < last ? `${match} of ${last} entries` : 'all of its log'}.`
+      ? say`${node(id)} is handing over to ${node(target)}, and has sent it a request to start an election at once. As far as ${node(id)} knows, ${node(target)} has ${match < last ? `${match} of ${last} entries` : 'all of its log'}.`
       : say`${node(id)} is handing over to ${node(target)}, which has to catch up first: as far as ${node(id)} knows, it has ${match} of ${last} entries.`,
-    remark: say`${node(id)} still leads until it hears of a later term.`,
+    remark: say`${node(id)} still leads until it hears of a later term. If that takes too long, it gives up the handover and takes commands again.`,
     promise: [],
   }),
   follows: ({ node: id, leader, term: own, timed, timerRunsFreely }) => ({
@@ -82,7 +82,7 @@ export const nodeExplanationSentences: WhyAnswerBuilderTable<NodeWhyQuestions> =
       : say`${node(id)} is a learner: ${node(leader)} sends it every entry, but doesn’t count it in any majority.`,
   }),
   notFollowing: ({ node: id, term: own, leader, leaderTerm, because, next, short }) => ({
-    question: say`Why doesn’t ${node(id)} follow ${node(leader)}?`,
+    question: say`Why doesn’t ${node(id)} ${because === 'paused' ? 'hear' : 'follow'} ${node(leader)}?`,
     answer: say`${notFollowingReasons[because](node(id), node(leader), term(own), term(leaderTerm))}${
       next === null
         ? ''
@@ -121,11 +121,11 @@ export const nodeExplanationSentences: WhyAnswerBuilderTable<NodeWhyQuestions> =
     question: say`Why does ${node(id)} do nothing?`,
     answer: say`It is frozen: it does nothing, but time goes on. Messages wait in its inbox. The others can’t tell whether it is frozen or down.`,
   }),
-  down: ({ node: id, error, isDiskFull, outOfSpace, disk, recovers, up, voters, majority }) => ({
+  down: ({ node: id, error, isDiskFull, outOfSpace, disk, snapshotIndex, recovers, up, voters, majority }) => ({
     question: error === null ? say`What survived ${node(id)}’s crash?` : say`Why did ${node(id)} stop?`,
     answer:
       error === null
-        ? say`It is down. Its disk keeps ${describeDiskContents(disk)}. Everything else is gone. ${recovers ? 'After a restart it rebuilds its data from that.' : BUG_LOSES_DISK_REMARK}`
+        ? say`It is down. Its disk keeps ${describeDiskContents(disk)}.${snapshotIndex === 0 ? '' : say` A snapshot stands in for ${entries(1, snapshotIndex)}.`} Everything else is gone. ${recovers ? 'After a restart it rebuilds its data from that.' : BUG_LOSES_DISK_REMARK}`
         : error === WRITE_FAILED
           ? describeFailedWrite(disk, isDiskFull)
           : say`It stopped because of an error of its own: ${error.replace(/\.$/, '')}.`,

@@ -116,7 +116,7 @@ describe('the explanation of an entry that will be overwritten', () => {
 describe('the explanation of a committed entry', () => {
   it('names the majority that has it on disk, and says if the node doesn’t know of the commit yet', () => {
     expect(why(exampleFrame(), 'S1', 18).answer).toMatchInlineSnapshot(
-      `"S1, S2 and S5 have it on disk, and 3 are enough for a majority. So no node can be elected leader without it, unless someone rewrites a disk."`,
+      `"S1, S2 and S5 have it on disk, and 3 are enough for a majority. A leader has committed it. So no node can be elected leader without it, unless someone rewrites a disk."`,
     );
     expect(why(exampleFrame({ S1: { commitIndex: 17 } }), 'S1', 18).answer).toMatch(/S1 itself doesn’t know yet: its commitIndex is 17\.$/);
   });

@@ -75,7 +75,7 @@ const memberAnswers: WhyAnswerBuilderTable<MembershipWhyQuestions> = {
     answer: say`${node(id)} isn’t a member yet, so no leader sends it anything, and it starts no election. Ask the leader to add it.`,
   }),
   removed: ({ node: id, index, campaigns }) => ({
-    question: say`Why does ${node(id)} take no part?`,
+    question: campaigns ? say`Why may ${node(id)} still start an election?` : say`Why does ${node(id)} take no part?`,
     // Without the entry, it may also be a node that caught up and was never added.
     answer: say`${index === null ? say`${node(id)} isn’t a member` : removed(id, index)}, and knows it. ${
       campaigns
@@ -98,7 +98,9 @@ const memberAnswers: WhyAnswerBuilderTable<MembershipWhyQuestions> = {
         ? say`No leader sends it anything any more${campaigns ? ', so it starts an election when its timer fires' : ''}.`
         : say`${node(sends)} still sends to it until the change is committed.`
     }`,
-    ...(sends === null ? { remark: say`With CheckQuorum the others ignore its vote requests while they hear a leader.` } : {}),
+    ...(sends === null
+      ? { remark: say`Its vote requests can depose the leader, unless an option such as CheckQuorum or PreVote prevents that.` }
+      : {}),
   }),
 };
 
@@ -257,6 +259,8 @@ function remarkText(remark: ExplanationRemark): RichText {
       return say`${nodes(remark.nodes)} ${pluralize(remark.nodes.length, 'uses', 'use')} this list of members: it counts as soon as it’s in the log, even before it’s committed.`;
     case 'read':
       return say`A read changes nothing. Its place in the log says which writes it has to see.`;
+    case 'otherLeaders':
+      return say`${nodes(remark.nodes)} also ${pluralize(remark.nodes.length, 'leads', 'lead')} ${term(remark.term)}. That must never happen.`;
     case 'splitVote':
       return say`The vote is split between ${nodes(remark.nodes)}: the nodes that are up have too few votes left to elect a leader in ${term(remark.term)}.`;
     case 'slowDisks':

@@ -1,7 +1,6 @@
 // Explains what would happen if a node crashed, restarted, timed out or received a message now. The simulation worker tries the
 // step on a copy of the run, and this module turns the result into an `Explanation`.
 
-import { allVoters } from '../../../raft/members.ts';
 import type { Note } from '../../../raft/notes.ts';
 import type { RuleId } from '../../../raft/ruleDescriptions.ts';
 import type { NodeId } from '../../../raft/types.ts';
@@ -23,11 +22,10 @@ import { makeExplanation } from './makeExplanation.ts';
 import type { ExplanationRemark, WhatIfStep, Explanation } from './whyQuestions.ts';
 
 /** Returns the hypothetical ("what if…?") actions that make sense for a node, given its status and role. */
-export function availableWhatIfSteps({ id, status, role, config, electionAt }: NodeFrame): readonly WhatIfStep[] {
+export function availableWhatIfSteps({ status, role, isBeingRemoved }: NodeFrame): readonly WhatIfStep[] {
   if (status === 'down') return ['restart'];
   // The step `campaign` is tried as a command, which a node that is being removed ignores although its timer would start an election.
-  const isBeingRemoved = electionAt !== null && !allVoters(config).includes(id);
-  if (status === 'paused' || role === 'learner' || isBeingRemoved) return ['crash', 'hear'];
+  if (status === 'paused' || role === 'learner' || (isBeingRemoved && role !== 'leader')) return ['crash', 'hear'];
   return ['crash', role === 'leader' ? 'heartbeat' : 'campaign', 'hear'];
 }
 

@@ -220,6 +220,7 @@ function explainCommitted(frame: Frame, events: EventWindow, node: NodeFrame, en
       majority: countVotes(config, (voter) => holders.includes(voter)).reached ? majority : null,
       forgot: node.commitIndex < index && findEventBackward(events, frame.eventCount, knewIt) !== null,
       commitIndex: node.commitIndex >= index ? null : node.commitIndex,
+      inOwnTerm: event?.node && committedTermAt(frame, then?.to ?? index) === term ? { by: event.node, term } : null,
       together:
         then !== null && then.to > index && event !== null && event.node !== null
           ? { by: event.node, to: then.to, terms: term === leaderTerm ? null : { term, leaderTerm } }
@@ -285,6 +286,7 @@ function explainUndecided(frame: Frame, node: NodeFrame, entry: EntryBeingExplai
       ...entry,
       holders,
       leader: led,
+      canHolderWin: frame.nodes.some((each) => holders.includes(each.id) && hasElectableLog(frame, each)),
       rivals: frame.nodes.filter((each) => !holders.includes(each.id) && hasElectableLog(frame, each)).map(({ id }) => id),
       majority: copies.reached,
       everyone: allVoters(config).every((voter) => holders.includes(voter)),
@@ -296,7 +298,7 @@ function explainUndecided(frame: Frame, node: NodeFrame, entry: EntryBeingExplai
 /** Returns whether the node may start an election, and a majority would accept its log if every node ran and every link worked. */
 function hasElectableLog(frame: Frame, node: NodeFrame): boolean {
   const willing = frame.nodes.filter((voter) => hasNoNewerLog(voter, node)).map(({ id }) => id);
-  const mayCampaign = node.electionAt !== null || paperRules.mayCampaign(node.config, node.id);
+  const mayCampaign = node.isBeingRemoved === true || paperRules.mayCampaign(node.config, node.id);
   return mayCampaign && countVotes(node.config, (voter) => willing.includes(voter)).reached;
 }
 

@@ -300,6 +300,7 @@ export function explainUnavailableNode(frame: Frame, events: EventWindow, node: 
           isDiskFull: node.diskMode === 'full',
           outOfSpace: up.some(reachesMajority) && !up.filter(canWrite).some(reachesWritableMajority),
           disk,
+          snapshotIndex: node.snapshotIndex,
           recovers: rulesWithBugs(node.bugs ?? frame.bugs ?? []).recover === paperRules.recover,
           up: up.length,
           voters: all.length,

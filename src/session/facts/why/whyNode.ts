@@ -8,6 +8,7 @@ import type { TraceEvent } from '../../../trace/event.ts';
 import type { Frame, NodeFrame, LeaderTransferDisplayData } from '../../contract/frame.ts';
 import {
   highestCommittedIndex,
+  entryCommitStatus,
   firstConflictIndex,
   firstDoomedIndex,
   highestTerm,
@@ -192,7 +193,7 @@ function explainNonMember(frame: Frame, events: EventWindow, node: NodeFrame): E
   if (membershipStatus(config, id) !== 'outside') return null;
   const members = buildSupportingFactEvidence('members', { config });
   const index = removalIndex(frame, events, leader ?? frame.nodes.find((each) => each.config === config) ?? node, id);
-  const campaigns = node.electionAt !== null;
+  const campaigns = node.electionAt !== null || node.isBeingRemoved === true;
   if (membershipStatus(node.config, id) !== 'outside') {
     const checks = [
       buildRaftRuleEvidence('configTakesEffect', 'decides'),
@@ -208,7 +209,7 @@ function explainNonMember(frame: Frame, events: EventWindow, node: NodeFrame): E
       checks,
     );
   }
-  const checks = [buildRaftRuleEvidence('mayCampaign', 'decides'), members];
+  const checks = campaigns ? [members] : [buildRaftRuleEvidence('mayCampaign', 'decides'), members];
   const isNew = node.configIndex === 0 && node.entries.length === 0 && node.snapshotIndex === 0;
   if (isNew || index === 'never') return makeExplanation(frame, { kind: 'new', node: id }, checks);
   // It may have been added and removed again without hearing of either.
@@ -268,7 +269,9 @@ function explainLeader(frame: Frame, events: EventWindow, node: NodeFrame): Expl
   const won = event === null ? null : findEventDecisionNote(event, 'becameLeader');
   const { wasJoint, remarks } = votersAtDecision(frame, events, event, 'becameLeader', node.config);
   const count = wasJoint ? null : won?.values;
-  const committed = lastLogIndex(node) > 0 && lastLogIndex(node) === highestCommittedIndex(frame) ? highestCommittedIndex(frame) : null;
+  const last = lastLogIndex(node);
+  const committed = last > 0 && last === highestCommittedIndex(frame) && entryCommitStatus(frame, node, last) === 'committed' ? last : null;
+  const rivals = frame.nodes.filter((each) => each !== node && each.role === 'leader' && each.currentTerm === term).map((each) => each.id);
   const followers = frame.nodes.filter(
     (each) =>
       allVoters(node.config).includes(each.id) &&
@@ -297,7 +300,7 @@ function explainLeader(frame: Frame, events: EventWindow, node: NodeFrame): Expl
       buildRaftRuleEvidence('sendsHeartbeats', 'passes'),
     ],
     buildCauseChain(events, event),
-    remarks,
+    rivals.length === 0 ? remarks : [{ kind: 'otherLeaders', nodes: rivals, term }, ...remarks],
   );
 }
 

@@ -121,6 +121,7 @@ export interface NodeWhyQuestions {
     isDiskFull: boolean;
     outOfSpace: boolean;
     disk: DiskContents;
+    snapshotIndex: LogIndex;
     recovers: boolean;
     up: number;
     voters: number;
@@ -282,6 +283,8 @@ export interface LogEntryWhyQuestions {
     holders: readonly NodeId[];
     majority: number | 'joint' | null;
     forgot: boolean;
+    /** The leader that committed the entry in the entry's own term, if that is known. */
+    inOwnTerm: Readonly<{ by: NodeId; term: Term }> | null;
     commitIndex: LogIndex | null;
     together: Readonly<{ by: NodeId; to: LogIndex; terms: Readonly<{ term: Term; leaderTerm: Term }> | null }> | null;
   };
@@ -300,6 +303,7 @@ export interface LogEntryWhyQuestions {
     majority: boolean;
     everyone: boolean;
     rivals: readonly NodeId[];
+    canHolderWin: boolean;
     leader: Readonly<{ node: NodeId; term: Term; another: boolean }> | null;
   };
   /**
@@ -392,6 +396,7 @@ export type NoRaftGuaranteeReason = 'bug' | DiskRewriteCommand | 'broken' | 'cod
 export type ExplanationRemark =
   | { readonly kind: 'inForce'; readonly nodes: readonly NodeId[] }
   | { readonly kind: 'read' }
+  | { readonly kind: 'otherLeaders'; readonly term: Term; readonly nodes: readonly NodeId[] }
   /** None of these candidates can get a majority in `term`, unless a node restarts. */
   | { readonly kind: 'splitVote'; readonly term: Term; readonly nodes: readonly NodeId[] }
   /** Every write of these nodes takes longer than the candidate's election timeout. */

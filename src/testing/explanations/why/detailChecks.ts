@@ -161,6 +161,7 @@ const remarks: {
   ) => boolean;
 } = {
   inForce: ({ nodes }, now, about) => nodes.every((id) => 'index' in about && now.memory(id).configIndex === about.index),
+  otherLeaders: ({ nodes, term }, now) => nodes.every((id) => now.leads(id, term)),
   splitVote: ({ term, nodes }, now) =>
     nodes.every((id) => now.memory(id).role === 'candidate' && now.term(id) === term) &&
     now.run.after(0, (_, state) => state?.role === 'leader' && state.term === term, now.run.lastEventBeforeRepair(now.at)) === null,

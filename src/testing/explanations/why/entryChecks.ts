@@ -44,7 +44,7 @@ export const entryExplanationChecks: ExplanationTruthChecks<LogEntryWhyQuestions
       },
     };
   },
-  committed: ({ holders, majority, commitIndex, forgot, together, ...of }, now) => {
+  committed: ({ holders, majority, commitIndex, forgot, inOwnTerm, together, ...of }, now) => {
     const first = now.committed(of.index);
     const term = now.termAt(of.node, of.index);
     return {
@@ -60,6 +60,11 @@ export const entryExplanationChecks: ExplanationTruthChecks<LogEntryWhyQuestions
           commitIndex === null
             ? (now.memory(of.node).commitIndex ?? Infinity) >= of.index
             : now.memory(of.node).commitIndex === commitIndex || !now.isUp(of.node),
+        'it was committed in its own term':
+          inOwnTerm === null ||
+          (inOwnTerm.term === term &&
+            now.run.before(now.at, (_, state) => state?.node === inOwnTerm.by && state.term === term && state.commitIndex >= of.index) !==
+              null),
         'it knew before':
           !forgot || now.run.before(now.at, (_, state) => state?.node === of.node && state.commitIndex >= of.index) !== null,
         'that entry is from a later term':
@@ -121,7 +126,7 @@ export const entryExplanationChecks: ExplanationTruthChecks<LogEntryWhyQuestions
       },
     };
   },
-  undecided: ({ holders, majority, everyone, rivals, leader, ...of }, now) => {
+  undecided: ({ holders, majority, everyone, rivals, canHolderWin, leader, ...of }, now) => {
     const term = now.termAt(of.node, of.index);
     return {
       is: {
@@ -140,6 +145,7 @@ export const entryExplanationChecks: ExplanationTruthChecks<LogEntryWhyQuestions
         'the leader has another': leader === null || leader.another === now.last(leader.node) >= of.index,
         'no other node without it would win':
           leader !== null || now.slots.every(({ id }) => [...holders, ...rivals].includes(id) || !now.isUp(id) || !now.wouldWin(id)),
+        'no node with it would win': leader !== null || canHolderWin || holders.every((id) => !now.isUp(id) || !now.wouldWin(id)),
         'every voter has it':
           !everyone ||
           now.slots.some(

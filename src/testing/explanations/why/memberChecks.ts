@@ -85,7 +85,7 @@ function hasRemovalInLog(now: SimulationGroundTruth, node: NodeId, index: LogInd
 
 /** Fires the node's election timer on a copy of the run. */
 function startsElection(now: SimulationGroundTruth, node: NodeId): boolean {
-  const event = new HandSteppedSimulationCopy(now.simulation).apply({ type: 'campaign', node });
+  const event = new HandSteppedSimulationCopy(now.simulation).apply({ type: 'timer', node, which: 'election' });
   return event?.notes.some(({ what }) => what === 'electionStarted' || what === 'preVoteStarted') === true;
 }
 

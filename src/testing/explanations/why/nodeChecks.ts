@@ -28,7 +28,11 @@ export const nodeExplanationChecks: ExplanationTruthChecks<NodeWhyQuestions> = {
         'timers run': timed === (now.simulation.setup.network.mode === 'timed'),
         'it reaches a majority':
           config !== undefined && enough === now.isQuorumByRules(config, (id) => now.canTalk(node, id, 'afterStalls')),
-        'all of its log is committed': committed === null || (committed === now.last(node) && committed === now.committedTo),
+        'all of its log is committed':
+          committed === null ||
+          (committed === now.last(node) &&
+            committed === now.committedTo &&
+            now.has(node, committed, now.committed(committed)?.term ?? null)),
       },
     };
   },

@@ -139,3 +139,46 @@ it('says that a restarted node has forgotten a commit', async () => {
   for (const type of ['crash', 'restart'] as const) await player.give({ type, node: 'S2' });
   expect(why(player, 'S2', 1)).toContain('S2 knew that before its crash');
 });
+
+it('doesn’t offer hope for an entry whose only holder can’t win', async () => {
+  const cluster = await ManualTestCluster.of([{ log: [1, 2, 2] }, { log: [1, 3] }, { log: [1, 3] }]);
+  expect(why(cluster, 'S1', 2)).toContain('only a node without it can win');
+});
+
+it('says that copies won’t commit an entry from an earlier term, even before it has them', async () => {
+  const cluster = await ManualTestCluster.of([{ log: [1, 2] }, { log: [1] }, { log: [1] }], { noOpOnElection: false });
+  await cluster.elect('S1', ['S2']);
+  expect(why(cluster, 'S1', 2)).toContain('Copies alone won’t commit it');
+});
+
+it('doesn’t justify a vote for an older log, or call the winner’s own entry committed', async () => {
+  const cluster = await ManualTestCluster.of([{}, {}, { term: 1 }], {}, ['votes-blindly']);
+  await cluster.elect('S1', ['S2']);
+  await cluster.deliver('AppendEntries', { to: 'S2' });
+  await cluster.deliver('AppendEntriesReply');
+  await cluster.elect('S3', ['S2']);
+  expect(why(cluster, 'S2')).toMatch(/t0@0 < t1@1.*a correct node would refuse/);
+  expect(why(cluster, 'S3')).toContain('Why does S3 lead?');
+  expect(why(cluster, 'S3')).not.toContain('All of its log is committed');
+});
+
+it('names a second leader of the same term', async () => {
+  const cluster = await ManualTestCluster.of([{}, {}], {}, ['half-is-enough']);
+  for (const node of ['S1', 'S2']) await cluster.elect(node, []);
+  expect(why(cluster, 'S1')).toContain('S2 also leads term 1');
+});
+
+it('allows for a win before a later term arrives', async () => {
+  const cluster = await ManualTestCluster.of([{}, {}, { term: 5 }]);
+  expect(renderPlainExplanation(cluster.whatIf('S1', 'campaign')).remark).toContain('would lose, or step down');
+});
+
+it('knows in manual mode that a node may campaign until its removal is committed', async () => {
+  const cluster = await ManualTestCluster.of([{}, {}], { membership: 'single' });
+  await cluster.elect('S1', ['S2']);
+  await cluster.deliver('AppendEntries');
+  await cluster.deliver('AppendEntriesReply');
+  await cluster.command({ type: 'change', via: 'S1', voters: ['S2'], learners: [] });
+  for (const type of ['crash', 'restart'] as const) await cluster.command({ type, node: 'S1' });
+  expect(why(cluster, 'S1')).toContain('Why may S1 still start an election?');
+});
