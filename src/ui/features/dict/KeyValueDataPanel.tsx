@@ -1,7 +1,7 @@
 // The panel that compares the nodes' key-value state machines (their dicts) side by side.
 
 import { useVirtualizer } from '@tanstack/react-virtual';
-import { type CSSProperties, memo, type RefObject, useRef, useState } from 'react';
+import { type CSSProperties, memo, useRef, useState } from 'react';
 import { truncateText } from '../../../base/truncateText.ts';
 import type { LogIndex, NodeId } from '../../../raft/types.ts';
 import type { ClusterState } from '../../../session/contract/cluster.ts';
@@ -38,7 +38,8 @@ export function KeyValueDataPanel() {
   const table = useDictTable(frame);
   const gate = useCellAnimationFlag(frame);
   const mobile = useLayoutBreakpoint() === 'mobile';
-  const scroller = useRef<HTMLDivElement>(null);
+  // The element is kept in state, because a ref would still be empty when `VirtualRows` mounts together with it.
+  const [scroller, setScroller] = useState<HTMLDivElement | null>(null);
   const shared = mobile || table.columns.length > 5;
   const restored = useClusterState(restoredSnapshotIndexes, 'shallow');
   // A story with one key is about that value. In free play, a growing list would keep changing the panel's height.
@@ -54,7 +55,7 @@ export function KeyValueDataPanel() {
         </span>
       </header>
       <div
-        ref={scroller}
+        ref={setScroller}
         className={styles.scroller}
         role="table"
         aria-labelledby="dict-title"
@@ -89,11 +90,11 @@ function VirtualRows({
   table: KeyValueTable;
   shared: boolean;
   gate: LogCellAnimationFlag;
-  scroller: RefObject<HTMLDivElement | null>;
+  scroller: HTMLDivElement | null;
 }) {
   const rows = useVirtualizer({
     count: table.keys.length,
-    getScrollElement: () => scroller.current,
+    getScrollElement: () => scroller,
     estimateSize: () => ROW_PX,
     overscan: 8,
   });
