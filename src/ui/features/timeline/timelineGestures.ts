@@ -45,6 +45,8 @@ export interface TimelineGestures {
 export function attachTimelineGestures({ surface, axis }: TimelineGestureTargets, on: TimelineGestureHandlers): TimelineGestures {
   const stop = new AbortController();
   const behaviour = createZoomBehavior(surface, on);
+  // The view stops at the ends of the run, but d3's transform doesn't.
+  behaviour.on('end.sync', () => syncView(on.view()));
   select(surface).call(behaviour);
   const options = { signal: stop.signal };
   surface.addEventListener('wheel', (event) => panByWheel(event, on, syncView), { ...options, passive: false });
