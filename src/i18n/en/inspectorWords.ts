@@ -67,7 +67,6 @@ export function formatHeartbeatRoundAcks(node: NodeFrame, round: number, quorumS
 }
 
 export const inspectorWords = {
-  close: 'Close',
   seconds: (time: number) => formatMsAsSeconds(time),
   until: formatTimeUntil,
   expected: 'Expected: ',
@@ -77,14 +76,6 @@ export const inspectorWords = {
   sameMoment: 'At the same moment',
   /** Screen reader prefixes for a checked rule, by the part that the rule played in the decision. */
   rules: { decides: 'This rule decides. ', passes: '', moot: 'Not reached. ', fact: '' },
-  latest: {
-    kicker: (time: number) => `Latest decision, at ${formatMsAsSeconds(time)} s`,
-    none: {
-      kicker: 'Why?',
-      title: 'Nothing has been decided yet',
-      text: 'Press play, or select a node, a message or an entry to ask about it.',
-    },
-  },
   event: {
     kicker: (id: number, time: number, happened: boolean) => `Event ${id} at ${formatMsAsSeconds(time)} s${happened ? '' : ', not yet'}`,
     gone: (id: number) => ({

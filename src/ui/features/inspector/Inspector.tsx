@@ -7,13 +7,11 @@ import type { ClusterSelection } from '../../../session/contract/cluster.ts';
 import type { Frame } from '../../../session/contract/frame.ts';
 import { storedEntryAt, entryCommitStatus, isLinkCut, settingsOfLink } from '../../../session/facts/clusterFacts.ts';
 import { eventAt } from '../../../session/facts/eventWindow.ts';
-import { findEventBackward } from '../../../session/facts/findEvents.ts';
 import { predictClientReply, requestsWaitingForEntry } from '../../../session/facts/requestAttempts.ts';
 import { explainEvent } from '../../../session/facts/why/causeChain.ts';
 import { locateEntryOnNodes, explainEntry } from '../../../session/facts/why/whyEntry.ts';
 import type { Explanation } from '../../../session/facts/why/whyQuestions.ts';
 import type { Envelope, TraceEvent } from '../../../trace/event.ts';
-import { classifyEventSignificance } from '../../../trace/eventSignificance.ts';
 import type { EventId } from '../../../trace/ids.ts';
 import { Button } from '../../components/Button.tsx';
 import { RichTextView } from '../../components/RichTextView.tsx';
@@ -238,7 +236,7 @@ function SaveCausesButton({ id }: { id: EventId }) {
   );
 }
 
-/** Renders an event's explanation, whether it is the selected event or the latest decision. */
+/** Renders an event's explanation and the messages that it sent. */
 function EventBody({ event, kicker }: { event: TraceEvent; kicker: string }) {
   const words = useInspectionWords();
   const events = useClusterState((state) => state.events);
@@ -258,22 +256,7 @@ function EventBody({ event, kicker }: { event: TraceEvent; kicker: string }) {
   );
 }
 
-/** Explains the latest decision before the cursor. Shown while nothing is selected. */
-function LatestDecisionInspector() {
-  const { latest } = useInspectionWords().inspector;
-  const events = useClusterState((state) => state.events);
-  const count = useClusterState((state) => state.frame.eventCount);
-  const event = useMemo(() => findEventBackward(events, count, (each) => classifyEventSignificance(each) === 'decision'), [events, count]);
-  if (event === null) {
-    return <MissingSelectionNotice {...latest.none} />;
-  }
-  return <EventBody event={event} kicker={latest.kicker(event.time)} />;
-}
-
-/**
- * Renders the inspector, the panel with details of the selected node, message, log entry, event or link. If nothing is selected,
- * it explains the latest decision that a node made.
- */
+/** Renders the inspector, the panel with details of the selected node, message, log entry, event or link. */
 export function Inspector() {
   const selection = useClusterState((state) => state.selection);
   const held = useUiState(({ heldExplanation }) => (heldExplanation?.about === selection ? heldExplanation.why : null));
@@ -311,7 +294,7 @@ function HeldExplanation({ why }: { why: Explanation }) {
 function SelectionInspector({ selection }: { selection: ClusterSelection | null }) {
   switch (selection?.kind) {
     case undefined:
-      return <LatestDecisionInspector />;
+      return null;
     case 'node':
       return <NodeInspector id={selection.node} />;
     case 'message':

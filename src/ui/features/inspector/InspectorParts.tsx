@@ -1,7 +1,6 @@
 // The building blocks shared by all views of the inspector (the panel with details of the selected item): the header, the
 // explanation, tables of fields, and lists of messages.
 
-import { X } from 'lucide-react';
 import { type ReactNode, useRef } from 'react';
 import type { Term } from '../../../raft/types.ts';
 import type { CauseChainStep, Explanation } from '../../../session/facts/why/whyQuestions.ts';
@@ -9,13 +8,12 @@ import type { Envelope } from '../../../trace/event.ts';
 import type { EventId, VirtualMs } from '../../../trace/ids.ts';
 import type { EventSideEffect } from '../../../i18n/en/events/describeEvent.ts';
 import { plainText } from '../../../i18n/text.ts';
-import { IconButton } from '../../components/Controls.tsx';
 import { PaperSectionTag } from '../../components/InlineMarks.tsx';
 import { RichTextView } from '../../components/RichTextView.tsx';
 import { termColorVars } from '../../components/termColors.ts';
 import { useInspectionWords } from '../../state/language.tsx';
 import { COUNTER_ANIMATION_PACE, useClockAnimation } from '../../state/motion.ts';
-import { useCluster, useClusterState, usePage } from '../../state/PageProvider.tsx';
+import { useCluster, usePage } from '../../state/PageProvider.tsx';
 import type { NodeStateTopic } from '../../state/pointedNodeState.ts';
 import { showPanel, uiStore, useUiState } from '../../state/uiStore.ts';
 import inspectorStyles from './Inspector.module.css';
@@ -24,7 +22,7 @@ import clausesStyles from './Clauses.module.css';
 import styles from './InspectorParts.module.css';
 
 /**
- * Renders an inspector's header: the name of the selected item, its action buttons and a close button. `kicker` is the small line
+ * Renders an inspector's header: the name of the selected item and its action buttons. `kicker` is the small line
  * above the title.
  */
 export function InspectorHeader({
@@ -38,20 +36,12 @@ export function InspectorHeader({
   meta?: ReactNode;
   actions?: ReactNode;
 }) {
-  const { close } = useInspectionWords().inspector;
-  const cluster = useCluster();
-  const selected = useClusterState((state) => state.selection !== null);
   return (
     <header className={`${inspectorStyles.block} ${inspectorStyles.head}`}>
       <div className={inspectorStyles.kicker}>{kicker}</div>
       <h2 className={inspectorStyles.title}>{title}</h2>
       {meta !== undefined && <div className={inspectorStyles.meta}>{meta}</div>}
       {actions !== undefined && <div className={inspectorStyles.actions}>{actions}</div>}
-      {selected && (
-        <IconButton label={close} shortcut="Esc" className={inspectorStyles.close} data-closes onClick={() => cluster.select(null)}>
-          <X size={16} aria-hidden />
-        </IconButton>
-      )}
     </header>
   );
 }
