@@ -34,6 +34,11 @@ test('a step back shows the earlier state; acting there starts a branch, and the
   await playground.idle();
   await playground.key('End');
   expect(await playground.cluster.now()).toEqual(future);
+
+  for (const visible of [false, true]) {
+    await button(page, 'Timeline').click();
+    await expect(page.getByRole('group', { name: 'Timeline' })).toBeVisible({ visible });
+  }
 });
 
 test.describe('with everything shown', { tag: '@full' }, () => {
