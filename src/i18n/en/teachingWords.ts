@@ -117,6 +117,7 @@ const lessonWords = {
     save: 'Save to a file',
     clear: 'Clear',
     cleared: 'Your progress in the lessons and exercises has been deleted.',
+    undo: 'Undo',
   },
 };
 

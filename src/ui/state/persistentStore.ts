@@ -59,8 +59,11 @@ export class PersistentMap<V> {
     });
   }
 
-  clear(): void {
+  /** Deletes all entries. Returns a function that puts them back. */
+  clear(): () => void {
+    const before = this.store.getState();
     this.#all.change(() => ({}));
+    return () => this.#all.change((saved) => ({ ...asRecord(saved), ...before }));
   }
 }
 

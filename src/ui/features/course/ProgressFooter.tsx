@@ -20,10 +20,8 @@ export function ProgressFooter() {
     downloadTextFile(`${json}\n`, 'raft-course.json', 'application/json');
   };
   const clear = (): void => {
-    clearCourseProgress();
-    clearExerciseProgress();
-    clearPolls();
-    page.notify('info', words.cleared);
+    const undos = [clearCourseProgress(), clearExerciseProgress(), clearPolls()];
+    page.notify('info', words.cleared, { label: words.undo, run: () => undos.forEach((undo) => undo()) });
   };
   return (
     <div className={styles.foot}>

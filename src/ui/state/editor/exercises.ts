@@ -87,9 +87,11 @@ export function getSavedLearnerCode(): LearnerCodeByStep {
   return Object.fromEntries(courseSteps.map(({ id }) => [id, exerciseProgressOf(id)?.written]));
 }
 
-/** Resets the completion marks and hints of all exercises. The user's code is kept. */
-export function clearExerciseProgress(): void {
-  for (const id of Object.keys(savedProgress.store.getState())) saveExerciseProgress(id, { done: false, hints: 0, at: 0 });
+/** Resets the completion marks and hints of all exercises. The user's code is kept. Returns a function that restores them. */
+export function clearExerciseProgress(): () => void {
+  const before = Object.entries(savedProgress.store.getState());
+  for (const [id] of before) saveExerciseProgress(id, { done: false, hints: 0, at: 0 });
+  return () => before.forEach(([id, { done, hints, at }]) => saveExerciseProgress(id, { done, hints, at }));
 }
 
 /** Returns the first of the coding exercises `ids` that the learner hasn't passed, or the first of all if every one has. */

@@ -2,7 +2,7 @@ import { beforeEach, expect, it } from 'vitest';
 import { filterValidMapEntries } from '../persistentStore.ts';
 import { clearCourseProgress, isLessonProgress, saveLessonProgress, lessonProgressOf } from './lessonNavigation.ts';
 
-beforeEach(clearCourseProgress);
+beforeEach(() => void clearCourseProgress());
 
 it('keeps which steps were done, the last one looked at, and the fewest actions', () => {
   saveLessonProgress('figure-8', { step: 3 });

@@ -85,9 +85,15 @@ export function saveLessonProgress(
   });
 }
 
-export function clearCourseProgress(): void {
-  lessons.clear();
+/** Deletes the progress and the answers in all lessons. Returns a function that restores them. */
+export function clearCourseProgress(): () => void {
+  const { tries } = store.getState();
+  const restore = lessons.clear();
   store.setState({ tries: {} });
+  return () => {
+    restore();
+    store.setState({ tries });
+  };
 }
 
 /** A level of help that a student can ask for in a lesson's hands-on step. */

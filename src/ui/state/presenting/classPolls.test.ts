@@ -2,7 +2,7 @@ import { beforeEach, expect, it } from 'vitest';
 import { filterValidMapEntries } from '../persistentStore.ts';
 import { isPollList, setPollHandCount, clearPolls, startNewPoll, currentPoll, pollsFor } from './classPolls.ts';
 
-beforeEach(clearPolls);
+beforeEach(() => void clearPolls());
 const began = Date.now() - 1000;
 
 it('stores a hand count for each answer, and keeps the previous poll when a new one starts', () => {

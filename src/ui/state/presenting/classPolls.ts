@@ -79,8 +79,9 @@ export function startNewPoll(question: string, began: number): void {
   });
 }
 
-export function clearPolls(): void {
-  votes.clear();
+/** Deletes all counted hands. Returns a function that restores them. */
+export function clearPolls(): () => void {
+  return votes.clear();
 }
 
 function put(question: string, make: (before: readonly ShowOfHandsPoll[]) => readonly ShowOfHandsPoll[]): void {
