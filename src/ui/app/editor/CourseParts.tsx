@@ -53,6 +53,8 @@ interface ClickerStep {
   /** What the speaker notes call it. */
   readonly name: string;
   readonly hint?: string;
+  /** Whether the failing test's details take the place of the task's text. A slide has no room for both. */
+  readonly explainsFailure?: boolean;
   readonly act?: () => (() => void) | void;
 }
 
@@ -66,7 +68,7 @@ function useClickerSteps(place: CourseExercise): readonly ClickerStep[] {
   const solution = { name: words.reveals.solution, act: () => showExerciseSolution(place) };
   if (place.is === 'step') {
     return [
-      { name: words.reveals.run, act: () => void getTestRunner(page).play() },
+      { name: words.reveals.run, explainsFailure: true, act: () => void getTestRunner(page).play() },
       ...words.steps[place.step.id].hints.map((hint) => ({ name: words.reveals.hint, hint })),
       solution,
     ];
@@ -130,13 +132,16 @@ function PresentedPlace({ place, onNotes }: NotesReceiver & { place: CourseExerc
     });
     return stop;
   }, [writes, undos]);
+  const { hint, explainsFailure = false } = beats[undos.length - 1] ?? {};
   return (
     <div className={styles.slide} aria-live="polite">
       <h2>{task.question}</h2>
-      <p>
-        <TextWithInlineCode text={beats[undos.length - 1]?.hint ?? task.text} />
-      </p>
-      {place.is === 'step' && <PresentedTest isBrief={beats[undos.length - 1]?.hint !== undefined} />}
+      {!explainsFailure && (
+        <p>
+          <TextWithInlineCode text={hint ?? task.text} />
+        </p>
+      )}
+      {place.is === 'step' && <PresentedTest isBrief={!explainsFailure} />}
     </div>
   );
 }
@@ -151,7 +156,7 @@ export function PresentedExerciseCode() {
   );
 }
 
-/** `isBrief` leaves out the failure's details, which don't fit on the slide beside a hint. */
+/** `isBrief` leaves out the failure's details. */
 function PresentedTest({ isBrief }: { isBrief: boolean }) {
   const words = useWriteRaftWords();
   const state = useTestResults();
