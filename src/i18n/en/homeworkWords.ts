@@ -173,7 +173,10 @@ export const homeworkWords = {
     name: 'Title',
     text: 'What to do',
     start: 'Starts at',
-    at: (ms: VirtualMs, event: EventId) => (event === 0 ? 'the beginning of the run' : `${formatMsAsSeconds(ms)} s, event ${event}`),
+    at: (ms: VirtualMs, event: EventId) =>
+      ms === 0 && event === 0
+        ? 'the beginning of the run'
+        : `${formatMsAsSeconds(ms)} s, ${event === 0 ? 'before the first event' : `event ${event}`}`,
     startHere: 'Start where the run is now',
     goals: 'Pass conditions',
     add: 'Add a goal…',
