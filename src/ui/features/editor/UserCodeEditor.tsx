@@ -21,7 +21,7 @@ import { type EditorAnnotations, useEditorAnnotations } from './useEditorAnnotat
 const MIN_LINES_TO_FOLD = 400;
 const QUIET_MS = 1000;
 
-type UserCodeEditorProps = Pick<CodeEditorProps, 'look' | 'readOnlyLines' | 'unfolded'>;
+type UserCodeEditorProps = Pick<CodeEditorProps, 'look' | 'readOnlyLines'>;
 
 /** Renders the annotated editor for wide screens, with the step bar above it. */
 export function UserCodeEditor(props: UserCodeEditorProps) {
@@ -41,7 +41,7 @@ interface AnnotatedEditorProps extends UserCodeEditorProps {
 }
 
 /** Renders the code editor with the given annotations, and scrolls to the most relevant line whenever the user steps through the run. */
-export function AnnotatedEditor({ shown, onEditor, children, unfolded, ...props }: AnnotatedEditorProps) {
+export function AnnotatedEditor({ shown, onEditor, children, ...props }: AnnotatedEditorProps) {
   const words = useEditorWords();
   const open = useEditorState((state) => state.open);
   const text = useEditorState((state) => state.text);
@@ -99,7 +99,7 @@ export function AnnotatedEditor({ shown, onEditor, children, unfolded, ...props 
           text={text}
           onChange={(typed) => open.kept.recordEdit(typed)}
           marks={marks}
-          unfolded={unfolded ?? (task !== null || editor?.hasFocus() === true ? undefined : ran)}
+          unfolded={task !== null || editor?.hasFocus() === true ? undefined : ran}
           foldsOf={foldsOf}
           {...props}
         />
