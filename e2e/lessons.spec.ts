@@ -79,6 +79,8 @@ test('wrong answers get specific feedback, and Show solution completes the task'
   await tabTo(page, 'Show solution');
   await press(page, 'Enter');
   await expect(panel(page).getByRole('checkbox', { name: 'Three of four vote for it' })).toBeChecked();
+  await panel(page).getByRole('button', { name: 'Back' }).click();
+  await expect(panel(page)).toContainText('Step 4 of 5');
 });
 
 test('a second lesson opens from the course, and corrects a wrong log prediction', { tag: '@full' }, async ({ page }) => {

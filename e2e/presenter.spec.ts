@@ -57,6 +57,8 @@ test('a presented lesson has large text, advances with PageDown, and records a s
   await page.keyboard.press('b');
   await expect(blank).toBeHidden();
   await expect(slide).toContainText('22 hands');
+  await page.getByRole('button', { name: 'Back', exact: true }).click();
+  await expect(slide).toContainText('S1 leads again, in term 4.');
 });
 
 test('numeric answer options are labelled, and the logs stay closed until L is pressed', { tag: '@full' }, async ({ page }) => {

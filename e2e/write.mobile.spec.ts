@@ -24,6 +24,14 @@ test('tapping an executed line edits it, and the full source shows the edit', { 
   await expect(desk.strip).toContainText('One Vote');
   await page.getByRole('button', { name: 'Show the whole text' }).tap();
   await expect(desk.text).toContainText('  if (term < node.currentTerm) return;');
+
+  // The extra keys also type into the whole text, for as long as it has the focus.
+  const keys = page.getByRole('group', { name: 'Signs and fields' });
+  await desk.retype('term < node.currentTerm', 'term < +');
+  await keys.getByRole('button', { name: 'node.commitIndex' }).tap();
+  await expect(desk.text).toContainText('if (term < +node.commitIndex) return;');
+  await page.getByRole('button', { name: /^Show the stage/ }).tap();
+  await expect(keys).toBeHidden();
 });
 
 test('a failed test replays above its explanation, and opening the code keeps the top bar in view', { tag: '@full' }, async ({ page }) => {

@@ -243,6 +243,10 @@ test('a failure or remark says which run and which function it is about', { tag:
   await desk.playground.idle();
   await expect(desk.text.locator('.cm-line.cm-tone-warn')).toBeInViewport();
   await expect(desk.decided).toHaveCount(0);
+  await desk.text.press('ControlOrMeta+Home');
+  await expect(desk.text.locator('.cm-line.cm-tone-warn')).not.toBeInViewport();
+  await column.getByRole('button', { name: /missing near line/ }).click();
+  await expect(desk.text.locator('.cm-line.cm-tone-warn')).toBeInViewport();
 
   // Without a check of the role, a late vote elects the leader again. That is harmless, and part 5 remarks on it.
   await desk.retype('if (!voteGranted)', 'if (!voteGranted || term !== node.currentTerm)');
