@@ -95,6 +95,8 @@ export interface DryRunResult {
   readonly after: DryRunNodeState;
   /** Set if a `recover` command has declared entries beyond the node's snapshot committed. */
   readonly isRecovered?: true;
+  /** The index at which the snapshot on the node's disk ends, or 0. */
+  readonly snapshotIndex: LogIndex;
   /** True if the node is paused, so that the event would happen only when it resumes. */
   readonly waits: boolean;
   /** The impact of the crash. Null for any other input. */

@@ -62,6 +62,7 @@ export function dryRunHypotheticalInput(simulation: Simulation, what: Hypothetic
     paper: differsFromPaper ? paperEventIfDifferent(outcome, dryRunEvent(simulation, effectiveInput, time, paperRules, true)) : null,
     before: dryRunNodeStateOf(simulation, id),
     after: dryRunNodeStateOf(outcome.copy, id),
+    snapshotIndex: subject.disk.log.snapshotIndex,
     ...((subject.disk.recoveredIndex ?? 0) > subject.disk.log.snapshotIndex && { isRecovered: true }),
     waits,
     loss: lost?.loss ?? null,

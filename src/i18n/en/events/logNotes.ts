@@ -50,11 +50,13 @@ export const replicationSentences = {
     eventSentence(say`${context.who} accepts ${describeMessageFromPeer(leader, 'heartbeat', context)} from ${term(of)}`),
   appendRefused,
   truncated: ({ from, to, haveTerm, newTerm }, { who }) =>
-    sentenceWithReason(
-      say`${who} deletes ${entries(from, to)}`,
-      say`its ${entry(from)} is from ${term(haveTerm)}, and the leader’s is from ${term(newTerm)}`,
-      `t${haveTerm} ≠ t${newTerm}`,
-    ),
+    haveTerm === newTerm
+      ? eventSentence(say`${who} deletes ${entries(from, to)}`, ', although it has found no entry that differs from the leader’s')
+      : sentenceWithReason(
+          say`${who} deletes ${entries(from, to)}`,
+          say`its ${entry(from)} is from ${term(haveTerm)}, and the leader’s is from ${term(newTerm)}`,
+          `t${haveTerm} ≠ t${newTerm}`,
+        ),
   appended: ({ from, to, already }, { who }) => {
     if (to < from)
       return sentenceWithReason(say`${who} already has ${already === 1 ? 'that entry' : `all ${already} entries`}`, 'nothing to append');
@@ -122,10 +124,13 @@ export const replicationSentences = {
       return sentenceWithReason(say`${who} commits ${which}`, held, `${copies} ≥ ${needed}`);
     }
     const [leaderIndex, agreed] = [leaderCommit ?? to, proven ?? to];
+    const allowed = Math.min(leaderIndex, agreed);
     return sentenceWithReason(
-      say`${who} learns that ${which} ${to === from + 1 ? 'is' : 'are'} committed`,
+      to > allowed
+        ? say`${who} treats ${which} as committed`
+        : say`${who} learns that ${which} ${to === from + 1 ? 'is' : 'are'} committed`,
       say`the leader has committed up to ${index(leaderIndex)}, and the logs agree up to ${index(agreed)}`,
-      `min(${leaderIndex}, ${agreed}) = ${to}`,
+      `min(${leaderIndex}, ${agreed}) ${to === allowed ? '=' : '≠'} ${to}`,
     );
   },
   commitHeld: ({ index: at, entryTerm, currentTerm }, { who }) =>

@@ -67,9 +67,9 @@ const whatIfs: { readonly [D in WhatIfStep]: (foresight: DryRunResult) => Return
       answer: loss === null ? [] : describeCrashLosses(before, loss),
       ...(loss === null ? {} : describeCrashAftermath(loss, elections)),
     }),
-    restart: ({ event, after, isRecovered }) => ({
+    restart: ({ event, after, snapshotIndex, isRecovered }) => ({
       question: say`What if ${node(after.node)} restarted now?`,
-      answer: event.error === null ? describeRestart(after, isRecovered) : [event.error],
+      answer: event.error === null ? describeRestart(after, snapshotIndex, isRecovered) : [event.error],
     }),
     campaign: ({ event, after, elections }) => ({
       question: say`What if ${node(after.node)}’s election timer fired now?`,
@@ -126,7 +126,8 @@ function describeCrashAftermath(
     return goesOn
       ? { remark: say`${node(leader)} still leads and reaches a majority.`, promise: ['So the cluster keeps working.'] }
       : {
-          remark: say`${node(leader)} still leads, but can’t get replies from a majority. So it can’t commit anything new${isChangingMembers ? ', unless its change of members gets through' : ''}.`,
+          remark: say`${node(leader)} still leads, but can’t get replies from a majority.`,
+          promise: say`So it can’t commit anything new${isChangingMembers ? ', unless its change of members gets through' : ''}.`,
         };
   }
   const who = (wins: boolean): NodeId[] => polls.filter((poll) => poll.wins === wins).map(({ candidate }) => candidate);
@@ -137,12 +138,18 @@ function describeCrashAftermath(
   };
 }
 
-function describeRestart({ node: id, term: own, lastIndex, commitIndex, role }: DryRunResult['after'], isRecovered = false): RichText {
+function describeRestart(
+  { node: id, term: own, lastIndex, commitIndex, role }: DryRunResult['after'],
+  snapshotIndex: number,
+  isRecovered = false,
+): RichText {
   const dict = isRecovered
     ? `It applies its log up to entry ${commitIndex}, which the recovery declared committed.`
-    : commitIndex > 0
-      ? `Its data comes from its snapshot up to entry ${commitIndex}. It applies later entries once a leader says that they’re committed.`
-      : 'Its data is empty until a leader says what is committed. Then the node applies the log again.';
+    : commitIndex > snapshotIndex
+      ? `It treats its log as committed up to entry ${commitIndex}, without waiting for a leader to say so.`
+      : commitIndex > 0
+        ? `Its data comes from its snapshot up to entry ${commitIndex}. It applies later entries once a leader says that they’re committed.`
+        : 'Its data is empty until a leader says what is committed. Then the node applies the log again.';
   return say`${node(id)} comes back as a ${role} in ${term(own)} with ${logUpTo(lastIndex)}. ${dict}`;
 }
 

@@ -18,6 +18,7 @@ import type { MissingVotes, NodeWhyQuestions, Explanation } from './whyQuestions
 import { slowDiskRemarks, splitVoteRemarks } from './electionRemarks.ts';
 import type { Note } from '../../../raft/notes.ts';
 import type { RuleId } from '../../../raft/ruleDescriptions.ts';
+import type { TraceEvent } from '../../../trace/event.ts';
 
 /** Explains why a candidate has not won yet, and which votes are missing. */
 export function explainCandidate(frame: Frame, events: EventWindow, node: NodeFrame): Explanation {
@@ -135,5 +136,10 @@ function missingReplyReason(frame: Frame, events: EventWindow, requester: NodeFr
   if (came.kind === 'inbox') return 'asked';
   // The reply waits for the voter's latest write, which may have completed while the voter was paused.
   const wrote = last(({ id, node, persist }) => id <= came.id && node === voter && persist.length > 0);
-  return wrote !== null && last(({ kind, cause }) => kind === 'disk' && cause === wrote.id) !== null ? 'unnoticed' : 'writing';
+  return wrote !== null && countCompletedWrites(frame, events, wrote) >= wrote.persist.length ? 'unnoticed' : 'writing';
+}
+
+/** An event makes one write, or several with a bug. */
+function countCompletedWrites(frame: Frame, events: EventWindow, event: TraceEvent): number {
+  return events.filter(({ id, kind, cause }) => cause === event.id && kind === 'disk' && id <= frame.eventCount).length;
 }

@@ -104,13 +104,11 @@ function explainUncompactedEntry(frame: Frame, events: EventWindow, node: NodeFr
 /** Makes no prediction, and reports only which nodes consider this entry, or another one at its index, committed. */
 function explainUncertainEntry(frame: Frame, node: NodeFrame, entry: EntryBeingExplained): Explanation {
   const places = locateEntryOnNodes(frame, node, entry.index);
-  const onDisk = places.filter(
-    ({ holds }, i) => holds === 'disk' || (holds === 'snapshot' && entry.index <= (frame.nodes[i]?.durableIndex ?? 0)),
-  ).length;
+  const copies = places.filter(({ holds }) => holds !== 'other' && holds !== 'none').length;
   const believers = (...held: EntryOnNode['holds'][]) =>
     frame.nodes.filter(({ commitIndex }, i) => commitIndex >= entry.index && held.includes(places[i]?.holds ?? 'none')).map(({ id }) => id);
   return makeExplanation(frame, { kind: 'unsure', ...entry, same: believers('disk', 'memory', 'snapshot'), other: believers('other') }, [
-    buildSupportingFactEvidence('copies', buildNumberComparison(onDisk, votesForMajority(node.config)), entry.index),
+    buildSupportingFactEvidence('copies', buildNumberComparison(copies, votesForMajority(node.config)), entry.index),
   ]);
 }
 

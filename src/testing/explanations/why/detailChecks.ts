@@ -74,7 +74,7 @@ const facts: { readonly [F in SupportingEvidenceKind]: FactVerifier } = {
     if (about.kind === 'waits' || about.kind === 'joint')
       return isTallyCorrect(fact, (id) => knownMatchIndex(now, ofLeader(about), id) >= index);
     if (about.kind !== 'unsure') return isTallyCorrect(fact, held);
-    const holders = now.slots.filter(({ id }) => now.hasOnDisk(id, index, term));
+    const holders = now.slots.filter(({ id }) => now.has(id, index, term));
     return leftOperand(fact) === holders.length;
   },
   copiesThen: (fact, now, about) =>

@@ -87,7 +87,7 @@ const noteChecks: NoteChecks = {
     now.last(id) === lastLogIndex &&
     (messageTerm < currentTerm || (haveTerm === null ? lastLogIndex < prevLogIndex : now.termAt(id, prevLogIndex) === haveTerm)),
   truncated: ({ from, haveTerm, newTerm }, { now, id }) =>
-    (haveTerm !== newTerm || now.simulation.setup.cluster.bugs.length > 0) && now.termAt(id, from) === newTerm,
+    haveTerm === newTerm ? now.simulation.setup.cluster.bugs.length > 0 : now.termAt(id, from) === newTerm,
   appended: ({ from, to, already }, after) => {
     const { entries = [], prevLogIndex = 0 } = receivedMessage(after, 'AppendEntries') ?? {};
     return (
@@ -102,17 +102,21 @@ const noteChecks: NoteChecks = {
   proposalLost: (_, { node }) => node.role !== 'leader',
   durable: ({ lastIndex }, { node, now, id }) =>
     node.durableIndex === lastIndex && now.hasOnDisk(id, lastIndex, now.termAt(id, lastIndex) ?? now.committed(lastIndex)?.term ?? null),
-  matchAdvanced: ({ peer, from, to }, after) => from < to && (after.node.progress[peer]?.matchIndex === to || after.node.role !== 'leader'),
+  matchAdvanced: ({ peer, from, to }, after) =>
+    (from < to || hasBug(after.now, 'believes-every-ack')) &&
+    (after.node.progress[peer]?.matchIndex === to || after.node.role !== 'leader'),
   ackStale: ({ peer, matchIndex }, { node }) => node.progress[peer]?.matchIndex === matchIndex,
   rolledBack: ({ peer, from, to, rollbacks }, { node }) =>
     from > to && node.progress[peer]?.nextIndex === to && node.progress[peer]?.rollbacks === rollbacks,
   sentAgain: ({ peer, to }, { node, event, ...after }) =>
     (node.progress[peer]?.matchIndex === to - 1 || alsoHasNote({ node, event, ...after }, 'quorumLost', 'steppedDown', 'changeDone')) &&
     event.sent.some(({ message }) => message.to === peer),
-  commitAdvanced: ({ from, to, copies, needed, leaderCommit, proven }, { node }) =>
+  commitAdvanced: ({ from, to, copies, needed, leaderCommit, proven }, { node, now }) =>
     from < to &&
     node.commitIndex >= to &&
-    (copies === null || needed === null ? to === Math.min(leaderCommit ?? 0, proven ?? 0) : copies >= needed),
+    (copies === null || needed === null
+      ? to === Math.min(leaderCommit ?? 0, proven ?? 0) || hasBug(now, 'commits-own-last-index')
+      : copies >= needed),
   commitHeld: ({ index, entryTerm, currentTerm }, { now, id, node }) =>
     node.commitIndex < index && now.termAt(id, index) === entryTerm && node.currentTerm === currentTerm && entryTerm < currentTerm,
   applied: ({ from, to }, { node }) => from <= to && node.lastApplied >= to,
@@ -126,7 +130,9 @@ const noteChecks: NoteChecks = {
   preVoteGranted: (values, after) => after.node.currentTerm === values.currentTerm && reportsBothLogs(after, values),
   preVoteRefused: (values, after) => after.node.currentTerm === values.currentTerm && reportsBothLogs(after, values),
   preVoteDropped: ({ proposedTerm, currentTerm }, { node, event }) =>
-    proposedTerm < currentTerm + 1 && node.currentTerm === currentTerm && event.sent.length === 0,
+    (proposedTerm <= currentTerm || node.role === 'candidate' || node.role === 'preCandidate') &&
+    node.currentTerm === currentTerm &&
+    event.sent.length === 0,
   preVoteCounted: ({ voter, granted, votes, needed }, after) =>
     alsoHasNote(after, 'electionStarted') ||
     (after.node.votes[voter] === granted &&
@@ -225,6 +231,10 @@ const noteChecks: NoteChecks = {
   commandRepeated: ({ seq, lastSeq, index }, { node }) => seq <= lastSeq && node.lastApplied >= index,
   sessionRefused: ({ index }, { node }) => node.lastApplied >= index,
 };
+
+function hasBug(now: SimulationGroundTruth, name: string): boolean {
+  return now.simulation.setup.cluster.bugs.includes(name);
+}
 
 /** Checks the truth of every note (a recorded reason for a node's decision) in `event`, which must be the event that has just happened. */
 export function checkEventNotes(event: TraceEvent, now: SimulationGroundTruth): TruthByClaim {

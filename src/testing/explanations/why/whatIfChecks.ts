@@ -175,19 +175,21 @@ function checkCanCommit(
   const more = (then.commitIndex ?? 0) > commitIndex;
   if (lacksNextMajority && !isSameJson(then.config, now.memory(leader).config))
     return { 'it can’t commit after the change': !fork.canCommitMore(leader) };
-  // With a bug enabled or an assumption broken, the answer has a warning in place of this promise.
-  if (goesOn)
-    return now.simulation.setup.cluster.bugs.length > 0 || now.run.rewrites.some(({ id }) => id <= now.at)
-      ? {}
-      : { 'it can commit': does || (more && !config?.voters.includes(leader)) };
+  // With a bug enabled or an assumption broken, the answer has a warning in place of either promise.
+  if (now.simulation.setup.cluster.bugs.length > 0 || now.run.rewrites.some(({ id }) => id <= now.at)) return {};
+  if (goesOn) return { 'it can commit': does || (more && !config?.voters.includes(leader)) };
   return { 'it can’t commit anything new': !does || (isChangingMembers === true && !isSameJson(then.config, now.memory(leader).config)) };
 }
 
 /** Checks that a restarted node's key-value data is that of its snapshot, or empty. */
-function checkRestartedData(then: SimulationGroundTruth, { after: { node: id, commitIndex }, isRecovered }: DryRunResult): TruthByClaim {
+function checkRestartedData(
+  then: SimulationGroundTruth,
+  { after: { node: id, commitIndex }, snapshotIndex, isRecovered }: DryRunResult,
+): TruthByClaim {
   const { dict, snapshot, lastApplied, log } = then.memory(id);
   if (isRecovered)
     return { 'it applies the recovered log': lastApplied === commitIndex && commitIndex === then.slot(id).disk.recoveredIndex };
+  if (commitIndex > snapshotIndex) return { 'a bug commits more than the snapshot': then.simulation.setup.cluster.bugs.length > 0 };
   return {
     'its dict is the snapshot’s, or empty':
       lastApplied === commitIndex &&
