@@ -32,6 +32,8 @@ export function watchFocus(): () => void {
   document.addEventListener('focusout', ({ target, relatedTarget }) => relatedTarget === null && onFocusOut(target), {
     signal: stop.signal,
   });
+  // This must run before React's handlers of the same event.
+  document.addEventListener('focusout', onFocusMove, { signal: stop.signal, capture: true });
   const observer = new MutationObserver(restore);
   observer.observe(document.body, { childList: true, subtree: true });
   return () => {
@@ -84,6 +86,11 @@ function onFocusOut(target: EventTarget | null): void {
   });
 }
 
+/** Nothing has the focus while it moves to another element. A field that disappears on blur must not count as lost in that moment. */
+function onFocusMove({ relatedTarget }: FocusEvent): void {
+  if (current !== null && isFocusable(relatedTarget)) current = { ...current, element: relatedTarget };
+}
+
 function remember(place: FocusTarget | null): void {
   focusHistory = [...focusHistory.slice(1 - MAX_HISTORY), place];
 }
@@ -104,7 +111,9 @@ function restore(): void {
 export function returnFocus(leaving?: Element): void {
   current = null;
   for (let last = focusHistory.at(-1); last !== undefined && last !== null; last = focusHistory.at(-1)) {
-    const { element, byKey } = last;
+    const { byKey } = last;
+    // Focusing a tab selects it, so take the one that is selected now.
+    const element = last.element.closest('[role=tablist]')?.querySelector<HTMLElement>('[aria-selected=true]') ?? last.element;
     // Skip text fields that were focused by pointer: they would bring up a phone's keyboard and swallow the page's shortcuts.
     if (!leaving?.contains(element) && element.checkVisibility() && (byKey || !element.matches(FIELD_SELECTOR))) {
       if (byKey) element.focus({ preventScroll: true });

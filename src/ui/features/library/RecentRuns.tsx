@@ -45,11 +45,11 @@ function RecentRow({ keeping, row, onDelete }: { keeping: Autosaver; row: SavedR
     if (isOpen) showOverlayPage(null);
     else await navigate(page, async () => setFailure(await keeping.open(id)));
   };
-  const rename = (to: string | null) => {
+  const rename = (to: string | null, byKey: boolean) => {
     setRenaming(false);
     if (to !== null) void keeping.edit(id, { name: to.trim() === '' ? null : to.trim() });
-    // The input is removed during this task, so move the focus afterwards.
-    queueMicrotask(() => opener.current?.focus());
+    // The input is removed during this task, so move the focus afterwards. A click elsewhere keeps its own target.
+    if (byKey) queueMicrotask(() => opener.current?.focus());
   };
   return (
     <li
@@ -104,12 +104,12 @@ function RecentRow({ keeping, row, onDelete }: { keeping: Autosaver; row: SavedR
 }
 
 /** Edits a run's name. Enter or blur accepts the name, and Escape cancels with null. */
-function NameField({ name, label, onDone }: { name: string; label: string; onDone: (name: string | null) => void }) {
+function NameField({ name, label, onDone }: { name: string; label: string; onDone: (name: string | null, byKey: boolean) => void }) {
   const done = useRef(false);
-  const end = (to: string | null) => {
+  const end = (to: string | null, byKey: boolean) => {
     if (done.current) return;
     done.current = true;
-    onDone(to);
+    onDone(to, byKey);
   };
   return (
     <input
@@ -119,11 +119,11 @@ function NameField({ name, label, onDone }: { name: string; label: string; onDon
       maxLength={120}
       autoFocus
       onFocus={({ target }) => target.select()}
-      onBlur={({ target }) => end(target.value)}
+      onBlur={({ target }) => end(target.value, false)}
       onKeyDown={(event) => {
         if (event.key !== 'Enter' && event.key !== 'Escape') return;
         event.preventDefault();
-        end(event.key === 'Enter' ? event.currentTarget.value : null);
+        end(event.key === 'Enter' ? event.currentTarget.value : null, true);
       }}
     />
   );
