@@ -67,7 +67,8 @@ function FileMenu() {
         ...files.map(({ name }, i) => ({
           id: i,
           label: name,
-          detail: words.lineCount(logs.lineCount(i)),
+          // The text of a file that couldn't be read isn't kept.
+          detail: files[i]?.format === null && logs.lineCount(i) === 0 ? reading.noFormat : words.lineCount(logs.lineCount(i)),
           checked: i === file,
           run: () => selectLogFile(i),
         })),

@@ -16,3 +16,8 @@ it('labels no fractions of a second if the timestamps have none', () => {
   const coarse = { read: { ...logs.read, axis: { of: 'time', resolution: 1000 } } } as unknown as ImportedLogs;
   expect(logAxisTicks(coarse, { from, to: from + 1100 }, 8).map(({ at }) => at - from)).toEqual([0, 1000]);
 });
+
+it('repeats no label in a run of a few milliseconds', () => {
+  const run = { read: { ...logs.read, trace: { files: [{ clock: 'run' }] } } } as unknown as ImportedLogs;
+  expect(logAxisTicks(run, { from: 0, to: 2 }, 8).map(({ label }) => label)).toEqual(['0.000 s', '0.001 s', '0.002 s']);
+});

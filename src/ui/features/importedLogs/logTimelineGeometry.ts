@@ -133,7 +133,8 @@ export function logAxisTicks(logs: ImportedLogs, { from, to }: AxisRange, count:
     return seconds.map((at) => ({ at, label: formatLogTime(logs, at, false), isStrong: false }));
   }
   if (!isDated(logs)) {
-    const places = ticks(from, to, count).filter((at) => at >= 0);
+    // Labels end at milliseconds, so a tick between two would repeat its neighbour's.
+    const places = ticks(from, to, count).filter((at) => Number.isInteger(at) && at >= 0);
     const withMillis = (places[1] ?? 0) - (places[0] ?? 0) < SECOND;
     return places.map((at) => ({ at, label: formatLogTime(logs, at, withMillis), isStrong: false }));
   }
