@@ -256,6 +256,15 @@ test('a non-linearizable history opens at the offending reply', { tag: '@full' }
   await page.getByRole('button', { name: /^P1: write 1, asked in line 39/ }).click();
   await expect(page.getByRole('option', { selected: true })).toContainText(/1\s+:ok\s+:write\s+1/);
   expect(await accessibilityViolations(page)).toEqual([]);
+  await page.locator('button[data-misfit]').click();
+  await expect(page.getByRole('option', { selected: true })).toContainText(/:ok\s+:read\s+3/);
+  await page.getByRole('button', { name: /^P1: write 1, asked in line 39/ }).press('Enter');
+  await expect(page.getByRole('option', { selected: true })).toContainText(/1\s+:ok\s+:write\s+1/);
+  await page
+    .getByRole('region', { name: 'Whole history' })
+    .locator('svg')
+    .click({ position: { x: 16, y: 8 } });
+  await expect(page.getByRole('option', { selected: true })).toHaveId('line-1');
 });
 
 test.describe('a new visitor', () => {
@@ -400,8 +409,10 @@ test('logs with too many events get a time range, and a part of them opens', { t
   await dialog.waitFor({ timeout: 0 });
   await expect(dialog).toContainText('too many Raft events. At most 1,500,000');
   await dialog.getByRole('textbox', { name: 'From' }).fill('1595000');
+  await dialog.getByRole('textbox', { name: 'To' }).fill('1596500');
   await dialog.getByRole('button', { name: 'Read this part' }).click();
   await expect(page.getByRole('img', { name: /^S1, .*term 1/ })).toBeVisible();
+  await expect(page.getByText(/event .* of 2,000/i)).toBeVisible();
 });
 
 test('of an outage with hundreds of restarts, the report shows the beginning and the end', { tag: '@full' }, async ({ page }) => {

@@ -86,5 +86,58 @@ test.describe('a failed run of the MIT lab', { tag: '@full' }, () => {
     await page.getByRole('button', { name: 'Code' }).click();
     await expect(markedLine(page)).toContainText('rf.committed = last');
     await expect(markedLine(page)).toBeInViewport();
+
+    await page.getByRole('button', { name: 'Code' }).click();
+    await page.getByRole('menu').getByText('Raft logs').click();
+    const firstIndex = page.getByRole('columnheader').nth(1);
+    await page.getByRole('button', { name: 'Later entries' }).click();
+    await expect(firstIndex).toHaveText('4');
+    await page.getByRole('button', { name: 'Earlier entries' }).click();
+    await expect(firstIndex).toHaveText('1');
+    await page.getByRole('button', { name: 'Close' }).click();
+    await expect(page.getByRole('img', { name: /^S1, leader/ })).toBeVisible();
   });
 });
+
+test(
+  'a saved lab run opens from Explore, and its time, source files and report can be used',
+  { tag: '@full' },
+  async ({ page, context }) => {
+    await context.grantPermissions(['clipboard-read', 'clipboard-write']);
+    const visitor = await Visitor.arrive(page);
+    const report = JSON.parse(sample(REPORT)) as { text: string; sources: object[] };
+    const doubt = 'The field of the vote was guessed.';
+    const sources = [...report.sources, { name: 'util.go', text: 'const Debug = false' }];
+    const files = { ...saved, [REPORT]: JSON.stringify({ ...report, sources, doubts: [doubt] }) };
+    await visitor.open('Explore');
+    await visitor.press(/^Check your MIT lab/);
+    const [chooser] = await Promise.all([page.waitForEvent('filechooser'), visitor.press('Open a saved run')]);
+    await chooser.setFiles(Object.entries(files).map(([name, text]) => ({ name, mimeType: 'text/plain', buffer: Buffer.from(text) })));
+    await expect(page.getByText(doubt)).toBeVisible();
+    await visitor.press('Copy report');
+    await expect.poll(() => page.evaluate(() => navigator.clipboard.readText())).toBe(`${report.text}\n${doubt}`);
+
+    await visitor.press(/S1 committed entry 2/);
+    await visitor.press('raft.go');
+    await page.getByRole('menu').getByText('util.go').click();
+    await expect(page.getByRole('group', { name: 'Source of util.go' })).toHaveText('const Debug = false');
+    await visitor.press('replicate');
+    await expect(page.locator('[data-line="211"][data-caller]')).toBeInViewport();
+
+    const slider = page.getByRole('slider', { name: 'Time in the run' });
+    const time = async () => Number(await slider.getAttribute('aria-valuenow'));
+    await slider.press('Home');
+    await expect.poll(time).toBeLessThan(1);
+    await slider.hover();
+    await page.mouse.down();
+    await expect.poll(time).toBeGreaterThan(1);
+    expect(await time()).toBeLessThan(4);
+    await page.mouse.move(1430, 500);
+    await page.mouse.up();
+    await expect.poll(time).toBeGreaterThan(5);
+    await visitor.press('Timeline');
+    await expect(page.getByRole('group', { name: 'The nodes over time' }).getByRole('paragraph')).toHaveText(['S0', 'S1', 'S2']);
+    await visitor.press('Leave');
+    await expect(visitor.playground.node('S5')).toBeVisible();
+  },
+);
