@@ -20,6 +20,12 @@ test('an action becomes a step, an assertion about it passes, and a step can be 
   const count = await recorder.steps.count();
   await recorder.press(`Change step ${count - 2}`, 'Move down');
   await expect(recorder.steps).toContainText(['Assert that no leader can commit', 'Crash “old”', 'Run for 500 ms']);
+  await recorder.press(`Change step ${count}`, 'Move up');
+  await expect(recorder.steps.last()).toContainText('Crash “old”');
+  await recorder.press('Undo');
+  await expect(recorder.steps.last()).toContainText('Run for 500 ms');
+  await recorder.press('Redo');
+  await expect(recorder.steps.last()).toContainText('Crash “old”');
 });
 
 test('a reload keeps a recording and its undo history, and so does stopping it', { tag: '@full' }, async ({ page }) => {
