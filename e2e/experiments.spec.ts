@@ -98,6 +98,9 @@ test.describe('a new visitor', () => {
       await new ExperimentsPageObject(page).waitForResult();
       await page.getByRole('button', { name: 'Show this run' }).click();
       await page.getByRole('button').filter({ hasText: 'Timeline' }).click();
+      await page.getByRole('menu').getByText('Nodes').click();
+      await expect(playground.node('S1')).toBeVisible();
+      await page.getByRole('button', { name: 'Nodes', exact: true }).click();
       await page.getByRole('menuitem', { name }).click();
     }
     await expect(playground.node('S1')).toHaveAccessibleName(/down/);
@@ -225,3 +228,44 @@ for (const [id, label] of [
     expect(texts.filter((a) => texts.some((b) => a !== b && Math.abs(a.y - b.y) < 11 && a.left < b.right && b.left < a.right))).toEqual([]);
     await expect(page.getByText('Scroll sideways')).toBeVisible({ visible: id === 'commands-a-second' });
   });
+
+test('a changed question is shown as a table, linked, saved and opened again', { tag: '@full' }, async ({ page }) => {
+  const fields = { ...smallExperiment.fields, preVote: { label: 'PreVote', value: false } };
+  const playground = await Playground.openDefault(page, `./${experimentHash(createExperimentInput({ ...smallExperiment, fields }))}`);
+  const desk = new ExperimentsPageObject(page);
+  const button = (name: string) => page.getByRole('button', { name, exact: true });
+  const [roundTrip, preVote] = [page.getByRole('textbox', { name: 'round trip' }), page.getByRole('combobox', { name: 'PreVote' })];
+  await preVote.selectOption('true');
+  // A number applies without Enter.
+  await roundTrip.fill('150');
+  await expect(page.getByText('50 ms: never elected.')).toBeVisible();
+  await desk.waitForResult();
+
+  const { x = 0, y = 0 } = (await desk.plot.locator('[data-chosen]').boundingBox()) ?? {};
+  await page.mouse.move(x, y);
+  await expect(desk.plot.getByText(/\d\sm?s: /)).toBeVisible();
+  await button('Dots').click();
+  await page.getByRole('menu').getByText('Table').click();
+  await expect(page.getByRole('rowheader')).toHaveText(['50 ms', '150 ms', '1,000 ms']);
+
+  await button('For etcd…').click();
+  await page.getByRole('radio', { name: 'TiKV' }).click();
+  await expect(page.getByRole('textbox', { name: 'Settings to copy' })).toHaveValue(/raft-election-timeout-ticks/);
+  await page.keyboard.press('Escape');
+  const buffer = await desk.save('This question');
+  await button('Save or share').click();
+  await expect(page.getByRole('menuitem', { name: 'This question' })).toContainText('Choose TiKV again');
+  await page.getByRole('menuitem', { name: 'Link' }).click();
+  await expect(page.getByRole('textbox', { name: 'Link' })).toHaveValue(page.url());
+  await page.keyboard.press('Escape');
+
+  await desk.type('round trip', '7');
+  await preVote.selectOption('false');
+  await button('Other questions').click();
+  const [chooser] = await Promise.all([page.waitForEvent('filechooser'), page.getByText('Open a question file…').click()]);
+  await chooser.setFiles({ name: 'saved.json', mimeType: 'application/json', buffer });
+  await expect(roundTrip).toHaveValue('150 ms');
+  await expect(preVote).toHaveValue('true');
+  await button('Leave').click();
+  await expect(playground.node('S5')).toBeVisible();
+});

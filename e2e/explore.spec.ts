@@ -96,6 +96,8 @@ test.use({ viewport: { width: 1440, height: 900 } });
 test('Explore leads to the lessons and to the known bugs, and back to the run', async ({ page }) => {
   const visitor = await Visitor.arrive(page);
   await follow(visitor, ['lessons', 'knownBugs']);
+  await visitor.press('All sections');
+  await expect(entry(page, 'lessons')).toBeVisible();
   await visitor.press('Back to your run');
   await expect(visitor.button('Start')).toBeVisible();
 });
@@ -120,6 +122,25 @@ test.describe('Explore', { tag: '@full' }, () => {
     await visitor.press(/^The raftos lab/);
     await expect(visitor.playground.node('S3')).toBeVisible();
     await expect(visitor.playground.node('S4')).toBeHidden();
+  });
+
+  test('the text gets larger, and a phone finds a lesson', async ({ page }) => {
+    const visitor = await Visitor.arrive(page);
+    await visitor.open('Explore');
+    const height = async () => (await visitor.button('Text size').boundingBox())?.height ?? 0;
+    const before = await height();
+    await visitor.press('Text size');
+    await page.getByRole('menu').getByText('150 %').click();
+    await expect.poll(height).toBeGreaterThan(1.4 * before);
+
+    await page.setViewportSize({ width: 390, height: 844 });
+    await visitor.press('Find anything', page.getByRole('main'));
+    await page.getByRole('combobox').fill('lesson a write');
+    await page
+      .getByRole('option', { name: /lesson.*A write/i })
+      .first()
+      .click();
+    await expect(page).toHaveURL(/#lesson=a-write/);
   });
 
   test('a paused run and Continue are mentioned only when there is one, and at most 40 controls are visible', async ({ page }) => {

@@ -37,12 +37,17 @@ test('fuzzing finds a known bug, and its run opens with the mistake, without it,
   const button = (name: string | RegExp) => panel.getByRole('button', { name });
 
   await panel.getByRole('radio', { name: 'Plain Raft' }).click();
+  await panel.getByLabel('freezes').uncheck();
   await button('Start the fuzz test').click();
   await expect(panel.getByRole('row', { name: /^Scripts/ })).toBeVisible();
   await button('Cancel').click();
   await expect(panel.getByRole('heading')).toHaveText(/^Cancelled after \d+ runs?\. None had failed\.$/);
+  await expect(panel.getByRole('code')).toContainText('--faults crashes,partitions,');
+  await button('Test again').click();
+  await button('Cancel').click();
 
   await button('Change').click();
+  await panel.getByLabel('freezes').check();
   await panel.getByRole('radio', { name: 'A known bug' }).click();
   await panel.getByLabel('Bug').selectOption('votes-blindly');
   await button('Start the fuzz test').click();
@@ -64,6 +69,16 @@ test('fuzzing finds a known bug, and its run opens with the mistake, without it,
   await button('Keep').click();
   const [download] = await Promise.all([page.waitForEvent('download'), page.getByRole('menuitem', { name: /scenario/ }).click()]);
   expect(JSON.parse(readFileSync(await download.path(), 'utf8'))).toMatchObject({ cluster: { bugs: ['votes-blindly'] } });
+  await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
+  const copied = () => page.evaluate(() => navigator.clipboard.readText());
+  for (const [name, text] of [
+    ['Copy as a Playwright test', /test\(.*votes-blindly/s],
+    ['Copy a link', /^http.*#/],
+  ] as const) {
+    await button('Keep').click();
+    await page.getByRole('menuitem', { name }).click();
+    await expect.poll(copied).toMatch(text);
+  }
 
   await button('Compare both').click();
   await expect(page.getByTestId('invariants-pill')).toHaveText([/Leader Completeness/, /hold|5\/5/]);
@@ -71,6 +86,8 @@ test('fuzzing finds a known bug, and its run opens with the mistake, without it,
   await button('Back to my run').click();
   await expect(page.getByRole('button', { name: /^bug on: / })).toBeHidden();
   expect(await playground.nodes()).toHaveLength(5);
+  await page.goto(await copied());
+  await expect(pill).toContainText('Leader Completeness');
 });
 
 /** A fuzzing round's budget, enough to find the broken line. It counts events, so it doesn't depend on the machine's speed. */
@@ -89,6 +106,11 @@ test('the background fuzzer names the broken line, and says when it is fixed', {
   expect(await desk.playground.nodes()).toHaveLength(5);
 
   await alarm.click();
+  await expect(page.getByTestId('invariants-pill')).toContainText('Leader Completeness');
+  await button('Close').click();
+  await expect(column).toBeHidden();
+  await expect(desk.playground.node('S5')).toBeVisible();
+  await status.getByRole('button').click();
   await expect(column).toContainText(`Your line ${builtInRaftLineOf('isFree && isUpToDate')} did it.`);
   await expect(desk.text.locator('.cm-tone-blamed').first()).toContainText('isFree && true');
   await expect(page.getByTestId('invariants-pill')).toContainText('Leader Completeness');
