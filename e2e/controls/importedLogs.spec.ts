@@ -109,10 +109,12 @@ test('the timeline of logs selects events, zooms and pans, and shows another clu
   await page.mouse.up();
   await expect(selectedLine(page)).toContainText('term=15');
   await expectTermAt(right, 17);
-  await timeline.press('0');
-  await expectTermAt(middle, 11);
-  await page.mouse.wheel(0, -330);
+  // The wheel takes effect asynchronously, and a click before that moves the view. So each attempt starts from the whole run.
   await expect(async () => {
+    await timeline.press('0');
+    await expectTermAt(middle, 11);
+    await page.mouse.wheel(0, -330);
+    await page.evaluate(() => new Promise((resolve) => void requestAnimationFrame(() => requestAnimationFrame(resolve))));
     await page.mouse.click(right, y);
     expect(await selectedLine(page).textContent()).toContain('term=13');
   }).toPass();
