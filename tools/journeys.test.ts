@@ -20,6 +20,18 @@ const onlyFull: Record<string, readonly string[]> = {
   'they don’t fit into the processor time of the quick tier': ['clip', 'walk', 'hostile', 'mitLab', 'unequalNodes', 'diskFaults'],
   'Back and Forward have their quick journey in history.spec.ts': ['navigation', 'slowNetwork'],
   'the recorder has its quick journey in recorder.spec.ts': ['recorderTools', 'generatedTests'],
+  'they add the rarer controls of features that have their own spec files': [
+    'controls/editor',
+    'controls/errorPanel',
+    'controls/importedLogs',
+    'controls/panels',
+    'controls/recorder',
+    'controls/runSettings',
+    'controls/share',
+    'controls/shortcuts',
+    'controls/teaching',
+    'controls/timeBar',
+  ],
   'most quick journeys have reduced motion': ['reducedMotion'],
   'they test the tests and the benchmark': ['fixtures', 'bench'],
   'the page is in English, and the translation is a pseudo-language': ['i18n'],
@@ -87,6 +99,5 @@ it(`at most ${MOST_QUICK} browser tests have no @full tag`, () => {
 
 it('every spec file has a quick-tier test, or is listed in onlyFull', () => {
   const without = quickByFile.filter(({ quick }) => quick === 0).map(({ name }) => name);
-  // The files in controls/ add the rarer controls of features whose quick-tier tests are elsewhere.
-  expect(without.filter((name) => !name.startsWith('controls/')).toSorted()).toEqual(Object.values(onlyFull).flat().toSorted());
+  expect(without.toSorted()).toEqual(Object.values(onlyFull).flat().toSorted());
 });
