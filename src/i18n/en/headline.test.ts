@@ -107,6 +107,16 @@ describe('the headline with a leader', () => {
     );
   });
 
+  it('doesn’t blame missing replies when the user’s leader has them and doesn’t commit', () => {
+    const copies = { entries: makeEntries([1, 4, 4]), durableIndex: 3 };
+    const withReplies = (...from: string[]) => {
+      const progress = Object.fromEntries(from.map((id) => [id, makeProgress(4, 3)]));
+      return text({ ...five({ S1: copies, S2: copies, S5: { ...leader, ...copies, progress } }), hasCode: true });
+    };
+    expect(withReplies('S1')).toContain('Entry 3 needs 1 more confirmed copy to commit.');
+    expect(withReplies('S1', 'S2')).toContain('The leader counts a majority for entry 3, but hasn’t committed it.');
+  });
+
   it('says who is down, who is cut off and who is behind', () => {
     expect(text(five({ S5: leader, S1: { status: 'down' } }))).toContain('S1 is down. All nodes that are up');
     expect(text(five({ S5: leader }, { cuts: cutOff(['S3']) }))).toContain('S5 can’t reach S3.');

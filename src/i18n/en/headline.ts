@@ -380,12 +380,15 @@ function logState(log: ReplicationStatus): RichText {
     case 'ownTerm':
       return say`Entries from older terms are committed together with the first one from ${term(log.term)}.`;
     case 'copies': {
+      if (log.missing === 0 && log.isLeadersCount)
+        return say`The leader counts a majority for ${entry(log.of ?? log.last - log.waiting + 1)}, but hasn’t committed it.`;
       if (log.missing === 0) return say`Enough disks have the next entry, but the leader hasn’t heard yet.`;
       const what =
         log.of || log.waiting === 1
           ? say`Entry ${index(log.of ?? log.last)} needs`
           : say`${countWithNoun(log.waiting, 'entry', 'entries')} need`;
-      return say`${what} ${countWithNoun(log.missing, 'more copy', 'more copies')} to commit.${log.of ? ' Older entries wait.' : ''}`;
+      const more = log.isLeadersCount ? 'more confirmed' : 'more';
+      return say`${what} ${countWithNoun(log.missing, `${more} copy`, `${more} copies`)} to commit.${log.of ? ' Older entries wait.' : ''}`;
     }
     case 'empty':
       return say`The log is empty until a client writes something.`;
@@ -410,7 +413,9 @@ function electionDetail({ next, absent, hopeless, replaced, hasOneWayCut }: Elec
   const odd = hopeless === null ? [] : [say`${node(hopeless)} ${cannotReach(hasOneWayCut)} a majority, so it can’t win.`];
   for (const old of replaced) odd.push(say`${node(old.node)} still thinks it leads ${term(old.term)}.`);
   const sentences = joinTexts([odd.length < 2 ? describeUnavailable(absent) : [], ...odd]);
-  return sentences.length > 0 ? sentences : say`A node votes once a term, and only if the candidate’s log is at least as new as its own.`;
+  return sentences.length > 0
+    ? sentences
+    : say`A node may vote once a term, and only if the candidate’s log is at least as new as its own.`;
 }
 
 function noElectionDetail(detail: NoLeaderHeadlineDetail): RichText {

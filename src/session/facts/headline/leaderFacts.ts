@@ -59,8 +59,16 @@ export type ReplicationStatus =
   /**
    * `waiting` entries up to index `last` need `missing` more copies. If that is 0, the leader is only waiting for acknowledgements.
    * `of` is the entry whose copies count, if entries from older terms are waiting for it.
+   * With `isLeadersCount`, only the copies that the leader knows of count, so 0 means that it could commit and doesn't.
    */
-  | { readonly kind: 'copies'; readonly last: LogIndex; readonly waiting: number; readonly missing: number; readonly of?: LogIndex }
+  | {
+      readonly kind: 'copies';
+      readonly last: LogIndex;
+      readonly waiting: number;
+      readonly missing: number;
+      readonly of?: LogIndex;
+      readonly isLeadersCount: boolean;
+    }
   | { readonly kind: 'empty' }
   /** Raft's guarantees do not apply to this run, so it is only known that the nodes in `by` consider the log committed up to `commit`. */
   | { readonly kind: 'believed'; readonly commit: LogIndex; readonly by: readonly NodeId[]; readonly everybody: boolean }
@@ -199,11 +207,12 @@ function snapshotTransferStatus(frame: Frame, leader: NodeFrame): SnapshotTransf
 function replicationStatus(frame: Frame, leader: NodeFrame): ReplicationStatus {
   const commit = highestCommittedIndex(frame);
   // Without Raft's guarantees, entries with the same term may differ, so use the leader's count rather than comparing disks.
-  const need = findCommitBlocker(frame, raftGuaranteesApply(frame) ? 'disks' : 'leader');
+  const isLeadersCount = !raftGuaranteesApply(frame);
+  const need = findCommitBlocker(frame, isLeadersCount ? 'leader' : 'disks');
   if (need.kind === 'ownTerm') return { kind: 'ownTerm', term: need.term };
   if (need.kind === 'copies') {
     const last = lastLogIndex(leader);
-    return { ...need, last, waiting: last - commit };
+    return { ...need, last, waiting: last - commit, isLeadersCount };
   }
   if (commit === 0) return { kind: 'empty' };
   const by = nodesAtHighestCommit(frame);

@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import { chooseByTestTier } from '../../sweep.ts';
 import { playAnyControls } from './anyControl.testkit.ts';
+import { bugZoo } from '../../../bugs/zoo.ts';
 
 const seeds = Array.from({ length: chooseByTestTier(4, 60) }, (_, i) => i + 1);
 
@@ -22,4 +23,11 @@ it.each([1212, 1253, 3020, ...seeds.slice(0, 20)])('the narration of run %i is t
 
 it.each(seeds.slice(0, 20))('the narration of run %i is true while single links lose every message', async (seed) => {
   expect((await playAnyControls(seed, 'links')).untrue).toEqual([]);
+});
+
+// The checks count majorities as Raft does, whereas with `half-is-enough` the narration follows the bug.
+const bugs = bugZoo.filter(({ name }) => name !== 'half-is-enough');
+
+it.each(chooseByTestTier(bugs.slice(0, 1), bugs))('the narration is true with the bug $name', async ({ name, number }) => {
+  expect((await playAnyControls(number, 'settings', [name])).untrue).toEqual([]);
 });

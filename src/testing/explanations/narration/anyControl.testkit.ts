@@ -76,17 +76,19 @@ function chooseLinkLoss({ nodes }: Witness, pick: PickOne): RunCommand {
 
 /**
  * Plays one run, and returns each false or unknown sentence with its context. `settings` varies options and adds rare commands, and
- * `stalls` also makes nodes wait for their slow disks. `links` is like `settings`, but also gives single links total loss.
+ * `stalls` also makes nodes wait for their slow disks. `links` is like `settings`, but also gives single links total loss. With `bugs`, the
+ * run ends at the first violation.
  */
 export async function playAnyControls(
   seed: number,
   variety: 'faults' | 'settings' | 'stalls' | 'links',
+  bugs: readonly string[] = [],
 ): Promise<{ untrue: string[]; simulation: Simulation }> {
   const variesSettings = variety !== 'faults';
   const prng = createPrng(seed);
   const pick: PickOne = (items) => assertDefined(items[nextIntBelow(prng, items.length)], 'an item');
   const cluster = emptyClusterSetup(pick([2, 3, 4, 5, 5]), variesSettings ? chooseOptions(pick) : {});
-  const player = await Player.start({ seed, cluster }, 0);
+  const player = await Player.start({ seed, cluster: { ...cluster, bugs } }, 0);
   const run = new Witness(player.page.engine.simulation);
   const found: string[] = [];
   const chooseSetting = () =>
@@ -101,7 +103,8 @@ export async function playAnyControls(
       await player.wait(1 + nextIntBelow(prng, longestWait));
       const { text, time } = player;
       const narration = `${text.title} ${text.body}`.trim();
-      const untrue = [...untrueSentences(run, narration, new Set()), ...untrueRows(run, text.writes)];
+      if (bugs.length > 0 && narration.includes('was violated')) return { untrue: found, simulation: run.simulation };
+      const untrue = [...untrueSentences(run, narration, new Set()), ...(bugs.length === 0 ? untrueRows(run, text.writes) : text.writes)];
       found.push(...untrue.map((sentence) => `${sentence} (at ${time} ms, after ${JSON.stringify(command)}: ${narration})`));
     }
   }

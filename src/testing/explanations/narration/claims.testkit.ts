@@ -207,7 +207,7 @@ const clusterClaims: Readonly<Record<string, Check>> = {
   '@ can’t (reach|get replies from) a majority, so it can’t win.': (run, id, verb) =>
     cannotWin(run, id) && !run.isQuorum(id, contactsOf(run, id, verb)),
   '@ (?:is|are) in term # already.': (run, list, term) => ids(list).every((id) => termOf(run, id) === count(term)),
-  'A node votes once a term, and only if the candidate’s log is at least as new as its own.': () => true,
+  'A node may vote once a term, and only if the candidate’s log is at least as new as its own.': () => true,
   'The followers hear no leader.': (run) => inRole(run, 'leader').every((id) => !canCommit(run, id)),
   '@ will (?:time out first(?: and try again)?|try to lead next).': (run, id) => run.expectNextTimeout(id),
   '@ will time out first and ask for votes in term #.': (run, id, term) => run.expectNextTimeout(id) && count(term) === termOf(run, id) + 1,
@@ -330,11 +330,39 @@ const settingClaims: Readonly<Record<string, Check>> = {
   'They try again when a timer runs out.': () => true,
 };
 
-/** Counts the disks that the leader's entry lacks for a majority, in the set of voters that lacks the most. */
+const highestCommitIndex = (run: Witness) => Math.max(...run.nodes.map(({ node, disk }) => node?.commitIndex ?? disk.log.snapshotIndex));
+const thinksCommitted = (run: Witness, id: string, index: string) => run.node(id).node?.commitIndex === count(index);
+
+/** The sentences that take a bug. They report what nodes believe. */
+const bugClaims: Readonly<Record<string, Check>> = {
+  '@ thinks? everything up to entry # is committed.': (run, list, index) => ids(list).every((id) => thinksCommitted(run, id, index)),
+  'All nodes that are up think the log is committed up to entry #.': (run, index) =>
+    inStatus(run, 'up').every((id) => thinksCommitted(run, id, index)),
+  'Everything up to entry # was thought to be committed.': (run, index) => run.committed.length >= count(index),
+  'Entry # needs # more confirmed cop(?:y|ies) to commit.': (run, index, copies) =>
+    missingConfirmations(run, count(index)) === count(copies),
+  '# entries need # more confirmed cop(?:y|ies) to commit.': (run, entries, copies) =>
+    missingConfirmations(run, highestCommitIndex(run) + count(entries)) >= count(copies),
+  'The leader counts a majority for entry #, but hasn’t committed it.': (run, index) =>
+    missingConfirmations(run, count(index)) === 0 && leaderState(run).commitIndex < count(index),
+  'Only what they saved on disk is left.': (run) => run.nodes.every(({ id }) => isDown(run, id)),
+};
+
+function missingConfirmations(run: Witness, index: number): number {
+  const { id: leader, durableIndex, progress } = leaderState(run);
+  return missingFromMajority(run, (id) => (id === leader ? durableIndex : (progress[id]?.matchIndex ?? 0)) >= index);
+}
+
+/** Counts the leader's voters that are missing from a majority, in the set of voters that lacks the most. */
+function missingFromMajority(run: Witness, counts: (id: string) => boolean): number {
+  return Math.max(0, ...run.voterSetsOf(newestLeader(run)).map((voters) => majorityOf(voters) - voters.filter(counts).length));
+}
+
+/** Counts the disks that the leader's entry lacks for a majority. */
 function missingCopies(run: Witness, index: number): number {
   const leader = newestLeader(run);
   const hasIt = (id: string) => run.wholeLog(run.node(id).disk.log)[index - 1]?.term === run.logOf(leader)[index - 1]?.term;
-  return Math.max(0, ...run.voterSetsOf(leader).map((voters) => majorityOf(voters) - voters.filter(hasIt).length));
+  return missingFromMajority(run, hasIt);
 }
 
 /** The rows of *Your writes*, without the name of the write. */
@@ -363,7 +391,7 @@ function compile<T>(claims: Readonly<Record<string, T>>): (text: string) => { pa
   };
 }
 
-const matchSentence = compile({ ...outcomeClaims, ...clusterClaims, ...menuClaims, ...settingClaims });
+const matchSentence = compile({ ...outcomeClaims, ...clusterClaims, ...menuClaims, ...settingClaims, ...bugClaims });
 const matchRow = compile(rowClaims);
 
 /** Returns the sentences of `text` that are false or unknown, and earlier predictions that failed. Adds the patterns that occurred to `seen`. */
