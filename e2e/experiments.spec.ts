@@ -254,18 +254,19 @@ test('a changed question is shown as a table, linked, saved and opened again', {
   await page.keyboard.press('Escape');
   const buffer = await desk.save('This question');
   await button('Save or share').click();
-  await expect(page.getByRole('menuitem', { name: 'This question' })).toContainText('Choose TiKV again');
   await page.getByRole('menuitem', { name: 'Link' }).click();
   await expect(page.getByRole('textbox', { name: 'Link' })).toHaveValue(page.url());
   await page.keyboard.press('Escape');
 
   await desk.type('round trip', '7');
   await preVote.selectOption('false');
+  await page.getByRole('combobox', { name: 'system' }).selectOption('Vault');
   await button('Other questions').click();
   const [chooser] = await Promise.all([page.waitForEvent('filechooser'), page.getByText('Open a question file…').click()]);
   await chooser.setFiles({ name: 'saved.json', mimeType: 'application/json', buffer });
   await expect(roundTrip).toHaveValue('150 ms');
   await expect(preVote).toHaveValue('true');
+  await expect(page.getByRole('combobox', { name: 'system' })).toHaveValue('TiKV');
   await button('Leave').click();
   await expect(playground.node('S5')).toBeVisible();
 });

@@ -33,6 +33,7 @@ import {
   readSettingValue,
   parseSettingText,
 } from './experimentSettings.ts';
+import { MODELLED_RAFT_SYSTEMS, type ModelledRaftSystem } from './systems.ts';
 
 const CLUSTER_SETTINGS: readonly ExperimentSettingName[] = [
   'nodes',
@@ -124,6 +125,8 @@ export interface ExperimentDefinition {
   readonly times: number;
   readonly seed: number;
   readonly advice: ExperimentAdviceMethod;
+  /** The real system to model, unless the user chooses otherwise. */
+  readonly system: ModelledRaftSystem | null;
   readonly scale: 'linear' | 'log';
   /** Sentences that tell the user what the experiment's model leaves out. */
   readonly leavesOut: readonly string[];
@@ -151,6 +154,7 @@ const KEYS = ['version', 'name', 'description', 'measure', 'fields', 'given', 'v
   'times',
   'seed',
   'advice',
+  'system',
   'scale',
   'leavesOut',
 ]);
@@ -202,6 +206,8 @@ export function readExperimentDefinition(value: Json): ExperimentDefinition {
     );
   if (document.has('atMost') && varies.join() !== 'timeoutMs')
     throwUnexpectedValue(document.at('atMost'), '"vary" to have "timeoutMs" and nothing else', formatQuotedList(varies) || '"columns"');
+  if (document.has('system') && advised !== 'timeoutMs')
+    throwUnexpectedValue(document.at('system'), 'the advice "timeout" or "fewElections" with a system', `"${advice}"`);
   return {
     name: readNonBlankText(document.at('name'), 'a name', 200),
     description: readOptional<string | null>(document.at('description'), null, (at) => readNonBlankText(at, 'a description', 1000)),
@@ -218,6 +224,7 @@ export function readExperimentDefinition(value: Json): ExperimentDefinition {
     times: readOptional(document.at('times'), 1000, (at) => readInteger(at, 'a count', TRIAL_COUNT_RANGE)),
     seed: readOptional(document.at('seed'), 1, (at) => readInteger(at, 'a seed', { low: 0, high: MAX_SCENARIO_NUMERIC_VALUE })),
     advice,
+    system: readOptional(document.at('system'), null, (at) => readEnum(at, MODELLED_RAFT_SYSTEMS)),
     scale: readOptional(document.at('scale'), 'linear', (at) => readEnum(at, ['linear', 'log'])),
     leavesOut: readOptional(document.at('leavesOut'), [], (at) =>
       readList(at, 'a list of sentences', 8).map((each) => readNonBlankText(each, 'a sentence', 300)),

@@ -192,3 +192,13 @@ describe('experiment', () => {
     expect(out).toBe((await call(...args)).out);
   });
 });
+
+it('writes the fields, trials and system into the file of --source, which then gives the same result', async () => {
+  const choices = ['election-timeout', 'roundTripMs=3', '--trials', '3', '--for', 'Consul'];
+  const file = join(folder, 'consul.json');
+  writeFileSync(file, (await call(...choices, '--source')).out);
+  expect(JSON.parse(readFileSync(file, 'utf8'))).toMatchObject({ system: 'Consul', times: 3 });
+  expect((await call(file, '--csv')).out).toBe((await call(...choices, '--csv')).out);
+  expect((await call(file)).out).toContain('  system: Consul\n');
+  expect(JSON.parse((await call(file, '--for', 'etcd', '--json')).out)).toMatchObject({ system: 'etcd' });
+});

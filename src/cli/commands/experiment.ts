@@ -10,7 +10,9 @@ import {
   decodeExperiment,
   TRIAL_COUNT_RANGE,
   parseExperimentFieldInput,
+  parseExperimentJson,
 } from '../../experiments/experimentDefinition.ts';
+import { formatExperimentFile } from '../../experiments/experimentFile.ts';
 import { experimentSettingNames, type PartialExperimentSettings } from '../../experiments/experimentSettings.ts';
 import { buildAdvisedConfigSnippet } from '../../experiments/systemConfig.ts';
 import { MODELLED_RAFT_SYSTEMS } from '../../experiments/systems.ts';
@@ -42,7 +44,7 @@ const OPTIONS = {
   json: { help: 'Print the advice and each column’s statistics, such as its median, as JSON' },
   csv: { help: 'Print every trial as CSV' },
   play: { value: 'COLUMN:TRIAL', help: 'Print one trial as a scenario, which the page opens' },
-  source: { help: 'Print the experiment’s file, as a start for your own' },
+  source: { help: 'Print the experiment’s file with your settings, as a start for your own' },
   trials: { value: 'N', alias: 'times', parse: integerParser(1, TRIAL_COUNT_RANGE.high), help: 'Run N trials for each column' },
   threads: { value: 'N', parse: integerParser(1, 64), help: 'Use N threads' },
   list: { help: 'List the bundled experiments and their fields' },
@@ -80,18 +82,19 @@ export const experimentCommand = defineCommand(
     const source = await readFileOrExample(name, 'experiment', () => Object.keys(builtInExperimentJson).map((id) => ({ id })));
     const text = typeof source === 'string' ? source : `${JSON.stringify(builtInExperimentJson[source.id], null, 2)}\n`;
     const experiment = parseExperimentFile(name, text);
-    if (options.source) return done(text);
-    const system = options.for ?? null;
+    const system = options.for ?? experiment.system;
     if (system !== null && !recommendsElectionTimeout(experiment))
       throw new UsageError('--for needs an experiment that advises a timeout, such as election-timeout.');
     const typed = fieldValues(experiment, assignments);
     const plan = planExperiment({ ...experiment, times: options.trials ?? experiment.times }, typed, system);
+    const isChanged = assignments.length > 0 || options.for !== undefined || options.trials !== undefined;
+    if (options.source) return done(isChanged ? formatExperimentFile(parseExperimentJson(text), plan) : text);
     if (options.play !== undefined) return done(trialAsScenario(plan, options.play));
     const trials = await runTrialsOnThreads(plan, terminal, options.threads);
     if (options.csv) return done(formatCsv(words.dotTable(plan, trials)));
     const result = summarizeTrials(plan, trials);
     if (options.json) return done(formatExperimentResultJson(plan, result));
-    return system === null
+    return options.for === undefined
       ? done(formatExperimentReport(plan, result, typed, terminal.style))
       : printAdvisedSettings(plan, result, typed, terminal);
   },

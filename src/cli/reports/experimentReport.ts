@@ -96,7 +96,7 @@ export function formatExperimentReport(
   );
   const { axis, dot, dots } = words.measures[measure];
   const parts = [
-    [name, ...inputLines(plan, typed)],
+    [name, ...(plan.system === null ? [] : [`  system: ${plan.system}`]), ...inputLines(plan, typed)],
     adviceLines(plan, result),
     [`${axis}, in ${formatWithCommas(times)} ${times === 1 ? dot : dots} each:`, ...table],
     result.advice.kind === 'noMajority' ? [] : hopeless,

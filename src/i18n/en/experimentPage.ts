@@ -147,7 +147,6 @@ export const experimentPageWords = {
     svg: { label: 'SVG', detail: 'The plot, for a paper' },
     png: { label: 'PNG', detail: 'The plot, for a slide or a chat' },
     json: { label: 'This question', detail: 'A file to change, and to open here again' },
-    withoutSystem: (system: string) => `A file to change. Choose ${system} again after opening it`,
     incomplete: 'Wait for all runs',
     invalid: 'Correct the marked field first',
     failed: (reason: string) => `The picture couldn’t be made: ${reason}.`,

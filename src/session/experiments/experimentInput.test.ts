@@ -188,3 +188,18 @@ describe('a prefilled experiment', () => {
     for (const [, source] of asked) expect(Object.keys(builtInExperimentJson)).toContain(source);
   });
 });
+
+describe('the system in an experiment’s file', () => {
+  const document = { ...own, vary: { timeoutMs: [500, 1000] }, advice: 'timeout', system: 'TiKV' };
+
+  it('is chosen at first, and a link keeps the user’s later choice', () => {
+    const { system, ...withoutSystem } = createExperimentInput(document);
+    expect(system).toBe('TiKV');
+    expect(parseExperimentHash(experimentHash(withoutSystem)).system).toBeUndefined();
+    expect(parseExperimentHash(experimentHash({ ...withoutSystem, system: 'etcd' })).system).toBe('etcd');
+  });
+
+  it('is rejected where it would have no effect', () => {
+    expect(() => createExperimentInput({ ...document, advice: 'best' })).toThrow(/"timeout" or "fewElections"/);
+  });
+});

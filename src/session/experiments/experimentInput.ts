@@ -35,7 +35,7 @@ export interface ExperimentInput {
   readonly origins: Partial<Record<ExperimentSettingName, ExperimentValueOrigin>> | null;
   /** The trial that the user has selected in the plot, if any. */
   readonly trial: TrialId | null;
-  /** The real system to model: the user's choice, or the system that wrote the imported logs. */
+  /** The real system to model: the user's choice, the file's, or the system that wrote the imported logs. */
   readonly system?: ModelledRaftSystem;
   /** The user's values from earlier experiments, including settings for which this experiment has no field. */
   readonly carried?: Pick<ExperimentInput, 'values' | 'origins'>;
@@ -56,7 +56,7 @@ export function createExperimentInput(source: Json): ExperimentInput {
     typeof source === 'string'
       ? assertDefined(builtInExperiment(readEnum({ path: 'question', value: source }, Object.keys(builtInExperimentJson))), 'the question')
       : readExperimentDefinition(source);
-  return { source, question, values: {}, origins: null, trial: null };
+  return { source, question, values: {}, origins: null, trial: null, ...(question.system && { system: question.system }) };
 }
 
 /**
@@ -149,7 +149,9 @@ export function parseExperimentHash(hash: string): ExperimentInput {
 function readInputV1(place: JsonValueWithPath): ExperimentInput {
   const { at } = readTuple(place, 'a question', 6);
   const system = readNullable(at(5, 'system'), (name) => readEnum(name, MODELLED_RAFT_SYSTEMS));
-  const input = { ...createExperimentInput(at(0, 'question').value ?? null), ...(system && { system }) };
+  // The link's system replaces the file's, also if it is none.
+  const { source, question: definition } = createExperimentInput(at(0, 'question').value ?? null);
+  const input = { source, question: definition, ...(system && { system }) };
   const values = readExperimentFieldValues(input.question, at(1, 'fields'));
   const { columns, question } = planExperimentWithinLimit({ ...input, values });
   const trial = readNullable(at(2, 'dot'), (given) => {

@@ -93,8 +93,7 @@ export function ExportButtons({ form }: { form: PlotChartType }) {
   const [open, setOpen] = useState<'flags' | { readonly link: string } | null>(null);
   const isComplete = useExperiment(({ count }) => count === 'complete' || count === 'stopped');
   const hasFlags = useExperiment(({ plan }) => recommendsElectionTimeout(plan.question));
-  const chosenSystem = useExperiment(({ plan }) => plan.system);
-  const system = chosenSystem ?? 'etcd';
+  const system = useExperiment(({ plan }) => plan.system) ?? 'etcd';
   const isInvalid = useExperiment(({ invalid }) => invalid.length > 0);
   const close = (): void => setOpen(null);
   return (
@@ -110,7 +109,6 @@ export function ExportButtons({ form }: { form: PlotChartType }) {
         entries={[
           ...RESULT_EXPORT_FORMATS.map((format) => ({
             ...words.save[format],
-            ...(format === 'json' && chosenSystem !== null && { detail: words.save.withoutSystem(chosenSystem) }),
             disabledReason: isInvalid ? words.save.invalid : isComplete || format === 'json' ? null : words.save.incomplete,
             run: () =>
               void downloadExperimentResult(format, form, words).catch((error: unknown) =>

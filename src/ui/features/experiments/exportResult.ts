@@ -5,7 +5,7 @@
 import { builtInExperimentJson } from '../../../experiments/builtInExperiments.ts';
 import { embedRunInPng } from '../../../session/links/runInImage.ts';
 import { experimentLink } from '../../../session/experiments/experimentInput.ts';
-import type { Json } from '../../../trace/scenario.ts';
+import { formatExperimentFile } from '../../../experiments/experimentFile.ts';
 import type { CatalogueChunkWords } from '../../../i18n/catalogue.ts';
 import { runFileName, downloadBlob, downloadTextFile } from '../../state/files.ts';
 import { type ExperimentState, experimentStore } from '../../state/experiments/experimentStore.ts';
@@ -31,7 +31,11 @@ export async function downloadExperimentResult(
   const state = experimentStore.getState();
   const { input, plan, columns, answer } = state;
   const name = runFileName(input.question.name, input.question.seed, format).replace('.raft.', format === 'json' ? '.question.' : '.');
-  if (format === 'json') return downloadTextFile(`${JSON.stringify(experimentDocument(state), null, 2)}\n`, name, 'application/json');
+  if (format === 'json') {
+    const source = typeof input.source === 'string' ? builtInExperimentJson[input.source] : input.source;
+    // The plan may have fewer trials than the file asks for.
+    return downloadTextFile(formatExperimentFile(source, { ...plan, question: input.question }), name, 'application/json');
+  }
   if (format === 'csv') {
     const { formatCsv } = await import('../../../session/homework/submissions.ts');
     return downloadTextFile(formatCsv(words.dotTable(plan, columns.flat())), name, 'text/csv');
@@ -54,16 +58,6 @@ export async function downloadExperimentResult(
   const drawn = await new Promise<Blob | null>((done) => canvas.toBlob(done, 'image/png'));
   if (drawn === null) throw new Error('the browser has no room for it');
   return downloadBlob(new Blob([embedRunInPng(new Uint8Array(await drawn.arrayBuffer()), link, headline)], { type: 'image/png' }), name);
-}
-
-/** Returns the experiment's JSON document with the user's values in its fields. */
-function experimentDocument({ input: { source }, plan }: ExperimentState): unknown {
-  const document = (typeof source === 'string' ? builtInExperimentJson[source] : source) as {
-    fields?: Record<string, Record<string, Json>>;
-  };
-  const values: Readonly<Record<string, unknown>> = plan.values;
-  const fields = Object.entries(document.fields ?? {}).map(([name, field]) => [name, { ...field, value: values[name] }] as const);
-  return { ...document, fields: Object.fromEntries(fields) };
 }
 
 /**
