@@ -332,6 +332,17 @@ it.each([
   expect([status, stderr.trim()]).toEqual([0, warning]);
 });
 
+it('warns of a chapter’s link to an entry that doesn’t exist yet when the chapter ends', async () => {
+  const look = [{ text: 'the no-op', entry: { node: 'S1', index: 1 } }];
+  const chapters = [
+    { name: 'A', text: 'One.', until: { step: 1 }, look },
+    { name: 'B', text: 'Two.', look },
+  ];
+  const steps = [{ campaign: 'S1' }, { settle: true }];
+  const { status, stderr } = await scenario([fileOf({ ...head, cluster: { nodes: ['S1', 'S2'] }, steps, chapters })]);
+  expect([status, stderr.trim()]).toEqual([0, 'warning: “the no-op” links to entry 1 of S1, which isn’t there when the chapter “A” ends']);
+});
+
 it('says that a lesson file isn’t a scenario', async () => {
   expect((await scenario([join(root, 'src/scenarios/lessons/04-a-write.json')])).stderr).toContain('found a lesson');
 });

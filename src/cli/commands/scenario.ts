@@ -104,7 +104,7 @@ async function runAndReport(scenario: Scenario, options: OptionValues<typeof OPT
   );
   if (full && trace === undefined) printError('note: --full says what the lines of --trace carry; without --trace it changes nothing');
   if (isJson) for (const line of formatScenarioProblems(scenario, outcome)) printError(line);
-  for (const warning of await findStoryWarnings(scenario.story, ends.chapters(), stepEnds)) printError(`warning: ${warning}`);
+  for (const warning of await findStoryWarnings(scenario.story, ends.chapters(), stepEnds, outcome.run)) printError(`warning: ${warning}`);
   if (!outcome.ok) return EXIT_CODES.failed;
   return outcome.undecided ? EXIT_CODES.undecided : EXIT_CODES.ok;
 }
