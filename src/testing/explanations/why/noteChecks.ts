@@ -154,7 +154,11 @@ const noteChecks: NoteChecks = {
     after.node.transfer?.target === target &&
     after.now.last(after.id) === lastLogIndex &&
     after.node.progress[target]?.matchIndex === matchIndex,
-  timeoutNowSent: ({ target, term }, { now, id, node }) => node.currentTerm === term && node.progress[target]?.matchIndex === now.last(id),
+  // The reply that completes the target's log can also commit the leader's removal, which clears its `progress`.
+  timeoutNowSent: ({ target, term }, after) =>
+    after.node.currentTerm === term &&
+    (after.node.role === 'leader' ? after.node.progress[target] : receivedMessage(after, 'AppendEntriesReply'))?.matchIndex ===
+      after.now.last(after.id),
   timeoutNowTaken: (_, after) => after.node.role === 'candidate' || alsoHasNote(after, 'becameLeader'),
   timeoutNowIgnored: ({ role, messageTerm, currentTerm }, { node }) =>
     node.role === role && node.currentTerm === currentTerm && messageTerm <= currentTerm,

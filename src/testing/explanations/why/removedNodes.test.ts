@@ -5,6 +5,9 @@ import { firstVisitSetup } from '../../../session/page/initialRun.ts';
 import { emptyClusterSetup } from '../../../trace/run.ts';
 import { Player } from '../narration/player.testkit.ts';
 import { ExplanationCoverage, findFalseClaimsInRun } from './checkRun.ts';
+import { runOfScenario } from './runs.ts';
+import { decodeScenario } from '../../../scenarios/decode/decode.ts';
+import transferUnknown from '../../../scenarios/library/transfer-unknown.json' with { type: 'json' };
 
 const cluster = emptyClusterSetup(3, { ...firstVisitSetup.cluster.options, membership: 'single' });
 const removal = { type: 'change', via: 'S2', voters: ['S2', 'S3'], learners: [] } as const;
@@ -43,4 +46,9 @@ it('counts on the election timer of a node whose removal isn’t committed', asy
   expect(player.page.state.events.some(({ node, notes }) => node === removed && notes.some(({ what }) => what === 'becameLeader'))).toBe(
     true,
   );
+});
+
+it('explains a leader that hands over and leaves in one event', () => {
+  const run = runOfScenario(decodeScenario(JSON.stringify(transferUnknown)));
+  expect(findFalseClaimsInRun(run, { nodesAndEntries: 1, dryRuns: 1 }, new ExplanationCoverage())).toEqual([]);
 });
