@@ -62,7 +62,7 @@ const ruleValueReaders: { readonly [R in keyof Rules]: RuleValueReader<R> } = {
     deletes: says === null || says > lastLogIndex ? null : { from: says, to: lastLogIndex },
   }),
   countsAck: ([askedTerm, currentTerm], says) => (says ? null : buildNumberComparison(askedTerm, currentTerm)),
-  countsAckAfterRejoin: ([replyRound, removedInRound], says) => (says ? null : buildNumberComparison(replyRound, removedInRound)),
+  countsAckAfterRejoin: (_, says) => (says ? null : { told: 'beforeRemoval' }),
   ackedIndex: ([proven], says) => (says === proven ? null : change(proven, says)),
   matchAfterAck: ([matchIndex, acked], says) =>
     says === matchIndex ? { left: acked, is: acked === matchIndex ? '=' : '≤', right: matchIndex } : change(matchIndex, says),
@@ -96,7 +96,7 @@ const ruleValueReaders: { readonly [R in keyof Rules]: RuleValueReader<R> } = {
   changeRests: (_, says) => (says ? { told: 'handingOver' } : null),
   isCaughtUp: ([matchIndex, target]) => buildNumberComparison(matchIndex, target),
   mayServeReads: ([commitTerm, currentTerm]) => sameTerm(commitTerm, currentTerm),
-  confirmsLeadership: ([round, confirmed]) => ({ left: round, is: round <= confirmed ? '≤' : '>', right: confirmed }),
+  confirmsLeadership: ([round, confirmed]) => ({ told: round <= confirmed ? 'confirmed' : 'unconfirmed' }),
   keepsLease: ([toldSuccessor]) => (toldSuccessor ? { told: 'handingOver' } : null),
   leaseMs: (_, says) => ({ ms: says }),
   isRepeated: ([seq, lastSeq], says) => (says ? buildNumberComparison(seq, lastSeq) : null),
