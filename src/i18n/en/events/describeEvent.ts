@@ -222,14 +222,18 @@ function buildEventSentence(event: TraceEvent): EventSentence {
             say`${node(message.message.to)} is frozen`,
           );
     case 'timer':
-      return note === null ? sentenceWithReason(say`${who}’s timer fires`, 'there is nothing to do') : describeNote(event, note);
+      return note === null
+        ? sentenceWithReason(say`${who}’s timer fires`, describeVisibleEffect(event, 'it') ?? 'there is nothing to do')
+        : describeNote(event, note);
     case 'disk':
       return note === null || note.what === 'durable'
         ? describeCompletedWrite(event, note?.values.lastIndex ?? 0)
         : describeNote(event, note);
     case 'deliver':
       if (note !== null) return describeNote(event, note);
-      return message === null ? eventSentence(say`${who} gets a message`) : describeIdleDelivery(message);
+      return message === null
+        ? eventSentence(say`${who} gets a message`)
+        : describeIdleDelivery(message, describeVisibleEffect(event, ', which'));
     case 'client':
       return event.client === undefined ? eventSentence('A client acts') : describeClientStep(event.client);
     default:
@@ -255,11 +259,18 @@ function describeCommandAndReaction(event: TraceEvent, note: Note | null): Event
 }
 
 /** Describes the delivery of a message that causes no decision, which is usually the reply to a heartbeat. */
-function describeIdleDelivery(envelope: Envelope): EventSentence {
+function describeIdleDelivery(envelope: Envelope, effect: string | null): EventSentence {
   const { message } = envelope;
-  return message.type === 'AppendEntriesReply' && message.success
+  return (message.type === 'AppendEntriesReply' && message.success) || message.type === 'PreVoteReply'
     ? eventSentence(say`${node(message.to)} gets ${messageWithSender(envelope)}`)
-    : eventSentence(say`${messageWithSender(envelope)} reaches ${node(message.to)} and changes nothing`);
+    : eventSentence(say`${messageWithSender(envelope)} reaches ${node(message.to)}${effect ?? ' and changes nothing'}`);
+}
+
+/** Says what an event without a note did, or returns null. User code can act in ways that no note describes, such as holding a pre-vote. */
+function describeVisibleEffect({ sent, persist }: TraceEvent, subject: string): string | null {
+  const count = sent.filter(({ copyOf }) => copyOf === null).length;
+  if (count > 0) return `${subject} sends ${countWithNoun(count, 'message')}`;
+  return persist.length > 0 ? `${subject} writes to its disk` : null;
 }
 
 function describeLostMessage(envelope: Envelope): EventSentence {

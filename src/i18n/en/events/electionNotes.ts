@@ -14,7 +14,6 @@ import {
   describeTimerFiring,
   eventHasNoteKind,
   describeVoteLogComparison,
-  NO_JOINT_MAJORITY_CLAUSE,
   formatQuorumCheck,
   describeMessageFromPeer,
   eventSentence,
@@ -36,10 +35,7 @@ const deviationVerbs = {
 
 export const electionSentences = {
   unlikePaper: ({ did, peer }, { who }) =>
-    eventSentence(
-      say`${who} ${peer === null ? '' : say`hears ${node(peer)} and `}${deviationVerbs[did]}`,
-      '. The correct rule says otherwise',
-    ),
+    eventSentence(say`${who} ${peer === null ? '' : say`hears ${node(peer)} and `}${deviationVerbs[did]}`, '. Figure 2 says otherwise'),
   electionStarted: ({ term: of }, context) => {
     const message = context.event.message?.message;
     const then = say`it becomes a candidate for ${term(of)} and votes for itself`;
@@ -56,8 +52,8 @@ export const electionSentences = {
   becameLeader: ({ term: of, votes, needed }, { who }) => {
     const done = say`${who} becomes leader of ${term(of)}`;
     const numbers = formatQuorumCheck(votes, needed);
-    // A single majority is reached by exactly the last vote needed, so surplus votes imply a joint configuration.
-    if (votes > needed) return eventSentence(done, ` with ${votes} votes: a majority of both halves of the joint configuration`, numbers);
+    // A single majority is reached by exactly the last vote needed, so surplus votes imply a joint configuration or user code.
+    if (votes > needed) return eventSentence(done, ` with ${votes} votes`, numbers);
     return needed === 1
       ? sentenceWithReason(done, 'its own vote is all it needs', numbers)
       : eventSentence(done, ` with ${votes} of the ${needed} votes it needs`, numbers);
@@ -86,7 +82,7 @@ export const electionSentences = {
     if (votes >= needed && !eventHasNoteKind(event, 'becameLeader')) {
       return sentenceWithReason(
         say`${who} counts ${own ? 'its own vote' : say`${node(voter)}’s reply`}`,
-        `it has ${votes} votes, but ${NO_JOINT_MAJORITY_CLAUSE}`,
+        `it has ${votes} votes, but doesn’t lead. Only a joint configuration, with its two majorities, needs more`,
         numbers,
       );
     }
@@ -135,7 +131,7 @@ export const electionSentences = {
     if (votes >= needed && !eventHasNoteKind(event, 'electionStarted')) {
       return sentenceWithReason(
         say`${who} counts ${own ? 'itself' : say`${node(voter)}’s reply`}`,
-        `it has ${votes} pre-votes, but ${NO_JOINT_MAJORITY_CLAUSE}`,
+        `it has ${votes} pre-votes, but not yet a majority of both halves of the joint configuration`,
         numbers,
       );
     }

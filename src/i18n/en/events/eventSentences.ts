@@ -77,9 +77,6 @@ export function formatQuorumCheck(have: number, needed: number): string {
   return `${have} ${have >= needed ? '≥' : '<'} ${needed}`;
 }
 
-/** The reason why a candidate hasn't won despite enough votes in total: a joint configuration needs two majorities (paper §6). */
-export const NO_JOINT_MAJORITY_CLAUSE = 'not yet a majority of both halves of the joint configuration';
-
 /** The last entries of the candidate's log and the voter's log, which decide a vote or a pre-vote. */
 interface ComparedLogEnds {
   readonly candidate: NodeId;

@@ -140,11 +140,7 @@ const told: Record<Exclude<NoteKind, BasicNoteKind>, readonly NoteTestCase[]> = 
     ],
   ],
   unlikePaper: [
-    [
-      note('unlikePaper', 'logIsUpToDate', { did: 'votes', peer: 'S3' }),
-      'S2 hears S3 and gives its vote. The correct rule says otherwise.',
-      null,
-    ],
+    [note('unlikePaper', 'logIsUpToDate', { did: 'votes', peer: 'S3' }), 'S2 hears S3 and gives its vote. Figure 2 says otherwise.', null],
   ],
   contactChecked: [
     [

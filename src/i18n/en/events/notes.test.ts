@@ -67,11 +67,7 @@ const told: Record<BasicNoteKind, readonly NoteTestCase[]> = {
       'S2 becomes leader of term 1: its own vote is all it needs.',
       '1 ≥ 1',
     ],
-    [
-      note('becameLeader', 'quorumSize', { term: 4, votes: 4, needed: 2 }),
-      'S2 becomes leader of term 4 with 4 votes: a majority of both halves of the joint configuration.',
-      '4 ≥ 2',
-    ],
+    [note('becameLeader', 'quorumSize', { term: 4, votes: 4, needed: 2 }), 'S2 becomes leader of term 4 with 4 votes.', '4 ≥ 2'],
   ],
   steppedDown: [
     [
@@ -177,7 +173,7 @@ const told: Record<BasicNoteKind, readonly NoteTestCase[]> = {
     ],
     [
       note('voteCounted', 'countsVote', { voter: 'S1', granted: true, votes: 3, needed: 2 }),
-      'S2 counts S1’s reply: it has 3 votes, but not yet a majority of both halves of the joint configuration.',
+      'S2 counts S1’s reply: it has 3 votes, but doesn’t lead. Only a joint configuration, with its two majorities, needs more.',
       '3 ≥ 2',
     ],
   ],

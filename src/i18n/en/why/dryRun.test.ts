@@ -221,9 +221,12 @@ describe('the dry run of a vote request', () => {
     expect(blind.answer).toMatchInlineSnapshot(
       `"S1 votes for S4 in term 5: S4’s log ends with entry 17 from term 2, and its own ends with entry 18 from term 4."`,
     );
-    expect(blind.checks.find(({ state }) => state === 'decides')).toMatchObject({ value: 't2@17 < t4@18', paper: 'The paper says no.' });
+    expect(blind.checks.find(({ state }) => state === 'decides')).toMatchObject({
+      value: 't2@17 < t4@18',
+      paper: 'The correct rule says no.',
+    });
     expect(blind.remark).toMatchInlineSnapshot(
-      `"By the paper’s rules: S1 refuses to vote for S4: S4’s log ends with entry 17 from term 2, and its own ends with entry 18 from term 4."`,
+      `"By Raft’s rules: S1 refuses to vote for S4: S4’s log ends with entry 17 from term 2, and its own ends with entry 18 from term 4."`,
     );
   });
 

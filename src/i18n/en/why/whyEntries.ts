@@ -39,7 +39,7 @@ export const entryAnswers: WhyAnswerBuilderTable<LogEntryWhyQuestions> = {
         ? say`${describeKnownCopies(leader, copies)} But it is from ${term(older.term)}, and ${node(leader)} leads ${term(older.leaderTerm)}: it can only be committed together with ${older.later ? 'a later entry' : 'an entry'} from ${term(older.leaderTerm)}.`
         : joinTexts([
             describeKnownCopies(leader, copies),
-            describeMissingCopies(copies),
+            copies.tally.reached ? ['That is enough, but it hasn’t advanced its commitIndex.'] : describeMissingCopies(copies),
             older === null
               ? []
               : say`Copies alone won’t commit it: it is from ${term(older.term)}, so it needs a later entry from ${term(older.leaderTerm)} on a majority.`,
@@ -128,6 +128,8 @@ const waiting: Record<Exclude<EntryReplicationState, 'counted'>, readonly [one: 
   forgotten: ['has replied, but its disk has lost it since', 'have replied, but their disks have lost it since'],
   unheard: ['has it on disk but no reply has said so yet', 'have it on disk but no reply has said so yet'],
   writing: ['is still writing it to disk', 'are still writing it to disk'],
+  unsaved: ['has it only in memory', 'have it only in memory'],
+  unsavedReply: ['has replied, but doesn’t have it on disk', 'have replied, but don’t have it on disk'],
   unnoticed: ['has it on disk but hasn’t noticed that yet', 'have it on disk but haven’t noticed that yet'],
   refuses: ['refuses it, because it has lost earlier entries', 'refuse it, because they have lost earlier entries'],
   inFlight: ['has a copy on its way', 'have copies on their way'],

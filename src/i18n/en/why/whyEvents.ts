@@ -115,7 +115,7 @@ function logUpTo(last: number): RichText {
 }
 
 function describeCrashAftermath(
-  { leader, goesOn, isChangingMembers, lacksNextMajority }: CrashImpact,
+  { leader, goesOn, isChangingMembers, lacksNextMajority, isUserRaft }: CrashImpact,
   polls: readonly DryRunElection[],
 ): Pick<WhyQuestionAndAnswer, 'remark' | 'promise'> {
   if (leader !== null) {
@@ -132,9 +132,10 @@ function describeCrashAftermath(
   }
   const who = (wins: boolean): NodeId[] => polls.filter((poll) => poll.wins === wins).map(({ candidate }) => candidate);
   const [winners, losers] = [who(true), who(false)];
+  if (winners.length === 0 && isUserRaft) return { remark: ['No node that is left would win an election if only its own timer fired.'] };
   if (winners.length === 0) return { remark: ['No node that is left could win an election.'] };
   return {
-    remark: say`${nodes(winners)} could win the election that follows${losers.length === 0 ? '' : say`, ${nodes(losers)} couldn’t`}.`,
+    remark: say`${nodes(winners)} could win the election that follows${losers.length === 0 || isUserRaft ? '' : say`, ${nodes(losers)} couldn’t`}.`,
   };
 }
 
@@ -158,7 +159,7 @@ function describePredictedElection({ candidate, wins, yes, no, ahead, silent, un
   const clause = (ids: readonly NodeId[], rest: string): RichText[] => (ids.length === 0 ? [] : [say`${nodes(ids)} ${rest}`]);
   const clauses = [
     ...clause(yes, 'would vote for it'),
-    ...clause(no, 'would not'),
+    ...clause(no, yes.length === 0 ? 'would refuse' : 'would not'),
     ...clause(ahead, 'would name a later term'),
     ...clause(silent, 'wouldn’t reply'),
     ...clause(unreached, 'can’t exchange messages with it'),

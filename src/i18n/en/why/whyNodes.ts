@@ -16,6 +16,7 @@ import { WRITE_FAILED } from '../../../trace/diskCommand.ts';
 
 const OWN_VOTE = {
   isWritten: 'It first writes its own vote to disk. Then it asks the others.',
+  isMissing: 'It hasn’t voted for itself.',
   isPromised: 'Its own vote doesn’t count yet: the last leader that it heard may still read by its lease.',
 };
 
@@ -28,7 +29,7 @@ export const nodeExplanationSentences: WhyAnswerBuilderTable<NodeWhyQuestions> =
     }`,
     ...(committed === null ? {} : { remark: say`All of its log is committed, up to ${entry(committed)}.` }),
   }),
-  thinksItLeads: ({ node: id, term: own, successor, later, passedOver, commits }) => ({
+  thinksItLeads: ({ node: id, term: own, successor, later, passedOver, isUserCode, commits }) => ({
     question: say`Why does ${node(id)} still think it leads?`,
     answer:
       passedOver === null
@@ -39,7 +40,9 @@ export const nodeExplanationSentences: WhyAnswerBuilderTable<NodeWhyQuestions> =
                 ? say`${nodes(later.up)} ${pluralize(later.up.length, 'has', 'have')} gone on to a later term`
                 : 'A later term has begun'
           }, but ${node(id)} hasn’t heard of that yet.`
-        : say`${node(id)} has heard of a later term, but only from ${node(passedOver)}’s vote request. It ignored that, because a majority had just confirmed it as the leader of ${term(own)}.`,
+        : isUserCode
+          ? say`${node(id)} has heard of a later term from ${node(passedOver)}, but its code didn’t step down.`
+          : say`${node(id)} has heard of a later term, but only from ${node(passedOver)}’s vote request. It ignored that, because a majority had just confirmed it as the leader of ${term(own)}.`,
     promise:
       commits === null
         ? say`${node(id)} can’t commit anything more.`
@@ -47,13 +50,17 @@ export const nodeExplanationSentences: WhyAnswerBuilderTable<NodeWhyQuestions> =
   }),
   notElected: ({ node: id, term: own, tally, missing, ownVote }) => ({
     question: say`Why isn’t ${node(id)} leader yet?`,
-    answer: say`It has ${describeQuorumTally(tally, 'votes')} in ${term(own)}. ${describeMissingVotes(missing)}`,
+    answer: tally.reached
+      ? say`A majority has voted for it in ${term(own)}, but its code hasn’t made it leader.`
+      : say`It has ${describeQuorumTally(tally, 'votes')} in ${term(own)}. ${describeMissingVotes(missing)}`,
     ...(ownVote === 'counts' ? {} : { remark: [OWN_VOTE[ownVote]] }),
     promise: [],
   }),
   asks: ({ node: id, term: next, tally, missing }) => ({
     question: say`Why isn’t ${node(id)} a candidate yet?`,
-    answer: say`It first asks whether it could win ${term(next)}. So far it’s promised ${describeQuorumTally(tally, 'votes')}. ${describeMissingVotes(missing)}`,
+    answer: tally.reached
+      ? say`A majority would vote for it in ${term(next)}, but its code hasn’t started the election.`
+      : say`It first asks whether it could win ${term(next)}. So far it’s promised ${describeQuorumTally(tally, 'votes')}. ${describeMissingVotes(missing)}`,
     remark: say`It stays in ${term(next - 1)} meanwhile, so it disturbs no leader. When its election timer fires, it asks again.`,
     promise: [],
   }),
@@ -203,6 +210,8 @@ const reasons: Record<MissingVotes['because'], readonly [one: string, many: stri
   newerLog: ['said no, because its log was newer', 'said no, because their logs were newer'],
   votedElsewhere: ['said no, because it had already voted', 'said no, because they had already voted'],
   knowsLeader: ['said no, because it knew of a leader', 'said no, because they knew of a leader'],
+  unasked: ['hasn’t been asked yet', 'haven’t been asked yet'],
+  unanswered: ['got the request but hasn’t replied', 'got the request but haven’t replied'],
   asked: ['is being asked', 'are being asked'],
   writing: ['is still writing to its disk', 'are still writing to their disks'],
   unnoticed: ['has finished writing but hasn’t replied yet', 'have finished writing but haven’t replied yet'],

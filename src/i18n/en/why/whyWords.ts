@@ -141,8 +141,8 @@ const commitRule: RuleDescription = {
 };
 
 function paperSays(says: boolean | DisplayedEvidenceValue | null): RichText {
-  if (typeof says === 'boolean') return [`The paper says ${says ? 'yes' : 'no'}.`];
-  return says === null ? ['The paper changes nothing here.'] : say`By the paper: ${formatRuleCheckValue(says)}.`;
+  if (typeof says === 'boolean') return [`The correct rule says ${says ? 'yes' : 'no'}.`];
+  return says === null ? ['The correct rule changes nothing here.'] : say`By the correct rule: ${formatRuleCheckValue(says)}.`;
 }
 
 function factLabel({ fact, of }: SupportingEvidenceLine): RichText {
@@ -274,7 +274,7 @@ function remarkText(remark: ExplanationRemark): RichText {
     case 'stalled':
       return say`${nodes(remark.nodes)} ${pluralize(remark.nodes.length, 'is', 'are')} slow and frozen only for a while, so this may change without your help.`;
     case 'changedRule':
-      return say`The rules above are the paper’s. A bug changes at least one of them, so a node may decide otherwise.`;
+      return say`The rules above are the correct ones. A bug changes at least one of them, so a node may decide otherwise.`;
     case 'blockedDisks':
       return describeBlockedDisks(remark);
     case 'lostEntries':
@@ -332,7 +332,7 @@ function dryRunRemarks({ dryRun, spared }: Extract<ExplanationRemark, { kind: 'f
     spared === 0
       ? messageTypeRemark(dryRun)
       : say`${byTerm ? 'The term alone' : 'This check'} keeps ${countWithNoun(spared, 'committed entry', 'committed entries')} safe here.`,
-    paper === null ? [] : say`By the paper’s rules: ${describeEvent(paper)}`,
+    paper === null ? [] : say`By Raft’s rules: ${describeEvent(paper)}`,
   ]);
 }
 

@@ -37,8 +37,13 @@ export function explainCandidate(frame: Frame, events: EventWindow, node: NodeFr
   );
 }
 
-function ownVoteOf(frame: Frame, events: EventWindow, { id, votes, currentTerm }: NodeFrame): NodeWhyQuestions['notElected']['ownVote'] {
+function ownVoteOf(
+  frame: Frame,
+  events: EventWindow,
+  { id, votes, votedFor, currentTerm }: NodeFrame,
+): NodeWhyQuestions['notElected']['ownVote'] {
   if (votes[id] === true) return 'counts';
+  if (frame.hasCode && votedFor !== id) return 'isMissing';
   return findLastDecisionEvent(events, frame.eventCount, id, 'ownVoteWaits', ({ term }) => term === currentTerm) === null
     ? 'isWritten'
     : 'isPromised';
@@ -75,8 +80,8 @@ function isVoteReply(message: Message, { id, role, currentTerm, preVoteRound }: 
 }
 
 /**
- * Groups the voters that have not granted their vote by the reason. Voters that have not been asked yet are left out; requests
- * are sent only once the candidate's own vote is on disk.
+ * Groups the voters that have not granted their vote by the reason. Voters that the built-in Raft has not asked yet are left out; it
+ * sends requests only once the candidate's own vote is on disk.
  */
 function missingVotes(frame: Frame, events: EventWindow, requester: NodeFrame): MissingVotes[] {
   const groups = new Map<MissingVotes['because'], NodeId[]>();
@@ -124,7 +129,11 @@ function missingReplyReason(frame: Frame, events: EventWindow, requester: NodeFr
     ({ kind, message }) => (kind === 'deliver' || kind === 'inbox') && message !== null && isVoteRequest(message.message, requester, voter),
   );
   if (came === null)
-    return last(({ sent }) => sent.some(({ message }) => isVoteRequest(message, requester, voter))) === null ? null : 'lost';
+    return last(({ sent }) => sent.some(({ message }) => isVoteRequest(message, requester, voter))) !== null
+      ? 'lost'
+      : frame.hasCode
+        ? 'unasked'
+        : null;
   if (findEventDecisionNote(came, 'voteIgnored') !== null || findEventDecisionNote(came, 'preVoteDropped') !== null) return 'ignores';
   const gone = last(
     ({ id, node, command, sent }) =>
@@ -134,6 +143,7 @@ function missingReplyReason(frame: Frame, events: EventWindow, requester: NodeFr
   if (gone !== null) return 'lost';
   // The request was queued while the voter was paused, and is about to be handled.
   if (came.kind === 'inbox') return 'asked';
+  if (frame.hasCode) return 'unanswered';
   // The reply waits for the voter's latest write, which may have completed while the voter was paused.
   const wrote = last(({ id, node, persist }) => id <= came.id && node === voter && persist.length > 0);
   return wrote !== null && countCompletedWrites(frame, events, wrote) >= wrote.persist.length ? 'unnoticed' : 'writing';

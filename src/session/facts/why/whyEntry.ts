@@ -371,17 +371,19 @@ export function entryReplicationByVoter(frame: Frame, events: EventWindow, leade
 function copyState(frame: Frame, events: EventWindow, leader: NodeFrame, voter: NodeId, index: LogIndex): EntryReplicationState {
   // A paused leader does not learn that its own disk write has completed.
   if (voter === leader.id)
-    return leader.durableIndex >= index ? 'counted' : leader.status === 'paused' ? 'paused' : writeState(leader, index);
+    return leader.durableIndex >= index ? 'counted' : leader.status === 'paused' ? 'paused' : writeState(frame, leader, index);
   if ((leader.progress[voter]?.matchIndex ?? 0) >= index) return 'counted';
   const peer = findNode(frame, voter);
   // An acknowledgement in flight counts even if its sender has crashed since.
   const isAck = (message: Message) => message.from === voter && acknowledgesEntry(message, leader, index);
-  if (deliverableMessages(frame, isAck).length > 0 || messagesInInbox(frame, events, leader.id).some(isAck))
-    return peer?.lastDiskChange && peer.durableIndex < index ? 'forgotten' : 'answering';
+  if (deliverableMessages(frame, isAck).length > 0 || messagesInInbox(frame, events, leader.id).some(isAck)) {
+    if (peer === null || peer.durableIndex >= index) return 'answering';
+    return peer.lastDiskChange ? 'forgotten' : frame.hasCode ? 'unsavedReply' : 'answering';
+  }
   if (peer === null || peer.status !== 'up') return peer?.status === 'paused' ? 'paused' : 'down';
   const holds = termAt(peer, index) !== null && termAt(peer, index) === termAt(leader, index);
   // A voter that is saving the entry replies without another message from the leader.
-  if (holds && peer.durableIndex < index && canSend(frame, voter, leader.id)) return writeState(peer, index);
+  if (holds && peer.durableIndex < index && canSend(frame, voter, leader.id)) return writeState(frame, peer, index);
   if (!canSend(frame, leader.id, voter)) return 'cut';
   if (isLinkCut(frame, voter, leader.id)) return 'repliesCut';
   if (!canSend(frame, voter, leader.id)) return 'repliesLost';
@@ -394,8 +396,8 @@ function copyState(frame: Frame, events: EventWindow, leader: NodeFrame, voter: 
     : 'missing';
 }
 
-function writeState({ savedIndex = 0 }: NodeFrame, index: LogIndex): EntryReplicationState {
-  return savedIndex >= index ? 'unnoticed' : 'writing';
+function writeState({ hasCode }: Frame, { savedIndex = 0 }: NodeFrame, index: LogIndex): EntryReplicationState {
+  return savedIndex >= index ? 'unnoticed' : hasCode ? 'unsaved' : 'writing';
 }
 
 /** Returns whether the message is an AppendEntries that contains the entry at `index`. */

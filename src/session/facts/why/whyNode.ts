@@ -34,6 +34,7 @@ import type { CauseChainStep, Explanation } from './whyQuestions.ts';
 import { explainReplacement, explainStorage } from './whyStorage.ts';
 import { explainCandidate, explainPreCandidate } from './whyCandidate.ts';
 import { votersAtDecision } from './earlierVoters.ts';
+import type { Message } from '../../../raft/messages.ts';
 
 /** For this many virtual ms, a rejection or a step-down remains a prominent question about a node. */
 const RECENT_DECISION_MS = 250;
@@ -311,10 +312,12 @@ function explainStaleLeader(frame: Frame, events: EventWindow, node: NodeFrame):
   const leader = currentLeader(frame);
   const reached = countVotes(config, (voter) => voter === id || canCommunicate(frame, id, voter));
   const believers = countVotes(config, (voter) => (findNode(frame, voter)?.currentTerm ?? Infinity) <= term);
-  const ignored = findEventBackward(
-    events,
-    frame.eventCount,
-    (event) => event.node === id && (findEventDecisionNote(event, 'voteIgnored')?.values.messageTerm ?? 0) > term,
+  // A pre-vote carries a term that no node has entered yet, so it does not make the leader step down.
+  const bringsLaterTerm = (message: Message) => message.to === id && message.term > term && !message.type.startsWith('PreVote');
+  const ignored = findEventBackward(events, frame.eventCount, (event) =>
+    frame.hasCode
+      ? event.kind === 'deliver' && event.message !== null && bringsLaterTerm(event.message.message)
+      : event.node === id && (findEventDecisionNote(event, 'voteIgnored')?.values.messageTerm ?? 0) > term,
   );
   return makeExplanation(
     frame,
@@ -328,6 +331,7 @@ function explainStaleLeader(frame: Frame, events: EventWindow, node: NodeFrame):
         up: frame.nodes.filter((each) => each.currentTerm > term && each.status !== 'down').map((each) => each.id),
       },
       passedOver: ignored?.message?.message.from ?? null,
+      isUserCode: frame.hasCode === true,
       commits: highestCommittableIndex(frame, events, node),
     },
     [
@@ -335,13 +339,10 @@ function explainStaleLeader(frame: Frame, events: EventWindow, node: NodeFrame):
       buildSupportingFactEvidence('reached', reached, id),
       buildSupportingFactEvidence('notBeyond', believers),
     ],
-    // A pre-vote carries a term that no node has entered yet, so it does not make the leader step down.
-    buildExpectedArrivalSteps(frame, (message) => message.to === id && message.term > term && !message.type.startsWith('PreVote'), 2).map(
-      (link) => ({
-        ...link,
-        brings: link.envelope.message.term,
-      }),
-    ),
+    buildExpectedArrivalSteps(frame, bringsLaterTerm, 2).map((link) => ({
+      ...link,
+      brings: link.envelope.message.term,
+    })),
   );
 }
 

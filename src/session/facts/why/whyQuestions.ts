@@ -56,6 +56,8 @@ export interface NodeWhyQuestions {
     successor: Readonly<{ node: NodeId; term: Term }> | null;
     later: NodesInHigherTerm;
     passedOver: NodeId | null;
+    /** True if user code ignored the message of `passedOver`, which may then be of any type. */
+    isUserCode: boolean;
     commits: LogIndex | null;
   };
   notElected: {
@@ -63,7 +65,7 @@ export interface NodeWhyQuestions {
     term: Term;
     tally: VoteCount;
     missing: readonly MissingVotes[];
-    ownVote: 'counts' | 'isWritten' | 'isPromised';
+    ownVote: 'counts' | 'isWritten' | 'isPromised' | 'isMissing';
   };
   /** Why is this node holding a pre-vote for `term` (dissertation §9.6)? */
   asks: { node: NodeId; term: Term; tally: VoteCount; missing: readonly MissingVotes[] };
@@ -196,6 +198,7 @@ export type FollowerLag =
  * A group of voters whose votes a candidate is missing for the same reason.
  * - `newerLog`, `votedElsewhere`, `knowsLeader`: they refused, for that reason.
  * - `no`: they refused for another or an unknown reason.
+ * - `unasked`, `unanswered`: user code hasn't sent the request, or the reply, for an unknown reason.
  * - `asked`: the request is in flight.
  * - `writing`: they are still writing to disk.
  * - `unnoticed`: that write completed while they were paused, and they haven't noticed yet.
@@ -212,6 +215,8 @@ export interface MissingVotes {
     | 'newerLog'
     | 'votedElsewhere'
     | 'knowsLeader'
+    | 'unasked'
+    | 'unanswered'
     | 'asked'
     | 'writing'
     | 'unnoticed'
@@ -320,6 +325,7 @@ export interface LogEntryWhyQuestions {
  * - `forgotten`: so it is, but the operator has changed the voter's disk, and the entry is gone.
  * - `unheard`: it is on the voter's disk, but no acknowledgement is in flight.
  * - `writing`: it is in the voter's memory only.
+ * - `unsaved`, `unsavedReply`: like `writing` and `forgotten`, but for user code, which may never save it.
  * - `unnoticed`: its write completed while the voter was paused, and the voter hasn't noticed yet.
  * - `refuses`: the voter has lost earlier entries, which the leader doesn't send again.
  * - `inFlight`: it is on its way to the voter.
@@ -333,6 +339,8 @@ export type EntryReplicationState =
   | 'counted'
   | 'answering'
   | 'forgotten'
+  | 'unsaved'
+  | 'unsavedReply'
   | 'unheard'
   | 'writing'
   | 'unnoticed'

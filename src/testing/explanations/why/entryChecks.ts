@@ -205,6 +205,8 @@ function copyStateClaims(
       (now.isInFlight(acknowledged(voter)) || now.isInInbox(leader, acknowledged(voter))) && !now.hasOnDisk(voter, index, term),
     unheard: (voter) => now.hasOnDisk(voter, index, term) && !now.isInFlight(acknowledged(voter)),
     writing: (voter) => now.has(voter, index, term) && !now.hasOnDisk(voter, index, term),
+    unsaved: (voter) => is.writing(voter),
+    unsavedReply: (voter) => is.forgotten(voter),
     unnoticed: (voter) => now.hasOnDisk(voter, index, term) && (now.memory(voter).durableIndex ?? 0) < index,
     refuses: (voter) => !now.has(voter, index, term) && now.staysBehind(leader, voter),
     inFlight: (voter) => now.isInFlight(brings(voter)) && !now.has(voter, index, term),

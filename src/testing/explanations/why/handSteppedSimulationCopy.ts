@@ -21,6 +21,9 @@ const MAX_ROUNDS = 40;
 /** The most elections that a candidate needs to pass every term it hears of and reach one in which no node has voted. */
 const MAX_ELECTIONS = 4;
 
+/** A wrong Raft may answer every reply with another request. */
+const MAX_DELIVERIES = 2000;
+
 /** For each copy, the links that deliver no message sent after event `since`. This stands in for total loss, which manual mode ignores. */
 const losses = new WeakMap<Simulation, { since: number; links: readonly LinkEnd[] }>();
 
@@ -46,9 +49,13 @@ export class HandSteppedSimulationCopy {
   readonly #host: SameThreadHost;
   readonly events: TraceEvent[] = [];
 
-  constructor(of: Simulation, rules: Rules = rulesWithBugs(of.setup.cluster.bugs)) {
+  /** With `rules`, the built-in Raft runs with these, in place of the run's bugs or code. */
+  constructor(of: Simulation, rules?: Rules) {
+    const { cluster } = of.setup;
     const hasTimers = of.setup.network.mode === 'timed' || copiesOfTimedRuns.has(of);
-    this.#host = new SameThreadHost(hasTimers ? new TimeoutProgram(rules) : new BuiltInRaftProgram(rules));
+    const Program = hasTimers ? TimeoutProgram : BuiltInRaftProgram;
+    this.#host =
+      cluster.code && !rules ? SameThreadHost.of(cluster) : new SameThreadHost(new Program(rules ?? rulesWithBugs(cluster.bugs)));
     this.simulation = restoreSameThreadRun(toManualMode(of.checkpoint()), this.#host, []);
     if (hasTimers) copiesOfTimedRuns.add(this.simulation);
     losses.set(this.simulation, losses.get(of) ?? { since: of.eventCount, links: of.conditions.deadLinks });
@@ -176,7 +183,7 @@ export class HandSteppedSimulationCopy {
     enough: () => boolean,
     heard: (message: Message) => unknown = () => null,
   ): void {
-    for (;;) {
+    for (let count = 0; count < MAX_DELIVERIES; count += 1) {
       this.flushDisks();
       const next = this.simulation.inFlight().find((envelope) => !this.#isLost(envelope) && matters(envelope));
       if (next === undefined || enough()) return;

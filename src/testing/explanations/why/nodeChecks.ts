@@ -325,6 +325,8 @@ function voteClaims(
     writing: (voter) => now.isHeldBack(voter, answers(voter)),
     unnoticed: (voter) => now.unnoticedWrites(voter).some(({ gated }) => gated.some(answers(voter))),
     answering: (voter) => now.isInFlight(answers(voter)) || now.isInInbox(node, answers(voter)),
+    unasked: (voter) => !wasSent(now, asks(voter)),
+    unanswered: (voter) => wasDelivered(now, asks(voter)) && !wasSent(now, answers(voter)),
     ignores: (voter) =>
       !hears(voter) &&
       now.run.before(
@@ -346,10 +348,18 @@ function voteClaims(
   const others = [...new Set([...config.voters, ...config.votersOutgoing])].filter((id) => id !== node && given[id] !== true);
   return {
     'so many have said yes': halves.every(({ voters, have }) => voters.filter((id) => given[id] === true).length === have),
-    'that is no majority': !reached,
+    'only user code can have a majority and not act on it': !reached || now.simulation.setup.cluster.code !== undefined,
     'each of the others is named': given[node] !== true || others.every((id) => named.includes(id)),
     ...Object.fromEntries(missing.map(({ because: why, nodes }) => [`${why}: it is so`, nodes.every(because[why])])),
   };
+}
+
+function wasSent(now: SimulationGroundTruth, fits: (message: Message) => boolean): boolean {
+  return now.run.before(now.at, ({ sent }) => sent.some(({ message }) => fits(message))) !== null;
+}
+
+function wasDelivered(now: SimulationGroundTruth, fits: (message: Message) => boolean): boolean {
+  return now.run.before(now.at, ({ kind, message }) => kind === 'deliver' && message !== null && fits(message.message)) !== null;
 }
 
 type RefusalTest = (values: NoteValuesByKind['voteRefused' | 'preVoteRefused']) => boolean;

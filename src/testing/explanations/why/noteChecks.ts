@@ -75,9 +75,13 @@ const noteChecks: NoteChecks = {
     (after.node.role === 'leader' || votes < needed || after.node.config.votersOutgoing.length > 0),
   replyIgnored: ({ currentTerm, role }, { node }) => node.currentTerm === currentTerm && node.role === role,
   heartbeatSent: ({ term, peers }, after) => {
-    const { node, event } = after;
+    const { node, event, now, id } = after;
+    // The messages of user code leave once its pending writes are complete.
+    const waiting = node.own ? now.slot(id).writes.flatMap(({ gated }) => gated) : [];
     const to = new Set(
-      event.sent.flatMap(({ message }) => (message.type === 'AppendEntries' || message.type === 'InstallSnapshot' ? [message.to] : [])),
+      [...event.sent.map(({ message }) => message), ...waiting].flatMap((message) =>
+        message.type === 'AppendEntries' || message.type === 'InstallSnapshot' ? [message.to] : [],
+      ),
     );
     return node.currentTerm === term && to.size === peers && (node.role === 'leader' || alsoHasNote(after, 'quorumLost', 'steppedDown'));
   },

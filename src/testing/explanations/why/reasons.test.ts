@@ -4,11 +4,10 @@ import { expect, it } from 'vitest';
 import { renderPlainExplanation } from '../../../i18n/en/why/plainExplanation.testkit.ts';
 import type { RaftOptions } from '../../../raft/types.ts';
 import { ManualTestCluster } from '../../../session/facts/why/manualCluster.testkit.ts';
-import { explainEntry } from '../../../session/facts/why/whyEntry.ts';
-import { explainNode } from '../../../session/facts/why/whyNode.ts';
 import { firstVisitSetup } from '../../../session/page/initialRun.ts';
 import { emptyClusterSetup } from '../../../trace/run.ts';
 import { Player, WRITE } from '../narration/player.testkit.ts';
+import { why } from './answerText.testkit.ts';
 
 /** Starts a cluster that S1 leads. */
 async function start(size: number, options: Partial<RaftOptions> = {}): Promise<Player> {
@@ -16,13 +15,6 @@ async function start(size: number, options: Partial<RaftOptions> = {}): Promise<
   await player.give({ type: 'campaign', node: 'S1' });
   await player.wait(200);
   return player;
-}
-
-/** Returns all text of the answers about a node, or about its entry at `index`. */
-function why({ page }: Pick<Player, 'page'>, id: string, index?: number): string {
-  const { frame, events } = page.state;
-  const answers = index === undefined ? explainNode(frame, events, page.node(id)) : [explainEntry(frame, events, page.node(id), index)];
-  return JSON.stringify(answers.map((each) => each && renderPlainExplanation(each))).replaceAll('\u00a0', ' ');
 }
 
 it('tells an entry on a majority that can be overwritten, as in Figure 8, from one that can’t', async () => {

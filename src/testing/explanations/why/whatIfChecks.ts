@@ -23,7 +23,7 @@ export function checkWhatIfPrediction(step: WhatIfStep, dryRunResult: DryRunResu
   const happened = performStep(fork, step, event);
   const then = new SimulationGroundTruth(now.run, fork.simulation);
   const byPaper =
-    rulesWithBugs(now.simulation.setup.cluster.bugs) === paperRules
+    rulesWithBugs(now.simulation.setup.cluster.bugs) === paperRules && paper === null
       ? null
       : performStep(new HandSteppedSimulationCopy(now.simulation, paperRules), step, event);
   return {
@@ -168,7 +168,8 @@ function checkCanCommit(
   { goesOn, isChangingMembers, lacksNextMajority }: CrashImpact,
 ): TruthByClaim {
   const { transfer, commitIndex = 0, config } = crashed.memory(leader);
-  if (transfer !== null) return {};
+  // With user code, the answer has a warning in place of a promise.
+  if (transfer !== null || now.simulation.setup.cluster.code) return {};
   const fork = new HandSteppedSimulationCopy(crashed.simulation);
   const does = fork.canCommitMore(leader);
   const then = new SimulationGroundTruth(now.run, fork.simulation).memory(leader);
