@@ -32,7 +32,7 @@ const descriptions: Record<keyof typeof ruleOverridesByBug, Pick<KnownRaftBug, '
     does: 'commits an entry from an earlier term by counting its copies',
     seenIn: 'LogCabin #44, canonical/raft #220, PySyncObj #169',
   },
-  'forgets-its-vote': { does: 'doesn’t write its vote to disk', seenIn: 'seaweedfs/raft #9, raftos' },
+  'forgets-its-vote': { does: 'doesn’t write its vote to disk', seenIn: 'seaweedfs/raft #9, raftos (clears it at start-up)' },
   'writes-term-and-vote-apart': {
     does: 'writes a new vote before the new term, and may crash between the two',
     seenIn: 'hashicorp/raft #661 (term first)',
@@ -43,7 +43,7 @@ const descriptions: Record<keyof typeof ruleOverridesByBug, Pick<KnownRaftBug, '
   },
   'votes-blindly': {
     does: 'votes without comparing the logs',
-    seenIn: 'the paper’s own counterexample, §5.4.1',
+    seenIn: 'jgroups-raft #14, the paper’s example in §5.4',
   },
   'truncates-always': {
     does: 'cuts its log after prevLogIndex on every AppendEntries',
@@ -77,7 +77,7 @@ const descriptions: Record<keyof typeof ruleOverridesByBug, Pick<KnownRaftBug, '
     does: 'changes the members before it has committed an entry from its own term',
     seenIn: 'raft-dev, 2015',
   },
-  'drops-stale-pre-votes': { does: 'drops a pre-vote from an earlier term without answering', seenIn: 'etcd #8243' },
+  'drops-stale-pre-votes': { does: 'drops a pre-vote from an earlier term without answering', seenIn: 'etcd #8501' },
   'keeps-tail-after-snapshot': {
     does: 'keeps a conflicting tail when it installs a snapshot',
     seenIn: 'hashicorp/raft PR 704',
@@ -91,21 +91,21 @@ const descriptions: Record<keyof typeof ruleOverridesByBug, Pick<KnownRaftBug, '
     does: 'treats a prevLogIndex inside its snapshot as a conflict, and deletes its log',
     seenIn: 'openraft #511',
   },
-  'no-deduplication': { does: 'applies a retried command again', seenIn: 'Ongaro’s thesis, §6.3' },
+  'no-deduplication': { does: 'applies a retried command again', seenIn: 'a warning in Ongaro’s thesis, §6.3' },
   'counts-stale-votes': { does: 'counts votes that were given to it in earlier terms', seenIn: 'raftos' },
-  'half-is-enough': { does: 'counts half of an even cluster as a majority', seenIn: 'raftos (2 of 4)' },
-  'lease-without-drift': { does: 'trusts its clock: its lease leaves no room for drift', seenIn: 'Ongaro’s thesis, §6.4.1' },
+  'half-is-enough': { does: 'counts half of the voters, rounded down, as a majority', seenIn: 'raftos (2 of 4)' },
+  'lease-without-drift': { does: 'trusts its clock: its lease leaves no room for drift', seenIn: 'a warning in Ongaro’s thesis, §6.4.1' },
   'keeps-members-after-snapshot': {
     does: 'keeps its own configuration when it installs a snapshot',
     seenIn: 'openraft #1808',
   },
   'counts-old-answers': {
     does: 'counts replies that were sent to it in earlier terms',
-    seenIn: 'openraft alpha.28, ScyllaDB PR 29264',
+    seenIn: 'raftos',
   },
   'lease-never-ends': {
     does: 'answers reads on its own for as long as it thinks it leads',
-    seenIn: 'sofa-jraft #25, nebula #5352',
+    seenIn: 'sofa-jraft #25',
   },
   'promises-nothing': {
     does: 'votes for another node while its leader still reads by lease',

@@ -140,7 +140,7 @@ export const ruleDescriptions = {
     sentence: 'A node raises the term only after a majority has said that it could win.',
   },
   answersStalePreVote: {
-    section: 'P5.1, etcd #8243',
+    section: 'P5.1, etcd #8501',
     sentence: 'A node replies to a pre-vote from an earlier term, so that the sender learns the current term.',
   },
   answersPreVote: {

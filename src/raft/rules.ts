@@ -158,7 +158,7 @@ export interface Rules {
   ignoresVoteRequest(facts: LeaderStickinessRuleInput): boolean;
   /** Whether the node may grant votes. A learner may too, since it may not know yet that it was promoted (end of thesis §4.1). */
   mayGrantVotes(isLearner: boolean): boolean;
-  /** Whether to reply to a PreVote for an earlier term. The reply lets the sender learn the current term (paper §5.1, etcd #8243). */
+  /** Whether to reply to a PreVote for an earlier term. The reply lets the sender learn the current term (paper §5.1, etcd #8501). */
   answersStalePreVote(proposedTerm: Term, currentTerm: Term): boolean;
   /** Whether to reply to a PreVote. A node does so even while it is asking for votes itself (thesis §9.6). */
   answersPreVote(isAsking: boolean): boolean;

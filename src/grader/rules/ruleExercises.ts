@@ -96,8 +96,8 @@ export const ruleExercises = [
     temptingMistake: 'return Math.ceil(voters / 2);',
     cases: [4, 3, 5, 2, 1, 6, 7, 8, 9, 10, 11, 100, 1001].map((voters) => [voters]),
     mistakes: [
-      { name: 'half', implementation: (voters) => Math.max(1, Math.floor(voters / 2)), seenIn: [raftos] },
-      { name: 'half', implementation: (voters) => Math.floor(voters / 2), seenIn: [raftos] },
+      { name: 'half', implementation: (voters) => Math.max(1, Math.floor(voters / 2)), seenIn: [] },
+      { name: 'half', implementation: (voters) => Math.floor(voters / 2), seenIn: [] },
       { name: 'half', implementation: (voters) => Math.ceil(voters / 2), seenIn: [raftos] },
       { name: 'all', implementation: (voters) => voters, seenIn: [] },
     ],
@@ -232,7 +232,7 @@ export const ruleExercises = [
       {
         name: 'noVote',
         implementation: (state) => [{ ...state, votedFor: null }],
-        seenIn: [{ system: 'seaweedfs/raft', where: '#9' }, raftos],
+        seenIn: [{ system: 'seaweedfs/raft', where: '#9' }],
       },
       {
         name: 'termFirst',
@@ -300,7 +300,7 @@ export const ruleExercises = [
     temptingMistake: 'return true;',
     cases: pairs(POSITIVE_NUMBERS, POSITIVE_NUMBERS, atMost),
     mistakes: [
-      { name: 'always', implementation: () => true, seenIn: [{ system: 'openraft' }, { system: 'ScyllaDB', where: 'PR 29264' }] },
+      { name: 'always', implementation: () => true, seenIn: [raftos] },
       { name: 'never', implementation: () => false, seenIn: [] },
     ],
     runs: ['read-index-old-answer', 'old-leader-returns'],

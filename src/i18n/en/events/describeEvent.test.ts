@@ -263,7 +263,7 @@ describe('a citation', () => {
   it('has a well-formed label for every rule', () => {
     for (const { section } of Object.values(ruleDescriptions)) {
       for (const { label } of formatPaperCitations(section))
-        expect(label).toMatch(/^(§[\d.]+|Figure \d+|raft-dev 2015|hashicorp\/raft|etcd #8243)$/);
+        expect(label).toMatch(/^(§[\d.]+|Figure \d+|raft-dev 2015|hashicorp\/raft|etcd #8501)$/);
     }
   });
 });
