@@ -3,6 +3,7 @@
  *
  * In `section`, P is the Raft paper (extended version) and T is Ongaro's thesis. `raft-dev 2015` is his correction of thesis §4.1
  * on that mailing list (10 July 2015), and `hashicorp/raft` marks rules that apply only with the `hashicorpTimers` option.
+ * `our own rule` marks those that neither publication states.
  */
 export interface RuleDescription {
   readonly section: string;
@@ -80,7 +81,7 @@ export const ruleDescriptions = {
     sentence: 'A leader counts only replies from its own term, because a follower may have deleted entries since an earlier one.',
   },
   countsAckAfterRejoin: {
-    section: 'P6',
+    section: 'raft-rs #571',
     sentence: 'When a removed node is added again, replies to messages from before its removal don’t count.',
   },
   matchAfterAck: {
@@ -172,7 +173,7 @@ export const ruleDescriptions = {
     sentence: 'If the leader no longer has the entries that a follower needs, it sends its snapshot, chunk by chunk.',
   },
   keepsLog: {
-    section: 'P7',
+    section: 'our own rule',
     sentence: 'A leader keeps the entries that a follower needs after a snapshot, unless it’s silent or falls further behind.',
   },
   installsSnapshot: {
@@ -207,7 +208,7 @@ export const ruleDescriptions = {
     section: 'T4.1',
     sentence: 'Without a joint configuration, voters are added or removed one at a time, so that majorities overlap.',
   },
-  needsVoter: { section: 'P6', sentence: 'A configuration has at least one voter, and names each node once.' },
+  needsVoter: { section: 'our own rule', sentence: 'A configuration has at least one voter, and names each node once.' },
   isCaughtUp: {
     section: 'T4.2.1',
     sentence: 'A new voter catches up first, so that it doesn’t hold up commits.',

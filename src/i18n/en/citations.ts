@@ -19,7 +19,7 @@ const publications = {
  * unknown code is returned unchanged.
  */
 export function formatPaperCitation(section: string): PaperCitationLabel {
-  const found = /^([PT])\s*(?:Fig\. (\d+)|([\d.]+))$/.exec(section.trim());
+  const found = /^([PT])\s*(?:Fig\S+ (\d+)|([\d.]+))$/.exec(section.trim());
   if (found === null) return { label: section, title: section };
   const [, text, figure, number] = found;
   const label = figure === undefined ? `§${number}` : `Figure ${figure}`;
@@ -36,6 +36,6 @@ export function formatPaperCitations(section: string): PaperCitationLabel[] {
     const place = part.trim();
     const named = /^[PT]/.exec(place)?.[0];
     text = named ?? text;
-    return formatPaperCitation(place.startsWith('Fig.') ? `${text} ${place}` : place);
+    return formatPaperCitation(place.startsWith('Fig') ? `${text} ${place}` : place);
   });
 }

@@ -26,7 +26,7 @@ describe('the description of a membership change', () => {
     expect(said({ kind: 'refused', because: { is: 'severalVoters', moved: ['S2', 'S4'] }, steps: [] })).toMatchInlineSnapshot(
       `"A leader refuses this. Without joint consensus only one voter can change at a time, and this changes 2: S2 and S4 (dissertation §4.1)."`,
     );
-    expect(said({ kind: 'refused', because: { is: 'noVoter' }, steps: [] })).toContain('at least one voter (paper §6)');
+    expect(said({ kind: 'refused', because: { is: 'noVoter' }, steps: [] })).toContain('at least one voter.');
   });
 
   it('says which configuration is in force', () => {

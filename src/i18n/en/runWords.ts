@@ -245,7 +245,7 @@ function describePlan(fact: ConfigChangePlan): RichText {
       ]);
     case 'refused': {
       const { because } = fact;
-      if (because.is === 'noVoter') return say`A leader refuses this: a cluster needs at least one voter (paper §6).`;
+      if (because.is === 'noVoter') return say`A leader refuses this: a cluster needs at least one voter.`;
       const { moved } = because;
       return say`A leader refuses this. Without joint consensus only one voter can change at a time, and this changes ${moved.length}: ${nodes(moved)} (dissertation §4.1).`;
     }

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { invariants } from '../../../checking/invariants.ts';
 import { note } from '../../../raft/notes.ts';
 import { ruleDescriptions } from '../../../raft/ruleDescriptions.ts';
 import type { RunCommand } from '../../../trace/command.ts';
@@ -260,10 +261,10 @@ describe('a citation', () => {
     expect(figure).toMatchObject({ label: 'Figure 13', title: expect.stringContaining('the paper') });
   });
 
-  it('has a well-formed label for every rule', () => {
-    for (const { section } of Object.values(ruleDescriptions)) {
+  it('has a well-formed label for every rule and invariant', () => {
+    for (const { section } of [...Object.values(ruleDescriptions), ...invariants]) {
       for (const { label } of formatPaperCitations(section))
-        expect(label).toMatch(/^(§[\d.]+|Figure \d+|raft-dev 2015|hashicorp\/raft|etcd #8501)$/);
+        expect(label).toMatch(/^(§[\d.]+|Figure \d+|raft-dev 2015|hashicorp\/raft|etcd #8501|raft-rs #571|our own rule)$/);
     }
   });
 });
