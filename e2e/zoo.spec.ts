@@ -79,7 +79,7 @@ test.describe('with everything shown', { tag: '@full' }, () => {
     await playground.key('n');
     const dialog = page.getByRole('dialog', { name: 'New run' });
     await dialog.getByRole('button', { name: 'More settings' }).click();
-    await dialog.getByText('none on: the paper’s rules').click();
+    await dialog.getByText('none on: the correct rules').click();
     await dialog.getByRole('switch', { name: '4 clears-its-vote' }).click();
     await dialog.getByRole('button', { name: 'Start' }).click();
     await expect(dialog).toBeHidden();

@@ -109,7 +109,7 @@ function clusterLabel({ options, bugs, code }: SetupDifferences, { cluster }: Ru
     return raftOptionWords.table[entry.key].label + separator + raftOptionWords.value(entry, cluster.options);
   });
   if (bugs) values.push(bugsOfNodes(cluster, cluster.nodes).join(', ') || 'no bug');
-  if (code) values.push(cluster.code?.nodes?.length === 0 ? 'the paper' : 'your code');
+  if (code) values.push(cluster.code?.nodes?.length === 0 ? 'built-in Raft' : 'your code');
   return values.length === 0 ? (which === 0 ? 'first cluster' : 'second cluster') : values.join(', ');
 }
 

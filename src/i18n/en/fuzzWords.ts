@@ -144,11 +144,11 @@ const valueOf = (value: DivergenceFromPaper['is']): string => (value === null ? 
 const differs =
   (name: string) =>
   (who: RichTextTemplateArgument, { is, paper }: DivergenceFromPaper): RichText =>
-    say`${who}’s ${name} is now ${valueOf(is)}. According to the paper, it should be ${valueOf(paper)}.`;
+    say`${who}’s ${name} is now ${valueOf(is)}. By the correct rules, it should be ${valueOf(paper)}.`;
 const would =
   (yes: string, no: string) =>
   (who: RichTextTemplateArgument, { paper }: DivergenceFromPaper): RichText =>
-    say`According to the paper, ${who} should ${paper === true ? yes : no} here.`;
+    say`By the correct rules, ${who} should ${paper === true ? yes : no} here.`;
 
 const divergenceSentences: Readonly<
   Record<ComparedOutputField, (who: RichTextTemplateArgument, departure: DivergenceFromPaper) => RichText>
@@ -158,20 +158,20 @@ const divergenceSentences: Readonly<
   grants: would('grant its vote', 'refuse its vote'),
   vote: differs('votedFor'),
   accepts: would('accept the message', 'refuse the message'),
-  role: (who, { is, paper }) => say`${who} is now a ${valueOf(is)}. According to the paper, it should be a ${valueOf(paper)}.`,
+  role: (who, { is, paper }) => say`${who} is now a ${valueOf(is)}. By the correct rules, it should be a ${valueOf(paper)}.`,
   lastIndex: (who, { is, paper }) =>
-    say`${who}’s log now ends at index ${valueOf(is)}. According to the paper, it should end at ${valueOf(paper)}.`,
+    say`${who}’s log now ends at index ${valueOf(is)}. By the correct rules, it should end at ${valueOf(paper)}.`,
   lastTerm: (who, { is, paper }) =>
-    say`${who}’s last entry is from term ${valueOf(is)}. According to the paper, it should be from term ${valueOf(paper)}.`,
+    say`${who}’s last entry is from term ${valueOf(is)}. By the correct rules, it should be from term ${valueOf(paper)}.`,
   acknowledges: (who, { is, paper }) =>
     say`${who} acknowledges its log up to ${valueOf(is)}, but the message verifies it up to ${valueOf(paper)}.`,
   matchIndex: differs('matchIndex for the sender'),
   commitIndex: differs('commitIndex'),
   lastApplied: differs('lastApplied'),
-  writes: (who) => say`According to the paper, ${who} should write something else to its disk here.`,
-  replies: (who) => say`According to the paper, ${who} shouldn’t give the client this reply here.`,
+  writes: (who) => say`By the correct rules, ${who} should write something else to its disk here.`,
+  replies: (who) => say`By the correct rules, ${who} shouldn’t give the client this reply here.`,
   sends: (who, { is, paper }) =>
-    say`${who} sends ${countWithNoun(Number(is), 'message')}. According to the paper, it should send ${valueOf(paper)}.`,
+    say`${who} sends ${countWithNoun(Number(is), 'message')}. By the correct rules, it should send ${valueOf(paper)}.`,
   timer: would('reset its election timer', 'let its election timer run'),
 };
 
@@ -250,9 +250,9 @@ export const fuzzWords = {
     back: 'Back to my run',
     without: 'Without the mistake',
     with: 'With the mistake',
-    isWithout: 'The same steps, with every node following the paper.',
+    isWithout: 'The same steps, with every node following the correct rules.',
     sideBySide: 'Compare both',
-    withoutTitle: (counterexample: FuzzCounterexample) => `Found: ${label(counterexample)}, by the paper’s rules`,
+    withoutTitle: (counterexample: FuzzCounterexample) => `Found: ${label(counterexample)}, by the correct rules`,
     keep: 'Keep',
     share: 'Share',
     keepTest: 'Keep as a test',
@@ -300,7 +300,7 @@ export const fuzzWords = {
     about: {
       run: (size: number) =>
         `Every run has this cluster’s ${countWithNoun(size, 'node')}, options, network and disks, and its bugs or code.`,
-      core: 'The paper’s rules, in clusters of 1 to 7 nodes with random options. No run should fail.',
+      core: 'The correct rules, in clusters of 1 to 7 nodes with random options. No run should fail.',
     },
     bug: 'Bug',
     bugOption: (number: number, name: string) => `${number} · ${name}`,
@@ -329,7 +329,7 @@ export const fuzzWords = {
     failed: (error: string) => `The fuzz test couldn’t continue: ${error}`,
     tried: 'What was tried',
     columns: { arm: 'Kind of run', share: 'share of the work', runs: 'runs', departed: 'deviated' },
-    departedTitle: 'Runs in which a node decided differently from the paper, whether or not that did harm',
+    departedTitle: 'Runs in which a node decided differently from the built-in Raft, whether or not that did harm',
     arms: {
       operations: ['Operations', 'unequal nodes, slow applying and follower reads'],
       stories: ['Scripts', 'fault sequences that expose known bugs'],

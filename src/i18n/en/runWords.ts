@@ -68,7 +68,7 @@ export const newRunWords = {
   },
   bugs: {
     title: 'Bugs',
-    on: (count: number) => (count === 0 ? 'none on: the paper’s rules' : `${count} on`),
+    on: (count: number) => (count === 0 ? 'none on: the correct rules' : `${count} on`),
     sentence: 'Each one replaces a rule with a mistake that real implementations have made.',
     detail: (does: string, breaks: string) => `A node that ${does}. Can break ${breaks}.`,
   },

@@ -39,17 +39,17 @@ const ruleFailures: SentenceBuildersByKind<NonNullable<RuleExampleRun['failure']
   broken: ({ violation }) => say`In this run that breaks ${violation.property}.`,
   stopped: (failure) => say`In this run ${node(failure.node)} can’t continue with that result, and stops.`,
   endless: () => say`In this run the nodes exchange messages without end.`,
-  leaderless: () => say`With the paper’s rule this run gets a leader. With yours it’s left without one.`,
-  unanswered: ({ op }) => say`With the paper’s rule a ${request(op)} succeeds in this run. With yours none does.`,
-  behind: (failure) => say`With the paper’s rule ${node(failure.node)} commits entries in this run. With yours it commits none.`,
+  leaderless: () => say`With the correct rule this run gets a leader. With yours it’s left without one.`,
+  unanswered: ({ op }) => say`With the correct rule a ${request(op)} succeeds in this run. With yours none does.`,
+  behind: (failure) => say`With the correct rule ${node(failure.node)} commits entries in this run. With yours it commits none.`,
   fuzzed: ({ found }) => describeFuzzFailure(found),
 };
 
 function describeRuleFailure({ failure }: RuleExampleRun, fuzzing: WrongRuleFuzzProgress | null): RichText {
   if (failure !== null) return buildSentenceForKind(ruleFailures, failure);
   if (fuzzing?.isOver !== true) return say`Looking for a run in which that does harm: ${formatWithCommas(fuzzing?.runs ?? 0)} tried.`;
-  if (fuzzing.isInconclusive === true) return say`Random runs couldn’t tell whether that does harm. It isn’t the paper’s rule.`;
-  return say`That did no harm in ${formatWithCommas(fuzzing.runs)} random runs. It still isn’t the paper’s rule.`;
+  if (fuzzing.isInconclusive === true) return say`Random runs couldn’t tell whether that does harm. It isn’t the correct rule.`;
+  return say`That did no harm in ${formatWithCommas(fuzzing.runs)} random runs. It still isn’t the correct rule.`;
 }
 
 const MONTHS = 'January February March April May June July August September October November December'.split(' ');
@@ -164,7 +164,7 @@ export const writeRaftCourseWords = {
   list: {
     detail: 'Write it in JavaScript or TypeScript (types aren’t checked), and watch the nodes run it. Start with any part.',
     oneRule: 'One rule',
-    oneRuleAbout: 'Twenty rules of the paper, a line or two each.',
+    oneRuleAbout: 'Twenty rules of Raft, a line or two each.',
     done: (done: number, of: number) => `${done} of ${of}`,
   },
 
@@ -247,7 +247,7 @@ export const writeRaftCourseWords = {
       unwritten: 'Your function returns nothing yet.',
       broken: 'The verdict waits until the function can run.',
       stuck: 'Your function hung, so it was stopped.',
-      wrong: 'Your rule differs from the paper’s.',
+      wrong: 'Your rule differs from the correct one.',
       right: 'That’s right.',
     },
     gives: ({ gives, wanted }: RuleTestCaseResult) => `Your rule gives ${gives}, and should give ${wanted}.`,
