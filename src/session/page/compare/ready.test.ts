@@ -29,7 +29,8 @@ async function ends(id: string, chapterIndex?: number) {
 
 describe('the comparison presets', () => {
   it('fast backtracking: needs one rollback per term instead of one per entry', async () => {
-    const { a, b } = await ends('backtracking');
+    const { a, b, text } = await ends('backtracking', 2);
+    expect(text).toContain(`${a.metrics.refusals} refusals`);
     expect(a.metrics.rollbacks).toBe(24);
     expect(b.metrics.rollbacks).toBeLessThanOrEqual(3);
   });
