@@ -18,6 +18,16 @@ test('Figure 2 shows whether each rule has fired, up to the playhead', async ({ 
 test.describe('with everything shown', { tag: '@full' }, () => {
   test.use({ everything: true });
 
+  test('a selected rule stays in view when its details open below the list', async ({ page }) => {
+    const playground = await Playground.open(page);
+    await playground.tab('Figure 2').click();
+    const rule = page.getByRole('button', { name: /^Count copies only of entries from your own term/ });
+    await rule.evaluate((row) => row.scrollIntoView({ block: 'end' }));
+    await rule.click();
+    await expect(page.getByRole('button', { name: 'Watch it break' })).toBeAttached();
+    await expect(rule).toBeInViewport({ ratio: 0.9 });
+  });
+
   test('Figure 2 highlights the rule that fired, and shows the outcome with that rule off', async ({ page }) => {
     test.slow();
     const playground = await Playground.open(page);

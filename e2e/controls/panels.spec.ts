@@ -112,6 +112,9 @@ test('the event feed filters and follows, a terminal line opens its event, and a
     await expect(page.getByTestId(`event-${later.event}`)).not.toBeInViewport();
     await button(page, 'To the cursor').click();
     await expect(page.getByTestId(`event-${later.event}`)).toBeInViewport();
+    // A headless browser has no scrollbars. A press on one is reported on the list itself.
+    await page.getByTestId('feed').dispatchEvent('pointerdown');
+    await button(page, 'To the cursor').click();
   });
   await test.step('the events of one node', async () => {
     await button(page.getByRole('group', { name: 'Events of one node' }), 'S4').click();

@@ -107,6 +107,10 @@ function FeedList({ filter, onUnfold }: { filter: FeedFilter; onUnfold: () => vo
         className={styles.scroll}
         onWheel={stop}
         onTouchMove={stop}
+        onPointerDown={({ target, currentTarget }) => {
+          const isOnScrollbar = target === currentTarget && currentTarget.scrollHeight > currentTarget.clientHeight;
+          if (isOnScrollbar) stop();
+        }}
         onKeyDown={(event) => {
           if (['PageUp', 'PageDown', 'Home', 'End'].includes(event.key)) stop();
         }}

@@ -30,6 +30,7 @@ import { useCluster, useClusterState, usePage, usePageState } from '../../state/
 import { highlightRuleEvents, useTimelineState } from '../../state/timelineStore.ts';
 import styles from './Figure2Panel.module.css';
 import { useEnabledBugs } from '../../state/useEnabledBugs.ts';
+import { useElementSize } from '../../state/useElementSize.ts';
 
 /** Shows one rule in detail: its wording, its latest decision with the values compared, and what happens if it is implemented wrongly. */
 function RuleDetail({ rule, chosen }: { rule: RuleId | null; chosen: boolean }) {
@@ -191,6 +192,13 @@ export function Figure2Panel() {
     // While the user steps through events, scroll to the deciding rule, unless a rule is selected.
     if (chosen === null && !playing) list.current?.querySelector('[data-lit]')?.scrollIntoView({ block: 'nearest' });
   }, [lit, chosen, playing]);
+  const shown = useRef(chosen);
+  const listHeight = useElementSize(list)?.height;
+  useEffect(() => {
+    // The details take their height from the list. During playback they keep changing, and the user may be scrolling.
+    if (!playing || shown.current !== chosen) list.current?.querySelector('[aria-pressed=true]')?.scrollIntoView({ block: 'nearest' });
+    shown.current = chosen;
+  }, [chosen, listHeight, playing]);
   const rows = (rules: readonly RuleId[]) =>
     rules.map((rule) => <RuleRow key={rule} rule={rule} lit={rule === lit} chosen={rule === chosen} />);
   return (
