@@ -79,6 +79,10 @@ test('a first election and write are announced', async ({ page }) => {
   await startAndWrite(page);
   await page.keyboard.press('3');
   await expect(page.locator('[aria-live]', { hasText: 'S3 is selected.' })).toHaveCount(1);
+  await page.keyboard.press('.');
+  await expect(page.locator('[aria-live]', { hasText: 'Step by decision.' })).toHaveCount(1);
+  await page.keyboard.press(']');
+  await expect(page.locator('[aria-live]', { hasText: 'Speed, 1/2×' })).toHaveCount(1);
   await page.keyboard.press('Escape');
   expect(await accessibilityViolations(page)).toEqual([]);
 });

@@ -7,6 +7,7 @@ import type {
   SavedRunName,
   RunCursorPosition,
 } from '../../session/contract/notice.ts';
+import type { StepUnit } from '../../trace/stepUnit.ts';
 import { plainText } from '../text.ts';
 import { describeExpectedJson } from './expectedValues.ts';
 import { describeRunCommand } from './commandWords.ts';
@@ -20,6 +21,8 @@ export const noticeWords = {
   label: 'Messages',
   nodeSelected: (node: string) => `${node} is selected.`,
   entrySelected: (node: string, index: number) => `Entry ${index} of ${node} is selected.`,
+  speed: playbackWords.speedLabel,
+  stepUnit: (unit: StepUnit) => `Step by ${unit}.`,
   close: 'Close this message',
   text: noticeText,
   actionLabel,

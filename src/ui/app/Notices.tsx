@@ -17,7 +17,7 @@ import { screenStore } from '../state/mode.ts';
 import { usePage, usePageState } from '../state/PageProvider.tsx';
 import { noticeText } from './noticeText.ts';
 import styles from './Notices.module.css';
-import { SelectionAnnouncement } from './SelectionAnnouncement.tsx';
+import { ShortcutAnnouncements } from './ShortcutAnnouncements.tsx';
 
 /**
  * Returns how long a notice stays visible, in ms: long enough to read `text`, and at least 10 s if it has a button. Null for
@@ -131,7 +131,7 @@ export function Notices() {
   const list = usePlacement(notices.length);
   return (
     <>
-      <SelectionAnnouncement />
+      <ShortcutAnnouncements />
       <div role="status" aria-label={words.label}>
         <ul ref={list} className={styles.list} data-raised={working || undefined}>
           <AnimatePresence>
