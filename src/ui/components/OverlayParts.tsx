@@ -42,12 +42,13 @@ function MenuItems({ entries }: Pick<MenuProps, 'entries'>) {
   ));
 }
 
-function MenuSurface({ label, entries, align }: Required<Omit<MenuProps, 'trigger'>>) {
+function MenuSurface({ label, entries, align, side = 'bottom' }: Required<Omit<MenuProps, 'trigger'>> & { side?: 'bottom' | 'right' }) {
   return (
     <DropdownMenu.Portal>
       <DropdownMenu.Content
         aria-label={label}
         className={styles.surface}
+        side={side}
         align={align}
         sideOffset={6}
         collisionPadding={8}
@@ -69,6 +70,9 @@ export function MenuImpl({ trigger, label, entries, align = 'end', defaultOpen }
   );
 }
 
+/** A menu beside the pointer can use the window's whole height, but has to fit into half of its width. In px. */
+const MIN_WIDTH_FOR_SIDE_MENU = 1000;
+
 /** Implements `ContextMenu`, a menu at a point of the window. */
 export function ContextMenuImpl({ at, label, entries, onClose }: ContextMenuProps & { at: Point }) {
   return (
@@ -82,7 +86,7 @@ export function ContextMenuImpl({ at, label, entries, onClose }: ContextMenuProp
       <DropdownMenu.Trigger asChild>
         <span className={styles.anchor} style={{ left: at.x, top: at.y }} aria-hidden />
       </DropdownMenu.Trigger>
-      <MenuSurface label={label} entries={entries} align="start" />
+      <MenuSurface label={label} entries={entries} align="start" side={window.innerWidth >= MIN_WIDTH_FOR_SIDE_MENU ? 'right' : 'bottom'} />
     </DropdownMenu.Root>
   );
 }
