@@ -246,3 +246,21 @@ test('Figure 2 steps through a rule’s firings, opens an example, and compares 
     await expect(page.getByRole('banner')).toContainText('Figure 8');
   });
 });
+
+test('a node’s menu fits a low window', { tag: '@full' }, async ({ page }) => {
+  await page.setViewportSize({ width: 1280, height: 720 });
+  const playground = await Playground.open(page);
+  await playground.elect();
+  await playground.node('S2').click({ button: 'right' });
+  await expect(page.getByRole('menuitem').last()).toBeInViewport({ ratio: 0.9 });
+});
+
+test('stepping to a violation is offered once a disk is wiped', { tag: '@full' }, async ({ page }) => {
+  const { cluster } = await Playground.open(page);
+  const violation = page.getByRole('menu').locator('[role^=menuitem]', { hasText: /^violation/ });
+  await page.getByTitle(/^How far a step goes/).click();
+  await expect(violation).toBeDisabled();
+  await cluster.crash('S1');
+  await cluster.wipe('S1');
+  await expect(violation).toBeEnabled();
+});

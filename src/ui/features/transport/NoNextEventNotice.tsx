@@ -8,6 +8,7 @@ import { Button } from '../../components/Button.tsx';
 import { useClusterState, usePage } from '../../state/PageProvider.tsx';
 import { useAllWords } from '../../state/language.tsx';
 import styles from './NoNextEventNotice.module.css';
+import { raftGuaranteesApply } from '../../../session/facts/clusterFacts.ts';
 
 const AUTO_DISMISS_MS = 4000;
 
@@ -24,7 +25,7 @@ export function NoNextEventNotice({ notice, stepUnit, searched }: { notice: numb
     const { network, cuts, nodes, hidesConclusions } = frame;
     const id = computeLeadership(frame).leader?.id ?? null;
     const allFollowLeader = cuts.length === 0 && nodes.every((node) => isUp(node) && (node.id === id || node.leaderId === id));
-    return allFollowLeader && network.mode === 'timed' && hidesConclusions !== true ? id : null;
+    return allFollowLeader && raftGuaranteesApply(frame) && network.mode === 'timed' && hidesConclusions !== true ? id : null;
   });
   const isManual = useClusterState(({ frame }) => frame.network.mode === 'manual' && frame.eventCount === frame.endEvents);
   const reason = isManual ? words.story.manualRun : searched;

@@ -6,7 +6,7 @@ import { IconButton, TextMenu } from '../../components/Controls.tsx';
 import { useAllWords } from '../../state/language.tsx';
 import { useClusterState, usePage } from '../../state/PageProvider.tsx';
 import { setStepUnit, stepBack, stepForward, useStepUnit } from '../../state/stepping.ts';
-import { bugsOfNodes } from '../../../trace/nodeOverrides.ts';
+import { raftGuaranteesApply } from '../../../session/facts/clusterFacts.ts';
 
 /**
  * The props of the playback buttons. Set `hideShortcuts` where the page doesn't handle keyboard shortcuts, so that tooltips don't
@@ -53,10 +53,7 @@ export function StepForwardButton({ hideShortcuts = false }: PlaybackButtonProps
 export function useStepUnitDisabledReason(): (stepUnit: StepUnit) => string | null {
   const words = useAllWords().transport.grain;
   const cannotViolate = useClusterState(
-    ({ setup, frame }) =>
-      frame.hidesConclusions !== true &&
-      bugsOfNodes(setup.cluster, frame.nodes).length === 0 &&
-      frame.invariants.every(({ violation, undecided }) => violation === null && !undecided),
+    ({ frame }) => frame.hidesConclusions !== true && raftGuaranteesApply(frame) && frame.invariants.every(({ undecided }) => !undecided),
   );
   return (stepUnit) => (stepUnit === 'violation' && cannotViolate ? words.noViolation : null);
 }
