@@ -40,7 +40,7 @@ function isPoll(value: unknown): value is ShowOfHandsPoll {
 const none: readonly ShowOfHandsPoll[] = [];
 
 export function usePolls(question: string): readonly ShowOfHandsPoll[] {
-  return useStore(votes.store, (all) => all[question] ?? none);
+  return useStore(votes.store, () => pollsFor(question));
 }
 
 export function pollsFor(question: string): readonly ShowOfHandsPoll[] {
