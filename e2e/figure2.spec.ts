@@ -19,8 +19,8 @@ test.describe('with everything shown', { tag: '@full' }, () => {
   test.use({ everything: true });
 
   test('a selected rule stays in view when its details open below the list', async ({ page }) => {
-    const playground = await Playground.open(page);
-    await playground.tab('Figure 2').click();
+    await Playground.open(page);
+    await page.getByRole('tab', { name: 'Figure 2' }).click();
     const rule = page.getByRole('button', { name: /^Count copies only of entries from your own term/ });
     await rule.evaluate((row) => row.scrollIntoView({ block: 'end' }));
     await rule.click();

@@ -119,7 +119,7 @@ test('a first visit has few controls, no layout shift, and panels that open when
 
   await test.step('a write opens the logs, and asking why shows the leader’s matchIndex', async () => {
     await playground.takeSuggestedAction('Write x = apple');
-    await expect(logs).toContainText('x appears here once a node knows it’s committed.');
+    await expect(logs).toContainText('x appears here once it’s committed and applied.');
     await expect(logs).not.toContainText('matchIndex');
     await button('Why isn’t x = apple committed yet?').click();
     await expect(now.getByTestId('why')).toContainText('committed yet?');

@@ -72,7 +72,8 @@ export function inferDecisionNotes(step: UserStepEffectCollector, before: StateB
   const { role, currentTerm, log } = memory;
   if (inbound !== null) noteMessage(context, inbound);
   if (input.kind === 'persisted') notes.push(note('durable', 'persistsFirst', { lastIndex: memory.durableIndex }));
-  if (currentTerm > before.currentTerm && memory.votedFor === memory.id) {
+  // Code that takes a message's term may wrongly keep its old vote for itself.
+  if (currentTerm > before.currentTerm && memory.votedFor === memory.id && (inbound === null || role !== 'follower')) {
     notes.push(note('electionStarted', 'startElection', { term: currentTerm, timeoutMs: memory.electionTimeoutMs }));
   } else if (input.kind === 'campaign' && before.role === 'leader')
     notes.push(note('campaignIgnored', 'mayCampaign', { role, voter: true }));
@@ -158,9 +159,16 @@ function noteVoteRequest(context: NoteContext, inbound: RequestVote): void {
   else if (!paperRules.mayVoteFor(values.votedFor, inbound.from)) rejectingRule = 'mayVoteFor';
   else if (!paperRules.logIsUpToDate(inbound.lastLogTerm, inbound.lastLogIndex, before.lastTerm, before.lastIndex))
     rejectingRule = 'logIsUpToDate';
-  const rule = rejectingRule ?? 'logIsUpToDate';
+  const rule = rejectingRule ?? (reply.voteGranted ? 'logIsUpToDate' : ruleBehindRefusal(memory, inbound));
   if (reply.voteGranted !== (rejectingRule === null)) noteDeviation(context, reply.voteGranted ? 'votes' : 'refusesVote', rule);
   else notes.push(note(reply.voteGranted ? 'voteGranted' : 'voteRefused', rule, values));
+}
+
+/** Returns the first rule that a node's state doesn't meet after it has refused a vote that Figure 2 grants. */
+function ruleBehindRefusal({ currentTerm, votedFor }: RaftNode, { term, from }: RequestVote): Note['rule'] {
+  if (currentTerm < term) return 'stepsDown';
+  if (votedFor === null) return 'logIsUpToDate';
+  return votedFor === from ? 'mayVoteFor' : 'voteAfterTermChange';
 }
 
 function noteDeviation({ step, notes }: NoteContext, did: NoteValuesByKind['unlikePaper']['did'], rule: Note['rule']): void {

@@ -103,7 +103,7 @@ export const logMatrixWords = {
   },
   follow: 'follow',
   followTitle: 'Follow the commit line again',
-  noEntries: (led: boolean) => `Entries appear here once ${led ? 'a client writes something' : 'there’s a leader'}.`,
+  noEntries: (led: boolean) => `Entries appear here once ${led ? 'the leader accepts a write' : 'there’s a leader'}.`,
   /** Labels the commit line. `believers` is null if the entries really are committed, or else the nodes that only believe so. */
   committed,
   index: 'index',

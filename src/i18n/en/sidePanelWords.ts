@@ -17,7 +17,7 @@ export const keyValuePanelWords = {
   down: 'down',
   appliedUpTo: (index: LogIndex) => `applied ${index}`,
   empty: (coming: string | null) =>
-    `${coming === null ? 'A value' : truncateText(coming, 24)} appears here once a node knows it’s committed.`,
+    `${coming === null ? 'A value' : truncateText(coming, 24)} appears here once it’s committed and applied.`,
   summary,
   foot: columnFooter,
   restoredTitle: (node: NodeId, index: LogIndex) =>

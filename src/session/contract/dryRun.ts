@@ -67,8 +67,6 @@ export interface CrashImpact {
   readonly leader: NodeId | null;
   /** Whether the cluster could make progress: `leader` could commit or, without a leader, some node could win an election. */
   readonly goesOn: boolean;
-  /** Set if the nodes run a user's Raft. Its voters may refuse until their own timers fire, so a lost trial election proves nothing. */
-  readonly isUserRaft?: true;
   /** Set if `leader` reaches no majority of the present members, but is in the middle of changing them. */
   readonly isChangingMembers?: true;
   /** Set if `leader` reaches a majority of the present voters, but not of those that it is about to change to. */

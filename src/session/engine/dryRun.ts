@@ -162,7 +162,6 @@ function predictCrashLoss(
       unsent: getSimulatedNode(simulation.checkpoint(), id).writes.reduce((sum, { gated }) => sum + gated.length, 0),
       leader,
       goesOn,
-      ...(before.node?.own && { isUserRaft: true }),
       ...(!goesOn && copy.observed.some((each) => each.id === leader && isChangingMembers(each)) && { isChangingMembers: true }),
       ...(goesOn && lacksNextMajority(survivors, leader) && { lacksNextMajority: true }),
     },

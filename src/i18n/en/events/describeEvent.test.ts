@@ -240,7 +240,7 @@ describe('describeEvent', () => {
       deliver: 'S3’s AppendEntries 1 reaches S2 and changes nothing.',
       lost: 'S3’s AppendEntries 1 to S2 is lost: S2 is down.',
       inbox: 'S3’s AppendEntries 1 waits in S2’s inbox: S2 is frozen.',
-      timer: 'S2’s timer fires: there is nothing to do.',
+      timer: 'S2’s timer fires: it takes no action.',
       disk: 'S2’s write is on disk.',
       command: 'A command changes the run.',
       client: 'A client acts.',

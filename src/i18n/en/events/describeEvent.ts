@@ -223,7 +223,7 @@ function buildEventSentence(event: TraceEvent): EventSentence {
           );
     case 'timer':
       return note === null
-        ? sentenceWithReason(say`${who}’s timer fires`, describeVisibleEffect(event, 'it') ?? 'there is nothing to do')
+        ? sentenceWithReason(say`${who}’s timer fires`, describeVisibleEffect(event, 'it') ?? 'it takes no action')
         : describeNote(event, note);
     case 'disk':
       return note === null || note.what === 'durable'

@@ -42,7 +42,7 @@ export const replicationTestWords: SpecTestWordsOfParts<'copy' | 'repair' | 'for
     'S1 leads term 1, and sends a heartbeat to S2, which is in term 2.',
   ],
   onlyLeaderTakes: [
-    'Only the leader accepts commands.',
+    'The leader accepts commands, and no other node does.',
     'Two nodes that append entries would put different commands at the same index.',
     'S2 isn’t the leader, and a client sends it a command.',
     'S2 leads, and a client sends it x.',

@@ -21,7 +21,7 @@ export interface WhyQuestionAndAnswer {
  * compile error.
  */
 export type WhyAnswerBuilderTable<M extends Partial<WhyQuestions>> = {
-  readonly [K in keyof M & keyof WhyQuestions]: (question: WhyQuestionOf<K>) => WhyQuestionAndAnswer;
+  readonly [K in keyof M & keyof WhyQuestions]: (question: WhyQuestionOf<K>, isUserCode: boolean) => WhyQuestionAndAnswer;
 };
 
 /** The remark that an explanation adds after saying what is on a node's disk, if an enabled bug makes the node lose that data. */

@@ -33,7 +33,7 @@ export const eventExplanationSentences: WhyAnswerBuilderTable<EventWhyQuestions>
     };
   },
   arrives: ({ dryRun }) => ({ question: say`What if it arrived now?`, answer: describeEvent(dryRun.event) }),
-  whatIf: ({ step, dryRun }) => whatIfs[step](dryRun),
+  whatIf: ({ step, dryRun }, isUserCode) => whatIfs[step](dryRun, isUserCode),
 };
 
 function isVoteForOlderLog({ what, values }: Note): boolean {
@@ -60,31 +60,32 @@ function eventQuestion(asks: EventWhyQuestions['event']['asks'], event: TraceEve
   }
 }
 
-const whatIfs: { readonly [D in WhatIfStep]: (foresight: DryRunResult) => ReturnType<WhyAnswerBuilderTable<EventWhyQuestions>['whatIf']> } =
-  {
-    crash: ({ before, loss, elections }) => ({
-      question: say`What if ${node(before.node)} crashed now?`,
-      answer: loss === null ? [] : describeCrashLosses(before, loss),
-      ...(loss === null ? {} : describeCrashAftermath(loss, elections)),
-    }),
-    restart: ({ event, after, snapshotIndex, isRecovered }) => ({
-      question: say`What if ${node(after.node)} restarted now?`,
-      answer: event.error === null ? describeRestart(after, snapshotIndex, isRecovered) : [event.error],
-    }),
-    campaign: ({ event, after, elections }) => ({
-      question: say`What if ${node(after.node)}’s election timer fired now?`,
-      answer: describeEvent(event),
-      remark: joinTexts(elections.map(describePredictedElection)),
-    }),
-    heartbeat: ({ event, after }) => ({
-      question: say`What if ${node(after.node)}’s heartbeat timer fired now?`,
-      answer: describeEvent(event),
-    }),
-    hear: ({ event, after }) => ({
-      question: say`What if ${node(after.node)} heard ${event.message === null ? 'it' : messageWithSender(event.message)} now?`,
-      answer: describeEvent(event),
-    }),
-  };
+const whatIfs: {
+  readonly [D in WhatIfStep]: (dryRun: DryRunResult, isUserCode: boolean) => ReturnType<WhyAnswerBuilderTable<EventWhyQuestions>['whatIf']>;
+} = {
+  crash: ({ before, loss, elections }, isUserCode) => ({
+    question: say`What if ${node(before.node)} crashed now?`,
+    answer: loss === null ? [] : describeCrashLosses(before, loss),
+    ...(loss === null ? {} : describeCrashAftermath(loss, elections, isUserCode)),
+  }),
+  restart: ({ event, after, snapshotIndex, isRecovered }) => ({
+    question: say`What if ${node(after.node)} restarted now?`,
+    answer: event.error === null ? describeRestart(after, snapshotIndex, isRecovered) : [event.error],
+  }),
+  campaign: ({ event, after, elections }) => ({
+    question: say`What if ${node(after.node)}’s election timer fired now?`,
+    answer: describeEvent(event),
+    remark: joinTexts(elections.map(describePredictedElection)),
+  }),
+  heartbeat: ({ event, after }) => ({
+    question: say`What if ${node(after.node)}’s heartbeat timer fired now?`,
+    answer: describeEvent(event),
+  }),
+  hear: ({ event, after }) => ({
+    question: say`What if ${node(after.node)} heard ${event.message === null ? 'it' : messageWithSender(event.message)} now?`,
+    answer: describeEvent(event),
+  }),
+};
 
 /** Describes what a node would lose in a crash, and what its disk would keep (Figure 2 of the paper). */
 function describeCrashLosses(
@@ -115,8 +116,9 @@ function logUpTo(last: number): RichText {
 }
 
 function describeCrashAftermath(
-  { leader, goesOn, isChangingMembers, lacksNextMajority, isUserRaft }: CrashImpact,
+  { leader, goesOn, isChangingMembers, lacksNextMajority }: CrashImpact,
   polls: readonly DryRunElection[],
+  isUserCode: boolean,
 ): Pick<WhyQuestionAndAnswer, 'remark' | 'promise'> {
   if (leader !== null) {
     if (lacksNextMajority)
@@ -132,10 +134,11 @@ function describeCrashAftermath(
   }
   const who = (wins: boolean): NodeId[] => polls.filter((poll) => poll.wins === wins).map(({ candidate }) => candidate);
   const [winners, losers] = [who(true), who(false)];
-  if (winners.length === 0 && isUserRaft) return { remark: ['No node that is left would win an election if only its own timer fired.'] };
+  // The voters of a user's Raft may refuse until their own timers fire, so a lost trial election doesn't rule out a failover.
+  if (winners.length === 0 && isUserCode) return { remark: ['No node that is left would win an election if only its own timer fired.'] };
   if (winners.length === 0) return { remark: ['No node that is left could win an election.'] };
   return {
-    remark: say`${nodes(winners)} could win the election that follows${losers.length === 0 || isUserRaft ? '' : say`, ${nodes(losers)} couldn’t`}.`,
+    remark: say`${nodes(winners)} could win the election that follows${losers.length === 0 || isUserCode ? '' : say`, ${nodes(losers)} couldn’t`}.`,
   };
 }
 

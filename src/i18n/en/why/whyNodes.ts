@@ -22,14 +22,14 @@ const OWN_VOTE = {
 
 /** The question and answer for each kind of explanation about a node. */
 export const nodeExplanationSentences: WhyAnswerBuilderTable<NodeWhyQuestions> = {
-  leads: ({ node: id, term: own, votes, followers, timed, timerRunsFreely, latest, enough, committed }) => ({
+  leads: ({ node: id, term: own, votes, followers, timed, timerRunsFreely, latest, enough, committed }, isUserCode) => ({
     question: say`Why does ${node(id)} lead?`,
-    answer: say`${node(id)} won the election for ${term(own)} with ${votes === null ? 'a majority' : countWithNoun(votes, 'vote')}${latest ? ', and no node has won a later one' : ''}.${describeFollowers(followers, timed && !timerRunsFreely)}${
+    answer: say`${node(id)} won the election for ${term(own)} with ${votes === null ? 'a majority' : countWithNoun(votes, 'vote')}${latest ? ', and no node has won a later one' : ''}.${describeFollowers(followers, timed && !timerRunsFreely && !isUserCode)}${
       enough ? '' : ' But no majority can reply to it now, so it can’t commit anything new.'
     }`,
     ...(committed === null ? {} : { remark: say`All of its log is committed, up to ${entry(committed)}.` }),
   }),
-  thinksItLeads: ({ node: id, term: own, successor, later, passedOver, isUserCode, commits }) => ({
+  thinksItLeads: ({ node: id, term: own, successor, later, passedOver, commits }, isUserCode) => ({
     question: say`Why does ${node(id)} still think it leads?`,
     answer:
       passedOver === null
@@ -72,13 +72,13 @@ export const nodeExplanationSentences: WhyAnswerBuilderTable<NodeWhyQuestions> =
     remark: say`${node(id)} still leads until it hears of a later term. If that takes too long, it gives up the handover and takes commands again.`,
     promise: [],
   }),
-  follows: ({ node: id, leader, term: own, timed, timerRunsFreely }) => ({
+  follows: ({ node: id, leader, term: own, timed, timerRunsFreely }, isUserCode) => ({
     question: say`Why isn’t ${node(id)} a candidate?`,
     answer: say`It hears ${node(leader)}, the leader of ${term(own)}. ${
       timed
         ? timerRunsFreely
           ? say`Each time its election timer fires, it finds that it has heard ${node(leader)} recently.`
-          : say`Each message from ${node(leader)} restarts its election timer.`
+          : say`Each message from ${node(leader)} ${isUserCode ? 'should restart' : 'restarts'} its election timer.`
         : 'In this run its election timer fires only when you say so.'
     }`,
   }),
@@ -97,9 +97,9 @@ export const nodeExplanationSentences: WhyAnswerBuilderTable<NodeWhyQuestions> =
     }`,
     ...(short === null ? {} : { promise: cannotWin(id, short) }),
   }),
-  behind: ({ node: id, leader, commitIndex, committed, lack, rollbacks }) => ({
+  behind: ({ node: id, leader, commitIndex, committed, lack, rollbacks }, isUserCode) => ({
     question: say`Why hasn’t ${node(id)} applied ${entries(commitIndex + 1, committed)} yet?`,
-    answer: describeLag(node(id), node(leader), lack, committed === commitIndex + 1),
+    answer: describeLag(node(id), node(leader), lack, committed === commitIndex + 1, isUserCode),
     ...(rollbacks === 0
       ? {}
       : {
@@ -179,11 +179,21 @@ function cannotWin(id: string, short: CannotWinReason): RichText {
 }
 
 /** Explains why a follower hasn't applied committed entries yet. `one` selects the singular. */
-function describeLag(id: RichTextTemplateArgument, leader: RichTextTemplateArgument, lack: FollowerLag, one: boolean): RichText {
+function describeLag(
+  id: RichTextTemplateArgument,
+  leader: RichTextTemplateArgument,
+  lack: FollowerLag,
+  one: boolean,
+  isUserCode: boolean,
+): RichText {
   switch (lack.of) {
     case 'word':
       return say`${id} has ${one ? 'it' : 'them'}, but doesn’t know yet that ${one ? 'it’s' : 'they’re'} committed. ${
-        lack.leaderKnows ? say`${leader} says so in its next heartbeat.` : say`${leader}, the leader, doesn’t know it yet either.`
+        lack.leaderKnows
+          ? isUserCode
+            ? say`It should learn that from ${leader}’s AppendEntries.`
+            : say`${leader} says so in its next heartbeat.`
+          : say`${leader}, the leader, doesn’t know it yet either.`
       }`;
     case 'other':
       return say`From ${entry(lack.from)} on, ${id} and its leader ${leader} have different entries. ${leader} has to replace ${entries(lack.from, lack.to)} first.`;

@@ -15,6 +15,7 @@ import type {
   CauseChainStep,
   MembershipWhyQuestions,
   ExplanationRemark,
+  UserCodeOmission,
   NoRaftGuaranteeReason,
   Explanation,
   WhyQuestion,
@@ -201,17 +202,17 @@ const answers: WhyAnswerBuilderTable<WhyQuestions> = {
   ...eventExplanationSentences,
 };
 
-function sentencesOf(question: WhyQuestion): WhyQuestionAndAnswer {
-  return (answers[question.kind] as (question: WhyQuestion) => WhyQuestionAndAnswer)(question);
+function sentencesOf({ about, isUserCode }: Explanation): WhyQuestionAndAnswer {
+  return (answers[about.kind] as (question: WhyQuestion, isUserCode: boolean) => WhyQuestionAndAnswer)(about, isUserCode === true);
 }
 
-function question({ about }: Explanation): RichText {
-  return sentencesOf(about).question;
+function question(answer: Explanation): RichText {
+  return sentencesOf(answer).question;
 }
 
 function formatExplanation(answer: Explanation): ExplanationText {
   const { about, uncertainty } = answer;
-  const { question, answer: text, remark = [], promise } = sentencesOf(about);
+  const { question, answer: text, remark = [], promise } = sentencesOf(answer);
   const checks = answer.checks.length === 0 ? decidingRuleCheck(about) : answer.checks.map(formatCheck);
   const expected = promise === undefined ? [] : uncertainty === null ? promise : describeUncertainty(uncertainty);
   return {
@@ -253,8 +254,18 @@ function sideEffectsOf(about: WhyQuestion): readonly EventSideEffect[] {
   return about.kind === 'arrives' || about.kind === 'whatIf' ? listEventSideEffects(about.dryRun.event) : [];
 }
 
+const omissions: Record<UserCodeOmission, string> = {
+  timer: 'didn’t restart its election timer for the latest AppendEntries',
+  reply: 'hasn’t replied to the latest AppendEntries',
+  commit: 'didn’t advance its commitIndex as far as the latest AppendEntries allows',
+  apply: 'hasn’t applied all that it has committed',
+  heartbeat: 'sent nothing when its heartbeat timer last fired',
+};
+
 function remarkText(remark: ExplanationRemark): RichText {
   switch (remark.kind) {
+    case 'omission':
+      return say`${node(remark.node)} ${omissions[remark.omission]}.`;
     case 'inForce':
       return say`${nodes(remark.nodes)} ${pluralize(remark.nodes.length, 'uses', 'use')} this list of members: it counts as soon as it’s in the log, even before it’s committed.`;
     case 'read':

@@ -15,7 +15,14 @@ export function makeExplanation(
   remarks: readonly ExplanationRemark[] = [],
 ): Explanation {
   const caveats = [...blockedDiskRemarks(frame, about), ...stallRemarks(frame, about), ...changedRuleRemarks(frame, about, checks)];
-  return { about, checks, remarks: [...remarks, ...caveats], chain, uncertainty: uncertaintyReason(frame) };
+  return {
+    about,
+    checks,
+    remarks: [...remarks, ...caveats],
+    chain,
+    uncertainty: uncertaintyReason(frame),
+    ...(frame.hasCode && { isUserCode: true }),
+  };
 }
 
 const kindsThatCountRunningNodes: ReadonlySet<WhyQuestion['kind']> = new Set([

@@ -35,6 +35,7 @@ import { explainReplacement, explainStorage } from './whyStorage.ts';
 import { explainCandidate, explainPreCandidate } from './whyCandidate.ts';
 import { votersAtDecision } from './earlierVoters.ts';
 import type { Message } from '../../../raft/messages.ts';
+import { omissionRemarks } from './userCodeOmissions.ts';
 
 /** For this many virtual ms, a rejection or a step-down remains a prominent question about a node. */
 const RECENT_DECISION_MS = 250;
@@ -51,8 +52,8 @@ export function whyQuestionKeyOf({ about }: Explanation): string {
 export function explainNode(frame: Frame, events: EventWindow, node: NodeFrame): readonly [Explanation, ...Explanation[]] {
   const { before, after } = explainStorage(frame, events, node);
   const byState = node.status === 'up' ? explainByRole(frame, events, node) : [explainUnavailableNode(frame, events, node)];
-  const [first, ...rest] = [...before, ...byState, ...after].filter((why) => why !== null);
-  return [first ?? explainFollower(frame, events, node), ...rest];
+  const [first = explainFollower(frame, events, node), ...rest] = [...before, ...byState, ...after].filter((why) => why !== null);
+  return [{ ...first, remarks: [...omissionRemarks(frame, events, node), ...first.remarks] }, ...rest];
 }
 
 function explainByRole(frame: Frame, events: EventWindow, node: NodeFrame): readonly (Explanation | null)[] {
@@ -331,7 +332,6 @@ function explainStaleLeader(frame: Frame, events: EventWindow, node: NodeFrame):
         up: frame.nodes.filter((each) => each.currentTerm > term && each.status !== 'down').map((each) => each.id),
       },
       passedOver: ignored?.message?.message.from ?? null,
-      isUserCode: frame.hasCode === true,
       commits: highestCommittableIndex(frame, events, node),
     },
     [

@@ -56,8 +56,6 @@ export interface NodeWhyQuestions {
     successor: Readonly<{ node: NodeId; term: Term }> | null;
     later: NodesInHigherTerm;
     passedOver: NodeId | null;
-    /** True if user code ignored the message of `passedOver`, which may then be of any type. */
-    isUserCode: boolean;
     commits: LogIndex | null;
   };
   notElected: {
@@ -395,7 +393,12 @@ export interface Explanation {
   readonly chain: readonly CauseChainStep[];
   /** Why Raft's guarantees cannot be assumed in this run, or null if they can. */
   readonly uncertainty: NoRaftGuaranteeReason | null;
+  /** Set if user code runs, so that the answer can't say how a node usually behaves. */
+  readonly isUserCode?: true;
 }
+
+/** Something that Figure 2 asks of a node, and that its code hasn't done. */
+export type UserCodeOmission = 'timer' | 'reply' | 'commit' | 'apply' | 'heartbeat';
 
 /** Why Raft's guarantees cannot be assumed: a bug is on, this command broke an assumption, an invariant is violated (`broken`), or user code runs. */
 export type NoRaftGuaranteeReason = 'bug' | DiskRewriteCommand | 'broken' | 'code';
@@ -404,6 +407,7 @@ export type NoRaftGuaranteeReason = 'bug' | DiskRewriteCommand | 'broken' | 'cod
 export type ExplanationRemark =
   | { readonly kind: 'inForce'; readonly nodes: readonly NodeId[] }
   | { readonly kind: 'read' }
+  | { readonly kind: 'omission'; readonly node: NodeId; readonly omission: UserCodeOmission }
   | { readonly kind: 'otherLeaders'; readonly term: Term; readonly nodes: readonly NodeId[] }
   /** None of these candidates can get a majority in `term`, unless a node restarts. */
   | { readonly kind: 'splitVote'; readonly term: Term; readonly nodes: readonly NodeId[] }

@@ -15,6 +15,7 @@ import type { TruthByClaim } from './claims.ts';
 import { matchesWhatIfPrediction, isSameJson, actualNodeState } from './whatIfChecks.ts';
 import { knownMatchIndex } from './memberChecks.ts';
 import type { SimulationGroundTruth } from './simulationGroundTruth.ts';
+import { hasOmitted } from './omissionChecks.ts';
 
 type FactVerifier = (fact: SupportingEvidenceLine, now: SimulationGroundTruth, about: WhyQuestion) => boolean;
 
@@ -161,6 +162,7 @@ const remarks: {
   ) => boolean;
 } = {
   inForce: ({ nodes }, now, about) => nodes.every((id) => 'index' in about && now.memory(id).configIndex === about.index),
+  omission: ({ node, omission }, now) => hasOmitted(now, node, omission),
   otherLeaders: ({ nodes, term }, now) => nodes.every((id) => now.leads(id, term)),
   splitVote: ({ term, nodes }, now) =>
     nodes.every((id) => now.memory(id).role === 'candidate' && now.term(id) === term) &&

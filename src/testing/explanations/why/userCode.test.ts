@@ -7,6 +7,7 @@ import { describeEvent } from '../../../i18n/en/events/describeEvent.ts';
 import { renderPlainExplanation } from '../../../i18n/en/why/plainExplanation.testkit.ts';
 import { plainText } from '../../../i18n/text.ts';
 import { dryRunHypotheticalInput } from '../../../session/engine/dryRun.ts';
+import { omissionRemarks } from '../../../session/facts/why/userCodeOmissions.ts';
 import { explainWhatIf } from '../../../session/facts/why/whatIf.ts';
 import { emptyClusterSetup } from '../../../trace/run.ts';
 import { WHOLE_RAFT } from '../../../userCode/sources/wholeRaft.ts';
@@ -82,6 +83,46 @@ it('doesn’t say that code which never saves is writing to disk', async () => {
   }
   expect(answers).toMatch(/S1 has it only in memory.*replied, but do(es)?n’t have it on disk/);
   expect(answers).not.toContain('still writing');
+});
+
+it.each([
+  [
+    'S2',
+    /should restart its election timer.*didn’t restart its election timer/,
+    startingWith('onAppendEntries', 'node.leaderId = "S1"; return;'),
+  ],
+  ['S2', /hasn’t replied to the latest AppendEntries/, startingWith('onAppendEntries', 'return node.resetElectionTimer();')],
+  ['S2', /didn’t advance its commitIndex/, startingWith('commit', "if (node.role !== 'leader') return;")],
+  ['S1', /sent nothing when its heartbeat timer/, startingWith('onHeartbeatTimeout', 'return;')],
+  ['S1', /hasn’t applied all/, startingWith('commit', 'node.commitIndex = node.log.length - 1; return;')],
+])('says what the code of %s has left undone: %s', async (id, expected, text) => {
+  const player = await campaign(text);
+  await player.press(WRITE, 60);
+  const early = why(player, id);
+  await player.wait(150);
+  expect(early + why(player, id)).toMatch(expected);
+});
+
+it('finds nothing left undone in the reference Raft', async () => {
+  const player = await campaign(WHOLE_RAFT);
+  await player.press(WRITE);
+  for (let looks = 0; looks < 100; looks += 1) {
+    await player.wait(2);
+    const { frame, events } = player.page.state;
+    expect(frame.nodes.flatMap((node) => omissionRemarks(frame, events, node))).toEqual([]);
+  }
+});
+
+it.each([
+  ['voteAfterTermChange', applySourceReplacements(WHOLE_RAFT, ['  node.votedFor = null;\n', ''])],
+  ['stepsDown', startingWith('onMessage', 'if (node.currentTerm > 0) return;')],
+])('names the rule %s as the reason for a wrong refusal, and sees no election in it', async (rule, text) => {
+  const player = await campaign(text);
+  await player.give({ type: 'campaign', node: 'S2' });
+  await player.wait(60);
+  const { notes = [] } =
+    player.page.state.events.find(({ node, message }) => node === 'S1' && message?.message.type === 'RequestVote') ?? {};
+  expect(notes.filter(({ what }) => what !== 'steppedDown')).toMatchObject([{ what: 'unlikePaper', rule }]);
 });
 
 it('predicts the election of a Raft with etcd’s pre-vote', async () => {
