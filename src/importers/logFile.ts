@@ -19,6 +19,7 @@ import { detectUnsupportedSystem } from './unsupportedSystems.ts';
 import type { KnownMember } from './why/memberNameResolver.ts';
 import type { UnwrappedLine } from './wrappers/storeRecords.ts';
 import { LogFileLayout } from './wrappers/fileLayout.ts';
+import type { ReportPeriod } from './why/reportPeriod.ts';
 
 /** One input file for `importLogs`, with options for reading it. */
 export interface LogInputFile {
@@ -34,6 +35,8 @@ export interface LogInputFile {
   readonly head?: readonly string[] | undefined;
   /** If `bytes` are only a part of the file: the members that wrote the logs. All files of an import have the same list. */
   readonly knownMembers?: readonly KnownMember[] | undefined;
+  /** Limits the report on leaders. All files of an import have the same period. */
+  readonly reportPeriod?: ReportPeriod;
 }
 
 /** The number of lines per writer to search for a timestamp or a startup message. */

@@ -97,6 +97,7 @@ export function* importLogs(sources: readonly LogInputFile[], decode: TextDecode
     records,
     ({ file, line }) => logs[file]?.textAt(line) ?? '',
     sources[0]?.knownMembers ?? [],
+    sources[0]?.reportPeriod,
   );
   for (let next = explaining.next(); ; next = explaining.next()) {
     if (next.done === true) return { ...trace, why: next.value };

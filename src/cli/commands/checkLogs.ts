@@ -23,7 +23,7 @@ import {
   type OversizedLogs,
   findFullLogRange,
 } from '../../session/importedLogs/fileRanges.ts';
-import { inspectLogFile, type InspectedLogFile, loadLogSources } from '../../session/importedLogs/sources.ts';
+import { inspectLogFile, type InspectedLogFile, loadLogSources, loadWithSurroundings } from '../../session/importedLogs/sources.ts';
 import { listFilesRecursively, openSliceableFile } from '../io/fileSlices.ts';
 import { displayFileName, emptyFileError, toFileUsageError } from '../io/files.ts';
 import { shellQuoted, resolveUserPath } from '../io/invocation.ts';
@@ -39,6 +39,12 @@ const FORMAT_IDS = logFormats.map(({ id }) => id);
 
 const NOTHING_READ = `Nothing could be checked, because no line was recognised. The known formats are: ${FORMAT_IDS.join(', ')}.
 Other logs can be read with --expression 'REGEX'. See docs/operate/log-formats.md`;
+
+const SURROUNDINGS_READ =
+  'Below, “these logs” and “last line” refer to the range. Its outages and absences are also explained from lines outside the range.';
+const ONLY_RANGE_READ = 'Only the range was read. An outage at either end of it may have been longer, or have had another cause.';
+
+const ZONE_HINT = ' If their times have a zone, these are in UTC, and so is a time that you give without one.';
 
 const OPTIONS = {
   json: { help: 'Print the result as JSON, as in a pipe' },
@@ -74,15 +80,18 @@ export const checkLogsCommand = defineCommand(
     if (operands.length === 0) throw new ArgumentError('Name the log files to check.');
     validateOptions(options);
     if (options.follow) return exitCodeOf(await followLogs(operands, options, terminal));
-    const trace = await readFiles(operands, options, terminal);
+    const { trace, explained } = await readFiles(operands, options, terminal);
     const warnings = trace.warnings.map((warning) => logImporterWords.trouble(trace, warning));
-    if (trace.files.every(({ told }) => told === 0) && trace.why.length === 0) throw new UsageError([...warnings, NOTHING_READ].join('\n'));
+    if (trace.files.every(({ told }) => told === 0) && explained.why.length === 0)
+      throw new UsageError([...warnings, NOTHING_READ].join('\n'));
     for (const warning of warnings) printError(`note: ${warning}`);
+    if (explained !== trace) printError(`note: ${SURROUNDINGS_READ}`);
+    else if ((options.from ?? options.to) !== undefined && trace.why.length > 0) printError(`note: ${ONLY_RANGE_READ}`);
     const verdicts = runWithProgress(checkImportedTrace(trace), terminal, (share) => `Checking: ${Math.floor(100 * share)} %`);
     if (options.json || !terminal.isInteractive) {
-      print(`${JSON.stringify(buildLogCheckJson(trace, verdicts), null, 2)}\n`);
-      for (const line of formatLogCheckFindings(trace, verdicts)) printError(line);
-    } else print(formatLogCheckSummary(trace, verdicts, terminal.style));
+      print(`${JSON.stringify(buildLogCheckJson(trace, verdicts, explained), null, 2)}\n`);
+      for (const line of formatLogCheckFindings(trace, verdicts, explained)) printError(line);
+    } else print(formatLogCheckSummary(trace, verdicts, terminal.style, explained));
     return exitCodeOf(overallLogOutcome(trace, verdicts));
   },
 );
@@ -119,11 +128,12 @@ async function followLogs(
   return outcome;
 }
 
+/** Returns the trace to check, and the one whose report on leaders to show. They differ only for a range. */
 async function readFiles(
   names: readonly string[],
   { format, expression, from, to }: OptionValues<typeof OPTIONS>,
   terminal: Terminal,
-): Promise<ImportedTrace> {
+): Promise<{ readonly trace: ImportedTrace; readonly explained: ImportedTrace }> {
   const choice = expression === undefined ? (format === undefined ? {} : { format }) : { expression };
   const files: InspectedLogFile[] = [];
   for (const name of names) {
@@ -137,10 +147,18 @@ async function readFiles(
       throw toFileUsageError(name, 'read', error);
     }
   }
-  const taken = await loadLogSources(files, await chosenRange(files, from, to));
+  const range = await chosenRange(files, from, to);
+  const taken = await loadLogSources(files, range);
   if ('offered' in taken) throw new UsageError(tooLargeMessage(taken));
+  if (range !== null && taken.sources.every(({ bytes }) => bytes.length === 0))
+    throw new UsageError(
+      `No line is in this range. The logs go from ${endsOf(await findFullLogRange(files)).join(' to ')}.${range.of === 'time' ? ZONE_HINT : ''}`,
+    );
   try {
-    return readTrace(taken.sources, terminal);
+    const trace = readTrace(taken.sources, terminal);
+    const surroundings = range && (await loadWithSurroundings(files, range));
+    const wider = surroundings && readTrace(surroundings, terminal);
+    return { trace, explained: wider !== null && wider.why.length > 0 ? wider : trace };
   } catch (error) {
     throw error instanceof TooManyEventsError ? new UsageError(tooLargeMessage(await error.offerRange(files))) : error;
   }

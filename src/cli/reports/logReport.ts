@@ -1,4 +1,7 @@
-/** Formats the result of the `check-logs` command, both as a JSON document and as sentences. */
+/**
+ * Formats the result of the `check-logs` command, both as a JSON document and as sentences. The report on leaders comes from the
+ * trace `explained`, which for a range also has the lines around it.
+ */
 import { assertDefined } from '../../base/assert.ts';
 import { countWithNoun } from '../../i18n/en/nouns.ts';
 import { escapeAndTruncate } from '../../base/escapeText.ts';
@@ -37,9 +40,9 @@ import { formatStallAdvice } from './stallReport.ts';
  * Returns the sentences that summarise a check of imported logs on standard error, alongside the JSON output. The most important
  * one comes last, where it stays visible.
  */
-export function formatLogCheckFindings(trace: ImportedTrace, verdicts: readonly LogCheckVerdict[]): string[] {
+export function formatLogCheckFindings(trace: ImportedTrace, verdicts: readonly LogCheckVerdict[], explained = trace): string[] {
   const outcome = overallLogOutcome(trace, verdicts);
-  const [summary, changes] = [logImporterWords.summary(trace, verdicts), leaderChangeLines(trace)];
+  const [summary, changes] = [logImporterWords.summary(trace, verdicts), leaderChangeLines(explained)];
   const isUrgent = outcome === 'violated' || outcome === 'undecided' || mainDoubt(verdicts) !== undefined;
   return isUrgent ? [...changes, ...summary] : [...summary, ...changes];
 }
@@ -50,7 +53,12 @@ const STATUS = { holds: 'passed', partial: 'undecided', unchecked: 'undecided', 
  * Formats the summary that replaces the JSON on a terminal: why leaders changed, the rule checks, and what to do about a stall. Rule
  * checks that make the command fail come last, where they stay visible.
  */
-export function formatLogCheckSummary(trace: ImportedTrace, verdicts: readonly LogCheckVerdict[], style: AnsiTextStyles): string {
+export function formatLogCheckSummary(
+  trace: ImportedTrace,
+  verdicts: readonly LogCheckVerdict[],
+  style: AnsiTextStyles,
+  explained = trace,
+): string {
   const lineCount = trace.files.reduce((sum, { lineStarts }) => sum + lineStarts.length - 1, 0);
   const sizes = [
     countWithNoun(trace.files.length, 'file'),
@@ -64,8 +72,8 @@ export function formatLogCheckSummary(trace: ImportedTrace, verdicts: readonly L
   const status = STATUS[outcome === 'holds' && (mayHaveLostEntries(trace) || mainDoubt(verdicts)) ? 'partial' : outcome];
   const verdict = formatPassFailLine(status, summary.pop() ?? '', style);
   const checks = section('Rule checks', [...summary, verdict]);
-  const changes = leaderChangeLines(trace);
-  const report = mostSevereLeaderReport(trace.why);
+  const changes = leaderChangeLines(explained);
+  const report = mostSevereLeaderReport(explained.why);
   const stall = section('Stall', report === undefined ? [] : formatStallAdvice(report));
   return joinLines([
     style.dim(`Read ${sizes.join(', ')}.`),
@@ -83,7 +91,7 @@ function violationLines(trace: ImportedTrace, verdicts: readonly LogCheckVerdict
   return [`${logImporterWords.broken(main.check)} (see “Rule checks” below). ${logImporterWords.lostEntries(trace, verdicts)}`];
 }
 
-export function buildLogCheckJson(trace: ImportedTrace, verdicts: readonly LogCheckVerdict[]): object {
+export function buildLogCheckJson(trace: ImportedTrace, verdicts: readonly LogCheckVerdict[], explained = trace): object {
   return {
     files: trace.files.map(({ name, format, firstLine, lineStarts, told }) => ({
       name,
@@ -93,7 +101,7 @@ export function buildLogCheckJson(trace: ImportedTrace, verdicts: readonly LogCh
       told,
     })),
     nodes: trace.lanes.map(({ label, node, cluster }) => ({ name: label, node, cluster: trace.clusters[cluster]?.title ?? null })),
-    why: whyJson(trace),
+    why: whyJson(explained),
     terms: termsOf(trace),
     outcome: overallLogOutcome(trace, verdicts),
     unread: unreadInputWarnings(trace).map((warning) => ({

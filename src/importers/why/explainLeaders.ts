@@ -31,6 +31,7 @@ import {
   findRisksToData,
   isRiskToData,
 } from './otherFindings.ts';
+import { ALL_TIME, evidenceIn, extendedToChanges, isChangeIn, type ReportPeriod, spansIn, tenuresIn } from './reportPeriod.ts';
 
 /** A smaller difference between clocks doesn't affect any result. */
 const MIN_CLOCK_SKEW_MS = 100;
@@ -41,6 +42,7 @@ export function* explainLeaderChanges(
   records: readonly FileLeaderLossEvidence[],
   textAt: (line: LineRef) => string,
   known: readonly KnownMember[],
+  period = ALL_TIME,
 ): Resumable<null, LeaderChangeReport[]> {
   // These files show one moment, and no history.
   if (trace.files.every(({ format }) => format === 'raftos' || format === null)) return [];
@@ -52,26 +54,31 @@ export function* explainLeaderChanges(
   const indexes = buildEvidenceIndexes(trace, records, known);
   for (const [cluster, evidence] of indexes.entries()) {
     yield null;
+    if (evidence.from > period.to || evidence.until < period.from) continue;
     if (evidence.parts.items.length > 0 || (indexes.length === 1 && Number.isFinite(evidence.from)))
-      reports.push(buildReport(evidence, cluster, skew));
+      reports.push(buildReport(evidence, cluster, skew, period));
     yield null;
   }
   const main = mostSevereLeaderReport(reports);
   if (main === undefined) return reports;
   const index = indexes[main.cluster] as EvidenceIndex;
-  const details = findDetails(index, main, textAt);
+  const details = findDetails(evidenceIn(extendedToChanges(period, main.changes), index), main, textAt);
   return details.length + index.parts.items.length === 0 ? [] : reports.with(reports.indexOf(main), { ...main, details });
 }
 
-function buildReport(whole: EvidenceIndex, cluster: number, skew: number): LeaderChangeReport {
+function buildReport(whole: EvidenceIndex, cluster: number, skew: number, period: ReportPeriod): LeaderChangeReport {
   const { parts, from, until, electionTimeout } = whole;
-  const { original, forced } = separateForcedClusters(whole);
-  const { evidence, states, tenures } = original;
-  const changes = explainChanges(original);
+  const { original, forced: allForced } = separateForcedClusters(whole);
+  const forced = allForced.filter((side) => side.cluster.members.some((member) => member.from <= period.to));
+  const { states } = original;
+  const allChanges = explainChanges(original);
   for (const side of forced) {
-    for (const change of explainChanges(side)) if (change.from !== null) changes.push({ ...change, forcedBy: side.cluster.founder });
-    changes.sort((a, b) => a.at - b.at);
+    for (const change of explainChanges(side)) if (change.from !== null) allChanges.push({ ...change, forcedBy: side.cluster.founder });
+    allChanges.sort((a, b) => a.at - b.at);
   }
+  const changes = allChanges.filter((change) => isChangeIn(period, change));
+  const extended = extendedToChanges(period, changes);
+  const [evidence, tenures] = [evidenceIn(extended, original.evidence), tenuresIn(extended, original.tenures)];
   const main = groupChangesByCause(changes)[0]?.[0];
   const apart = clockDifferences(states, evidence.all('clockApart')).reduce((max, { ms = 0 }) => Math.max(max, ms), skew);
   const isQuiet = changes.every(isInitialElection);
@@ -86,20 +93,20 @@ function buildReport(whole: EvidenceIndex, cluster: number, skew: number): Leade
     isTimed: parts.isTimed,
     isUtc: parts.isUtc,
     coverage: memberLogCoverageOf(whole),
-    from,
-    until,
+    from: Math.max(from, extended.from),
+    until: Math.min(until, extended.to),
     electionTimeout,
     firstLeader: tenureStatement(first)[0] ?? null,
     ledUntil: isQuiet && first !== undefined ? ledUntil(evidence, first) : null,
-    isSingleServer: isSingleServer(evidence, tenures),
+    isSingleServer: isSingleServer(original.evidence, original.tenures),
     twoLeaders: tenures.flatMap((one, i) => {
       const other = tenures[i + 1];
-      if (!twoLeadersShareTerm(evidence, one, other)) return [];
+      if (!twoLeadersShareTerm(original.evidence, one, other)) return [];
       return buildLeaderLossStatement('twoLeaders', [one.proof, other.proof], { who: [one.leader, other.leader], whom: [] });
     }),
     changes,
     forcedClusters: forced.map((side) => side.cluster),
-    memberStates: mergeMemberStates(whole, original, forced),
+    memberStates: spansIn(period, mergeMemberStates(whole, original, allForced)),
     main: main === undefined ? 0 : changes.indexOf(main),
     closeCalls: isQuiet ? longestHeartbeatDelays(evidence) : [],
     remarks:

@@ -156,6 +156,24 @@ export async function suggestSmallerRange(
   }
 }
 
+/** The margins that `widenTimeRange` tries. */
+const MARGINS_MS = [Infinity, 86_400_000, 3_600_000, 600_000, 60_000];
+
+/** Adds the widest margin with which a range of times has at most `maxBytes`. Returns null if none fits. */
+export async function widenTimeRange(
+  files: readonly SeekableLogFile[],
+  range: LogSelectionRange,
+  maxBytes: number,
+): Promise<LogSelectionRange | null> {
+  for (const margin of MARGINS_MS) {
+    const [from, to] = [range.from - margin, range.to + margin];
+    let bytes = 0;
+    for (const file of files) bytes += Math.abs((await offsetOfTime(file, to)) - (await offsetOfTime(file, from)));
+    if (bytes <= maxBytes) return { of: 'time', from, to };
+  }
+  return null;
+}
+
 function sizeOfParts(parts: readonly FileByteRange[]): LogImportSizeLimits {
   return { bytes: parts.reduce((sum, { from, to }) => sum + to - from, 0), lines: parts.reduce((sum, { lines }) => sum + lines, 0) };
 }

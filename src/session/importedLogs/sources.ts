@@ -20,6 +20,7 @@ import {
   LOG_IMPORT_SIZE_LIMITS,
   type SliceableFile,
   type OversizedLogs,
+  widenTimeRange,
 } from './fileRanges.ts';
 import { findKnownMembers } from './knownMembers.ts';
 import type { LogRegexPreview, LogFormatChoice } from './workerProtocol.ts';
@@ -107,6 +108,23 @@ export async function loadLogSources(
     knownMembers,
   }));
   return { sources: await Promise.all(sources), parts };
+}
+
+/** So many bytes take a few seconds to read. */
+const MAX_SURROUNDING_BYTES = 32e6;
+
+/**
+ * Loads a range of times with the lines around it, for the report on leaders. Its own lines can mislead: a member that wakes from a
+ * freeze reports an old loss as if it were new. Returns null unless the files are server logs, and a margin fits.
+ */
+export async function loadWithSurroundings(files: readonly InspectedLogFile[], range: LogSelectionRange): Promise<LogInputFile[] | null> {
+  const isServerLog = ({ expression, choice, detected }: InspectedLogFile): boolean =>
+    expression === undefined && logFormats.find(({ id }) => id === (choice.format ?? detected?.format))?.isServerLog === true;
+  const wider = range.of === 'time' && files.some(isServerLog) ? await widenTimeRange(files, range, MAX_SURROUNDING_BYTES) : null;
+  const loaded = wider && (await loadLogSources(files, wider.to === Infinity ? null : wider));
+  // The end of the range includes all of its millisecond.
+  const reportPeriod = { from: range.from, to: Math.floor(range.to) + 0.999 };
+  return loaded === null || 'offered' in loaded ? null : loaded.sources.map((source) => ({ ...source, reportPeriod }));
 }
 
 /** Limits on the number and length of the sample lines in the preview of a regular expression. */
