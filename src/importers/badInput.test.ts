@@ -55,7 +55,7 @@ describe('a log file', () => {
   it('gets a warning with the line number for a truncated line, binary data, mixed formats or a clock that goes back', () => {
     expect(warningsOf('@raft {"n":"S1","term":1}\n@raft {"n":"S1","te\n')).toEqual([['halfLine', 0, 2, 1]]);
     expect(warningsOf(`${etcd}{"log":"a1 became leader at term 9\n`)).toEqual([['halfLine', 0, 221, 1]]);
-    expect(warningsOf(`${etcd}\0\0\0\n`)).toEqual([['notText', 0, 221, 1]]);
+    expect(warningsOf(`${etcd}\0\0\0\n`)).toEqual([['nulBytes', 0, 221, 1]]);
     expect(warningsOf(`${etcd}@raft {"n":"S1","term":1}\n`)).toEqual([['mixed', 0, 221, 1]]);
     expect(warningsOf('@raft {"n":"S1","t":5}\n@raft {"n":"S1","t":2}\n')).toEqual([['clockBack', 0, 2, 1]]);
   });

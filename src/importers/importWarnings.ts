@@ -38,6 +38,8 @@ export type ImportWarningKind =
   | 'writerInferred'
   /** A line has bytes that aren't valid text in the file's encoding. */
   | 'notText'
+  /** NUL bytes before or after a line were skipped. */
+  | 'nulBytes'
   /** A line exceeds the maximum length, and was skipped. */
   | 'longLine'
   /** The file also has lines in another format, which weren't read. */

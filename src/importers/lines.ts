@@ -6,6 +6,7 @@ import { NumberColumn } from './numberColumn.ts';
 import type { Resumable } from '../base/resumable.ts';
 import type { TextEncoding, ImportedFile } from './importedTrace.ts';
 import type { LineRef } from './references.ts';
+import { stripPadding } from './truncationPadding.ts';
 
 /**
  * Decodes bytes to text, replacing invalid bytes with U+FFFD and dropping a byte order mark. The caller supplies this function,
@@ -28,7 +29,7 @@ export interface ScannedLineHandler {
   /** Called for each line. `text` doesn't include the line break (LF or CR LF). */
   line(text: string, number: number): void;
   /** Called when a line has a problem. `tooMuch` means that this line and all later ones are skipped. */
-  warn(kind: 'notText' | 'longLine' | 'tooMuch', number: number): void;
+  warn(kind: 'notText' | 'nulBytes' | 'halfLine' | 'longLine' | 'tooMuch', number: number): void;
 }
 
 /** The result of `scanLines`. `starts` has the byte offset of each line, plus one offset for the end. */
@@ -81,7 +82,11 @@ export function* scanLines(
     const end = endOfBlock(bytes, from, encoding);
     if (end - from > MAX_LINE_BYTES) {
       starts.push(from);
-      handler.warn('longLine', starts.length);
+      const text = decode(readablePart(bytes.subarray(from, end)), encoding).replace(/\r?\n$/, '');
+      if (text.startsWith('\0')) {
+        handler.line(repairLine(text, starts.length, handler), starts.length);
+        if (bytes[from] !== 0) handler.warn('halfLine', starts.length);
+      } else handler.warn('longLine', starts.length);
     } else scanBlock(bytes.subarray(from, end), from, encoding, decode, handler, starts);
     from = end;
     if (starts.length >= MAX_IMPORTED_LINES && from < bytes.length) {
@@ -105,7 +110,23 @@ export function lineText(
   const from = lineStarts[line - firstLine];
   const to = lineStarts[line - firstLine + 1];
   if (from === undefined || to === undefined) return '';
-  return decode(bytes.subarray(from, Math.min(to, from + MAX_LINE_BYTES)), encoding).replace(/\r?\n$/, '');
+  return stripPadding(decode(readablePart(bytes.subarray(from, to)), encoding).replace(/\r?\n$/, '')).text;
+}
+
+/** Shortens a line that is too long: to its end if NULs precede that, else to its start. */
+function readablePart(line: Uint8Array): Uint8Array {
+  if (line.length <= MAX_LINE_BYTES) return line;
+  const end = line.subarray(-BLOCK_BYTES);
+  return end[0] === 0 && end[1] === 0 ? end : line.subarray(0, MAX_LINE_BYTES);
+}
+
+/** Warns of a line's damage, and returns what can be read of it. */
+function repairLine(line: string, number: number, handler: ScannedLineHandler): string {
+  const { text, isTorn } = stripPadding(line);
+  if (text.length < line.length) handler.warn('nulBytes', number);
+  if (isTorn) handler.warn('halfLine', number);
+  if (text.includes('\uFFFD') || text.includes('\0')) handler.warn('notText', number);
+  return text;
 }
 
 /** Returns the number of the last line that was read from the file, or `firstLine - 1` if none was. */
@@ -169,8 +190,7 @@ function scanBlock(
     const end = lf < 0 ? text.length : lf;
     starts.push(offset + (isPlain ? from : byte));
     const line = text.slice(from, end > from && text.charCodeAt(end - 1) === CR ? end - 1 : end);
-    if (!isClean && (line.includes('\uFFFD') || line.includes('\0'))) handler.warn('notText', starts.length);
-    handler.line(line, starts.length);
+    handler.line(isClean ? line : repairLine(line, starts.length, handler), starts.length);
     // Fast path: most lines are pure ASCII even in such a block, so their end needs no search.
     if (!isPlain) byte = encoding === 'utf-8' && block[byte + end - from] === LF ? byte + end - from + 1 : lineEnd(block, byte, encoding);
     from = end + 1;

@@ -186,6 +186,8 @@ function describeWarning(trace: Files, { kind, count, format, ms, archive, field
       return `${where}: no line names the node that wrote this log, so it was inferred from the other logs. Include the lines of its start, or name the file after its host.`;
     case 'notText':
       return `${where} holds bytes that are no text${more}.`;
+    case 'nulBytes':
+      return `${where} has NUL bytes, which were skipped${more}. A power loss or copytruncate leaves them, and lines may be missing there.`;
     case 'longLine':
       return `${where} is longer than 8 MB and was skipped${more}.`;
     case 'mixed':

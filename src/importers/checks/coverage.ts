@@ -28,6 +28,7 @@ const WARNING_EFFECTS: Readonly<Record<ImportWarningKind, 'gap' | 'aside' | null
   writerInferred: 'aside',
   nothingTold: null,
   notText: null,
+  nulBytes: null,
   newestFirst: null,
   repeated: null,
   otherCluster: null,

@@ -124,3 +124,9 @@ it('a range of times applies to a rotated file that has no Raft line', async () 
   const quiet = await inspectLogFile('n1.log', new Blob(['2026-12-31T09:40:00.000Z [INFO]  agent: requesting shutdown\n']), {});
   expect(await findFullLogRange([quiet])).toMatchObject({ of: 'time' });
 });
+
+it('NUL bytes before or after the last line don’t hide its time', async () => {
+  const zeros = '\0'.repeat(200_000);
+  const clean = await findFullLogRange([file(`${second(1)} a\n${second(2)} b\n`)]);
+  expect(await findFullLogRange([file(`${second(1)} a\n${zeros}${second(2)} b\n${zeros}`)])).toEqual(clean);
+});

@@ -11,6 +11,7 @@ import { timestampCompletenessOf, type LogTimeMs, type Timestamp, parseTimestamp
 import type { TextEncoding } from '../../importers/importedTrace.ts';
 import { firstLineOfNextTime } from '../../importers/why/unstampedLines.ts';
 import { decodeBytes } from './decodeBytes.ts';
+import { stripPadding } from '../../importers/truncationPadding.ts';
 
 /** The maximum number of bytes and lines to read, for all files of an import together. */
 export interface LogImportSizeLimits {
@@ -259,7 +260,11 @@ async function lineWithTime(file: SeekableLogFile, from: number): Promise<{ read
 
 async function lastTime(file: SeekableLogFile): Promise<LogTimeMs | undefined> {
   let last: LogTimeMs | undefined;
-  for await (const { text } of linesFrom(file, Math.max(0, file.blob.size - PROBE_BYTES))) last = file.stampOf(text)?.ms ?? last;
+  // A log can end in a long stack trace, or in NULs.
+  for (const bytes of [PROBE_BYTES, CHUNK_BYTES, 8 * CHUNK_BYTES]) {
+    for await (const { text } of linesFrom(file, Math.max(0, file.blob.size - bytes))) last = file.stampOf(text)?.ms ?? last;
+    if (last !== undefined || bytes >= file.blob.size || (await lineWithTime(file, 0)) === null) break;
+  }
   return last;
 }
 
@@ -295,7 +300,7 @@ async function* linesFrom(
 }
 
 function decodeLine(bytes: Uint8Array, encoding: TextEncoding): string {
-  return decodeBytes(bytes, encoding).trimEnd();
+  return stripPadding(decodeBytes(bytes, encoding).trimEnd()).text;
 }
 
 /**
