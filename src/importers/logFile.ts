@@ -9,7 +9,7 @@ import type { LogLineRegex } from './formats/expression.ts';
 import { raftosFormat } from './formats/raftos.ts';
 import { isRaftosStateMachine } from './formats/raftosFiles.ts';
 import { logFormats, firstLinesOfFile, detectFormat, detectSignificantLineFormat } from './sniff.ts';
-import { timestampCompletenessOf, type Timestamp } from './timestamps.ts';
+import { parseWrapperTimestamp, timestampCompletenessOf, type Timestamp } from './timestamps.ts';
 import type { LogFormatId } from './references.ts';
 import { type TextDecodeFunction, scanLines, detectEncoding, lastLineNumber, lineText } from './lines.ts';
 import type { ImportedEvent, ImportedFile, ProcessLifetime } from './importedTrace.ts';
@@ -94,13 +94,24 @@ export class LogFileReader {
     // An even offset keeps the two bytes of a UTF-16 character together.
     const tailFrom = 2 * Math.floor((bytes.length - ZONE_SEARCH_BYTES) / 2);
     const parts = tailFrom > 0 ? [bytes.subarray(0, ZONE_SEARCH_BYTES), bytes.subarray(tailFrom)] : [bytes];
+    const lines = (): string[] => parts.flatMap((part) => this.#decode(part, this.#lines.encoding).split('\n'));
     const outerStamps = (): Timestamp[] => {
-      const lines = parts.flatMap((part) => this.#decode(part, this.#lines.encoding).split('\n'));
       // Skip lines with a wrapper's timestamp. The layout has already aligned those with the program's clock, so such a file
       // keeps that clock.
-      return lines.map((line) => layout.unwrap(line)).flatMap(({ text, time }) => (time === '' ? (format.stampOf(text) ?? []) : []));
+      return lines()
+        .map((line) => layout.unwrap(line))
+        .flatMap(({ text, time }) => (time === '' ? (format.stampOf(text) ?? []) : []));
     };
-    return { zone: layout.zone, outerStamps };
+    const timeOf = (line = ''): number[] => {
+      const { text, time } = layout.unwrap(line);
+      const stamp = format.stampOf(text) ?? parseWrapperTimestamp(time);
+      return stamp === null ? [] : [stamp.ms];
+    };
+    const span = (): number[] => {
+      const [all, hasTime] = [layout.isNewestFirst ? lines().reverse() : lines(), (line: string) => timeOf(line).length > 0];
+      return [all.find(hasTime), all.findLast(hasTime)].flatMap((line) => timeOf(line));
+    };
+    return { zone: layout.zone, outerStamps, span };
   }
 
   /** Passes all lines to the format's reader. Yields the number of bytes processed. */

@@ -18,7 +18,7 @@ import { buildNodeTimelines } from './lanes.ts';
 import { CrossFileImportState, type KeyedSendOrReceive, ParsedEventCollector } from './recorder.ts';
 import { withFormatsOfRotatedFiles } from './rotatedFormats.ts';
 import { findTermResets, findTermResetTimes } from './termResets.ts';
-import { inferMissingTimeZones } from './timeZones.ts';
+import { inferMissingTimeZones, inferNewYear } from './timeZones.ts';
 import { WarningCollector } from './importWarnings.ts';
 import { explainLeaderChanges } from './why/explainLeaders.ts';
 import { groupBy } from '../base/groupBy.ts';
@@ -53,7 +53,9 @@ export function* importLogs(sources: readonly LogInputFile[], decode: TextDecode
     const path = parseRotatedName(source.name).path + (sameNameCount > 0 ? ` (${sameNameCount + 1})` : '');
     return new LogFileReader(source, new ParsedEventCollector(file, source.name, path, shared, warnings), warnings, decode);
   });
-  inferMissingTimeZones(logs.flatMap(({ timeZoneInfo }) => timeZoneInfo ?? []));
+  const clocks = logs.flatMap(({ timeZoneInfo }) => timeZoneInfo ?? []);
+  inferMissingTimeZones(clocks);
+  inferNewYear(clocks, sources[0]?.reportPeriod?.from);
   let events = 0;
   for (const [file, log] of logs.entries()) {
     const count = (): number => events + log.record.countEvents(log.format?.isServerLog === true);

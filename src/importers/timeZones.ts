@@ -1,7 +1,15 @@
 // Infers the time zone and year of timestamps that lack them, from nearby lines or from the other files. This is needed because a
 // Raft library and the program that embeds it often use different timestamp formats.
 
-import { timestampCompletenessOf, moveToNearestYear, type LogTimeMs, type Timestamp } from './timestamps.ts';
+import {
+  beforeNewYear,
+  crossesNewYear,
+  isBeforeNewYear,
+  timestampCompletenessOf,
+  moveToNearestYear,
+  type LogTimeMs,
+  type Timestamp,
+} from './timestamps.ts';
 
 const MINUTE_MS = 60_000;
 
@@ -12,6 +20,8 @@ const MINUTE_MS = 60_000;
  * UTC, is within a minute of its neighbour, and it is remembered for the following lines.
  */
 export class TimeZoneResolver {
+  /** True if the logs have no years, and cross New Year. */
+  crossesNewYear = false;
   #neighbour: Timestamp | undefined;
   #writesUtc = false;
   /** The zone to use, in minutes east of UTC, while no timestamp in this file has named one. */
@@ -37,6 +47,8 @@ export class TimeZoneResolver {
     if (stamp === null) return null;
     if (hasZone(stamp)) return (this.#neighbour = stamp);
     if (stamp.zone === undefined) return stamp;
+    if (this.#neighbour === undefined && this.crossesNewYear && timestampCompletenessOf(stamp.ms) === 'year')
+      return { ...stamp, ms: beforeNewYear(stamp.ms) };
     if (this.#neighbour === undefined)
       return this.#fallbackZone === 0
         ? stamp
@@ -57,6 +69,8 @@ export interface FileTimeZoneInfo {
   readonly zone: TimeZoneResolver;
   /** Returns the timestamps of the file's first and last lines, without any inferred zone. */
   readonly outerStamps: () => readonly Timestamp[];
+  /** Returns the file's oldest and newest time, also if only a wrapper has them. */
+  readonly span: () => readonly LogTimeMs[];
 }
 
 /**
@@ -77,6 +91,13 @@ export function inferMissingTimeZones(files: readonly FileTimeZoneInfo[]): void 
     const apart = (shift: number): number => Math.max(0, from - (last - shift), first - shift - to);
     if (first <= last && apart(minutes * MINUTE_MS) <= apart(0)) zone.setFallbackZone(minutes);
   });
+}
+
+/** Tells the files whether their times cross New Year. @param known a time that has been placed already, from more lines of these logs */
+export function inferNewYear(files: readonly FileTimeZoneInfo[], known: LogTimeMs = NaN): void {
+  const unzoned = files.filter(({ zone }) => zone.minutes === undefined);
+  if (isBeforeNewYear(known) || crossesNewYear(unzoned.map(({ span }) => span())))
+    for (const { zone } of unzoned) zone.crossesNewYear = true;
 }
 
 function timeSpanOf(stamps: readonly Timestamp[]): [LogTimeMs, LogTimeMs] {

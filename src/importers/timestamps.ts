@@ -79,6 +79,27 @@ export function moveToNearestYear(near: LogTimeMs, ms: LogTimeMs): LogTimeMs {
 }
 
 /**
+ * Returns whether logs without years cross New Year: they have times in the last and the first quarter, and none of them runs
+ * through the year from the first to the last.
+ * @param spans the oldest and the newest time of each file
+ */
+export function crossesNewYear(spans: readonly (readonly LogTimeMs[])[]): boolean {
+  const quarters = spans.map((span) =>
+    span.filter((ms) => timestampCompletenessOf(ms) === 'year').map((ms) => Math.floor(new Date(ms).getUTCMonth() / 3)),
+  );
+  const leavesFirstHalf = ([first = 0, last = first]: readonly number[]): boolean => first < 2 && last >= 2;
+  return quarters.flat().includes(0) && quarters.flat().includes(3) && !quarters.some(leavesFirstHalf);
+}
+
+/** For logs that cross New Year: moves a time without a year, from July on, to the year before. */
+export function beforeNewYear(ms: LogTimeMs): LogTimeMs {
+  return timestampCompletenessOf(ms) === 'year' && ms >= daysSince1970(PLACEHOLDER_YEAR, 7, 1) * DAY_MS ? ms - 366 * DAY_MS : ms;
+}
+
+/** Returns whether `beforeNewYear` has moved this time. */
+export const isBeforeNewYear = (ms: LogTimeMs): boolean => new Date(ms).getUTCFullYear() === PLACEHOLDER_YEAR - 1;
+
+/**
  * Parses a time in any supported form: a date and time, a time of day (`17:44:19.074`), or a number of milliseconds. Returns null
  * if `text` is none of these.
  */

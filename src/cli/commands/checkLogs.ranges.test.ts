@@ -54,3 +54,41 @@ it('an empty range is answered with the times of the logs', async () => {
   const { notes } = await check(recording('vaultAndNomad.txt', 'nomadFrozen'), '--from', '19:48:28', '--to', '19:49:00');
   expect(notes).toMatch(/^No line is in this range\. The logs go from 2026-12-29 17:48.* UTC/);
 });
+
+const edited = (files: readonly NamedText[], edit: (text: string) => string) => files.map(([name, text]): NamedText => [name, edit(text)]);
+
+/** Moves a recording so that its outage of 1.8 s spans New Year. */
+function atNewYear(write: (iso: string) => string): NamedText[] {
+  const shift = Date.parse('2027-01-01T00:00:00Z') - Date.parse('2026-12-29T18:11:48Z');
+  return edited(recording('vaultAndNomad.txt', 'nomadTwoCutOff'), (text) =>
+    text.replaceAll(/^2026\S+/gm, (time) => write(new Date(Date.parse(time) + shift).toJSON())),
+  );
+}
+
+const syslog = (iso: string): string => `${iso.startsWith('2026') ? 'Dec 31' : 'Jan  1'} ${iso.slice(11, 23)} host nomad[7]:`;
+
+it.each([
+  ['dates', ['--from', '23:59:59', '--to', '00:00:02'], String],
+  ['dates', ['--from', 'Jan 1 00:00:00'], String],
+  ['no years', [], syslog],
+  ['no years', ['--from', 'Dec 31 23:59:59', '--to', 'Jan 1 00:00:02'], syslog],
+  ['no years', ['--from', '00:00:00'], syslog],
+  ['no years', ['--to', '23:59:59'], syslog],
+])('logs with %s cross New Year: %j', async (_, range, write) => {
+  expect(await check(atNewYear(write), ...range)).toMatchObject({
+    why: { changes: [{ cause: 'network', withoutLeaderMs: [1846, 2346] }] },
+  });
+});
+
+it('a range crosses midnight in logs without dates, one of which begins after it', async () => {
+  const log = (...times: string[]): string => times.map((time) => `${time} follower\n`).join('');
+  const logs: NamedText[] = [
+    ['a.log', log('00:00:01', '00:00:09')],
+    ['b.log', log('23:59:50', '23:59:58', '00:00:01', '00:00:09')],
+  ];
+  const { files } = await check(logs, '--expression', String.raw`(?<time>\S+) (?<role>\w+)`, '--from', '23:59:55', '--to', '00:00:05');
+  expect(files).toMatchObject([
+    { firstLine: 1, lines: 1 },
+    { firstLine: 2, lines: 2 },
+  ]);
+});

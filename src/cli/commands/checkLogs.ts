@@ -181,11 +181,12 @@ async function chosenRange(files: readonly InspectedLogFile[], from?: string, to
   const range = parseLogRange(whole, from ?? first, to ?? last);
   if (range !== null) return range;
   const given = [from, to].flatMap((end) => (end === undefined ? [] : [escapeAndTruncate(end, 60)])).join(' to ');
+  const hint = whole.of === 'time' ? ` A time that they pass more than once needs its date.${ZONE_HINT}` : '';
   const wanted =
     whole.of === 'time'
       ? 'times as they stand in the logs, the earlier first'
       : 'numbers of lines, the lower first, since these logs have no times that can be compared';
-  throw new UsageError(`${given} is no part of these logs. Expected are ${wanted}. They go from ${first} to ${last}.`);
+  throw new UsageError(`${given} is no part of these logs. Expected are ${wanted}. They go from ${first} to ${last}.${hint}`);
 }
 
 function tooLargeMessage(logs: OversizedLogs): string {

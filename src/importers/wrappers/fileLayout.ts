@@ -1,6 +1,13 @@
 /** Detects the properties of a whole log file that affect how it is read, such as table columns, reversed order and hard-wrapped lines. */
 import type { LogFormatDefinition } from '../recorder.ts';
-import { type Timestamp, parseWrapperTimestamp } from '../timestamps.ts';
+import {
+  beforeNewYear,
+  type LogTimeMs,
+  moveToNearestYear,
+  type Timestamp,
+  parseWrapperTimestamp,
+  timestampCompletenessOf,
+} from '../timestamps.ts';
 import { TimeZoneResolver } from '../timeZones.ts';
 import { findTableHeader, type LogTableColumnLayout, type UnwrappedLine } from './storeRecords.ts';
 import { UniqueLogWriterNames } from './writers.ts';
@@ -40,8 +47,10 @@ export class LogFileLayout {
   readonly #hardWrapping: HardWrapping | null;
   /** The first line, if the paste seems to start in the middle of a line. Its leading text then isn't the name of a writer. */
   readonly #partialFirstLine: string | undefined;
-  /** The offset in ms from a wrapper's time to the program's own clock, which may use another time zone or year. */
+  /** The offset in ms from a wrapper's time to the program's own clock, which may use another time zone. */
   readonly #shift: number = 0;
+  /** The program's own time in the last line that had one. It gives the year to a wrapper's time. */
+  #lastOwnTime: LogTimeMs = 0;
   /** True if lines have both a wrapper's timestamp and their own. */
   readonly #isWrapped: boolean;
 
@@ -67,7 +76,7 @@ export class LogFileLayout {
       const outer = parseWrapperTimestamp(time);
       const own = outer === null ? null : this.ownStampOf(text);
       if (outer === null || own === null) continue;
-      const apart = own.ms - outer.ms;
+      const apart = own.ms - this.#withYear(outer.ms);
       const zones = Math.round(apart / ZONE_STEP_MS) * ZONE_STEP_MS;
       this.#shift = Math.abs(apart - zones) < 5000 ? zones : apart;
       break;
@@ -87,7 +96,15 @@ export class LogFileLayout {
 
   /** Returns the timestamp that the program itself wrote, with its time zone resolved. */
   ownStampOf(text: string): Timestamp | null {
-    return this.zone.resolve(this.#format.stampOf(text));
+    const stamp = this.zone.resolve(this.#format.stampOf(text));
+    if (stamp !== null) this.#lastOwnTime = stamp.ms;
+    return stamp;
+  }
+
+  #withYear(ms: LogTimeMs): LogTimeMs {
+    if (timestampCompletenessOf(ms) !== 'year') return ms;
+    if (timestampCompletenessOf(this.#lastOwnTime) === 'date') return moveToNearestYear(this.#lastOwnTime, ms);
+    return this.zone.crossesNewYear ? beforeNewYear(ms) : ms;
   }
 
   /** Returns the program's own timestamp if the line has one, else the wrapper's. */
@@ -95,7 +112,7 @@ export class LogFileLayout {
     const own = this.ownStampOf(text);
     const outer = own === null ? parseWrapperTimestamp(time) : null;
     if (outer !== null && !this.#isWrapped) return this.zone.resolve(outer);
-    return outer === null ? own : { ms: outer.ms + this.#shift, resolution: outer.resolution };
+    return outer === null ? own : { ms: this.#withYear(outer.ms) + this.#shift, resolution: outer.resolution };
   }
 
   get isHardWrapped(): boolean {

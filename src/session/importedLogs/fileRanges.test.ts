@@ -130,3 +130,11 @@ it('NUL bytes before or after the last line don’t hide its time', async () => 
   const clean = await findFullLogRange([file(`${second(1)} a\n${second(2)} b\n`)]);
   expect(await findFullLogRange([file(`${second(1)} a\n${zeros}${second(2)} b\n${zeros}`)])).toEqual(clean);
 });
+
+it('a line with only the journal’s time takes its year from the program’s lines', async () => {
+  const text = [
+    'Dec 31 23:59:58 n1 etcd[7]: 2026-12-31 23:59:58.000000 I | raft: a1 became leader at term 2',
+    'Jan 01 00:00:02 n1 systemd[1]: etcd.service: Main process exited, code=killed, status=9/KILL',
+  ].join('\n');
+  expect((await findFullLogRange([await inspectLogFile('n1.log', new Blob([text]), {})])).to).toBe(Date.parse('2027-01-01T00:00:02Z'));
+});

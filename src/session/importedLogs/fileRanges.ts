@@ -7,11 +7,20 @@
  * of a file is held in memory at a time.
  */
 import { MAX_IMPORTED_LINES, bytesPerCodeUnit } from '../../importers/lines.ts';
-import { timestampCompletenessOf, type LogTimeMs, type Timestamp, parseTimestamp } from '../../importers/timestamps.ts';
+import {
+  beforeNewYear,
+  crossesNewYear,
+  DAY_MS,
+  timestampCompletenessOf,
+  type LogTimeMs,
+  type Timestamp,
+  parseTimestamp,
+} from '../../importers/timestamps.ts';
 import type { TextEncoding } from '../../importers/importedTrace.ts';
 import { firstLineOfNextTime } from '../../importers/why/unstampedLines.ts';
 import { decodeBytes } from './decodeBytes.ts';
 import { stripPadding } from '../../importers/truncationPadding.ts';
+import { DayResolver } from '../../importers/timesOfDay.ts';
 
 /** The maximum number of bytes and lines to read, for all files of an import together. */
 export interface LogImportSizeLimits {
@@ -86,7 +95,7 @@ export function formatLogTime(ms: LogTimeMs): string {
 
 /**
  * Parses the two ends of a range that the user typed. They are times or line numbers, depending on `whole.of`. A time without a
- * date is accepted if the logs cover a single day. Returns null if an end is invalid, or if the range ends before it starts.
+ * date is accepted if the logs pass it only once. Returns null if an end is invalid, or if the range ends before it starts.
  */
 export function parseLogRange(whole: LogSelectionRange, from: string, to: string): LogSelectionRange | null {
   const [first, last] = [from, to].map((text) =>
@@ -97,14 +106,51 @@ export function parseLogRange(whole: LogSelectionRange, from: string, to: string
   return first.ms <= end ? { of: whole.of, from: first.ms, to: end } : null;
 }
 
-const DAY_MS = 86_400_000;
-
+/** Gives a time without a date or a year the one that puts it within the logs, or else nearest to them. It is NaN if several do. */
 function parseRangeTime(whole: LogSelectionRange, text: string): Timestamp {
   const { ms, resolution } = parseTimestamp(text) ?? { ms: NaN, resolution: 1 };
-  const [clock, wanted] = [timestampCompletenessOf(ms), timestampCompletenessOf(whole.from)];
-  if (clock === wanted) return { ms, resolution };
-  const [first, last] = [whole.from, whole.to].map((end) => Math.floor(end / DAY_MS) * DAY_MS) as [number, number];
-  return { ms: clock === 'day' && wanted !== 'run' && first === last ? first + (ms % DAY_MS) : NaN, resolution };
+  const distance = (time: LogTimeMs): number => Math.max(0, whole.from - (time + resolution - 1), time - whole.to);
+  const [best = NaN, second = NaN] = [...new Set(possibleTimes(whole, ms))].sort((a, b) => distance(a) - distance(b));
+  return { ms: distance(second) === 0 ? NaN : best, resolution };
+}
+
+/** Places a time on the first days or in the first years of the logs. Three are enough to show whether it is ambiguous. */
+function possibleTimes({ from, to }: LogSelectionRange, ms: LogTimeMs): LogTimeMs[] {
+  const [given, wanted] = [timestampCompletenessOf(ms), timestampCompletenessOf(from)];
+  const firstThree = (unitOf: (time: LogTimeMs) => number): number[] => [0, 1, 2].map((i) => Math.min(unitOf(from) + i, unitOf(to)));
+  if (given === 'day' && wanted !== 'run')
+    return firstThree((time) => Math.floor(time / DAY_MS)).map((day) => day * DAY_MS + (ms % DAY_MS));
+  if (given === 'year' && (wanted === 'year' || wanted === 'date'))
+    return firstThree((time) => new Date(time).getUTCFullYear()).map((year) => new Date(ms).setUTCFullYear(year) + (ms % 1));
+  return given === wanted ? [ms] : [];
+}
+
+/** A time of day that is this much before a file's first one is on the next day. */
+const MAX_DISORDER_MS = 3_600_000;
+
+/** Makes times without a date or a year go on rising after midnight or New Year, which the search for a time relies on. */
+async function withRisingTimes(files: readonly SeekableLogFile[]): Promise<SeekableLogFile[]> {
+  const spans = await Promise.all(files.map(async (file) => (await timeSpanOf(file)).filter((ms) => ms !== undefined)));
+  const [isNewYear, days] = [crossesNewYear(spans), new DayResolver()];
+  return files.map((file, i) => {
+    const [first = NaN, last = first] = spans[i] ?? [];
+    const [shift = 0] = [first, last].map((ms) => days.shiftOf(ms, String(i)));
+    const move = (ms: LogTimeMs): LogTimeMs => {
+      if (timestampCompletenessOf(ms) === 'day') return ms + shift + (ms < first - MAX_DISORDER_MS ? DAY_MS : 0);
+      return isNewYear ? beforeNewYear(ms) : ms;
+    };
+    const stampOf = (line: string): Timestamp | null => {
+      const stamp = file.stampOf(line);
+      return stamp && { ...stamp, ms: move(stamp.ms) };
+    };
+    return { ...file, stampOf };
+  });
+}
+
+/** Returns a file's oldest and newest time. */
+async function timeSpanOf(file: SeekableLogFile): Promise<(LogTimeMs | undefined)[]> {
+  const ends = [(await lineWithTime(file, 0))?.ms, await lastTime(file)];
+  return file.isNewestFirst === true ? ends.toReversed() : ends;
 }
 
 /** Returns the range that covers all of the logs: times if all files have comparable timestamps, else line numbers. */
@@ -127,7 +173,7 @@ export async function selectFileByteRanges(
   if (range === null && size <= Math.min(limits.bytes, limits.lines)) return null;
   const counts = await Promise.all(files.map(LineIndex.count));
   const all = wholeFileRanges(files, counts);
-  const parts = range === null ? all : await Promise.all(files.map((file, i) => selectFileRange(file, counts[i] as LineIndex, range)));
+  const parts = range === null ? all : await selectParts(files, counts, range);
   const { bytes, lines } = sizeOfParts(parts);
   if (bytes <= limits.bytes && lines <= limits.lines) return range === null ? null : parts;
   return { ...(await suggestSmallerRange(files, limits, counts)), bytes, lines };
@@ -149,9 +195,7 @@ export async function suggestSmallerRange(
   // The last lines may be shorter or longer than the others, so check the suggestion.
   for (let attempt = 1, share = SAFETY_FACTOR * fittingShare(size); ; attempt += 1) {
     const ranges = await suggestRanges(files, all, share);
-    const fitting = fittingShare(
-      sizeOfParts(await Promise.all(files.map((file, i) => selectFileRange(file, counts[i] as LineIndex, ranges.offered)))),
-    );
+    const fitting = fittingShare(sizeOfParts(await selectParts(files, counts, ranges.offered)));
     if (fitting === 1 || attempt === MAX_SUGGESTIONS) return { ...size, ...ranges };
     share *= SAFETY_FACTOR * fitting;
   }
@@ -166,10 +210,11 @@ export async function widenTimeRange(
   range: LogSelectionRange,
   maxBytes: number,
 ): Promise<LogSelectionRange | null> {
+  const rising = await withRisingTimes(files);
   for (const margin of MARGINS_MS) {
     const [from, to] = [range.from - margin, range.to + margin];
     let bytes = 0;
-    for (const file of files) bytes += Math.abs((await offsetOfTime(file, to)) - (await offsetOfTime(file, from)));
+    for (const file of rising) bytes += Math.abs((await offsetOfTime(file, to)) - (await offsetOfTime(file, from)));
     if (bytes <= maxBytes) return { of: 'time', from, to };
   }
   return null;
@@ -188,11 +233,10 @@ async function suggestRanges(
   all: readonly FileByteRange[],
   share: number,
 ): Promise<Pick<OversizedLogs, 'whole' | 'offered'>> {
-  const nonEmpty = files.filter(({ blob }) => blob.size > 0);
+  const nonEmpty = (await withRisingTimes(files)).filter(({ blob }) => blob.size > 0);
   const times = await Promise.all(
     nonEmpty.map(async (file) => {
-      const ends = [(await lineWithTime(file, 0))?.ms, await lastTime(file)];
-      const [first, last] = file.isNewestFirst === true ? ends.toReversed() : ends;
+      const [first, last] = await timeSpanOf(file);
       const from = Math.floor(file.blob.size * (file.isNewestFirst === true ? share : 1 - share));
       return { first, last, offered: share === 1 ? first : (await lineWithTime(file, from))?.ms };
     }),
@@ -205,6 +249,14 @@ async function suggestRanges(
   }
   const to = Math.max(...all.map(({ lines }) => lines));
   return { whole: { of: 'line', from: 1, to }, offered: { of: 'line', from: to - Math.floor(to * share) + 1, to } };
+}
+
+async function selectParts(
+  files: readonly SeekableLogFile[],
+  counts: readonly LineIndex[],
+  range: LogSelectionRange,
+): Promise<FileByteRange[]> {
+  return Promise.all((await withRisingTimes(files)).map((file, i) => selectFileRange(file, counts[i] as LineIndex, range)));
 }
 
 async function selectFileRange(file: SeekableLogFile, lineIndex: LineIndex, range: LogSelectionRange): Promise<FileByteRange> {
