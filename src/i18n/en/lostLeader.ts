@@ -103,7 +103,13 @@ function withoutLeader(report: LeaderChangeReport, change: LeaderChange): string
     leaderless === null || leaderless.ms < 1
       ? ''
       : `${formatMemberNames([leaderless.who])} knew no leader for ${formatDuration(leaderless.ms)}.`;
-  return joinSentences(known, othersMayLead(report, change) || 'No line shows a new leader.');
+  const mayLeadOn =
+    change.loss === 'reported' &&
+    ['unknown', 'network'].includes(change.cause) &&
+    change.missing.every(({ state }) => state === 'unreachable') &&
+    !report.coverage.lacksMajority;
+  const kept = mayLeadOn ? `${formatMemberNames([change.from ?? ''])} may have kept leading the others.` : '';
+  return joinSentences(known, othersMayLead(report, change) || 'No line shows a new leader.', kept);
 }
 
 function othersMayLead(report: LeaderChangeReport, { loss, went, cause, who, isTie }: LeaderChange): string {

@@ -94,7 +94,7 @@ export function leaderWithoutMajority({ program, members, memberStates, changes 
     // Exactly half isn't enough, because one of four members may have been replaced by another.
     const until = Math.min(...down.map((span) => span.until));
     if (
-      2 * down.length <= Math.max(MIN_CLUSTER_SIZE, members.length) ||
+      2 * down.length <= Math.max(MIN_CLUSTER_SIZE, states.membersAt(from).length) ||
       changes.some((change) => change.at <= until && change.until >= from)
     )
       continue;

@@ -110,3 +110,53 @@ it('a NATS server that shares its host doesn’t lose a connection to itself', (
   ].map((line) => `[1] 2026/12/31 13:00:${line}\n`);
   expect(words.headline(explain([['n2.log', text.join('')]]))).toContain('n2 lost a connection to a node on its own host.');
 });
+
+it.each([0, 1])('a NATS leader that is cut off doesn’t report the loss of its successor, with %i logs missing', (missing) => {
+  const { why } = importNamedTexts(filesOf('natsLeaderCut').slice(missing));
+  expect(why.map(({ changes }) => changes.map(({ from }) => from))).toEqual([['n3'], ['n3']]);
+});
+
+it.each(['natsFollowerStillCut', 'nomadFollowerCut'])('a leader that only a cut-off follower has lost may still lead: %s', (name) => {
+  expect(words.headline(explain(filesOf(name)))).toContain('may have kept leading the others.');
+});
+
+it('NATS servers that first start after an outage are no voters during it, unless they had data', () => {
+  expect(explain(filesOf('natsGrownLater')).changes[0]?.delay).toMatchObject({ cause: 'noMajority', voters: 3 });
+  const restarted = filesOf('natsGrownLater').map(([name, text]): NamedText => [name, text.replace('bootstrapping', 'recovering state')]);
+  expect(explain(restarted).changes[0]?.delay?.voters).toBe(5);
+});
+
+const QUEUE = "queue 'q' in vhost '/'";
+const FOLLOWS = `${QUEUE}: detected a new leader {q,r1@h} in term 1`;
+const REMOVING = `${QUEUE}: removing member (replica) on node r4@h`;
+
+it.each([
+  [3, [REMOVING], []],
+  [3, [`Deleted a replica of quorum ${QUEUE} on node r4@h`], []],
+  [4, [REMOVING, `${QUEUE}: failed to remove member (replica) on node r4@h, error: timeout`], []],
+  [4, [REMOVING], [FOLLOWS]],
+])('a RabbitMQ queue of four has %i voters after %j, if the follower then logs %j', (voters, ofLeader, ofFollower) => {
+  const at = (second: number, ...lines: string[]) =>
+    lines.map((line) => `2026-12-31 10:00:${second}.000000+00:00 [info] <0.1.0> ${line}\n`).join('');
+  const logs = [
+    at(10, `${QUEUE}: candidate -> leader in term: 1`) + at(20, ...ofLeader),
+    at(11, FOLLOWS) + at(50, `${QUEUE}: Leader monitor down with noconnection`) + at(51, `${QUEUE}: candidate -> leader in term: 2`),
+    at(11, FOLLOWS),
+    at(11, FOLLOWS) + at(30, ...ofFollower),
+  ];
+  expect(explain(logs.map((text, i) => [`r${i + 1}@h.log`, text])).changes).toMatchObject([{ delay: { voters } }]);
+});
+
+it('logs that begin during an outage don’t prove that the election was quick', () => {
+  const tails = filesOf('nomadGrownLater').map(([name, text]): NamedText => [
+    name,
+    text.replaceAll(/^(?!\S+T13:00:(?:0[7-9]|[1-5])).*\n/gm, ''),
+  ]);
+  expect(explain(tails).changes[0]).toMatchObject({ from: null, delay: { certain: false } });
+});
+
+it('a leader whose connections are reset in both directions doesn’t show that the server without a log is down', () => {
+  const { changes, memberStates } = explain(filesOf('nomadLeaderReset'));
+  expect(changes).toMatchObject([{ cause: 'network' }]);
+  expect(memberStates.map(({ state }) => state)).not.toContain('down');
+});

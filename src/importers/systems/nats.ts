@@ -62,6 +62,7 @@ function mergeUneventfulConsumer([only, second]: readonly SystemLogLine[]): void
 
 const patterns: readonly LinePattern[] = [
   [/^Starting nats-server/, { kind: 'start' }],
+  [/^JetStream cluster bootstrapping/, { evidence: { kind: 'joining' } }],
   [/^Name: +(\S+)/, (self) => ({ self })],
   [/^Listening for route connections on (?!0\.0\.0\.0|\[::\])(\S+)/, (address) => ({ endpoint: { address } })],
   [/^Self is new JetStream cluster metadata leader/, { group: METADATA, kind: 'role', state: { role: 'leader', term: null } }],

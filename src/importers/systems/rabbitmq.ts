@@ -34,6 +34,9 @@ const TRANSFER_MS = 2000;
 /** In `source`, MEMBER stands for a member's id, such as `{'%2F_orders',rabbit@n1}`, and captures its node. */
 const withMember = (source: string): RegExp => new RegExp(source.replace('MEMBER', String.raw`\{.{1,600}?, ?'?([\w.-]+@[\w.:-]+)'?\}`));
 
+const removalOf = (peer: string): LineFacts => ({ kind: 'note', evidence: { kind: 'removed', peer } });
+const DELETED_REPLICA = /Deleted a replica of quorum .{1,600}? on node '?([\w.-]+@[\w.:-]+)/;
+
 const queuePatterns: readonly LinePattern[] = [
   [/^\w+ -> leader in term: (\d{1,15})/, (term) => ({ kind: 'role', state: { role: 'leader', term: Number(term) } })],
   [
@@ -51,6 +54,8 @@ const queuePatterns: readonly LinePattern[] = [
     withMember('^(?:follower did not have entry|term mismatch) .{1,120}? (?:Requesting|Asking leader) MEMBER'),
     (peer) => stated('missingEntries', peer),
   ],
+  [/^removing member \(replica\) on node '?([\w.-]+@[\w.:-]+)/, removalOf],
+  [/^failed to remove member \(replica\) on node '?([\w.-]+@[\w.:-]+)'?, error/, (peer) => ({ evidence: { kind: 'added', peer } })],
   [/^Forcing cluster change/, { kind: 'note', evidence: { kind: 'forcedMembers' } }],
   [/^leader not in new cluster/, { kind: 'role', state: { role: 'follower' }, evidence: { kind: 'deposed', detail: 'notMember' } }],
   [withMember('^granting pre-vote for MEMBER'), (peer) => ({ kind: 'note', evidence: { kind: 'askedBy', peer, detail: 'preVote' } })],
@@ -225,6 +230,16 @@ function findTransfers(lines: readonly SystemLogLine[]): void {
   }
 }
 
+/** A removal is logged before it is tried. Its failure is parsed as `added`, and the two cancel out. */
+function dropFailedRemovals(lines: readonly SystemLogLine[]): void {
+  const attempts = new Map<string, SystemLogLine>();
+  for (const line of lines) {
+    const { group, evidence } = line.facts;
+    if (evidence?.kind === 'removed') attempts.set(`${group} ${evidence.peer}`, line);
+    else if (evidence?.kind === 'added') for (const each of [attempts.get(`${group} ${evidence.peer}`) ?? line, line]) discardFacts(each);
+  }
+}
+
 const showsMembership = ({ facts: { state, group = STORE } }: SystemLogLine): boolean =>
   group !== STORE || (state?.leader ?? state?.vote) !== undefined;
 
@@ -296,12 +311,14 @@ export const rabbitmq: SystemDefinition = {
   parse(text) {
     const queue = GROUP.exec(text);
     if (queue === null) return matchLine(nodePatterns, text);
-    const facts = matchLine(queuePatterns, text.slice(queue.index + queue[0].length));
+    const deleted = DELETED_REPLICA.exec(text)?.[1];
+    const facts = deleted !== undefined ? removalOf(deleted) : matchLine(queuePatterns, text.slice(queue.index + queue[0].length));
     return facts === null || facts === 'malformed' ? facts : { ...facts, group: queue[1] };
   },
   membersIn: ({ self, state, evidence }) => [self, state?.leader, state?.vote, evidence?.peer],
   reviseLog(lines) {
     findTransfers(lines);
+    dropFailedRemovals(lines);
     dropRememberedLeaders(lines);
     moveStartsBeforeStore(lines);
     dropRestartsBeforeJoining(lines);

@@ -69,3 +69,11 @@ export function isErrorOnReturn(states: MemberStateIndex, { kind, by, peer = by,
   if (states.absenceAt(peer, at + WAKING_MS) !== undefined) return false;
   return hasReturned(by, error === 'closed' ? WAKING_MS : STALE_ERROR_MS) || (error === 'closed' && hasReturned(peer, WAKING_MS));
 }
+
+/** Returns whether the writer and another running member each found the other's connection closed, so that something between them does it. */
+export function isClosedByNetwork(evidence: EvidenceIndex, { by, at }: LossEvidenceLine): boolean {
+  const [from, to] = [at - STALE_ERROR_MS, at + STALE_ERROR_MS];
+  if (evidence.find(['start', 'signal', 'crash'], from, to).length > 0) return false;
+  const witness = evidence.mentioning(by, 'link', to).findLast((line) => line.error === 'closed' && line.at >= from);
+  return witness !== undefined && evidence.find('link', from, to, by).some(({ peer, error }) => peer === witness.by && error === 'closed');
+}

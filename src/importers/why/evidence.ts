@@ -73,7 +73,7 @@ export type LeaderLossEvidenceKind =
   | 'linkUp'
   /** The member stopped sending entries to `peer`, whatever the reason. */
   | 'replicationEnds'
-  /** `peer` has been admitted to a Vault cluster, and will start Raft next. */
+  /** `peer` has been admitted to a Vault cluster, and will start Raft next. Without `peer`, the member starts Raft without any state. */
   | 'joining'
   /** The member dropped a message to `peer`, because too many were waiting. */
   | 'bufferFull'

@@ -257,13 +257,27 @@ class TenureBuilder {
     if ([...(last?.missedBy.values() ?? [])].some(({ kind }) => kind === 'takesOver')) return;
     // A member can learn of a term before it learns who won it.
     if (item.kind === 'leaderless' && (item.term ?? Infinity) <= (last?.term ?? 0)) return;
-    // The previous leader may still be partitioned, and may never have heard of this one.
-    const before = this.all.at(-2);
-    if (before?.leader === item.by && before.end?.kind === 'quorumLost') return;
+    if (this.#isFromCutOffPredecessor(item)) return;
     if (last === undefined || last.leader === item.by || last.missedBy.has(item.by) || item.at <= last.proof.latest) return;
     // A forced member isn't waiting for the old cluster's leader.
     if (this.#evidence.find('forcedMembers', last.proof.latest, item.at, item.by).length > 0) return;
     last.missedBy.set(item.by, item);
+  }
+
+  /** Returns whether a line is from the previous leader, which may still be partitioned, and may never have heard of its successor. */
+  #isFromCutOffPredecessor(item: LossEvidenceLine): boolean {
+    const [before, last] = this.all.slice(-2);
+    if (last === undefined || before?.leader !== item.by) return false;
+    const { kind, at } = before.end ?? item;
+    if (kind === 'quorumLost') return true;
+    // A NATS leader that has lost its majority only reports that there is no leader.
+    const { parts, electionTimeout } = this.#evidence;
+    return (
+      parts.profile.product === 'nats' &&
+      kind !== 'start' &&
+      at - last.proof.at <= parts.profile.reactions.quorumWindow * electionTimeout.ms &&
+      this.#evidence.find(['follows', 'start'], Math.min(at, last.proof.at - 1000), item.at, item.by).length === 0
+    );
   }
 
   #onTenureEnd(item: LossEvidenceLine): void {

@@ -9,6 +9,7 @@ import type { LogTimeMs } from '../timestamps.ts';
 import { type Absence, classifyAbsence, isDown, keepEnds, newAbsence, reportsLeaderLoss, showsStarts, silenceLimitMs } from './absences.ts';
 import {
   hasLapsed,
+  isClosedByNetwork,
   isTimeoutHealedAtOnce,
   isTimeoutOnWaking,
   isWriterCutOff,
@@ -155,8 +156,8 @@ class MemberStateTracker {
   }
 
   #onStart(member: TrackedMember, item: LossEvidenceLine): void {
-    // In a sparse log, no line would show that a removed member was added again.
-    if (member.absence?.declared?.kind === 'removed' && this.#evidence.parts.profile.logsSparsely !== true) return;
+    // A removed NATS server joins again when it starts.
+    if (member.absence?.declared?.kind === 'removed' && this.#evidence.parts.profile.product !== 'nats') return;
     // One start logs several lines.
     const isQuietFollower = this.#evidence.parts.profile.followerNamesLeader === 'whenLost' && (member.lastSign ?? item).kind !== 'start';
     const hadRun = member.follows !== undefined || member.leaderless !== undefined || isQuietFollower;
@@ -219,11 +220,14 @@ class MemberStateTracker {
   }
 
   /** Returns whether a line that seems to show the member running may just as well be one of its last before it went. */
-  #isGoneAt({ declared, closed, refused }: Absence, { at }: LossEvidenceLine): boolean {
+  #isGoneAt({ declared, closed, refused }: Absence, { at, kind }: LossEvidenceLine): boolean {
     if (declared === undefined) return at <= ((closed[0] ?? refused[0])?.latest ?? -Infinity) + ORDER_MS && refused.length < 2;
     // If a filter has removed the lines of a start, any line after a quick shutdown may come from a new process.
     if (declared.kind === 'signal')
       return at <= declared.latest + (showsStarts(this.#evidence, declared.by) ? SHUTDOWN_MS : SHUTDOWN_MS / 2);
+    // A replica that takes part in its queue again has been added back.
+    if (declared.kind === 'removed' && this.#evidence.parts.profile.product === 'rabbitmq')
+      return !['won', 'follows', 'votes'].includes(kind) || at <= declared.latest + this.#evidence.electionTimeout.ms;
     return (declared.kind !== 'crash' && declared.kind !== 'startedSealed') || at <= declared.latest;
   }
 
@@ -298,7 +302,11 @@ class MemberStateTracker {
     const { error, at } = item;
     if (reporter?.absence?.declared !== undefined || (item.detail === 'anyPeer' && error !== 'certificate')) return;
     if (reporter !== undefined && item.kind !== 'quorumLost' && this.#isEffectOfHanging(reporter, item)) return;
-    if (error === 'closed' || error === 'refused') return this.#onClosed(target, item);
+    const isCutOff = reporter?.absence?.isConfirmed === true && reporter.leaderless !== undefined;
+    // A proxy or a firewall can close connections too. etcd's members also close their own, so there it shows nothing.
+    const isByNetwork = (): boolean =>
+      this.#evidence.parts.profile.hasLeaderLease === true && (isCutOff || isClosedByNetwork(this.#evidence, item));
+    if (error === 'refused' || (error === 'closed' && !isByNetwork())) return this.#onClosed(target, item);
     if (at - target.resumedAt < STALE_ERROR_MS && item.kind !== 'quorumLost') return;
     // An unknown writer may itself have been the one that was cut off or frozen.
     if (target.absence?.declared !== undefined || reporter === undefined) return;
@@ -308,7 +316,7 @@ class MemberStateTracker {
       this.#end(target, item);
     }
     // A member that is known to be cut off reports errors about everyone.
-    if (reporter.absence?.isConfirmed === true && reporter.leaderless !== undefined) return;
+    if (isCutOff) return;
     // A follower that hasn't noticed that its leader stepped down may just have woken, to find that its connections timed out.
     if (reporter.follows?.peer === target.name && target.leaderless !== undefined && this.#isOverdue(reporter, at)) return;
     if (target.leaderless !== undefined && isTimeoutHealedAtOnce(this.#evidence, item)) return;

@@ -99,8 +99,8 @@ function votersAt({ evidence, states, noticed, voters }: LeaderLossFacts): numbe
   if (voters !== undefined) return voters.length;
   const size = estimateClusterSize(evidence);
   const left = size - (evidence.parts.members.length - states.membersAt(noticed.at).length);
-  // Sparse logs may not name all the members that remain.
-  return evidence.parts.profile.logsSparsely === true ? Math.max(left, Math.min(size, MIN_CLUSTER_SIZE)) : left;
+  // NATS's logs may not name all the members that remain.
+  return evidence.parts.profile.product === 'nats' ? Math.max(left, Math.min(size, MIN_CLUSTER_SIZE)) : left;
 }
 
 /** Diagnoses a lost majority by the newest fault among the missing members. `isEnough` is whether they account for the whole loss. */
@@ -297,7 +297,7 @@ export function explainElectionDelay(context: LeaderLossFacts, missing: readonly
   if (until - noticed.at <= TOLERATED_LEADERLESS_TIMEOUTS * timeout)
     return next === undefined || skipped.length > 0
       ? null
-      : { cause: 'none', ...base, certain: !isUnwitnessed && context.possibleStart === undefined };
+      : { cause: 'none', ...base, certain: context.old !== undefined && !isUnwitnessed && context.possibleStart === undefined };
   const rounds = electionAttempts(evidence.find('stands', noticed.at, until));
   const refusals = evidence.find('refuses', noticed.at, until);
   // A refusal explains the wait only up to the next attempt. Of a flood, only the two ends are known.

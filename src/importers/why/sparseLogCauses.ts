@@ -80,7 +80,7 @@ const isUnseated = ({ old, next }: LeaderLossFacts): boolean =>
 const diagnoseLeaderRemoved: LeaderLossCauseDetector = ({ evidence, leader, noticed }) => {
   const lines = evidence
     .find(['deposed', 'removed'], noticed.at - SAME_EVENT_MS, noticed.latest + SAME_EVENT_MS)
-    .filter(({ kind, by, detail }) => by === leader && (kind === 'removed' || detail === 'notMember'));
+    .filter(({ kind, by, peer, detail }) => by === leader && (kind === 'removed' ? peer === undefined : detail === 'notMember'));
   const went = buildLeaderLossStatement('removed', lines);
   return went[0] && { cause: 'members', certain: true, who: went[0].who, went };
 };
@@ -119,7 +119,7 @@ const diagnoseReturningMember: LeaderLossCauseDetector = (context) => {
 };
 
 /** Cause rule: the leader and the others each reported the other side unreachable, and the others elected a successor meanwhile. */
-const diagnoseLeaderCutOff: LeaderLossCauseDetector = ({ evidence, leader, old, next, noticed, from, timeout, quorumLost }) => {
+const diagnoseLeaderCutOff: LeaderLossCauseDetector = ({ evidence, leader, old, next, noticed, from, timeout, quorumLost, voters }) => {
   if (leader === undefined || next === undefined || next.leader === leader) return undefined;
   const to = Math.min(
     noticed.latest + evidence.parts.profile.reactions.followerSilence * timeout,
@@ -130,7 +130,7 @@ const diagnoseLeaderCutOff: LeaderLossCauseDetector = ({ evidence, leader, old, 
   const ranUntil = quorumLost?.at ?? (old?.end?.at ?? Infinity) - timeout;
   const own = errors.filter(({ by, at }) => by === leader && at <= ranUntil);
   const others = errors.filter(({ peer }) => peer === leader);
-  if (next.proof.at > to || others.length === 0 || new Set(own.map(({ peer }) => peer)).size < membersToBlockMajority(evidence))
+  if (next.proof.at > to || others.length === 0 || new Set(own.map(({ peer }) => peer)).size < membersToBlockMajority(evidence, voters))
     return undefined;
   if (
     quorumLost !== undefined &&
@@ -172,7 +172,10 @@ const diagnoseUnloggedQuorumLoss: LeaderLossCauseDetector = (context) => {
   if (old?.end === undefined || old.end !== noticed || evidence.find('leaderless', noticed.at, noticed.latest, leader).length === 0)
     return undefined;
   const down = states.absencesBetween(noticed.at, noticed.at).filter((span) => span.member !== leader && isNotRunning(span));
-  const found = down.length < membersToBlockMajority(evidence) ? undefined : diagnoseMajorityMissing({ ...context, quorumLost: old.end });
+  const found =
+    down.length < membersToBlockMajority(evidence, context.voters)
+      ? undefined
+      : diagnoseMajorityMissing({ ...context, quorumLost: old.end });
   return found && { ...found, certain: false, rivals: undefined };
 };
 

@@ -43,14 +43,22 @@ function withoutLaterMembers({ parts }: EvidenceIndex, states: MemberStateIndex,
   return voters.length < MIN_CLUSTER_SIZE ? undefined : voters;
 }
 
-/** Sets `joinedAt` for the members that no other mentions until a leader adds them. A known member can be added again, as after a recovery. */
+/** A process starts its Raft within this time. */
+const STARTUP_MS = 10_000;
+
+/**
+ * Sets `joinedAt` for the members that no other mentions until a leader adds them, or until they first start, without data, in a cluster
+ * that has had a leader. A known member can be added again, as after a recovery.
+ */
 export function withJoinTimes({
   members,
   items,
   profile,
   isTimed,
 }: Pick<EvidenceIndexData, 'members' | 'items' | 'profile' | 'isTimed'>): readonly MemberInLeaderReport[] {
-  if (profile.leaderLogsMembers !== true || !isTimed) return members;
+  const emptyStarts = items.filter(({ kind, peer }) => kind === 'joining' && peer === undefined);
+  if ((profile.leaderLogsMembers !== true && emptyStarts.length === 0) || !isTimed) return members;
+  const ledFrom = items.find(({ kind }) => kind === 'won' || kind === 'follows')?.at ?? Infinity;
   const firstMentions = new Map<string | undefined, LossEvidenceLine>();
   const firstOwnLines = new Map<string, LossEvidenceLine>();
   for (const item of items) {
@@ -59,7 +67,9 @@ export function withJoinTimes({
   }
   return members.map((member) => {
     const first = firstMentions.get(member.name);
-    if (first?.kind !== 'added' && first?.kind !== 'addedNonVoter') return member;
-    return { ...member, joinedAt: Math.min(first.at, firstOwnLines.get(member.name)?.at ?? Infinity) };
+    const seenAt = Math.min(first?.at ?? Infinity, firstOwnLines.get(member.name)?.at ?? Infinity);
+    const isNew = seenAt > ledFrom && emptyStarts.some(({ by, at }) => by === member.name && at - seenAt < STARTUP_MS);
+    if (!isNew && first?.kind !== 'added' && first?.kind !== 'addedNonVoter') return member;
+    return { ...member, joinedAt: seenAt };
   });
 }
