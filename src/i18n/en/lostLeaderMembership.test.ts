@@ -160,3 +160,9 @@ it('a leader whose connections are reset in both directions doesn’t show that 
   expect(changes).toMatchObject([{ cause: 'network' }]);
   expect(memberStates.map(({ state }) => state)).not.toContain('down');
 });
+
+it('a refusal that etcd’s prober repeats after a reconnection doesn’t show that the member without a log is down', () => {
+  const files = loadExcerpts('etcdLostMajority.txt').get('two-killed-after-freeze')?.toSpliced(1, 1) ?? [];
+  const time = Date.parse('2026-12-31T17:12:40Z');
+  expect(explain(files).memberStates.filter(({ state, from, until }) => state === 'down' && from < time && time < until)).toEqual([]);
+});

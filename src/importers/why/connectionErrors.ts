@@ -77,3 +77,9 @@ export function isClosedByNetwork(evidence: EvidenceIndex, { by, at }: LossEvide
   const witness = evidence.mentioning(by, 'link', to).findLast((line) => line.error === 'closed' && line.at >= from);
   return witness !== undefined && evidence.find('link', from, to, by).some(({ peer, error }) => peer === witness.by && error === 'closed');
 }
+
+/** Returns whether the writer has just connected to the peer, so that etcd's prober may be repeating an older error. */
+export function followsReconnection(evidence: EvidenceIndex, { by, peer, at }: LossEvidenceLine): boolean {
+  if (evidence.parts.profile.product !== 'etcd' || !evidence.parts.unfiltered.has(by)) return false;
+  return evidence.find('linkUp', at - STALE_ERROR_MS, at, by).some((line) => line.peer === peer);
+}
