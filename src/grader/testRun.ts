@@ -68,6 +68,13 @@ function showsDataLoss(detail: ViolationDetail): boolean {
   return has === null || (typeof has === 'object' && typeof wanted === 'object' && has.length < wanted.length);
 }
 
+/** Returns whether a node has applied a command without an earlier one. */
+function showsSkippedCommand(mismatch: TestExpectationMismatch): boolean {
+  if (mismatch.kind !== 'applied') return false;
+  const isApplied = mismatch.wanted.map((command) => mismatch.got.includes(command));
+  return isApplied.some((is, i) => is && isApplied[i - 1] === false);
+}
+
 /** Classifies an invariant violation as `losesData` if a committed command is permanently lost, and as `unsafe` otherwise. */
 export function severityOfViolation({ detail }: Violation): TestFailureSeverity {
   return showsDataLoss(detail) ? 'losesData' : 'unsafe';
@@ -214,9 +221,9 @@ export class GraderTestRun {
   /** Raises a finding's severity to that of the worst violation in the same run, and attaches that violation. */
   withWorstSeverity(finding: TestFailureDetail): TestFailureDetail {
     const { worstViolation } = this;
-    return worstViolation !== null && isMoreSevere(worstViolation.severity, finding.harm)
-      ? { ...finding, harm: worstViolation.severity, broke: worstViolation.violation }
-      : finding;
+    if (worstViolation === null || !isMoreSevere(worstViolation.severity, finding.harm)) return finding;
+    const harm = showsSkippedCommand(finding.mismatch) ? 'losesData' : worstViolation.severity;
+    return { ...finding, harm, broke: worstViolation.violation };
   }
 
   fail(mismatch: TestExpectationMismatch, severity: TestFailureSeverity, at?: BlamedEvent): never {

@@ -86,8 +86,27 @@ function isHiddenFromTest({ mismatch }: TestFailureDetail): boolean {
   return mismatch.kind === 'unfit' && (mismatch.reason === 'opaqueMessages' || mismatch.reason === 'ownTimers');
 }
 
+/** The numbers of extra commands with which a case is repeated until the code takes and sends a snapshot. */
+const LOG_PADDINGS = [16, 128];
+
+function lacksSnapshot(played: CaseResult | null): boolean {
+  const mismatch = played?.finding.mismatch;
+  return mismatch?.kind === 'unfit' && (mismatch.reason === 'postponesSnapshots' || mismatch.reason === 'sendsNoSnapshot');
+}
+
 function runCase(scene: SpecTestCase, subject: ProgramUnderTest): CaseResult | null {
-  const cluster = new SpecTestCluster(scene, subject);
+  const played = runCaseOnce(scene, subject, 0);
+  for (const padding of lacksSnapshot(played) ? LOG_PADDINGS : []) {
+    const padded = runCaseOnce(scene, subject, padding);
+    // The event limit is meant for short logs.
+    if (padded?.finding.mismatch.kind === 'endless') break;
+    if (!lacksSnapshot(padded)) return padded;
+  }
+  return played;
+}
+
+function runCaseOnce(scene: SpecTestCase, subject: ProgramUnderTest, padding: number): CaseResult | null {
+  const cluster = new SpecTestCluster(scene, subject, padding);
   try {
     cluster.boot();
     scene.play(cluster);

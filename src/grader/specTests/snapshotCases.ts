@@ -7,6 +7,37 @@ import type { SpecTestCluster } from './specCluster.ts';
 import { TESTED_NODE } from './specSetup.ts';
 import { defineSpecTestCase, type SpecTestCase } from './specTestCase.ts';
 
+/** How often a padded test offers a snapshot again, after a heartbeat each time. */
+const MAX_REPEATED_OFFERS = 8;
+/** Many commands are proposed in batches, because a leader may resend all unconfirmed entries with each. */
+const BATCH_SIZE = 4;
+
+/** Commits the cluster's padding on the given nodes. It goes to another key, so assertions ignore it as they ignore no-ops. */
+function padLog(c: SpecTestCluster, leader: NodeId, nodes = c.ids): void {
+  if (c.padding === 0) return;
+  c.given(() => {
+    const last = `${c.node(leader).lastApplied}`;
+    for (let left = c.padding; left > 0; left -= 1) {
+      c.tryCommand({ type: 'propose', to: leader, command: { set: ['padding', left === 1 ? last : ''] } });
+      c.wait(0);
+      if (left % BATCH_SIZE === 0) c.exchangeMessages();
+    }
+    c.heartbeatUntil(leader, () => [leader, ...nodes].every((id) => c.node(id).dict.get('padding') === last));
+    c.exchangeMessages();
+  });
+}
+
+/** Elects a leader with the votes of `voters`, and pads their logs. */
+function establishPaddedLeader(c: SpecTestCluster, leader: NodeId, voters?: NodeId[]): void {
+  establishLeader(c, leader, voters);
+  padLog(c, leader, voters);
+}
+
+/** Skips the test if the node has caught up without a snapshot. A leader may retain entries that its snapshot covers. */
+function skipUnlessInstalled(c: SpecTestCluster, leader: NodeId, node: NodeId): void {
+  if (c.node(node).log.snapshotIndex === 0) c.skipTest(leader, 'sendsNoSnapshot');
+}
+
 /** Asks a node to take a snapshot, and returns its snapshot index afterwards. */
 function requestSnapshot(c: SpecTestCluster, node: NodeId): number {
   c.tryCommand({ type: 'compact', node, upTo: null });
@@ -21,7 +52,10 @@ function compactsLater(c: SpecTestCluster, node: NodeId): boolean {
   c.healAll();
   return [8, 24, 80].some((count) => {
     const wanted = c.appliedValues(node).length + count;
-    c.propose(leader, ...numberedCommands(count));
+    for (let sent = 0; sent < count; sent += BATCH_SIZE) {
+      c.propose(leader, ...numberedCommands(BATCH_SIZE));
+      c.exchangeMessages();
+    }
     c.heartbeatUntil(leader, () => c.appliedValues(node).length >= wanted);
     return requestSnapshot(c, node) > snapshotIndex;
   });
@@ -31,17 +65,21 @@ function compactsLater(c: SpecTestCluster, node: NodeId): boolean {
 function expectCompaction(c: SpecTestCluster, node: NodeId): void {
   const { lastApplied: wanted, log } = c.node(node);
   const before = log.snapshotIndex;
-  const got = requestSnapshot(c, node);
-  if (got === wanted) return;
+  let got = requestSnapshot(c, node);
+  for (let offers = 0; c.padding > 0 && got === before && offers < MAX_REPEATED_OFFERS; offers += 1) {
+    c.heartbeatUntil(c.ids.find((id) => c.isLeader(id)) ?? node, () => false, 1);
+    got = requestSnapshot(c, node);
+  }
+  if (got === wanted || got === c.node(node).lastApplied) return;
   c.failWithMismatch({ kind: 'snapshot', node, wanted, got }, 'differs', () =>
-    got === before && compactsLater(c, node) ? 'postponesSnapshots' : null,
+    got === before && (c.padding > 0 || compactsLater(c, node)) ? 'postponesSnapshots' : null,
   );
 }
 
 /** Makes the leader and S3 commit x and y without the third node. The leader then takes a snapshot. */
 function leaveBehind(c: SpecTestCluster, leader: NodeId): void {
   c.given(() => {
-    establishLeader(c, leader, ['S3']);
+    establishPaddedLeader(c, leader, ['S3']);
     commitCommands(c, leader, ['x', 'y'], ['S3']);
     expectCompaction(c, leader);
   });
@@ -53,7 +91,7 @@ function leaveBehind(c: SpecTestCluster, leader: NodeId): void {
  */
 function snapshotCatchUpCases(leader: NodeId): SpecTestCase[] {
   const byOne = (c: SpecTestCluster): void => {
-    establishLeader(c, leader);
+    establishPaddedLeader(c, leader);
     commitCommands(c, leader, ['x']);
     commitCommands(c, leader, ['y'], ['S3']);
     c.given(() => expectCompaction(c, leader));
@@ -68,6 +106,7 @@ function snapshotCatchUpCases(leader: NodeId): SpecTestCase[] {
       c.connectOnly('S1', TESTED_NODE);
       c.write(leader, 'z');
       c.expectAllApply(leader, ['x', 'y', 'z'], ['S1', TESTED_NODE]);
+      if (prepare !== byOne) skipUnlessInstalled(c, leader, leader === 'S1' ? TESTED_NODE : 'S1');
     }),
   );
 }
@@ -94,22 +133,76 @@ function deliverStaleSnapshot(c: SpecTestCluster): void {
 
 /** Makes all nodes apply x and y, and S2 take a snapshot of them. */
 function withSnapshot(c: SpecTestCluster, leader: NodeId): void {
-  establishLeader(c, leader);
+  establishPaddedLeader(c, leader);
   commitCommands(c, leader, ['x', 'y']);
   c.given(() => expectCompaction(c, TESTED_NODE));
 }
+
+/** The reply to S2's snapshot arrives after S2 has taken a newer one, and must count only for the first. */
+const lateSnapshotReplyCase = defineSpecTestCase({}, (c) => {
+  leaveBehind(c, TESTED_NODE);
+  c.connectOnly(...c.ids);
+  const late = c.holdBack('copies', 'S1', TESTED_NODE, () => c.given(() => c.expectAllApply(TESTED_NODE, ['x', 'y'])));
+  skipUnlessInstalled(c, TESTED_NODE, 'S1');
+  commitCommands(c, TESTED_NODE, ['z'], ['S3']);
+  padLog(c, TESTED_NODE, ['S3']);
+  c.given(() => expectCompaction(c, TESTED_NODE));
+  c.connectOnly(...c.ids);
+  c.release(late);
+  c.expectAllApply(TESTED_NODE, ['x', 'y', 'z']);
+});
+
+/** S2's reply to a snapshot is lost, so it has to answer the same snapshot again. */
+const lostSnapshotReplyCase = defineSpecTestCase({}, (c) => {
+  leaveBehind(c, 'S1');
+  c.connectOnly(...c.ids);
+  c.given(() => c.expectAllApply('S1', ['x', 'y']));
+  skipUnlessInstalled(c, 'S1', TESTED_NODE);
+  c.drop(TESTED_NODE);
+  c.write('S1', 'z');
+  c.expectAllApply('S1', ['x', 'y', 'z']);
+});
+
+/** S2 gets a snapshot whose last entry is from an earlier term than the message. */
+const earlierTermSnapshotCase = defineSpecTestCase({}, (c) => {
+  leaveBehind(c, 'S1');
+  // A node may leave its own snapshot unsaved until it next writes to disk.
+  commitCommands(c, 'S1', ['z'], ['S3']);
+  c.restart('S1', 'S3');
+  establishLeader(c, 'S1', ['S3']);
+  c.connectOnly(...c.ids);
+  c.write('S1', 'w');
+  c.expectAllApply('S1', ['x', 'y', 'z', 'w']);
+  skipUnlessInstalled(c, 'S1', TESTED_NODE);
+});
+
+/** S2 gets a snapshot of entries that it has applied from its log. A leader that doesn't wait for replies sends none here. */
+const overtakenSnapshotCase = defineSpecTestCase({}, (c) => {
+  establishPaddedLeader(c, 'S1');
+  const replies = c.holdBack('messages', TESTED_NODE, 'S1', () => {
+    c.write('S1', 'x', 'y');
+    c.given(() => c.expectAllApply('S1', ['x', 'y'], ['S3']));
+    c.given(() => expectCompaction(c, 'S1'));
+    c.exchangeMessages();
+  });
+  const late = c.holdBack('messages', 'S1', TESTED_NODE, () => c.heartbeat('S1'));
+  c.release(replies);
+  commitCommands(c, 'S1', ['z']);
+  c.release(late, () => c.expectApplied(TESTED_NODE, ['x', 'y', 'z']));
+});
 
 /** The test cases for taking, sending and installing snapshots, by spec test. */
 export const snapshotCases: Record<SpecTestIdOfPart<'snapshots'>, readonly SpecTestCase[]> = {
   compacts: [
     defineSpecTestCase({ size: 5 }, (c) => {
-      establishLeader(c, 'S1');
+      establishPaddedLeader(c, 'S1');
       commitCommands(c, 'S1', ['x']);
       replicateTo(c, 'S1', ['y'], [TESTED_NODE]);
       expectCompaction(c, TESTED_NODE);
       c.expectLog(TESTED_NODE, ['y']);
       c.connectOnly(...c.ids);
       c.given(() => c.expectAllApply('S1', ['x', 'y']));
+      padLog(c, 'S1');
       c.connectOnly('S1', TESTED_NODE);
       c.write('S1', 'z');
       c.heartbeatUntil('S1', () => c.log(TESTED_NODE).includes('z'));
@@ -127,7 +220,7 @@ export const snapshotCases: Record<SpecTestIdOfPart<'snapshots'>, readonly SpecT
   ),
   votesAfterSnapshot: [
     defineSpecTestCase({}, (c) => {
-      establishLeader(c, 'S1');
+      establishPaddedLeader(c, 'S1');
       commitCommands(c, 'S1', ['x']);
       commitCommands(c, 'S1', ['y'], [TESTED_NODE]);
       c.given(() => expectCompaction(c, TESTED_NODE));
@@ -140,8 +233,8 @@ export const snapshotCases: Record<SpecTestIdOfPart<'snapshots'>, readonly SpecT
       expectVoteDecision(c, TESTED_NODE, true, { voter: 'S3', byLogs: true });
     }),
   ],
-  sendsSnapshot: snapshotCatchUpCases(TESTED_NODE),
-  installsSnapshot: snapshotCatchUpCases('S1'),
+  sendsSnapshot: [...snapshotCatchUpCases(TESTED_NODE), lateSnapshotReplyCase],
+  installsSnapshot: [...snapshotCatchUpCases('S1'), lostSnapshotReplyCase, earlierTermSnapshotCase],
   snapshotIsHeartbeat: [
     defineSpecTestCase({}, (c) => {
       leaveBehind(c, 'S1');
@@ -178,15 +271,18 @@ export const snapshotCases: Record<SpecTestIdOfPart<'snapshots'>, readonly SpecT
       establishLeader(c, 'S1', ['S3', 'S4']);
       c.connectOnly('S1', TESTED_NODE, 'S3', 'S4');
       c.holdBack('messages', TESTED_NODE, 'S1', () => {
+        padLog(c, 'S1', ['S3', 'S4']);
         c.write('S1', 'x');
         c.deliverInFlight();
         c.write('S1', 'z');
         c.heartbeat('S1');
         for (const to of ['S3', 'S4']) c.drop('S1', to);
         c.deliverInFlight();
-        c.connectOnly('S1', TESTED_NODE);
+        // S2 would ignore the snapshot if it heard first that x is committed.
+        c.connectOnly('S1');
         if (!c.log(TESTED_NODE).includes('z') || c.appliedValues('S1').length !== 1) c.skipTest('S1', 'sendsNoSnapshot');
         c.given(() => expectCompaction(c, 'S1'));
+        c.connectOnly('S1', TESTED_NODE);
         for (let beats = 0; beats < 3; beats += 1) {
           c.heartbeat('S1');
           c.deliverInFlight();
@@ -196,8 +292,8 @@ export const snapshotCases: Record<SpecTestIdOfPart<'snapshots'>, readonly SpecT
     }),
   ],
   snapshotDeletesConflicts: [
-    defineSpecTestCase({ logs: [[2], repeatLogTerm(7, 1), [2]] }, (c) => {
-      establishLeader(c, 'S1', ['S3']);
+    defineSpecTestCase({ logs: [[2], repeatLogTerm(7, 1), [2]], paddedLog: TESTED_NODE }, (c) => {
+      establishPaddedLeader(c, 'S1', ['S3']);
       c.write('S1', 'x');
       c.given(() => {
         c.expectAllApply('S1', ['a2', 'x'], ['S3']);
@@ -205,25 +301,30 @@ export const snapshotCases: Record<SpecTestIdOfPart<'snapshots'>, readonly SpecT
       });
       c.connectOnly('S1', TESTED_NODE);
       c.expectAllApply('S1', ['a2', 'x'], [TESTED_NODE]);
-      // A leader may retain entries that its snapshot covers, and send those instead.
-      c.expectLog(TESTED_NODE, c.node(TESTED_NODE).log.snapshotIndex === 0 ? ['a2', 'x'] : []);
+      if (c.log(TESTED_NODE).includes('x')) skipUnlessInstalled(c, 'S1', TESTED_NODE);
+      c.expectLog(TESTED_NODE, []);
     }),
   ],
-  oldSnapshotChangesNothing: [false, true].map((compactsToo) =>
-    defineSpecTestCase({}, (c) => {
-      leaveBehind(c, 'S1');
-      c.connectOnly(...c.ids);
-      const late = c.holdBack('copies', 'S1', TESTED_NODE, () => c.given(() => c.expectAllApply('S1', ['x', 'y'])));
-      commitCommands(c, 'S1', ['z']);
-      if (compactsToo) c.given(() => expectCompaction(c, TESTED_NODE));
-      c.release(late, () => c.expectApplied(TESTED_NODE, ['x', 'y', 'z']));
-      c.write('S1', 'w');
-      c.expectAllApply('S1', ['x', 'y', 'z', 'w']);
-    }),
-  ),
+  oldSnapshotChangesNothing: [
+    ...[false, true].map((compactsToo) =>
+      defineSpecTestCase({}, (c) => {
+        leaveBehind(c, 'S1');
+        c.connectOnly(...c.ids);
+        const late = c.holdBack('copies', 'S1', TESTED_NODE, () => c.given(() => c.expectAllApply('S1', ['x', 'y'])));
+        skipUnlessInstalled(c, 'S1', TESTED_NODE);
+        padLog(c, 'S1');
+        commitCommands(c, 'S1', ['z']);
+        if (compactsToo) c.given(() => expectCompaction(c, TESTED_NODE));
+        c.release(late, () => c.expectApplied(TESTED_NODE, ['x', 'y', 'z']));
+        c.write('S1', 'w');
+        c.expectAllApply('S1', ['x', 'y', 'z', 'w']);
+      }),
+    ),
+    overtakenSnapshotCase,
+  ],
   lateEntriesAfterSnapshot: [
     defineSpecTestCase({}, (c) => {
-      establishLeader(c, 'S1');
+      establishPaddedLeader(c, 'S1');
       const late = c.holdBack('copies', 'S1', TESTED_NODE, () => commitCommands(c, 'S1', ['x', 'y']));
       c.given(() => expectCompaction(c, TESTED_NODE));
       commitCommands(c, 'S1', ['z']);
@@ -238,6 +339,7 @@ export const snapshotCases: Record<SpecTestIdOfPart<'snapshots'>, readonly SpecT
       leaveBehind(c, 'S1');
       c.connectOnly(...c.ids);
       c.given(() => c.expectAllApply('S1', ['x', 'y']));
+      skipUnlessInstalled(c, 'S1', TESTED_NODE);
     },
   ].map((prepare) =>
     defineSpecTestCase({}, (c) => {

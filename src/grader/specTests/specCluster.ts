@@ -31,6 +31,8 @@ const termDependentMismatches: readonly TestExpectationMismatch['kind'][] = [
 
 /** A simulated cluster that a spec test drives step by step, with assertions on the nodes' state. */
 export class SpecTestCluster extends SpecTestNetwork {
+  /** The number of extra commands that a snapshot test commits, for code that doesn't compact or send a short log. */
+  readonly padding: number;
   readonly #testsAllNodes: boolean;
   readonly #history = new SpecTestStateHistory();
   /** The last event before the behaviour under test. Only later state changes are blamed for a mismatch. */
@@ -50,8 +52,9 @@ export class SpecTestCluster extends SpecTestNetwork {
   readonly #starved = new Set<NodeId>();
   #steppedDown: NodeId | null = null;
 
-  constructor({ setup, is }: SpecClusterOptions, subject: ProgramUnderTest) {
-    super(buildSpecRunSetup(setup), subject, MAX_EVENTS);
+  constructor({ setup, is }: SpecClusterOptions, subject: ProgramUnderTest, padding = 0) {
+    super(buildSpecRunSetup(setup, padding), subject, MAX_EVENTS);
+    this.padding = padding;
     this.#termsSet = setup.terms === undefined ? 0 : 1;
     this.#testsAllNodes = is === 'whole' && subject.code?.nodes === undefined;
   }
@@ -369,8 +372,21 @@ export class SpecTestCluster extends SpecTestNetwork {
   /** Runs the leader without new commands, and asserts that it and the given nodes end up having applied exactly `wanted`. */
   expectAllApply(leader: NodeId, wanted: readonly string[], nodes = this.ids): void {
     this.heartbeatUntil(leader, () => [leader, ...nodes].every((id) => this.appliedValues(id).length >= wanted.length));
-    for (const id of [leader, ...nodes])
-      this.expectApplied(id, wanted, this.appliedValues(id).length < wanted.length ? 'noProgress' : 'differs');
+    for (const id of [leader, ...nodes]) {
+      const got = [...this.appliedValues(id)];
+      if (got.length >= wanted.length) this.expectApplied(id, wanted);
+      else this.failWithMismatch({ kind: 'applied', node: id, wanted, got }, 'noProgress', () => this.#failIfSkipped(leader, id, wanted));
+    }
+  }
+
+  /** Tells a node that has skipped a committed command from one that is stuck before it: only the first applies a later command. */
+  #failIfSkipped(leader: NodeId, node: NodeId, wanted: readonly string[]): null {
+    const missing = wanted[this.appliedValues(node).length] ?? '';
+    if (this.isInSetup || this.worstViolation !== null || !this.hasCommitted(node, missing)) return null;
+    this.propose(leader, 'v');
+    this.runExtraHeartbeats(leader);
+    if (this.appliedValues(node).includes('v') && !this.appliedValues(node).includes(missing)) this.expectApplied(node, [...wanted, 'v']);
+    return null;
   }
 
   /** Asserts whether `act` resets the node's election timer. */

@@ -9,6 +9,8 @@ export interface SpecTestSetup {
   readonly size?: number;
   /** Each node's log as the terms of its entries, starting with S1. */
   readonly logs?: readonly (readonly Term[])[];
+  /** A node whose log grows by the cluster's padding, so that it stays longer than the leader's. */
+  readonly paddedLog?: NodeId;
   /** The current term of all nodes, unless `terms` overrides it. Defaults to the highest term in any log. */
   readonly term?: Term;
   readonly terms?: Readonly<Record<string, Term>>;
@@ -30,14 +32,10 @@ export function commandsForLogTerms(terms: readonly Term[]): string[] {
 }
 
 /** Expands a grader test's short description of its cluster into the full starting configuration of a run. */
-export function buildSpecRunSetup({
-  logs = [],
-  size = Math.max(3, logs.length),
-  term,
-  terms = {},
-  votes = {},
-  options,
-}: SpecTestSetup): RunSetup {
+export function buildSpecRunSetup(
+  { logs = [], size = Math.max(3, logs.length), term, terms = {}, votes = {}, options, paddedLog }: SpecTestSetup,
+  padding: number,
+): RunSetup {
   // The timeouts are so long that timers fire only when the test triggers them.
   const cluster = emptyClusterSetup(size, { electionTimeoutMs: [20_000, 40_000], heartbeatMs: 10_000, noOpOnElection: false, ...options });
   const entry = (entryTerm: Term, i: number): Entry => ({
@@ -46,11 +44,12 @@ export function buildSpecRunSetup({
     command: { append: [TEST_APPEND_KEY, preparedCommand(i + 1, entryTerm)] },
   });
   const common = term ?? Math.max(0, ...logs.flat());
+  const padded = (log: readonly Term[]): Term[] => [...log, ...Array.from({ length: padding }, () => log.at(-1) ?? common)];
   const nodes = cluster.nodes.map((node, i) => ({
     ...node,
     term: terms[node.id] ?? common,
     votedFor: votes[node.id] ?? null,
-    log: (logs[i] ?? []).map(entry),
+    log: (node.id === paddedLog ? padded(logs[i] ?? []) : (logs[i] ?? [])).map(entry),
   }));
   return {
     seed: 1,

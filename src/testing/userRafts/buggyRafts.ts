@@ -286,6 +286,19 @@ export const raftsWithSubtleMistakes: readonly BuggyRaft[] = [
     'msg.term >= node.currentTerm',
     'msg.term > node.currentTerm',
   ]),
+  snapshots('compares a snapshot only with its own snapshot', 'oldSnapshotChangesNothing', [
+    'lastIncludedIndex <= node.commitIndex',
+    'placeOf(node, lastIncludedIndex) <= 0',
+  ]),
+  snapshots('doesn’t answer a repeated snapshot', 'installsSnapshot', [
+    'node.commitIndex) return reply(true);',
+    'node.commitIndex) return;',
+  ]),
+  snapshots('gives a snapshot the leader’s term', 'installsSnapshot', ['lastIncludedTerm, data });', 'lastIncludedTerm: term, data });']),
+  snapshots('takes a reply as confirming its latest snapshot', 'sendsSnapshot', [
+    '[from], lastIncludedIndex)',
+    '[from], node.snapshot.lastIncludedIndex)',
+  ]),
   snapshots('never sends its snapshot', 'sendsSnapshot', ['return sendSnapshot(node, peer)', 'return']),
   snapshots('stores entries that its snapshot covers', 'lateEntriesAfterSnapshot', without('    if (place <= 0) return;\n')),
   assistant(

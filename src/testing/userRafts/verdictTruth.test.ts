@@ -18,7 +18,7 @@ import { summarizeTestVerdicts } from '../../session/homework/codeHomework.ts';
 import { specTestWords } from '../../i18n/en/graderTestTitles.ts';
 import { graderWords } from '../../i18n/en/graderWords.ts';
 import { plainText } from '../../i18n/text.ts';
-import { sampleForTestTier, chooseByTestTier } from '../sweep.ts';
+import { onlyInFullTier, sampleForTestTier, chooseByTestTier } from '../sweep.ts';
 import { legalRaftVariants } from './legalVariants.ts';
 import { heldOutRaftsByStyle, raftsByCodingStyle } from './correctRafts.ts';
 import { insertBeforeEdit, applySourceReplacements, editBuiltInRaft, noOpOnElectionEdit, type SourceReplacement } from './sourceEdits.ts';
@@ -119,9 +119,12 @@ describe('a test that couldn’t check its condition doesn’t count as passed',
     expect(printed(judgement)).not.toContain('State Machine Safety');
   });
 
-  test('tests that need InstallSnapshot are skipped if the code doesn’t send one', () => {
-    const judgement = judged(legal('keeps eight entries behind its snapshot for slow peers'), 'snapshots');
-    for (const id of ['snapshotIsHeartbeat', 'oldLeadersSnapshotIsRefused'] as const)
+  onlyInFullTier(test)('tests that need InstallSnapshot are skipped if the code doesn’t send one', () => {
+    const judgement = judged(
+      applySourceReplacements(legal('keeps eight entries behind its snapshot for slow peers'), ['.slice(-9)', '']),
+      'snapshots',
+    );
+    for (const id of ['sendsSnapshot', 'installsSnapshot', 'snapshotIsHeartbeat', 'oldLeadersSnapshotIsRefused'] as const)
       expect(verdictOn(judgement, id).status).toBe('skipped');
   });
 
@@ -129,7 +132,14 @@ describe('a test that couldn’t check its condition doesn’t count as passed',
     sampleForTestTier(
       [
         ['left out', WHOLE_RAFT],
-        ['skipped', legal('takes a snapshot only if it saves five entries')],
+        // The tests' padding makes the log longer, but not the data.
+        [
+          'skipped',
+          applySourceReplacements(legal('takes a snapshot only if it saves five entries'), [
+            'placeOf(node, snapshot.lastIncludedIndex) >= 5',
+            'snapshot.data.length > 300',
+          ]),
+        ],
       ],
       1,
     ),
@@ -278,6 +288,15 @@ describe('a failure’s severity matches what happened in its run', () => {
     ),
   )('%s, in %s: %s', (does, stage, id, harm) => {
     expect(verdictOn(judged(wrong(does), stage), id).finding?.harm).toBe(harm);
+  });
+
+  test.each([
+    ['skips the first command', 'node.done !== 1', 'losesData'],
+    ['skips the second command', 'node.done !== 2', 'losesData'],
+    ['stops applying', 'node.done < 2', 'noProgress'],
+  ])('has another name for lastApplied, and %s', (_, applies, harm) => {
+    const text = editBuiltInRaft(insertBeforeEdit('node.apply(node.log', `if (${applies}) `)).replaceAll('lastApplied', 'done');
+    expect(verdictOn(judged(text, 'copy'), 'appliesInOrder').finding?.harm).toBe(harm);
   });
 
   test('a remark doesn’t repeat the consequences of breaking the whole rule', () => {

@@ -70,12 +70,15 @@ export const storageTestWords: SpecTestWordsOfParts<'disk' | 'snapshots'> = {
     'Nothing else can bring that follower up to date.',
     'S2 leads, and has x and y only in its snapshot. S1 lacks them.',
     'S2 leads, and has x and y only in its snapshot. S1 lacks y.',
+    'S2 leads, and takes a second snapshot. Then a duplicate of S1’s reply to the first arrives.',
   ],
   installsSnapshot: [
     'A follower restores its data from the leader’s snapshot.',
     'It will never get those entries one by one.',
     'S1 leads, and has x and y only in its snapshot. S2 lacks them.',
     'S1 leads, and has x and y only in its snapshot. S2 lacks y.',
+    'S2 gets S1’s snapshot, and its reply is lost. Then S1 appends z.',
+    'S1 takes a snapshot of x and y, restarts, and leads a later term. S2 lacks all entries.',
   ],
   snapshotIsHeartbeat: [
     'A snapshot from the leader counts as a heartbeat.',
@@ -101,7 +104,7 @@ export const storageTestWords: SpecTestWordsOfParts<'disk' | 'snapshots'> = {
   oldSnapshotChangesNothing: [
     'A late snapshot changes nothing.',
     'It would roll the node’s data back.',
-    'S2 has applied z. Then a duplicate of the snapshot of x and y arrives.',
+    'S2 has applied z. Then a late snapshot of x and y arrives.',
   ],
   lateEntriesAfterSnapshot: [
     'Late entries that the snapshot covers change nothing.',
