@@ -15,6 +15,8 @@ export interface FailureToLocate {
   readonly run: Run;
   /** The event by which things have gone wrong. */
   readonly event: EventId;
+  /** The event that violated an invariant, if a test ran on after it. */
+  readonly violatedAt?: EventId | undefined;
   /** The error that stopped a node, if that is the failure. */
   readonly slip: Diagnostic | null;
   /** Returns whether the failure disappears when `program` runs in place of `code`. Null if finding out would take too long. */

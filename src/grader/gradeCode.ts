@@ -191,7 +191,7 @@ class CodeGrader {
 
   *#locate(
     { test, status }: TestVerdict,
-    { mismatch, run, event }: TestFailureDetail,
+    { mismatch, run, event, broke }: TestFailureDetail,
     isFixedBy: FailureToLocate['isFixedBy'],
   ): Resumable<null, BlamedCode | null> {
     if (this.#lens === undefined || status === 'waiting' || status === 'skipped') return null;
@@ -204,7 +204,14 @@ class CodeGrader {
     // A long run can't be repeated to confirm a suspicion, so a failed spec test is better evidence.
     if (isFixedBy === null && failed.some((each) => isSpecTest(each.test))) return null;
     const isMinor = status === 'passed' || failed.length >= MAX_INVESTIGATED_FAILURES;
-    return yield* this.#lens.locate({ run, event, slip, isFixedBy: status === 'failed' ? isFixedBy : null, isMinor });
+    return yield* this.#lens.locate({
+      run,
+      event,
+      violatedAt: broke?.event,
+      slip,
+      isFixedBy: status === 'failed' ? isFixedBy : null,
+      isMinor,
+    });
   }
 
   #compile(code: ClusterUserCode): ProgramUnderTest {

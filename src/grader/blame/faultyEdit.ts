@@ -59,6 +59,6 @@ export function findFaultyEdit(
   const change = areAllSmall && isCorrect(revert(small)) ? small.find(({ from, to }) => to > from) : undefined;
   if (change === undefined) return null;
   const removed = small.flatMap(({ original }) => original.map(codeOfLine));
-  const isMove = removed.includes(codeOfLine(code.split('\n')[change.from] ?? ''));
+  const isMove = small.length === 2 && removed.includes(codeOfLine(code.split('\n')[change.from] ?? ''));
   return { change, fixed: revert(small), ...(!isMove && { together: small }) };
 }

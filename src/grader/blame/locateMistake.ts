@@ -14,10 +14,11 @@ import { loadUserRaftCached } from '../../userCode/raftModule.ts';
 import { traceUserCodeAt, traceUserStep } from '../../userCode/traceCode.ts';
 import { checkUserCode } from '../../userCode/userCodeProgram.ts';
 import { codeOfLine, diffWithClosest, findFaultyEdit } from './faultyEdit.ts';
-import { historiesOfRun } from './nodeHistories.ts';
+import { historiesOfRun, sampleHistories } from './nodeHistories.ts';
 import { programOfModule } from './repairableRaft.ts';
 import { type FaultyStep, RepairSearch } from './repairSearch.ts';
 import { SourceOrigin } from './sourceOrigin.ts';
+import type { SourceSection } from './sourceOutline.ts';
 import { findWrongWrite } from './wrongWrite.ts';
 
 /** Returns code and its program for the nodes that a failing run gives to the user. */
@@ -37,7 +38,7 @@ const MAX_REPLAYED_EVENTS = 10_000;
 const MAX_FAULTY_STEPS = 4;
 /** The most functions that are replaced by the reference's for one source. Each costs a compilation and a test run. */
 const MAX_REPLACEMENTS = 12;
-const FIGURE_2_PERSISTENT = ['currentTerm', 'votedFor', 'log'];
+const MUST_PERSIST = ['currentTerm', 'votedFor', 'log', 'snapshot'];
 
 const withText =
   (text: string): Variant =>
@@ -67,12 +68,14 @@ class MistakeLocator {
   *locate(failure: FailureToLocate): Resumable<null, BlamedCode | null> {
     const found = yield* this.#explain(failure);
     if (found === null) return null;
-    if (found.fix !== undefined && !this.#proven.includes(found)) this.#proven.push(found);
+    // A fix that wasn't tested may revert unrelated edits too, and would then seem to explain their failures.
+    const isTested = failure.isFixedBy !== null && failure.isMinor !== true;
+    if (isTested && found.fix !== undefined && !this.#proven.includes(found)) this.#proven.push(found);
     const section = this.#origin.outline.at(found.line);
     return { line: found.by === 'function' ? (section?.line ?? found.line) : found.line, by: found.by, function: section?.name ?? null };
   }
 
-  *#explain({ run, event, slip, isFixedBy, isMinor = false }: FailureToLocate): Resumable<null, Explanation | null> {
+  *#explain({ run, event, slip, isFixedBy, isMinor = false, violatedAt = event }: FailureToLocate): Resumable<null, Explanation | null> {
     const thrownAt = slip?.line ?? null;
     const ownError: Explanation | null = thrownAt !== null && this.#isOwn(thrownAt) ? { line: thrownAt, by: 'change' } : null;
     // A missing value is often computed elsewhere. Any other error is a mistake in the line that throws it.
@@ -81,14 +84,40 @@ class MistakeLocator {
     const isFixed: FixTest | null = isFixedBy && ((variant) => isFixedBy(...variant(run.cluster.code ?? this.#code)));
     const known = this.#proven.find(({ fix }) => fix !== undefined && isFixed?.(fix) === true);
     if (known !== undefined) return known;
-    if (isMinor) return this.#findFaultyEdit(null) ?? hintAtError ?? this.#findHandler(run, event);
+    if (isMinor) return this.#findFaultyEdit(null) ?? hintAtError ?? this.#findHandler(run, violatedAt);
     const edit = this.#findFaultyEdit(isFixed) ?? (isFixed && this.#findMisdeclaredField(isFixed));
     if (edit !== null && edit.by !== 'trace') return edit;
     yield null;
     this.#search ??= new RepairSearch(this.#code, this.#mayRepair);
     const steps = this.#search.findFaultySteps(historiesOfRun(run, Math.min(event, MAX_REPLAYED_EVENTS)));
     const repaired = isFixed && (yield* this.#findRepair(this.#search, steps, isFixed));
-    return repaired ?? edit ?? hintAtError ?? (yield* this.#findFunction(steps, isFixed)) ?? this.#findHandler(run, event);
+    const found = repaired ?? edit ?? hintAtError ?? (yield* this.#findFunction(steps, isFixed)) ?? this.#findHandler(run, violatedAt);
+    return found === null || isFixed === null ? found : yield* this.#allowForVariation(found, isFixed, run, violatedAt);
+  }
+
+  /**
+   * If the blamed function causes the failure only together with another, it may be a legal variation, so the result is a hint.
+   * It names the other function if only that one fails tests by itself, or else if only that one ran when things went wrong.
+   */
+  *#allowForVariation(found: Explanation, isFixed: FixTest, run: Run, event: EventId): Resumable<null, Explanation> {
+    const origin = this.#origin;
+    // The declarations stay, because a variation may need its own fields.
+    const changed = origin.changedSections().filter(({ name }) => name !== 'persistentState' && name !== 'volatileState');
+    const blamed = changed.find((section) => section === origin.outline.at(found.line));
+    const alone = (section: SourceSection): string => origin.withOriginal(...changed.filter((each) => each !== section));
+    if (blamed === undefined || changed.length < 2 || !isFixed(withText(alone(blamed)))) return found;
+    const ranLines = (event > MAX_REPLAYED_EVENTS ? null : traceUserCodeAt(run, event))?.lines.map(({ line }) => line) ?? [];
+    const other = yield* this.#findReplacement(ranLines, isFixed, blamed);
+    const partner = changed.find(({ line }) => line === other?.line);
+    if (other === null || partner === undefined) return found;
+    const suspicion = (section: SourceSection): number => {
+      const samples = sampleHistories({ ...this.#code, text: alone(section) }, loadUserRaftCached(this.#code.text).snapshots);
+      return 2 * Number(samples.some(({ hasPassed }) => !hasPassed)) + Number(ranLines.some((line) => origin.outline.at(line) === section));
+    };
+    const ofPartner = suspicion(partner);
+    yield null;
+    if (ofPartner > suspicion(blamed)) return other;
+    return found.by === 'change' ? { ...found, by: 'trace' } : found;
   }
 
   /** Without a test to repeat, a source counts as fixed only if it equals a correct one. */
@@ -105,7 +134,7 @@ class MistakeLocator {
     if (from === to && isFixed !== null && original.map(codeOfLine).join() === 'node.save();') return null;
     const fix = withText(edit.fixed);
     if (edit.together !== undefined) {
-      this.#maybeLegal.push(...edit.together);
+      if (isFixed !== null) this.#maybeLegal.push(...edit.together);
       // If the other part is in a rewritten function, that is the likelier place.
       return edit.together.length > 1 ? { line: from + 1, by: 'trace', fix } : null;
     }
@@ -118,8 +147,8 @@ class MistakeLocator {
   #findMisdeclaredField(isFixed: FixTest): Explanation | null {
     const module = loadUserRaftCached(this.#code.text);
     const { persistentFields: declared, lines } = module;
-    const extra = declared.filter((field) => ![...FIGURE_2_PERSISTENT, 'snapshot'].includes(field));
-    for (const field of [...FIGURE_2_PERSISTENT.filter((each) => !declared.includes(each)), ...extra]) {
+    const extra = declared.filter((field) => !MUST_PERSIST.includes(field));
+    for (const field of [...MUST_PERSIST.filter((each) => !declared.includes(each)), ...extra]) {
       const persistentFields = declared.includes(field) ? declared.filter((each) => each !== field) : [...declared, field];
       const fix: Variant = (code) => [code, programOfModule(code, { ...module, persistentFields })];
       const line = lines.get(field);
@@ -182,9 +211,10 @@ class MistakeLocator {
   }
 
   /** Replaces the user's functions by the reference's, one at a time, starting with those that contain `suspects`. */
-  *#findReplacement(suspects: readonly number[], isFixed: FixTest): Resumable<null, Explanation | null> {
+  *#findReplacement(suspects: readonly number[], isFixed: FixTest, except?: SourceSection): Resumable<null, Explanation | null> {
     const ran = new Set(suspects.map((line) => this.#origin.outline.at(line)));
     for (const section of this.#origin.changedSections().toSorted((a, b) => Number(ran.has(b)) - Number(ran.has(a)))) {
+      if (section === except) continue;
       if ((this.#replacements += 1) > MAX_REPLACEMENTS) break;
       const found = { line: section.line, by: 'function', fix: withText(this.#origin.withOriginal(section)) } as const;
       if (isFixed(found.fix)) return found;

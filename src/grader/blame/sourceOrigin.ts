@@ -51,12 +51,15 @@ export class SourceOrigin {
     return [...this.#originals.keys()].filter((section) => !this.#given.has(section));
   }
 
-  /** Returns the source with one of `changedSections` replaced by the reference's version. */
-  withOriginal(section: SourceSection): string {
-    const original = linesOf(this.reference, this.#originals.get(section) ?? section);
-    return this.#source
-      .split('\n')
-      .toSpliced(section.line - 1, section.lastLine - section.line + 1, ...original)
-      .join('\n');
+  /** Returns the source with some of `changedSections` replaced by the reference's version. */
+  withOriginal(...sections: SourceSection[]): string {
+    const lines = this.#source.split('\n');
+    for (const section of sections.toReversed())
+      lines.splice(
+        section.line - 1,
+        section.lastLine - section.line + 1,
+        ...linesOf(this.reference, this.#originals.get(section) ?? section),
+      );
+    return lines.join('\n');
   }
 }

@@ -9,11 +9,12 @@ import { starterSourceOfStep } from '../../grader/course/stepSources.ts';
 import { passesSpecCase } from '../../grader/specTests/gradeSpecTests.ts';
 import { allowUserCode } from '../../hosts/nodeProgram.ts';
 import { createUserCodeProgram } from '../../userCode/userCodeProgram.ts';
+import { SNAPSHOT_RAFT_SOURCE } from '../../userCode/sources/variants.ts';
 import { onlyInFullTier } from '../sweep.ts';
 import { firstFailureOf } from './blameScore.ts';
 import { heldOutRaftsByStyle, raftsByCodingStyle } from './correctRafts.ts';
 import { courseMistakes } from './courseMistakes.ts';
-import { applySourceReplacements } from './sourceEdits.ts';
+import { addVolatileFieldEdit, applySourceReplacements } from './sourceEdits.ts';
 
 allowUserCode(createUserCodeProgram);
 
@@ -65,6 +66,15 @@ onlyInFullTier(test)('a field in the wrong declaration is blamed, in a Raft of a
   );
   const { blame } = firstFailureOf({ code: { text }, stages: ['disk'] })?.finding ?? expect.unreachable();
   expect(blame).toEqual({ line: text.split('\n').indexOf('  votedFor: null,') + 1, by: 'change', function: 'volatileState' });
+});
+
+onlyInFullTier(test)('a snapshot that is declared as volatile is blamed, in a Raft with a rewritten declaration', () => {
+  const field = "  snapshot: { lastIncludedIndex: 0, lastIncludedTerm: 0, data: '' },\n";
+  const text = applySourceReplacements(SNAPSHOT_RAFT_SOURCE, [field, ''], addVolatileFieldEdit(`${field}a: 0,\nb: 0,\nc: 0,\nd: 0`));
+  expect(firstFailureOf({ code: { text }, stages: ['snapshots'] })?.finding?.blame).toMatchObject({
+    by: 'change',
+    function: 'volatileState',
+  });
 });
 
 onlyInFullTier(test.each(Object.entries({ ...raftsByCodingStyle, ...heldOutRaftsByStyle })))(

@@ -21,6 +21,10 @@ import {
 allowUserCode(createUserCodeProgram);
 
 const preVote = raftsByCodingStyle.etcdLike;
+const longPipelining = editBuiltInRaft(optimisticNextIndexEdit, [
+  '  node.nextIndex[peer] = node.log.length;\n}',
+  '  const { log } = node;\n  const size = log.length;\n  const sent = size - 1;\n  const next = sent + 1;\n  node.nextIndex[peer] = next;\n}',
+]);
 const checkQuorum = legalRaftVariants['stays with its leader, and steps down without a quorum'] ?? '';
 
 onlyInFullTier(
@@ -56,6 +60,24 @@ onlyInFullTier(
       'minorityCommitsNothing',
       editBuiltInRaft(optimisticNextIndexEdit),
       ['node.matchIndex[peer] >= index', 'node.nextIndex[peer] > index'],
+    ],
+    [
+      'pipelines in a rewritten function, and commits by nextIndex',
+      'minorityCommitsNothing',
+      longPipelining,
+      ['node.matchIndex[peer] >= index', 'node.nextIndex[peer] > index'],
+    ],
+    [
+      'pipelines in a rewritten function, and sets matchIndex from nextIndex',
+      'backsUp',
+      longPipelining,
+      ['Math.max(node.matchIndex[from], matchIndex)', 'node.nextIndex[from] - 1'],
+    ],
+    [
+      'gets a remark for saving late, and votes twice',
+      'secondGetsNone',
+      legalRaftVariants['asks for votes first and saves then'] ?? '',
+      ['node.votedFor === null || node.votedFor === from', 'true'],
     ],
   ]),
 )('a Raft that %s fails %s, and the variation isn’t blamed', (_, id, correct, mistake) => {
