@@ -80,6 +80,8 @@ interface CaseResult {
   readonly finding: TestFailureDetail;
   /** On a test's result: the finding of a case that was skipped because the program hides what it reads. */
   readonly hidden?: TestFailureDetail;
+  /** On a `broken` result: the reason for which the case would have been skipped otherwise. */
+  readonly unfit?: TestFailureDetail | undefined;
 }
 
 function isHiddenFromTest({ mismatch }: TestFailureDetail): boolean {
@@ -90,7 +92,7 @@ function isHiddenFromTest({ mismatch }: TestFailureDetail): boolean {
 const LOG_PADDINGS = [16, 128];
 
 function lacksSnapshot(played: CaseResult | null): boolean {
-  const mismatch = played?.finding.mismatch;
+  const mismatch = (played?.unfit ?? played?.finding)?.mismatch;
   return mismatch?.kind === 'unfit' && (mismatch.reason === 'postponesSnapshots' || mismatch.reason === 'sendsNoSnapshot');
 }
 
@@ -100,13 +102,14 @@ function runCase(scene: SpecTestCase, subject: ProgramUnderTest): CaseResult | n
     const padded = runCaseOnce(scene, subject, padding);
     // The event limit is meant for short logs.
     if (padded?.finding.mismatch.kind === 'endless') break;
-    if (!lacksSnapshot(padded)) return padded;
+    if (!lacksSnapshot(padded)) return played?.is === 'broken' && padded?.is !== 'failed' ? played : padded;
   }
   return played;
 }
 
 function runCaseOnce(scene: SpecTestCase, subject: ProgramUnderTest, padding: number): CaseResult | null {
   const cluster = new SpecTestCluster(scene, subject, padding);
+  let unfit: TestFailureDetail | undefined;
   try {
     cluster.boot();
     scene.play(cluster);
@@ -116,9 +119,10 @@ function runCaseOnce(scene: SpecTestCase, subject: ProgramUnderTest, padding: nu
     if (finding.mismatch.kind !== 'unfit')
       return { is: finding.isEarly === true ? 'early' : 'failed', finding: cluster.withWorstSeverity(finding) };
     if (cluster.worstViolation === null || isHiddenFromTest(finding)) return { is: 'unfit', finding };
+    unfit = finding;
   }
   const broken = cluster.violationFinding();
-  if (broken !== null) return { is: 'broken', finding: broken };
+  if (broken !== null) return { is: 'broken', finding: broken, unfit };
   return cluster.remark && { is: 'remark', finding: cluster.remark };
 }
 
