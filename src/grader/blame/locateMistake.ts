@@ -14,7 +14,7 @@ import { loadUserRaftCached } from '../../userCode/raftModule.ts';
 import { traceUserCodeAt, traceUserStep } from '../../userCode/traceCode.ts';
 import { checkUserCode } from '../../userCode/userCodeProgram.ts';
 import { codeOfLine, diffWithClosest, findFaultyEdit } from './faultyEdit.ts';
-import { historiesOfRun, sampleHistories } from './nodeHistories.ts';
+import { historiesOfRun } from './nodeHistories.ts';
 import { programOfModule } from './repairableRaft.ts';
 import { type FaultyStep, RepairSearch } from './repairSearch.ts';
 import { SourceOrigin } from './sourceOrigin.ts';
@@ -97,26 +97,21 @@ class MistakeLocator {
 
   /**
    * If the blamed function causes the failure only together with another, it may be a legal variation, so the result is a hint.
-   * It names the other function if only that one fails tests by itself, or else if only that one ran when things went wrong.
+   * It names the other function if that one ran last when things went wrong.
    */
   *#allowForVariation(found: Explanation, isFixed: FixTest, run: Run, event: EventId): Resumable<null, Explanation> {
     const origin = this.#origin;
     // The declarations stay, because a variation may need its own fields.
     const changed = origin.changedSections().filter(({ name }) => name !== 'persistentState' && name !== 'volatileState');
     const blamed = changed.find((section) => section === origin.outline.at(found.line));
-    const alone = (section: SourceSection): string => origin.withOriginal(...changed.filter((each) => each !== section));
-    if (blamed === undefined || changed.length < 2 || !isFixed(withText(alone(blamed)))) return found;
+    const alone = origin.withOriginal(...changed.filter((each) => each !== blamed));
+    if (blamed === undefined || changed.length < 2 || !isFixed(withText(alone))) return found;
     const ranLines = (event > MAX_REPLAYED_EVENTS ? null : traceUserCodeAt(run, event))?.lines.map(({ line }) => line) ?? [];
     const other = yield* this.#findReplacement(ranLines, isFixed, blamed);
     const partner = changed.find(({ line }) => line === other?.line);
     if (other === null || partner === undefined) return found;
-    const suspicion = (section: SourceSection): number => {
-      const samples = sampleHistories({ ...this.#code, text: alone(section) }, loadUserRaftCached(this.#code.text).snapshots);
-      return 2 * Number(samples.some(({ hasPassed }) => !hasPassed)) + Number(ranLines.some((line) => origin.outline.at(line) === section));
-    };
-    const ofPartner = suspicion(partner);
-    yield null;
-    if (ofPartner > suspicion(blamed)) return other;
+    const lastRan = (section: SourceSection): number => ranLines.findLastIndex((line) => origin.outline.at(line) === section);
+    if (lastRan(partner) > lastRan(blamed)) return other;
     return found.by === 'change' ? { ...found, by: 'trace' } : found;
   }
 

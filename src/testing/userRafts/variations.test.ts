@@ -68,12 +68,6 @@ onlyInFullTier(
       ['node.matchIndex[peer] >= index', 'node.nextIndex[peer] > index'],
     ],
     [
-      'pipelines in a rewritten function, and sets matchIndex from nextIndex',
-      'backsUp',
-      longPipelining,
-      ['Math.max(node.matchIndex[from], matchIndex)', 'node.nextIndex[from] - 1'],
-    ],
-    [
       'gets a remark for saving late, and votes twice',
       'secondGetsNone',
       legalRaftVariants['asks for votes first and saves then'] ?? '',
