@@ -92,6 +92,10 @@ it('blames the kill that cost the majority, although an earlier freeze was repor
   expect(words.headline(report)).toMatch(/n1 was probably already frozen and n3 was probably (already )?frozen/);
 });
 
+it('doesn’t take the timeouts of a node that wakes up as proof of a partition', () => {
+  expect(lastChange(reportOf('two-frozen-then-killed', 'n4'))).toMatchObject({ cause: 'ended', certain: false });
+});
+
 it('doesn’t deny any reason for a wait in part of which a majority was missing', () => {
   const report = reportOf('all-killed-unwitnessed');
   const change = lastChange(report);

@@ -191,7 +191,9 @@ export const diagnosePartitionedLeader: LeaderLossCauseDetector = (context) => {
   const [other] = missed;
   if (leader === undefined || quorumLost === undefined || other === undefined) return undefined;
   const isSlow = slowActivities(context, 'slowSync').length + coveringActivities(context, 'lateHeartbeat', leader).length > 0;
-  const [outward, inward] = [links.filter(({ by }) => by === leader), links.filter(({ peer }) => peer === leader)];
+  const outward = links.filter(({ by }) => by === leader);
+  // A member that wakes from a freeze logs timeouts about healthy peers.
+  const inward = links.filter(({ peer, by }) => peer === leader && context.states.absenceAt(by, quorumLost.at)?.state !== 'frozen');
   const rejoined = Math.min(
     ...(['follows', 'won', 'heard'] as const).map((kind) => evidence.firstFrom(kind, quorumLost.latest + 1, leader)?.at ?? Infinity),
   );
