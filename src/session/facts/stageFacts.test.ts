@@ -35,6 +35,10 @@ it('labels rejections, TimeoutNow and the selected message, but not other heartb
   expect(messageLabelFacts(frame, appendEntries({ term: 4 }), true, false)).not.toBeNull();
 });
 
+it('doesn’t label the refusal of an old term as a mismatch once its receiver has reached the new term', () => {
+  expect(messageLabelFacts(frame, { ...refusal, term: 2, forTerm: 1 }, false, true)?.detail).toEqual({ kind: 'carriesTerm', term: 2 });
+});
+
 it('labels nothing but the selected message when there are many, or many answers', () => {
   expect(messageLabelFacts(frame, refusal, false, false)).toBeNull();
   expect(messageLabelFacts(frame, refusal, true, false)).not.toBeNull();

@@ -277,6 +277,7 @@ function detailOf(frame: Frame, message: Message): MessageLabelDetail | null {
   if (message.type === 'PreVote') return { kind: 'aboutTerm', term };
   if (message.type === 'InstallSnapshot') return { kind: 'chunk', message };
   if (receiver !== undefined && term !== receiver.currentTerm) return { kind: 'carriesTerm', term };
-  if (message.type === 'AppendEntriesReply' && !message.success) return { kind: 'noMatch', at: message.prevLogIndex };
+  if (message.type === 'AppendEntriesReply' && !message.success)
+    return message.forTerm < term ? { kind: 'carriesTerm', term } : { kind: 'noMatch', at: message.prevLogIndex };
   return null;
 }
