@@ -148,7 +148,7 @@ describe('an invalid answer', () => {
     const found = new Set<string>();
     for (let i = 0; i < 100; i += 1) {
       const characters = Array.from(body);
-      for (let changes = 1 + nextIntBelow(prng, 3); changes > 0; changes -= 1) {
+      for (let changes = 1 + nextIntBelow(prng, 3); changes > 0 || characters.join('') === body; changes -= 1) {
         characters.splice(nextIntBelow(prng, characters.length), nextIntBelow(prng, 3), 'AZaz09-_'[nextIntBelow(prng, 8)] ?? '');
       }
       try {
