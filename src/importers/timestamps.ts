@@ -55,6 +55,9 @@ export const DAY_MS = 86_400_000;
 /** Times of day that cross midnight move to the days around the placeholder date. This many on each side still count as undated. */
 const PLACEHOLDER_DAYS = 31;
 
+/** Returns when a month, from 1 to 12, begins in the placeholder year. */
+const startOfMonth = (month: number): LogTimeMs => daysSince1970(PLACEHOLDER_YEAR, month, 1) * DAY_MS;
+
 /**
  * Returns how complete a parsed log timestamp was: a full date, a date without a year, only a time of day, or the time since a
  * run began. It tells by the placeholder date and year that stand in for missing parts.
@@ -73,7 +76,7 @@ export function timestampCompletenessOf(ms: LogTimeMs): TimestampCompleteness {
  */
 export function moveToNearestYear(near: LogTimeMs, ms: LogTimeMs): LogTimeMs {
   // Counting from 1 March keeps the dates after a leap day correct.
-  const month = ms < daysSince1970(PLACEHOLDER_YEAR, 3, 1) * DAY_MS ? 1 : 3;
+  const month = ms < startOfMonth(3) ? 1 : 3;
   const inYear = (year: number): LogTimeMs => ms + (daysSince1970(year, month, 1) - daysSince1970(PLACEHOLDER_YEAR, month, 1)) * DAY_MS;
   return inYear(PLACEHOLDER_YEAR + Math.round((near - ms) / (365.2425 * DAY_MS)));
 }
@@ -85,7 +88,9 @@ export function moveToNearestYear(near: LogTimeMs, ms: LogTimeMs): LogTimeMs {
  */
 export function crossesNewYear(spans: readonly (readonly LogTimeMs[])[]): boolean {
   const quarters = spans.map((span) =>
-    span.filter((ms) => timestampCompletenessOf(ms) === 'year').map((ms) => Math.floor(new Date(ms).getUTCMonth() / 3)),
+    span
+      .filter((ms) => timestampCompletenessOf(ms) === 'year')
+      .map((ms) => (isBeforeNewYear(ms) ? 3 : [4, 7, 10].filter((month) => ms >= startOfMonth(month)).length)),
   );
   const leavesFirstHalf = ([first = 0, last = first]: readonly number[]): boolean => first < 2 && last >= 2;
   return quarters.flat().includes(0) && quarters.flat().includes(3) && !quarters.some(leavesFirstHalf);
@@ -93,11 +98,11 @@ export function crossesNewYear(spans: readonly (readonly LogTimeMs[])[]): boolea
 
 /** For logs that cross New Year: moves a time without a year, from July on, to the year before. */
 export function beforeNewYear(ms: LogTimeMs): LogTimeMs {
-  return timestampCompletenessOf(ms) === 'year' && ms >= daysSince1970(PLACEHOLDER_YEAR, 7, 1) * DAY_MS ? ms - 366 * DAY_MS : ms;
+  return timestampCompletenessOf(ms) === 'year' && ms >= startOfMonth(7) ? ms - 366 * DAY_MS : ms;
 }
 
 /** Returns whether `beforeNewYear` has moved this time. */
-export const isBeforeNewYear = (ms: LogTimeMs): boolean => new Date(ms).getUTCFullYear() === PLACEHOLDER_YEAR - 1;
+export const isBeforeNewYear = (ms: LogTimeMs): boolean => ms < startOfMonth(1) && ms >= startOfMonth(1) - 365 * DAY_MS;
 
 /**
  * Parses a time in any supported form: a date and time, a time of day (`17:44:19.074`), or a number of milliseconds. Returns null
