@@ -5,7 +5,7 @@
 import { groupBy } from '../base/groupBy.ts';
 import { partitionPoint } from '../base/partitionPoint.ts';
 import type { NodeId } from '../raft/types.ts';
-import type { ImportedTrace, TermReset } from './importedTrace.ts';
+import type { ImportedNodeTimeline, ImportedTrace, TermReset } from './importedTrace.ts';
 import type { LineRef } from './references.ts';
 
 type Trace = Pick<ImportedTrace, 'termResets' | 'events' | 'files' | 'lanes' | 'messages'>;
@@ -66,8 +66,18 @@ export class RestoreBoundaries {
     if (lane === undefined || otherLane === undefined || lane === otherLane) return false;
     if (files[events.get(one)?.file ?? -1]?.format !== 'etcd') return false;
     const peers = this.#peersAt(one);
-    if (peers === undefined || peers.nodes.size === 0 || peers.nodes.has(otherLane.node)) return false;
+    if (peers === undefined || peers.nodes.has(otherLane.node)) return false;
+    if (this.#mayBeInOtherCluster(lane, peers)) return true;
+    if (peers.nodes.size === 0) return false;
     return this.#clustersWithReset.has(lane.cluster) || (peers.hasVoterList && this.#peersAt(other)?.nodes.has(lane.node) === false);
+  }
+
+  /** Returns whether a server of another cluster names this one, and every node that this one names. A restored member keeps its id. */
+  #mayBeInOtherCluster({ cluster, node }: ImportedNodeTimeline, peers: NamedPeers): boolean {
+    const names = [node, ...peers.nodes];
+    return this.#trace.lanes.some(
+      (other, i) => other.cluster !== cluster && this.#peers?.[i]?.some(({ nodes }) => names.every((name) => nodes.has(name))) === true,
+    );
   }
 
   #peersAt(event: number): NamedPeers | undefined {

@@ -75,8 +75,11 @@ function findNodeGroups(shared: CrossFileImportState, events: EventList): NodeGr
     if (found !== name) parents.set(name, found);
     return found;
   };
+  const mentions = new Map<NodeId, Set<string>>();
   const join = (node: NodeId, other: string | null | undefined): void => {
-    if (typeof other === 'string' && rootOf(node) !== rootOf(other)) parents.set(rootOf(other), rootOf(node));
+    if (typeof other !== 'string' || mentions.get(node)?.has(other) === true) return;
+    mentions.set(node, (mentions.get(node) ?? new Set<string>()).add(other));
+    if (rootOf(node) !== rootOf(other)) parents.set(rootOf(other), rootOf(node));
   };
   const firsts = new Map<NodeId, ImportedEvent>();
   const listed = new Set<NodeId>();
@@ -106,7 +109,7 @@ function findNodeGroups(shared: CrossFileImportState, events: EventList): NodeGr
   }
   for (const node of firsts.keys()) join(node, shared.nodeInfo(node).clusterId?.concat(' as a whole'));
   const groups = [...groupBy([...firsts], ([node]) => rootOf(node)).values()].flatMap((members) =>
-    splitByClusterId(shared, members, events),
+    splitByClusterId(shared, members, events, mentions),
   );
   return groups.map((members) => {
     const facts = members.map(([node]) => shared.nodeInfo(node));
@@ -123,13 +126,27 @@ type NodeAndFirstEvent = readonly [NodeId, ImportedEvent];
 
 /**
  * Splits nodes that mention each other but log different cluster ids, because a restored member can keep its id in a new cluster. If
- * that member's log shows the change, they stay together. A node without a cluster id joins the latest cluster before its last line.
+ * that member's log shows the change, they stay together. A node without a cluster id joins the cluster whose members it
+ * mentions, not counting those that are in several. If that doesn't decide it, it joins the latest cluster before its last line.
  */
-function splitByClusterId(shared: CrossFileImportState, members: NodeAndFirstEvent[], events: EventList): NodeAndFirstEvent[][] {
+function splitByClusterId(
+  shared: CrossFileImportState,
+  members: NodeAndFirstEvent[],
+  events: EventList,
+  mentions: ReadonlyMap<NodeId, ReadonlySet<string>>,
+): NodeAndFirstEvent[][] {
   const idOf = ([node]: NodeAndFirstEvent): string | undefined => shared.nodeInfo(node).clusterId;
   const known = members.filter((member) => idOf(member) !== undefined);
   if (new Set(known.map(idOf)).size < 2 || known.some(([node]) => shared.nodeInfo(node).hasChangedClusterId === true)) return [members];
-  const inferId = ([, first]: NodeAndFirstEvent): string | undefined => {
+  const namesIn = (node: NodeId): string[] => [node, ...(mentions.get(node) ?? [])];
+  // Null if several clusters have the name.
+  const idByName = new Map<string, string | null | undefined>();
+  for (const member of known)
+    for (const name of namesIn(member[0]))
+      idByName.set(name, idByName.has(name) && idByName.get(name) !== idOf(member) ? null : idOf(member));
+  const inferId = ([node, first]: NodeAndFirstEvent): string | undefined => {
+    const ids = [...new Set(namesIn(node).flatMap((name) => idByName.get(name) ?? []))];
+    if (ids.length === 1) return ids[0];
     const end = events.findLast(({ lane }) => lane === first.lane)?.time ?? Infinity;
     const latest = known.findLast(([, { time }]) => (time ?? 0) <= end);
     return latest && idOf(latest);

@@ -93,6 +93,25 @@ describe('a restored cluster', () => {
   });
 });
 
+describe('a member whose id is in two clusters, and whose log has no cluster id', () => {
+  const [, n3 = '', n1 = ''] = filesOf('restoredAlone').map(([, text]) => text);
+  const lines = n1.split(/(?<=\n)/);
+  const asksOldMember =
+    'raft2026/12/29 03:32:51 INFO: bdcb820dbede74fc [logterm: 1, index: 3] sent MsgVote request to cc7b8723834a9187 at term 2\n';
+
+  it.each([
+    ['a new member', 'holds', lines],
+    ['a new member without a log', 'holds', lines.slice(0, 6)],
+    ['only itself', 'undecided', lines.slice(0, 5)],
+    ['no member', 'undecided', lines.slice(3, 4)],
+    ['an old member', 'violated', lines.slice(0, 5).with(2, asksOldMember)],
+  ])('wins a term that the old cluster had used, and names %s: %s', (_, result, log) => {
+    const trace = importTexts(n3, log.join(''));
+    expect(verdictOf(trace, 'electionSafety')?.result).toBe(result);
+    expect(trace.why.some(({ twoLeaders }) => twoLeaders.length > 0)).toBe(result === 'violated');
+  });
+});
+
 describe('a cluster that is restored on n1, to which n2 and n3 are then added with new ids', () => {
   const without = (lines: RegExp): NamedText[] => filesOf('restoredAndGrown').map(([name, text]) => [name, text.replace(lines, '')]);
 
