@@ -65,6 +65,33 @@ it('keeps a restart of the forced member apart from the old cluster’s changes'
   ]);
 });
 
+describe('a removal', () => {
+  const removalsIn = (files: readonly NamedText[]) => explain(files).memberStates.filter(({ state }) => state === 'removed');
+  const forcedLogWithout = (lines: RegExp): NamedText[] =>
+    filesOf('forcedRestarted')
+      .slice(0, 1)
+      .map(([name, text]) => [name, text.replace(lines, '')]);
+
+  it.each([
+    ['the old cluster’s logs', filesOf('forcedLeaderGrown').slice(1)],
+    ['the forced member’s log', filesOf('forcedLeaderGrown').toSpliced(1, 1)],
+    ['the old leader’s log', filesOf('forcedRestarted').slice(0, 1)],
+    ['the lists of voters', forcedLogWithout(/.*voters=.*\n/g)],
+    ['the forced start', forcedLogWithout(/^[^]*12:00:10.*\n/)],
+  ])('by force leaves open that the member is up in the old cluster, without %s', (_, files) => {
+    const doubted = { certain: false, alternatives: ['up'] };
+    expect(removalsIn(files)).toMatchObject([doubted, doubted]);
+  });
+
+  it.each([
+    ['the member reports it', filesOf('forcedOut')],
+    ['the member was replaced', filesOf('forced')],
+    ['the cluster agreed to shrink to one member', filesOf('shrunk').slice(0, 1)],
+  ])('is certain if %s', (_, files) => {
+    expect(new Set(removalsIn(files).map(({ certain }) => certain))).toEqual(new Set([true]));
+  });
+});
+
 describe('made-up lines after n2 was forced', () => {
   const line = (second: number, text: string): string => `2026-06-01 10:00:${second}.000000 I | ${text}\n`;
   const id = (node: number): string => String(node).repeat(16);

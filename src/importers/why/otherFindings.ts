@@ -8,10 +8,9 @@ import { extentOf, summarizeElections } from './failedElections.ts';
 import { isElectionLogged, type LeaderTenure } from './leaderTenures.ts';
 import { findStatedReasons } from './statedReasons.ts';
 import type { MemberStateIndex } from './stateIndex.ts';
+import { REPLAY_MS } from './voterLists.ts';
 
 const MAX_HEARTBEAT_DELAYS = 5;
-/** For this long after a start, a member may be replaying the membership changes in its log. */
-const REPLAY_MS = 10_000;
 
 /** Returns the leader's five longest heartbeat delays in time order. etcd logs each delay once per follower, so those lines are merged. */
 export function longestHeartbeatDelays(evidence: EvidenceIndex): LeaderLossStatement[] {

@@ -6,6 +6,9 @@ import { groupBy } from '../../base/groupBy.ts';
 import { partitionPoint } from '../../base/partitionPoint.ts';
 import type { LogTimeMs } from '../timestamps.ts';
 
+/** For this long after a start, a member may be replaying the membership changes in its log. */
+export const REPLAY_MS = 10_000;
+
 /** The voters of a configuration to which the member `by` switched. Learners aren't voters. */
 export interface VoterList {
   readonly by: string;
@@ -28,6 +31,12 @@ export class VoterLists {
     const lists = this.#byMember.get(member);
     const voters = lists?.[partitionPoint(lists, ({ at }) => at <= time) - 1]?.voters;
     return voters?.length === 0 ? undefined : voters;
+  }
+
+  /** Returns whether a member's configuration went from several voters to one between two times. */
+  shrinksToOne(member: string, from: LogTimeMs, to: LogTimeMs): boolean {
+    const lists = this.#byMember.get(member) ?? [];
+    return lists.some(({ at, voters }, i) => from <= at && at <= to && voters.length === 1 && (lists[i - 1]?.voters.length ?? 0) > 1);
   }
 
   /** Returns whether a member's own configuration leaves it out. Its election timer then never fires. */
