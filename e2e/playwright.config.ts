@@ -11,6 +11,20 @@ const port = process.env.SITE_PORT ?? '0';
 // Animations cost processor time. A test about motion asks for it: `test.use({ reducedMotion: 'no-preference' })`.
 const contextOptions = { reducedMotion: 'reduce' } as const;
 
+/** V8 spends processor time in the background to make a page faster later. A test's page ends too soon to repay that. */
+const v8Flags = [
+  // Optimise only the hottest functions.
+  '--invocation-count-for-maglev=8000',
+  '--invocation-count-for-turbofan=60000',
+  // Compile on the page's own thread, and keep the bytecode for the next test in this process.
+  '--no-concurrent-sparkplug',
+  '--no-script-streaming',
+  '--no-flush-bytecode',
+  // Collect garbage less often. The sizes are in MB.
+  '--min-semi-space-size=32',
+  '--initial-old-space-size=256',
+];
+
 export default defineConfig({
   testDir: '.',
   // Playwright empties this folder at its start, and one tier must not delete the other's screenshots of failures.
@@ -27,7 +41,10 @@ export default defineConfig({
   reporter: report === undefined ? [['list']] : [['list'], ['json', { outputFile: report }]],
   use: {
     baseURL: `http://127.0.0.1:${port}/`,
-    launchOptions: { args: browserArguments(), ...(executablePath === null ? {} : { executablePath }) },
+    launchOptions: {
+      args: [...browserArguments(), `--js-flags=${v8Flags.join(' ')}`],
+      ...(executablePath === null ? {} : { executablePath }),
+    },
     // Block the service worker so that it caches nothing for a later visit. offline.spec.ts enables it for itself.
     serviceWorkers: 'block',
     screenshot: 'only-on-failure',
