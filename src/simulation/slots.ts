@@ -77,6 +77,10 @@ export interface SimulatedNode extends ReadonlyNodeView {
   unsafeLease?: { readonly peer: NodeId; readonly until: LocalMs };
 }
 
+export function failsNextWrite({ diskMode, writes }: SimulatedNode): boolean {
+  return diskMode === 'full' || writes.some(({ fails }) => fails);
+}
+
 /**
  * Creates the simulation's record (slot) for each node in the run's starting configuration `setup`. Nodes that start up have no
  * process until the `NodeHost` boots them.

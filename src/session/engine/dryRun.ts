@@ -18,6 +18,7 @@ import type { RaftNode } from '../../raft/state.ts';
 import type { NodeId, Term } from '../../raft/types.ts';
 import type { Simulation } from '../../simulation/simulation.ts';
 import { type SimulationState, getSimulatedNode } from '../../simulation/simulationState.ts';
+import { failsNextWrite } from '../../simulation/slots.ts';
 import type { HypotheticalInput } from '../../simulation/hypothetical.ts';
 import type { RecordedCommand } from '../../trace/command.ts';
 import type { ReadonlyNodeView, TraceEvent } from '../../trace/event.ts';
@@ -27,7 +28,7 @@ import { computeLeadership } from '../../trace/whoLeads.ts';
 import { leaderDetectionInputOf } from '../../simulation/leadershipInput.ts';
 import type { BranchHistory } from './history.ts';
 import { longestElectionTimeoutMs, type NodeOverrides } from '../../trace/nodeOverrides.ts';
-import { failsNextWrite, simulateElection, simulateRepeatedElections } from './trialElections.ts';
+import { simulateElection, simulateRepeatedElections } from './trialElections.ts';
 
 /**
  * Predicts the effect of a hypothetical message delivery or command at virtual time `time`, without changing the run. Null if

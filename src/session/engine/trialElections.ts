@@ -10,7 +10,7 @@ import type { NodeId } from '../../raft/types.ts';
 import { toLocalTime } from '../../simulation/clock.ts';
 import { isNetworkLinkCut, losesAllMessages } from '../../simulation/network.ts';
 import type { SimulationState } from '../../simulation/simulationState.ts';
-import type { SimulatedNode } from '../../simulation/slots.ts';
+import { failsNextWrite, type SimulatedNode } from '../../simulation/slots.ts';
 import type { VirtualMs } from '../../trace/ids.ts';
 import type { DryRunElection } from '../contract/dryRun.ts';
 import { WRITE_FAILED } from '../../trace/diskCommand.ts';
@@ -110,8 +110,4 @@ function stepNodeInstantly(slot: SimulatedNode | undefined, input: ElectionInput
     slot.status = 'down';
   }
   return sent;
-}
-
-export function failsNextWrite({ diskMode, writes }: SimulatedNode): boolean {
-  return diskMode === 'full' || writes.some(({ fails }) => fails);
 }
