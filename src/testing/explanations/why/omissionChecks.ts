@@ -13,7 +13,7 @@ export function hasOmitted(now: SimulationGroundTruth, id: NodeId, omission: Use
   const request = latest?.message?.message;
   if (latest === undefined || request?.type !== 'AppendEntries') return false;
   if (omission === 'commit') return request.leaderCommit > commitIndex;
-  if (omission === 'timer') return latest.notes.every(({ what }) => what !== 'heartbeatAccepted');
+  if (omission === 'timer') return (now.slot(id).deadlineCause ?? 0) < latest.id;
   return own
     .slice(own.indexOf(latest))
     .every(({ sent }) => sent.every(({ message }) => message.type !== 'AppendEntriesReply' || message.to !== request.from));
