@@ -391,7 +391,7 @@ function logState(log: ReplicationStatus): RichText {
       return say`${what} ${countWithNoun(log.missing, `${more} copy`, `${more} copies`)} to commit.${log.of ? ' Older entries wait.' : ''}`;
     }
     case 'empty':
-      return say`The log is empty until a client writes something.`;
+      return say`The log is empty until the leader accepts a write.`;
     case 'believed':
       if (log.by.length === 0) return say`Everything up to ${entry(log.commit)} was thought to be committed.`;
       return log.everybody

@@ -303,7 +303,7 @@ const settingClaims: Readonly<Record<string, Check>> = {
   'A node that a majority would vote for starts an election(?: for term #)?.': (run, term) =>
     !term || preCandidates(run).every((id) => termOf(run, id) + 1 === count(term)),
   'With CheckQuorum it steps down within an election timeout.': (run) => leaderState(run).options.checkQuorum,
-  'The log is empty until a client writes something.': (run) => run.logOf(newestLeader(run)).length === 0,
+  'The log is empty until the leader accepts a write.': (run) => run.logOf(newestLeader(run)).length === 0,
   'Entries from older terms are committed together with the first one from term #.': (run, term) =>
     leads(run, newestLeader(run), term) && run.logOf(newestLeader(run)).length > run.committed.length,
   'It hands over to @.': (run, id) => leaderState(run).transfer?.target === id,

@@ -43,6 +43,12 @@ function whatIf({ page, time }: Player, type: 'crash' | 'campaign'): string {
   return JSON.stringify(renderPlainExplanation(explainWhatIf(page.state.frame, assertDefined(result, 'the prediction'))));
 }
 
+function falseClaims({ page }: Player) {
+  const { simulation } = page.engine;
+  const run = { setup: simulation.setup, commands: simulation.toRun().commands, events: simulation.eventCount };
+  return findFalseClaimsInRun(run, { nodesAndEntries: 2, dryRuns: 15 }, new ExplanationCoverage());
+}
+
 const eventTexts = ({ page }: Player) => page.state.events.map((event) => plainText(describeEvent(event))).join('\n');
 
 it('says that a candidate’s code doesn’t act on its majority', async () => {
@@ -73,6 +79,13 @@ it('says that a leader has enough copies and doesn’t commit', async () => {
   expect(why(player, 'S1', 1)).toContain('That is enough, but it hasn’t advanced its commitIndex');
 });
 
+it('doesn’t wait for a client when the leader’s code has ignored its write', async () => {
+  const player = await campaign(startingWith('onCommand', 'return;'));
+  await player.give({ type: 'propose', to: 'S1', command: { set: ['x', '1'] } });
+  await player.wait(100);
+  expect(JSON.stringify(player.text)).toContain('empty until the leader accepts a write');
+});
+
 it('doesn’t say that code which never saves is writing to disk', async () => {
   const player = await campaign(MANUAL_SAVE_RAFT_SOURCE.replaceAll('node.save();', ';'));
   await player.give({ type: 'propose', to: 'S1', command: { set: ['x', '1'] } });
@@ -101,6 +114,7 @@ it.each([
   const early = why(player, id);
   await player.wait(150);
   expect(early + why(player, id)).toMatch(expected);
+  expect(falseClaims(player)).toEqual([]);
 });
 
 it('finds nothing left undone in the reference Raft', async () => {
@@ -148,8 +162,6 @@ it.each(sampleForTestTier(Object.entries({ ...raftsByCodingStyle, ...heldOutRaft
     await player.press(WRITE, 30);
     await player.give({ type: 'crash', node: 'S1' });
     await player.wait(700);
-    const { simulation } = player.page.engine;
-    const run = { setup: simulation.setup, commands: simulation.toRun().commands, events: simulation.eventCount };
-    expect(findFalseClaimsInRun(run, { nodesAndEntries: 2, dryRuns: 15 }, new ExplanationCoverage())).toEqual([]);
+    expect(falseClaims(player)).toEqual([]);
   },
 );
