@@ -36,24 +36,27 @@ function describeNodeCall(what: Extract<ExecutedLineAction, { kind: 'did' }>['wh
 }
 
 /** Says which node handled which input in a traced event. `short` selects the wording for phones. */
-function stepTitle({ node, handlers }: CodeTrace, message: Message | null, short: boolean): string {
+function stepTitle({ node, handlers, marks }: CodeTrace, message: Message | null, short: boolean): string {
   const handler = handlers.at(-1) ?? '';
+  const sent = marks.flatMap((mark) => (mark.kind === 'sent' ? [mark.message] : []));
   if (message === null) {
     const titles: Partial<Record<string, string>> = {
       onElectionTimeout: `${node} times out`,
-      onHeartbeatTimeout: `${node} sends heartbeats`,
+      onHeartbeatTimeout: sent.length > 0 ? `${node} sends heartbeats` : `${node}’s ${short ? '' : 'heartbeat '}timer fires`,
       onCommand: `${node} gets a command`,
       onSnapshot: `${node} takes a snapshot`,
     };
     return titles[handler] ?? `${node} runs ${handler}`;
   }
   const { from } = message;
-  if (short) return `${node} ${message.type.endsWith('Reply') ? 'gets a reply from' : 'replies to'} ${from}`;
+  const replies = sent.some(({ to }) => to === from);
+  if (short) return `${node} ${message.type.endsWith('Reply') ? 'gets a reply from' : replies ? 'replies to' : 'hears from'} ${from}`;
+  const verb = replies ? 'replies to' : 'gets';
   const heard: Partial<Record<MessageKind, string>> = {
-    request: `replies to ${from}’s request for a vote`,
+    request: `${verb} ${from}’s request for a vote`,
     granted: `gets ${from}’s vote`,
     denied: `gets ${from}’s refusal to vote`,
-    heartbeat: `replies to ${from}’s heartbeat`,
+    heartbeat: `${verb} ${from}’s heartbeat`,
     entries: `gets entries from ${from}`,
     ack: `gets ${from}’s OK`,
     refusal: `gets ${from}’s refusal`,
