@@ -310,7 +310,9 @@ export const eventListWords = {
   nothingFits: 'No event matches these filters.',
   toCursor: 'To the cursor',
   /** Labels a collapsed group of heartbeats. Counts heartbeat rounds, or messages if the group holds only the rest of an earlier round. */
-  fold: ({ beats, events }: { beats: number; events: number }) =>
-    beats > 0 ? countWithNoun(beats, 'heartbeat') : countWithNoun(events, 'heartbeat message'),
+  fold: ({ beats, timers, events }: { beats: number; timers: number; events: number }) => {
+    if (beats > 0) return countWithNoun(beats, 'heartbeat');
+    return events > timers ? countWithNoun(events - timers, 'heartbeat message') : `${countWithNoun(timers, 'timeout')}, nothing sent`;
+  },
   lost: (count: number) => `, ${count} lost`,
 };

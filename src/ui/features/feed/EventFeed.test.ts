@@ -1,7 +1,8 @@
 import { describe, expect, it } from 'vitest';
+import { eventListWords } from '../../../i18n/en/consoleWords.ts';
 import { note } from '../../../raft/notes.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
-import { appendEntries, testEnvelope, traceEvent } from '../../../trace/event.testkit.ts';
+import { appendEntries, preVote, testEnvelope, traceEvent } from '../../../trace/event.testkit.ts';
 import { buildFeedRows, feedRowKey, type FeedFilter } from './EventFeed.tsx';
 
 const all: FeedFilter = { node: null, decisionsOnly: false, foldHeartbeats: false };
@@ -40,6 +41,24 @@ describe('the feed’s rows', () => {
     const lost = traceEvent({ id: 5, kind: 'lost', message: testEnvelope(appendEntries()) });
     const [fold] = buildFeedRows([beat(3), beat(4), lost], 9, { ...all, foldHeartbeats: true });
     expect(fold).toMatchObject({ kind: 'fold', beats: 2, events: 3, lost: 3 });
+  });
+
+  it('don’t count a timer that sent nothing as a heartbeat', () => {
+    const silent = traceEvent({ id: 1, kind: 'timer' });
+    const labelOf = (...folded: TraceEvent[]) =>
+      buildFeedRows(folded, 9, { ...all, foldHeartbeats: true }).flatMap((row) => (row.kind === 'fold' ? eventListWords.fold(row) : []));
+    expect(labelOf(silent, beat(2)).join()).toMatch(/^1.heartbeat$/);
+    expect(labelOf(silent, heard(2)).join()).toMatch(/^1.heartbeat message$/);
+    expect(labelOf(silent).join()).toMatch(/^1.timeout, nothing sent$/);
+  });
+
+  it('don’t fold other messages, which user code may handle without a note', () => {
+    const asks = traceEvent({ id: 1, kind: 'timer', sent: [testEnvelope(preVote())] });
+    const ignores = traceEvent({
+      id: 2,
+      message: testEnvelope(appendEntries({ entries: [{ index: 1, term: 2, command: { set: ['x', '1'] } }] })),
+    });
+    expect(keys(2, { foldHeartbeats: true }, [asks, ignores])).toEqual(['e1', 'e2', 'cursor']);
   });
 
   it('can be those of one node, or decisions only', () => {

@@ -5,7 +5,7 @@ import { ArrowDown } from 'lucide-react';
 import { memo, useEffect, useMemo, useRef, useState } from 'react';
 import { ruleDescriptions } from '../../../raft/ruleDescriptions.ts';
 import type { NodeId } from '../../../raft/types.ts';
-import type { TraceEvent } from '../../../trace/event.ts';
+import type { Envelope, TraceEvent } from '../../../trace/event.ts';
 import { type EventSignificance, classifyEventSignificance } from '../../../trace/eventSignificance.ts';
 import type { EventId } from '../../../trace/ids.ts';
 import { decidingRuleOf } from '../../../trace/noteRanking.ts';
@@ -237,6 +237,8 @@ export interface CollapsedHeartbeatsRow {
   readonly last: TraceEvent;
   /** The number of heartbeat rounds. A round counts once, however many followers it goes to. */
   readonly beats: number;
+  /** The number of timers that fired, including those on which nothing was sent. */
+  readonly timers: number;
   /** The number of events that this row replaces. */
   readonly events: number;
   /** The number of heartbeat messages that were lost. It is shown in the row, so that folding never hides a loss. */
@@ -271,7 +273,7 @@ export function buildFeedRows(events: readonly TraceEvent[], eventCount: EventId
     if (filter.node !== null && event.node !== filter.node) continue;
     const interest = interestOfCached(event);
     if (filter.decisionsOnly && interest !== 'decision') continue;
-    if (filter.foldHeartbeats && interest === 'heartbeat') {
+    if (filter.foldHeartbeats && interest === 'heartbeat' && !hasOtherMessages(event)) {
       run.push(event);
       continue;
     }
@@ -283,13 +285,21 @@ export function buildFeedRows(events: readonly TraceEvent[], eventCount: EventId
   return rows;
 }
 
+/** User code may send or ignore a message without a note, and the event then looks routine. */
+function hasOtherMessages({ message: received, sent, notes }: TraceEvent): boolean {
+  const isOther = ({ message }: Envelope) =>
+    message.type === 'AppendEntries' ? message.entries.length > 0 : message.type !== 'AppendEntriesReply';
+  return notes.length === 0 && (sent.some(isOther) || (received !== null && isOther(received)));
+}
+
 function foldOf(run: readonly TraceEvent[]): CollapsedHeartbeatsRow | null {
   const first = run[0];
   const last = run.at(-1);
   if (first === undefined || last === undefined) return null;
   const lost = run.reduce((sum, event) => sum + lostIn(event), 0);
-  const beats = run.filter((event) => event.kind === 'timer').length;
-  return { kind: 'fold', first, last, beats, events: run.length, lost };
+  const timers = run.filter((event) => event.kind === 'timer');
+  const beats = timers.filter(({ sent }) => sent.length > 0).length;
+  return { kind: 'fold', first, last, beats, timers: timers.length, events: run.length, lost };
 }
 
 function lostIn(event: TraceEvent): number {
