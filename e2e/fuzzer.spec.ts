@@ -101,8 +101,9 @@ test('the background fuzzer names the broken line, and says when it is fixed', {
   const column = page.getByTestId('found');
   const button = (name: string | RegExp) => column.getByRole('button', { name });
   await desk.change('isFree && isUpToDate', 'isFree && true');
-  const alarm = page.getByRole('region', { name: 'Cluster' }).getByRole('button', { name: 'Leader Completeness' });
+  const alarm = page.getByRole('region', { name: 'Cluster' }).getByRole('button', { name: 'A random run fails' });
   await expect(alarm).toBeVisible({ timeout: 60_000 });
+  await expect(alarm).toHaveAccessibleDescription(/Leader Completeness/);
   expect(await desk.playground.nodes()).toHaveLength(5);
 
   await alarm.click();

@@ -275,7 +275,9 @@ export const fuzzWords = {
         : describeNoCounterexample(evidence),
     shrinks: 'A run in the background failed. Shrinking it…',
     broken: (counterexample: FuzzCounterexample) => `Found in the background: ${label(counterexample)}`,
-    alarmTitle: 'Found in the background. Click to see the run.',
+    /** This badge is above the current run, so a property's name alone would read as a verdict on that run. */
+    alarm: 'A random run fails',
+    alarmTitle: (counterexample: FuzzCounterexample) => `Found in the background: ${label(counterexample)}. Click to see the run.`,
     more: 'Keep looking',
     stuck: 'A run in the background hung and was stopped',
     tryAgain: 'Try again',

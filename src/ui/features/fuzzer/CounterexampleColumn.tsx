@@ -82,8 +82,8 @@ export function BackgroundFuzzStatus() {
   useEffect(() => () => getBackgroundFuzzer().setCode(null, null, false), []);
   useEffect(() => {
     if (counterexample === null || isStale || !shouldFuzz || column === COLUMN) return undefined;
-    const title = words.background.alarmTitle;
-    uiStore.setState({ alarm: { label: words.label(counterexample), title, open: () => void openCounterexampleColumn(page, words) } });
+    const title = words.background.alarmTitle(counterexample);
+    uiStore.setState({ alarm: { label: words.background.alarm, title, open: () => void openCounterexampleColumn(page, words) } });
     return () => uiStore.setState({ alarm: null });
   }, [page, words, counterexample, isStale, shouldFuzz, column]);
   if (!shouldFuzz) return null;
