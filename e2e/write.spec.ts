@@ -40,6 +40,16 @@ test.describe('a new visitor', () => {
   });
 });
 
+test('a leader’s “What if” choices fit into the editor’s narrow column', { tag: '@full' }, async ({ page }) => {
+  const desk = await EditorPageObject.open(page);
+  await desk.toFirstLeader();
+  await desk.playground.node('S2').click();
+  const whatIf = page.getByTestId('what-if');
+  await expect(whatIf.getByRole('radio', { name: 'sent heartbeats' })).toBeVisible();
+  const row = whatIf.locator('> div').first();
+  expect(await row.evaluate(({ scrollWidth, clientWidth }) => scrollWidth - clientWidth)).toBe(0);
+});
+
 test('the editor annotates an event’s executed lines, with keyboard and screen reader support', { tag: '@full' }, async ({ page }) => {
   const desk = await EditorPageObject.open(page);
   const { playground, strip, text } = desk;
