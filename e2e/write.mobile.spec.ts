@@ -22,6 +22,8 @@ test('tapping an executed line edits it, and the full source shows the edit', { 
   expect(await accessibilityViolations(page)).toEqual([]);
   await page.getByRole('button', { name: 'Done' }).tap();
   await expect(desk.strip).toContainText('One Vote');
+  const fuzzerStatus = await page.getByTestId('hunt-status').boundingBox();
+  expect(fuzzerStatus?.width, 'room for the fuzzer’s status').toBeGreaterThan(300);
   await page.getByRole('button', { name: 'Show the whole text' }).tap();
   await expect(desk.text).toContainText('  if (term < node.currentTerm) return;');
 
