@@ -10,19 +10,17 @@ import type { Frame } from '../../contract/frame.ts';
 
 type Decision = 'becameLeader' | 'commitAdvanced';
 
-const configChangesIn = (notes: readonly Note[]) =>
-  notes.flatMap(({ what, values }) => (what === 'configInForce' || what === 'configReverted' ? [values] : []));
+const isConfigChange = (note: Note) => note.what === 'configInForce' || note.what === 'configReverted';
 
 /** Returns the configuration that the event's node used for `decision`. Null if it hasn't changed, or is unknown. */
 function configAtDecision(frame: Frame, events: EventWindow, event: TraceEvent, decision: Decision): Configuration | null {
   // A rewritten disk changes the configuration without a note.
   if (frame.nodes.some(({ id, lastDiskChange }) => id === event.node && lastDiskChange)) return null;
-  const changesConfig = ({ id, node, notes }: TraceEvent) =>
-    id <= frame.eventCount && node === event.node && configChangesIn(notes).length > 0;
+  const changesConfig = ({ id, node, notes }: TraceEvent) => id <= frame.eventCount && node === event.node && notes.some(isConfigChange);
   const position = event.notes.findIndex(({ what }) => what === decision);
   const earlier = [...(findEventBackward(events, event.id - 1, changesConfig)?.notes ?? []), ...event.notes.slice(0, position)];
-  const firstLater = () => configChangesIn(findEventForward(events, event.id - 1, changesConfig)?.notes ?? [])[0];
-  return configChangesIn(earlier).at(-1)?.config ?? firstLater()?.before ?? null;
+  const firstLater = () => findEventForward(events, event.id - 1, changesConfig)?.notes.find(isConfigChange);
+  return earlier.findLast(isConfigChange)?.values.config ?? firstLater()?.values.before ?? null;
 }
 
 /**

@@ -44,6 +44,7 @@ function stallRemarks(frame: Frame, about: WhyQuestion): ExplanationRemark[] {
 function changedRuleRemarks(frame: Frame, about: WhyQuestion, checks: readonly ExplanationEvidenceLine[]): ExplanationRemark[] {
   if ('dryRun' in about || frame.hidesConclusions) return [];
   const bugs = frame.nodes.flatMap((node) => node.bugs ?? frame.bugs ?? []);
+  if (bugs.length === 0) return [];
   const changed = Object.entries(ruleOverridesByBug).flatMap(([bug, overrides]) => (bugs.includes(bug) ? Object.keys(overrides) : []));
   const listed = checks.flatMap((check) => ('rule' in check ? (check.rule === 'commits' ? ['mayCommit', 'quorumSize'] : check.rule) : []));
   return listed.some((rule) => changed.includes(rule)) ? [{ kind: 'changedRule' }] : [];

@@ -25,5 +25,5 @@ export function falseClaimsInExplanation(why: Explanation, now: SimulationGround
   const check = checks[about.kind] as (question: WhyQuestionOf<keyof WhyQuestions>, now: SimulationGroundTruth) => ExplanationClaims;
   const { is, underPaperRules = {} } = check(about, now);
   const claims = { ...is, ...checkExplanationDetails(why, now), ...(uncertainty === null ? underPaperRules : {}) };
-  return Object.entries(claims).flatMap(([claim, holds]) => (holds ? [] : [claim]));
+  return Object.keys(claims).filter((claim) => !claims[claim]);
 }

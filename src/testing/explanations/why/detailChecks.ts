@@ -80,17 +80,12 @@ const facts: { readonly [F in SupportingEvidenceKind]: FactVerifier } = {
   },
   copiesThen: (fact, now, about) =>
     Number(leftOperand(fact)) >= Number(rightOperand(fact)) &&
-    now.run.before(now.at, ({ notes }) =>
-      notes.some(
-        ({ what, values }) =>
-          what === 'commitAdvanced' &&
-          'index' in about &&
-          about.index !== null &&
-          values.from < about.index &&
-          about.index <= values.to &&
-          values.copies === leftOperand(fact),
-      ),
-    ) !== null,
+    now.run.hasNote(
+      now.at,
+      'commitAdvanced',
+      ({ from, to, copies }) =>
+        'index' in about && about.index !== null && from < about.index && about.index <= to && copies === leftOperand(fact),
+    ),
   entryTerm: (fact, now, about) =>
     JSON.stringify([leftOperand(fact), rightOperand(fact)]) ===
     JSON.stringify([now.termAt(ofLeader(about), fact.of as number), now.term(ofLeader(about))]),
@@ -172,9 +167,7 @@ const remarks: {
   followOldLeader: ({ nodes, leader, term }, now) =>
     now.leads(leader, term) && nodes.every((id) => now.memory(id).leaderId === leader && now.canSend(leader, id)),
   earlierVoters: ({ decision, config }, now) =>
-    now.run.before(now.at, ({ notes }) =>
-      notes.some(({ what, values }) => what === decision && values.needed === Math.floor(config.voters.length / 2) + 1),
-    ) !== null,
+    now.run.hasNote(now.at, decision, ({ needed }) => needed === Math.floor(config.voters.length / 2) + 1),
   uncountedCopies: ({ nodes }, now, about) =>
     about.kind === 'waits' &&
     nodes.every((id) => !about.copies.states.has(id) && now.termAt(id, about.index) === now.termAt(about.leader, about.index)),
@@ -208,7 +201,7 @@ const remarks: {
       earlier &&
       (applied === null ||
         // The remark says "if this entry commits", and it never does.
-        (!isCommitted && now.run.commits.find((commit) => commit.index === about.index)?.term !== now.termAt(about.node, about.index)) ||
+        (!isCommitted && now.run.commitsOf(about.index)[0]?.term !== now.termAt(about.node, about.index)) ||
         (again ? said === undefined : said !== undefined && (later === null || said.what === 'sessionRefused')))
     );
   },

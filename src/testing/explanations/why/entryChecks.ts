@@ -71,15 +71,12 @@ export const entryExplanationChecks: ExplanationTruthChecks<LogEntryWhyQuestions
           !together?.terms || (together.terms.term === term && together.terms.leaderTerm === now.committed(together.to)?.term),
         'with those up to there':
           together === null ||
-          now.run.commits.some(
-            ({ event, node, index }) =>
-              event <= now.at && node === together.by && index === of.index && now.run.stateAfter(event)?.commitIndex === together.to,
-          ),
+          now.run
+            .commitsOf(of.index)
+            .some(({ event, node }) => event <= now.at && node === together.by && now.run.stateAfter(event)?.commitIndex === together.to),
       },
       underPaperRules: {
-        'no other is ever committed there': now.run
-          .guaranteedCommits(of.index)
-          .every((commit) => commit.index !== of.index || commit.term === term),
+        'no other is ever committed there': now.run.guaranteedCommits(of.index).every((commit) => commit.term === term),
       },
     };
   },
@@ -119,9 +116,7 @@ export const entryExplanationChecks: ExplanationTruthChecks<LogEntryWhyQuestions
           ),
       },
       underPaperRules: {
-        'it is never committed': now.run
-          .guaranteedCommits(from)
-          .every(({ index, term }) => index !== of.index || term !== now.termAt(of.node, of.index)),
+        'it is never committed': now.run.guaranteedCommits(of.index, from).every(({ term }) => term !== now.termAt(of.node, of.index)),
         'it goes from there on': cut === null || cut.persist.some(({ truncateFrom }) => truncateFrom === from),
       },
     };

@@ -190,8 +190,8 @@ export class HandSteppedSimulationCopy {
       // A reply still counts as given if its receiver has just stopped on a full disk.
       const { from, to } = next.message;
       const hasStopped = this.#slots.some(({ id, status, diskMode }) => id === to && status === 'down' && diskMode === 'full');
-      const isCut = this.simulation.conditions.cuts.some((cut) => cut.from === from && cut.to === to);
-      if (this.deliver(next)?.kind === 'deliver' || (hasStopped && !isCut)) heard(next.message);
+      const isStillGiven = hasStopped && !this.simulation.conditions.cuts.some((cut) => cut.from === from && cut.to === to);
+      if (this.deliver(next)?.kind === 'deliver' || isStillGiven) heard(next.message);
     }
   }
 

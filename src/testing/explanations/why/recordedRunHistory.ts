@@ -1,5 +1,7 @@
 /** Records a whole run by reading the nodes' state after every event, so that claims about the past and the future can be checked. */
+import { groupBy } from '../../../base/groupBy.ts';
 import { startSameThreadRun, runToEventCount } from '../../../hosts/inline/sameThreadHost.ts';
+import type { Note, NoteKind, NoteValuesByKind } from '../../../raft/notes.ts';
 import type { Configuration, LogIndex, NodeId, Role, Term } from '../../../raft/types.ts';
 import type { LinkEnd } from '../../../trace/command.ts';
 import type { ReadonlyNodeView, TraceEvent } from '../../../trace/event.ts';
@@ -45,6 +47,8 @@ export class RecordedRunHistory {
   readonly #networkChanges: TraceEvent[] = [];
   readonly #setup: ReplayableRun['setup'];
   readonly #ids: readonly NodeId[];
+  readonly #commitsByIndex: ReadonlyMap<LogIndex, readonly RecordedCommit[]>;
+  readonly #notesByKind: ReadonlyMap<NoteKind, readonly { event: EventId; note: Note }[]>;
 
   constructor({ setup, commands, events: count }: ReplayableRun) {
     this.#setup = setup;
@@ -70,6 +74,9 @@ export class RecordedRunHistory {
     });
     runToEventCount(simulation, host, count);
     this.#ids = simulation.observed.map(({ id }) => id);
+    this.#commitsByIndex = groupBy(this.commits, ({ index }) => index);
+    const allNotes = this.events.flatMap(({ id, notes }) => notes.map((note) => ({ event: id, note })));
+    this.#notesByKind = groupBy(allNotes, ({ note }) => note.what);
   }
 
   #commit(event: TraceEvent | null, { id, node }: ReadonlyNodeView, before: LogIndex): void {
@@ -99,10 +106,20 @@ export class RecordedRunHistory {
     return this.rewrites.find(affects)?.id ?? Infinity;
   }
 
-  /** Returns the commits that a prediction about `index` covers. The answers say that it holds unless a disk is rewritten. */
-  guaranteedCommits(index: LogIndex): RecordedCommit[] {
-    const end = this.firstRewriteOf(index);
-    return this.commits.filter(({ event }) => event < end);
+  /** Returns every node's commits of `index`, oldest first. */
+  commitsOf(index: LogIndex): readonly RecordedCommit[] {
+    return this.#commitsByIndex.get(index) ?? [];
+  }
+
+  /** Checks whether an event up to and including `at` has a note of this kind that `wanted` accepts. */
+  hasNote<K extends NoteKind>(at: EventId, what: K, wanted: (values: NoteValuesByKind[K]) => boolean): boolean {
+    return (this.#notesByKind.get(what) ?? []).some(({ event, note }) => event <= at && wanted(note.values as NoteValuesByKind[K]));
+  }
+
+  /** Returns the commits of `index` that a prediction about entry `about` covers. It holds unless a disk is rewritten. */
+  guaranteedCommits(index: LogIndex, about = index): RecordedCommit[] {
+    const end = this.firstRewriteOf(about);
+    return this.commitsOf(index).filter(({ event }) => event < end);
   }
 
   /** Returns the highest commit index that any node had reached by event `at`. */

@@ -84,7 +84,7 @@ export class SimulationGroundTruth {
 
   /** Returns the first commit of the entry at `index` by any node, or null if none has committed it yet. */
   committed(index: LogIndex): RecordedCommit | null {
-    return this.run.commits.find((commit) => commit.index === index && commit.event <= this.at) ?? null;
+    return this.run.commitsOf(index).find(({ event }) => event <= this.at) ?? null;
   }
 
   get committedTo(): LogIndex {
