@@ -26,11 +26,15 @@ allowUserCode(createUserCodeProgram);
 
 const stepOf = (id: string): CourseStep => findCourseStep(id) as CourseStep;
 
+const gradings = new Map<string, readonly TestVerdict[]>();
+
+/** Several tests arrive at the same source, which is graded once. */
 function unpassed(stage: CoursePart, text: string): readonly TestVerdict[] {
   const code = { text, ...(usesBuiltInPeers(stage) && { nodes: ['S2'] }) };
-  return runToCompletion(gradeUserCode({ code, stages: [stage], quick: true })).verdicts.filter(
-    ({ status }) => status !== 'passed' && status !== 'skipped',
-  );
+  const key = `${stage} ${text}`;
+  const verdicts = gradings.get(key) ?? runToCompletion(gradeUserCode({ code, stages: [stage], quick: true })).verdicts;
+  gradings.set(key, verdicts);
+  return verdicts.filter(({ status }) => status !== 'passed' && status !== 'skipped');
 }
 
 const slipsIn = (verdicts: readonly TestVerdict[]) => verdicts.filter(({ finding }) => finding?.mismatch.kind === 'stopped');
