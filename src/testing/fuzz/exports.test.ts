@@ -62,10 +62,10 @@ onlyInFullTier(it)('an export that can’t detect its failure says so', () => {
 });
 
 onlyInFullTier(it)('a lab test that isn’t run after a message storm doesn’t report the other test’s run', () => {
-  const { verdicts } = runToCompletion(gradeUserCode({ code: codeThat(STORM) }));
-  const verdict = assertDefined(
-    verdicts.find(({ test }) => test === 'UnreliableChurn'),
-    'the last lab test',
-  );
+  const grading = gradeUserCode({ code: codeThat(STORM) });
+  // The fuzzer comes after the lab tests, and would take far longer than they do.
+  let next = grading.next();
+  while (next.done !== true && next.value?.test !== 'UnreliableChurn') next = grading.next();
+  const verdict = assertDefined(next.done === true ? null : next.value, 'the last lab test');
   expect(JSON.stringify(graderWords.finding(verdict)?.did)).toContain('wasn’t run');
 });
