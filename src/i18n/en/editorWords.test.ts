@@ -16,6 +16,8 @@ function titleOf(received: Message | null, sent: readonly Message[], short = fal
 it('says that a node sends heartbeats only if its code did', () => {
   expect(titleOf(null, [appendEntries({ from: 'S2', to: 'S1' })])).toBe('S2 sends heartbeats');
   expect(titleOf(null, [])).toBe('S2’s heartbeat timer fires');
+  expect(titleOf(null, [requestVote({ from: 'S2', to: 'S1' })])).toBe('S2’s heartbeat timer fires');
+  expect(titleOf(null, [], true)).toBe('S2’s timer fires');
 });
 
 it('says that a node replies only if its code sent something to the sender', () => {

@@ -42,7 +42,9 @@ function stepTitle({ node, handlers, marks }: CodeTrace, message: Message | null
   if (message === null) {
     const titles: Partial<Record<string, string>> = {
       onElectionTimeout: `${node} times out`,
-      onHeartbeatTimeout: sent.length > 0 ? `${node} sends heartbeats` : `${node}’s ${short ? '' : 'heartbeat '}timer fires`,
+      onHeartbeatTimeout: sent.some(({ type }) => type === 'AppendEntries')
+        ? `${node} sends heartbeats`
+        : `${node}’s ${short ? '' : 'heartbeat '}timer fires`,
       onCommand: `${node} gets a command`,
       onSnapshot: `${node} takes a snapshot`,
     };
