@@ -309,7 +309,7 @@ export const eventListWords = {
   nothingYet: 'Nothing has happened yet. Press play.',
   nothingFits: 'No event matches these filters.',
   toCursor: 'To the cursor',
-  /** Labels a collapsed group of heartbeats. Counts heartbeat rounds, or messages if the group holds only the rest of an earlier round. */
+  /** Labels a collapsed group of heartbeats. Counts its rounds, or else an earlier round's messages, or else timers that sent nothing. */
   fold: ({ beats, timers, events }: { beats: number; timers: number; events: number }) => {
     if (beats > 0) return countWithNoun(beats, 'heartbeat');
     return events > timers ? countWithNoun(events - timers, 'heartbeat message') : `${countWithNoun(timers, 'timeout')}, nothing sent`;
