@@ -3,7 +3,7 @@
  * skip routine events.
  */
 import type { Note, NoteKind } from '../raft/notes.ts';
-import type { TraceEvent } from './event.ts';
+import type { Envelope, TraceEvent } from './event.ts';
 
 /**
  * How significant an event is to a user. `heartbeat`: routine traffic of an idle leader or its followers. `decision`: a command,
@@ -21,6 +21,8 @@ export function classifyEventSignificance(event: TraceEvent): EventSignificance 
 
 function isHeartbeat(event: TraceEvent): boolean {
   const message = event.message?.message;
+  // User code may send or ignore any message without a note.
+  if (event.notes.length === 0 && ![event.message ?? [], event.sent].flat().every(isHeartbeatOrReply)) return false;
   switch (event.kind) {
     case 'timer':
       return event.notes.every((note) => note.what === 'heartbeatSent') && !event.sent.some(carriesEntries);
@@ -36,7 +38,11 @@ function isHeartbeat(event: TraceEvent): boolean {
   }
 }
 
-function carriesEntries({ message }: TraceEvent['sent'][number]): boolean {
+function isHeartbeatOrReply(envelope: Envelope): boolean {
+  return envelope.message.type.startsWith('AppendEntries') && !carriesEntries(envelope);
+}
+
+function carriesEntries({ message }: Envelope): boolean {
   return message.type === 'AppendEntries' && message.entries.length > 0;
 }
 

@@ -5,7 +5,7 @@ import { ArrowDown } from 'lucide-react';
 import { memo, useEffect, useMemo, useRef, useState } from 'react';
 import { ruleDescriptions } from '../../../raft/ruleDescriptions.ts';
 import type { NodeId } from '../../../raft/types.ts';
-import type { Envelope, TraceEvent } from '../../../trace/event.ts';
+import type { TraceEvent } from '../../../trace/event.ts';
 import { type EventSignificance, classifyEventSignificance } from '../../../trace/eventSignificance.ts';
 import type { EventId } from '../../../trace/ids.ts';
 import { decidingRuleOf } from '../../../trace/noteRanking.ts';
@@ -273,7 +273,7 @@ export function buildFeedRows(events: readonly TraceEvent[], eventCount: EventId
     if (filter.node !== null && event.node !== filter.node) continue;
     const interest = interestOfCached(event);
     if (filter.decisionsOnly && interest !== 'decision') continue;
-    if (filter.foldHeartbeats && interest === 'heartbeat' && !hasOtherMessages(event)) {
+    if (filter.foldHeartbeats && interest === 'heartbeat') {
       run.push(event);
       continue;
     }
@@ -283,13 +283,6 @@ export function buildFeedRows(events: readonly TraceEvent[], eventCount: EventId
   close();
   if (!crossed) rows.push({ kind: 'cursor' });
   return rows;
-}
-
-/** User code may send or ignore a message without a note, and the event then looks routine. */
-function hasOtherMessages({ message: received, sent, notes }: TraceEvent): boolean {
-  const isOther = ({ message }: Envelope) =>
-    message.type === 'AppendEntries' ? message.entries.length > 0 : message.type !== 'AppendEntriesReply';
-  return notes.length === 0 && (sent.some(isOther) || (received !== null && isOther(received)));
 }
 
 function foldOf(run: readonly TraceEvent[]): CollapsedHeartbeatsRow | null {
