@@ -83,12 +83,17 @@ test.describe('with everything shown', { tag: '@full' }, () => {
   });
 });
 
-test('a handover ends the invitation to write', { tag: '@full' }, async ({ page }) => {
+test('a lost majority or a handover ends the invitation to write', { tag: '@full' }, async ({ page }) => {
   const playground = await FreePlayPage.open(page, { nodes: 3, seed: 7 });
   await playground.cluster.write('x', '7');
   const from = await playground.leader();
-  const [to = ''] = await playground.others(from);
+  const followers = await playground.others(from);
+  const [to = ''] = followers;
   const invitation = page.locator('[aria-live]', { hasText: 'You can write now.' });
+  await expect(invitation).toHaveCount(1);
+  for (const node of followers) await playground.cluster.step({ crash: node });
+  await expect(invitation).toHaveCount(0);
+  await playground.cluster.step({ restart: to });
   await expect(invitation).toHaveCount(1);
   await playground.cluster.step({ transfer: { from, to } });
   await expect(invitation).toHaveCount(0);

@@ -6,7 +6,7 @@ import { memo, useEffect, useState } from 'react';
 import { flushSync } from 'react-dom';
 import type { Frame } from '../../../session/contract/frame.ts';
 import type { PageController } from '../../../session/contract/page.ts';
-import { currentLeader } from '../../../session/facts/clusterFacts.ts';
+import { currentLeader, isLeaderBlocked } from '../../../session/facts/clusterFacts.ts';
 import { type SuggestedAction, suggestActions } from '../../../session/facts/suggestions.ts';
 import type { RunCommand } from '../../../trace/command.ts';
 import { Button } from '../../components/Button.tsx';
@@ -45,7 +45,7 @@ export const SuggestedActions = memo(function YourTurn({ away, script }: { away:
   const words = useNarrationWords();
   const led = useHadLeader();
   // A leader that is handing over refuses writes.
-  const canWrite = useClusterState(({ frame }) => currentLeader(frame)?.transfer === null);
+  const canWrite = useClusterState(({ frame }) => currentLeader(frame)?.transfer === null && !isLeaderBlocked(frame));
   return (
     <>
       <div className={styles.turn}>
