@@ -18,8 +18,7 @@ export function describeShareLinkError(of: ShareLinkErrorReason): string {
 
 const linkErrors: SentenceBuildersByKind<ShareLinkErrorReason> = {
   noRun: () => say`This address doesn’t contain a run.`,
-  newer: ({ version }) =>
-    say`This link was made by a later version of the page (its format is ${version}). Reload the page to get that version.`,
+  newer: ({ version }) => say`This link was made by a later version of the page (its format is ${version}).`,
   cutOff: () => say`This link was cut off: its end is missing. Copy the whole link again.`,
   altered: () => say`Some characters of this link were changed on the way. Copy it again.`,
   tooLarge: ({ most }) => say`This link is too large. The page reads at most ${formatWithCommas(most)} characters.`,
@@ -82,7 +81,9 @@ export const shareWords = {
   },
   core: (version: number) => `Made by version ${version} of the core. If another version plays this run differently, it will say so.`,
 
-  trouble: describeShareLinkError,
+  // A site that is cached for offline use keeps its version on a reload.
+  trouble: (reason: ShareLinkErrorReason) =>
+    describeShareLinkError(reason) + (reason.kind === 'newer' ? ' Reload the page, and choose Update if it is offered.' : ''),
   notOpened: formatFailureReason,
   gone: 'The run that was here has changed or isn’t saved any more. Saved runs are in the library.',
   noLesson: (name: string) => `This version of the page has no lesson named ${name}.`,
