@@ -100,6 +100,27 @@ test(
   },
 );
 
+test('a cache that another site on the origin has deleted is reported as gone, and refilled', { tag: '@full' }, async ({ page, site }) => {
+  const playground = await Playground.open(page);
+  await isKept(playground);
+  await page.keyboard.press('?');
+  await page.keyboard.press('?');
+  const claim = page.getByText(helpWords.kept);
+  await expect(claim).toBeVisible();
+
+  site.overrideFile('favicon.svg', 'fails the integrity check');
+  await page.evaluate(async () => Promise.all((await caches.keys()).map((name) => caches.delete(name))));
+  await comeBack(page);
+  await expect(claim).toBeHidden();
+
+  site.overrideFile('favicon.svg', null);
+  await comeBack(page);
+  await expect(claim).toBeVisible();
+  await page.context().setOffline(true);
+  await page.reload();
+  await playground.openLibrary();
+});
+
 /** A minimal copy of the service worker that an earlier version registered on every host except `localhost`. */
 const earlierWorker = `
   const { scope } = registration;
@@ -154,6 +175,18 @@ test('after a new deployment the open page keeps working, and Update loads the n
   await expect(page.locator('script[src*="-renewed"]').first()).toBeAttached();
   await expect(playground.messages).toContainText('Here’s your last run');
   expect(await playground.leader()).toBe(leader);
+});
+
+test('a link from a later version points to Update, which keeps the link', { tag: '@full' }, async ({ page, site }) => {
+  const playground = await Playground.open(page);
+  await isKept(playground);
+  await site.deployNewVersion();
+  await page.goto('about:blank');
+  await page.goto('./#v2.r.abcdef');
+  await expect(playground.messages).toContainText('choose Update');
+  await playground.messages.getByRole('button', { name: 'Update' }).click();
+  await expect(page.locator('script[src*="-renewed"]').first()).toBeAttached();
+  await expect(page).toHaveURL(/#v2\.r\.abcdef$/);
 });
 
 test.describe('with service workers blocked', () => {

@@ -6,7 +6,7 @@
  * worker only replaces the one that an earlier version installed, and then unregisters itself.
  */
 import { isLoopbackHost } from './base/loopback.ts';
-import { type SiteManifest, SiteCache, SKIP_WAITING_MESSAGE } from './session/offline/siteCache.ts';
+import { type SiteManifest, REFILL_CACHE_MESSAGE, SiteCache, SKIP_WAITING_MESSAGE } from './session/offline/siteCache.ts';
 
 declare const self: ServiceWorkerGlobalScope;
 /** The site's version and file list, injected by the build. */
@@ -22,6 +22,7 @@ self.addEventListener('install', (event) => event.waitUntil(shouldUnregister ? s
 self.addEventListener('activate', (event) => event.waitUntil(shouldUnregister ? self.registration.unregister() : self.clients.claim()));
 self.addEventListener('message', (event) => {
   if (event.data === SKIP_WAITING_MESSAGE) event.waitUntil(self.skipWaiting());
+  if (event.data === REFILL_CACHE_MESSAGE) event.waitUntil(refillCache(event.ports[0]));
 });
 self.addEventListener('fetch', (event) => {
   const { request } = event;
@@ -30,6 +31,14 @@ self.addEventListener('fetch', (event) => {
   event.respondWith(siteCache.find(path).then((cached) => cached ?? fetch(request)));
   if (path === '') event.waitUntil(siteCache.deleteOtherVersions(areOtherVersionsNeeded));
 });
+
+async function refillCache(replyPort: MessagePort | undefined): Promise<void> {
+  const isComplete = await siteCache.precache().then(
+    () => true,
+    () => false,
+  );
+  replyPort?.postMessage(isComplete);
+}
 
 /**
  * Returns whether the caches of other versions must stay: an open page may belong to an older version, or a newer version may be

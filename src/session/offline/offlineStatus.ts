@@ -3,7 +3,7 @@
  * version is waiting.
  */
 import { createStore } from 'zustand/vanilla';
-import { cacheNamePrefix, SKIP_WAITING_MESSAGE } from './siteCache.ts';
+import { cacheNamePrefix, REFILL_CACHE_MESSAGE, SKIP_WAITING_MESSAGE } from './siteCache.ts';
 
 const SERVICE_WORKER_SCRIPT = 'serviceWorker.js';
 
@@ -16,7 +16,7 @@ export interface OfflineStatus {
 
 export const offlineStatusStore = createStore<OfflineStatus>(() => ({ worksOffline: false, hasUpdate: false }));
 
-/** Registers the service worker that caches the site, and checks for a newer version whenever the tab becomes visible. */
+/** Registers the service worker that caches the site, and checks the cache and the version whenever the tab becomes visible. */
 export async function registerServiceWorker(): Promise<void> {
   const { serviceWorker } = navigator;
   /** The service worker of the open page's version. Null on a first visit. */
@@ -25,10 +25,7 @@ export async function registerServiceWorker(): Promise<void> {
   const updateStatus = (): void => {
     const { controller } = serviceWorker;
     own ??= controller;
-    offlineStatusStore.setState({
-      worksOffline: controller !== null,
-      hasUpdate: own !== null && (registration.waiting !== null || controller !== own),
-    });
+    offlineStatusStore.setState({ hasUpdate: own !== null && (registration.waiting !== null || controller !== own) });
   };
   const watchInstallation = (): void => {
     const { installing } = registration;
@@ -36,11 +33,25 @@ export async function registerServiceWorker(): Promise<void> {
   };
   registration.onupdatefound = watchInstallation;
   serviceWorker.addEventListener('controllerchange', updateStatus);
+  serviceWorker.addEventListener('controllerchange', checkCache);
   document.addEventListener('visibilitychange', () => {
-    if (document.visibilityState === 'visible') registration.update().catch(() => undefined);
+    if (document.visibilityState !== 'visible') return;
+    registration.update().catch(() => undefined);
+    checkCache();
   });
   watchInstallation();
   updateStatus();
+  checkCache();
+}
+
+/** Has the service worker refill its cache, and records whether that succeeded. */
+function checkCache(): void {
+  const { port1, port2 } = new MessageChannel();
+  port1.onmessage = ({ data }) => {
+    offlineStatusStore.setState({ worksOffline: data === true });
+    port1.close();
+  };
+  navigator.serviceWorker.controller?.postMessage(REFILL_CACHE_MESSAGE, [port2]);
 }
 
 /**

@@ -19,6 +19,7 @@ function fakeCaches(): CacheStorage {
         value: moved.includes(address.slice(scope.length)),
       });
     },
+    keys: async () => [...files.keys()].map((address) => new Request(address)),
     put: async (address: string, response: Response) => void files.set(address, await response.text()),
     addAll: async (requests: Request[]) => {
       const gone = requests.find(({ url }) => server[url.slice(scope.length)] === undefined);
@@ -83,6 +84,23 @@ it('precaching fails and serves no page if a file is missing', async () => {
   server = second;
   await expect(copy.precache()).rejects.toThrow('b-1.js is gone');
   expect(await copy.find('')).toBeUndefined();
+});
+
+it('precaching again downloads only what the cache has lost', async () => {
+  const copy = deploy('1', first);
+  await copy.precache();
+  fetched = [];
+  await copy.precache();
+  expect(fetched).toEqual([]);
+  for (const files of kept.values()) files.delete(`${scope}favicon.svg`);
+  await copy.precache();
+  expect(fetched).toEqual(['favicon.svg']);
+});
+
+it('treats a storage error as a cache miss, so that the page still loads from the network', async () => {
+  const fail = () => Promise.reject(new DOMException('The disk is full', 'QuotaExceededError'));
+  const copy = new SiteCache({ version: '1', files: {} }, scope, Object.assign(fakeCaches(), { open: fail, match: fail }));
+  expect([await copy.find(''), await copy.find('assets/a-1.js')]).toEqual([undefined, undefined]);
 });
 
 it('deletes other versions only when they are unused, and keeps other sites’ caches', async () => {

@@ -41,14 +41,16 @@ export class SiteCache {
   }
 
   /**
-   * Caches every file of this version, downloading all but the assets that another version's cache already has. Rejects if a file
+   * Adds the files that this version's cache lacks, downloading all but the assets that another version's cache has. Rejects if a file
    * cannot be fetched or fails its integrity check.
    */
   async precache(): Promise<void> {
     const versionCache = await this.#openVersionCache();
+    const present = new Set((await versionCache.keys()).map(({ url }) => url));
     const missing: Request[] = [];
     for (const [path, integrity] of Object.entries(this.#site.files)) {
       const address = this.#scope + path;
+      if (present.has(address)) continue;
       const isImmutable = isContentHashed(path);
       const known = isImmutable ? await this.#caches.match(address) : undefined;
       if (known !== undefined) await versionCache.put(address, known);
@@ -71,11 +73,12 @@ export class SiteCache {
 
   /**
    * Returns the cached response for `path`, or undefined. Content-hashed assets may come from any version's cache, and other
-   * files only from this version's.
+   * files only from this version's. A storage error counts as a miss, so that the network can still serve the file.
    */
   async find(path: string): Promise<Response | undefined> {
-    const where = isContentHashed(path) ? this.#caches : await this.#openVersionCache();
-    const cached = await where.match(this.#scope + path);
+    const address = this.#scope + path;
+    const lookup = isContentHashed(path) ? this.#caches.match(address) : this.#openVersionCache().then((cache) => cache.match(address));
+    const cached = await lookup.catch(() => undefined);
     // Browsers refuse a redirected response for a page navigation, so copy it into a plain one.
     return cached?.redirected === true ? new Response(cached.body, { headers: cached.headers }) : cached;
   }
@@ -94,3 +97,9 @@ export class SiteCache {
 
 /** The message by which a page tells a waiting service worker to activate, once the user has accepted the update. */
 export const SKIP_WAITING_MESSAGE = 'take over';
+
+/**
+ * The message by which a page asks its service worker to refill the cache, which any other site on the same origin can delete.
+ * The reply on the enclosed port is true if the cache is then complete.
+ */
+export const REFILL_CACHE_MESSAGE = 'refill cache';

@@ -59,17 +59,17 @@ export function HelpDialog({ onClose }: { onClose: () => void }) {
   );
 }
 
-/** Says that the site works offline, and offers a newer version if there is one. Renders nothing until the whole site is cached. */
+/** Says that the site works offline if all of it is cached, and offers a newer version if there is one. */
 function OfflineSection({ className }: { className: string | undefined }) {
   const page = usePage();
   const notices = useNoticeWords();
   const { help } = useLazyDialogWords();
   const { worksOffline, hasUpdate } = useStore(offlineStatusStore);
-  if (!worksOffline) return null;
+  if (!worksOffline && !hasUpdate) return null;
   return (
     <section className={className}>
       <h3>{help.offline}</h3>
-      <p>{help.kept}</p>
+      {worksOffline && <p>{help.kept}</p>}
       {hasUpdate && (
         <p>
           {notices.text({ kind: 'newerVersion' })}{' '}
