@@ -1,5 +1,5 @@
 /**
- * Decides whether log lines may be from different sides of a restore, with only the servers' clocks to say otherwise. Such lines can't
+ * Decides whether log lines may be from different sides of a restore, with at most the servers' clocks to say otherwise. Such lines can't
  * contradict each other, because a restored cluster uses its terms and indexes again.
  */
 import { groupBy } from '../base/groupBy.ts';
@@ -7,6 +7,7 @@ import { partitionPoint } from '../base/partitionPoint.ts';
 import type { NodeId } from '../raft/types.ts';
 import type { ImportedNodeTimeline, ImportedTrace, TermReset } from './importedTrace.ts';
 import type { LineRef } from './references.ts';
+import type { LogTimeMs } from './timestamps.ts';
 
 type Trace = Pick<ImportedTrace, 'termResets' | 'events' | 'files' | 'lanes' | 'messages'>;
 
@@ -16,6 +17,19 @@ interface NamedPeers {
   hasVoterList: boolean;
 }
 
+/** The time between two resets of a server, as far as its Raft lines cover it. Other lines may be from a restored process. */
+interface LoggedPeriod {
+  readonly from: LogTimeMs;
+  until: LogTimeMs;
+  /** A restored process begins as a follower, so a log with such lines would show it. */
+  showsStarts: boolean;
+}
+
+/** Stopping a cluster, restoring it and holding an election is assumed to take longer than this. */
+const MIN_RESTORE_MS = 2000;
+/** etcd's member ids are 64-bit hashes. Other programs with its Raft library number their nodes, and lack its `snapshot restore`. */
+const ETCD_MEMBER_ID = /^[\da-f]{12,16}$/;
+
 /** Scans the events only when first asked, since most logs have no contradiction to ask about. */
 export class RestoreBoundaries {
   readonly #trace: Trace;
@@ -24,6 +38,8 @@ export class RestoreBoundaries {
   readonly #clustersWithReset: ReadonlySet<number | undefined>;
   /** By lane and number of past resets. */
   #peers: NamedPeers[][] | undefined;
+  /** By cluster. Only those in which a restore would show. */
+  #periods: LoggedPeriod[][] | undefined;
   /** By file and line: the index of the line's last event. */
   #eventsByLine: Map<number, number>[] | undefined;
 
@@ -35,7 +51,9 @@ export class RestoreBoundaries {
   }
 
   maySeparateEvents(cited: readonly number[]): boolean {
-    return cited.some((one) => cited.some((other) => this.#isResetAhead(one, other) || this.#mayHaveOtherMembers(one, other)));
+    return cited.some((one) =>
+      cited.some((other) => this.#isResetAhead(one, other) || this.#mayHaveOtherMembers(one, other) || this.#mayHideRestore(one, other)),
+    );
   }
 
   maySeparateLines(cited: readonly LineRef[]): boolean {
@@ -54,6 +72,38 @@ export class RestoreBoundaries {
   /** Returns whether the first event's server still has a reset ahead that the second one's has been through. */
   #isResetAhead(one: number, other: number): boolean {
     return this.#countPastResets(one) < Math.min(this.#resetsOf(one).length, this.#countPastResets(other));
+  }
+
+  /**
+   * Returns whether no etcd member's log rules out a restore from the first event to the second. Equal member and cluster ids don't,
+   * because a restore with the same flags keeps both.
+   */
+  #mayHideRestore(earlier: number, later: number): boolean {
+    const { events, files, lanes } = this.#trace;
+    const [first, last] = [events.get(earlier), events.get(later)];
+    if (first === undefined || last === undefined || files[last.file]?.format !== 'etcd') return false;
+    if (!ETCD_MEMBER_ID.test(lanes[last.lane]?.node ?? '')) return false;
+    const [start, end] = [first.time, last.time];
+    if (start === null || end === null || end - start <= MIN_RESTORE_MS) return false;
+    const periods = (this.#periods ??= this.#findLoggedPeriods())[lanes[last.lane]?.cluster ?? -1] ?? [];
+    return !periods.some(({ from, until }) => from <= start && end <= until);
+  }
+
+  #findLoggedPeriods(): LoggedPeriod[][] {
+    const { events, lanes } = this.#trace;
+    const byLane: LoggedPeriod[][] = [];
+    events.forEach(({ lane, kind, time, reported }, at) => {
+      if (time === null) return;
+      const period = ((byLane[lane] ??= [])[this.#countPastResets(at)] ??= { from: time, until: time, showsStarts: false });
+      // Only its term shows whether a new process has kept its data.
+      if (typeof reported.term === 'number') period.until = time;
+      period.showsStarts ||= kind === 'start' || reported.role === 'follower';
+    });
+    const byCluster: LoggedPeriod[][] = [];
+    lanes.forEach(({ cluster }, lane) => {
+      byCluster[cluster] = (byCluster[cluster] ?? []).concat(byLane[lane]?.filter(({ showsStarts }) => showsStarts) ?? []);
+    });
+    return byCluster;
   }
 
   /**

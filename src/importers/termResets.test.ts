@@ -93,11 +93,44 @@ describe('a restored cluster', () => {
   });
 });
 
+describe('incomplete logs', () => {
+  const grep = (name: string, pattern: RegExp): NamedText[] =>
+    filesOf(name).map(([file, text]) => [file, text.replaceAll(/.*\n/g, (line) => (pattern.test(line) ? line : ''))]);
+  const cut = (name: string, ...ranges: readonly (readonly number[])[]): NamedText[] =>
+    filesOf(name).map(([file, text], i) => [
+      file,
+      text
+        .split(/(?<=\n)/)
+        .slice(...(ranges[i] ?? []))
+        .join(''),
+    ]);
+
+  it.each([
+    ['lack the starts', grep('restored', /elect/)],
+    ['lack the cluster ids', grep('restoredAlone', /^raft/)],
+    ['show new member ids without names', grep('newToken', /became/)],
+    ['each end before it or begin after it', cut('restoredLater', [0, 28], [124], [0, 48])],
+  ])('leave a restore open if they %s', (_, files) => {
+    const trace = importNamedTexts(files);
+    expect(verdictOf(trace, 'electionSafety')).toMatchObject({ result: 'undecided', why: 'maySpanRestore' });
+    expect([violatedIn(trace), trace.why.flatMap(({ twoLeaders }) => twoLeaders)]).toEqual([[], []]);
+  });
+
+  it.each([
+    ['a member kept its data throughout', grep('termWonTwice', /^raft/)],
+    ['that shows without the wiped member’s log', grep('termWonTwice', /became/).toSpliced(1, 1)],
+    ['a restore wouldn’t fit between the wins', grep('forcedLeaderGrown', /became leader/)],
+  ])('prove two leaders if %s', (_, files) => {
+    expect(violatedIn(importNamedTexts(files))).toContain('electionSafety');
+  });
+});
+
 describe('a member whose id is in two clusters, and whose log has no cluster id', () => {
   const [, n3 = '', n1 = ''] = filesOf('restoredAlone').map(([, text]) => text);
   const lines = n1.split(/(?<=\n)/);
   const asksOldMember =
     'raft2026/12/29 03:32:51 INFO: bdcb820dbede74fc [logterm: 1, index: 3] sent MsgVote request to cc7b8723834a9187 at term 2\n';
+  const oldMemberGoesOn = 'raft2026/12/29 03:32:55 INFO: dc5afe7961422e83 became follower at term 4\n';
 
   it.each([
     ['a new member', 'holds', lines],
@@ -106,7 +139,7 @@ describe('a member whose id is in two clusters, and whose log has no cluster id'
     ['no member', 'undecided', lines.slice(3, 4)],
     ['an old member', 'violated', lines.slice(0, 5).with(2, asksOldMember)],
   ])('wins a term that the old cluster had used, and names %s: %s', (_, result, log) => {
-    const trace = importTexts(n3, log.join(''));
+    const trace = importTexts(n3, oldMemberGoesOn, log.join(''));
     expect(verdictOf(trace, 'electionSafety')?.result).toBe(result);
     expect(trace.why.some(({ twoLeaders }) => twoLeaders.length > 0)).toBe(result === 'violated');
   });

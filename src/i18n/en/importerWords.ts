@@ -99,7 +99,7 @@ const undecided: Readonly<Record<CheckUndecidedReason, (compared: string) => str
   linesOutOfOrder: () =>
     'Not decided: the lines would violate it in this order, but a node’s timestamps step back. If its clock is right, sort them by time.',
   maySpanRestore: () =>
-    'Not decided: the lines would violate it, but may be from before and after a restore. Check that the nodes’ clocks agree.',
+    'Not decided: the lines would violate it, but the logs don’t show whether the cluster was restored between them. Use every node’s complete log, and check that the clocks agree.',
   linesMayBeLate: () =>
     'Not decided yet: the lines so far would violate it, but a late line could explain them. End the input, or check the files without following them.',
   termAssumed: () =>
