@@ -1,9 +1,9 @@
 /** Decides what a member's absence was, and how certain that is, from the lines that memberStates.ts collected during it. */
 import type { LogTimeMs } from '../timestamps.ts';
 import { buildLeaderLossStatement, type EvidenceIndex, loggedActivityStartTime, type LossEvidenceLine } from './evidenceIndex.ts';
+import { mayRemainInOldCluster } from './forcedRemovals.ts';
 import type { LeaderLossStatement, MemberState, MemberStateSpan } from './leaderReport.ts';
 import { logIncludesStepDowns } from './logCoverage.ts';
-import { REPLAY_MS } from './voterLists.ts';
 
 /** What is known about one period in which a member may have been missing. */
 export interface Absence {
@@ -154,25 +154,6 @@ function asDeclared(evidence: EvidenceIndex, { declared, member, refused, until,
     alternatives: mayBeUp ? ['up'] : [],
     evidence: buildLeaderLossStatement(kind === 'signal' ? kind : kind === 'crash' ? crash : 'removed', [declared], { who: [member] }),
   };
-}
-
-/**
- * A forced etcd member removes all others without their agreement, so they may go on as a cluster. Later processes replay those
- * removals, which then differ from ordinary ones only in leaving a single voter.
- */
-function mayRemainInOldCluster(evidence: EvidenceIndex, member: string, { by, at }: LossEvidenceLine): boolean {
-  const { profile, replaced, voterLists } = evidence.parts;
-  if (profile.product !== 'etcd' || replaced.has(member)) return false;
-  const knowsOfRemoval =
-    evidence.all('removed', member).some(({ peer = member }) => peer === member) ||
-    evidence.all('link', member).some(({ error }) => error === 'removed');
-  if (knowsOfRemoval) return false;
-  const isStarting = (start: LossEvidenceLine | undefined, limitMs: number): boolean =>
-    start !== undefined && at - start.at <= limitMs && at <= (evidence.firstFrom('won', start.at, by)?.latest ?? Infinity);
-  return (
-    isStarting(evidence.lastUpTo(['forcedMembers'], at, by), Infinity) ||
-    (isStarting(evidence.lastUpTo(['start'], at, by), REPLAY_MS) && voterLists.shrinksToOne(by, at - 1000, at + 1000))
-  );
 }
 
 /**

@@ -74,13 +74,19 @@ describe('a removal', () => {
 
   it.each([
     ['the old cluster’s logs', filesOf('forcedLeaderGrown').slice(1)],
-    ['the forced member’s log', filesOf('forcedLeaderGrown').toSpliced(1, 1)],
+    ['any log but the new member’s', filesOf('forcedLeaderGrown').slice(2)],
     ['the old leader’s log', filesOf('forcedRestarted').slice(0, 1)],
     ['the lists of voters', forcedLogWithout(/.*voters=.*\n/g)],
     ['the forced start', forcedLogWithout(/^[^]*12:00:10.*\n/)],
   ])('by force leaves open that the member is up in the old cluster, without %s', (_, files) => {
     const doubted = { certain: false, alternatives: ['up'] };
     expect(removalsIn(files)).toMatchObject([doubted, doubted]);
+  });
+
+  it('by force doesn’t apply to a member whose log goes on', () => {
+    const files = filesOf('forcedLeaderGrown').toSpliced(1, 1);
+    expect(removalsIn(files)).toMatchObject([{ member: '8b8e…', certain: false, alternatives: ['up'] }]);
+    expect(explain(files).memberStates.findLast(({ member }) => member === 'n1')?.state).toBe('up');
   });
 
   it.each([

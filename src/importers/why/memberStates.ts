@@ -21,6 +21,7 @@ import {
 } from './connectionErrors.ts';
 import type { LeaderLossEvidenceKind } from './evidence.ts';
 import { buildLeaderLossStatement, type EvidenceIndex, type LossEvidenceLine, type MemberLogLine } from './evidenceIndex.ts';
+import { isRemovalWithoutEffect } from './forcedRemovals.ts';
 import type { MemberStateSpan } from './leaderReport.ts';
 import { estimateClusterSize } from './logCoverage.ts';
 import { findUnnoticedStall } from './silentMembers.ts';
@@ -59,10 +60,9 @@ const SHUTDOWN_MS = 15_000;
 
 /** Returns the spans of all members, member by member and in time order. Empty unless the logs are server logs with times. */
 export function trackMemberStates(evidence: EvidenceIndex): MemberStateSpan[] {
-  const { isTimed, items } = evidence.parts;
-  if (!isTimed || evidence.isProgramLog) return [];
+  if (!evidence.parts.isTimed || evidence.isProgramLog) return [];
   const tracker = new MemberStateTracker(evidence);
-  for (const item of items) tracker.add(item);
+  for (const item of evidence.parts.items) if (!isRemovalWithoutEffect(evidence, item)) tracker.add(item);
   return tracker.spansUntil(evidence.until);
 }
 
