@@ -5,7 +5,7 @@
  * follower's line ("elected leader n2"), by a gossip announcement, or by a line that only a leader writes. Evidence for the same
  * leader and term is merged into one tenure.
  */
-import type { LogTimeMs } from '../timestamps.ts';
+import { type LogTimeMs, MAX_CLOCK_SKEW_MS } from '../timestamps.ts';
 import type { LeaderLossEvidenceKind } from './evidence.ts';
 import { type EvidenceIndex, type LossEvidenceLine, MAX_EVIDENCE_PER_KIND } from './evidenceIndex.ts';
 import { UNKNOWN_WRITER } from './leaderReport.ts';
@@ -45,6 +45,17 @@ export const termResetsBetween = (evidence: EvidenceIndex, first: LossEvidenceLi
 
 /** A pre-vote has the member's old term, and not one that it could win. */
 const candidacyTerm = ({ term, detail }: LossEvidenceLine): number | undefined => (detail === 'preVote' ? undefined : term);
+
+/** Returns whether a line may have been logged before one with an earlier time. Clocks agree if they dated an earlier election alike. */
+function mayPrecede(evidence: EvidenceIndex, line: LossEvidenceLine, other: LossEvidenceLine): boolean {
+  const known = evidence.lastUpTo(['follows', 'won'], other.at, line.by);
+  const clocksAgree =
+    known?.term !== undefined &&
+    evidence
+      .find(['follows', 'won'], known.at - MAX_CLOCK_SKEW_MS, known.at + MAX_CLOCK_SKEW_MS, other.by)
+      .some(({ term }) => term === known.term);
+  return line.at - other.at < (clocksAgree ? 3 * MAX_CLOCK_SKEW_MS : GOSSIP_MS);
+}
 
 /** Builds the list of tenures from evidence that is added in time order. */
 class TenureBuilder {
@@ -305,7 +316,10 @@ class TenureBuilder {
       last?.end === undefined &&
       last?.missedBy.size === 0 &&
       (last.term !== undefined || (proof.kind === 'deposed' && this.#evidence.parts.profile.logsSparsely === true));
-    const isEarlier = (term ?? Infinity) < (last?.term ?? 0) && (proof.kind !== 'won' || proof.at - (last?.proof.at ?? 0) < GOSSIP_MS);
+    const isEarlier =
+      last !== undefined &&
+      (term ?? Infinity) < (last.term ?? 0) &&
+      (proof.kind !== 'won' || mayPrecede(this.#evidence, proof, last.proof));
     this.all.splice(this.all.length - (isOfPast || (isEarlier && this.#sinceRecreation.size > 0) ? 1 : 0), 0, tenure);
     this.#sinceRecreation.add(tenure);
     this.#lastOf.set(leader, tenure);
