@@ -139,7 +139,7 @@ function explainChange(given: plain.LeaderLossFacts): LeaderChange {
   const gap = estimateLeaderlessPeriod(context, diagnosis);
   const isIntended = isIntendedChange(given, diagnosis);
   const isOverlong = isIntended && given.evidence.parts.isTimed && causedOutage(context, gap);
-  const wanted = isIntended && !isOverlong;
+  const wanted = isIntended && !isOverlong && (certain || context.possibleStart === undefined);
   const isReported =
     next === undefined && old?.end === undefined && !certain && !isIntended && gap.leaderlessUntil === null && !hasOldLeaderStood(context);
   const wasnt = (diagnosis.wasnt ?? []).filter(({ kind }) => wanted || kind !== 'notFailure');

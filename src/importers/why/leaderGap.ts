@@ -49,7 +49,8 @@ export function estimateLeaderlessPeriod(context: LeaderLossFacts, diagnosis: Lo
       : Math.max(0, Math.min(blocked, coveredUntil, notYetElectedUntil(context)) - latest);
   // Without a next leader, the range has no real upper bound anyway, and only counts up to the end of the logs.
   const shownSince = next === undefined && earliest === -Infinity ? noticed.at - maxNoticeDelay(context) : earliest;
-  const since = Math.min(shownSince, (context.possibleStart?.at ?? Infinity) - maxNoticeDelay(context));
+  const electedAt = old?.proof.kind === 'won' ? old.proof.at : -Infinity;
+  const since = Math.min(shownSince, Math.max(electedAt, (context.possibleStart?.at ?? Infinity) - maxNoticeDelay(context)));
   const timerMs = shortestTimerWait(context, diagnosis);
   // A wait that doesn't fit between the lines shows that the timer had begun before the loss.
   const minMs = timerMs <= until - since ? Math.max(loggedMs, timerMs) : loggedMs;

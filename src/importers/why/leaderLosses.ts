@@ -12,9 +12,10 @@ import {
   membersThatLoggedLines,
 } from './evidenceIndex.ts';
 import type { LeaderLossEvidenceKind } from './evidence.ts';
+import { lineBeforeDelayedReports, lineBeforeWaking, uncontradictedReport } from './lateReports.ts';
 import { isElectionLogged, type LeaderTenure, termResetsBetween, twoLeadersShareTerm } from './leaderTenures.ts';
 import { membersToBlockMajority } from './logCoverage.ts';
-import { isNotRunning, type MemberStateIndex, WAKING_MS } from './stateIndex.ts';
+import { isNotRunning, type MemberStateIndex } from './stateIndex.ts';
 
 /** The period between one leader's tenure and the next. `old` or `next` is undefined if the logs show no such leader. */
 export interface LeaderLoss {
@@ -29,7 +30,7 @@ export interface LeaderLoss {
   readonly until: LogTimeMs;
   /** True if no line shows the loss, but a very late heartbeat (`noticed`) makes it likely. */
   readonly isInferred?: boolean;
-  /** An earlier line to which the outage may reach back, if the members that noticed it had been frozen. */
+  /** An earlier line to which the outage may reach back, if the members that noticed it had been frozen or cut off. */
   readonly possibleStart?: MemberLogLine | undefined;
 }
 
@@ -143,32 +144,6 @@ function lookBackMs({ electionTimeout }: EvidenceIndex): number {
   return Math.max(10_000, 4 * electionTimeout.ms);
 }
 
-/**
- * Returns the first report before `time` whose writer was still campaigning then, while the leader and the members that reported later
- * logged nothing. They may have been frozen, and have noticed the loss only on waking.
- */
-function uncontradictedReport(
-  evidence: EvidenceIndex,
-  { leader }: LeaderTenure,
-  reports: readonly LossEvidenceLine[],
-  time: LogTimeMs,
-): LossEvidenceLine | undefined {
-  const others = [leader, ...membersThatLoggedLines(reports.filter(({ at }) => at >= time))];
-  return reports.find(
-    ({ by, at }) =>
-      at < time &&
-      evidence.find(['stands', 'timerFired'], time, time + 3 * evidence.electionTimeout.ms, by).length > 0 &&
-      evidence.find('content', at, time).length === 0 &&
-      others.every((name) => (evidence.lineFrom(name, at)?.at ?? Infinity) >= time),
-  );
-}
-
-/** A member that wakes up reports the loss and hears of the next leader almost at once. If it did, returns its last line before that. */
-function lineBeforeWaking(evidence: EvidenceIndex, { by, at }: MemberLogLine, next: LeaderTenure | undefined): MemberLogLine | undefined {
-  const isAtOnce = next?.proof.kind === 'announced' && next.proof.by === by && next.proof.at - at < WAKING_MS;
-  return isAtOnce ? evidence.lineBefore(by, at - WAKING_MS) : undefined;
-}
-
 function lossOf(
   evidence: EvidenceIndex,
   states: MemberStateIndex,
@@ -205,7 +180,9 @@ function lossOf(
     next,
     noticed,
     missed,
-    possibleStart: wasFrozenThen ? undefined : (early ?? lineBeforeWaking(evidence, noticed, next)),
+    possibleStart: wasFrozenThen
+      ? undefined
+      : (early ?? lineBeforeWaking(evidence, noticed, next) ?? lineBeforeDelayedReports(evidence, old, missed)),
     from: Math.max(Math.min(since, noticed.at), noticed.at - lookBackMs(evidence)),
     until: Math.max(until, noticed.at),
   };
