@@ -13,7 +13,7 @@ import { specCasesByTest } from '../../grader/specTests/gradeSpecTests.ts';
 import { type CoursePart, courseParts, type SpecTestId, coursePartSpecTests, coursePartOfTest } from '../../grader/testList.ts';
 import type { CodeGradeResult, GradeRequest, TestVerdict } from '../../grader/testVerdict.ts';
 import { createUserCodeProgram } from '../../userCode/userCodeProgram.ts';
-import { REFERENCE_RAFT_SOURCES, SNAPSHOT_RAFT_SOURCE } from '../../userCode/sources/variants.ts';
+import { MANUAL_SAVE_RAFT_SOURCE, MANUAL_SAVE_SNAPSHOT_RAFT_SOURCE, SNAPSHOT_RAFT_SOURCE } from '../../userCode/sources/variants.ts';
 import { WHOLE_RAFT } from '../../userCode/sources/wholeRaft.ts';
 import { graderWords } from '../../i18n/en/graderWords.ts';
 import { specTestWords } from '../../i18n/en/graderTestTitles.ts';
@@ -96,7 +96,8 @@ onlyInFullTier(test.each(Object.entries(heldOutBuggyRafts)))('the grader fails a
 });
 
 onlyInFullTier(describe)('the blame for a planted mistake', () => {
-  const correct = [...REFERENCE_RAFT_SOURCES, ...Object.values(raftsByCodingStyle)];
+  const references = [WHOLE_RAFT, MANUAL_SAVE_RAFT_SOURCE, SNAPSHOT_RAFT_SOURCE, MANUAL_SAVE_SNAPSHOT_RAFT_SOURCE];
+  const correct = [...references, ...Object.values(raftsByCodingStyle)];
   const inWholeRafts = [
     ...[...raftsWithCommonMistakes, ...raftsWithSubtleMistakes].map(upToItsStage),
     ...Object.values(heldOutBuggyRafts).map((text) => ({ code: { text } })),

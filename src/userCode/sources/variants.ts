@@ -147,11 +147,3 @@ export const MANUAL_SAVE_SNAPSHOT_RAFT_SOURCE = deriveVariant(
   [...manualSaving, insertAfter('  node.snapshot = snapshot;\n', '  node.save();\n')],
   SNAPSHOT_RAFT_SOURCE,
 );
-
-/** The reference Raft and its variants: sources with no known bugs, from which a user's code may have been derived. */
-export const REFERENCE_RAFT_SOURCES: readonly string[] = [
-  WHOLE_RAFT,
-  MANUAL_SAVE_RAFT_SOURCE,
-  SNAPSHOT_RAFT_SOURCE,
-  MANUAL_SAVE_SNAPSHOT_RAFT_SOURCE,
-];
