@@ -1,5 +1,6 @@
 /** Defines the spec tests for snapshots. */
 import type { NodeId } from '../../raft/types.ts';
+import type { MessageId } from '../../trace/ids.ts';
 import type { SpecTestIdOfPart } from '../testList.ts';
 import { expectVoteDecision, repeatLogTerm } from './electionCases.ts';
 import { replicateTo, establishLeader, commitCommands, numberedCommands } from './replicationCases.ts';
@@ -176,19 +177,89 @@ const earlierTermSnapshotCase = defineSpecTestCase({}, (c) => {
   skipUnlessInstalled(c, 'S1', TESTED_NODE);
 });
 
-/** S2 gets a snapshot of entries that it has applied from its log. A leader that doesn't wait for replies sends none here. */
-const overtakenSnapshotCase = defineSpecTestCase({}, (c) => {
-  establishPaddedLeader(c, 'S1');
-  const replies = c.holdBack('messages', TESTED_NODE, 'S1', () => {
-    c.write('S1', 'x', 'y');
-    c.given(() => c.expectAllApply('S1', ['x', 'y'], ['S3']));
-    c.given(() => expectCompaction(c, 'S1'));
-    c.exchangeMessages();
+/** Runs until S2 has installed S1's snapshot, and returns the message that made it do so. Null if it installs none. */
+function findSnapshotMessage(c: SpecTestCluster): MessageId | null {
+  const isInstalled = (): boolean => (c.observe(TESTED_NODE).node?.log.snapshotIndex ?? 0) > 0;
+  let latest: MessageId | null = null;
+  let found: MessageId | null = null;
+  c.simulation.onEvent(({ kind, node, message }) => {
+    if (kind === 'deliver' && node === TESTED_NODE) latest = message?.id ?? null;
+    if (isInstalled()) found ??= latest;
   });
-  const late = c.holdBack('messages', 'S1', TESTED_NODE, () => c.heartbeat('S1'));
-  c.release(replies);
-  commitCommands(c, 'S1', ['z']);
-  c.release(late, () => c.expectApplied(TESTED_NODE, ['x', 'y', 'z']));
+  c.heartbeatUntil('S1', isInstalled);
+  return found;
+}
+
+/**
+ * Holds back what S1 sends S2 during `replicate`, and then the snapshot that S1 sends instead. S2 must really lack the entries,
+ * because a leader that pipelines sends a snapshot only after a refusal. A dry run identifies the snapshot without reading messages.
+ */
+function holdEntriesAndSnapshot(
+  cluster: SpecTestCluster,
+  replicate: (c: SpecTestCluster) => void,
+): { entries: MessageId[]; snapshot: MessageId } {
+  const holdEntries = (c: SpecTestCluster): MessageId[] => {
+    establishLeader(c, 'S1');
+    const entries = c.holdBack('messages', 'S1', TESTED_NODE, () => {
+      padLog(c, 'S1', ['S3']);
+      replicate(c);
+    });
+    c.holdBack('messages', 'S1', TESTED_NODE, () => expectCompaction(c, 'S1'));
+    return entries;
+  };
+  const snapshot = cluster.dryRun((c) => {
+    holdEntries(c);
+    return findSnapshotMessage(c);
+  });
+  return cluster.given(() => {
+    const entries = holdEntries(cluster);
+    cluster.heartbeatUntil('S1', () => cluster.inFlight().some(({ id }) => id === snapshot));
+    const sent = cluster.holdBack('messages', 'S1', TESTED_NODE, () => undefined);
+    if (snapshot === null || !sent.includes(snapshot)) return cluster.skipTest('S1', 'sendsNoSnapshot');
+    // These may be the snapshot's earlier chunks.
+    cluster.release(sent.slice(0, sent.indexOf(snapshot)));
+    return { entries, snapshot };
+  });
+}
+
+/** S2 gets a snapshot of x when it has x and z, and doesn't know that x is committed. If it knew, it would ignore the snapshot. */
+const snapshotOfPrefixCase = defineSpecTestCase({}, (cluster) => {
+  const { entries, snapshot } = holdEntriesAndSnapshot(cluster, (c) => {
+    c.write('S1', 'x');
+    c.deliverInFlight();
+    c.write('S1', 'z');
+    c.heartbeat('S1');
+    c.drop('S1', 'S3');
+    c.deliverInFlight();
+    c.connectOnly('S1', TESTED_NODE);
+    c.heartbeatUntil('S1', () => c.appliedValues('S1').length > 0, 2);
+    if (c.appliedValues('S1').length !== 1) c.skipTest('S1', 'sendsNoSnapshot');
+  });
+  const hasTail = (): boolean => cluster.log(TESTED_NODE).includes('z');
+  cluster.given(() => {
+    for (const message of entries) if (!hasTail()) cluster.release([message]);
+  });
+  if (!hasTail() || cluster.hasCommitted(TESTED_NODE, 'x')) cluster.skipTest('S1', 'sendsNoSnapshot');
+  cluster.release([snapshot]);
+  // An external program may install it in a later wake-up call.
+  cluster.deliverInFlight();
+  if (!hasTail()) cluster.expectLog(TESTED_NODE, ['z']);
+});
+
+/** S2 gets a snapshot of entries that it has applied from its log. */
+const overtakenSnapshotCase = defineSpecTestCase({}, (cluster) => {
+  const { entries, snapshot } = holdEntriesAndSnapshot(cluster, (c) => {
+    c.write('S1', 'x');
+    c.expectAllApply('S1', ['x'], ['S3']);
+  });
+  cluster.given(() => {
+    cluster.release(entries);
+    // S1 may answer a reply to earlier entries with another snapshot.
+    cluster.holdBack('messages', 'S1', TESTED_NODE, () => cluster.exchangeMessages());
+  });
+  commitCommands(cluster, 'S1', ['z']);
+  if (cluster.node(TESTED_NODE).log.snapshotIndex > 0) cluster.skipTest('S1', 'sendsNoSnapshot');
+  cluster.release([snapshot], () => cluster.expectApplied(TESTED_NODE, ['x', 'z']));
 });
 
 /** The test cases for taking, sending and installing snapshots, by spec test. */
@@ -265,32 +336,7 @@ export const snapshotCases: Record<SpecTestIdOfPart<'snapshots'>, readonly SpecT
       'remark',
     ),
   ],
-  snapshotKeepsTail: [
-    defineSpecTestCase({ size: 5 }, (c) => {
-      // S2 receives x and z before x is committed, and its replies are held back. S1 therefore sends it a snapshot of x.
-      establishLeader(c, 'S1', ['S3', 'S4']);
-      c.connectOnly('S1', TESTED_NODE, 'S3', 'S4');
-      c.holdBack('messages', TESTED_NODE, 'S1', () => {
-        padLog(c, 'S1', ['S3', 'S4']);
-        c.write('S1', 'x');
-        c.deliverInFlight();
-        c.write('S1', 'z');
-        c.heartbeat('S1');
-        for (const to of ['S3', 'S4']) c.drop('S1', to);
-        c.deliverInFlight();
-        // S2 would ignore the snapshot if it heard first that x is committed.
-        c.connectOnly('S1');
-        if (!c.log(TESTED_NODE).includes('z') || c.appliedValues('S1').length !== 1) c.skipTest('S1', 'sendsNoSnapshot');
-        c.given(() => expectCompaction(c, 'S1'));
-        c.connectOnly('S1', TESTED_NODE);
-        for (let beats = 0; beats < 3; beats += 1) {
-          c.heartbeat('S1');
-          c.deliverInFlight();
-          if (!c.log(TESTED_NODE).includes('z')) c.expectLog(TESTED_NODE, ['z']);
-        }
-      });
-    }),
-  ],
+  snapshotKeepsTail: [snapshotOfPrefixCase],
   snapshotDeletesConflicts: [
     defineSpecTestCase({ logs: [[2], repeatLogTerm(7, 1), [2]], paddedLog: TESTED_NODE }, (c) => {
       establishPaddedLeader(c, 'S1', ['S3']);

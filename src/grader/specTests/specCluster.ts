@@ -9,7 +9,7 @@ import type { NodeId, Role, Term } from '../../raft/types.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import type { EventId, MessageId } from '../../trace/ids.ts';
 import { asOpaqueMessage } from '../../trace/opaqueMessage.ts';
-import { valueAppendedByEntry, type ProgramUnderTest, type GraderTestRun, TEST_APPEND_KEY } from '../testRun.ts';
+import { valueAppendedByEntry, type ProgramUnderTest, type GraderTestRun, TEST_APPEND_KEY, TestEndedSignal } from '../testRun.ts';
 import type { TestFailureSeverity, TestFailureDetail, TestExpectationMismatch, TestSkipReason } from '../testVerdict.ts';
 import { SpecTestNetwork } from './specNetwork.ts';
 import { commandsForLogTerms, buildSpecRunSetup, withShorterTimers, TESTED_NODE, type SpecClusterOptions } from './specSetup.ts';
@@ -34,6 +34,7 @@ export class SpecTestCluster extends SpecTestNetwork {
   /** The number of extra commands that a snapshot test commits, for code that doesn't compact or send a short log. */
   readonly padding: number;
   readonly #testsAllNodes: boolean;
+  readonly #createAnother: () => SpecTestCluster;
   readonly #history = new SpecTestStateHistory();
   /** The last event before the behaviour under test. Only later state changes are blamed for a mismatch. */
   #setupEnd: EventId = 0;
@@ -55,6 +56,7 @@ export class SpecTestCluster extends SpecTestNetwork {
   constructor({ setup, is }: SpecClusterOptions, subject: ProgramUnderTest, padding = 0) {
     super(buildSpecRunSetup(setup, padding), subject, MAX_EVENTS);
     this.padding = padding;
+    this.#createAnother = () => new SpecTestCluster({ setup }, subject, padding);
     this.#termsSet = setup.terms === undefined ? 0 : 1;
     this.#testsAllNodes = is === 'whole' && subject.code?.nodes === undefined;
   }
@@ -105,6 +107,21 @@ export class SpecTestCluster extends SpecTestNetwork {
   hasCommitted(id: NodeId, command: string): boolean {
     const { log, commitIndex } = this.node(id);
     return log.entries.some((entry) => entry.index <= commitIndex && valueAppendedByEntry(entry) === command);
+  }
+
+  /**
+   * Plays a script from the start on a separate cluster. Runs are deterministic, so this shows what the same steps will do here,
+   * including the ids of their messages. Returns null if the script ends the test.
+   */
+  dryRun<T>(play: (cluster: SpecTestCluster) => T): T | null {
+    const cluster = this.#createAnother();
+    try {
+      cluster.boot();
+      return play(cluster);
+    } catch (ended) {
+      if (!(ended instanceof TestEndedSignal)) throw ended;
+      return null;
+    }
   }
 
   // Actions

@@ -105,6 +105,8 @@ export const storageTestWords: SpecTestWordsOfParts<'disk' | 'snapshots'> = {
     'A late snapshot changes nothing.',
     'It would roll the node’s data back.',
     'S2 has applied z. Then a late snapshot of x and y arrives.',
+    'S2 has z in its own snapshot. Then a late snapshot of x and y arrives.',
+    'S2 has applied x and z from its log. Then a late snapshot of x arrives.',
   ],
   lateEntriesAfterSnapshot: [
     'Late entries that the snapshot covers change nothing.',
