@@ -6,7 +6,7 @@ import { lastIndex } from '../../raft/log.ts';
 import type { NodeId, Term } from '../../raft/types.ts';
 import type { SpecTestIdOfPart } from '../testList.ts';
 import type { TestFailureSeverity } from '../testVerdict.ts';
-import { expectSentToAll } from './electionCases.ts';
+import { expectSentToAll, repeatLogTerm } from './electionCases.ts';
 import type { SpecTestCluster } from './specCluster.ts';
 import { TESTED_NODE } from './specSetup.ts';
 import { isSameJson } from '../../base/sameJson.ts';
@@ -284,6 +284,29 @@ function expectOnlyLeaderEntriesApplied(c: SpecTestCluster): void {
   if (command !== undefined) c.expectCommitted(TESTED_NODE, command, false);
 }
 
+/** Asserts that the replies so far don't make the leader commit the command, even if it counts copies only with its heartbeats. */
+function expectStaysUncommitted(c: SpecTestCluster, leader: NodeId, command: string): void {
+  c.expectCommitted(leader, command, false);
+  c.connectOnly(leader);
+  c.runExtraHeartbeats(leader);
+  c.expectCommitted(leader, command, false);
+}
+
+/** Long enough that a batch of 100 entries from its middle doesn't reach its end. */
+const longPrefix = repeatLogTerm(210, 1);
+
+/**
+ * A request that reaches a new leader's no-op deletes the follower's old entries. They can then be acknowledged by mistake only if
+ * the leader backs up too far, and its batch ends before them.
+ */
+const partialBatchCase = rejoinCase([...longPrefix, 2], [...longPrefix, 1, 1, 1], (c) => {
+  c.connectOnly('S1', TESTED_NODE);
+  c.write('S1', 'x');
+  const isRepaired = (): boolean => c.log(TESTED_NODE).includes('x');
+  c.heartbeatUntil('S1', () => isRepaired() || c.hasCommitted('S1', 'x'), 3);
+  if (!isRepaired()) expectStaysUncommitted(c, 'S1', 'x');
+});
+
 const figure7Logs = ['1114455666', '111445566', '1114', '11144556666', '111445566677', '1114444', '11122233333'].map((terms) =>
   Array.from(terms, Number),
 );
@@ -385,7 +408,7 @@ export const logRepairCases: Record<SpecTestIdOfPart<'repair'>, readonly SpecTes
       });
       c.holdBack('messages', 'S1', TESTED_NODE, () => c.write('S1', 'x'));
       c.release(replies);
-      c.expectCommitted('S1', 'x', false);
+      expectStaysUncommitted(c, 'S1', 'x');
     }),
     ...(['messages', 'copies'] as const).map((late) =>
       defineSpecTestCase({}, (c) => {
@@ -396,9 +419,12 @@ export const logRepairCases: Record<SpecTestIdOfPart<'repair'>, readonly SpecTes
         });
         c.holdBack('messages', TESTED_NODE, 'S1', () => c.write(TESTED_NODE, 'y'));
         c.release(replies);
-        c.expectCommitted(TESTED_NODE, 'y', false);
+        expectStaysUncommitted(c, TESTED_NODE, 'y');
       }),
     ),
+    partialBatchCase,
+    // The nodes' state can show that a reply claimed too much, but not that any reply had the chance to.
+    defineSpecTestCase({}, (c) => c.skipIfHiddenBy('opaqueMessages', TESTED_NODE)),
   ],
   commitsOnlyChecked: [
     rejoinCase([1, 2], [1, 1, 1, 1], expectOnlyLeaderEntriesApplied),

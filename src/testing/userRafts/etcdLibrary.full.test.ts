@@ -96,6 +96,7 @@ describe('with opaque messages', { timeout: 900_000 }, () => {
     const skippedFor = (reason: string): string[] => having('skipped').flatMap((each) => (each.did?.includes(reason) ? [each.test] : []));
     expect(skippedFor('opaque messages')).toEqual([
       'sendsAgain',
+      'confirmsOnlyChecked',
       'commitsOnlyChecked',
       'snapshotIsHeartbeat',
       'oldLeadersSnapshotIsRefused',

@@ -113,6 +113,7 @@ export const replicationTestWords: SpecTestWordsOfParts<'copy' | 'repair' | 'for
     'S2 acknowledges a heartbeat, and has an old entry where S1 now puts x.',
     'S2 leads. S1’s reply to x arrives after S2 has appended y.',
     'S2 leads. A duplicate of S1’s reply to x arrives after S2 has appended y.',
+    'S1 repairs S2’s long log, which has an old entry where S1 has x.',
   ],
   commitsOnlyChecked: [
     'A follower commits only entries that the message has checked.',
