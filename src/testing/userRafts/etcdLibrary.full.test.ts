@@ -73,9 +73,9 @@ function withProgram(command: string, use: (subject: Required<ProgramUnderTest>)
 
 describe('with translated messages', { timeout: 900_000 }, () => {
   test.for([
-    { options: 'its default options', flags: '', mostSkipped: 1 },
-    { options: 'PreVote', flags: '-prevote', mostSkipped: 9 },
-    { options: 'PreVote and CheckQuorum', flags: '-prevote -checkquorum', mostSkipped: 10 },
+    { options: 'its default options', flags: '', mostSkipped: 0 },
+    { options: 'PreVote', flags: '-prevote', mostSkipped: 8 },
+    { options: 'PreVote and CheckQuorum', flags: '-prevote -checkquorum', mostSkipped: 9 },
   ])('etcd’s library passes with $options', async ({ flags, mostSkipped }) => {
     const { code, having } = await grade(`${build(TRANSLATING)} ${flags}`);
     expect(having('failed')).toEqual([]);
