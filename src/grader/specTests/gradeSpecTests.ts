@@ -78,8 +78,8 @@ const resultKinds = ['remark', 'unfit', 'unsure', 'broken', 'early', 'elsewhere'
 interface CaseResult {
   readonly is: (typeof resultKinds)[number];
   readonly finding: TestFailureDetail;
-  /** On a test's result: the finding of a case that was skipped because the program hides what it reads. */
-  readonly hidden?: TestFailureDetail;
+  /** On a test's result: its first case that couldn't be judged. It decides the test if a violation is blamed on another one. */
+  readonly unjudged?: CaseResult | undefined;
   /** On a `broken` result: the reason for which the case would have been skipped otherwise. */
   readonly unfit?: TestFailureDetail | undefined;
 }
@@ -91,8 +91,12 @@ function isHiddenFromTest({ mismatch }: TestFailureDetail): boolean {
 /** The numbers of extra commands with which a case is repeated until the code takes and sends a snapshot. */
 const LOG_PADDINGS = [16, 128];
 
+function skipFindingOf(played: CaseResult | null): TestFailureDetail | undefined {
+  return played?.is === 'unfit' ? played.finding : played?.unfit;
+}
+
 function lacksSnapshot(played: CaseResult | null): boolean {
-  const mismatch = (played?.unfit ?? played?.finding)?.mismatch;
+  const mismatch = skipFindingOf(played)?.mismatch;
   return mismatch?.kind === 'unfit' && (mismatch.reason === 'postponesSnapshots' || mismatch.reason === 'sendsNoSnapshot');
 }
 
@@ -102,7 +106,9 @@ function runCase(scene: SpecTestCase, subject: ProgramUnderTest): CaseResult | n
     const padded = runCaseOnce(scene, subject, padding);
     // The event limit is meant for short logs.
     if (padded?.finding.mismatch.kind === 'endless') break;
-    if (!lacksSnapshot(padded)) return played?.is === 'broken' && padded?.is !== 'failed' ? played : padded;
+    if (lacksSnapshot(padded)) continue;
+    if (played?.is !== 'broken' || padded?.is === 'failed') return padded;
+    return padded?.is === 'early' ? played : { ...played, unfit: skipFindingOf(padded) };
   }
   return played;
 }
@@ -257,17 +263,19 @@ function allowForPreparedDisk(scene: SpecTestCase, played: CaseResult, context: 
 
 function* runSpecTest(test: SpecTestId, context: SpecTestContext): Resumable<null, CaseResult | null> {
   let worst: CaseResult | null = null;
-  let hidden: TestFailureDetail | undefined;
+  let unjudged: CaseResult | undefined;
   for (const [scene, each] of specCasesByTest[test].entries()) {
     const seen = runWithFormatFallback(each, context);
     const played: CaseResult | null = seen && allowForPreparedDisk(each, seen, context);
     yield null;
-    if (played !== null && isHiddenFromTest(played.finding)) hidden ??= { ...played.finding, scene };
+    const skipped = skipFindingOf(played);
+    if (skipped !== undefined) unjudged ??= { is: 'unfit', finding: { ...skipped, scene } };
+    if (played?.is === 'unsure') unjudged ??= { is: 'unsure', finding: { ...played.finding, scene } };
     if (played === null || (worst !== null && resultKinds.indexOf(played.is) <= resultKinds.indexOf(worst.is))) continue;
     worst = { is: played.is, finding: { ...played.finding, scene } };
     if (worst.is === 'failed' || worst.finding.mismatch.kind === 'endless') break;
   }
-  return worst && { ...worst, ...(hidden && { hidden }) };
+  return worst && { ...worst, unjudged };
 }
 
 /**
@@ -354,9 +362,9 @@ export function* gradeSpecTests(tests: readonly SpecTestId[], context: SpecTestC
   const played = yield* runSpecTests(tests, context);
   const blamed = findTestToBlame(played);
   const isAnyBroken = blamed !== undefined || (yield* waitsForOtherPart(played, context));
-  return [...played].map(([test, each]): TestVerdict => {
-    if (each === null || (each.is === 'broken' && test !== blamed))
-      return { test, status: each?.hidden === undefined ? 'passed' : 'skipped', finding: each?.hidden ?? null };
+  return [...played].map(([test, worst]): TestVerdict => {
+    const each = worst?.is === 'broken' && test !== blamed ? (worst.unjudged ?? null) : worst;
+    if (each === null) return { test, status: 'passed', finding: null };
     const { is, finding } = each;
     if (is === 'failed' || test === blamed) return { test, status: 'failed', finding };
     // A test that can only give remarks waits too, because its remark may be a side effect of the real failure.
