@@ -114,6 +114,8 @@ export type TestSkipReason =
   | 'holdsCommands'
   | 'postponesSnapshots'
   | 'sendsNoSnapshot'
+  | 'sendsNoRefusal'
+  | 'nothingToDelay'
   | 'needsOwnEntries'
   | 'opaqueMessages'
   | 'ownTimers';
@@ -170,7 +172,7 @@ interface SpecMismatches {
   /** `votes` is the number of valid votes, including the node's own. */
   elected: { node: NodeId; wanted: boolean; votes: number; size: number };
   notElected: { node: NodeId };
-  unsent: { node: NodeId; to: readonly NodeId[] };
+  unsent: { node: NodeId; to: readonly NodeId[]; isReply?: true };
   resent: { node: NodeId; to: NodeId; command: string };
   timer: { node: NodeId; wanted: boolean };
   log: { node: NodeId; wanted: readonly string[]; got: readonly string[] };

@@ -186,9 +186,13 @@ export const earlierTermCases: Record<SpecTestIdOfPart<'forgotten'>, readonly Sp
   figure8: [
     defineSpecTestCase(beforeFigure8, (c) => {
       setUpFigure8(c);
-      c.exchangeMessages();
-      // If an entry from the leader's own term is on a majority, this is already case (e).
-      if (c.node('S3').log.entries.at(-1)?.term !== 2) return;
+      c.given(() => c.expectLog('S3', ['a1', 'b2'], 'noProgress'));
+      // A no-op that arrives together with the old entry keeps the rule. That is Figure 8 (e), which the next case checks.
+      if (c.node('S3').log.entries.at(-1)?.term === c.node(TESTED_NODE).currentTerm) return;
+      if (c.node(TESTED_NODE).log.entries.at(-1)?.term === 2) c.exchangeMessages();
+      else c.holdBack('messages', TESTED_NODE, 'S3', () => c.exchangeMessages());
+      // Some leaders count copies only with their heartbeats.
+      if (!c.hasCommitted(TESTED_NODE, 'b2')) c.holdBack('messages', TESTED_NODE, 'S3', () => c.heartbeat(TESTED_NODE));
       const appliedBeforeCrash = [...c.appliedValues(TESTED_NODE)];
       c.tryCommand({ type: 'crash', node: TESTED_NODE });
       c.elect('S5', ['S3', 'S4']);

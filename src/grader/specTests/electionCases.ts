@@ -30,6 +30,8 @@ function collectVotes(c: SpecTestCluster, voters: NodeId[]): void {
     for (const voter of voters) {
       c.expectTerm(voter, c.node(TESTED_NODE).currentTerm);
       c.expectVotedFor(voter, TESTED_NODE);
+      if (c.inFlight(voter, TESTED_NODE).length === 0)
+        c.failWithMismatch({ kind: 'unsent', node: voter, to: [TESTED_NODE], isReply: true });
     }
   });
 }
@@ -171,7 +173,8 @@ export const candidateCases: Record<SpecTestIdOfPart<'stand'>, readonly SpecTest
     defineSpecTestCase(withS2Ahead(3, { terms: { S1: 2 }, votes: { S1: 'S3' } }), (c) => {
       c.connectOnly(TESTED_NODE, 'S1');
       c.startElection(TESTED_NODE);
-      c.deliverInFlight(2);
+      c.deliverInFlight();
+      c.deliverRefusal('S1');
       if (!c.isLeader(TESTED_NODE)) c.expectRole(TESTED_NODE, 'candidate');
     }),
   ],
@@ -182,7 +185,7 @@ export const candidateCases: Record<SpecTestIdOfPart<'stand'>, readonly SpecTest
       c.startElection(TESTED_NODE);
       c.deliverInFlight();
       c.given(() => ['S1', 'S3'].forEach((id) => c.expectVotedFor(id, 'S3')));
-      c.deliverInFlight();
+      c.deliverRefusal('S1');
       expectElected(c, false, 1);
     }),
   ],
@@ -265,9 +268,7 @@ export const voterCases: Record<SpecTestIdOfPart<'vote'>, readonly SpecTestCase[
       c.connectOnly('S1', TESTED_NODE);
       c.startElection(TESTED_NODE);
       c.deliverInFlight();
-      // A node may ignore a request from an earlier term, as etcd does.
-      if (c.inFlight('S1', TESTED_NODE).length === 0) return;
-      c.deliverInFlight();
+      c.deliverRefusal('S1');
       c.expectTerm(TESTED_NODE, 4);
       c.expectRole(TESTED_NODE, 'follower');
     }),

@@ -162,7 +162,11 @@ function classifyCase(scene: SpecTestCase, { subject, amongOurs }: SpecTestConte
   }
   const played = runCase(scene, subject);
   if (scene.is === 'remark' && played?.is === 'failed' && played.finding.harm === 'differs') return { ...played, is: 'remark' };
-  if (played?.is !== 'failed' || isAlone || isOpaque) return played;
+  if (played === null || isAlone || isOpaque) return played;
+  const { mismatch } = played.finding;
+  // Built-in nodes do send refusals. Mishandling one is no failure, since the code's own nodes send none.
+  if (mismatch.kind === 'unfit' && mismatch.reason === 'sendsNoRefusal' && passes(scene, amongOurs())) return null;
+  if (played.is !== 'failed') return played;
   return passes(scene, amongOurs()) ? { ...played, is: 'elsewhere' } : played;
 }
 

@@ -142,8 +142,7 @@ export const replicationCases: Record<SpecTestIdOfPart<'copy'>, readonly SpecTes
       c.connectOnly(TESTED_NODE, 'S3');
       c.heartbeat(TESTED_NODE);
       c.deliverInFlight();
-      if (c.inFlight('S3', TESTED_NODE).length === 0) return;
-      c.deliverInFlight();
+      c.deliverRefusal('S3');
       c.expectRole(TESTED_NODE, 'follower');
       c.expectTerm(TESTED_NODE, 4);
     }),
@@ -165,6 +164,7 @@ export const replicationCases: Record<SpecTestIdOfPart<'copy'>, readonly SpecTes
     defineSpecTestCase({ terms: { S2: 2 } }, (c) => {
       meetOldLeader(c, () => c.heartbeat('S1'));
       c.deliverInFlight();
+      // Ignoring the old leader refuses it too. The cases above check that S2 doesn't follow it.
       if (c.inFlight(TESTED_NODE, 'S1').length === 0) return;
       c.deliverInFlight();
       c.expectRole('S1', 'follower');
@@ -282,6 +282,7 @@ function expectOnlyLeaderEntriesApplied(c: SpecTestCluster): void {
   c.heartbeatUntil('S1', () => stray() !== undefined || c.log(TESTED_NODE).includes('x'));
   const command = stray() ?? c.appliedValues(TESTED_NODE).find((each) => !c.log('S1').includes(each));
   if (command !== undefined) c.expectCommitted(TESTED_NODE, command, false);
+  if (!c.log(TESTED_NODE).includes('x')) c.given(() => c.expectLog(TESTED_NODE, c.log('S1'), 'noProgress'));
 }
 
 /** Asserts that the replies so far don't make the leader commit the command, even if it counts copies only with its heartbeats. */

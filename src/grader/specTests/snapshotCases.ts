@@ -217,7 +217,7 @@ function holdEntriesAndSnapshot(
     const sent = cluster.holdBack('messages', 'S1', TESTED_NODE, () => undefined);
     if (snapshot === null || !sent.includes(snapshot)) return cluster.skipTest('S1', 'sendsNoSnapshot');
     // These may be the snapshot's earlier chunks.
-    cluster.release(sent.slice(0, sent.indexOf(snapshot)));
+    for (const message of sent.slice(0, sent.indexOf(snapshot))) cluster.release([message]);
     return { entries, snapshot };
   });
 }

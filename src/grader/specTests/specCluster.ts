@@ -126,14 +126,21 @@ export class SpecTestCluster extends SpecTestNetwork {
 
   // Actions
 
-  /** Delivers held-back messages in order, and calls `check` after each. */
+  /** Delivers held-back messages in order, and calls `check` after each. Skips the test if there are none. */
   release(heldIds: readonly MessageId[], check?: () => void): void {
+    if (heldIds.length === 0) this.skipTest(TESTED_NODE, 'nothingToDelay');
     this.#setupEnd = this.simulation.eventCount;
     for (const message of heldIds) {
       this.tryCommand({ type: 'deliver', message });
       this.wait(0);
       check?.();
     }
+  }
+
+  /** Delivers a node's refusal to S2. Skips the test if it has ignored the request instead, as etcd does with an earlier term. */
+  deliverRefusal(from: NodeId): void {
+    if (this.inFlight(from, TESTED_NODE).length === 0) this.skipTest(from, 'sendsNoRefusal');
+    this.deliverInFlight();
   }
 
   timeOut(node: NodeId): void {

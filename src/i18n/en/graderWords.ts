@@ -77,6 +77,8 @@ const skipReasons: Readonly<Record<TestSkipReason, string>> = {
   needsOwnEntries: 'needs its own fields in log entries, and this test starts with entries that have only a term and a command',
   opaqueMessages: 'sends opaque messages, and this test has to read messages or exchange them with built-in nodes',
   ownTimers: 'runs its own timers, and this test has to read the election timer',
+  sendsNoRefusal: 'doesn’t send the refusal that this test needs',
+  nothingToDelay: 'neither sends nor gets the message that this test has to delay',
   sendsNoSnapshot: 'doesn’t send the snapshot that this test needs',
 };
 
@@ -126,7 +128,7 @@ const mismatchSentences: {
   ],
   notElected: (of) => [say`${node(of.node)} should win an election.`, say`${node(of.node)} didn’t become leader in four attempts.`],
   unsent: (of) => [
-    say`${node(of.node)} should send a message to every other node.`,
+    say`${node(of.node)} should send ${of.isReply ? 'a reply' : 'a message to every other node'}.`,
     say`${node(of.node)} sent nothing to ${nodes(of.to)}.`,
   ],
   resent: (of) => [

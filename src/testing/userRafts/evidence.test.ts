@@ -29,10 +29,12 @@ function compile(text: string, mode: Mode): ProgramUnderTest {
   return { code, program: createUserCodeProgram(code, paperRules), traits };
 }
 
-/** Returns the test's status, with the kind of mismatch or the reason for skipping. */
-function resultOf(id: SpecTestId, text: string, mode: Mode): string {
+/** Returns the test's status, with the kind of mismatch or the reason for skipping. The tests in `before` are graded with it. */
+function resultOf(id: SpecTestId, text: string, mode: Mode, before: SpecTestId[] = []): string {
   const context = { subject: compile(text, mode), amongOurs: () => compile(text, 'among built-in nodes'), otherFormat: () => null };
-  const [verdict] = runToCompletion(gradeSpecTests([id], { ...context, keepsMore: false, takesSnapshots: true }));
+  const verdict = runToCompletion(
+    gradeSpecTests([...before, id], { ...context, keepsMore: false, takesSnapshots: text.includes('onSnapshot') }),
+  ).at(-1);
   const mismatch = verdict?.finding?.mismatch;
   return `${verdict?.status} ${mismatch?.kind === 'unfit' ? mismatch.reason : (mismatch?.kind ?? '')}`.trim();
 }
@@ -73,5 +75,78 @@ describe('a follower that acknowledges its whole log', () => {
 
   test('is skipped if its messages are opaque and the leader is never misled', () => {
     expect(resultOf('confirmsOnlyChecked', editBuiltInRaft(noOp, mistake), 'with opaque messages')).toBe('skipped opaqueMessages');
+  });
+});
+
+describe('a Raft that never sends a refusal', () => {
+  const silent = editBuiltInRaft(insertBeforeEdit("  node.send(from, { type: 'RequestVoteReply'", '  if (!voteGranted) return;\n'), [
+    'currentTerm) return reply({ success: false })',
+    'currentTerm) return',
+  ]);
+  const ignoresReplyTerms: SourceReplacement = ['(node, { term }) {', "(node, { type, term }) {\n  if (type.endsWith('Reply')) return;"];
+
+  test.each<[SpecTestId, SourceReplacement]>([
+    ['refusalIsNoVote', ['if (voteGranted) node.votes', 'node.votes']],
+    ['staysCandidate', insertAfterEdit('node.votes.add(from);', " else node.role = 'follower';")],
+    ['takesHigherTerm', ignoresReplyTerms],
+    ['leaderStepsDown', ignoresReplyTerms],
+  ])('passes %s only if it handles a built-in node’s refusal', (id, mishandles) => {
+    expect(resultOf(id, silent, 'on all nodes')).toBe('passed');
+    expect(resultOf(id, applySourceReplacements(silent, mishandles), 'on all nodes')).toBe('skipped sendsNoRefusal');
+  });
+
+  test('may refuse an old leader by ignoring it', () => {
+    expect(resultOf('oldLeaderIsRefused', silent, 'on all nodes')).toBe('passed');
+  });
+});
+
+test.each([
+  [
+    'sends its no-op right after the old entry',
+    editBuiltInRaft(
+      noOpOnElectionEdit('{ term: node.currentTerm }'),
+      batchSizeLimitEdit(1),
+      insertAfterEdit('    advanceCommitIndex(node);\n', '    if (node.nextIndex[from] < node.log.length) sendEntries(node, from);\n'),
+    ),
+  ],
+  ['counts copies with its heartbeats', correctRafts['takes commands and counts copies with its heartbeats'] ?? ''],
+])('figure8 tells right from wrong if the leader %s', (_, correct) => {
+  expect(resultOf('figure8', correct, 'on all nodes')).toBe('passed');
+  const wrong = applySourceReplacements(correct, ['isOfMyTerm && ', '']);
+  expect(resultOf('figure8', wrong, 'on all nodes', ['oldEntryIsNotCounted'])).toMatch(/^failed/);
+});
+
+test.each<[SpecTestId, string, SpecTestId, SourceReplacement, string]>([
+  ['halfIsTooFew', 'no vote is sent', 'firstGetsVote', insertAfterEdit('node.votedFor = from;', 'return;'), 'waiting unsent'],
+  ['commitsOnlyChecked', 'the leader never backs up', 'backsUp', insertBeforeEdit('    const between', 'return;'), 'waiting log'],
+  [
+    'confirmsOnlyChecked',
+    'no entry is acknowledged',
+    'majorityCommits',
+    ['reply({ success: true, matchIndex });', ''],
+    'skipped nothingToDelay',
+  ],
+  [
+    'figure8',
+    'old entries are sent only with new ones',
+    'oldEntryIsNotCounted',
+    ['entries: node.log', 'entries: node.log.at(-1).term < node.currentTerm ? [] : node.log'],
+    'waiting log',
+  ],
+])('%s doesn’t pass if %s', (id, _, blamed, mistake, result) => {
+  expect(resultOf(id, editBuiltInRaft(mistake), 'on all nodes', [blamed])).toBe(result);
+});
+
+describe('a violation that is blamed on another test', () => {
+  const commitsAlone: SourceReplacement = ['isMajority(node, holders.length + 1)', 'true'];
+
+  test('doesn’t make a skipped test pass', () => {
+    const text = applySourceReplacements(SNAPSHOT_RAFT_SOURCE, commitsAlone);
+    expect(resultOf('snapshotKeepsTail', text, 'on all nodes', ['minorityCommitsNothing'])).toBe('skipped sendsNoSnapshot');
+  });
+
+  test('doesn’t skip a test that passes with a longer log', () => {
+    const text = applySourceReplacements(legalRaftVariants['keeps eight entries behind its snapshot for slow peers'] ?? '', commitsAlone);
+    expect(resultOf('restartsFromSnapshot', text, 'on all nodes', ['minorityCommitsNothing'])).toBe('passed');
   });
 });
