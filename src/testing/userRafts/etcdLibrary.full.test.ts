@@ -71,28 +71,38 @@ function withProgram(command: string, use: (subject: Required<ProgramUnderTest>)
   }
 }
 
+/** With its default options, etcd ignores every request from an earlier term, so no reply ever has a higher term. */
+function expectSkippedForNoRefusal(skipped: Report['tests']): void {
+  expect(skipped.filter(({ did }) => did?.includes('the refusal')).map((each) => each.test)).toEqual([
+    'takesHigherTerm',
+    'leaderStepsDown',
+  ]);
+}
+
 describe('with translated messages', { timeout: 900_000 }, () => {
   test.for([
-    { options: 'its default options', flags: '', mostSkipped: 0 },
+    { options: 'its default options', flags: '', mostSkipped: 2 },
     { options: 'PreVote', flags: '-prevote', mostSkipped: 8 },
     { options: 'PreVote and CheckQuorum', flags: '-prevote -checkquorum', mostSkipped: 9 },
   ])('etcd’s library passes with $options', async ({ flags, mostSkipped }) => {
     const { code, having } = await grade(`${build(TRANSLATING)} ${flags}`);
     expect(having('failed')).toEqual([]);
     expect(having('skipped').length, JSON.stringify(having('skipped'))).toBeLessThanOrEqual(mostSkipped);
+    if (flags === '') expectSkippedForNoRefusal(having('skipped'));
     expect(code).toBe(0);
   });
 });
 
 describe('with opaque messages', { timeout: 900_000 }, () => {
   test.for([
-    { options: 'its default options', flags: '', mostSkipped: 9 },
+    { options: 'its default options', flags: '', mostSkipped: 11 },
     { options: 'PreVote and CheckQuorum', flags: '-prevote -checkquorum', mostSkipped: 16 },
   ])('etcd’s library passes with $options', async ({ flags, mostSkipped }) => {
     const command = `${build(EXAMPLE)} ${flags}`;
     const { code, having } = await grade(command);
     expect(having('failed')).toEqual([]);
     expect(having('skipped').length, JSON.stringify(having('skipped'))).toBeLessThanOrEqual(mostSkipped);
+    if (flags === '') expectSkippedForNoRefusal(having('skipped'));
     const skippedFor = (reason: string): string[] => having('skipped').flatMap((each) => (each.did?.includes(reason) ? [each.test] : []));
     expect(skippedFor('opaque messages')).toEqual([
       'sendsAgain',
