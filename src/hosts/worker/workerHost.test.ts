@@ -14,7 +14,7 @@ import { WorkerHost } from './workerHost.ts';
 /** A fake worker that runs the real node handler over a real port. Set `dumb` to stop it from replying. */
 class StandIn {
   static all: StandIn[] = [];
-  onerror: ((event: { message: string; preventDefault: () => void }) => void) | null = null;
+  onerror: ((event: { message?: string; preventDefault: () => void }) => void) | null = null;
   dumb = false;
   ended = false;
   #port: MessagePort | null = null;
@@ -151,7 +151,8 @@ it('an uncaught worker error is reported as ProcessLost, both during a step and 
   expect(host.lostWhileIdle()).toEqual(new ProcessLost('S1', 'an error in its worker: boom'));
   expect(preventDefault).toHaveBeenCalledTimes(2);
   await host.start(start('S1'));
-  worker(2).onerror?.({ message: '', preventDefault });
+  // If the script can't be loaded, browsers send a plain Event, which has no message.
+  worker(2).onerror?.({ preventDefault });
   expect(host.lostWhileIdle()?.message).toBe('its worker could not be loaded');
 });
 

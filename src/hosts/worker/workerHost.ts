@@ -166,7 +166,8 @@ export class WorkerHost implements NodeHost {
     worker.onerror = (event) => {
       // Treat the error as this node's crash. Otherwise it would propagate to the engine's worker, and from there to the page.
       event.preventDefault();
-      const text = event.message.replace(/^Uncaught /, '').split('\n', 1)[0] ?? '';
+      // The event has no message if the script couldn't be fetched.
+      const text = (event.message || '').replace(/^Uncaught /, '').split('\n', 1)[0] ?? '';
       this.#markLost(id, process, text === '' ? 'its worker could not be loaded' : `an error in its worker: ${text}`);
     };
     port.onmessageerror = () => {
