@@ -22,6 +22,7 @@ import { builtInRaftLineOf, STUDENT_VOTE_HANDLER, EditorPageObject } from './sup
 import { specTestWords } from '../src/i18n/en/graderTestTitles.ts';
 import { writeRaftCourseWords } from '../src/i18n/en/writeRaftWords.ts';
 import { editorWords } from '../src/i18n/en/editorWords.ts';
+import { deploySite } from './support/deployedSite.ts';
 
 test.use({ everything: true });
 
@@ -354,4 +355,30 @@ test('homework is handed in, and its panel stays in place', { tag: '@full' }, as
     return Math.max(...Array.from(element.querySelectorAll('div'), ({ scrollLeft }) => scrollLeft));
   });
   expect(scrolled).toBe(0);
+});
+
+test.describe('with a service worker', { tag: '@full' }, () => {
+  test.use({ serviceWorkers: 'allow', everything: false });
+
+  test('the nodes, and two embeds at once, start after the server has gone', async ({ page }) => {
+    const site = await deploySite('/', '127.0.0.1');
+    try {
+      await site.allowCachingOnLoopback();
+      await page.goto(site.url);
+      await expect.poll(() => page.evaluate(() => navigator.serviceWorker.controller !== null)).toBe(true);
+    } finally {
+      await site.close();
+    }
+    const playground = await Playground.openDefault(page, site.url);
+    await page.getByRole('switch', { name: 'Show everything' }).click();
+    await playground.cluster.write('x', 'apple');
+    await playground.cluster.agreement();
+    await playground.expectDicts(['S1', 'S2', 'S3', 'S4', 'S5'], 'x', 'apple');
+
+    await page.setViewportSize({ width: 900, height: 1600 });
+    await page.goto(`${site.url}embed`);
+    const embedTexts = () =>
+      Array.from(document.querySelectorAll('iframe'), (frame) => frame.contentDocument?.body?.textContent).slice(0, 2);
+    await expect.poll(() => page.evaluate(embedTexts)).toEqual(Array(2).fill(expect.stringContaining('follower')));
+  });
 });

@@ -16,7 +16,7 @@
 // separately: see `workerEntriesPlugin`.
 
 import { existsSync } from 'node:fs';
-import { basename, dirname, join } from 'node:path';
+import { basename, dirname, join, normalize } from 'node:path';
 
 /**
  * @param {string[]} paths relative to the project's root
@@ -87,15 +87,11 @@ const fileNames = { chunkFileNames: 'assets/[name]-[hash:7].js', assetFileNames:
  */
 const modulePreload = { polyfill: false, resolveDependencies: (_file, scripts, { hostType }) => (hostType === 'html' ? scripts : []) };
 
-/** The workers' chunks: one for each worker's static imports, and one for the code that the engine worker shares with the node workers. */
+/** The workers' chunks: one for each worker's static imports, and the node workers' script, which the engine worker imports too. */
 const workerSplitting = {
   groups: [
-    { name: 'node', test: pathsEndingIn('src/hosts/worker/nodeProcess.ts'), priority: 1 },
-    {
-      name: 'worker',
-      test: (/** @type {string} */ id) => isNotWorkerEntry(id) && !/nodeWorker\.ts$/.test(id),
-      tags: /** @type {['$initial']} */ (['$initial']),
-    },
+    { name: 'nodeWorker', test: pathsEndingIn('src/hosts/worker/nodeWorker.ts'), priority: 1 },
+    { name: 'worker', test: isNotWorkerEntry, tags: /** @type {['$initial']} */ (['$initial']) },
   ],
 };
 
@@ -161,8 +157,9 @@ function chunkOf(bundle, name) {
 // entry by its URL. The worker's module state would then exist twice. So a worker with lazy imports gets an entry script that
 // contains only imports, and the build fails if any chunk imports from an entry script.
 //
-// A worker that starts other workers includes them in its own build as additional entries, so their shared code is one file and
-// is fetched once.
+// If several workers start from one URL at once, WebKit sends only the first one's imports through the service worker. The others
+// fail offline, and after a new deployment. So a nested worker must be one script without imports. Its parent imports that script
+// too, so that their shared code is fetched once. The script must therefore check which worker it is in.
 
 const entrySuffix = '?entry';
 const startedWorker = /new URL\(\s*(['"])(\.[^'"]+)\1,\s*import\.meta\.url\s*\)/g;
@@ -172,13 +169,17 @@ const startedWorker = /new URL\(\s*(['"])(\.[^'"]+)\1,\s*import\.meta\.url\s*\)/
  * @param {string} id of a module
  * @returns {boolean}
  */
-export const isNotWorkerEntry = (id) => !id.endsWith(entrySuffix);
+export function isNotWorkerEntry(id) {
+  return !id.endsWith(entrySuffix);
+}
 
 /**
  * Returns the Vite plugin that gives each worker a generated entry script, which only imports the worker's real entry.
  * @returns {import('vite').Plugin}
  */
 export function workerEntriesPlugin() {
+  /** The paths of the nested workers' modules. @type {string[]} */
+  const nested = [];
   return {
     name: 'entries',
     resolveId: {
@@ -189,11 +190,23 @@ export function workerEntriesPlugin() {
       order: 'pre',
       filter: { code: /new Worker\(\s*new URL\(/ },
       handler(code, id) {
-        return code.replace(startedWorker, (_all, _quote, path) => {
-          const worker = this.emitFile({ type: 'chunk', id: join(dirname(id), path) });
-          return `new URL(import.meta.ROLLDOWN_FILE_URL_${worker}, import.meta.url)`;
+        let imports = '';
+        const marked = code.replace(startedWorker, (_all, _quote, path) => {
+          imports += `\nimport ${JSON.stringify(path)};`;
+          nested.push(join(dirname(id), path));
+          return `new URL(NESTED_WORKER_${nested.length - 1}, import.meta.url)`;
         });
+        return marked + imports;
       },
+    },
+    renderChunk(code, _chunk, _options, { chunks }) {
+      return code.replaceAll(/NESTED_WORKER_(\d+)/g, (_all, index) => {
+        const path = nested[Number(index)];
+        const script = Object.values(chunks).find(({ moduleIds }) => moduleIds.some((id) => normalize(id) === path));
+        if (script === undefined || script.imports.length + script.dynamicImports.length > 0)
+          return this.error(`${path} is a nested worker with imports, which WebKit can't load offline. Give it a chunk group of its own.`);
+        return JSON.stringify(basename(script.fileName));
+      });
     },
     load: (id) => (isNotWorkerEntry(id) ? null : `import ${JSON.stringify(id.slice(0, -entrySuffix.length))};`),
     generateBundle(_options, bundle) {

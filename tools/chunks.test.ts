@@ -17,9 +17,9 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(folder, { recursive: true, force: true }));
 
-/** Builds a small worker, and returns its chunks by name. `test` selects the modules of the initial chunk. */
-async function scriptsOf(test: (id: string) => boolean): Promise<Map<string, string>> {
-  const shared = { name: 'both', test: /shared\.js$/, minShareCount: 2, priority: 1 };
+/** Builds a small worker, and returns its chunks by name. `test` selects the modules of the initial chunk, `common` those of a second. */
+async function scriptsOf(test: (id: string) => boolean, common = /other\.js$/): Promise<Map<string, string>> {
+  const shared = { name: 'other', test: common, priority: 1 };
   const codeSplitting = { groups: [shared, { name: 'first', test, tags: ['$initial' as const] }] };
   const output = { codeSplitting, entryFileNames: '[name].js', chunkFileNames: '[name].js' };
   const built = await build({
@@ -46,17 +46,27 @@ test('a worker with dynamic imports gets an entry chunk that is a single import'
   expect(scripts.get('late')).toContain('./first.js');
 });
 
-test('a worker that starts another shares a chunk with it, which its entry imports directly', async () => {
+function writeNestedWorker(): void {
   writeFileSync(join(folder, 'other.js'), `import { shared } from './shared.js'; self.onmessage = () => postMessage(shared);`);
   writeFileSync(
     join(folder, 'worker.js'),
     `import { shared } from './shared.js';
      new Worker(new URL('./other.js', import.meta.url), { type: 'module' }).postMessage([shared, 'from the first']);`,
   );
-  const scripts = await scriptsOf((id) => isNotWorkerEntry(id) && !id.endsWith('other.js'));
-  expect(scripts.get('worker')).toBe('import"./both.js";import"./first.js";');
+}
+
+test('a nested worker is one script, from which its parent imports their shared code', async () => {
+  writeNestedWorker();
+  const scripts = await scriptsOf(isNotWorkerEntry);
+  expect(scripts.get('worker')).toBe('import"./other.js";import"./first.js";');
   expect(scripts.get('first')).toMatch(/new Worker\(new URL\(.*other\.js/);
-  expect(scripts.get('other')).toMatch(/from"\.\/both\.js"/);
+  expect(scripts.get('other')).toContain('postMessage');
+  expect(scripts.get('other')).not.toContain('import');
+});
+
+test('the build fails if a nested worker has imports', async () => {
+  writeNestedWorker();
+  await expect(scriptsOf(isNotWorkerEntry, /shared\.js$/)).rejects.toThrow('is a nested worker with imports');
 });
 
 test('the build fails if a lazy chunk imports from a worker’s entry chunk', async () => {

@@ -33,6 +33,8 @@ export interface DeployedSite {
   files(): Promise<string[]>;
   /** Replaces the site with a version in which every script and style sheet has a different file name. */
   deployNewVersion(): Promise<void>;
+  /** Replaces the site with one that caches itself on 127.0.0.1 too. The tests have no other secure origin in Firefox and WebKit. */
+  allowCachingOnLoopback(): Promise<void>;
   /** Serves `text` for `path`, without a content security policy. Null restores the real file. */
   overrideFile(path: string, text: string | null): void;
   close(): Promise<void>;
@@ -62,6 +64,13 @@ export async function deploySite(under: string, host = NON_LOCAL_HOST): Promise<
     );
   });
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
+  const deployCopy = async (change: (site: string) => Promise<void>): Promise<void> => {
+    renewed = await mkdtemp(join(tmpdir(), 'renewed-site-'));
+    await cp(folder, renewed, { recursive: true });
+    await change(renewed);
+    await addServiceWorker(renewed);
+    folder = renewed;
+  };
   return {
     url: `http://${host}:${(server.address() as AddressInfo).port}${under}`,
     files: async () => {
@@ -71,12 +80,12 @@ export async function deploySite(under: string, host = NON_LOCAL_HOST): Promise<
         .filter((path) => !path.startsWith('.vite') && path !== 'serviceWorker.js')
         .map((path) => (path === 'index.html' ? '' : path));
     },
-    deployNewVersion: async () => {
-      renewed = await mkdtemp(join(tmpdir(), 'renewed-site-'));
-      await cp(folder, renewed, { recursive: true });
-      await renameAssets(renewed);
-      await addServiceWorker(renewed);
-      folder = renewed;
+    deployNewVersion: () => deployCopy(renameAssets),
+    allowCachingOnLoopback: async () => {
+      await deployCopy(async (site) => {
+        for (const name of await readdir(join(site, 'assets'))) await disableLoopbackCheck(join(site, 'assets', name));
+      });
+      await disableLoopbackCheck(join(folder, 'serviceWorker.js'));
     },
     overrideFile: (path, text) => overrides.set(path, text),
     close: async () => {
@@ -85,6 +94,12 @@ export async function deploySite(under: string, host = NON_LOCAL_HOST): Promise<
       if (renewed !== null) await rm(renewed, { recursive: true });
     },
   };
+}
+
+/** Changes the regular expression of `isLoopbackHost` in a built script, so that it doesn't match 127.0.0.1. */
+async function disableLoopbackCheck(file: string): Promise<void> {
+  const text = await readFile(file, 'utf8');
+  if (text.includes('/^(127(')) await writeFile(file, text.replace('/^(127(', '/^(999('));
 }
 
 async function renameAssets(site: string): Promise<void> {

@@ -3,6 +3,8 @@
 // main script (tools/chunks.mjs).
 
 import './trustedTypes.ts';
+// oxlint-disable-next-line import/default -- Vite generates this export
+import engineUrl from '../../../engineWorker.ts?worker&url';
 
 /**
  * Returns whether this browser supports module workers. One that doesn't would run the module as a classic script and fail with
@@ -60,7 +62,10 @@ function prestartThread(): EngineThread | null {
 }
 
 function startThread(): EngineThread {
-  const worker = new Worker(new URL('../../../engineWorker.ts', import.meta.url), { type: 'module', name: 'network' });
+  // If two embeds start workers from one URL at once, WebKit lets the second bypass the service worker.
+  // A unique query prevents that, and the offline cache ignores it.
+  const query = import.meta.env.PROD && navigator.serviceWorker?.controller ? `?${crypto.randomUUID()}` : '';
+  const worker = new Worker(engineUrl + query, { type: 'module', name: 'network' });
   const death = new Promise<string>((resolve) => {
     worker.onerror = (event) => {
       // The error is reported through `death`, so don't let it surface as an uncaught error of the page too.
