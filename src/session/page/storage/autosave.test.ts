@@ -136,6 +136,27 @@ it('reopening a closed page restores its branches, cursor, selection, speed and 
   expect(browser.rows.size).toBe(1);
 });
 
+it('saves the time of a seek that the second cluster of a comparison is slow to follow', async () => {
+  const { bench, page, close } = browser.tab();
+  await page.newRun(threeNodeSetup);
+  await act(page);
+  await page.playTo(500);
+  await page.compare({ options: { preVote: true } });
+  page.seekTime(0);
+  await pass(1000);
+  const second = assertDefined(bench.others[0], 'the second engine');
+  second.busy = true;
+  page.seekTime(444);
+  await pass(1000);
+  second.busy = false;
+  second.send(assertDefined(second.calls.at(-1), 'the unanswered call'));
+  await pass(1000);
+  close();
+  const again = browser.tab();
+  await again.keeping.openLast(browser.last ?? '');
+  expect(again.page.clock.now()).toBe(444);
+});
+
 it('closing the page during playback saves the time that has passed since the last event', async () => {
   const { bench, page, close } = browser.tab();
   await page.newRun(threeNodeSetup);

@@ -89,6 +89,8 @@ export class Autosaver {
     page.first.store.subscribe(() => this.#scheduleSave());
     page.store.subscribe((now, before) => {
       if (now.playing !== before.playing || now.speed !== before.speed || now.second !== before.second) this.#scheduleSave();
+      // In a comparison, the clock moves only once the second cluster has followed, which may be after the save.
+      else if (now.second !== null && now.pending < before.pending) this.#scheduleSave();
     });
     dependencies.onHide(() => {
       if (this.#row === null) this.#useFallbackRow();
