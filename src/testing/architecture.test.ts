@@ -21,6 +21,7 @@ const planted: Partial<Record<ArchitectureViolation['rule'], readonly Planted[]>
     ['an inline type import', 'src/raft/log.ts', `let run: import('../trace/run.ts').Run;`],
     ['a dynamic import', 'src/base/a.ts', `await import('../raft/log.ts');`],
     ['a re-export', 'src/base/a.ts', `export { log } from '../raft/log.ts'; export const a = 1;`],
+    ['a worker by imported address', 'src/simulation/a.ts', `import at from '../hosts/worker/node.ts?worker&url';`],
     ['a worker by address', 'src/simulation/a.ts', `const at = new URL('../hosts/worker/node.ts', import.meta.url);`],
     ['a test, which obeys the rank of its folder', 'src/raft/log.test.ts', `import '../simulation/run.ts';`],
     ['the screen from the command line', 'src/cli/main.ts', `import '../ui/app/App.tsx';`],
@@ -150,6 +151,7 @@ describe('the import boundary between the page and its workers (rule "wall")', (
     const lawful = [
       `import type { Engine } from '../engine/engine.ts';`,
       `void import('../engine/keptText.ts');`,
+      `import url from '../engine/engineWorker.ts?worker&url';`,
       `export const at = new URL('../engine/engineWorker.ts', import.meta.url);`,
       `import { ruleDescriptions } from '../../raft/ruleDescriptions.ts';`,
     ];

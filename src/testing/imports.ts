@@ -57,7 +57,9 @@ export function parseImportsAndGlobals(path: string, text: string, words: Readon
   const lineOf = (node: ts.Node): number => file.getLineAndCharacterOfPosition(node.getStart(file)).line + 1;
   const addEdge = (kind: ImportKind, specifier: ts.Node | undefined): void => {
     if (specifier !== undefined && ts.isStringLiteralLike(specifier)) {
-      edges.push({ kind, specifier: specifier.text, line: lineOf(specifier) });
+      // With this query, Vite imports only the URL of a worker's script.
+      const target = specifier.text.replace(/\?worker&url$/, '');
+      edges.push({ kind: target === specifier.text ? kind : 'url', specifier: target, line: lineOf(specifier) });
     }
   };
 
