@@ -374,6 +374,9 @@ test.describe('with a service worker', { tag: '@full' }, () => {
     await playground.cluster.write('x', 'apple');
     await playground.cluster.agreement();
     await playground.expectDicts(['S1', 'S2', 'S3', 'S4', 'S5'], 'x', 'apple');
+    await page.keyboard.press('?');
+    await page.keyboard.press('?');
+    await expect(page.getByText('so it also works offline')).toBeVisible();
 
     await page.setViewportSize({ width: 900, height: 1600 });
     await page.goto(`${site.url}embed`);

@@ -22,7 +22,7 @@ self.addEventListener('install', (event) => event.waitUntil(shouldUnregister ? s
 self.addEventListener('activate', (event) => event.waitUntil(shouldUnregister ? self.registration.unregister() : self.clients.claim()));
 self.addEventListener('message', (event) => {
   if (event.data === SKIP_WAITING_MESSAGE) event.waitUntil(self.skipWaiting());
-  if (event.data === REFILL_CACHE_MESSAGE) event.waitUntil(refillCache(event.ports[0]));
+  if (event.data === REFILL_CACHE_MESSAGE) event.waitUntil(refillCache(event));
 });
 self.addEventListener('fetch', (event) => {
   const { request } = event;
@@ -32,12 +32,12 @@ self.addEventListener('fetch', (event) => {
   if (path === '') event.waitUntil(siteCache.deleteOtherVersions(areOtherVersionsNeeded));
 });
 
-async function refillCache(replyPort: MessagePort | undefined): Promise<void> {
+async function refillCache({ source }: ExtendableMessageEvent): Promise<void> {
   const isComplete = await siteCache.precache().then(
     () => true,
     () => false,
   );
-  replyPort?.postMessage(isComplete);
+  source?.postMessage(isComplete);
 }
 
 /**

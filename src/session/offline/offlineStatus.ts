@@ -31,6 +31,8 @@ export async function registerServiceWorker(): Promise<void> {
     const { installing } = registration;
     if (installing !== null) installing.onstatechange = updateStatus;
   };
+  const checkCache = (): void => serviceWorker.controller?.postMessage(REFILL_CACHE_MESSAGE);
+  serviceWorker.onmessage = ({ data }) => offlineStatusStore.setState({ worksOffline: data === true });
   registration.onupdatefound = watchInstallation;
   serviceWorker.addEventListener('controllerchange', updateStatus);
   serviceWorker.addEventListener('controllerchange', checkCache);
@@ -42,16 +44,6 @@ export async function registerServiceWorker(): Promise<void> {
   watchInstallation();
   updateStatus();
   checkCache();
-}
-
-/** Has the service worker refill its cache, and records whether that succeeded. */
-function checkCache(): void {
-  const { port1, port2 } = new MessageChannel();
-  port1.onmessage = ({ data }) => {
-    offlineStatusStore.setState({ worksOffline: data === true });
-    port1.close();
-  };
-  navigator.serviceWorker.controller?.postMessage(REFILL_CACHE_MESSAGE, [port2]);
 }
 
 /**

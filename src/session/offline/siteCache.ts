@@ -100,6 +100,6 @@ export const SKIP_WAITING_MESSAGE = 'take over';
 
 /**
  * The message by which a page asks its service worker to refill the cache, which any other site on the same origin can delete.
- * The reply on the enclosed port is true if the cache is then complete.
+ * The reply is true if the cache is then complete.
  */
 export const REFILL_CACHE_MESSAGE = 'refill cache';
