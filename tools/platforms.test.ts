@@ -37,7 +37,7 @@ it('a module goes into the same chunk whichever separator its path has', () => {
     frame: 'ui/app/frame/SidePanel.tsx',
     picture: 'ui/features/timeline/Timeline.tsx',
     panels: 'ui/features/feed/EventFeed.tsx',
-    node: 'hosts/worker/nodeProcess.ts',
+    nodeWorker: 'hosts/worker/nodeWorker.ts',
   };
   for (const separator of ['/', '\\'])
     expect(Object.values(chunks).map((path) => chunkOf(`C:/raft/src/${path}`.replaceAll('/', separator)))).toEqual(Object.keys(chunks));
