@@ -72,7 +72,8 @@ function commandsFor(emit) {
       const visit = visitOf(userContext);
       for (const view of visit.views.values()) if (view.parent === null) view.leave();
       visits.delete(userContext);
-      await visit.call('DELETE', '');
+      // The driver crashes if a session ends during another command.
+      await visit.inTurn(() => visit.call('DELETE', ''));
       return {};
     },
     'browser.setDownloadBehavior': nothing,
