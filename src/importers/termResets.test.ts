@@ -116,6 +116,12 @@ describe('incomplete logs', () => {
     expect([violatedIn(trace), trace.why.flatMap(({ twoLeaders }) => twoLeaders)]).toEqual([[], []]);
   });
 
+  it('keep the leaders from both sides of a hidden restore in order', () => {
+    const changes = importNamedTexts(grep('restoredAlone', /^raft/)).why[0]?.changes ?? [];
+    expect(changes.map(({ term }) => term)).toEqual([3, 2, 3]);
+    expect(changes.at(-1)?.withoutLeaderMs?.[1]).toBeLessThanOrEqual(3000);
+  });
+
   it.each([
     ['a member kept its data throughout', grep('termWonTwice', /^raft/)],
     ['that shows without the wiped member’s log', grep('termWonTwice', /became/).toSpliced(1, 1)],

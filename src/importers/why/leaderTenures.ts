@@ -148,7 +148,7 @@ class TenureBuilder {
 
   /** Starts afresh with the order of tenures if this line shows that terms are being used again. */
   #detectRecreation(leader: string, term: number, item: LossEvidenceLine): void {
-    if (this.#repeatsOwnTerm(leader, term, item) || this.#winsForgottenTerm(leader, term, item)) {
+    if (this.#repeatsOwnTerm(leader, term, item) || this.#winsForgottenTerm(leader, term, item) || this.#winsUsedTerm(leader, term, item)) {
       this.#lastShownBy.clear();
       this.#sinceRecreation.clear();
     }
@@ -173,6 +173,13 @@ class TenureBuilder {
     const last = this.all.at(-1);
     if (item.kind !== 'won' || last === undefined || last.leader === leader || term > (last.term ?? 0)) return false;
     return termResetsBetween(this.#evidence, last.proof, item).length > 0;
+  }
+
+  /** A wrong clock can't explain a second winner of an earlier term, but a restore that the logs don't show can. */
+  #winsUsedTerm(leader: string, term: number, item: LossEvidenceLine): boolean {
+    if (item.kind !== 'won' || term >= (this.all.at(-1)?.term ?? 0)) return false;
+    const first = this.all.findLast((tenure) => tenure.term === term);
+    return first !== undefined && first.leader !== leader && this.#evidence.parts.restores.maySeparateLines([first.proof, item]);
   }
 
   #onLeaderShown(leader: string, term: number | undefined, item: LossEvidenceLine): void {
