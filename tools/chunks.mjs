@@ -199,6 +199,7 @@ export function workerEntriesPlugin() {
         return marked + imports;
       },
     },
+    // File names exist only after chunking, so `transform` leaves a placeholder for each nested worker's URL.
     renderChunk(code, _chunk, _options, { chunks }) {
       return code.replaceAll(/NESTED_WORKER_(\d+)/g, (_all, index) => {
         const path = nested[Number(index)];

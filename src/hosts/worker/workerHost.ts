@@ -149,6 +149,7 @@ export class WorkerHost implements NodeHost {
   }
 
   #spawn(id: NodeId): WorkerProcess {
+    // nodeWorker.ts answers requests only in a worker whose name begins with "node ".
     const worker = this.#options.start(`node ${id}`);
     const { port1: port, port2 } = new MessageChannel();
     const process: WorkerProcess = {
