@@ -181,6 +181,22 @@ export const registerCodeScript = (code) => scriptInRealm(`done(realm.learn(give
 /** A script that returns the element for a handle or frame name, which is its second argument. */
 export const findElementScript = scriptInRealm('done(realm.held(given) ?? realm.frame(given))');
 
+/**
+ * A script that starts repainting one corner of the page if its argument is true, and otherwise stops. The driver takes a
+ * screenshot only after the next paint, which never comes on a still page.
+ */
+export const repaintScript = `
+  const [isOn, done] = arguments;
+  document.getElementById('__repaint')?.remove();
+  if (isOn) {
+    const dot = document.documentElement.appendChild(document.createElement('div'));
+    dot.id = '__repaint';
+    dot.style.cssText = 'position: fixed; left: 0; top: 0; width: 2px; height: 2px; z-index: 2147483647';
+    dot.animate({ backgroundColor: ['#0000', '#0001'] }, { duration: 200, iterations: Infinity });
+  }
+  done(null);
+`;
+
 /** @param {string} statement */
 function scriptInRealm(statement) {
   return `

@@ -4,7 +4,7 @@
 import { existsSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { startBidiServer, insertTextScript } from './bidiServer.mjs';
-import { toExpression } from './realm.mjs';
+import { repaintScript, toExpression } from './realm.mjs';
 import { uniqueId, UserContext } from './views.mjs';
 import { startDriver } from './webDriver.mjs';
 
@@ -109,7 +109,10 @@ function commandsFor(emit) {
       const { window, visit } = viewOf(params);
       return visit.inTurn(async () => {
         await window.focus();
-        return { data: await visit.call('GET', '/screenshot') };
+        await visit.script(repaintScript, true);
+        const data = await visit.call('GET', '/screenshot');
+        await visit.script(repaintScript, false);
+        return { data };
       });
     },
     'browsingContext.locateNodes': async ({ context, locator }) => {
