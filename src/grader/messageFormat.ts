@@ -6,7 +6,7 @@ import { nonStandardMessageFields } from '../userCode/userMessages.ts';
 import { type ProgramUnderTest, TestEndedSignal } from './testRun.ts';
 import { voterCases } from './specTests/electionCases.ts';
 import { snapshotCases } from './specTests/snapshotCases.ts';
-import { logRepairCases } from './specTests/replicationCases.ts';
+import { logRepairCases } from './specTests/logRepairCases.ts';
 import { SpecTestCluster } from './specTests/specCluster.ts';
 import type { MessageFormatDifference, TestFailureDetail } from './testVerdict.ts';
 
