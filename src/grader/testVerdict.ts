@@ -117,6 +117,7 @@ export type TestSkipReason =
   | 'sendsNoRefusal'
   | 'nothingToDelay'
   | 'needsOwnEntries'
+  | 'needsBuiltInLeader'
   | 'opaqueMessages'
   | 'ownTimers';
 

@@ -15,7 +15,7 @@ import type { UserLogEntry } from '../../userCode/userEntries.ts';
 import { type ProgramUnderTest, TestEndedSignal } from '../testRun.ts';
 import { markSkippedAsIncompatible } from '../messageFormat.ts';
 import { type CoursePart, courseParts, type SpecTestId, coursePartSpecTests, coursePartOfTest } from '../testList.ts';
-import type { MessageFormatDifference, TestFailureDetail, TestVerdict } from '../testVerdict.ts';
+import type { MessageFormatDifference, TestFailureDetail, TestSkipReason, TestVerdict } from '../testVerdict.ts';
 import { candidateCases, voterCases } from './electionCases.ts';
 import { earlierTermCases } from './earlierTermCases.ts';
 import { snapshotCases } from './snapshotCases.ts';
@@ -147,20 +147,38 @@ export function passesSpecCase(test: SpecTestId, scene: number, subject: Program
   return played !== undefined && passes(played, subject);
 }
 
-/** Returns whether the code works as the follower of a built-in leader. */
-function followsBuiltInLeader(amongOurs: ProgramUnderTest): boolean {
-  return [...specCasesByTest.appliesInOrder.slice(0, 1), ...specCasesByTest.deletesConflicts].every((scene) => passes(scene, amongOurs));
+/** Returns whether a case ran to its end with all of its own assertions met, even if an invariant was violated. */
+function isCompleted(played: CaseResult | null): boolean {
+  return played === null || played.is === 'remark' || (played.is === 'broken' && played.unfit === undefined);
 }
 
-function classifyCase(scene: SpecTestCase, { subject, amongOurs }: SpecTestContext): CaseResult | null {
+function skipCase(subject: ProgramUnderTest, reason: TestSkipReason): CaseResult | null {
+  return runCase({ setup: {}, play: (c) => c.skipTest(TESTED_NODE, reason) }, subject);
+}
+
+/** The cases that show whether the code understands a built-in leader's entries and leaderCommit. */
+const followerCases = specCasesByTest.appliesInOrder.slice(0, 1);
+
+/**
+ * Runs an `amongOurs` case for code that is graded on all nodes. Neither a pass nor a failure counts unless the code can follow
+ * a built-in leader. The case is then skipped, if none of its substitutes completes.
+ */
+function classifyWithBuiltInLeader(scene: SpecTestCase, { subject, amongOurs }: SpecTestContext): CaseResult | null {
+  const mixed = amongOurs();
+  const played = runCase(scene, mixed);
+  if (isCompleted(played) && followerCases.every((each) => isCompleted(runCase(each, mixed)))) return null;
+  const isWrong = played?.is === 'failed' && played.finding.mismatch.kind !== 'stopped';
+  if (isWrong && [...followerCases, ...specCasesByTest.deletesConflicts].every((each) => passes(each, mixed))) return played;
+  return scene.substitutes?.some((each) => isCompleted(runCase(each, subject))) === true ? null : skipCase(subject, 'needsBuiltInLeader');
+}
+
+function classifyCase(scene: SpecTestCase, context: SpecTestContext): CaseResult | null {
+  const { subject, amongOurs } = context;
   const isAlone = subject.code === undefined || subject.code.nodes !== undefined;
   // Built-in nodes can't read opaque messages.
   const isOpaque = subject.traits?.opaqueMessages === true;
-  if (scene.is === 'amongOurs' && isOpaque) return runCase({ setup: {}, play: (c) => c.skipTest(TESTED_NODE, 'opaqueMessages') }, subject);
-  if (scene.is === 'amongOurs' && !isAlone) {
-    const played = runCase(scene, amongOurs());
-    return played?.is === 'failed' && played.finding.mismatch.kind !== 'stopped' && followsBuiltInLeader(amongOurs()) ? played : null;
-  }
+  if (scene.is === 'amongOurs' && isOpaque) return skipCase(subject, 'opaqueMessages');
+  if (scene.is === 'amongOurs' && !isAlone) return classifyWithBuiltInLeader(scene, context);
   const played = runCase(scene, subject);
   if (scene.is === 'remark' && played?.is === 'failed' && played.finding.harm === 'differs') return { ...played, is: 'remark' };
   if (played === null || isAlone || isOpaque) return played;

@@ -12,7 +12,14 @@ import { asOpaqueMessage } from '../../trace/opaqueMessage.ts';
 import { valueAppendedByEntry, type ProgramUnderTest, type GraderTestRun, TEST_APPEND_KEY, TestEndedSignal } from '../testRun.ts';
 import type { TestFailureSeverity, TestFailureDetail, TestExpectationMismatch, TestSkipReason } from '../testVerdict.ts';
 import { SpecTestNetwork } from './specNetwork.ts';
-import { commandsForLogTerms, buildSpecRunSetup, withShorterTimers, TESTED_NODE, type SpecClusterOptions } from './specSetup.ts';
+import {
+  commandsForLogTerms,
+  buildSpecRunSetup,
+  withShorterTimers,
+  TESTED_NODE,
+  type SpecClusterOptions,
+  type SpecTestSetup,
+} from './specSetup.ts';
 import { type SpecTestNodeState, SpecTestStateHistory } from './stateHistory.ts';
 import { isSameJson } from '../../base/sameJson.ts';
 
@@ -34,7 +41,7 @@ export class SpecTestCluster extends SpecTestNetwork {
   /** The number of extra commands that a snapshot test commits, for code that doesn't compact or send a short log. */
   readonly padding: number;
   readonly #testsAllNodes: boolean;
-  readonly #createAnother: () => SpecTestCluster;
+  readonly #createAnother: (setup?: SpecTestSetup) => SpecTestCluster;
   readonly #history = new SpecTestStateHistory();
   /** The last event before the behaviour under test. Only later state changes are blamed for a mismatch. */
   #setupEnd: EventId = 0;
@@ -56,7 +63,7 @@ export class SpecTestCluster extends SpecTestNetwork {
   constructor({ setup, is }: SpecClusterOptions, subject: ProgramUnderTest, padding = 0) {
     super(buildSpecRunSetup(setup, padding), subject, MAX_EVENTS);
     this.padding = padding;
-    this.#createAnother = () => new SpecTestCluster({ setup }, subject, padding);
+    this.#createAnother = (other = setup) => new SpecTestCluster({ setup: other }, subject, padding);
     this.#termsSet = setup.terms === undefined ? 0 : 1;
     this.#testsAllNodes = is === 'whole' && subject.code?.nodes === undefined;
   }
@@ -111,10 +118,10 @@ export class SpecTestCluster extends SpecTestNetwork {
 
   /**
    * Plays a script from the start on a separate cluster. Runs are deterministic, so this shows what the same steps will do here,
-   * including the ids of their messages. Returns null if the script ends the test.
+   * including the ids of their messages, unless `setup` replaces the initial state. Returns null if the script ends the test.
    */
-  dryRun<T>(play: (cluster: SpecTestCluster) => T): T | null {
-    const cluster = this.#createAnother();
+  dryRun<T>(play: (cluster: SpecTestCluster) => T, setup?: SpecTestSetup): T | null {
+    const cluster = this.#createAnother(setup);
     try {
       cluster.boot();
       return play(cluster);

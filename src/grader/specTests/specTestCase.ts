@@ -20,6 +20,8 @@ import type { SpecTestCluster } from './specCluster.ts';
  */
 export interface SpecTestCase extends SpecClusterOptions {
   readonly play: (cluster: SpecTestCluster) => void;
+  /** For an `amongOurs` case that can't be judged: cases that pass only if the code's own leader creates the same situation. */
+  readonly substitutes?: readonly SpecTestCase[];
 }
 
 export function defineSpecTestCase(setup: SpecTestSetup, play: SpecTestCase['play'], is?: SpecTestCase['is']): SpecTestCase {

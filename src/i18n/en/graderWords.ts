@@ -75,6 +75,7 @@ const skipReasons: Readonly<Record<TestSkipReason, string>> = {
   holdsCommands: 'delays a command until its messages get replies, and this test needs it in the log before that',
   postponesSnapshots: 'doesn’t store the snapshot when this test offers it',
   needsOwnEntries: 'needs its own fields in log entries, and this test starts with entries that have only a term and a command',
+  needsBuiltInLeader: 'can’t be checked with a built-in leader, and this test needs one to send a request that ends before an old entry',
   opaqueMessages: 'sends opaque messages, and this test has to read messages or exchange them with built-in nodes',
   ownTimers: 'runs its own timers, and this test has to read the election timer',
   sendsNoRefusal: 'doesn’t send the refusal that this test needs',

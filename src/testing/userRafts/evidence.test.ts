@@ -73,8 +73,65 @@ describe('a follower that acknowledges its whole log', () => {
     expect(resultOf('confirmsOnlyChecked', applySourceReplacements(correct, mistake), 'with opaque messages')).toBe('failed committed');
   });
 
+  test.each(sampleForTestTier([500, Infinity], 1))('fails if the leader appends a no-op and sends up to %d entries', (limit) => {
+    const correct = editBuiltInRaft(noOp, batchSizeLimitEdit(limit));
+    expect(resultOf('confirmsOnlyChecked', correct, 'on all nodes')).toBe('passed');
+    expect(resultOf('confirmsOnlyChecked', applySourceReplacements(correct, mistake), 'on all nodes')).toBe('failed committed');
+  });
+
+  test('doesn’t pass by using a field that a built-in leader ignores', () => {
+    const replying = (index: string): string =>
+      editBuiltInRaft(
+        noOp,
+        [mistake[0], `success: true, upTo: ${index} }`],
+        ['success, matchIndex }) {', 'success, upTo: matchIndex }) {'],
+      );
+    expect(resultOf('confirmsOnlyChecked', replying('matchIndex'), 'on all nodes')).toBe('passed');
+    expect(resultOf('confirmsOnlyChecked', replying('node.log.length - 1'), 'on all nodes')).toBe('skipped needsBuiltInLeader');
+  });
+
   test('is skipped if its messages are opaque and the leader is never misled', () => {
     expect(resultOf('confirmsOnlyChecked', editBuiltInRaft(noOp, mistake), 'with opaque messages')).toBe('skipped opaqueMessages');
+  });
+});
+
+describe('a follower that commits up to its own last entry', () => {
+  const mistake: SourceReplacement = ['(leaderCommit, matchIndex)', '(leaderCommit, node.log.length - 1)'];
+  const renamed = editBuiltInRaft(['leaderCommit: node', 'committed: node'], ['leaderCommit } =', 'committed: leaderCommit = 0 } =']);
+
+  test('is skipped if it can’t follow a built-in leader, and its own sends all entries at once', () => {
+    expect(resultOf('commitsOnlyChecked', applySourceReplacements(renamed, mistake), 'on all nodes')).toBe('skipped needsBuiltInLeader');
+  });
+
+  test('fails if it can’t follow a built-in leader, and its own sends batches', () => {
+    const correct = applySourceReplacements(renamed, batchSizeLimitEdit(100));
+    expect(resultOf('commitsOnlyChecked', correct, 'on all nodes')).toBe('passed');
+    expect(resultOf('commitsOnlyChecked', applySourceReplacements(correct, mistake), 'on all nodes')).toBe('failed committed');
+  });
+});
+
+describe.each(sampleForTestTier<Mode>(['on all nodes', 'with opaque messages'], 1))('lateRefusalDoesNoHarm %s', (mode) => {
+  const startsAt = (index: string): SourceReplacement => ['node.nextIndex[peer] = node.log.length', `node.nextIndex[peer] = ${index}`];
+  const pingsFirst: SourceReplacement[] = [
+    insertAfterEdit(
+      'onHeartbeatTimeout(node) {\n',
+      `  const ping = { type: 'AppendEntries', term: node.currentTerm, prevLogIndex: 0, prevLogTerm: 0, entries: [], leaderCommit: 0 };
+  for (const peer of node.peers) node.send(peer, ping);\n`,
+    ),
+    insertBeforeEdit('  if (success) {', '  if (matchIndex === 0) return;\n'),
+  ];
+
+  test.each([
+    ['the first reply is no refusal', pingsFirst],
+    ['a new leader starts after its commitIndex', [startsAt('node.commitIndex + 1')]],
+  ])('tells right from wrong if %s', (_, edits) => {
+    expect(resultOf('lateRefusalDoesNoHarm', editBuiltInRaft(...edits), mode)).toBe('passed');
+    const wrong = editBuiltInRaft(...edits, nextIndexBacktrackEdit('node.nextIndex[from] - 1'));
+    expect(resultOf('lateRefusalDoesNoHarm', wrong, mode)).toBe('failed stopped');
+  });
+
+  test('is skipped if the leader is never refused', () => {
+    expect(resultOf('lateRefusalDoesNoHarm', editBuiltInRaft(startsAt('1')), mode)).toBe('skipped sendsNoRefusal');
   });
 });
 

@@ -114,6 +114,7 @@ export const replicationTestWords: SpecTestWordsOfParts<'copy' | 'repair' | 'for
     'S2 leads. S1’s reply to x arrives after S2 has appended y.',
     'S2 leads. A duplicate of S1’s reply to x arrives after S2 has appended y.',
     'S1 repairs S2’s long log, which has an old entry where S1 has x.',
+    'S1 runs the built-in Raft, without a no-op. S2 acknowledges a heartbeat, and has an old entry where S1 now puts x.',
   ],
   commitsOnlyChecked: [
     'A follower commits only entries that the message has checked.',
@@ -121,6 +122,7 @@ export const replicationTestWords: SpecTestWordsOfParts<'copy' | 'repair' | 'for
     'S1 has committed x. S2’s log ends with entries from an old leader.',
     'S1 has committed x. S2’s log ends with entries from an old leader.',
     'S1 runs the built-in Raft, and sends a high leaderCommit without entries, as Figure 2 allows. S2’s log ends with entries from an old leader.',
+    'S1 has committed x. S2’s long log ends with entries from an old leader.',
   ],
   lateAnswerTakesNothingBack: [
     'A late reply doesn’t lower matchIndex.',
