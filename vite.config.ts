@@ -4,6 +4,7 @@ import react from '@vitejs/plugin-react';
 import { configDefaults, defineConfig } from 'vitest/config';
 import packageFile from './package.json' with { type: 'json' };
 import { chunksPlugin } from './tools/chunks.mjs';
+import { containerQueriesInRem } from './tools/containerQueries.mjs';
 import { contentPolicyPlugin } from './tools/contentPolicy.mjs';
 import {
   embedExamplePlugin,
@@ -32,8 +33,11 @@ export default defineConfig({
     offlinePlugin(),
     plainExportsPlugin(),
   ],
-  // A class name plus a hash of its file is unique. The default name would add the line number as well.
-  css: { modules: { generateScopedName: (name, _file, css) => `${name}_${createHash('md5').update(css).digest('hex').slice(0, 5)}` } },
+  css: {
+    // A class name plus a hash of its file is unique. The default name would add the line number as well.
+    modules: { generateScopedName: (name, _file, css) => `${name}_${createHash('md5').update(css).digest('hex').slice(0, 5)}` },
+    postcss: { plugins: [containerQueriesInRem] },
+  },
   // Nested module workers: the engine worker starts one worker per node.
   worker: { format: 'es', rolldownOptions: { checks: { bundlerTimings: false } } },
   build: {

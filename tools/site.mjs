@@ -21,6 +21,7 @@ const siteSources = [
   'docs/teach/quiz.md',
   'docs/teach/quiz-answers.md',
   'tools/chunks.mjs',
+  'tools/containerQueries.mjs',
   'tools/contentPolicy.mjs',
   'tools/plainExports.mjs',
   'tools/sandbox.mjs',

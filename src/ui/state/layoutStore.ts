@@ -7,6 +7,7 @@ import { createStore } from 'zustand/vanilla';
 import { createLocalStorageItem, hasStoredData } from '../../session/page/storage/deviceStorage.ts';
 import { screenStore } from './mode.ts';
 import { asRecord, PersistentStore } from './persistentStore.ts';
+import { polyfillZoom } from './zoomPolyfill.ts';
 
 // Larger text scales the whole page, so a "page px" can be larger than a window px. Breakpoints apply to page px: a 1280 px
 // window at 125 % is 1024 page px wide and gets the laptop layout.
@@ -153,6 +154,7 @@ export function watchWindowSize(): () => void {
   const show = (): void => {
     const { style } = document.documentElement;
     const { scale } = layoutStore.getState();
+    if (scale !== 1) polyfillZoom();
     style.setProperty('--scale', String(scale));
     // WebKit doesn't zoom viewport units, and other browsers do. An empty value restores those of base.css.
     style.setProperty('--vw', scale === 1 ? '' : `${innerWidth / scale / 100}px`);
