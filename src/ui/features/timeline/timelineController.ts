@@ -31,6 +31,7 @@ import {
   clampTimelineViewport,
   viewportForAxisRange,
   followPlayhead,
+  resizeTimelineViewport,
   initialTimelineViewport,
   panToCursor,
   panCursorIntoView,
@@ -115,10 +116,9 @@ export class TimelineController {
     const { canvas, picture } = this.#el;
     timelineStore.setState({ picture: { element: picture, layout } });
     resizeCanvas(canvas, layout);
-    // Keep the right edge fixed, because that is where new events appear.
     if (this.#view !== null && !this.#fitRequestedRange()) {
       if (this.#userScale || this.#cluster.store.getState().story === null)
-        this.#setView(createTimelineZoomTransform(this.#view.k, this.#view.x + layout.right - before.right));
+        this.#setView(resizeTimelineViewport(this.#view, before, layout, this.#cursor()));
       else
         this.#setView(
           initialTimelineViewport(

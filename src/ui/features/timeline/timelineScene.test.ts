@@ -8,6 +8,7 @@ import {
   followPlayhead,
   initialTimelineViewport,
   panCursorIntoView,
+  resizeTimelineViewport,
   timelineZoomLimits,
   defaultTimelineScale,
   createTimelineZoomTransform,
@@ -92,6 +93,24 @@ describe('following the playhead', () => {
     expect(panCursorIntoView(view, layout, 9000).applyX(9000)).toBeLessThan(layout.right);
     expect(panCursorIntoView(initialTimelineViewport(1, layout, 0, 9000), layout, 10).applyX(10)).toBeGreaterThan(layout.left);
     expect(panCursorIntoView(view, layout, 100)).toBe(view);
+  });
+});
+
+describe('resizing', () => {
+  const narrow = layoutLanes(800, 185, 5);
+  const view = initialTimelineViewport(1, layout, 0, 0);
+
+  it('keeps the start and the playhead in view while both fit', () => {
+    expect(resizeTimelineViewport(view, layout, narrow, 300)).toEqual(view);
+  });
+
+  it('scrolls to keep the playhead in view', () => {
+    expect(resizeTimelineViewport(view, layout, narrow, 1000)).toEqual(initialTimelineViewport(1, narrow, 0, 1000));
+  });
+
+  it('keeps the right edge fixed if the timeline grows or the playhead is elsewhere', () => {
+    expect(resizeTimelineViewport(view, narrow, layout, 300).invertX(layout.right)).toBe(view.invertX(narrow.right));
+    expect(resizeTimelineViewport(view, layout, narrow, 9000).invertX(narrow.right)).toBe(view.invertX(layout.right));
   });
 });
 

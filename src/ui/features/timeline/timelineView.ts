@@ -72,6 +72,22 @@ export function followPlayhead(view: TimelineZoomTransform, layout: LaneLayout, 
   return px > maxX || px < layout.left ? panToCursor(view, layout, cursor) : view;
 }
 
+/**
+ * Adapts a view to a new width. The right edge stays fixed, because that is where new events appear. But a timeline that gets narrower
+ * first gives up the space beyond a visible playhead.
+ */
+export function resizeTimelineViewport(
+  view: TimelineZoomTransform,
+  before: LaneLayout,
+  layout: LaneLayout,
+  cursor: number,
+): TimelineZoomTransform {
+  const growth = layout.right - before.right;
+  const px = view.applyX(cursor);
+  if (growth < 0 && px >= before.left && px <= before.right) return followPlayhead(view, layout, cursor);
+  return createTimelineZoomTransform(view.k, view.x + growth);
+}
+
 /** Pans the timeline if the playback position has jumped out of sight, leaving some space beyond it in the direction of the jump. */
 export function panCursorIntoView(view: TimelineZoomTransform, layout: LaneLayout, cursor: number): TimelineZoomTransform {
   const px = view.applyX(cursor);
