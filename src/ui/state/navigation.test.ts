@@ -33,6 +33,14 @@ it('a navigation opens its run after the download, and the page is busy until th
   expect(navigationStore.getState().current).toBeNull();
 });
 
+it('a navigation dismisses earlier errors that offer no action, and keeps its own', async () => {
+  page.notify('bad', 'bad link');
+  page.notify('bad', 'not saved', { label: 'Share', run: () => undefined });
+  page.notify('info', 'hint');
+  await navigateAfter(page, Promise.resolve(), () => page.notify('bad', 'bad file'));
+  expect(page.store.getState().notices.map(({ message }) => message)).toEqual(['not saved', 'hint', 'bad file']);
+});
+
 it.each([
   ['cancels it', cancelNavigation],
   ['closes the overlay page', () => showOverlayPage(null)],

@@ -38,6 +38,8 @@ export function navigateAfter<T, R>(
   download: Promise<T>,
   open: (loaded: T, isCurrent: () => boolean) => R | Promise<R>,
 ): Promise<R | false> {
+  // An error about an earlier link or file would seem to be about this one. An error with a button still needs an answer.
+  for (const { id, tone, action } of page.store.getState().notices) if (tone === 'bad' && action === null) page.dismissNotice(id);
   return track(page, { phase: 'download' }, async (isCurrent) => {
     await Promise.allSettled([download, waitForHistory(page)]);
     return isCurrent() && navigateNow(page, async (isStillCurrent) => open(await download, isStillCurrent));
