@@ -177,17 +177,22 @@ test('after a new deployment the open page keeps working, and Update loads the n
   expect(await playground.leader()).toBe(leader);
 });
 
-test('a link from a later version points to Update, which keeps the link', { tag: '@full' }, async ({ page, site }) => {
-  const playground = await Playground.open(page);
-  await isKept(playground);
-  await site.deployNewVersion();
-  await page.goto('about:blank');
-  await page.goto('./#v2.r.abcdef');
-  await expect(playground.messages).toContainText('choose Update');
-  await playground.messages.getByRole('button', { name: 'Update' }).click();
-  await expect(page.locator('script[src*="-renewed"]').first()).toBeAttached();
-  await expect(page).toHaveURL(/#v2\.r\.abcdef$/);
-});
+test(
+  'a link from a later version points to Update, which keeps the link, even while saving data',
+  { tag: '@full' },
+  async ({ page, site }) => {
+    const playground = await Playground.open(page);
+    await isKept(playground);
+    await site.deployNewVersion();
+    await page.addInitScript(() => Object.defineProperty(navigator, 'connection', { value: { saveData: true } }));
+    await page.goto('about:blank');
+    await page.goto('./#v2.r.abcdef');
+    await expect(playground.messages).toContainText('choose Update');
+    await playground.messages.getByRole('button', { name: 'Update' }).click();
+    await expect(page.locator('script[src*="-renewed"]').first()).toBeAttached();
+    await expect(page).toHaveURL(/#v2\.r\.abcdef$/);
+  },
+);
 
 test.describe('with service workers blocked', () => {
   test.use({ serviceWorkers: 'block' });

@@ -18,7 +18,8 @@ const IDLE_TIMEOUT_MS = 2000;
 export async function watchForUpdates(page: PageController): Promise<void> {
   if (!('serviceWorker' in navigator)) return;
   if (isLoopbackHost(location.hostname)) return removeOfflineSiteCache();
-  if (savesData()) return;
+  // The browser updates an existing service worker in any case, and only the offer gets an open tab to the new version.
+  if (savesData() && navigator.serviceWorker.controller === null) return;
   // Let the page's own pending work finish first.
   do await whenBrowserIdle(IDLE_TIMEOUT_MS);
   while (page.store.getState().pending > 0);
