@@ -327,20 +327,29 @@ test('the presenter, which zooms the page, fills the window', { tag: '@full' }, 
   await expect.poll(() => page.evaluate(isFrameAtBottom)).toBe(true);
 });
 
-test('with larger text, panels adapt to their width, and menus and cuts follow the pointer', { tag: '@full' }, async ({ page }) => {
-  const playground = await Playground.open(page);
-  await playground.find('Text size', '150 %');
-  await expect.soft(page.getByRole('button', { name: 'Write', exact: true })).toBeInViewport({ ratio: 0.99 });
+test(
+  'with larger text, panels adapt to their width, cuts follow the pointer, and a node’s menu opens',
+  { tag: '@full' },
+  async ({ page }) => {
+    const playground = await Playground.open(page);
+    await playground.find('Text size', '150 %');
+    await expect.soft(page.getByRole('button', { name: 'Write', exact: true })).toBeInViewport({ ratio: 0.99 });
 
-  await playground.slice(['S1', 'S2']);
-  await expect(page.locator('[data-cut=both]')).toHaveCount(6);
-  const pointer = await playground.positionOf('S5');
-  await page.mouse.click(pointer.x, pointer.y, { button: 'right' });
-  // Hit testing uses window px in every browser, unlike bounding boxes.
-  const menuBesidePointer = () =>
-    page.evaluate(({ x, y }) => document.elementFromPoint(x + 20, y + 20)?.closest('[role=menu]')?.ariaLabel, pointer);
-  await expect.poll(menuBesidePointer).toBe('Actions on S5');
-});
+    await playground.slice(['S1', 'S2']);
+    await expect(page.locator('[data-cut=both]')).toHaveCount(6);
+    const pointer = await playground.positionOf('S5');
+    await page.mouse.click(pointer.x, pointer.y, { button: 'right' });
+    // Hit testing uses window px in every browser, unlike bounding boxes.
+    const menuBesidePointer = () =>
+      page.evaluate(({ x, y }) => document.elementFromPoint(x + 20, y + 20)?.closest('[role=menu]')?.ariaLabel, pointer);
+    await expect.poll(menuBesidePointer).toBe('Actions on S5');
+
+    await page.keyboard.press('Escape');
+    await expect(page.getByRole('menu')).toBeHidden();
+    await playground.node('S1').press('Shift+F10');
+    await expect(page.getByRole('menu', { name: 'Actions on S1' })).toBeVisible();
+  },
+);
 
 test('a teacher saves a GIF of the first election, and a video if the browser can encode one', { tag: '@full' }, async ({ page }) => {
   await Playground.openDefault(page);

@@ -35,7 +35,6 @@ import { useClusterState, usePageState } from '../../state/PageProvider.tsx';
 import { useLessonAnnotations } from '../../state/highlights.ts';
 import { useReducedMotion } from '../../state/layoutStore.ts';
 import { useUiState } from '../../state/uiStore.ts';
-import type { Point } from '../../viz/geometry.ts';
 import { type PlacedNode, type StageGeometry, layoutStage } from '../../viz/ring.ts';
 import { messageSpeedOnTrack } from '../../viz/messageTracks.ts';
 import { useStageLabelLayout } from './useStageLabelLayout.ts';
@@ -54,7 +53,6 @@ import {
   elementCenter,
   type CutLineDrag,
   StageGestures,
-  type StagePointerTarget,
   stagePointerTargetOf,
 } from './stageGestures.ts';
 import { UserSentRequestsLayer, LegendLayer, LostMessagesLayer, MessagesLayer, NodesLayer } from './StageLayers.tsx';
@@ -175,7 +173,7 @@ export function Stage({ widthPx, heightPx, inClip = false }: { widthPx: number; 
         data-tool={tool}
         data-motion={gate.open}
         {...handlers}
-        onKeyDown={createKeyHandler(actions.onClick)}
+        onKeyDown={createKeyHandler(actions)}
       >
         <HatchPatterns />
         <NetworkLinks
@@ -290,15 +288,20 @@ const FOCUS_STEPS: Readonly<Record<string, number>> = { ArrowRight: 1, ArrowDown
 
 /**
  * Returns the stage's key handler. The arrow keys move the focus among nodes or among messages, and Enter and Space act as a
- * click. It applies only to elements focused by keyboard, so after a mouse click these keys still control playback.
+ * click. That applies only to elements focused by keyboard, so after a mouse click these keys still control playback.
  */
-function createKeyHandler(press: (target: StagePointerTarget, client: Point, alt: boolean) => void) {
+function createKeyHandler({ onClick, onContextMenu }: StageGestureDelegate) {
   return (event: KeyboardEvent<SVGSVGElement>) => {
     const mark = event.target;
-    if (!(mark instanceof SVGElement) || !mark.matches('[data-focus]') || !wasFocusedByKeyboard(mark)) return;
-    if (event.ctrlKey || event.metaKey || event.shiftKey) return;
+    if (!(mark instanceof SVGElement) || !mark.matches('[data-focus]')) return;
+    // Not every browser turns Shift+F10 into a contextmenu event.
+    if (event.shiftKey && event.key === 'F10') {
+      onContextMenu(stagePointerTargetOf(mark), elementCenter(mark));
+      event.preventDefault();
+    }
+    if (event.ctrlKey || event.metaKey || event.shiftKey || !wasFocusedByKeyboard(mark)) return;
     if (event.key === 'Enter' || event.key === ' ') {
-      press(stagePointerTargetOf(mark), elementCenter(mark), event.altKey);
+      onClick(stagePointerTargetOf(mark), elementCenter(mark), event.altKey);
       event.preventDefault();
       return;
     }
