@@ -151,6 +151,8 @@ function StepHandle({ index, count }: { index: number; count: number }) {
       type="button"
       className={styles.handle}
       data-step-handle
+      // Safari focuses a clicked button only if it has a tabindex, and the keys that move the step need the focus.
+      tabIndex={0}
       aria-label={words.stepNumber(index + 1)}
       title={words.handle}
       onClick={() => selectStep(page, index)}
