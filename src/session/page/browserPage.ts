@@ -45,9 +45,7 @@ export function createPageWithRun(sources: readonly InitialRunSource[]): PageCon
 export function connectToNewWorker(): EngineChannel {
   const thread = acquireEngineThread();
   if (thread === null) {
-    throw new Error(
-      'This browser can’t run modules in workers, and each node is one: Chrome 80, Edge 80, Safari 15, Firefox 114 and later can.',
-    );
+    throw new Error('This browser can’t run modules in workers, which the nodes need. Update it.');
   }
   const { worker, death } = thread;
   return {
