@@ -99,7 +99,7 @@ const undecided: Readonly<Record<CheckUndecidedReason, (compared: string) => str
   linesOutOfOrder: () =>
     'Not decided: the lines would violate it in this order, but a node’s timestamps step back. If its clock is right, sort them by time.',
   maySpanRestore: () =>
-    'Not decided: the lines would violate it, but the logs don’t show whether the cluster was restored between them. Use every node’s complete log, and check that the clocks agree.',
+    'Not decided: the lines would violate it, but the logs don’t show whether the cluster was restored between them. To decide, use every node’s unfiltered log from its start until after those lines, and check that the clocks agree.',
   linesMayBeLate: () =>
     'Not decided yet: the lines so far would violate it, but a late line could explain them. End the input, or check the files without following them.',
   termAssumed: () =>
@@ -225,7 +225,10 @@ function verdict(trace: ImportedTrace, verdict: LogCheckVerdict): string {
     case 'violated':
       return `Violated ${verdict.count === 1 ? 'once' : `${formatWithCommas(verdict.count)} times`}: ${countWithNoun(verdict.asked, ...evidenceUnits[verdict.check])}.`;
     case 'undecided':
-      return undecided[verdict.why](basis(verdict));
+      return (
+        undecided[verdict.why](basis(verdict)) +
+        (verdict.conflict === undefined ? '' : ` In doubt: ${describeLogViolation(trace, verdict.conflict)}`)
+      );
     case 'unasked':
       if (verdict.suspected !== undefined) return describeSuspicion(verdict.suspected, namesIn(trace));
       if (verdict.unconfirmed !== undefined) return describeUnconfirmed(verdict.unconfirmed, namesIn(trace));
@@ -293,7 +296,9 @@ function nameWithRemedy(verdict: LogCheckVerdict): string {
 /** Summarises all verdicts as lines for a terminal. The last line is the overall result, which is the first violation if there is one. */
 function summary(trace: ImportedTrace, verdicts: readonly LogCheckVerdict[]): string[] {
   const named = (result: LogCheckVerdict['result']): string[] =>
-    verdicts.flatMap((each) => (each.result === result && linesToInspect(trace, each).length === 0 ? nameWithRemedy(each) : []));
+    verdicts.flatMap((each) =>
+      each.result === result && (result === 'undecided' || linesToInspect(trace, each).length === 0) ? nameWithRemedy(each) : [],
+    );
   const main = firstLogViolation(verdicts);
   const resets = describeTermResets(trace).map(
     ({ says, lines }) => `${says} (${lines.map((line) => formatLineRef(trace, line)).join(', ')})`,
@@ -332,7 +337,7 @@ function summary(trace: ImportedTrace, verdicts: readonly LogCheckVerdict[]): st
     ),
     ...list('Not decided', named('undecided')),
     ...list('Not checked', named('unasked')),
-    ...doubts,
+    ...doubts.filter((each) => each !== cause),
     ...resets,
     lostEntries(trace, verdicts),
     answers[overallLogOutcome(trace, verdicts)] +

@@ -51,7 +51,14 @@ export type LogCheckVerdict =
       readonly count: number;
       readonly found: readonly LogViolation[];
     }
-  | { readonly check: LogCheckId; readonly result: 'undecided'; readonly asked: number; readonly why: CheckUndecidedReason }
+  | {
+      readonly check: LogCheckId;
+      readonly result: 'undecided';
+      readonly asked: number;
+      readonly why: CheckUndecidedReason;
+      /** A violation that `why` leaves in doubt, if particular lines conflict. */
+      readonly conflict?: LogViolation;
+    }
   | {
       readonly check: LogCheckId;
       readonly result: 'unasked';

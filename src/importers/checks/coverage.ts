@@ -6,7 +6,13 @@ import type { ImportedNodeTimeline, ImportedTrace } from '../importedTrace.ts';
 import { lastLineNumber } from '../lines.ts';
 import type { ImportWarning, ImportWarningKind } from '../importWarnings.ts';
 import type { LineRef } from '../references.ts';
-import type { LogCheckId, LogCheckVerdict, LogViolation, UncheckedLogVerdict } from './checkVerdict.ts';
+import {
+  type LogCheckId,
+  type LogCheckVerdict,
+  logLinesProvingViolation,
+  type LogViolation,
+  type UncheckedLogVerdict,
+} from './checkVerdict.ts';
 
 /**
  * The effect of each kind of warning on the verdicts:
@@ -155,7 +161,8 @@ export function mainDoubt(verdicts: readonly LogCheckVerdict[]): UncheckedLogVer
 }
 
 /** Returns the lines that keep a check from having a verdict, if it names any. */
-export function linesToInspect({ events }: ImportedTrace, verdict: LogCheckVerdict): LineRef[] {
+export function linesToInspect(trace: ImportedTrace, verdict: LogCheckVerdict): LineRef[] {
+  if (verdict.result === 'undecided' && verdict.conflict !== undefined) return logLinesProvingViolation(trace, verdict.conflict);
   if (verdict.result !== 'unasked') return [];
-  return (verdict.suspected?.found.events ?? [verdict.unconfirmed?.at ?? -1]).flatMap((at) => events.get(at) ?? []);
+  return (verdict.suspected?.found.events ?? [verdict.unconfirmed?.at ?? -1]).flatMap((at) => trace.events.get(at) ?? []);
 }

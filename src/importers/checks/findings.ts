@@ -28,7 +28,7 @@ export class LogCheckAccumulator {
   /** False while a check that compares two values hasn't yet seen such a pair. */
   hasPair: boolean;
   #count = 0;
-  #undecidedReason: CheckUndecidedReason | undefined;
+  #doubt: { readonly why: CheckUndecidedReason; readonly conflict: LogViolation } | undefined;
   readonly #mayBeMisplaced: (violation: LogViolation) => boolean;
   readonly #restores: RestoreBoundaries;
   readonly #reportedKeys = new Set<string>();
@@ -55,7 +55,7 @@ export class LogCheckAccumulator {
     if (violation.events.some((event) => this.#appliesTo[this.#trace.events.get(event)?.file ?? -1] === false)) return;
     const doubt = this.#reasonToDoubt(violation);
     if (doubt !== null) {
-      this.#undecidedReason = doubt;
+      if (this.#doubt?.why !== doubt) this.#doubt = { why: doubt, conflict: violation };
       return;
     }
     this.#reportedKeys.add(key);
@@ -68,7 +68,7 @@ export class LogCheckAccumulator {
     const check = this.#check;
     if (this.#appliesTo.includes(false) && !this.#appliesTo.includes(true)) return { check, result: 'unasked', why: 'notForSystem' };
     if (this.#count > 0) return { check, result: 'violated', asked, count: this.#count, found: this.#found };
-    if (this.#undecidedReason !== undefined) return { check, result: 'undecided', asked, why: this.#undecidedReason };
+    if (this.#doubt !== undefined) return { check, result: 'undecided', asked, ...this.#doubt };
     if (asked === 0) return { check, result: 'unasked', why: this.uncheckedReason };
     return this.hasPair ? { check, result: 'holds', asked } : { check, result: 'unasked', why: 'noPair' };
   }

@@ -86,7 +86,7 @@ function CheckResultRow({ verdict }: { verdict: LogCheckVerdict }) {
       <p className={styles.basis} title={words.verdict(trace, verdict)}>
         {words.basis(verdict)}
       </p>
-      {(verdict.result === 'undecided' ||
+      {((verdict.result === 'undecided' && verdict.conflict === undefined) ||
         (verdict.result === 'holds' && (verdict.isPartial ?? verdict.excludesTermResets ?? verdict.initial) !== undefined)) && (
         <p className={styles.found}>{words.verdict(trace, verdict)}</p>
       )}
