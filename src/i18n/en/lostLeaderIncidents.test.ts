@@ -83,6 +83,11 @@ it('doesn’t call a candidacy on the leader’s request a timeout', () => {
   expect(change?.went.filter(({ kind, who }) => kind === 'missed' && who.includes('n1'))).toEqual([]);
 });
 
+it.each([/n[13]/, /n1/])('doesn’t take a transfer that arrived late for a shutdown, given the logs %s', (logs) => {
+  const causes = causesOf(filesOf('lateTransfer').filter(([file]) => logs.test(file)));
+  expect(causes).toEqual([expect.stringMatching(/ended|unknown/)]);
+});
+
 describe.each(sampleForTestTier(['replaced', 'forcedBeside', 'shutDown', 'lostWrites'], 1))('the answer for %s', (name) => {
   it.each(sampleForTestTier([...filesOf(name).keys()], 1))('is the same wherever log %i is rotated', (member) => {
     const files = filesOf(name);

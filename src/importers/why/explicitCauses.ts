@@ -118,12 +118,20 @@ export const diagnoseLeaderStopped: LeaderLossCauseDetector = (context) => {
   };
 };
 
+/** A frozen member reads a request to take over on waking. The leader gave up on it after one election timeout, and went on leading. */
+function isTransferStale({ evidence, old, noticed, possibleStart, timeout }: LeaderLossFacts, lines: readonly LossEvidenceLine[]): boolean {
+  if (old === undefined || lines.some(({ kind }) => kind === 'handsOver')) return false;
+  const sent = evidence.find('handsOver', old.proof.at, noticed.latest, old.leader).at(-1);
+  return sent === undefined ? possibleStart !== undefined : sent.latest < noticed.at - 2 * timeout;
+}
+
 /** Checks whether a cluster lost its leader because the leader transferred its leadership to another member. */
 export const diagnoseLeadershipTransfer: LeaderLossCauseDetector = (context) => {
   const { leader, next } = context;
   const lines = findTransferLines(context);
   const who = leader === undefined ? [] : [leader];
   const went = transferStatements(context, lines);
+  if (went.some(({ kind }) => kind === 'handOverBegun') && isTransferStale(context, lines)) return undefined;
   // A leader that is told to stop also transfers leadership. Without its log, only its closing connections reveal the stop.
   const closed = connectionErrorsToMember(context, leader, 'closed', 'refused').filter(
     ({ at }) => at >= context.noticed.at && at < context.until + 3000,

@@ -292,8 +292,8 @@ export const diagnoseLeaderStoppedLogging: LeaderLossCauseDetector = (context) =
     ...buildLeaderLossStatement('logStops', [last]),
     ...buildLeaderLossStatement('unreachable', connectionErrorsToMember(context, leader, 'timeout', 'noRoute', 'other')),
   ];
-  // Connections that closed only after the loss were still open during it.
-  const wasOpen = connectionErrorsToMember(context, leader, 'closed').length > 0;
+  // Connections that closed only after the loss were still open during it, unless they are reported late.
+  const wasOpen = context.possibleStart === undefined && connectionErrorsToMember(context, leader, 'closed').length > 0;
   const rivals = wasOpen ? (['network'] as const) : (['stalled', 'network'] as const);
   return { cause: wasOpen ? 'stalled' : 'ended', certain: false, rivals, isTie: true, who: [leader], went };
 };
