@@ -107,7 +107,7 @@ const questions: Readonly<Record<LeaderLossCause, (who: string, program: ServerP
 
 function networkQuestion(who: string, program: ServerProduct): OpenQuestion {
   return {
-    text: `Where the packets were lost. Try the way between ${who} and another node.`,
+    text: `Where the packets were lost. Test the connection between ${who} and another node.`,
     command: `ping -c 100 -i 0.2 OTHER; nc -vz OTHER ${systemAdvice[program].peerPort}`,
   };
 }
