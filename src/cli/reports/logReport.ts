@@ -22,15 +22,14 @@ import type { ImportedTrace } from '../../importers/importedTrace.ts';
 import { findLeaderTerms } from '../../importers/leaderTerms.ts';
 import { timestampCompletenessOf } from '../../importers/timestamps.ts';
 import {
-  groupChangesByCause,
   isMissing,
   type LeaderChange,
   type LeaderChangeReport,
   type LeaderLossStatement,
   type MemberStateSpan,
-  mostSevereLeaderReport,
   remarksBeside,
 } from '../../importers/why/leaderReport.ts';
+import { groupChangesByCause, mostSevereLeaderReport } from '../../importers/why/severity.ts';
 import { formatLogTime } from '../../session/importedLogs/fileRanges.ts';
 import { formatPassFailLine, type AnsiTextStyles } from '../io/style.ts';
 import { joinLines } from '../io/terminal.ts';
@@ -197,6 +196,7 @@ export function changeJson(trace: ImportedTrace, report: LeaderChangeReport, cha
     from: labelOf(report, from),
     to: labelOf(report, to),
     withoutLeaderMs,
+    ...(change.mayBeLonger && { mayBeLonger: true }),
     cause,
     certain,
     alternatives: change.rivals ?? [],

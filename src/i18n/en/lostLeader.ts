@@ -29,7 +29,6 @@ import {
   formatDuration,
   formatMemberNames,
   formatMemberState,
-  formatDurationRange,
   describeLeaderLossStatement,
   formatOccurrences,
   describeLeaderChangeCause,
@@ -38,6 +37,7 @@ import {
   statedReasonQuestion,
 } from './lostLeaderClauses.ts';
 import { describeMissingLogs } from './lostLeaderCoverage.ts';
+import { formatLeaderlessTime, othersMayLead, withoutLeader } from './lostLeaderDuration.ts';
 import {
   assumptionAboutVoters,
   cutOffFollowers,
@@ -80,44 +80,6 @@ function causeSentence({ details, remarks }: LeaderChangeReport, change: LeaderC
 function clock({ isTimed, isUtc }: LeaderChangeReport, ms: number): string {
   const time = isTimed && timestampCompletenessOf(ms) !== 'run' ? new Date(ms).toJSON() : null;
   return time === null ? '' : `${time.slice(11, 19)}${isUtc ? ' UTC' : ''}`;
-}
-
-/** Names the members whose logs are missing, as the subject of a sentence. */
-function membersWithoutLogs({ coverage: { missing, hasUnnamed } }: LeaderChangeReport): string {
-  return missing.length === 0 || hasUnnamed ? 'Other nodes' : formatMemberNames(missing);
-}
-
-function withoutLeader(report: LeaderChangeReport, change: LeaderChange): string {
-  const { to, withoutLeaderMs, leaderlessUntil, leaderless, until, at } = change;
-  const [least = 0] = withoutLeaderMs ?? [];
-  const isSkipping = leaderChangeHasStatement(change, 'termsSkipped');
-  if (to !== null && withoutLeaderMs === null) return '';
-  if (to !== null && withoutLeaderMs !== null)
-    return change.isDated && !isSkipping && (least > 0 || !leaderChangeHasStatement(change, 'handOverBegun'))
-      ? `No node led for ${formatDurationRange(withoutLeaderMs)}.`
-      : `The exact time without a leader isn’t logged (${formatDurationRange(withoutLeaderMs)}).`;
-  if (leaderlessUntil !== null && leaderlessUntil >= until)
-    return `No node leads as of the last line${withoutLeaderMs === null || isSkipping || until - at < 1 ? '' : `, ${formatDuration(until - at)} later`}.`;
-  if (least >= report.electionTimeout.ms) return `No node led for at least ${formatDuration(least)}, and no line shows a new leader.`;
-  const known =
-    leaderless === null || leaderless.ms < 1
-      ? ''
-      : `${formatMemberNames([leaderless.who])} knew no leader for ${formatDuration(leaderless.ms)}.`;
-  const mayLeadOn =
-    change.loss === 'reported' &&
-    ['unknown', 'network'].includes(change.cause) &&
-    change.missing.every(({ state }) => state === 'unreachable') &&
-    !report.coverage.lacksMajority;
-  const kept = mayLeadOn ? `${formatMemberNames([change.from ?? ''])} may have kept leading the others.` : '';
-  return joinSentences(known, othersMayLead(report, change) || 'No line shows a new leader.', kept);
-}
-
-function othersMayLead(report: LeaderChangeReport, { loss, went, cause, who, isTie }: LeaderChange): string {
-  // A node that asks for votes has no leader, whoever logged the request.
-  const candidates = went.findLast(isAboutCandidates)?.who.length ?? 0;
-  if (cause === 'ended' && isTie !== true && who.length >= Math.max(3, report.members.length) / 2) return '';
-  if (!report.coverage.lacksMajority || candidates >= Math.max(3, report.members.length) / 2) return '';
-  return `${membersWithoutLogs(report)}, whose logs are missing, may have ${loss === 'reported' ? 'kept it or elected another' : 'elected a leader'}.`;
 }
 
 /** Describes the elections in logs without a leader change. */
@@ -391,14 +353,6 @@ function summary(report: LeaderChangeReport): string {
     remarks.some(({ kind }) => kind === 'full') ? 'Space ran out, and writes fail then even with a leader.' : describeWorstProblems(report),
     twoLeadersOf(report),
   );
-}
-
-/** Formats the time without a leader for the table of changes. If the logs begin or end without a leader, there is no upper bound. */
-function formatLeaderlessTime({ from, to, withoutLeaderMs, leaderlessUntil, until }: LeaderChange): string {
-  if (leaderlessUntil !== null && leaderlessUntil >= until) return 'not over';
-  if (withoutLeaderMs === null) return 'unknown';
-  if (from !== null && to !== null) return formatDurationRange(withoutLeaderMs);
-  return withoutLeaderMs[0] < 1 ? 'unknown' : `at least ${formatDuration(withoutLeaderMs[0])}`;
 }
 
 export const lostLeaderWords = {

@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import { assertDefined } from '../../base/assert.ts';
 import { importNamedTexts, loadExcerpts, type NamedText } from '../../importers/read.testkit.ts';
-import { mostSevereLeaderReport } from '../../importers/why/leaderReport.ts';
+import { mostSevereLeaderReport } from '../../importers/why/severity.ts';
 import { lostLeaderWords as words } from './lostLeader.ts';
 import { otherGroupWords } from './otherGroups.ts';
 

@@ -142,7 +142,10 @@ describe('logs that begin long after the start', () => {
   });
 
   it('don’t count a server twice towards the majority', () => {
-    const stepDown = '2026-12-29T17:52:00.000Z [WARN] nomad.raft: failed to contact quorum of nodes, stepping down\n';
+    // The first line shows that the leader wasn't frozen.
+    const stepDown =
+      '2026-12-29T17:51:59.500Z [INFO] nomad: blocked evals status modified: paused=false\n' +
+      '2026-12-29T17:52:00.000Z [WARN] nomad.raft: failed to contact quorum of nodes, stepping down\n';
     const files = since('nomadRestored', '17:51:44').map(([name, text], i): NamedText => [name, i === 1 ? text + stepDown : text]);
     expect(explain(files).changes[0]?.delay?.voters).toBe(3);
   });

@@ -2,7 +2,7 @@ import { readdirSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { importNamedTexts, importSamples, importTexts, leadersAndViolations, loadExcerpts } from '../read.testkit.ts';
 import type { ImportedTrace } from '../importedTrace.ts';
-import { groupChangesByCause, mostSevereLeaderReport } from './leaderReport.ts';
+import { groupChangesByCause, mostSevereLeaderReport } from './severity.ts';
 
 const filesOf = (name: string): string[] =>
   readdirSync(new URL(`../samples/incidents/${name}`, import.meta.url))

@@ -19,7 +19,8 @@ import { buildEvidenceIndexes, type TraceBeforeLeaderAnalysis, type FileLeaderLo
 import { findDetails } from './details/findDetails.ts';
 import { clockDifferences, explainChanges, tenureStatement } from './explainChanges.ts';
 import { mergeMemberStates, separateForcedClusters } from './forcedClusters.ts';
-import { groupChangesByCause, isInitialElection, type LeaderChangeReport, mostSevereLeaderReport } from './leaderReport.ts';
+import { isInitialElection, type LeaderChangeReport } from './leaderReport.ts';
+import { groupChangesByCause, mostSevereLeaderReport } from './severity.ts';
 import { memberLogCoverageOf } from './logCoverage.ts';
 import type { KnownMember } from './memberNameResolver.ts';
 import { isSingleServer } from './leaderLosses.ts';

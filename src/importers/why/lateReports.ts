@@ -36,6 +36,18 @@ export function lineBeforeWaking(
 }
 
 /**
+ * A running leader with a lease names the voters that it can't reach when it steps down. After a long freeze, it does so only at level
+ * debug. If it named none, and had been silent, returns its last line before that silence.
+ */
+export function lineBeforeLateStepDown(evidence: EvidenceIndex, { kind, by, at, latest }: LossEvidenceLine): MemberLogLine | undefined {
+  const { profile, isTimed } = evidence.parts;
+  if (kind !== 'quorumLost' || profile.hasLeaderLease !== true || !isTimed) return undefined;
+  const since = at - evidence.electionTimeout.ms;
+  const before = evidence.lineBefore(by, at - ORDER_MS);
+  return before !== undefined && before.latest < since && evidence.find('noContact', since, latest, by).length === 0 ? before : undefined;
+}
+
+/**
  * After a freeze or a partition, an etcd member reads old heartbeats, so its timer doesn't date the loss. If that may be so for every
  * report, and the leader's log doesn't date the loss either, returns the last line from before the delay.
  */

@@ -20,7 +20,7 @@ import { dateProgramLoss, firstUnloggedElection } from './programCauses.ts';
 import { isNotRunning } from './stateIndex.ts';
 
 /** The fields of a `LeaderChange` that describe the time without a leader. */
-export type LeaderlessPeriod = Pick<LeaderChange, 'at' | 'withoutLeaderMs' | 'isDated' | 'leaderlessUntil' | 'leaderless'>;
+export type LeaderlessPeriod = Pick<LeaderChange, 'at' | 'withoutLeaderMs' | 'isDated' | 'mayBeLonger' | 'leaderlessUntil' | 'leaderless'>;
 
 /** The longest heartbeat interval as a share of the election timeout, unless the system's profile gives another. */
 const MAX_HEARTBEAT_SHARE = 0.2;
@@ -60,9 +60,28 @@ export function estimateLeaderlessPeriod(context: LeaderLossFacts, diagnosis: Lo
     at: earliest === latest ? latest : diagnosis.cause === 'disturbed' && dated !== undefined ? earliest : noticed.at,
     withoutLeaderMs: isKnown ? [round(minMs), round(Math.max(minMs, until - since))] : null,
     isDated: dated !== undefined,
+    mayBeLonger: isKnown && since > electedAt && mayHideFreeze(context, diagnosis, since),
     leaderlessUntil: next === undefined && blocked >= noticed.at ? blocked : null,
     leaderless: longestLeaderless(context),
   };
+}
+
+/** With these causes, no signal, request or closed connection dates the loss. */
+const SILENT_CAUSES: ReadonlySet<LossDiagnosis['cause']> = new Set(['unknown', 'stalled', 'network', 'disturbed', 'timeouts']);
+
+/**
+ * Returns whether the outage may have begun before `since`, because only the members' reactions date it. A member that was frozen reacts
+ * on waking, and the log that shows the true start may be missing.
+ */
+function mayHideFreeze(context: LeaderLossFacts, { cause, certain, went }: LossDiagnosis, since: LogTimeMs): boolean {
+  const { evidence, old, next, noticed, possibleStart } = context;
+  if (evidence.isProgramLog || old === undefined || next === undefined || possibleStart !== undefined) return false;
+  if (!SILENT_CAUSES.has(cause) || (certain && cause === 'network') || since < noticed.at - maxNoticeDelay(context)) return false;
+  if (went.some(({ kind, at }) => (kind === 'lateHeartbeat' || kind === 'silent') && at >= since)) return false;
+  // A range that reaches back to the old leader's election is complete, unless a member read of that election only on waking.
+  if (isElectionLogged(old) && since <= old.proof.at && noticed.at - since > 3 * context.timeout) return false;
+  const { missing, hasUnnamed } = memberLogCoverageOf(evidence);
+  return missing.length > 0 || hasUnnamed;
 }
 
 /**

@@ -12,7 +12,7 @@ import {
   membersThatLoggedLines,
 } from './evidenceIndex.ts';
 import type { LeaderLossEvidenceKind } from './evidence.ts';
-import { lineBeforeDelayedReports, lineBeforeWaking, uncontradictedReport } from './lateReports.ts';
+import { lineBeforeDelayedReports, lineBeforeLateStepDown, lineBeforeWaking, uncontradictedReport } from './lateReports.ts';
 import { isElectionLogged, type LeaderTenure, termResetsBetween, twoLeadersShareTerm } from './leaderTenures.ts';
 import { membersToBlockMajority } from './logCoverage.ts';
 import { isNotRunning, type MemberStateIndex } from './stateIndex.ts';
@@ -182,7 +182,10 @@ function lossOf(
     missed,
     possibleStart: wasFrozenThen
       ? undefined
-      : (early ?? lineBeforeWaking(evidence, noticed, next) ?? lineBeforeDelayedReports(evidence, old, missed)),
+      : ((noticed === gaveUp ? lineBeforeLateStepDown(evidence, gaveUp) : undefined) ??
+        early ??
+        lineBeforeWaking(evidence, noticed, next) ??
+        lineBeforeDelayedReports(evidence, old, missed)),
     from: Math.max(Math.min(since, noticed.at), noticed.at - lookBackMs(evidence)),
     until: Math.max(until, noticed.at),
   };

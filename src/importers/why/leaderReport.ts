@@ -1,5 +1,5 @@
 /**
- * Defines the report that answers "Why did we lose our leader?" as plain data, and ranks leader changes by severity. Members are
+ * Defines the report that answers "Why did we lose our leader?" as plain data. Members are
  * identified by `MemberInLeaderReport.name`. See docs/operate/leader-loss.md.
  */
 import type { LogTimeMs } from '../timestamps.ts';
@@ -305,6 +305,8 @@ export interface LeaderChange extends LossDiagnosis {
   readonly withoutLeaderMs: readonly [least: number, most: number] | null;
   /** False if no line shows when the leader was lost. The upper bound is then just the time since it was last known to lead. */
   readonly isDated: boolean;
+  /** True if the upper bound holds only if the members that noticed the loss weren't frozen, which a missing log could show. */
+  readonly mayBeLonger: boolean;
   /** True if the change was intended (a stop, a transfer or a removal) and caused no outage. */
   readonly wanted: boolean;
   /** True if the change was intended, but members were without a leader for longer than two elections take. */
@@ -420,38 +422,8 @@ export interface LeaderChangeReport {
 export const isEveryLogComplete = ({ coverage, isSingleServer }: LeaderChangeReport): boolean =>
   coverage.missing.length === 0 && coverage.filtered.length === 0 && (!coverage.hasUnnamed || isSingleServer);
 
-/** Returns the report on lost leaders to show first: that of the cluster with the most unintended time without a leader. */
-export function mostSevereLeaderReport(reports: readonly LeaderChangeReport[]): LeaderChangeReport | undefined {
-  const weights = reports.map(({ changes }) => totalSeverity(changes));
-  return reports[weights.indexOf(weights.reduce((a, b) => Math.max(a, b), 0))];
-}
-
 /** Returns whether a leader change is just an election at the start of the logs, with no known previous leader and no sign of a fault. */
 export const isInitialElection = ({ from, to, cause }: LeaderChange): boolean => from === null && to !== null && cause === 'unknown';
-
-/**
- * Returns a change's weight for ranking. A loss counts by its duration. An intended change counts less than any loss, and a
- * shutdown at the end of the logs counts least.
- */
-function severityOf(change: LeaderChange): number {
-  const { wanted, to, withoutLeaderMs } = change;
-  if (isInitialElection(change)) return 1e-7 + (withoutLeaderMs?.[0] ?? 0) / 2;
-  if (wanted) return to === null ? 1e-9 : 1e-6;
-  // Cap the upper bound, since a wide range only means that little is known.
-  const [min, max] = withoutLeaderMs ?? [0, 0];
-  const shown = Math.min(max, Math.max(min, to === null ? (change.leaderless?.ms ?? 0) : 0) + 1000);
-  // A cluster without a majority may log nothing more, so its outage can seem to last no time.
-  return 1 + (to === null && change.delay?.cause === 'noMajority' ? Math.max(shown, 1000) : shown);
-}
-
-const totalSeverity = (changes: readonly LeaderChange[]): number => changes.reduce((sum, change) => sum + severityOf(change), 0);
-
-/** Groups leader changes by cause. The most severe group comes first, and so does the most severe change within each group. */
-export function groupChangesByCause(changes: readonly LeaderChange[]): LeaderChange[][] {
-  const sorted = changes.toSorted((a, b) => severityOf(b) - severityOf(a));
-  const groups = Array.from(new Set(sorted.map(({ cause }) => cause)), (cause) => sorted.filter((change) => change.cause === cause));
-  return groups.toSorted((a, b) => totalSeverity(b) - totalSeverity(a));
-}
 
 /** Returns the remarks to show beside a change: those that its own statements don't already make. */
 export function remarksBeside({ remarks }: LeaderChangeReport, change: LeaderChange | undefined): readonly LeaderLossStatement[] {

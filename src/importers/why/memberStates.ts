@@ -22,29 +22,12 @@ import {
 import type { LeaderLossEvidenceKind } from './evidence.ts';
 import { buildLeaderLossStatement, type EvidenceIndex, type LossEvidenceLine, type MemberLogLine } from './evidenceIndex.ts';
 import { isRemovalWithoutEffect } from './forcedRemovals.ts';
+import { lineBeforeLateStepDown } from './lateReports.ts';
 import type { MemberStateSpan } from './leaderReport.ts';
 import { estimateClusterSize } from './logCoverage.ts';
 import { findUnnoticedStall } from './silentMembers.ts';
 import { isNotRunning, MAX_MEMBERS, WAKING_MS } from './stateIndex.ts';
-
-interface TrackedMember {
-  readonly name: string;
-  /** The spans that have ended. */
-  readonly spans: MemberStateSpan[];
-  absence?: Absence | undefined;
-  /** The first line since the last absence that shows the member running, and the latest such line. */
-  firstSign?: LossEvidenceLine | undefined;
-  lastSign?: LossEvidenceLine | undefined;
-  /** The member's own latest line that names its leader, unless it has lost that leader since. */
-  follows?: LossEvidenceLine | undefined;
-  /** The term in which the member last won an election. */
-  lastLedTerm?: number | undefined;
-  /** The member's own line with which its present time without a leader began. */
-  leaderless?: LossEvidenceLine | undefined;
-  /** When the member last started, and when it last came back from hanging. Errors about it may be reported for a while after. */
-  startedAt: LogTimeMs;
-  resumedAt: LogTimeMs;
-}
+import { isOverdue, type TrackedMember } from './trackedMember.ts';
 
 const kinds = (...all: readonly LeaderLossEvidenceKind[]): ReadonlySet<LeaderLossEvidenceKind> => new Set(all);
 /** A member logs these only while its Raft is running. */
@@ -92,7 +75,7 @@ class MemberStateTracker {
     else if (kind === 'link' && item.error === 'removed') this.#declare(writer, item);
     else if ((kind === 'link' || kind === 'noContact') && peer !== undefined) this.#onError(writer, peer, item);
     else if (CONTACT_KINDS.has(kind) && peer !== undefined) this.#onContact(writer, peer, item);
-    else if (kind === 'quorumLost') this.#onQuorumLost(writer, item);
+    else if (kind === 'quorumLost' && lineBeforeLateStepDown(this.#evidence, item) === undefined) this.#onQuorumLost(writer, item);
     if (kind === 'stands')
       for (const { absence } of this.#members.values()) if (absence?.errors.at(-1)?.by === item.by) absence.shownAt = item.at;
     if (RAFT_KINDS.has(kind) || kind === 'link') this.#markOverdue(item);
@@ -406,29 +389,8 @@ class MemberStateTracker {
     }
   }
 
-  /** Returns whether the leader that a member last named can't be leading it any more. */
   #isOverdue(member: TrackedMember, time: LogTimeMs): boolean {
-    const { follows } = member;
-    if (follows === undefined) return false;
-    const leader = follows.kind === 'won' ? member : this.#members.get(follows.peer ?? '');
-    // A follower of hashicorp/raft or raft-rs moves on to a new leader without a line.
-    if (leader !== member && this.#evidence.parts.profile.followerNamesLeader !== 'always') return false;
-    if (this.#ledTerm > (follows.term ?? Infinity)) return true;
-    // Closed connections alone prove little, unless they were followed by an election.
-    const isGone = ({ absence }: TrackedMember): boolean =>
-      absence !== undefined &&
-      (absence.refused.length > 0 ||
-        absence.declared?.kind === 'crash' ||
-        absence.closed.some(({ by, at }) => (this.#members.get(by)?.leaderless?.at ?? 0) > at));
-    if (leader !== member) return leader !== undefined && (isGone(leader) || (leader.leaderless?.at ?? -Infinity) > follows.latest);
-    const voters = this.#evidence.parts.voterLists.knownTo(member.name, time);
-    let lost = 0;
-    for (const other of this.#members.values()) {
-      if (voters?.includes(other.name) === false) continue;
-      const hasLeft = (other.leaderless?.at ?? -Infinity) > follows.latest || other.absence?.isConfirmed === true;
-      if (other !== member && (hasLeft || isGone(other) || other.absence?.declared?.kind === 'signal')) lost += 1;
-    }
-    return lost >= (voters?.length ?? this.#size) / 2;
+    return isOverdue({ evidence: this.#evidence, members: this.#members, ledTerm: this.#ledTerm, size: this.#size }, member, time);
   }
 
   #sign(member: TrackedMember, item: LossEvidenceLine): void {

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { type ExperimentTrial, runTrials } from '../../experiments/trials.ts';
 import { builtInExperimentJson } from '../../experiments/builtInExperiments.ts';
 import { importSamples } from '../../importers/read.testkit.ts';
-import { mostSevereLeaderReport } from '../../importers/why/leaderReport.ts';
+import { mostSevereLeaderReport } from '../../importers/why/severity.ts';
 import { assertDefined } from '../../base/assert.ts';
 import { courseLessons } from '../../scenarios/course.ts';
 import type { Json } from '../../trace/scenario.ts';

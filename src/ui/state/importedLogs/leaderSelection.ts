@@ -5,9 +5,9 @@ import {
   type LeaderChange,
   type LeaderChangeReport,
   type LeaderLossStatement,
-  mostSevereLeaderReport,
   remarksBeside,
 } from '../../../importers/why/leaderReport.ts';
+import { mostSevereLeaderReport } from '../../../importers/why/severity.ts';
 
 /** The leader change in the imported logs that the page is explaining, and the selected sentence of that explanation. */
 export interface LeaderChangeSelection {

@@ -5,12 +5,12 @@ import { useVirtualizer } from '@tanstack/react-virtual';
 import { ChevronDown, Minus } from 'lucide-react';
 import { Fragment, type ReactNode, useEffect, useMemo, useRef, useState } from 'react';
 import {
-  groupChangesByCause,
   type LeaderChange,
   type LeaderChangeReport,
   type LeaderLossStatement,
   remarksBeside,
 } from '../../../../importers/why/leaderReport.ts';
+import { groupChangesByCause } from '../../../../importers/why/severity.ts';
 import { summarizeLogLine } from '../../../../session/importedLogs/lineSummaries.ts';
 import { Button } from '../../../components/Button.tsx';
 import { Popover } from '../../../components/Menu.tsx';

@@ -1,0 +1,45 @@
+/** Checks the time without a leader in real logs that show little or nothing of a freeze. */
+import { expect, it } from 'vitest';
+import { assertDefined } from '../../base/assert.ts';
+import { importNamedTexts, loadExcerpts } from '../../importers/read.testkit.ts';
+import { lostLeaderWords as words } from './lostLeader.ts';
+
+function explain(collection: string, name: string, logs: RegExp, edit = (text: string) => text) {
+  const files = assertDefined(loadExcerpts(collection).get(name), name).filter(([file]) => logs.test(file));
+  return assertDefined(importNamedTexts(files.map(([file, text]) => [file, edit(text)])).why[0], 'a report');
+}
+
+it.each([
+  ['two-frozen', /n2/, 11, 'etcdLostMajority.txt'],
+  ['etcdTwoFrozen', /n[12]/, 17, 'witnesses.txt'],
+  ['followersFrozen', /n[12]/, 5, 'etcdIncidents.txt'],
+  ['freeze-leader-then-freeze-leader', /n1/, 10, 'etcdFaultPairs.txt'],
+  ['freeze-follower-then-partition-leader', /n1/, 3, 'etcdFaultPairs.txt'],
+])('%s may have lasted longer than %s shows without signs of the freeze', (name, logs, term, collection) => {
+  const report = explain(collection, name, logs, (text) =>
+    text.replaceAll(/^.*(heartbeat on time|i\/o timeout|took too long|ignored Msg).*\n/gm, ''),
+  );
+  expect(
+    words.headline(
+      report,
+      report.changes.find((change) => change.term === term),
+    ),
+  ).toContain('or longer if');
+});
+
+it.each([
+  ['all logs are there', 'two-frozen', /log/, 'etcdLostMajority.txt'],
+  ['the leader measured its freeze', 'etcdTwoFrozen', /n[13]/, 'witnesses.txt'],
+  ['closed connections date the loss', 'freeze-follower-then-kill-leader', /n2/, 'etcdFaultPairs.txt'],
+])('gives a plain range if %s', (_, name, logs, collection) => {
+  expect(words.headline(explain(collection, name, logs))).not.toContain('or longer');
+});
+
+it('doesn’t date the loss by a frozen leader that steps down on waking', () => {
+  const [change] = explain('witnesses.txt', 'nomadTwoFrozen', /n1/).changes;
+  expect(change?.withoutLeaderMs?.[1]).toBeGreaterThan(18_000);
+});
+
+it('doesn’t blame the followers of such a leader', () => {
+  expect(explain('restarts.txt', 'leaderFrozen', /n1/).changes[0]?.missing).toEqual([]);
+});
