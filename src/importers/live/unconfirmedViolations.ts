@@ -24,8 +24,9 @@ export function withholdUnconfirmedViolations(
       (each) => isConfirmed(trace, each, hasEnded) && (hasEnded || !awaitsOwnLines(trace, each, keptFrom)),
     );
     if (found.length > 0) return { ...verdict, found, count: verdict.count - verdict.found.length + found.length };
-    const why = verdict.found.some((each) => isConfirmed(trace, each, true)) ? 'linesMayBeLate' : 'inputUnread';
-    return { check: verdict.check, result: 'undecided', asked: verdict.asked, why };
+    const conflict = verdict.found.find((each) => isConfirmed(trace, each, true));
+    const undecided = { check: verdict.check, result: 'undecided', asked: verdict.asked } as const;
+    return conflict === undefined ? { ...undecided, why: 'inputUnread' } : { ...undecided, why: 'linesMayBeLate', conflict };
   });
 }
 

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { linesToInspect } from '../../importers/checks/coverage.ts';
 import { overallLogOutcome } from '../../importers/checks/coverage.ts';
 import { sourceLineOf } from '../../importers/lines.ts';
 import { importNamedTexts } from '../../importers/read.testkit.ts';
@@ -71,7 +72,9 @@ it.each([
   const logs = newLiveLogs();
   const input = logs.open('n1.log');
   input.write(encode(etcdLine(START_MS, 'a1 became candidate at term 7') + etcdLine(START_MS + 9000, 'a1 became follower at term 6')));
-  expect(logs.check().verdicts).toContainEqual(expect.objectContaining({ check: 'monotoneTerm', result: 'undecided' }));
+  const { trace, verdicts } = logs.check();
+  expect(verdicts).toContainEqual(expect.objectContaining({ check: 'monotoneTerm', result: 'undecided' }));
+  expect(verdicts.flatMap((verdict) => linesToInspect(trace, verdict)).map(({ line }) => line)).toEqual([1, 2]);
   input.write(encode(etcdLine(START_MS + 9001, next)));
   expect(violationKinds(logs.check())).toEqual(violations);
 });
