@@ -7,16 +7,15 @@ import type { LeaderLossCause } from '../importers/why/leaderReport.ts';
 import {
   findLeaderReportContradictions,
   findFalseDiagnosisClaims,
+  findOverstatedOutages,
   type ActuallyInjectedFault,
   nonEmptySubsets,
   generateFilteredLogSubsets,
 } from './lessEvidence.ts';
 import { sampleForTestTier } from './sweep.ts';
 
-const filesOf = (folder: string): NamedText[] =>
-  readdirSync(new URL(`../importers/samples/${folder}`, import.meta.url))
-    .toSorted()
-    .map((name) => [name, decode(sampleBytes(`${folder}/${name}`), 'utf-8')]);
+const namesIn = (folder: string): string[] => readdirSync(new URL(`../importers/samples/${folder}`, import.meta.url)).toSorted();
+const filesOf = (folder: string): NamedText[] => namesIn(folder).map((name) => [name, decode(sampleBytes(`${folder}/${name}`), 'utf-8')]);
 
 const STOP: readonly LeaderLossCause[] = ['stopped', 'moved', 'ended'];
 
@@ -90,3 +89,37 @@ it.each(sampleForTestTier(others, 4))('leaderless time from a subset of the logs
   );
   expect(found).toEqual([]);
 });
+
+const everyRecording = [
+  ...['etcd-faults', 'incidents', 'systems']
+    .flatMap((parent) => namesIn(parent).flatMap((name) => (name.endsWith('.md') ? [] : `${parent}/${name}`)))
+    .concat('etcd-text', 'etcd-zap', 'hashicorp')
+    .map((folder) => [folder, filesOf(folder)] as const),
+  // The files in otherLoggers.txt aren't of one cluster.
+  ...namesIn('').flatMap((name) => (name.endsWith('.txt') && name !== 'otherLoggers.txt' ? [...loadExcerpts(name)] : [])),
+]
+  .map(([name, files]) => [name, files.filter(([file]) => !/faults\.\w+$/.test(file))] as const)
+  .filter(([, files]) => files.length > 1);
+
+it.each(sampleForTestTier(everyRecording, ([name]) => name.startsWith('partition-')))(
+  'no subset of %s overstates an outage',
+  (_, files) => {
+    const whole = importNamedTexts(files).why;
+    const found = nonEmptySubsets(files)
+      .slice(0, -1)
+      .flatMap((chosen) =>
+        importNamedTexts(chosen).why.flatMap((report) => {
+          const own = whole.filter(({ cluster }) => cluster === report.cluster);
+          const compared = own.length > 0 ? own : whole;
+          // The report on all logs lists no outage before the second leader of a term.
+          const rivalTerms = compared.flatMap(({ twoLeaders }) => twoLeaders.map(({ term }) => term));
+          const changes = report.changes.filter(({ term }) => !rivalTerms.some((each) => each === term));
+          return findOverstatedOutages(
+            { ...report, changes },
+            compared.flatMap((each) => each.changes),
+          ).map((claim) => `${chosen.map(([name]) => name).join(' ')}: ${claim}`);
+        }),
+      );
+    expect(found).toEqual([]);
+  },
+);

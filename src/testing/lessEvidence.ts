@@ -157,3 +157,15 @@ function changesWithin({ went: [led], term, until }: LeaderChange, whole: readon
   const after = upTo.filter((each) => (oldTerm !== null && each.term !== null ? each.term > oldTerm : each.at > since + STAMP_MS));
   return after.length > 0 ? after : upTo.slice(-1);
 }
+
+/** Returns the lower bounds that exceed what the complete logs allow during that time, including those of outages without a start or end. */
+export function findOverstatedOutages({ changes }: LeaderChangeReport, whole: readonly LeaderChange[]): string[] {
+  return changes.flatMap(({ at, until, withoutLeaderMs }) => {
+    const [least = 0] = withoutLeaderMs ?? [];
+    const most = whole
+      .filter((each) => each.until >= at - STAMP_MS && Math.min(each.at, each.until - (each.withoutLeaderMs?.[1] ?? 0)) <= until + STAMP_MS)
+      .reduce((sum, each) => sum + (each.withoutLeaderMs?.[1] ?? Infinity), 0);
+    // The report states no lower bound under 1 ms.
+    return least >= 1 && least > most ? `no leader for at least ${least} ms, but the whole logs say at most ${most}` : [];
+  });
+}

@@ -9,6 +9,8 @@ function explain(collection: string, name: string, logs: RegExp, edit = (text: s
   return assertDefined(importNamedTexts(files.map(([file, text]) => [file, edit(text)])).why[0], 'a report');
 }
 
+const withoutSigns = (text: string): string => text.replaceAll(/^.*(heartbeat on time|i\/o timeout|took too long|ignored Msg).*\n/gm, '');
+
 it.each([
   ['two-frozen', /n2/, 11, 'etcdLostMajority.txt'],
   ['etcdTwoFrozen', /n[12]/, 17, 'witnesses.txt'],
@@ -16,9 +18,7 @@ it.each([
   ['freeze-leader-then-freeze-leader', /n1/, 10, 'etcdFaultPairs.txt'],
   ['freeze-follower-then-partition-leader', /n1/, 3, 'etcdFaultPairs.txt'],
 ])('%s may have lasted longer than %s shows without signs of the freeze', (name, logs, term, collection) => {
-  const report = explain(collection, name, logs, (text) =>
-    text.replaceAll(/^.*(heartbeat on time|i\/o timeout|took too long|ignored Msg).*\n/gm, ''),
-  );
+  const report = explain(collection, name, logs, withoutSigns);
   expect(
     words.headline(
       report,
@@ -42,4 +42,19 @@ it('doesn’t date the loss by a frozen leader that steps down on waking', () =>
 
 it('doesn’t blame the followers of such a leader', () => {
   expect(explain('restarts.txt', 'leaderFrozen', /n1/).changes[0]?.missing).toEqual([]);
+});
+
+it('isn’t certain that a member came back if the leader may have been frozen', () => {
+  const { changes } = explain('etcdLostMajority.txt', 'two-frozen', /n2/, withoutSigns);
+  expect(changes).toMatchObject([{ certain: false, rivals: ['stalled', 'network'] }]);
+});
+
+it('doesn’t limit the outage by an election that a member read on waking', () => {
+  expect(words.headline(explain('etcdFaultPairs.txt', 'freeze-follower-then-stop-leader', /n1/))).toContain('or longer if');
+});
+
+it.each(['partition-follower-then-freeze-leader', 'partition-follower-then-stop-follower'])('counts %s from the second fault', (name) => {
+  const [least] = explain('etcdFaultPairs.txt', name, /n[12]/).changes[0]?.withoutLeaderMs ?? [];
+  expect(least).toBeGreaterThan(7000);
+  expect(least).toBeLessThan(11_000);
 });

@@ -241,8 +241,19 @@ describe('the cause of a leader loss', () => {
       [...stands(2, 3, 4), ...[2, 3, 4].map((term) => `${term}.5 raft: A received MsgVoteResp rejection from B at term ${term}`)],
     ],
     [
-      'a member that comes back',
+      'a member that comes back after the leader turned it down',
       'disturbed',
+      [
+        LEADS,
+        '98 raft: A [logterm: 5, index: 8, vote: A] ignored MsgVote from C [logterm: 5, index: 8] at term 5: lease is not expired',
+        '100 raft: A [term: 5] received a MsgAppResp message with higher term from C [term: 9]',
+        '100 raft: A became follower at term 9',
+        '101 raft: A became leader at term 10',
+      ],
+    ],
+    [
+      'a member that comes back, or a leader that wakes up',
+      'disturbed?',
       [
         LEADS,
         '100 raft: A [term: 5] received a MsgAppResp message with higher term from C [term: 9]',

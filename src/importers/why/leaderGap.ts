@@ -9,10 +9,11 @@
  */
 import { UNKNOWN_SYSTEM } from '../systems/systemProfile.ts';
 import type { LogTimeMs } from '../timestamps.ts';
+import { ORDER_MS } from './connectionErrors.ts';
 import { type EvidenceIndex, type LossEvidenceLine, membersThatLoggedLines } from './evidenceIndex.ts';
 import type { LeaderChange, LeaderLossStatement, LossDiagnosis, MemberStateSpan } from './leaderReport.ts';
-import { membersToBlockMajority, memberLogCoverageOf } from './logCoverage.ts';
-import { type LeaderLoss, findLeaderlessEvidence } from './leaderLosses.ts';
+import { isAnyLogMissing, membersToBlockMajority, memberLogCoverageOf } from './logCoverage.ts';
+import { type LeaderLoss, electionAttempts, findLeaderlessEvidence } from './leaderLosses.ts';
 import { isElectionLogged, type LeaderTenure } from './leaderTenures.ts';
 import { isNoticedAfterSkippedTerms, isLossNoticedPromptly, lastKnownLeadingTime } from './lossEvidence.ts';
 import type { LeaderLossFacts } from './explicitCauses.ts';
@@ -46,7 +47,7 @@ export function estimateLeaderlessPeriod(context: LeaderLossFacts, diagnosis: Lo
   const loggedMs =
     isAlone || diagnosis.went.some(({ kind }) => kind === 'mayStillLead')
       ? 0
-      : Math.max(0, Math.min(blocked, coveredUntil, notYetElectedUntil(context)) - latest);
+      : Math.max(0, Math.min(blocked, coveredUntil, notYetElectedUntil(context)) - confirmedLoss(context, diagnosis, latest));
   // Without a next leader, the range has no real upper bound anyway, and only counts up to the end of the logs.
   const shownSince = next === undefined && earliest === -Infinity ? noticed.at - maxNoticeDelay(context) : earliest;
   const electedAt = old?.proof.kind === 'won' ? old.proof.at : -Infinity;
@@ -76,12 +77,67 @@ const SILENT_CAUSES: ReadonlySet<LossDiagnosis['cause']> = new Set(['unknown', '
 function mayHideFreeze(context: LeaderLossFacts, { cause, certain, went }: LossDiagnosis, since: LogTimeMs): boolean {
   const { evidence, old, next, noticed, possibleStart } = context;
   if (evidence.isProgramLog || old === undefined || next === undefined || possibleStart !== undefined) return false;
+  if (isElectionReadLate(context, next) && since >= noticed.at) return true;
   if (!SILENT_CAUSES.has(cause) || (certain && cause === 'network') || since < noticed.at - maxNoticeDelay(context)) return false;
   if (went.some(({ kind, at }) => (kind === 'lateHeartbeat' || kind === 'silent') && at >= since)) return false;
   // A range that reaches back to the old leader's election is complete, unless a member read of that election only on waking.
   if (isElectionLogged(old) && since <= old.proof.at && noticed.at - since > 3 * context.timeout) return false;
-  const { missing, hasUnnamed } = memberLogCoverageOf(evidence);
-  return missing.length > 0 || hasUnnamed;
+  return isAnyLogMissing(evidence);
+}
+
+/** A leader needs an election timeout to lose its office and campaign again. A member that hears of both at once reads old messages. */
+function isElectionReadLate({ evidence, timeout }: LeaderLossFacts, { leader, proof }: LeaderTenure): boolean {
+  return evidence
+    .find('content', proof.at, proof.at + timeout / 2, proof.by)
+    .some(({ peer, line }) => peer === leader && line > proof.line);
+}
+
+/**
+ * Returns the time from which no member can have led, given that the first to notice had lost the leader by `latest`. That member may have
+ * been cut off, while those without a log kept the old leader or elected another.
+ */
+function confirmedLoss(context: LeaderLossFacts, { cause, certain, who, went }: LossDiagnosis, latest: LogTimeMs): LogTimeMs {
+  const { evidence, old, noticed, until } = context;
+  if (evidence.isProgramLog || !isAnyLogMissing(evidence)) return latest;
+  // A later report is taken to follow the loss as closely as the first.
+  const delay = Math.max(0, noticed.latest - latest);
+  if (mayHideLeader(context)) return Math.max(latest, blockedSince(context, delay));
+  if (old === undefined || (certain && cause === 'stalled' && who.includes(old.leader))) return latest;
+  const isReconnected = evidence.find('linkUp', noticed.at, until).some(({ peer }) => peer === old.leader);
+  if (!SILENT_CAUSES.has(cause) && (certain || cause !== 'ended' || !isReconnected)) return latest;
+  const confirmed = Math.min(
+    blockedSince(context, delay),
+    leaderGoneSince(context),
+    went.find(({ kind, who: [by] }) => kind === 'lateHeartbeat' && by === old.leader)?.at ?? Infinity,
+    context.next === undefined ? Infinity : notYetElectedUntil(context) - delay,
+  );
+  // In etcd and hashicorp/raft, a member that votes at once had lost the leader too.
+  return confirmed - latest > (evidence.parts.profile.logsSparsely === true ? 0 : ORDER_MS) ? confirmed : latest;
+}
+
+/** Returns since when a member was down or frozen during the outage, or Infinity. One that is merely unreachable may have a leader. */
+function inactiveSince({ states, noticed, until }: LeaderLossFacts, member: string): LogTimeMs {
+  return states.spansOf(member, noticed.at, until).find((span) => span.state === 'frozen' || isNotRunning(span))?.from ?? Infinity;
+}
+
+function leaderGoneSince(context: LeaderLossFacts): LogTimeMs {
+  const { old } = context;
+  return old === undefined ? Infinity : Math.min(inactiveSince(context, old.leader), old.end?.at ?? Infinity);
+}
+
+/** Returns the time by which enough members to block a majority had gone or lost their leader, or Infinity if the logs never show that. */
+function blockedSince(context: LeaderLossFacts, noticeDelayMs: number): LogTimeMs {
+  const { evidence, states, noticed, until, missed, old, voters, timeout } = context;
+  const leaderGone = leaderGoneSince(context);
+  const outSince = states.membersAt(noticed.at).map((name) => {
+    const reports = [...findLeaderlessEvidence(evidence, noticed.at, until, name).slice(0, 1), ...missed.filter(({ by }) => by === name)];
+    const steppedDown = old?.end?.by === name ? old.end.at : Infinity;
+    const inactive = inactiveSince(context, name);
+    // A leader stays in office for a while after a follower has gone.
+    const gone = Math.max(inactive, Math.min(leaderGone, inactive + evidence.parts.profile.reactions.leaderAfterFollower * timeout));
+    return Math.min(gone, steppedDown, ...reports.map(({ latest }) => latest - noticeDelayMs));
+  });
+  return outSince.filter((time) => time < Infinity).toSorted((a, b) => a - b)[membersToBlockMajority(evidence, voters) - 1] ?? Infinity;
 }
 
 /**
@@ -118,7 +174,8 @@ function firstUnreportedElection(context: LeaderLossFacts): LogTimeMs {
  */
 function mayHideLeader({ evidence, old, next, noticed, until, links }: LeaderLossFacts): boolean {
   if (!memberLogCoverageOf(evidence).lacksMajority || next?.term === (old?.term ?? NaN) + 1) return false;
-  return old === undefined || links.length > 0 || evidence.find('timerFired', noticed.at, until).length > 1;
+  const attempts = [evidence.find('timerFired', noticed.at, until), electionAttempts(evidence.find('stands', noticed.at, until))];
+  return old === undefined || links.length > 0 || attempts.some(({ length }) => length > 1);
 }
 
 /**

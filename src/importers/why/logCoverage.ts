@@ -69,3 +69,8 @@ export function memberLogCoverageOf(evidence: EvidenceIndex): MemberLogCoverage 
     filtered: logged.filter((name) => evidence.parts.isTimed && !unfiltered.has(name)),
   };
 }
+
+export function isAnyLogMissing(evidence: EvidenceIndex): boolean {
+  const { missing, hasUnnamed } = memberLogCoverageOf(evidence);
+  return missing.length > 0 || hasUnnamed;
+}

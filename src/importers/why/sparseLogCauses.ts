@@ -5,7 +5,7 @@
 import { buildLeaderLossStatement, type EvidenceIndex, type LossEvidenceLine, membersThatLoggedLines } from './evidenceIndex.ts';
 import { diagnoseLeaderStopped, type LeaderLossCauseDetector, type LeaderLossFacts } from './explicitCauses.ts';
 import type { StatedReason } from './leaderReport.ts';
-import { memberLogCoverageOf, membersToBlockMajority } from './logCoverage.ts';
+import { isAnyLogMissing, membersToBlockMajority } from './logCoverage.ts';
 import { isNoticedAfterSkippedTerms } from './lossEvidence.ts';
 import { diagnoseMajorityMissing } from './missingMembers.ts';
 import { isNotRunning } from './stateIndex.ts';
@@ -288,8 +288,7 @@ const rules = [
 function isLastLeaderKnown(context: LeaderLossFacts): boolean {
   const { evidence, old, next, quorumLost } = context;
   if (quorumLost !== undefined || next?.term === (old?.term ?? NaN) + 1) return true;
-  const { missing, hasUnnamed } = memberLogCoverageOf(evidence);
-  return old !== undefined && missing.length === 0 && !hasUnnamed;
+  return old !== undefined && !isAnyLogMissing(evidence);
 }
 
 export const diagnoseFromSparseLogs: LeaderLossCauseDetector = (context) => {

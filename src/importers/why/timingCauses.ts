@@ -16,7 +16,7 @@ import {
 import { extentOf } from './failedElections.ts';
 import { type LeaderLossStatement, type MemberStateSpan, UNKNOWN_WRITER } from './leaderReport.ts';
 import { findLeaderFreeze } from './missingMembers.ts';
-import { logIncludesStepDowns } from './logCoverage.ts';
+import { isAnyLogMissing, logIncludesStepDowns } from './logCoverage.ts';
 import { type LeaderLossCauseDetector, connectionErrorsToMember, type LeaderLossFacts } from './explicitCauses.ts';
 import type { LeaderLossEvidenceKind } from './evidence.ts';
 
@@ -337,10 +337,8 @@ export const diagnoseDisruptiveMember: LeaderLossCauseDetector = (context) => {
     .filter(({ term = 0 }) => term <= (later.term ?? Infinity));
   const usesPreVote = evidence.find('stands', end.at - 60_000, context.until).some(({ detail }) => detail === 'preVote');
   // A frozen leader logs the same lines when it wakes up, so something must show that it was still leading.
-  const wasLeading =
-    turnedDown.some(({ by, latest }) => (by === leader ? latest < end.at - timeout / 2 : latest > end.at - timeout)) ||
-    next?.leader === leader ||
-    (later.term ?? 0) > (old?.term ?? Infinity) + 1;
+  const heldLease = turnedDown.some(({ by, latest }) => (by === leader ? latest < end.at - timeout / 2 : latest > end.at - timeout));
+  const wasLeading = heldLease || next?.leader === leader || (later.term ?? 0) > (old?.term ?? Infinity) + 1;
   const wasAway = evidence.find('noContact', end.at - 60_000, end.at - timeout / 2, leader).some((item) => item.peer === peer);
   // If a new leader is reported sooner than any timer could have fired, its election was already over.
   if (!wasLeading && !wasAway && next !== undefined && next.proof.kind !== 'won' && next.proof.latest < end.at + MARGIN_MS)
@@ -356,6 +354,9 @@ export const diagnoseDisruptiveMember: LeaderLossCauseDetector = (context) => {
   const isOpen =
     next === undefined && !wasLeading && !wasAway && evidence.find(['timerFired', 'stands'], end.at, context.until, leader).length === 0;
   if (isOpen) return { cause: 'disturbed', certain: false, rivals: ['stalled', 'network'], isTie: true, who: [peer], went };
+  // Failed campaigns also fit a frozen leader, if too few others were left to replace it.
+  if (wasLeading && !heldLease && !wasAway && isAnyLogMissing(evidence))
+    return { cause: 'disturbed', certain: false, rivals: ['stalled', 'network'], who: [peer], went };
   return { cause: 'disturbed', certain: isLost && wasLeading && !usesPreVote, rivals: ['network'], who: [peer], went };
 };
 
