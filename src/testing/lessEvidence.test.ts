@@ -8,6 +8,7 @@ import {
   findLeaderReportContradictions,
   findFalseDiagnosisClaims,
   findOverstatedOutages,
+  findUnderstatedOutages,
   type ActuallyInjectedFault,
   nonEmptySubsets,
   generateFilteredLogSubsets,
@@ -101,8 +102,8 @@ const everyRecording = [
   .map(([name, files]) => [name, files.filter(([file]) => !/faults\.\w+$/.test(file))] as const)
   .filter(([, files]) => files.length > 1);
 
-it.each(sampleForTestTier(everyRecording, ([name]) => name.startsWith('partition-')))(
-  'no subset of %s overstates an outage',
+it.each(sampleForTestTier(everyRecording, ([name]) => /^partition-|khepri/.test(name)))(
+  'no subset of %s overstates or understates an outage',
   (_, files) => {
     const whole = importNamedTexts(files).why;
     const found = nonEmptySubsets(files)
@@ -114,10 +115,10 @@ it.each(sampleForTestTier(everyRecording, ([name]) => name.startsWith('partition
           // The report on all logs lists no outage before the second leader of a term.
           const rivalTerms = compared.flatMap(({ twoLeaders }) => twoLeaders.map(({ term }) => term));
           const changes = report.changes.filter(({ term }) => !rivalTerms.some((each) => each === term));
-          return findOverstatedOutages(
-            { ...report, changes },
-            compared.flatMap((each) => each.changes),
-          ).map((claim) => `${chosen.map(([name]) => name).join(' ')}: ${claim}`);
+          const known = compared.flatMap((each) => each.changes);
+          return [findOverstatedOutages, findUnderstatedOutages]
+            .flatMap((find) => find({ ...report, changes }, known))
+            .map((claim) => `${chosen.map(([name]) => name).join(' ')}: ${claim}`);
         }),
       );
     expect(found).toEqual([]);

@@ -169,3 +169,22 @@ export function findOverstatedOutages({ changes }: LeaderChangeReport, whole: re
     return least >= 1 && least > most ? `no leader for at least ${least} ms, but the whole logs say at most ${most}` : [];
   });
 }
+
+/** Members log one event, such as a closed connection, up to this far apart. The report prints so narrow a range as one figure. */
+const LOGGING_DELAY_MS = 5;
+
+/** Returns the upper bounds that are stated without reservation, although the complete logs show that the outage was longer. */
+export function findUnderstatedOutages({ changes }: LeaderChangeReport, whole: readonly LeaderChange[]): string[] {
+  return changes.flatMap(({ from, to, term, until, withoutLeaderMs, mayBeLonger }) => {
+    if (from === null || to === null || withoutLeaderMs === null || mayBeLonger) return [];
+    const [, most] = withoutLeaderMs;
+    const distance = (each: LeaderChange): number => Math.abs(each.until - until);
+    const [same] = whole
+      .filter((each) => each.to !== null && (term !== null && each.term !== null ? each.term === term : distance(each) <= STAMP_MS))
+      .toSorted((a, b) => distance(a) - distance(b));
+    const [least = 0] = same?.withoutLeaderMs ?? [];
+    return least - most >= LOGGING_DELAY_MS
+      ? `no leader for at most ${most} ms before term ${term}, but the whole logs say at least ${least}`
+      : [];
+  });
+}

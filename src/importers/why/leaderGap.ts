@@ -250,7 +250,9 @@ function lossTimeRange(context: LeaderLossFacts, diagnosis: LossDiagnosis): [num
     // A leader that is told to stop keeps leading while it tries to transfer leadership, and its log may end early.
     const lastOwn = evidence.lineBefore(noticed.by, Math.min(until, old?.end?.at ?? Infinity) + 1)?.at ?? noticed.at;
     const firstMissed = missed[0]?.at;
-    const latest = firstMissed === undefined ? lastOwn : transfer === undefined ? Math.min(lastOwn, firstMissed) : firstMissed;
+    // Followers that watch the leader's process report the moment at which it goes.
+    const isMissedAtOnce = transfer !== undefined || missed[0]?.detail === 'leaderStopping';
+    const latest = firstMissed === undefined ? lastOwn : isMissedAtOnce ? firstMissed : Math.min(lastOwn, firstMissed);
     return [noticed.at, Math.max(noticed.latest, latest)];
   }
   if (transfer !== undefined) return [Math.min(noticed.at, transfer.lines.at(-1)?.at ?? Infinity), noticed.latest];
@@ -267,7 +269,11 @@ function lossTimeRange(context: LeaderLossFacts, diagnosis: LossDiagnosis): [num
   if (lastWords !== undefined && wentDownLast(context, lastWords.at)) return [lastWords.at, lastWords.at];
   // A leader that is stopped hands over, but the followers of one that is removed wait for their timers.
   const isNoticedAtOnce = cause === 'stopped' || cause === 'moved' || (cause === 'members' && noticed.by === leader);
-  if (isOfLeader && isNoticedAtOnce && noticed.kind !== 'quorumLost') return [noticed.at, noticed.latest];
+  if (isOfLeader && isNoticedAtOnce && noticed.kind !== 'quorumLost') {
+    // A member that learns of the loss and of the successor together has missed the outage. For etcd, see `isElectionReadLate`.
+    const isAfterwards = profile.logsSparsely === true && context.next !== undefined && noticed.by !== leader && noticed.at >= until;
+    return isAfterwards ? undefined : [noticed.at, noticed.latest];
+  }
   const held = went.find(
     ({ kind, who: [by], at, ms }) =>
       (kind === 'lateHeartbeat' || kind === 'slowSync') && by === leader && at + (ms ?? 0) >= noticed.at - 200,
