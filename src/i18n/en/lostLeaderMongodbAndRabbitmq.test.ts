@@ -58,6 +58,12 @@ it.each([
   expect(coverage.missing).toEqual([]);
 });
 
+it('doesn’t take a connection that is closed and reopened at once for the end of a process', () => {
+  const report = reportOf('rabbitmq-frozen90-r313 audit', (text) => (/node +: n1/.test(text) ? text : ''));
+  expect(report.changes).toMatchObject([{ cause: 'unknown' }]);
+  expect(report.memberStates.filter(({ state }) => state === 'down')).toEqual([]);
+});
+
 describe('MongoDB', () => {
   it.each(['mongodb-force-partitioned-m42', 'mongodb-force-partitioned-heal-m6'])(
     'doesn’t take the two primaries of %s for an outage',

@@ -47,6 +47,15 @@ export function isTimeoutHealedAtOnce(evidence: EvidenceIndex, { by, peer, at, l
   return evidence.find('linkUp', at, latest + ORDER_MS, by).some((line) => line.peer === peer);
 }
 
+/**
+ * Returns whether a closed connection to a RabbitMQ node was back sooner than a node can restart. The writer finds it so after its own
+ * freeze or partition, so it shows no fault of the peer.
+ */
+export function isReopenedAtOnce(evidence: EvidenceIndex, { by, peer, at, latest, error, line }: LossEvidenceLine): boolean {
+  if (evidence.parts.profile.product !== 'rabbitmq' || error !== 'closed') return false;
+  return evidence.find('linkUp', at, latest + ORDER_MS, by).some((up) => up.peer === peer && up.line > line);
+}
+
 /** etcd reopens a connection to a running member at once. Returns whether this one was closed and stayed so. */
 export function staysClosed(evidence: EvidenceIndex, { by, peer = by, at, latest, error }: LossEvidenceLine): boolean {
   if (evidence.parts.profile.product !== 'etcd' || error !== 'closed' || !evidence.parts.unfiltered.has(by)) return false;

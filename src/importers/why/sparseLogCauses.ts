@@ -2,6 +2,7 @@
  * Diagnoses a lost leader in systems whose members can lose their leader or their majority without logging it. There, silence proves
  * little, so these rules rest on lines that are present, and name every cause that fits them.
  */
+import { isReopenedAtOnce } from './connectionErrors.ts';
 import { buildLeaderLossStatement, type EvidenceIndex, type LossEvidenceLine, membersThatLoggedLines } from './evidenceIndex.ts';
 import { diagnoseLeaderStopped, type LeaderLossCauseDetector, type LeaderLossFacts } from './explicitCauses.ts';
 import type { StatedReason } from './leaderReport.ts';
@@ -19,7 +20,9 @@ const SHUTDOWN_MS = 30_000;
 function errorsAboutLeader({ evidence, leader, old, noticed, timeout }: LeaderLossFacts): LossEvidenceLine[] {
   const waited = (evidence.parts.profile.reactions.followerTimeout + 1) * timeout;
   const since = Math.max(noticed.at - waited, old?.proof.kind === 'won' || old?.proof.kind === 'follows' ? old.proof.at : -Infinity);
-  return evidence.find('link', since, noticed.latest + SAME_EVENT_MS).filter(({ peer }) => peer === leader);
+  return evidence
+    .find('link', since, noticed.latest + SAME_EVENT_MS)
+    .filter((line) => line.peer === leader && !isReopenedAtOnce(evidence, line));
 }
 
 /** Erlang gives up on a node after 45 to 75 s of silence. By then, Ra has long replaced the leaders on it. */
