@@ -58,3 +58,8 @@ it.each(['partition-follower-then-freeze-leader', 'partition-follower-then-stop-
   expect(least).toBeGreaterThan(7000);
   expect(least).toBeLessThan(11_000);
 });
+
+it('labels an upper bound with its condition', () => {
+  const { changes } = explain('etcdFaultPairs.txt', 'freeze-follower-then-partition-leader', /n1/);
+  expect(changes.map(words.gap)).toEqual(['up to 5.8 s unless noticed late']);
+});

@@ -45,6 +45,6 @@ export function othersMayLead(report: LeaderChangeReport, { loss, went, cause, w
 export function formatLeaderlessTime({ from, to, withoutLeaderMs, mayBeLonger, leaderlessUntil, until }: LeaderChange): string {
   if (leaderlessUntil !== null && leaderlessUntil >= until) return 'not over';
   if (withoutLeaderMs === null) return 'unknown';
-  if (from !== null && to !== null) return formatDurationRange(withoutLeaderMs) + (mayBeLonger ? ', or longer' : '');
+  if (from !== null && to !== null) return formatDurationRange(withoutLeaderMs) + (mayBeLonger ? ' unless noticed late' : '');
   return withoutLeaderMs[0] < 1 ? 'unknown' : `at least ${formatDuration(withoutLeaderMs[0])}`;
 }
