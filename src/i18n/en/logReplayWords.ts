@@ -198,7 +198,8 @@ export const importedLogReplayWords = {
   /** Explains why the replay stopped following the logs at the log position `where`. */
   stopped: (story: LoggedElectionHistory, logged: LoggedElection, why: ElectionReplayDeviation, where: string) =>
     `Not followed from ${where} on: ${deviationReasons[why](namesOf(story, logged.candidates.slice(0, 1)), logged)}`,
-  twoLeaders: (term: number, where: string) => `Not followed from ${where} on: two nodes lead term ${term}, which no correct Raft does.`,
+  twoLeaders: (term: number, where: string) =>
+    `Not followed from ${where} on: the lines name two leaders of term ${term}, and Raft allows only one.`,
   twoClusters: 'The logs probably show two clusters. This run puts the elections of both into one, so it doesn’t show the split.',
   termsRestart: (where: string) => `Not followed from ${where} on: terms start again, as after a restore from a backup.`,
   leftOut: (before: number, after: number) =>

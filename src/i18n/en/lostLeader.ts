@@ -390,7 +390,7 @@ export const lostLeaderWords = {
   omitted: (count: number) => `Left out here: ${formatWithCommas(count)} ${pluralize(count, 'statement', 'statements')}.`,
   clocksApart: (ms: number) => `The nodes’ clocks differ by ${formatDuration(ms)}. Times from different files may be off by that much.`,
   sections: {
-    twoLeaders: 'Two leaders in one term',
+    twoLeaders: 'Lines that name two leaders in one term',
     missing: 'Missing nodes',
     wasnt: 'What it wasn’t',
     open: 'What no line says',

@@ -132,6 +132,7 @@ const statements: Readonly<Record<Exclude<LeaderLossStatementKind, StatedReason 
       : `${who} saw an election in ${terms}, and no line shows who won it.`,
   rivalLeaders: ({ who, whom, took }) => `${who} probably both acted as the leader for about ${took}: ${whom} kept switching between them.`,
   twoLeaders: ({ who, term }) => `${who} both led${term}.`,
+  possiblyTwoLeaders: ({ who, term }) => `${who} may both have led${term}, but these lines don’t prove it.`,
   stoodUnprompted: ({ who }) => `${who} asked for votes before its timer ran out, as it does in a hand-over.`,
   turnedDown: ({ who, whom }) => refusals.hasLeader(who, whom),
   laterTerm: ({ who, whom }) => `${who} heard a later term from ${whom}. A leader has to step down then.`,

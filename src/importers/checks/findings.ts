@@ -29,8 +29,7 @@ export class LogCheckAccumulator {
   hasPair: boolean;
   #count = 0;
   #doubt: { readonly why: CheckUndecidedReason; readonly conflict: LogViolation } | undefined;
-  readonly #mayBeMisplaced: (violation: LogViolation) => boolean;
-  readonly #restores: RestoreBoundaries;
+  readonly #reasonToDoubt: ReturnType<typeof violationDoubtDetector>;
   readonly #reportedKeys = new Set<string>();
   readonly #found: LogViolation[] = [];
   readonly #check: LogCheckId;
@@ -41,8 +40,7 @@ export class LogCheckAccumulator {
     this.hasPair = !needsPair;
     this.#check = check;
     this.#trace = trace;
-    this.#mayBeMisplaced = misplacedLineDetector(trace);
-    this.#restores = new RestoreBoundaries(trace);
+    this.#reasonToDoubt = violationDoubtDetector(trace);
     this.#appliesTo = checkAppliesByFile(check, trace);
   }
 
@@ -72,27 +70,32 @@ export class LogCheckAccumulator {
     if (asked === 0) return { check, result: 'unasked', why: this.uncheckedReason };
     return this.hasPair ? { check, result: 'holds', asked } : { check, result: 'unasked', why: 'noPair' };
   }
+}
 
-  #reasonToDoubt(violation: EventViolation): CheckUndecidedReason | null {
+/** Returns a function that gives the reason why a violation may have another explanation, or null if it has none. */
+export function violationDoubtDetector(trace: ImportedTrace): (violation: EventViolation) => CheckUndecidedReason | null {
+  const mayBeMisplaced = misplacedLineDetector(trace);
+  const restores = new RestoreBoundaries(trace);
+  return (violation) => {
     const { kind, events } = violation;
-    if (events.some((event) => this.#mayBeTruncated(event))) return 'lastLineOpen';
-    if (this.#restores.maySeparateEvents(events)) return 'maySpanRestore';
-    if (this.#mayBeMisplaced(violation)) return 'linesOutOfOrder';
-    if (kind === 'commitFell' && this.#trace.lanes[violation.lane]?.hidesStarts === true) return 'mayHaveRestarted';
-    if ((kind === 'twoLeaders' || kind === 'twoVotes') && events.some((event) => this.#isTermAssumed(event))) return 'termAssumed';
+    if (events.some((event) => mayBeTruncated(trace, event))) return 'lastLineOpen';
+    if (restores.maySeparateEvents(events)) return 'maySpanRestore';
+    if (mayBeMisplaced(violation)) return 'linesOutOfOrder';
+    if (kind === 'commitFell' && trace.lanes[violation.lane]?.hidesStarts === true) return 'mayHaveRestarted';
+    if ((kind === 'twoLeaders' || kind === 'twoVotes') && events.some((event) => isTermAssumed(trace, event))) return 'termAssumed';
     return null;
-  }
+  };
+}
 
-  /** Unlike `@raft` lines, the lines that a user's expression matches needn't show every change of term. */
-  #isTermAssumed(at: number): boolean {
-    const event = this.#trace.events.get(at);
-    return event !== undefined && event.reported.term === undefined && this.#trace.files[event.file]?.format === 'expression';
-  }
+/** Unlike `@raft` lines, the lines that a user's expression matches needn't show every change of term. */
+function isTermAssumed({ events, files }: ImportedTrace, at: number): boolean {
+  const event = events.get(at);
+  return event !== undefined && event.reported.term === undefined && files[event.file]?.format === 'expression';
+}
 
-  /** A truncated number reads as a different number. */
-  #mayBeTruncated(event: number): boolean {
-    const { file = 0, line = 0 } = this.#trace.events.get(event) ?? {};
-    const read = this.#trace.files[file];
-    return read?.isOpen === true && line === lastLineNumber(read);
-  }
+/** A truncated number reads as a different number. */
+function mayBeTruncated({ events, files }: ImportedTrace, event: number): boolean {
+  const { file = 0, line = 0 } = events.get(event) ?? {};
+  const read = files[file];
+  return read?.isOpen === true && line === lastLineNumber(read);
 }

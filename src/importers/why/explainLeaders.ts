@@ -17,6 +17,7 @@ import type { LineRef } from '../references.ts';
 import { type EvidenceIndex, buildLeaderLossStatement } from './evidenceIndex.ts';
 import { buildEvidenceIndexes, type TraceBeforeLeaderAnalysis, type FileLeaderLossEvidence } from './buildEvidenceIndexes.ts';
 import { findDetails } from './details/findDetails.ts';
+import { markDoubtedLeaders } from './doubtedLeaders.ts';
 import { clockDifferences, explainChanges, tenureStatement } from './explainChanges.ts';
 import { mergeMemberStates, separateForcedClusters } from './forcedClusters.ts';
 import { isInitialElection, type LeaderChangeReport } from './leaderReport.ts';
@@ -51,15 +52,16 @@ export function* explainLeaderChanges(
   if (trace.files.some(({ format }) => format === 'playground') && !trace.events.some(({ reported }) => reported.role !== undefined))
     return [];
   const skew = trace.warnings.reduce((max, { kind, ms }) => (kind === 'clocksDiffer' ? Math.max(max, ms ?? 0) : max), 0);
-  const reports: LeaderChangeReport[] = [];
+  const built: LeaderChangeReport[] = [];
   const indexes = buildEvidenceIndexes(trace, records, known);
   for (const [cluster, evidence] of indexes.entries()) {
     yield null;
     if (evidence.from > period.to || evidence.until < period.from) continue;
     if (evidence.parts.items.length > 0 || (indexes.length === 1 && Number.isFinite(evidence.from)))
-      reports.push(buildReport(evidence, cluster, skew, period));
+      built.push(buildReport(evidence, cluster, skew, period));
     yield null;
   }
+  const reports = markDoubtedLeaders({ ...trace, why: built });
   const main = mostSevereLeaderReport(reports);
   if (main === undefined) return reports;
   const index = indexes[main.cluster] as EvidenceIndex;

@@ -105,6 +105,7 @@ export type LeaderLossStatementKind =
   | 'handOverBegun'
   | 'handOverFailed'
   | 'twoLeaders'
+  | 'possiblyTwoLeaders'
   /** `whom` switched back and forth between the two leaders in `who`. */
   | 'rivalLeaders'
   | 'laterElection'
