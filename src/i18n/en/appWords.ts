@@ -72,12 +72,6 @@ export const appWords = {
     starting: (id: NodeId) => `${id} is starting.`,
     full: (most: number) => `A cluster has at most ${most} nodes.`,
   },
-  theme: {
-    label: 'Theme',
-    choices: { system: 'As the system', light: 'Light', dark: 'Dark' },
-    /** Labels that include the setting's name, for menus that mix several settings. */
-    named: { system: 'Theme: as the system', light: 'Theme: light', dark: 'Theme: dark' },
-  },
   /** Accessible names of the page's regions, for screen readers. */
   regions: {
     time: 'Time',
@@ -89,13 +83,6 @@ export const appWords = {
     stageShare: { label: 'Width of the stage', title: 'Drag to resize, double-click to reset' },
     inspector: { label: 'Width of the text column', title: 'Drag to resize, double-click to reset' },
     timeline: { label: 'Height of the timeline', title: 'Drag to resize, double-click to reset' },
-  },
-  /** Labels of the font size setting. */
-  textSize: {
-    label: 'Text size',
-    choices: { 100: '100 %', 125: '125 %', 150: '150 %' },
-    /** Labels that include the setting's name, for menus that mix several settings. */
-    named: { 100: 'Text size: 100 %', 125: 'Text size: 125 %', 150: 'Text size: 150 %' },
   },
   /** Names of the panels. `label` names the tab or region, and `part` is the subject of the message "… failed". */
   panels: {

@@ -21,6 +21,8 @@ export const exploreWords = {
     lab: { label: 'The raftos lab, by hand', detail: 'Three nodes, three terminals' },
     compare: { label: 'Compare two clusters', detail: 'The same run, one option changed' },
   },
+  theme: { label: 'Theme', choices: { system: 'As the system', light: 'Light', dark: 'Dark' } },
+  textSize: { label: 'Text size', choices: { 100: '100 %', 125: '125 %', 150: '150 %' } },
   sections: {
     course: { title: 'Learn', detail: 'Predict what happens, then watch it.' },
     write: { title: 'Write Raft', detail: 'Write the code, and the nodes run it.' },

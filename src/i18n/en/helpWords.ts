@@ -235,6 +235,7 @@ export const commandPaletteWords = {
   ownLogs: { label: 'Logs of your own cluster', detail: 'etcd, hashicorp/raft, Jepsen' },
   teach: { label: 'Teach', detail: 'lectures, homework, a quiz and teaching notes' },
   file: { label: 'A saved run', detail: 'from a file' },
+  textSize: (percent: number) => `Text size: ${percent} %`,
   meaning: (word: string) => `What “${word}” means`,
   select: (node: NodeId) => `Select ${node}`,
   onNode: (node: NodeId, detail?: string) => (detail === undefined ? node : `${node}, ${detail}`),

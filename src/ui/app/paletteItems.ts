@@ -119,7 +119,7 @@ export function defaultPaletteItems(tools: PaletteContext): PaletteItemGroup[] {
   ];
   const sizes = textSizes.map((textSize) => ({
     id: `size ${textSize}`,
-    label: tools.words.app.textSize.named[textSize],
+    label: tools.asked.find.textSize(textSize),
     run: () => setLayoutPreferences({ textSize }),
   }));
   const rest = all.filter((item) => !first.some(({ offers }) => offers.includes(item)));

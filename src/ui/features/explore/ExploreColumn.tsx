@@ -7,7 +7,7 @@ import { Button } from '../../components/Button.tsx';
 import { LazyBoundary, lazyComponent } from '../../components/lazyComponent.tsx';
 import { Menu } from '../../components/Menu.tsx';
 import { navigateToLab } from '../../state/lab/openLab.ts';
-import { useLazyDialogWords, useWords } from '../../state/language.tsx';
+import { useLazyDialogWords } from '../../state/language.tsx';
 import { setLayoutPreferences, textSizes, useLayoutState } from '../../state/layoutStore.ts';
 import { useClusterState, usePage, usePageState } from '../../state/PageProvider.tsx';
 import { previewStore } from '../../state/runPreview.ts';
@@ -60,7 +60,7 @@ const themes: readonly ThemeChoice[] = ['system', 'light', 'dark'];
 
 /** Renders the menus for the theme and the text size. */
 function DisplaySettings() {
-  const words = useWords().app;
+  const words = useLazyDialogWords().explore;
   const page = usePage();
   const theme = usePageState((state) => state.theme);
   const textSize = useLayoutState((state) => state.textSize);
