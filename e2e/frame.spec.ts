@@ -25,7 +25,15 @@ const OPENERS = ['More views', 'Write or read'];
 
 test('free play stays within its control budget, and Show everything keeps its controls and texts', async ({ page }) => {
   const playground = await Playground.openDefault(page);
-  expect(await controlNames(page)).toEqual(['Learn', 'Write Raft', 'Explore', 'Find Ctrl K', 'Help', 'Show everything', 'Start']);
+  expect(await controlNames(page)).toEqual([
+    'Learn',
+    'Write Raft',
+    'Explore',
+    expect.stringMatching(/^Find (Ctrl|Cmd) K$/),
+    'Help',
+    'Show everything',
+    'Start',
+  ]);
   await playground.elect();
   await playground.takeSuggestedAction('Write x = apple');
   await playground.cluster.agreement();

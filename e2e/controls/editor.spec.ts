@@ -3,6 +3,7 @@ import { writeRaftCourseWords as words } from '../../src/i18n/en/writeRaftWords.
 import { writeCodeTaskLink } from '../../src/session/homework/codeHomework.ts';
 import { WHOLE_RAFT } from '../../src/userCode/sources/wholeRaft.ts';
 import { builtInRaftLineOf, EditorPageObject } from '../support/editorPage.ts';
+import { pressInLayout } from '../support/keyboardLayouts.ts';
 import { keepNotices } from '../support/notices.ts';
 import { expect, type Locator, type Page, test } from '../support/test.ts';
 
@@ -35,6 +36,14 @@ test('the editor’s buttons lead through a run, and repair a mistake', { tag: '
     await line.getByText('function').click();
     await page.keyboard.press('Alt+Comma');
     await expect(line).toContainText('2 of 4');
+    await pressInLayout(page, 'Period', '≥', 'Alt');
+    await expect(line).toContainText('3 of 4');
+  });
+
+  await test.step('Option and a comma type <, as on a Czech Mac', async () => {
+    await pressInLayout(page, 'Comma', '<', 'Alt');
+    await expectCursorAt(editor, '<');
+    await page.keyboard.press('Backspace');
   });
 
   await test.step('a misspelt name is found and fixed', async () => {

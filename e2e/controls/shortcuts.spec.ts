@@ -1,5 +1,7 @@
 /** Browser tests of the shortcuts and Find results that no feature's own journey uses. */
 import { FreePlayPage } from '../support/freePlayPage.ts';
+import { composeText, pressInLayout } from '../support/keyboardLayouts.ts';
+import { Playground } from '../support/playground.ts';
 import { expect, test } from '../support/test.ts';
 
 test('keys and Find move through time', { tag: '@full' }, async ({ page }) => {
@@ -81,4 +83,33 @@ test('Find changes the page’s look, and opens other modes', { tag: '@full' }, 
 
   await page.keyboard.press('Shift+W');
   await expect(page.locator('.cm-content')).toBeVisible();
+});
+
+test('shortcuts work on a Mac with a Russian layout, and leave an input method’s keys alone', { tag: '@full' }, async ({ page }) => {
+  await page.addInitScript(() => Object.defineProperty(navigator, 'platform', { value: 'MacIntel' }));
+  const playground = await Playground.openDefault(page, './#lesson=figure-8&at=1');
+  await expect.soft(page.getByRole('button', { name: /^Find/ })).toHaveAccessibleName('Find Cmd K');
+
+  await page.keyboard.press('Meta+k');
+  const search = page.getByRole('combobox', { name: 'Find anything' });
+  await expect(search).toBeFocused();
+  await composeText(page, '选举', 'Enter');
+  await composeText(page, '日志', 'Escape');
+  await expect.soft(search).toHaveValue('选举');
+  await page.keyboard.press('Escape');
+  await expect(search).toBeHidden();
+
+  await pressInLayout(page, 'KeyK', 'л', 'Control');
+  await search.fill('Present');
+  await page.getByRole('option', { name: /Shift P$/ }).click();
+  const slide = page.getByRole('region', { name: 'Slide' });
+  for (const text of ['Three leaders', 'S1 leads again']) {
+    await expect(slide).toContainText(text);
+    await playground.idle();
+    await page.keyboard.press('PageDown');
+  }
+  await expect(slide).toContainText('Can entry 2 still disappear?');
+  await pressInLayout(page, 'KeyA', 'ф');
+  await page.keyboard.type('17');
+  await expect(slide).toContainText('17 hands');
 });

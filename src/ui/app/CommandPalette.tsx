@@ -114,7 +114,7 @@ export function CommandPalette({ onClose }: { onClose: () => void }) {
   const onKeyDown = (event: KeyboardEvent) => {
     const step = { ArrowDown: 1, ArrowUp: -1 }[event.key];
     if (step !== undefined) moveTo((at + step + found.length) % Math.max(1, found.length));
-    else if (event.key !== 'Enter' || event.nativeEvent.isComposing) return;
+    else if (event.key !== 'Enter') return;
     else if (found[at] !== undefined) run(found[at]);
     setInput((input) => (found.length === 0 ? applyKey(input, event.key) : { ...input, isEnterPending: false }));
     event.preventDefault();

@@ -19,6 +19,7 @@ import { isOverlayPageShown, setPresenting, showOverlayPage } from '../state/mod
 import { type DialogName, showPanel, uiStore } from '../state/uiStore.ts';
 import { isPartShown, setPartPreference, toggleEverything } from '../state/frameParts.ts';
 import { layoutStore } from '../state/layoutStore.ts';
+import { platformShortcut } from '../state/keyboard.ts';
 
 /** Returns the selected node, or the node of the selected entry or event. Null if a message, a link or nothing is selected. */
 function selectedNode({ selection, events }: Pick<ClusterState, 'selection' | 'events'>): NodeId | null {
@@ -69,7 +70,7 @@ export interface PageAction {
    * action has none.
    */
   readonly keys: readonly string[];
-  /** The shortcut's label, if it differs from `keys`. */
+  /** The shortcut's label, if it isn't the name of the first of `keys`. */
   readonly keysLabel?: string;
   /** Whether the action is available; always, if omitted. While it isn't, its keys are left to the browser. */
   readonly when?: (state: ClusterState) => boolean;
@@ -190,8 +191,8 @@ const timeActions: readonly PageAction[] = [
     when: hasStoryToShow,
     run: ({ page }) => goToPreviousChapter(page),
   },
-  { id: 'undo', group: 'time', keys: ['Mod+z'], keysLabel: 'Ctrl Z', run: ({ page }) => undoOrRedo(page, -1) },
-  { id: 'redo', group: 'time', keys: ['Mod+Shift+z', 'Mod+y'], keysLabel: 'Ctrl Shift Z', run: ({ page }) => undoOrRedo(page, 1) },
+  { id: 'undo', group: 'time', keys: ['Mod+z'], run: ({ page }) => undoOrRedo(page, -1) },
+  { id: 'redo', group: 'time', keys: ['Mod+Shift+z', 'Mod+y'], run: ({ page }) => undoOrRedo(page, 1) },
   { id: 'slower', group: 'time', keys: ['['], run: ({ page }) => stepSpeed(page, -1) },
   { id: 'faster', group: 'time', keys: [']'], run: ({ page }) => stepSpeed(page, 1) },
 ];
@@ -273,7 +274,6 @@ const networkActions: readonly PageAction[] = [
     id: 'heal',
     group: 'network',
     keys: ['h', 'Delete'],
-    keysLabel: 'H',
     menu: 'faults',
     run: ({ cluster }) => void cluster.command({ type: 'heal', links: null }),
   },
@@ -317,11 +317,10 @@ const pageActions: readonly PageAction[] = [
     id: 'write',
     group: 'page',
     keys: ['Shift+w'],
-    keysLabel: 'Shift W',
     run: ({ page }) => void loadLazyModes(page).then(({ navigateToEditor }) => navigateToEditor(page)),
   },
   { id: 'explore', group: 'page', keys: [], run: () => showOverlayPage('explore') },
-  { id: 'numbers', group: 'page', keys: ['Shift+n'], keysLabel: 'Shift N', run: () => showOverlayPage('numbers') },
+  { id: 'numbers', group: 'page', keys: ['Shift+n'], run: () => showOverlayPage('numbers') },
   { id: 'lesson', group: 'page', keys: ['q'], when: isLessonRun, run: (tools) => tools.focusLesson() },
   {
     id: 'compare',
@@ -331,15 +330,14 @@ const pageActions: readonly PageAction[] = [
     run: (tools) => tools.openDialog('compare'),
   },
   { id: 'endComparison', group: 'page', keys: [], run: ({ page }) => page.endComparison() },
-  { id: 'everything', group: 'page', keys: ['Shift+e'], keysLabel: 'Shift E', run: () => toggleEverything() },
-  { id: 'logs', group: 'page', keys: ['Shift+l'], keysLabel: 'Shift L', run: toggleSidePanel },
-  { id: 'timeline', group: 'page', keys: ['Shift+t'], keysLabel: 'Shift T', run: toggleTimeline },
-  { id: 'present', group: 'page', keys: ['Shift+p'], keysLabel: 'Shift P', menu: 'export', run: () => setPresenting(true) },
+  { id: 'everything', group: 'page', keys: ['Shift+e'], run: () => toggleEverything() },
+  { id: 'logs', group: 'page', keys: ['Shift+l'], run: toggleSidePanel },
+  { id: 'timeline', group: 'page', keys: ['Shift+t'], run: toggleTimeline },
+  { id: 'present', group: 'page', keys: ['Shift+p'], menu: 'export', run: () => setPresenting(true) },
   {
     id: 'share',
     group: 'page',
     keys: ['Shift+s'],
-    keysLabel: 'Shift S',
     menu: 'run',
     run: (tools) => tools.openDialog('share'),
   },
@@ -355,7 +353,6 @@ const pageActions: readonly PageAction[] = [
     id: 'palette',
     group: 'page',
     keys: ['Mod+k'],
-    keysLabel: 'Ctrl K',
     menu: 'page',
     run: (tools) => tools.openDialog('palette'),
   },
@@ -369,6 +366,7 @@ const pageActions: readonly PageAction[] = [
 export const allPageActions: readonly PageAction[] = [...timeActions, ...nodeActions, ...networkActions, ...pageActions];
 
 /** Returns the action's shortcut as it is displayed, or an empty string if it has none. */
-export function shortcutLabel(action: PageAction): string {
-  return action.keysLabel ?? action.keys.map((key) => (key.length === 1 ? key.toUpperCase() : key)).join(' ');
+export function shortcutLabel({ keysLabel, keys: [first = ''] }: PageAction): string {
+  const keys = first.replace('Mod', platformShortcut('Ctrl')).split('+');
+  return keysLabel ?? keys.map((key) => (key.length === 1 ? key.toUpperCase() : key)).join(' ');
 }

@@ -5,6 +5,7 @@ import { matchShortcutAction, isShortcutAllowed, type KeyPress } from './useKeyb
 
 const press = (key: string, held: Partial<KeyPress> = {}) => ({
   key,
+  code: '',
   shiftKey: false,
   ctrlKey: false,
   metaKey: false,
@@ -33,6 +34,23 @@ test('caps lock changes nothing; the browser’s own keys are left alone', () =>
   expect(id('n', { metaKey: true })).toBeNull();
 });
 
+test('a Latin layout goes by the character, and any other by the key’s position', () => {
+  expect(id('c', { code: 'KeyI' }), 'Dvorak').toBe('crash');
+  expect(id('z', { code: 'KeyY', ctrlKey: true }), 'German').toBe('undo');
+  expect(id('ü', { code: 'BracketLeft' }), 'German').toBeNull();
+  expect(id('ψ', { code: 'KeyC' }), 'Greek').toBe('crash');
+  expect(id('Ы', { code: 'KeyS', shiftKey: true }), 'Russian').toBe('share');
+  expect(id('ז', { code: 'KeyZ', ctrlKey: true }), 'Hebrew').toBe('undo');
+  expect(id('ъ', { code: 'BracketRight' }), 'Russian').toBe('faster');
+});
+
+test('brackets can be typed with Option or AltGr', () => {
+  expect(id('[', { code: 'Digit5', altKey: true })).toBe('slower');
+  expect(id(']', { code: 'Digit9', altKey: true, ctrlKey: true })).toBe('faster');
+  expect(id(']', { code: 'BracketRight', altKey: true, metaKey: true })).toBeNull();
+  expect(id('≈', { code: 'KeyX', altKey: true })).toBeNull();
+});
+
 test('shortcuts and action ids are unique, and actions match their names one to one', () => {
   const keys = allPageActions.flatMap((action) => action.keys);
   expect(new Set(keys).size).toBe(keys.length);
@@ -44,6 +62,8 @@ test('shortcut labels show a capital letter, a range or nothing', () => {
   const printed = (name: string) => shortcutLabel(allPageActions.find((action) => action.id === name) ?? toggle);
   expect(printed('crash')).toBe('C');
   expect(printed('selectNode')).toBe('1–9');
+  expect(printed('share')).toBe('Shift S');
+  expect(printed('redo')).toMatch(/^(Ctrl|Cmd) Shift Z$/);
   expect(printed('export')).toBe('');
 });
 

@@ -5,6 +5,7 @@ import { wasFocusedByKeyboard, watchFocus } from '../state/focus.ts';
 import { bufferKeysForDialog, uiStore } from '../state/uiStore.ts';
 import { type PageAction, allPageActions, isRunHidden } from './actions.ts';
 import { useActionContext } from './useActionContext.ts';
+import { shortcutKey } from '../state/keyboard.ts';
 
 const KEY_CONSUMER_SELECTOR = [
   'input:not([type=checkbox],[type=radio],[type=button])',
@@ -33,7 +34,7 @@ export function useKeyboardShortcuts(): void {
   useEffect(watchFocus, []);
   useEffect(() => {
     const onKey = (event: KeyboardEvent) => {
-      if (event.defaultPrevented || event.isComposing) return;
+      if (event.defaultPrevented) return;
       const focus = describeFocus(event.target);
       if (uiStore.getState().dialog !== null && !focus.inWindow) {
         event.preventDefault();
@@ -69,6 +70,7 @@ export function useKeyboardShortcuts(): void {
 /** The fields of a KeyboardEvent that shortcut matching needs. */
 export interface KeyPress {
   readonly key: string;
+  readonly code: string;
   readonly shiftKey: boolean;
   readonly ctrlKey: boolean;
   readonly metaKey: boolean;
@@ -77,7 +79,9 @@ export interface KeyPress {
 
 /** Returns the key press in the notation of actions.ts, such as `Mod+k`, `Shift+ArrowLeft`, `Space` or `?`. */
 function keyName(press: KeyPress): string {
-  const named = press.key === ' ' ? 'Space' : press.key;
+  // Many layouts have the brackets on Option or AltGr, which Windows can report as Ctrl and Alt.
+  if (press.altKey) return !press.metaKey && /[[\]]/.test(press.key) ? press.key : 'Alt';
+  const named = press.key === ' ' ? 'Space' : shortcutKey(press);
   // Lower-case letters, so that Caps Lock makes no difference.
   const key = named.length === 1 ? named.toLowerCase() : named;
   if (press.ctrlKey || press.metaKey) return `Mod+${press.shiftKey && /^[a-z]$/.test(key) ? 'Shift+' : ''}${key}`;
@@ -90,7 +94,6 @@ function keyName(press: KeyPress): string {
  * operating system.
  */
 export function matchShortcutAction(press: KeyPress): PageAction | null {
-  if (press.altKey) return null;
   const name = keyName(press);
   return allPageActions.find((action) => action.keys.includes(name)) ?? null;
 }

@@ -9,6 +9,7 @@ import { useWords } from '../../state/language.tsx';
 import { useLayoutState } from '../../state/layoutStore.ts';
 import { isOverlayPageShown, showOverlayPage, useMode } from '../../state/mode.ts';
 import { openDialog } from '../../state/uiStore.ts';
+import { platformShortcut } from '../../state/keyboard.ts';
 import styles from './TopBar.module.css';
 
 /** The overlay pages that have a button. */
@@ -66,7 +67,7 @@ function CommonActions({ phone }: { phone: boolean }) {
         <button type="button" className={styles.find} data-anchor="palette" aria-haspopup="dialog" onClick={() => openDialog('palette')}>
           <Search size={15} aria-hidden />
           <span className={styles.word}>{bar.find}</span>
-          <Kbd>{bar.findKeys}</Kbd>
+          <Kbd>{platformShortcut(bar.findKeys)}</Kbd>
         </button>
       )}
       <Button

@@ -10,6 +10,7 @@ import { handlePresenterKey, presentationStore, usePresentationState } from '../
 import { uiStore } from '../../state/uiStore.ts';
 import { onPageHide } from '../../../session/page/storage/pageHide.ts';
 import type { Slide, StepSpeakerNotes } from './slide.ts';
+import { shortcutKey } from '../../state/keyboard.ts';
 
 /** A fixed window name, so that opening the notes again reuses their window. */
 const NOTES_WINDOW_NAME = 'raft-playground-notes';
@@ -98,5 +99,5 @@ function onKey(event: KeyboardEvent, press: (key: string) => boolean): void {
   const types = target instanceof HTMLElement && target.isContentEditable && !key.startsWith('Page');
   if (types || (floats && key === 'Escape') || (pressed && !endsCount) || key === 'Tab') return;
   event.stopPropagation();
-  if (press(key)) event.preventDefault();
+  if (press(shortcutKey(event))) event.preventDefault();
 }

@@ -16,6 +16,7 @@ import { EditorNotices, seekToHandlerEvent, HandlerCallNavigationBar } from './C
 import styles from './UserCodeEditor.module.css';
 import { handlerOutcomeOf, executedLineRangeAround } from './tracedLines.ts';
 import { type EditorAnnotations, useEditorAnnotations } from './useEditorAnnotations.tsx';
+import { shortcutKey } from '../../state/keyboard.ts';
 
 /** In code with at least this many lines, functions that didn't run are folded. */
 const MIN_LINES_TO_FOLD = 400;
@@ -140,9 +141,11 @@ function useCodeKeys(editor: EditorHandle | null, { run, marks, stepIteration }:
         : (problems.find((line) => line > at) ?? problems[0]);
       return next === undefined ? null : () => editor.goToLine(next);
     }
-    if (!altKey || shiftKey || ctrlKey || metaKey || run === null) return null;
-    if (code === 'Comma' || code === 'Period') return () => stepIteration(editor.cursorLine(), code === 'Comma' ? -1 : 1);
-    if (key !== 'ArrowUp' && key !== 'ArrowDown') return null;
+    if (!altKey || ctrlKey || metaKey || run === null) return null;
+    // The position alone mustn't decide, because some Mac layouts type < and > there. A French period needs Shift.
+    const symbol = shortcutKey({ key, code });
+    if (symbol === ',' || symbol === '.') return () => stepIteration(editor.cursorLine(), symbol === ',' ? -1 : 1);
+    if (shiftKey || (key !== 'ArrowUp' && key !== 'ArrowDown')) return null;
     return () => {
       stepped.current = true;
       seekToHandlerEvent(page, cluster, key === 'ArrowUp' ? run.earlier : run.later);

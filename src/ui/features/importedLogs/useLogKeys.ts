@@ -12,6 +12,7 @@ import {
   updateLeaderChangeSelection,
 } from '../../state/importedLogs/importedLogsStore.ts';
 import { listSentencesCitingLogs } from '../../state/importedLogs/leaderSelection.ts';
+import { shortcutKey } from '../../state/keyboard.ts';
 
 const KEY_HANDLING_ELEMENTS =
   'input, textarea, select, [role=dialog], [role=menu], [role=radiogroup], [role=tablist], [role=separator], [data-region=inspector], [data-run]';
@@ -20,9 +21,9 @@ const KEY_HANDLING_ELEMENTS =
 export function useLogKeys(): void {
   useEffect(() => {
     const onKey = (event: KeyboardEvent): void => {
-      if (event.defaultPrevented || event.isComposing || event.ctrlKey || event.metaKey || event.altKey) return;
+      if (event.defaultPrevented || event.ctrlKey || event.metaKey || event.altKey) return;
       if (event.target instanceof Element && event.target.closest(KEY_HANDLING_ELEMENTS) !== null) return;
-      if (!handleReportKey(event) && !handleLogKey(event.key)) return;
+      if (!handleReportKey(shortcutKey(event), event.target) && !handleLogKey(event.key)) return;
       event.preventDefault();
       // Some of these keys have other bindings on the page.
       event.stopPropagation();
@@ -36,7 +37,7 @@ export function useLogKeys(): void {
  * Handles keys in the leader report: ↑ and ↓ select a leader change, 1–9 select a statement, and Enter or A shows the surrounding
  * lines. Returns whether the key was handled.
  */
-function handleReportKey({ key, target }: KeyboardEvent): boolean {
+function handleReportKey(key: string, target: EventTarget | null): boolean {
   const { leaderSelection, tab, showsRun } = importedLogsStore.getState();
   if (leaderSelection === null || tab !== 'leader' || showsRun) return false;
   const { changes } = leaderSelection.report;

@@ -51,6 +51,7 @@ import {
   useTaskSolution,
 } from './useLesson.ts';
 import { navigateAfter } from '../../state/navigation.ts';
+import { shortcutKey } from '../../state/keyboard.ts';
 import styles from './LessonPanel.module.css';
 import body from './StepBody.module.css';
 
@@ -387,7 +388,8 @@ export function LessonContent({ view }: { view: OpenLessonState }) {
  * other keys reach the page.
  */
 function onKey(event: KeyboardEvent<HTMLElement>): void {
-  const { target, currentTarget, key } = event;
+  const { target, currentTarget } = event;
+  const key = shortcutKey(event);
   if (event.ctrlKey || event.metaKey || event.altKey || !(target instanceof HTMLElement)) return;
   const isRadio = target instanceof HTMLInputElement && target.type === 'radio';
   const types = target instanceof HTMLInputElement && !isRadio;

@@ -89,7 +89,7 @@ function Search({ query, onChange, onEnter, onDown, onLeave }: SearchProps) {
         onChange={(event) => onChange(event.target.value)}
         onKeyDown={(event) => {
           const act = does[event.key];
-          if (act === undefined || event.nativeEvent.isComposing) return;
+          if (act === undefined) return;
           event.preventDefault();
           act();
         }}

@@ -11,6 +11,7 @@ import {
   openNotesWindowChannel,
   type MessageToNotesWindow,
 } from '../../state/presenting/notesChannel.ts';
+import { shortcutKey } from '../../state/keyboard.ts';
 import styles from './NotesPage.module.css';
 
 type TeacherWords = PresenterWords['teacher'];
@@ -175,9 +176,9 @@ function formatDuration(ms: number): string {
  * notes work only in that window.
  */
 function onKey(event: KeyboardEvent, press: (key: string) => void): void {
-  const { key, target } = event;
+  const key = shortcutKey(event);
   if (event.ctrlKey || event.metaKey || event.altKey || /^(Tab|Escape|F\d+|n)$/i.test(key)) return;
-  if ((key === ' ' || key === 'Enter') && target instanceof HTMLButtonElement) return;
+  if ((key === ' ' || key === 'Enter') && event.target instanceof HTMLButtonElement) return;
   event.preventDefault();
   press(key);
 }

@@ -15,6 +15,7 @@ import { openDialog } from '../../state/uiStore.ts';
 import { AddStepMenu } from './AddStepMenu.tsx';
 import { RefusedEdit, StepRow } from './StepRow.tsx';
 import { StepSentence } from './StepSentence.tsx';
+import { platformShortcut } from '../../state/keyboard.ts';
 import styles from './Steps.module.css';
 
 /** A schedule can have thousands of steps, so only the page with the selected step is rendered. */
@@ -110,13 +111,18 @@ function ListButtons() {
       <AddStepMenu />
       <span />
       {!phone && version < versions.length - 1 && (
-        <IconButton {...words.redo} onClick={() => void moveInUndoHistory(page, 1)}>
+        <IconButton
+          label={words.redo.label}
+          shortcut={platformShortcut(words.redo.shortcut)}
+          onClick={() => void moveInUndoHistory(page, 1)}
+        >
           <Redo2 size={16} aria-hidden />
         </IconButton>
       )}
       {!phone && (
         <IconButton
-          {...words.undo}
+          label={words.undo.label}
+          shortcut={platformShortcut(words.undo.shortcut)}
           disabledReason={version > 0 ? null : words.nothingToUndo}
           onClick={() => void moveInUndoHistory(page, -1)}
         >
