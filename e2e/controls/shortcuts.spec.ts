@@ -69,6 +69,8 @@ test('Find changes the page’s look, and opens other modes', { tag: '@full' }, 
   await expect(page.getByText('nextIndex').first()).toBeVisible();
   await playground.choose('Text size: 125');
   await expect(page.locator('#root')).toHaveCSS('zoom', '1.25');
+  await playground.choose('Paste log lines');
+  await page.getByRole('dialog', { name: 'Paste log lines' }).getByRole('button', { name: 'Close' }).click();
   await playground.find('raftos by hand', /by hand/);
   await expect(page).toHaveURL(/#lab/);
   await playground.find('first election', /^Lesson/);

@@ -235,6 +235,12 @@ export const commandPaletteWords = {
   ownLogs: { label: 'Logs of your own cluster', detail: 'etcd, hashicorp/raft, Jepsen' },
   teach: { label: 'Teach', detail: 'lectures, homework, a quiz and teaching notes' },
   file: { label: 'A saved run', detail: 'from a file' },
+  exploreKeywords: {
+    mitLab: '6.5840 6.824 golang',
+    logFiles: 'Consul Vault Nomad Kafka RabbitMQ NATS MongoDB ClickHouse Keeper',
+    followLogs: 'tail -f',
+    exampleLogs: 'etcd sample example logs',
+  },
   textSize: (percent: number) => `Text size: ${percent} %`,
   meaning: (word: string) => `What “${word}” means`,
   select: (node: NodeId) => `Select ${node}`,

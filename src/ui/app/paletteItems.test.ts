@@ -57,7 +57,17 @@ describe('palette search on a first visit', async () => {
   ];
   const search = createSearch(items.map(toSearchablePaletteItem), englishWords.find.vocabulary);
 
+  const { questions: _menu, openedLogs: _onlyAfterImport, ...exploreEntries } = englishWords.explore.entries;
+  test('finds the entries of Explore by their names, each once', () => {
+    const isFoundOnce = (name: string): boolean => search(name).items.filter(({ label }) => label === name).length === 1;
+    expect(Object.values(exploreEntries).filter((name) => !isFoundOnce(name))).toEqual([]);
+  });
+
   test.each([
+    ['example logs', ['explore exampleLogs']],
+    ['6.824', ['explore mitLab']],
+    ['live logs', ['explore followLogs']],
+    ['consul logs', ['explore logFiles']],
     ['wipe', ['disk S1 Wipe the disk']],
     ['wipe s3', ['disk S3 Wipe the disk']],
     ['fill disk', ['disk S1 Fill the disk']],

@@ -11,6 +11,7 @@ import type { RunCommand } from '../../trace/command.ts';
 import type { EventId, VirtualMs } from '../../trace/ids.ts';
 import type { CoreUiWords, LazyDialogWords } from '../../i18n/catalogue.ts';
 import { buildDiskMenu } from '../components/diskMenu.ts';
+import { type EntryId, openExploreEntry, type SectionId, sections } from '../features/explore/entries.ts';
 import { autoOpenPart, setPartPreference } from '../state/frameParts.ts';
 import { sendCommandAndNotify } from '../state/clusterActions.ts';
 import { navigateToLab } from '../state/lab/openLab.ts';
@@ -126,7 +127,7 @@ export function defaultPaletteItems(tools: PaletteContext): PaletteItemGroup[] {
   return [...first, { title: groups.more, offers: [...rest, ...sizes, { id: 'file', ...file, run: () => tools.files.open() }] }];
 }
 
-/** Returns the items that appear only as search results: node commands, partitions, speeds and glossary terms. */
+/** Returns the items that appear only as search results: node commands, partitions, speeds, glossary terms and Explore's entries. */
 export function searchOnlyPaletteItems(tools: PaletteContext, frame: Frame, explain: (word: GlossaryTermId) => void): PaletteItem[] {
   const { find, glossary } = tools.asked;
   return [
@@ -141,7 +142,24 @@ export function searchOnlyPaletteItems(tools: PaletteContext, frame: Frame, expl
       keepsPaletteOpen: true,
       run: () => explain(word as GlossaryTermId),
     })),
+    ...exploreItems(tools),
   ];
+}
+
+function exploreItems({ page, files, asked: { explore, find } }: PaletteContext): PaletteItem[] {
+  const keywords: Partial<Record<EntryId, string>> = find.exploreKeywords;
+  return (Object.keys(sections) as SectionId[]).flatMap((section) =>
+    sections[section].entries
+      // These are a menu, an entry that needs imported logs, and a panel that has its own item.
+      .filter((id) => id !== 'questions' && id !== 'openedLogs' && id !== 'fuzz')
+      .map((id) => ({
+        id: `explore ${id}`,
+        label: explore.entries[id],
+        detail: explore.sections[section].title,
+        also: [keywords[id] ?? ''],
+        run: () => openExploreEntry(id, { page, chooseFiles: files.open }),
+      })),
+  );
 }
 
 /** Extends an item of the command palette with the texts by which it can be searched. */

@@ -1,17 +1,16 @@
 // Renders the sections of Explore: all six as an overview, or one expanded to its full list.
 
 import { ChevronLeft, ChevronRight, Search } from 'lucide-react';
-import { type ComponentProps, type ReactNode, useState } from 'react';
-import { runAsPendingOperation } from '../../../session/page/busy.ts';
+import type { ComponentProps, ReactNode } from 'react';
+import { useStore } from 'zustand';
 import { Button } from '../../components/Button.tsx';
 import { LazyBoundary, lazyComponent } from '../../components/lazyComponent.tsx';
 import { useLazyDialogWords } from '../../state/language.tsx';
 import { showOverlayPage } from '../../state/mode.ts';
 import { usePage } from '../../state/PageProvider.tsx';
 import { openDialog } from '../../state/uiStore.ts';
-import { type EntryContext, type EntryId, entryActions, type SectionId, sections } from './entries.ts';
+import { type EntryContext, type EntryId, exploreDialogStore, openExploreEntry, type SectionId, sections } from './entries.ts';
 import { Illustration } from './Illustration.tsx';
-import { cancelNavigation } from '../../state/navigation.ts';
 import styles from './ExploreSections.module.css';
 
 const EntryNote = lazyComponent(async () => (await import('./EntryNote.tsx')).EntryNote);
@@ -31,8 +30,9 @@ interface OverviewProps {
 
 export function ExploreOverview({ files, above, below }: OverviewProps) {
   const words = useLazyDialogWords().explore;
-  const [dialog, showDialog] = useState<Parameters<EntryContext['showDialog']>[0] | null>(null);
-  const context = { page: usePage(), chooseFiles: files.open, showDialog };
+  const dialog = useStore(exploreDialogStore);
+  const closeDialog = (): void => exploreDialogStore.setState(null);
+  const context = { page: usePage(), chooseFiles: files.open };
   return (
     <div className={styles.overview} data-overview>
       {above}
@@ -51,9 +51,9 @@ export function ExploreOverview({ files, above, below }: OverviewProps) {
       </div>
       {below}
       <LazyBoundary>
-        {dialog === 'pasteLogs' && <PasteLogsDialog onOpen={files.openFiles} onClose={() => showDialog(null)} />}
-        {dialog === 'followLogs' && <FollowLogsDialog onClose={() => showDialog(null)} />}
-        {dialog === 'mitLab' && <MitLabDialog onChooseFiles={files.open} onClose={() => showDialog(null)} />}
+        {dialog === 'pasteLogs' && <PasteLogsDialog onOpen={files.openFiles} onClose={closeDialog} />}
+        {dialog === 'followLogs' && <FollowLogsDialog onClose={closeDialog} />}
+        {dialog === 'mitLab' && <MitLabDialog onChooseFiles={files.open} onClose={closeDialog} />}
       </LazyBoundary>
     </div>
   );
@@ -83,11 +83,7 @@ function Entry({ id, context }: { id: EntryId; context: EntryContext }) {
       </LazyBoundary>
     );
   }
-  const run = (): void => {
-    cancelNavigation();
-    void runAsPendingOperation(context.page.store, () => Promise.resolve(entryActions[id](context)));
-  };
-  const row = <EntryRow entry={id} onClick={run} />;
+  const row = <EntryRow entry={id} onClick={() => openExploreEntry(id, context)} />;
   if (id !== 'openedLogs') return row;
   return (
     <LazyBoundary>

@@ -1,14 +1,16 @@
 // Lists the sections of Explore and their entries, and says what each entry opens.
 
 import { Code, FileText, FlaskConical, FolderOpen, GraduationCap, type LucideIcon, Presentation } from 'lucide-react';
+import { createStore } from 'zustand';
 import type { LazyDialogWords } from '../../../i18n/catalogue.ts';
 import type { PageController } from '../../../session/contract/page.ts';
-import { showOverlayPage } from '../../state/mode.ts';
+import { runAsPendingOperation } from '../../../session/page/busy.ts';
+import { screenStore, showOverlayPage } from '../../state/mode.ts';
 import { showPagePart } from '../../state/pageParts.ts';
 import { isFreePlay, returnToFreePlay } from '../../state/runPreview.ts';
 import { showPanel } from '../../state/uiStore.ts';
 import { navigateToEditor, navigateToRecorder } from '../../state/lazyModes.ts';
-import { navigate, navigateAfter, revealOpenedRun } from '../../state/navigation.ts';
+import { cancelNavigation, navigate, navigateAfter, revealOpenedRun } from '../../state/navigation.ts';
 
 export type SectionId = keyof LazyDialogWords['explore']['sections'];
 export type EntryId = keyof LazyDialogWords['explore']['entries'];
@@ -25,11 +27,21 @@ export const sections: Readonly<Record<SectionId, { readonly Icon: LucideIcon; r
 export interface EntryContext {
   readonly page: PageController;
   readonly chooseFiles: () => void;
-  readonly showDialog: (dialog: 'pasteLogs' | 'followLogs' | 'mitLab') => void;
+}
+
+type ExploreDialog = 'pasteLogs' | 'followLogs' | 'mitLab';
+
+/** The dialog that is open over Explore, if any. */
+export const exploreDialogStore = createStore<ExploreDialog | null>(() => null);
+screenStore.subscribe(() => exploreDialogStore.setState(null));
+
+function showDialog(dialog: ExploreDialog): void {
+  showOverlayPage('explore');
+  exploreDialogStore.setState(dialog);
 }
 
 /** What each entry does. *All questions* opens a menu instead. */
-export const entryActions: Readonly<Record<Exclude<EntryId, 'questions'>, (context: EntryContext) => unknown>> = {
+const entryActions: Readonly<Record<Exclude<EntryId, 'questions'>, (context: EntryContext) => unknown>> = {
   lessons: () => showOverlayPage('course'),
   challenges: () => showPagePart('course', 'challenges'),
   findTheBug: () => showPagePart('course', 'bugs'),
@@ -37,7 +49,7 @@ export const entryActions: Readonly<Record<Exclude<EntryId, 'questions'>, (conte
   oneRule: () => showPagePart('write', 'rules'),
   parts: () => showOverlayPage('write'),
   editor: ({ page }) => navigateToEditor(page),
-  mitLab: ({ showDialog }) => showDialog('mitLab'),
+  mitLab: () => showDialog('mitLab'),
   lectures: () => showOverlayPage('teach'),
   setHomework: () => showOverlayPage('homework'),
   checkHomework: () => showPagePart('homework', 'answers'),
@@ -50,14 +62,19 @@ export const entryActions: Readonly<Record<Exclude<EntryId, 'questions'>, (conte
   electionTimeout: ({ page }) => openExperiment(page, 'election-timeout'),
   fuzz: (context) => showPanelInFreePlay(context, 'hunt'),
   logFiles: ({ chooseFiles }) => chooseFiles(),
-  pasteLogs: ({ showDialog }) => showDialog('pasteLogs'),
-  followLogs: ({ showDialog }) => showDialog('followLogs'),
+  pasteLogs: () => showDialog('pasteLogs'),
+  followLogs: () => showDialog('followLogs'),
   exampleLogs: ({ page }) => navigateAfter(page, import('./exampleLogs.ts'), ({ openExampleLogs }) => openExampleLogs()),
   openedLogs: ({ page }) =>
     navigateAfter(page, import('../../state/importedLogs/importLogFiles.ts'), async ({ restoreImportedLogs }) => {
       if (await restoreImportedLogs(page)) showOverlayPage('foreign');
     }),
 };
+
+export function openExploreEntry(id: keyof typeof entryActions, context: EntryContext): void {
+  cancelNavigation();
+  void runAsPendingOperation(context.page.store, () => Promise.resolve(entryActions[id](context)));
+}
 
 export async function openExperiment(page: PageController, id: string): Promise<void> {
   await navigateAfter(page, import('../../state/experiments/experimentStore.ts'), ({ openBuiltInExperiment }) => openBuiltInExperiment(id));
