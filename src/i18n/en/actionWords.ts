@@ -1,10 +1,6 @@
-// Defines the names of the user's actions, as shown in menus, the command palette and the help.
+// Defines the names of the user's actions, as shown in the command palette and the help.
 
-import type { NodeId } from '../../raft/types.ts';
-import type { MembershipActionUnavailableReason } from '../../session/contract/refusalReason.ts';
-import type { NodeMembershipAction } from '../../session/facts/members/memberFacts.ts';
-
-// The name of every action in the menus and keyboard shortcuts, and the messages shown when an action can't be performed.
+import { appWords } from './appWords.ts';
 
 export const userActionWords = {
   groups: {
@@ -27,13 +23,13 @@ export const userActionWords = {
     start: 'Go to the start',
     nextChapter: 'Next chapter: play it, or jump to its end',
     previousChapter: 'Previous chapter: go back to its end',
-    undo: 'Undo your last action',
+    undo: appWords.menu.undo,
     redo: 'Redo what you undid',
     slower: 'Play slower',
     faster: 'Play faster',
     selectNode: 'Select a node by its number',
     crash: 'Crash or restart a node: the selected one, or else the leader',
-    crashLeader: 'Crash the leader',
+    crashLeader: appWords.menu.crashLeader,
     pause: 'Freeze or resume the selected node',
     timeout: 'Make the selected node time out now',
     addNode: 'Add a node: it starts outside the cluster',
@@ -63,7 +59,7 @@ export const userActionWords = {
     numbers: 'Experiments: which election timeout suits my etcd or Consul, given round trip and fsync',
     lesson: 'Answer the lesson by keyboard: A to E, 1 to 9 and Enter, until you press Esc',
     compare: 'Compare with a second cluster: change one option',
-    hunt: 'Fuzz test',
+    hunt: appWords.menu.hunt,
     endComparison: 'Close the comparison',
     everything: 'Show everything, or less',
     logs: 'Logs: show or hide what each node has on disk',
@@ -72,11 +68,11 @@ export const userActionWords = {
     share: 'Share: a link to this moment, and its QR code',
     homework: 'Homework: set a task from this run, or check answers',
     export: 'Download this run as a scenario',
-    copy: 'Copy as scenario',
-    record: 'Record a test or edit the steps',
-    clip: 'Clip for slides: GIF or video',
-    copyTest: 'Copy as Playwright test',
-    schedule: 'Download the event schedule',
+    copy: appWords.menu.copy,
+    record: appWords.menu.record,
+    clip: appWords.menu.clip,
+    copyTest: appWords.menu.copyTest,
+    schedule: appWords.menu.schedule,
     clear: 'Close what’s open: a tool, the selection, or the bar above the timeline',
     palette: 'Find anything',
     marks: 'Show the legend',
@@ -86,49 +82,4 @@ export const userActionWords = {
     themeDark: 'Theme: dark',
   },
   sentence: (name: string) => `${name}.`,
-  /** Endings for the `selectFirst` message, which says why a node has to be selected. */
-  purposes: {
-    follow: 'follow its events',
-    member: 'do that',
-    pause: 'freeze it',
-    timeout: 'make it time out',
-  },
-  selectFirst: (purpose: string) => `Select a node first to ${purpose}. Click the node, or press its number.`,
-  noSuchNode: (number: string) => `This cluster has no node ${number}.`,
-};
-
-// Labels of the actions on a node's membership, leadership and snapshot, and the reasons why one is unavailable.
-
-export const membershipActionWords = {
-  labels: {
-    learner: 'Make learner',
-    voter: 'Make voter',
-    remove: 'Remove from cluster',
-    transfer: 'Transfer leadership here',
-    snapshot: 'Take snapshot now',
-  } satisfies Record<NodeMembershipAction['id'], string>,
-  transferHere: 'Transfer here',
-  transferTitle: (id: NodeId) => `${id} takes over once it has everything (dissertation §3.10) (L)`,
-  handOver: 'Hand over',
-  handOverTitle: 'Leadership transfer (dissertation §3.10)',
-  handOverFrom: (id: NodeId) => `Hand over from ${id}`,
-  /** `behind` is the number of entries that the target node lacks. */
-  handOverTo: (id: NodeId, behind: number) => `To ${id}${behind > 0 ? `, ${behind} behind` : ''}`,
-  membership: 'Membership',
-  membershipOf: (id: NodeId) => `Membership and snapshot of ${id}`,
-  several: 'Change several…',
-  whyNot: {
-    nobodyLeads: 'no node leads now',
-    isVoter: 'it is a voter',
-    isLearner: 'it is a learner',
-    isOut: 'it isn’t a member',
-    noVote: 'it has no vote',
-    down: 'it is down',
-    paused: 'it is frozen',
-    nothingApplied: 'nothing is applied yet',
-    nothingNew: 'nothing new is applied',
-    notThere: 'it isn’t in this run',
-    noOtherVoter: 'there is no other voter',
-  } satisfies Record<MembershipActionUnavailableReason, string>,
-  notNow: (reason: MembershipActionUnavailableReason) => `Not now: ${membershipActionWords.whyNot[reason]}.`,
 };

@@ -51,7 +51,7 @@ export const appWords = {
     present: 'Present to a room',
     more: 'More',
   },
-  /** Shorter names of actions, for menus. */
+  /** The names of actions in menus. */
   menu: {
     newRun: 'New run…',
     changeRun: 'Settings of this run…',
@@ -67,6 +67,14 @@ export const appWords = {
     present: 'Present to a room',
     slice: 'Cut links',
     palette: 'Find…',
+    crashLeader: 'Crash the leader',
+    hunt: 'Fuzz test',
+    record: 'Record a test or edit the steps',
+    copy: 'Copy as scenario',
+    copyTest: 'Copy as Playwright test',
+    clip: 'Clip for slides: GIF or video',
+    schedule: 'Download the event schedule',
+    undo: 'Undo your last action',
   },
   noNodeAdded: {
     starting: (id: NodeId) => `${id} is starting.`,
@@ -132,6 +140,19 @@ function formatDocumentTitle(title: DocumentTitleFacts): string {
       return `No node leads ${title.term === 0 ? 'yet' : `term ${title.term}`} · ${name}`;
   }
 }
+
+/** Messages shown when an action has no node to act on. */
+export const missingNodeWords = {
+  /** Endings for the `selectFirst` message, which says why a node has to be selected. */
+  purposes: {
+    follow: 'follow its events',
+    member: 'do that',
+    pause: 'freeze it',
+    timeout: 'make it time out',
+  },
+  selectFirst: (purpose: string) => `Select a node first to ${purpose}. Click the node, or press its number.`,
+  noSuchNode: (number: string) => `This cluster has no node ${number}.`,
+};
 
 // Labels shared by many parts of the page.
 

@@ -1,5 +1,4 @@
 /** Collects the UI texts that the page needs for its first render. They are preloaded and count towards the page's size budget. */
-import { userActionWords, membershipActionWords } from './actionWords.ts';
 import {
   appWords,
   freePlayWords,
@@ -9,6 +8,7 @@ import {
   eventScheduleExportWords,
   statusLineWords,
   commonWords,
+  missingNodeWords,
   progressIndicatorWords,
 } from './appWords.ts';
 import { fatalErrorWords } from './failure.ts';
@@ -19,8 +19,7 @@ import { stageWords } from './stageWords.ts';
 import { storyWords } from './story.ts';
 
 export const firstRenderWords = {
-  actions: userActionWords,
-  memberActions: membershipActionWords,
+  missingNode: missingNodeWords,
   playButton: playButtonWords,
   app: appWords,
   freePlay: freePlayWords,

@@ -13,6 +13,7 @@ import { timelineWords } from './timelineWords.ts';
 import { explainViolationInRun } from './violations.ts';
 import { formValidationWords } from './formWords.ts';
 import { timelineLegendWords } from './timelineLegendWords.ts';
+import { membershipActionWords } from './membershipActionWords.ts';
 
 /**
  * The UI text that is loaded after the first render. `happened` describes an event in full and `briefly` in short, `followed`
@@ -27,6 +28,7 @@ export const afterFirstRenderWords = {
   handout: printedHandoutWords,
   happened: describeEvent,
   ruled: describeRuleDecision,
+  memberActions: membershipActionWords,
   stageMenus: stageMenuWords,
   timeline: timelineWords,
   timelineLegend: timelineLegendWords,

@@ -11,7 +11,7 @@ import type { StepUnit } from '../../trace/stepUnit.ts';
 import { plainText } from '../text.ts';
 import { describeExpectedJson } from './expectedValues.ts';
 import { describeRunCommand } from './commandWords.ts';
-import { membershipActionWords } from './actionWords.ts';
+import { membershipActionWords } from './membershipActionWords.ts';
 import { capitalize, joinWithAnd, nodes, formatTimelinePosition } from './nouns.ts';
 import { formatFailureReason, describeCommandRefusal, describeRequestFailure, describeRequestRefusal } from './refusals.ts';
 import { describeScenarioStepFailure } from './stepFailures.ts';

@@ -2,6 +2,7 @@
  * Collects the messages that are loaded only when the user opens a dialog or panel that needs them: Explore, help, glossary, Figure 2,
  * the forms for new runs and comparisons, automatic clients, consoles, the event list, and sharing.
  */
+import { userActionWords } from './actionWords.ts';
 import { autoClientWords } from './autoClientWords.ts';
 import { clipWords } from './clipWords.ts';
 import { clusterComparisonWords } from './compareWords.ts';
@@ -14,6 +15,7 @@ import { membershipEditorWords, raftOptionWords, newRunWords } from './runWords.
 import { embedWords, imageExportWords, shareWords } from './shareWords.ts';
 
 export const lazyDialogWords = {
+  actions: userActionWords,
   clients: autoClientWords,
   clip: clipWords,
   compare: clusterComparisonWords,

@@ -3,7 +3,7 @@ import { useStore } from 'zustand';
 import { offlineStatusStore } from '../../session/offline/offlineStatus.ts';
 import { Button, Kbd } from '../components/Button.tsx';
 import { Dialog } from '../components/Dialog.tsx';
-import { useLazyDialogWords, useNoticeWords, useWords } from '../state/language.tsx';
+import { useLazyDialogWords, useNoticeWords } from '../state/language.tsx';
 import { switchToNewerVersion } from '../state/siteUpdates.ts';
 import { usePage } from '../state/PageProvider.tsx';
 import { type PageActionGroup, allPageActions, shortcutLabel } from './actions.ts';
@@ -13,8 +13,7 @@ const groups: readonly PageActionGroup[] = ['time', 'nodes', 'network', 'page'];
 
 /** Explains the keyboard shortcuts, the pointer gestures and how to read the cluster diagram. */
 export function HelpDialog({ onClose }: { onClose: () => void }) {
-  const { actions: words } = useWords();
-  const { help } = useLazyDialogWords();
+  const { help, actions: words } = useLazyDialogWords();
   return (
     <Dialog title={help.title} detail={help.detail} onClose={onClose} width={760} textOnly>
       <div className={styles.columns}>

@@ -10,7 +10,7 @@ import { isLessonRun, hasStoryToShow } from '../../session/facts/story/storyMome
 import { runAsPendingOperation } from '../../session/page/busy.ts';
 import { crashLeader } from '../../session/page/faultActions.ts';
 import type { RunCommand } from '../../trace/command.ts';
-import type { FirstRenderWords } from '../../i18n/catalogue.ts';
+import type { FirstRenderWords, LazyDialogWords } from '../../i18n/catalogue.ts';
 import type { RunFileActions } from './useRunFiles.ts';
 import { addNode, sendCommandAndNotify, stopClients } from '../state/clusterActions.ts';
 import { selectAdjacentStepUnit, nextPlaybackSpeed, stepBack, stepForward } from '../state/stepping.ts';
@@ -53,8 +53,8 @@ export interface PageActionContext {
 }
 
 /** The id of a user action on the page. The type is derived from the table of UI labels, so an action without a label doesn't compile. */
-export type PageActionId = keyof FirstRenderWords['actions']['names'];
-export type PageActionGroup = keyof FirstRenderWords['actions']['groups'];
+export type PageActionId = keyof LazyDialogWords['actions']['names'];
+export type PageActionGroup = keyof LazyDialogWords['actions']['groups'];
 
 /**
  * The sections of the menus. `run` has buttons in free play's top bar, and `faults` and `page` have controls of their own except on
@@ -81,8 +81,8 @@ export interface PageAction {
 
 /** Calls `then` with the selected node, or asks the user to select one first. */
 function withNode(
-  { page, cluster, words: { actions: words } }: PageActionContext,
-  purpose: keyof FirstRenderWords['actions']['purposes'],
+  { page, cluster, words: { missingNode: words } }: PageActionContext,
+  purpose: keyof FirstRenderWords['missingNode']['purposes'],
   then: (node: NodeId) => void,
 ): void {
   const node = selectedNode(cluster.store.getState());
@@ -109,7 +109,7 @@ function crashOrRestart({ page, cluster }: PageActionContext): void {
 
 function selectByNumber({ page, cluster, words }: PageActionContext, key: string): void {
   const node = cluster.store.getState().frame.nodes[Number(key) - 1];
-  if (node === undefined) page.notify('info', words.actions.noSuchNode(key));
+  if (node === undefined) page.notify('info', words.missingNode.noSuchNode(key));
   else cluster.select({ kind: 'node', node: node.id });
 }
 

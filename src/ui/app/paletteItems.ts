@@ -169,7 +169,7 @@ export function toSearchablePaletteItem(item: PaletteItem): PaletteItem & Search
 }
 
 function actionItem(tools: PaletteContext, action: PageAction): PaletteItem {
-  const { names, groups } = tools.words.actions;
+  const { names, groups } = tools.asked.actions;
   return {
     id: action.id,
     ...tools.asked.find.split(names[action.id]),

@@ -12,17 +12,13 @@ import { useActionContext } from './useActionContext.ts';
 export function useActionMenu(): (part: ActionMenuSection) => readonly (MenuAction & { readonly action: PageAction })[] {
   const phone = useLayoutState((state) => state.phone);
   const tools = { ...useActionContext(), cluster: useCluster() };
-  const {
-    app,
-    actions: { names },
-  } = tools.words;
-  const short: Partial<Record<PageActionId, string>> = app.menu;
+  const labels: Partial<Record<PageActionId, string>> = tools.words.app.menu;
   return (part) =>
     allPageActions
       .filter(({ menu }) => menu === part)
       .map((action) => ({
         action,
-        label: short[action.id] ?? names[action.id],
+        label: labels[action.id] ?? action.id,
         run: () => action.run(tools, ''),
         ...(phone || action.keys.length === 0 ? {} : { shortcut: shortcutLabel(action) }),
       }));

@@ -58,6 +58,10 @@ test('shortcuts and action ids are unique, and actions match their names one to 
   expect(allPageActions.map((action) => action.id).sort()).toEqual(Object.keys(englishWords.actions.names).sort());
 });
 
+test('every action in a menu has a label there', () => {
+  expect(allPageActions.filter((action) => action.menu !== undefined && !(action.id in englishWords.app.menu))).toEqual([]);
+});
+
 test('shortcut labels show a capital letter, a range or nothing', () => {
   const printed = (name: string) => shortcutLabel(allPageActions.find((action) => action.id === name) ?? toggle);
   expect(printed('crash')).toBe('C');

@@ -30,7 +30,7 @@ export function GuidedLesson() {
 function Step({ view }: { view: OpenLessonState }) {
   const page = usePage();
   const words = useLessonWords();
-  const { app, actions } = useWords();
+  const { app } = useWords();
   const { lesson, at, step } = view;
   const card = useLessonSummaryShown(lesson.id);
   const hasChangedRun = useHasChangedRun(step);
@@ -39,7 +39,7 @@ function Step({ view }: { view: OpenLessonState }) {
   // In a challenge or a find-the-bug exercise, showing only some panels would hint at where to look.
   const free = kind === 'challenge' && needs.acts;
   const hasActed = useClusterState(({ frame, story }) => frame.moment.commands > (story?.lesson?.begins.commands ?? 0));
-  const undo = needs.acts && hasActed ? [{ label: actions.names.undo, run: () => page.undo() }] : [];
+  const undo = needs.acts && hasActed ? [{ label: app.menu.undo, run: () => page.undo() }] : [];
   return (
     <GuidedFrame
       label={app.panels.lesson.label}
