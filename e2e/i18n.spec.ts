@@ -1,9 +1,14 @@
 /**
  * Checks that all UI text comes from the message modules in src/i18n/, by switching to a pseudo-language that puts every message
- * in brackets.
+ * in brackets, and that the page works while the browser translates it.
  */
-import { expect, test } from './support/test.ts';
+import { courseLessons } from '../src/scenarios/course.ts';
+import { imitateBrowserTranslation } from './support/browserTranslation.ts';
+import { mouseInput, openLesson, playLesson } from './support/lessons.ts';
+import { Playground } from './support/playground.ts';
+import { expect, type Page, test } from './support/test.ts';
 import { findUntranslatedTexts } from './support/untranslatedTexts.ts';
+import { Visitor } from './support/visitor.ts';
 
 /** Text that needs no translation: a shortcut, a key from the run, and units. */
 const data = /^(\(Ctrl\+K\)|[\d–]+ ms|x|ms|s|kB)$/;
@@ -33,5 +38,43 @@ test.describe('with everything shown', { tag: '@full' }, () => {
     await expect(page.locator('body')).toContainText('⟦S1 léádš térm 1, áñd áll lógš');
     await page.goto('./?lang=en-XA#scenario=first-election&at=a');
     await expect(page.locator('body')).toContainText('⟦S3 štártš térm 1');
+  });
+});
+
+/** Returns the page's text, except for announcements and drawings, which depend on real time. */
+function settledText(page: Page): Promise<string> {
+  return page.locator('#root').evaluate((root) => {
+    const copy = root.cloneNode(true) as Element;
+    copy.querySelectorAll('.spoken, svg').forEach((element) => element.remove());
+    return copy.textContent;
+  });
+}
+
+test.describe('translated by the browser', { tag: '@full' }, () => {
+  test.use({ fresh: true });
+
+  test('a lesson can be played to its end', async ({ page }) => {
+    await imitateBrowserTranslation(page);
+    const visitor = await Visitor.arrive(page, mouseInput);
+    for (const lesson of courseLessons.slice(0, 1)) {
+      await openLesson(visitor, lesson);
+      await playLesson(visitor, lesson);
+    }
+    await expect(page.locator('h2 font').first()).toBeVisible();
+  });
+
+  test('the panels keep saying what they say without translation', async ({ page, browser }) => {
+    await imitateBrowserTranslation(page);
+    const plain = await browser.newPage();
+    const playgrounds = [await Playground.open(page), await Playground.open(plain)];
+    for (const step of [{ campaign: 'S1' }, { propose: { to: 'S1', set: ['x', 'apple'] } }, { crash: 'S1' }] as const) {
+      for (const playground of playgrounds) {
+        await playground.cluster.step(step);
+        await playground.cluster.run(600);
+      }
+      await expect(async () => expect(await settledText(page)).toBe(await settledText(plain))).toPass({ timeout: 60_000 });
+    }
+    await expect(page.locator('h2 font').first()).toBeVisible();
+    await plain.close();
   });
 });

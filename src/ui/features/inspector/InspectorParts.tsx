@@ -147,7 +147,7 @@ function PlayheadText({ text }: { text: (now: VirtualMs) => string }) {
     const written = text(now);
     if (ref.current !== null && ref.current.textContent !== written) ref.current.textContent = written;
   }, COUNTER_ANIMATION_PACE);
-  return <span ref={ref} />;
+  return <span ref={ref} translate="no" />;
 }
 
 /** Renders a list of messages, each followed by a short detail. Clicking a row selects its message. */

@@ -90,7 +90,7 @@ export function VirtualTimeDisplay() {
     );
   }
   return (
-    <span className={styles.clock} data-testid="clock" title={words.clockTitle}>
+    <span className={styles.clock} data-testid="clock" title={words.clockTitle} translate="no">
       <span ref={digits} className={styles.figures} style={{ width: widthOf(formatMsAsSeconds(clock.now())) }}>
         {formatMsAsSeconds(clock.now())}
       </span>
