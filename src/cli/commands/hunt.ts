@@ -16,7 +16,7 @@ import {
 import { allowUserCode } from '../../hosts/nodeProgram.ts';
 import { fuzzWords } from '../../i18n/en/fuzzWords.ts';
 import { formatCodeDiagnostic } from '../../i18n/en/diagnostics.ts';
-import { countWithNoun } from '../../i18n/en/nouns.ts';
+import { countWithNoun, pluralize } from '../../i18n/en/nouns.ts';
 import { plainText } from '../../i18n/text.ts';
 import { paperRules } from '../../raft/rules.ts';
 import { decodeScenario } from '../../scenarios/decode/decode.ts';
@@ -153,7 +153,7 @@ function huntSeeds(
   }
   printError(
     isZoo
-      ? `No run shows it: ${formatWithCommas(totals.runs)} runs with ${formatWithCommas(totals.events)} events.`
+      ? `No run shows it: ${formatWithCommas(totals.runs)} ${pluralize(totals.runs, 'run', 'runs')} with ${formatWithCommas(totals.events)} events.`
       : fuzzWords.noFind(totals),
   );
   if (isZoo) return EXIT_CODES.failed;

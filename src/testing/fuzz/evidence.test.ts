@@ -43,6 +43,13 @@ const NO_VERDICT = { status: 3, said: expect.stringMatching(/^No verdict/) as st
 /** Mocked, because random runs rarely produce a history that is too hard to check. */
 const giveUpLinearizability = () => vi.spyOn(ClientHistoryChecker.prototype, 'verdict', 'get').mockReturnValue('unknown');
 
+it('hunt fails when it doesn’t find a known bug', async () => {
+  expect(await hunted('votes-blindly', '--runs', '1', '--faults', 'none')).toEqual({
+    status: 1,
+    said: expect.stringMatching(/^No run shows it: 1 run with /),
+  });
+});
+
 it('hunt has no verdict when its runs are abandoned as too long', async () => {
   const cluster = { nodes: ['S1', 'S2', 'S3'], options: { heartbeatMs: 1, electionTimeoutMs: [100_000, 200_000] } };
   expect(await huntedIn({ cluster }, '--runs', '4', '--faults', 'none')).toEqual(NO_VERDICT);
