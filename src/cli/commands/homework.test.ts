@@ -78,6 +78,20 @@ it('passes neither of two students whose shared link could belong to either', as
   expect(JSON.parse(printed)).toMatchObject({ answers: [3, 2].map((sharedWith) => ({ passed: false, sharedWith })) });
 });
 
+it('exits with 0 if each student’s best answer passes', async () => {
+  const link = answerUrl(await makeAnswer(await makeTask(), 'Ada'));
+  const file = join(folder, 'twice.csv');
+  writeFileSync(file, `name,link\nAda,${link.slice(0, -20)}\nAda,${link}`);
+  const { code, printed } = await homework([file, '--json']);
+  expect(JSON.parse(printed)).toMatchObject({
+    answers: [
+      { passed: false, duplicateOf: 3 },
+      { passed: true, duplicateOf: null },
+    ],
+  });
+  expect(code).toBe(0);
+});
+
 it('prints a note with several parts in full', async () => {
   const task = await makeTask();
   const file = join(folder, 'long.csv');

@@ -2,7 +2,8 @@ import { spawnSync } from 'node:child_process';
 import { existsSync, linkSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { devNull, tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, describe, expect, it } from 'vitest';
+import { afterAll, describe, expect, it, onTestFinished, vi } from 'vitest';
+import { ClientHistoryChecker } from '../../checking/linearizability/clientHistoryChecker.ts';
 import { WHOLE_RAFT } from '../../userCode/sources/wholeRaft.ts';
 import { sampleForTestTier } from '../../testing/sweep.ts';
 import type { Terminal } from '../io/terminal.ts';
@@ -122,6 +123,14 @@ describe('scenario FILE', () => {
     expect(status).toBe(1);
     expect(stderr).toMatch(/^violated: State Machine Safety, at 0 ms in event \d+: /m);
     expect((JSON.parse(stdout) as { violations: unknown[] }).violations.length).toBeGreaterThan(0);
+  });
+
+  it('exits with 3 when a check gives up, unless that is expected or a step fails', async () => {
+    const verdict = vi.spyOn(ClientHistoryChecker.prototype, 'verdict', 'get').mockReturnValue('unknown');
+    onTestFinished(() => verdict.mockRestore());
+    expect((await run(election)).status).toBe(3);
+    expect((await run([{ expect: { linearizable: null } }])).status).toBe(0);
+    expect((await run([{ expect: { time: 1 } }])).status).toBe(1);
   });
 
   it('--schedule writes the run as a schedule, and --event keeps only that event’s causes', async () => {
@@ -255,6 +264,22 @@ describe('--trace', () => {
     expect(lines()[0]).toMatchObject({ kind: 'command', command: { type: 'campaign', node: 'S1' }, format: 2 });
     expect(lines()[1]).not.toHaveProperty('format');
     expect(lines()[0]).not.toHaveProperty('nodes');
+  });
+
+  it('lists each violation once, in the line of its event', async () => {
+    const cluster = { nodes: ['S1', 'S2'], bugs: ['half-is-enough'] };
+    const steps = [
+      { campaign: 'S1' },
+      { propose: { to: 'S1', set: ['x', '1'] } },
+      { campaign: 'S2' },
+      { propose: { to: 'S2', set: ['x', '2'] } },
+    ];
+    const { stdout } = await scenario([fileOf({ ...head, cluster, steps }), '--trace', trace]);
+    const listed = lines().flatMap(({ id, violations = [] }) =>
+      (violations as { property: string }[]).map(({ property }) => ({ property, event: id })),
+    );
+    expect(new Set(listed.map(({ event }) => event)).size).toBeGreaterThan(1);
+    expect(JSON.parse(stdout)).toMatchObject({ violations: listed });
   });
 
   it('with --full every line carries the nodes and the messages in flight after it', async () => {
