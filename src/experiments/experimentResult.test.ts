@@ -6,10 +6,11 @@ import { describe, expect, it } from 'vitest';
 import { assertDefined } from '../base/assert.ts';
 import { onlyInFullTier, sampleForTestTier, chooseByTestTier } from '../testing/sweep.ts';
 import { summarizeTrials } from './experimentResult.ts';
-import { type ExperimentTrial, trialBatches, runTrials, planExperiment } from './trials.ts';
+import { type ExperimentTrial, trialBatches, runTrial, runTrials, planExperiment } from './trials.ts';
 import { builtInExperiment } from './builtInExperiments.ts';
 import type { ExperimentDefinition } from './experimentDefinition.ts';
 import type { PartialExperimentSettings } from './experimentSettings.ts';
+import { MODELLED_RAFT_SYSTEMS } from './systems.ts';
 
 const question = (id: string): ExperimentDefinition => assertDefined(builtInExperiment(id), id);
 
@@ -50,6 +51,11 @@ describe('summarizeTrials', () => {
     expect(columns[1]).toMatchObject({ half: 101, p95: 191, longest: 9000, never: 0, beyond: 1 });
   });
 
+  it('takes percentiles of all trials, and the mean of those that finished', () => {
+    const trials = dots((_, number) => (number === 1000 ? null : number), 1000);
+    expect(summarizeTrials(plan, trials).columns[0]).toMatchObject({ dots: 1000, half: 500, p95: 950, p999: 999, mean: 500 });
+  });
+
   it('advises the longest timeout whose result is at most 15 % above the best, once there are 200 trials', () => {
     const ms = (column: number): number => [300, 100, 110, 114, 116][column] ?? 200;
     expect(summarizeTrials(plan, dots(ms)).advice).toMatchObject({ kind: 'timeout', column: 3, shorter: 'gainsLittle' });
@@ -69,6 +75,21 @@ describe('summarizeTrials', () => {
       .flatMap((batch) => [...runTrials(structuredClone(small), batch)]);
     expect(shared).toHaveLength(14 * chooseByTestTier(4, 7));
     expect(summarizeTrials(small, shared)).toEqual(summarizeTrials(small, [...runTrials(small)]));
+  });
+});
+
+describe('an experiment’s trials', () => {
+  const experiment = question('election-timeout');
+
+  it('all differ from those with another seed', () => {
+    const times = [1, 2].flatMap((seed) => [1, 2].map((number) => runTrial(planExperiment({ ...experiment, seed }), 8, number).dot.ms));
+    expect(new Set(times).size).toBe(4);
+  });
+
+  it.each(MODELLED_RAFT_SYSTEMS)('for %s always have CheckQuorum, and PreVote by default', (system) => {
+    const settings = (given: PartialExperimentSettings) => planExperiment({ ...experiment, given }, {}, system).columns[0]?.settings;
+    expect(settings({})).toMatchObject({ preVote: true, checkQuorum: true });
+    expect(settings({ preVote: false, checkQuorum: false })).toMatchObject({ preVote: false, checkQuorum: true });
   });
 });
 

@@ -7,6 +7,7 @@ import { CheckedRun } from './checkedRun.ts';
 import { requireConvergence } from './converge.ts';
 import { createFuzzTarget, createCorrectRaftRun, type FuzzTarget } from './fuzzTarget.ts';
 import type { FailureKind } from './fuzzTypes.ts';
+import { fuzzFailureSeverity, MAX_FAILURE_SEVERITY } from './severity.ts';
 import { createReproductionRun, isSameFailure, shrinkFailedRun } from './shrink.ts';
 import { type FailedRun, playShrinkCandidate, type ShrinkCandidate } from './shrinkCandidate.ts';
 
@@ -85,6 +86,12 @@ describe('shrinking a safety failure', () => {
   it('returns null if the run doesn’t fail again', () => {
     expect(shrink({ ...target, rules: paperRules }, failed)).toBeNull();
   });
+});
+
+it('ranks a wrong reply to a client among the most severe failures', () => {
+  const detail = { kind: 'answeredTwoWays', client: 'c', seq: 1, first: 1, then: 2 } as const;
+  const violation = { property: 'Linearizability', detail, time: 0, event: 1, nodes: ['S1'], index: null };
+  expect(fuzzFailureSeverity({ kind: 'violated', violation })).toBe(MAX_FAILURE_SEVERITY);
 });
 
 describe('shrinking a liveness failure', () => {

@@ -236,6 +236,13 @@ describe('a command with a client session', () => {
     expect(mayHold(never, [])).toBe(false);
   });
 
+  it('may take effect if an attempt of unknown outcome is followed by a refused one', () => {
+    const told = new Told().ask(append);
+    told.reply(1, 'unknown');
+    told.ask(append).reply(2, 'refused');
+    expect([mayHold(told, []), mayHold(told, ['a'])]).toEqual([true, true]);
+  });
+
   it('may still take effect, at most once, after the client has sent its next command', () => {
     const told = new Told().ask(append);
     told.reply(1, 'unknown');

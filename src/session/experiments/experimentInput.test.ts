@@ -172,6 +172,12 @@ describe('a prefilled experiment', () => {
     expect(experimentFromLogs(tied, { timeout: 'yours', caveat: 'Short.' }).origins?.stallMs).toBe(origin);
   });
 
+  it('assumes three nodes if the logs name fewer', () => {
+    const report = assertDefined(mostSevereLeaderReport(importSamples('etcd-zap/n1.log').why), 'a report');
+    const input = experimentFromLogs({ ...report, members: report.members.slice(0, 2) }, { timeout: 'yours', caveat: 'Short.' });
+    expect([input.origins?.nodes, planExperimentWithinLimit(input).values.nodes]).toEqual(['assumed', 3]);
+  });
+
   it('has the cluster’s own timeout as a column, however far that is from the advice', () => {
     const report = assertDefined(mostSevereLeaderReport(importSamples('etcd-zap/n1.log').why), 'a report');
     const { columns, usual } = planExperimentWithinLimit(

@@ -123,6 +123,17 @@ describe('a submission', () => {
     expect([(await grade)?.kind, start.tries, start.alive]).toEqual([kind, 2, 0]);
   });
 
+  it('may be silent for 15 seconds, and three times as long in its second attempt', async () => {
+    vi.useFakeTimers();
+    const start = threads(2);
+    const began = Date.now();
+    void gradeCodeAnswer(task, WHOLE_RAFT, { start, seed: 5 });
+    await vi.advanceTimersToNextTimerAsync();
+    expect([Date.now() - began, start.tries]).toEqual([15_000, 2]);
+    await vi.advanceTimersToNextTimerAsync();
+    expect([Date.now() - began, start.alive]).toEqual([60_000, 0]);
+  });
+
   it('has to pass with the editor’s seed and with the teacher’s', async () => {
     // The first random number of S2 tells the seeds apart.
     const first = (seed: number): string =>
