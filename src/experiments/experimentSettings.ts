@@ -14,6 +14,7 @@ import {
 } from '../scenarios/decode/reader.ts';
 import { defaultRaftOptions } from '../trace/run.ts';
 import type { Json } from '../trace/scenario.ts';
+import { normalizeTypedNumbers } from '../base/typedNumbers.ts';
 
 export type MillisecondRange = readonly [low: number, high: number];
 
@@ -137,11 +138,7 @@ const SWITCH_WORDS = new Map(Object.entries({ on: true, yes: true, true: true, o
  * would hold, with times in ms. Unrecognised text is returned as a string.
  */
 export function parseSettingText(text: string): Json {
-  const plain = text
-    .trim()
-    .toLowerCase()
-    .replace(/(?<=[1-9]\d*),(?=\d{3}(?!\d))/g, '')
-    .replaceAll(',', '.');
+  const plain = normalizeTypedNumbers(text).toLowerCase();
   const [, first, firstUnit, second, secondUnit] = TYPED.exec(plain) ?? [];
   const inMs = (digits: string, unit = ''): number => Number(`${digits}${EXPONENTS[unit] ?? ''}`);
   if (first === undefined) return SWITCH_WORDS.get(plain) ?? text.trim();

@@ -33,6 +33,15 @@ describe('Raft options in a form', () => {
     expect(remarks.errors).toEqual([]);
   });
 
+  it('accept a decimal comma, a thousands separator and full-width digits', () => {
+    expect(read({ clockDriftBound: '12,5', snapshotThreshold: '1,000' })).toMatchObject({
+      options: { clockDriftBound: 0.125, snapshotThreshold: 1000 },
+      errors: [],
+    });
+    expect(read({ snapshotThreshold: '１２' }).options.snapshotThreshold).toBe(12);
+    expect(read({ clockDriftBound: '1,2,3' }).errors).toEqual([expect.stringContaining('found “1,2,3”')]);
+  });
+
   it('give errors for invalid values, and may be empty only if they are optional', () => {
     expect(read({ snapshotThreshold: '0' }).errors).toEqual([
       'Snapshot every: expected a whole number from 1 to 10000 (or nothing for never), found “0”.',

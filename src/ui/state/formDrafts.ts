@@ -5,6 +5,7 @@ import { escapeAndTruncate } from '../../base/escapeText.ts';
 import type { RaftOptions } from '../../raft/types.ts';
 import { clusterOptionDescriptors, type ClusterOptionDescriptor } from '../../session/facts/optionTable.ts';
 import type { LazyDialogWords, CoreUiWords } from '../../i18n/catalogue.ts';
+import { normalizeTypedNumbers } from '../../base/typedNumbers.ts';
 
 /** The two ends of a numeric range, as the user typed them. */
 export interface NumberRangeDraft {
@@ -53,7 +54,8 @@ export class FormValidator<F extends string> {
   /** Parses `text` as a number within `bounds`. Otherwise records an error that starts with the label `where`, and returns NaN. */
   number(field: F, where: string, text: string, bounds: NumberBounds): number {
     const { low, high, whole, unit } = bounds;
-    const value = /^[+-]?(\d+\.?\d*|\.\d+)$/.test(text.trim()) ? Number(text) : Number.NaN;
+    const digits = normalizeTypedNumbers(text);
+    const value = /^[+-]?(\d+\.?\d*|\.\d+)$/.test(digits) ? Number(digits) : Number.NaN;
     if (value >= low && value <= high && (!whole || Number.isInteger(value))) return value;
     const found = text.trim() === '' ? null : escapeAndTruncate(text.trim(), 24);
     const top = high === Number.MAX_SAFE_INTEGER ? null : high;

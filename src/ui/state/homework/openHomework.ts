@@ -34,6 +34,7 @@ import { showOverlayPage } from '../mode.ts';
 import { navigate } from '../navigation.ts';
 import { returnFromPreview, returnToFreePlay } from '../runPreview.ts';
 import { createDraftStore } from './draftStore.ts';
+import { normalizeTypedNumbers } from '../../../base/typedNumbers.ts';
 
 /** Opens a task at its start for the student `name`, which is null if they haven't entered one yet. */
 export function openHomeworkTask(page: PageController, link: string, name: string | null): Promise<boolean> {
@@ -309,6 +310,6 @@ function holdsAtStart(task: HomeworkTask): boolean {
 /** Parses a limit. Returns null for an empty field, and undefined for an invalid value. */
 function parseLimit(text: string): number | null | undefined {
   if (text.trim() === '') return null;
-  const number = Number(text);
+  const number = Number(normalizeTypedNumbers(text));
   return number > 0 && number <= 1_000_000 ? number : undefined;
 }
