@@ -75,6 +75,22 @@ test.describe('translated by the browser', { tag: '@full' }, () => {
       await expect(async () => expect(await settledText(page)).toBe(await settledText(plain))).toPass({ timeout: 60_000 });
     }
     await expect(page.locator('h2 font').first()).toBeVisible();
+
+    await test.step('Firefox instead reuses the nodes, and may reorder or drop them', async () => {
+      const restored = await plain.getByRole('region', { name: 'Now' }).evaluate((column) =>
+        [...column.querySelectorAll('p, div')].map((element) => {
+          const before = element.innerHTML;
+          const children = [...element.childNodes];
+          children.forEach((child) => child.remove());
+          for (const child of children) if (child instanceof Text) child.data = 'translated';
+          element.append(...children.slice(1).reverse());
+          element.appendChild(new Text());
+          return { before, after: element.innerHTML };
+        }),
+      );
+      expect(restored.length).toBeGreaterThan(3);
+      expect(restored.filter(({ before, after }) => before !== after)).toEqual([]);
+    });
     await plain.close();
   });
 });

@@ -32,7 +32,8 @@ export function supportBrowserTranslation(): void {
 function rememberOriginals(records: readonly MutationRecord[]): void {
   for (const { target, oldValue, removedNodes } of records) {
     if (oldValue !== null && !originalTexts.has(target)) originalTexts.set(target, oldValue);
-    if (originalChildren.has(target) || ![...removedNodes].some(isText) || !isRenderedByReact(target)) continue;
+    const hasLostContent = [...removedNodes].some((node) => isText(node) || isRenderedByReact(node));
+    if (!hasLostContent || originalChildren.has(target) || !isRenderedByReact(target)) continue;
     const children = childrenBefore(records, target);
     originalChildren.set(target, children);
     for (const text of children.filter(isText)) originalParents.set(text, target);
@@ -42,7 +43,7 @@ function rememberOriginals(records: readonly MutationRecord[]): void {
 const isText = (node: Node): node is Text => node instanceof Text;
 
 /** CodeMirror removes text with operations that aren't wrapped, and mustn't get it back. */
-const isRenderedByReact = (node: Node): boolean => Object.keys(node).some((key) => key.startsWith('__react'));
+const isRenderedByReact = (node: Node): boolean => Object.keys(node).some((key) => key.startsWith('__reactFiber'));
 
 /** Returns the children that `parent` had before the changes in `records`. */
 function childrenBefore(records: readonly MutationRecord[], parent: Node): Node[] {

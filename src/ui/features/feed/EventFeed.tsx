@@ -218,7 +218,7 @@ function CursorRow() {
   useClockAnimation((now) => {
     if (ref.current !== null) ref.current.textContent = formatMsAsSeconds(now);
   }, COUNTER_ANIMATION_PACE);
-  return <div className={styles.cursor}>{event === null ? <span key="time" ref={ref} /> : <span>#{event}</span>}</div>;
+  return <div className={styles.cursor}>{event === null ? <span key="time" ref={ref} translate="no" /> : <span>#{event}</span>}</div>;
 }
 
 // The user's choice of which events the feed lists.
