@@ -58,7 +58,7 @@ export function simulateElection({ slots, network }: SimulationState, candidate:
     }
   };
   // A node that is being removed ignores `campaign`, but its timer still starts an election (thesis §4.2.2).
-  const isByTimer = network.settings.mode === 'timed' && subject?.node?.config.voters.includes(candidate) === false;
+  const isByTimer = subject?.node?.config.voters.includes(candidate) === false;
   send(stepNodeInstantly(subject, { kind: isByTimer ? 'election' : 'campaign' }, at, rules));
   // Process every reply, even after a majority: one from a later term still makes the candidate step down.
   for (const [count, message] of queue.entries()) {

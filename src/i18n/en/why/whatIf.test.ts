@@ -1,4 +1,5 @@
 import { beforeAll, describe, expect, it } from 'vitest';
+import { timeoutCommand } from '../../../session/facts/members/timeoutCommand.ts';
 import { playExampleCluster, ManualTestCluster } from '../../../session/facts/why/manualCluster.testkit.ts';
 import { renderPlainExplanation } from './plainExplanation.testkit.ts';
 
@@ -83,6 +84,20 @@ describe('the what-if prediction for a crash', () => {
     expect(renderPlainExplanation(late.whatIf('S4', 'crash')).remark).toMatchInlineSnapshot(
       `"S2 and S5 could win the election that follows, S1 and S3 couldn’t."`,
     );
+  });
+
+  it('counts on a node that is being removed, whose timeout the user can trigger', async () => {
+    const pair = await ManualTestCluster.of([{}, {}, {}], { membership: 'single' }, [], ['S3']);
+    await pair.elect('S1', ['S2']);
+    await pair.deliver('AppendEntries');
+    await pair.deliver('AppendEntriesReply');
+    await pair.command({ type: 'change', via: 'S1', voters: ['S2'], learners: ['S3'] });
+    for (const type of ['crash', 'restart'] as const) await pair.command({ type, node: 'S1' });
+    expect(renderPlainExplanation(pair.whatIf('S3', 'crash')).remark).toMatch(/^S1 could win/);
+    await pair.command(timeoutCommand(pair.page.node('S1')));
+    await pair.deliver('RequestVote');
+    await pair.deliver('RequestVoteReply');
+    expect(pair.page.node('S1').role).toBe('leader');
   });
 
   it('says that the disk is lost with the bug returns-with-empty-disk', async () => {

@@ -27,8 +27,6 @@ const MAX_DELIVERIES = 2000;
 /** For each copy, the links that deliver no message sent after event `since`. This stands in for total loss, which manual mode ignores. */
 const losses = new WeakMap<Simulation, { since: number; links: readonly LinkEnd[] }>();
 
-const copiesOfTimedRuns = new WeakSet<Simulation>();
-
 /** Takes `campaign` for the expiry of a running election timer. A node that is being removed ignores the command, but not its timer. */
 class TimeoutProgram extends BuiltInRaftProgram {
   override step(...[node, input]: Parameters<BuiltInRaftProgram['step']>): ReturnType<BuiltInRaftProgram['step']> {
@@ -52,12 +50,9 @@ export class HandSteppedSimulationCopy {
   /** With `rules`, the built-in Raft runs with these, in place of the run's bugs or code. */
   constructor(of: Simulation, rules?: Rules) {
     const { cluster } = of.setup;
-    const hasTimers = of.setup.network.mode === 'timed' || copiesOfTimedRuns.has(of);
-    const Program = hasTimers ? TimeoutProgram : BuiltInRaftProgram;
     this.#host =
-      cluster.code && !rules ? SameThreadHost.of(cluster) : new SameThreadHost(new Program(rules ?? rulesWithBugs(cluster.bugs)));
+      cluster.code && !rules ? SameThreadHost.of(cluster) : new SameThreadHost(new TimeoutProgram(rules ?? rulesWithBugs(cluster.bugs)));
     this.simulation = restoreSameThreadRun(toManualMode(of.checkpoint()), this.#host, []);
-    if (hasTimers) copiesOfTimedRuns.add(this.simulation);
     losses.set(this.simulation, losses.get(of) ?? { since: of.eventCount, links: of.conditions.deadLinks });
     this.simulation.onEvent((event) => this.events.push(event));
   }

@@ -6,6 +6,7 @@ import { useStore } from 'zustand';
 import type { NodeId } from '../../../raft/types.ts';
 import type { Frame, NodeFrame } from '../../../session/contract/frame.ts';
 import { memberActionsOf, leaderTransferTargets } from '../../../session/facts/members/memberFacts.ts';
+import { timeoutCommand } from '../../../session/facts/members/timeoutCommand.ts';
 import { isFreePlayRun } from '../../../session/facts/story/storyMoments.ts';
 import { messagesInFlightTo, availableWhatIfSteps, toHypotheticalInput, explainWhatIf } from '../../../session/facts/why/whatIf.ts';
 import { whyQuestionKeyOf, explainNode } from '../../../session/facts/why/whyNode.ts';
@@ -256,7 +257,7 @@ function NodeActions({ node }: { node: NodeFrame }) {
   const [open, setOpen] = useState(false);
   const cluster = useCluster();
   const { id: name, status, role } = node;
-  const commandProps = (type: 'crash' | 'restart' | 'pause' | 'resume' | 'campaign' | 'heartbeat') => ({
+  const commandProps = (type: 'crash' | 'restart' | 'pause' | 'resume' | 'heartbeat') => ({
     gives: type,
     onClick: () => void cluster.command({ type, node: name }),
   });
@@ -297,8 +298,9 @@ function NodeActions({ node }: { node: NodeFrame }) {
             </Button>
           ) : (
             <Button
-              {...commandProps('campaign')}
-              disabledReason={role === 'learner' ? words.noVote(name) : frozenReason}
+              gives="campaign"
+              onClick={() => void cluster.command(timeoutCommand(node))}
+              disabledReason={role === 'learner' && !node.isBeingRemoved ? words.noVote(name) : frozenReason}
               title={words.timeoutTitle}
             >
               {words.timeout}

@@ -4,6 +4,7 @@ import type { NodeId } from '../../../raft/types.ts';
 import type { ClusterHandle } from '../../../session/contract/cluster.ts';
 import type { PageController } from '../../../session/contract/page.ts';
 import { memberActionsOf, leaderTransferTargets } from '../../../session/facts/members/memberFacts.ts';
+import { timeoutCommand } from '../../../session/facts/members/timeoutCommand.ts';
 import type { CoreUiWords } from '../../../i18n/catalogue.ts';
 import type { CommandType, LinkEnd, RunCommand, NodeSlownessSettings } from '../../../trace/command.ts';
 import type { Envelope } from '../../../trace/event.ts';
@@ -88,7 +89,7 @@ function commandAction(cluster: ClusterHandle, command: RunCommand): Pick<MenuAc
 export function buildNodeMenu(page: PageController, cluster: ClusterHandle, node: NodeFrame, tools: NodeMenuContext): MenuEntry[] {
   const { id, status, role } = node;
   const { menu, reasons } = tools.words.stageMenus;
-  const give = (type: 'crash' | 'restart' | 'pause' | 'resume' | 'campaign' | 'heartbeat') => commandAction(cluster, { type, node: id });
+  const give = (type: 'crash' | 'restart' | 'pause' | 'resume' | 'heartbeat') => commandAction(cluster, { type, node: id });
   const notUpReason = status === 'up' ? null : reasons[status];
   const { nodes, cuts } = cluster.store.getState().frame;
   const links = nodes.filter((other) => other.id !== id).flatMap((other) => bothLinkDirections(id, other.id));
@@ -104,9 +105,9 @@ export function buildNodeMenu(page: PageController, cluster: ClusterHandle, node
       ? { label: menu.heartbeat, ...give('heartbeat'), disabledReason: notUpReason }
       : {
           label: menu.campaign,
-          ...give('campaign'),
+          ...commandAction(cluster, timeoutCommand(node)),
           shortcut: 'T',
-          disabledReason: notUpReason ?? (role === 'learner' ? reasons.noVote : null),
+          disabledReason: notUpReason ?? (role === 'learner' && !node.isBeingRemoved ? reasons.noVote : null),
         },
     'separator',
     isolated
