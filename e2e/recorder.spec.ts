@@ -66,6 +66,9 @@ test('steps are edited, moved and deleted, and an invalid edit changes nothing',
   await field.press('Enter');
   await expect(page.getByRole('listitem').getByRole('alert')).toContainText(/Step 3: expected .* found "soon"/);
   await expect.poll(clock).toBe(741);
+  for (const name of ['JSON', 'Steps', 'Playwright']) await page.getByRole('tab', { name }).click();
+  await recorder.press('Stop recording');
+  await expect(field).toHaveValue('soon');
   await field.fill('100');
   await field.press('Enter');
   await expect.poll(clock).toBe(341);

@@ -3,13 +3,13 @@
 import { CircleCheck, Redo2, Undo2 } from 'lucide-react';
 import { useEffect, useMemo, useRef } from 'react';
 import { useStore } from 'zustand';
-import { findChapterStep, withValueAt } from '../../../scenarios/recording/editSteps.ts';
+import { findChapterStep } from '../../../scenarios/recording/editSteps.ts';
 import { countStepsDone } from '../../../session/facts/recorder/recordingFacts.ts';
 import { Button } from '../../components/Button.tsx';
 import { IconButton } from '../../components/Controls.tsx';
 import { useLayoutState } from '../../state/layoutStore.ts';
 import { useClusterState, usePage } from '../../state/PageProvider.tsx';
-import { editRecording, moveInUndoHistory, recorderStore, selectStep, setPicking } from '../../state/recorder/recording.ts';
+import { moveInUndoHistory, recorderStore, selectStep, setPicking } from '../../state/recorder/recording.ts';
 import { useRecorderWords, useRecording } from '../../state/recorder/useRecording.ts';
 import { openDialog } from '../../state/uiStore.ts';
 import { AddStepMenu } from './AddStepMenu.tsx';
@@ -36,7 +36,7 @@ export function StepList() {
   const refused = useStore(recorderStore, (state) => state.refused);
   // These run after the selected row has scrolled into view, and take precedence.
   useEffect(() => {
-    list.current?.querySelector('form')?.scrollIntoView({ block: 'nearest' });
+    list.current?.querySelector('form, input')?.scrollIntoView({ block: 'nearest' });
   }, []);
   useEffect(() => {
     if (refused !== null) list.current?.querySelector('[role=alert]')?.scrollIntoView({ block: 'nearest' });
@@ -75,7 +75,6 @@ export function StepList() {
 }
 
 function StartRow() {
-  const page = usePage();
   const words = useRecorderWords();
   const { scenario } = useRecording();
   return (
@@ -85,13 +84,7 @@ function StartRow() {
         <button type="button" className={styles.value} title={words.settings} onClick={() => openDialog('changeRun')}>
           {words.nodeCount(scenario.cluster.nodes.length)}
         </button>{' '}
-        <StepSentence
-          text={words.seedAndName(scenario)}
-          nodes={[]}
-          onEdit={(path, value) =>
-            editRecording(page, (document) => withValueAt(document, path, value === '' ? undefined : value), -1, Infinity)
-          }
-        />
+        <StepSentence text={words.seedAndName(scenario)} nodes={[]} scenario={scenario} index={-1} />
       </p>
       <RefusedEdit index={-1} />
     </div>

@@ -4,7 +4,7 @@ import { BookOpen, Check, Ellipsis, GripVertical, Minus, Trash2, X } from 'lucid
 import { type KeyboardEvent, memo, useEffect, useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import { useShallow } from 'zustand/react/shallow';
-import { addWaits, moveStep, spliceSteps, withValueAt } from '../../../scenarios/recording/editSteps.ts';
+import { addWaits, moveStep, spliceSteps } from '../../../scenarios/recording/editSteps.ts';
 import type { PageController } from '../../../session/contract/page.ts';
 import type { RecordedStepResult } from '../../../session/contract/recording.ts';
 import { statusOfStep } from '../../../session/facts/recorder/recordingFacts.ts';
@@ -91,7 +91,8 @@ export const StepRow = memo(function Row({ scenario, step, index, result, ids, c
         <StepSentence
           text={words.step(step)}
           nodes={[{ who: 'leader' }, { who: 'follower' }, ...names.map(([who]) => ({ who })), ...ids]}
-          onEdit={(path, value) => replace(page, index, withValueAt(step, path, value))}
+          scenario={scenario}
+          index={index}
         />
         {'let' in step && <small> {words.namedNodes(names.filter(([name]) => Object.hasOwn(step.let, name)))}</small>}
         {earlierValue !== null && <small> {earlierValue}</small>}
@@ -121,7 +122,7 @@ export const StepRow = memo(function Row({ scenario, step, index, result, ids, c
 function useStepForms(scenario: ScenarioDocument, index: number) {
   const drafts = useStore(
     stepDraftStore,
-    useShallow((all) => all.filter(({ step }) => step === index)),
+    useShallow((all) => all.filter(({ step, subject }) => step === index && typeof subject !== 'object')),
   );
   const [opened, setOpened] = useState<StepDraft['subject'] | null>(null);
   const openForm = (subject: StepDraft['subject']) => {

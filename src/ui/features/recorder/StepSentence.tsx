@@ -1,11 +1,14 @@
 // Renders a step's sentence, in which a click edits a value.
 
 import { useRef, useState } from 'react';
+import { useStore } from 'zustand';
 import type { EditableText, EditableValue } from '../../../i18n/editableText.ts';
-import type { ValuePath } from '../../../scenarios/recording/editSteps.ts';
-import type { NodeReference } from '../../../trace/scenario.ts';
+import { withValueAt } from '../../../scenarios/recording/editSteps.ts';
+import type { NodeReference, ScenarioDocument } from '../../../trace/scenario.ts';
 import { Menu } from '../../components/Menu.tsx';
-import { recorderStore } from '../../state/recorder/recording.ts';
+import { usePage } from '../../state/PageProvider.tsx';
+import { editRecording, recorderStore, saveDraft } from '../../state/recorder/recording.ts';
+import { changeDraft, closeDraft, openDraft, stepDraftStore } from '../../state/recorder/stepDrafts.ts';
 import { useRecorderWords } from '../../state/recorder/useRecording.ts';
 import styles from './Steps.module.css';
 
@@ -13,16 +16,20 @@ interface StepSentenceProps {
   readonly text: EditableText;
   /** The nodes that the step could name. */
   readonly nodes: readonly (string | NodeReference)[];
-  /** Resolves to whether the value was accepted. */
-  readonly onEdit: (path: ValuePath, value: unknown) => Promise<boolean>;
+  readonly scenario: ScenarioDocument;
+  /** The step's index, or -1 for the start of the run. */
+  readonly index: number;
 }
 
-export function StepSentence({ text, nodes, onEdit }: StepSentenceProps) {
+export function StepSentence({ text, nodes, scenario, index }: StepSentenceProps) {
+  const page = usePage();
   const words = useRecorderWords();
   return text.map((part, i) => {
     if (typeof part === 'string') return part;
-    if (part.names.value !== undefined) return <TypedValue key={i} part={part} onEdit={onEdit} />;
-    const entries = nodes.map((node, id) => ({ id, label: words.node(node), run: () => void onEdit(part.names.path, node) }));
+    if (part.names.value !== undefined) return <TypedValue key={i} part={part} scenario={scenario} index={index} />;
+    const choose = (node: unknown) =>
+      editRecording(page, (document) => withValueAt(document, ['steps', index, ...part.names.path], node), index);
+    const entries = nodes.map((node, id) => ({ id, label: words.node(node), run: () => void choose(node) }));
     const trigger = (
       <button type="button" className={styles.value} title={words.otherNode}>
         {part.text}
@@ -32,43 +39,47 @@ export function StepSentence({ text, nodes, onEdit }: StepSentenceProps) {
   });
 }
 
-function TypedValue({ part, onEdit }: Pick<StepSentenceProps, 'onEdit'> & { part: EditableValue }) {
+function TypedValue({ part, scenario, index }: Pick<StepSentenceProps, 'scenario' | 'index'> & { part: EditableValue }) {
+  const page = usePage();
   const words = useRecorderWords();
-  const [draft, setDraft] = useState<string | null>(null);
-  const [returnsFocus, setReturnsFocus] = useState(false);
+  const draft = useStore(stepDraftStore, (all) =>
+    all.find(({ step, subject }) => step === index && typeof subject === 'object' && subject.path.join() === part.names.path.join()),
+  );
+  // The focus passes between the button and the field, but a field that comes back with the list must not take it.
+  const [takesFocus, setTakesFocus] = useState(false);
   // Removing the field blurs it, which must not save it again.
   const handled = useRef<string | null>(null);
-  if (draft === null) {
+  if (draft === undefined) {
     const open = () => {
       handled.current = null;
-      setDraft(String(part.names.value));
+      setTakesFocus(true);
+      openDraft(scenario, index, part.names);
     };
     return (
-      <button type="button" className={styles.value} title={words.edit} autoFocus={returnsFocus} onClick={open}>
+      <button type="button" className={styles.value} title={words.edit} autoFocus={takesFocus} onClick={open}>
         {part.text}
       </button>
     );
   }
+  const { id, text } = draft;
   const close = async (saves: boolean, byKey: boolean) => {
-    if (saves && handled.current === draft) return;
-    handled.current = draft;
-    // Text in place of a number goes to the scenario's reader, which says what it expected.
-    const isNumber = typeof part.names.value === 'number' && draft.trim() !== '' && Number.isFinite(Number(draft));
-    if (saves && draft !== String(part.names.value) && !(await onEdit(part.names.path, isNumber ? Number(draft) : draft))) return;
+    if (saves && handled.current === text) return;
+    handled.current = text;
+    setTakesFocus(byKey);
+    if (!saves || text === String(part.names.value)) closeDraft(id);
+    else if (!(await saveDraft(page, id))) return setTakesFocus(false);
     recorderStore.setState({ refused: null });
-    setReturnsFocus(byKey);
-    setDraft(null);
   };
   return (
     <input
-      autoFocus
+      autoFocus={takesFocus}
       className={styles.input}
       aria-label={words.newValue(part.text)}
       inputMode={typeof part.names.value === 'number' ? 'decimal' : 'text'}
-      size={Math.max(4, draft.length)}
-      value={draft}
+      size={Math.max(4, text.length)}
+      value={text}
       onFocus={({ target }) => target.select()}
-      onChange={({ target }) => setDraft(target.value)}
+      onChange={({ target }) => changeDraft(id, { text: target.value })}
       onBlur={() => void close(true, false)}
       onKeyDown={(event) => {
         if (event.key !== 'Enter' && event.key !== 'Escape') return;

@@ -182,7 +182,7 @@ export function saveDraft(page: PageController, id: number): Promise<boolean> {
     const endTimes = page.first.store.getState().story?.recording?.steps.map(({ at }) => at.time) ?? [];
     try {
       const text = formatScenarioJson(applyDraft(parseRecording(current), draft, endTimes));
-      const isSaved = await send(page, { kind: 'edit', text, show: step }, step);
+      const isSaved = await send(page, { kind: 'edit', text, show: step < 0 ? Infinity : step }, step);
       if (isSaved) closeDraft(id);
       return isSaved;
     } catch (error) {

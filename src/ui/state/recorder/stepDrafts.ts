@@ -1,19 +1,25 @@
-// Holds the text in the recorder's open forms, so that it outlasts the list of steps and a reload.
+// Holds the text in the recorder's open forms and fields, so that it outlasts the list of steps and a reload.
 
 import { createStore } from 'zustand/vanilla';
 import { parseJson } from '../../../scenarios/decode/json.ts';
-import { findChapterStep, spliceSteps, withChapters } from '../../../scenarios/recording/editSteps.ts';
+import { findChapterStep, spliceSteps, type ValuePath, withChapters, withValueAt } from '../../../scenarios/recording/editSteps.ts';
 import { findIndexAfterEdit } from '../../../session/facts/recorder/recordingEdit.ts';
 import { createSessionStorageItem } from '../../../session/page/storage/deviceStorage.ts';
 import type { ScenarioDocument, StepDocument } from '../../../trace/scenario.ts';
 import { asRecord, parseJsonOrNull } from '../persistentStore.ts';
 
+/** A value in a step's sentence, as it was when its field opened. */
+interface EditedValue {
+  readonly path: ValuePath;
+  readonly value?: string | number | undefined;
+}
+
 export interface StepDraft {
   readonly id: number;
-  /** The index of the step that has the form. */
+  /** The index of the step that has the form. -1 is the start of the run, whose values belong to the document. */
   readonly step: number;
-  /** What is edited: the step's JSON, a new chapter, or the chapter with this index. */
-  readonly subject: 'json' | 'newChapter' | number;
+  /** What is edited: the step's JSON, a new chapter, the chapter with this index, or one value. */
+  readonly subject: 'json' | 'newChapter' | number | EditedValue;
   /** The chapter's title. */
   readonly name: string;
   readonly text: string;
@@ -40,7 +46,8 @@ export function openDraft({ steps, chapters }: ScenarioDocument, step: number, s
   const drafts = stepDraftStore.getState();
   if (drafts.some((each) => each.step === step && each.subject === subject)) return;
   const chapter = typeof subject === 'number' ? chapters?.[subject] : undefined;
-  const text = subject === 'json' ? JSON.stringify(steps?.[step]) : [chapter?.text ?? []].flat().join('\n\n');
+  const shown = typeof subject === 'object' ? subject.value : chapter?.text;
+  const text = subject === 'json' ? JSON.stringify(steps?.[step]) : [shown ?? []].flat().join('\n\n');
   setDrafts([...drafts, { id: (drafts.at(-1)?.id ?? 0) + 1, step, subject, name: chapter?.name ?? '', text, isEdited: false }]);
 }
 
@@ -57,13 +64,26 @@ export function moveDraftsWithSteps(earlier: ScenarioDocument, later: ScenarioDo
   const [old, steps] = [earlier.steps ?? [], later.steps ?? []];
   const chaptersOf = ({ chapters = [] }: ScenarioDocument) => chapters.map(({ name, text }) => [name, text]);
   const moved = stepDraftStore.getState().flatMap((draft): StepDraft[] => {
-    const step = findIndexAfterEdit(old, steps, draft.step) ?? Math.min(draft.step, steps.length - 1);
+    const found = findIndexAfterEdit(old, steps, draft.step);
     const { subject } = draft;
+    if (typeof subject === 'object') {
+      const isUnchanged = found !== null && valueAt(earlier, draft.step, subject) === valueAt(later, found, subject);
+      return isUnchanged ? [{ ...draft, step: found }] : [];
+    }
+    const step = found ?? Math.min(draft.step, steps.length - 1);
     if (step < 0 || (subject === 'json' && JSON.stringify(old[draft.step]) !== JSON.stringify(steps[step]))) return [];
     if (typeof subject !== 'number') return [{ ...draft, step }];
     return [{ ...draft, step, subject: findIndexAfterEdit(chaptersOf(earlier), chaptersOf(later), subject) ?? 'newChapter' }];
   });
   setDrafts(moved);
+}
+
+function pathInDocument(step: number, { path }: EditedValue): ValuePath {
+  return step < 0 ? path : ['steps', step, ...path];
+}
+
+function valueAt(document: ScenarioDocument, step: number, subject: EditedValue): unknown {
+  return pathInDocument(step, subject).reduce<unknown>((parent, key) => (parent as Record<string, unknown> | undefined)?.[key], document);
 }
 
 /**
@@ -76,6 +96,12 @@ export function applyDraft(
   endTimes: readonly number[],
 ): ScenarioDocument {
   if (subject === 'json') return spliceSteps(document, step, 1, [parseJson(text) as StepDocument]);
+  if (typeof subject === 'object') {
+    // Text in place of a number goes to the scenario's reader, which says what it expected.
+    const isNumber = typeof subject.value === 'number' && text.trim() !== '' && Number.isFinite(Number(text));
+    const isRemoved = step < 0 && text === '';
+    return withValueAt(document, pathInDocument(step, subject), isRemoved ? undefined : isNumber ? Number(text) : text);
+  }
   const { chapters = [] } = document;
   const written = { name, text: text.trim().split(/\n\s*\n/) };
   if (subject !== 'newChapter') return withChapters(document, chapters.with(subject, { ...chapters[subject], ...written }));
