@@ -441,16 +441,14 @@ test('a solved task stays solved as the run goes on, but not in a run without th
   await expect(panel(page)).toContainText('Goal not met');
 });
 
-test('Continue returns to the work in a task', { tag: '@full' }, async ({ page }) => {
+test('Continue returns to the work in a task, also after Leave', { tag: '@full' }, async ({ page }) => {
   const playground = await Playground.openDefault(page, './#lesson=why-agree-at-all&at=4');
   await expect(question(page)).toContainText('Get the second client');
   await playground.cluster.crash('S2');
-  await page.getByRole('button', { name: 'Explore' }).click();
-  await page
-    .getByRole('button', { name: /step 4 of/ })
-    .first()
-    .click();
-  await playground.idle();
+  for (const name of ['Explore', /step 4 of/, 'Leave', 'Explore', /step 4 of/]) {
+    await page.getByRole('button', { name }).first().click();
+    await playground.idle();
+  }
   await expect(panel(page)).toContainText('Your actions: 1');
   await playground.cluster.restart('S4');
   await playground.cluster.run(200);

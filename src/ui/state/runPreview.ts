@@ -82,15 +82,24 @@ function setOwnRun(kind: keyof typeof ownRuns, left: RunWithViewSettings | null)
   rememberLeftRun(kind, left?.run ?? null);
 }
 
-/** Remembers the open run, if it is the user's own free play or recording. Call it before another run opens. */
+/** Remembers the open run, if it is the user's own free play, recording or work in a lesson. Call it before another run opens. */
 export function rememberOwnRun(page: PageController): void {
   if (previewStore.getState().owner !== null) return;
   const open = captureRunWithView(page);
-  if (open?.run.story?.recording) setOwnRun('recording', open);
+  if (open?.run.story?.lesson) {
+    const { id, step, begins } = open.run.story.lesson;
+    const hasActions = open.run.branches.some(({ commands }) => commands.length > begins.commands);
+    rememberLeftRun(lessonWorkKey(id, step), hasActions ? open.run : null);
+  } else if (open?.run.story?.recording) setOwnRun('recording', open);
   else if (open !== null && isFreePlay(page)) {
     setOwnRun('freePlay', open);
     forgetRecording();
   }
+}
+
+/** Returns the key with which `openLeftRun` finds a lesson's step as the student left it. */
+export function lessonWorkKey(lesson: string, step: number): string {
+  return `lesson.${lesson}.${step}`;
 }
 
 export function forgetRecording(): void {

@@ -5,7 +5,7 @@ import { useEffect } from 'react';
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import { challengeLessons, courseLessons, type CourseLesson, findTheBugLessons } from '../../../scenarios/course.ts';
-import type { LessonCondition } from '../../../scenarios/lesson/lessonDocument.ts';
+import type { LessonCondition, LessonStep } from '../../../scenarios/lesson/lessonDocument.ts';
 import { translateLesson } from '../../../scenarios/translation.ts';
 import type { ClusterState } from '../../../session/contract/cluster.ts';
 import type { PageController } from '../../../session/contract/page.ts';
@@ -20,11 +20,13 @@ import {
 import { buildUnmetGoalPlaceholders, type UnmetGoalPlaceholder } from '../../../session/lessons/practice.ts';
 import type { TaskSolution } from '../../../session/lessons/taskSolution.ts';
 import { createLocalStorageItem, createSessionStorageItem } from '../../../session/page/storage/deviceStorage.ts';
+import { openLeftRun } from '../../../session/page/storage/leftRuns.ts';
 import { translateToPageLanguage } from '../language.tsx';
 import { useClusterState, usePage } from '../PageProvider.tsx';
 import { setLessonAnnotations } from '../highlights.ts';
 import { layoutStore } from '../layoutStore.ts';
 import { asRecord, filterValidMapEntries, parseJsonOrNull, type ReadonlyStringMap, PersistentMap } from '../persistentStore.ts';
+import { lessonWorkKey } from '../runPreview.ts';
 import { goToStoryMoment } from '../storyNavigation.ts';
 import { uiStore, showPanelBesideStage } from '../uiStore.ts';
 import { navigate, revealOpenedRun } from '../navigation.ts';
@@ -231,9 +233,25 @@ export async function openLesson(page: PageController, id: string, at?: number):
   const left = lessonProgressOf(id);
   if (left?.finished === true && at === undefined) clearLessonAttempts(id, null);
   const step = at ?? (left === null || left.finished ? 0 : left.step);
-  await goToLessonStep(page, lesson, Math.min(step, lesson.steps.length - 1));
+  const isResumed = at === undefined && left?.finished === false && (await reopenWork(page, lesson, step));
+  if (!isResumed) await goToLessonStep(page, lesson, Math.min(step, lesson.steps.length - 1));
   revealOpenedRun();
   return true;
+}
+
+/** Reopens a hands-on step with the actions that the student took before leaving it. Returns false if there are none. */
+async function reopenWork(page: PageController, { id, steps }: CourseLesson, at: number): Promise<boolean> {
+  const step = steps[at];
+  if ((step?.kind !== 'do' && step?.kind !== 'play') || !(await openLeftRun(page, lessonWorkKey(id, at)))) return false;
+  showStep(step);
+  // Steps with the same commands share a saved run.
+  return page.first.store.getState().story?.lesson?.step === at;
+}
+
+function showStep({ panel }: LessonStep): void {
+  showSummary(null);
+  // Avoid needless calls: this opens the side panel, which should show only in steps that need it.
+  if ((uiStore.getState().panel ?? 'logs') !== panel || layoutStore.getState().rightFolded) showPanelBesideStage(panel);
 }
 
 /** Opens a lesson or, if the student is at work in one of its steps, returns to that run. */
@@ -251,10 +269,8 @@ export function navigateToLesson(page: PageController, id: string): Promise<bool
 export async function goToLessonStep(page: PageController, lesson: CourseLesson, at: number): Promise<void> {
   const step = lesson.steps[at];
   if (step === undefined) return;
-  showSummary(null);
+  showStep(step);
   saveLessonProgress(lesson.id, { step: at });
-  // Avoid needless calls: this opens the side panel, which should show only in steps that need it.
-  if ((uiStore.getState().panel ?? 'logs') !== step.panel || layoutStore.getState().rightFolded) showPanelBesideStage(step.panel);
   updateLessonAttempt(lesson.id, at, { showsFollowUp: false });
   const { isRevealed, isExplained } = lessonAttemptOf(lesson.id, at);
   if (step.kind === 'reveal' || (step.kind === 'predict' && isRevealed)) {
