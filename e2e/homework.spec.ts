@@ -286,6 +286,15 @@ test.describe('a student', () => {
     await name.fill('Ann');
     await name.press('Enter');
     await expect(page.getByText('1 of 2 goals')).toBeInViewport();
+
+    // Handing in sends nothing, so the instruction must not be covered, even on a small screen.
+    await page.setViewportSize({ width: 320, height: 640 });
+    await page.getByRole('button', { name: 'Hand in' }).click();
+    const isOnTop = (text: Element): boolean => {
+      const { x, y } = text.getBoundingClientRect();
+      return document.elementFromPoint(x + 8, y + 8) === text;
+    };
+    await expect.poll(() => page.getByText('Send this link to your teacher.').evaluate(isOnTop)).toBe(true);
   });
 
   test('isn’t told that the answer is copied after Share has replaced it', { tag: '@full' }, async ({ page, context }) => {

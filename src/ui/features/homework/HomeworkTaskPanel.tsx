@@ -286,7 +286,7 @@ function TaskInProgress({ view, name }: { view: TaskView; name: string }) {
   const result = useRef<HTMLDivElement>(null);
   // Newer browsers return a promise here, which React would call as the effect's cleanup.
   useEffect(() => {
-    result.current?.scrollIntoView({ block: 'nearest' });
+    result.current?.scrollIntoView({ block: 'start' });
   }, [submitted]);
   const rejection = verdict === null || verdict.kind === 'passed' || verdict.kind === 'notYet' ? null : summary(verdict);
   const isPassed = verdict?.kind === 'passed';
@@ -319,8 +319,8 @@ function TaskInProgress({ view, name }: { view: TaskView; name: string }) {
           <p>
             <strong>{summary(submitted.verdict)}</strong>
           </p>
-          <CopyableLinkField link={pageUrlWithHash(submitted.link)} />
           <p className={styles.small}>{words.handed(name)}</p>
+          <CopyableLinkField link={pageUrlWithHash(submitted.link)} />
         </div>
       )}
       <div className={styles.foot}>
