@@ -107,7 +107,8 @@ export function EditorMode() {
       phoneTextShare={52}
       bar={
         <TopBar>
-          <LazyBoundary fallback={<OpenRunTitle name={app.over.write} onLeave={leave} />}>
+          {/* A menu in the fallback would close when the title has loaded. */}
+          <LazyBoundary fallback={<OpenRunTitle name={app.over.write} more={null} onLeave={leave} />}>
             {column?.Title === undefined ? (
               <OpenRunTitle name={title ?? app.over.write} onLeave={leave} />
             ) : (
