@@ -168,3 +168,32 @@ test('hands are counted with mouse and keyboard together, and stay while the ans
   await expect(page.getByRole('banner')).toContainText('3 of 5');
   await expect(slide.getByRole('listitem')).toHaveText(counts);
 });
+
+test('a reload keeps the open question, and then its answer', { tag: '@full' }, async ({ page }) => {
+  const playground = await Playground.openDefault(page, './#lesson=cut-in-two&at=4');
+  await playground.chooseFromMore('Present to a room');
+  const slide = page.getByRole('region', { name: 'Slide' });
+  await expect(slide).toContainText('Nine nodes');
+  for (const text of ['Which group can finish a write?', 'No group has five nodes.']) {
+    await playground.key('PageDown');
+    await expect(slide).toContainText(text);
+    await page.reload();
+    await expect(slide).toBeVisible();
+    await playground.idle();
+    await expect(slide).toContainText(text);
+  }
+  expect(await page.getByRole('button', { name: 'Start afresh' }).count()).toBe(0);
+});
+
+test('the narrow stage beside presented code shows its whole headline', { tag: '@full' }, async ({ page }) => {
+  await page.setViewportSize({ width: 1024, height: 768 });
+  const playground = new Playground(page);
+  await page.goto('./#write=forgotten');
+  await expect(page.locator('.cm-content')).toBeFocused();
+  await expect(page.getByRole('banner')).toContainText('Part 5');
+  await playground.chooseFromMore('Present to a room');
+  await expect(page.getByRole('region', { name: 'Slide' })).toContainText('tests pass');
+  await playground.key('PageDown');
+  const headline = page.locator('[data-headline]:has([data-tone=bad])');
+  await expect(headline).toBeInViewport({ ratio: 0.99 });
+});

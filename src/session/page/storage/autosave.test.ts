@@ -1,91 +1,16 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { assertDefined } from '../../../base/assert.ts';
+import { courseLessons } from '../../../scenarios/course.ts';
+import { lessonStepToSavedRun, simulateLessonSegment } from '../../lessons/lessonRun.ts';
 import type { SavedRun } from '../../contract/engineProtocol.ts';
 import { threeNodeSetup } from '../../engine/page.testkit.ts';
 import type { PageController } from '../../contract/page.ts';
 import { firstVisitSetup } from '../initialRun.ts';
-import { createPlaygroundPage } from '../playgroundPage.ts';
-import { FakeBrowser, waitForEngines } from '../fakeBrowser.testkit.ts';
-import { Autosaver, type AutosaverDependencies } from './autosave.ts';
+import { waitForEngines } from '../fakeBrowser.testkit.ts';
 import { MAX_SAVED_RUNS_SIZE, type SavedRunMetadata } from './savedRunRow.ts';
-import type { SavedRunNotification } from './tabCoordination.ts';
-import type { RunStorage } from './runStorage.ts';
+import { AutosaveBrowser } from './autosave.testkit.ts';
 
-/** Fake browser storage, shared by all tabs. */
-class Browser {
-  readonly rows = new Map<string, SavedRunMetadata>();
-  readonly texts = new Map<string, string>();
-  readonly claimed = new Set<string>();
-  last: string | null = null;
-  writes = 0;
-  /** If set, writes fail with this error. */
-  refuses: Error | null = null;
-  /** Writes are never done and never answered, as in a page that is unloading. */
-  dropsWrites = false;
-  backup = '';
-  #now = 0;
-  #tabs = 0;
-  readonly #hearing: { readonly tab: number; readonly hear: (news: SavedRunNotification) => void }[] = [];
-
-  readonly storage: RunStorage = {
-    rows: () =>
-      this.refuses?.name === 'SecurityError'
-        ? Promise.reject(this.refuses)
-        : Promise.resolve([...this.rows].map(([id, row]) => ({ id, row }))),
-    text: (id) => Promise.resolve(this.texts.get(id) ?? null),
-    put: ({ id, row }, text) => {
-      if (this.refuses !== null) return Promise.reject(this.refuses);
-      if (this.dropsWrites) return new Promise(() => undefined);
-      this.writes += 1;
-      this.rows.set(id, structuredClone(row) as SavedRunMetadata);
-      if (text !== null) this.texts.set(id, text);
-      return Promise.resolve();
-    },
-    change: (id, change) => {
-      this.rows.set(id, change(this.rows.get(id)) as SavedRunMetadata);
-      return Promise.resolve();
-    },
-    remove: (ids) => {
-      for (const id of ids) for (const all of [this.rows, this.texts]) all.delete(id);
-      return Promise.resolve();
-    },
-  };
-
-  /** Opens a page in a new tab. `close` simulates closing or reloading it. */
-  tab() {
-    const bench = new FakeBrowser();
-    const page = createPlaygroundPage(bench);
-    const own = new Set<string>();
-    const tab = (this.#tabs += 1);
-    let hide = (): void => undefined;
-    let comeBack = (): void => undefined;
-    const parts: AutosaverDependencies = {
-      storage: this.storage,
-      tabs: {
-        publish: (news) => this.#hearing.filter((other) => other.tab !== tab).forEach(({ hear }) => hear(news)),
-        subscribe: (hear) => this.#hearing.push({ tab, hear }),
-      },
-      lockRun: (id) => {
-        if (this.claimed.has(id)) return Promise.resolve(null);
-        this.claimed.add(id);
-        own.add(id);
-        return Promise.resolve(() => this.claimed.delete(id));
-      },
-      rememberLastRun: (id) => (this.last = id),
-      backup: { read: () => this.backup, write: (text) => ((this.backup = text), true) },
-      now: () => (this.#now += 1),
-      onHide: (listener) => (hide = listener),
-      onReturn: (listener) => (comeBack = listener),
-    };
-    const close = (): void => {
-      hide();
-      for (const id of own) this.claimed.delete(id);
-    };
-    return { bench, page, keeping: new Autosaver(page, parts), close, comeBack: () => comeBack() };
-  }
-}
-
-let browser: Browser;
+let browser: AutosaveBrowser;
 const names = () => [...browser.rows.values()].map(({ title, copy }) => `${title ?? ''}${copy}`);
 const shown = ({ first, clock }: PageController) => ({
   frame: first.store.getState().frame,
@@ -107,7 +32,7 @@ async function act(page: PageController): Promise<void> {
 
 beforeEach(() => {
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
-  browser = new Browser();
+  browser = new AutosaveBrowser();
 });
 afterEach(() => vi.useRealTimers());
 
@@ -485,4 +410,19 @@ it('keeps a run that was opened just before the page is closed, and makes no cop
     lookup.mockRestore();
     expect([browser.rows.get(browser.last ?? '')?.title, names()]).toEqual(['new', ['old1', 'new1']]);
   }
+});
+
+it('reopens the lesson’s step that was opened just before a reload, without offering to start afresh', async () => {
+  const lesson = assertDefined(courseLessons[0], 'a lesson');
+  const segment = simulateLessonSegment(assertDefined(lesson.steps[0], 'a step').run, 0, 0);
+  const { page, close } = browser.tab();
+  await page.openSavedRun(lessonStepToSavedRun({ lesson, at: 0, segment, shown: 'asks' }));
+  await pass(300);
+  const lookup = vi.spyOn(browser.storage, 'rows').mockReturnValue(new Promise(() => undefined));
+  await page.openSavedRun(lessonStepToSavedRun({ lesson, at: 0, segment, shown: 'outcome' }));
+  close();
+  lookup.mockRestore();
+  const next = browser.tab();
+  await next.keeping.openLast(browser.last ?? '');
+  expect([next.page.toSavedRun()?.story?.lesson?.asks, next.page.store.getState().notices, browser.rows.size]).toEqual([false, [], 1]);
 });

@@ -116,7 +116,9 @@ export class Autosaver {
       this.#page.notify('bad', { kind: 'keptNotOpened', reason: failure });
       return false;
     }
-    const { setup, frame } = this.#page.first.store.getState();
+    const { setup, frame, story } = this.#page.first.store.getState();
+    // In a lesson or homework, "Start afresh" would seem to restart the task, but leave it.
+    if (story?.lesson ?? story?.task) return true;
     const { branches, eventCount } = frame;
     const at = cursorPositionOf(setup, eventCount, this.#page.clock.now());
     this.#page.notify(
@@ -205,8 +207,10 @@ export class Autosaver {
     if (run === null || this.#fallbackRow === null) return;
     const contents = hashRunContents(run);
     const known = this.runs.store.getState().rows.find((row) => row.contents === contents);
-    if (known !== undefined && !isUntouchedRun(run)) return this.#dependencies.rememberLastRun(known.id);
-    this.#row = this.#fallbackRow;
+    if (known === undefined || isUntouchedRun(run)) this.#row = this.#fallbackRow;
+    // The steps of a lesson share a row, which still holds the step before.
+    else if (run.story?.lesson) this.#row = known;
+    else return this.#dependencies.rememberLastRun(known.id);
     this.#hasUnsavedChanges = true;
   }
 

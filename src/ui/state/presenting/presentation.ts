@@ -116,6 +116,7 @@ interface PresentationState {
 /** The state that is saved so that a presentation survives a reload. */
 interface SavedPresentation {
   readonly began: number;
+  readonly asked?: string | null;
   /** The lecture plan's length, which identifies it. */
   readonly minutes: number | null;
   readonly interruption: Interruption | null;
@@ -135,10 +136,11 @@ let interruption = saved?.interruption ?? null;
 
 export const presentationStore = createStore<PresentationState>(() => {
   const plan = findPlan(resumed?.minutes);
-  return { began: saved?.began ?? 0, asked: null, counting: null, blank: false, spotlight: false, isPanelToggled: false, plan };
+  const asked = saved?.asked ?? null;
+  return { began: saved?.began ?? 0, asked, counting: null, blank: false, spotlight: false, isPanelToggled: false, plan };
 });
-presentationStore.subscribe(({ began, plan }) =>
-  storage.write(JSON.stringify({ began, minutes: plan?.minutes ?? null, interruption } satisfies SavedPresentation)),
+presentationStore.subscribe(({ began, asked, plan }) =>
+  storage.write(JSON.stringify({ began, asked, minutes: plan?.minutes ?? null, interruption } satisfies SavedPresentation)),
 );
 
 function findPlan(length: number | null | undefined): LecturePlan | null {
@@ -185,20 +187,25 @@ const MAX_INTERRUPTION_MS = 30 * 60_000;
 
 /**
  * Initialises presentation mode, in which a teacher shows a lesson to a class. It discards earlier answers to the current lesson,
- * so that the class gets to answer its questions. After a short interruption, it continues the same lesson or lecture.
+ * so that the class gets to answer its questions. After a reload or a short interruption, it continues the same lesson or lecture.
  */
 export function beginPresentation(page: PageController): void {
   const shown = currentLessonStep(page);
+  const asks = page.first.store.getState().story?.lesson?.asks === true;
+  if (resumed !== null) {
+    resumed = null;
+    // The reload may have come before the answer's run had opened.
+    if (shown !== null && asks) updateLessonAttempt(shown.lesson.id, shown.at, { isRevealed: false });
+    return;
+  }
   const left = interruption !== null && Date.now() - interruption.at < MAX_INTERRUPTION_MS ? interruption : null;
   const isSameLesson = left !== null && left.lesson === shown?.lesson.id;
   const plan = findPlan(left?.minutes);
   interruption = null;
   if (isSameLesson || plan !== null) presentationStore.setState({ plan, counting: null, blank: false });
-  else presentationStore.setState({ began: resumed?.began ?? Date.now(), asked: null, counting: null, blank: false });
-  resumed = null;
+  else presentationStore.setState({ began: Date.now(), asked: null, counting: null, blank: false });
   if (isSameLesson || shown === null || isLessonSummaryShown(shown.lesson.id)) return;
   clearLessonAttempts(shown.lesson.id, null);
-  const asks = page.first.store.getState().story?.lesson?.asks === true;
   if (shown.step.kind === 'predict' && !asks) void goToLessonStep(page, shown.lesson, shown.at);
 }
 
@@ -212,6 +219,7 @@ export async function navigateToLecture(page: PageController, plan: LecturePlan)
 
 async function openLecture(page: PageController, plan: LecturePlan): Promise<void> {
   interruption = null;
+  resumed = null;
   await beginLesson(page, plan.parts[0]?.lesson ?? '');
   presentationStore.setState({ plan });
 }
