@@ -20,6 +20,7 @@ import { type DialogName, showPanel, uiStore } from '../state/uiStore.ts';
 import { isPartShown, setPartPreference, toggleEverything } from '../state/frameParts.ts';
 import { layoutStore } from '../state/layoutStore.ts';
 import { platformShortcut } from '../state/keyboard.ts';
+import { timeoutCommand } from '../../session/facts/members/timeoutCommand.ts';
 
 /** Returns the selected node, or the node of the selected entry or event. Null if a message, a link or nothing is selected. */
 function selectedNode({ selection, events }: Pick<ClusterState, 'selection' | 'events'>): NodeId | null {
@@ -99,6 +100,11 @@ function withNode(
 
 function statusOf(cluster: ClusterHandle, node: NodeId): 'up' | 'paused' | 'down' {
   return cluster.store.getState().frame.nodes.find((each) => each.id === node)?.status ?? 'down';
+}
+
+function triggerTimeout(cluster: ClusterHandle, id: NodeId): void {
+  const node = cluster.store.getState().frame.nodes.find((each) => each.id === id);
+  if (node !== undefined) void cluster.command(timeoutCommand(node));
 }
 
 function crashOrRestart({ page, cluster }: PageActionContext): void {
@@ -258,7 +264,7 @@ const nodeActions: readonly PageAction[] = [
     id: 'timeout',
     group: 'nodes',
     keys: ['t'],
-    run: (tools) => withNode(tools, 'timeout', (node) => void tools.cluster.command({ type: 'campaign', node })),
+    run: (tools) => withNode(tools, 'timeout', (node) => triggerTimeout(tools.cluster, node)),
   },
   { id: 'addNode', group: 'nodes', keys: ['a'], menu: 'cluster', run: ({ page, cluster }) => void addNode(page, cluster) },
   { id: 'members', group: 'nodes', keys: ['m'], menu: 'cluster', run: (tools) => tools.openDialog('members') },

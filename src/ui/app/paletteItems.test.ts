@@ -1,4 +1,4 @@
-import { describe, expect, test } from 'vitest';
+import { describe, expect, test, vi } from 'vitest';
 import { createSearch } from '../../base/search.ts';
 import { englishWords } from '../../i18n/en/en.ts';
 import { FakeBrowser } from '../../session/page/fakeBrowser.testkit.ts';
@@ -12,6 +12,7 @@ import {
   toSearchablePaletteItem,
 } from './paletteItems.ts';
 import { libraryPaletteItems } from './paletteLibraryItems.ts';
+import { allPageActions } from './actions.ts';
 
 test.each([
   ['12.4 s', { is: 'time', time: 12_400 }],
@@ -44,6 +45,20 @@ test('offers no disk fault that a homework task forbids', async () => {
   expect(offeredWithout([])).toContain('disk S1 Wipe the disk');
   expect(offeredWithout(['wipe'])).not.toContain('disk S1 Wipe the disk');
   expect(offeredWithout(['wipe'])).toContain('disk S1 Fill the disk');
+});
+
+test('Find and the T key fire the timer of a node that is being removed', async () => {
+  const page = createPlaygroundPage(new FakeBrowser());
+  await page.newRun(firstVisitSetup);
+  page.first.select({ kind: 'node', node: 'S1' });
+  const state = page.first.store.getState();
+  const frame = { ...state.frame, nodes: state.frame.nodes.map((node) => ({ ...node, isBeingRemoved: true as const })) };
+  const cluster = { store: { getState: () => ({ ...state, frame }) }, command: vi.fn() };
+  const tools = { page, cluster, words: englishWords, asked: englishWords } as unknown as PaletteContext;
+  const timer = { type: 'timer', node: 'S1', which: 'election' };
+  expect.soft(searchOnlyPaletteItems(tools, frame, () => undefined).map(({ id }) => id)).toContain(JSON.stringify(timer));
+  allPageActions.find(({ id }) => id === 'timeout')?.run(tools, 't');
+  expect(cluster.command).toHaveBeenCalledWith(timer);
 });
 
 describe('palette search on a first visit', async () => {

@@ -21,6 +21,7 @@ import { showOverlayPage } from '../state/mode.ts';
 import { showPanel } from '../state/uiStore.ts';
 import { type PageAction, type PageActionId, allPageActions, type PageActionContext, shortcutLabel } from './actions.ts';
 import { isPanelAvailable, logsPanel, type PanelDefinition, sidePanels, timelinePanel } from './panels.ts';
+import { timeoutCommand } from '../../session/facts/members/timeoutCommand.ts';
 
 /** A command that the user typed in full into the palette: a time or event to jump to, a playback speed, or a client request. */
 export type TypedPaletteCommand =
@@ -252,7 +253,7 @@ function nodeItems(tools: PaletteContext, frame: Frame, node: NodeFrame): Palett
   );
   return [
     { id: `select ${id}`, label: tools.asked.find.select(id), run: () => tools.cluster.select({ kind: 'node', node: id }) },
-    ...types[status].map((type) => commandItem(tools, { type, node: id })),
+    ...types[status].map((type) => commandItem(tools, type === 'campaign' ? timeoutCommand(node) : { type, node: id })),
     ...done.map((command) => commandItem(tools, command)),
   ];
 }
