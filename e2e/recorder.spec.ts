@@ -69,7 +69,7 @@ test('steps are edited, moved and deleted, and an invalid edit changes nothing',
   for (const name of ['JSON', 'Steps', 'Playwright']) await page.getByRole('tab', { name }).click();
   await recorder.press('Stop recording');
   await expect(field).toHaveValue('soon');
-  await field.fill('100');
+  await field.fill('100,0');
   await field.press('Enter');
   await expect.poll(clock).toBe(341);
 

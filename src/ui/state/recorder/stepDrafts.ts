@@ -1,6 +1,7 @@
 // Holds the text in the recorder's open forms and fields, so that it outlasts the list of steps and a reload.
 
 import { createStore } from 'zustand/vanilla';
+import { normalizeTypedNumbers } from '../../../base/typedNumbers.ts';
 import { parseJson } from '../../../scenarios/decode/json.ts';
 import { findChapterStep, spliceSteps, type ValuePath, withChapters, withValueAt } from '../../../scenarios/recording/editSteps.ts';
 import { findIndexAfterEdit } from '../../../session/facts/recorder/recordingEdit.ts';
@@ -97,10 +98,11 @@ export function applyDraft(
 ): ScenarioDocument {
   if (subject === 'json') return spliceSteps(document, step, 1, [parseJson(text) as StepDocument]);
   if (typeof subject === 'object') {
+    const number = Number(normalizeTypedNumbers(text));
     // Text in place of a number goes to the scenario's reader, which says what it expected.
-    const isNumber = typeof subject.value === 'number' && text.trim() !== '' && Number.isFinite(Number(text));
+    const isNumber = typeof subject.value === 'number' && text.trim() !== '' && Number.isFinite(number);
     const isRemoved = step < 0 && text === '';
-    return withValueAt(document, pathInDocument(step, subject), isRemoved ? undefined : isNumber ? Number(text) : text);
+    return withValueAt(document, pathInDocument(step, subject), isRemoved ? undefined : isNumber ? number : text);
   }
   const { chapters = [] } = document;
   const written = { name, text: text.trim().split(/\n\s*\n/) };
