@@ -39,6 +39,7 @@ describe('Raft options in a form', () => {
       errors: [],
     });
     expect(read({ snapshotThreshold: '１２' }).options.snapshotThreshold).toBe(12);
+    expect(read({ snapshotThreshold: '10³' }).errors).toEqual([expect.stringContaining('found “10³”')]);
     expect(read({ clockDriftBound: '1,2,3' }).errors).toEqual([expect.stringContaining('found “1,2,3”')]);
   });
 
