@@ -91,6 +91,16 @@ test.describe('translated by the browser', { tag: '@full' }, () => {
       expect(restored.length).toBeGreaterThan(3);
       expect(restored.filter(({ before, after }) => before !== after)).toEqual([]);
     });
+
+    await test.step('text stays removed outside React, as in the editor’s line numbers', async () => {
+      const text = await plain.evaluate(() => {
+        const element = document.body.appendChild(document.createElement('div'));
+        element.appendChild(new Text('1')).remove();
+        element.appendChild(new Text('2'));
+        return element.textContent;
+      });
+      expect(text).toBe('2');
+    });
     await plain.close();
   });
 });

@@ -92,6 +92,10 @@ test('shortcuts work on a Mac with a Russian layout, and leave an input methodâ€
   const playground = await Playground.openDefault(page, './#lesson=figure-8&at=1');
   await expect.soft(page.getByRole('button', { name: /^Find/ })).toHaveAccessibleName('Find Cmd K');
 
+  // Autofill sends an event without a key.
+  await page.evaluate(() => document.body.dispatchEvent(new Event('keydown', { bubbles: true })));
+  expect(await page.pageErrors()).toEqual([]);
+
   await page.keyboard.press('Meta+k');
   const search = page.getByRole('combobox', { name: 'Find anything' });
   await expect(search).toBeFocused();
