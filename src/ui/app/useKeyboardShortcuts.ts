@@ -79,7 +79,8 @@ export interface KeyPress {
 
 /** Returns the key press in the notation of actions.ts, such as `Mod+k`, `Shift+ArrowLeft`, `Space` or `?`. */
 function keyName(press: KeyPress): string {
-  // Many layouts have the brackets on Option or AltGr, which Windows can report as Ctrl and Alt.
+  // Many layouts have the brackets on Option or AltGr, which Windows can report as Ctrl and Alt. Any other combination with Alt
+  // belongs to the operating system, and gets a name that no action has.
   if (press.altKey) return !press.metaKey && /[[\]]/.test(press.key) ? press.key : 'Alt';
   const named = press.key === ' ' ? 'Space' : shortcutKey(press);
   // Lower-case letters, so that Caps Lock makes no difference.
@@ -89,10 +90,7 @@ function keyName(press: KeyPress): string {
   return press.shiftKey && (named.length > 1 || /^[a-z]$/.test(key)) ? `Shift+${key}` : key;
 }
 
-/**
- * Returns the action for a key press, or null if there is none. Combinations with Alt are left to pointer gestures and the
- * operating system.
- */
+/** Returns the action for a key press, or null if there is none. */
 export function matchShortcutAction(press: KeyPress): PageAction | null {
   const name = keyName(press);
   return allPageActions.find((action) => action.keys.includes(name)) ?? null;
