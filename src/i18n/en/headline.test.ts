@@ -240,7 +240,7 @@ describe('the headline without a leader', () => {
     } as const;
     expect(text(five(two))).toContain('S1 has two votes, S5 has one. It takes three to win.');
     const split = { S1: two.S1, S5: { ...two.S5, votes: { S5: true, S4: true } }, S3: { role: 'candidate', votes: { S3: true } } } as const;
-    expect(text(five(split))).toContain('The vote is split: S1 has two votes, S3 has one, S5 has two.');
+    expect(text(five(split))).toContain('No node leads term 4. The vote is split: S1 has two votes, S3 has one, S5 has two.');
   });
 
   it('counts candidates when they are many', () => {

@@ -124,7 +124,7 @@ function describeMoment(facts: ClusterHeadlineFacts, waits: boolean): ClusterSta
     case 'election':
       return {
         title: [
-          sentence(say`No node leads ${term(facts.term)} ${facts.wasLed ? 'now' : 'yet'}.`, facts.term),
+          sentence(say`No node leads ${term(facts.term)}${facts.wasLed ? ' now' : facts.split ? '' : ' yet'}.`, facts.term),
           sentence(election(facts), facts.term, 'plain'),
         ],
         detail: electionDetail(facts.detail, facts.split ? facts.needed : null),
