@@ -164,7 +164,7 @@ export async function listDroppedFiles(entries: readonly FileSystemEntry[]): Pro
     const more = (): Promise<FileSystemEntry[]> => new Promise((resolve, reject) => reader.readEntries(resolve, reject));
     for (let some = await more(); some.length > 0; some = await more()) files.push(...(await listDroppedFiles(some)));
   }
-  return files.toSorted((a, b) => a.name.localeCompare(b.name));
+  return files.toSorted((a, b) => a.name.localeCompare(b.name, 'en'));
 }
 
 /** Adds dropped files and folders to the open logs. */
