@@ -16,7 +16,7 @@ import { initialHistoryEntry } from './ui/state/address/historyEntry.ts';
 import { loadTranslation, loadWords, tagChunkLoadErrors, pageLanguage } from './ui/state/language.tsx';
 import { fatalErrorWords } from './i18n/en/failure.ts';
 import { supportBrowserTranslation } from './ui/state/browserTranslation.ts';
-import { ignoreInputMethodKeys } from './ui/state/keyboard.ts';
+import { ignoreHeldShortcuts, ignoreInputMethodKeys } from './ui/state/keyboard.ts';
 import './ui/styles/tokens.css';
 import './ui/styles/base.css';
 
@@ -27,6 +27,7 @@ Object.assign(window, { frameTimings: () => animationFrameLoop.timings });
 document.documentElement.lang = pageLanguage().tag;
 tagChunkLoadErrors();
 ignoreInputMethodKeys();
+ignoreHeldShortcuts();
 supportBrowserTranslation();
 void start(rootElement);
 

@@ -119,3 +119,38 @@ test('shortcuts work on a Mac with a Russian layout, and leave an input methodâ€
   await page.keyboard.type('17');
   await expect(slide).toContainText('17 hands');
 });
+
+test('a held key acts once, unless it moves through time or types', { tag: '@full' }, async ({ page }) => {
+  const playground = await FreePlayPage.open(page, { nodes: 3 });
+  const { cluster } = playground;
+  const hold = async (key: string) => {
+    for (let i = 0; i < 4; i++) {
+      await page.keyboard.down(key);
+      await playground.idle();
+    }
+    await page.keyboard.up(key);
+  };
+  await cluster.step({ campaign: 'S1' });
+  await cluster.run(500);
+  await hold('a');
+  expect.soft(Object.keys((await cluster.now()).nodes)).toEqual(['S1', 'S2', 'S3', 'S4']);
+
+  await cluster.run(500);
+  await playground.key('Home');
+  await playground.key('ArrowRight');
+  const afterOneStep = (await cluster.now()).time;
+  await playground.key('Home');
+  await hold('ArrowRight');
+  expect((await cluster.now()).time).toBeGreaterThan(afterOneStep);
+
+  const everything = page.getByRole('switch', { name: 'Show everything' });
+  await everything.focus();
+  await hold('Enter');
+  await expect.soft(everything).toBeChecked();
+
+  // S moves the focus to the key's field.
+  await hold('s');
+  await expect.soft(page.locator('input:focus')).toHaveValue('');
+  await hold('x');
+  await expect(page.locator('input:focus')).toHaveValue('xxxx');
+});

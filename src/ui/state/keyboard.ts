@@ -1,4 +1,4 @@
-// Adapts shortcuts to the user's keyboard: its layout, its input method, and the Mac's Command key.
+// Adapts shortcuts to the user's keyboard: its layout, its input method, key repeat, and the Mac's Command key.
 
 const PUNCTUATION: Readonly<Record<string, string>> = { Comma: ',', Period: '.', BracketLeft: '[', BracketRight: ']' };
 
@@ -34,4 +34,29 @@ export function ignoreInputMethodKeys(): void {
     if (isComposing || !(event instanceof KeyboardEvent)) event.stopImmediatePropagation();
   };
   window.addEventListener('keydown', onKey, { capture: true });
+}
+
+/** The shortcuts that are useful when held: moving, changing the speed, zooming, undo and redo. */
+const REPEATING_SHORTCUT = /^(Arrow|Page|Tab|[[\]+=\-zy]$)/i;
+
+/**
+ * Makes Enter and the other shortcuts act once when held. Otherwise a long press would add dozens of nodes, flash the presenter's
+ * screen, or type into the field that it has just focused. Call this before other key listeners are added.
+ */
+export function ignoreHeldShortcuts(): void {
+  let press: KeyboardEvent | undefined;
+  const onKey = (event: KeyboardEvent): void => {
+    if (!event.repeat) press = event;
+    else if (press?.code === event.code && actsOnce(press)) {
+      event.preventDefault();
+      event.stopImmediatePropagation();
+    }
+  };
+  window.addEventListener('keydown', onKey, { capture: true });
+}
+
+/** `press` must have been dispatched, because a shortcut is recognised by its handler's call of `preventDefault`. */
+function actsOnce(press: KeyboardEvent): boolean {
+  const isInEditor = (press.target as Element).closest('textarea,[contenteditable]') !== null;
+  return (press.defaultPrevented || press.key === 'Enter') && !isInEditor && !REPEATING_SHORTCUT.test(shortcutKey(press));
 }
