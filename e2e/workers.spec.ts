@@ -273,3 +273,20 @@ test(
     expect(await playground.leader()).toBe(leader);
   },
 );
+
+test('the page reports its own uncaught errors, but not those of a browser extension', { tag: '@full' }, async ({ page }) => {
+  const playground = await Playground.open(page);
+  await page.evaluate(() => {
+    const extension = 'chrome-extension://wallet/inpage.js';
+    const own = `${location.origin}/assets/main.js`;
+    const report = (message: string, ...files: string[]) => {
+      const error = Object.assign(new Error(message), { stack: [message, ...files].join('\n    at ') });
+      window.dispatchEvent(new ErrorEvent('error', { error }));
+    };
+    report('No wallet at https://wallet.example', `${extension}:1:2`);
+    window.dispatchEvent(new ErrorEvent('error', { message: 'Script error.' }));
+    // An extension that wraps timers appears further down in the page's own stacks.
+    report('cosmic ray', `${own}:1:2`, `${extension}:1:2`);
+  });
+  await expect(playground.messages).toHaveText('Something in this page failed: cosmic ray');
+});

@@ -11,7 +11,7 @@ import { type RunFileActions, useRunFiles } from './useRunFiles.ts';
 import { StageHeadline } from '../features/stage/StageHeadline.tsx';
 import { Stage } from '../features/stage/Stage.tsx';
 import { isOverlayPageName } from '../state/address/historyEntry.ts';
-import { isChunkLoadError, useWords } from '../state/language.tsx';
+import { useWords } from '../state/language.tsx';
 import { useClusterState, usePage, usePageState } from '../state/PageProvider.tsx';
 import { type RunMode, setPresenting, useMode, useRunMode } from '../state/mode.ts';
 import { trackBookmarks } from '../state/storyNavigation.ts';
@@ -37,6 +37,7 @@ import {
 } from './lazyParts.ts';
 import { useKeyboardShortcuts } from './useKeyboardShortcuts.ts';
 import styles from './Shell.module.css';
+import { useUncaughtErrors } from './useUncaughtErrors.ts';
 
 /** Shows a card when the engine has died or stopped responding, with ways to recover. The page beneath it is left unchanged. */
 function EngineFaultAlert() {
@@ -281,32 +282,4 @@ export function Shell() {
       </ErrorBoundary>
     </DropZone>
   );
-}
-
-/** Shows errors thrown outside rendering, in event handlers or promises, as notices. Each distinct message appears once. */
-function useUncaughtErrors(): void {
-  const page = usePage();
-  const { failure: words } = useWords();
-  useEffect(() => {
-    const reported = new Set<string>();
-    const report = (thrown: unknown) => {
-      if (isChunkLoadError(thrown)) {
-        page.notify('bad', words.missing, { label: words.reload, run: () => location.reload() });
-        return;
-      }
-      const sentence = thrown instanceof Error ? thrown.message : String(thrown);
-      // The browser's warning about a ResizeObserver loop is not an error of the page.
-      if (reported.has(sentence) || sentence.startsWith('ResizeObserver loop')) return;
-      reported.add(sentence);
-      page.notify('bad', words.inPage(sentence));
-    };
-    const onError = (event: ErrorEvent) => report(event.error ?? event.message);
-    const onRejection = (event: PromiseRejectionEvent) => report(event.reason);
-    window.addEventListener('error', onError);
-    window.addEventListener('unhandledrejection', onRejection);
-    return () => {
-      window.removeEventListener('error', onError);
-      window.removeEventListener('unhandledrejection', onRejection);
-    };
-  }, [page, words]);
 }
