@@ -1,5 +1,5 @@
 import { FreePlayPage } from './support/freePlayPage.ts';
-import { expect, test, type Page } from './support/test.ts';
+import { expect, test, type Locator, type Page } from './support/test.ts';
 import { Playground } from './support/playground.ts';
 
 const background = (page: Page): Promise<string> => page.evaluate(() => getComputedStyle(document.body).backgroundColor);
@@ -39,5 +39,66 @@ test.describe('with everything shown', { tag: '@full' }, () => {
     await expect.poll(() => background(page)).toBe(dark);
     await choose(page, 'As the system');
     await expect.poll(() => background(page)).toBe(light);
+  });
+});
+
+test('a browser’s automatic dark mode leaves the light theme alone', { tag: '@full' }, async ({ page, context }) => {
+  await page.emulateMedia({ colorScheme: 'dark' });
+  const playground = await FreePlayPage.open(page);
+  await playground.find('theme light', /^Theme\W*light/);
+  await expect.poll(() => background(page)).toBe('rgb(255, 255, 255)');
+  const corner = () => page.screenshot({ clip: { x: 0, y: 0, width: 4, height: 4 } });
+  const light = await corner();
+  await (await context.newCDPSession(page)).send('Emulation.setAutoDarkModeOverride', { enabled: true });
+  expect.soft((await corner()).equals(light)).toBe(true);
+  await expect(page.locator('meta[name=darkreader-lock]')).toBeAttached();
+});
+
+/** Expects `change` to alter the pixels of `element`. */
+async function expectVisibleChange(element: Locator, change: () => Promise<unknown>): Promise<void> {
+  const picture = () => element.screenshot({ animations: 'disabled' });
+  const before = await picture();
+  await change();
+  expect.soft((await picture()).equals(before), `${String(element)} looks the same`).toBe(false);
+}
+
+test('high-contrast mode shows selections, switches and the time bar', { tag: '@full' }, async ({ page }) => {
+  await page.emulateMedia({ forcedColors: 'active', colorScheme: 'dark' });
+  const playground = await FreePlayPage.open(page, { nodes: 3 });
+  await playground.cluster.step({ campaign: 'S1' });
+  await playground.cluster.run(1000);
+  // The light theme's dark shapes would vanish on the forced black background.
+  await playground.find('theme light', /^Theme\W*light/);
+  await expect.soft(page.locator('html')).toHaveAttribute('data-theme', 'dark');
+
+  const timeBar = page.getByRole('slider', { name: 'Playhead' }).locator('canvas');
+  const countWhitePixels = (canvas: HTMLCanvasElement) =>
+    new Int32Array(canvas.getContext('2d')!.getImageData(canvas.width / 2, 0, 1, canvas.height).data.buffer).filter((rgba) => rgba === -1)
+      .length;
+  await expect
+    .configure({ soft: true })
+    .poll(() => timeBar.evaluate(countWhitePixels))
+    .toBeGreaterThan(3);
+
+  await page.getByRole('button', { name: /^Find/ }).click();
+  await page.getByRole('combobox', { name: 'Find anything' }).fill('Crash S');
+  await expectVisibleChange(page.getByRole('option').nth(1), () => page.keyboard.press('ArrowDown'));
+  await page.keyboard.press('Escape');
+
+  await page.getByRole('button', { name: 'More', exact: true }).click();
+  const item = page.getByRole('menuitem').nth(1);
+  await expectVisibleChange(item, () => item.focus());
+  await page.keyboard.press('Escape');
+
+  await page.getByRole('switch', { name: 'Show everything' }).click();
+  await expect.soft(page.getByRole('button', { name: /sees them/ })).toHaveCSS('color', 'rgb(255, 255, 255)');
+  await page.getByRole('button', { name: /\d–\d+\sms/ }).click();
+  const reordering = page.getByRole('switch', { name: 'Reordering' });
+  const thumb = reordering.locator('span');
+  await expect.soft(thumb).toHaveCSS('background-color', 'rgb(255, 255, 255)');
+  const wasOn = await reordering.isChecked();
+  await expectVisibleChange(reordering, async () => {
+    await reordering.dispatchEvent('click');
+    await expect(reordering).toBeChecked({ checked: !wasOn });
   });
 });

@@ -10,6 +10,8 @@ export function useTheme(): void {
   const page = usePage();
   const choice = usePageState((state) => state.theme);
   const systemIsDark = useMediaQuery('(prefers-color-scheme: dark)');
+  // High-contrast mode sets the background, so only the system's theme is visible on it.
+  const isForced = useMediaQuery('(forced-colors: active)');
   const recalled = useRef(false);
   useLayoutEffect(() => {
     // Before the first paint, restore the saved theme. After that, save every change.
@@ -18,13 +20,13 @@ export function useTheme(): void {
       const remembered = loadTheme();
       if (choice === 'system' && remembered !== choice) {
         page.setTheme(remembered);
-        applyTheme(remembered, systemIsDark);
+        applyTheme(isForced ? 'system' : remembered, systemIsDark);
         return;
       }
     }
     saveTheme(choice);
-    applyTheme(choice, systemIsDark);
-  }, [page, choice, systemIsDark]);
+    applyTheme(isForced ? 'system' : choice, systemIsDark);
+  }, [page, choice, systemIsDark, isForced]);
 }
 
 /** The theme choice is saved in the browser's storage. */

@@ -46,7 +46,7 @@ export function readCanvasPalette(element: Element): CanvasPalette {
       ? { fill: read('--n-4'), line: read('--n-5'), ink: read('--n-6'), on: read('--n-8') }
       : { fill: read(`--t${n}`), line: read(`--t${n}-line`), ink: read(`--t${n}-ink`), on: read(`--t${n}-on`) };
   // Forced-colours mode doesn't affect a canvas, so use the system's colours explicitly.
-  const plain: TermCanvasColors = { fill: 'Canvas', line: 'CanvasText', ink: 'CanvasText', on: 'CanvasText' };
+  const plain: TermCanvasColors = { fill: 'CanvasText', line: 'CanvasText', ink: 'CanvasText', on: 'Canvas' };
   const coloredTerms = (document.documentElement.dataset['terms'] ?? '').split(' ').map(Number);
   return {
     background: forced ? 'Canvas' : read('--n-0'),
@@ -61,7 +61,9 @@ export function readCanvasPalette(element: Element): CanvasPalette {
     fontData: read('--font-data'),
     hatchOpacity: Number(read('--hatch')) || 0.62,
     faintOpacity: dark ? 0.34 : 0.3,
-    terms: new Map(forced ? [] : [...coloredTerms.map((term, i) => [term, slot(i + 1)] as const), [0, slot(0)]]),
+    terms: new Map(
+      forced ? [[0, { ...plain, fill: 'GrayText' }]] : [...coloredTerms.map((term, i) => [term, slot(i + 1)] as const), [0, slot(0)]],
+    ),
     grey: forced ? plain : { fill: read('--n-6'), line: read('--n-6'), ink: read('--n-7'), on: read('--n-0') },
   };
 }
