@@ -169,7 +169,10 @@ test('the advice and its SVG warn when the round trip exceeds the system’s doc
   await expect(desk.advice).toContainText('Take 2,000 ms for Consul.', { timeout: 60_000 });
   await desk.waitForResult();
   await expect(warning).toBeInViewport();
-  expect(String(await desk.save('SVG'))).toContain('below 50 ms');
+  const svg = String(await desk.save('SVG'));
+  expect(svg).toContain('below 50 ms');
+  await page.emulateMedia({ forcedColors: 'active' });
+  expect(String(await desk.save('SVG')) === svg, 'high-contrast mode leaves the export unchanged').toBe(true);
   await desk.type('round trip', '7');
   await expect(desk.advice).toHaveText('Take 1,000 ms for Consul.', { timeout: 60_000 });
   await expect(warning).toBeHidden();

@@ -63,6 +63,17 @@ test('a picture of the logs has their notes, and one of a comparison names its c
   await expect(page.locator('[data-print]')).toContainText('those of cluster A');
 });
 
+test('a picture has its theme’s colours, also in high-contrast mode', { tag: '@full' }, async ({ page }) => {
+  const playground = await FreePlayPage.open(page, { nodes: 3 });
+  await playground.leader();
+  await playground.cluster.run(300);
+  const savedColours = async () => new Set((await savePicture(page, 'SVG', 'Whole')).match(/(?:fill|stroke)="(?!url)[^"]+"/g));
+  const usual = await savedColours();
+  expect(usual.size).toBeGreaterThan(5);
+  await page.emulateMedia({ forcedColors: 'active' });
+  expect(await savedColours()).toEqual(usual);
+});
+
 test('a handout has all its pages, and a column for each index', { tag: '@full' }, async ({ page }) => {
   await Playground.openDefault(page, './#scenario=figure-7');
   await page.emulateMedia({ media: 'print' });

@@ -73,8 +73,9 @@ test('high-contrast mode shows selections, switches and the time bar', { tag: '@
 
   const timeBar = page.getByRole('slider', { name: 'Playhead' }).locator('canvas');
   const countWhitePixels = (canvas: HTMLCanvasElement) =>
-    new Int32Array(canvas.getContext('2d')!.getImageData(canvas.width / 2, 0, 1, canvas.height).data.buffer).filter((rgba) => rgba === -1)
-      .length;
+    new Int32Array(canvas.getContext('2d')?.getImageData(canvas.width / 2, 0, 1, canvas.height).data.buffer ?? new ArrayBuffer(0)).filter(
+      (rgba) => rgba === -1,
+    ).length;
   await expect
     .configure({ soft: true })
     .poll(() => timeBar.evaluate(countWhitePixels))

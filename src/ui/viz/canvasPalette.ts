@@ -35,12 +35,12 @@ export interface CanvasPalette {
   readonly grey: TermCanvasColors;
 }
 
-/** Resolves the design tokens that apply to `element`. In forced-colours mode it returns system colours instead. */
-export function readCanvasPalette(element: Element): CanvasPalette {
+/** Resolves the design tokens that apply to `element`. In forced-colours mode it returns system colours instead, except for an export. */
+export function readCanvasPalette(element: Element, { isExport = false } = {}): CanvasPalette {
   const style = getComputedStyle(element);
   const read = (name: string): string => style.getPropertyValue(name).trim();
   const dark = element.closest('[data-theme]')?.getAttribute('data-theme') === 'dark';
-  const forced = matchMedia('(forced-colors: active)').matches;
+  const forced = !isExport && matchMedia('(forced-colors: active)').matches;
   const slot = (n: number): TermCanvasColors =>
     n === 0
       ? { fill: read('--n-4'), line: read('--n-5'), ink: read('--n-6'), on: read('--n-8') }

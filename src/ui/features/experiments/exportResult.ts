@@ -68,7 +68,7 @@ function lightPalette(): CanvasPalette {
   const root = document.documentElement;
   const { theme = 'light' } = root.dataset;
   root.dataset['theme'] = 'light';
-  const palette = readCanvasPalette(root);
+  const palette = readCanvasPalette(root, { isExport: true });
   root.dataset['theme'] = theme;
   return palette;
 }

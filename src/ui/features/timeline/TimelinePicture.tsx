@@ -36,7 +36,7 @@ function Drawing({
   // Redraw after every render, because the colours come from the surrounding CSS and can change without any change of props.
   useLayoutEffect(() => {
     if (svg.current === null) return;
-    const palette = readCanvasPalette(svg.current);
+    const palette = readCanvasPalette(svg.current, { isExport: true });
     const svgContext = new SvgContext(widthOf);
     parts.drawTimelineImage(svgContext, palette, cluster, layout, clock.now(), words);
     svg.current.replaceChildren(...toSvgElements(svgContext.drawn));
