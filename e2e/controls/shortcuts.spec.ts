@@ -10,7 +10,8 @@ test('keys and Find move through time', { tag: '@full' }, async ({ page }) => {
   await cluster.step({ campaign: 'S1' });
   await cluster.run(500);
   await playground.find('0.25 s', 'Go to 0.25 s');
-  expect((await cluster.now()).time).toBe(250);
+  await page.getByRole('slider', { name: 'Playhead' }).click({ button: 'right', position: { x: 30, y: 20 } });
+  expect((await cluster.now()).time, 'a right click doesn’t move the playhead').toBe(250);
   await playground.find('event 1', 'Go to event 1');
   expect((await cluster.now()).event).toBe(1);
   await playground.key('j');
@@ -153,4 +154,24 @@ test('a held key acts once, unless it moves through time or types', { tag: '@ful
   await expect.soft(page.locator('input:focus')).toHaveValue('');
   await hold('x');
   await expect(page.locator('input:focus')).toHaveValue('xxxx');
+});
+
+test('shortcuts work after a click on a slider or splitter, and Space toggles a checkbox', { tag: '@full' }, async ({ page }) => {
+  const playground = await FreePlayPage.open(page, { nodes: 3 });
+  await playground.leader();
+  const everything = page.getByRole('switch', { name: 'Show everything' });
+  await page.getByRole('slider', { name: 'Playhead' }).click();
+  await playground.key('Shift+E');
+  await expect.soft(everything).toBeChecked();
+  await everything.check();
+
+  await page.getByRole('tab', { name: 'Fuzz test' }).click();
+  await page.getByRole('checkbox', { name: 'crashes' }).focus();
+  await page.keyboard.press('Tab');
+  await page.keyboard.press('Space');
+  await expect.soft(page.getByRole('checkbox', { name: 'freezes' })).not.toBeChecked();
+
+  await page.locator('[role=separator][tabindex]').first().click();
+  await page.keyboard.press('Shift+E');
+  await expect(everything).not.toBeChecked();
 });

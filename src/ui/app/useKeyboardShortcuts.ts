@@ -12,8 +12,6 @@ const KEY_CONSUMER_SELECTOR = [
   'textarea',
   'select',
   '[contenteditable=true]',
-  '[role=slider]',
-  '[role=separator]',
 ].join(',');
 
 const POPUP_SELECTOR = '[role=dialog],[role=menu],[role=listbox]';
@@ -24,7 +22,7 @@ function describeFocus(target: EventTarget | null): FocusedElementKeyHandling {
     inWindow: target.closest(POPUP_SELECTOR) !== null,
     takesKeys: target.closest(KEY_CONSUMER_SELECTOR) !== null,
     // A clicked button keeps the focus without a focus ring. Space should then toggle playback, not click the button again.
-    pressable: target.closest('button,a,summary,[role=button],[role=tab]') !== null && wasFocusedByKeyboard(target),
+    pressable: target.closest('button,a,input,summary,[role=button],[role=tab]') !== null && wasFocusedByKeyboard(target),
   };
 }
 
@@ -100,9 +98,9 @@ export function matchShortcutAction(press: KeyPress): PageAction | null {
 export interface FocusedElementKeyHandling {
   /** The focus is in a dialog, menu or list box, which handles all keys itself. */
   readonly inWindow: boolean;
-  /** The focus is in a text field, slider or separator. */
+  /** The focus is in a text field or a drop-down list. */
   readonly takesKeys: boolean;
-  /** The focus is on a button or link that was reached by keyboard, so Space should activate it. */
+  /** The focus is on a button, link or checkbox that was reached by keyboard, so Space should activate it. */
   readonly pressable: boolean;
 }
 

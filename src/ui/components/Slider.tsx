@@ -28,6 +28,7 @@ export function PlayheadSlider({ onScrub, ...rest }: ComponentProps<'div'> & { o
     if (event.currentTarget.hasPointerCapture(event.pointerId)) onScrub(pointerPositionIn(event.currentTarget, event).x);
   };
   const onKey = (event: KeyboardEvent): void => {
+    if (event.shiftKey || event.altKey || event.metaKey) return;
     // The timeline would replace this slider, which has the focus.
     if (event.key === 'ArrowLeft' || event.key === 'ArrowDown') stepBack(page, { opensTimeline: false });
     else if (event.key === 'ArrowRight' || event.key === 'ArrowUp') stepForward(page);
@@ -45,6 +46,7 @@ export function PlayheadSlider({ onScrub, ...rest }: ComponentProps<'div'> & { o
       aria-valuemax={0}
       aria-valuenow={0}
       onPointerDown={(event) => {
+        if (event.button !== 0) return;
         event.currentTarget.setPointerCapture(event.pointerId);
         scrub(event);
       }}
