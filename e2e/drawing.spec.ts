@@ -2,7 +2,8 @@
 import type { AnimationFrameTiming } from '../src/session/page/animationFrameLoop.ts';
 import { FrameClock } from './support/frameClock.ts';
 import { Playground } from './support/playground.ts';
-import { expect, type Page, test } from './support/test.ts';
+import { expect, type Locator, type Page, test } from './support/test.ts';
+import { FreePlayPage } from './support/freePlayPage.ts';
 
 test.use({ contextOptions: { reducedMotion: 'no-preference' } });
 
@@ -76,3 +77,43 @@ test('during playback, many messages are drawn on a clickable canvas that matche
   await expect(marks).toHaveCount((await cluster.now()).inFlight.length);
   await page.evaluate(untilQuiet);
 });
+
+test(
+  'paused timelines are repainted on another screen, and after the browser lost their pixels',
+  { tag: '@full' },
+  async ({ page, context }) => {
+    const playground = await FreePlayPage.open(page, { nodes: 3 });
+    await playground.leader();
+    const devtools = await context.newCDPSession(page);
+    const softly = expect.configure({ soft: true });
+    const expectRepaints = async (canvas: Locator, deviceScaleFactor: number) => {
+      await expect(canvas).toBeVisible();
+      await page.evaluate(untilQuiet);
+      await devtools.send('Emulation.setDeviceMetricsOverride', {
+        width: 0,
+        height: 0,
+        ...page.viewportSize(),
+        mobile: false,
+        deviceScaleFactor,
+      });
+      // Chromium's emulation of a resolution doesn't evaluate media queries again, but a change of the media type does.
+      await page.emulateMedia({ media: 'screen' });
+      await page.emulateMedia({ media: null });
+      const resolution = () => canvas.evaluate((element: HTMLCanvasElement) => element.width / element.getBoundingClientRect().width);
+      await softly.poll(resolution).toBeCloseTo(deviceScaleFactor, 1);
+
+      const pixels = () => canvas.evaluate((element: HTMLCanvasElement) => element.toDataURL());
+      const before = await pixels();
+      await canvas.evaluate((element: HTMLCanvasElement) => {
+        element.getContext('2d')?.reset();
+        element.dispatchEvent(new Event('contextrestored'));
+      });
+      await softly.poll(async () => (await pixels()) === before).toBe(true);
+    };
+    const timeBar = page.getByRole('slider', { name: 'Playhead' });
+    await expectRepaints(timeBar.locator('canvas'), 2);
+    await playground.key('Shift+T');
+    await expect(timeBar.locator('canvas')).toHaveCount(0);
+    await expectRepaints(page.locator('canvas'), 1);
+  },
+);

@@ -73,18 +73,6 @@ export function canvasColorsOf(palette: CanvasPalette, term: Term): TermCanvasCo
   return palette.terms.get(term) ?? palette.grey;
 }
 
-/** Calls `changed` whenever the theme, forced-colours mode or the term colours change. Returns a function that unsubscribes. */
-export function onThemeChange(changed: () => void): () => void {
-  const observer = new MutationObserver(changed);
-  observer.observe(document.documentElement, { attributes: true, attributeFilter: ['data-theme', 'data-terms'] });
-  const forced = matchMedia('(forced-colors: active)');
-  forced.addEventListener('change', changed);
-  return () => {
-    observer.disconnect();
-    forced.removeEventListener('change', changed);
-  };
-}
-
 /**
  * The subset of the canvas 2D API with which timelines and plots are drawn. Both a real canvas context and `SvgContext` implement
  * it, so the same code can draw on screen and export SVG.

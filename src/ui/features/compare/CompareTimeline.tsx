@@ -9,10 +9,10 @@ import type { CoreUiWords } from '../../../i18n/catalogue.ts';
 import { PlayheadSlider } from '../../components/Slider.tsx';
 import { useAllWords, useLazyDialogWords } from '../../state/language.tsx';
 import { usePage } from '../../state/PageProvider.tsx';
-import { pixelRatio } from '../../state/layoutStore.ts';
+import { onCanvasInvalidated, resizeCanvas } from '../../state/canvas.ts';
 import { timelineOf } from '../../state/timelineStore.ts';
 import { type MeasuredSize, useElementSize } from '../../state/useElementSize.ts';
-import { onThemeChange, type CanvasPalette, readCanvasPalette } from '../../viz/canvasPalette.ts';
+import { type CanvasPalette, readCanvasPalette } from '../../viz/canvasPalette.ts';
 import { useComparisonLabels, useHasOwnSteps } from './useComparison.ts';
 import {
   type ClusterTimelineRow,
@@ -141,14 +141,10 @@ function paint(
  */
 function attachCanvas(all: TimelineCanvasContext): () => void {
   const { page, second, canvas, slider, box, view, words } = all;
-  const ratio = pixelRatio();
-  canvas.width = Math.round(box.width * ratio);
-  canvas.height = Math.round(box.height * ratio);
+  const ctx = resizeCanvas(canvas, box);
   let palette = readCanvasPalette(canvas);
   const draw = (): void => {
-    const ctx = canvas.getContext('2d');
     if (ctx === null) return;
-    ctx.setTransform(ratio, 0, 0, ratio, 0, 0);
     paint(ctx, palette, all);
     if (page.store.getState().playing) return;
     const state = page.first.store.getState();
@@ -172,9 +168,10 @@ function attachCanvas(all: TimelineCanvasContext): () => void {
     page.store.subscribe(() => soon(null)),
     page.first.store.subscribe(() => soon(null)),
     second.store.subscribe(() => soon(null)),
-    onThemeChange(() => {
+    onCanvasInvalidated(() => {
       palette = readCanvasPalette(canvas);
-      soon(null);
+      resizeCanvas(canvas, box);
+      draw();
     }),
     soon.cancel,
     () => slider.removeEventListener('wheel', onWheel),

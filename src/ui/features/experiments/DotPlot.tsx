@@ -11,8 +11,8 @@ import { usePage } from '../../state/PageProvider.tsx';
 import { pointerPositionIn } from '../../state/highlights.ts';
 import { useReducedMotion } from '../../state/layoutStore.ts';
 import { useElementSize } from '../../state/useElementSize.ts';
-import { resizeCanvas } from '../../state/canvas.ts';
-import { onThemeChange, readCanvasPalette } from '../../viz/canvasPalette.ts';
+import { onCanvasInvalidated, resizeCanvas } from '../../state/canvas.ts';
+import { readCanvasPalette } from '../../viz/canvasPalette.ts';
 import { allTrialsTimedOut, columnLabelWrapper, paintPlot } from './paintPlot.ts';
 import {
   moveDotSelection,
@@ -78,7 +78,7 @@ function InteractivePlot({ geometry }: { geometry: PlotGeometry }) {
       if (pen !== null) paintPlot({ pen, palette: readCanvasPalette(pen.canvas), words }, geometry);
     };
     draw();
-    return onThemeChange(draw);
+    return onCanvasInvalidated(draw);
   }, [geometry, words]);
 
   const chosen = played && dotForTrial(geometry, played);

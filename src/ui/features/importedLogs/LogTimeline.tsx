@@ -5,8 +5,8 @@ import { labReportOf, selectLogEvent, useImportedLogsState, useCurrentImportedLo
 import { useImportedLogWords } from '../../state/language.tsx';
 import { pointerPositionIn } from '../../state/highlights.ts';
 import { useElementSize } from '../../state/useElementSize.ts';
-import { resizeCanvas } from '../../state/canvas.ts';
-import { onThemeChange, readCanvasPalette } from '../../viz/canvasPalette.ts';
+import { onCanvasInvalidated, resizeCanvas } from '../../state/canvas.ts';
+import { readCanvasPalette } from '../../viz/canvasPalette.ts';
 import { ImportedRoleIcon } from './EventMark.tsx';
 import { useNodeNames } from './useNodeNames.ts';
 import { useLaneStatus, useStateAtSelectedLine, useSelectedLineTimestamp } from './useSelectedLine.ts';
@@ -80,7 +80,7 @@ export function LogTimeline() {
       });
     };
     paint();
-    const stop = onThemeChange(paint);
+    const stop = onCanvasInvalidated(paint);
     return () => {
       stop();
       cancelPaint();

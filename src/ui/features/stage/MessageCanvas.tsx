@@ -5,13 +5,13 @@ import type { Envelope } from '../../../trace/event.ts';
 import { termColors } from '../../components/termColors.ts';
 import { usePage } from '../../state/PageProvider.tsx';
 import { pixelRatio } from '../../state/layoutStore.ts';
-import { onThemeChange } from '../../viz/canvasPalette.ts';
 import type { StageGeometry } from '../../viz/ring.ts';
 import { pointOnTrack, messageProgressAt } from '../../viz/messageTracks.ts';
 import { linkMessageTrackOf, type LinkMessageTracks } from './linkTracks.ts';
 import { messageTrailEnd, groupMessagesIntoTrails } from './MessageTrail.tsx';
 import { MessageSpriteCache, MAX_SPRITE_RADIUS } from './messageSprites.ts';
 import styles from './MessageCanvas.module.css';
+import { onCanvasInvalidated } from '../../state/canvas.ts';
 
 export interface MessageCanvasProps {
   readonly geometry: StageGeometry;
@@ -73,7 +73,7 @@ export function MessageCanvas({ geometry, messages, tracks, stationary, timed, p
   useEffect(() => clock.subscribe(() => redraw()), [clock]);
   useEffect(
     () =>
-      onThemeChange(() => {
+      onCanvasInvalidated(() => {
         cache.current = null;
         redraw();
       }),

@@ -20,8 +20,8 @@ import {
 import type { CoreUiWords } from '../../../i18n/catalogue.ts';
 import { goToStoryMoment } from '../../state/storyNavigation.ts';
 import { type TimelineMarkKind, setVisibleMarkKinds, timelineStore } from '../../state/timelineStore.ts';
-import { resizeCanvas } from '../../state/canvas.ts';
-import { onThemeChange, type CanvasPalette, readCanvasPalette } from '../../viz/canvasPalette.ts';
+import { onCanvasInvalidated, resizeCanvas } from '../../state/canvas.ts';
+import { type CanvasPalette, readCanvasPalette } from '../../viz/canvasPalette.ts';
 import { type LaneLayout, playheadLabelXRange } from '../../viz/lanePainting.ts';
 import { attachTimelineGestures, playheadKeyAction, type TimelineGestures } from './timelineGestures.ts';
 import { hitTestTimeline } from './hitTest.ts';
@@ -191,9 +191,10 @@ export class TimelineController {
       ),
     );
     this.#unsubscribers.push(
-      onThemeChange(() => {
+      onCanvasInvalidated(() => {
         this.#palette = readCanvasPalette(this.#el.canvas);
-        this.#draw(null);
+        resizeCanvas(this.#el.canvas, this.#layout);
+        this.#drawNow();
       }),
     );
     const { signal } = this.#stop;

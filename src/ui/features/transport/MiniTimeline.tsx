@@ -13,8 +13,8 @@ import { useAllWords } from '../../state/language.tsx';
 import { useCluster, usePage } from '../../state/PageProvider.tsx';
 import { timelineOf } from '../../state/timelineStore.ts';
 import { type MeasuredSize, useElementSize } from '../../state/useElementSize.ts';
-import { resizeCanvas } from '../../state/canvas.ts';
-import { onThemeChange, readCanvasPalette } from '../../viz/canvasPalette.ts';
+import { onCanvasInvalidated, resizeCanvas } from '../../state/canvas.ts';
+import { readCanvasPalette } from '../../viz/canvasPalette.ts';
 import { deletedWriteMarks, miniTimelineRange, miniTimelineXToAxis, PADDING } from './miniTimelineLayout.ts';
 import { paintMiniTimeline } from './paintMiniTimeline.ts';
 import styles from './MiniTimeline.module.css';
@@ -75,9 +75,10 @@ function attachMiniTimeline(
     page.store.subscribe(() => soon(null)),
     // While time plays, new events are drawn with the clock.
     cluster.store.subscribe(() => page.store.getState().playing || soon(null)),
-    onThemeChange(() => {
+    onCanvasInvalidated(() => {
       palette = readCanvasPalette(canvas);
-      soon(null);
+      resizeCanvas(canvas, box);
+      draw();
     }),
     soon.cancel,
   ];
