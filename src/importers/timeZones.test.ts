@@ -1,5 +1,7 @@
 import { expect, it } from 'vitest';
 import { importTexts } from './read.testkit.ts';
+import { parseWrapperTimestamp, timestampFromParts } from './timestamps.ts';
+import { stripLogLineWrappers } from './wrappers/unwrap.ts';
 
 const won = (stamp: string): string => `{"level":"info","ts":"${stamp}","msg":"a1a1a1a1a1a1a1a1 became leader at term 2"}\n`;
 const plain = (stamp: string): string => `${stamp}.000000 I | raft: b2b2b2b2b2b2b2b2 became follower at term 2\n`;
@@ -28,4 +30,38 @@ it.each<[string, string, string, ...string[]]>([
 it('follows a change to summer time', () => {
   const text = won('2026-03-29T01:00:00.000+0100') + won('2026-03-29T03:10:00.000+0200') + plain('2026-03-29 03:20:00');
   expect(span(text)).toEqual(['2026-03-29T00:00:00', '2026-03-29T01:20:00']);
+});
+
+const KILLED = 'h1 systemd[1]: etcd.service: Main process exited, code=killed, status=9/KILL\n';
+
+it.each([
+  ['summer', '2026-03-08', 'Mar 08 00:00:00', 'Mar 08 05:00'],
+  ['winter', '2026-11-01', 'Nov 01 01:00:00', 'Nov 01 04:00'],
+])('systemd’s lines stay on the program’s clock after the journal changes to %s time', (_, day, before, after) => {
+  const lines = [
+    `${before} h1 systemd[1]: Started etcd.\n`,
+    `${before} h1 etcd[5]: ${won(`${day}T08:00:00.000Z`)}`,
+    `${after}:00 h1 etcd[5]: ${won(`${day}T12:00:00.000Z`)}`,
+    `${after}:09 ${KILLED}`,
+  ];
+  expect(span(lines.join(''))).toEqual([`${day}T08:00:00`, `${day}T12:00:09`]);
+});
+
+it.each([
+  'Jän Feb Mär Apr Mai Jun Jul Aug Sep Okt Nov Dez',
+  'jan feb mar apr maj jun jul aug sep okt nov dec',
+  'jan feb mrt apr mei jun jul aug sep okt nov dec',
+  'janv. févr. mars avril mai juin juil. août sept. oct. nov. déc.',
+  'Oca Şub Mar Nis May Haz Tem Ağu Eyl Eki Kas Ara',
+  'янв фев мар апр мая июн июл авг сен окт ноя дек',
+  '1月 2月 3月 4月 5月 6月 7月 8月 9月 10月 11月 12月',
+])('reads the journal’s months %s', (names) => {
+  for (const [i, name] of names.split(' ').entries())
+    expect(parseWrapperTimestamp(stripLogLineWrappers(`${name} 02 12:00:09 ${KILLED}`).time)).toEqual(
+      timestampFromParts(i + 1, 2, '12:00:09'),
+    );
+});
+
+it('reads the journal’s host after a month in any other language', () => {
+  expect(stripLogLineWrappers(`ينا 02 12:00:09 ${KILLED}`).writer).toBe('h1');
 });

@@ -136,13 +136,24 @@ export function timestampFromParts(month: number, day: number, clock: string, ye
 }
 
 /** Patterns for the month names in several languages, since journald prints them in the machine's locale. */
-const MONTHS = 'jan|ene|gen f[eé][bv] m[aä]r a[pbv]r ma[yig] jun|juin|giu jul|juil|lug aug|ago se[pt] o[cktu]t nov d[eéi][cz]'
-  .split(' ')
-  .map((names) => new RegExp(`^(?:${names})`, 'i'));
+const MONTHS = [
+  'j[aä]n|ene|gen|oca|янв',
+  'f[eé][bv]|şub|фев',
+  'm[aä]r|mrt|мар',
+  'a[pbv]r|nis|апр',
+  'ma[yigj]|mei|ма[яй]',
+  'jun|juin|giu|haz|июн',
+  'jul|juil|lug|tem|июл',
+  'aug|ago|aoû|ağu|авг',
+  'se[pt]|eyl|сен',
+  'o[cktu]t|eki|окт',
+  'nov|kas|ноя',
+  'd[eéi][cz]|ara|дек',
+].map((names, i) => new RegExp(`^(?:${names}|${i + 1}[月월])`, 'i'));
 
 /** Parses a date with a month name, as syslog (`May 12 10:17:50`) and Kibana (`Nov 27, 2026 @ 17:44:46.328`) write it. */
 function parseNamedMonth(text: string): Timestamp | null {
-  const [, day, year = PLACEHOLDER_YEAR, clock] = /^\S{3,6} +(\d\d?)(?:, (\d{4}) @)? (\S+)$/.exec(text) ?? [];
+  const [, day, year = PLACEHOLDER_YEAR, clock] = /^\S{2,6} +(\d\d?)(?:, (\d{4}) @)? (\S+)$/.exec(text) ?? [];
   const month = MONTHS.findIndex((name) => name.test(text)) + 1;
   return clock === undefined || month === 0 ? null : timestampFromParts(month, Number(day), clock, Number(year));
 }

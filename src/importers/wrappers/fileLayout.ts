@@ -29,6 +29,12 @@ const MAX_HEADER_LINES = 6;
 /** Time zones differ by multiples of 15 minutes. */
 const ZONE_STEP_MS = 900_000;
 
+/** Rounds the difference between two clocks to one between time zones. Returns null if it isn't close to one. */
+function asZoneDifference(ms: number): number | null {
+  const rounded = Math.round(ms / ZONE_STEP_MS) * ZONE_STEP_MS;
+  return Math.abs(ms - rounded) < 5000 ? rounded : null;
+}
+
 /** Returns the table layout of a file that starts with these lines, or null if the file isn't an exported table. */
 export function detectLogTableColumns(head: readonly string[]): LogTableColumnLayout | null {
   return findTableHeader(head.slice(0, MAX_HEADER_LINES));
@@ -51,6 +57,8 @@ export class LogFileLayout {
   readonly #shift: number = 0;
   /** The program's own time in the last line that had one. It gives the year to a wrapper's time. */
   #lastOwnTime: LogTimeMs = 0;
+  /** Both times of each writer's last line that had two. They show when only one of the clocks changes to or from summer time. */
+  readonly #lastTimes = new Map<string, readonly [own: LogTimeMs, wrapper: string]>();
   /** True if lines have both a wrapper's timestamp and their own. */
   readonly #isWrapped: boolean;
 
@@ -77,11 +85,11 @@ export class LogFileLayout {
       const own = outer === null ? null : this.ownStampOf(text);
       if (outer === null || own === null) continue;
       const apart = own.ms - this.#withYear(outer.ms);
-      const zones = Math.round(apart / ZONE_STEP_MS) * ZONE_STEP_MS;
-      this.#shift = Math.abs(apart - zones) < 5000 ? zones : apart;
+      this.#shift = asZoneDifference(apart) ?? apart;
       break;
     }
     this.isNewestFirst = format.id !== 'jepsen' && this.#detectNewestFirst(lines);
+    this.#lastTimes.clear();
   }
 
   unwrap(line: string): UnwrappedLine {
@@ -108,11 +116,18 @@ export class LogFileLayout {
   }
 
   /** Returns the program's own timestamp if the line has one, else the wrapper's. */
-  stampOf({ text, time }: UnwrappedLine): Timestamp | null {
+  stampOf({ text, time, writer }: UnwrappedLine): Timestamp | null {
     const own = this.ownStampOf(text);
+    if (own !== null && time !== '') this.#lastTimes.set(writer, [own.ms, time]);
     const outer = own === null ? parseWrapperTimestamp(time) : null;
     if (outer !== null && !this.#isWrapped) return this.zone.resolve(outer);
-    return outer === null ? own : { ms: this.#withYear(outer.ms) + this.#shift, resolution: outer.resolution };
+    return outer === null ? own : { ms: this.#withYear(outer.ms) + this.#currentShift(writer), resolution: outer.resolution };
+  }
+
+  #currentShift(writer: string): number {
+    const [own = 0, time = ''] = this.#lastTimes.get(writer) ?? [];
+    const outer = parseWrapperTimestamp(time);
+    return outer === null ? this.#shift : this.#shift + (asZoneDifference(own - this.#withYear(outer.ms) - this.#shift) ?? 0);
   }
 
   get isHardWrapped(): boolean {

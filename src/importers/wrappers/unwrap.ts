@@ -10,7 +10,7 @@ import { type LogTableColumnLayout, unwrapJsonLine, unwrapTableRow, type Unwrapp
 
 const CLOCK = String.raw`\d\d:\d\d:\d\d(?:[.,]\d{1,9})?`;
 const DATED = String.raw`\d{4}[-/]\d\d[-/]\d\d[T ]${CLOCK}(?:Z| ?[+-]\d\d:?\d\d)?`;
-const BY_MONTH = String.raw`[A-Za-zäé]{3,5}\.? {1,2}\d\d?(?:, \d{4} @)? ${CLOCK}`;
+const BY_MONTH = String.raw`(?:[A-Za-z\u00C0-\u1FFF]{3,5}|\d\d?[月월])\.? {1,2}\d\d?(?:, \d{4} @)? ${CLOCK}`;
 const LEVEL = '(?:TRACE|DEBUG|INFO|WARN|ERROR|ERR)';
 
 /** Patterns for the start of the programs' own lines. No wrapper looks like these, so they can also be searched for within a line. */
