@@ -26,6 +26,7 @@ import {
 import type { ImportedTrace } from '../../importers/importedTrace.ts';
 import { type LogRegexError, LOG_REGEX_GROUP_NAMES } from '../../importers/formats/expression.ts';
 import type { ImportWarning } from '../../importers/importWarnings.ts';
+import { MAX_CLOCK_SKEW_MS } from '../../importers/timestamps.ts';
 import { describeSuspicion, describeUnconfirmed, HOW_TO_PRINT_VOTERS } from './majorityWords.ts';
 import { countWithNoun } from './nouns.ts';
 import { fileName, formatLineRef, loggedDuration, loggedName, namesIn } from './logNames.ts';
@@ -193,7 +194,7 @@ function describeWarning(trace: Files, { kind, count, format, ms, archive, field
     case 'mixed':
       return `${where} is of another format (${format === undefined ? 'unknown' : logFormatNames[format]}); such lines weren’t read.`;
     case 'clockBack':
-      return `${where}: the clock steps back by ${loggedDuration(ms)}${more}. The lines keep their order.`;
+      return `${where}: the clock steps back by ${loggedDuration(ms)}${more}. The lines keep their order${(ms ?? 0) > MAX_CLOCK_SKEW_MS ? ', but leader changes and durations around it may be wrong' : ''}.`;
     case 'clocksDiffer':
       return `${where}: a message came ${loggedDuration(ms)} before it was sent${more}. The clocks of the files differ.`;
     case 'clocksUnlike':
