@@ -67,8 +67,13 @@ async function help(topic: string | undefined, context: CommandContext): Promise
     return named === undefined ? unknownCommand('command', topic, [], context) : runCommand(await named.load(), ['--help'], context);
   }
   const commands = await Promise.all(COMMANDS.map(async (entry) => ({ ...entry, ...(await entry.load()) })));
-  context.print(programHelp(commands, await loadDefaultCommand(), context.style));
-  return EXIT_CODES.ok;
+  const defaultCommand = await loadDefaultCommand();
+  const run = (): number => {
+    context.print(programHelp(commands, defaultCommand, context.style));
+    return EXIT_CODES.ok;
+  };
+  // `runCommand` reports a failed write.
+  return runCommand({ ...defaultCommand, run }, [], context);
 }
 
 function unknownCommand(what: string, word: string, otherNames: readonly string[], { printError }: Terminal): number {

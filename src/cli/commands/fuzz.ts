@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { fuzzOneSeed, type FuzzRunResult, type FuzzStrategy } from '../../fuzzer/fuzzRun.ts';
 import { startSameThreadRun, runToEventCount } from '../../hosts/inline/sameThreadHost.ts';
 import { englishWords } from '../../i18n/en/en.ts';
+import { countWithNoun } from '../../i18n/en/nouns.ts';
 import { plainText } from '../../i18n/text.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import type { EventId } from '../../trace/ids.ts';
@@ -16,7 +17,7 @@ import { seedsIn } from '../fuzz/seeds.ts';
 import { DEFAULT_EVENTS_PER_RUN, FUZZ_OPTIONS, parseFuzzSettings, type FuzzSettings } from '../fuzz/settings.ts';
 import { FuzzTally } from '../fuzz/tally.ts';
 import { runFileOperation } from '../io/files.ts';
-import { subcommandLaunchPrefix, resolveUserPath } from '../io/invocation.ts';
+import { subcommandLaunchPrefix } from '../io/invocation.ts';
 import type { Terminal } from '../io/terminal.ts';
 import { defineCommand, EXIT_CODES } from '../parser/command.ts';
 import { fuzzUserActions } from '../sessionFuzz/runActions.ts';
@@ -102,7 +103,7 @@ function reportFailure(
       { ...counterexample, detail: `${counterexample.detail} Found by: ${command}` },
       `Seed ${seed}: ${finding.property}`,
     );
-    writeFileSync(join(resolveUserPath(settings.out), `seed-${seed}.json`), text);
+    runFileOperation(join(settings.out, `seed-${seed}.json`), 'write', (path) => writeFileSync(path, text));
   };
   // The whole run is saved first, so that it's there even if reducing it fails or is interrupted.
   save({ run, event: finding.event, detail });
@@ -110,7 +111,7 @@ function reportFailure(
   if (!('waiting' in result) || (!isOnlySeed && settings.out === null)) return;
   printError('reducing the counterexample …');
   const small = shrinkFuzzFailure(result, settings.bugs);
-  if (small === null) return printLine(`  Its ${run.commands.length} commands can't be reduced.`);
+  if (small === null) return printLine(`  Its ${countWithNoun(run.commands.length, 'command')} can't be reduced.`);
   save(small);
   if (!isOnlySeed) return;
   printLine(`\nA smaller run shows it, too. Commands: ${small.run.commands.length}, events: ${small.event}.`);

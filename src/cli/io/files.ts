@@ -1,5 +1,7 @@
 /** Reads and writes the files that the user names, so that every command reports file errors in the same way. */
-import { existsSync, readFileSync, statSync } from 'node:fs';
+import { existsSync, mkdtempSync, readFileSync, statSync, writeSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { escapeAndTruncate } from '../../base/escapeText.ts';
 import { ScenarioError } from '../../scenarios/decode/reader.ts';
 import { decodeFileBytes } from '../../session/importedLogs/decodeBytes.ts';
@@ -47,6 +49,25 @@ export function runFileOperation<T>(name: string, action: 'read' | 'write', oper
   }
 }
 
+/**
+ * Writes all of `text` synchronously, even into a slow pipe. Returns false if the pipe's reader has closed it (`| head`).
+ * @throws UsageError about the file `name` for other failures, such as a full disk
+ */
+export function writeAll(handle: number, name: string, text: string): boolean {
+  let rest = Buffer.from(text);
+  while (rest.length > 0) {
+    try {
+      rest = rest.subarray(writeSync(handle, rest));
+    } catch (error) {
+      const { code } = error as NodeJS.ErrnoException;
+      // Windows reports a closed pipe with either code.
+      if (code === 'EPIPE' || code === 'EOF') return false;
+      if (code !== 'EAGAIN') throw toFileUsageError(name, 'write', error);
+    }
+  }
+  return true;
+}
+
 /** Reads a text file, or standard input for `-`. @throws UsageError if it is missing, a folder, unreadable, too large or empty */
 export function readTextFile(name: string, maxBytes = Infinity): string {
   return runFileOperation(name, 'read', (path) => {
@@ -66,4 +87,9 @@ export function decodeJsonFile<T>(name: string, decode: () => T): T {
     const isSyntaxError = error instanceof ScenarioError && error.path.endsWith('(not valid JSON)');
     throw isSyntaxError ? new UsageError(`${displayFileName(name)}: ${error.message}`) : error;
   }
+}
+
+/** Creates a new folder in the system's temporary one. @throws UsageError if it can't */
+export function createTemporaryFolder(prefix: string): string {
+  return runFileOperation(join(tmpdir(), prefix), 'write', (path) => mkdtempSync(path));
 }

@@ -1,12 +1,14 @@
 /** Gives commands access to standard output, standard error and Ctrl+C, through an interface that tests can replace. */
-import { writeSync } from 'node:fs';
 import { isatty } from 'node:tty';
 import type { Resumable } from '../../base/resumable.ts';
+import { writeAll } from './files.ts';
 import { createAnsiTextStyles, type AnsiTextStyles, supportsColor } from './style.ts';
 
 export interface Terminal {
   /** Writes to standard output. */
   readonly print: (text: string) => void;
+  /** Whether `print` has found that the reader of a pipe is gone, as after `| head`. */
+  readonly isOutputClosed: () => boolean;
   /** Writes one line to standard error. */
   readonly printError: (line: string) => void;
   /** Whether standard output is a terminal, in which case commands print a summary instead of JSON. */
@@ -36,6 +38,7 @@ export function createStdioTerminal(): Terminal {
   let updatedAt = performance.now();
   let waitMs = PROGRESS_DELAY_MS;
   let isProgressShown = false;
+  let isOutputClosed = false;
   const clearProgress = (): void => {
     if (isProgressShown) process.stderr.write(ERASE_LINE);
     isProgressShown = false;
@@ -45,8 +48,9 @@ export function createStdioTerminal(): Terminal {
     style: createAnsiTextStyles(supportsColor(isInteractive, process.env)),
     print(text) {
       clearProgress();
-      writeStdout(text);
+      isOutputClosed ||= !writeStdout(text);
     },
+    isOutputClosed: () => isOutputClosed,
     printError(line) {
       clearProgress();
       console.error(line);
@@ -88,19 +92,10 @@ export function yieldToEventLoop(): Promise<void> {
   return new Promise((resolve) => setImmediate(resolve));
 }
 
-/** Writes all of `text` synchronously, even into a slow pipe. A pipe that its reader has closed (`| head`) isn't an error. */
-export function writeStdout(text: string): void {
+/** Returns false if standard output is a pipe that its reader has closed. */
+export function writeStdout(text: string): boolean {
+  if (!isatty(1)) return writeAll(1, 'standard output', text);
   // A Windows console shows raw bytes in its own code page, which garbles UTF-8. Node's stream for terminals converts the text.
-  if (isatty(1)) return void process.stdout.write(text);
-  let rest = Buffer.from(text);
-  while (rest.length > 0) {
-    try {
-      rest = rest.subarray(writeSync(1, rest));
-    } catch (error) {
-      const { code } = error as NodeJS.ErrnoException;
-      // Windows reports a closed pipe with either code.
-      if (code === 'EPIPE' || code === 'EOF') return;
-      if (code !== 'EAGAIN') throw error;
-    }
-  }
+  process.stdout.write(text);
+  return true;
 }

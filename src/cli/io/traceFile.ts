@@ -1,6 +1,6 @@
 // Writes a run's trace to a file: one JSON event per line, optionally with the full cluster state after each.
 
-import { closeSync, openSync, writeSync } from 'node:fs';
+import { closeSync, openSync } from 'node:fs';
 import type { Message } from '../../raft/messages.ts';
 import type { LogIndex, NodeId, Term } from '../../raft/types.ts';
 import { toScenarioNodeStates } from '../../scenarios/scenarioState.ts';
@@ -10,6 +10,7 @@ import type { MessageId } from '../../trace/ids.ts';
 import { RUN_VERSION, type RunSetup } from '../../trace/run.ts';
 import type { ScenarioNodeState, ScenarioState } from '../../trace/scenario.ts';
 import type { Violation } from '../../trace/verdict.ts';
+import { writeAll } from './files.ts';
 
 export interface TraceFileWriter {
   /** Starts the trace. Call it once, before the first event. `violations` must return all violations found so far. */
@@ -31,8 +32,7 @@ export function openTraceFileWriter(file: string, withStates: boolean): TraceFil
   let full: { readonly lines: TraceLineBuilder; readonly simulation: Simulation } | null = null;
   let buffer = '';
   const flush = (): void => {
-    const bytes = Buffer.from(buffer);
-    for (let at = 0; at < bytes.length;) at += writeSync(handle, bytes, at);
+    writeAll(handle, file, buffer);
     buffer = '';
   };
   let violationsSoFar = (): readonly Violation[] => [];

@@ -1,8 +1,7 @@
 /** Owns the temporary folder and the child processes of one `lab` command, so that none of them outlives it. */
 import { type ChildProcess, spawn } from 'node:child_process';
-import { closeSync, mkdtempSync, openSync, realpathSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { closeSync, openSync, realpathSync, rmSync } from 'node:fs';
+import { createTemporaryFolder } from '../io/files.ts';
 
 /** Thrown by `Workspace.run` once the workspace has been stopped. */
 export class StoppedError extends Error {
@@ -24,7 +23,7 @@ interface ProcessOptions {
 }
 
 export class Workspace {
-  readonly folder = realpathSync(mkdtempSync(join(tmpdir(), 'raft-lab-')));
+  readonly folder = realpathSync(createTemporaryFolder('raft-lab-'));
   readonly #running = new Map<ChildProcess, Promise<unknown>>();
   #isStopped = false;
 

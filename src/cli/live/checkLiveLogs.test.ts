@@ -41,6 +41,7 @@ it.each([
     print: (text) => {
       if (text.includes('"to":null')) printedAt.push(now);
     },
+    isOutputClosed: () => false,
     printError: () => undefined,
     now: () => now,
     onInterrupt: () => () => undefined,

@@ -1,4 +1,4 @@
-/** `check-logs --follow`: prints a line for each leader change and each violation, until the input ends or Ctrl+C is pressed. */
+/** `check-logs --follow`: prints a line for each leader change and each violation, until input or output ends, or Ctrl+C is pressed. */
 import { liveLogWords, sourceLineWords } from '../../i18n/en/liveLogWords.ts';
 import { type LogCheckOutcome, overallLogOutcome } from '../../importers/checks/coverage.ts';
 import { type LiveFinding, LiveFindingTracker } from '../../importers/live/findingTracker.ts';
@@ -19,7 +19,7 @@ export async function checkLiveLogs(
   names: readonly string[],
   importFiles: LogImportFunction,
   isJson: boolean,
-  { print, printError, now, onInterrupt }: Terminal,
+  { print, printError, now, onInterrupt, isOutputClosed }: Terminal,
 ): Promise<LogCheckOutcome | null> {
   const logs = new LiveLogs(importFiles, decodeBytes);
   const tracker = new LiveFindingTracker();
@@ -45,6 +45,7 @@ export async function checkLiveLogs(
   };
   logs.onDiscard = (checked) => report(checked, tracker.flush(checked));
 
+  const inputs = new FollowedInputs(logs, printError);
   let latest = { checked: logs.check(), version: logs.version, nextCheckAt: 0 };
   const reportNews = (): void => {
     const begun = now();
@@ -57,9 +58,9 @@ export async function checkLiveLogs(
       };
     }
     report(latest.checked, tracker.confirmed(latest.checked, begun));
+    if (isOutputClosed()) inputs.stop();
   };
 
-  const inputs = new FollowedInputs(logs, printError);
   try {
     for (const name of new Set(names)) await inputs.add(name);
     const restoreInterrupt = onInterrupt(() => inputs.stop());

@@ -5,6 +5,7 @@ import { type CliCommand, type CommandContext, runCommand } from './command.ts';
 /** A context like that of a pipe, which discards all output. */
 export const silentContext: CommandContext = {
   print: () => undefined,
+  isOutputClosed: () => false,
   printError: () => undefined,
   isInteractive: false,
   style: createAnsiTextStyles(false),

@@ -62,11 +62,11 @@ export async function runCommand<Context extends Terminal>(
   args: readonly string[],
   context: Context,
 ): Promise<number> {
-  if (asksForHelp(command.options, args)) {
-    context.print(commandHelp(command, context.style));
-    return EXIT_CODES.ok;
-  }
   try {
+    if (asksForHelp(command.options, args)) {
+      context.print(commandHelp(command, context.style));
+      return EXIT_CODES.ok;
+    }
     return await command.run(args, context);
   } catch (error) {
     if (!(error instanceof UsageError || error instanceof ScenarioError)) throw error;

@@ -1,9 +1,8 @@
 /** Saves a failed run of `lab`: its trace, what the test printed, and the report with which the page opens it. */
-import { copyFileSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { copyFileSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { formatLabReportFile, type LabReport } from '../../session/importedLogs/lab/labReport.ts';
-import { runFileOperation } from '../io/files.ts';
+import { createTemporaryFolder, runFileOperation } from '../io/files.ts';
 import { resolveUserPath } from '../io/invocation.ts';
 import { createAnsiTextStyles } from '../io/style.ts';
 import type { Checkout } from '../lab/checkout.ts';
@@ -25,7 +24,7 @@ export function readStudentSources({ folder, testerFiles }: Checkout): LabReport
 export function saveFailure(run: FinishedRun, circumstances: Circumstances, out: string | undefined): SavedFailure | undefined {
   const { test, finding } = run;
   if (finding === undefined) return undefined;
-  const folder = out === undefined ? mkdtempSync(join(tmpdir(), 'raft-failure-')) : resolveUserPath(out);
+  const folder = out === undefined ? createTemporaryFolder('raft-failure-') : resolveUserPath(out);
   const files = {
     traceFile: join(folder, `${test}.log`),
     reportFile: join(folder, reportFileName(test)),

@@ -2,8 +2,7 @@
  * Implements `test --exec`, which tests a program in any language. There are no source lines to blame, so a failure shows the lines that
  * the program read and wrote, and is saved as a trace for the page.
  */
-import { mkdtempSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { escapeAndTruncate } from '../../base/escapeText.ts';
 import { gradeUserCode } from '../../grader/gradeCode.ts';
@@ -12,7 +11,7 @@ import { allowUserCode } from '../../hosts/nodeProgram.ts';
 import { formatCodeDiagnostic } from '../../i18n/en/diagnostics.ts';
 import { ExternalProgramAdapter, type ExternalProgramIoLine } from '../../userCode/execNode.ts';
 import { UserCodeError } from '../../userCode/runtimeChecks.ts';
-import { runFileOperation } from '../io/files.ts';
+import { createTemporaryFolder, runFileOperation } from '../io/files.ts';
 import { LAUNCH_COMMAND, resolveUserPath, shellQuoted } from '../io/invocation.ts';
 import { yieldToEventLoop } from '../io/terminal.ts';
 import { EXIT_CODES } from '../parser/command.ts';
@@ -121,8 +120,7 @@ function formatLastLines(runner: ExternalProgramAdapter, { finding }: FailedTest
 function saveFirstFailure(runner: ExternalProgramAdapter, failed: FailedTest, runsFolder: string | undefined): string[] {
   if (runsFolder !== undefined) return failureFileNames(failed.test).map((name) => resolveUserPath(join(runsFolder, name)));
   const files = buildFailureFiles(runner, failed, failed.test);
-  return runFileOperation(tmpdir(), 'write', (parent) => {
-    const folder = mkdtempSync(join(parent, 'raft-failure-'));
+  return runFileOperation(createTemporaryFolder('raft-failure-'), 'write', (folder) => {
     for (const { name, text } of files) writeFileSync(join(folder, name), text);
     return files.map(({ name }) => join(folder, name));
   });
