@@ -1,10 +1,14 @@
 /** Tests the behaviour that all commands share: help, the syntax of options, suggestions, and errors about files. */
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import fs, { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { syncBuiltinESMExports } from 'node:module';
+import { devNull, tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, describe, expect, it } from 'vitest';
+import tty from 'node:tty';
+import { afterAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { BENCH_COMMAND_SPEC } from './bench/benchArguments.ts';
 import { createAnsiTextStyles } from './io/style.ts';
+import { createStdioTerminal } from './io/terminal.ts';
+import { Workspace } from './lab/workspace.ts';
 import { COMMANDS, dispatchCliCommand } from './main.ts';
 import { silentContext } from './parser/command.testkit.ts';
 import type { CommandContext } from './parser/command.ts';
@@ -163,4 +167,52 @@ it.each([
   expect([shown.code, lines.length < 30]).toEqual([code, true]);
   expect(lines).toContainEqual(expect.stringMatching(verdict));
   expect(lines.some((line) => line.startsWith('✓'))).toBe(code === 0);
+});
+
+it.each([
+  ['fuzz --seed 1 --events 1', '1 run,'],
+  ['fuzz-format 1..1', '1 document:'],
+  ['explore --nodes 1 --terms 1 --entries 0 --crashes 0', '1 transition,'],
+])('%s uses the singular for a count of one', async (line, expected) => {
+  expect((await run(line.split(' '))).stdout).toContain(expected);
+});
+
+it('check-logs warns that times are unreliable after a clock was set back by an hour', async () => {
+  const file = join(folder, 'autumn.log');
+  writeFileSync(
+    file,
+    ['01:59:59', '01:00:01'].map((time, i) => `raft2026/11/01 ${time} INFO: a1 became leader at term ${i + 2}\n`).join(''),
+  );
+  expect((await run(['check-logs', file])).stderr).toContain('leader changes and durations around it may be wrong');
+});
+
+it.runIf(process.platform === 'linux')('a full disk under a trace is reported', async () => {
+  expect(await run(['scenario', 'figure-8-overwritten', '--trace', '/dev/full'])).toEqual(refusal('Can’t write /dev/full'));
+});
+
+it('a missing temporary folder is reported', () => {
+  for (const name of ['TMPDIR', 'TEMP']) vi.stubEnv(name, join(folder, 'missing'));
+  onTestFinished(() => void vi.unstubAllEnvs());
+  expect(() => new Workspace()).toThrow('Can’t write');
+});
+
+it.each([
+  ['EPIPE', 'check-logs --follow src/importers/samples/etcd-faults/killed', 0],
+  ['EPIPE', `scenario figure-8-overwritten --trace ${devNull}`, 0],
+  ['ENOSPC', 'scenario --list', 2],
+  ['ENOSPC', 'scenario --help', 2],
+  ['ENOSPC', 'help', 2],
+])('if writes fail with %s, %s ends with exit code %i', async (code, line, expected) => {
+  vi.spyOn(tty, 'isatty').mockReturnValue(false);
+  vi.spyOn(fs, 'writeSync').mockImplementation(() => {
+    throw Object.assign(new Error(code), { code });
+  });
+  syncBuiltinESMExports();
+  onTestFinished(() => {
+    vi.restoreAllMocks();
+    syncBuiltinESMExports();
+  });
+  let time = 0;
+  const { print, isOutputClosed } = createStdioTerminal();
+  expect(await run(line.split(' '), { print, isOutputClosed, now: () => (time += 1000) })).toMatchObject({ code: expected });
 });

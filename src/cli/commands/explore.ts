@@ -1,4 +1,5 @@
 /** `raft-playground explore`: model checking, within bounds that may be larger than those of the tests. */
+import { countWithNoun } from '../../i18n/en/nouns.ts';
 import type { RealRaftSearchBounds } from '../../model/coreMachine.ts';
 import { modelCheckRealRaft, modelCheckAbstractRaft, exhaustivelyTestedBounds } from '../../model/exploration.ts';
 import { joinLines } from '../io/terminal.ts';
@@ -57,12 +58,15 @@ export const exploreCommand = defineCommand(
     }
     const startedAt = now();
     const seconds = (): string => ((now() - startedAt) / 1000).toFixed(1);
-    const onLevel = (depth: number, states: number): void => progress(`${depth} actions deep: ${states} states, ${seconds()} s`, 0);
+    const onLevel = (depth: number, states: number): void =>
+      progress(`${countWithNoun(depth, 'action')} deep: ${countWithNoun(states, 'state')}, ${seconds()} s`, 0);
     const limits = { maxStates: options['max-states'] ?? DEFAULT_MAX_STATES, onLevel };
     const result = options.model ? modelCheckAbstractRaft(bounds, undefined, limits) : modelCheckRealRaft(bounds, undefined, limits);
     const { states, represented, transitions, depth, nodeStates, steps, complete, counterexample } = result;
-    print(`${states} states (${represented} with all names), ${transitions} transitions, depth ${depth}\n`);
-    print(`${nodeStates} states of a node, ${steps} different steps of a node, ${seconds()} s\n`);
+    print(
+      `${countWithNoun(states, 'state')} (${represented} with all names), ${countWithNoun(transitions, 'transition')}, depth ${depth}\n`,
+    );
+    print(`${countWithNoun(nodeStates, 'state')} of a node, ${countWithNoun(steps, 'different step')} of a node, ${seconds()} s\n`);
     if (counterexample !== null) {
       const schedule = counterexample.schedule.map((action, i) => `${String(i + 1).padStart(4)}  ${action}`);
       print(joinLines(['', style.red(counterexample.violation), ...schedule]));

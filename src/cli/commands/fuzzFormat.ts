@@ -2,6 +2,7 @@
  * `raft-playground fuzz-format`: reads and runs mutated scenario files. An invalid file must get a short error message, and a long run
  * must pause often enough to be cancelled.
  */
+import { countWithNoun, pluralize } from '../../i18n/en/nouns.ts';
 import { generateMutatedScenario } from '../formatFuzz/mutate.ts';
 import { tryFuzzedScenario } from '../formatFuzz/tryDocument.ts';
 import { defineCommand, EXIT_CODES } from '../parser/command.ts';
@@ -41,8 +42,8 @@ export const fuzzScenarioParserCommand = defineCommand(
     }
     const { refused, read, ran, calledOff } = count;
     print(
-      `${refused + read + ran + calledOff} documents: ${refused} refused, ${read} read, ${ran} run to their end, ${calledOff} cancelled; ` +
-        `${totalEvents} events; at most ${Math.round(longestSlice.ms)} ms without a pause (document ${longestSlice.document}); ${findings} findings\n`,
+      `${countWithNoun(refused + read + ran + calledOff, 'document')}: ${refused} refused, ${read} read, ${ran} run to ${pluralize(ran, 'its', 'their')} end, ${calledOff} cancelled; ` +
+        `${countWithNoun(totalEvents, 'event')}; at most ${Math.round(longestSlice.ms)} ms without a pause (document ${longestSlice.document}); ${countWithNoun(findings, 'finding')}\n`,
     );
     return findings > 0 ? EXIT_CODES.failed : EXIT_CODES.ok;
   },

@@ -153,7 +153,7 @@ function huntSeeds(
   }
   printError(
     isZoo
-      ? `No run shows it: ${formatWithCommas(totals.runs)} ${pluralize(totals.runs, 'run', 'runs')} with ${formatWithCommas(totals.events)} events.`
+      ? `No run shows it: ${formatWithCommas(totals.runs)} ${pluralize(totals.runs, 'run', 'runs')} with ${formatWithCommas(totals.events)} ${pluralize(totals.events, 'event', 'events')}.`
       : fuzzWords.noFind(totals),
   );
   if (isZoo) return EXIT_CODES.failed;
@@ -162,7 +162,7 @@ function huntSeeds(
 
 function progressLine(seed: number, { phase, runs, events }: FuzzProgress): string {
   const activity = phase === 'searching' ? 'searching' : 'reducing a counterexample';
-  return `Seed ${seed}, ${activity}: run ${formatWithCommas(runs)}, ${formatWithCommas(events)} events`;
+  return `Seed ${seed}, ${activity}: run ${formatWithCommas(runs)}, ${formatWithCommas(events)} ${pluralize(events, 'event', 'events')}`;
 }
 
 function counterexampleLines(counterexample: FuzzCounterexample, seed: number): string[] {

@@ -3,6 +3,7 @@ import { writeFileSync } from 'node:fs';
 import type { Resumable } from '../../base/resumable.ts';
 import { allowUserCode } from '../../hosts/nodeProgram.ts';
 import { formatWorkProgress } from '../../i18n/en/appWords.ts';
+import { countWithNoun } from '../../i18n/en/nouns.ts';
 import { englishScenarioReasonFormatter } from '../../i18n/en/scenarioReasons.ts';
 import { decodeScenario } from '../../scenarios/decode/decode.ts';
 import { type Scenario, unrolled } from '../../scenarios/decodedScenario.ts';
@@ -93,7 +94,7 @@ async function runAndReport(scenario: Scenario, options: OptionValues<typeof OPT
   const { eventCount, observed } = world.simulation;
   if (schedule !== undefined) {
     const steps = writeSchedule({ run: outcome.run, title: scenario.name, endEvents: eventCount }, options.event, schedule);
-    printError(`note: ${steps} steps for ${eventCount} events in ${schedule}`);
+    printError(`note: ${countWithNoun(steps, 'step')} for ${countWithNoun(eventCount, 'event')} in ${schedule}`);
   }
   const nodeIds = observed.map(({ id }) => id);
   const isJson = options.json || !terminal.isInteractive;

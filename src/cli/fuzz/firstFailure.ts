@@ -1,6 +1,7 @@
 /** Measures how many seeds the fuzzer needs to find a bug. */
 import { bugZoo } from '../../bugs/zoo.ts';
 import { fuzzOneSeed, type FuzzRunOptions, type FuzzRunResult } from '../../fuzzer/fuzzRun.ts';
+import { countWithNoun } from '../../i18n/en/nouns.ts';
 import type { Terminal } from '../io/terminal.ts';
 
 export interface FuzzFailure extends FuzzRunResult {
@@ -44,7 +45,7 @@ export function measureKnownBugDetection(
   { print, progress }: Terminal,
 ): boolean {
   const printLine = (line: string): void => print(`${line}\n`);
-  printLine(`of ${starts} starting seeds, each up to ${maxSeeds} seeds: median / worst`);
+  printLine(`of ${countWithNoun(starts, 'starting seed')}, each up to ${countWithNoun(maxSeeds, 'seed')}: median / worst`);
   printLine(row('', 'seeds', 'events', 'seconds', 'as'));
   let allFound = true;
   for (const { number, name } of bugZoo) {

@@ -1,6 +1,7 @@
 /** Counts the fuzzer's runs and failures, and derives the summary line and the exit code. */
 import type { FuzzRunResult } from '../../fuzzer/fuzzRun.ts';
 import { isFuzzPassConclusive } from '../../fuzzer/fuzzTypes.ts';
+import { countWithNoun } from '../../i18n/en/nouns.ts';
 
 export class FuzzTally {
   failures = 0;
@@ -27,7 +28,7 @@ export class FuzzTally {
     const undecided = this.#undecided === 0 ? '' : `, ${this.#undecided} with linearizability undecided`;
     const harmed = this.#breaksAssumptions ? `, ${this.#harmed} harmed after a broken assumption` : '';
     const rate = Math.round(this.#events / Math.max(seconds, 0.001));
-    return `${this.#runs} runs, ${this.#events} events, ${rate} events/s, ${this.failures} failed${harmed}${undecided}`;
+    return `${countWithNoun(this.#runs, 'run')}, ${countWithNoun(this.#events, 'event')}, ${rate} events/s, ${this.failures} failed${harmed}${undecided}`;
   }
 
   /** The exit code: 1 if a run failed, 3 if none failed but too few were checked in full, and otherwise 0. */

@@ -2,6 +2,7 @@
 // Raft, from the election to applyCh, and reports the first step that was making no progress when the test ended.
 
 import { formatMsAsSeconds } from '../../base/numberFormat.ts';
+import { countWithNoun, pluralize } from '../../i18n/en/nouns.ts';
 import { parseCallStack } from '../../importers/formats/raftLine.ts';
 import { type Finding, hasEntry, type History, inParentheses, listed, type ServerState, step } from './history.ts';
 import type { Reading } from './reading.ts';
@@ -118,7 +119,7 @@ function noLeader({ history, now, recent, span }: Ending): Finding | undefined {
   const happened = [
     history.stepAt(
       requests.at(-1),
-      `${servers} held elections in ${terms.size} terms in the last ${span}. ${granted.length} votes were granted, and ${refused.length} refused.`,
+      `${servers} held elections in ${countWithNoun(terms.size, 'term')} in the last ${span}. ${countWithNoun(granted.length, 'vote')} ${pluralize(granted.length, 'was', 'were')} granted, and ${refused.length} refused.`,
       'send',
     ),
   ];
@@ -192,7 +193,7 @@ function unsentEntries({ history, now, recent, endMs }: Ending, leader: ServerSt
       ),
       history.stepAt(
         sent.at(-1),
-        `In the last second, ${leader.name} sent it ${sent.length} requests${inParentheses(history.cause(sent.at(-1), 'send'))}, of which ${filled.length} had entries or a snapshot.`,
+        `In the last second, ${leader.name} sent it ${countWithNoun(sent.length, 'request')}${inParentheses(history.cause(sent.at(-1), 'send'))}, of which ${filled.length} had entries or a snapshot.`,
         'send',
       ),
     ],

@@ -1,4 +1,5 @@
 /** Describes what `lab` is waiting for. Each line has the time that has passed, so that a slow step doesn't look like a hang. */
+import { countWithNoun } from '../../i18n/en/nouns.ts';
 export class LabProgressLine {
   readonly #now: () => number;
   readonly #startedAt: number;
@@ -25,7 +26,7 @@ export class LabProgressLine {
     if (this.total === undefined)
       return `Compiling (${this.#timeSince(this.#startedAt)}). With an empty Go cache, this can take a minute or two.`;
     const [oldest, ...others] = this.#running;
-    const passed = `${this.#finished} of ${this.total} runs passed`;
+    const passed = `${this.#finished} of ${countWithNoun(this.total, 'run')} passed`;
     if (oldest === undefined) return passed;
     return `${passed}. Running ${oldest.test} (${this.#timeSince(oldest.since)})${others.length > 0 ? ` and ${others.length} more` : ''}`;
   }

@@ -3,6 +3,7 @@ import { escapeAndTruncate } from '../../base/escapeText.ts';
 import { startSameThreadRun, runToEventCount } from '../../hosts/inline/sameThreadHost.ts';
 import { isSpecTest, coursePartOfTest } from '../../grader/testList.ts';
 import { type CodeGradeResult, countTestStatuses, type TestFailureDetail, type TestVerdict } from '../../grader/testVerdict.ts';
+import { countWithNoun } from '../../i18n/en/nouns.ts';
 import { runToScenarioDocument, formatScenarioJson } from '../../scenarios/export/export.ts';
 import { type ExportedRun, captureRunForExport } from '../../scenarios/export/exportedRun.ts';
 import { writeRunLink } from '../../session/links/link.ts';
@@ -192,7 +193,7 @@ export class TestReportPrinter {
       lines.push(
         `Each reason for skipping is shown once. --verbose lists ${this.#unlistedSkips} more skipped ${this.#unlistedSkips === 1 ? 'test' : 'tests'}.`,
       );
-    if (first === undefined && cleanRuns > 0) lines.push(`No failure in ${cleanRuns} runs with random faults.`);
+    if (first === undefined && cleanRuns > 0) lines.push(`No failure in ${countWithNoun(cleanRuns, 'run')} with random faults.`);
     if (worst !== null && worst !== first) lines.push(`The shortest run that shows it is in the test “${graderWords.titleOf(worst)}”`);
     if (first !== undefined) {
       lines.push(

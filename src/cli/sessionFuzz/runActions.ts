@@ -5,6 +5,7 @@
  */
 import { createPrng, nextIntBelow, type Prng } from '../../base/prng.ts';
 import { pickRandomElement } from '../../base/random.ts';
+import { countWithNoun, pluralize } from '../../i18n/en/nouns.ts';
 import type { NodeId } from '../../raft/types.ts';
 import { minimalFailureReasonFormatter } from '../../scenarios/decodedScenario.ts';
 import type { ClusterState } from '../../session/contract/cluster.ts';
@@ -29,7 +30,7 @@ export async function fuzzUserActions(seeds: SeedRange, terminal: Terminal): Pro
   let [sequences, events, failures] = [0, 0, 0];
   const sum = (): string => {
     const seconds = ((Date.now() - started) / 1000).toFixed(1);
-    return `${sequences} sequences, ${events} events exported and opened again, ${seconds} s, ${failures} failed`;
+    return `${countWithNoun(sequences, 'sequence')}, ${countWithNoun(events, 'event')} exported and opened again, ${seconds} s, ${failures} failed`;
   };
   for (const seed of seedsIn(seeds)) {
     if (failures >= MAX_FAILURES) break;
@@ -50,7 +51,9 @@ async function reportFailure(result: UserActionFuzzResult, shrinks: boolean, ter
   terminal.print(`\nseed ${result.seed}: ${result.difference ?? ''}\n  ${subcommandLaunchPrefix('fuzz')} --actions ${result.seed}\n`);
   if (!shrinks) return;
   const { actions, difference } = await shrinkActions(result);
-  terminal.print(`\n${actions.length} of ${result.actions.length} actions are enough: ${difference ?? ''}\n`);
+  terminal.print(
+    `\n${actions.length} of ${countWithNoun(result.actions.length, 'action')} ${pluralize(actions.length, 'is', 'are')} enough: ${difference ?? ''}\n`,
+  );
   for (const action of actions) terminal.print(`  ${JSON.stringify(action)}\n`);
 }
 
@@ -155,7 +158,7 @@ async function perform(page: TestPage, action: UserAction): Promise<string | nul
   // Neither seeking nor a refused command may extend the run.
   const after = engine.playedRun();
   if (after.endEvents === before.endEvents && after.endTime === before.endTime) return null;
-  return `${JSON.stringify(action)} played on: ${before.endEvents} events until ${before.endTime} ms became ${after.endEvents} until ${after.endTime} ms`;
+  return `${JSON.stringify(action)} played on: ${countWithNoun(before.endEvents, 'event')} until ${before.endTime} ms became ${after.endEvents} until ${after.endTime} ms`;
 }
 
 /** Exports the run, opens the export, and seeks to its end, so that later actions continue there. */
@@ -165,7 +168,7 @@ async function reopenHere(page: TestPage): Promise<string | null> {
   page.applyUpdate(await page.engine.seekEvent(Infinity, Infinity));
   const { frame } = page.state;
   if (frame.eventCount === eventCount && frame.time === time) return null;
-  return `exported after ${eventCount} events at ${time} ms, it ends after ${frame.eventCount} at ${frame.time} ms`;
+  return `exported after ${countWithNoun(eventCount, 'event')} at ${time} ms, it ends after ${frame.eventCount} at ${frame.time} ms`;
 }
 
 // An action of a simulated user. Times are chosen to be awkward: just before, at or just after an event, or in the past.

@@ -229,7 +229,7 @@ const ADVICE: {
       .filter((place) => at(place).aboveZero > 0)
       .map(
         (place) =>
-          `With ${describePlotColumn(plan, place)}, ${formatWithCommas(at(place).aboveZero)} of ${formatWithCommas(at(place).dots)} reads ${pluralize(at(place).aboveZero, 'was', 'were')} stale, by up to ${formatMeasuredTime(at(place).longest)}.`,
+          `With ${describePlotColumn(plan, place)}, ${formatWithCommas(at(place).aboveZero)} of ${formatWithCommas(at(place).dots)} ${pluralize(at(place).dots, 'read', 'reads')} ${pluralize(at(place).aboveZero, 'was', 'were')} stale, by up to ${formatMeasuredTime(at(place).longest)}.`,
       );
     const drifting = plan.columns.findIndex(({ settings }) => exceedsLeaseDrift(settings));
     const clock = plan.columns[drifting]?.settings.clockPercent;
@@ -318,7 +318,7 @@ function explainRetries(plan: ExperimentPlan, { columns }: ExperimentResult, adv
     return Math.round(100 - (100 * (causes.firstTry ?? 0)) / dots);
   });
   if (there <= here) return '';
-  return ` A shorter timeout starts the election sooner, but then the first try fails more often: ${there} times in 100 at ${formatPlotColumnLabel(plan, shorter)}, and ${here} at ${formatPlotColumnLabel(plan, advised)}.`;
+  return ` A shorter timeout starts the election sooner, but then the first try fails more often: ${countWithNoun(there, 'time')} in 100 at ${formatPlotColumnLabel(plan, shorter)}, and ${here} at ${formatPlotColumnLabel(plan, advised)}.`;
 }
 
 export function describeExperimentAdvice(plan: ExperimentPlan, answer: ExperimentResult): ExperimentAdviceText {

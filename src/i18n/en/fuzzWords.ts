@@ -220,7 +220,7 @@ export const fuzzWords = {
   moment,
   blame: ({ blame }: FuzzCounterexample) => blame && describeBlamedCode(blame),
   origin: (counterexample: FuzzCounterexample) =>
-    `Random run ${formatWithCommas(counterexample.origin.run)} failed after ${formatWithCommas(counterexample.origin.events)} events. It was shrunk to ${steps(counterexample)}.`,
+    `Random run ${formatWithCommas(counterexample.origin.run)} failed after ${formatWithCommas(counterexample.origin.events)} ${pluralize(counterexample.origin.events, 'event', 'events')}. It was shrunk to ${steps(counterexample)}.`,
   conditions: ({ run }: FuzzCounterexample) => describeRunConditions(run),
   noFind: describeNoCounterexample,
   testName: (counterexample: FuzzCounterexample) => `Regression: ${plainText(buildSentenceForKind(failureTitles, counterexample.harm))}`,

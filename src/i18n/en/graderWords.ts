@@ -345,7 +345,7 @@ function score(verdicts: readonly TestVerdict[]): string {
   const asked = passed + failed + waiting;
   if (asked === 0) return 'No test applies, so nothing was checked.';
   const more = caveats(tally);
-  if (passed < asked) return `${[`${passed} of ${asked} tests pass`, ...more].join(', ')}.`;
+  if (passed < asked) return `${[`${passed} of ${countWithNoun(asked, 'test')} pass`, ...more].join(', ')}.`;
   if (more.length === 0 && passed > 1) return `All ${passed} tests pass.`;
   return `${[`${countWithNoun(passed, 'test')} ${pluralize(passed, 'passes', 'pass')}`, ...more].join(', ')}.`;
 }
