@@ -246,7 +246,7 @@ describe('the headline without a leader', () => {
   it('counts candidates when they are many', () => {
     const asks = (id: string) => ({ role: 'candidate', votes: { [id]: true } }) as const;
     expect(text(five({ S1: asks('S1'), S2: asks('S2'), S3: asks('S3'), S4: asks('S4') }))).toContain(
-      'No node leads term 4 yet. Four nodes ask for votes. The one in front has one and needs three.',
+      'No node leads term 4. Four nodes ask for votes. The one in front has one and needs three.',
     );
   });
 
