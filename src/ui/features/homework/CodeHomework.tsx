@@ -5,6 +5,7 @@
 import { Check, Play } from 'lucide-react';
 import { type ReactNode, useState } from 'react';
 import { useStore } from 'zustand';
+import { normalizeTypedNumbers } from '../../../base/typedNumbers.ts';
 import { courseParts } from '../../../grader/testList.ts';
 import type { PageController } from '../../../session/contract/page.ts';
 import { formatCsv } from '../../../session/homework/submissions.ts';
@@ -110,7 +111,7 @@ export function CodeSubmissionsTable({ batch }: { batch: ClassCodeAnswers }) {
   const { task, terms } = batch;
   const rows = markDuplicateSubmissions(batch.rows);
   const [typed, setTyped] = useState(() => String(terms?.seed ?? randomSeed()));
-  const seed = parseSeed(typed);
+  const seed = parseSeed(normalizeTypedNumbers(typed));
   const totals = classCodeResultTotals(rows);
   const rare = [
     [totals.toReview, answers.toReview],

@@ -8,6 +8,7 @@ type Fields = ReactElement<{ children: ReactElement<{ children: [unknown, Input]
 
 it.each([
   ['7', [7, 2]],
+  ['１７', [17, 2]],
   ['', null],
 ])('changing the first field of a complete answer to %j reports %j', (value, answer) => {
   const onChange = vi.fn();

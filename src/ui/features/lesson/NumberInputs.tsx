@@ -1,5 +1,6 @@
 /** Renders the fields in which a student answers a lesson's question with numbers. */
 import { useState } from 'react';
+import { normalizeTypedNumbers } from '../../../base/typedNumbers.ts';
 import styles from './Prediction.module.css';
 
 interface NumbersProps {
@@ -15,7 +16,7 @@ interface NumbersProps {
 export function NumberInputs({ labels, numbers, onChange }: NumbersProps) {
   const [typed, setTyped] = useState(() => labels.map((_, i) => String(numbers?.[i] ?? '')));
   const type = (at: number, text: string): void => {
-    const next = typed.map((each, i) => (i === at ? text.replace(/\D/g, '').slice(0, 4) : each));
+    const next = typed.map((each, i) => (i === at ? normalizeTypedNumbers(text).replace(/\D/g, '').slice(0, 4) : each));
     setTyped(next);
     onChange(next.includes('') ? null : next.map(Number));
   };

@@ -23,6 +23,7 @@ import {
 import { domToSvg } from './domToSvg.ts';
 import { loadSvgImage, svgDataUrl } from './svgImage.ts';
 import { createSvgElement } from '../../../viz/svgElement.ts';
+import { normalizeTypedNumbers } from '../../../../base/typedNumbers.ts';
 import styles from './ImageExport.module.css';
 
 interface ImageSettingsFormProps {
@@ -265,6 +266,7 @@ function defaultImageSettings(): ImageSettings {
 
 /** Parses the typed width, in px. Returns null if it isn't a whole number in the allowed range. */
 function parseWidth({ width }: Pick<ImageSettings, 'width'>): number | null {
-  const parsed = /^\s*\d{1,5}\s*$/.test(width) ? Number(width) : 0;
+  const digits = normalizeTypedNumbers(width);
+  const parsed = /^\d{1,5}$/.test(digits) ? Number(digits) : 0;
   return parsed >= MIN_WIDTH && parsed <= MAX_WIDTH ? parsed : null;
 }
