@@ -441,7 +441,7 @@ test('a solved task stays solved as the run goes on, but not in a run without th
   await expect(panel(page)).toContainText('Goal not met');
 });
 
-test('Continue returns to the work in a task, also after Leave', { tag: '@full' }, async ({ page }) => {
+test('Continue, Back and Next return to the work in a task', { tag: '@full' }, async ({ page }) => {
   const playground = await Playground.openDefault(page, './#lesson=why-agree-at-all&at=4');
   await expect(question(page)).toContainText('Get the second client');
   await playground.cluster.crash('S2');
@@ -450,9 +450,24 @@ test('Continue returns to the work in a task, also after Leave', { tag: '@full' 
     await playground.idle();
   }
   await expect(panel(page)).toContainText('Your actions: 1');
+  const leaveAndReturn = async (away: string, ...back: string[]): Promise<void> => {
+    await panel(page).getByRole('button', { name: away }).click();
+    await expect(question(page)).not.toContainText('Get the second client');
+    for (const name of back) await panel(page).getByRole('button', { name }).click();
+    await expect(question(page)).toContainText('Get the second client');
+    await playground.idle();
+  };
+  await leaveAndReturn('Skip', 'Back');
+  await expect(panel(page)).toContainText('Your actions: 1');
   await playground.cluster.restart('S4');
   await playground.cluster.run(200);
   await expect(panel(page)).toContainText(teachingWords.lesson.otherWay);
+  await leaveAndReturn('Back', 'Next', 'Skip');
+  await expect(panel(page)).toContainText(teachingWords.lesson.otherWay);
+  await playground.chooseFromMore(teachingWords.lesson.reset);
+  await expect(panel(page)).toContainText('Your actions: 0');
+  await leaveAndReturn('Back', 'Next', 'Skip');
+  await expect(panel(page)).toContainText('Your actions: 0');
 });
 
 test('an action before the start of a task leaves the task', { tag: '@full' }, async ({ page }) => {

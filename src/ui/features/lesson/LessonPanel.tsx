@@ -27,6 +27,7 @@ import {
   navigateToLesson,
   playStepSolution,
   resetLessonStep,
+  startLessonStep,
   useLessonAttempt,
   useLessonSummaryShown,
   useUnmetGoalOverlays,
@@ -339,7 +340,7 @@ function ChangedRunNotice({ view: { lesson, at } }: { view: OpenLessonState }) {
       page="changed"
       focused
       footer={
-        <ContinueButton ready onClick={() => void goToLessonStep(page, lesson, at)}>
+        <ContinueButton ready onClick={() => void startLessonStep(page, lesson, at)}>
           {words.back}
         </ContinueButton>
       }

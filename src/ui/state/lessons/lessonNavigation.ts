@@ -234,7 +234,7 @@ export async function openLesson(page: PageController, id: string, at?: number):
   if (left?.finished === true && at === undefined) clearLessonAttempts(id, null);
   const step = at ?? (left === null || left.finished ? 0 : left.step);
   const isResumed = at === undefined && left?.finished === false && (await reopenWork(page, lesson, step));
-  if (!isResumed) await goToLessonStep(page, lesson, Math.min(step, lesson.steps.length - 1));
+  if (!isResumed) await startLessonStep(page, lesson, Math.min(step, lesson.steps.length - 1));
   revealOpenedRun();
   return true;
 }
@@ -242,10 +242,14 @@ export async function openLesson(page: PageController, id: string, at?: number):
 /** Reopens a hands-on step with the actions that the student took before leaving it. Returns false if there are none. */
 async function reopenWork(page: PageController, { id, steps }: CourseLesson, at: number): Promise<boolean> {
   const step = steps[at];
-  if ((step?.kind !== 'do' && step?.kind !== 'play') || !(await openLeftRun(page, lessonWorkKey(id, at)))) return false;
+  if (step === undefined || !isHandsOn(step) || !(await openLeftRun(page, lessonWorkKey(id, at)))) return false;
   showStep(step);
   // Steps with the same commands share a saved run.
   return page.first.store.getState().story?.lesson?.step === at;
+}
+
+function isHandsOn(step: LessonStep | undefined): boolean {
+  return step?.kind === 'do' || step?.kind === 'play';
 }
 
 function showStep({ panel }: LessonStep): void {
@@ -258,8 +262,8 @@ function showStep({ panel }: LessonStep): void {
 export function navigateToLesson(page: PageController, id: string): Promise<boolean> {
   return navigate(page, async () => {
     const current = page.first.store.getState().story?.lesson;
-    const kind = current?.id === id && !isLessonSummaryShown(id) ? findLesson(id)?.steps[current.step]?.kind : undefined;
-    if (lessonProgressOf(id) === null || (kind !== 'do' && kind !== 'play')) return openLesson(page, id);
+    const step = current?.id === id && !isLessonSummaryShown(id) ? findLesson(id)?.steps[current.step] : undefined;
+    if (lessonProgressOf(id) === null || !isHandsOn(step)) return openLesson(page, id);
     revealOpenedRun();
     return true;
   });
@@ -267,6 +271,17 @@ export function navigateToLesson(page: PageController, id: string): Promise<bool
 
 /** Opens a step of a lesson, in the state in which the student left it. */
 export async function goToLessonStep(page: PageController, lesson: CourseLesson, at: number): Promise<void> {
+  const attempt = store.getState().tries[keyOf(lesson.id, at)];
+  // Discarding an attempt also discards its actions, and a solution that was shown isn't the student's work.
+  const mayHaveWork = isHandsOn(lesson.steps[at]) && attempt !== undefined && !attempt.help.includes('solve');
+  // The last step's run stays open behind the summary.
+  if (mayHaveWork && isLessonSummaryShown(lesson.id)) showSummary(null);
+  else if (mayHaveWork && (await reopenWork(page, lesson, at))) saveLessonProgress(lesson.id, { step: at });
+  else await startLessonStep(page, lesson, at);
+}
+
+/** Opens a step with the lesson's own run. The student's answers are kept, but not their actions. */
+export async function startLessonStep(page: PageController, lesson: CourseLesson, at: number): Promise<void> {
   const step = lesson.steps[at];
   if (step === undefined) return;
   showStep(step);
@@ -333,7 +348,7 @@ export async function playStepSolution(page: PageController, lesson: CourseLesso
 /** Restarts a step and discards the student's attempt at it. */
 export async function resetLessonStep(page: PageController, lesson: CourseLesson, at: number): Promise<void> {
   clearLessonAttempts(lesson.id, at);
-  await goToLessonStep(page, lesson, at);
+  await startLessonStep(page, lesson, at);
 }
 
 /** Plays the rest of a question's outcome if its run opens paused, as after a reload or the browser's Back. */
