@@ -200,7 +200,7 @@ test.describe('a student', () => {
     await expect(link).toBeVisible();
   });
 
-  test('keeps the answer link after rewinding, and is told what a new one would leave out', { tag: '@full' }, async ({ page }) => {
+  test('keeps the answer link after a reload or rewind, and is told what a new one leaves out', { tag: '@full' }, async ({ page }) => {
     const playground = new Playground(page);
     const { sheet, follower } = await begin(playground, { allowed: studentActionKinds });
     const link = sheet.getByRole('textbox', { name: 'Link' });
@@ -213,6 +213,11 @@ test.describe('a student', () => {
     await playground.cluster.run(100);
     await sheet.getByRole('button', { name: 'Hand in' }).click();
     const handedIn = await link.inputValue();
+    await page.reload();
+    await expect(link).toHaveValue(handedIn);
+    await playground.idle();
+    // A reload must not overwrite the clipboard.
+    await expect(sheet.getByRole('button', { name: /^Copy/ })).not.toBeFocused();
     await rewind();
     await expect(link).toHaveValue(handedIn);
     await expect(sheet).toContainText(homeworkWords.task.rewound);
@@ -314,12 +319,17 @@ test.describe('a student', () => {
     await handInAndShare();
   });
 
-  test('doesn’t have to type their name again for a coding task', { tag: '@full' }, async ({ page }) => {
+  test('keeps their name and answer link for a coding task after a reload', { tag: '@full' }, async ({ page }) => {
     const name = page.getByRole('textbox', { name: 'Your name' });
     await page.goto(`./${writeCodeTaskLink({ title: 'Vote', text: '', stage: 'vote' })}`);
     await name.fill('Ann');
     await page.reload();
     await expect(name).toHaveValue('Ann');
+    await name.press('Enter');
+    const link = page.getByRole('textbox', { name: 'Link' });
+    const handedIn = await link.inputValue();
+    await page.reload();
+    await expect(link).toHaveValue(handedIn);
   });
 
   test('finds their coding task in a new tab that continues its run', { tag: '@full' }, async ({ page, context }) => {

@@ -42,8 +42,8 @@ export function CopyButton({ text, field, copiesAtOnce = false, ...button }: Cop
   );
 }
 
-/** Shows a link with a copy button, and copies the link as soon as it appears. */
-export function CopyableLinkField({ link }: { link: string }) {
+/** Shows a link with a copy button. By default it copies the link and takes the focus as soon as it appears. */
+export function CopyableLinkField({ link, copiesAtOnce = true }: { link: string; copiesAtOnce?: boolean }) {
   const { app } = useWords();
   const { share: words } = useLazyDialogWords();
   const title = useClusterState((state) => state.title);
@@ -63,7 +63,7 @@ export function CopyableLinkField({ link }: { link: string }) {
         </Button>
       )}
       <input ref={field} className={styles.link} value={link} readOnly aria-label={words.link} onFocus={(event) => event.target.select()} />
-      <CopyButton look={canSend ? 'plain' : 'strong'} autoFocus text={link} field={field} copiesAtOnce />
+      <CopyButton look={canSend ? 'plain' : 'strong'} autoFocus={copiesAtOnce} text={link} field={field} copiesAtOnce={copiesAtOnce} />
       {isLoopbackHost(location.hostname) && <p className={styles.note}>{words.localOnly}</p>}
     </div>
   );

@@ -91,14 +91,14 @@ function SubmitForm({ task }: { task: CodeTask }) {
   const words = useWriteRaftWords().homework;
   const code = useEditorState((state) => state.text);
   const [name, setName] = useState(() => savedName.read() ?? '');
-  const [submitted, setSubmitted] = useCopiedLinkState<CodeAnswer>();
+  const [submitted, setSubmitted, isNew] = useCopiedLinkState<CodeAnswer>(JSON.stringify(task));
   const reason = name.trim() === '' ? words.nameFirst : code.length > CODE_MAX ? words.tooLong : null;
   // Show the link only while it matches the code, so that the student doesn't send an outdated one.
   if (submitted?.code === code) {
     return (
       <div className={styles.handed}>
         <TestSummaryLine />
-        <CopyableLinkField link={pageUrlWithHash(writeCodeAnswerLink(submitted))} />
+        <CopyableLinkField link={pageUrlWithHash(writeCodeAnswerLink(submitted))} copiesAtOnce={isNew} />
         <p className={styles.small}>{words.handed(submitted.name)}</p>
         <Button look="quiet" onClick={() => setSubmitted(null)}>
           {words.otherName}

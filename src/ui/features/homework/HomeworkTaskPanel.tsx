@@ -262,7 +262,7 @@ function TaskInProgress({ view, name }: { view: TaskView; name: string }) {
   const { task } = view;
   const page = usePage();
   const { task: words, goal, summary } = useHomeworkWords();
-  const [last, setLast] = useCopiedLinkState<GradedSubmission | 'outdated'>();
+  const [last, setLast, isNew] = useCopiedLinkState<GradedSubmission | 'outdated'>(`${view.mark.link} ${name}`);
   // Select as JSON, so that frames with unchanged goals cause no re-render.
   const goals = JSON.parse(
     useClusterState((state) =>
@@ -320,7 +320,7 @@ function TaskInProgress({ view, name }: { view: TaskView; name: string }) {
             <strong>{summary(submitted.verdict)}</strong>
           </p>
           <p className={styles.small}>{words.handed(name)}</p>
-          <CopyableLinkField link={pageUrlWithHash(submitted.link)} />
+          <CopyableLinkField link={pageUrlWithHash(submitted.link)} copiesAtOnce={isNew} />
         </div>
       )}
       <div className={styles.foot}>
