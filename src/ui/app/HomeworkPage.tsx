@@ -9,8 +9,8 @@ import { showOverlayPage } from '../state/mode.ts';
 import { OverlayFrame, OverlayPart } from './OverlayFrame.tsx';
 import styles from './OverlayPage.module.css';
 
-const HomeworkForm = lazyComponent(async () => (await import('../features/homework/HomeworkPage.tsx')).HomeworkForm);
-const HomeworkAnswers = lazyComponent(async () => (await import('../features/homework/HomeworkPage.tsx')).HomeworkAnswers);
+const HomeworkForm = lazyComponent(async () => (await import('../features/homework/HomeworkForm.tsx')).HomeworkForm);
+const HomeworkAnswers = lazyComponent(async () => (await import('../features/homework/HomeworkAnswers.tsx')).HomeworkAnswers);
 
 export function HomeworkPage() {
   const { over, bar } = useWords().app;

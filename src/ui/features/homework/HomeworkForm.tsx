@@ -1,10 +1,7 @@
-// Renders the two parts of the teacher's homework page: the form that creates a task, and the answers that students send back.
+// Renders the form in which a teacher creates a homework task.
 
 import { Check, X } from 'lucide-react';
-import { type ReactNode, useEffect, useId, useMemo, useRef, useState } from 'react';
-import { type GradedClassSubmissions, type GradedSubmissionRow, classResultTotals } from '../../../session/homework/batch.ts';
-import { formatCsv } from '../../../session/homework/submissions.ts';
-import { isCountedSubmission, submissionOutcome } from '../../../session/homework/duplicates.ts';
+import { type ReactNode, useEffect, useId, useMemo, useState } from 'react';
 import { MAX_TASK_START_EVENTS } from '../../../session/homework/taskStart.ts';
 import {
   studentActionKinds,
@@ -23,28 +20,20 @@ import { IconButton, SegmentedControl } from '../../components/Controls.tsx';
 import { LazyBoundary, lazyComponent } from '../../components/lazyComponent.tsx';
 import { CopyableLinkField } from '../../components/CopyableLinkField.tsx';
 import { RichTextView } from '../../components/RichTextView.tsx';
-import { readFileText } from '../../../session/importedLogs/decodeBytes.ts';
-import { downloadTextFile, chooseFiles } from '../../state/files.ts';
 import {
-  pastedAnswersStore,
   startTaskDraft,
   updateTaskDraft,
   validateTaskDraft,
-  gradePastedAnswers,
-  openHomeworkAnswer,
   openHomeworkTask,
-  clearSavedAnswers,
   clearTaskDraft,
   currentHomeworkRun,
   type TaskDraft,
-  usePastedAnswers,
   useTaskDraft,
   pageUrlWithHash,
 } from '../../state/homework/openHomework.ts';
 import { useHomeworkWords } from '../../state/language.tsx';
 import { useClusterState, usePage } from '../../state/PageProvider.tsx';
 import { navigate, revealOpenedRun } from '../../state/navigation.ts';
-import { goToPagePart, requestedPagePart } from '../../state/pageParts.ts';
 import { createDraftStore, triedTaskLink } from '../../state/homework/draftStore.ts';
 import styles from './HomeworkPage.module.css';
 
@@ -260,157 +249,7 @@ function LimitsField({ draft: { actions, seconds } }: { draft: TaskDraft }) {
   );
 }
 
-/** Shows one row per answer, each with a button that opens its run. */
-function AnswerTable({ batch }: { batch: GradedClassSubmissions }) {
-  const { answers: words, columns } = useHomeworkWords();
-  const { rows } = batch;
-  const totals = classResultTotals(batch);
-  const counts = [
-    [words.of(totals.passed, totals.students), words.passed],
-    [totals.notYet, words.notYet],
-    ...(['toReview', 'invalid', 'notCounted'] as const).flatMap((key) => (totals[key] > 0 ? [[totals[key], words[key]] as const] : [])),
-  ] as const;
-  const passed = rows.filter((row) => isCountedSubmission(row) && submissionOutcome(row) === 'passed');
-  const actions = passed.flatMap(({ verdict }) => ('actions' in verdict ? [verdict.actions] : []));
-  const sorted = actions.sort((a, b) => a - b);
-  const [lower, upper] = [sorted[(sorted.length - 1) >> 1], sorted[sorted.length >> 1]];
-  return (
-    <>
-      <p className={styles.counts}>
-        {counts.map(([count, word]) => (
-          <span key={word}>
-            <strong>{count}</strong> {word}
-          </span>
-        ))}
-        {lower !== undefined && upper !== undefined && (
-          <span className={styles.figures}>{words.figures(Math.min(...sorted), (lower + upper) / 2)}</span>
-        )}
-      </p>
-      <table className={styles.table}>
-        <thead>
-          <tr>
-            {(['row', 'name', 'verdict', 'actions', 'time', 'note'] as const).map((column) => (
-              <th key={column} scope="col" data-column={column}>
-                {columns[column]}
-              </th>
-            ))}
-            <th>
-              <span className="spoken">{words.openShort}</span>
-            </th>
-          </tr>
-        </thead>
-        <tbody>
-          {rows.map((judged, i) => (
-            <Row key={i} judged={judged} />
-          ))}
-        </tbody>
-      </table>
-    </>
-  );
-}
-
-function Row({ judged }: { judged: GradedSubmissionRow }) {
-  const page = usePage();
-  const words = useHomeworkWords();
-  const { verdict, answer, link, row } = judged;
-  const kind = submissionOutcome(judged);
-  const name = judged.name ?? words.nameless(row);
-  const note = words.note(judged);
-  const open = (): void => {
-    if (link !== null) void navigate(page, async () => (await openHomeworkAnswer(page, link)) && revealOpenedRun());
-  };
-  return (
-    <tr>
-      <td className={styles.rowNumber}>{row}</td>
-      <th scope="row" className="clip" title={name}>
-        {name}
-      </th>
-      <td
-        className={styles.verdict}
-        data-is={!isCountedSubmission(judged) ? 'other' : kind === 'passed' ? 'passed' : kind === 'notYet' ? 'notYet' : 'other'}
-      >
-        {kind === 'passed' && isCountedSubmission(judged) && <Check size={14} aria-hidden />}
-        {words.rowVerdict(judged)}
-      </td>
-      <td className={styles.tableNumber}>{'actions' in verdict && verdict.actions}</td>
-      <td className={styles.tableNumber}>{'ms' in verdict && words.time(verdict.ms)}</td>
-      <td className={styles.note}>{note}</td>
-      <td className={styles.open}>
-        {answer !== null && (
-          <button type="button" aria-label={words.answers.open(name)} onClick={open}>
-            {words.answers.openShort}
-          </button>
-        )}
-      </td>
-    </tr>
-  );
-}
-
-/** Lets the teacher paste the students' answers, grades them on this device, and shows the results as a table. */
-function SubmittedAnswers() {
-  const { answers: words } = useHomeworkWords();
-  const { batch, tookMs, progress } = usePastedAnswers();
-  const isGraded = batch !== null && batch.rows.length > 0;
-  return (
-    <div className={styles.answers}>
-      <header className={styles.answersHead}>
-        <h2>{words.title}</h2>
-        <p role="status">
-          {progress !== null
-            ? words.judging(progress.done, progress.of)
-            : isGraded
-              ? words.judged(batch.rows.length, batch.task?.title ?? null, (tookMs / 1000).toFixed(1))
-              : words.detail}
-        </p>
-        {isGraded && (
-          <div className={styles.buttons}>
-            <Button onClick={clearSavedAnswers}>{words.other}</Button>
-            <SaveButton batch={batch} />
-          </div>
-        )}
-      </header>
-      {isGraded ? <AnswerTable batch={batch} /> : progress === null && <PasteAnswersForm isNone={batch !== null} />}
-    </div>
-  );
-}
-
-function SaveButton({ batch }: { batch: GradedClassSubmissions }) {
-  const { answers: words, table } = useHomeworkWords();
-  return <Button onClick={() => downloadTextFile(formatCsv(table(batch.rows)), words.fileName, 'text/csv')}>{words.save}</Button>;
-}
-
-/** Renders the form for pasting answers. `isNone` is true if the last paste contained no answer. */
-function PasteAnswersForm({ isNone }: { isNone: boolean }) {
-  const { answers: words } = useHomeworkWords();
-  const [text, setText] = useState(() => pastedAnswersStore.getState().text);
-  const id = useId();
-  const open = (): void =>
-    chooseFiles(([file]) => {
-      if (file !== undefined) void readFileText(file).then((text) => gradePastedAnswers(text));
-    }, false);
-  return (
-    <form
-      className={styles.paste}
-      onSubmit={(event) => {
-        event.preventDefault();
-        if (text.trim() !== '') void gradePastedAnswers(text);
-      }}
-    >
-      <label htmlFor={id}>{words.field}</label>
-      <textarea id={id} rows={10} spellCheck={false} value={text} onChange={({ target }) => setText(target.value)} />
-      {isNone && <p role="alert">{words.none}</p>}
-      <div className={styles.buttons}>
-        <Button onClick={open}>{words.file}</Button>
-        <Button type="submit" disabledReason={text.trim() === '' ? words.nothing : null}>
-          {words.judge}
-        </Button>
-      </div>
-    </form>
-  );
-}
-
 const CodeTaskForm = lazyComponent(async () => (await import('./CodeHomework.tsx')).CodeTaskForm);
-const CodeAnswers = lazyComponent(async () => (await import('./CodeHomework.tsx')).CodeSubmissionsTable);
 
 /** The kind of form shown last, so that the teacher returns to it after trying a task. */
 const lastKindStore = createDraftStore<{ kind: 'run' | 'code' }>('taskKind', { kind: 'run' });
@@ -449,19 +288,5 @@ export function HomeworkForm() {
     <LazyBoundary fallback={<div aria-busy="true" />}>
       {kind === 'code' ? <CodeTaskForm kinds={kinds} /> : draft !== null && <TaskForm draft={draft} kinds={kinds} />}
     </LazyBoundary>
-  );
-}
-
-/** Renders the field for the students' answers, or the table of their results. */
-export function HomeworkAnswers() {
-  const { codeBatch, text } = usePastedAnswers();
-  const hasForm = useTaskDraft() !== null;
-  const root = useRef<HTMLDivElement>(null);
-  // On a phone the form is above the answers, so scroll again once it has appeared.
-  useEffect(() => void goToPagePart(root.current?.parentElement ?? null, requestedPagePart()), [hasForm]);
-  return (
-    <div ref={root} data-part="answers">
-      <LazyBoundary>{codeBatch === null ? <SubmittedAnswers /> : <CodeAnswers key={text} batch={codeBatch} />}</LazyBoundary>
-    </div>
   );
 }
