@@ -185,7 +185,7 @@ test('a reload keeps the open question, and then its answer', { tag: '@full' }, 
   expect(await page.getByRole('button', { name: 'Start afresh' }).count()).toBe(0);
 });
 
-test('the narrow stage beside presented code shows its whole headline', { tag: '@full' }, async ({ page }) => {
+test('a presented failure fits a small projector, and the code doesn’t repeat it', { tag: '@full' }, async ({ page }) => {
   await page.setViewportSize({ width: 1024, height: 768 });
   const playground = new Playground(page);
   await page.goto('./#write=forgotten');
@@ -196,4 +196,8 @@ test('the narrow stage beside presented code shows its whole headline', { tag: '
   await playground.key('PageDown');
   const headline = page.locator('[data-headline]:has([data-tone=bad])');
   await expect(headline).toBeInViewport({ ratio: 0.99 });
+  await expect.soft(page.getByRole('definition').last()).toBeInViewport({ ratio: 0.99 });
+  const code = page.locator('section:has(.cm-content)').last();
+  await expect(code).toContainText('Commit Rule');
+  await expect(code).not.toContainText('by counting its copies');
 });

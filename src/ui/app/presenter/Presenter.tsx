@@ -30,9 +30,10 @@ import { TextColumn } from '../frame/TextColumn.tsx';
 import { TimeBarPlayButton } from '../frame/TimeBar.tsx';
 import timeBar from '../frame/TimeBar.module.css';
 import { TopBar } from '../frame/TopBar.tsx';
+import { FittedSlide } from './FittedSlide.tsx';
 import { PresentedPanel } from './PresentedPanel.tsx';
 import type { ExerciseNotes } from './slide.ts';
-import { FittedSlide, SlideView } from './SlideView.tsx';
+import { SlideView } from './SlideView.tsx';
 import { type PresentedContent, usePresentedContent } from './usePresentedContent.ts';
 import { usePresenterControls } from './usePresenterControls.ts';
 import { useSpotlight } from './useSpotlight.ts';
@@ -138,7 +139,9 @@ function useFrameParts(
       kind: 'exercise',
       text: (
         <LazyBoundary>
-          <ExerciseSlide onNotes={onExerciseNotes} />
+          <FittedSlide>
+            <ExerciseSlide onNotes={onExerciseNotes} />
+          </FittedSlide>
         </LazyBoundary>
       ),
       stage: <StageArea miniLogs />,

@@ -1,7 +1,7 @@
 // Renders a slide in the presenter's text column, including a question's answers, for which the teacher counts raised hands.
 
 import { Check, Minus } from 'lucide-react';
-import { type CSSProperties, type ReactNode, useLayoutEffect, useMemo, useRef } from 'react';
+import { type CSSProperties, useMemo } from 'react';
 import type { TaskLessonStep, RevealAnswerLessonStep } from '../../../scenarios/lesson/lessonDocument.ts';
 import { findRulesBehindAnswer, findTruncatedLogEntries } from '../../../session/lessons/lessonAnswers.ts';
 import { PaperSectionTag } from '../../components/InlineMarks.tsx';
@@ -10,7 +10,7 @@ import { usePresenterWords } from '../../state/language.tsx';
 import { useUnmetGoalOverlays, useAnswerRevealAnnotations } from '../../state/lessons/lessonNavigation.ts';
 import { setPollHandCount, pollKeyOf, usePolls, currentPoll } from '../../state/presenting/classPolls.ts';
 import { answerLetter, presentationStore, usePresentationState } from '../../state/presenting/presentation.ts';
-import { useElementSize } from '../../state/useElementSize.ts';
+import { FittedSlide } from './FittedSlide.tsx';
 import type { SlideExtra, Slide } from './slide.ts';
 import styles from './SlideView.module.css';
 
@@ -83,29 +83,6 @@ function PollSummary({ right }: Pick<AnswersToCountProps, 'right'>) {
   const { hands, all } = useHands();
   if (right !== null) return all > 0 && <p className={styles.hands}>{words.rightHands(hands[right] ?? 0, all)}</p>;
   return <p className={styles.hands}>{all > 0 ? words.hands(all) : words.howToCount}</p>;
-}
-
-/** The range of a slide's base font size, in px of the scaled page. */
-const FONT_SIZE = { max: 17, min: 11 } as const;
-
-/** Renders its children in the largest type at which they fit, because a class can't scroll. */
-export function FittedSlide({ children }: { children: ReactNode }) {
-  const box = useRef<HTMLDivElement>(null);
-  // Render again, and so fit again, when the box is resized.
-  useElementSize(box);
-  useLayoutEffect(() => {
-    const element = box.current;
-    if (element === null) return;
-    for (let size: number = FONT_SIZE.max; size >= FONT_SIZE.min; size -= 1) {
-      element.style.fontSize = `${size}px`;
-      if (element.scrollHeight <= element.clientHeight) break;
-    }
-  });
-  return (
-    <div ref={box} className={styles.slide}>
-      {children}
-    </div>
-  );
 }
 
 /**

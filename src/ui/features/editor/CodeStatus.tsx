@@ -7,6 +7,7 @@ import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
 import type { ClusterHandle } from '../../../session/contract/cluster.ts';
 import type { PageController } from '../../../session/contract/page.ts';
+import { failureAtPlayhead } from '../../../session/facts/story/storyMoments.ts';
 import type { EventId } from '../../../trace/ids.ts';
 import { plainText } from '../../../i18n/text.ts';
 import { RichTextView } from '../../components/RichTextView.tsx';
@@ -19,6 +20,8 @@ import { downloadSource, openEditor } from '../../state/editor/openEditor.ts';
 import { SHARED_CODE_DOCUMENT_NAME, useEditorSyncState, getEditorRunSync } from '../../state/editor/editorSync.ts';
 import { codeChangesInRun, codeRunningOnNode } from '../../state/editor/runningCode.ts';
 import { useAllWords, useEditorWords } from '../../state/language.tsx';
+import { useLayoutState } from '../../state/layoutStore.ts';
+import { useMode } from '../../state/mode.ts';
 import { useCluster, useClusterState, usePage, usePageState } from '../../state/PageProvider.tsx';
 import styles from './UserCodeEditor.module.css';
 import { MessageIcon } from './InlineLineValues.tsx';
@@ -57,6 +60,9 @@ export function HandlerCallNavigationBar({
   const isTimed = useClusterState(({ frame }) => frame.network.mode === 'timed');
   const isThere = useClusterState(({ frame }) => frame.eventCount === violation?.event);
   const selected = useClusterState(({ selection }) => selection?.kind === 'event' || selection?.kind === 'message');
+  const phone = useLayoutState((state) => state.phone);
+  const isPresented = useMode() === 'room';
+  const failure = useClusterState(failureAtPlayhead);
   const step = (to: 'earlier' | 'later', Icon: typeof ChevronLeft) =>
     run !== null &&
     (run.earlier ?? run.later) !== null && (
@@ -73,10 +79,11 @@ export function HandlerCallNavigationBar({
   const description = (): ReactNode => {
     if (violation !== null && (run === null ? !selected : violation.event === run.event)) {
       const sentence = all.breach(violation);
+      const isOnStage = isPresented && !phone && failure?.kind === 'test' && failure.sentence.includes(plainText(sentence));
       return (
         <>
           <p className={styles.breach} title={plainText(sentence)}>
-            <strong className={styles.bad}>{violation.property}</strong> <RichTextView text={sentence} noLinks />
+            <strong className={styles.bad}>{violation.property}</strong> {!isOnStage && <RichTextView text={sentence} noLinks />}
           </p>
           {!isThere && !short && <Button onClick={() => seekToHandlerEvent(page, cluster, violation.event)}>{words.goThere}</Button>}
         </>
