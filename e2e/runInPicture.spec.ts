@@ -69,9 +69,31 @@ test('a picture has its theme’s colours, also in high-contrast mode', { tag: '
   await playground.cluster.run(300);
   const savedColours = async () => new Set((await savePicture(page, 'SVG', 'Whole')).match(/(?:fill|stroke)="(?!url)[^"]+"/g));
   const usual = await savedColours();
-  expect(usual.size).toBeGreaterThan(5);
+  expect(usual, 'the colour of term 1').toContain('fill="#3a6ea5"');
   await page.emulateMedia({ forcedColors: 'active' });
   expect(await savedColours()).toEqual(usual);
+});
+
+test('a picture can’t be saved before its timeline has loaded', { tag: '@full' }, async ({ page }) => {
+  await FreePlayPage.open(page, { nodes: 3 });
+  await page.keyboard.press('Shift+S');
+  const picture = page.getByRole('region', { name: 'Picture' });
+  const save = picture.getByRole('button', { name: 'Save' });
+  await expect(save).toBeEnabled();
+  // Record the preview at every moment at which it can be saved.
+  const previews = await save.evaluateHandle((button: HTMLButtonElement) => {
+    const seen: string[] = [];
+    const record = () =>
+      button.ariaDisabled === 'true' || seen.push(decodeURIComponent(button.closest('section')?.querySelector('img')?.src ?? ''));
+    new MutationObserver(record).observe(document.body, { subtree: true, childList: true, attributes: true });
+    return seen;
+  });
+  await picture.getByRole('radio', { name: 'Whole' }).click();
+  await new Playground(page).idle();
+  await expect(save).toBeEnabled();
+  expect(new Set(await previews.evaluate((seen) => seen.map((svg) => ['>S1', '>S2', '>S3'].every((node) => svg.includes(node)))))).toEqual(
+    new Set([true]),
+  );
 });
 
 test('a handout has all its pages, and a column for each index', { tag: '@full' }, async ({ page }) => {

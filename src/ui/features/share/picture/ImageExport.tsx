@@ -113,7 +113,8 @@ export function ImageExport({ link, held, parts }: ImageExportProps) {
   };
   const code = useMemo(() => (choice.code ? fitQrCode(link, IMAGE_LAYOUT_WIDTHS[shows], width) : null), [choice.code, link, shows, width]);
   const onDrawn = useCallback(
-    (sheet: HTMLElement) => {
+    (sheet: HTMLElement | null) => {
+      if (sheet === null) return setPicture(null);
       const drawn = captureSvgImage(sheet, { width, run, description: describe(sheet.querySelector('h2')?.textContent ?? '') });
       setPicture((before) => (before?.svg === drawn.svg ? before : drawn));
     },

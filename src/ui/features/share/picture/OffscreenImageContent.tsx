@@ -16,8 +16,8 @@ export interface OffscreenImageContentProps {
   readonly address: string;
   /** The QR code, or null for none. */
   readonly code: SizedQrCode | null;
-  /** Called after each render, and whenever the sheet's DOM changes. */
-  readonly onDrawn: (sheet: HTMLElement) => void;
+  /** Called after each render, and whenever the sheet's DOM changes. `sheet` is null unless its views have loaded. */
+  readonly onDrawn: (sheet: HTMLElement | null) => void;
 }
 
 /** The stage's size, in px. The width applies only when the stage is beside the logs. */
@@ -35,13 +35,15 @@ export const OffscreenImageContent = memo(function Sheet({
   onDrawn,
 }: OffscreenImageContentProps) {
   const sheet = useRef<HTMLDivElement>(null);
+  const views = useRef<HTMLDivElement>(null);
   useEffect(() => {
     const element = sheet.current;
     if (element === null) return undefined;
     // Lazily loaded views may appear later.
-    const observer = new MutationObserver(() => onDrawn(element));
+    const report = () => onDrawn(views.current === null ? null : element);
+    const observer = new MutationObserver(report);
     observer.observe(element, { subtree: true, childList: true, characterData: true, attributes: true });
-    onDrawn(element);
+    report();
     return () => observer.disconnect();
   });
   return createPortal(
@@ -65,8 +67,10 @@ export const OffscreenImageContent = memo(function Sheet({
           </svg>
         )}
       </header>
-      <LazyBoundary>
-        <SheetContent parts={parts} shows={shows} />
+      <LazyBoundary key={shows}>
+        <div ref={views}>
+          <SheetContent parts={parts} shows={shows} />
+        </div>
       </LazyBoundary>
       <footer className={styles.foot}>
         <span>
