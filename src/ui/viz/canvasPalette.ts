@@ -1,5 +1,4 @@
-// Reads the CSS design tokens into plain colour values for drawing on a canvas, and signals when they must be read again because
-// the theme or the term colours have changed.
+// Reads the CSS design tokens into plain colour values for drawing on a canvas.
 
 import type { Term } from '../../raft/types.ts';
 
