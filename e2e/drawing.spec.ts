@@ -111,7 +111,7 @@ test(
       await softly.poll(async () => (await pixels()) === before).toBe(true);
     };
     const timeBar = page.getByRole('slider', { name: 'Playhead' });
-    await expectRepaints(timeBar.locator('canvas'), 2);
+    for (const factor of [2, 3]) await expectRepaints(timeBar.locator('canvas'), factor);
     await playground.key('Shift+T');
     await expect(timeBar.locator('canvas')).toHaveCount(0);
     await expectRepaints(page.locator('canvas'), 1);

@@ -67,7 +67,7 @@ test('a picture has its theme’s colours, also in high-contrast mode', { tag: '
   const playground = await FreePlayPage.open(page, { nodes: 3 });
   await playground.leader();
   await playground.cluster.run(300);
-  const savedColours = async () => new Set((await savePicture(page, 'SVG', 'Whole')).match(/(?:fill|stroke)="(?!url)[^"]+"/g));
+  const savedColours = async () => (await savePicture(page, 'SVG', 'Whole')).match(/(?:fill|stroke)="(?!url)[^"]+"/g);
   const usual = await savedColours();
   expect(usual, 'the colour of term 1').toContain('fill="#3a6ea5"');
   await page.emulateMedia({ forcedColors: 'active' });
