@@ -201,3 +201,32 @@ test('a presented failure fits a small projector, and the code doesn’t repeat 
   await expect(code).toContainText('Commit Rule');
   await expect(code).not.toContainText('by counting its copies');
 });
+
+test('the screen is kept on while presenting, also after the tab was hidden', { tag: '@full' }, async ({ page }) => {
+  await Playground.openDefault(page, './#lesson=first-election');
+  // A headless browser has no screen to keep on.
+  const locks = await page.evaluateHandle(() => {
+    const held = new Set<object>();
+    const request = () => {
+      const lock: object = { release: () => held.delete(lock) };
+      held.add(lock);
+      return Promise.resolve(lock);
+    };
+    Object.assign(navigator.wakeLock, { request });
+    return held;
+  });
+  const countLocks = () => locks.evaluate((held) => held.size);
+  const hideAndShow = () =>
+    locks.evaluate((held) => {
+      held.clear();
+      document.dispatchEvent(new Event('visibilitychange'));
+    });
+  await page.keyboard.press('Shift+P');
+  await expect.poll(countLocks).toBe(1);
+  await hideAndShow();
+  expect(await countLocks()).toBe(1);
+  await page.keyboard.press('Escape');
+  await expect.poll(countLocks).toBe(0);
+  await hideAndShow();
+  expect(await countLocks()).toBe(0);
+});

@@ -37,6 +37,7 @@ import { SlideView } from './SlideView.tsx';
 import { type PresentedContent, usePresentedContent } from './usePresentedContent.ts';
 import { usePresenterControls } from './usePresenterControls.ts';
 import { useSpotlight } from './useSpotlight.ts';
+import { useWakeLock } from './useWakeLock.ts';
 import styles from './Presenter.module.css';
 
 const ExerciseSlide = lazyComponent(async () => (await import('../editor/CourseParts.tsx')).ExercisePresentationView);
@@ -59,6 +60,7 @@ export function Presenter() {
   // On a phone, a wide panel would hide the slide's question.
   const isSideWide = useLayoutState((state) => !state.phone) && kind === 'exercise';
   const isPollOpen = useClusterState(({ story }) => story?.lesson?.asks === true) && slide.extra?.is === 'answers';
+  useWakeLock();
   useEffect(() => {
     beginPresentation(page);
     if (root.current !== null) focusWithoutRing(root.current);
