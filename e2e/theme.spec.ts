@@ -103,3 +103,15 @@ test('high-contrast mode shows selections, switches and the time bar', { tag: '@
     await expect(reordering).toBeChecked({ checked: !wasOn });
   });
 });
+
+test('in high-contrast mode, the Theme menu says why it offers no other theme', { tag: '@full' }, async ({ page }) => {
+  await page.emulateMedia({ forcedColors: 'active' });
+  await page.goto('./');
+  await page.getByRole('button', { name: 'Explore' }).click();
+  await page.getByRole('button', { name: 'Theme' }).click();
+  const dark = page.getByRole('menuitem', { name: 'Dark' });
+  await expect(dark).toBeDisabled();
+  await expect(dark).toContainText('High-contrast mode is on');
+  await page.emulateMedia({ forcedColors: 'none' });
+  await expect(dark).toBeEnabled();
+});

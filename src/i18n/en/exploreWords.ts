@@ -21,7 +21,7 @@ export const exploreWords = {
     lab: { label: 'The raftos lab, by hand', detail: 'Three nodes, three terminals' },
     compare: { label: 'Compare two clusters', detail: 'The same run, one option changed' },
   },
-  theme: { label: 'Theme', choices: { system: 'As the system', light: 'Light', dark: 'Dark' } },
+  theme: { label: 'Theme', choices: { system: 'As the system', light: 'Light', dark: 'Dark' }, forced: 'High-contrast mode is on' },
   textSize: { label: 'Text size', choices: { 100: '100 %', 125: '125 %', 150: '150 %' } },
   sections: {
     course: { title: 'Learn', detail: 'Predict what happens, then watch it.' },

@@ -8,7 +8,7 @@ import { LazyBoundary, lazyComponent } from '../../components/lazyComponent.tsx'
 import { Menu } from '../../components/Menu.tsx';
 import { navigateToLab } from '../../state/lab/openLab.ts';
 import { useLazyDialogWords } from '../../state/language.tsx';
-import { setLayoutPreferences, textSizes, useLayoutState } from '../../state/layoutStore.ts';
+import { setLayoutPreferences, textSizes, useLayoutState, useMediaQuery } from '../../state/layoutStore.ts';
 import { useClusterState, usePage, usePageState } from '../../state/PageProvider.tsx';
 import { previewStore } from '../../state/runPreview.ts';
 import { openDialog } from '../../state/uiStore.ts';
@@ -63,6 +63,7 @@ function DisplaySettings() {
   const words = useLazyDialogWords().explore;
   const page = usePage();
   const theme = usePageState((state) => state.theme);
+  const isForced = useMediaQuery('(forced-colors: active)');
   const textSize = useLayoutState((state) => state.textSize);
   return (
     <div className={styles.settings}>
@@ -72,7 +73,8 @@ function DisplaySettings() {
         trigger={<Button look="quiet">{words.theme.label}</Button>}
         entries={themes.map((choice) => ({
           label: words.theme.choices[choice],
-          checked: choice === theme,
+          checked: choice === (isForced ? 'system' : theme),
+          disabledReason: isForced && choice !== 'system' ? words.theme.forced : null,
           run: () => page.setTheme(choice),
         }))}
       />
