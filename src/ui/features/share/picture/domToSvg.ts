@@ -16,6 +16,8 @@ import { type SvgPaint, parseSvgPaint, parseStripeGradient, copySvgElement, font
 const BOUNDS_MARGIN = 3;
 /** Scaled text can be wider than on the page, by less than this share. */
 const TEXT_GROWTH = 0.1;
+/** Text with fewer characters isn't fitted to its measured width, because a rounded measurement would visibly distort it. */
+const MIN_FITTED_LENGTH = 4;
 
 /**
  * Converts `root` and its descendants to an SVG element whose viewBox is the size of `root` in px.
@@ -158,12 +160,16 @@ class DomToSvgConverter {
       const text =
         written.slice(first).replace(/\s(?=\s)/g, '\u00A0') + (box.right > clip.right + 1 && style.textOverflow === 'ellipsis' ? '…' : '');
       const font = fontAttributesOf(style, this.#family);
+      const { left, right } = this.#extentOf(node, from + first, from + written.length) ?? box;
+      const isFitted = text.length >= MIN_FITTED_LENGTH && box.right <= clip.right + 1;
       const type: SvgAttributes = {
-        x: first === 0 ? box.left : this.#rightOf(node, from, from + first),
+        x: left,
         y: box.top + ascentOf(`${font['font-weight'] ?? 400} ${font['font-size']}px ${font['font-family'] ?? this.#family}`),
         ...font,
+        // At another scale or with the viewer's fonts, text has another width, and the parts of a sentence would overlap or drift apart.
+        ...(isFitted && { textLength: right - left, lengthAdjust: 'spacingAndGlyphs' }),
       };
-      const covered = { ...box, right: box.right + (box.right - box.left) * TEXT_GROWTH };
+      const covered = { ...box, right: Math.max(box.right, right) + (right - left) * TEXT_GROWTH };
       const around = Number.parseFloat(style.webkitTextStrokeWidth);
       const halo = around > 0 ? parseSvgPaint(style.webkitTextStrokeColor) : null;
       if (halo !== null)
@@ -183,6 +189,15 @@ class DomToSvgConverter {
     let end = to;
     while (end > from + 1 && this.#rightOf(node, from, end) > limit) end -= 1;
     return end;
+  }
+
+  /** Returns the horizontal extent of text within one line. Text that mixes writing directions has several boxes. */
+  #extentOf(node: Text, from: number, to: number): Pick<Box, 'left' | 'right'> | null {
+    this.#range.setStart(node, from);
+    this.#range.setEnd(node, to);
+    const boxes = [...this.#range.getClientRects()].filter(({ width }) => width > 0).map((rect) => this.#placeOf(rect));
+    if (boxes.length === 0) return null;
+    return { left: Math.min(...boxes.map(({ left }) => left)), right: Math.max(...boxes.map(({ right }) => right)) };
   }
 
   #rightOf(node: Text, from: number, to: number): number {
